@@ -32,7 +32,7 @@ export function describeAction(action: FaultAction, options: DescribeOptions = {
 export function describeOutcome(action: FaultAction, report: FaultReport): string {
   const { describePast, effectUnit } = getFaultDefinition(action.kind);
   const text = describePast(formatKeys(action, { resolved: report }), action, report);
-  if (effectUnit === undefined) return text;
+  if (effectUnit === undefined || report.words !== undefined) return text;
   const [noun, participle] = effectUnit(action);
   return `${text}: ${formatCount(report.effect, noun)} ${participle}`;
 }
@@ -51,17 +51,19 @@ function formatKeys(action: FaultAction, options: DescribeOptions): Record<strin
   return Object.fromEntries(
     Object.entries(getFaultDefinition(action.kind).keys).map(([name, key]) => [
       name,
-      formatKey(key, fields[key.field], options),
+      // The resolved nodes belong to `target` if there is one.
+ formatKey(key, fields[key.field], name === 'from' && 'target' in action ? {} : options),
     ]),
   );
 }
 
 function formatKey(key: FaultKey, value: unknown, { resolved, exact }: DescribeOptions): string {
+  if (value === undefined) return '';
   if (key.type === 'target') {
     const nodes = key.field === 'to' ? resolved?.receivers : resolved?.targets;
     return describeTarget(value as TargetSelector, nodes);
   }
-  if (key.type === 'duration' || key.type === 'change') return formatTime(value as number, exact);
+  if (['duration', 'change', 'period', 'delay'].includes(key.type)) return formatTime(value as number, exact);
   if (key.type === 'chance' && exact !== true) return formatProbability(value as number);
   return formatValue(key, value);
 }
@@ -180,8 +182,8 @@ function formatFault(fault: Fault, options: DescribeOptions): string {
 }
 
 function describeEnd({ end, action }: Fault, exact = false): string {
-  const { atOnce = false, takesDown = false } = getFaultDefinition(action.kind);
-  if (end === null) return atOnce && !takesDown ? '' : 'until all faults end';
+  const { atOnce = false, takesDown = false, endsItself = false } = getFaultDefinition(action.kind);
+  if (end === null) return endsItself || (atOnce && !takesDown) ? '' : 'until all faults end';
   if ('until' in end)
     return `until ${describeMoment(end.until, exact).replace(/^(?:at|when) /, '')}`;
   if (end.forUs > 0 || !atOnce) return `for ${formatTime(end.forUs, exact)}`;

@@ -10,6 +10,8 @@ import { reportTriggerCycles } from './trigger-cycles.ts';
 import { compileBug } from './bug.ts';
 import { compileCapacity } from './capacity.ts';
 import { compileConfig } from './config.ts';
+import { getFaultDefinition } from '../../sim/faults/fault-kinds.ts';
+import { listServiceNodes } from './fault-requirements.ts';
 import { FaultCompiler } from './faults.ts';
 import { compileChecks } from './checks.ts';
 import { compileIdle } from './idle.ts';
@@ -211,10 +213,12 @@ class Compilation {
       servers: targets,
       clients,
       setupNodes: servers.filter((name) => !targets.includes(name)),
+      serviceNodes: listServiceNodes(protocol),
       linked: protocol.asksItself === true ? [...targets, ...clients] : targets,
       faultIds: entries.map((fault) => fault.id),
       lastingFaultIds: entries
         .filter((fault) => fault.for === undefined && fault.until === undefined)
+        .filter(({ kind }) => getFaultDefinition(kind).endsItself !== true)
         .map((fault) => fault.id),
       // Self-driven clients have no script, so triggers refer to their operations by name.
       stepIds: protocol.asksItself === true ? ANY_NAME : stepIds,

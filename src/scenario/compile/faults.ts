@@ -1,5 +1,6 @@
 import type { Fault, FaultAction, FaultEnd } from '../../sim/faults/fault.ts';
 import { getFaultDefinition } from '../../sim/faults/fault-kinds.ts';
+import { checkFaultRequirements } from './fault-requirements.ts';
 import type { StartConditionCompiler } from './start-condition.ts';
 import { readValue } from '../spec/read-values.ts';
 import { adviseAdding, type Names } from './target.ts';
@@ -36,6 +37,8 @@ export class FaultCompiler {
       end = { until: this.#moments.compile(entry.until, [...path, 'until'], entry.id) };
     const fault = { id: entry.id, start, end, action: this.#compileAction(entry, path) };
     this.#checkLength(fault, path);
+    if (fault.action.kind !== 'full-disk' || entry.target !== undefined)
+      checkFaultRequirements(fault, this.#names, this.#problems, path);
     return fault;
   }
 
@@ -69,8 +72,8 @@ export class FaultCompiler {
           allowed.length === 0 ? 'remove it' : `its keys are: ${allowed.join(', ')}`,
           key,
         );
-    for (const [name, { fallback }] of Object.entries(keys))
-      if (fallback === undefined && !(name in entry))
+    for (const [name, { fallback, isOmittable }] of Object.entries(keys))
+      if (fallback === undefined && isOmittable !== true && !(name in entry))
         this.#problems.add(
           path,
           `a ${displayName(entry.kind)} fault needs "${name}"`,
@@ -102,7 +105,7 @@ export class FaultCompiler {
   #compileAction(entry: FaultEntry, path: Path): FaultAction {
     const beginsUs = entry.at === undefined ? this.#names.endUs : parseDurationUs(entry.at);
     const written = entry as Readonly<Record<string, unknown>>;
-    const fields = Object.entries(getFaultDefinition(entry.kind).keys).map(([name, key]) => {
+    const fields = Object.entries(getFaultDefinition(entry.kind).keys).flatMap(([name, key]) => {
       const context = {
         path: [...path, name],
         names: this.#names,
@@ -110,7 +113,8 @@ export class FaultCompiler {
         beginsUs,
       };
       const value = written[name];
-      return [key.field, value === undefined ? key.fallback : readValue(key, value, context)];
+      if (value === undefined) return key.isOmittable === true ? [] : [[key.field, key.fallback]];
+      return [[key.field, readValue(key, value, context)]];
     });
     return { kind: entry.kind, ...Object.fromEntries(fields) } as FaultAction;
   }

@@ -1,3 +1,4 @@
+import { matchesNodeName } from '../../sim/engine/node-env.ts';
 import type { TargetSelector } from '../../sim/faults/fault.ts';
 import { suggest } from '../../util/nearest.ts';
 import type { Problems } from '../spec/problems.ts';
@@ -10,6 +11,8 @@ export interface Names {
   readonly clients: readonly string[];
   /** The nodes that have finished before the first fault, such as jobs. They are not in `servers`. */
   readonly setupNodes: readonly string[];
+  /** The nodes that run the user's own Node.js services. */
+  readonly serviceNodes: readonly string[];
   /** The nodes that a partition splits: the servers, and clients that are ordinary nodes. */
   readonly linked: readonly string[];
   readonly faultIds: readonly string[];
@@ -108,6 +111,9 @@ export function compileTarget(
     case 'all':
       return { kind: 'nodes', names: all };
   }
+  const replicas = servers.filter((name) => matchesNodeName(name, entry));
+  if (names.serviceNodes.length > 0 && !all.includes(entry) && replicas.length > 0)
+    return { kind: 'nodes', names: replicas };
   if (!all.includes(entry))
     problems.add(
       targetPath,

@@ -272,7 +272,7 @@ export function createNodesProtocol(
     unfinished: (monitor) => monitor.unfinished(),
     judgeEnd: (monitor) => monitor.services?.checkEnd() ?? [],
     figures: (monitor) => monitor.services?.measure() ?? [],
-    ...(watched === undefined ? {} : { asksForCauses: true }),
+    ...(watched === undefined ? {} : { asksForCauses: true, serviceNodes: [...watched.programs] }),
     invariants: [
       ...rules.map((rule) => ({ name: rule, statement: rule, source: name })),
       ...(watched === undefined ? [] : SERVICE_INVARIANTS),

@@ -20,6 +20,8 @@ const WRITTEN = {
   groups: values.groups,
   links: values.links,
   duration: values.duration,
+  period: values.duration,
+  delay: values.latency,
   change: values.signedDuration,
   times: values.times,
   chance: values.percent,
@@ -30,6 +32,8 @@ const WRITTEN = {
   count: values.count,
   factor: values.factor,
   text: values.anyText,
+  connections: values.connections,
+  'in flight': values.inFlight,
 } satisfies Readonly<Record<keyof KeyValues, z.ZodType>>;
 
 /** The type of each fault parameter as a scenario file writes it. */

@@ -8,6 +8,7 @@ import { compileTarget, type Names } from '../compile/target.ts';
 import type { WrittenValues } from './fault-schema.ts';
 import type { Problems } from './problems.ts';
 import type { Path } from './yaml-source.ts';
+import * as values from './schema-values.ts';
 import * as stored from './stored-values.ts';
 import { DURATION_PATTERN, parseDurationUs, parsePercentPpm } from './units.ts';
 
@@ -64,6 +65,8 @@ const READERS: {
     nodes: listNestedNames,
   },
   duration: { stored: stored.us, read: parseDurationUs },
+  period: { stored: stored.us.positive(), read: readPeriod },
+  delay: { stored: stored.us.positive(), read: readPeriod },
   change: { stored: z.int(), read: parseDurationUs },
   'earlier time': { stored: stored.us, read: readEarlierTime },
   times: {
@@ -88,6 +91,8 @@ const READERS: {
   count: { stored: stored.nth, read: (count) => count },
   factor: { stored: z.int().min(2), read: (factor) => factor },
   text: { stored: z.string(), read: (text) => text },
+  connections: { stored: values.connections, read: (which) => which },
+  'in flight': { stored: values.inFlight, read: (fate) => fate },
 };
 
 function getReader({ type }: FaultKey): Reader<unknown, unknown> {
@@ -96,7 +101,8 @@ function getReader({ type }: FaultKey): Reader<unknown, unknown> {
 }
 
 export function getStoredSchema(key: FaultKey): z.ZodType {
-  return getReader(key).stored;
+  const schema = getReader(key).stored;
+  return key.isOmittable === true ? schema.optional() : schema;
 }
 
 export function readValue(key: FaultKey, written: unknown, context: ValueContext): unknown {
@@ -104,7 +110,7 @@ export function readValue(key: FaultKey, written: unknown, context: ValueContext
 }
 
 export function listNodes(key: FaultKey, value: unknown): readonly NamedNode[] {
-  return getReader(key).nodes?.(value) ?? [];
+  return value === undefined ? [] : (getReader(key).nodes?.(value) ?? []);
 }
 
 function listNestedNames(lists: readonly (readonly string[])[]): readonly NamedNode[] {
@@ -126,6 +132,12 @@ function readNode(
     `write one of ${known.join(', ')}`,
   );
   return '';
+}
+
+function readPeriod(written: unknown, { path, problems }: ValueContext): number {
+  const us = typeof written === 'string' ? parseDurationUs(written) : 0;
+  if (us === 0) problems.add(path, 'expected one duration above 0', 'write a value such as 500ms');
+  return us;
 }
 
 function readGroups(groups: string[][], { path, names, problems }: ValueContext): string[][] {

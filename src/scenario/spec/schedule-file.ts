@@ -3,6 +3,8 @@ import { z } from 'zod';
 import type { Fault } from '../../sim/faults/fault.ts';
 import { getFaultDefinition, FAULT_DEFINITIONS } from '../../sim/faults/fault-kinds.ts';
 import { suggest } from '../../util/nearest.ts';
+import { checkFaultRequirements, listServiceNodes } from '../compile/fault-requirements.ts';
+import { omitSetupNodes } from '../lifecycle/supervision.ts';
 import { listNodes, getStoredSchema, type NamedNode } from './read-values.ts';
 import { PARSE_OPTIONS, Problems } from './problems.ts';
 import type { Scenario } from '../scenario.ts';
@@ -83,11 +85,14 @@ export function parseSchedule(text: string, file: string, scenario: Scenario): r
   problems.throwIfAny();
   const faults = parsed.data as readonly Fault[];
   const known = [...scenario.servers, ...scenario.clients];
+  const { protocol } = scenario;
+  const names = { servers: omitSetupNodes(protocol, scenario.servers), serviceNodes: listServiceNodes(protocol) };
   const seen = new Set<string>();
   for (const [index, fault] of faults.entries()) {
     if (seen.has(fault.id))
       problems.add([index, 'id'], `the id "${fault.id}" is used twice`, 'rename one');
     seen.add(fault.id);
+    checkFaultRequirements(fault, names, problems, [index, 'action']);
     for (const { name, path } of listNamedNodes(fault))
       if (!known.includes(name))
         problems.add([index, 'action', ...path], `unknown node "${name}"`, suggest(name, known));

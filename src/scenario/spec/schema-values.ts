@@ -82,6 +82,8 @@ export const target = z
   );
 
 // Values that only faults use.
+export const connections = z.enum(['any', 'busy', 'idle', 'all']);
+export const inFlight = z.enum(['delivered', 'lost']);
 const FACTOR = 'expected a slowdown factor: a whole number of 2 or more';
 export const factor = z.int(FACTOR).min(2, FACTOR);
 export const groups = z.array(z.array(nodeName).min(1)).min(2);

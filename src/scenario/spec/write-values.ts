@@ -32,6 +32,8 @@ const WRITERS: {
     format: (links) => links.map(([a, b]) => `${a}-${b}`).join(' '),
   },
   duration: { write: writeDuration },
+  period: { write: writeDuration },
+  delay: { write: writeDuration },
   change: { write: writeDuration },
   'earlier time': { write: writeDuration },
   times: {
@@ -49,6 +51,8 @@ const WRITERS: {
   count: { write: identity },
   factor: { write: identity },
   text: { write: identity },
+  connections: { write: identity },
+  'in flight': { write: identity },
 };
 
 function identity<Value>(value: Value): Value {
@@ -63,7 +67,7 @@ function getWriter({ type }: FaultKey): ValueWriter<unknown, unknown> {
 /** Returns undefined for a default value, which the file can omit. A target is always written. */
 export function writeValue(key: FaultKey, value: unknown): unknown {
   const isDefault = value === key.fallback && key.type !== 'target';
-  return isDefault ? undefined : getWriter(key).write(value!);
+  return isDefault || value === undefined ? undefined : getWriter(key).write(value!);
 }
 
 export function formatValue(key: FaultKey, value: unknown): string {

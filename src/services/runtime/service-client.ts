@@ -100,7 +100,7 @@ function pickReplica(
   const numbered = hosts.filter(({ name }) => matchesNodeName(name, service));
   const named = tcp.hostTable.findNodes(service);
   const replicas = named.length > 0 ? named : numbered;
-  if (replicas.length > 0) return choice.pick(replicas);
+  if (replicas.length > 0) return choice.pick(tcp.hostTable.preferInService(replicas));
   activity.unknownHosts.add(service);
   throw new Error(
     `unknown service '${service}'. Available names: ${hosts.map(({ name }) => name).join(', ')}`,

@@ -111,6 +111,7 @@ export class NodeHost {
   /** Whether a SIGTERM arrived while the process was paused or busy. */
   #isStopPending = false;
   #busyPeriod: BusyPeriod | null = null;
+  #onCrash: ((cause: CrashCause) => void) | null = null;
 
   constructor(simulation: Simulation, id: NodeId, name: string, factory: NodeFactory) {
     this.simulation = simulation;
@@ -257,6 +258,21 @@ export class NodeHost {
     const { simulation } = this;
     simulation.record(CRASH, this.id, -1, CRASH_CAUSES.indexOf(cause), 0, reason);
     simulation.observer?.onNodeChange?.(this.id, 'crash');
+    const onCrash = this.#onCrash;
+    this.#onCrash = null;
+    onCrash?.(cause);
+  }
+
+  /**
+   * Calls `listener` once, when the node next goes down.
+   * @internal
+   */
+  onNextCrash(listener: (cause: CrashCause) => void): void {
+    const earlier = this.#onCrash;
+    this.#onCrash = (cause) => {
+      earlier?.(cause);
+      listener(cause);
+    };
   }
 
   /**

@@ -87,6 +87,8 @@ export type NodeChange = 'crash' | 'pause' | 'resume' | 'clock-step';
  * @internal
  */
 export interface SocketFaults {
+  /** The `SimulatedTcp` that the machine belongs to. */
+  readonly network: object;
   /** Resets all TCP connections and returns their number. */
   resetConnections(): number;
   /** Turns DNS failure on or off. `effect` counts the failed lookups. */

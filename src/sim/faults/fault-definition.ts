@@ -2,7 +2,7 @@ import type { NodeId } from '../engine/env.ts';
 import type { RandomStream } from '../engine/random.ts';
 import type { EffectCounter } from '../network/link.ts';
 import type { Cuts } from '../network/partition.ts';
-import type { FaultReport, TargetSelector } from './fault.ts';
+import type { BrokenConnection, FaultReport, Shutdown, TargetSelector } from './fault.ts';
 import type { FaultKeys, FieldsOf } from './fault-keys.ts';
 import type { FaultWorld } from './fault-world.ts';
 import type { NodeHolds } from './holds.ts';
@@ -19,6 +19,20 @@ export interface FaultContext {
   readonly effect: EffectCounter;
   /** The fault's private random stream. */
   readonly stream: RandomStream;
+  /** Further entries for the fault's report. */
+  readonly details: { shutdowns?: Shutdown[]; connections?: BrokenConnection[] };
+  /** The request that started the fault, if it has a request trigger. */
+  readonly request: TriggeringRequest | null;
+  /** Reports that the fault has nothing left to do. It then ends, unless it has an end of its own. */
+  readonly complete: () => void;
+}
+
+/** @internal */
+export interface TriggeringRequest {
+  readonly connection: number;
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly text: string;
 }
 
 /** Undoes a fault. */
@@ -36,6 +50,8 @@ export interface ActiveFault extends FaultUndo {
   readonly targets: readonly NodeId[];
   /** The directed links that the fault affects, if any. */
   readonly links?: Cuts;
+  /** Called at the scheduled end, to let work in progress finish. The heal does not wait. */
+  readonly delayEnd?: (end: () => void) => void;
 }
 
 /**
@@ -49,7 +65,7 @@ export interface NemesisEntry<Fields> {
 }
 
 /** The targets and effects of a started fault. */
-type FaultOutcome = Pick<FaultReport, 'targets' | 'effect' | 'words'>;
+type FaultOutcome = Pick<FaultReport, 'targets' | 'effect' | 'words' | 'shutdowns'>;
 
 /**
  * Defines one kind of fault. The keys in scenario files and `schedule.json`, their validation, the
@@ -67,6 +83,8 @@ export interface FaultDefinition<Keys extends FaultKeys = FaultKeys, Word extend
   readonly leastServers?: number;
   /** The fault takes effect when it starts, so a duration of zero is allowed. */
   readonly atOnce?: boolean;
+  /** Without `for` or `until`, the fault ends as soon as it has done its work. */
+  readonly endsItself?: true;
   /** The fault only changes the timing of something that would have happened anyway. */
   readonly harmless?: true;
   /** The fault stops its targets, so messages sent to them are lost. */

@@ -13,7 +13,7 @@ import {
   type Moment,
 } from './fault.ts';
 import type { EffectCounter } from '../network/link.ts';
-import type { ActiveFault } from './fault-definition.ts';
+import type { ActiveFault, FaultContext, TriggeringRequest } from './fault-definition.ts';
 import { getFaultDefinition } from './fault-kinds.ts';
 import type { FaultWorld } from './fault-world.ts';
 import { NodeHolds } from './holds.ts';
@@ -22,6 +22,7 @@ import type { TriggerHub } from './trigger-hub.ts';
 interface RunningFault {
   readonly fault: Fault;
   readonly effect: EffectCounter;
+  readonly details: FaultContext['details'];
   state: FaultReport['state'];
   startUs: number | null;
   startEvent: number | null;
@@ -71,21 +72,23 @@ export class FaultEngine {
 
   #schedule(faults: readonly RunningFault[]): void {
     for (const running of faults)
-      this.at(running.fault.start, `fault ${running.fault.id}`, () => {
-        this.#begin(running);
+      this.at(running.fault.start, `fault ${running.fault.id}`, (request) => {
+        this.#begin(running, request);
       });
   }
 
   /** Runs `action` as a separate event, at a given time or after a trigger. */
-  at(moment: Moment, label: string, action: () => void): void {
+  at(moment: Moment, label: string, action: (request?: TriggeringRequest) => void): void {
     const { simulation } = this.#world;
     if ('atUs' in moment) {
       simulation.control(simulation.originUs + moment.atUs, label, action);
       return;
     }
-    this.#hub.wait(moment.when, () => {
+    this.#hub.wait(moment.when, (request?: TriggeringRequest) => {
       // The event that fired the trigger has not finished yet, so the action gets its own event.
-      simulation.control(simulation.nowUs + moment.delayUs, label, action);
+      simulation.control(simulation.nowUs + moment.delayUs, label, () => {
+ action(request);
+});
     });
   }
 
@@ -114,7 +117,7 @@ export class FaultEngine {
   }
 
   reports(): FaultReport[] {
-    return this.#faults.map(({ fault, effect, state, startUs, startEvent, endUs, begun }) => ({
+    return this.#faults.map(({ fault, effect, details, state, startUs, startEvent, endUs, begun }) => ({
       id: fault.id,
       kind: fault.action.kind,
       state,
@@ -125,30 +128,45 @@ export class FaultEngine {
       effect: effect.count,
       ...this.#listReceivers(fault, begun),
       ...(effect.words === undefined ? {} : { words: effect.words }),
+      ...structuredClone(details),
     }));
   }
 
   #listReceivers({ action }: Fault, begun: ActiveFault | null): Pick<FaultReport, 'receivers'> {
     if (begun?.links === undefined || !('to' in action)) return {};
+    if (getFaultDefinition(action.kind).on === 'sockets') return {};
     if (typeof action.to === 'string' || !isDynamicSelector(action.to)) return {};
     const nodes = new Set(begun.links.map(([, to]) => to));
     return { receivers: [...nodes].map((node) => this.#world.simulation.nameOf(node)) };
   }
 
-  #begin(running: RunningFault): void {
+  #begin(running: RunningFault, request?: TriggeringRequest): void {
     if (this.healed || running.state !== 'waiting') return;
-    this.#start(running);
+    this.#start(running, request);
     const { fault } = running;
     if (fault.end === null) return;
     const { elapsedUs } = this.#world.simulation;
     const end: Moment =
       'forUs' in fault.end ? { atUs: elapsedUs + fault.end.forUs } : fault.end.until;
     this.at(end, `end of fault ${fault.id}`, () => {
+      const delayEnd = running.begun?.delayEnd;
+      const endNow = (): void => {
+        if (!this.healed) this.#end(running);
+      };
+      if (delayEnd === undefined || this.healed) endNow();
+      else delayEnd(endNow);
+    });
+  }
+
+  #complete(running: RunningFault): void {
+    const { id, end } = running.fault;
+    if (end !== null) return;
+    this.at({ atUs: this.#world.simulation.elapsedUs }, `end of fault ${id}`, () => {
       if (!this.healed) this.#end(running);
     });
   }
 
-  #start(running: RunningFault): void {
+  #start(running: RunningFault, request?: TriggeringRequest): void {
     const { simulation } = this.#world;
     const { fault, effect } = running;
     running.state = 'active';
@@ -162,6 +180,11 @@ export class FaultEngine {
       holds: this.#holds,
       effect,
       stream: simulation.streams.get(`faults/${fault.id}/target`),
+      details: running.details,
+      request: request ?? null,
+      complete: () => {
+ this.#complete(running);
+ },
     });
     const { targets, links } = running.begun;
     row.resolve(
@@ -196,6 +219,7 @@ function createPendingFault(fault: Fault): RunningFault {
   return {
     fault,
     effect: { count: 0 },
+    details: {},
     state: 'waiting',
     startUs: null,
     startEvent: null,

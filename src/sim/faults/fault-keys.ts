@@ -14,6 +14,10 @@ export interface KeyValues {
   /** Undirected pairs of nodes. */
   readonly links: readonly (readonly [string, string])[];
   readonly duration: number;
+  /** A duration above zero. */
+  readonly period: number;
+  /** A duration above zero, under a key that other kinds use for a latency. */
+  readonly delay: number;
   /** A duration that may be negative. */
   readonly change: number;
   /** A virtual time before the start of the fault. */
@@ -30,6 +34,8 @@ export interface KeyValues {
   /** A multiplier of at least 2. */
   readonly factor: number;
   readonly text: string;
+  readonly connections: 'any' | 'busy' | 'idle' | 'all';
+  readonly 'in flight': 'delivered' | 'lost';
 }
 
 /** A parameter of a fault kind. */
@@ -42,8 +48,14 @@ export interface FaultKey<
   readonly field: Field;
   /** The description for the editor schema. */
   readonly says: string;
-  /** The default value. A key without a default is required. */
+  /** The default value. A key without a default is required, unless it is omittable. */
   readonly fallback?: KeyValues[Type];
+  /** The action has no such field unless the key is given. */
+  readonly isOmittable?: boolean;
+}
+
+interface Omittable {
+  readonly isOmittable: true;
 }
 
 /** The parameters of a fault kind, indexed by their names in a scenario file. */
@@ -51,7 +63,9 @@ export type FaultKeys = Readonly<Record<string, FaultKey>>;
 
 /** The action fields that correspond to these keys. */
 export type FieldsOf<Keys extends FaultKeys> = {
-  readonly [Key in keyof Keys as Keys[Key]['field']]: KeyValues[Keys[Key]['type']];
+  readonly [Key in keyof Keys as Keys[Key] extends Omittable ? never : Keys[Key]['field']]: KeyValues[Keys[Key]['type']];
+} & {
+  readonly [Key in keyof Keys as Keys[Key] extends Omittable ? Keys[Key]['field'] : never]?: KeyValues[Keys[Key]['type']];
 };
 
 /** Declares a required key. */
@@ -61,6 +75,15 @@ export function requiredKey<Type extends keyof KeyValues, Field extends string>(
   description: string,
 ): FaultKey<Type, Field> {
   return { type, field, says: description };
+}
+
+/** Declares a key whose absence has a meaning of its own. */
+export function omittableKey<Type extends keyof KeyValues, Field extends string>(
+  type: Type,
+  field: Field,
+  description: string,
+): FaultKey<Type, Field> & Omittable {
+  return { type, field, says: description, isOmittable: true };
 }
 
 /** Declares a key with a default value. */

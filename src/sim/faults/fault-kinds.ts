@@ -1,6 +1,7 @@
 import type { FaultDefinition } from './fault-definition.ts';
 import type { FieldsOf } from './fault-keys.ts';
 import { CLOCKS } from './kinds/clocks.ts';
+import { CONNECTIONS } from './kinds/connections.ts';
 import { DISKS } from './kinds/disks.ts';
 import { MESSAGES } from './kinds/messages.ts';
 import { PARTITIONS } from './kinds/partitions.ts';
@@ -18,6 +19,7 @@ export const FAULT_KINDS = {
   ...DISKS,
   ...CLOCKS,
   ...SOCKETS,
+  ...CONNECTIONS,
 };
 
 type Kinds = typeof FAULT_KINDS;

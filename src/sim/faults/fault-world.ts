@@ -24,6 +24,8 @@ export interface FaultWorld {
   roleOf(node: NodeId): string;
   /** Breaks ties between servers that claim the same role: the highest rank is selected. */
   rankOf(node: NodeId): number;
+  /** Returns a function that polls the `ready` check of the node's process, if it has one. */
+  createReadyCheck?(node: NodeId): (() => boolean) | undefined;
 }
 
 /** Like {@link resolveTarget}, but `servers` selects all {@link FaultWorld.linked} nodes. */

@@ -130,6 +130,32 @@ export interface FaultReport {
   readonly receivers?: readonly string[];
   /** Details of the effect, such as the file operations between which the process was killed. */
   readonly words?: string;
+  /** The processes that received SIGTERM, in order. */
+  readonly shutdowns?: readonly Shutdown[];
+  /** The TCP connections that the fault broke, in order. */
+  readonly connections?: readonly BrokenConnection[];
+}
+
+/** What became of a process that received SIGTERM. */
+export interface Shutdown {
+  readonly node: string;
+  readonly signalUs: number;
+  /** Null while the process is still running. */
+  readonly endUs: number | null;
+  /**
+   * `exited`: by itself or through the signal. `killed`: by SIGKILL after the grace period.
+   * `interrupted`: earlier, by another fault or by the end of the fault phase.
+   */
+  readonly outcome: 'exited' | 'killed' | 'interrupted' | null;
+}
+
+/** A TCP connection that a fault broke. */
+export interface BrokenConnection {
+  readonly connection: number;
+  /** The node that opened the connection. */
+  readonly from: string;
+  readonly to: string;
+  readonly atUs: number;
 }
 
 /** Returns whether the nodes that a selector matches are only known when the fault starts. */

@@ -23,11 +23,10 @@ export function applyToTargets(
   begin: (hit: TargetNode) => () => void,
 ): ActiveFault {
   const targets = resolveTarget(context.world, target, context.stream);
-  const { world, holds, effect, stream } = context;
-  const { hosts } = world.simulation;
+  const { hosts } = context.world.simulation;
   const undo = new Map(
     targets.map(
-      (node) => [node, begin({ world, holds, effect, stream, node, host: hosts[node]! })] as const,
+      (node) => [node, begin({ ...context, node, host: hosts[node]! })] as const,
     ),
   );
   const endOn = (node: NodeId): void => {

@@ -68,6 +68,8 @@ export class FileSystem {
   usedBytes = 0;
   /** Whether any directory entry has been created. Until then, only the project's files exist. */
   hasCreatedEntries = false;
+  /** Called when an operation needs more space. If it returns true, that fails with ENOSPC. */
+  isFull: () => boolean = () => false;
   /** Restores the mounts after the tree has been replaced. */
   onNewTree: (() => void) | null = null;
   /** The project path behind each bind mount that may contain modules, by mount point. */
@@ -183,6 +185,8 @@ export class FileSystem {
     if (!flags.writes || inode.kind !== 'file') throw new FileError('EBADF');
     this.#acquire(open.location, inode);
     const from = flags.appends ? inode.bytes.size : (position ?? open.position);
+    if (bytes.length > 0 && from + bytes.length > inode.bytes.size && this.isFull())
+      throw new FileError('ENOSPC');
     this.#allocate(from + bytes.length - inode.bytes.size);
     inode.bytes.write(bytes, from, this.#ageUs());
     if (position === null || flags.appends) open.position = from + bytes.length;
@@ -230,6 +234,7 @@ export class FileSystem {
   makeFolder(path: string, mode: number): void {
     const location = this.find(path, 'name');
     if (location.inode !== undefined) throw new FileError('EEXIST');
+    if (this.isFull()) throw new FileError('ENOSPC');
     const folder = new FolderInode(this.nextInode(), mode, this.#nowUs(), location.folder);
     this.#link(location, folder);
   }

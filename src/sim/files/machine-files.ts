@@ -48,6 +48,7 @@ export class MachineFiles {
     const wallUs = (): number =>
       (EPOCH_MS + Math.floor(host.clock.wallUs(trueUs()) / 1_000)) * 1_000;
     this.system = new FileSystem(options, { wallUs, trueUs });
+    this.system.isFull = () => world.disks.isFull(host.id);
     world.disks.mount(host.id, {
       losePower: (survival) => this.system.losePower(survival),
       wipe: () => {

@@ -36,6 +36,8 @@ export interface DiskFault {
   failSyncPpm: number;
   /** Whether syncs are blocked until the fault ends. */
   stalled: boolean;
+  /** Whether the volume has no free space. */
+  isFull?: boolean;
   readonly effect: { count: number };
 }
 
@@ -253,6 +255,13 @@ export class DiskArray implements DiskProvider {
   syncVolumeNow(node: NodeId): { readonly fails: boolean; readonly latencyUs: number } {
     const unit = this.#unit(node);
     return { fails: this.#drawFailure(unit), latencyUs: this.#drawLatencyUs(unit) };
+  }
+
+  /** Whether a write that needs space fails now. Each call counts as an effect of those faults. */
+  isFull(node: NodeId): boolean {
+    const full = this.#unit(node).faults.filter(({ isFull }) => isFull === true);
+    for (const { effect } of full) effect.count += 1;
+    return full.length > 0;
   }
 
   /** Whether the disk has a pending sync. */

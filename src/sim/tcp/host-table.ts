@@ -24,6 +24,8 @@ export class HostTable {
   entries: HostEntries = { names: new Map(), loopbackNames: new Set(), published: new Map() };
   /** The nodes of the test clients. */
   readonly clients: Set<NodeId> = new Set();
+  /** The replicas that are being replaced. A node is listed once for each fault that stops it. */
+  readonly outOfService: NodeId[] = [];
   readonly #simulation: Simulation;
 
   constructor(simulation: Simulation) {
@@ -64,10 +66,16 @@ export class HostTable {
    */
   resolve(hostname: string, caller: NodeHost): NodeHost[] {
     const nodes = this.findNodes(hostname);
-    const running = nodes.filter(({ status }) => status !== 'down');
+    const running = this.preferInService(nodes.filter(({ status }) => status !== 'down'));
     const answer = running.length > 0 ? running : nodes;
     if (answer.length <= 1) return answer;
     return this.#simulation.streams.get(`dns/${caller.name}`).shuffle(answer);
+  }
+
+  /** Leaves out the replicas that are being replaced, unless no other remains. */
+  preferInService(nodes: NodeHost[]): NodeHost[] {
+    const inService = nodes.filter(({ id }) => !this.outOfService.includes(id));
+    return inService.length > 0 ? inService : nodes;
   }
 
   /** Returns where a connection to this port on `localhost` goes, or null if it stays local. */

@@ -26,6 +26,18 @@ export interface SegmentNumbers {
   readonly windowBytes: number;
 }
 
+export const NO_NUMBERS: SegmentNumbers = { sequence: 0, acknowledged: 0, windowBytes: 0 };
+
+export function reverseRoute(route: Route): Route {
+  return {
+    connection: route.connection,
+    fromClient: !route.fromClient,
+    fromPort: route.toPort,
+    toPort: route.fromPort,
+    serverAddress: route.serverAddress,
+  };
+}
+
 const NO_BYTES = new Uint8Array(0);
 
 /** A TCP segment. It travels over links like any other message, so faults can target its type. */

@@ -5,11 +5,12 @@
 // segments.
 
 import type { NodeId } from '../engine/env.ts';
-import { DELIVER, SOCKET, TCP_TIMER } from '../engine/event-kind.ts';
+import { DELIVER, DROP, DROP_REASONS, SOCKET, TCP_TIMER } from '../engine/event-kind.ts';
 import type { NodeHost } from '../engine/node-host.ts';
 import { KernelNotifier, type KernelNotification } from '../engine/kernel-notification.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import { HostTable } from './host-table.ts';
+import { Middlebox } from './middlebox.ts';
 import { Segment } from './segment.ts';
 import type { TcpEnd } from './tcp-end.ts';
 import { TcpMachine } from './tcp-machine.ts';
@@ -21,6 +22,9 @@ export type TcpDependencies = Pick<
   | 'simulation'
   | 'options'
   | 'hostTable'
+  | 'middlebox'
+  | 'writeDelays'
+  | 'machineOf'
   | 'addressOf'
   | 'nodeAt'
   | 'findClientEnd'
@@ -28,6 +32,9 @@ export type TcpDependencies = Pick<
   | 'notify'
   | 'setTimer'
 >;
+
+/** Returns how long a fault holds back the data that is written to a socket now. */
+export type WriteDelay = (end: TcpEnd) => number;
 
 /**
  * TCP between the nodes of a simulation. Segments are ordinary network messages, so all link faults
@@ -37,6 +44,8 @@ export class SimulatedTcp {
   readonly simulation: Simulation;
   readonly options: TcpOptions;
   readonly hostTable: HostTable;
+  readonly middlebox: Middlebox = new Middlebox((node) => this.machineOf(node));
+  readonly writeDelays: Set<WriteDelay> = new Set();
   readonly #notifier: KernelNotifier;
   readonly #machines: readonly TcpMachine[];
   #connections = 0;
@@ -73,6 +82,15 @@ export class SimulatedTcp {
    */
   findClientEnd({ peer, route }: TcpEnd): TcpEnd | null {
     return this.machineOf(peer).findClientEnd(route);
+  }
+
+  /** Delays writes until the returned function is called. The last such call sends those that wait. */
+  delayWrites(delay: WriteDelay): () => void {
+    this.writeDelays.add(delay);
+    return () => {
+      this.writeDelays.delete(delay);
+      if (this.writeDelays.size === 0) for (const machine of this.#machines) machine.sendDelayed();
+    };
   }
 
   nextConnection(): number {
@@ -117,6 +135,10 @@ export class SimulatedTcp {
   #receive(node: NodeId, from: NodeId, digest: number, segment: Segment): boolean {
     const machine = this.machineOf(node);
     if (!machine.isOn) return false;
+    if (!this.middlebox.admit(segment, from, node)) {
+      this.simulation.record(DROP, from, node, DROP_REASONS.indexOf('rule'), digest, segment);
+      return true;
+    }
     this.simulation.record(DELIVER, node, from, 0, digest, segment);
     this.simulation.observer?.onDeliver?.(from, node, segment);
     machine.receive(from, segment);

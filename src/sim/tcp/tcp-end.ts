@@ -2,6 +2,7 @@ import type { CallLog } from '../calls/call-log.ts';
 import { CHECK_INVARIANTS, invariant } from '../engine/invariant.ts';
 import type { KernelNotification } from '../engine/kernel-notification.ts';
 import { ByteQueue } from './byte-queue.ts';
+import { DelayedWrites } from './delayed-writes.ts';
 import { RetransmissionTimeout } from './retransmission-timeout.ts';
 import { Segment, type Route, type SegmentType } from './segment.ts';
 import type { TcpMachine } from './tcp-machine.ts';
@@ -63,6 +64,8 @@ export class TcpEnd implements KernelNotification {
    * sent data.
    */
   pendingRequest: PendingRequest | null = null;
+  /** The time at which this end last sent or received a segment. */
+  lastSegmentUs = 0;
   readonly #machine: TcpMachine;
   readonly #timeout: RetransmissionTimeout;
   #state: 'asking' | 'asked' | 'open' | 'over' = 'asking';
@@ -79,6 +82,7 @@ export class TcpEnd implements KernelNotification {
   #windowEnd = 0;
   /** The source line that wrote the bytes from each stream offset on. */
   readonly #lines: { readonly from: number; readonly line: string }[] = [];
+  readonly #delayed = new DelayedWrites();
   #isShut = false;
   #finSent = false;
   #wantsWritable = false;
@@ -127,6 +131,19 @@ export class TcpEnd implements KernelNotification {
     return this.host.simulation.callLog;
   }
 
+  get isConnecting(): boolean {
+    return this.#state === 'asking' || this.#state === 'asked';
+  }
+
+  get isOpen(): boolean {
+    return this.#state === 'open';
+  }
+
+  /** The stream offset up to which the peer's data has arrived. */
+  get receivedOffset(): number {
+    return this.#expected;
+  }
+
   // System calls.
 
   connect(): void {
@@ -149,6 +166,8 @@ export class TcpEnd implements KernelNotification {
     // Copy the bytes, because the process may reuse its buffer.
     const written = bytes.slice(0, taken);
     if (line !== null) this.#recordLine(line);
+    const delayUs = taken > 0 ? this.#machine.drawWriteDelayUs(this) : 0;
+    if (delayUs > 0) this.#delayed.add(this.#written, this.#machine.nowUs + delayUs);
     this.#unacknowledged.push(written);
     if (taken > 0) this.observer?.sent(written);
     if (taken > 0 && this.pendingRequest === null) {
@@ -206,6 +225,7 @@ export class TcpEnd implements KernelNotification {
     this.#callLog?.onEnded(this.route, 'reset', true);
     this.owner = null;
     if (this.#state === 'over') return;
+    this.sendDelayed();
     this.#send('tcp-rst');
     this.#end();
   }
@@ -219,6 +239,31 @@ export class TcpEnd implements KernelNotification {
     this.#end();
   }
 
+  // Faults.
+
+  /** Ends the connection as if a reset had arrived. The peer is not told. */
+  abort(): void {
+    this.#fail(this.#getResetError());
+  }
+
+  /** Sends the writes that a fault holds back. */
+  sendDelayed(): void {
+    if (this.#delayed.nextUs === Infinity) return;
+    this.#delayed.release(Infinity);
+    this.#transmit();
+  }
+
+  /** Forgets the data from this stream offset on, as if the process had never written it. */
+  truncate(offset: number): void {
+    if (this.#state !== 'open' || offset > this.#written) return;
+    const kept = this.#unacknowledged.copy(0, offset - this.#oldest);
+    this.#unacknowledged.drop(Infinity);
+    this.#unacknowledged.push(kept);
+    this.#delayed.release(Infinity);
+    this.bytesWritten = this.#next = offset;
+    this.#finSent = false;
+  }
+
   // Incoming segments.
 
   accept(): void {
@@ -226,7 +271,7 @@ export class TcpEnd implements KernelNotification {
   }
 
   receive(segment: Segment): void {
-    this.#lastReceivedUs = this.#machine.nowUs;
+    this.#lastReceivedUs = this.lastSegmentUs = this.#machine.nowUs;
     this.#probes = 0;
     if (segment.type === 'tcp-rst') {
       this.#fail(this.#getResetError());
@@ -356,8 +401,9 @@ export class TcpEnd implements KernelNotification {
 
   #transmit(): void {
     if (this.#state !== 'open') return;
-    while (!this.#finSent && this.#next < Math.min(this.#written, this.#windowEnd)) {
-      const length = this.#pickSegmentSize(Math.min(this.#written, this.#windowEnd) - this.#next);
+    const released = Math.min(this.#written, this.#delayed.offset);
+    while (!this.#finSent && this.#next < Math.min(released, this.#windowEnd)) {
+      const length = this.#pickSegmentSize(Math.min(released, this.#windowEnd) - this.#next);
       if (this.#rttSampleOffset < 0) {
         this.#rttSampleOffset = this.#next;
         this.#rttSampleStartUs = this.#machine.nowUs;
@@ -370,7 +416,7 @@ export class TcpEnd implements KernelNotification {
       this.#send('tcp-fin', this.#next);
       this.#next += 1;
     }
-    const waits = this.#next > this.#oldest || this.#unacknowledged.length > 0;
+    const waits = this.#next > this.#oldest || released > this.#oldest;
     if (!waits) this.#retryAtUs = Infinity;
     else if (this.#retryAtUs === Infinity) this.#retryAtUs = this.#machine.nowUs + this.#timeout.us;
     this.#setTimer();
@@ -409,6 +455,7 @@ export class TcpEnd implements KernelNotification {
   #send(type: SegmentType, sequence: number = this.#next, bytes?: Uint8Array): void {
     const windowBytes = Math.max(0, this.#machine.options.receiveBufferBytes - this.#unread.length);
     this.#advertisedWindowEnd = this.#expected + windowBytes;
+    this.lastSegmentUs = this.#machine.nowUs;
     const numbers = { sequence, acknowledged: this.#expected, windowBytes };
     const line = this.#lines.findLast(({ from }) => from <= sequence)?.line;
     this.#machine.send(this.peer, new Segment(type, this.route, numbers, bytes, line));
@@ -418,7 +465,7 @@ export class TcpEnd implements KernelNotification {
 
   #setTimer(): void {
     const aliveAtUs = this.#state === 'open' ? this.#probeAtUs() : Infinity;
-    const atUs = Math.min(this.#retryAtUs, aliveAtUs);
+    const atUs = Math.min(this.#retryAtUs, aliveAtUs, this.#delayed.nextUs);
     // An earlier pending event reschedules itself when it finds that it is too early.
     if (atUs >= this.#timerAtUs) return;
     this.#timerAtUs = atUs;
@@ -435,19 +482,22 @@ export class TcpEnd implements KernelNotification {
     );
   }
 
-  /** Handles a timer event, and returns whether a retransmission or probe is due. */
+  /** Handles a timer event, and returns whether a retransmission, a probe or a delayed write is due. */
   isTimeUp(atUs: number): boolean {
     if (atUs !== this.#timerAtUs || this.#state === 'over') return false;
     this.#timerAtUs = Infinity;
     const { nowUs } = this.#machine;
-    if (this.#retryAtUs <= nowUs || (this.#state === 'open' && this.#probeAtUs() <= nowUs))
+    if (Math.min(this.#retryAtUs, this.#delayed.nextUs) <= nowUs || (this.#state === 'open' && this.#probeAtUs() <= nowUs))
       return true;
     this.#setTimer();
     return false;
   }
 
   onTimer(): void {
-    if (this.#retryAtUs <= this.#machine.nowUs) this.#retry();
+    if (this.#delayed.nextUs <= this.#machine.nowUs) {
+ this.#delayed.release(this.#machine.nowUs);
+ this.#transmit();
+ } else if (this.#retryAtUs <= this.#machine.nowUs) this.#retry();
     else if (this.#probes === this.#keepAlive?.probes) this.#fail('ETIMEDOUT');
     else {
       this.#probes += 1;

@@ -6,7 +6,7 @@ import type { RandomStream } from '../engine/random.ts';
 import type { EffectCounter } from '../network/link.ts';
 import { TcpEnd, type ConnectionObserver, type SocketOwner } from './tcp-end.ts';
 import { ANY_ADDRESS, isLoopback, LOOPBACK, LOOPBACK_6 } from './addresses.ts';
-import { Segment, type Route, type SegmentNumbers } from './segment.ts';
+import { NO_NUMBERS, reverseRoute, Segment, type Route } from './segment.ts';
 import type { TcpDependencies } from './simulated-tcp.ts';
 import { TcpListener, type ListenOptions } from './tcp-listener.ts';
 import type { TcpOptions } from './tcp-options.ts';
@@ -49,6 +49,8 @@ export class TcpMachine implements SocketFaults {
    * before its first.
    */
   #offSince = 0;
+  /** The segments that left at the latest instant at which any did. */
+  #lastSent = { atUs: -1, segments: [] as Segment[] };
 
   constructor(dependencies: TcpDependencies, host: NodeHost) {
     this.#dependencies = dependencies;
@@ -60,6 +62,10 @@ export class TcpMachine implements SocketFaults {
 
   get nowUs(): number {
     return this.host.nowUs;
+  }
+
+  get network(): TcpDependencies {
+    return this.#dependencies;
   }
 
   get address(): string {
@@ -83,8 +89,12 @@ export class TcpMachine implements SocketFaults {
     );
   }
 
-  findClientEnd(route: Route): TcpEnd | null {
-    return this.#ends.get(getRouteKey({ ...route, fromClient: true })) ?? null;
+  findClientEnd({ connection }: Pick<Route, 'connection'>): TcpEnd | null {
+    return this.#ends.get(getRouteKey({ connection, fromClient: true })) ?? null;
+  }
+
+  findServerEnd({ connection }: Pick<Route, 'connection'>): TcpEnd | null {
+    return this.#ends.get(getRouteKey({ connection, fromClient: false })) ?? null;
   }
 
   /** Whether this machine's process holds the server end of a client's connection. */
@@ -257,8 +267,18 @@ export class TcpMachine implements SocketFaults {
   send(to: NodeId, segment: Segment): void {
     this.host.whenThere(() => {
       this.host.simulation.callLog?.onSegment(this.host.id, to, segment);
-      this.#dependencies.simulation.transport.send(this.host.id, to, segment, 0);
+      const { simulation } = this.#dependencies;
+      if (this.#lastSent.atUs !== simulation.nowUs)
+        this.#lastSent = { atUs: simulation.nowUs, segments: [] };
+      this.#lastSent.segments.push(segment);
+      simulation.transport.send(this.host.id, to, segment, 0);
     });
+  }
+
+  drawWriteDelayUs(end: TcpEnd): number {
+    let delayUs = 0;
+    for (const delay of this.#dependencies.writeDelays) delayUs += delay(end);
+    return delayUs;
   }
 
   notify(notification: KernelNotification, atUs?: number): void {
@@ -311,6 +331,31 @@ export class TcpMachine implements SocketFaults {
       else end.close();
   }
 
+  sendDelayed(): void {
+    for (const end of [...this.#ends.values()]) end.sendDelayed();
+  }
+
+  /**
+   * Takes back what left at this instant on a connection, and everything that left after it.
+   * Returns false if nothing did.
+   */
+  unsend(connection: number): boolean {
+    const { atUs, segments } = this.#lastSent;
+    const sent = atUs === this.nowUs ? segments.filter(({ type }) => type !== 'tcp-ack') : [];
+    const first = sent.findIndex((segment) => segment.connection === connection);
+    if (first < 0) return false;
+    for (const segment of sent.slice(first)) {
+      this.#dependencies.middlebox.lose(segment);
+      const end = this.#ends.get(getRouteKey(segment));
+      if (end === undefined) continue;
+      const peer = this.#dependencies.machineOf(end.peer);
+      const peerEnd = peer.#ends.get(getRouteKey(reverseRoute(segment)));
+      // A retransmission may repeat data that has arrived.
+      end.truncate(Math.max(segment.sequence, peerEnd?.receivedOffset ?? Infinity));
+    }
+    return true;
+  }
+
   resetConnections(): number {
     const ends = [...this.#ends.values()];
     for (const end of ends) {
@@ -343,19 +388,7 @@ export class TcpMachine implements SocketFaults {
   }
 }
 
-const NO_NUMBERS: SegmentNumbers = { sequence: 0, acknowledged: 0, windowBytes: 0 };
-
 /** The key includes the side, because one machine may hold both ends of a connection. */
-function getRouteKey({ connection, fromClient }: Route): string {
+function getRouteKey({ connection, fromClient }: Pick<Route, 'connection' | 'fromClient'>): string {
   return `${fromClient ? 'client' : 'server'} ${connection}`;
-}
-
-function reverseRoute(segment: Route): Route {
-  return {
-    connection: segment.connection,
-    fromClient: !segment.fromClient,
-    fromPort: segment.toPort,
-    toPort: segment.fromPort,
-    serverAddress: segment.serverAddress,
-  };
 }

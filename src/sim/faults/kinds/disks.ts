@@ -107,6 +107,16 @@ export const DISKS = {
     describePast: ({ target }) => `injected disk errors on ${target}`,
     effectUnit: () => ['fsync', 'failed'],
   }),
+  'full-disk': defineFault({
+    says: 'a service gets ENOSPC when it makes a file longer or creates a directory; it can still overwrite, truncate, rename and delete',
+    on: 'disk',
+    keys: { target: requiredKey('target', 'target', 'the services whose disks are full') },
+    begin: ({ target }, context) =>
+      applyToTargets(target, context, (hit) => addDiskFault(hit, { isFull: true })),
+    words: ({ target }) => `fill the disk of ${target}`,
+    describePast: ({ target }) => `filled the disk of ${target}`,
+    effectUnit: () => ['write', 'failed'],
+  }),
 };
 
 function addDiskFault(

@@ -1,9 +1,12 @@
 // Overview: The kinds of faults, grouped by the resource that they affect. Each definition holds
 // its keys, its description and its effect, from which the schema and reports are derived.
 
+import { findTcp, quoteRequest } from '../connection-faults.ts';
 import { defineFault, LEADER, RANDOM_SERVER, RANDOM_CLIENT } from '../fault-definition.ts';
-import { requiredKey, optionalKey } from '../fault-keys.ts';
-import { NO_OP, applyToTargets, takeDown, takeDownAtChange } from '../node-faults.ts';
+import { omittableKey, requiredKey, optionalKey } from '../fault-keys.ts';
+import { resolveTarget } from '../fault-world.ts';
+import { NO_OP, applyToTargets, takeDown, takeDownAtChange, type TargetNode } from '../node-faults.ts';
+import { describeShutdowns, stopInTurn, stopTogether } from '../shutdown.ts';
 
 const TARGET = requiredKey('target', 'target', 'the nodes whose processes are affected');
 
@@ -17,23 +20,30 @@ const NTH_CHANGE = optionalKey(
   1,
 );
 
+const IN_FLIGHT = omittableKey(
+  'in flight',
+  'inFlight',
+  '`lost`: the process dies just before it sends the request or response in `when`; default: `delivered`',
+);
+
 export const PROCESSES = {
   kill: defineFault({
     says: 'the process is killed (SIGKILL) and restarts when the fault ends',
     on: 'process',
-    keys: { target: TARGET },
+    keys: { target: TARGET, inFlight: IN_FLIGHT },
     atOnce: true,
     takesDown: true,
     seenInLane: true,
-    begin: ({ target }, context) =>
+    begin: ({ target, inFlight }, context) =>
       applyToTargets(target, context, (hit) =>
         takeDown(hit, () => {
+          if (inFlight === 'lost') unsend(hit);
           hit.host.crash('process-kill');
         }),
       ),
-    words: ({ target }) => `kill ${target}`,
-    describePast: ({ target }, _action, { effect }) =>
-      effect > 0 ? `killed ${target}` : describeHeldDown(target),
+    words: ({ target, inFlight }) => `kill ${target}${describeInFlight(inFlight)}`,
+    describePast: ({ target }, _action, { effect, words }) =>
+      effect > 0 ? `killed ${target}${words === undefined ? '' : ` ${words}`}` : describeHeldDown(target),
     holdsTargets: true,
     nemesisEntries: {
       'kill-leader': {
@@ -54,25 +64,22 @@ export const PROCESSES = {
   stop: defineFault({
     says: 'a graceful shutdown (SIGTERM); when the fault ends, the process is killed if it is still running, and restarts',
     on: 'process',
-    keys: { target: TARGET },
+    keys: {
+      target: TARGET,
+      grace: omittableKey(
+        'period',
+        'graceUs',
+        'the time from SIGTERM to SIGKILL; the restart waits for it, and the name of the service leads to other replicas until this one is ready',
+      ),
+    },
     takesDown: true,
     seenInLane: true,
-    begin: ({ target }, context) =>
-      applyToTargets(target, context, (hit) =>
-        takeDown(
-          hit,
-          () => {
-            hit.host.askToStop();
-          },
-          // Like systemd, kill a process that has not exited by the deadline.
-          () => {
-            hit.host.crash('process-kill');
-          },
-        ),
-      ),
-    words: ({ target }) => `send SIGTERM to ${target}`,
-    describePast: ({ target }, _action, { effect }) =>
-      effect > 0 ? `sent SIGTERM to ${target}` : describeHeldDown(target),
+    begin: ({ target, graceUs }, context) =>
+      stopTogether(resolveTarget(context.world, target, context.stream), graceUs, context),
+    words: ({ target, grace }) =>
+      `send SIGTERM to ${target}${grace === '' ? '' : ` (SIGKILL after ${grace})`}`,
+    describePast: ({ target }, _action, { effect, shutdowns }) =>
+      effect > 0 ? `sent SIGTERM to ${target}${describeShutdowns(shutdowns)}` : describeHeldDown(target),
     holdsTargets: true,
     nemesisEntries: {
       'stop-one': {
@@ -81,16 +88,32 @@ export const PROCESSES = {
       },
     },
   }),
+  'rolling-deploy': defineFault({
+    says: 'the targets restart one at a time: no new connections, SIGTERM, SIGKILL after `grace`, and the next one when the new process is ready',
+    on: 'process',
+    keys: {
+      target: requiredKey('target', 'target', 'the replicas, or the name of their service'),
+      grace: requiredKey('period', 'graceUs', 'the time from SIGTERM to SIGKILL'),
+    },
+    endsItself: true,
+    takesDown: true,
+    begin: ({ target, graceUs }, context) =>
+      stopInTurn(resolveTarget(context.world, target, context.stream), graceUs, context),
+    words: ({ target, grace }) => `redeploy ${target} (SIGKILL after ${grace})`,
+    describePast: ({ target }, _action, { shutdowns }) =>
+      `redeployed ${target} with SIGTERM${describeShutdowns(shutdowns)}`,
+  }),
   'power-loss': defineFault({
     says: 'the machine loses power, and writes that were not fsynced may be lost',
     on: 'process',
-    keys: { target: requiredKey('target', 'target', 'the nodes whose machines lose power') },
+    keys: { target: requiredKey('target', 'target', 'the nodes whose machines lose power'), inFlight: IN_FLIGHT },
     atOnce: true,
     takesDown: true,
     seenInLane: true,
-    begin: ({ target }, context) =>
+    begin: ({ target, inFlight }, context) =>
       applyToTargets(target, context, (hit) =>
         takeDown(hit, () => {
+          if (inFlight === 'lost') unsend(hit);
           const wasDown = hit.host.status === 'down';
           const lost = context.world.disks.powerLoss(hit.node);
           // The writes of a killed process were still in the page cache, so losing them is an
@@ -98,9 +121,9 @@ export const PROCESSES = {
           if (wasDown && lost > 0) hit.effect.count += 1;
         }),
       ),
-    words: ({ target }) => `cut power to ${target}`,
-    describePast: ({ target }, _action, { effect }) =>
-      effect > 0 ? `cut power to ${target}` : describeHeldDown(target),
+    words: ({ target, inFlight }) => `cut power to ${target}${describeInFlight(inFlight)}`,
+    describePast: ({ target }, _action, { effect, words }) =>
+      effect > 0 ? `cut power to ${target}${words === undefined ? '' : ` ${words}`}` : describeHeldDown(target),
     holdsTargets: true,
     nemesisEntries: {
       'power-loss-one': {
@@ -226,6 +249,18 @@ export const PROCESSES = {
     describePast: ({ target }) => `ended a sleep or timeout on ${target}`,
   }),
 };
+
+/** Takes back what the process sent at this instant, as if it had died just before. */
+function unsend({ world, node, request, effect }: TargetNode): void {
+  const machine = findTcp(world)?.machineOf(node);
+  if (request === null || machine?.unsend(request.connection) !== true) return;
+  const verb = request.from === node ? 'sent' : 'answered';
+  effect.words = `just before it ${verb} ${quoteRequest(request.text)}`;
+}
+
+function describeInFlight(inFlight: string): string {
+  return inFlight === 'lost' ? ' just before that message leaves' : '';
+}
 
 function describeHeldDown(target: string): string {
   return `kept ${target} from restarting (already down)`;

@@ -1,0 +1,168 @@
+import type { NodeId } from '../engine/env.ts';
+import type { Cuts } from '../network/partition.ts';
+import type { SimulatedTcp } from '../tcp/simulated-tcp.ts';
+import type { TcpEnd } from '../tcp/tcp-end.ts';
+import type { Segment } from '../tcp/segment.ts';
+import type { TargetSelector } from './fault.ts';
+import type { ActiveFault, FaultContext } from './fault-definition.ts';
+import type { KeyValues } from './fault-keys.ts';
+import { resolveTarget, type FaultWorld } from './fault-world.ts';
+import { NO_OP } from './node-faults.ts';
+
+const MAX_REQUEST_LENGTH = 60;
+
+/** Selects connections by the node that opened them and the node that accepted them. */
+export interface ConnectionSelector {
+  readonly from?: TargetSelector;
+  readonly to?: TargetSelector | undefined;
+  readonly which?: KeyValues['connections'];
+}
+
+/** The nodes that a {@link ConnectionSelector} resolved to. */
+export class ConnectionScope {
+  readonly from: readonly NodeId[];
+  readonly to: readonly NodeId[];
+
+  constructor({ from, to }: ConnectionSelector, { world, stream }: FaultContext) {
+    const resolve = (selector: TargetSelector | undefined): readonly NodeId[] =>
+      selector === undefined
+        ? [...world.servers, ...world.clients]
+        : resolveTarget(world, selector, stream);
+    this.from = resolve(from);
+    this.to = resolve(to);
+  }
+
+  /** Connections within a machine cross no network, so they are left alone. */
+  includes(from: NodeId, to: NodeId): boolean {
+    return from !== to && this.from.includes(from) && this.to.includes(to);
+  }
+
+  /** Returns the client's end of each intact connection. */
+  list(tcp: SimulatedTcp): TcpEnd[] {
+    return this.from.flatMap((node) =>
+      tcp
+        .machineOf(node)
+        .outgoingConnections.filter(
+          (end) => end.isOpen && this.includes(node, end.peer) && !tcp.middlebox.isBroken(end),
+        ),
+    );
+  }
+}
+
+/** Returns undefined if the simulation has no services, or none has started yet. */
+export function findTcp({ simulation }: FaultWorld): SimulatedTcp | undefined {
+  return simulation.hosts[0]?.sockets?.network as SimulatedTcp | undefined;
+}
+
+/** Runs `begin` as soon as TCP exists. Returns a function that undoes it, once. */
+export function withTcp(world: FaultWorld, begin: (tcp: SimulatedTcp) => () => void): () => void {
+  const state = { undo: NO_OP, isOver: false };
+  const tryToBegin = (): boolean => {
+    const tcp = findTcp(world);
+    if (tcp !== undefined && !state.isOver) state.undo = begin(tcp);
+    return tcp !== undefined;
+  };
+  // A fault at time 0 may come before the first process, which creates the TCP stacks.
+  if (!tryToBegin()) world.simulation.control(world.simulation.nowUs + 1, 'wait for TCP', tryToBegin);
+  return () => {
+    if (!state.isOver) state.undo();
+    state.isOver = true;
+  };
+}
+
+export function recordConnection({ world, details }: FaultContext, client: TcpEnd): void {
+  const { simulation } = world;
+  (details.connections ??= []).push({
+    connection: client.number,
+    from: client.host.name,
+    to: simulation.nameOf(client.peer),
+    atUs: simulation.elapsedUs,
+  });
+}
+
+/**
+ * Calls `strike` for the selected connections. It returns what is left to do when the fault ends,
+ * or nothing if the fault is complete.
+ */
+export function breakConnections(
+  selector: ConnectionSelector,
+  context: FaultContext,
+  strike: (tcp: SimulatedTcp, client: TcpEnd) => (() => void) | undefined,
+): ActiveFault {
+  const { world, effect, stream, request } = context;
+  const scope = new ConnectionScope(selector, context);
+  const { which = 'any' } = selector;
+  const hit: TcpEnd[] = [];
+  const pending: (() => void)[] = [];
+  const strikeAll = (tcp: SimulatedTcp, clients: readonly TcpEnd[], text: string | null): void => {
+    if (clients.length === 1) effect.words = describeConnection(tcp, clients[0]!, text);
+    for (const client of clients) {
+      hit.push(client);
+      effect.count += 1;
+      recordConnection(context, client);
+      const undo = strike(tcp, client);
+      if (undo !== undefined) pending.push(undo);
+    }
+    if (pending.length === 0) context.complete();
+  };
+  const awaitRequest = (tcp: SimulatedTcp): (() => void) => {
+    const { watchers } = tcp.middlebox;
+    const losesRequest = stream.chance(500_000);
+    const watch = (segment: Segment, client: TcpEnd): void => {
+      if (segment.fromClient !== losesRequest || client.pendingRequest === null) return;
+      if (!scope.includes(client.host.id, client.peer) || tcp.middlebox.isBroken(client)) return;
+      watchers.delete(watch);
+      strikeAll(tcp, [client], null);
+    };
+    watchers.add(watch);
+    return () => watchers.delete(watch);
+  };
+  const stopWaiting = withTcp(world, (tcp) => {
+    if (request !== null && selector.which === undefined) {
+      const isUnrestricted = selector.from === undefined && selector.to === undefined;
+      if (isUnrestricted || scope.includes(request.from, request.to)) {
+        const client = tcp.machineOf(request.from).findClientEnd(request);
+        const isIntact = client !== null && !tcp.middlebox.isBroken(client);
+        strikeAll(tcp, isIntact ? [client] : [], request.text);
+        return NO_OP;
+      }
+    }
+    const found = scope.list(tcp).filter(({ pendingRequest }) => {
+      if (which === 'busy') return pendingRequest !== null;
+      return which !== 'idle' || pendingRequest === null;
+    });
+    if (found.length === 0 && (which === 'any' || which === 'busy')) return awaitRequest(tcp);
+    strikeAll(tcp, which === 'all' || found.length === 0 ? found : [stream.pick(found)], null);
+    return NO_OP;
+  });
+  const end = (): void => {
+    stopWaiting();
+    for (const undo of pending.splice(0)) undo();
+  };
+  return {
+    get targets() {
+      return hit.length === 0 ? scope.from : [...new Set(hit.map(({ host }) => host.id))];
+    },
+    get links(): Cuts {
+      return hit.flatMap(({ host, peer }) => [[host.id, peer] as const, [peer, host.id] as const]);
+    },
+    end,
+    endAmong: end,
+  };
+}
+
+/** `the connection from api to redis:6379 before redis received "SET lock 1"`. */
+function describeConnection(tcp: SimulatedTcp, client: TcpEnd, known: string | null): string {
+  const server = tcp.simulation.nameOf(client.peer);
+  const route = `from ${client.host.name} to ${server}:${client.route.toPort}`;
+  if (client.isConnecting) return `the connection attempt ${route}`;
+  if (client.pendingRequest === null && known === null) return `an idle connection ${route}`;
+  const request = known === null ? 'a request' : quoteRequest(known);
+  const received = tcp.machineOf(client.peer).findServerEnd(client.route)?.receivedOffset;
+  const isDelivered = received === undefined || received >= client.bytesWritten;
+  return `the connection ${route} ${isDelivered ? 'after' : 'before'} ${server} received ${request}`;
+}
+
+export function quoteRequest(text: string): string {
+  return `"${text.length <= MAX_REQUEST_LENGTH ? text : `${text.slice(0, MAX_REQUEST_LENGTH)}...`}"`;
+}

@@ -1,0 +1,217 @@
+import type { WriteDelay } from '../../tcp/simulated-tcp.ts';
+import {
+  breakConnections,
+  ConnectionScope,
+  quoteRequest,
+  recordConnection,
+  withTcp,
+  type ConnectionSelector,
+} from '../connection-faults.ts';
+import { defineFault, type ActiveFault, type FaultContext } from '../fault-definition.ts';
+import { omittableKey, requiredKey } from '../fault-keys.ts';
+import type { FaultReport } from '../fault.ts';
+
+const FROM = omittableKey('target', 'from', 'the nodes that opened the connections; default: any');
+const TO = omittableKey('target', 'to', 'the nodes that accepted the connections; default: any');
+const KEYS = {
+  from: FROM,
+  to: TO,
+  which: omittableKey(
+    'connections',
+    'which',
+    'one random connection (`any`), one that waits for a response (`busy`), one that does not (`idle`), or `all`; default: that of the request in `when`, or else `any`',
+  ),
+};
+
+type RouteText = Readonly<Record<'from' | 'to', string>>;
+
+/** Faults of single TCP connections. `from` is always the side that opened the connection. */
+export const CONNECTIONS = {
+  'reset-connection': defineFault({
+    says: 'one TCP connection is reset (ECONNRESET), and the data in flight is lost; an attempt to connect is refused',
+    on: 'sockets',
+    keys: KEYS,
+    atOnce: true,
+    endsItself: true,
+    begin: (action, context) =>
+      breakConnections(action, context, ({ middlebox }, client) => {
+        middlebox.reset(client);
+        return undefined;
+      }),
+    words: (text, action) => `reset ${describePlan(text, action)}`,
+    describePast: (text, action, outcome) => `reset ${describeHit(text, action, outcome)}`,
+    effectUnit: () => ['connection', 'reset'],
+  }),
+  'close-connection': defineFault({
+    says: 'one TCP connection is closed without an error (FIN), as by a proxy, and the data in flight is lost',
+    on: 'sockets',
+    keys: KEYS,
+    atOnce: true,
+    endsItself: true,
+    begin: (action, context) =>
+      breakConnections(action, context, ({ middlebox }, client) => {
+        middlebox.close(client);
+        return undefined;
+      }),
+    words: (text, action) => `close ${describePlan(text, action)}`,
+    describePast: (text, action, outcome) => `closed ${describeHit(text, action, outcome)}`,
+    effectUnit: () => ['connection', 'closed'],
+  }),
+  'half-open-connection': defineFault({
+    says: 'one TCP connection ends on the accepting side only; the other side is not told, and gets a reset when it next sends something',
+    on: 'sockets',
+    keys: KEYS,
+    atOnce: true,
+    endsItself: true,
+    begin: (action, context) =>
+      breakConnections(action, context, ({ middlebox }, client) => {
+        middlebox.forget(client);
+        return undefined;
+      }),
+    words: (text, action) => `leave ${describePlan(text, action)} half-open`,
+    describePast: (text, action, outcome) =>
+      `silently cut ${describeHit(text, action, outcome)}, leaving it half-open`,
+    effectUnit: () => ['connection', 'left half-open'],
+  }),
+  'drop-connection': defineFault({
+    says: 'all packets of one TCP connection are dropped until the fault ends, and then it is half-open; other connections work',
+    on: 'sockets',
+    keys: KEYS,
+    begin: (action, context) =>
+      breakConnections(action, context, ({ middlebox }, client) => {
+        middlebox.blackHole(client);
+        return () => {
+          middlebox.forget(client);
+        };
+      }),
+    words: (text, action) => `drop all packets of ${describePlan(text, action)}`,
+    describePast: (text, action, outcome) =>
+      `dropped all packets of ${describeHit(text, action, outcome)}`,
+    effectUnit: () => ['connection', 'dropped'],
+  }),
+  'drop-idle-connections': defineFault({
+    says: 'every TCP connection without traffic for `idle` becomes half-open, as behind a NAT gateway or a load balancer',
+    on: 'sockets',
+    keys: {
+      from: FROM,
+      to: TO,
+      idle: requiredKey('period', 'idleUs', 'the idle timeout; keep-alive probes count as traffic'),
+    },
+    begin: (action, context) => {
+      const scope = new ConnectionScope(action, context);
+      const { simulation } = context.world;
+      const end = withTcp(context.world, (tcp) => {
+        let isActive = true;
+        const sweep = (): void => {
+          if (!isActive) return;
+          let nextUs = simulation.nowUs + action.idleUs;
+          for (const client of scope.list(tcp)) {
+            const expiresUs = client.lastSegmentUs + action.idleUs;
+            if (expiresUs > simulation.nowUs) {
+              nextUs = Math.min(nextUs, expiresUs);
+              continue;
+            }
+            context.effect.count += 1;
+            recordConnection(context, client);
+            tcp.middlebox.forget(client);
+          }
+          simulation.control(nextUs, 'check for idle connections', sweep);
+        };
+        sweep();
+        return () => {
+          isActive = false;
+        };
+      });
+      return { targets: scope.from, end, endAmong: end };
+    },
+    words: (text) => `drop connections${describeRoute(text)} that are idle for ${text.idle}`,
+    describePast: (text) =>
+      `silently dropped connections${describeRoute(text)} that were idle for ${text.idle}`,
+    effectUnit: () => ['connection', 'left half-open'],
+  }),
+  'slow-responses': defineFault({
+    says: 'a server executes requests at once but responds late; TCP acknowledges them, so nothing is retransmitted',
+    on: 'sockets',
+    keys: {
+      target: omittableKey('target', 'target', 'the nodes that respond late; default: only the connection of the request in `when`'),
+      from: FROM,
+      delay: requiredKey('delay', 'delayUs', 'the delay of each response'),
+    },
+    begin: ({ target, delayUs, ...selector }, context) => {
+      const request = target === undefined ? context.request : null;
+      const scope = new ConnectionScope({ ...selector, to: target }, context);
+      const end = delayWrites(context, ({ host, peer, route }) => {
+        if (route.fromClient || !scope.includes(peer, host.id)) return 0;
+        return request === null || request.connection === route.connection ? delayUs : 0;
+      });
+      if (request === null) return { targets: scope.to, end, endAmong: end };
+      const server = context.world.simulation.nameOf(request.to);
+      context.effect.words = `the response of ${server} to ${quoteRequest(request.text)}`;
+      return { targets: [request.to], end, endAmong: end };
+    },
+    words: (text) => `delay ${describeResponses(text)}`,
+    describePast: (text, _action, { words }) => `delayed ${words === undefined ? describeResponses(text) : `${words} by ${text.delay}`}`,
+    effectUnit: () => ['write', 'delayed'],
+  }),
+  jitter: defineFault({
+    says: 'each write to a TCP connection is delayed by a random time, so that concurrent requests interleave; each connection keeps its order',
+    on: 'sockets',
+    keys: {
+      from: FROM,
+      to: TO,
+      delay: requiredKey('delay', 'delayUs', 'the longest delay, in each direction'),
+    },
+    begin: (action, context): ActiveFault => {
+      const scope = new ConnectionScope(action, context);
+      const end = delayWrites(context, ({ host, peer, route }) =>
+        (route.fromClient ? scope.includes(host.id, peer) : scope.includes(peer, host.id))
+          ? context.stream.between(0, action.delayUs)
+          : 0,
+      );
+      return { targets: scope.from, end, endAmong: end };
+    },
+    words: (text) => `add up to ${text.delay} of jitter to connections${describeRoute(text)}`,
+    describePast: (text) =>
+      `added up to ${text.delay} of jitter to connections${describeRoute(text)}`,
+    effectUnit: () => ['write', 'delayed'],
+  }),
+};
+
+/** Delays writes until the returned function is called, which also sends those that still wait. */
+function delayWrites({ world, effect }: FaultContext, getDelayUs: WriteDelay): () => void {
+  return withTcp(world, (tcp) =>
+    tcp.delayWrites((end) => {
+      const delayUs = getDelayUs(end);
+      if (delayUs > 0) effect.count += 1;
+      return delayUs;
+    }),
+  );
+}
+
+function describeRoute({ from, to }: RouteText): string {
+  return `${from === '' ? '' : ` from ${from}`}${to === '' ? '' : ` to ${to}`}`;
+}
+
+function describeResponses(text: Readonly<Record<'target' | 'from' | 'delay', string>>): string {
+  const callers = text.from === '' ? '' : ` to ${text.from}`;
+  return `${text.target === '' ? 'the response' : `the responses of ${text.target}`}${callers} by ${text.delay}`;
+}
+
+const SUBJECTS = {
+  any: 'a connection',
+  busy: 'a busy connection',
+  idle: 'an idle connection',
+  all: 'all connections',
+};
+
+function describePlan(text: RouteText, { which = 'any' }: ConnectionSelector): string {
+  return SUBJECTS[which] + describeRoute(text);
+}
+
+function describeHit(
+  text: RouteText,
+  action: ConnectionSelector,
+  { words }: Pick<FaultReport, 'words'>,
+): string {
+  return words ?? describePlan(text, action);
+}
