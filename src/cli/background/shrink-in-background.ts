@@ -1,6 +1,7 @@
 import { withDocument, type Subject } from '../../search/documents/document.ts';
 import type { RunPlan } from '../../search/campaign/seed-runner.ts';
 import type { ShrinkFindings, ShrunkRun } from '../../search/shrink/shrink.ts';
+import { MAX_RUNS, type TrialLimits } from '../../search/shrink/trials.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
 import { printStderr } from '../io/output.ts';
 import { HeapExhaustedError, type Background } from './background.ts';
@@ -13,8 +14,31 @@ export interface ShrinkJob {
   readonly signature?: string | null;
   /** If set, the scenario that this plan generates for the seed is shrunk. */
   readonly plan?: RunPlan;
-  /** Wall-clock limit for shrinking. Explaining gets the same amount again. */
-  readonly timeMs: number;
+  readonly budget: ShrinkBudget;
+}
+
+export interface ShrinkBudget {
+  /** The wall-clock limit that the user set. Explaining gets the same amount again. */
+  readonly timeMs?: number | undefined;
+  /** The limit on the number of runs that the user set. */
+  readonly runs?: number | undefined;
+  /** The time limit for protocols if the user set no limit. Services are limited by runs. */
+  readonly defaultTimeMs: number;
+}
+
+type Limits = Partial<TrialLimits>;
+
+/** A limit that the user sets replaces the default limit, whether that is on runs or on time. */
+function resolveLimits({ subject, budget }: ShrinkJob): Limits {
+  const { timeMs, runs, defaultTimeMs } = budget;
+  if (timeMs !== undefined) return { maxMs: timeMs, maxRuns: runs ?? MAX_RUNS };
+  const limit = runs === undefined ? {} : { maxRuns: runs };
+  if (subject.protocols[subject.document.protocol]?.asksForCauses === true) return limit;
+  return {
+    ...limit,
+    maxMs: runs === undefined ? defaultTimeMs : Infinity,
+    explainMs: defaultTimeMs,
+  };
 }
 
 /** Extra time for starting the worker and for the initial run. */
@@ -36,16 +60,17 @@ export async function shrinkInBackground(
   job: ShrinkJob,
   onProgress: (line: string) => void,
 ): Promise<ShrinkEnd> {
-  const deadlineMs = performance.now() + job.timeMs;
-  let end = await shrinkOnce(background, job, onProgress);
+  const limits = resolveLimits(job);
+  const deadlineMs = performance.now() + (limits.maxMs ?? Infinity);
+  let end = await shrinkOnce(background, job, limits, onProgress);
   while (end.abortedBy === 'heap' && end.shrunk !== null && performance.now() < deadlineMs) {
     const { document, seed, failure, before, runs, elapsedMs } = end.shrunk;
     const subject = withDocument(job.subject, document);
-    const timeMs = deadlineMs - performance.now();
-    const rest = { subject, seed, signature: failure.signature, timeMs };
+    const rest = { subject, seed, signature: failure.signature };
     const { shrunk, abortedBy: abortedBy } = await shrinkOnce(
       background,
       rest,
+      { ...limits, maxMs: deadlineMs - performance.now() },
       onProgress,
       end.shrunk,
     );
@@ -66,7 +91,8 @@ export async function shrinkInBackground(
 
 async function shrinkOnce(
   background: Background,
-  { subject, timeMs, ...job }: ShrinkJob,
+  { subject, ...job }: Omit<ShrinkJob, 'budget'>,
+  limits: Limits,
   onProgress: (line: string) => void,
   known: ShrunkRun | null = null,
 ): Promise<ShrinkEnd> {
@@ -78,13 +104,11 @@ async function shrinkOnce(
       `shrinking ${subject.document.name} seed ${job.seed}: faults ${after.faults}, operations ${after.operations}, servers ${after.servers}, runs ${runs}`,
     );
   };
-  const input = {
-    ...job,
-    subject: toSubjectData(subject),
-    limits: { maxMs: timeMs, explainMs: timeMs },
-  };
+  const input = { ...job, subject: toSubjectData(subject), limits };
+  const { maxMs = Infinity } = limits;
+  const timeMs = maxMs === Infinity ? null : 2 * maxMs + GRACE_MS;
   try {
-    const end = await background.run('shrink', input, { timeMs: 2 * timeMs + GRACE_MS, onPart });
+    const end = await background.run('shrink', input, { timeMs, onPart });
     if (end.ended !== 'done') return { shrunk: best, abortedBy: end.ended };
     return { shrunk: { ...end.value, subject }, abortedBy: null };
   } catch (error) {

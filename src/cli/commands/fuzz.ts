@@ -53,7 +53,7 @@ import { packageVersion } from '../../report/package-version.ts';
 import { EventStream } from '../io/event-stream.ts';
 import { catchSignals } from '../io/signals.ts';
 import { formatShrunkArguments } from './shrink.ts';
-import { SHRINK_TIME_MS, shrinkBuckets, type ShrunkBucket } from './shrink-buckets.ts';
+import { shrinkBuckets, type ShrunkBucket } from './shrink-buckets.ts';
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { displayName } from '../../util/aliases.ts';
@@ -76,6 +76,7 @@ export interface FuzzOptions {
   readonly resume?: boolean;
   readonly shrink: boolean;
   readonly shrinkTime?: number;
+  readonly shrinkRuns?: number;
   readonly files: boolean;
   readonly junit?: string;
   readonly jsonl?: string;
@@ -169,7 +170,7 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
     for await (const one of shrinkBuckets(
       result,
       background,
-      options.shrinkTime ?? SHRINK_TIME_MS,
+      { timeMs: options.shrinkTime, runs: options.shrinkRuns },
       progress,
     )) {
       shrunk.push(one);
@@ -235,7 +236,7 @@ async function trySaveFailure(
 
 function printShrunk({ shrunk, file }: ShrunkBucket, options: FuzzOptions): void {
   print('');
-  printLines(formatShrinkResult(shrunk, getStdoutStyle(options), '--shrink-time'));
+  printLines(formatShrinkResult(shrunk, getStdoutStyle(options), '--shrink-'));
   print(`  Written to  ${file}`);
   if (getProtocolFile(shrunk.document.protocol) !== null)
     print(`  Reproduce   npx splitbrain replay ${formatShrunkArguments(shrunk, file)}`);

@@ -3,17 +3,17 @@ import { listBuckets, type Bucket } from '../../search/campaign/tally.ts';
 import type { ShrunkRun } from '../../search/shrink/shrink.ts';
 import { serializeShrinkResult } from '../../report/campaign/shrink-text.ts';
 import type { Background } from '../background/background.ts';
-import { shrinkInBackground } from '../background/shrink-in-background.ts';
+import { shrinkInBackground, type ShrinkBudget } from '../background/shrink-in-background.ts';
 import { printStderr } from '../io/output.ts';
 import type { ProgressPrinter } from '../io/progress.ts';
 import { writeShrunk } from './shrink.ts';
 import { displayName } from '../../util/aliases.ts';
 
 /**
- * The number of buckets and the time for each are limited, so that a campaign finishes promptly.
+ * The number of buckets and the work for each are limited, so that a campaign finishes promptly.
  */
 const MAX_BUCKETS = 5;
-export const SHRINK_TIME_MS = 15_000;
+const SHRINK_TIME_MS = 15_000;
 
 export interface ShrunkBucket {
   readonly shrunk: ShrunkRun;
@@ -25,11 +25,12 @@ export interface ShrunkBucket {
 export async function* shrinkBuckets(
   result: CampaignResult,
   background: Background,
-  timeMs: number,
+  limits: Pick<ShrinkBudget, 'timeMs' | 'runs'>,
   progress: ProgressPrinter,
 ): AsyncGenerator<ShrunkBucket> {
+  const budget = { ...limits, defaultTimeMs: SHRINK_TIME_MS };
   for (const bucket of listBuckets(result.tally).slice(0, MAX_BUCKETS)) {
-    const shrunk = await shrinkBucket(result, bucket, background, timeMs, progress);
+    const shrunk = await shrinkBucket(result, bucket, background, budget, progress);
     progress.clear();
     if (shrunk !== null) {
       const file = writeShrunk(shrunk, undefined);
@@ -43,7 +44,7 @@ async function shrinkBucket(
   { subjects, plan }: CampaignResult,
   { scenario, seed, signature }: Bucket,
   background: Background,
-  timeMs: number,
+  budget: ShrinkBudget,
   progress: ProgressPrinter,
 ): Promise<ShrunkRun | null> {
   const subject = subjects.find(({ document }) => document.name === scenario)!;
@@ -51,7 +52,7 @@ async function shrinkBucket(
   try {
     const { shrunk, abortedBy: abortedBy } = await shrinkInBackground(
       background,
-      { subject, seed, signature, plan, timeMs },
+      { subject, seed, signature, plan, budget },
       (line) => {
         progress.show(line);
       },

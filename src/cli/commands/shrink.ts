@@ -35,6 +35,7 @@ export interface ShrinkCommandOptions {
   readonly signature?: string;
   readonly out?: string;
   readonly time?: number;
+  readonly runs?: number;
   readonly json?: boolean;
   readonly color?: boolean;
   readonly ascii?: boolean;
@@ -59,9 +60,10 @@ export async function shrinkCommand(arg: string, options: ShrinkCommandOptions):
   const signals = catchSignals();
   const progress = new ProgressPrinter('auto', options.json === true);
   const background = new Background(signals.signal);
+  const budget = { timeMs: options.time, runs: options.runs, defaultTimeMs: DEFAULT_TIME_MS };
   const { shrunk, abortedBy: abortedBy } = await shrinkInBackground(
     background,
-    { ...opened, signature: options.signature ?? null, timeMs: options.time ?? DEFAULT_TIME_MS },
+    { ...opened, signature: options.signature ?? null, budget },
     (line) => {
       progress.show(line);
     },
@@ -81,7 +83,7 @@ export async function shrinkCommand(arg: string, options: ShrinkCommandOptions):
   const file = writeShrunk(shrunk, options.out);
   if (options.json === true) print(JSON.stringify(serializeShrinkResult(shrunk, file), null, 2));
   else {
-    printLines(formatShrinkResult(shrunk, getStdoutStyle(options), '--time'));
+    printLines(formatShrinkResult(shrunk, getStdoutStyle(options), '--'));
     print('');
     print(`  Written to  ${file}`);
     const args = formatShrunkArguments(shrunk, file);

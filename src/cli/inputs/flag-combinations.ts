@@ -8,7 +8,7 @@ const OVERRIDES: Readonly<Record<string, Readonly<Record<string, readonly string
   show: {
     '--why': ['--timeline', '--event', '--around', '--op', '--from', '--to', '--node', '--kind'],
   },
-  fuzz: { '--no-state': ['--resume'] },
+  fuzz: { '--no-shrink': ['--shrink-runs'], '--no-state': ['--resume'] },
   mutants: { '--compare': ['--strategy'] },
   list: {
     '--protocols': ['--bugs', '--properties', '--metrics', '--nemesis', '--presets'],

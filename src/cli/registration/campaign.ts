@@ -16,6 +16,7 @@ import {
   setOption,
   strategyOption,
   swarmOption,
+  parsePositiveNumber,
   parseWallTimeMs,
   parseWholeNumber,
   type SetExit,
@@ -85,8 +86,13 @@ function addFuzz(program: Command, setExit: SetExit): void {
     .option('--no-shrink', 'do not shrink failures')
     .option(
       '--shrink-time <duration>',
-      'time limit for shrinking each failure, and again for explaining it (default: 15s)',
+      'time limit for shrinking each failure, and again for explaining it (default: 15s; none for services)',
       parseWallTimeMs,
+    )
+    .option(
+      '--shrink-runs <n>',
+      'number of runs for shrinking each failure (default for services: 50)',
+      parsePositiveNumber,
     )
     .option('--no-files', 'do not save a failing run as last-failed')
     .option('--junit <file>', 'write JUnit XML with one test case per scenario and property')
@@ -184,8 +190,13 @@ function addShrink(program: Command, setExit: SetExit): void {
     .option('-o, --out <file>', 'file for the shrunk scenario (default: in .splitbrain/shrunk/)')
     .option(
       '--time <duration>',
-      'time limit for shrinking, and again for explaining (default: 45s)',
+      'time limit for shrinking, and again for explaining (default: 45s; none for services)',
       parseWallTimeMs,
+    )
+    .option(
+      '--runs <n>',
+      'number of runs for shrinking (default for services: 50)',
+      parsePositiveNumber,
     )
     .addOption(jsonOption())
     .option('--no-color', 'disable colours')

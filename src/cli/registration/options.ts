@@ -85,6 +85,13 @@ export function parseWholeNumber(text: string): number {
   return value;
 }
 
+export function parsePositiveNumber(text: string): number {
+  const value = Number(text);
+  if (!Number.isSafeInteger(value) || value < 1)
+    throw new CommandError(`"${text}": expected a whole number of 1 or more`);
+  return value;
+}
+
 const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
 
 /** Parses a wall-clock duration such as `500ms`, `90s`, `10m` or `2h`. */

@@ -27,7 +27,7 @@ export async function shrinkSchedule({
   const subject = readSubject(scenarioText, scenario.file ?? scenario.name);
   const progress = new ProgressPrinter('auto', false);
   const background = new Background(new AbortController().signal);
-  const job = { subject, seed, schedule, timeMs: SHRINK_TIME_MS };
+  const job = { subject, seed, schedule, budget: { defaultTimeMs: SHRINK_TIME_MS } };
   const { shrunk } = await shrinkInBackground(background, job, (line) => {
     progress.show(line);
   }).finally(() => background.close());
@@ -52,7 +52,9 @@ export async function shrinkSchedule({
         text: describeFault(fault),
         needed: entry?.needed ?? false,
         necessity:
-          entry === undefined ? 'not tested: the time limit was reached' : describeNecessity(entry),
+          entry === undefined
+            ? 'not tested: shrinking stopped at its limit'
+            : describeNecessity(entry),
       };
     }),
     twin:

@@ -13,8 +13,12 @@ import { formatShortDuration } from '../text/store-metrics.ts';
 
 const WIDTH = 100;
 
-/** Formats the result of shrinking. `moreTime` is the flag that raises the time limit. */
-export function formatShrinkResult(shrunk: ShrunkRun, style: Style, moreTime: string): string[] {
+/** Formats the result of shrinking. The flags that raise its limits start with `flagPrefix`. */
+export function formatShrinkResult(
+  shrunk: ShrunkRun,
+  style: Style,
+  flagPrefix: '--' | '--shrink-',
+): string[] {
   const { failure, subject, seed } = shrunk;
   const name = subject.document.name;
   const lines = [
@@ -31,7 +35,9 @@ export function formatShrinkResult(shrunk: ShrunkRun, style: Style, moreTime: st
   const unfinished =
     shrunk.minimal && shrunk.explained
       ? ''
-      : `, stopped at the time limit (raise it with ${moreTime})`;
+      : shrunk.reachedMaxRuns === undefined
+        ? `, stopped at the time limit (raise it with ${flagPrefix}time)`
+        : `, stopped at the limit of ${shrunk.reachedMaxRuns} runs (raise it with ${flagPrefix}runs)`;
   lines.push(
     '',
     `  ${shrunk.runs} runs in ${(shrunk.elapsedMs / 1_000).toFixed(1)} s${unfinished}`,

@@ -3,6 +3,7 @@ import { parseDurationUs, writeDuration } from '../../scenario/spec/units.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
 import { withFaults } from './passes.ts';
 import { runSearch, type Search } from './minimize-list.ts';
+import type { RerunOutcome } from './rerun-outcome.ts';
 import { TimeLimitError, type Trials } from './trials.ts';
 
 /** The range over which one of a fault's times can vary while the run still fails. */
@@ -89,7 +90,11 @@ function checkNeed(
 ): Pick<FaultNecessity, 'needed' | 'unproven'> {
   const trial = trials.runInTime(without);
   if (trial !== null && trial.failure !== null) return { needed: false };
-  const outcome = trials.classify(trial?.result ?? null);
+  return toNeed(trials.classify(trial?.result ?? null));
+}
+
+/** Interprets a run without the fault, in which the failure did not occur. */
+export function toNeed(outcome: RerunOutcome): Pick<FaultNecessity, 'needed' | 'unproven'> {
   if (outcome === 'gone') return { needed: true };
   return { needed: false, unproven: outcome === 'unknown' ? outcome : 'different' };
 }

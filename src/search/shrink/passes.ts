@@ -10,7 +10,7 @@ import type { Trials } from './trials.ts';
 export type Pass = (document: ScenarioDocument, trials: Trials) => ScenarioDocument;
 
 /**
- * Tries services without any fault first, because their runs are slow and many races need no fault.
+ * Tries user-defined nodes without any fault first, because many of their races need no fault.
  * Protocols keep their faults for now, because a counterexample with one fault may be shorter than
  * one without.
  */

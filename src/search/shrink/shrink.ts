@@ -1,11 +1,11 @@
 // Overview: Shrinks a failing run to a small scenario with the same failure signature. The passes
 // in `passes.ts` and `simplify.ts` remove or simplify parts by delta debugging, and `trials.ts`
 // reruns each candidate. `necessity.ts` and `nearest-passing-run.ts` then explain the result: which
-// faults are required, and where the nearest passing run diverges.
+// faults are required, and where the nearest passing run diverges. A run of services costs far
+// more than a run of a protocol, so `services/` has a search that needs few runs.
 
-import { resolvePropertyName } from '../../scenario/checks/property-names.ts';
 import { runScenario } from '../../scenario/run/run.ts';
-import { isFailure, type RunResult } from '../../scenario/run/run-result.ts';
+import type { RunResult } from '../../scenario/run/run-result.ts';
 import { parseDurationUs } from '../../scenario/spec/units.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
 import {
@@ -24,6 +24,7 @@ import { CampaignError } from '../campaign/seeds.ts';
 import { listViolationsByPriority, type Failure } from '../campaign/signature.ts';
 import { displayName } from '../../util/aliases.ts';
 import { withPlannedFaults } from '../documents/planned-faults.ts';
+import { runFinalTrial } from './final-trial.ts';
 import { analyzeNecessity, type FaultNecessity } from './necessity.ts';
 import {
   removeJitter,
@@ -36,10 +37,12 @@ import {
   withoutAnyFault,
   type Pass,
 } from './passes.ts';
+import { ServiceRuns } from './services/service-runs.ts';
+import { shrinkServices } from './services/shrink-services.ts';
 import { dropOperationsByShiftingFaults } from './shift-faults.ts';
 import { shrinkCore } from './shrink-core.ts';
 import { nameTargets, roundTimes } from './simplify.ts';
-import { Trials, type Trial, type TrialLimits } from './trials.ts';
+import { MAX_RUNS, Trials, type Trial, type TrialLimits } from './trials.ts';
 import { resolveDependencies } from './untangle.ts';
 import { findNearestPassingRun, type NearestPassingRun } from './nearest-passing-run.ts';
 
@@ -53,7 +56,10 @@ export interface ShrinkOptions {
    * else the first expected one.
    */
   readonly signature?: string | null;
-  /** `explainMs` defaults to `maxMs`. */
+  /**
+   * `explainMs` defaults to `maxMs`. Services have no time limit by default, and without one the
+   * explanation only says whether each fault is required.
+   */
   readonly limits?: Partial<TrialLimits>;
   /** Also analyses each remaining fault and finds the nearest passing run. Defaults to true. */
   readonly explain?: boolean;
@@ -84,10 +90,12 @@ export interface ShrinkFindings {
   readonly before: ShrinkSize;
   readonly after: ShrinkSize;
   /**
-   * True if no single fault, operation, client or server can be removed. False if the budget ran
-   * out before that was shown.
+   * True if no single fault, operation, client or server can be removed (for services: no single
+   * fault). False if the budget ran out before that was shown.
    */
   readonly minimal: boolean;
+  /** The limit on the number of runs, if it ended the search. */
+  readonly reachedMaxRuns?: number;
   readonly runs: number;
   readonly elapsedMs: number;
   readonly necessity: readonly FaultNecessity[];
@@ -110,7 +118,9 @@ export interface ShrinkResult extends ShrunkRun {
   readonly result: RunResult;
 }
 
-const DEFAULT_LIMITS = { maxRuns: 4_000, maxMs: 45_000 };
+const DEFAULT_LIMITS = { maxRuns: MAX_RUNS, maxMs: 45_000 };
+/** Without a time limit, the result does not depend on the speed of the machine. */
+const SERVICE_LIMITS = { maxRuns: 50, maxMs: Infinity };
 const MAX_ROUNDS = 8;
 
 /** Passes that shorten runs come first, and those that only improve readability come last. */
@@ -141,7 +151,13 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
     const onFound = (found: ShrinkFindings): void => options.onFound?.({ ...found, runName: seed });
     return { ...shrink({ ...options, ...planned, schedule: null, onFound }), runName: seed };
   }
-  const first = runScenario(compileDocument(subject), { seed, schedule: options.schedule ?? null });
+  const scenario = compileDocument(subject);
+  const services = scenario.protocol.asksForCauses === true ? new ServiceRuns() : null;
+  const first = runScenario(scenario, {
+    seed,
+    schedule: options.schedule ?? null,
+    ...(services === null ? {} : { prepare: services.prepareOriginal }),
+  });
   const violations = listViolationsByPriority(first);
   const wanted = options.signature ?? null;
   const failure =
@@ -156,8 +172,12 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
         ? `${subject.document.name} seed ${seed} has no violation, so there is nothing to shrink`
         : `${subject.document.name} seed ${seed} does not violate ${wanted ?? ''}; it violates ${violations.map(({ signature }) => displayName(signature)).join(', ')}`,
     );
-  const maxMs = options.limits?.maxMs ?? DEFAULT_LIMITS.maxMs;
-  const limits = { ...DEFAULT_LIMITS, explainMs: maxMs, ...options.limits };
+  const defaults = services === null ? DEFAULT_LIMITS : SERVICE_LIMITS;
+  const limits = {
+    ...defaults,
+    explainMs: options.limits?.maxMs ?? defaults.maxMs,
+    ...options.limits,
+  };
   const whole = withExplicitFaults(subject.document, first.schedule);
   const before = measureSize(withExplicitOperations(whole, first), first);
   const unexplained = { necessity: [], twin: null, explained: false };
@@ -174,25 +194,12 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
       const found = collectFindings(now, now.best, before);
       options.onFound?.({ ...found, minimal: false, ...unexplained });
     },
+    services,
   );
-  let document = removeJitter(
-    makeExplicit(withExplicitCore(subject.document, first), first, trials),
-    trials,
-  );
-  let minimal = false;
-  for (let round = 0; round < MAX_ROUNDS && !minimal && !trials.exhausted; round += 1) {
-    const earlier = JSON.stringify(document);
-    for (const pass of PASSES) {
-      document = pass(document, trials);
-      options.onStep?.(measureSize(document, null), trials.runs);
-    }
-    if (JSON.stringify(document) !== earlier) continue;
-    // A round without a change has tried to remove every single item.
-    document = dropOperationsByShiftingFaults(document, trials);
-    minimal = JSON.stringify(document) === earlier && !trials.exhausted;
-  }
-  trials.beginExplaining();
-  const last = runFinalTrial(removeEmptySections({ ...document, seed }), trials);
+  const { last, minimal, required } =
+    services === null
+      ? { ...shrinkProtocol(subject, first, trials, options.onStep), required: [] }
+      : shrinkServices(whole, trials, services);
 
   const reports = last.result.faults;
   const details = reports.flatMap(({ id, words }) =>
@@ -201,16 +208,20 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
   const found = {
     ...collectFindings(trials, last, before),
     minimal,
+    ...(!minimal && trials.runs >= limits.maxRuns ? { reachedMaxRuns: limits.maxRuns } : {}),
     reports,
     words: Object.fromEntries(details),
   };
-  options.onFound?.({ ...found, ...unexplained });
+  const brief = { ...unexplained, necessity: required };
+  options.onFound?.({ ...found, ...brief });
   const explanation =
-    (options.explain ?? true)
-      ? explain(last.document, trials, (necessity) => {
-          options.onFound?.({ ...found, ...unexplained, necessity });
-        })
-      : unexplained;
+    options.explain === false
+      ? brief
+      : services !== null && limits.explainMs === Infinity
+        ? { ...brief, explained: minimal }
+        : explain(last.document, trials, (necessity) => {
+            options.onFound?.({ ...found, ...unexplained, necessity });
+          });
   return {
     ...found,
     ...explanation,
@@ -221,6 +232,32 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
   };
 }
 
+function shrinkProtocol(
+  subject: Subject,
+  first: RunResult,
+  trials: Trials,
+  onStep: ShrinkOptions['onStep'],
+): { readonly last: Trial; readonly minimal: boolean } {
+  let document = removeJitter(
+    makeExplicit(withExplicitCore(subject.document, first), first, trials),
+    trials,
+  );
+  let minimal = false;
+  for (let round = 0; round < MAX_ROUNDS && !minimal && !trials.exhausted; round += 1) {
+    const earlier = JSON.stringify(document);
+    for (const pass of PASSES) {
+      document = pass(document, trials);
+      onStep?.(measureSize(document, null), trials.runs);
+    }
+    if (JSON.stringify(document) !== earlier) continue;
+    // A round without a change has tried to remove every single item.
+    document = dropOperationsByShiftingFaults(document, trials);
+    minimal = JSON.stringify(document) === earlier && !trials.exhausted;
+  }
+  trials.beginExplaining();
+  return { last: runFinalTrial(document, trials), minimal };
+}
+
 function explain(
   document: ScenarioDocument,
   trials: Trials,
@@ -229,14 +266,6 @@ function explain(
   const { necessity, finished } = analyzeNecessity(document, trials, onPart);
   const twin = findNearestPassingRun(document, necessity, trials);
   return { necessity, twin, explained: finished && !trials.isTimeUp };
-}
-
-/** Runs the final form of the document. If no time is left, returns the best trial so far. */
-function runFinalTrial(document: ScenarioDocument, trials: Trials): Trial {
-  const last = trials.run(document);
-  if (last === null) return trials.best;
-  const corrected = dropUnmetExpectations(document, last.result);
-  return corrected === document ? last : (trials.run(corrected) ?? last);
 }
 
 function collectFindings(
@@ -270,34 +299,6 @@ function makeExplicit(
     ) ?? document;
   const scripted = withExplicitOperations(start, first);
   return trials.fails(scripted) ? scripted : start;
-}
-
-/**
- * Removes expected violations that no longer occur, because each would fail the shrunk scenario.
- */
-function dropUnmetExpectations(
-  document: ScenarioDocument,
-  { properties }: RunResult,
-): ScenarioDocument {
-  const gone = new Set(
-    properties
-      .filter((one) => one.declared === 'violated' && isFailure(one))
-      .map(({ name }) => name),
-  );
-  if (gone.size === 0) return document;
-  const remaining = Object.entries(document.properties ?? {}).filter(
-    ([name]) => !gone.has(name) && !gone.has(resolvePropertyName(name)),
-  );
-  return removeEmptySections({ ...document, properties: Object.fromEntries(remaining) });
-}
-
-/** Removes empty sections. */
-function removeEmptySections(document: ScenarioDocument): ScenarioDocument {
-  const entries = Object.entries(document as Record<string, unknown>).filter(
-    ([, value]) =>
-      !(typeof value === 'object' && value !== null && Object.keys(value).length === 0),
-  );
-  return Object.fromEntries(entries) as unknown as ScenarioDocument;
 }
 
 function measureSize(document: ScenarioDocument, result: RunResult | null): ShrinkSize {

@@ -28,6 +28,12 @@ export interface TrialLimits {
   readonly explainMs: number;
 }
 
+/** The number of runs after which a search with a time limit ends. */
+export const MAX_RUNS = 4_000;
+
+/** `fails` if the failure still occurs, and otherwise what happened to it. */
+type Verdict = 'fails' | RerunOutcome;
+
 /** Thrown when the time for explaining runs out. The results so far remain valid. */
 export class TimeLimitError extends Error {}
 
@@ -46,8 +52,8 @@ export class Trials {
   readonly #limits: TrialLimits;
   readonly #startMs = performance.now();
   #deadlineMs: number;
-  readonly #known = new Map<string, boolean>();
-  readonly #runs = new SearchRuns();
+  readonly #known = new Map<string, Verdict>();
+  readonly #runs: Pick<SearchRuns, 'run'>;
   readonly #onBest: (trials: Trials) => void;
   /** Limits each candidate's run, so that no change makes it much longer than the original. */
   readonly #maxEvents: number;
@@ -58,6 +64,7 @@ export class Trials {
     first: Trial & { readonly failure: Failure },
     limits: TrialLimits,
     onBest: (trials: Trials) => void = () => undefined,
+    serviceRuns: Pick<SearchRuns, 'run'> | null = null,
   ) {
     this.#subject = subject;
     this.seed = seed;
@@ -67,7 +74,9 @@ export class Trials {
     this.#limits = limits;
     this.#deadlineMs = this.#startMs + limits.maxMs;
     this.#onBest = onBest;
-    this.#maxEvents = 2 * first.result.events + 20_000;
+    this.#runs = serviceRuns ?? new SearchRuns();
+    // A crash can end a run of services early, so its length says little about a passing run.
+    this.#maxEvents = serviceRuns === null ? 2 * first.result.events + 20_000 : Infinity;
   }
 
   get exhausted(): boolean {
@@ -98,18 +107,41 @@ export class Trials {
    * budget is spent.
    */
   fails(document: ScenarioDocument): boolean {
+    return this.check(document) === 'fails';
+  }
+
+  /** Runs the document unless it has run before. Returns null if the budget is spent. */
+  check(document: ScenarioDocument): Verdict | null {
     const key = JSON.stringify(document);
     const known = this.#known.get(key);
     if (known !== undefined) return known;
-    if (this.exhausted) return false;
+    if (this.exhausted) return null;
     const trial = this.run(document);
+    if (trial === null && this.isDeadlinePast()) return null;
     const fails = trial !== null && trial.failure !== null;
-    this.#known.set(key, fails);
+    const verdict = fails ? 'fails' : this.classify(trial?.result ?? null);
+    this.#known.set(key, verdict);
     if (fails) {
       this.best = trial;
       this.#onBest(this);
     }
-    return fails;
+    return verdict;
+  }
+
+  /** Like {@link run}, but ignores the time limit. */
+  verify(document: ScenarioDocument): Trial | null {
+    const deadlineMs = this.#deadlineMs;
+    this.#deadlineMs = Infinity;
+    const trial = this.run(document);
+    this.#deadlineMs = deadlineMs;
+    return trial;
+  }
+
+  /** Discards all results, and starts again from a failing trial. */
+  restart(first: Trial): void {
+    this.#known.clear();
+    this.best = first;
+    this.#onBest(this);
   }
 
   /** Returns null if the document is invalid, the run throws, or time runs out. */

@@ -1,0 +1,97 @@
+import type { FaultEntry, MomentEntry } from '../../../scenario/spec/schema.ts';
+import { writeDuration } from '../../../scenario/spec/units.ts';
+import type { FaultReport } from '../../../sim/faults/fault.ts';
+import { getFaultDefinition } from '../../../sim/faults/fault-kinds.ts';
+import { omit } from '../../documents/omit.ts';
+import type { Trial } from '../trials.ts';
+
+type Faults = readonly FaultEntry[];
+
+/** Targets whose nodes could change when other faults or clients are removed. */
+const DYNAMIC_TARGET = /^(?:random \d+|minority|majority|leader)$/;
+
+/** The faults of the original run, and what each of them did there. */
+export class RecordedFaults {
+  /** Every fault, with the names of the nodes that it selected. */
+  readonly all: Faults;
+  /** If true, the fault that started last is the likeliest cause. */
+  readonly isFailureDuringFaults: boolean;
+  readonly #reports: ReadonlyMap<string, FaultReport>;
+  readonly #failureEvent: number;
+
+  constructor(faults: Faults, { result, failure }: Trial) {
+    this.#reports = new Map(result.faults.map((report) => [report.id, report]));
+    this.#failureEvent = failure?.event ?? Infinity;
+    this.isFailureDuringFaults = result.virtualUs < result.scenario.durationUs;
+    this.all = faults.map((fault) => {
+      const { targets } = this.#getReport(fault);
+      const isDynamic = typeof fault.target === 'string' && DYNAMIC_TARGET.test(fault.target);
+      if (!isDynamic || targets.length === 0) return fault;
+      return { ...fault, target: targets.length === 1 ? targets[0]! : [...targets] };
+    });
+  }
+
+  /** Lists the faults that started, in that order. */
+  listStarted(): Faults {
+    return this.all
+      .filter((fault) => this.#getReport(fault).startEvent !== null)
+      .sort((a, b) => this.#getReport(a).startEvent! - this.#getReport(b).startEvent!);
+  }
+
+  /** Lists the faults that had an effect, and that started before the failure. */
+  listSuspects(): Faults {
+    return this.listStarted().filter((fault) => {
+      const { effect, targets, startEvent } = this.#getReport(fault);
+      const holdsTargets = getFaultDefinition(fault.kind).holdsTargets === true;
+      return (
+        (effect > 0 || (holdsTargets && targets.length > 0)) && startEvent! <= this.#failureEvent
+      );
+    });
+  }
+
+  /** Sorts the earlier faults by how likely each is to be the other half of a pair with `last`. */
+  rankPartners(last: FaultEntry, earlier: Faults): Faults {
+    const { targets } = this.#getReport(last);
+    const getRank = (fault: FaultEntry): number => {
+      if (listAwaited(last).includes(fault.id)) return 0;
+      const { on } = getFaultDefinition(fault.kind);
+      if (on === 'clock') return 3;
+      return this.#getReport(fault).targets.some((node) => targets.includes(node)) ? 1 : 2;
+    };
+    return earlier.toReversed().sort((a, b) => getRank(a) - getRank(b));
+  }
+
+  listPinned(_fault: FaultEntry, _earlier: Faults): Faults {
+    return [];
+  }
+
+  /**
+   * Restores the original order of some faults. Where one of them waits for a fault that is not
+   * among them, it gets the time of the original run instead.
+   */
+  detach(faults: Faults): FaultEntry[] {
+    const byId = new Map(faults.map((fault) => [fault.id, fault]));
+    const waitsInVain = (moment: MomentEntry | string | undefined): boolean =>
+      typeof moment === 'object' && listAwaited(moment).some((id) => !byId.has(id));
+    return this.all.flatMap(({ id }) => {
+      let fault = byId.get(id);
+      if (fault === undefined) return [];
+      const { startUs, endUs } = this.#getReport(fault);
+      if (startUs === null) return waitsInVain(fault) ? [] : [fault];
+      if (waitsInVain(fault))
+        fault = { ...omit(fault, 'when', 'after'), at: writeDuration(startUs) };
+      if (!waitsInVain(fault.until)) return [fault];
+      const end = endUs === null ? {} : { for: writeDuration(endUs - startUs) };
+      return [{ ...omit(fault, 'until'), ...end }];
+    });
+  }
+
+  #getReport({ id }: FaultEntry): FaultReport {
+    return this.#reports.get(id)!;
+  }
+}
+
+/** Returns the ids of the faults that a trigger refers to. */
+function listAwaited({ when }: MomentEntry): string[] {
+  return when !== undefined && 'fault' in when ? [when.fault] : [];
+}

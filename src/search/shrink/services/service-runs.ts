@@ -1,0 +1,30 @@
+import { PackageCache } from '../../../scenario/run/package-cache.ts';
+import { runInSteps, type RunOptions } from '../../../scenario/run/run.ts';
+import type { RunResult } from '../../../scenario/run/run-result.ts';
+import type { World } from '../../../scenario/run/world.ts';
+import type { Scenario } from '../../../scenario/scenario.ts';
+
+/**
+ * Runs the candidates of a shrinker. Unlike a campaign it never repeats a run with fresh processes,
+ * because only the last failing run is reported. The shrinker verifies that one.
+ */
+export class ServiceRuns {
+  /** Whether runs reuse the packages that earlier runs have loaded. */
+  reusesPackages = false;
+  readonly #packages = new PackageCache();
+
+  /** Prepares the run that is to be shrunk. It loads the packages for all later runs. */
+  readonly prepareOriginal = (world: World): void => {
+    this.#packages.prepare(world);
+  };
+
+  run(scenario: Scenario, options: RunOptions): Generator<unknown, RunResult> {
+    return runInSteps(scenario, {
+      ...options,
+      prepare: (world) => {
+        if (this.reusesPackages) this.#packages.prepare(world);
+        options.prepare?.(world);
+      },
+    });
+  }
+}
