@@ -6,6 +6,7 @@ import type { Rule, Rules, RunningSimulation } from '../scenario/spec/rules.ts';
 import { SIMULATION_DEFAULTS } from '../scenario/spec/program-spec.ts';
 import { assertSynchronous, checkRules } from '../scenario/spec/synchronous-rules.ts';
 import type { SimulatedRun } from '../scenario/run/simulate.ts';
+import { readRequestWindow } from '../scenario/spec/request-window.ts';
 import { parseDurationUs, SIGNED_DURATION_PATTERN } from '../scenario/spec/units.ts';
 import type { UnsupportedFeatureError } from '../scenario/run/unsupported-feature-error.ts';
 import type { NodeProgram } from '../sim/engine/env.ts';
@@ -37,6 +38,14 @@ export type Happening =
       /** Defaults to `delivered`. `answered` fires when the response is sent. */
       readonly on?: 'sent' | 'delivered' | 'answered';
       readonly nth?: number;
+      /** Counts requests only from this time on, such as `'3s'`. */
+      readonly since?: string;
+      /** Stops waiting at this time. */
+      readonly before?: string;
+      /** Stops waiting this long after the counting began. */
+      readonly within?: string;
+      /** Counts only requests on connections that were opened after the counting began. */
+      readonly newConnection?: boolean;
     }
   | {
       /** The name of an operation that a client records, such as `add` for `record('add', ...)`. */
@@ -118,7 +127,10 @@ const TRIGGER_KINDS: Readonly<Record<string, { readonly keys: string[]; readonly
   {
     mark: { keys: ['node', 'where'], on: [] },
     operation: { keys: ['on'], on: ['invoked', 'completed'] },
-    request: { keys: ['from', 'to', 'on'], on: ['sent', 'delivered', 'answered'] },
+    request: {
+      keys: ['from', 'to', 'on', 'since', 'before', 'within', 'newConnection'],
+      on: ['sent', 'delivered', 'answered'],
+    },
     message: { keys: ['from', 'to', 'on'], on: ['sent', 'delivered'] },
   };
 
@@ -153,7 +165,15 @@ function toTrigger(trigger: Happening): Trigger {
   }
   if ('request' in trigger) {
     const { request, from = null, to = null, on = 'delivered' } = trigger;
-    return { kind: 'request', request, from, to, on, nth };
+    return {
+      kind: 'request',
+      request,
+      from,
+      to,
+      on,
+      nth,
+      ...readRequestWindow(trigger, durationUs),
+    };
   }
   const { message, from = null, to = null, on = 'delivered' } = trigger;
   return { kind: 'message', type: message, from, to, on, nth };

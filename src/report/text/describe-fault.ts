@@ -8,6 +8,7 @@ import {
   type FaultKind,
   type FaultReport,
   type Moment,
+  type RequestWindow,
   type TargetSelector,
   type Trigger,
 } from '../../sim/faults/fault.ts';
@@ -52,7 +53,7 @@ function formatKeys(action: FaultAction, options: DescribeOptions): Record<strin
     Object.entries(getFaultDefinition(action.kind).keys).map(([name, key]) => [
       name,
       // The resolved nodes belong to `target` if there is one.
- formatKey(key, fields[key.field], name === 'from' && 'target' in action ? {} : options),
+      formatKey(key, fields[key.field], name === 'from' && 'target' in action ? {} : options),
     ]),
   );
 }
@@ -63,7 +64,8 @@ function formatKey(key: FaultKey, value: unknown, { resolved, exact }: DescribeO
     const nodes = key.field === 'to' ? resolved?.receivers : resolved?.targets;
     return describeTarget(value as TargetSelector, nodes);
   }
-  if (['duration', 'change', 'period', 'delay'].includes(key.type)) return formatTime(value as number, exact);
+  if (['duration', 'change', 'period', 'delay'].includes(key.type))
+    return formatTime(value as number, exact);
   if (key.type === 'chance' && exact !== true) return formatProbability(value as number);
   return formatValue(key, value);
 }
@@ -124,7 +126,8 @@ function describeTrigger(trigger: Trigger): string {
     case 'request': {
       const to = trigger.to === null ? '' : ` to ${trigger.to}`;
       const from = trigger.from === null ? '' : ` from ${trigger.from}`;
-      return `${trigger.request}${from}${to} is ${trigger.on}${formatOccurrence(trigger.nth)}`;
+      const where = trigger.newConnection === true ? ' on a new connection' : '';
+      return `${trigger.request}${from}${to} is ${trigger.on}${where}${formatOccurrence(trigger.nth)}${describeWindow(trigger)}`;
     }
     case 'event':
       return `event ${trigger.event} is reached`;
@@ -133,6 +136,16 @@ function describeTrigger(trigger: Trigger): string {
     case 'operation':
       return `${trigger.id} is ${trigger.edge === 'invoke' ? 'invoked' : 'completed'}`;
   }
+}
+
+function describeWindow({ sinceUs, sinceFault, beforeUs, withinUs }: RequestWindow): string {
+  const limits = [
+    ...(sinceUs === undefined || sinceUs === 0 ? [] : [`from ${writeDuration(sinceUs)} on`]),
+    ...(sinceFault === undefined ? [] : [`after ${sinceFault} starts`]),
+    ...(withinUs === undefined ? [] : [`within ${writeDuration(withinUs)}`]),
+    ...(beforeUs === undefined ? [] : [`before ${writeDuration(beforeUs)}`]),
+  ];
+  return limits.length === 0 ? '' : ` (${limits.join(', ')})`;
 }
 
 function formatOccurrence(nth: number): string {

@@ -1,8 +1,9 @@
-import type { Moment, Trigger } from '../../sim/faults/fault.ts';
+import type { Moment, RequestWindow, Trigger } from '../../sim/faults/fault.ts';
 import type { Names } from './target.ts';
 import { suggest } from '../../util/nearest.ts';
 import { acceptsName } from '../../protocols/kit/protocol.ts';
 import type { Problems } from '../spec/problems.ts';
+import { readRequestWindow } from '../spec/request-window.ts';
 import type { MomentEntry, TriggerEntry } from '../spec/schema.ts';
 import type { Path } from '../spec/yaml-source.ts';
 import { parseDurationUs } from '../spec/units.ts';
@@ -54,6 +55,24 @@ export class StartConditionCompiler {
     return { atUs };
   }
 
+  #checkWindow(window: RequestWindow, path: Path, self: string | null): void {
+    const { sinceUs = 0, sinceFault, beforeUs = Infinity, withinUs } = window;
+    const report = (key: string, cause: string, fix: string): void => {
+      this.#problems.add([...path, key], `can never fire: ${cause}`, fix);
+    };
+    if (sinceFault === self)
+      report('sinceFault', `${self} waits for itself`, 'refer to another fault');
+    if (sinceUs >= this.#names.endUs)
+      report(
+        'since',
+        'the fault phase has ended by then',
+        'increase `duration` or use an earlier time',
+      );
+    if (beforeUs <= sinceUs)
+      report('before', 'the counting has not begun by then', 'use a later time');
+    if (withinUs === 0) report('within', 'it waits for no time', 'use a longer duration');
+  }
+
   #compileTrigger(entry: TriggerEntry, path: Path, self: string | null): Trigger {
     const names = this.#names;
     const reportUnknown = (
@@ -102,7 +121,11 @@ export class StartConditionCompiler {
     if ('request' in entry) {
       const [from, to] = [node('from', entry.from), node('to', entry.to)];
       const { request, on = 'delivered', nth = 1 } = entry;
-      return { kind: 'request', request, from, to, on, nth };
+      const window = readRequestWindow(entry);
+      if (entry.sinceFault !== undefined && !names.faultIds.includes(entry.sinceFault))
+        reportUnknown('sinceFault', 'fault', entry.sinceFault, names.faultIds);
+      this.#checkWindow(window, path, self);
+      return { kind: 'request', request, from, to, on, nth, ...window };
     }
     if ('event' in entry) {
       if (entry.event > names.maxEvents)

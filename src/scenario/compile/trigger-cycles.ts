@@ -51,6 +51,8 @@ function listDependencies(moment: Moment): string[] {
 }
 
 function listTriggerDependencies(trigger: Trigger): string[] {
+  if (trigger.kind === 'request' && trigger.sinceFault !== undefined)
+    return [`${trigger.sinceFault} start`];
   return trigger.kind === 'fault' || trigger.kind === 'operation'
     ? [`${trigger.id} ${trigger.edge}`]
     : [];

@@ -181,13 +181,17 @@ export class World {
         Object.entries(scenario.capacity ?? {}).map(([name, one]) => [this.#findNodeId(name), one]),
       ),
     );
-    this.#hub = new TriggerHub((node) => simulation.nameOf(node));
+    this.#hub = new TriggerHub(simulation);
     this.quorumWatch = this.#createQuorumMonitor();
     this.supervisor = this.#createSupervisor();
     this.#observe();
     this.#setClocks();
     this.schedule = options.schedule ?? createFaultSchedule(scenario, simulation);
     this.core = selectQuorumCore(scenario, options.seed);
+    this.#hub.expect([
+      ...[...this.schedule, ...scenario.script].map(({ start }) => start),
+      ...this.schedule.flatMap(({ end }) => (end !== null && 'until' in end ? [end.until] : [])),
+    ]);
     this.faults = new FaultEngine(this.#createFaultWorld(), this.#hub, this.schedule);
     this.whenStarted(() => {
       this.faults.prepare();

@@ -34,6 +34,11 @@ const trigger = z.discriminatedUnion('kind', [
     to: z.string().nullable(),
     on: z.enum(['sent', 'delivered', 'answered']),
     nth,
+    sinceUs: us.optional(),
+    sinceFault: z.string().optional(),
+    beforeUs: us.optional(),
+    withinUs: us.optional(),
+    newConnection: z.boolean().optional(),
   }),
   z.strictObject({ kind: z.literal('event'), event: z.int().positive() }),
   z.strictObject({ kind: z.literal('fault'), id: z.string(), edge: z.enum(['start', 'end']) }),
@@ -86,7 +91,10 @@ export function parseSchedule(text: string, file: string, scenario: Scenario): r
   const faults = parsed.data as readonly Fault[];
   const known = [...scenario.servers, ...scenario.clients];
   const { protocol } = scenario;
-  const names = { servers: omitSetupNodes(protocol, scenario.servers), serviceNodes: listServiceNodes(protocol) };
+  const names = {
+    servers: omitSetupNodes(protocol, scenario.servers),
+    serviceNodes: listServiceNodes(protocol),
+  };
   const seen = new Set<string>();
   for (const [index, fault] of faults.entries()) {
     if (seen.has(fault.id))

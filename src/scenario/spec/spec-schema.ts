@@ -65,7 +65,7 @@ const STAGE =
 const EDGE = 'started or ended for a fault; invoked or completed for an operation';
 const TRIGGER_EXPECTED =
   'expected one trigger: {mark, node?, where?, nth?}, {message, from?, to?, on?, nth?}, ' +
-  '{request, from?, to?, on?, nth?}, {event}, ' +
+  '{request, from?, to?, on?, nth?, ...}, {event}, ' +
   '{fault, is: started|ended} or {operation, is: invoked|completed, nth?}';
 const nth = count.describe('fire on the n-th occurrence; default 1').optional();
 const trigger = z
@@ -86,11 +86,22 @@ const trigger = z
           .string()
           .min(1)
           .describe(
-            'a request to a service, such as `POST /seats/*` or `SET lock *`; `*` is a wildcard',
+            'a request to a service, such as `POST /seats/*`, `SET lock *` or `connect`, in any letter case; `*` is a wildcard',
           ),
         ...endpoints,
         on: z.enum(['sent', 'delivered', 'answered']).describe(STAGE).optional(),
         nth,
+        since: duration.describe('count requests only from this time on').optional(),
+        sinceFault: z
+          .string()
+          .describe('count requests only from the start of the fault with this id')
+          .optional(),
+        before: duration.describe('stop waiting at this time').optional(),
+        within: duration.describe('stop waiting this long after the counting began').optional(),
+        newConnection: z
+          .boolean()
+          .describe('count only requests on connections that were opened after the counting began')
+          .optional(),
       }),
       z.strictObject({ event: count.describe('an event number') }),
       z.strictObject({

@@ -1,6 +1,7 @@
 import type { Fault, FaultAction, Moment, Trigger } from '../../sim/faults/fault.ts';
 import { getFaultDefinition } from '../../sim/faults/fault-kinds.ts';
 import type { FaultEntry, MomentEntry } from './schema.ts';
+import { writeRequestWindow } from './request-window.ts';
 import { writeDuration } from './units.ts';
 import { writeValue } from './write-values.ts';
 
@@ -54,6 +55,7 @@ function toTriggerEntry(trigger: Trigger): NonNullable<MomentEntry['when']> {
         ...named('to', trigger.to),
         ...(trigger.on === 'delivered' ? {} : { on: trigger.on }),
         ...nth(trigger.nth),
+        ...writeRequestWindow(trigger),
       };
     case 'event':
       return { event: trigger.event };

@@ -25,7 +25,6 @@ export class CallLog {
   /** Listeners may reset a connection, so they are called only after a decoder has returned. */
   readonly #unannounced: (readonly [CallStage, Call])[] = [];
   readonly #recorder: CallRecorder;
-  #lastConnection = 0;
 
   /**
    * Returns the log of a simulation, and starts it if necessary. It ignores the connections that
@@ -48,9 +47,9 @@ export class CallLog {
     };
   }
 
-  /** The highest connection number so far. Later connections have higher numbers. */
-  get lastConnection(): number {
-    return this.#lastConnection;
+  /** Returns the `connect` that opened the connection of a call. */
+  findConnect({ connection }: Call): Call {
+    return this.#connections.get(connection)!.connect;
   }
 
   /** Calls `listener` in the event in which a call reaches a stage, before any segment leaves. */
@@ -64,7 +63,6 @@ export class CallLog {
     const { connection, type } = segment;
     if (type === 'tcp-syn' && !this.#connections.has(connection)) {
       const { createCallDecoder } = this.#simulation;
-      this.#lastConnection = Math.max(this.#lastConnection, connection);
       this.#connections.set(
         connection,
         new ConnectionCalls(this.#recorder, createCallDecoder, connection, from, to),

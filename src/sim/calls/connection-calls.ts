@@ -42,7 +42,7 @@ export class ConnectionCalls implements CallSink {
   readonly #server: NodeId;
   readonly #toServer = new Stream();
   readonly #toClient = new Stream();
-  readonly #connect: Call;
+  readonly connect: Call;
   /** The calls whose response the client has not read. */
   readonly #open = new Set<Call>();
   #decoder: CallDecoder;
@@ -61,7 +61,7 @@ export class ConnectionCalls implements CallSink {
     this.#client = client;
     this.#server = server;
     this.#decoder = createDecoder?.(this) ?? new TurnDecoder(this);
-    this.#connect = this.add({
+    this.connect = this.add({
       protocol: 'tcp',
       kind: 'connect',
       text: 'connect',
@@ -119,9 +119,9 @@ export class ConnectionCalls implements CallSink {
   }
 
   onSegment({ type, fromClient, sequence, bytes }: Segment): void {
-    if (!fromClient && this.#connect.answered === null) {
+    if (!fromClient && this.connect.answered === null) {
       const isRefused = type === 'tcp-rst';
-      this.beginAnswer(this.#connect, isRefused ? 'ECONNREFUSED' : 'connected', isRefused);
+      this.beginAnswer(this.connect, isRefused ? 'ECONNREFUSED' : 'connected', isRefused);
     }
     const stream = fromClient ? this.#toServer : this.#toClient;
     const repeatedBytes = stream.sentBytes - sequence;
@@ -141,14 +141,14 @@ export class ConnectionCalls implements CallSink {
   }
 
   onSynArrived(): void {
-    if (this.#connect.delivered !== null) return;
-    this.#connect.delivered = this.#recorder.now();
-    this.#recorder.record('delivered', this.#connect);
+    if (this.connect.delivered !== null) return;
+    this.connect.delivered = this.#recorder.now();
+    this.#recorder.record('delivered', this.connect);
   }
 
   onConnected(): void {
-    if (this.#connect.ended === null || this.#connect.response?.isError === true)
-      this.#receive(this.#connect);
+    if (this.connect.ended === null || this.connect.response?.isError === true)
+      this.#receive(this.connect);
   }
 
   onArrived(isClient: boolean, offset: number): void {

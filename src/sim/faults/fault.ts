@@ -24,10 +24,20 @@ export type TargetSelector =
   | { readonly kind: 'servers' }
   | { readonly kind: 'clients' };
 
-/**
- * The event that starts a fault or a script step. Occurrences are counted from the start of the
- * run, or from the start of `afterFault`.
- */
+/** Limits which requests a trigger counts. Times count from the end of set-up. */
+export interface RequestWindow {
+  readonly sinceUs?: number;
+  /** Counts only from the start of the fault with this id. */
+  readonly sinceFault?: string;
+  /** The trigger never fires at or after this time. */
+  readonly beforeUs?: number;
+  /** The trigger stops waiting this long after the counting began. */
+  readonly withinUs?: number;
+  /** Counts only the requests on connections that were opened after the counting began. */
+  readonly newConnection?: boolean;
+}
+
+/** The event that starts a fault or a script step. Occurrences are counted from the start of the run. */
 export type Trigger =
   | {
       readonly kind: 'mark';
@@ -45,7 +55,7 @@ export type Trigger =
       readonly on: 'sent' | 'delivered';
       readonly nth: number;
     }
-  | {
+  | (RequestWindow & {
       readonly kind: 'request';
       /** A request pattern such as `POST /seats/*` or `SET lock *`, where `*` is a wildcard. */
       readonly request: string;
@@ -55,7 +65,7 @@ export type Trigger =
       /** `answered` fires when the response is sent. */
       readonly on: 'sent' | 'delivered' | 'answered';
       readonly nth: number;
-    }
+    })
   /** Fires when this many events have been dispatched. */
   | { readonly kind: 'event'; readonly event: number }
   | { readonly kind: 'fault'; readonly id: string; readonly edge: 'start' | 'end' }

@@ -1,7 +1,9 @@
+import type { Call } from '../calls/call.ts';
 import type { Message, NodeId } from '../engine/env.ts';
 import type { SimulationObserver } from '../engine/ports.ts';
-import type { Trigger } from './fault.ts';
-import { RequestMatcher } from './request-matcher.ts';
+import type { Simulation } from '../engine/simulation.ts';
+import type { Moment, Trigger } from './fault.ts';
+import { RequestTriggers } from './request-triggers.ts';
 
 interface PendingTrigger {
   readonly trigger: Trigger;
@@ -18,30 +20,41 @@ export class TriggerHub implements SimulationObserver {
   readonly #marks: PendingTrigger[] = [];
   readonly #sends: PendingTrigger[] = [];
   readonly #deliveries: PendingTrigger[] = [];
-  readonly #requests: PendingTrigger[] = [];
-  readonly #requestMatcher: RequestMatcher;
+  readonly #requests: RequestTriggers;
   readonly #events: PendingTrigger[] = [];
   readonly #faults: PendingTrigger[] = [];
   readonly #operations: PendingTrigger[] = [];
 
-  constructor(nameOf: (node: NodeId) => string) {
-    this.#nameOf = nameOf;
-    this.#requestMatcher = new RequestMatcher(nameOf);
+  constructor(simulation: Simulation) {
+    this.#nameOf = (node) => simulation.nameOf(node);
+    this.#requests = new RequestTriggers(simulation);
   }
 
-  wait(trigger: Trigger, action: () => void): void {
+  /**
+   * Announces the moments that will be waited for. Call this before the first event, because a
+   * connection can be decoded only from its first byte.
+   */
+  expect(moments: readonly Moment[]): void {
+    if (moments.some((moment) => 'when' in moment && moment.when.kind === 'request'))
+      this.#requests.observe();
+  }
+
+  /** A request trigger passes the matching call to `action`. */
+  wait(trigger: Trigger, action: (call?: Call) => void): void {
+    if (trigger.kind === 'request') {
+      this.#requests.wait(trigger, action);
+      return;
+    }
     const { nth = 1 } = trigger as { readonly nth?: number };
     this.#getWaitList(trigger).push({ trigger, left: nth, action });
   }
 
-  #getWaitList(trigger: Trigger): PendingTrigger[] {
+  #getWaitList(trigger: Exclude<Trigger, { readonly kind: 'request' }>): PendingTrigger[] {
     switch (trigger.kind) {
       case 'mark':
         return this.#marks;
       case 'message':
         return trigger.on === 'sent' ? this.#sends : this.#deliveries;
-      case 'request':
-        return this.#requests;
       case 'event':
         return this.#events;
       case 'fault':
@@ -62,17 +75,10 @@ export class TriggerHub implements SimulationObserver {
 
   onSend(from: NodeId, to: NodeId, message: Message): void {
     if (this.#sends.length > 0) this.#onMessage(this.#sends, from, to, message);
-    if (this.#requests.length > 0) this.#onRequest('sent', from, to, message);
   }
 
   onDeliver(from: NodeId, to: NodeId, message: Message): void {
     if (this.#deliveries.length > 0) this.#onMessage(this.#deliveries, from, to, message);
-    if (this.#requests.length > 0) this.#onRequest('delivered', from, to, message);
-  }
-
-  #onRequest(edge: 'sent' | 'delivered', from: NodeId, to: NodeId, message: Message): void {
-    const matches = this.#requestMatcher.on(edge, from, to, message);
-    if (matches !== null) this.#notify(this.#requests, matches);
   }
 
   #onMessage(list: PendingTrigger[], from: NodeId, to: NodeId, message: Message): void {
@@ -92,6 +98,7 @@ export class TriggerHub implements SimulationObserver {
   }
 
   onFault(id: string, edge: 'start' | 'end'): void {
+    if (edge === 'start') this.#requests.onFaultStart(id);
     this.#notify(
       this.#faults,
       (trigger) => trigger.kind === 'fault' && trigger.id === id && trigger.edge === edge,

@@ -71,7 +71,7 @@ export function faultWorld(settings: FaultWorldSettings): FaultedWorld {
     nodes: Object.fromEntries([...serverNames, 'c1', 'c2'].map((name) => [name, beating])),
   });
   ({ simulation } = built);
-  const hub = new TriggerHub((node) => built.simulation.nameOf(node));
+  const hub = new TriggerHub(built.simulation);
   built.simulation.observer = hub;
   const world: FaultWorld = {
     ...built,

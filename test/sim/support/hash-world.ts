@@ -79,7 +79,7 @@ export function runHashWorld(
     unsynced: 'subset',
   });
   for (const server of servers) simulation.start(server, 0);
-  const hub = new TriggerHub((node) => simulation.nameOf(node));
+  const hub = new TriggerHub(simulation);
   simulation.observer = hub;
   const world = {
     simulation,

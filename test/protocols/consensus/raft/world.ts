@@ -220,7 +220,7 @@ export class World {
   }
 
   faults(schedule: readonly Fault[]): FaultEngine {
-    const hub = new TriggerHub((id) => this.simulation.nameOf(id));
+    const hub = new TriggerHub(this.simulation);
     const engine = new FaultEngine(
       {
         simulation: this.simulation,
