@@ -1,12 +1,14 @@
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import * as Kind from '../../sim/engine/event-kind.ts';
-import type { Fault, FaultBegun } from '../../sim/faults/fault.ts';
+import { nameBusiestServer } from '../../sim/faults/busiest-server.ts';
+import type { Fault, FaultBegun, FaultReport } from '../../sim/faults/fault.ts';
 import { getFaultDefinition } from '../../sim/faults/fault-kinds.ts';
 import type { Cuts } from '../../sim/network/partition.ts';
 import {
   describeStartedFault,
   describeFaultExactly,
   describeFault,
+  describeOutcome,
   describeTotalEffect,
 } from '../text/describe-fault.ts';
 import { displayName } from '../../util/aliases.ts';
@@ -24,10 +26,12 @@ export function collectFaults({ schedule, faults, trace, scenario }: RunResult):
     const report = reports.get(fault.id);
     const targets = (report?.targets ?? []).map((name) => names.indexOf(name));
     const begun = report !== undefined && report.startUs !== null;
-    const links = edges.links.get(fault.id) ?? [];
+    const links = listBrokenLinks(report, names) ?? edges.links.get(fault.id) ?? [];
+    const shown =
+      report?.hasNoRoles === true ? { ...fault, action: nameBusiestServer(fault.action) } : fault;
     const text = begun
-      ? describeStartedFault({ fault, targets: report.targets })
-      : describeFault(fault);
+      ? describeStartedFault({ fault: shown, targets: report.targets })
+      : describeFault(shown);
     const effect = report?.effect ?? 0;
     return {
       id: fault.id,
@@ -47,9 +51,26 @@ export function collectFaults({ schedule, faults, trace, scenario }: RunResult):
           ? findPartitionSides(links, targets)
           : [],
       effect,
-      effectText: effect === 0 ? 'no effect' : describeTotalEffect(fault.action.kind, effect),
+      effectText: effect === 0 ? 'no effect' : describeEffect(fault, report!),
     };
   });
+}
+
+function listBrokenLinks(
+  report: FaultReport | undefined,
+  names: readonly string[],
+): Cuts | undefined {
+  return report?.connections?.flatMap(({ from, to }) => {
+    const [client, server] = [names.indexOf(from), names.indexOf(to)];
+    return [[client, server] as const, [server, client] as const];
+  });
+}
+
+/** A count says too little if the fault knows which request or process it hit. */
+function describeEffect({ action }: Fault, report: FaultReport): string {
+  return (report.words ?? report.shutdowns) === undefined
+    ? describeTotalEffect(action.kind, report.effect)
+    : describeOutcome(action, report);
 }
 
 function formatLabel({ id, action }: Fault, targets: readonly string[]): string {

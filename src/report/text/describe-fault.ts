@@ -1,3 +1,4 @@
+import { nameBusiestServer } from '../../sim/faults/busiest-server.ts';
 import type { FaultDefinition } from '../../sim/faults/fault-definition.ts';
 import type { FaultKey } from '../../sim/faults/fault-keys.ts';
 import {
@@ -19,7 +20,7 @@ import { formatCount } from './format.ts';
 
 interface DescribeOptions {
   /** The nodes that the selectors resolved to, once the fault has started. */
-  readonly resolved?: Pick<FaultReport, 'targets' | 'receivers'>;
+  readonly resolved?: Pick<FaultReport, 'targets' | 'receivers' | 'hasNoRoles'>;
   /** Disables the rounding of times and probabilities. */
   readonly exact?: boolean;
 }
@@ -48,7 +49,8 @@ export function describeTotalEffect(kind: string, count: number): string {
 }
 
 function formatKeys(action: FaultAction, options: DescribeOptions): Record<string, string> {
-  const fields = action as unknown as Readonly<Record<string, unknown>>;
+  const shown = options.resolved?.hasNoRoles === true ? nameBusiestServer(action) : action;
+  const fields = shown as unknown as Readonly<Record<string, unknown>>;
   return Object.fromEntries(
     Object.entries(getFaultDefinition(action.kind).keys).map(([name, key]) => [
       name,

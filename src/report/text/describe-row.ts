@@ -74,7 +74,7 @@ export function describeRow(
     case Kind.SOCKET:
       return `${node} resumes after ${String(row.payload)}`;
     case Kind.TCP_TIMER:
-      return `${node} TCP timer fires (retransmission or keep-alive)`;
+      return `${node} TCP timer fires (retransmission, keep-alive or delayed write)`;
     case Kind.BUSY:
       return `${node} was busy for ${formatDuration(row.a)}`;
     case Kind.CRASH:

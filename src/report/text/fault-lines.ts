@@ -60,7 +60,7 @@ export function formatFaultReport(
 
 function describeReport({ start, action }: Fault, report: FaultReport | undefined): string {
   if (report === undefined || report.startUs === null)
-    return `${describeAction(action)} ${describeMoment(start)}`;
+    return `${describeAction(action, report && { resolved: report })} ${describeMoment(start)}`;
   const trigger = 'when' in start ? ` (started ${describeMoment(start)})` : '';
   if (!hadEffect(report)) {
     const reason = report.targets.length === 0 ? ' (no matching node)' : '';

@@ -8,10 +8,12 @@ import type { NodeHost } from '../../sim/engine/node-host.ts';
 import type { Simulation } from '../../sim/engine/simulation.ts';
 import { findFinalExit, ServiceActivity } from '../checks/services/service-activity.ts';
 import { listSetupHints } from '../checks/services/service-notes.ts';
+import { getKernel } from '../spec/services.ts';
 import { parseDurationUs } from '../spec/units.ts';
 import { CommandProbes, PROBE_NODE } from './command-probes.ts';
 import { isCausedByOutage } from './outage.ts';
 import type { LifecyclePlan } from './plan.ts';
+import { Readiness } from './readiness.ts';
 import { Restarter } from './restarter.ts';
 import { requestSetup } from './setup-data.ts';
 import { createSetupError, type SetupProblem } from './setup-problem.ts';
@@ -109,6 +111,17 @@ export class Supervisor {
     if (this.#phase === 'hook' && host.name === HOOK_NODE)
       this.#fail(describeHookFailure(this.#plan.hook!, host, end, HOOK_TIMEOUT));
     else this.#startUp.onEnd(node, end);
+  }
+
+  /** Returns a function that polls the `http`, `port` or `log` check of a restarted process. */
+  createReadyCheck(node: number): (() => boolean) | undefined {
+    const { name, env } = this.#simulation.hosts[node]!;
+    const service = this.#plan.services.find(({ nodes }) => nodes.includes(name));
+    const { http, port, log, command } = service?.ready ?? {};
+    if (command !== undefined || (http ?? port ?? log) === undefined) return undefined;
+    const activity = ServiceActivity.find(this.#simulation)?.services.get(node);
+    const readiness = new Readiness(service!, getKernel(env!), activity, undefined);
+    return () => readiness.poll();
   }
 
   onHeal(): void {

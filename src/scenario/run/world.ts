@@ -40,6 +40,7 @@ import { formatCompletion } from './key-events.ts';
 import { getSupervision } from '../lifecycle/supervision.ts';
 import type { Supervisor } from '../lifecycle/supervisor.ts';
 import { OpenWorkload } from './open-workload.ts';
+import { listServiceNodes } from '../compile/fault-requirements.ts';
 import { RoleTracker } from '../compile/role-tracker.ts';
 import { LINEARIZABLE } from '../checks/property-names.ts';
 import { QuorumMonitor } from '../checks/quorum-monitor.ts';
@@ -510,6 +511,7 @@ export class World {
     const { simulation, network, disks, scenario } = this;
     const { view } = scenario.protocol;
     const setupNodes = getSupervision(scenario.protocol)?.setupNodes ?? [];
+    const hasServices = listServiceNodes(scenario.protocol).length > 0;
     const isTarget = (node: NodeId): boolean => !setupNodes.includes(simulation.nameOf(node));
     const queryView = <T>(node: NodeId, member: 'role' | 'rank', down: T): T => {
       const { program, status } = simulation.hosts[node]!;
@@ -526,6 +528,8 @@ export class World {
         : {}),
       roleOf: (node) => this.roles?.roleOf(node) ?? queryView(node, 'role', ''),
       rankOf: (node) => this.roles?.rankOf(node) ?? queryView(node, 'rank', -1),
+      hasNoRoles: () => hasServices && this.roles?.areDeclared === false,
+      createReadyCheck: (node) => this.supervisor?.createReadyCheck(node),
     };
   }
 

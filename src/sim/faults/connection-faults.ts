@@ -1,5 +1,4 @@
 import type { NodeId } from '../engine/env.ts';
-import type { Cuts } from '../network/partition.ts';
 import type { SimulatedTcp } from '../tcp/simulated-tcp.ts';
 import type { TcpEnd } from '../tcp/tcp-end.ts';
 import type { Segment } from '../tcp/segment.ts';
@@ -63,7 +62,8 @@ export function withTcp(world: FaultWorld, begin: (tcp: SimulatedTcp) => () => v
     return tcp !== undefined;
   };
   // A fault at time 0 may come before the first process, which creates the TCP stacks.
-  if (!tryToBegin()) world.simulation.control(world.simulation.nowUs + 1, 'wait for TCP', tryToBegin);
+  if (!tryToBegin())
+    world.simulation.control(world.simulation.nowUs + 1, 'wait for TCP', tryToBegin);
   return () => {
     if (!state.isOver) state.undo();
     state.isOver = true;
@@ -113,6 +113,7 @@ export function breakConnections(
       if (!scope.includes(client.host.id, client.peer) || tcp.middlebox.isBroken(client)) return;
       watchers.delete(watch);
       strikeAll(tcp, [client], null);
+      effect.words = `${effect.words!} at ${(world.simulation.elapsedUs / 1_000_000).toFixed(3)} s`;
     };
     watchers.add(watch);
     return () => watchers.delete(watch);
@@ -142,9 +143,6 @@ export function breakConnections(
   return {
     get targets() {
       return hit.length === 0 ? scope.from : [...new Set(hit.map(({ host }) => host.id))];
-    },
-    get links(): Cuts {
-      return hit.flatMap(({ host, peer }) => [[host.id, peer] as const, [peer, host.id] as const]);
     },
     end,
     endAmong: end,

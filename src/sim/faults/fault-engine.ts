@@ -13,6 +13,7 @@ import {
   type Moment,
 } from './fault.ts';
 import type { EffectCounter } from '../network/link.ts';
+import { nameBusiestServer } from './busiest-server.ts';
 import type { ActiveFault, FaultContext, TriggeringRequest } from './fault-definition.ts';
 import { getFaultDefinition } from './fault-kinds.ts';
 import type { FaultWorld } from './fault-world.ts';
@@ -87,8 +88,8 @@ export class FaultEngine {
     this.#hub.wait(moment.when, (request?: TriggeringRequest) => {
       // The event that fired the trigger has not finished yet, so the action gets its own event.
       simulation.control(simulation.nowUs + moment.delayUs, label, () => {
- action(request);
-});
+        action(request);
+      });
     });
   }
 
@@ -117,24 +118,27 @@ export class FaultEngine {
   }
 
   reports(): FaultReport[] {
-    return this.#faults.map(({ fault, effect, details, state, startUs, startEvent, endUs, begun }) => ({
-      id: fault.id,
-      kind: fault.action.kind,
-      state,
-      startUs,
-      startEvent,
-      endUs,
-      targets: (begun?.targets ?? []).map((node: NodeId) => this.#world.simulation.nameOf(node)),
-      effect: effect.count,
-      ...this.#listReceivers(fault, begun),
-      ...(effect.words === undefined ? {} : { words: effect.words }),
-      ...structuredClone(details),
-    }));
+    const hasNoRoles = this.#world.hasNoRoles?.() === true;
+    return this.#faults.map(
+      ({ fault, effect, details, state, startUs, startEvent, endUs, begun }) => ({
+        id: fault.id,
+        kind: fault.action.kind,
+        state,
+        startUs,
+        startEvent,
+        endUs,
+        targets: (begun?.targets ?? []).map((node: NodeId) => this.#world.simulation.nameOf(node)),
+        effect: effect.count,
+        ...this.#listReceivers(fault, begun),
+        ...(effect.words === undefined ? {} : { words: effect.words }),
+        ...structuredClone(details),
+        ...(hasNoRoles ? { hasNoRoles } : {}),
+      }),
+    );
   }
 
   #listReceivers({ action }: Fault, begun: ActiveFault | null): Pick<FaultReport, 'receivers'> {
     if (begun?.links === undefined || !('to' in action)) return {};
-    if (getFaultDefinition(action.kind).on === 'sockets') return {};
     if (typeof action.to === 'string' || !isDynamicSelector(action.to)) return {};
     const nodes = new Set(begun.links.map(([, to]) => to));
     return { receivers: [...nodes].map((node) => this.#world.simulation.nameOf(node)) };
@@ -173,7 +177,11 @@ export class FaultEngine {
     this.active += 1;
     running.startUs = simulation.elapsedUs;
     running.startEvent = simulation.trace.events;
-    const row = new FaultBegun(fault);
+    const row = new FaultBegun(
+      this.#world.hasNoRoles?.() === true
+        ? { ...fault, action: nameBusiestServer(fault.action) }
+        : fault,
+    );
     simulation.record(FAULT_START, -1, -1, 0, simulation.digester.ofString(fault.id), row);
     running.begun = getFaultDefinition(fault.action.kind).begin(fault.action, {
       world: this.#world,
@@ -183,8 +191,8 @@ export class FaultEngine {
       details: running.details,
       request: request ?? null,
       complete: () => {
- this.#complete(running);
- },
+        this.#complete(running);
+      },
     });
     const { targets, links } = running.begun;
     row.resolve(

@@ -140,6 +140,8 @@ export interface FaultReport {
   readonly receivers?: readonly string[];
   /** Details of the effect, such as the file operations between which the process was killed. */
   readonly words?: string;
+  /** Set if `leader` stands for the busiest server, because no node claims a role. */
+  readonly hasNoRoles?: true;
   /** The processes that received SIGTERM, in order. */
   readonly shutdowns?: readonly Shutdown[];
   /** The TCP connections that the fault broke, in order. */

@@ -20,6 +20,7 @@ export function mayHaveDropped(
   if (!links.some((link) => link[0] === from && link[1] === to)) return false;
   const { on, mayLose } = getFaultDefinition(action.kind);
   if (reason === 'partition') return on === 'links';
+  if (on === 'sockets') return reason === 'rule';
   if (reason !== 'rule' && reason !== 'corrupt') return false;
   return mayLose?.(action, type, reason) ?? false;
 }

@@ -92,7 +92,10 @@ export function findDroppingFault(model: RunModel, row: number): FaultData | nul
     (fault) =>
       fault.startRow >= 0 &&
       fault.startRow <= row &&
-      (fault.endRow < 0 || fault.endRow >= row) &&
+      // A connection stays broken after its fault has ended.
+      (fault.endRow < 0 ||
+        fault.endRow >= row ||
+        getFaultDefinition(fault.kind).on === 'sockets') &&
       couldDrop(model, fault, lost),
   );
   return active.at(-1) ?? null;
