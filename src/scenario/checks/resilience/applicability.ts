@@ -1,0 +1,38 @@
+// The faults after which a correct service need not recover.
+
+import type { Call } from '../../../sim/calls/call.ts';
+import { displayName } from '../../../util/aliases.ts';
+import type { CheckPhase } from './check-phase.ts';
+
+const DISK_FAULTS: readonly string[] = ['disk-loss', 'disk-restore'];
+
+/** The faults that can make a server lose data, by the protocol that it speaks. */
+const ERASING_FAULTS: Partial<Record<Call['protocol'], RegExp>> = {
+  redis: /^(?:kill|power-loss|stop|rolling-deploy)/,
+  amqp: /^(?:kill|power-loss|stop|rolling-deploy)/,
+  kafka: /^power-loss/,
+  mongodb: /^power-loss/,
+};
+
+/** Returns the reason why recovery cannot be checked in this run, or null if it can. */
+export function explainNoRecovery({ faults }: CheckPhase): string | null {
+  if (faults.length === 0) return 'no fault had an effect';
+  for (const { kind, targets, state } of faults) {
+    const fault = `${displayName(kind)} on ${targets.join(', ')}`;
+    if (DISK_FAULTS.includes(kind)) return `${fault} erased data`;
+    // Leases, locks and tokens that were issued in the meantime can stay wrong for any time.
+    if (kind.startsWith('clock-')) return `${fault} changed a clock`;
+    if (state === 'active') return `${fault} did not end`;
+  }
+  return null;
+}
+
+/** Says why the receiver of the call may have lost data, or returns null if it cannot have. */
+export function explainDataLoss({ faults, simulation }: CheckPhase, call: Call): string | null {
+  const server = simulation.nameOf(call.to);
+  const fault = faults.find(
+    ({ kind, targets }) => targets.includes(server) && ERASING_FAULTS[call.protocol]?.test(kind),
+  );
+  if (fault === undefined) return null;
+  return `${displayName(fault.kind)} on ${server} may have erased data that ${simulation.nameOf(call.from)} needs`;
+}

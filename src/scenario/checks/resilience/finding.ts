@@ -1,0 +1,26 @@
+import type { Anomaly, Fact } from '../../../checker/verdict/fact.ts';
+import type { CheckPhase } from './check-phase.ts';
+
+/** A violation, or the suspicion of one. */
+export interface Finding {
+  /** Its `kind` becomes part of the failure's signature, so it has no times or counts. */
+  readonly anomaly: Anomaly;
+  readonly reasons: readonly Fact[];
+  /** The affected service comes first. */
+  readonly nodes: readonly string[];
+  readonly event: number;
+  /** Present if the finding counts only when a run without faults behaves differently. */
+  readonly comparison?: Comparison;
+}
+
+/** A number to measure at the end of a run without faults. */
+export interface Comparison {
+  /** Identifies the measurement, so that runs which need the same one can share it. */
+  readonly key: string;
+  measure(faultFree: CheckPhase): number;
+  /** Returns the sentence that confirms the finding, or null if the faults did not cause it. */
+  confirm(measured: number): Fact | null;
+}
+
+/** The findings of a check, or the reason why it does not apply to the run. */
+export type CheckOutcome = readonly Finding[] | { readonly skipped: string };

@@ -1,0 +1,74 @@
+import { because, fact } from '../../../checker/verdict/fact.ts';
+import type { NodeActivity } from '../../../services/runtime/node-activity.ts';
+import type { Call } from '../../../sim/calls/call.ts';
+import { formatDuration } from '../../spec/units.ts';
+import { PATIENCE_US, type CheckPhase } from './check-phase.ts';
+import type { Finding } from './finding.ts';
+import { formatTime, getServiceName, groupBy, hasSucceeded, isPending, listConnections } from './service-state.ts';
+
+const BEGIN = /^(?:begin|start transaction)\b/i;
+const END = /(?:^|;\s*)(?:commit|end|abort|rollback(?! to)|prepare transaction|reset.?connection|change.?user)\b/i;
+const MYSQL_IMPLICIT_COMMIT = /^(?:create|alter|drop|truncate|rename|lock|unlock|set autocommit)\b/i;
+/** A transaction that holds such a lock may stay open on purpose, to elect a leader. */
+const ADVISORY_LOCK = /advisory_xact_lock/i;
+
+interface Transaction {
+  readonly owner: NodeActivity;
+  readonly begin: Call;
+  readonly last: Call;
+}
+
+/** Waits for the open transactions to end, and reports those that stay idle instead. */
+export function findIdleTransactions(phase: CheckPhase): Finding[] {
+  let open = listOpenTransactions(phase);
+  const isIdle = ({ last }: Transaction): boolean =>
+    phase.simulation.nowUs - Math.max(last.sent.atUs, phase.recoveredUs) >= PATIENCE_US;
+  phase.waitUntil(() => {
+    // A transaction that has made progress is in use.
+    open = listOpenTransactions(phase).filter(({ last }) => open.some((old) => old.last === last));
+    return open.every(isIdle);
+  });
+  return open.filter(({ last }) => !isPending(last)).map((one) => createFinding(phase, one));
+}
+
+function listOpenTransactions({ calls, activity, services }: CheckPhase): Transaction[] {
+  const statements = calls.filter(
+    ({ protocol, kind }) => kind === 'request' && (protocol === 'postgres' || protocol === 'mysql'),
+  );
+  const byConnection = groupBy(statements, ({ connection }) => connection);
+  return services.flatMap((owner) =>
+    [...listConnections(activity, owner)].flatMap(([connection, isAlive]) => {
+      const all = (isAlive && byConnection.get(connection)) || [];
+      const own = all.slice(all.findLastIndex(endsTransaction) + 1);
+      const begin = own.find((call) => BEGIN.test(call.text) && hasSucceeded(call));
+      if (begin === undefined || own.some(({ command }) => ADVISORY_LOCK.test(command))) return [];
+      return [{ owner, begin, last: own.at(-1)! }];
+    }),
+  );
+}
+
+function endsTransaction({ protocol, text, command }: Call): boolean {
+  return (
+    END.test(text) || END.test(command) || (protocol === 'mysql' && MYSQL_IMPLICIT_COMMIT.test(text))
+  );
+}
+
+function createFinding({ simulation }: CheckPhase, { owner, begin, last }: Transaction): Finding {
+  const { name } = owner.machine.host;
+  const server = simulation.nameOf(begin.to);
+  const quote = ({ text, site }: Call): string => (site === null ? text : `${text} (${site})`);
+  const error = last.response?.isError === true ? `, which failed with ${last.response.text}` : '';
+  return {
+    anomaly: {
+      ...fact`${name} left a transaction on ${server} open and idle for ${formatDuration(simulation.nowUs - last.sent.atUs)}`,
+      kind: `${getServiceName(owner)} idle transaction`,
+    },
+    reasons: [
+      because('begin', fact`It sent ${quote(begin)} at ${formatTime(simulation, begin.sent)}.`),
+      because('last', fact`Its last statement was ${quote(last)}${error}.`),
+      because('fix', fact`Commit or roll back on every path, and release the connection in a finally block.`),
+    ],
+    nodes: [name, server],
+    event: simulation.trace.events,
+  };
+}

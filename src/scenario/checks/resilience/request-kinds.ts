@@ -1,0 +1,67 @@
+import type { NodeActivity } from '../../../services/runtime/node-activity.ts';
+import type { Call } from '../../../sim/calls/call.ts';
+import type { CheckPhase } from './check-phase.ts';
+import type { Sample } from './probe.ts';
+import {
+  getServiceName,
+  getStatus,
+  groupBy,
+  hasSucceeded,
+  isLongPoll,
+  isSafeMethod,
+} from './service-state.ts';
+
+/** Bounds the cost for a client that requests many different paths. */
+const MAX_KINDS = 20;
+
+/** The requests to one service that have the same method and path, apart from identifiers. */
+export interface RequestKind {
+  /** The service and the pattern: `api GET /orders/*`. */
+  readonly key: string;
+  readonly isSafe: boolean;
+  readonly replicas: readonly NodeActivity[];
+  readonly calls: readonly Call[];
+  /** The requests to replay in turn: the last and the first that succeeded, or else the last one. */
+  readonly samples: readonly Sample[];
+}
+
+/** Lists the kinds that can be replayed. Safe methods come first, and `DELETE` last. */
+export function listRequestKinds(phase: CheckPhase): RequestKind[] {
+  const { activity, simulation, observations } = phase;
+  const getService = ({ to }: Call): string => getServiceName(activity.services.get(to)!);
+  const requests = phase.calls.filter(
+    ({ protocol, kind, from, to, sent }) =>
+      protocol === 'http' &&
+      kind === 'request' &&
+      from !== to &&
+      activity.services.has(to) &&
+      sent.atUs >= simulation.originUs,
+  );
+  const getRank = ([call]: readonly Call[]): number =>
+    isSafeMethod(call!) ? 0 : call!.text.startsWith('DELETE') ? 2 : 1;
+  return [...groupBy(requests, (call) => `${getService(call)} ${call.pattern}`)]
+    .filter(([, calls]) => isReplayable(calls, phase.disturbedUs))
+    .sort(([, a], [, b]) => b.length - a.length)
+    .slice(0, MAX_KINDS)
+    .sort(([, a], [, b]) => getRank(a) - getRank(b))
+    .flatMap(([key, calls]) => {
+      const last = calls.at(-1)!;
+      const chosen = new Set([calls.findLast(hasSucceeded) ?? last, calls.find(hasSucceeded) ?? last]);
+      const samples = [...chosen].flatMap((call) => {
+        const request = observations.requests.find(call);
+        return request === null ? [] : [{ ...request, call }];
+      });
+      const replicas = phase.services.filter((one) => getServiceName(one) === getService(last));
+      return samples.length === 0 ? [] : [{ key, isSafe: isSafeMethod(last), replicas, calls, samples }];
+    });
+}
+
+/** Leaves out long polls, streams, and kinds that fail without any fault. */
+function isReplayable(calls: readonly Call[], disturbedUs: number): boolean {
+  const successes = calls.filter(hasSucceeded);
+  if (successes.length > 0)
+    return successes.some((call) => !isLongPoll(call, call.received!.atUs - call.sent.atUs));
+  return calls.every(
+    (call) => call.answered === null || (call.answered.atUs >= disturbedUs && getStatus(call) >= 500),
+  ) && !isLongPoll(calls[0]!, Math.min(disturbedUs - calls[0]!.sent.atUs, 2_000_000));
+}

@@ -1,0 +1,83 @@
+// Questions about services and their calls that several checks ask.
+
+import type { NodeActivity } from '../../../services/runtime/node-activity.ts';
+import type { Call, Point } from '../../../sim/calls/call.ts';
+import type { Simulation } from '../../../sim/engine/simulation.ts';
+import { formatDuration } from '../../spec/units.ts';
+import { findFinalExit, type ServiceActivity } from '../services/service-activity.ts';
+
+const SAFE_METHOD = /^(?:GET|HEAD|OPTIONS) /;
+const LONG_POLL_HINT = /poll|watch|wait|stream|subscribe|events|changes/i;
+const LONG_POLL_US = 2_000_000;
+/** Other methods are rarely used for long polls, and more often do slow work. */
+const LONG_WRITE_US = 10_000_000;
+const KEEP_ALIVE_CALL = /^(?:ping|hello|ismaster|info|heartbeat|select 1|health)\b/i;
+
+/** Returns `api` for the replica `api2`. A failure must have one signature for all replicas. */
+export function getServiceName({ machine }: NodeActivity): string {
+  return machine.host.name.replace(/(?<=\D)\d+$/, '');
+}
+
+export function hasEndedForGood(service: NodeActivity): boolean {
+  const exit = findFinalExit(service);
+  return service.machine.host.isDown && exit !== undefined && exit.isRestartedByPolicy !== true;
+}
+
+/** Maps the outgoing connections that the process holds to whether the peer still has them. */
+export function listConnections(
+  { tcp }: ServiceActivity,
+  { machine }: NodeActivity,
+): Map<number, boolean> {
+  return new Map(
+    machine.outgoingConnections.map((end) => [
+      end.number,
+      end.peer >= 0 && tcp.machineOf(end.peer).serves(end),
+    ]),
+  );
+}
+
+export function isPending({ expectsResponse, received, ended }: Call): boolean {
+  return expectsResponse && received === null && ended === null;
+}
+
+export function hasSucceeded({ received, response }: Call): boolean {
+  return received !== null && response?.isError === false;
+}
+
+/** Whether the call does work, unlike a handshake or a heartbeat. */
+export function isWork({ kind, text }: Call): boolean {
+  return kind === 'request' && !KEEP_ALIVE_CALL.test(text);
+}
+
+/** Returns NaN if the call has no HTTP response. */
+export function getStatus({ response }: Call): number {
+  return Number.parseInt(response?.text ?? '', 10);
+}
+
+export function isSafeMethod({ text }: Call): boolean {
+  return SAFE_METHOD.test(text);
+}
+
+/** Whether a request that took this long without faults waits for an event rather than for work. */
+export function isLongPoll(call: Call, durationUs: number): boolean {
+  if (!isSafeMethod(call)) return durationUs >= LONG_WRITE_US;
+  return durationUs >= (LONG_POLL_HINT.test(call.text) ? LONG_POLL_US / 20 : LONG_POLL_US);
+}
+
+export function formatTime(simulation: Simulation, { atUs }: Pick<Point, 'atUs'>): string {
+  return formatDuration(simulation.toElapsedUs(atUs));
+}
+
+export function groupBy<Item, Key>(
+  items: Iterable<Item>,
+  getKey: (item: Item) => Key,
+): Map<Key, Item[]> {
+  const groups = new Map<Key, Item[]>();
+  for (const item of items) {
+    const key = getKey(item);
+    const group = groups.get(key) ?? [];
+    groups.set(key, group);
+    group.push(item);
+  }
+  return groups;
+}

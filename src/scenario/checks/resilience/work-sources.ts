@@ -1,0 +1,113 @@
+import type { Call } from '../../../sim/calls/call.ts';
+import { groupBy, hasSucceeded, isWork } from './service-state.ts';
+
+/** A way in which a process takes work from a server. */
+export interface WorkSource {
+  readonly server: number;
+  /** It is the same in every run: `BRPOP`, `SUBSCRIBE`, `polling`. */
+  readonly name: string;
+  /** The calls that ask for work, in the order in which they were sent. */
+  readonly calls: readonly Call[];
+}
+
+interface Rule {
+  readonly protocol: Call['protocol'];
+  /** Matches the text of a call that shows that a process takes work. */
+  readonly start: RegExp;
+  /** Matches the calls with which it continues, if they are different. */
+  readonly next?: RegExp;
+  readonly name?: string;
+}
+
+export const POLLING = 'polling';
+
+/** `LISTEN` counts as polling, because a job queue that has both keeps working with either. */
+const RULES: readonly Rule[] = [
+  { protocol: 'redis', start: /^(?:B[LRZ](?:M?POP\w*|MOVE)|XREAD(?:GROUP)?|[PS]?SUBSCRIBE)\b/ },
+  { protocol: 'amqp', start: /^basic\.consume\b/i },
+  { protocol: 'kafka', start: /^fetch\b/i },
+  { protocol: 'grpc', start: /\b(?:Watch|Observe)\b/ },
+  { protocol: 'mongodb', start: /\$changeStream|tailable/, next: /^getMore\b/, name: 'cursor' },
+  { protocol: 'postgres', start: /^listen\b|\bskip locked\b/i, name: POLLING },
+  { protocol: 'mysql', start: /\bskip locked\b/i, name: POLLING },
+];
+const SUBSCRIPTION = /^(?:[PS]?SUBSCRIBE|basic\.consume|listen)\b/i;
+const TRANSACTION_CONTROL = /^(?:begin|start|commit|rollback|set|multi|exec|prepare)\b/i;
+/** A process is still busy with a request for this long after its response. */
+const AFTERMATH_US = 100_000;
+const HANDSHAKE_US = 200_000;
+const MIN_PERIOD_US = 20_000;
+const PERIOD_TOLERANCE = 0.2;
+
+/** Whether the call stays in force after its response, for as long as its connection lasts. */
+export function isSubscription({ text }: Call): boolean {
+  return SUBSCRIPTION.test(text);
+}
+
+/** Finds the sources from which a node has taken work on its own, and not to serve a request. */
+export function listWorkSources(all: readonly Call[], node: number): WorkSource[] {
+  const unprompted = listUnprompted(all, node);
+  const outgoing = all.filter((call) => call.from === node && call.to !== node && isWork(call));
+  return [...groupBy(outgoing, ({ to }) => to)].flatMap(([server, calls]) => {
+    const sources = [...groupBy(calls, findSourceName)].flatMap(([name, starts]) => {
+      if (name === null || !starts.some((call) => unprompted.has(call))) return [];
+      const next = RULES.find((rule) => rule.name === name)?.next;
+      return [{ server, name, calls: next ? calls.filter(({ text }) => next.test(text)) : starts }];
+    });
+    // A queue library also has periodic housekeeping, which must not pass for taking work.
+    if (sources.some(({ name }) => name !== POLLING)) return sources;
+    const polls = new Set([...(sources[0]?.calls ?? []), ...listPolls(calls, unprompted)]);
+    if (polls.size === 0) return [];
+    return [{ server, name: POLLING, calls: calls.filter((call) => polls.has(call)) }];
+  });
+}
+
+function findSourceName({ protocol, text, command }: Call): string | null {
+  const rule = RULES.find((one) => one.protocol === protocol);
+  const match = rule?.start.exec(text) ?? rule?.start.exec(command) ?? null;
+  return match === null ? null : (rule!.name ?? match[0]);
+}
+
+/** Lists the calls of the kinds that succeeded at a regular interval. */
+function listPolls(calls: readonly Call[], unprompted: ReadonlySet<Call>): Call[] {
+  const candidates = calls.filter(({ text }) => !TRANSACTION_CONTROL.test(text));
+  return [...groupBy(candidates, ({ pattern }) => pattern).values()]
+    .filter((kind) => isPeriodic(kind.filter(hasSucceeded), unprompted))
+    .flat();
+}
+
+/** A poll that finds nothing repeats with the same response. The steps of jobs do not. */
+function isPeriodic(calls: readonly Call[], unprompted: ReadonlySet<Call>): boolean {
+  return calls.some((third, index) => {
+    const [first, second] = [calls[index - 2], calls[index - 1]];
+    if (first === undefined || second === undefined || !unprompted.has(third)) return false;
+    const periodUs = second.sent.atUs - first.sent.atUs;
+    const deviationUs = Math.abs(third.sent.atUs - second.sent.atUs - periodUs);
+    return (
+      periodUs >= MIN_PERIOD_US &&
+      deviationUs <= PERIOD_TOLERANCE * periodUs &&
+      second.body === third.body &&
+      second.response!.text === third.response!.text
+    );
+  });
+}
+
+/** Lists the calls that a node made while it served no request, or as part of its start-up. */
+function listUnprompted(all: readonly Call[], node: number): Set<Call> {
+  const unprompted = new Set<Call>();
+  /** The connections that were opened before the first request, with the time. */
+  const early = new Map<number, number>();
+  let busyUntilUs = -1;
+  for (const call of all) {
+    const { from, to, kind, connection, sent, read, received, endedAt } = call;
+    if (to === node && kind === 'request' && read !== null) {
+      const endUs = call.expectsResponse ? ((received ?? endedAt)?.atUs ?? Infinity) : read.atUs;
+      busyUntilUs = Math.max(busyUntilUs, endUs + AFTERMATH_US);
+    }
+    if (from !== node) continue;
+    if (kind === 'connect' && busyUntilUs < 0) early.set(connection, sent.atUs);
+    if (sent.atUs > busyUntilUs || sent.atUs - (early.get(connection) ?? -Infinity) < HANDSHAKE_US)
+      unprompted.add(call);
+  }
+  return unprompted;
+}

@@ -1,0 +1,204 @@
+import { because, fact } from '../../../checker/verdict/fact.ts';
+import type { NodeActivity } from '../../../services/runtime/node-activity.ts';
+import type { Call } from '../../../sim/calls/call.ts';
+import { formatDuration } from '../../spec/units.ts';
+import { explainDataLoss, explainNoRecovery } from './applicability.ts';
+import type { CheckPhase } from './check-phase.ts';
+import { findFate } from './describe-worker.ts';
+import type { CheckOutcome, Finding } from './finding.ts';
+import {
+  formatTime,
+  getServiceName,
+  hasEndedForGood,
+  hasSucceeded,
+  isPending,
+  isWork,
+  listConnections,
+} from './service-state.ts';
+import { isSubscription, listWorkSources, POLLING, type WorkSource } from './work-sources.ts';
+
+/** A worker that asked for work this recently is still at it. */
+const RECENT_US = 5_000_000;
+/** After the clients have stopped, the work that they caused ends within this time. */
+const DRAIN_US = 2_000_000;
+const FAULT_FREE_PATIENCE_US = 65_000_000;
+const MISSING_QUEUE = /NOGROUP|NOT_FOUND|UNKNOWN_TOPIC|HistoryLost/i;
+const UNSUBSCRIPTION = /^(?:[PS]?UNSUBSCRIBE|basic\.cancel|unlisten)\b/i;
+
+/** A worker that takes no work. It has no source if a fault kept it from ever asking for any. */
+interface Stall {
+  readonly worker: NodeActivity;
+  readonly source: WorkSource | undefined;
+}
+
+/** Checks `workers-recover`. */
+export function checkWorkers(phase: CheckPhase): CheckOutcome {
+  const skipped = explainNoRecovery(phase);
+  if (skipped !== null) return { skipped };
+  const sinceUs = Math.max(phase.recoveredUs, phase.simulation.nowUs - RECENT_US);
+  let stalls: Stall[] = [];
+  let workers = phase.services;
+  let hasWorker = false;
+  phase.waitUntil(() => {
+    stalls = workers.flatMap((worker) => {
+      const sources = listWorkSources(phase.calls, worker.machine.host.id);
+      hasWorker ||= sources.length > 0;
+      return listStalls(phase, worker, sources, sinceUs);
+    });
+    workers = [...new Set(stalls.map(({ worker }) => worker))];
+    return workers.every(hasEndedForGood);
+  });
+  if (stalls.length === 0)
+    return (hasWorker as boolean) ? [] : { skipped: 'no service takes work from a server' };
+  const excuses = stalls.map((stall) => findDataLoss(phase, stall));
+  const findings = stalls
+    .filter((_, index) => excuses[index] === null)
+    .map((stall) => createFinding(phase, stall, sinceUs));
+  return findings.length === 0 ? { skipped: excuses[0]! } : findings;
+}
+
+function listStalls(
+  phase: CheckPhase,
+  worker: NodeActivity,
+  sources: readonly WorkSource[],
+  sinceUs: number,
+): Stall[] {
+  if (sources.length === 0)
+    return hasFailedToStart(phase, worker) ? [{ worker, source: undefined }] : [];
+  return sources
+    .filter((source) => !hasFinished(phase, worker, source))
+    .filter((source) => countConsumers(phase, worker, source, sinceUs) < countExpected(phase, source))
+    .map((source) => ({ worker, source }));
+}
+
+/** Whether a process without a port ran into a fault, and has achieved nothing since. */
+function hasFailedToStart({ calls, disturbedUs }: CheckPhase, worker: NodeActivity): boolean {
+  const { lastPort, host } = worker.machine;
+  if (lastPort !== null) return false;
+  const own = calls.filter(({ from, expectsResponse }) => from === host.id && expectsResponse);
+  const failure = own.findLastIndex(
+    (call) => !hasSucceeded(call) && (call.received ?? call.endedAt ?? { atUs: Infinity }).atUs >= disturbedUs,
+  );
+  if (failure < 0) return false;
+  return host.isDown || !own.slice(failure).some((call) => isWork(call) && hasSucceeded(call));
+}
+
+/** Whether the process stopped taking this work on purpose, or well before any fault. */
+function hasFinished(phase: CheckPhase, worker: NodeActivity, source: WorkSource): boolean {
+  const [previous, last] = [source.calls.at(-2), source.calls.at(-1)];
+  if (last === undefined) return false;
+  if (isSubscription(last))
+    return (
+      !worker.machine.host.isDown &&
+      last.sent.atUs >= worker.startedUs &&
+      isCancelled(phase.calls, last)
+    );
+  if (!hasSucceeded(last) || source.calls.some(isSubscription)) return false;
+  const periodUs = last.sent.atUs - (previous ?? last).sent.atUs;
+  const graceUs = source.name === POLLING ? 0 : RECENT_US;
+  return previous !== undefined && last.received!.atUs + 2 * periodUs + graceUs < phase.disturbedUs;
+}
+
+function isCancelled(calls: readonly Call[], { connection, from, sent }: Call): boolean {
+  return calls.some(
+    (call) =>
+      call.connection === connection &&
+      call.from === from &&
+      call.sent.event > sent.event &&
+      UNSUBSCRIPTION.test(call.text),
+  );
+}
+
+/** A process with a connection for each of several queues has to resume all of them. */
+function countExpected({ disturbedUs }: CheckPhase, { name, calls }: WorkSource): number {
+  const early = calls.filter(
+    ({ protocol, sent }) => protocol === 'redis' && name !== POLLING && sent.atUs < disturbedUs,
+  );
+  const queues = new Set(early.map(({ text }) => text.split(' ')[1]));
+  return Math.max(1, Math.min(queues.size, new Set(early.map((call) => call.connection)).size));
+}
+
+/** Counts the connections on which the process waits for work, or has asked for it since `sinceUs`. */
+function countConsumers(
+  phase: CheckPhase,
+  worker: NodeActivity,
+  { name, calls }: WorkSource,
+  sinceUs: number,
+): number {
+  if (worker.machine.host.isDown) return 0;
+  const connections = listConnections(phase.activity, worker);
+  // A poll may have a long period, so any since the last fault will do.
+  const isSlow = name === POLLING && phase.faults.length > 0;
+  const earliestUs = Math.max(isSlow ? phase.recoveredUs : sinceUs, worker.startedUs);
+  const active = calls.filter((call) => {
+    if (call.response?.isError === true) return false;
+    if (isSubscription(call) || isPending(call)) return connections.get(call.connection) === true;
+    return call.protocol !== 'grpc' && (call.received?.atUs ?? -1) >= earliestUs;
+  });
+  return new Set(active.map(({ connection }) => connection)).size;
+}
+
+/** A worker cannot be expected to create again the queue that a server has lost. */
+function findDataLoss(phase: CheckPhase, { source }: Stall): string | null {
+  const last = source?.calls.findLast(({ response }) => response !== null);
+  const isMissing = last?.response!.isError === true && MISSING_QUEUE.test(last.response.text);
+  return isMissing ? explainDataLoss(phase, last) : null;
+}
+
+/** Adds up the consumers of all replicas, because a leader or a partition may move among them. */
+function countInService(
+  phase: CheckPhase,
+  service: string,
+  wanted: WorkSource | undefined,
+  sinceUs: number,
+): number {
+  const counts = phase.services
+    .filter((worker) => getServiceName(worker) === service)
+    .flatMap((worker) =>
+      listWorkSources(phase.calls, worker.machine.host.id)
+        .filter(({ name }) => name === (wanted?.name ?? name))
+        .filter(({ calls }) => calls[0]?.protocol === (wanted ?? { calls }).calls[0]?.protocol)
+        .map((source) =>
+          Math.min(countConsumers(phase, worker, source, sinceUs), countExpected(phase, source)),
+        ),
+    );
+  return counts.reduce((sum, count) => sum + count, 0);
+}
+
+function createFinding(phase: CheckPhase, { worker, source }: Stall, sinceUs: number): Finding {
+  const { simulation } = phase;
+  const { name } = worker.machine.host;
+  const service = getServiceName(worker);
+  const { state, sentence } = findFate(worker, source);
+  const server = source === undefined ? [] : [simulation.nameOf(source.server)];
+  const summary =
+    source === undefined
+      ? fact`${name} never began to take work`
+      : fact`${name} no longer takes work from ${server}`;
+  const last = source?.calls.findLast(hasSucceeded);
+  const count = countInService(phase, service, source, sinceUs);
+  const waited = formatDuration(simulation.nowUs - phase.recoveredUs);
+  return {
+    anomaly: { ...fact`${summary}: ${sentence}`, kind: `${service} ${state}` },
+    reasons: [
+      ...(last === undefined
+        ? []
+        : [because('last work', fact`Its last successful call for work was ${last.text}, at ${formatTime(simulation, last.sent)}.`)]),
+      because('waited', fact`It had not resumed ${waited} after the last fault ended.`),
+    ],
+    nodes: [name, ...server],
+    event: simulation.trace.events,
+    comparison: {
+      key: `workers ${service} ${source?.name ?? ''} ${source?.calls[0]?.protocol ?? ''} ${count}`,
+      measure: (faultFree) => {
+        const quietUs = faultFree.simulation.nowUs + DRAIN_US;
+        faultFree.wait(DRAIN_US);
+        const measure = (): number => countInService(faultFree, service, source, quietUs);
+        faultFree.waitUntil(() => measure() > count, FAULT_FREE_PATIENCE_US);
+        return measure();
+      },
+      confirm: (measured) =>
+        measured > count ? fact`Without faults, ${service} takes work until the end.` : null,
+    },
+  };
+}
