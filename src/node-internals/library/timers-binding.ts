@@ -21,6 +21,22 @@ interface TimersLibrary {
   readonly immediateQueue: { head: unknown; tail: unknown };
 }
 
+/** A `Timeout`, or the head of the circular list of those that have one delay. */
+interface TimerNode {
+  readonly _idleNext: TimerNode;
+  readonly _idleTimeout: number;
+  readonly _repeat: number | null;
+  readonly _onTimeout: unknown;
+}
+
+/** A timeout or an interval that has neither fired for the last time nor been cleared. */
+export interface PendingTimer {
+  readonly delayMs: number;
+  readonly repeats: boolean;
+  /** The source text of the callback. */
+  readonly code: string;
+}
+
 /** The indexes into `immediateInfo`. */
 const COUNT = 0;
 const REF_COUNT = 1;
@@ -74,6 +90,19 @@ export class TimersBinding {
   /** Whether a referenced timer or immediate keeps the process alive. */
   get hasRef(): boolean {
     return this.timeoutInfo[0]! > 0 || this.immediateInfo[REF_COUNT]! > 0;
+  }
+
+  listTimers(): PendingTimer[] {
+    const timers: PendingTimer[] = [];
+    for (const list of Object.values(this.#library!.timerListMap) as TimerNode[])
+      for (let timer = list._idleNext; timer !== list; timer = timer._idleNext)
+        if (typeof timer._onTimeout === 'function')
+          timers.push({
+            delayMs: Math.round(timer._idleTimeout),
+            repeats: timer._repeat !== null,
+            code: Function.prototype.toString.call(timer._onTimeout),
+          });
+    return timers;
   }
 
   readonly setupTimers = (): void => undefined;

@@ -11,6 +11,7 @@ import { listBuckets, type Bucket } from '../../search/campaign/tally.ts';
 import { evaluateCampaign, countMarks, countOutcomes } from '../../search/campaign/verdict.ts';
 import { COVERAGE, NO_EXCEPTIONS } from '../../scenario/checks/property-names.ts';
 import { formatRequestCounts } from '../../scenario/checks/services/service-summary.ts';
+import { isCheckName } from '../../scenario/checks/resilience/options.ts';
 import { SERVICE_INVARIANTS } from '../../scenario/checks/services/service-monitor.ts';
 import { listCampaignCaveats } from './campaign-notes.ts';
 import { formatPlanCoverage } from './plan-coverage.ts';
@@ -291,7 +292,8 @@ function formatPropertyCounts({ tally, subjects }: CampaignResult): string[] {
 /** Returns whether only the built-in service checks ran, with no user-defined rule or model. */
 function isOnlyServices(properties: readonly string[]): boolean {
   const known = [NO_EXCEPTIONS, COVERAGE, ...SERVICE_INVARIANTS.map(({ name }) => name)];
-  return properties.length === known.length && known.every((name) => properties.includes(name));
+  const others = properties.filter((name) => !isCheckName(name));
+  return others.length === known.length && known.every((name) => others.includes(name));
 }
 
 function formatComparison({ appeared, ongoing, gone }: CampaignComparison): string[] {

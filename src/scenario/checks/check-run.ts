@@ -110,7 +110,7 @@ function toProperties(scenario: Scenario, findings: Findings): PropertyResult[] 
 /**
  * A property that the scenario declares must be checked. If it was skipped, it is not exercised.
  */
-function requireChecked(result: CheckResult, declared: boolean): CheckResult {
+export function requireChecked(result: CheckResult, declared: boolean): CheckResult {
   const { notJudged } = result;
   if (!declared || notJudged === undefined) return result;
   return {

@@ -15,6 +15,7 @@ const BATCH_EVENTS = 8 * CHECKPOINT_EVENTS;
  */
 export class ControlRuns {
   readonly #result: RunResult;
+  readonly #hash: string;
   readonly #options: RunOptions;
   /** The bugs that remain to be compared. The current control run is for the first one. */
   readonly #pending: string[];
@@ -22,7 +23,9 @@ export class ControlRuns {
   #control: ActiveRun | null = null;
   #events = 0;
 
-  constructor(result: RunResult, options: RunOptions) {
+  /** @param hash The hash at the end of the run, before the resilience checks continued it. */
+  constructor(result: RunResult, options: RunOptions, hash: string = result.hash) {
+    this.#hash = hash;
     this.#result = result;
     this.#options = options;
     this.#pending = needsControlRun(result, options) ? listBugs(result) : [];
@@ -83,7 +86,7 @@ export class ControlRuns {
   }
 
   #hasDiverged({ trace }: ActiveRun, ended: boolean): boolean {
-    if (ended) return trace.hash() !== this.#result.hash;
+    if (ended) return trace.hash() !== this.#hash;
     const seen = trace.checkpoints();
     const last = seen.at(-1);
     return last !== undefined && this.#result.checkpoints[seen.length - 1]?.hash !== last.hash;

@@ -4,6 +4,7 @@ import type { Trace } from '../../sim/engine/trace.ts';
 import { applyLimits } from '../checks/simulator-limits.ts';
 import { checkRun } from '../checks/check-run.ts';
 import { LivenessPhase } from '../checks/liveness.ts';
+import { observeForChecks } from '../checks/resilience/observations.ts';
 import { finishRun } from '../invariants/phase.ts';
 import { MeasuredRun } from '../metrics/run-metrics.ts';
 import type { RunResult } from './run-result.ts';
@@ -35,6 +36,7 @@ export class ActiveRun {
     });
     this.#world = world;
     world.simulation.watchdog = scenario.protocol.watchdog?.() ?? null;
+    observeForChecks(world);
     options.prepare?.(world);
     this.#maxEvents = Math.min(scenario.maxEvents, options.untilEvent ?? Infinity);
     this.#liveness =

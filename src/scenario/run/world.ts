@@ -126,6 +126,7 @@ export class World {
   readonly supervisor: Supervisor | null;
   readonly #hub: TriggerHub;
   readonly #onStart: (() => void)[] = [];
+  #ignoresViolations = false;
   #openWorkload: OpenWorkload | null = null;
   /** The driver of each node that can record operations: the clients, and self-driven servers. */
   readonly #driversByNode = new Map<NodeId, ClientDriver>();
@@ -240,6 +241,7 @@ export class World {
   }
 
   #reportViolation(violation: InvariantViolation): void {
+    if (this.#ignoresViolations) return;
     if (this.excuses.tryExempt(violation.invariant)) return;
     if (this.violations.some(({ invariant }) => invariant === violation.invariant)) return;
     const { simulation } = this;
@@ -311,6 +313,11 @@ export class World {
     if (protocol.judgeEnd === undefined || this.endedAtViolation) return;
     for (const violation of protocol.judgeEnd(monitor, this.ended()))
       this.#reportViolation(violation);
+  }
+
+  /** Call this before continuing a run whose verdicts are decided. */
+  ignoreViolations(): void {
+    this.#ignoresViolations = true;
   }
 
   /** Returns the data of the finished run. */

@@ -1,5 +1,6 @@
 import { CONSISTENCIES } from '../../checker/consistency/lattice/consistency.ts';
 import { LIVENESS, NO_EXCEPTIONS } from '../../scenario/checks/property-names.ts';
+import { CHECK_NAMES, isCheckName } from '../../scenario/checks/resilience/options.ts';
 import { isUserInvariant } from '../../scenario/invariants/verdicts.ts';
 import { isFailure, type PropertyResult, type RunResult } from '../../scenario/run/run-result.ts';
 import { compareText } from '../../util/text/compare.ts';
@@ -78,14 +79,19 @@ export function withoutLine(signature: string): string {
 
 /**
  * The order of properties that are checked after the run. The weakest consistency level comes
- * first, because it has the smallest counterexample.
+ * first, because it has the smallest counterexample. The resilience checks never hide another
+ * failure.
  */
-const END_OF_RUN_ORDER: readonly string[] = [...[...CONSISTENCIES].reverse(), LIVENESS];
+const END_OF_RUN_ORDER: readonly string[] = [
+  ...[...CONSISTENCIES].reverse(),
+  LIVENESS,
+  ...CHECK_NAMES,
+];
 
 function rank({ property, event, violated }: Failure): number {
   if (!violated) return Number.MAX_SAFE_INTEGER;
   return (
-    event ??
+    (isCheckName(property) ? null : event) ??
     Number.MAX_SAFE_INTEGER - 1 - END_OF_RUN_ORDER.length + END_OF_RUN_ORDER.indexOf(property)
   );
 }

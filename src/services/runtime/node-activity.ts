@@ -1,5 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 
+import type { PendingTimer } from '../../node-internals/library/timers-binding.ts';
 import type { ConnectionObserver, TcpEnd } from '../../sim/tcp/tcp-end.ts';
 import type { TcpMachine } from '../../sim/tcp/tcp-machine.ts';
 import { LIBUV_PROBES } from '../../sim/tcp/tcp-options.ts';
@@ -21,6 +22,15 @@ export interface ProcessExitRecord {
   isRestartedByPolicy?: boolean;
   /** The uncaught exception that ended the process, if its restart policy makes it acceptable. */
   toleratedError?: Error;
+}
+
+/** A SIGTERM that a process received. The times are true times. */
+export interface StopRequest {
+  readonly event: number;
+  readonly atUs: number;
+  /** When the process had started. */
+  readonly startedUs: number;
+  readonly hasHandler: boolean;
 }
 
 /** A connection that a process opened, or tried to open. */
@@ -94,6 +104,9 @@ export class NodeActivity {
   /** Host names and addresses outside the simulation that the node tried to reach. */
   readonly unknownHosts = new Set<string>();
   readonly exits: ProcessExitRecord[] = [];
+  readonly stopRequests: StopRequest[] = [];
+  /** Lists the timers of the latest process's main thread. */
+  listTimers: () => readonly PendingTimer[] = () => [];
   /** The client's function has returned or thrown. */
   hasFinished = false;
   /** The client may send no further requests, because the invariants are about to be checked. */

@@ -212,6 +212,7 @@ export class ServiceProcess implements NodeProgram {
     const { loop, timers } = this.#builtIns;
     const activity = getActivity(this.#context.tcp);
     activity.recordStart();
+    if (this.#thread === undefined) activity.listTimers = () => timers.listTimers();
     const lifecycle: ProcessLifecycle = new ProcessLifecycle({
       host,
       process: this.process,
@@ -324,7 +325,16 @@ export class ServiceProcess implements NodeProgram {
 
   /** Delivers SIGTERM. */
   onStop(): void {
-    getActivity(this.#context.tcp).recordStopRequest();
+    const activity = getActivity(this.#context.tcp);
+    const { trace, nowUs: atUs } = this.#context.host.simulation;
+    const hasHandler = this.process.listenerCount('SIGTERM') > 0;
+    activity.recordStopRequest();
+    activity.stopRequests.push({
+      event: trace.events,
+      atUs,
+      startedUs: activity.startedUs,
+      hasHandler,
+    });
     this.#run(() => {
       this.#lifecycle.signal('SIGTERM');
     });

@@ -62,8 +62,13 @@ export class CheckPhase {
 
   /** Lets time pass. It returns early if `isDone` holds after an event has stopped the simulation. */
   wait(forUs: number, isDone: () => boolean = () => false): void {
-    const { simulation } = this;
     this.#stopClients();
+    this.waitWithClients(forUs, isDone);
+  }
+
+  /** Like {@link wait}, but clients that are still running may continue. */
+  waitWithClients(forUs: number, isDone: () => boolean = () => false): void {
+    const { simulation } = this;
     const timeout = { hasExpired: false, isCancelled: false };
     simulation.control(simulation.nowUs + forUs, 'resilience checks', () => {
       timeout.hasExpired = true;

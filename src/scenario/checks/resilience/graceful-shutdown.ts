@@ -53,7 +53,10 @@ function describeShutdown(
 ): Shutdown {
   const report = faults
     .flatMap(({ shutdowns = [] }) => shutdowns)
-    .filter(({ node, signalUs }) => node === service.machine.host.name && originUs + signalUs <= request.atUs)
+    .filter(
+      ({ node, signalUs }) =>
+        node === service.machine.host.name && originUs + signalUs <= request.atUs,
+    )
     .sort((a, b) => a.signalUs - b.signalUs)
     .at(-1);
   const endUs = originUs + (report?.endUs ?? Infinity);
@@ -62,7 +65,7 @@ function describeShutdown(
 
 /** A request that the process had not yet read raced with the closing of an idle connection. */
 function wasInFlight(call: Call, { service, event, startedUs }: Shutdown): boolean {
-  const { protocol, kind, from, to, read, answered, endedAt } = call;
+  const { protocol, kind, from, to, read, received, endedAt } = call;
   return (
     to === service.machine.host.id &&
     from !== to &&
@@ -71,7 +74,7 @@ function wasInFlight(call: Call, { service, event, startedUs }: Shutdown): boole
     read !== null &&
     read.atUs >= startedUs &&
     read.event <= event &&
-    (answered ?? endedAt ?? { event: Infinity }).event > event
+    (received ?? endedAt ?? { event: Infinity }).event > event
   );
 }
 
@@ -91,9 +94,14 @@ function isLongLived(phase: CheckPhase, call: Call, { atUs }: Shutdown): boolean
   const kind = listSameKind(phase, call);
   if (kind.some((other) => getStatus(other) === 101 || isStream(other))) return true;
   const durationsUs = listDurationsUs(phase, call);
-  if (durationsUs.length === 0 && (isSafeMethod(call) || call.protocol === 'grpc')) return true;
+  const mayBeEndless = isSafeMethod(call) || call.protocol === 'grpc' || isCutOff(call);
+  if (durationsUs.length === 0 && mayBeEndless) return true;
   const longestUs = durationsUs.reduce((a, b) => Math.max(a, b), atUs - call.read!.atUs);
   return isLongPoll(call, longestUs);
+}
+
+function isCutOff({ answered, received }: Call): boolean {
+  return answered !== null && received === null;
 }
 
 function isStream({ answered, received, endedAt, response }: Call): boolean {
@@ -103,7 +111,8 @@ function isStream({ answered, received, endedAt, response }: Call): boolean {
 
 /** A 500 counts too, because that is what a request gets if the database pool is closed first. */
 function isLost(phase: CheckPhase, call: Call, shutdown: Shutdown): boolean {
-  if (call.answered !== null) return getStatus(call) === 500;
+  if (call.received !== null)
+    return getStatus(call) === 500 && call.answered!.event > shutdown.event;
   if (call.endedAt === null || call.isAbandoned) return false;
   const waitedUs = Math.min(call.endedAt.atUs, shutdown.endUs) - shutdown.atUs;
   const isOwnDoing = shutdown.outcome === 'exited' || call.endedAt.atUs < shutdown.endUs;
@@ -117,7 +126,7 @@ function isLost(phase: CheckPhase, call: Call, shutdown: Shutdown): boolean {
 function hasOtherCause(phase: CheckPhase, call: Call, shutdown: Shutdown): boolean {
   const { simulation, faults, services, calls } = phase;
   const { service } = shutdown;
-  const lostUs = (call.answered ?? call.endedAt!).atUs;
+  const lostUs = (call.received ?? call.endedAt!).atUs;
   const replicas = services
     .filter((other) => getServiceName(other) === getServiceName(service))
     .map(({ machine }) => machine.host.name);
@@ -126,7 +135,7 @@ function hasOtherCause(phase: CheckPhase, call: Call, shutdown: Shutdown): boole
       simulation.originUs + startUs! <= lostUs &&
       !(SHUTDOWN_FAULTS.includes(kind) && targets.every((name) => replicas.includes(name))),
   );
-  if (call.answered === null && Math.min(lostUs, shutdown.endUs) - shutdown.atUs < PROMPT_US)
+  if (call.received === null && Math.min(lostUs, shutdown.endUs) - shutdown.atUs < PROMPT_US)
     return others.some(
       ({ kind, endUs }) =>
         kind !== 'jitter' &&
@@ -140,12 +149,12 @@ function hasOtherCause(phase: CheckPhase, call: Call, shutdown: Shutdown): boole
       other.expectsResponse &&
       (other.received ?? other.endedAt ?? { atUs: Infinity }).atUs >= call.read!.atUs &&
       other.sent.atUs <= lostUs &&
-      (other.response?.isError ?? (call.answered === null || !other.isAbandoned)),
+      (other.response?.isError ?? (call.received === null || !other.isAbandoned)),
   );
   const failsAnyway = listSameKind(phase, call).some(
     (other) => getStatus(other) >= 500 && other.answered!.atUs < shutdown.atUs,
   );
-  const isUnproven = call.answered !== null && listDurationsUs(phase, call).length === 0;
+  const isUnproven = call.received !== null && listDurationsUs(phase, call).length === 0;
   return others.length > 0 || hasFailedDependency || failsAnyway || isUnproven;
 }
 
@@ -163,12 +172,12 @@ function createFinding({ simulation }: CheckPhase, call: Call, shutdown: Shutdow
       because('fix', fix),
     ],
     nodes: [name, sender],
-    event: (call.answered ?? call.endedAt!).event,
+    event: (call.received ?? call.endedAt!).event,
   };
 }
 
 function describeLoss(
-  { text, answered, endedAt }: Call,
+  { text, received, endedAt }: Call,
   { hasHandler, outcome, atUs, endUs }: Shutdown,
 ): { readonly kind: string; readonly what: Fact; readonly fix: Fact } {
   if (!hasHandler)
@@ -178,12 +187,28 @@ function describeLoss(
       fix: fact`Add one: ${"process.once('SIGTERM', () => server.close(() => process.exit()));"}`,
     };
   const fix = fact`On SIGTERM, wait for server.close() before you close other connections or exit.`;
-  if (answered !== null)
-    return { kind: 'request failed', what: fact`responded to ${text} with 500 while it shut down`, fix };
+  if (received !== null)
+    return {
+      kind: 'request failed',
+      what: fact`responded to ${text} with 500 while it shut down`,
+      fix,
+    };
   if (endedAt!.atUs < endUs)
-    return { kind: 'request dropped', what: fact`closed the connection of ${text} after SIGTERM, without a response`, fix };
+    return {
+      kind: 'request dropped',
+      what: fact`closed the connection of ${text} after SIGTERM, before the response was complete`,
+      fix,
+    };
   const delay = formatDuration(endUs - atUs);
   return outcome === 'killed'
-    ? { kind: 'request never finished', what: fact`had not responded to ${text} when it was killed, ${delay} after SIGTERM`, fix }
-    : { kind: 'request dropped', what: fact`exited ${delay} after SIGTERM, without responding to ${text}`, fix };
+    ? {
+        kind: 'request never finished',
+        what: fact`had not responded to ${text} when it was killed, ${delay} after SIGTERM`,
+        fix,
+      }
+    : {
+        kind: 'request dropped',
+        what: fact`exited ${delay} after SIGTERM, before its response to ${text} was complete`,
+        fix,
+      };
 }

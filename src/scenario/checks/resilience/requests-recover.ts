@@ -14,6 +14,7 @@ import {
   hasSucceeded,
   isWork,
 } from './service-state.ts';
+import { findUnfinishedResponses } from './unfinished-responses.ts';
 
 const FIRST_PAUSE_US = 250_000;
 /** A pool may have to fail once on each of its dead connections, so the attempts stay frequent. */
@@ -33,6 +34,8 @@ interface Trial {
 export function checkRequests(phase: CheckPhase): CheckOutcome {
   const skipped = explainNoRecovery(phase);
   if (skipped !== null) return { skipped };
+  const unfinished = findUnfinishedResponses(phase);
+  if (unfinished.length > 0) return unfinished;
   const kinds = listRequestKinds(phase);
   if (kinds.length === 0 || phase.prober === undefined)
     return { skipped: 'no client sent a request that can be replayed (HTTP/1 without TLS)' };
@@ -65,7 +68,11 @@ function runTrials(phase: CheckPhase, trials: readonly Trial[], patienceUs: numb
   const others = trials.filter(({ kind }) => !kind.isSafe);
   return [
     ...repeatUntilPassed(phase, safe, deadlineUs),
-    ...repeatUntilPassed(phase, others, Math.max(deadlineUs, phase.simulation.nowUs + patienceUs / 5)),
+    ...repeatUntilPassed(
+      phase,
+      others,
+      Math.max(deadlineUs, phase.simulation.nowUs + patienceUs / 5),
+    ),
   ];
 }
 
@@ -89,7 +96,9 @@ function repeatUntilPassed(phase: CheckPhase, trials: Trial[], deadlineUs: numbe
 function hasPassed({ isSafe }: RequestKind, { status, detail, calls }: ProbeResult): boolean {
   if (status === null) return false;
   if (status < 500 || isSafe) return status < 500;
-  const errors = calls.flatMap(({ response }) => (response?.isError === true ? [response.text] : []));
+  const errors = calls.flatMap(({ response }) =>
+    response?.isError === true ? [response.text] : [],
+  );
   return [detail, ...errors].some((text) => DUPLICATE.test(text));
 }
 
@@ -120,7 +129,9 @@ function createFinding(
   const others = failing.filter((other) => other.target === target && other.kind !== kind);
   const passing = kind.replicas.length - failing.filter((other) => other.kind === kind).length;
   const reasons: Fact[] = [
-    ...(status === null || detail === '' ? [] : [because('response', fact`The response was: ${detail}`)]),
+    ...(status === null || detail === ''
+      ? []
+      : [because('response', fact`The response was: ${detail}`)]),
     because('state', fact`${describeWorker(simulation, id)}`),
     because(
       'attempts',
@@ -128,7 +139,12 @@ function createFinding(
     ),
     ...(others.length === 0
       ? []
-      : [because('others', fact`These fail too: ${others.map((one) => one.kind.calls[0]!.pattern)}.`)]),
+      : [
+          because(
+            'others',
+            fact`These fail too: ${others.map((one) => one.kind.calls[0]!.pattern)}.`,
+          ),
+        ]),
   ];
   return {
     anomaly: {

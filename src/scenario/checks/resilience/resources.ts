@@ -35,7 +35,8 @@ function listConnectionGroups(phase: CheckPhase, owner: NodeActivity): ResourceG
   const open = listConnections(activity, owner);
   const calls = phase.calls.filter(({ from, connection }) => from === id && open.has(connection));
   const firstRequest = phase.calls.find(
-    ({ to, kind, read }) => to === id && kind === 'request' && (read?.atUs ?? -1) >= owner.startedUs,
+    ({ to, kind, read }) =>
+      to === id && kind === 'request' && (read?.atUs ?? -1) >= owner.startedUs,
   );
   const readyUs = Math.min(owner.startedUs + START_UP_US, firstRequest?.read!.atUs ?? Infinity);
   const connections = groupBy(calls, ({ connection }) => connection).values();
@@ -81,7 +82,7 @@ function listAbandoned(connections: readonly Call[][]): Call[][] {
 function listTimerGroups({ observations }: CheckPhase, owner: NodeActivity): ResourceGroup[] {
   const { host, outgoingConnections } = owner.machine;
   return [...groupTimers(owner)].map(([key, timers]) => {
-    const { repeats, delayMs, code, site } = timers.at(-1)!;
+    const { repeats, delayMs, code } = timers.at(-1)!;
     const count = timers.length;
     const firstLevel = observations.timers.findFirstLevel(host.id, key) ?? count;
     const shortCode = code.replaceAll(/\s+/g, ' ').slice(0, MAX_CODE_LENGTH);
@@ -93,10 +94,7 @@ function listTimerGroups({ observations }: CheckPhase, owner: NodeActivity): Res
       // Each connection of a pool may have a heartbeat.
       surplus: count <= outgoingConnections.length ? 0 : count - Math.min(firstLevel, 16),
       noun: `${repeats ? 'intervals' : 'timeouts'} of ${formatDuration(delayMs * 1_000)}`,
-      describeOrigin: () =>
-        site === null
-          ? fact`Their callback is ${shortCode}`
-          : fact`They were created at ${site}.`,
+      describeOrigin: () => fact`Their callback is ${shortCode}`,
     };
   });
 }

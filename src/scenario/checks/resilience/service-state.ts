@@ -15,7 +15,11 @@ const KEEP_ALIVE_CALL = /^(?:ping|hello|ismaster|info|heartbeat|select 1|health)
 
 /** Returns `api` for the replica `api2`. A failure must have one signature for all replicas. */
 export function getServiceName({ machine }: NodeActivity): string {
-  return machine.host.name.replace(/(?<=\D)\d+$/, '');
+  const { name: node } = machine.host;
+  // The names of the services come before the extra host names.
+  for (const [name, members] of machine.network.hostTable.entries.names)
+    if (members.includes(node)) return node.slice(0, name.length);
+  return node;
 }
 
 export function hasEndedForGood(service: NodeActivity): boolean {
@@ -31,7 +35,7 @@ export function listConnections(
   return new Map(
     machine.outgoingConnections.map((end) => [
       end.number,
-      end.peer >= 0 && tcp.machineOf(end.peer).serves(end),
+      end.peer >= 0 && tcp.machineOf(end.peer).serves(end) && !tcp.middlebox.isBroken(end),
     ]),
   );
 }

@@ -53,7 +53,13 @@ export class ResilienceChecks {
   private constructor(result: RunResult, untilEvent: number) {
     const { world, scenario, failures, notes, unsupported } = result;
     // What happens from here on must not change what the run has shown so far.
-    this.#result = { ...result, failures: [...failures], notes: [...notes], unsupported: [...unsupported] };
+    this.#result = {
+      ...result,
+      operations: structuredClone(result.operations),
+      failures: [...failures],
+      notes: [...notes],
+      unsupported: [...unsupported],
+    };
     this.#measured = measurements.get(scenario.protocol) ?? new Map<string, number>();
     if (this.#measured.size > MAX_CACHED_MEASUREMENTS) this.#measured.clear();
     measurements.set(scenario.protocol, this.#measured);
@@ -67,7 +73,10 @@ export class ResilienceChecks {
       for (const [name, check] of CHECKS) {
         if (!scenario.checks!.includes(name)) continue;
         const isPossible = phase !== null && (unfit === null || name === GRACEFUL_SHUTDOWN);
-        this.#outcomes.set(name, isPossible ? check(phase) : { skipped: unfit ?? 'no service started' });
+        this.#outcomes.set(
+          name,
+          isPossible ? check(phase) : { skipped: unfit ?? 'no service started' },
+        );
       }
     });
   }
@@ -95,17 +104,25 @@ export class ResilienceChecks {
     const { trace, elapsedUs, limits } = world.simulation;
     const own = scenario.checks!.map((name): PropertyResult => {
       const declared = scenario.declared[name];
-      return createProperty(name, requireChecked(this.#decide(name), declared !== undefined), declared);
+      return createProperty(
+        name,
+        requireChecked(this.#decide(name), declared !== undefined),
+        declared,
+      );
     });
     const properties = [...result.properties, ...own];
-    const isInDoubt = result.unsupported.length > 0 || own.some(({ verdict }) => verdict !== 'holds');
+    const isInDoubt =
+      result.unsupported.length > 0 || own.some(({ verdict }) => verdict !== 'holds');
     return Object.assign(new MeasuredRun(world, history), result, {
       hash: trace.hash(),
       checkpoints: trace.checkpoints(),
       events: trace.events,
       virtualUs: elapsedUs,
       properties,
-      ...(isInDoubt && result.unsupported.length === 0 && getOutcome(result.properties) !== 'failed' && applyLimits(limits, result, properties)),
+      ...(isInDoubt &&
+        result.unsupported.length === 0 &&
+        getOutcome(result.properties) !== 'failed' &&
+        applyLimits(limits, result, properties)),
     });
   }
 
@@ -140,7 +157,10 @@ const UNDECIDED: CheckResult = {
   procedure: PROCEDURE,
 };
 
-function toViolation({ anomaly, reasons, nodes, event }: Finding, proof: readonly Fact[]): CheckResult {
+function toViolation(
+  { anomaly, reasons, nodes, event }: Finding,
+  proof: readonly Fact[],
+): CheckResult {
   const violation = renderViolation(anomaly, [...reasons, ...proof]);
   return { verdict: 'violated', ...violation, nodes, event, procedure: PROCEDURE };
 }
@@ -158,7 +178,10 @@ function createPhase(world: World, untilEvent: number): CheckPhase {
   const { scenario, simulation } = world;
   world.ignoreViolations();
   const limit = simulation.trace.events + MAX_PHASE_EVENTS;
-  return new CheckPhase(world, Math.min(Number.isFinite(scenario.maxEvents) ? scenario.maxEvents : limit, untilEvent));
+  return new CheckPhase(
+    world,
+    Math.min(Number.isFinite(scenario.maxEvents) ? scenario.maxEvents : limit, untilEvent),
+  );
 }
 
 function whileNotAborted(work: () => void): void {
