@@ -11,6 +11,7 @@ import { formatDuration } from '../scenario/spec/units.ts';
 import { wrapMessage, PLAIN, wrap, SHORT_HASH_DIGITS } from '../report/text/format.ts';
 import { quoteShellArgument } from '../report/replay-command.ts';
 import { writeRunFiles } from '../report/run-files.ts';
+import { replayStory, toFailedRun } from '../report/story/replay-story.ts';
 import { formatRunParts } from '../report/text/run-text.ts';
 import { formatViolationCauses } from '../report/show/chain-lines.ts';
 import { formatShrunkRun } from '../report/campaign/shrink-text.ts';
@@ -65,13 +66,17 @@ function formatFailure(
 ): string {
   const smallest = shrunk === null ? subject : withDocument(subject, shrunk.document);
   const reported = shrunk?.result ?? run;
+  const scenario = compileDocument(smallest);
+  const failed = toFailedRun(reported, { seed: reported.seed });
+  const story = replayStory(failed && { ...failed, scenario });
   const { body: body, reproduceLines: reproduceLines } = formatRunParts(
     omitMisleadingVerdicts(reported, shrunk !== null),
     PLAIN,
     false,
     reproduce,
+    story,
   );
-  const chain = formatViolationCauses(compileDocument(smallest), reported.seed, WIDTH);
+  const chain = story === null ? formatViolationCauses(scenario, reported.seed, WIDTH) : [];
   return [
     // A test runner would parse `at` lines in the message as the error's own stack frames.
     ...body.map((line) => line.replace(/^( +)at (?=.*:\d+:\d+\)?$)/, '$1in ')),

@@ -234,9 +234,9 @@ async function trySaveFailure(
   }
 }
 
-function printShrunk({ shrunk, file }: ShrunkBucket, options: FuzzOptions): void {
+function printShrunk({ shrunk, file, story }: ShrunkBucket, options: FuzzOptions): void {
   print('');
-  printLines(formatShrinkResult(shrunk, getStdoutStyle(options), '--shrink-'));
+  printLines(formatShrinkResult(shrunk, getStdoutStyle(options), '--shrink-', story));
   print(`  Written to  ${file}`);
   if (getProtocolFile(shrunk.document.protocol) !== null)
     print(`  Reproduce   npx splitbrain replay ${formatShrunkArguments(shrunk, file)}`);

@@ -1,7 +1,8 @@
 import type { Strategy } from '../../search/campaign/seeds.ts';
 import { reproduceCommand, reproduceFolderCommand } from '../../report/reproduce.ts';
 import { serializeRun } from '../../report/export/run-json.ts';
-import { runScenario } from '../../scenario/run/run.ts';
+import { replayStory, toFailedRun } from '../../report/story/replay-story.ts';
+import { runScenario, type RunOptions } from '../../scenario/run/run.ts';
 import { getOutcome, type RunResult } from '../../scenario/run/run-result.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
 import { CommandError, EXIT, exitFor, formatSummary } from '../io/exit-codes.ts';
@@ -30,15 +31,17 @@ export interface ReplayOptions extends RunCommandOptions {
  */
 export function replay(arg: string, options: ReplayOptions): number {
   const opened = openRun(arg, options.seed, options);
-  const runOnce = (): RunResult =>
-    runScenario(opened.scenario, {
+  const runOptions: RunOptions = {
       seed: opened.seed,
       schedule: resolveSchedule(opened, options.without ?? []),
       trace: options.verbose === true ? 'full' : 'off',
       ...(options.until === undefined ? {} : { untilEvent: options.until }),
-    });
+    };
+  const runOnce = (): RunResult => runScenario(opened.scenario, runOptions);
   const result = runOnce();
-  const expected = getExpectedHash(opened, options, () => runOnce().hash);
+  const story = replayStory(toFailedRun(result, runOptions));
+  // A story comes from a second run with the same hash.
+  const expected = getExpectedHash(opened, options, () => (story === null ? runOnce() : result).hash);
   const without = options.without ?? [];
   const reproduce =
     opened.keptOnlyIn === null
@@ -47,12 +50,12 @@ export function replay(arg: string, options: ReplayOptions): number {
   if (options.json === true)
     print(
       JSON.stringify(
-        { runs: [{ ...serializeRun(result, reproduce), expectedHash: expected }] },
+        { runs: [{ ...serializeRun(result, reproduce, story), expectedHash: expected }] },
         null,
         2,
       ),
     );
-  else printRun(result, options, reproduce);
+  else printRun(result, options, reproduce, story);
   if (expected !== null && !result.hash.startsWith(expected)) {
     const run = `${opened.scenario.name} seed ${opened.seed}: expected trace ${expected}, got ${result.hash}`;
     if (options.expect === undefined && opened.hash !== null)

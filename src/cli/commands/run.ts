@@ -4,6 +4,8 @@ import { drawLockTimeline } from '../../report/text/lock-picture.ts';
 import { getTextWidth, wrap, wrapAfterLabel } from '../../report/text/format.ts';
 import { formatRun } from '../../report/text/run-text.ts';
 import { serializeRun } from '../../report/export/run-json.ts';
+import { replayStoryAsync, toFailedRun } from '../../report/story/replay-story.ts';
+import type { FailureStory } from '../../report/story/story.ts';
 import { formatTimeline } from '../../report/text/timeline.ts';
 import { formatProblem } from '../../scenario/spec/scenario-error.ts';
 import { getOutcome, type RunResult } from '../../scenario/run/run-result.ts';
@@ -34,6 +36,7 @@ export interface RunCommandOptions {
 /** Implements `splitbrain run`, which runs each scenario once. Returns the exit code. */
 export async function run(names: readonly string[], options: RunCommandOptions): Promise<number> {
   const results: RunResult[] = [];
+  const stories = new Map<RunResult, FailureStory | null>();
   let writeError: CommandError | null = null;
   // Read every file first, so that mistakes are reported immediately.
   const { read: scenarios, codes } = readEach(
@@ -48,14 +51,15 @@ export async function run(names: readonly string[], options: RunCommandOptions):
   const progress = new ProgressPrinter('auto', options.json === true);
   const shouldContinue = (): boolean => !signals.signal.aborted;
   for (const scenario of scenarios) {
-    const result = await runScenarioAsync(
-      scenario,
-      {
+    const runOptions = {
         seed: options.seed ?? scenario.defaultSeed,
         trace: options.verbose === true ? 'full' : 'off',
         freeze: options.verbose === true,
         stopAtViolation: options.stopAtViolation ?? false,
-      },
+      } as const;
+    const result = await runScenarioAsync(
+      scenario,
+      runOptions,
       () => {
         progress.show(`running ${scenario.name}, ${results.length + 1} of ${scenarios.length}`);
         return shouldContinue();
@@ -65,7 +69,9 @@ export async function run(names: readonly string[], options: RunCommandOptions):
     progress.clear();
     if (result === null) break;
     results.push(result);
-    if (options.json !== true) printRun(result, options);
+    const story = await replayStoryAsync(toFailedRun(result, runOptions), shouldContinue);
+    stories.set(result, story);
+    if (options.json !== true) printRun(result, options, undefined, story);
     // After one write error, skip the remaining run folders. The results do not depend on them.
     if (options.files !== false) writeError ??= tryWriteRunFolder(result);
   }
@@ -73,7 +79,7 @@ export async function run(names: readonly string[], options: RunCommandOptions):
   const interrupted = !shouldContinue();
   signals.release();
   if (options.json === true)
-    print(JSON.stringify({ runs: results.map((result) => serializeRun(result)) }, null, 2));
+    print(JSON.stringify({ runs: results.map((result) => serializeRun(result, undefined, stories.get(result))) }, null, 2));
   if (interrupted) printStderr(`Interrupted after ${results.length} of ${scenarios.length} runs.`);
   if (options.json !== true && (interrupted || options.quiet !== true))
     print(`${formatSummary(outcomes)}${codes.length > 0 ? `, ${codes.length} unreadable` : ''}`);
@@ -94,7 +100,7 @@ function tryWriteRunFolder(result: RunResult): CommandError | null {
 }
 
 /** Prints the result of a run, preceded by its timeline with `--verbose`. */
-export function printRun(result: RunResult, options: RunCommandOptions, reproduce?: string): void {
+export function printRun(result: RunResult, options: RunCommandOptions, reproduce?: string, story: FailureStory | null = null): void {
   if (options.quiet === true && getOutcome(result.properties) === 'passed') return;
   if (options.verbose === true) {
     const { scenario } = result;
@@ -110,6 +116,6 @@ export function printRun(result: RunResult, options: RunCommandOptions, reproduc
     print('');
     printLines(drawLockTimeline(result, style));
   }
-  const lines = formatRun(result, getStdoutStyle(options), options.verbose ?? false, reproduce);
+  const lines = formatRun(result, getStdoutStyle(options), options.verbose ?? false, reproduce, story);
   printLines(lines);
 }

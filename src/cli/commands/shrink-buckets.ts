@@ -2,6 +2,8 @@ import type { CampaignResult } from '../../search/campaign/campaign.ts';
 import { listBuckets, type Bucket } from '../../search/campaign/tally.ts';
 import type { ShrunkRun } from '../../search/shrink/shrink.ts';
 import { serializeShrinkResult } from '../../report/campaign/shrink-text.ts';
+import { replayStoryAsync, shrunkToFailedRun } from '../../report/story/replay-story.ts';
+import type { FailureStory } from '../../report/story/story.ts';
 import type { Background } from '../background/background.ts';
 import { shrinkInBackground, type ShrinkBudget } from '../background/shrink-in-background.ts';
 import { printStderr } from '../io/output.ts';
@@ -18,6 +20,7 @@ const SHRINK_TIME_MS = 15_000;
 export interface ShrunkBucket {
   readonly shrunk: ShrunkRun;
   readonly file: string;
+  readonly story: FailureStory | null;
   readonly json: Record<string, unknown>;
 }
 
@@ -34,7 +37,8 @@ export async function* shrinkBuckets(
     progress.clear();
     if (shrunk !== null) {
       const file = writeShrunk(shrunk, undefined);
-      yield { shrunk, file, json: serializeShrinkResult(shrunk, file) };
+      const story = await replayStoryAsync(shrunkToFailedRun(shrunk), () => !background.interrupted);
+      yield { shrunk, file, story, json: serializeShrinkResult(shrunk, file, story) };
     }
     if (background.interrupted) return;
   }

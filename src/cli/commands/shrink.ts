@@ -13,6 +13,7 @@ import {
   createShrinkNotes,
   formatShrinkResult,
 } from '../../report/campaign/shrink-text.ts';
+import { replayStoryAsync, shrunkToFailedRun } from '../../report/story/replay-story.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
 import { Background } from '../background/background.ts';
 import { shrinkInBackground } from '../background/shrink-in-background.ts';
@@ -69,6 +70,7 @@ export async function shrinkCommand(arg: string, options: ShrinkCommandOptions):
     },
   );
   await background.close();
+  const story = await replayStoryAsync(shrunk && shrunkToFailedRun(shrunk), () => !signals.signal.aborted);
   progress.clear();
   signals.release();
   const interrupted = signals.signal.aborted;
@@ -81,9 +83,9 @@ export async function shrinkCommand(arg: string, options: ShrinkCommandOptions):
     return interrupted ? signals.exitCode() : EXIT.inconclusive;
   }
   const file = writeShrunk(shrunk, options.out);
-  if (options.json === true) print(JSON.stringify(serializeShrinkResult(shrunk, file), null, 2));
+  if (options.json === true) print(JSON.stringify(serializeShrinkResult(shrunk, file, story), null, 2));
   else {
-    printLines(formatShrinkResult(shrunk, getStdoutStyle(options), '--'));
+    printLines(formatShrinkResult(shrunk, getStdoutStyle(options), '--', story));
     print('');
     print(`  Written to  ${file}`);
     const args = formatShrunkArguments(shrunk, file);

@@ -8,6 +8,8 @@ import { wrapMessage, paint, getVerdictSign, wrap, type Style } from '../text/fo
 import { displayName } from '../../util/aliases.ts';
 import { formatFailureName } from '../text/verdict-text.ts';
 import { formatFaultReport } from '../text/fault-lines.ts';
+import { formatStory } from '../text/story-lines.ts';
+import type { FailureStory } from '../story/story.ts';
 import { measureWidest } from '../../util/text/table.ts';
 import { formatShortDuration } from '../text/store-metrics.ts';
 
@@ -18,6 +20,7 @@ export function formatShrinkResult(
   shrunk: ShrunkRun,
   style: Style,
   flagPrefix: '--' | '--shrink-',
+  story: FailureStory | null = null,
 ): string[] {
   const { failure, subject, seed } = shrunk;
   const name = subject.document.name;
@@ -27,8 +30,7 @@ export function formatShrinkResult(
       'red',
       `${getVerdictSign(style, 'violated')} ${name}: ${formatFailureName(failure.signature, failure.sentence)}`,
     ) + paint(style, 'dim', `   seed ${seed}   trace ${shrunk.hash.slice(0, 8)}`),
-    '',
-    ...wrapMessage(failure.sentence, WIDTH - 2).map((line) => `  ${line}`.trimEnd()),
+    ...(story === null ? ['', ...wrapMessage(failure.sentence, WIDTH - 2).map((line) => `  ${line}`.trimEnd())] : formatStory(story, style)),
     '',
     ...formatShrunkRun(shrunk),
   ];
@@ -166,13 +168,14 @@ export function createShrinkNotes(shrunk: ShrunkRun): ScenarioNotes {
 }
 
 /** Converts the result to JSON. Seeds and hashes are strings. */
-export function serializeShrinkResult(shrunk: ShrunkRun, file: string): Record<string, unknown> {
+export function serializeShrinkResult(shrunk: ShrunkRun, file: string, story: FailureStory | null = null): Record<string, unknown> {
   return {
     scenario: shrunk.subject.document.name,
     seed: shrunk.seed,
     signature: shrunk.failure.signature,
     property: shrunk.failure.property,
     sentence: shrunk.failure.sentence,
+    ...(story === null ? {} : { story }),
     hash: shrunk.hash,
     file,
     before: shrunk.before,

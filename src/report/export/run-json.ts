@@ -1,5 +1,6 @@
 import { getVerdictLabel, type RunResult } from '../../scenario/run/run-result.ts';
 import { summarizeServices } from '../../scenario/checks/services/service-summary.ts';
+import type { FailureStory } from '../story/story.ts';
 import { listEvidence } from '../text/evidence-lines.ts';
 import { projectPath, reproduceCommand } from '../reproduce.ts';
 
@@ -7,6 +8,7 @@ import { projectPath, reproduceCommand } from '../reproduce.ts';
 export function serializeRun(
   result: RunResult,
   reproduce: string = reproduceCommand(result, [], projectPath),
+  story: FailureStory | null = null,
 ): Record<string, unknown> {
   const services = summarizeServices(result.world.simulation);
   return {
@@ -32,6 +34,7 @@ export function serializeRun(
       ...(property.event === null ? {} : { event: property.event }),
       procedure: property.procedure,
     })),
+    ...(story === null ? {} : { story }),
     evidence: listEvidence(result),
     figures: Object.fromEntries(result.figures.map(({ name, value }) => [name, value])),
     operations: Object.fromEntries(result.operations),

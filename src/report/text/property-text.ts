@@ -24,14 +24,8 @@ export function formatProperty(
   const message = wrapPropertyMessage(result, property, style).map((line) =>
     paint(style, 'bold', line),
   );
-  const lines = ['', ...message];
-  const shown = property.operations.slice(0, maxLines === Infinity ? undefined : MAX_OPERATIONS);
-  if (shown.length > 0) {
-    const operations = shown.map((index) => result.history.operation(index));
-    lines.push('', ...formatOperations(operations, listRecordingNodes(result.scenario)));
-    if (property.operations.length > shown.length)
-      lines.push(`    (and ${property.operations.length - shown.length} more operations)`);
-  }
+  const witness = formatWitness(result, property, maxLines === Infinity);
+  const lines = ['', ...message, ...(witness.length > 0 ? ['', ...witness] : [])];
   const reasons = formatReasons(property, style);
   if (reasons.length === 0) return lines;
   if (property.operations.length > 0) reasons.unshift('  Why no valid order exists:');
@@ -40,6 +34,18 @@ export function formatProperty(
   if (reasons.length > left)
     lines.push(`    (and ${reasons.length - left + 1} more lines: -v shows them)`);
   return lines;
+}
+
+/** Formats the operations that show a violation as a table. `all` removes the limit on its rows. */
+export function formatWitness(result: RunResult, property: PropertyResult, all: boolean): string[] {
+  const shown = property.operations.slice(0, all ? undefined : MAX_OPERATIONS);
+  if (shown.length === 0) return [];
+  const operations = shown.map((index) => result.history.operation(index));
+  const omitted = property.operations.length - shown.length;
+  return [
+    ...formatOperations(operations, listRecordingNodes(result.scenario)),
+    ...(omitted > 0 ? [`    (and ${omitted} more operations)`] : []),
+  ];
 }
 
 /** Formats only the message of a property, truncated to about two lines. */
@@ -99,7 +105,7 @@ function formatReasons({ reasons, because }: PropertyResult, style: Style): stri
  * Shortens a stack frame to {@link WIDTH} columns by removing the URL scheme, the working
  * directory, and then the start of the path.
  */
-function shortenFrame(line: string): string {
+export function shortenFrame(line: string): string {
   const short = line.replace('file://', '').replace(`${getWorkingDirectory()}/`, '');
   const excess = short.length + 4 - WIDTH;
   if (excess <= 0) return short;

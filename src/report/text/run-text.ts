@@ -31,7 +31,9 @@ import { formatStoreMetrics } from './store-metrics.ts';
 import { formatKeyEvents } from './key-events.ts';
 import { formatNotes } from './note-lines.ts';
 import { formatPropertyTable } from './property-table.ts';
-import { formatProperty, formatPropertyBriefly } from './property-text.ts';
+import { formatProperty, formatPropertyBriefly, formatWitness } from './property-text.ts';
+import { formatStory } from './story-lines.ts';
+import type { FailureStory } from '../story/story.ts';
 import { reproduceCommand } from '../reproduce.ts';
 import { formatMetric } from '../../scenario/metrics/format-metric.ts';
 import { formatTable } from '../../util/text/table.ts';
@@ -44,6 +46,8 @@ const MAX_LINES = 40;
 const MAX_OTHERS = 3;
 /** The properties that passed are named if there are at most this many. */
 const MAX_NAMED = 6;
+/** These notes warn that a pass may prove too little, which does not matter after a failure. */
+const NOTES_FOR_PASSES = ['unfinished-clients', 'native-add-on'];
 
 const OUTCOMES: Readonly<
   Record<RunOutcome, { readonly sign: string; readonly color: 'green' | 'red' | 'yellow' }>
@@ -57,19 +61,21 @@ const EXPECTED_FAILURE = { sign: 'expected failure', color: 'cyan' } as const;
 /**
  * Formats a run: a headline and its evidence if it passed, or else the explanation of the failure.
  * Lines have at most 100 columns, except for the `Reproduce` line. `verbose` lists every property
- * and fault.
+ * and fault. A `story` takes the place of the main violation's own text.
  */
 export function formatRun(
   result: RunResult,
   style: Style,
   verbose: boolean,
   reproduce: string = reproduceCommand(result),
+  story: FailureStory | null = null,
 ): string[] {
   const { body: body, reproduceLines: reproduceLines } = formatRunParts(
     result,
     style,
     verbose,
     reproduce,
+    story,
   );
   return [...body, ...reproduceLines];
 }
@@ -82,6 +88,7 @@ export function formatRunParts(
   style: Style,
   verbose: boolean,
   reproduce: string,
+  story: FailureStory | null = null,
 ): { readonly body: readonly string[]; readonly reproduceLines: readonly string[] } {
   const { properties } = result;
   const outcome = getOutcome(properties);
@@ -95,7 +102,9 @@ export function formatRunParts(
       : formatResponseLines(result, style)),
     ...(verbose ? [] : formatUncheckedProperties(properties, style)),
     ...formatNotes(
-      result.notes.map(({ message }) => message),
+      result.notes
+        .filter(({ kind }) => verbose || story === null || !NOTES_FOR_PASSES.includes(kind))
+        .map(({ message }) => message),
       style,
     ),
     ...measured,
@@ -133,8 +142,12 @@ export function formatRunParts(
   } else tail.push(...table);
   const reproduceLines = outcome === 'passed' ? [] : [`  Reproduce   ${reproduce}`];
   const room = verbose ? Infinity : MAX_LINES - lines.length - tail.length - reproduceLines.length;
+  const violation =
+    story === null
+      ? formatProperty(result, main, style, room)
+      : formatStory(story, style, verbose, formatWitness(result, main, verbose));
   return {
-    body: [...lines, ...formatProperty(result, main, style, room), ...tail],
+    body: [...lines, ...violation, ...tail],
     reproduceLines: reproduceLines,
   };
 }

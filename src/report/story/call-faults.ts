@@ -1,0 +1,71 @@
+import type { Call } from '../../sim/calls/call.ts';
+import { getFaultDefinition } from '../../sim/faults/fault-kinds.ts';
+import type { FaultReport } from '../../sim/faults/fault.ts';
+import { findDroppingFaults, type FaultSpan } from '../trace/fault-spans.ts';
+import { getEndEvent, hasFailed, type IndexedRow, type RunRecord } from './run-record.ts';
+
+/** A call that takes longer than this was held up by something. */
+const SLOW_US = 100_000;
+
+export function getReport({ result }: RunRecord, { fault }: FaultSpan): FaultReport {
+  return result.faults.find(({ id }) => id === fault.id)!;
+}
+
+export function listEffectiveFaults(run: RunRecord): FaultSpan[] {
+  return run.spans.faults.filter((span) => getReport(run, span).effect > 0);
+}
+
+/** Returns the faults that hit the call's connection, dropped its packets or stopped one end. */
+export function listFaultsOfCall(run: RunRecord, call: Call): FaultSpan[] {
+  const dropping = run.listDrops(call).flatMap((row) => findDroppingFaults(run.spans, row));
+  if (!hasFailed(call)) return [...new Set(dropping)];
+  const ends = [call.from, call.to];
+  const endEvent = getEndEvent(call);
+  const opened = run.getConnect(call.connection)?.sent.event ?? call.sent.event;
+  const isLost = call.received === null || call.kind === 'connect';
+  const breaking = listEffectiveFaults(run).filter((span) => {
+    if (!isLost || span.startEvent > endEvent) return false;
+    const { kind, targets, connections } = getReport(run, span);
+    if (connections !== undefined)
+      return connections.some(({ connection }) => connection === call.connection);
+    const isOnEnd = ends.some((node) => targets.includes(run.nameOf(node)));
+    return kind === 'reset-connections' && isOnEnd && span.startEvent >= opened;
+  });
+  const exits = run.spans.nodes
+    .filter(({ kind, node }) => isLost && kind === 'down' && ends.includes(node))
+    .filter(({ startEvent, endEvent: up }) => startEvent <= endEvent && (up ?? Infinity) >= opened)
+    .slice(0, 1)
+    .flatMap(({ startRow }) => {
+      const row = run.processRows.find(({ index }) => index === startRow);
+      return (row && findFaultOfExit(run, row)) ?? [];
+    });
+  return [...new Set([...breaking.slice(0, 1), ...exits, ...dropping])];
+}
+
+/** Returns the faults that were active on either end while a call took long. */
+export function listSlowingFaults(run: RunRecord, call: Call): FaultSpan[] {
+  if (call.received === null || call.received.atUs - call.sent.atUs < SLOW_US) return [];
+  const names = [call.from, call.to].map((node) => run.nameOf(node));
+  return listEffectiveFaults(run).filter(
+    ({ fault, targets, startEvent, endEvent }) =>
+      /^(?:pause|clog|slow-|jitter)/.test(fault.action.kind) &&
+      targets.some((target) => names.includes(target)) &&
+      startEvent <= call.received!.event &&
+      (endEvent ?? Infinity) >= call.sent.event,
+  );
+}
+
+/** Returns the fault that killed or stopped a process, or undefined if it ended by itself. */
+export function findFaultOfExit(run: RunRecord, exit: IndexedRow): FaultSpan | undefined {
+  const isOwnExit = run.activity.services
+    .get(exit.node)
+    ?.exits.some(({ event }) => event === exit.event);
+  if (isOwnExit === true) return undefined;
+  return run.spans.faults.findLast(
+    ({ fault, targets, startRow, endEvent }) =>
+      getFaultDefinition(fault.action.kind).takesDown === true &&
+      targets.includes(run.nameOf(exit.node)) &&
+      startRow <= exit.index &&
+      (endEvent ?? Infinity) >= exit.event,
+  );
+}

@@ -1,0 +1,288 @@
+import type { Call, Point } from '../../sim/calls/call.ts';
+import type { NodeId } from '../../sim/engine/env.ts';
+import { CRASH } from '../../sim/engine/event-kind.ts';
+import { excerpt } from '../text/excerpt.ts';
+import { findFaultOfExit, listFaultsOfCall } from './call-faults.ts';
+import { getRequestText, isIdentifier } from './clues.ts';
+import { findAccess, isWrite } from './data-access.ts';
+import type { Lead } from './lead.ts';
+import {
+  getEndEvent,
+  getRoot,
+  groupBy,
+  hasFailed,
+  isMessage,
+  isUnanswered,
+  type IndexedRow,
+  type RunRecord,
+} from './run-record.ts';
+import type { Selection } from './select-calls.ts';
+import type { Surroundings } from './select-events.ts';
+import { describeEnding, describeExit, describeRequest, formatSeconds } from './step-text.ts';
+
+const MAX_SENTENCES = 3;
+const MAX_QUOTE_LENGTH = 56;
+
+/** Sums up a story in facts that its diagram shows. It does not guess what the code intended. */
+export function explain(
+  run: RunRecord,
+  lead: Lead,
+  selection: Selection,
+  surroundings: Surroundings,
+): string[] {
+  return new Explainer(run, lead, selection, surroundings).explain();
+}
+
+class Explainer {
+  readonly #run: RunRecord;
+  readonly #lead: Lead;
+  readonly #selection: Selection;
+  readonly #surroundings: Surroundings;
+
+  constructor(run: RunRecord, lead: Lead, selection: Selection, surroundings: Surroundings) {
+    this.#run = run;
+    this.#lead = lead;
+    this.#selection = selection;
+    this.#surroundings = surroundings;
+  }
+
+  explain(): string[] {
+    const { workers } = this.#selection;
+    const cause =
+      this.#describeSocketError() ??
+      this.#describeRace() ??
+      this.#describeDuplicate() ??
+      this.#describeInterruption() ??
+      this.#describeFailedCall() ??
+      this.#describeExitAfterWrite() ??
+      this.#describeSilence();
+    const sentences = [
+      cause,
+      ...(workers.length === 0 ? [] : [this.#describeEndOfTrail()]),
+      ...workers.map((node) => this.#describeWorker(node)),
+    ].filter((sentence) => sentence !== null);
+    if (sentences.length > 0) return sentences.slice(0, MAX_SENTENCES);
+    return [this.#describeEndOfTrail() ?? this.#describeLogs()].filter((one) => one !== null);
+  }
+
+  #name(node: NodeId): string {
+    return this.#run.nameOf(node);
+  }
+
+  #time(point: Point): string {
+    return formatSeconds(this.#run.toElapsedUs(point));
+  }
+
+  #quoteText(text: string): string {
+    const values = this.#selection.clues.map(({ value }) => value);
+    return `\`${excerpt(text.replaceAll('`', "'"), MAX_QUOTE_LENGTH, values)}\``;
+  }
+
+  #quote(call: Call): string {
+    const isClientRequest = call.protocol === 'http' && this.#run.isClient(call.from);
+    return this.#quoteText(isClientRequest ? call.text : describeRequest(call));
+  }
+
+  /** Returns ` (fault f1)` if a fault in the diagram hit the call. */
+  #blame(call: Call): string {
+    const { faults } = this.#surroundings;
+    const span = listFaultsOfCall(this.#run, call).find((one) => faults.includes(one));
+    return span === undefined ? '' : ` (fault ${span.fault.id})`;
+  }
+
+  #exitText(exit: IndexedRow): string {
+    const id = findFaultOfExit(this.#run, exit)?.fault.id;
+    const what = `${describeExit(this.#run, exit)} at ${formatSeconds(exit.timeUs)}`;
+    return `${this.#name(exit.node)} ${what}${id === undefined ? '' : ` (fault ${id})`}`;
+  }
+
+  #describeSocketError(): string | null {
+    const { connection, nodes } = this.#lead;
+    const connect = connection === undefined ? undefined : this.#run.getConnect(connection);
+    if (connect === undefined) return null;
+    const { from, to, site } = connect;
+    if (from !== nodes[0]) return `The error came from a connection that ${this.#name(from)} opened.`;
+    const peer = `${this.#name(to)}:${this.#run.getServerPort(connect.connection)!}`;
+    const opened = site === null ? '' : `, which ${this.#name(from)} opened at ${site}`;
+    const exit = this.#run.processRows.findLast(
+      ({ kind, node, event }) => kind === CRASH && node === to && event <= this.#lead.endEvent,
+    );
+    const isCut = exit !== undefined && exit.event >= connect.sent.event;
+    return `The error came from the connection to ${peer}${opened}.${isCut ? ` ${this.#exitText(exit)}.` : ''}`;
+  }
+
+  #describeRace(): string | null {
+    const { race } = this.#selection;
+    if (race === null) return null;
+    const { read, rival, write } = race;
+    const [first, second] = [this.#name(read.from), this.#name(rival.from)];
+    const { name, row } = findAccess(read)!;
+    const data = row === null ? this.#quoteText(name) : `row ${row} of ${this.#quoteText(name)}`;
+    const other = first === second ? `another request on ${second}` : second;
+    return (
+      `Two requests raced: ${first} read ${data} at ${this.#time(read.answered!)}, and ${other} changed it with ${this.#quote(rival)}. ` +
+      `${first} had not seen that change when it ran ${this.#quote(write)} at ${this.#time(write.answered!)}.`
+    );
+  }
+
+  #describeDuplicate(): string | null {
+    const { calls, repeats } = this.#selection;
+    const executed = calls
+      .flatMap((call) => repeats.get(call) ?? [call])
+      .filter((call) => isWrite(call) && findAccess(call) !== null && call.answered !== null)
+      .filter((call) => this.#run.isService(call.from) && call.response?.isError !== true)
+      .sort((a, b) => a.sent.event - b.sent.event);
+    const groups = groupBy(executed, (call) => `${call.to} ${getRequestText(call)}`);
+    const isRelevant = (call: Call): boolean =>
+      this.#selection.trail.includes(call) || this.#lead.calls.includes(call);
+    const repeated = groups.filter((group) => group.length > 1 && isRelevant(group[0]!));
+    const isExternal = ([call]: readonly Call[]): boolean => call!.protocol === 'http';
+    const group = repeated.find(isExternal) ?? repeated.find(([call]) => isUnanswered(call!));
+    if (group === undefined) return null;
+    const [first, second] = group as [Call, Call];
+    const times = group.length === 2 ? 'twice' : `${group.length} times`;
+    const fact = `${this.#name(first.to)} executed ${this.#quote(first)} ${times}.`;
+    const again = `${this.#name(second.from)} sent it again at ${this.#time(second.sent)}`;
+    if (isUnanswered(first))
+      return `${fact} The first response never reached ${this.#name(first.from)}${this.#blame(first)}, and ${again}.`;
+    const between = ({ event }: { readonly event: number }): boolean =>
+      event >= first.sent.event && event <= second.sent.event;
+    const exit = this.#run.processRows.find((row) => row.node === first.from && between(row));
+    const failed = calls.find((one) => one.from === first.from && hasFailed(one) && between(one.sent));
+    if (exit !== undefined) return `${fact} After the first time, ${this.#exitText(exit)}, and ${again}.`;
+    if (failed === undefined) return `${fact} The first one succeeded, and ${again}.`;
+    return `${fact} After the first time, ${this.#quote(failed)} failed${this.#blame(failed)}, and ${again}.`;
+  }
+
+  /** A service went down in the middle of a request. */
+  #describeInterruption(): string | null {
+    const { calls } = this.#selection;
+    for (const call of calls.filter((one) => one.kind === 'request' && one.answered === null)) {
+      const exit = this.#surroundings.processRows.find(
+        ({ kind, node, event }) =>
+          kind === CRASH &&
+          node === call.to &&
+          event >= (call.delivered?.event ?? Infinity) &&
+          event <= getEndEvent(call),
+      );
+      const isTheFailure = this.#run.result.failures.some(({ event }) => event === exit?.event);
+      if (exit === undefined || !this.#run.isService(call.to) || isTheFailure) continue;
+      const write = this.#run.getChildren(call).findLast((one) => isWrite(one) && one.answered !== null);
+      const progress =
+        write === undefined || write.response?.isError === true
+          ? 'before it had responded'
+          : `after ${this.#name(write.to)} had received its ${this.#quote(write)}`;
+      return `${this.#exitText(exit)} in the middle of ${this.#quote(call)}, ${progress}.`;
+    }
+    return null;
+  }
+
+  /** Describes the first call of a service that got an error or no response. */
+  #describeFailedCall(): string | null {
+    const run = this.#run;
+    const { calls, workers } = this.#selection;
+    const failed = calls.filter(
+      (call) => run.isService(call.from) && !workers.includes(call.from) && hasFailed(call),
+    );
+    const roots = [...this.#lead.calls, ...this.#selection.trail].map(getRoot);
+    const isOwn = (call: Call): boolean => roots.includes(getRoot(call));
+    const isCutByCrash = (call: Call): boolean =>
+      call.isAbandoned && call.endedAt?.event === this.#lead.endEvent;
+    const relevant = failed.filter((call) => !isCutByCrash(call) && !isRetried(run, call));
+    const call = relevant.find(isOwn) ?? relevant[0];
+    if (call === undefined) return null;
+    const [from, to] = [this.#name(call.from), this.#name(call.to)];
+    const lead = isOwn(call) ? '' : 'Before that, ';
+    const sent =
+      call.kind === 'connect'
+        ? `${lead}${from} tried to connect to ${to} at ${this.#time(call.sent)}`
+        : `${lead}${from} sent ${this.#quote(call)} to ${to} at ${this.#time(call.sent)}`;
+    if (call.received !== null)
+      return `${sent} and got ${this.#quoteText(call.response!.text)}${this.#blame(call)}.`;
+    if (call.ended === null) return `${sent} and is still waiting for the response${this.#blame(call)}.`;
+    const lost = `${sent}, but ${describeEnding(run, call)}${this.#blame(call)} before a response arrived.`;
+    return isOwn(call) && !run.simulation.hosts[call.from]!.isDown && isUnanswered(getRoot(call))
+      ? `${lost} ${this.#describeReconnection(call)}`
+      : lost;
+  }
+
+  #describeReconnection(lost: Call): string {
+    const later = this.#run.calls.filter(
+      ({ from, to, sent }) => from === lost.from && to === lost.to && sent.event >= getEndEvent(lost),
+    );
+    const connect = later.findLast((call) => call.kind === 'connect' && !hasFailed(call));
+    const first = later.find((call) => call.kind === 'connect' && !hasFailed(call));
+    if (first === undefined || connect === undefined) return 'It never reconnected.';
+    const isResent = later.some((call) => getRequestText(call) === getRequestText(lost));
+    const reconnected = `It reconnected at ${this.#time(first.received!)}`;
+    return `${reconnected}${isResent || !isMessage(lost) ? '' : ', but did not send the call again'}.`;
+  }
+
+  #describeExitAfterWrite(): string | null {
+    const { calls, workers } = this.#selection;
+    if (workers.length > 0) return null;
+    for (const exit of this.#surroundings.processRows.filter(({ kind }) => kind === CRASH)) {
+      const write = calls.findLast(
+        (call) => call.to === exit.node && isWrite(call) && (call.answered?.event ?? Infinity) <= exit.event,
+      );
+      if (write !== undefined && !hasFailed(write) && this.#lead.nodes.length === 0)
+        return `${this.#exitText(exit)}, after it had acknowledged ${this.#quote(write)} at ${this.#time(write.answered!)}.`;
+    }
+    return null;
+  }
+
+  /** A request hangs although none of its calls failed. */
+  #describeSilence(): string | null {
+    const [call] = this.#lead.calls;
+    if (call?.read == null || call.answered !== null || getEndEvent(call) < this.#lead.endEvent)
+      return null;
+    const last = this.#run.getChildren(call).findLast(isMessage);
+    const name = this.#name(call.to);
+    if (this.#run.simulation.hosts[call.to]!.isDown) return null;
+    return last?.received == null
+      ? `${name} read the request at ${this.#time(call.read)}, and no call of ${name} is known to belong to it.`
+      : `${name} got the response to its last call, ${this.#quote(last)}, at ${this.#time(last.received)}, and then did not respond.`;
+  }
+
+  #describeEndOfTrail(): string | null {
+    const { trail, clues } = this.#selection;
+    const last = trail.findLast((call) => !this.#run.isClient(call.from)) ?? trail.at(-1);
+    const [clue] = clues;
+    if (last === undefined || clue === undefined || clues.length > 1 || !isIdentifier(clue)) return null;
+    const route = `from ${this.#name(last.from)} to ${this.#name(last.to)}`;
+    return `The last call that mentions ${this.#quoteText(clue.value)} is ${this.#quote(last)}, ${route} at ${this.#time(last.sent)}.`;
+  }
+
+  #describeLogs(): string | null {
+    const lines = this.#surroundings.logs.map(([entry]) => {
+      const { row, text } = entry!;
+      return `${this.#name(row.node)} logged ${this.#quoteText(text)} at ${formatSeconds(row.timeUs)}`;
+    });
+    return lines.length === 0 ? null : `${lines.slice(0, 2).join(', and ')}.`;
+  }
+
+  #describeWorker(node: NodeId): string {
+    const run = this.#run;
+    const name = this.#name(node);
+    const exit = run.processRows.findLast((row) => row.node === node);
+    if (exit?.kind === CRASH) return `${this.#exitText(exit)} and was not restarted.`;
+    const own = run.calls.filter(({ from }) => from === node);
+    const last = own.at(-1);
+    if (last === undefined) return `${name} is running, but made no call.`;
+    const lost = this.#selection.calls
+      .filter((call) => call.from === node && isMessage(call) && call.ended !== null)
+      .sort((a, b) => a.sent.event - b.sent.event)[0];
+    const state =
+      getEndEvent(last) === Infinity
+        ? `has waited for the response to ${this.#quote(last)} since ${this.#time(last.sent)}`
+        : `has sent nothing since ${this.#quote(last)} at ${this.#time(last.sent)}`;
+    if (lost !== undefined)
+      return `${name} got no response to ${this.#quote(lost)}, because ${describeEnding(run, lost)}${this.#blame(lost)}. ${this.#describeReconnection(lost)} It is running, and ${state}.`;
+    return `${name} is running, and ${state}.`;
+  }
+}
+
+/** Whether an error is part of the protocol, as when Redis asks for the text of a script. */
+function isRetried(run: RunRecord, call: Call): boolean {
+  return call.response?.text.startsWith('NOSCRIPT') === true && run.getFlow(call).at(-1) !== call;
+}

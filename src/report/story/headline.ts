@@ -1,0 +1,42 @@
+import { factText } from '../../checker/verdict/fact.ts';
+import { NO_EXCEPTIONS } from '../../scenario/checks/property-names.ts';
+import { isUserInvariant } from '../../scenario/invariants/verdicts.ts';
+import { STACK_FRAME, type PropertyResult } from '../../scenario/run/run-result.ts';
+import { shortenFrame } from '../text/property-text.ts';
+import type { FailureStory } from './story.ts';
+
+/** Reasons that only say what the diagram shows. */
+const REPLACED_REASONS = ['thrown at', 'what it did last', 'asked once'];
+const ERROR_REASONS = ['caused by', STACK_FRAME];
+
+/** Splits a violation into its headline, the details of its error, and the remaining evidence. */
+export function describeViolation(
+  property: PropertyResult,
+): Pick<FailureStory, 'headline' | 'error' | 'evidence'> {
+  const reasons = (property.reasons ?? []).map((one) => ({
+    kind: one.kind ?? '',
+    text: one.kind === STACK_FRAME ? shortenFrame(factText(one)) : factText(one),
+  }));
+  const isError = (kind: string): boolean =>
+    property.name === NO_EXCEPTIONS && ERROR_REASONS.includes(kind);
+  const error = reasons.filter(({ kind }) => isError(kind)).map(({ text }) => text);
+  const rest = reasons.filter(({ kind }) => !isError(kind) && !REPLACED_REASONS.includes(kind));
+  const evidence = property.reasons === undefined ? property.because : rest.map(({ text }) => text);
+  if (!isUserInvariant(property)) return { headline: property.sentence, error, evidence };
+  const [, place, message] = /^(?:(\S+:\d+): )?([^]*)/.exec(property.sentence)!;
+  const title = `Invariant "${property.name}" failed${place === undefined ? '' : ` at ${place}`}`;
+  const [actual, expected] = ['Actual: ', 'Expected: '].map((label) =>
+    evidence.find((line) => line.startsWith(label)),
+  );
+  const compared = [actual, expected];
+  // The message of a comparison is a diff of many lines. It is needed if the values were cut off.
+  if (actual === undefined || expected === undefined || /\.\.\.|\[Object\]/.test(actual + expected))
+    return { headline: `${title}: ${message!}`, error, evidence };
+  const [first = ''] = message!.split('\n');
+  const custom = /^(?:Expected |expect(?:ed |\()|The expression)/.test(first) ? '' : `${first}: `;
+  return {
+    headline: `${title}: ${custom}got ${actual.replace(/^\w+: /, '')}, expected ${expected.replace(/^\w+: /, '')}`,
+    error,
+    evidence: evidence.filter((line) => !compared.includes(line)),
+  };
+}

@@ -1,0 +1,256 @@
+import { NO_EXCEPTIONS } from '../../scenario/checks/property-names.ts';
+import {
+  NO_DUPLICATE_SIDE_EFFECTS,
+  NO_HUNG_REQUESTS,
+} from '../../scenario/checks/services/service-monitor.ts';
+import { isUserInvariant } from '../../scenario/invariants/verdicts.ts';
+import type { PropertyResult } from '../../scenario/run/run-result.ts';
+import type { Call } from '../../sim/calls/call.ts';
+import type { NodeId } from '../../sim/engine/env.ts';
+import { SOCKET } from '../../sim/engine/event-kind.ts';
+import { findOperationRows } from '../trace/operation-rows.ts';
+import { extractClues, isDistinctive, isIdentifier, mentions, type Clue } from './clues.ts';
+import { findSqlAccess } from './data-access.ts';
+import { getEndEvent, hasFailed, isMessage, isUnanswered, type RunRecord } from './run-record.ts';
+
+/** The starting point of a story: what the violation itself points to. */
+export interface Lead {
+  /** The calls that show the violation. */
+  readonly calls: readonly Call[];
+  /** The clues of one group describe one thing, such as the columns of a row. */
+  readonly clues: readonly (readonly Clue[])[];
+  /** The services that misbehaved. Their last calls and log lines belong to the story. */
+  readonly nodes: readonly NodeId[];
+  /** Later events cannot be a cause. */
+  readonly endEvent: number;
+  /** The table that a failed invariant read. */
+  readonly table?: string;
+  /** The history operations of the violation, each with the calls that carried it out. */
+  readonly operations?: ReadonlyMap<number, readonly Call[]>;
+  /** The calls that returned a wrong value, which some earlier call wrote. */
+  readonly wrongReads?: readonly Call[];
+  /** The connection whose error ended the process. */
+  readonly connection?: number;
+}
+
+const MAX_OPERATIONS = 4;
+const MAX_LEAD_CALLS = 2;
+const MAX_ROW_CLUES = 6;
+const SOCKET_CALLS = ['read', 'write', 'connect', 'shutdown'];
+
+export function findLead(run: RunRecord, property: PropertyResult): Lead {
+  const endEvent = property.event ?? run.result.events;
+  const nodes = run.simulation.hosts
+    .filter(({ name }) => property.nodes?.includes(name) === true)
+    .map(({ id }) => id);
+  if (property.operations.length > 0) return leadFromOperations(run, property);
+  if (property.name === NO_EXCEPTIONS) return leadFromException(run);
+  if (property.name === NO_HUNG_REQUESTS) return leadFromHang(run, nodes, endEvent);
+  if (property.name === NO_DUPLICATE_SIDE_EFFECTS) return leadFromDuplicate(run, property);
+  const services = nodes.filter((node) => run.isService(node));
+  if (services.length > 0) return leadFromServices(run, services, endEvent);
+  return leadFromMessage(run, property, endEvent);
+}
+
+function leadFromOperations(run: RunRecord, { operations, sentence }: PropertyResult): Lead {
+  const { history, trace, events } = run.result;
+  const rows = findOperationRows(trace);
+  const named = operations.filter((index) => new RegExp(`#${index}\\b`).test(sentence));
+  const shown = [...new Set([...named, ...operations.toReversed()])].slice(0, MAX_OPERATIONS);
+  const callsByOperation = new Map<number, Call[]>();
+  const wrongReads: Call[] = [];
+  let endEvent = 0;
+  for (const index of shown.sort((a, b) => a - b)) {
+    const { node, invokeRow, completeRow } = rows[index]!;
+    const { input, output } = history.operation(index);
+    const first = trace.row(invokeRow).event;
+    const last = completeRow < 0 ? events : trace.row(completeRow).event;
+    const during = run.calls.filter(
+      (call) =>
+        call.from === node &&
+        isMessage(call) &&
+        call.sent.event >= first &&
+        call.sent.event <= last &&
+        // The client's next request may leave in the event that completes the operation.
+        (call.sent.event < last || call.received?.event === last),
+    );
+    const own = during.filter((call) => isScalar(input) && mentions(call, { value: String(input) }));
+    const calls = (own.length > 0 ? own : during).slice(0, MAX_LEAD_CALLS);
+    callsByOperation.set(index, calls);
+    if (input == null && typeof output !== 'object') wrongReads.push(...calls);
+    else if (input == null && output === null) wrongReads.push(...calls);
+    endEvent = Math.max(endEvent, last);
+  }
+  // The rest of the sentence has operation numbers and times, which are not the user's values.
+  const values = [...sentence.matchAll(/"([^"\\]+)"/g)].map(([, value]) => value!);
+  const inputs = shown.map((index) => history.operation(index).input).filter(isScalar);
+  const followed = wrongReads.length > 0 ? [] : [...values, ...inputs.map(String)];
+  const clues = followed.filter(isDistinctive).map((value) => ({ value }));
+  return {
+    calls: [...callsByOperation.values()].flat(),
+    clues: groupClues(run, clues.slice(0, 1)),
+    nodes: [],
+    endEvent,
+    operations: callsByOperation,
+    wrongReads: wrongReads.slice(-1),
+  };
+}
+
+function isScalar(value: unknown): value is string | number {
+  return typeof value === 'string' || typeof value === 'number';
+}
+
+function leadFromException(run: RunRecord): Lead {
+  const { node, event, error } = run.result.failures[0]!;
+  const before = run.calls.filter(({ sent }) => sent.event <= event);
+  if (run.isClient(node)) {
+    const calls = listLastRequests(before.filter((call) => call.from === node && isMessage(call)));
+    const clues = groupClues(run, extractClues(error.message).filter(isIdentifier));
+    return { calls, clues, nodes: [], endEvent: event, wrongReads: calls.slice(-1) };
+  }
+  const connection = findFailedConnection(run, node, event, error);
+  const own = before.filter(({ from }) => from === node);
+  const onConnection = before.findLast((call) => call.connection === connection);
+  const justEnded = own.filter((call) => getEndEvent(call) === event && call.isAbandoned === false);
+  const justRead = before.filter(({ to, read }) => to === node && read?.event === event);
+  const inProgress = before.filter(
+    (call) => call.to === node && call.kind === 'request' && isOpenAt(call, event),
+  );
+  const suspects = inProgress.filter((call) =>
+    run.getChildren(call).some((child) => hasFailed(child) && !child.isAbandoned),
+  );
+  const direct = [...(onConnection === undefined ? [] : [onConnection]), ...justEnded, ...justRead];
+  const others = suspects.length > 0 ? suspects : direct.length > 0 ? [] : inProgress;
+  return {
+    calls: [...direct.slice(0, MAX_LEAD_CALLS), ...others.slice(-MAX_LEAD_CALLS)],
+    clues: [],
+    nodes: [node],
+    endEvent: event,
+    ...(connection !== undefined && { connection }),
+  };
+}
+
+function isOpenAt({ read, answered, endedAt }: Call, event: number): boolean {
+  const closed = answered?.event ?? endedAt?.event ?? Infinity;
+  return read !== null && read.event <= event && closed >= event;
+}
+
+/** Returns a client's last request, and the one before if the client sent them back to back. */
+function listLastRequests(requests: readonly Call[]): Call[] {
+  const [previous, last] = [requests.at(-2), requests.at(-1)];
+  if (last === undefined) return [];
+  const gapUs = last.sent.atUs - (previous?.received?.atUs ?? -Infinity);
+  // The gap is at most the time for a new connection.
+  const isChained = gapUs <= (last.received?.atUs ?? last.sent.atUs) - last.sent.atUs + 10_000;
+  return previous !== undefined && isChained ? [previous, last] : [last];
+}
+
+/** Node.js names the system call of a socket error, but not the socket. */
+function findFailedConnection(
+  { result: { trace } }: RunRecord,
+  node: NodeId,
+  event: number,
+  { syscall = '' }: NodeJS.ErrnoException,
+): number | undefined {
+  if (!SOCKET_CALLS.includes(syscall)) return undefined;
+  const row = trace.row(trace.firstRowOf(event));
+  return row.kind === SOCKET && row.node === node ? row.a : undefined;
+}
+
+function leadFromHang(run: RunRecord, nodes: readonly NodeId[], endEvent: number): Lead {
+  const [from, to] = nodes.toSorted((a, b) => Number(run.isService(a)) - Number(run.isService(b)));
+  const between = (call: Call): boolean =>
+    (call.from === from && call.to === to) || (call.from === to && call.to === from);
+  const unanswered = run.calls.filter(
+    (call) => between(call) && call.protocol === 'http' && isUnanswered(call),
+  );
+  const hung = unanswered.find((call) => getEndEvent(call) >= endEvent) ?? unanswered.at(-1);
+  const blamed = hung === undefined ? nodes : [hung.to];
+  return {
+    calls: hung === undefined ? [] : [hung],
+    clues: [],
+    nodes: blamed.filter((node) => run.isService(node)),
+    endEvent,
+  };
+}
+
+function leadFromDuplicate(run: RunRecord, { reasons = [] }: PropertyResult): Lead {
+  const executions = reasons
+    .filter(({ kind }) => kind === 'done first' || kind === 'done again')
+    .map(({ parameters }) => Number(parameters.at(-1)));
+  const toMocks = run.calls.filter(
+    (call) => isMessage(call) && run.activity.setup.mocks.includes(run.nameOf(call.to)),
+  );
+  const first = toMocks.findLast(
+    (call) => isUnanswered(call) && (call.delivered?.event ?? Infinity) <= executions[0]!,
+  );
+  const isRetry = (call: Call): boolean =>
+    call !== first && call.text === first?.text && call.body === first.body;
+  const second = toMocks.findLast((call) => isRetry(call) && call.sent.event <= executions[1]!);
+  const calls = [first, second].filter((call) => call !== undefined);
+  const clues = extractClues(first?.body ?? '').filter(isIdentifier);
+  const endEvent = second?.received?.event ?? run.result.events;
+  return { calls, clues: groupClues(run, clues), nodes: [], endEvent };
+}
+
+function leadFromServices(run: RunRecord, nodes: readonly NodeId[], endEvent: number): Lead {
+  const failed = run.calls.filter(
+    (call) =>
+      nodes.includes(call.to) &&
+      call.kind === 'request' &&
+      call.sent.event <= endEvent &&
+      hasFailed(call),
+  );
+  return { calls: failed.slice(-1), clues: [], nodes, endEvent };
+}
+
+/** An invariant, a rule or a test's assertion is known only by its message and what it read. */
+function leadFromMessage(run: RunRecord, property: PropertyResult, endEvent: number): Lead {
+  const read = property.because.find((line) => /^[\w.]+\(.*\) returned /.test(line)) ?? '';
+  const [, query = '', rows = ''] = /^(.*?\)) returned (.*)/.exec(read) ?? [];
+  const message = property.sentence.replace(/^\S+:\d+: /, '');
+  const clues = groupClues(run, extractClues(findDifference(message)));
+  const rowClues = rows.endsWith('...') ? [] : extractClues(rows);
+  if (clues.length === 0 && rowClues.length <= MAX_ROW_CLUES && !query.startsWith('responses'))
+    clues.push(...groupClues(run, rowClues));
+  const own = isUserInvariant(property) ? run.invariantCalls.filter(isMessage) : [];
+  const lastRequest = own.findLast(({ from, to }) => run.isClient(from) && run.isService(to));
+  const lastQuery = own.findLast((call) => clues.flat().some((clue) => mentions(call, clue)));
+  const sql = /['"`]((?:select|with)\b.*)/i.exec(query)?.[1] ?? lastQuery?.command ?? '';
+  const table = findSqlAccess(sql)?.name;
+  const lead = { calls: [], clues, nodes: [], endEvent, ...(table !== undefined && { table }) };
+  if (clues.length > 0 || table !== undefined) return lead;
+  // If the invariant calls the service itself, that response is what it objects to.
+  if (query.startsWith('http.') || (query === '' && lastRequest !== undefined))
+    if (lastRequest !== undefined && (query !== '' || hasFailed(lastRequest)))
+      return { ...lead, calls: [lastRequest], nodes: [lastRequest.to] };
+  const route = /^(?:responses|requests|effects)\(.*?'([A-Z]+ [^':*]*)/.exec(query)?.[1] ?? '';
+  const requests = run.calls.filter(
+    (call) =>
+      call.kind === 'request' &&
+      call.sent.event <= endEvent &&
+      call.text.startsWith(route) &&
+      (route !== '' || run.isClient(call.from)),
+  );
+  if (!isUserInvariant(property)) return { ...lead, calls: requests.slice(-1) };
+  return { ...lead, calls: requests.filter(hasFailed).slice(0, MAX_LEAD_CALLS) };
+}
+
+/** Reduces the message of a failed comparison to the lines that the two values do not share. */
+function findDifference(message: string): string {
+  const lines = message.split('\n').map((line) => line.trim().replace(/,$/, ''));
+  if (lines.length === 1) return message;
+  const marked = lines.filter((line) => /^[+-] /.test(line) && !/^\+ actual|^[+-] [A-Z]/.test(line));
+  const unique = lines.filter((line) => lines.indexOf(line) === lines.lastIndexOf(line));
+  return (marked.length > 0 ? [lines[0], ...marked.map((line) => line.slice(1))] : unique).join('\n');
+}
+
+/** Drops the clues that no call mentions. An id is followed alone, and other values together. */
+function groupClues(run: RunRecord, clues: readonly Clue[]): Clue[][] {
+  const known = clues.filter((clue) =>
+    run.calls.some((call) => isMessage(call) && mentions(call, clue)),
+  );
+  const id = known.find(isIdentifier);
+  if (id !== undefined) return [[id]];
+  return known.length === 0 ? [] : [known.slice(0, MAX_ROW_CLUES)];
+}

@@ -1,0 +1,88 @@
+import { ServiceActivity } from '../../scenario/checks/services/service-activity.ts';
+import { getOutcome, type PropertyResult, type RunResult } from '../../scenario/run/run-result.ts';
+import { runScenario, runScenarioAsync, type RunOptions } from '../../scenario/run/run.ts';
+import type { World } from '../../scenario/run/world.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
+import { compileDocument, withDocument } from '../../search/documents/document.ts';
+import type { ShrunkRun } from '../../search/shrink/shrink.ts';
+import { CallLog } from '../../sim/calls/call-log.ts';
+import { selectReportedProperties } from '../text/run-text.ts';
+import { buildStory } from './build-story.ts';
+import type { FailureStory } from './story.ts';
+
+/** The full trace of a longer run could exhaust the heap. */
+const MAX_STORY_EVENTS = 500_000;
+
+/** A failed run, as far as a replay needs to know it. */
+export interface FailedRun {
+  readonly scenario: Scenario;
+  readonly options: RunOptions;
+  readonly hash: string;
+  readonly events: number;
+  /** The violated property to explain. */
+  readonly property: string;
+}
+
+function hasServices({ protocol }: Scenario): boolean {
+  return protocol.asksForCauses === true;
+}
+
+/** Pass it as `prepare`, with a full trace, to a run whose story may be needed. */
+export function recordCalls({ simulation, scenario }: World): void {
+  if (hasServices(scenario)) CallLog.of(simulation, { sites: true });
+}
+
+/** Returns the story of a run that used {@link recordCalls}, or null if it has none. */
+export function findStory(result: RunResult, name?: string): FailureStory | null {
+  const property = findViolation(result, name);
+  return property === undefined ? null : buildStory(result, property);
+}
+
+function findViolation(result: RunResult, name?: string): PropertyResult | undefined {
+  const { properties, scenario, world } = result;
+  if (!hasServices(scenario) || ServiceActivity.find(world.simulation) === null) return undefined;
+  const reported = selectReportedProperties(properties, getOutcome(properties));
+  const property = name === undefined ? reported[0] : reported.find((one) => one.name === name);
+  return property?.verdict === 'violated' && property.declared === 'holds' ? property : undefined;
+}
+
+/** Returns what a replay needs, or null if the run is not a failure of services. */
+export function toFailedRun(result: RunResult, options: RunOptions): FailedRun | null {
+  const { scenario, hash, events } = result;
+  const property = findViolation(result)?.name;
+  return property === undefined ? null : { scenario, options, hash, events, property };
+}
+
+export function shrunkToFailedRun(shrunk: ShrunkRun): FailedRun {
+  const { subject, document, seed, hash, after, failure } = shrunk;
+  const scenario = compileDocument(withDocument(subject, document));
+  return { scenario, options: { seed }, hash, events: after.events, property: failure.property };
+}
+
+/** Repeats a failed run to get its story. Returns null if it has none, or if the replay differs. */
+export function replayStory(run: FailedRun | null): FailureStory | null {
+  if (run === null || !canReplay(run)) return null;
+  return readReplay(run, runScenario(run.scenario, withRecording(run.options)));
+}
+
+/** Like {@link replayStory}, but gives up as soon as `isWanted` returns false. */
+export async function replayStoryAsync(
+  run: FailedRun | null,
+  isWanted: () => boolean,
+): Promise<FailureStory | null> {
+  if (run === null || !canReplay(run) || !isWanted()) return null;
+  const replay = await runScenarioAsync(run.scenario, withRecording(run.options), isWanted);
+  return replay === null ? null : readReplay(run, replay);
+}
+
+function canReplay({ scenario, events }: FailedRun): boolean {
+  return hasServices(scenario) && events <= MAX_STORY_EVENTS;
+}
+
+function withRecording(options: RunOptions): RunOptions {
+  return { ...options, trace: 'full', prepare: recordCalls };
+}
+
+function readReplay({ hash, property }: FailedRun, replay: RunResult): FailureStory | null {
+  return replay.hash === hash ? findStory(replay, property) : null;
+}

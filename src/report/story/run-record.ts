@@ -1,0 +1,173 @@
+import { ServiceActivity } from '../../scenario/checks/services/service-activity.ts';
+import { findInvariantRun } from '../../scenario/invariants/run-state.ts';
+import type { RunResult } from '../../scenario/run/run-result.ts';
+import { CallLog } from '../../sim/calls/call-log.ts';
+import type { Call, Point } from '../../sim/calls/call.ts';
+import type { NodeId } from '../../sim/engine/env.ts';
+import * as Kind from '../../sim/engine/event-kind.ts';
+import type { Simulation } from '../../sim/engine/simulation.ts';
+import type { TraceRow } from '../../sim/engine/trace.ts';
+import { Segment } from '../../sim/tcp/segment.ts';
+import { SpanLog } from '../trace/fault-spans.ts';
+
+export type IndexedRow = TraceRow & { readonly index: number };
+
+/** The calls, logs and faults of a finished run, indexed for the selection. */
+export class RunRecord {
+  readonly result: RunResult;
+  readonly simulation: Simulation;
+  readonly activity: ServiceActivity;
+  /** The calls in the order in which they were sent, without the set-up and the invariants. */
+  readonly calls: readonly Call[];
+  /** The calls that the invariants made, and that services made for them. */
+  readonly invariantCalls: readonly Call[];
+  readonly spans = new SpanLog();
+  readonly logs: IndexedRow[] = [];
+  /** The exits and restarts of services and servers. */
+  readonly processRows: IndexedRow[] = [];
+  readonly #connects = new Map<number, Call>();
+  readonly #serverPorts = new Map<number, number>();
+  readonly #drops = new Map<number, TraceRow[]>();
+  readonly #children = new Map<Call, Call[]>();
+
+  /** The run needs a full trace, and a call log with sites. */
+  constructor(result: RunResult) {
+    this.result = result;
+    this.simulation = result.world.simulation;
+    this.activity = ServiceActivity.find(this.simulation)!;
+    const lastClientStart = this.#indexRows();
+    const isChecking = findInvariantRun(this.simulation)?.phase === 'checking';
+    const isInvariantCall = (call: Call): boolean => {
+      const { from, sent } = getRoot(call);
+      return isChecking && this.isClient(from) && sent.event >= lastClientStart;
+    };
+    const all = CallLog.of(this.simulation).calls;
+    for (const call of all) {
+      if (call.kind === 'connect') this.#connects.set(call.connection, call);
+      if (call.parent !== null) append(this.#children, call.parent, call);
+    }
+    const afterSetup = all.filter((call) => !this.#isSetup(call));
+    this.calls = afterSetup.filter((call) => !isInvariantCall(call));
+    this.invariantCalls = afterSetup.filter(isInvariantCall);
+  }
+
+  /** Returns the event in which a client last started. */
+  #indexRows(): number {
+    const { trace } = this.result;
+    let lastClientStart = 0;
+    const down = new Set<NodeId>();
+    for (let index = 0; index < trace.keptRows(); index += 1) {
+      const row = trace.row(index);
+      const { kind, node, payload } = row;
+      this.spans.note(index, row);
+      if (kind === Kind.PRINT) this.logs.push({ ...row, index });
+      else if (kind === Kind.START && this.isClient(node)) lastClientStart = row.event;
+      else if (kind === Kind.CRASH ? !this.isClient(node) : kind === Kind.START && down.has(node)) {
+        down.add(node);
+        this.processRows.push({ ...row, index });
+      } else if (payload instanceof Segment) {
+        if (kind === Kind.DROP) append(this.#drops, payload.connection, row);
+        if (payload.type === 'tcp-syn') this.#serverPorts.set(payload.connection, payload.toPort);
+      }
+    }
+    return lastClientStart;
+  }
+
+  #isSetup(call: Call): boolean {
+    const { originUs } = this.simulation;
+    const end = call.expectsResponse ? (call.received ?? call.endedAt) : call.sent;
+    return end !== null && call.sent.atUs < originUs && end.atUs <= originUs;
+  }
+
+  nameOf(node: NodeId): string {
+    return this.simulation.nameOf(node);
+  }
+
+  isClient(node: NodeId): boolean {
+    return this.activity.clients.has(node);
+  }
+
+  /** Whether the node runs the user's own program. */
+  isService(node: NodeId): boolean {
+    return this.activity.services.has(node);
+  }
+
+  /** Returns the calls that the receiver made to serve `call`. */
+  getChildren(call: Call): readonly Call[] {
+    return this.#children.get(call) ?? [];
+  }
+
+  /** Returns the call's first ancestor and all its descendants, in the order of sending. */
+  getFlow(call: Call): Call[] {
+    const flow = [getRoot(call)];
+    for (const one of flow) flow.push(...this.getChildren(one));
+    return flow.sort((a, b) => a.sent.event - b.sent.event);
+  }
+
+  getConnect(connection: number): Call | undefined {
+    return this.#connects.get(connection);
+  }
+
+  getServerPort(connection: number): number | undefined {
+    return this.#serverPorts.get(connection);
+  }
+
+  /** Returns the dropped segments of the call's connection while the call was open. */
+  listDrops(call: Call): TraceRow[] {
+    const drops = this.#drops.get(call.connection) ?? [];
+    return drops.filter(({ event }) => event >= call.sent.event && event <= getEndEvent(call));
+  }
+
+  toElapsedUs({ atUs }: Point): number {
+    return this.simulation.toElapsedUs(atUs);
+  }
+
+  /** Returns the row in which a segment of the connection was sent, or the event's first row. */
+  findRow({ event }: Point, sentOn?: number): number {
+    const { trace } = this.result;
+    const first = Math.min(trace.firstRowOf(event), trace.keptRows() - 1);
+    for (let index = first; sentOn !== undefined && index < trace.keptRows(); index += 1) {
+      const { event: current, kind, payload } = trace.row(index);
+      if (current !== event) break;
+      if (kind === Kind.SEND && payload instanceof Segment && payload.connection === sentOn)
+        return index;
+    }
+    return first;
+  }
+}
+
+export function append<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void {
+  const list = lists.get(key);
+  if (list === undefined) lists.set(key, [item]);
+  else list.push(item);
+}
+
+export function groupBy<Item>(items: Iterable<Item>, getKey: (item: Item) => string): Item[][] {
+  const groups = new Map<string, Item[]>();
+  for (const item of items) append(groups, getKey(item), item);
+  return [...groups.values()];
+}
+
+export function getRoot(call: Call): Call {
+  return call.parent === null ? call : getRoot(call.parent);
+}
+
+/** Returns the event in which the call ended, or Infinity if it is still open. */
+export function getEndEvent(call: Call): number {
+  const end = call.expectsResponse ? (call.received ?? call.endedAt) : call.delivered;
+  return end?.event ?? (call.expectsResponse ? Infinity : call.sent.event);
+}
+
+/** Whether the sender never got the response that it expected, or the message never arrived. */
+export function isUnanswered(call: Call): boolean {
+  return (call.expectsResponse ? call.received : call.delivered) === null;
+}
+
+export function hasFailed(call: Call): boolean {
+  return isUnanswered(call) || call.response?.isError === true;
+}
+
+/** Whether the call carries the application's data, and does not just open a connection. */
+export function isMessage({ kind }: Call): boolean {
+  return kind === 'request' || kind === 'push';
+}

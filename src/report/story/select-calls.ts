@@ -1,0 +1,300 @@
+import type { Call } from '../../sim/calls/call.ts';
+import type { NodeId } from '../../sim/engine/env.ts';
+import {
+  extractUniqueIds,
+  getRequestText,
+  getResponseText,
+  isIdentifier,
+  mentions,
+  mentionsInRequest,
+  type Clue,
+} from './clues.ts';
+import { findAccess, isWrite } from './data-access.ts';
+import type { Lead } from './lead.ts';
+import { findLastWrite, findRace, type Race } from './races.ts';
+import {
+  getEndEvent,
+  getRoot,
+  groupBy,
+  hasFailed,
+  isMessage,
+  isUnanswered,
+  type RunRecord,
+} from './run-record.ts';
+
+/** The calls of a story, and what the selection learned about them. */
+export interface Selection {
+  /** The most relevant call comes first. */
+  readonly calls: readonly Call[];
+  /** For a call that stands for several equal ones, all of them. */
+  readonly repeats: ReadonlyMap<Call, readonly Call[]>;
+  readonly clues: readonly Clue[];
+  /** All calls that mention the lead's clues, in order. */
+  readonly trail: readonly Call[];
+  readonly race: Race | null;
+  /** The workers that should have handled the value, but have stopped or never saw it. */
+  readonly workers: readonly NodeId[];
+}
+
+/** When the diagram is full, the calls with the highest rank are left out. */
+const RANK = { lead: 0, cause: 1, related: 2, context: 3, routine: 4 } as const;
+/** Together with the faults and log lines, the rows of the calls fit on one screen. */
+const MAX_CALL_ROWS = 16;
+const MAX_SIMILAR_CALLS = 3;
+/** Bounds the search for races, which compares each candidate with all calls. */
+const MAX_CANDIDATES = 40;
+const MAX_WORKERS = 2;
+const MAX_AFTERMATH_CALLS = 12;
+const MAX_DERIVED_MENTIONS = 30;
+const ROUTINE = /^(?:begin|start transaction|prepare|ping|client |set \w+ (?:=|to) )/i;
+
+export function selectCalls(run: RunRecord, lead: Lead): Selection {
+  return new CallSelector(run, lead).select();
+}
+
+class CallSelector {
+  readonly #run: RunRecord;
+  readonly #lead: Lead;
+  /** The calls that were sent before the violation. */
+  readonly #earlier: readonly Call[];
+  readonly #ranks = new Map<Call, number>();
+  #race: Race | null = null;
+
+  constructor(run: RunRecord, lead: Lead) {
+    this.#run = run;
+    this.#lead = lead;
+    this.#earlier = run.calls.filter(({ sent }) => sent.event <= lead.endEvent);
+  }
+
+  select(): Selection {
+    const { calls, clues, nodes, wrongReads = [] } = this.#lead;
+    for (const call of calls) this.#addFlow(call, RANK.lead);
+    for (const call of wrongReads) this.#addLastWrite(call);
+    const trail = this.#findTrail();
+    this.#addMentions(trail, clues.flat());
+    const derived = this.#followGeneratedIds(trail);
+    const workers = this.#findWorkers(trail, derived);
+    for (const node of nodes) this.#addLastFailure(node, RANK.related);
+    for (const node of workers) this.#addLastCalls(node);
+    const repeats = this.#foldRepeats();
+    return {
+      calls: this.#takeBest(),
+      repeats,
+      clues: [...clues.flat(), ...derived],
+      trail: clues.length > 0 ? trail : [],
+      race: this.#race,
+      workers,
+    };
+  }
+
+  #add(call: Call, rank: number): void {
+    this.#ranks.set(call, Math.min(rank, this.#ranks.get(call) ?? Infinity));
+  }
+
+  /** Adds a call, the requests that it serves, and the other calls that they made. */
+  #addFlow(call: Call, rank: number): void {
+    for (let one: Call | null = call; one !== null; one = one.parent) this.#add(one, rank);
+    for (const other of this.#run.getFlow(call)) {
+      if (other.sent.event > this.#lead.endEvent) continue;
+      if (hasFailed(other)) this.#add(other, Math.max(rank, RANK.cause));
+      else if (!isMessage(other)) continue;
+      else if (ROUTINE.test(other.text)) this.#add(other, RANK.routine);
+      else this.#add(other, isWrite(other) ? RANK.related : RANK.context);
+    }
+  }
+
+  #addLastWrite(wrongRead: Call): void {
+    const reads = this.#run.getFlow(wrongRead).filter(({ to }) => !this.#run.isService(to));
+    for (const read of reads.toReversed()) {
+      const write = findLastWrite(this.#run, read);
+      if (write === undefined) continue;
+      this.#add(read, RANK.cause);
+      this.#addFlow(write, RANK.cause);
+      this.#addRace(write);
+      return;
+    }
+  }
+
+  #findRaceInFlow(call: Call): Race | null {
+    for (const write of [call, ...this.#run.getFlow(call)]) {
+      const race = findRace(this.#run, write);
+      if (race !== null) return race;
+    }
+    return null;
+  }
+
+  #addRace(call: Call): void {
+    if (this.#race !== null) return;
+    this.#race = this.#findRaceInFlow(call);
+    if (this.#race === null) return;
+    const { read, rival, write } = this.#race;
+    for (const one of [read, write, rival]) this.#addFlow(one, RANK.cause);
+  }
+
+  /** Returns the calls that match the clues best, or else the writes to the invariant's table. */
+  #findTrail(): Call[] {
+    const { clues, table } = this.#lead;
+    const messages = this.#earlier.filter(isMessage);
+    const trail = clues.flatMap((group) => {
+      const counts = messages.map((call) => group.filter((clue) => mentions(call, clue)).length);
+      const best = counts.reduce((a, b) => Math.max(a, b), 1);
+      return messages.filter((_, index) => counts[index] === best);
+    });
+    if (trail.length > 0 || table === undefined) return trail;
+    return messages.filter((call) => this.#writesTable(call));
+  }
+
+  #writesTable(call: Call): boolean {
+    const access = findAccess(call);
+    return access?.isWrite === true && access.name === this.#lead.table;
+  }
+
+  /** Adds a few calls of each kind, and prefers those of requests in which something went wrong. */
+  #addMentions(trail: readonly Call[], clues: readonly Clue[]): void {
+    const isAboutRow = !clues.some(isIdentifier) && clues.length !== 1;
+    for (const similar of groupBy(trail, ({ to, pattern }) => `${to} ${pattern}`)) {
+      const candidates = [
+        ...new Set([...similar.slice(0, MAX_CANDIDATES / 2), ...similar.slice(-MAX_CANDIDATES / 2)]),
+      ];
+      const scores = new Map(candidates.map((call) => [call, this.#score(call)]));
+      candidates.sort((a, b) => scores.get(b)! - scores.get(a)!);
+      const isSender = clues.some((clue) => mentionsInRequest(similar[0]!, clue));
+      const count = isSender && !isAboutRow ? MAX_SIMILAR_CALLS : 1;
+      for (const call of candidates.slice(0, count)) {
+        // A request that merely lists the value did nothing to it.
+        const isBystander = !isSender && call.parent !== null && !this.#flowWrites(call);
+        if (isBystander && this.#ranks.size > 0) continue;
+        this.#addFlow(call, RANK.cause);
+        if (this.#lead.table !== undefined && !clues.some((clue) => this.#isCreatedBy(call, clue)))
+          this.#addRace(call);
+      }
+    }
+  }
+
+  #flowWrites(call: Call): boolean {
+    return this.#run.getFlow(call).some(isWrite);
+  }
+
+  /** Whether the request of `call` introduced the value. No other request can have raced for it. */
+  #isCreatedBy(call: Call, clue: Clue): boolean {
+    const flow = this.#run.getFlow(call);
+    return flow.some((one) => /^insert\b/i.test(one.text) && mentions(one, clue));
+  }
+
+  #score(call: Call): number {
+    const flow = this.#run.getFlow(call);
+    const writes = flow.filter((one) => this.#writesTable(one));
+    const hasRace = writes.some((write) => findRace(this.#run, write) !== null);
+    return 4 * Number(hasRace) + 2 * Number(writes.length > 0) + Number(flow.some(hasFailed));
+  }
+
+  /** Follows an id that a write generated for the value, such as the id of its job. */
+  #followGeneratedIds(trail: readonly Call[]): Clue[] {
+    const [clue] = this.#lead.clues.flat();
+    if (clue === undefined || !isIdentifier(clue)) return [];
+    const writes = trail.filter((call) => this.#ranks.has(call) && isWrite(call));
+    const texts = writes.map((call) => `${getRequestText(call)} ${getResponseText(call)}`);
+    const ids = extractUniqueIds(texts.join('\n')).filter(({ value }) => value !== clue.value);
+    const id = ids.find((one) => {
+      const found = this.#earlier.filter((call) => mentions(call, one));
+      const isNew = found.length > 0 && trail.includes(found[0]!);
+      // A session token or a worker's id also occurs in the calls for other values.
+      const others = found.filter((call) => !trail.includes(call));
+      const isOwn = others.every((call) => call.pattern !== found[0]!.pattern);
+      return isNew && isOwn && others.length > 0 && found.length <= MAX_DERIVED_MENTIONS;
+    });
+    if (id === undefined) return [];
+    const found = this.#earlier.filter((call) => isMessage(call) && mentions(call, id));
+    this.#addMentions(found, [id]);
+    return [id];
+  }
+
+  /** A worker is a service that nobody calls. */
+  #findWorkers(trail: readonly Call[], derived: readonly Clue[]): NodeId[] {
+    if (this.#lead.clues.length === 0 || this.#race !== null) return [];
+    const run = this.#run;
+    const called = new Set(run.calls.filter(({ kind }) => kind === 'request').map(({ to }) => to));
+    const workers = [...run.activity.services.keys()].filter((node) => !called.has(node));
+    const handled = this.#earlier.filter(
+      (call) =>
+        (workers.includes(call.from) || workers.includes(call.to)) &&
+        (trail.includes(call) || derived.some((clue) => mentions(call, clue))),
+    );
+    const last = handled.at(-1);
+    if (last === undefined) return workers.slice(0, MAX_WORKERS);
+    const node = workers.includes(last.from) ? last.from : last.to;
+    const hasContinued = this.#earlier.some(
+      (call) =>
+        call.from === node &&
+        call.kind === 'request' &&
+        call.sent.event > getEndEvent(last) &&
+        call.sent.atUs > last.sent.atUs + 1_000_000,
+    );
+    return hasContinued || (last.from === node && !hasFailed(last) && isWrite(last)) ? [] : [node];
+  }
+
+  /** Adds the node's last request that failed, and its attempts to connect again. */
+  #addLastFailure(node: NodeId, rank: number): boolean {
+    const own = this.#earlier.filter(({ from }) => from === node);
+    const isLost = (call: Call): boolean => hasFailed(call) && !call.isAbandoned;
+    const isShown = (call: Call): boolean => this.#ranks.has(call) && isLost(call);
+    const failed = own.find(isShown) ?? own.findLast((call) => isLost(call) && isMessage(call));
+    const first = failed ?? own.findLast(isLost);
+    if (first === undefined) return false;
+    this.#add(first, rank);
+    if (!isUnanswered(first) && isMessage(first)) return true;
+    const later = own.filter(({ to, sent }) => to === first.to && sent.event >= getEndEvent(first));
+    for (const call of later.filter(({ kind }) => kind === 'connect').slice(0, MAX_AFTERMATH_CALLS)) {
+      this.#add(call, rank + 1);
+      if (!hasFailed(call)) break;
+    }
+    return true;
+  }
+
+  /** Shows how a worker came to a stop. A worker that is still at work adds nothing. */
+  #addLastCalls(node: NodeId): void {
+    const own = this.#earlier.filter(({ from }) => from === node);
+    const tail = own.slice(-MAX_AFTERMATH_CALLS);
+    const isLost = (call: Call): boolean => hasFailed(call) && getEndEvent(call) < Infinity;
+    const start = tail.findIndex(isLost);
+    const isDown = this.#run.simulation.hosts[node]!.isDown;
+    if (start < 0 && !isDown) return;
+    const lastRequest = own.findLast((call) => isMessage(call) && isLost(call));
+    if (lastRequest !== undefined) this.#add(lastRequest, RANK.cause);
+    for (const call of start < 0 ? tail.slice(-1) : tail.slice(start))
+      this.#add(call, isLost(call) || call === own.at(-1) ? RANK.cause : RANK.context);
+  }
+
+  /** Keeps the first of several equal calls. Two are both shown, unless they are connection attempts. */
+  #foldRepeats(): Map<Call, Call[]> {
+    const describe = (call: Call): string =>
+      JSON.stringify([call.from, call.to, getRequestText(call), call.response, call.ended]);
+    const leaves = [...this.#ranks.keys()]
+      .filter((call) => this.#ranks.get(call)! > RANK.lead)
+      .filter((call) => this.#run.getChildren(call).length === 0)
+      .sort((a, b) => a.sent.event - b.sent.event);
+    const repeats = new Map<Call, Call[]>();
+    const getKey = (call: Call): string =>
+      `${describe(call)} ${call.parent === null ? '' : getRoot(call).sent.event}`;
+    for (const group of groupBy(leaves, getKey)) {
+      const [first] = group as [Call];
+      if (group.length < (first.kind === 'connect' && hasFailed(first) ? 2 : 3)) continue;
+      for (const call of group) this.#add(first, this.#ranks.get(call)!);
+      for (const call of group.slice(1)) this.#ranks.delete(call);
+      repeats.set(first, group);
+    }
+    return repeats;
+  }
+
+  #takeBest(): Call[] {
+    const sorted = [...this.#ranks].sort(([, a], [, b]) => a - b);
+    const taken: Call[] = [];
+    let rows = 0;
+    for (const [call, rank] of sorted) {
+      rows += this.#run.getChildren(call).length > 0 ? 2 : 1;
+      if (rows > (rank === RANK.routine ? MAX_CALL_ROWS / 2 : MAX_CALL_ROWS)) break;
+      taken.push(call);
+    }
+    return taken;
+  }
+}

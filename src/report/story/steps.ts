@@ -1,0 +1,195 @@
+import { formatOutcome, formatRequest } from '../../history/formats/operation-text.ts';
+import { STATUS_NAMES } from '../../history/history.ts';
+import type { Call, Point } from '../../sim/calls/call.ts';
+import type { NodeId } from '../../sim/engine/env.ts';
+import { CRASH } from '../../sim/engine/event-kind.ts';
+import { getFaultDefinition } from '../../sim/faults/fault-kinds.ts';
+import { describeOutcome } from '../text/describe-fault.ts';
+import type { FaultSpan } from '../trace/fault-spans.ts';
+import { findOperationRows } from '../trace/operation-rows.ts';
+import { findFaultOfExit, getReport } from './call-faults.ts';
+import type { Lead } from './lead.ts';
+import { isUnanswered, type IndexedRow, type RunRecord } from './run-record.ts';
+import type { Selection } from './select-calls.ts';
+import type { Surroundings } from './select-events.ts';
+import { describeExit, describeRequest, describeResult, formatSeconds } from './step-text.ts';
+import type { StoryStep } from './story.ts';
+
+/** A step before its time and the state of the nodes are filled in from its row. */
+type Draft = Omit<StoryStep, 'timeUs' | 'event' | 'down' | 'nodes'> & {
+  readonly nodes: readonly NodeId[];
+};
+
+/** A faster call stays on one row, even if other calls overlap it. */
+const LONG_CALL_US = 50_000;
+/** A fault on more nodes than this does not add them to the diagram. */
+const MAX_NEW_TARGETS = 2;
+const MAX_VALUE_LENGTH = 120;
+
+/** Orders the selected calls and events, and returns them with the nodes that take part. */
+export function createSteps(
+  run: RunRecord,
+  lead: Lead,
+  selection: Selection,
+  { faults, processRows, logs }: Surroundings,
+): { readonly participants: string[]; readonly steps: StoryStep[] } {
+  const { trace } = run.result;
+  const events: Draft[] = [
+    ...faults.map((span) => draftFault(run, span)),
+    ...processRows.flatMap((row) => draftProcess(run, row, faults)),
+    ...logs.map(
+      ([first, ...rest]): Draft => ({
+        kind: 'log',
+        row: first!.row.index,
+        nodes: [first!.row.node],
+        text: first!.text,
+        ...(rest.length > 0 && {
+          repeats: { count: rest.length + 1, untilUs: rest.at(-1)!.row.timeUs },
+        }),
+      }),
+    ),
+    ...draftOperations(run, lead),
+  ];
+  const inOrder = selection.calls.toSorted(
+    (a, b) => a.sent.event - b.sent.event || a.indexOnConnection - b.indexOnConnection,
+  );
+  const calls = inOrder.flatMap((call) => draftCall(run, call, lead, selection, events));
+  const drafts = [...calls, ...events].sort((a, b) => a.row - b.row);
+  const appearing = [...calls.toSorted((a, b) => a.row - b.row), ...events].flatMap(
+    ({ kind, nodes }) => (kind === 'fault' && nodes.length > MAX_NEW_TARGETS ? [] : nodes),
+  );
+  const getRole = (node: NodeId): number => (run.isClient(node) ? 0 : run.isService(node) ? 1 : 2);
+  const nodes = [...new Set(appearing)].sort((a, b) => getRole(a) - getRole(b));
+  const toNames = (ids: readonly NodeId[]): string[] =>
+    ids.filter((id) => nodes.includes(id)).map((id) => run.nameOf(id));
+  const steps = drafts.map((draft): StoryStep => {
+    const { event, timeUs } = trace.row(draft.row);
+    // Only the outages that the story shows would make sense to a reader.
+    const down = run.spans.nodes.filter(
+      (span) =>
+        processRows.some(({ index }) => index === span.startRow) &&
+        (span.startRow <= draft.row || (draft.kind === 'fault' && span.startEvent === event)) &&
+        (span.endEvent ?? Infinity) > event,
+    );
+    const names = toNames(draft.nodes);
+    return { ...draft, timeUs, event, nodes: names, down: toNames(down.map(({ node }) => node)) };
+  });
+  return { participants: toNames(nodes), steps };
+}
+
+function draftCall(
+  run: RunRecord,
+  call: Call,
+  { operations, endEvent }: Lead,
+  { calls, repeats }: Selection,
+  events: readonly Draft[],
+): Draft[] {
+  const { from, to, sent, delivered, answered, received, endedAt, site } = call;
+  const operation = [...(operations ?? [])].find(([, own]) => own.includes(call))?.[0];
+  const group = repeats.get(call);
+  const request = {
+    nodes: [from, to],
+    text: describeRequest(call),
+    ...(operation !== undefined && { operation }),
+    ...(site !== null && !run.isClient(from) && { site }),
+    ...(group !== undefined && {
+      repeats: { count: group.length, untilUs: run.toElapsedUs(group.at(-1)!.sent) },
+    }),
+  };
+  const result = describeResult(run, call);
+  const isError = call.response?.isError === true;
+  const problem = isUnanswered(call) ? ({ problem: 'lost' } as const) : isError && ERROR;
+  const sentRow = run.findRow(sent, call.connection);
+  const end: Point | null = received ?? endedAt;
+  const endRow = end === null ? Infinity : run.findRow(end);
+  const isInside = (row: number): boolean => row > sentRow && row < endRow;
+  const isLong = (end?.atUs ?? Infinity) - sent.atUs > LONG_CALL_US;
+  const isSplit =
+    call.expectsResponse &&
+    group === undefined &&
+    (calls.some(({ parent }) => parent === call) ||
+      (received !== null && events.some(({ kind, row }) => kind === 'fault' && isInside(row))) ||
+      (isLong && end !== null && calls.some((other) => isInside(run.findRow(other.sent)))));
+  if (!isSplit) {
+    // Calls that overlap are listed in the order in which the server executed them.
+    const executed = received === null || isLong ? null : answered;
+    const lostRow = isLong || delivered === null ? sentRow : run.findRow(delivered);
+    const row = executed === null ? lostRow : run.findRow(executed, call.connection);
+    return [{ kind: 'call', row, ...request, ...(result !== '' && { result }), ...problem }];
+  }
+  const lastRow = run.result.trace.firstRowOf(endEvent + 1) - 1;
+  // An exit that ends the connection comes later in the same event.
+  const closedRow = endedAt === null ? lastRow : run.result.trace.firstRowOf(endedAt.event + 1) - 1;
+  const row = received === null ? closedRow : endRow;
+  const tag = operation !== undefined && { operation };
+  return [
+    { kind: 'request', row: sentRow, ...request },
+    { kind: 'response', row, nodes: [to, from], text: result, ...problem, ...tag },
+  ];
+}
+
+const ERROR = { problem: 'error' } as const;
+
+function draftFault(run: RunRecord, span: FaultSpan): Draft {
+  const { fault, startRow, startUs, endUs } = span;
+  const report = getReport(run, span);
+  const { takesDown = false, atOnce = false } = getFaultDefinition(fault.action.kind);
+  const lasts = !takesDown && !atOnce && endUs !== null && endUs > startUs;
+  const until = lasts && report.connections === undefined ? ` (until ${formatSeconds(endUs)})` : '';
+  const exit = run.processRows.find(
+    (row) => row.kind === CRASH && findFaultOfExit(run, row) === span,
+  );
+  // Some faults wait for a write or a busy connection before they strike.
+  const struckUs = report.connections?.[0]?.atUs;
+  const row =
+    exit !== undefined && !isRequestedExit(exit)
+      ? exit.index
+      : struckUs === undefined
+        ? startRow
+        : findRowAtTime(run, startRow, struckUs);
+  return {
+    kind: 'fault',
+    row,
+    nodes: run.simulation.hosts.filter(({ name }) => report.targets.includes(name)).map(({ id }) => id),
+    text: `${fault.id}: ${describeOutcome(fault.action, report)}${until}`,
+  };
+}
+
+function findRowAtTime({ result: { trace } }: RunRecord, firstRow: number, timeUs: number): number {
+  let row = firstRow;
+  while (row + 1 < trace.keptRows() && trace.row(row).timeUs < timeUs) row += 1;
+  return row;
+}
+
+function isRequestedExit({ payload }: IndexedRow): boolean {
+  return !/^(?:process-kill|power|killed (?!after))/.test(String(payload)) && /exit|grace|SIG/.test(String(payload));
+}
+
+function draftProcess(run: RunRecord, row: IndexedRow, faults: readonly FaultSpan[]): Draft[] {
+  const name = run.nameOf(row.node);
+  const step = { kind: 'process', row: row.index, nodes: [row.node] } as const;
+  if (row.kind !== CRASH) return [{ ...step, text: `${name} restarted` }];
+  // The row of a kill already says that the process is gone.
+  if (!isRequestedExit(row) && faults.includes(findFaultOfExit(run, row)!)) return [];
+  return [{ ...step, text: `${name} ${describeExit(run, row)}`, problem: 'error' }];
+}
+
+/** Shows the operations that a client recorded without sending anything. */
+function draftOperations(run: RunRecord, { operations }: Lead): Draft[] {
+  const { history, trace } = run.result;
+  const silent = [...(operations ?? [])].filter(([, calls]) => calls.length === 0);
+  const rows = silent.length === 0 ? [] : findOperationRows(trace);
+  return silent.map(([index]) => {
+    const operation = history.operation(index);
+    const { node, invokeRow, completeRow } = rows[index]!;
+    const status = STATUS_NAMES[history.columns.status[index]!]!;
+    return {
+      kind: 'operation',
+      row: Math.max(invokeRow, completeRow),
+      nodes: [node],
+      text: formatRequest(operation, MAX_VALUE_LENGTH),
+      result: formatOutcome({ ...operation, status }, MAX_VALUE_LENGTH).replace(/^ok -> /, ''),
+      operation: index,
+    };
+  });
+}

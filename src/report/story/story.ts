@@ -1,0 +1,61 @@
+// Overview: Explains the failure of a run with services as a bug report. `replay-story.ts` repeats
+// the run with its calls and source lines. `lead.ts` finds the calls and values that the violation
+// is about, `select-calls.ts` and `select-events.ts` add what is connected to them, `steps.ts` puts
+// that in order, and `explanation.ts` sums it up. The story states only what the run recorded.
+
+/** A failure of a run with services, as plain data for the terminal, the HTML report and JSON. */
+export interface FailureStory {
+  /** The stored name of the violated property. */
+  readonly property: string;
+  /** What went wrong. An error message keeps its line breaks. */
+  readonly headline: string;
+  /** The `error.cause` chain and the stack frames of an uncaught exception. */
+  readonly error: readonly string[];
+  /** What led to the failure, in up to three sentences. Calls are quoted in backticks. */
+  readonly why: readonly string[];
+  /** The ids and values that were followed through the calls. */
+  readonly values: readonly string[];
+  /** The names of the nodes that take part, in the order of the diagram's columns. */
+  readonly participants: readonly string[];
+  readonly steps: readonly StoryStep[];
+  /** The lines of the user's code that the steps refer to. */
+  readonly sources: readonly SourceLine[];
+  /** The remaining reasons of the violation. */
+  readonly evidence: readonly string[];
+}
+
+/**
+ * A `call` is a request together with its result. If other steps happen while it is open, it is
+ * split into a `request` and a `response`. A `process` step is an exit or a restart.
+ */
+export type StepKind = 'call' | 'request' | 'response' | 'fault' | 'process' | 'log' | 'operation';
+
+/** One row of the sequence diagram. */
+export interface StoryStep {
+  readonly kind: StepKind;
+  readonly timeUs: number;
+  readonly event: number;
+  /** The index of the trace row. */
+  readonly row: number;
+  /** The sender and the receiver of a message, or else the nodes concerned. */
+  readonly nodes: readonly string[];
+  readonly text: string;
+  /** The response of a `call`, or what happened in its place. */
+  readonly result?: string;
+  /** Set for an error response, and for a request or a response that did not arrive. */
+  readonly problem?: 'error' | 'lost';
+  /** The index of the history operation that the step belongs to. */
+  readonly operation?: number;
+  /** The user's source line, such as `src/orders.ts:41`. */
+  readonly site?: string;
+  /** Set if the step stands for several equal ones. */
+  readonly repeats?: { readonly count: number; readonly untilUs: number };
+  /** The participants that are down after this step. */
+  readonly down: readonly string[];
+}
+
+export interface SourceLine {
+  readonly site: string;
+  /** Empty if the file cannot be read. */
+  readonly text: string;
+}

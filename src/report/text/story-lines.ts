@@ -1,0 +1,192 @@
+import { alignLeft, measureWidest, measureWidth } from '../../util/text/table.ts';
+import type { FailureStory, StoryStep } from '../story/story.ts';
+import { excerpt, shortenIds } from './excerpt.ts';
+import { clip, getTextWidth, paint, visible, wrap, wrapMessage, type Style } from './format.ts';
+
+const WIDTH = 100;
+/** The lifelines may take this many columns, which leaves the rest for the text. */
+const MAX_DIAGRAM_WIDTH = 22;
+const MIN_LANE_WIDTH = 3;
+const MAX_LANE_WIDTH = 9;
+const MIN_TEXT_WIDTH = 20;
+const MAX_STEP_LINES = 2;
+const MAX_EVIDENCE_LINES = 6;
+
+const UNICODE = {
+  up: '│',
+  down: '┊',
+  line: '─',
+  reply: '╌',
+  right: '▶',
+  left: '◀',
+  leaveRight: '├',
+  leaveLeft: '┤',
+  lost: '✗',
+  fault: '!',
+  process: '●',
+  note: '○',
+  result: '→',
+  times: '×',
+};
+type Symbols = typeof UNICODE;
+const ASCII: Symbols = {
+  up: '|',
+  down: ':',
+  line: '-',
+  reply: '.',
+  right: '>',
+  left: '<',
+  leaveRight: '|',
+  leaveLeft: '|',
+  lost: 'x',
+  fault: '!',
+  process: '*',
+  note: 'o',
+  result: '->',
+  times: 'x',
+};
+
+/**
+ * Formats the headline of a story, its explanation, its sequence diagram and its source lines.
+ * `operations` is the table of the history's operations, which the evidence refers to.
+ */
+export function formatStory(story: FailureStory, style: Style, verbose = false, operations: readonly string[] = []): string[] {
+  const width = getTextWidth(style, WIDTH);
+  const indent = (text: string, margin: string): string[] =>
+    wrapText(text, width - margin.length).map((line) => `${margin}${line}`.trimEnd());
+  const evidence = story.evidence.flatMap((text) =>
+    wrap(`- ${visible(text)}`, width - 4, '  ').map((line) => `    ${line}`),
+  );
+  const isCut = !verbose && evidence.length > MAX_EVIDENCE_LINES;
+  const hidden = evidence.length - MAX_EVIDENCE_LINES + 1;
+  const sections = [
+    [
+      ...indent(story.headline, '  ').map((line) => paint(style, 'bold', line)),
+      ...story.error.flatMap((text) => indent(text, '    ')),
+    ],
+    indent(story.why.join(' '), '  ').filter((line) => line !== ''),
+    formatDiagram(story, style, width),
+    formatSources(story, style, width),
+    [...operations, ...(isCut
+      ? [...evidence.slice(0, -hidden), `    (and ${hidden} more lines: -v shows them)`]
+      : evidence)],
+  ];
+  return sections.filter((lines) => lines.length > 0).flatMap((lines) => ['', ...lines]);
+}
+
+/** Wraps a text with its own line breaks, and escapes all other control characters. */
+function wrapText(text: string, width: number): string[] {
+  return wrapMessage(text.split(/\r?\n/).map(visible).join('\n'), width);
+}
+
+function formatSources({ sources }: FailureStory, style: Style, width: number): string[] {
+  const labels = sources.map(({ site }, index) => `    [${index + 1}] ${visible(site)}`);
+  const labelWidth = measureWidest(labels);
+  return sources.map(({ text }, index) => {
+    const label = clip(alignLeft(labels[index]!, labelWidth), width, style);
+    const room = width - labelWidth - 2;
+    if (text === '' || room < MIN_TEXT_WIDTH) return label.trimEnd();
+    return `${label}  ${paint(style, 'dim', clip(visible(text), room, style))}`;
+  });
+}
+
+function formatDiagram(story: FailureStory, style: Style, width: number): string[] {
+  const { participants, steps } = story;
+  const symbols = style.ascii ? ASCII : UNICODE;
+  const fitting = Math.floor(MAX_DIAGRAM_WIDTH / Math.max(1, participants.length - 1));
+  const widest = Math.min(MAX_LANE_WIDTH, measureWidest(participants) + 1);
+  const laneWidth = Math.max(MIN_LANE_WIDTH, Math.min(fitting, Math.max(5, widest)));
+  const times = steps.map(({ timeUs }) => `${(timeUs / 1_000_000).toFixed(3)} s`);
+  const timeWidth = measureWidest(times);
+  const margin = ' '.repeat(timeWidth + 4);
+  const diagramWidth = (participants.length - 1) * laneWidth + 1;
+  const room = Math.max(MIN_TEXT_WIDTH, width - margin.length - diagramWidth - 2);
+  const rows = steps.flatMap((step, index) => {
+    const lifelines = drawLifelines(participants, step.down, laneWidth, symbols);
+    const marked = drawStep([...lifelines], step, participants, laneWidth, symbols);
+    const time = paint(style, 'dim', times[index]!.padStart(timeWidth));
+    const color = step.kind === 'fault' ? 'yellow' : step.problem === undefined ? null : 'red';
+    return formatStepText(story, step, room, symbols).map((text, line) => {
+      const start = line === 0 ? `  ${time}  ${marked.join('')}` : margin + lifelines.join('');
+      return `${start}  ${color === null ? text : paint(style, color, text)}`;
+    });
+  });
+  return [...formatNames(participants, laneWidth, symbols).map((line) => margin + line), ...rows];
+}
+
+/** Writes each name above its lifeline, on as many lines as the names need to stay apart. */
+function formatNames(participants: readonly string[], laneWidth: number, { up }: Symbols): string[] {
+  const lineCount = Math.ceil((measureWidest(participants.slice(0, -1)) + 1) / laneWidth);
+  return Array.from({ length: Math.min(lineCount, participants.length) }, (_, line) => {
+    let text = '';
+    for (const [lane, name] of participants.entries()) {
+      const own = lane % lineCount;
+      if (own <= line && measureWidth(text) <= lane * laneWidth)
+        text = alignLeft(text, lane * laneWidth) + (own === line ? name : up);
+    }
+    return text;
+  });
+}
+
+function drawLifelines(
+  participants: readonly string[],
+  down: readonly string[],
+  laneWidth: number,
+  symbols: Symbols,
+): string[] {
+  const cells = Array.from({ length: (participants.length - 1) * laneWidth + 1 }, () => ' ');
+  for (const [lane, name] of participants.entries())
+    cells[lane * laneWidth] = down.includes(name) ? symbols.down : symbols.up;
+  return cells;
+}
+
+function drawStep(
+  cells: string[],
+  { kind, nodes, problem }: StoryStep,
+  participants: readonly string[],
+  laneWidth: number,
+  symbols: Symbols,
+): string[] {
+  const columns = nodes.map((name) => participants.indexOf(name) * laneWidth);
+  const [from = 0, to = from] = columns;
+  if ((kind !== 'call' && kind !== 'request' && kind !== 'response') || from === to) {
+    const mark = kind === 'fault' || kind === 'process' ? symbols[kind] : symbols.note;
+    for (const column of columns) cells[column] = mark;
+    return cells;
+  }
+  const direction = Math.sign(to - from);
+  for (let column = from + direction; column !== to; column += direction)
+    cells[column] = kind === 'response' ? symbols.reply : symbols.line;
+  if (cells[from] === symbols.up) cells[from] = direction > 0 ? symbols.leaveRight : symbols.leaveLeft;
+  const head = direction > 0 ? symbols.right : symbols.left;
+  cells[to - direction] = problem === 'lost' ? symbols.lost : head;
+  return cells;
+}
+
+/** Puts a call and its result on one line, or on two if both are long. */
+function formatStepText(
+  { values, sources }: FailureStory,
+  { kind, nodes, text, result, problem, operation, site, repeats }: StoryStep,
+  room: number,
+  symbols: Symbols,
+): string[] {
+  const source = sources.findIndex((one) => one.site === site) + 1;
+  const count = repeats === undefined ? '' : ` (${symbols.times}${repeats.count})`;
+  const suffix = count + (source === 0 ? '' : ` [${source}]`);
+  const prefix = kind === 'log' ? `${nodes[0]!} logs: ` : operation === undefined ? '' : `#${operation} `;
+  const request = prefix + shortenIds(visible(text));
+  const left = room - suffix.length;
+  const fit = (part: string, width: number): string => excerpt(part, width, values);
+  if (result === undefined) {
+    const isProse = kind === 'fault' || kind === 'process' || kind === 'log';
+    const [first = '', ...rest] = isProse ? wrap(request, room, '') : [request];
+    if (rest.length === 0) return [fit(first, left) + suffix];
+    return [fit(first, room), `  ${fit(rest.join(' '), left - 2)}${suffix}`].slice(0, MAX_STEP_LINES);
+  }
+  const response = ` ${symbols.result} ${shortenIds(visible(result))}`;
+  const rest = left - measureWidth(response);
+  if (measureWidth(request) <= rest || rest >= left * 0.7) return [fit(request, rest) + response + suffix];
+  const unused = left - measureWidth(request);
+  if (problem === undefined && unused >= left * 0.6) return [request + fit(response, unused) + suffix];
+  return [fit(request, left) + suffix, ` ${fit(response, room - 1)}`];
+}
