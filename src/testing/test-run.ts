@@ -2,6 +2,12 @@ import { stripVTControlCharacters } from 'node:util';
 
 import { isConsistencyLevel } from '../checker/consistency/lattice/consistency.ts';
 import type { EndedRun, InvariantViolation } from '../protocols/kit/protocol.ts';
+import {
+  BASELINE_SEED,
+  observeBaseline,
+  setBaseline,
+  type Baseline,
+} from '../scenario/auto/baseline.ts';
 import { listNodeNames } from '../scenario/compile/node-source.ts';
 import {
   checkExitsAfterRestart,
@@ -12,6 +18,9 @@ import type { PropertyResult, RunResult } from '../scenario/run/run-result.ts';
 import { runScenarioAsync, type RunOptions } from '../scenario/run/run.ts';
 import { toSimulatedRun, type SimulatedRun } from '../scenario/run/simulate.ts';
 import { UnsupportedFeatureError } from '../scenario/run/unsupported-feature-error.ts';
+import type { Scenario } from '../scenario/scenario.ts';
+import { matchRunName } from '../scenario/systematic/run-name.ts';
+import { isAutoProfile } from '../sim/faults/nemesis-profile.ts';
 import type { SimulationModule } from '../scenario/spec/define-simulation.ts';
 import type { Subject } from '../search/documents/document.ts';
 import { runPromiseJobs } from '../sim/engine/promise-jobs.ts';
@@ -32,7 +41,10 @@ export interface Attempt {
   readonly result: RunResult | null;
 }
 
-type AttemptOptions = Pick<RunOptions, 'prepare' | 'schedule'>;
+/** Returns the options of the run, once the body has planned it. */
+type ChooseOptions = (scenario: Scenario) => Pick<RunOptions, 'prepare' | 'schedule'>;
+
+const baselines = new WeakMap<DeclaredTest, Map<string, Baseline | null>>();
 
 /** Runs a test body for one seed. The simulation executes when the body calls `sim.run()`. */
 export async function runAttempt(
@@ -40,7 +52,12 @@ export async function runAttempt(
   seed: string,
   prepare?: RunOptions['prepare'],
 ): Promise<Attempt> {
-  const ran = await runBody(test, seed, prepare === undefined ? {} : { prepare });
+  const baselineSeed = findBaselineSeed(test, seed);
+  const baseline = baselineSeed === null ? null : await getTestBaseline(test, baselineSeed);
+  const ran = await runBody(test, seed, (scenario) => {
+    if (baseline !== null) setBaseline(scenario, baseline, baselineSeed!);
+    return prepare === undefined ? {} : { prepare };
+  });
   const { world, error, result } = ran;
   if (error !== null || result === null) return ran;
   // These checks depend on what the body did after the run.
@@ -51,11 +68,33 @@ export async function runAttempt(
   return { ...ran, error: new BrokenRule(late.name, late.sentence, world.result!) };
 }
 
-async function runBody(
-  test: DeclaredTest,
-  seed: string,
-  options: AttemptOptions,
-): Promise<Attempt> {
+/** Returns the seed of the baseline that the faults of this seed are chosen from, if any. */
+function findBaselineSeed({ options, spec }: DeclaredTest, seed: string): string | null {
+  if (options.watched === undefined) return null;
+  const isAuto = [spec.faults, spec.nemesis].some(
+    (one) => !Array.isArray(one) && isAutoProfile(one),
+  );
+  return matchRunName(seed)?.seed ?? (isAuto ? BASELINE_SEED : null);
+}
+
+/** The baseline gets its own call of the body, because the body's variables belong to one run. */
+async function getTestBaseline(test: DeclaredTest, seed: string): Promise<Baseline | null> {
+  if (!baselines.has(test)) baselines.set(test, new Map());
+  const known = baselines.get(test)!;
+  if (!known.has(seed)) {
+    let read = (): Baseline | null => null;
+    await runBody(test, seed, ({ faults }) => ({
+      schedule: faults,
+      prepare: (world) => {
+        read = observeBaseline(world);
+      },
+    }));
+    known.set(seed, read());
+  }
+  return known.get(seed)!;
+}
+
+async function runBody(test: DeclaredTest, seed: string, options: ChooseOptions): Promise<Attempt> {
   let result: RunResult | null = null;
   const world = new SimWorld(
     seed,
@@ -80,7 +119,7 @@ async function runBody(
 async function judgeRestarts(test: DeclaredTest, run: RunResult): Promise<PropertyResult | null> {
   const exits = listExitsAfterRestart(run);
   if (exits.length === 0) return null;
-  const { result } = await runBody(test, run.seed, { schedule: [] });
+  const { result } = await runBody(test, run.seed, () => ({ schedule: [] }));
   return result === null ? null : checkExitsAfterRestart(exits, result.world);
 }
 
@@ -94,17 +133,18 @@ function findConsistencyViolation({ properties }: RunResult): PropertyResult | n
 async function simulateFor(
   test: DeclaredTest,
   world: SimWorld,
-  overrides: AttemptOptions,
+  chooseOptions: ChooseOptions,
 ): Promise<RunResult> {
   const { seed } = world;
+  const scenario = compileTest(test, world);
   const options: RunOptions = {
     seed,
     trace: 'events',
     freeze: true,
     judgeRestarts: false,
-    ...overrides,
+    ...chooseOptions(scenario),
   };
-  return (await runScenarioAsync(compileTest(test, world), options, () => true))!;
+  return (await runScenarioAsync(scenario, options, () => true))!;
 }
 
 function deliverRun(test: DeclaredTest, world: SimWorld, result: RunResult): SimulatedRun {

@@ -6,6 +6,7 @@
 import { onNextMacrotask } from '../../sim/engine/promise-jobs.ts';
 import type { TraceLevel } from '../../sim/engine/trace.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
+import { createAutoSchedule } from '../auto/auto-schedule.ts';
 import { ControlRuns } from '../checks/control-runs.ts';
 import {
   checkExitsAfterRestart,
@@ -74,7 +75,7 @@ export interface RunOptions {
  * const { outcome } = evaluate(runScenario(scenario, { seed: '1' }));
  */
 export function runScenario(scenario: Scenario, options: RunOptions): RunResult {
-  const run = new ActiveRun(scenario, { ...options, ...findPlannedRun(scenario, options) });
+  const run = new ActiveRun(scenario, withChosenFaults(scenario, options));
   run.advance(Infinity);
   const restartCheck = checkRestarts(run.finish(), options);
   let step = restartCheck.next();
@@ -82,6 +83,14 @@ export function runScenario(scenario: Scenario, options: RunOptions): RunResult 
   const controlRuns = new ControlRuns(step.value, options);
   while (!controlRuns.advance());
   return withEnumerableMetrics(controlRuns.getResult());
+}
+
+/** Adds the schedule of a planned run or of `auto`. Both need the baseline, which is a run itself. */
+function withChosenFaults(scenario: Scenario, options: RunOptions): RunOptions {
+  const planned = findPlannedRun(scenario, options);
+  if (planned !== null) return { ...options, ...planned };
+  if (scenario.nemesis?.isAuto !== true) return options;
+  return { ...options, schedule: options.schedule ?? createAutoSchedule(scenario, options.seed) };
 }
 
 /** Makes `figures` an own enumerable property, so that spreading the result copies it. */
@@ -140,7 +149,7 @@ export function* runInSteps(
   scenario: Scenario,
   options: RunOptions,
 ): Generator<NextStep, RunResult> {
-  const run = new ActiveRun(scenario, { ...options, ...findPlannedRun(scenario, options) });
+  const run = new ActiveRun(scenario, withChosenFaults(scenario, options));
   for (let events = STEP_EVENTS; !run.advance(events); events += STEP_EVENTS) yield 'events';
   yield 'verdicts';
   const result = run.finish();

@@ -26,7 +26,12 @@ export function parseRunName(
   protocol: ProtocolDefinition | undefined,
   text: string,
 ): RunName | null {
-  const match = canPlan(protocol) ? RUN_NAME.exec(text) : null;
+  return canPlan(protocol) ? matchRunName(text) : null;
+}
+
+/** Like {@link parseRunName}, for a simulation that is known to have services. */
+export function matchRunName(text: string): RunName | null {
+  const match = RUN_NAME.exec(text);
   return match === null ? null : { seed: match[1]!, number: Number(match[2]) };
 }
 
