@@ -15,6 +15,7 @@ import { collectRun } from '../../report/html/collect-run.ts';
 import type { LiveData, ReportData, RunData } from '../../report/html/report-data.ts';
 import { RunProbe } from '../../report/html/run-probe.ts';
 import { SourceLocationRecorder, type RowLocations } from '../../report/html/source-locations.ts';
+import { findStory, recordCalls } from '../../report/story/replay-story.ts';
 import { runScenario } from '../../scenario/run/run.ts';
 import { getOutcome, type RunResult } from '../../scenario/run/run-result.ts';
 import type { World } from '../../scenario/run/world.ts';
@@ -52,6 +53,8 @@ export function traceRun(opened: OpenedRun, extra: ExtraDetails = {}): TracedRun
 }
 
 interface ExtraDetails {
+  /** The violated property that the story is about, if not the one that is reported first. */
+  readonly property?: string;
   readonly nondeterminism?: readonly string[];
 }
 
@@ -69,6 +72,7 @@ function probeRun(opened: OpenedRun, prepare: (world: World) => void = () => und
     trace: 'full',
     prepare: (world) => {
       probe.attach(world);
+      recordCalls(world);
       prepare(world);
     },
   });
@@ -86,6 +90,7 @@ function collectReportData(
   const data = collectRun(result, probe, {
     reproduce: formatReproduceCommand(opened, result),
     places,
+    story: extra.nondeterminism === undefined ? findStory(result, extra.property) : null,
     shrinkCommand: failed ? shrinkCommand(opened) : '',
     ...extra,
   });

@@ -16,6 +16,7 @@ import {
 } from '../../scenario/metrics/run-metrics.ts';
 import { LINEARIZABLE } from '../../scenario/checks/property-names.ts';
 import { getOutcome, type PropertyResult, type RunResult } from '../../scenario/run/run-result.ts';
+import type { FailureStory } from '../story/story.ts';
 import { PLAIN } from '../text/format.ts';
 import { formatRun, selectReportedProperties } from '../text/run-text.ts';
 import { collectFaults } from './fault-data.ts';
@@ -38,6 +39,7 @@ export interface CollectOptions {
   /** The command that reproduces the run. */
   readonly reproduce: string;
   readonly places?: RowLocations;
+  readonly story?: FailureStory | null;
   /** The command that shrinks the fault schedule. */
   readonly shrinkCommand?: string;
   /**
@@ -51,6 +53,7 @@ export interface CollectOptions {
  */
 export function collectRun(result: RunResult, probe: RunProbe, options: CollectOptions): RunData {
   const { scenario, trace } = result;
+  const { story = null } = options;
   const nodes: NodeData[] = [
     ...scenario.servers.map((name) => ({ name, kind: 'server' as const })),
     ...scenario.clients.map((name) => ({ name, kind: 'client' as const })),
@@ -90,13 +93,14 @@ export function collectRun(result: RunResult, probe: RunProbe, options: CollectO
     nodes,
     text: [
       ...(options.nondeterminism ?? []),
-      ...formatRun(result, PLAIN, false, options.reproduce),
+      ...formatRun(result, PLAIN, false, options.reproduce, story),
     ],
     reproduce: options.reproduce,
     properties: properties.map((property) => withOpenOperations(property, result, operations)),
     told: primary === undefined ? -1 : properties.indexOf(primary),
     culprit: primary !== undefined && primary !== consistencyResult ? null : culprit,
     violationRow: findViolationRow(result, primary, operations[culprit ?? -1]?.completeRow ?? -1),
+    ...(story === null ? {} : { story }),
     faults: collectFaults(result),
     operations,
     clocks: probe.clocks,

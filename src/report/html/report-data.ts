@@ -5,6 +5,7 @@ import type { PropertyVerdict, RunOutcome } from '../../scenario/run/run-result.
 import type { Status } from '../../history/history.ts';
 import type { FaultKind } from '../../sim/faults/fault.ts';
 import type { Cuts } from '../../sim/network/partition.ts';
+import type { FailureStory } from '../story/story.ts';
 import type { ValueList } from './value-list.ts';
 
 /** The data embedded in a report file. `container.ts` serializes and parses it. */
@@ -284,6 +285,8 @@ export interface RunHead {
   readonly violationRow: number;
   /** Absent if the cause was not checked. */
   readonly cause?: CauseData;
+  /** Present for a failure of services. The report opens on it. */
+  readonly story?: FailureStory;
   readonly faults: readonly FaultData[];
   readonly operations: readonly OperationData[];
   readonly clocks: readonly ClockPoint[];

@@ -5,6 +5,7 @@
 
 import 'uplot/dist/uPlot.min.css';
 import './style/page.css';
+import './style/story.css';
 import { startPage } from './app/start-page.ts';
 import { loadReport } from './data/unpack-text.ts';
 import { showFailure } from './view/failure.ts';

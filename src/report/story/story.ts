@@ -42,8 +42,8 @@ export interface StoryStep {
   readonly text: string;
   /** The response of a `call`, or what happened in its place. */
   readonly result?: string;
-  /** Set for an error response, and for a request or a response that did not arrive. */
-  readonly problem?: 'error' | 'lost';
+  /** A `lost` message did not arrive. An `unanswered` call arrived, but its response did not. */
+  readonly problem?: 'error' | 'lost' | 'unanswered';
   /** The index of the history operation that the step belongs to. */
   readonly operation?: number;
   /** The user's source line, such as `src/orders.ts:41`. */

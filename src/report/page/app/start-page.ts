@@ -19,6 +19,7 @@ import { mountSchedule } from '../view/schedule-panel.ts';
 import { updateStatusLine } from '../view/status-line.ts';
 import { SpaceTime } from '../view/space-time.ts';
 import { mountStates } from '../view/state-panel.ts';
+import { mountStory } from '../view/story-view.ts';
 import { mountSummary } from '../view/summary.ts';
 import { mountTabs } from '../view/tabs.ts';
 import { mountTransactions } from '../view/transactions-panel.ts';
@@ -54,6 +55,7 @@ export function startPage(report: ReportData): { readonly replaceRun: (data: Run
   };
   mountHeader(report, store, theme, actions);
   mountSummary(store, report.divergence?.summary);
+  mountStory(store, report.divergence !== null);
   mountLegend(store, theme);
   mountTabs(store, listEmptyTabs(report));
   new Overview(store, theme);

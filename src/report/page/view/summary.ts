@@ -42,9 +42,11 @@ function mountHeadline(store: Store, head: RunHead, difference?: string): void {
       : h('span', { class: 'source' }, ` Source: ${escapeControls(head.source)}`),
   );
   mountKeyEvents(store, head);
-  // Expand the details if the run did not pass, or if there is no claim that explains it.
+  // Expand the details if the run did not pass, or if there is no claim that explains it. A story
+  // already shows most of them.
   const { outcome } = head;
-  (byId('findings') as HTMLDetailsElement).open = head.claim === '' || outcome !== 'passed';
+  (byId('findings') as HTMLDetailsElement).open =
+    head.story === undefined && (head.claim === '' || outcome !== 'passed');
 }
 
 /** Lists the key events, numbered like their flags in the diagram. */
