@@ -1,0 +1,1 @@
+require('graphile-worker').runMigrations({ connectionString: 'postgres://app@db/postgres' });

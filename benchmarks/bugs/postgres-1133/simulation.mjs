@@ -1,0 +1,15 @@
+import { postgres } from 'splitbrain/services';
+
+import { bugSimulation } from '../../common/simulation.mjs';
+import { items } from '../../common/workloads.mjs';
+
+export default bugSimulation(import.meta.url, {
+  services: {
+    db: postgres({
+      server: true,
+      schema: 'create table items (name text); create table audit (name text);',
+    }),
+    api: { entry: 'api.cjs' },
+  },
+  ...items,
+});
