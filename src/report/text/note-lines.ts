@@ -2,6 +2,7 @@ import type { LimitTally } from '../../search/campaign/limit-tally.ts';
 import { paint, getTextWidth, visible, wrap, type Style } from './format.ts';
 
 const WIDTH = 100;
+const MAX_SINGLE_NOTES = 3;
 
 /** Formats the caveats of a run or a campaign for the terminal. */
 export function formatNotes(messages: readonly string[], style: Style): string[] {
@@ -12,9 +13,17 @@ export function formatNotes(messages: readonly string[], style: Style): string[]
   );
 }
 
-/** Returns the notes of a campaign, each with the number of runs that it applies to. */
+/**
+ * Returns the notes of a campaign, each with the number of runs that it applies to. A note that
+ * quotes the values of its run differs in every run, so one example stands for its kind.
+ */
 export function listCampaignNotes(tally: LimitTally & { readonly runs: number }): string[] {
-  return (tally.notes ?? []).map(
-    ({ message, runs }) => `${message} (${runs} of ${tally.runs} runs)`,
-  );
+  const { notes = [] } = tally;
+  return notes.flatMap((note) => {
+    const { kind, message, runs } = note;
+    const singles = notes.filter((other) => other.kind === kind && other.runs === 1);
+    if (runs > 1 || tally.runs === 1 || singles.length <= MAX_SINGLE_NOTES)
+      return [`${message} (${runs} of ${tally.runs} runs)`];
+    return note === singles[0] ? [`${message} (other runs have similar notes)`] : [];
+  });
 }

@@ -100,7 +100,9 @@ const trigger = z
         within: duration.describe('stop waiting this long after the counting began').optional(),
         newConnection: z
           .boolean()
-          .describe('count only requests on connections that were opened after the counting began')
+          .describe(
+            'count only requests on connections that were opened after the counting began; the pattern * then includes their login',
+          )
           .optional(),
       }),
       z.strictObject({ event: count.describe('an event number') }),

@@ -66,9 +66,9 @@ export function generateSimulation(
     '',
     ...formatInvariants(client, deployment, target, setup),
     '',
-    '  // Each seed injects other crashes, power losses, partitions, disk errors and clock jumps.',
-    "  faults: 'default',",
-    "  duration: '10s',",
+    '  // Each run injects other outages, deploys, broken connections, delays or crashes.',
+    "  faults: 'auto',",
+    "  duration: '30s',",
   ];
   return [
     '// Written by `splitbrain init`. See node_modules/splitbrain/docs/guides/projects.md.',
