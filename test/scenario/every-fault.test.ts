@@ -24,6 +24,8 @@ const SAMPLES: Readonly<Record<keyof KeyValues, unknown>> = {
   groups: [['n1'], ['n2', 'n3']],
   links: [['n1', 'n2']],
   duration: '20ms',
+  period: '20ms',
+  delay: '20ms',
   change: '-5ms',
   'earlier time': '1500ms',
   times: ['2100ms', '2200ms'],
@@ -35,6 +37,8 @@ const SAMPLES: Readonly<Record<keyof KeyValues, unknown>> = {
   count: 2,
   factor: 9,
   text: 'election',
+  connections: 'busy',
+  'in flight': undefined,
 };
 /** The receiver must differ from the sender, because no node sends to itself. */
 const RECEIVERS: Partial<Record<keyof KeyValues, unknown>> = { target: 'servers', node: 'n2' };
@@ -65,49 +69,60 @@ function sampleOf(keys: FaultKeys): Record<string, unknown> {
   );
 }
 
-describe.each(FAULT_DEFINITIONS)('a %s fault', (kind, definition) => {
-  const scenario = withFault({ kind, ...sampleOf(definition.keys) });
-  const fault = scenario.faults[1]!;
+// A full disk and `inFlight` need services: test/sim/faults/deploys.long.test.ts and its neighbors have them.
+describe.each(FAULT_DEFINITIONS.filter(([kind]) => kind !== 'full-disk'))(
+  'a %s fault',
+  (kind, definition) => {
+    const scenario = withFault({ kind, ...sampleOf(definition.keys) });
+    const fault = scenario.faults[1]!;
 
-  it('is read from a scenario file with all its parameters', () => {
-    const fields = Object.values(definition.keys).map(({ field }) => field);
-    expect(Object.keys(fault.action)).toEqual(['kind', ...fields]);
-    expect(Object.values(fault.action)).not.toContain(undefined);
-  });
+    it('is read from a scenario file with all its parameters', () => {
+      const fields = Object.values(definition.keys)
+        .filter(({ type }) => type !== 'in flight')
+        .map(({ field }) => field);
+      expect(Object.keys(fault.action)).toEqual(['kind', ...fields]);
+      expect(Object.values(fault.action)).not.toContain(undefined);
+    });
 
-  it('is written to a scenario file and to schedule.json, and read back', () => {
-    expect(withFault(toFaultEntry(fault)).faults[1]).toEqual(fault);
-    const schedule = JSON.stringify(scenario.faults, null, 2);
-    expect(parseSchedule(schedule, 'schedule.json', scenario)).toEqual(scenario.faults);
-  });
+    it('is written to a scenario file and to schedule.json, and read back', () => {
+      expect(withFault(toFaultEntry(fault)).faults[1]).toEqual(fault);
+      const schedule = JSON.stringify(scenario.faults, null, 2);
+      expect(parseSchedule(schedule, 'schedule.json', scenario)).toEqual(scenario.faults);
+    });
 
-  it('has a description, and each parameter is documented in the JSON Schema', () => {
-    const text = describeAction(fault.action);
-    expect(text).toMatch(/^[a-zA-Z-]+ /);
-    expect(text).not.toMatch(/undefined|null|NaN|\[object| {2}/);
-    const schema = JSON.stringify(createScenarioJsonSchema());
-    for (const { says } of [definition, ...Object.values(definition.keys)])
-      expect(schema).toContain(says);
-  });
+    it('has a description, and each parameter is documented in the JSON Schema', () => {
+      const text = describeAction(fault.action);
+      expect(text).toMatch(/^[a-zA-Z-]+ /);
+      expect(text).not.toMatch(/undefined|null|NaN|\[object| {2}/);
+      const schema = JSON.stringify(createScenarioJsonSchema());
+      for (const { says } of [definition, ...Object.values(definition.keys)])
+        expect(schema).toContain(says);
+    });
 
-  it(
-    'starts, has an effect, ends, and has a band in the report',
-    skipUnless(
-      definition.on !== 'sockets',
-      'needs TCP: test/services/runtime/net/faults.test.ts covers it',
-    ),
-    () => {
-      const probe = new RunProbe();
-      const result = runScenario(scenario, { seed: '1', trace: 'full', prepare: probe.attach });
-      const report = result.faults.find(({ id }) => id === 'it')!;
-      expect(report).toMatchObject({ kind, state: 'ended', startUs: 2_000_000, endUs: 2_300_000 });
-      expect(report.targets).not.toEqual([]);
-      expect(report.effect).toBeGreaterThan(0);
-      const band = collectRun(result, probe, { reproduce: '' }).head.faults[1]!;
-      expect(band).toMatchObject({ id: 'it', kind, startUs: 2_000_000, endUs: 2_300_000 });
-      expect(band.endRow).toBeGreaterThan(band.startRow);
-      expect(band.targets).toHaveLength(report.targets.length);
-      expect(band.links.length > 0).toBe(['links', 'messages'].includes(definition.on));
-    },
-  );
-});
+    it(
+      'starts, has an effect, ends, and has a band in the report',
+      skipUnless(
+        definition.on !== 'sockets' && kind !== 'rolling-deploy',
+        'needs services: the long tests in test/sim/faults cover it',
+      ),
+      () => {
+        const probe = new RunProbe();
+        const result = runScenario(scenario, { seed: '1', trace: 'full', prepare: probe.attach });
+        const report = result.faults.find(({ id }) => id === 'it')!;
+        expect(report).toMatchObject({
+          kind,
+          state: 'ended',
+          startUs: 2_000_000,
+          endUs: 2_300_000,
+        });
+        expect(report.targets).not.toEqual([]);
+        expect(report.effect).toBeGreaterThan(0);
+        const band = collectRun(result, probe, { reproduce: '' }).head.faults[1]!;
+        expect(band).toMatchObject({ id: 'it', kind, startUs: 2_000_000, endUs: 2_300_000 });
+        expect(band.endRow).toBeGreaterThan(band.startRow);
+        expect(band.targets).toHaveLength(report.targets.length);
+        expect(band.links.length > 0).toBe(['links', 'messages'].includes(definition.on));
+      },
+    );
+  },
+);
