@@ -1,0 +1,16 @@
+import { rabbitmq } from 'splitbrain/services';
+
+import { acceptsAgain } from '../../common/invariants.mjs';
+import { bugSimulation } from '../../common/simulation.mjs';
+import { jobs, mail } from '../../common/workloads.mjs';
+
+export default bugSimulation(import.meta.url, {
+  services: {
+    broker: rabbitmq(),
+    mail: mail(),
+    api: { entry: 'api.cjs' },
+    worker: { entry: 'worker.cjs' },
+  },
+  ...jobs,
+  invariants: { ...jobs.invariants, ...acceptsAgain('/jobs') },
+});

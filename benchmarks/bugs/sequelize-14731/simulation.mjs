@@ -1,0 +1,12 @@
+import { postgres } from 'splitbrain/services';
+
+import { bugSimulation } from '../../common/simulation.mjs';
+import { items } from '../../common/workloads.mjs';
+
+export default bugSimulation(import.meta.url, {
+  services: {
+    db: postgres({ schema: 'create table items (name text primary key);' }),
+    api: { entry: 'api.cjs' },
+  },
+  ...items,
+});

@@ -1,0 +1,7 @@
+import { bugSimulation } from '../../common/simulation.mjs';
+import { jobs, mail } from '../../common/workloads.mjs';
+
+export default bugSimulation(import.meta.url, {
+  services: { mail: mail(), api: { entry: 'api.cjs' }, worker: { entry: 'worker.cjs' } },
+  ...jobs,
+});
