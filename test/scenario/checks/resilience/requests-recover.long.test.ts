@@ -1,0 +1,91 @@
+import { expect, test } from 'vitest';
+
+import { gateway, http, redis } from '../../../../src/api/services.ts';
+import { sendAll, type Definition } from '../../service-runs.ts';
+import { createApi, explain, program, resetAt, run, summarize } from './support.ts';
+
+const NAME = 'requests-recover';
+const STUCK = { STUCK: 'api' };
+const killCache = { at: '1s', kind: 'kill', target: 'cache', for: '500ms' } as const;
+
+test.for<[string, Definition, string]>([
+  ['a service that reconnects', createApi({}, 'GET /count'), 'passed'],
+  ['a back-off of three minutes', createApi({ RECONNECT_MS: '180000' }, 'GET /count'), 'passed'],
+  ['a 4xx response', createApi({ ...STUCK, FAILURE: '401' }, 'GET /count'), 'passed'],
+  ['a read that keeps failing', createApi(STUCK, 'GET /count'), `${NAME}: api responds with 5xx`],
+  ['a write that keeps failing', createApi(STUCK, 'POST /count'), `${NAME}: api responds with 5xx`],
+  ['a request that hangs', createApi({ ...STUCK, FAILURE: 'hang' }, 'GET /count'), `${NAME}: api does not respond`],
+  ['a write that cannot be repeated', createApi({}, 'POST /once'), 'skipped: a run without faults'],
+  ['a run without faults', { ...createApi(STUCK, 'GET /count'), faults: [] }, 'skipped: no fault'],
+  [
+    'data that Redis lost',
+    { ...createApi({}, 'POST /count', 'GET /seed'), faults: [killCache], client: async (client) => {
+      await client.wait('100ms');
+      await client.redis('cache', 'SET', 'count', '1');
+      await client.http.get('api', '/seed');
+    } },
+    'skipped: kill on cache',
+  ],
+  [
+    'no reconnect to a Redis that lost its data',
+    { ...createApi(STUCK, 'GET /count'), faults: [killCache] },
+    `${NAME}: api responds with 5xx`,
+  ],
+  [
+    'an erased disk',
+    { ...createApi(STUCK, 'GET /count'), faults: [{ ...killCache, kind: 'disk-loss' }] },
+    'skipped: disk-loss on cache',
+  ],
+  [
+    'a kind that only ever ran into the fault',
+    { ...createApi(STUCK, 'POST /count'), faults: [resetAt('50ms')] },
+    `${NAME}: api responds with 5xx`,
+  ],
+  [
+    'a response that never ends',
+    { ...createApi({ RECONNECT_MS: '500' }, 'GET /download', 'GET /download'), faults: [resetAt('500ms')] },
+    `${NAME}: api never finishes a response`,
+  ],
+])('%s', async ([, definition, expected]) => {
+  expect(summarize(await run(definition), NAME)).toContain(expected);
+});
+
+test('probes a replica that no client has called, also behind a gateway', async () => {
+  const result = await run({
+    services: {
+      cache: redis(),
+      api: { ...program('api', { STUCK: 'api3' }), replicas: 3 },
+      front: gateway({ to: 'http://api1:80' }),
+    },
+    async client({ http, wait }) {
+      await wait('100ms');
+      await http.get('front', '/count');
+    },
+    faults: [resetAt('1s')],
+  });
+  expect(explain(result, NAME)).toMatch(/^api3 .*GET \/count with 500.*connection is closed/s);
+});
+
+test('probes change neither the history nor what rules and invariants see', async () => {
+  const runWith = async (checks: boolean) => {
+    const payments = http({ 'POST /charges': { status: 201 } });
+    const result = await run({
+      ...createApi({}),
+      services: { cache: redis(), api: program('api'), payments },
+      async client(client) {
+        await sendAll('POST /charge')(client);
+        client.record('write', 'x', 1).ok();
+        client.record('read', 'x').ok(1);
+        client.record('write', 'x', 2);
+      },
+      always: { 'one charge': () => payments.done('POST /charges').length <= 1 },
+      invariants: { charged: ({ effects }) => effects('payments').length === 1 },
+      checks,
+    });
+    const { history, properties, figures, operations } = result;
+    const charges = payments.done('POST /charges').length;
+    return { charges, seen: [history.operations(), properties.slice(0, checks ? -4 : undefined), figures, operations] };
+  };
+  const [off, on] = [await runWith(false), await runWith(true)];
+  expect(on).toEqual({ charges: 2, seen: off.seen });
+});
