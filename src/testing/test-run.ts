@@ -9,6 +9,8 @@ import {
   type Baseline,
 } from '../scenario/auto/baseline.ts';
 import { listNodeNames } from '../scenario/compile/node-source.ts';
+import { isCheckName } from '../scenario/checks/resilience/options.ts';
+import { ResilienceChecks } from '../scenario/checks/resilience/verdicts.ts';
 import {
   checkExitsAfterRestart,
   listExitsAfterRestart,
@@ -23,7 +25,7 @@ import { matchRunName } from '../scenario/systematic/run-name.ts';
 import { isAutoProfile } from '../sim/faults/nemesis-profile.ts';
 import type { SimulationModule } from '../scenario/spec/define-simulation.ts';
 import type { Subject } from '../search/documents/document.ts';
-import { runPromiseJobs } from '../sim/engine/promise-jobs.ts';
+import { onNextMacrotask, runPromiseJobs } from '../sim/engine/promise-jobs.ts';
 import { because, fact, renderViolation } from '../checker/verdict/fact.ts';
 import type { DeclaredTest } from './declared-test.ts';
 import { BrokenRule, SimWorld } from './sim-world.ts';
@@ -63,7 +65,7 @@ export async function runAttempt(
   // These checks depend on what the body did after the run.
   const late =
     (world.hasReadHistory ? null : findConsistencyViolation(result)) ??
-    (await judgeRestarts(test, result));
+    (await checkFinishedRun(test, result));
   if (late === null) return ran;
   return { ...ran, error: new BrokenRule(late.name, late.sentence, world.result!) };
 }
@@ -113,14 +115,26 @@ async function runBody(test: DeclaredTest, seed: string, options: ChooseOptions)
 }
 
 /**
- * Compares exits after a restart with a fault-free run. That run calls the body again, because the
- * body's variables belong to one run.
+ * Runs the checks that continue the run, or that compare it with a fault-free one. That run calls
+ * the body again, because the body's variables belong to one run.
  */
-async function judgeRestarts(test: DeclaredTest, run: RunResult): Promise<PropertyResult | null> {
+async function checkFinishedRun(
+  test: DeclaredTest,
+  run: RunResult,
+): Promise<PropertyResult | null> {
   const exits = listExitsAfterRestart(run);
-  if (exits.length === 0) return null;
-  const { result } = await runBody(test, run.seed, () => ({ schedule: [] }));
-  return result === null ? null : checkExitsAfterRestart(exits, result.world);
+  const checks = run.scenario.checks && (await onNextMacrotask(() => ResilienceChecks.run(run)));
+  if (exits.length > 0 || checks?.needsFaultFreeRun === true) {
+    const { result } = await runBody(test, run.seed, () => ({ schedule: [] }));
+    if (result === null) return null;
+    const violation = checkExitsAfterRestart(exits, result.world);
+    if (violation !== null) return violation;
+    await onNextMacrotask(() => checks?.compareWith(result.world));
+  }
+  const { properties = [] } = checks?.addTo(run) ?? {};
+  return (
+    properties.find(({ name, verdict }) => isCheckName(name) && verdict === 'violated') ?? null
+  );
 }
 
 function findConsistencyViolation({ properties }: RunResult): PropertyResult | null {
@@ -142,6 +156,7 @@ async function simulateFor(
     trace: 'events',
     freeze: true,
     judgeRestarts: false,
+    defersChecks: true,
     ...chooseOptions(scenario),
   };
   return (await runScenarioAsync(scenario, options, () => true))!;

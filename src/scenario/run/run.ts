@@ -8,10 +8,12 @@ import type { TraceLevel } from '../../sim/engine/trace.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
 import { createAutoSchedule } from '../auto/auto-schedule.ts';
 import { ControlRuns } from '../checks/control-runs.ts';
+import { ResilienceChecks } from '../checks/resilience/verdicts.ts';
 import {
   checkExitsAfterRestart,
   listExitsAfterRestart,
 } from '../checks/services/restarted-workers.ts';
+import type { NodeExit } from '../checks/services/service-activity.ts';
 import { MeasuredRun } from '../metrics/run-metrics.ts';
 import type { RunResult } from './run-result.ts';
 import { ActiveRun } from './active-run.ts';
@@ -53,6 +55,8 @@ export interface RunOptions {
    * Whether to repeat the run without faults if a service exits after a restart. Defaults to true.
    */
   readonly judgeRestarts?: boolean;
+  /** Leaves the scenario's `checks` to the caller. @internal */
+  readonly defersChecks?: boolean;
   /**
    * Makes the run up to 10% faster, with the same events and verdicts. The hash then omits
    * payloads, and the history suits only the run's own checkers. Defaults to false.
@@ -77,12 +81,10 @@ export interface RunOptions {
 export function runScenario(scenario: Scenario, options: RunOptions): RunResult {
   const run = new ActiveRun(scenario, withChosenFaults(scenario, options));
   run.advance(Infinity);
-  const restartCheck = checkRestarts(run.finish(), options);
-  let step = restartCheck.next();
-  while (step.done !== true) step = restartCheck.next();
-  const controlRuns = new ControlRuns(step.value, options);
-  while (!controlRuns.advance());
-  return withEnumerableMetrics(controlRuns.getResult());
+  const steps = checkFinishedRun(run.finish(), options);
+  let step = steps.next();
+  while (step.done !== true) step = steps.next();
+  return withEnumerableMetrics(step.value);
 }
 
 /** Adds the schedule of a planned run or of `auto`. Both need the baseline, which is a run itself. */
@@ -116,15 +118,32 @@ const METRICS_DESCRIPTOR: PropertyDescriptor = {
 /** The number of events in one step, which takes a fraction of a second. */
 const STEP_EVENTS = 20_000;
 
-/** Repeats the seed without faults if only that can decide `service-recovers`. */
-function* checkRestarts(result: RunResult, options: RunOptions): Generator<NextStep, RunResult> {
-  const isEnabled =
-    options.judgeRestarts !== false && result.events < (options.untilEvent ?? Infinity);
-  const exits = isEnabled ? listExitsAfterRestart(result) : [];
-  if (exits.length === 0) return result;
-  const faultFree = new ActiveRun(result.scenario, { seed: options.seed, schedule: [] });
-  for (let events = STEP_EVENTS; !faultFree.advance(events); events += STEP_EVENTS) yield 'events';
-  const violation = checkExitsAfterRestart(exits, faultFree.world);
+/** Runs the checks that continue the run, or that compare it with another one. */
+function* checkFinishedRun(
+  finished: RunResult,
+  options: RunOptions,
+): Generator<NextStep, RunResult> {
+  const judgesRestarts =
+    options.judgeRestarts !== false && finished.events < (options.untilEvent ?? Infinity);
+  const exits = judgesRestarts ? listExitsAfterRestart(finished) : [];
+  const checks =
+    options.defersChecks === true ? null : ResilienceChecks.run(finished, options.untilEvent);
+  let result = finished;
+  if (exits.length > 0 || checks?.needsFaultFreeRun === true) {
+    const faultFree = new ActiveRun(finished.scenario, { seed: options.seed, schedule: [] });
+    for (let events = STEP_EVENTS; !faultFree.advance(events); events += STEP_EVENTS)
+      yield 'events';
+    result = checkRestarts(finished, exits, faultFree.world);
+    checks?.compareWith(faultFree.world);
+  }
+  const controlRuns = new ControlRuns(checks?.addTo(result) ?? result, options, finished.hash);
+  while (!controlRuns.advance()) yield 'events';
+  return controlRuns.getResult();
+}
+
+/** Decides `service-recovers` for the services that exited after a restart. */
+function checkRestarts(result: RunResult, exits: readonly NodeExit[], faultFree: World): RunResult {
+  const violation = checkExitsAfterRestart(exits, faultFree);
   if (violation === null) return result;
   const properties = result.properties.map((old) =>
     old.name === violation.name ? violation : old,
@@ -154,9 +173,7 @@ export function* runInSteps(
   yield 'verdicts';
   const result = run.finish();
   yield 'events';
-  const controlRuns = new ControlRuns(yield* checkRestarts(result, options), options);
-  while (!controlRuns.advance()) yield 'events';
-  return controlRuns.getResult();
+  return yield* checkFinishedRun(result, options);
 }
 
 /**

@@ -37,7 +37,8 @@ const measurements = new WeakMap<object, Map<string, number>>();
 
 /** The resilience checks of one finished run. Creating them continues its simulation. */
 export class ResilienceChecks {
-  readonly #result: RunResult;
+  /** What happens in the phase must not change what the run had shown before. */
+  readonly #before: Pick<RunResult, 'operations' | 'failures' | 'notes' | 'unsupported'>;
   /** A check has no entry if the phase was aborted before it was decided. */
   readonly #outcomes = new Map<CheckName, CheckOutcome>();
   readonly #measured: Map<string, number>;
@@ -52,9 +53,7 @@ export class ResilienceChecks {
 
   private constructor(result: RunResult, untilEvent: number) {
     const { world, scenario, failures, notes, unsupported } = result;
-    // What happens from here on must not change what the run has shown so far.
-    this.#result = {
-      ...result,
+    this.#before = {
       operations: structuredClone(result.operations),
       failures: [...failures],
       notes: [...notes],
@@ -81,7 +80,7 @@ export class ResilienceChecks {
     });
   }
 
-  /** Whether {@link compareWith} has to be called before {@link getResult}. */
+  /** Whether {@link compareWith} has to be called before {@link addTo}. */
   get needsFaultFreeRun(): boolean {
     return this.#listUnmeasured().length > 0;
   }
@@ -98,8 +97,8 @@ export class ResilienceChecks {
   }
 
   /** Returns the run's result with the checks as further properties. */
-  getResult(): RunResult {
-    const result = this.#result;
+  addTo(finished: RunResult): RunResult {
+    const result = { ...finished, ...this.#before };
     const { world, scenario, history } = result;
     const { trace, elapsedUs, limits } = world.simulation;
     const own = scenario.checks!.map((name): PropertyResult => {

@@ -14,16 +14,24 @@ test.for<[string, Definition, string]>([
   ['a 4xx response', createApi({ ...STUCK, FAILURE: '401' }, 'GET /count'), 'passed'],
   ['a read that keeps failing', createApi(STUCK, 'GET /count'), `${NAME}: api responds with 5xx`],
   ['a write that keeps failing', createApi(STUCK, 'POST /count'), `${NAME}: api responds with 5xx`],
-  ['a request that hangs', createApi({ ...STUCK, FAILURE: 'hang' }, 'GET /count'), `${NAME}: api does not respond`],
+  [
+    'a request that hangs',
+    createApi({ ...STUCK, FAILURE: 'hang' }, 'GET /count'),
+    `${NAME}: api does not respond`,
+  ],
   ['a write that cannot be repeated', createApi({}, 'POST /once'), 'skipped: a run without faults'],
   ['a run without faults', { ...createApi(STUCK, 'GET /count'), faults: [] }, 'skipped: no fault'],
   [
     'data that Redis lost',
-    { ...createApi({}, 'POST /count', 'GET /seed'), faults: [killCache], client: async (client) => {
-      await client.wait('100ms');
-      await client.redis('cache', 'SET', 'count', '1');
-      await client.http.get('api', '/seed');
-    } },
+    {
+      ...createApi({}, 'POST /count', 'GET /seed'),
+      faults: [killCache],
+      client: async (client) => {
+        await client.wait('100ms');
+        await client.redis('cache', 'SET', 'count', '1');
+        await client.http.get('api', '/seed');
+      },
+    },
     'skipped: kill on cache',
   ],
   [
@@ -43,7 +51,10 @@ test.for<[string, Definition, string]>([
   ],
   [
     'a response that never ends',
-    { ...createApi({ RECONNECT_MS: '500' }, 'GET /download', 'GET /download'), faults: [resetAt('500ms')] },
+    {
+      ...createApi({ RECONNECT_MS: '500' }, 'GET /download', 'GET /download'),
+      faults: [resetAt('500ms')],
+    },
     `${NAME}: api never finishes a response`,
   ],
 ])('%s', async ([, definition, expected]) => {
@@ -55,7 +66,7 @@ test('probes a replica that no client has called, also behind a gateway', async 
     services: {
       cache: redis(),
       api: { ...program('api', { STUCK: 'api3' }), replicas: 3 },
-      front: gateway({ to: 'http://api1:80' }),
+      front: gateway({ to: 'http://api1:3000' }),
     },
     async client({ http, wait }) {
       await wait('100ms');
@@ -84,7 +95,15 @@ test('probes change neither the history nor what rules and invariants see', asyn
     });
     const { history, properties, figures, operations } = result;
     const charges = payments.done('POST /charges').length;
-    return { charges, seen: [history.operations(), properties.slice(0, checks ? -4 : undefined), figures, operations] };
+    return {
+      charges,
+      seen: [
+        history.operations(),
+        properties.slice(0, checks ? -4 : undefined),
+        figures,
+        operations,
+      ],
+    };
   };
   const [off, on] = [await runWith(false), await runWith(true)];
   expect(on).toEqual({ charges: 2, seen: off.seen });

@@ -21,22 +21,51 @@ function reconnect(env: Env, ...times: string[]): Definition {
 }
 
 function runSql(STEPS: string): Definition {
-  return { services: { db: postgres(), app: program('transaction', { STEPS }) } };
+  return {
+    services: { db: postgres(), app: { ...program('transaction', { STEPS }), dependsOn: ['db'] } },
+  };
 }
 
 test.for<[string, Definition, string, RegExp?]>([
-  ['an interval for each request', repeat('/interval'), `${NAME}: api timers`, /requests.*setInterval|requests.*=> undefined/s],
+  [
+    'an interval for each request',
+    repeat('/interval'),
+    `${NAME}: api timers`,
+    /requests.*setInterval|requests.*=> undefined/s,
+  ],
   ['a timeout for each request', repeat('/timeout'), 'passed'],
   ['a connection for each request', repeat('/connection'), `${NAME}: api connections`, /GET count/],
   ['a pool that fills up', repeat('/pooled'), 'passed'],
-  ['a pool that fills up during faults', { ...repeat('/pooled'), faults: [resetAt('100ms')] }, 'skipped: a run without faults'],
-  ['a heartbeat for each reconnect', reconnect({ HEARTBEAT: 'kept' }, '1s', '1500ms', '2s'), `${NAME}: api timers`, /faults/],
+  [
+    'a pool that fills up during faults',
+    { ...repeat('/pooled'), faults: [resetAt('100ms')] },
+    'skipped: a run without faults',
+  ],
+  [
+    'a heartbeat for each reconnect',
+    reconnect({ HEARTBEAT: 'kept' }, '1s', '1500ms', '2s'),
+    `${NAME}: api timers`,
+    /faults/,
+  ],
   ['one leftover heartbeat', reconnect({ HEARTBEAT: 'kept' }, '1s'), 'passed'],
-  ['heartbeats that are cleared', reconnect({ HEARTBEAT: 'cleared' }, '1s', '1500ms', '2s'), 'passed'],
-  ['intervals that pile up', { services: { cache: redis(), worker: program('worker', { LEAK: 'time' }) } }, `${NAME}: worker timers`, /time/],
+  [
+    'heartbeats that are cleared',
+    reconnect({ HEARTBEAT: 'cleared' }, '1s', '1500ms', '2s'),
+    'passed',
+  ],
+  [
+    'intervals that pile up',
+    { services: { cache: redis(), worker: program('worker', { LEAK: 'time' }) } },
+    `${NAME}: worker timers`,
+    /time/,
+  ],
   ['an idle transaction', runSql('begin,select 2'), `${NAME}: app idle transaction`, /select 2/],
   ['a slow transaction', runSql('begin,sleep,commit'), 'passed'],
-  ['a transaction that holds a leader lock', runSql('begin,select pg_advisory_xact_lock(1)'), 'passed'],
+  [
+    'a transaction that holds a leader lock',
+    runSql('begin,select pg_advisory_xact_lock(1)'),
+    'passed',
+  ],
 ])('%s', async ([, definition, expected, text = /^/]) => {
   const result = await run(definition);
   expect(summarize(result, NAME)).toContain(expected);

@@ -58,7 +58,7 @@ const server = createServer(async (request, response) => {
     response.write(String(error));
   }
   response.end();
-}).listen(80);
+}).listen(3000);
 
 const shutdowns = {
   drain: () => server.close(() => process.exit()),
