@@ -1,7 +1,17 @@
+import type { CallOrigin } from '../../sim/calls/call.ts';
 import type { NodeEnv } from '../../sim/engine/env.ts';
 import type { NodeHost } from '../../sim/engine/node-host.ts';
 import type { SimulatedTcp } from '../../sim/tcp/simulated-tcp.ts';
+import type { TcpEnd } from '../../sim/tcp/tcp-end.ts';
 import type { TcpMachine } from '../../sim/tcp/tcp-machine.ts';
+
+/** Follows the user's code through callbacks and promises. */
+export interface CallSites {
+  /** Returns the line of user code and the request that led to the current operation. */
+  now(): CallOrigin;
+  /** Runs `work`, which hands the process the bytes that it has just read from a socket. */
+  read(end: TcpEnd, work: () => void): void;
+}
 
 /**
  * The context of a simulated process that the bindings need. `src/services/runtime` implements it.
@@ -11,11 +21,8 @@ export interface BindingContext {
   readonly host: NodeHost;
   readonly network: SimulatedTcp;
   readonly tcp: TcpMachine;
-  /**
-   * Finds the line of user code that started the current operation. Null when lines are not
-   * recorded.
-   */
-  readonly callSites: { now(): string | null } | null;
+  /** Null when lines are not recorded. */
+  readonly callSites: CallSites | null;
   /** Returns the line of user code that is running now, whether or not lines are recorded. */
   findUserLine(): string | null;
   /** True once the process has ended. */

@@ -19,10 +19,11 @@ const CALLBACKS = ['_onTimeout', '_onImmediate'] as const;
 /**
  * Replaces the async bookkeeping of Node.js. `AsyncLocalStorage` already follows promises and
  * ticks, and these hooks make it follow simulated timers and I/O too. They cost nothing until
- * `track` is called.
+ * `track` is called, or `tracksSites` returns true.
  */
-export function createContextHooks(): ContextHooks {
-  let isTracked = false;
+export function createContextHooks(tracksSites: () => boolean): ContextHooks {
+  let usesStorage = false;
+  const isTracked = (): boolean => usesStorage || tracksSites();
   let lastId = 0;
   const newAsyncId = (): number => {
     lastId += 1;
@@ -43,8 +44,8 @@ export function createContextHooks(): ContextHooks {
     getDefaultTriggerAsyncId: () => 0,
     defaultTriggerAsyncIdScope: (_id: number, work: Callback, ...args: unknown[]) => work(...args),
     executionAsyncId: () => 0,
-    initHooksExist: () => isTracked,
-    enabledHooksExist: () => isTracked,
+    initHooksExist: isTracked,
+    enabledHooksExist: isTracked,
     destroyHooksExist: () => false,
     emitInit: (_id: number, _type: string, _trigger: number, resource: Record<string, unknown>) => {
       for (const name of CALLBACKS) {
@@ -60,10 +61,10 @@ export function createContextHooks(): ContextHooks {
   return {
     module,
     track: () => {
-      isTracked = true;
+      usesStorage = true;
     },
     scope: () => {
-      if (!isTracked) return (work) => work();
+      if (!isTracked()) return (work) => work();
       const resource = new AsyncResource('AsyncResource');
       return (work) => resource.runInAsyncScope(work);
     },

@@ -69,9 +69,8 @@ export class LibraryModules {
     context.onReuse(() => {
       this.#forgetConnections();
     });
-    const hooks = createContextHooks();
+    const hooks = createContextHooks(() => context.callSites !== null);
     this.trackContexts = hooks.track;
-    if (context.callSites !== null) hooks.track();
     const loop = new EventLoop(context, hooks.scope);
     this.loop = loop;
     this.timers = new TimersBinding(context, loop.phases);

@@ -82,11 +82,6 @@ export function createTcpBindings(
     #userBuffer: Uint8Array | null = null;
     readonly #task = loop.task();
     #scope = loop.scope();
-    /**
-     * The user's source line that started the request. It is the fallback for later writes that
-     * have no user frame.
-     */
-    #requestLine = context.callSites?.now() ?? null;
 
     static of(end: TcpEnd): Tcp {
       const handle = new Tcp();
@@ -147,6 +142,7 @@ export function createTcpBindings(
       });
       this.#task.begin();
       this.#end = context.tcp.connect(destination, port, this, localPort);
+      this.#recordOrigin(true);
       return 0;
     }
 
@@ -157,7 +153,6 @@ export function createTcpBindings(
     /** Called when an HTTP agent reuses the connection for another request. */
     asyncReset(): void {
       this.#scope = loop.scope();
-      this.#requestLine = context.callSites?.now() ?? null;
     }
 
     readStart(): number {
@@ -178,8 +173,7 @@ export function createTcpBindings(
       state[STATE.kBytesWritten] = bytes.length;
       state[STATE.kLastWriteWasAsync] = 0;
       if (context.hasEnded) return getErrorNumber('EPIPE');
-      const taken =
-        this.#end?.write(bytes, context.callSites?.now() ?? this.#requestLine) ?? 'EPIPE';
+      const taken = this.#end?.write(bytes, this.#recordOrigin(false)) ?? 'EPIPE';
       if (typeof taken === 'string') return getErrorNumber(taken);
       if (taken < bytes.length) {
         state[STATE.kLastWriteWasAsync] = 1;
@@ -191,6 +185,19 @@ export function createTcpBindings(
         if (existingRequest === null) return request;
       }
       return 0;
+    }
+
+    /** Tells the call log where the connect or the next write comes from, and returns the line. */
+    #recordOrigin(isConnect: boolean): string | null {
+      if (context.callSites === null) return null;
+      const { route, bytesWritten } = this.#end!;
+      const origin = context.callSites.now();
+      context.host.simulation.callLog?.onOrigin(
+        route,
+        isConnect ? 'connect' : bytesWritten,
+        origin,
+      );
+      return origin.site;
     }
 
     shutdown(request: Request): number {
@@ -340,6 +347,14 @@ export function createTcpBindings(
     }
 
     received(bytes: Uint8Array): void {
+      if (context.callSites === null) this.#emitBytes(bytes);
+      else
+        context.callSites.read(this.#end!, () => {
+          this.#emitBytes(bytes);
+        });
+    }
+
+    #emitBytes(bytes: Uint8Array): void {
       const buffer = this.#userBuffer;
       if (buffer === null) {
         state[STATE.kArrayBufferOffset] = bytes.byteOffset;

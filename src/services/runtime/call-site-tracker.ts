@@ -1,7 +1,12 @@
 import { createHook, executionAsyncResource } from 'node:async_hooks';
 import { relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { promiseHooks } from 'node:v8';
 
+import type { CallSites } from '../../node-internals/library/binding-context.ts';
+import type { Call, CallOrigin } from '../../sim/calls/call.ts';
+import type { Simulation } from '../../sim/engine/simulation.ts';
+import type { TcpEnd } from '../../sim/tcp/tcp-end.ts';
 import { isInternalFile, packagePath } from '../../util/package-paths.ts';
 import { locateFrame } from './modules/source-maps/script-map.ts';
 
@@ -10,49 +15,143 @@ import { locateFrame } from './modules/source-maps/script-map.ts';
  * user's code.
  */
 const STACK_FRAMES = 60;
+/** A package usually creates its first promise or tick close to the user's call. */
+const STEP_STACK_FRAMES = 20;
+/** An unread stack keeps its functions and receivers alive, so a chain of them is kept short. */
+const MAX_UNREAD_STEPS = 200;
 const PACKAGE = packagePath('./');
 
+/** The creation of a promise, tick or timer. Its stack is read only if a call descends from it. */
+interface Step {
+  stack: Error | null;
+  /** The step in whose callback this one was created. Null once `site` is known. */
+  previous: Step | null;
+  site: string | null;
+  unreadSteps: number;
+  readonly parent: Call | null;
+  readonly event: number;
+}
+
 /**
- * Attributes a process's I/O to the user's source line: the innermost user frame on the current
- * stack, or else on the stack that created the current tick, timer or promise. Capturing stacks is
- * slow, so this is enabled only for runs that are reported.
+ * Attributes a process's I/O to the user's source line, and to the request that it is serving. The
+ * line is the innermost user frame on the current stack, or else on the stacks that created the
+ * current tick, timer or promise and its ancestors.
  */
-export class CallSiteTracker {
-  readonly #known = new WeakMap<object, string>();
+export class CallSiteTracker implements CallSites {
+  readonly #simulation: Simulation;
+  readonly #steps = new WeakMap<object, Step>();
+  /** The display path of each script, or null if it is not the user's. */
   readonly #texts = new Map<string, string | null>();
+  /** Set while a process handles bytes from a socket. */
+  #reading: { readonly step: Step; readonly settled: Step[] } | null = null;
+  #stopSettledHook: (() => void) | null = null;
   readonly #hook = createHook({
     init: (_id, _type, _trigger, resource) => {
-      const line = this.now();
-      if (line !== null) this.#known.set(resource, line);
+      this.#steps.set(resource, this.#createStep(STEP_STACK_FRAMES));
     },
   });
 
+  constructor(simulation: Simulation) {
+    this.#simulation = simulation;
+  }
+
   enter(): void {
     this.#hook.enable();
+    this.#stopSettledHook ??= promiseHooks.onSettled((promise) => {
+      const step = this.#reading === null ? undefined : this.#steps.get(promise);
+      if (step !== undefined) this.#reading!.settled.push(step);
+    }) as () => void;
   }
 
   leave(): void {
     this.#hook.disable();
+    this.#stopSettledHook?.();
+    this.#stopSettledHook = null;
   }
 
-  /** Returns a location such as `routes/orders.js:12`, or null if no user code is involved. */
-  now(): string | null {
-    for (const frame of captureFrames()) {
-      const line = this.#formatFrame(frame);
-      if (line !== null) return line;
-    }
-    return this.#known.get(executionAsyncResource()) ?? null;
+  now(): CallOrigin {
+    const step = this.#createStep(STACK_FRAMES);
+    return { site: this.#findSite(step), parent: step.parent };
   }
 
-  #formatFrame(frame: NodeJS.CallSite): string | null {
-    const place = findPlace(frame);
-    if (place === null) return null;
-    let text = this.#texts.get(place.file);
-    if (text === undefined) {
-      text = formatUserFile(place.file);
-      this.#texts.set(place.file, text);
+  /**
+   * What a process does with bytes from a socket has nothing to do with the line that opened the
+   * socket, so it starts a new chain of steps.
+   */
+  read({ route }: TcpEnd, work: () => void): void {
+    const { callLog, trace } = this.#simulation;
+    const { parent = null, answered = [] } = callLog?.findLastRead(route) ?? {};
+    const event = trace.events;
+    const step = { stack: null, previous: null, site: null, unreadSteps: 0, parent, event };
+    const settled: Step[] = [];
+    this.#reading = { step, settled };
+    try {
+      work();
+    } finally {
+      this.#reading = null;
+      this.#attributeByResponse(
+        answered,
+        settled.filter((promise) => promise.event < event),
+      );
     }
-    return text === null ? null : `${text}:${place.line}`;
+  }
+
+  /**
+   * A pool or an offline queue writes a request on behalf of a caller who asked earlier. The
+   * response reveals that caller, because the driver settles the promise that it gave them. A pool
+   * may first settle the promise of the next caller who waits for the connection.
+   */
+  #attributeByResponse(calls: readonly Call[], settled: readonly Step[]): void {
+    const promises = calls.length === 1 ? settled.slice(-1) : settled;
+    if (promises.length !== calls.length) return;
+    for (const [index, call] of calls.entries()) {
+      const promise = promises[index]!;
+      if (call.kind !== 'request' || (promise.event >= call.sent.event && call.site !== null))
+        continue;
+      const site = this.#findSite(promise);
+      if (site !== null) Object.assign(call, { site, parent: promise.parent });
+    }
+  }
+
+  #createStep(maxFrames: number): Step {
+    const previous = this.#reading?.step ?? this.#steps.get(executionAsyncResource()) ?? null;
+    if (previous !== null && previous.unreadSteps >= MAX_UNREAD_STEPS) this.#findSite(previous);
+    return {
+      stack: captureStack(maxFrames),
+      previous,
+      site: null,
+      unreadSteps: (previous?.unreadSteps ?? 0) + 1,
+      parent: previous?.parent ?? null,
+      event: this.#simulation.trace.events,
+    };
+  }
+
+  #findSite(last: Step): string | null {
+    const visited: Step[] = [];
+    let site: string | null = null;
+    for (let step: Step | null = last; step !== null && site === null; step = step.previous) {
+      visited.push(step);
+      site = step.stack === null ? step.site : this.#findUserFrame(step.stack);
+    }
+    for (const step of visited)
+      Object.assign(step, { stack: null, previous: null, site, unreadSteps: 0 });
+    return site;
+  }
+
+  #findUserFrame(stack: Error): string | null {
+    for (const frame of readFrames(stack)) {
+      const script = frame.getFileName() ?? 'node:';
+      if (script.startsWith('node:') || this.#formatFile(toPath(script)) === null) continue;
+      const place = findPlace(frame);
+      const file = place === null ? null : this.#formatFile(place.file);
+      if (file !== null) return `${file}:${place!.line}`;
+    }
+    return null;
+  }
+
+  #formatFile(path: string): string | null {
+    if (!this.#texts.has(path)) this.#texts.set(path, formatUserFile(path));
+    return this.#texts.get(path)!;
   }
 }
 
@@ -89,16 +188,26 @@ export function formatUserFile(path: string): string | null {
 }
 
 export function captureFrames(): readonly NodeJS.CallSite[] {
+  return readFrames(captureStack(STACK_FRAMES));
+}
+
+/** V8 creates the frame objects, which is the slow part, only when `stack` is first read. */
+function captureStack(maxFrames: number): Error {
   const { stackTraceLimit } = Error;
+  Error.stackTraceLimit = maxFrames;
+  const stack = new Error();
+  Error.stackTraceLimit = stackTraceLimit;
+  return stack;
+}
+
+function readFrames(stack: Error): readonly NodeJS.CallSite[] {
   const prepare: unknown = Reflect.get(Error, 'prepareStackTrace');
   let frames: readonly NodeJS.CallSite[] = [];
-  Error.stackTraceLimit = STACK_FRAMES;
   Error.prepareStackTrace = (_, sites) => {
     frames = sites;
     return '';
   };
-  Reflect.get(new Error(), 'stack');
-  Error.stackTraceLimit = stackTraceLimit;
+  Reflect.get(stack, 'stack');
   Reflect.set(Error, 'prepareStackTrace', prepare);
   return frames;
 }

@@ -73,7 +73,10 @@ export function getMachines(env: NodeEnv): Machines {
       project: createHostProject(listProjectFolders(process.cwd(), programs.get(simulation) ?? [])),
     }),
     pool: pools.get(simulation) ?? null,
-    callSites: simulation.trace.level === 'full' ? new CallSiteTracker() : null,
+    callSites:
+      simulation.trace.level === 'full' || simulation.callLog?.hasSites === true
+        ? new CallSiteTracker(simulation)
+        : null,
   };
   created.files.volumes.restore(initialVolumes.get(simulation));
   machines.set(simulation, created);

@@ -50,7 +50,7 @@ export class ProcessContext {
   }
 
   findUserLine(): string | null {
-    return this.callSites?.now() ?? findCaller().line;
+    return this.callSites?.now().site ?? findCaller().line;
   }
 
   /** True once the process has ended. Code that still runs after that has no effect. */

@@ -1,8 +1,9 @@
 import type { NodeId } from '../engine/env.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { Route, Segment } from '../tcp/segment.ts';
-import type { Call, CallEnd, CallStage } from './call.ts';
-import { ConnectionCalls, type CallRecorder } from './connection-calls.ts';
+import type { Call, CallEnd, CallOrigin, CallStage } from './call.ts';
+import { CallOrigins } from './call-origins.ts';
+import { ConnectionCalls, type CallRecorder, type LastRead } from './connection-calls.ts';
 
 export interface CallLogOptions {
   /** Whether to find the `site` and the `parent` of each call, which slows the run down. */
@@ -25,6 +26,8 @@ export class CallLog {
   /** Listeners may reset a connection, so they are called only after a decoder has returned. */
   readonly #unannounced: (readonly [CallStage, Call])[] = [];
   readonly #recorder: CallRecorder;
+  /** A busy process has called `connect` and `write` before the segments leave. */
+  readonly #origins = new Map<number, CallOrigins>();
 
   /**
    * Returns the log of a simulation, and starts it if necessary. It ignores the connections that
@@ -57,10 +60,31 @@ export class CallLog {
     this.#listeners.push(listener);
   }
 
+  /** Describes the bytes that the process at this end of a connection has read last. */
+  findLastRead({ connection, fromClient }: Route): LastRead | undefined {
+    return this.#connections.get(connection)?.findLastRead(fromClient);
+  }
+
+  /** A process has opened a connection, or is about to write from this stream offset on. */
+  onOrigin(
+    { connection, fromClient }: Route,
+    offset: number | 'connect',
+    origin: CallOrigin,
+  ): void {
+    if (!fromClient || !this.hasSites) return;
+    if (offset !== 'connect') {
+      this.#origins.get(connection)?.add(offset, origin);
+      return;
+    }
+    this.#origins.set(connection, new CallOrigins(origin));
+    Object.assign(this.#connections.get(connection)?.connect ?? {}, origin);
+  }
+
   // The TCP stack calls the following methods. A route is that of the socket concerned.
 
   onSegment(from: NodeId, to: NodeId, segment: Segment): void {
     const { connection, type } = segment;
+    const known = this.calls.length;
     if (type === 'tcp-syn' && !this.#connections.has(connection)) {
       const { createCallDecoder } = this.#simulation;
       this.#connections.set(
@@ -69,6 +93,9 @@ export class CallLog {
       );
     }
     this.#connections.get(connection)?.onSegment(segment);
+    if (this.hasSites && segment.fromClient)
+      for (const call of this.calls.slice(known))
+        this.#origins.get(connection)?.assign(call, segment.sequence + segment.length);
     this.#announce();
   }
 

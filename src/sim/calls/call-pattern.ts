@@ -3,15 +3,18 @@ import type { Call } from './call.ts';
 /**
  * Returns whether the pattern of a request trigger matches a call, in any letter case. `*` is a
  * wildcard, and the pattern may omit a query string or the parameters of a statement. A pattern
- * that starts with `*` matches only requests, and not connects, handshakes or pushes.
+ * that starts with `*` matches only requests, and not connects or pushes. It matches handshakes only
+ * for a trigger with `newConnection`.
  */
 export function matchesCall(
   pattern: string,
   call: Pick<Call, 'kind' | 'text' | 'command' | 'pattern'>,
+  newConnection = false,
 ): boolean {
   const lowerPattern = pattern.toLowerCase();
   if (lowerPattern === call.pattern.toLowerCase()) return true;
-  if (call.kind !== 'request' && pattern.startsWith('*')) return false;
+  const isOrdinary = call.kind === 'request' || (call.kind === 'handshake' && newConnection);
+  if (!isOrdinary && pattern.startsWith('*')) return false;
   const parts = lowerPattern.split('*');
   return [call.text, call.command, call.command.split('?', 1)[0]!].some((text) =>
     matchesParts(parts, text.toLowerCase()),

@@ -84,5 +84,8 @@ export interface Call {
   parent: Call | null;
 }
 
+/** Where a call comes from in the sending process. */
+export type CallOrigin = Pick<Call, 'site' | 'parent'>;
+
 /** The moments of a call at which a trigger can fire. */
 export type CallStage = 'sent' | 'delivered' | 'answered';

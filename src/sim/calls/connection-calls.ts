@@ -19,6 +19,14 @@ export interface CallRecorder {
   record(stage: CallStage, call: Call): void;
 }
 
+/** What a process has just read from a socket. */
+export interface LastRead {
+  /** The incoming call that the process is now working for, if that is certain. */
+  readonly parent: Call | null;
+  /** The calls whose responses it has read. */
+  readonly answered: readonly Call[];
+}
+
 /** A call or its response, with the stream offset at which it ends. */
 interface Mark {
   readonly call: Call;
@@ -32,6 +40,7 @@ class Stream {
   sentBytes = 0;
   readonly inFlight: Mark[] = [];
   readonly unread: Mark[] = [];
+  lastRead: LastRead = { parent: null, answered: [] };
 }
 
 /** Follows the calls of one TCP connection. */
@@ -161,13 +170,23 @@ export class ConnectionCalls implements CallSink {
     }
   }
 
-  /** Returns the calls that the process is about to read, or whose responses it is about to read. */
-  onRead(isClient: boolean, offset: number): readonly Mark[] {
-    const marks = takeUntil((isClient ? this.#toClient : this.#toServer).unread, offset);
+  onRead(isClient: boolean, offset: number): void {
+    const stream = isClient ? this.#toClient : this.#toServer;
+    const marks = takeUntil(stream.unread, offset);
     for (const { call, isResponse } of marks)
       if (isResponse) this.#receive(call);
       else call.read = this.#recorder.now();
-    return marks;
+    const parents = new Set(marks.map(({ call, isResponse }) => (isResponse ? call.parent : call)));
+    // Bytes that complete no message may be the body of the last request.
+    const [parent = isClient ? null : stream.lastRead.parent] = parents;
+    stream.lastRead = {
+      parent: parents.size > 1 ? null : parent,
+      answered: marks.filter(({ isResponse }) => isResponse).map(({ call }) => call),
+    };
+  }
+
+  findLastRead(isClient: boolean): LastRead {
+    return (isClient ? this.#toClient : this.#toServer).lastRead;
   }
 
   /** A response that arrived before the connection ended can still be read. */

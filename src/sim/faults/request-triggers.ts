@@ -70,12 +70,7 @@ export class RequestTriggers {
       (trigger.from === null || trigger.from === simulation.nameOf(call.from)) &&
       (trigger.to === null || trigger.to === simulation.nameOf(call.to)) &&
       (trigger.newConnection !== true || this.#log!.findConnect(call).sent.atUs >= startUs) &&
-      (matchesCall(trigger.request, call) || isOpeningStep(trigger, call))
+      matchesCall(trigger.request, call, trigger.newConnection)
     );
   }
-}
-
-/** The first calls of a new connection are its login, so `*` includes them there. */
-function isOpeningStep({ request, newConnection }: RequestTrigger, { kind }: Call): boolean {
-  return newConnection === true && request === '*' && kind === 'handshake';
 }

@@ -2,15 +2,14 @@ import { join } from 'node:path';
 
 import { expect, test } from 'vitest';
 
-import { CallSiteTracker } from '../../../src/services/runtime/call-site-tracker.ts';
+import { CallLog } from '../../../src/sim/calls/call-log.ts';
 import { SEND } from '../../../src/sim/engine/event-kind.ts';
-import { describeRequest } from '../../../src/sim/tcp/protocol-sniffer.ts';
 import type { Segment } from '../../../src/sim/tcp/segment.ts';
 import { serviceWorld } from './service-world.ts';
 
 const project = join(import.meta.dirname, 'programs');
 
-async function runWithTracker(lines: CallSiteTracker | null) {
+async function runWithTracker(lines: boolean) {
   const { simulation } = serviceWorld({
     project,
     lines,
@@ -19,19 +18,19 @@ async function runWithTracker(lines: CallSiteTracker | null) {
       visitor: { entry: join(project, 'asks-in-ways.mjs') },
     },
   });
+  const { calls } = CallLog.of(simulation, { sites: lines });
   await simulation.runAsync({ untilUs: 2_000_000 });
   const { trace } = simulation;
   const rows = Array.from({ length: trace.rows }, (_, index) => trace.row(index));
   const sent = rows.filter(({ kind }) => kind === SEND).map(({ payload }) => payload as Segment);
-  return { hash: trace.hash(), sent };
+  return { hash: trace.hash(), sent, calls };
 }
 
 test('a request is attributed to its source line, across agents, fetch, timers and promises', async () => {
-  const { sent, hash } = await runWithTracker(new CallSiteTracker());
-  const requests = sent.flatMap((segment) => {
-    const request = describeRequest(segment);
-    return request === null ? [] : [[request, segment.line]];
-  });
+  const { sent, hash, calls } = await runWithTracker(true);
+  const requests = calls
+    .filter(({ kind }) => kind === 'request')
+    .map(({ text, site }) => [text, site]);
   const file = 'test/services/runtime/programs/asks-in-ways.mjs';
   expect(requests).toEqual([
     ['GET /new', `${file}:7`],
@@ -42,7 +41,7 @@ test('a request is attributed to its source line, across agents, fetch, timers a
   const responses = sent.filter(({ fromClient, length }) => !fromClient && length > 0);
   expect(responses[0]!.line).toMatch(/^test\/services\/runtime\/programs\/greeter\.cjs:\d+$/);
 
-  const untracked = await runWithTracker(null);
+  const untracked = await runWithTracker(false);
   expect(untracked.hash).toBe(hash);
   expect(untracked.sent.every(({ line }) => line === null)).toBe(true);
 });

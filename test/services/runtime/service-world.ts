@@ -3,7 +3,8 @@ import type { NodeEnv } from '../../../src/sim/engine/env.ts';
 import { SimulatedFiles } from '../../../src/sim/files/simulated-files.ts';
 import { SimulatedTcp } from '../../../src/sim/tcp/simulated-tcp.ts';
 import { createHostProject } from '../../../src/node-internals/fs/host-project.ts';
-import type { CallSiteTracker } from '../../../src/services/runtime/call-site-tracker.ts';
+import { ConnectionDecoder } from '../../../src/services/wire/calls/connection-decoder.ts';
+import { CallSiteTracker } from '../../../src/services/runtime/call-site-tracker.ts';
 import type { Machines } from '../../../src/services/runtime/machines.ts';
 import { SharedRealm } from '../../../src/services/runtime/shared-realm.ts';
 import {
@@ -22,7 +23,7 @@ export interface ServiceWorldOptions extends Omit<WorldOptions, 'nodes'> {
   /** Additional host directories that the services can read. */
   readonly readable?: readonly string[];
   /** Attributes the services' I/O to source lines. */
-  readonly lines?: CallSiteTracker | null;
+  readonly lines?: boolean;
   /** Called just before a process starts. */
   readonly onProcess?: (name: string, process: ServiceProcess) => void;
 }
@@ -39,7 +40,7 @@ export function serviceWorld({
   project,
   readable = [],
   onProcess,
-  lines = null,
+  lines = false,
   ...options
 }: ServiceWorldOptions): ServiceWorld {
   expectUnchangedAfterTest(project);
@@ -61,15 +62,17 @@ export function serviceWorld({
     nodes: Object.fromEntries([...others, ...nodes]) as WorldOptions['nodes'],
   });
   const { simulation, disks } = world;
+  const callSites = lines ? new CallSiteTracker(simulation) : null;
+  simulation.createCallDecoder = (sink) => new ConnectionDecoder(sink);
   captured.machines = {
     tcp: new SimulatedTcp(simulation),
     files: new SimulatedFiles(simulation, disks, {
       project: createHostProject([project, ...readable]),
     }),
     pool: null,
-    callSites: lines,
+    callSites,
   };
-  simulation.realm = lines ?? new SharedRealm();
+  simulation.realm = callSites ?? new SharedRealm();
   const log: string[] = [];
   simulation.observer = {
     onLog: (node, text) => {
