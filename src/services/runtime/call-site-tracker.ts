@@ -15,8 +15,8 @@ import { locateFrame } from './modules/source-maps/script-map.ts';
  * user's code.
  */
 const STACK_FRAMES = 60;
-/** A package usually creates its first promise or tick close to the user's call. */
-const STEP_STACK_FRAMES = 20;
+/** Every promise costs a stack, and a package creates its first one close to the user's call. */
+const STEP_STACK_FRAMES = 24;
 /** An unread stack keeps its functions and receivers alive, so a chain of them is kept short. */
 const MAX_UNREAD_STEPS = 200;
 const PACKAGE = packagePath('./');
@@ -26,11 +26,15 @@ interface Step {
   stack: Error | null;
   /** The step in whose callback this one was created. Null once `site` is known. */
   previous: Step | null;
+  /** The last step that the same callback created before this one. */
+  sibling: Step | null;
   site: string | null;
   unreadSteps: number;
   readonly parent: Call | null;
   readonly event: number;
 }
+
+const READ_STEP = { stack: null, previous: null, sibling: null, unreadSteps: 0 } as const;
 
 /**
  * Attributes a process's I/O to the user's source line, and to the request that it is serving. The
@@ -44,10 +48,11 @@ export class CallSiteTracker implements CallSites {
   readonly #texts = new Map<string, string | null>();
   /** Set while a process handles bytes from a socket. */
   #reading: { readonly step: Step; readonly settled: Step[] } | null = null;
+  #last: { readonly step: Step; readonly context: Step | null } | null = null;
   #stopSettledHook: (() => void) | null = null;
   readonly #hook = createHook({
     init: (_id, _type, _trigger, resource) => {
-      this.#steps.set(resource, this.#createStep(STEP_STACK_FRAMES));
+      this.#steps.set(resource, this.#createStep());
     },
   });
 
@@ -82,7 +87,7 @@ export class CallSiteTracker implements CallSites {
     const { callLog, trace } = this.#simulation;
     const { parent = null, answered = [] } = callLog?.findLastRead(route) ?? {};
     const event = trace.events;
-    const step = { stack: null, previous: null, site: null, unreadSteps: 0, parent, event };
+    const step = { ...READ_STEP, site: null, parent, event };
     const settled: Step[] = [];
     this.#reading = { step, settled };
     try {
@@ -113,33 +118,42 @@ export class CallSiteTracker implements CallSites {
     }
   }
 
-  #createStep(maxFrames: number): Step {
+  #createStep(maxFrames: number = STEP_STACK_FRAMES): Step {
+    const { events: event } = this.#simulation.trace;
     const previous = this.#reading?.step ?? this.#steps.get(executionAsyncResource()) ?? null;
-    if (previous !== null && previous.unreadSteps >= MAX_UNREAD_STEPS) this.#findSite(previous);
-    return {
+    const last = this.#last;
+    const sibling = last?.context === previous && last.step.event === event ? last.step : null;
+    const earlier = sibling ?? previous;
+    if (earlier !== null && earlier.unreadSteps >= MAX_UNREAD_STEPS) this.#findSite(earlier);
+    const step = {
       stack: captureStack(maxFrames),
       previous,
+      sibling,
       site: null,
-      unreadSteps: (previous?.unreadSteps ?? 0) + 1,
+      unreadSteps: Math.max(previous?.unreadSteps ?? 0, sibling?.unreadSteps ?? 0) + 1,
       parent: previous?.parent ?? null,
-      event: this.#simulation.trace.events,
+      event,
     };
+    this.#last = { step, context: previous };
+    return step;
   }
 
   #findSite(last: Step): string | null {
     const visited: Step[] = [];
     let site: string | null = null;
-    for (let step: Step | null = last; step !== null && site === null; step = step.previous) {
+    for (let step: Step | null = last; step !== null && site === null;) {
       visited.push(step);
-      site = step.stack === null ? step.site : this.#findUserFrame(step.stack);
+      const frames: readonly NodeJS.CallSite[] = step.stack === null ? [] : readFrames(step.stack);
+      site = step.site ?? this.#findUserFrame(frames);
+      // If the stack was cut off, the user's frame may be on an earlier and shorter one.
+      step = (frames.length >= STEP_STACK_FRAMES ? step.sibling : null) ?? step.previous;
     }
-    for (const step of visited)
-      Object.assign(step, { stack: null, previous: null, site, unreadSteps: 0 });
+    for (const step of visited) Object.assign(step, READ_STEP, { site });
     return site;
   }
 
-  #findUserFrame(stack: Error): string | null {
-    for (const frame of readFrames(stack)) {
+  #findUserFrame(frames: readonly NodeJS.CallSite[]): string | null {
+    for (const frame of frames) {
       const script = frame.getFileName() ?? 'node:';
       if (script.startsWith('node:') || this.#formatFile(toPath(script)) === null) continue;
       const place = findPlace(frame);
