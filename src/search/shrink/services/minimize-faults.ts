@@ -22,16 +22,12 @@ export function minimizeFaults(
 ): Faults {
   const nearest = faults.slice(-1);
   if (hints.isFailureDuringFaults && fails(nearest)) return nearest;
-  let smallest = faults.slice(0, findShortestPrefix(faults, fails));
+  let smallest: Faults = faults.slice(0, findShortestPrefix(faults, fails));
   const last = smallest.at(-1)!;
   const failsWith = (earlier: Faults): boolean => {
-    if (fails([...earlier, last])) smallest = [...earlier, last];
-    else {
-      const pinned = hints.listPinned(last, earlier).find((one) => fails([...earlier, one]));
-      if (pinned === undefined) return false;
-      smallest = [...earlier, pinned];
-    }
-    return true;
+    const found = listVersions(earlier, last, hints).find(fails);
+    smallest = found ?? smallest;
+    return found !== undefined;
   };
   let suspects = hints.rankPartners(last, smallest.slice(0, -1));
   if (failsWith([]) || suspects.slice(0, MAX_PARTNERS).some((one) => failsWith([one])))
@@ -44,6 +40,19 @@ export function minimizeFaults(
     suspects = suspects.slice(0, length - 1);
   } while (!failsWith(required) && suspects.length > 0);
   return smallest;
+}
+
+/** Lists the schedules to try for one choice of faults. A larger choice gets fewer. */
+function listVersions(earlier: Faults, last: FaultEntry, hints: Hints): Faults[] {
+  const pinned = hints.listPinned(last, earlier);
+  const timed = [...earlier, last];
+  if (earlier.length > 1) return [timed, ...pinned.slice(0, 1).map((one) => [...earlier, one])];
+  const partners = earlier.flatMap((partner) => hints.listPinned(partner, []).slice(0, 1));
+  return [
+    timed,
+    ...pinned.map((one) => [...earlier, one]),
+    ...partners.map((partner) => [partner, pinned[0] ?? last]),
+  ];
 }
 
 /** Returns a length for which the prefix fails, and for which one fault less passes. */

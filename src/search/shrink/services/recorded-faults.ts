@@ -1,9 +1,11 @@
+import type { RunResult } from '../../../scenario/run/run-result.ts';
 import type { FaultEntry, MomentEntry } from '../../../scenario/spec/schema.ts';
-import { writeDuration } from '../../../scenario/spec/units.ts';
+import { parseDurationUs, writeDuration } from '../../../scenario/spec/units.ts';
 import type { FaultReport } from '../../../sim/faults/fault.ts';
 import { getFaultDefinition } from '../../../sim/faults/fault-kinds.ts';
 import { omit } from '../../documents/omit.ts';
 import type { Trial } from '../trials.ts';
+import { pinFault } from './pin-fault.ts';
 
 type Faults = readonly FaultEntry[];
 
@@ -18,11 +20,13 @@ export class RecordedFaults {
   readonly isFailureDuringFaults: boolean;
   readonly #reports: ReadonlyMap<string, FaultReport>;
   readonly #failureEvent: number;
+  readonly #run: RunResult;
 
   constructor(faults: Faults, { result, failure }: Trial) {
     this.#reports = new Map(result.faults.map((report) => [report.id, report]));
+    this.#run = result;
     this.#failureEvent = failure?.event ?? Infinity;
-    this.isFailureDuringFaults = result.virtualUs < result.scenario.durationUs;
+    this.isFailureDuringFaults = result.world.simulation.elapsedUs < result.scenario.durationUs;
     this.all = faults.map((fault) => {
       const { targets } = this.#getReport(fault);
       const isDynamic = typeof fault.target === 'string' && DYNAMIC_TARGET.test(fault.target);
@@ -53,16 +57,25 @@ export class RecordedFaults {
   rankPartners(last: FaultEntry, earlier: Faults): Faults {
     const { targets } = this.#getReport(last);
     const getRank = (fault: FaultEntry): number => {
-      if (listAwaited(last).includes(fault.id)) return 0;
-      const { on } = getFaultDefinition(fault.kind);
-      if (on === 'clock') return 3;
-      return this.#getReport(fault).targets.some((node) => targets.includes(node)) ? 1 : 2;
+      if (findAwaited(last) === fault.id) return 0;
+      const { on, takesDown } = getFaultDefinition(fault.kind);
+      if (on === 'clock') return 4;
+      const report = this.#getReport(fault);
+      if (!report.targets.some((node) => targets.includes(node))) return 3;
+      // Most bugs that need two faults are in the recovery from a lost connection or process.
+      return takesDown === true ||
+        report.connections !== undefined ||
+        fault.kind === 'reset-connections'
+        ? 1
+        : 2;
     };
     return earlier.toReversed().sort((a, b) => getRank(a) - getRank(b));
   }
 
-  listPinned(_fault: FaultEntry, _earlier: Faults): Faults {
-    return [];
+  /** Lists versions of a fault that start on a request that it hit. */
+  listPinned(fault: FaultEntry, earlier: Faults): Faults {
+    const reports = earlier.map((other) => this.#getReport(other));
+    return pinFault(fault, reports, this.#run);
   }
 
   /**
@@ -71,19 +84,32 @@ export class RecordedFaults {
    */
   detach(faults: Faults): FaultEntry[] {
     const byId = new Map(faults.map((fault) => [fault.id, fault]));
-    const waitsInVain = (moment: MomentEntry | string | undefined): boolean =>
-      typeof moment === 'object' && listAwaited(moment).some((id) => !byId.has(id));
+    const waitsInVain = (moment: MomentEntry | string | undefined): boolean => {
+      const id = typeof moment === 'object' ? findAwaited(moment) : undefined;
+      return id !== undefined && !byId.has(id);
+    };
     return this.all.flatMap(({ id }) => {
       let fault = byId.get(id);
       if (fault === undefined) return [];
       const { startUs, endUs } = this.#getReport(fault);
-      if (startUs === null) return waitsInVain(fault) ? [] : [fault];
-      if (waitsInVain(fault))
-        fault = { ...omit(fault, 'when', 'after'), at: writeDuration(startUs) };
+      if (startUs === null) return [fault];
+      if (waitsInVain(fault)) fault = this.#startOnTime(fault, startUs);
       if (!waitsInVain(fault.until)) return [fault];
       const end = endUs === null ? {} : { for: writeDuration(endUs - startUs) };
       return [{ ...omit(fault, 'until'), ...end }];
     });
+  }
+
+  /** A request trigger stays, because it may select the connection that the fault breaks. */
+  #startOnTime(fault: FaultEntry, startUs: number): FaultEntry {
+    const { when } = fault;
+    if (when === undefined || !('request' in when))
+      return { ...omit(fault, 'when', 'after'), at: writeDuration(startUs) };
+    const sinceUs = Math.max(
+      this.#reports.get(when.sinceFault!)!.startUs ?? 0,
+      parseDurationUs(when.since ?? '0us'),
+    );
+    return { ...fault, when: { ...omit(when, 'sinceFault'), since: writeDuration(sinceUs) } };
   }
 
   #getReport({ id }: FaultEntry): FaultReport {
@@ -91,7 +117,8 @@ export class RecordedFaults {
   }
 }
 
-/** Returns the ids of the faults that a trigger refers to. */
-function listAwaited({ when }: MomentEntry): string[] {
-  return when !== undefined && 'fault' in when ? [when.fault] : [];
+/** Returns the id of the fault that a trigger refers to. */
+function findAwaited({ when }: MomentEntry): string | undefined {
+  if (when === undefined) return undefined;
+  return 'fault' in when ? when.fault : 'request' in when ? when.sinceFault : undefined;
 }

@@ -3,6 +3,7 @@ import { runInSteps, type RunOptions } from '../../../scenario/run/run.ts';
 import type { RunResult } from '../../../scenario/run/run-result.ts';
 import type { World } from '../../../scenario/run/world.ts';
 import type { Scenario } from '../../../scenario/scenario.ts';
+import { CallLog } from '../../../sim/calls/call-log.ts';
 
 /**
  * Runs the candidates of a shrinker. Unlike a campaign it never repeats a run with fresh processes,
@@ -13,9 +14,10 @@ export class ServiceRuns {
   reusesPackages = false;
   readonly #packages = new PackageCache();
 
-  /** Prepares the run that is to be shrunk. It loads the packages for all later runs. */
+  /** Prepares the run that is to be shrunk. It records its calls, and loads the packages for all later runs. */
   readonly prepareOriginal = (world: World): void => {
     this.#packages.prepare(world);
+    CallLog.of(world.simulation);
   };
 
   run(scenario: Scenario, options: RunOptions): Generator<unknown, RunResult> {
