@@ -1,7 +1,9 @@
+import { describeWorker } from '../../scenario/checks/resilience/describe-worker.ts';
 import type { Call, Point } from '../../sim/calls/call.ts';
 import type { NodeId } from '../../sim/engine/env.ts';
 import { CRASH } from '../../sim/engine/event-kind.ts';
 import { excerpt } from '../text/excerpt.ts';
+import type { FaultSpan } from '../trace/fault-spans.ts';
 import { findFaultOfExit, listFaultsOfCall } from './call-faults.ts';
 import { getRequestText, isIdentifier } from './clues.ts';
 import { findAccess, isWrite } from './data-access.ts';
@@ -12,6 +14,7 @@ import {
   groupBy,
   hasFailed,
   isMessage,
+  isRoutineError,
   isUnanswered,
   type IndexedRow,
   type RunRecord,
@@ -19,7 +22,9 @@ import {
 import type { Selection } from './select-calls.ts';
 import type { Surroundings } from './select-events.ts';
 import { describeEnding, describeExit, describeRequest, formatSeconds } from './step-text.ts';
+import type { Worker } from './workers.ts';
 
+const MAX_FATE_LENGTH = 280;
 const MAX_SENTENCES = 3;
 const MAX_QUOTE_LENGTH = 56;
 
@@ -31,6 +36,10 @@ export function explain(
   surroundings: Surroundings,
 ): string[] {
   return new Explainer(run, lead, selection, surroundings).explain();
+}
+
+function nameFault({ fault: { id } }: FaultSpan): string {
+  return ` (fault ${/\d/.test(id) ? id : `"${id}"`})`;
 }
 
 class Explainer {
@@ -58,10 +67,10 @@ class Explainer {
       this.#describeSilence();
     const sentences = [
       cause,
-      ...(workers.length === 0 ? [] : [this.#describeEndOfTrail()]),
-      ...workers.map((node) => this.#describeWorker(node)),
+      ...(workers.length === 0 || cause !== null ? [] : [this.#describeEndOfTrail()]),
+      ...workers.map((worker) => this.#describeWorker(worker)),
     ].filter((sentence) => sentence !== null);
-    if (sentences.length > 0) return sentences.slice(0, MAX_SENTENCES);
+    if (sentences.length > 0) return sentences.slice(0, MAX_SENTENCES).map((one) => one.trim());
     return [this.#describeEndOfTrail() ?? this.#describeLogs()].filter((one) => one !== null);
   }
 
@@ -87,13 +96,13 @@ class Explainer {
   #blame(call: Call): string {
     const { faults } = this.#surroundings;
     const span = listFaultsOfCall(this.#run, call).find((one) => faults.includes(one));
-    return span === undefined ? '' : ` (fault ${span.fault.id})`;
+    return span === undefined ? '' : nameFault(span);
   }
 
   #exitText(exit: IndexedRow): string {
-    const id = findFaultOfExit(this.#run, exit)?.fault.id;
+    const span = findFaultOfExit(this.#run, exit);
     const what = `${describeExit(this.#run, exit)} at ${formatSeconds(exit.timeUs)}`;
-    return `${this.#name(exit.node)} ${what}${id === undefined ? '' : ` (fault ${id})`}`;
+    return `${this.#name(exit.node)} ${what}${span === undefined ? '' : nameFault(span)}`;
   }
 
   #describeSocketError(): string | null {
@@ -182,13 +191,13 @@ class Explainer {
     const run = this.#run;
     const { calls, workers } = this.#selection;
     const failed = calls.filter(
-      (call) => run.isService(call.from) && !workers.includes(call.from) && hasFailed(call),
+      (call) => run.isService(call.from) && hasFailed(call) && workers.every(({ node, hasStopped }) => node !== call.from || !hasStopped),
     );
     const roots = [...this.#lead.calls, ...this.#selection.trail].map(getRoot);
     const isOwn = (call: Call): boolean => roots.includes(getRoot(call));
     const isCutByCrash = (call: Call): boolean =>
       call.isAbandoned && call.endedAt?.event === this.#lead.endEvent;
-    const relevant = failed.filter((call) => !isCutByCrash(call) && !isRetried(run, call));
+    const relevant = failed.filter((call) => !isCutByCrash(call) && !isRoutineError(call));
     const call = relevant.find(isOwn) ?? relevant[0];
     if (call === undefined) return null;
     const [from, to] = [this.#name(call.from), this.#name(call.to)];
@@ -201,7 +210,7 @@ class Explainer {
       return `${sent} and got ${this.#quoteText(call.response!.text)}${this.#blame(call)}.`;
     if (call.ended === null) return `${sent} and is still waiting for the response${this.#blame(call)}.`;
     const lost = `${sent}, but ${describeEnding(run, call)}${this.#blame(call)} before a response arrived.`;
-    return isOwn(call) && !run.simulation.hosts[call.from]!.isDown && isUnanswered(getRoot(call))
+    return isOwn(call) && !run.isDown(call.from) && isUnanswered(getRoot(call))
       ? `${lost} ${this.#describeReconnection(call)}`
       : lost;
   }
@@ -210,12 +219,11 @@ class Explainer {
     const later = this.#run.calls.filter(
       ({ from, to, sent }) => from === lost.from && to === lost.to && sent.event >= getEndEvent(lost),
     );
-    const connect = later.findLast((call) => call.kind === 'connect' && !hasFailed(call));
     const first = later.find((call) => call.kind === 'connect' && !hasFailed(call));
-    if (first === undefined || connect === undefined) return 'It never reconnected.';
+    if (first === undefined) return later.some(isMessage) ? '' : 'It never reconnected.';
     const isResent = later.some((call) => getRequestText(call) === getRequestText(lost));
     const reconnected = `It reconnected at ${this.#time(first.received!)}`;
-    return `${reconnected}${isResent || !isMessage(lost) ? '' : ', but did not send the call again'}.`;
+    return `${reconnected}${isResent || !isMessage(lost) ? '' : ', but never sent that call again'}.`;
   }
 
   #describeExitAfterWrite(): string | null {
@@ -238,7 +246,7 @@ class Explainer {
       return null;
     const last = this.#run.getChildren(call).findLast(isMessage);
     const name = this.#name(call.to);
-    if (this.#run.simulation.hosts[call.to]!.isDown) return null;
+    if (this.#run.isDown(call.to)) return null;
     return last?.received == null
       ? `${name} read the request at ${this.#time(call.read)}, and no call of ${name} is known to belong to it.`
       : `${name} got the response to its last call, ${this.#quote(last)}, at ${this.#time(last.received)}, and then did not respond.`;
@@ -254,35 +262,24 @@ class Explainer {
   }
 
   #describeLogs(): string | null {
-    const lines = this.#surroundings.logs.map(([entry]) => {
-      const { row, text } = entry!;
-      return `${this.#name(row.node)} logged ${this.#quoteText(text)} at ${formatSeconds(row.timeUs)}`;
+    const entries = this.#surroundings.logs.flat().sort((a, b) => a.row.index - b.row.index);
+    const lastEntries = new Map(entries.map((entry) => [entry.row.node, entry]));
+    const lines = [...lastEntries.values()].map(({ row, text }) => {
+      return `${this.#name(row.node)} last logged ${this.#quoteText(text)} at ${formatSeconds(row.timeUs)}`;
     });
     return lines.length === 0 ? null : `${lines.slice(0, 2).join(', and ')}.`;
   }
 
-  #describeWorker(node: NodeId): string {
+  #describeWorker({ node, hasStopped }: Worker): string {
     const run = this.#run;
     const name = this.#name(node);
-    const exit = run.processRows.findLast((row) => row.node === node);
-    if (exit?.kind === CRASH) return `${this.#exitText(exit)} and was not restarted.`;
-    const own = run.calls.filter(({ from }) => from === node);
-    const last = own.at(-1);
-    if (last === undefined) return `${name} is running, but made no call.`;
-    const lost = this.#selection.calls
+    if (!hasStopped) return `${name} kept taking work, but never received it.`;
+    const fate = excerpt(describeWorker(run.simulation, node), MAX_FATE_LENGTH, []);
+    const [lost] = this.#selection.calls
       .filter((call) => call.from === node && isMessage(call) && call.ended !== null)
-      .sort((a, b) => a.sent.event - b.sent.event)[0];
-    const state =
-      getEndEvent(last) === Infinity
-        ? `has waited for the response to ${this.#quote(last)} since ${this.#time(last.sent)}`
-        : `has sent nothing since ${this.#quote(last)} at ${this.#time(last.sent)}`;
-    if (lost !== undefined)
-      return `${name} got no response to ${this.#quote(lost)}, because ${describeEnding(run, lost)}${this.#blame(lost)}. ${this.#describeReconnection(lost)} It is running, and ${state}.`;
-    return `${name} is running, and ${state}.`;
+      .sort((a, b) => a.sent.event - b.sent.event);
+    if (lost === undefined || run.isDown(node)) return fate;
+    const loss = `${name} sent ${this.#quote(lost)} at ${this.#time(lost.sent)}, but ${describeEnding(run, lost)}${this.#blame(lost)}.`;
+    return `${loss} ${this.#describeReconnection(lost)}`;
   }
-}
-
-/** Whether an error is part of the protocol, as when Redis asks for the text of a script. */
-function isRetried(run: RunRecord, call: Call): boolean {
-  return call.response?.text.startsWith('NOSCRIPT') === true && run.getFlow(call).at(-1) !== call;
 }

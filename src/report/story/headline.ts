@@ -2,11 +2,12 @@ import { factText } from '../../checker/verdict/fact.ts';
 import { NO_EXCEPTIONS } from '../../scenario/checks/property-names.ts';
 import { isUserInvariant } from '../../scenario/invariants/verdicts.ts';
 import { STACK_FRAME, type PropertyResult } from '../../scenario/run/run-result.ts';
+import { formatCount } from '../text/format.ts';
 import { shortenFrame } from '../text/property-text.ts';
 import type { FailureStory } from './story.ts';
 
 /** Reasons that only say what the diagram shows. */
-const REPLACED_REASONS = ['thrown at', 'what it did last', 'asked once'];
+const REPLACED_REASONS = ['thrown at', 'what it did last', 'asked once', 'waits, too'];
 const ERROR_REASONS = ['caused by', STACK_FRAME];
 
 /** Splits a violation into its headline, the details of its error, and the remaining evidence. */
@@ -19,10 +20,15 @@ export function describeViolation(
   }));
   const isError = (kind: string): boolean =>
     property.name === NO_EXCEPTIONS && ERROR_REASONS.includes(kind);
-  const error = reasons.filter(({ kind }) => isError(kind)).map(({ text }) => text);
+  // The frames of Node.js itself are the same for every socket error.
+  const error = reasons
+    .filter(({ kind, text }) => isError(kind) && !(kind === STACK_FRAME && /[( ]node:/.test(text)))
+    .map(({ text }) => text);
+  const waiting = reasons.filter(({ kind }) => kind === 'waits, too').length;
   const rest = reasons.filter(({ kind }) => !isError(kind) && !REPLACED_REASONS.includes(kind));
   const evidence = property.reasons === undefined ? property.because : rest.map(({ text }) => text);
-  if (!isUserInvariant(property)) return { headline: property.sentence, error, evidence };
+  const others = waiting === 0 ? [] : [`${formatCount(waiting, 'other request is', 'other requests are')} also waiting.`];
+  if (!isUserInvariant(property)) return { headline: property.sentence, error, evidence: [...evidence, ...others] };
   const [, place, message] = /^(?:(\S+:\d+): )?([^]*)/.exec(property.sentence)!;
   const title = `Invariant "${property.name}" failed${place === undefined ? '' : ` at ${place}`}`;
   const [actual, expected] = ['Actual: ', 'Expected: '].map((label) =>

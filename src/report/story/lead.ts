@@ -1,10 +1,12 @@
 import { NO_EXCEPTIONS } from '../../scenario/checks/property-names.ts';
+import { WORKERS_RECOVER } from '../../scenario/checks/resilience/options.ts';
 import {
   NO_DUPLICATE_SIDE_EFFECTS,
   NO_HUNG_REQUESTS,
 } from '../../scenario/checks/services/service-monitor.ts';
 import { isUserInvariant } from '../../scenario/invariants/verdicts.ts';
 import type { PropertyResult } from '../../scenario/run/run-result.ts';
+import { formatDuration } from '../../scenario/spec/units.ts';
 import type { Call } from '../../sim/calls/call.ts';
 import type { NodeId } from '../../sim/engine/env.ts';
 import { SOCKET } from '../../sim/engine/event-kind.ts';
@@ -29,6 +31,8 @@ export interface Lead {
   readonly operations?: ReadonlyMap<number, readonly Call[]>;
   /** The calls that returned a wrong value, which some earlier call wrote. */
   readonly wrongReads?: readonly Call[];
+  /** The nodes have stopped taking work. */
+  readonly isAboutWorkers?: boolean;
   /** The connection whose error ended the process. */
   readonly connection?: number;
 }
@@ -36,6 +40,8 @@ export interface Lead {
 const MAX_OPERATIONS = 4;
 const MAX_LEAD_CALLS = 2;
 const MAX_ROW_CLUES = 6;
+/** A check that quotes a call keeps at least this much of it. */
+const QUOTED_LENGTH = 20;
 const SOCKET_CALLS = ['read', 'write', 'connect', 'shutdown'];
 
 export function findLead(run: RunRecord, property: PropertyResult): Lead {
@@ -48,7 +54,7 @@ export function findLead(run: RunRecord, property: PropertyResult): Lead {
   if (property.name === NO_HUNG_REQUESTS) return leadFromHang(run, nodes, endEvent);
   if (property.name === NO_DUPLICATE_SIDE_EFFECTS) return leadFromDuplicate(run, property);
   const services = nodes.filter((node) => run.isService(node));
-  if (services.length > 0) return leadFromServices(run, services, endEvent);
+  if (services.length > 0) return leadFromServices(run, property, services, endEvent);
   return leadFromMessage(run, property, endEvent);
 }
 
@@ -193,15 +199,25 @@ function leadFromDuplicate(run: RunRecord, { reasons = [] }: PropertyResult): Le
   return { calls, clues: groupClues(run, clues), nodes: [], endEvent };
 }
 
-function leadFromServices(run: RunRecord, nodes: readonly NodeId[], endEvent: number): Lead {
-  const failed = run.calls.filter(
-    (call) =>
-      nodes.includes(call.to) &&
-      call.kind === 'request' &&
-      call.sent.event <= endEvent &&
-      hasFailed(call),
+function leadFromServices(
+  run: RunRecord,
+  { name, sentence, because }: PropertyResult,
+  nodes: readonly NodeId[],
+  endEvent: number,
+): Lead {
+  const requests = run.calls.filter(
+    ({ kind, from, to, sent }) =>
+      kind === 'request' && sent.event <= endEvent && (nodes.includes(to) || nodes.includes(from)),
   );
-  return { calls: failed.slice(-1), clues: [], nodes, endEvent };
+  const failed = requests.filter((call) => nodes.includes(call.to) && hasFailed(call));
+  const message = [sentence, ...because].join(' ');
+  const isNamed = (call: Call): boolean =>
+    message.includes(` ${formatDuration(run.toElapsedUs(call.sent))}`) &&
+    message.includes(call.text.slice(0, QUOTED_LENGTH));
+  const named = [...failed.filter((call) => getEndEvent(call) === endEvent), ...requests.filter(isNamed)];
+  const isAboutWorkers = name === WORKERS_RECOVER;
+  const calls = named.length > 0 || isAboutWorkers ? named : failed.slice(-1);
+  return { calls: calls.slice(0, MAX_LEAD_CALLS), clues: [], nodes, endEvent, isAboutWorkers };
 }
 
 /** An invariant, a rule or a test's assertion is known only by its message and what it read. */

@@ -39,7 +39,9 @@ export class RunRecord {
     const isChecking = findInvariantRun(this.simulation)?.phase === 'checking';
     const isInvariantCall = (call: Call): boolean => {
       const { from, sent } = getRoot(call);
-      return isChecking && this.isClient(from) && sent.event >= lastClientStart;
+      // The built-in checks send their requests after the last event that the result counts.
+      const isInPhase = sent.event >= lastClientStart && sent.event <= result.events;
+      return isChecking && isInPhase && this.isClient(from);
     };
     const all = CallLog.of(this.simulation).calls;
     for (const call of all) {
@@ -61,7 +63,7 @@ export class RunRecord {
       const { kind, node, payload } = row;
       this.spans.note(index, row);
       if (kind === Kind.PRINT) this.logs.push({ ...row, index });
-      else if (kind === Kind.START && this.isClient(node)) lastClientStart = row.event;
+      else if (kind === Kind.START && this.isClient(node) && row.event <= this.result.events) lastClientStart = row.event;
       else if (kind === Kind.CRASH ? !this.isClient(node) : kind === Kind.START && down.has(node)) {
         down.add(node);
         this.processRows.push({ ...row, index });
@@ -85,6 +87,11 @@ export class RunRecord {
 
   isClient(node: NodeId): boolean {
     return this.activity.clients.has(node);
+  }
+
+  /** Whether the node is down at the end of the run. */
+  isDown(node: NodeId): boolean {
+    return this.simulation.hosts[node]!.isDown;
   }
 
   /** Whether the node runs the user's own program. */
@@ -165,6 +172,12 @@ export function isUnanswered(call: Call): boolean {
 
 export function hasFailed(call: Call): boolean {
   return isUnanswered(call) || call.response?.isError === true;
+}
+
+/** Whether an error is part of the protocol, as when Redis asks for the text of a script. */
+export function isRoutineError({ text, response, received }: Call): boolean {
+  if (received === null || response?.isError !== true) return false;
+  return response.text.startsWith('NOSCRIPT') || /^(?:CLIENT|HELLO) /.test(text);
 }
 
 /** Whether the call carries the application's data, and does not just open a connection. */

@@ -18,9 +18,11 @@ import {
   groupBy,
   hasFailed,
   isMessage,
+  isRoutineError,
   isUnanswered,
   type RunRecord,
 } from './run-record.ts';
+import { findWorkers, listLastCalls, type Worker } from './workers.ts';
 
 /** The calls of a story, and what the selection learned about them. */
 export interface Selection {
@@ -33,7 +35,7 @@ export interface Selection {
   readonly trail: readonly Call[];
   readonly race: Race | null;
   /** The workers that should have handled the value, but have stopped or never saw it. */
-  readonly workers: readonly NodeId[];
+  readonly workers: readonly Worker[];
 }
 
 /** When the diagram is full, the calls with the highest rank are left out. */
@@ -43,8 +45,7 @@ const MAX_CALL_ROWS = 16;
 const MAX_SIMILAR_CALLS = 3;
 /** Bounds the search for races, which compares each candidate with all calls. */
 const MAX_CANDIDATES = 40;
-const MAX_WORKERS = 2;
-const MAX_AFTERMATH_CALLS = 12;
+const MAX_RECONNECTIONS = 12;
 const MAX_DERIVED_MENTIONS = 30;
 const ROUTINE = /^(?:begin|start transaction|prepare|ping|client |set \w+ (?:=|to) )/i;
 
@@ -67,15 +68,20 @@ class CallSelector {
   }
 
   select(): Selection {
-    const { calls, clues, nodes, wrongReads = [] } = this.#lead;
+    const { calls, clues, nodes, wrongReads = [], isAboutWorkers = false, endEvent } = this.#lead;
     for (const call of calls) this.#addFlow(call, RANK.lead);
     for (const call of wrongReads) this.#addLastWrite(call);
     const trail = this.#findTrail();
     this.#addMentions(trail, clues.flat());
     const derived = this.#followGeneratedIds(trail);
-    const workers = this.#findWorkers(trail, derived);
-    for (const node of nodes) this.#addLastFailure(node, RANK.related);
-    for (const node of workers) this.#addLastCalls(node);
+    const followed = this.#earlier.filter(
+      (call) => trail.includes(call) || derived.some((clue) => mentions(call, clue)),
+    );
+    const workers = clues.length > 0 && this.#race === null ? findWorkers(this.#run, followed) : [];
+    const stopped = workers.filter(({ hasStopped }) => hasStopped).map(({ node }) => node);
+    for (const node of isAboutWorkers ? nodes : stopped)
+      for (const call of listLastCalls(this.#run, node, endEvent)) this.#add(call, RANK.cause);
+    if (!isAboutWorkers) for (const node of nodes) this.#addLastFailure(node);
     const repeats = this.#foldRepeats();
     return {
       calls: this.#takeBest(),
@@ -96,6 +102,7 @@ class CallSelector {
     for (let one: Call | null = call; one !== null; one = one.parent) this.#add(one, rank);
     for (const other of this.#run.getFlow(call)) {
       if (other.sent.event > this.#lead.endEvent) continue;
+      if (isRoutineError(other)) continue;
       if (hasFailed(other)) this.#add(other, Math.max(rank, RANK.cause));
       else if (!isMessage(other)) continue;
       else if (ROUTINE.test(other.text)) this.#add(other, RANK.routine);
@@ -209,60 +216,25 @@ class CallSelector {
     return [id];
   }
 
-  /** A worker is a service that nobody calls. */
-  #findWorkers(trail: readonly Call[], derived: readonly Clue[]): NodeId[] {
-    if (this.#lead.clues.length === 0 || this.#race !== null) return [];
-    const run = this.#run;
-    const called = new Set(run.calls.filter(({ kind }) => kind === 'request').map(({ to }) => to));
-    const workers = [...run.activity.services.keys()].filter((node) => !called.has(node));
-    const handled = this.#earlier.filter(
-      (call) =>
-        (workers.includes(call.from) || workers.includes(call.to)) &&
-        (trail.includes(call) || derived.some((clue) => mentions(call, clue))),
-    );
-    const last = handled.at(-1);
-    if (last === undefined) return workers.slice(0, MAX_WORKERS);
-    const node = workers.includes(last.from) ? last.from : last.to;
-    const hasContinued = this.#earlier.some(
-      (call) =>
-        call.from === node &&
-        call.kind === 'request' &&
-        call.sent.event > getEndEvent(last) &&
-        call.sent.atUs > last.sent.atUs + 1_000_000,
-    );
-    return hasContinued || (last.from === node && !hasFailed(last) && isWrite(last)) ? [] : [node];
-  }
-
-  /** Adds the node's last request that failed, and its attempts to connect again. */
-  #addLastFailure(node: NodeId, rank: number): boolean {
+  /** Adds the failed call of a node that is nearest to the lead, and the attempts to reconnect. */
+  #addLastFailure(node: NodeId): void {
     const own = this.#earlier.filter(({ from }) => from === node);
-    const isLost = (call: Call): boolean => hasFailed(call) && !call.isAbandoned;
-    const isShown = (call: Call): boolean => this.#ranks.has(call) && isLost(call);
-    const failed = own.find(isShown) ?? own.findLast((call) => isLost(call) && isMessage(call));
-    const first = failed ?? own.findLast(isLost);
-    if (first === undefined) return false;
-    this.#add(first, rank);
-    if (!isUnanswered(first) && isMessage(first)) return true;
-    const later = own.filter(({ to, sent }) => to === first.to && sent.event >= getEndEvent(first));
-    for (const call of later.filter(({ kind }) => kind === 'connect').slice(0, MAX_AFTERMATH_CALLS)) {
-      this.#add(call, rank + 1);
+    const failures = own.filter((call) => hasFailed(call) && !isRoutineError(call));
+    const lost = failures.filter((call) => !call.isAbandoned || call.kind === 'connect');
+    const untilEvent = this.#lead.calls[0]?.sent.event ?? this.#lead.endEvent;
+    const before = lost.filter(({ sent }) => sent.event <= untilEvent);
+    const first =
+      lost.find((call) => this.#ranks.has(call)) ?? before.findLast(isMessage) ?? before.at(-1);
+    if (first === undefined) return;
+    this.#add(first, RANK.related);
+    if (!isUnanswered(first) && isMessage(first)) return;
+    const connects = own.filter(
+      ({ kind, to, sent }) => kind === 'connect' && to === first.to && sent.event >= getEndEvent(first),
+    );
+    for (const call of connects.slice(0, MAX_RECONNECTIONS)) {
+      this.#add(call, RANK.context);
       if (!hasFailed(call)) break;
     }
-    return true;
-  }
-
-  /** Shows how a worker came to a stop. A worker that is still at work adds nothing. */
-  #addLastCalls(node: NodeId): void {
-    const own = this.#earlier.filter(({ from }) => from === node);
-    const tail = own.slice(-MAX_AFTERMATH_CALLS);
-    const isLost = (call: Call): boolean => hasFailed(call) && getEndEvent(call) < Infinity;
-    const start = tail.findIndex(isLost);
-    const isDown = this.#run.simulation.hosts[node]!.isDown;
-    if (start < 0 && !isDown) return;
-    const lastRequest = own.findLast((call) => isMessage(call) && isLost(call));
-    if (lastRequest !== undefined) this.#add(lastRequest, RANK.cause);
-    for (const call of start < 0 ? tail.slice(-1) : tail.slice(start))
-      this.#add(call, isLost(call) || call === own.at(-1) ? RANK.cause : RANK.context);
   }
 
   /** Keeps the first of several equal calls. Two are both shown, unless they are connection attempts. */

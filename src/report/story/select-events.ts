@@ -33,19 +33,23 @@ const ECHO_US = 5_000;
 
 export function selectEvents(run: RunRecord, lead: Lead, selection: Selection): Surroundings {
   const { calls, workers } = selection;
-  const suspects = [...lead.nodes, ...workers];
+  const suspects = [...lead.nodes, ...workers.filter(({ hasStopped }) => hasStopped).map(({ node }) => node)];
   const earlier = listEffectiveFaults(run).filter(({ startEvent }) => startEvent <= lead.endEvent);
   const hitting = calls.flatMap((call) => listFaultsOfCall(run, call));
   const exits = selectExits(run, lead, selection, suspects);
+  const names = calls.flatMap(({ from, to }) => [run.nameOf(from), run.nameOf(to)]);
+  const few = earlier.length <= FEW_FAULTS ? earlier : [];
+  const near = few.filter(({ targets }) => targets.some((name) => names.includes(name)));
   const faults = new Set([
-    ...(earlier.length <= FEW_FAULTS ? earlier : []),
+    ...(near.length > 0 || hitting.length > 0 ? near : few),
     ...hitting,
     ...exits.flatMap((exit) => findFaultOfExit(run, exit) ?? []),
     ...calls.flatMap((call) => listSlowingFaults(run, call)),
   ]);
   const shownFaults = [...faults].slice(0, MAX_FAULTS);
   const exitsOfFaults = run.processRows.filter(
-    (row) => row.kind === CRASH && shownFaults.includes(findFaultOfExit(run, row)!),
+    (row) => row.kind === CRASH && shownFaults.includes(findFaultOfExit(run, row)!) &&
+      (names.includes(run.nameOf(row.node)) || few.length === 1),
   );
   const allExits = [...new Set([...exits, ...exitsOfFaults])];
   const restarts = allExits.flatMap(
@@ -101,8 +105,8 @@ function selectLogs(
   exits: readonly IndexedRow[],
 ): LogEntry[][] {
   const entries = listLogEntries(run.logs.filter(({ event }) => event <= endEvent));
-  const findLast = (node: NodeId, until: number): LogEntry[] =>
-    entries.filter(({ row }) => row.node === node && row.event <= until).slice(-1);
+  const findLast = (node: NodeId, until: number, count = 1): LogEntry[] =>
+    entries.filter(({ row }) => row.node === node && row.event <= until).slice(-count);
   const values = clues.filter(({ label }) => label === undefined);
   const mentioning = entries.filter(({ text }) =>
     values.some(({ value }) => containsValue(text, value)),
@@ -129,7 +133,7 @@ function selectLogs(
   // A service that responds without any call of its own responds from its memory.
   const fromMemory = leadCalls
     .filter((call) => run.isService(call.to) && run.getChildren(call).length === 0)
-    .flatMap((call) => findLast(call.to, call.answered?.event ?? endEvent));
+    .flatMap((call) => findLast(call.to, call.answered?.event ?? call.sent.event, 2));
   const chosen = [...new Set([...lastWords, ...mentioning, ...echoes, ...fromMemory])];
   return groupBy(chosen, ({ row, text }) => `${row.node} ${text}`)
     .slice(0, MAX_LOG_LINES)

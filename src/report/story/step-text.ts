@@ -1,8 +1,10 @@
 import type { Call } from '../../sim/calls/call.ts';
+import { excerpt } from '../text/excerpt.ts';
 import { getRequestText } from './clues.ts';
 import { simplifySql } from './data-access.ts';
 import type { IndexedRow, RunRecord } from './run-record.ts';
 
+const MAX_LOST_RESPONSE_LENGTH = 20;
 const ENDINGS = { reset: 'was reset', closed: 'was closed', timeout: 'timed out' } as const;
 
 export function formatSeconds(us: number): string {
@@ -29,7 +31,7 @@ export function describeResult(run: RunRecord, call: Call): string {
   if (received !== null) return response?.text ?? '';
   const what =
     response !== null
-      ? `response lost (${response.text})`
+      ? `response lost (${excerpt(response.text, MAX_LOST_RESPONSE_LENGTH, [])})`
       : delivered === null
         ? 'never arrived'
         : 'no response';

@@ -25,6 +25,9 @@ const LONG_CALL_US = 50_000;
 /** A fault on more nodes than this does not add them to the diagram. */
 const MAX_NEW_TARGETS = 2;
 const MAX_VALUE_LENGTH = 120;
+const ERROR = { problem: 'error' } as const;
+const LOST = { problem: 'lost' } as const;
+const UNANSWERED = { problem: 'unanswered' } as const;
 
 /** Orders the selected calls and events, and returns them with the nodes that take part. */
 export function createSteps(
@@ -98,7 +101,7 @@ function draftCall(
   };
   const result = describeResult(run, call);
   const isError = call.response?.isError === true;
-  const problem = isUnanswered(call) ? ({ problem: 'lost' } as const) : isError && ERROR;
+  const problem = isUnanswered(call) ? LOST : isError && ERROR;
   const sentRow = run.findRow(sent, call.connection);
   const end: Point | null = received ?? endedAt;
   const endRow = end === null ? Infinity : run.findRow(end);
@@ -109,26 +112,25 @@ function draftCall(
     group === undefined &&
     (calls.some(({ parent }) => parent === call) ||
       (received !== null && events.some(({ kind, row }) => kind === 'fault' && isInside(row))) ||
-      (isLong && end !== null && calls.some((other) => isInside(run.findRow(other.sent)))));
+      (isLong && delivered !== null && [...events.map(({ row }) => row), ...calls.map((other) => run.findRow(other.sent))].some((row) => row > run.findRow(delivered) && isInside(row))));
   if (!isSplit) {
     // Calls that overlap are listed in the order in which the server executed them.
     const executed = received === null || isLong ? null : answered;
     const lostRow = isLong || delivered === null ? sentRow : run.findRow(delivered);
     const row = executed === null ? lostRow : run.findRow(executed, call.connection);
-    return [{ kind: 'call', row, ...request, ...(result !== '' && { result }), ...problem }];
+    const outcome = problem === LOST && delivered !== null ? UNANSWERED : problem;
+    return [{ kind: 'call', row, ...request, ...(result !== '' && { result }), ...outcome }];
   }
   const lastRow = run.result.trace.firstRowOf(endEvent + 1) - 1;
   // An exit that ends the connection comes later in the same event.
   const closedRow = endedAt === null ? lastRow : run.result.trace.firstRowOf(endedAt.event + 1) - 1;
-  const row = received === null ? closedRow : endRow;
+  const row = received === null ? Math.max(sentRow, Math.min(closedRow, lastRow)) : endRow;
   const tag = operation !== undefined && { operation };
   return [
     { kind: 'request', row: sentRow, ...request },
     { kind: 'response', row, nodes: [to, from], text: result, ...problem, ...tag },
   ];
 }
-
-const ERROR = { problem: 'error' } as const;
 
 function draftFault(run: RunRecord, span: FaultSpan): Draft {
   const { fault, startRow, startUs, endUs } = span;
@@ -142,7 +144,7 @@ function draftFault(run: RunRecord, span: FaultSpan): Draft {
   // Some faults wait for a write or a busy connection before they strike.
   const struckUs = report.connections?.[0]?.atUs;
   const row =
-    exit !== undefined && !isRequestedExit(exit)
+    exit !== undefined && !isShutdown(span)
       ? exit.index
       : struckUs === undefined
         ? startRow
@@ -161,8 +163,9 @@ function findRowAtTime({ result: { trace } }: RunRecord, firstRow: number, timeU
   return row;
 }
 
-function isRequestedExit({ payload }: IndexedRow): boolean {
-  return !/^(?:process-kill|power|killed (?!after))/.test(String(payload)) && /exit|grace|SIG/.test(String(payload));
+/** Whether the fault sends SIGTERM, so that the process ends later and on its own terms. */
+function isShutdown(span: FaultSpan): boolean {
+  return ['stop', 'rolling-deploy'].includes(span.fault.action.kind);
 }
 
 function draftProcess(run: RunRecord, row: IndexedRow, faults: readonly FaultSpan[]): Draft[] {
@@ -170,7 +173,8 @@ function draftProcess(run: RunRecord, row: IndexedRow, faults: readonly FaultSpa
   const step = { kind: 'process', row: row.index, nodes: [row.node] } as const;
   if (row.kind !== CRASH) return [{ ...step, text: `${name} restarted` }];
   // The row of a kill already says that the process is gone.
-  if (!isRequestedExit(row) && faults.includes(findFaultOfExit(run, row)!)) return [];
+  const fault = findFaultOfExit(run, row);
+  if (fault !== undefined && !isShutdown(fault) && faults.includes(fault)) return [];
   return [{ ...step, text: `${name} ${describeExit(run, row)}`, problem: 'error' }];
 }
 

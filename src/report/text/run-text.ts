@@ -145,7 +145,7 @@ export function formatRunParts(
   const violation =
     story === null
       ? formatProperty(result, main, style, room)
-      : formatStory(story, style, verbose, formatWitness(result, main, verbose));
+      : formatStory(story, style, verbose, verbose || main.operations.length > 2 ? formatWitness(result, main, verbose) : []);
   return {
     body: [...lines, ...violation, ...tail],
     reproduceLines: reproduceLines,

@@ -9,7 +9,7 @@ const MAX_DIAGRAM_WIDTH = 22;
 const MIN_LANE_WIDTH = 3;
 const MAX_LANE_WIDTH = 9;
 const MIN_TEXT_WIDTH = 20;
-const MAX_STEP_LINES = 2;
+const MIN_RESULT_WIDTH = 18;
 const MAX_EVIDENCE_LINES = 6;
 
 const UNICODE = {
@@ -181,12 +181,17 @@ function formatStepText(
     const isProse = kind === 'fault' || kind === 'process' || kind === 'log';
     const [first = '', ...rest] = isProse ? wrap(request, room, '') : [request];
     if (rest.length === 0) return [fit(first, left) + suffix];
-    return [fit(first, room), `  ${fit(rest.join(' '), left - 2)}${suffix}`].slice(0, MAX_STEP_LINES);
+    return [fit(first, room), `  ${fit(rest.join(' '), left - 2)}${suffix}`];
   }
   const response = ` ${symbols.result} ${shortenIds(visible(result))}`;
   const rest = left - measureWidth(response);
   if (measureWidth(request) <= rest || rest >= left * 0.7) return [fit(request, rest) + response + suffix];
-  const unused = left - measureWidth(request);
-  if (problem === undefined && unused >= left * 0.6) return [request + fit(response, unused) + suffix];
+  // Only an error or a value that the story follows is worth a second line.
+  const isKey = problem !== undefined || values.some((value) => result.includes(value) && !text.includes(value));
+  const unused = Math.max(left - measureWidth(request), MIN_RESULT_WIDTH);
+  if (!isKey || (problem === undefined && unused >= left / 2)) {
+    const shown = fit(response, unused);
+    return [fit(request, left - measureWidth(shown)) + shown + suffix];
+  }
   return [fit(request, left) + suffix, ` ${fit(response, room - 1)}`];
 }

@@ -9,6 +9,7 @@ import type { Declared } from '../scenario.ts';
 import { formatDuration } from '../spec/units.ts';
 import type { World } from '../run/world.ts';
 import { isFailedAssertion } from './failed-assertion.ts';
+import { findUnhandledEmitter } from './unhandled-event.ts';
 
 // Check results that scenario runs, recorded histories and user-defined simulations share.
 
@@ -178,9 +179,19 @@ export function listCauses(error: Error): string[] {
   return causes;
 }
 
-function adviseOnConnection({ code, message }: NodeJS.ErrnoException): Fact[] {
+function adviseOnConnection(error: NodeJS.ErrnoException): Fact[] {
+  const { code, message } = error;
+  const isPeerGone = message.includes(' and was not restarted.');
+  const emitter = isPeerGone ? null : findUnhandledEmitter(error);
+  if (emitter !== null)
+    return [
+      because(
+        'unhandled event',
+        fact`${emitter} emitted it as an 'error' event that had no listener. \`catch\` cannot handle that: add \`.on('error', ...)\`.`,
+      ),
+    ];
   if (!CONNECTION_ERROR.test(String(code))) return [];
-  const advice = message.includes(' and was not restarted.')
+  const advice = isPeerGone
     ? fact`If the service relies on a start order or a supervisor, set its \`dependsOn\` or \`restart\`.`
     : fact`Any fault can make a request fail or time out. Handle this error.`;
   return [because('unanswered', advice)];

@@ -1,0 +1,81 @@
+import { listWorkSources } from '../../scenario/checks/resilience/work-sources.ts';
+import { CallLog } from '../../sim/calls/call-log.ts';
+import type { Call } from '../../sim/calls/call.ts';
+import type { NodeId } from '../../sim/engine/env.ts';
+import { getEndEvent, hasFailed, isMessage, isUnanswered, type RunRecord } from './run-record.ts';
+
+/** A service that takes jobs or messages from a server. */
+export interface Worker {
+  readonly node: NodeId;
+  /** It is down, or has not asked for work since the value was last mentioned. */
+  readonly hasStopped: boolean;
+  readonly hasSeenValue: boolean;
+}
+
+const MAX_WORKERS = 2;
+/** A worker that takes work this long after a value has moved on from it. */
+const MOVED_ON_US = 1_000_000;
+const MAX_CALLS_AFTER_LOSS = 12;
+
+/** Returns the workers that never saw the value of `trail`, or stopped before they finished it. */
+export function findWorkers(run: RunRecord, trail: readonly Call[]): Worker[] {
+  const last = trail.findLast((call) => !run.isClient(call.from));
+  if (last === undefined) return [];
+  const workers = listConsumers(run).map((node) => ({
+    node,
+    hasStopped: !worksAfter(run, node, last.sent.atUs + MOVED_ON_US),
+    hasSeenValue: trail.some(
+      (call) =>
+        (call.from === node && call.parent === null) || (call.kind === 'push' && call.to === node),
+    ),
+  }));
+  const handlers = workers.filter(({ hasSeenValue }) => hasSeenValue);
+  if (handlers.length === 0) return workers.slice(0, MAX_WORKERS);
+  const isFinished = last.kind === 'request' && last.received !== null && !hasFailed(last);
+  return handlers
+    .filter(({ node, hasStopped }) => hasStopped && (!isFinished || run.isDown(node)))
+    .slice(0, MAX_WORKERS);
+}
+
+function listConsumers(run: RunRecord): NodeId[] {
+  const getService = (node: NodeId): string => run.nameOf(node).replace(/\d+$/, '');
+  const requests = run.calls.filter(({ kind }) => kind === 'request');
+  const called = new Set([...new Set(requests.map(({ to }) => to))].map(getService));
+  const services = [...run.activity.services.keys()];
+  const uncalled = services.filter((node) => !called.has(getService(node)));
+  return uncalled.length > 0 ? uncalled : services.filter((node) => listPolls(run, node).length > 0);
+}
+
+/** Returns the calls with which a node asks for work. */
+function listPolls({ simulation }: RunRecord, node: NodeId): Call[] {
+  return listWorkSources(CallLog.of(simulation).calls, node).flatMap(({ calls }) => calls);
+}
+
+function worksAfter(run: RunRecord, node: NodeId, atUs: number): boolean {
+  if (run.isDown(node)) return false;
+  const polls = listPolls(run, node);
+  const own = run.calls.filter((call) => call.from === node && call.kind === 'request');
+  const pushes = run.calls.filter((call) => call.to === node && call.kind === 'push');
+  return [...(polls.length > 0 ? polls : own), ...pushes].some(
+    (call) => call.sent.atUs > atUs && !hasFailed(call),
+  );
+}
+
+/** Returns how a worker came to a stop: its last request for work, and what failed from there on. */
+export function listLastCalls(run: RunRecord, node: NodeId, endEvent: number): Call[] {
+  const own = run.calls.filter(({ from, sent }) => from === node && sent.event <= endEvent);
+  const isLost = (call: Call): boolean => isUnanswered(call) && getEndEvent(call) < Infinity;
+  const poll = listPolls(run, node)
+    .filter(({ sent }) => sent.event <= endEvent)
+    .sort((a, b) => a.sent.event - b.sent.event)
+    .at(-1);
+  const first = poll ?? own.findLast((call) => isMessage(call) && isLost(call)) ?? own.at(-1);
+  if (first === undefined) return [];
+  const later = own.filter(
+    (call) =>
+      call !== first &&
+      getEndEvent(call) >= first.sent.event &&
+      (call.kind === 'connect' ? call.to === first.to : isLost(call)),
+  );
+  return [first, ...later.slice(0, MAX_CALLS_AFTER_LOSS)];
+}
