@@ -14,6 +14,7 @@ import {
   isStore,
   createStoreRun,
 } from '../../scenario/metrics/run-metrics.ts';
+import { isUserInvariant } from '../../scenario/invariants/verdicts.ts';
 import { LINEARIZABLE } from '../../scenario/checks/property-names.ts';
 import { getOutcome, type PropertyResult, type RunResult } from '../../scenario/run/run-result.ts';
 import type { FailureStory } from '../story/story.ts';
@@ -99,7 +100,11 @@ export function collectRun(result: RunResult, probe: RunProbe, options: CollectO
     properties: properties.map((property) => withOpenOperations(property, result, operations)),
     told: primary === undefined ? -1 : properties.indexOf(primary),
     culprit: primary !== undefined && primary !== consistencyResult ? null : culprit,
-    violationRow: findViolationRow(result, primary, operations[culprit ?? -1]?.completeRow ?? -1),
+    // The event of an invariant is its own last query, long after the requests that broke it.
+    violationRow:
+      story !== null && isUserInvariant(primary!)
+        ? story.steps.at(-1)!.row
+        : findViolationRow(result, primary, operations[culprit ?? -1]?.completeRow ?? -1),
     ...(story === null ? {} : { story }),
     faults: collectFaults(result),
     operations,

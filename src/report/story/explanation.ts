@@ -110,7 +110,8 @@ class Explainer {
     const connect = connection === undefined ? undefined : this.#run.getConnect(connection);
     if (connect === undefined) return null;
     const { from, to, site } = connect;
-    if (from !== nodes[0]) return `The error came from a connection that ${this.#name(from)} opened.`;
+    if (from !== nodes[0])
+      return `The error came from a connection that ${this.#name(from)} opened.`;
     const peer = `${this.#name(to)}:${this.#run.getServerPort(connect.connection)!}`;
     const opened = site === null ? '' : `, which ${this.#name(from)} opened at ${site}`;
     const exit = this.#run.processRows.findLast(
@@ -157,8 +158,11 @@ class Explainer {
     const between = ({ event }: { readonly event: number }): boolean =>
       event >= first.sent.event && event <= second.sent.event;
     const exit = this.#run.processRows.find((row) => row.node === first.from && between(row));
-    const failed = calls.find((one) => one.from === first.from && hasFailed(one) && between(one.sent));
-    if (exit !== undefined) return `${fact} After the first time, ${this.#exitText(exit)}, and ${again}.`;
+    const failed = calls.find(
+      (one) => one.from === first.from && hasFailed(one) && between(one.sent),
+    );
+    if (exit !== undefined)
+      return `${fact} After the first time, ${this.#exitText(exit)}, and ${again}.`;
     if (failed === undefined) return `${fact} The first one succeeded, and ${again}.`;
     return `${fact} After the first time, ${this.#quote(failed)} failed${this.#blame(failed)}, and ${again}.`;
   }
@@ -176,7 +180,9 @@ class Explainer {
       );
       const isTheFailure = this.#run.result.failures.some(({ event }) => event === exit?.event);
       if (exit === undefined || !this.#run.isService(call.to) || isTheFailure) continue;
-      const write = this.#run.getChildren(call).findLast((one) => isWrite(one) && one.answered !== null);
+      const write = this.#run
+        .getChildren(call)
+        .findLast((one) => isWrite(one) && one.answered !== null);
       const progress =
         write === undefined || write.response?.isError === true
           ? 'before it had responded'
@@ -191,7 +197,10 @@ class Explainer {
     const run = this.#run;
     const { calls, workers } = this.#selection;
     const failed = calls.filter(
-      (call) => run.isService(call.from) && hasFailed(call) && workers.every(({ node, hasStopped }) => node !== call.from || !hasStopped),
+      (call) =>
+        run.isService(call.from) &&
+        hasFailed(call) &&
+        workers.every(({ node, hasStopped }) => node !== call.from || !hasStopped),
     );
     const roots = [...this.#lead.calls, ...this.#selection.trail].map(getRoot);
     const isOwn = (call: Call): boolean => roots.includes(getRoot(call));
@@ -208,22 +217,31 @@ class Explainer {
         : `${lead}${from} sent ${this.#quote(call)} to ${to} at ${this.#time(call.sent)}`;
     if (call.received !== null)
       return `${sent} and got ${this.#quoteText(call.response!.text)}${this.#blame(call)}.`;
-    if (call.ended === null) return `${sent} and is still waiting for the response${this.#blame(call)}.`;
+    if (call.ended === null)
+      return `${sent} and is still waiting for the response${this.#blame(call)}.`;
     const lost = `${sent}, but ${describeEnding(run, call)}${this.#blame(call)} before a response arrived.`;
     return isOwn(call) && !run.isDown(call.from) && isUnanswered(getRoot(call))
       ? `${lost} ${this.#describeReconnection(call)}`
       : lost;
   }
 
-  #describeReconnection(lost: Call): string {
+  #describeReconnection(lost: Call, lastLost = lost): string {
     const later = this.#run.calls.filter(
-      ({ from, to, sent }) => from === lost.from && to === lost.to && sent.event >= getEndEvent(lost),
+      ({ from, to, sent }) =>
+        from === lost.from && to === lost.to && sent.event >= getEndEvent(lost),
     );
-    const first = later.find((call) => call.kind === 'connect' && !hasFailed(call));
-    if (first === undefined) return later.some(isMessage) ? '' : 'It never reconnected.';
+    const first = later.find(
+      (call) =>
+        call.kind === 'connect' && !hasFailed(call) && call.connection > lastLost.connection,
+    );
+    if (first === undefined)
+      return later.some((call) => isMessage(call) && !hasFailed(call))
+        ? ''
+        : 'It never reconnected.';
     const isResent = later.some((call) => getRequestText(call) === getRequestText(lost));
     const reconnected = `It reconnected at ${this.#time(first.received!)}`;
-    return `${reconnected}${isResent || !isMessage(lost) ? '' : ', but never sent that call again'}.`;
+    const name = this.#quoteText(describeRequest(lost).split(' ')[0]!);
+    return `${reconnected}${isResent || !isMessage(lost) ? '' : `, but never sent that ${name} again`}.`;
   }
 
   #describeExitAfterWrite(): string | null {
@@ -231,7 +249,10 @@ class Explainer {
     if (workers.length > 0) return null;
     for (const exit of this.#surroundings.processRows.filter(({ kind }) => kind === CRASH)) {
       const write = calls.findLast(
-        (call) => call.to === exit.node && isWrite(call) && (call.answered?.event ?? Infinity) <= exit.event,
+        (call) =>
+          call.to === exit.node &&
+          isWrite(call) &&
+          (call.answered?.event ?? Infinity) <= exit.event,
       );
       if (write !== undefined && !hasFailed(write) && this.#lead.nodes.length === 0)
         return `${this.#exitText(exit)}, after it had acknowledged ${this.#quote(write)} at ${this.#time(write.answered!)}.`;
@@ -256,7 +277,8 @@ class Explainer {
     const { trail, clues } = this.#selection;
     const last = trail.findLast((call) => !this.#run.isClient(call.from)) ?? trail.at(-1);
     const [clue] = clues;
-    if (last === undefined || clue === undefined || clues.length > 1 || !isIdentifier(clue)) return null;
+    if (last === undefined || clue === undefined || clues.length > 1 || !isIdentifier(clue))
+      return null;
     const route = `from ${this.#name(last.from)} to ${this.#name(last.to)}`;
     return `The last call that mentions ${this.#quoteText(clue.value)} is ${this.#quote(last)}, ${route} at ${this.#time(last.sent)}.`;
   }
@@ -275,11 +297,18 @@ class Explainer {
     const name = this.#name(node);
     if (!hasStopped) return `${name} kept taking work, but never received it.`;
     const fate = excerpt(describeWorker(run.simulation, node), MAX_FATE_LENGTH, []);
-    const [lost] = this.#selection.calls
+    const [lost, ...others] = this.#selection.calls
       .filter((call) => call.from === node && isMessage(call) && call.ended !== null)
       .sort((a, b) => a.sent.event - b.sent.event);
     if (lost === undefined || run.isDown(node)) return fate;
     const loss = `${name} sent ${this.#quote(lost)} at ${this.#time(lost.sent)}, but ${describeEnding(run, lost)}${this.#blame(lost)}.`;
-    return `${loss} ${this.#describeReconnection(lost)}`;
+    const next = others.findLast(
+      (call) => call.connection > lost.connection && call.to === lost.to,
+    );
+    const again =
+      next === undefined
+        ? ''
+        : ` It lost a new connection too, during ${this.#quote(next)}${this.#blame(next)}.`;
+    return `${loss}${again} ${this.#describeReconnection(lost, next)}`;
   }
 }

@@ -80,7 +80,9 @@ function leadFromOperations(run: RunRecord, { operations, sentence }: PropertyRe
         // The client's next request may leave in the event that completes the operation.
         (call.sent.event < last || call.received?.event === last),
     );
-    const own = during.filter((call) => isScalar(input) && mentions(call, { value: String(input) }));
+    const own = during.filter(
+      (call) => isScalar(input) && mentions(call, { value: String(input) }),
+    );
     const calls = (own.length > 0 ? own : during).slice(0, MAX_LEAD_CALLS);
     callsByOperation.set(index, calls);
     if (input == null && typeof output !== 'object') wrongReads.push(...calls);
@@ -116,7 +118,8 @@ function leadFromException(run: RunRecord): Lead {
   }
   const connection = findFailedConnection(run, node, event, error);
   const own = before.filter(({ from }) => from === node);
-  const onConnection = before.findLast((call) => call.connection === connection);
+  const used = before.filter((call) => call.connection === connection);
+  const onConnection = [...new Set([...used.slice(0, 1), ...used.slice(-1)])];
   const justEnded = own.filter((call) => getEndEvent(call) === event && call.isAbandoned === false);
   const justRead = before.filter(({ to, read }) => to === node && read?.event === event);
   const inProgress = before.filter(
@@ -125,7 +128,7 @@ function leadFromException(run: RunRecord): Lead {
   const suspects = inProgress.filter((call) =>
     run.getChildren(call).some((child) => hasFailed(child) && !child.isAbandoned),
   );
-  const direct = [...(onConnection === undefined ? [] : [onConnection]), ...justEnded, ...justRead];
+  const direct = [...onConnection, ...justEnded, ...justRead];
   const others = suspects.length > 0 ? suspects : direct.length > 0 ? [] : inProgress;
   return {
     calls: [...direct.slice(0, MAX_LEAD_CALLS), ...others.slice(-MAX_LEAD_CALLS)],
@@ -214,7 +217,10 @@ function leadFromServices(
   const isNamed = (call: Call): boolean =>
     message.includes(` ${formatDuration(run.toElapsedUs(call.sent))}`) &&
     message.includes(call.text.slice(0, QUOTED_LENGTH));
-  const named = [...failed.filter((call) => getEndEvent(call) === endEvent), ...requests.filter(isNamed)];
+  const named = [
+    ...failed.filter((call) => getEndEvent(call) === endEvent),
+    ...requests.filter(isNamed),
+  ];
   const isAboutWorkers = name === WORKERS_RECOVER;
   const calls = named.length > 0 || isAboutWorkers ? named : failed.slice(-1);
   return { calls: calls.slice(0, MAX_LEAD_CALLS), clues: [], nodes, endEvent, isAboutWorkers };
@@ -256,9 +262,13 @@ function leadFromMessage(run: RunRecord, property: PropertyResult, endEvent: num
 function findDifference(message: string): string {
   const lines = message.split('\n').map((line) => line.trim().replace(/,$/, ''));
   if (lines.length === 1) return message;
-  const marked = lines.filter((line) => /^[+-] /.test(line) && !/^\+ actual|^[+-] [A-Z]/.test(line));
+  const marked = lines.filter(
+    (line) => /^[+-] /.test(line) && !/^\+ actual|^[+-] [A-Z]/.test(line),
+  );
   const unique = lines.filter((line) => lines.indexOf(line) === lines.lastIndexOf(line));
-  return (marked.length > 0 ? [lines[0], ...marked.map((line) => line.slice(1))] : unique).join('\n');
+  return (marked.length > 0 ? [lines[0], ...marked.map((line) => line.slice(1))] : unique).join(
+    '\n',
+  );
 }
 
 /** Drops the clues that no call mentions. An id is followed alone, and other values together. */

@@ -1,5 +1,4 @@
 import type { Call } from '../../sim/calls/call.ts';
-import { excerpt } from '../text/excerpt.ts';
 import { getRequestText } from './clues.ts';
 import { simplifySql } from './data-access.ts';
 import type { IndexedRow, RunRecord } from './run-record.ts';
@@ -17,9 +16,14 @@ export function describeRequest(call: Call): string {
 }
 
 /** Says how a call's connection ended: `the connection was reset`. */
-export function describeEnding(run: RunRecord, { ended, isAbandoned, from, endedAt }: Call): string {
+export function describeEnding(
+  run: RunRecord,
+  { ended, isAbandoned, from, endedAt }: Call,
+): string {
   if (!isAbandoned) return `the connection ${ENDINGS[ended!]}`;
-  const isGone = run.processRows.some(({ node, event }) => node === from && event === endedAt!.event);
+  const isGone = run.processRows.some(
+    ({ node, event }) => node === from && event === endedAt!.event,
+  );
   if (isGone) return `${run.nameOf(from)} went down`;
   return ended === 'closed' ? `${run.nameOf(from)} gave up` : `the connection ${ENDINGS[ended!]}`;
 }
@@ -31,7 +35,7 @@ export function describeResult(run: RunRecord, call: Call): string {
   if (received !== null) return response?.text ?? '';
   const what =
     response !== null
-      ? `response lost (${excerpt(response.text, MAX_LOST_RESPONSE_LENGTH, [])})`
+      ? `response${response.text.length > MAX_LOST_RESPONSE_LENGTH ? '' : ` "${response.text}"`} lost`
       : delivered === null
         ? 'never arrived'
         : 'no response';
@@ -43,7 +47,8 @@ export function describeResult(run: RunRecord, call: Call): string {
 /** Says how a process ended, in the past tense and without its name: `exited with code 1`. */
 export function describeExit(run: RunRecord, { node, event, payload }: IndexedRow): string {
   const error =
-    run.result.failures.find((failure) => failure.node === node && failure.event === event)?.error ??
+    run.result.failures.find((failure) => failure.node === node && failure.event === event)
+      ?.error ??
     run.activity.services.get(node)?.exits.find((exit) => exit.event === event)?.toleratedError;
   if (error !== undefined) return `crashed (${error.name}: ${error.message.split('\n')[0]!})`;
   const reason = String(payload);

@@ -40,17 +40,15 @@ export function createSteps(
   const events: Draft[] = [
     ...faults.map((span) => draftFault(run, span)),
     ...processRows.flatMap((row) => draftProcess(run, row, faults)),
-    ...logs.map(
-      ([first, ...rest]): Draft => ({
-        kind: 'log',
-        row: first!.row.index,
-        nodes: [first!.row.node],
-        text: first!.text,
-        ...(rest.length > 0 && {
-          repeats: { count: rest.length + 1, untilUs: rest.at(-1)!.row.timeUs },
-        }),
+    ...logs.map(([first, ...rest]): Draft => ({
+      kind: 'log',
+      row: first!.row.index,
+      nodes: [first!.row.node],
+      text: first!.text,
+      ...(rest.length > 0 && {
+        repeats: { count: rest.length + 1, untilUs: rest.at(-1)!.row.timeUs },
       }),
-    ),
+    })),
     ...draftOperations(run, lead),
   ];
   const inOrder = selection.calls.toSorted(
@@ -61,7 +59,15 @@ export function createSteps(
   const appearing = [...calls.toSorted((a, b) => a.row - b.row), ...events].flatMap(
     ({ kind, nodes }) => (kind === 'fault' && nodes.length > MAX_NEW_TARGETS ? [] : nodes),
   );
-  const getRole = (node: NodeId): number => (run.isClient(node) ? 0 : run.isService(node) ? 1 : 2);
+  // Data flows from left to right: from clients through services and servers to workers.
+  const getRole = (node: NodeId): number =>
+    run.isClient(node)
+      ? 0
+      : !run.isService(node)
+        ? 2
+        : selection.calls.some(({ to, kind }) => to === node && kind === 'request')
+          ? 1
+          : 3;
   const nodes = [...new Set(appearing)].sort((a, b) => getRole(a) - getRole(b));
   const toNames = (ids: readonly NodeId[]): string[] =>
     ids.filter((id) => nodes.includes(id)).map((id) => run.nameOf(id));
@@ -112,7 +118,11 @@ function draftCall(
     group === undefined &&
     (calls.some(({ parent }) => parent === call) ||
       (received !== null && events.some(({ kind, row }) => kind === 'fault' && isInside(row))) ||
-      (isLong && delivered !== null && [...events.map(({ row }) => row), ...calls.map((other) => run.findRow(other.sent))].some((row) => row > run.findRow(delivered) && isInside(row))));
+      (isLong &&
+        delivered !== null &&
+        [...events.map(({ row }) => row), ...calls.map((other) => run.findRow(other.sent))].some(
+          (row) => row > run.findRow(delivered) && isInside(row),
+        )));
   if (!isSplit) {
     // Calls that overlap are listed in the order in which the server executed them.
     const executed = received === null || isLong ? null : answered;
@@ -152,7 +162,9 @@ function draftFault(run: RunRecord, span: FaultSpan): Draft {
   return {
     kind: 'fault',
     row,
-    nodes: run.simulation.hosts.filter(({ name }) => report.targets.includes(name)).map(({ id }) => id),
+    nodes: run.simulation.hosts
+      .filter(({ name }) => report.targets.includes(name))
+      .map(({ id }) => id),
     text: `${fault.id}: ${describeOutcome(fault.action, report)}${until}`,
   };
 }

@@ -50,7 +50,12 @@ const ASCII: Symbols = {
  * Formats the headline of a story, its explanation, its sequence diagram and its source lines.
  * `operations` is the table of the history's operations, which the evidence refers to.
  */
-export function formatStory(story: FailureStory, style: Style, verbose = false, operations: readonly string[] = []): string[] {
+export function formatStory(
+  story: FailureStory,
+  style: Style,
+  verbose = false,
+  operations: readonly string[] = [],
+): string[] {
   const width = getTextWidth(style, WIDTH);
   const indent = (text: string, margin: string): string[] =>
     wrapText(text, width - margin.length).map((line) => `${margin}${line}`.trimEnd());
@@ -64,12 +69,15 @@ export function formatStory(story: FailureStory, style: Style, verbose = false, 
       ...indent(story.headline, '  ').map((line) => paint(style, 'bold', line)),
       ...story.error.flatMap((text) => indent(text, '    ')),
     ],
-    indent(story.why.join(' '), '  ').filter((line) => line !== ''),
+    story.why.flatMap((text) => indent(text, '  ')),
     formatDiagram(story, style, width),
     formatSources(story, style, width),
-    [...operations, ...(isCut
-      ? [...evidence.slice(0, -hidden), `    (and ${hidden} more lines: -v shows them)`]
-      : evidence)],
+    [
+      ...operations,
+      ...(isCut
+        ? [...evidence.slice(0, -hidden), `    (and ${hidden} more lines: -v shows them)`]
+        : evidence),
+    ],
   ];
   return sections.filter((lines) => lines.length > 0).flatMap((lines) => ['', ...lines]);
 }
@@ -115,7 +123,11 @@ function formatDiagram(story: FailureStory, style: Style, width: number): string
 }
 
 /** Writes each name above its lifeline, on as many lines as the names need to stay apart. */
-function formatNames(participants: readonly string[], laneWidth: number, { up }: Symbols): string[] {
+function formatNames(
+  participants: readonly string[],
+  laneWidth: number,
+  { up }: Symbols,
+): string[] {
   const lineCount = Math.ceil((measureWidest(participants.slice(0, -1)) + 1) / laneWidth);
   return Array.from({ length: Math.min(lineCount, participants.length) }, (_, line) => {
     let text = '';
@@ -157,7 +169,8 @@ function drawStep(
   const direction = Math.sign(to - from);
   for (let column = from + direction; column !== to; column += direction)
     cells[column] = kind === 'response' ? symbols.reply : symbols.line;
-  if (cells[from] === symbols.up) cells[from] = direction > 0 ? symbols.leaveRight : symbols.leaveLeft;
+  if (cells[from] === symbols.up)
+    cells[from] = direction > 0 ? symbols.leaveRight : symbols.leaveLeft;
   const head = direction > 0 ? symbols.right : symbols.left;
   cells[to - direction] = problem === 'lost' ? symbols.lost : head;
   return cells;
@@ -173,7 +186,8 @@ function formatStepText(
   const source = sources.findIndex((one) => one.site === site) + 1;
   const count = repeats === undefined ? '' : ` (${symbols.times}${repeats.count})`;
   const suffix = count + (source === 0 ? '' : ` [${source}]`);
-  const prefix = kind === 'log' ? `${nodes[0]!} logs: ` : operation === undefined ? '' : `#${operation} `;
+  const prefix =
+    kind === 'log' ? `${nodes[0]!} logs: ` : operation === undefined ? '' : `#${operation} `;
   const request = prefix + shortenIds(visible(text));
   const left = room - suffix.length;
   const fit = (part: string, width: number): string => excerpt(part, width, values);
@@ -185,9 +199,12 @@ function formatStepText(
   }
   const response = ` ${symbols.result} ${shortenIds(visible(result))}`;
   const rest = left - measureWidth(response);
-  if (measureWidth(request) <= rest || rest >= left * 0.7) return [fit(request, rest) + response + suffix];
+  if (measureWidth(request) <= rest || rest >= left * 0.7)
+    return [fit(request, rest) + response + suffix];
   // Only an error or a value that the story follows is worth a second line.
-  const isKey = problem !== undefined || values.some((value) => result.includes(value) && !text.includes(value));
+  const isKey =
+    problem !== undefined ||
+    values.some((value) => result.includes(value) && !text.includes(value));
   const unused = Math.max(left - measureWidth(request), MIN_RESULT_WIDTH);
   if (!isKey || (problem === undefined && unused >= left / 2)) {
     const shown = fit(response, unused);

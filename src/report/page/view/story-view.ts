@@ -50,10 +50,18 @@ function renderStory(store: Store, head: RunHead, story: FailureStory): (HTMLEle
     h('h2', { 'data-testid': 'story-headline' }, escapeControls(title)),
     details.length > 0 && h('pre', { tabindex: 0 }, escapeControls(details.join('\n').trim())),
     ...unused.map(({ site, text }) =>
-      h('p', { class: 'origin' }, h('span', {}, escapeControls(site)), ' ', h('code', {}, escapeControls(text))),
+      h(
+        'p',
+        { class: 'origin' },
+        h('span', {}, escapeControls(site)),
+        ' ',
+        h('code', {}, escapeControls(text)),
+      ),
     ),
-    why.length > 0 && h('p', { class: 'why' }, ...renderSentence(why.join(' '), values)),
-    cause !== null && head.cause !== undefined && h('p', { class: 'proof' }, escapeControls(cause.sentence)),
+    ...why.map((text) => h('p', { class: 'why' }, ...renderSentence(text, values))),
+    cause !== null &&
+      head.cause !== undefined &&
+      h('p', { class: 'proof' }, escapeControls(cause.sentence)),
     diagram,
     evidence.length > 0 &&
       h('ul', { class: 'evidence' }, ...evidence.map((text) => h('li', {}, escapeControls(text)))),
@@ -76,7 +84,9 @@ function highlight(text: string, values: readonly string[]): (Node | string)[] {
   );
   return text
     .split(new RegExp(`(?<![\\w-])(${patterns.join('|')})(?![\\w-])`))
-    .map((part, index) => (index % 2 === 0 ? escapeControls(part) : h('mark', {}, escapeControls(part))));
+    .map((part, index) =>
+      index % 2 === 0 ? escapeControls(part) : h('mark', {}, escapeControls(part)),
+    );
 }
 
 function renderStep(store: Store, story: FailureStory, step: StoryStep): HTMLElement {
@@ -103,10 +113,19 @@ function renderStep(store: Store, story: FailureStory, step: StoryStep): HTMLEle
       isMessage && h('span', { class: 'visually-hidden' }, `${nodes.join(' to ')}: `),
       kind === 'log' && h('span', { class: 'tag' }, `${nodes[0]!} logs`),
       operation !== undefined && h('span', { class: 'tag' }, `#${operation}`),
-      h('bdi', {}, ...shorten(text, result === undefined ? 2 * MAX_REQUEST_LENGTH : MAX_REQUEST_LENGTH)),
-      result !== undefined && h('bdi', { class: 'result' }, '→ ', ...shorten(result, MAX_RESULT_LENGTH)),
+      h(
+        'bdi',
+        {},
+        ...shorten(text, result === undefined ? 2 * MAX_REQUEST_LENGTH : MAX_REQUEST_LENGTH),
+      ),
+      result !== undefined &&
+        h('bdi', { class: 'result' }, '→ ', ...shorten(result, MAX_RESULT_LENGTH)),
       repeats !== undefined &&
-        h('span', { class: 'tag' }, `×${repeats.count} until ${(repeats.untilUs / 1_000_000).toFixed(3)} s`),
+        h(
+          'span',
+          { class: 'tag' },
+          `×${repeats.count} until ${(repeats.untilUs / 1_000_000).toFixed(3)} s`,
+        ),
     ),
     source !== undefined &&
       h(
