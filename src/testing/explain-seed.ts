@@ -24,7 +24,7 @@ export function explainSeed(
   file: string,
   maxMs: number,
 ): ExplainedSeed | string {
-  const { seed, result } = world;
+  const { runName: seed, result } = world;
   if (result === null) return 'the test failed before it called sim.run()';
   try {
     const subject = createTestSubject(test, world, file);

@@ -23,7 +23,7 @@ import { collectIfActive, type DeclaredTest } from './declared-test.ts';
 import { explainSeed, type ExplainedSeed } from './explain-seed.ts';
 import type { SimWorld } from './sim-world.ts';
 import { TestCoverage } from './test-coverage.ts';
-import { runAttempt, type Attempt } from './test-run.ts';
+import { nameTestRun, runAttempt, type Attempt } from './test-run.ts';
 import { checkTest } from './test-scenario.ts';
 import { findUserFile } from './user-frames.ts';
 import {
@@ -181,7 +181,9 @@ export function createSimTest(
       let ran = 0;
       for (; ran < seeds.count; ran += 1) {
         if (ran > 0 && performance.now() > untilMs) break;
-        const problem = await runSeed(declaration, seeds.at(ran), file, format, {
+        const seed =
+          seeds.isNumbered === true ? await nameTestRun(declaration, seeds.at(ran)) : seeds.at(ran);
+        const problem = await runSeed(declaration, seed, file, format, {
           always: isCi(env),
           reached,
           packages,

@@ -202,7 +202,10 @@ interface BodyOptions {
  * simulation once.
  */
 export class SimWorld implements RunningSimulation {
+  /** The seed of the run. It is `1` in a planned run such as `1.p12`. */
   readonly seed: string;
+  /** The seed, or the name of the planned run. @internal */
+  runName: string;
   /** The result of the run, or null before {@link run} has finished. */
   result: SimulatedRun | null = null;
   /** Maps the name of each `sometimes` condition to whether this seed satisfied it. */
@@ -224,6 +227,7 @@ export class SimWorld implements RunningSimulation {
 
   constructor(seed: string, drive: Drive, { duration, always, eventually }: BodyOptions = {}) {
     this.seed = seed;
+    this.runName = seed;
     this.#drive = drive;
     this.#duration = duration;
     for (const [name, rule] of Object.entries(instantiateRules(always))) this.always(name, rule);

@@ -46,7 +46,7 @@ export function formatCampaignFailure(failed: FailedCampaign, rerun: RerunTest):
 /** Formats a failing `simTest` seed in the same layout as {@link formatCampaignFailure}. */
 export function formatSeedFailure(failed: FailedSeed, rerun: RerunTest): string {
   const { name, world, explained } = failed;
-  const reproduce = `SPLITBRAIN_SEED=${quoteShellArgument(world.seed)} ${rerun(name)}`;
+  const reproduce = `SPLITBRAIN_SEED=${quoteShellArgument(world.runName)} ${rerun(name)}`;
   if (typeof explained === 'string') return formatPlainFailure(failed, explained, reproduce);
   return formatFailure({ ...explained, modules: [explained.subject.file] }, [], reproduce);
 }
@@ -129,7 +129,7 @@ function formatPlainFailure(
   reason: string,
   reproduce: string,
 ): string {
-  const { seed, result } = world;
+  const { runName: seed, result } = world;
   const facts =
     result === null
       ? []

@@ -24,6 +24,7 @@ import type { Scenario } from '../scenario/scenario.ts';
 import { matchRunName } from '../scenario/systematic/run-name.ts';
 import { isAutoProfile } from '../sim/faults/nemesis-profile.ts';
 import type { SimulationModule } from '../scenario/spec/define-simulation.ts';
+import { nameRun } from '../search/campaign/planned-runs.ts';
 import type { Subject } from '../search/documents/document.ts';
 import { onNextMacrotask, runPromiseJobs } from '../sim/engine/promise-jobs.ts';
 import { because, fact, renderViolation } from '../checker/verdict/fact.ts';
@@ -46,7 +47,12 @@ export interface Attempt {
 /** Returns the options of the run, once the body has planned it. */
 type ChooseOptions = (scenario: Scenario) => Pick<RunOptions, 'prepare' | 'schedule'>;
 
-const baselines = new WeakMap<DeclaredTest, Map<string, Baseline | null>>();
+interface TestBaseline {
+  readonly scenario: Scenario;
+  readonly baseline: Baseline;
+}
+
+const baselines = new WeakMap<DeclaredTest, Map<string, TestBaseline | null>>();
 
 /** Runs a test body for one seed. The simulation executes when the body calls `sim.run()`. */
 export async function runAttempt(
@@ -55,9 +61,9 @@ export async function runAttempt(
   prepare?: RunOptions['prepare'],
 ): Promise<Attempt> {
   const baselineSeed = findBaselineSeed(test, seed);
-  const baseline = baselineSeed === null ? null : await getTestBaseline(test, baselineSeed);
+  const known = baselineSeed === null ? null : await getTestBaseline(test, baselineSeed);
   const ran = await runBody(test, seed, (scenario) => {
-    if (baseline !== null) setBaseline(scenario, baseline, baselineSeed!);
+    if (known !== null) setBaseline(scenario, known.baseline, baselineSeed!);
     return prepare === undefined ? {} : { prepare };
   });
   const { world, error, result } = ran;
@@ -70,6 +76,13 @@ export async function runAttempt(
   return { ...ran, error: new BrokenRule(late.name, late.sentence, world.result!) };
 }
 
+/** Returns the seed or planned run that a run number stands for, as in a campaign. */
+export async function nameTestRun(test: DeclaredTest, seed: string): Promise<string> {
+  if (findBaselineSeed(test, seed) !== BASELINE_SEED) return seed;
+  const known = await getTestBaseline(test, BASELINE_SEED);
+  return known === null ? seed : nameRun(known.scenario, 'auto', seed)!;
+}
+
 /** Returns the seed of the baseline that the faults of this seed are chosen from, if any. */
 function findBaselineSeed({ options, spec }: DeclaredTest, seed: string): string | null {
   if (options.watched === undefined) return null;
@@ -80,15 +93,21 @@ function findBaselineSeed({ options, spec }: DeclaredTest, seed: string): string
 }
 
 /** The baseline gets its own call of the body, because the body's variables belong to one run. */
-async function getTestBaseline(test: DeclaredTest, seed: string): Promise<Baseline | null> {
+async function getTestBaseline(test: DeclaredTest, seed: string): Promise<TestBaseline | null> {
   if (!baselines.has(test)) baselines.set(test, new Map());
   const known = baselines.get(test)!;
   if (!known.has(seed)) {
-    let read = (): Baseline | null => null;
+    let read = (): TestBaseline | null => null;
     await runBody(test, seed, ({ faults }) => ({
       schedule: faults,
       prepare: (world) => {
-        read = observeBaseline(world);
+        const { scenario } = world;
+        const readBaseline = observeBaseline(world);
+        read = () => {
+          const baseline = readBaseline();
+          setBaseline(scenario, baseline, seed);
+          return { scenario, baseline };
+        };
       },
     }));
     known.set(seed, read());
@@ -98,14 +117,17 @@ async function getTestBaseline(test: DeclaredTest, seed: string): Promise<Baseli
 
 async function runBody(test: DeclaredTest, seed: string, options: ChooseOptions): Promise<Attempt> {
   let result: RunResult | null = null;
+  // A planned run must repeat its baseline, even if the body depends on `sim.seed`.
+  const name = test.options.watched === undefined ? null : matchRunName(seed);
   const world = new SimWorld(
-    seed,
+    name?.seed ?? seed,
     async (sim) => {
       result = await simulateFor(test, sim, options);
       return deliverRun(test, sim, result);
     },
     test.options,
   );
+  world.runName = seed;
   try {
     await test.body(world);
     return { world, error: null, result };
@@ -149,7 +171,7 @@ async function simulateFor(
   world: SimWorld,
   chooseOptions: ChooseOptions,
 ): Promise<RunResult> {
-  const { seed } = world;
+  const { runName: seed } = world;
   const scenario = compileTest(test, world);
   const options: RunOptions = {
     seed,

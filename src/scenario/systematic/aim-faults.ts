@@ -2,8 +2,9 @@ import { matchesCall } from '../../sim/calls/call-pattern.ts';
 import type { Call, CallStage } from '../../sim/calls/call.ts';
 import type { Fault, Trigger } from '../../sim/faults/fault.ts';
 import type { Baseline } from '../auto/baseline.ts';
+import type { FaultWindow } from '../auto/schedule-builder.ts';
 import { getCallee, getCaller } from './call-roles.ts';
-import { getStageUs, getTriggerStage, type CallSite, type FaultWindow } from './call-sites.ts';
+import { getStageUs, getTriggerStage, type CallSite } from './call-sites.ts';
 import type { Aim, FaultLength, SiteFault } from './fault-table.ts';
 import type { SecondFault } from './second-faults.ts';
 

@@ -20,7 +20,7 @@ export interface CallRole {
 const HOUSEKEEPING =
   /^(?:ping|pong|heartbeat|hello|ismaster|info|client|auth|sasl\w*|apiversions|metadata|connection\.\w+|channel\.\w+|confirm\.select|basic\.qos|\S*leasekeepalive|select [\d*]$)(?![\w.])/i;
 const READ =
-  /^(?:[hm]?get\w*|head|options|select|show|explain|find\w*|aggregate|count\w*|distinct|list\w*|describe\w*|(?:offset)?fetch|exists|p?ttl|type|keys|[hsz]?scan|[lzx](?:rev)?range\w*|[lx]len|[sz]card|smembers|sismember|zscore|xread|watch|\S*\/(?:range|get\w*|list\w*))(?![\w/.])/i;
+  /^(?:[hm]?get\w*|head|options|select|show|explain|find\w*|aggregate|count\w*|distinct|list\w*|describe\w*|(?:offset)?fetch|exists|p?ttl|type|keys|[hsz]?scan|[lzx](?:rev)?range\w*|[lx]len|[sz]card|smembers|sismember|lindex|prepare|hexists|zscore|xread|watch|\S*\/(?:range|get\w*|list\w*))(?![\w/.])/i;
 const READ_THAT_WRITES = /^(?:findandmodify|getset|getdel)\b/i;
 const BEGIN = /^(?:begin|start transaction|multi)\b/i;
 const COMMIT = /^(?:commit|exec)\b/i;
@@ -78,7 +78,7 @@ export function findCallRoles({ calls, nodes }: Baseline): Map<Call, CallRole> {
   return roles;
 }
 
-function isHousekeeping({ kind, pattern }: Call): boolean {
+export function isHousekeeping({ kind, pattern }: Call): boolean {
   return kind === 'connect' || kind === 'handshake' || HOUSEKEEPING.test(pattern);
 }
 

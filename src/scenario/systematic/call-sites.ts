@@ -1,13 +1,7 @@
 import type { Call, CallStage, Point } from '../../sim/calls/call.ts';
 import type { Baseline, BaselineNode } from '../auto/baseline.ts';
+import type { FaultWindow } from '../auto/schedule-builder.ts';
 import { findCallRoles, getCallee, getCaller, type CallRole } from './call-roles.ts';
-
-/** The time in which faults may start, and by which they must end, since the end of set-up. */
-export interface FaultWindow {
-  readonly fromUs: number;
-  readonly untilUs: number;
-  readonly endUs: number;
-}
 
 /** The calls that have the same caller and callee, pattern and source line. */
 export interface CallSite extends CallRole {
@@ -78,7 +72,9 @@ export function listCallSites(baseline: Baseline, window: FaultWindow): CallSite
 
 function getRoleWeight({ isHousekeeping, isWrite, isWaiting, leadsToWrite }: CallRole): number {
   if (isHousekeeping) return 0.15;
-  if (isWrite || isWaiting) return 1;
+  // A consumer that misses a reconnection stops silently, while a request fails and is noticed.
+  if (isWaiting) return 1.3;
+  if (isWrite) return 1;
   return leadsToWrite ? 0.8 : 0.6;
 }
 
@@ -97,11 +93,11 @@ function isInWindow(baseline: Baseline, call: Call, { fromUs, untilUs }: FaultWi
   });
 }
 
-/** Without a set-up phase, services start until a client gets its first successful response. */
+/** Without a set-up phase, services start until the first client request that they do not refuse. */
 function createStartUpTest({ calls, nodes, setupCallCount }: Baseline): (call: Call) => boolean {
   const isClient = (call: Call): boolean => nodes[getCaller(call)]!.role === 'client';
   const first = calls.find(
-    (call) => isClient(call) && call.kind === 'request' && call.response?.isError === false,
+    (call) => isClient(call) && call.kind === 'request' && call.response?.isError !== true,
   );
   const readyUs = setupCallCount > 0 ? 0 : (first?.sent.atUs ?? 0);
   return (call) =>

@@ -3,10 +3,11 @@
 // a plan, which ranking.ts orders. A name such as `1.p12` (run-name.ts) selects one of its runs.
 
 import type { Call } from '../../sim/calls/call.ts';
+import { getFaultWindow } from '../auto/auto-schedule.ts';
 import { getBaseline, type Baseline } from '../auto/baseline.ts';
 import type { Scenario } from '../scenario.ts';
 import { FaultAimer, type AimedFault } from './aim-faults.ts';
-import { listCallSites, type CallSite, type FaultWindow } from './call-sites.ts';
+import { listCallSites, type CallSite } from './call-sites.ts';
 import { SITE_FAULTS } from './fault-table.ts';
 import type { Plan, PlannedRun } from './planned-run.ts';
 import { rankRuns, type Group, type Ranked } from './ranking.ts';
@@ -29,10 +30,8 @@ export function getPlan(scenario: Scenario, seed: string): Plan {
   return plans.get(baseline)!;
 }
 
-function createPlan({ nemesis, durationUs, faults }: Scenario, baseline: Baseline): Plan {
-  const untilUs = Math.min(nemesis?.untilUs ?? durationUs, durationUs);
-  const endUs = Math.floor((untilUs + durationUs) / 2);
-  const window: FaultWindow = { fromUs: nemesis?.fromUs ?? 0, untilUs, endUs };
+function createPlan(scenario: Scenario, baseline: Baseline): Plan {
+  const window = getFaultWindow(scenario);
   const aimer = new FaultAimer(baseline, window);
   const connections = groupByConnection(baseline.calls);
   const runs = rankRuns(
@@ -43,7 +42,7 @@ function createPlan({ nemesis, durationUs, faults }: Scenario, baseline: Baselin
     ),
   );
   const sites = [...new Set(runs.map(({ site }) => site))];
-  const taken = faults.map(({ id }) => id);
+  const taken = scenario.faults.map(({ id }) => id);
   const [firstId, secondId] = [findFreeId('planned', taken), findFreeId('second', taken)];
   return {
     runCount: runs.length,

@@ -2,6 +2,7 @@
 // connection, and the baseline shows how a connection begins, so no run depends on another's result.
 
 import type { Call, CallStage } from '../../sim/calls/call.ts';
+import { isHousekeeping } from './call-roles.ts';
 import type { CallSite } from './call-sites.ts';
 import {
   kill,
@@ -32,7 +33,7 @@ export interface FaultPair {
 }
 
 /** Authentication, a choice of database and a subscription take about this many calls. */
-const MAX_OPENING_CALLS = 8;
+const MAX_OPENING_CALLS = 12;
 
 const killCallee = ({ callee, forUs }: Aim): Strike => kill(callee, forUs);
 
@@ -41,7 +42,7 @@ export function listFaultPairs(site: CallSite, connectionCalls: readonly Call[])
   if (site.caller.role !== 'service' || site.isHousekeeping) return [];
   const call = site.calls[0]!;
   const opening = listOpeningCalls(call, connectionCalls);
-  const lastStep = opening.at(-1);
+  const login = opening.findLast((step) => isHousekeeping(step)) ?? opening.at(-1);
   const reset =
     call.kind === 'push' ? { ...RESET_BEFORE, stage: 'answered' as const } : RESET_BEFORE;
   const restart = { ...RESTART_CALLEE, stage: reset.stage };
@@ -59,13 +60,13 @@ export function listFaultPairs(site: CallSite, connectionCalls: readonly Call[])
     trigger: { call: step, stage },
     strike: resetConnection,
   });
-  if (lastStep !== undefined) add('reopening', 0.8, reset, resetAt(lastStep, 'sent'), false);
+  if (login !== undefined) add('login', 0.8, reset, resetAt(login, 'sent'), false);
   if (call.kind === 'request' && call.expectsResponse)
     add('retry', 0.3, reset, resetAt(call, 'answered'), false);
   for (const step of opening) {
     const trigger = { call: step, stage: 'sent' } as const;
-    const share = step === lastStep ? 1 : 0.7;
-    if (step !== lastStep) add('reopening', 0.5, reset, resetAt(step, 'sent'));
+    const share = step === login || step === opening.at(-1) ? 1 : 0.7;
+    if (step !== login) add('reopening', 0.5 * share, reset, resetAt(step, 'sent'));
     add('second outage', 0.45 * share, restart, { trigger, length: 'short', strike: killCallee });
   }
   add('DNS', site.callee.role === 'mock' ? 0.15 : 0.35, reset, {
@@ -85,14 +86,15 @@ export function listFaultPairs(site: CallSite, connectionCalls: readonly Call[])
   return pairs;
 }
 
-/** Returns the calls that prepare a connection: those at its start that never recur on it. */
+/** Returns the calls that prepare a connection: its login, and what it does only at its start. */
 function listOpeningCalls(call: Call, connectionCalls: readonly Call[]): Call[] {
   const counts = new Map<string, number>();
   for (const { pattern } of connectionCalls) counts.set(pattern, (counts.get(pattern) ?? 0) + 1);
   // A connection that a request opens on demand continues with that request's own calls.
-  const isOpening = ({ kind, pattern, parent, protocol }: Call): boolean =>
-    kind === 'handshake' ||
-    (kind === 'request' && protocol !== 'http' && parent === null && counts.get(pattern) === 1);
+  const isOpening = (step: Call): boolean => {
+    if (step.kind === 'connect' || step.kind === 'push' || step.protocol === 'http') return false;
+    return isHousekeeping(step) || (step.parent === null && counts.get(step.pattern) === 1);
+  };
   const steps = connectionCalls
     .slice(0, MAX_OPENING_CALLS + 1)
     .filter((step) => step.indexOnConnection < call.indexOnConnection && isOpening(step));
