@@ -2,8 +2,11 @@
 // (protobuf.dev/programming-guides/encoding). protobufjs is not used because it would add 4 MB to
 // replace 200 lines, and would lose the inferred message types.
 
+import { isUtf8 } from 'node:buffer';
+
 const WIRE = { varint: 0, fixed64: 1, bytes: 2, fixed32: 5 } as const;
 const SAFE_BYTES = 7;
+const MAX_GUESSED_DEPTH = 8;
 
 /** The number and codec of one message field. */
 export interface Field<T> {
@@ -72,6 +75,31 @@ class Reader {
     if (wire === WIRE.varint) this.varint();
     else if (wire === WIRE.bytes) this.bytes();
     else this.#offset += wire === WIRE.fixed64 ? 8 : 4;
+  }
+}
+
+/**
+ * Returns the fields of an unknown message, and of the messages in it, that look like text. A nested
+ * message usually starts with a control character.
+ */
+export function listStrings(message: Buffer, depth = 0): Buffer[] {
+  const strings: Buffer[] = [];
+  try {
+    for (const reader = new Reader(message); !reader.isAtEnd;) {
+      const wire = reader.varint() % 8;
+      if (wire !== WIRE.bytes) {
+        reader.skip(wire);
+        continue;
+      }
+      const field = reader.bytes();
+      if (field.length > 0 && isUtf8(field) && field.every((byte) => byte >= 0x20))
+        strings.push(field);
+      else if (depth < MAX_GUESSED_DEPTH) strings.push(...listStrings(field, depth + 1));
+    }
+    return strings;
+  } catch {
+    // These bytes were not a message.
+    return [];
   }
 }
 

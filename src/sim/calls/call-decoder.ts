@@ -21,6 +21,8 @@ export interface CallSink {
   answer(call: Call, text: string, isError?: boolean): void;
   /** Records the start of a response. `answer` follows when the rest has been sent. */
   beginAnswer(call: Call, text: string, isError?: boolean): void;
+  /** Records that the client has cancelled a call, but keeps the connection. */
+  abandon(call: Call): void;
 }
 
 /**

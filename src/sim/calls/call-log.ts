@@ -43,6 +43,8 @@ export class CallLog {
     this.#simulation = simulation;
     this.#recorder = {
       now: () => ({ event: simulation.trace.events, atUs: simulation.nowUs }),
+      findDecoder: (server) =>
+        simulation.serverDecoders.get(server) ?? simulation.createCallDecoder,
       record: (stage, call) => {
         if (stage === 'sent') this.calls.push(call);
         if (this.#listeners.length > 0) this.#unannounced.push([stage, call]);
@@ -86,11 +88,7 @@ export class CallLog {
     const { connection, type } = segment;
     const known = this.calls.length;
     if (type === 'tcp-syn' && !this.#connections.has(connection)) {
-      const { createCallDecoder } = this.#simulation;
-      this.#connections.set(
-        connection,
-        new ConnectionCalls(this.#recorder, createCallDecoder, connection, from, to),
-      );
+      this.#connections.set(connection, new ConnectionCalls(this.#recorder, connection, from, to));
     }
     this.#connections.get(connection)?.onSegment(segment);
     if (this.hasSites && segment.fromClient)

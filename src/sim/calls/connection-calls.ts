@@ -16,6 +16,8 @@ const MAX_COMMAND_LENGTH = 16_384;
 /** The part of the call log that a connection reports to. */
 export interface CallRecorder {
   now(): Point;
+  /** Returns the decoder for a connection to this node. */
+  findDecoder(server: NodeId): CallDecoderFactory | null;
   record(stage: CallStage, call: Call): void;
 }
 
@@ -54,22 +56,16 @@ export class ConnectionCalls implements CallSink {
   readonly connect: Call;
   /** The calls whose response the client has not read. */
   readonly #open = new Set<Call>();
-  #decoder: CallDecoder;
+  /** Null until the first byte, by which time the server has started. */
+  #decoder: CallDecoder | null = null;
   #count = 0;
   #ending: Pick<Call, 'ended' | 'endedAt' | 'isAbandoned'> | null = null;
 
-  constructor(
-    recorder: CallRecorder,
-    createDecoder: CallDecoderFactory | null,
-    number: number,
-    client: NodeId,
-    server: NodeId,
-  ) {
+  constructor(recorder: CallRecorder, number: number, client: NodeId, server: NodeId) {
     this.#recorder = recorder;
     this.#number = number;
     this.#client = client;
     this.#server = server;
-    this.#decoder = createDecoder?.(this) ?? new TurnDecoder(this);
     this.connect = this.add({
       protocol: 'tcp',
       kind: 'connect',
@@ -123,6 +119,11 @@ export class ConnectionCalls implements CallSink {
     this.#mark(this.#toClient, call, true);
   }
 
+  abandon(call: Call): void {
+    if (this.#open.delete(call))
+      Object.assign(call, { ended: 'reset', endedAt: this.#recorder.now(), isAbandoned: true });
+  }
+
   #mark(stream: Stream, call: Call, isResponse: boolean): void {
     stream.inFlight.push({ call, isResponse, offset: stream.sentBytes });
   }
@@ -137,6 +138,7 @@ export class ConnectionCalls implements CallSink {
     if (repeatedBytes >= bytes.length || bytes.length === 0) return;
     stream.sentBytes = sequence + bytes.length;
     const data = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).subarray(repeatedBytes);
+    this.#decoder ??= this.#recorder.findDecoder(this.#server)?.(this) ?? new TurnDecoder(this);
     try {
       if (fromClient) this.#decoder.fromClient(data);
       else this.#decoder.fromServer(data);

@@ -111,6 +111,11 @@ export class Simulation {
    * @internal
    */
   createCallDecoder: CallDecoderFactory | null = null;
+  /**
+   * The decoders that simulated servers have registered for the connections that they accept.
+   * @internal
+   */
+  readonly serverDecoders: Map<NodeId, CallDecoderFactory> = new Map();
   /** The uncaught exceptions of node code, in order. */
   readonly failures: NodeFailure[] = [];
   /** The unsupported features that this run has used. */

@@ -1,4 +1,5 @@
 import type { Server } from '../server.ts';
+import { KafkaDecoder } from './call-decoder.ts';
 import { KafkaBroker } from './kafka-broker.ts';
 
 /** The options of `kafka()`. */
@@ -14,5 +15,8 @@ export interface KafkaServerOptions {
 
 /** Creates a simulated Kafka broker, reachable at `<node>:9092`. */
 export function kafka({ flush = 'system', port = 9092 }: KafkaServerOptions = {}): Server {
-  return ({ tcp }, env) => new KafkaBroker(tcp, env, port, flush === 'always');
+  return ({ tcp }, env) => {
+    tcp.simulation.serverDecoders.set(env.id, (sink) => new KafkaDecoder(sink));
+    return new KafkaBroker(tcp, env, port, flush === 'always');
+  };
 }

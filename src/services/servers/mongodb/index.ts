@@ -1,5 +1,6 @@
 import { registerEndpoint } from '../endpoints.ts';
 import type { Server } from '../server.ts';
+import { MongodbDecoder } from './call-decoder.ts';
 import { MongodbServer, type MongodbOptions } from './mongodb-server.ts';
 
 export type { MongodbOptions } from './mongodb-server.ts';
@@ -14,6 +15,7 @@ export function mongodb({
   port = 27_017,
 }: MongodbOptions = {}): Server {
   return ({ tcp }, env) => {
+    tcp.simulation.serverDecoders.set(env.id, (sink) => new MongodbDecoder(sink));
     registerEndpoint(env, { kind: 'mongodb', port });
     return new MongodbServer(tcp, env, { replicaSet, password: password ?? null, port });
   };

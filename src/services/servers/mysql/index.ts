@@ -3,6 +3,7 @@ import { registerEndpoint } from '../endpoints.ts';
 import type { Server } from '../server.ts';
 import { EnginePool } from '../steps/engine-pool.ts';
 import { readSchema } from '../steps/schema.ts';
+import { MysqlDecoder } from './call-decoder.ts';
 import { MysqlServer } from './mysql-server.ts';
 import { findPrograms, startServer } from './steps/start.ts';
 
@@ -30,6 +31,7 @@ export function mysql({ schema = '', database = 'test', port = 3306 }: MysqlOpti
   const sql = readSchema(schema);
   const start = () => startServer(programs, database, sql);
   return ({ tcp }, env) => {
+    tcp.simulation.serverDecoders.set(env.id, (sink) => new MysqlDecoder(sink));
     registerEndpoint(env, { kind: 'mysql', port, database });
     return new MysqlServer(tcp, env, port, engines.acquire(tcp, env, `${database}\n${sql}`, start));
   };

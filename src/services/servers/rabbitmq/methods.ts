@@ -211,6 +211,11 @@ const CLASSES: Readonly<Record<number, readonly [string, object]>> = {
   ],
 };
 
+export function findMethod(id: number): Pick<Method<unknown>, 'id' | 'read'> | undefined {
+  const [, methods = {}] = CLASSES[id >>> 16] ?? [];
+  return (Object.values(methods) as Method<unknown>[]).find((candidate) => candidate.id === id);
+}
+
 /** Returns a name such as `queue.declare`. */
 export function getMethodName(id: number): string {
   const [name, methods] = CLASSES[id >>> 16] ?? [`class ${id >>> 16}`, {}];

@@ -31,6 +31,11 @@ export function formatList(values: readonly string[]): string {
   return `[${[...shown, ...(values.length > shown.length ? ['...'] : [])].join(', ')}]`;
 }
 
+/** Returns the name of a code in a table, or else the code itself. */
+export function findName(codes: Readonly<Record<string, number>>, code: number): string {
+  return Object.keys(codes).find((name) => codes[name] === code) ?? String(code);
+}
+
 /** Joins the parts that are not empty. */
 export function joinWords(...parts: readonly string[]): string {
   return parts.filter((part) => part !== '').join(' ');

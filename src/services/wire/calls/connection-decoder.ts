@@ -1,15 +1,17 @@
 // Overview: Decoders that turn the bytes of a connection into the calls of `sim/calls`, one file
 // for each protocol. This file recognizes the protocol by the first bytes, on any port and inside
-// simulated TLS. The decoders only watch, and share no state with the simulated servers.
+// simulated TLS. The decoders only watch. MySQL, MongoDB, Kafka, AMQP and ZooKeeper have theirs
+// in `services/servers`, beside the codecs that they use.
 
 import { TurnDecoder, type CallDecoder, type CallSink } from '../../../sim/calls/call-decoder.ts';
 import { HandshakeFilter } from '../exchanges/handshake-filter.ts';
 import { HTTP1 } from './http.ts';
+import { HTTP2 } from './http2.ts';
 import { POSTGRES } from './postgres.ts';
 import { REDIS } from './redis.ts';
 import type { WireProtocol } from './wire-protocol.ts';
 
-const PROTOCOLS: readonly WireProtocol[] = [HTTP1, REDIS, POSTGRES];
+const PROTOCOLS: readonly WireProtocol[] = [HTTP1, HTTP2, REDIS, POSTGRES];
 const MAX_START_BYTES = 65_536;
 
 /** Decodes a connection in whichever protocol it turns out to use. */
@@ -54,7 +56,7 @@ export class ConnectionDecoder implements CallDecoder {
 
   /** Returns null if more bytes are needed to decide. */
   #recognize(start: Buffer): CallDecoder | null {
-    const answers = PROTOCOLS.map((protocol) => protocol.recognize(start, this.#serverStart));
+    const answers = PROTOCOLS.map((protocol) => protocol.recognize(start));
     const protocol = PROTOCOLS[answers.indexOf(true)];
     if (protocol !== undefined) return protocol.createDecoder(this.#sink);
     const needsMore = answers.includes('maybe') && start.length < MAX_START_BYTES;

@@ -1,8 +1,14 @@
 import type { Call } from '../../../sim/calls/call.ts';
-import type { CallDecoder, CallSink } from '../../../sim/calls/call-decoder.ts';
+import {
+  TurnDecoder,
+  type CallDecoder,
+  type CallDescription,
+  type CallSink,
+} from '../../../sim/calls/call-decoder.ts';
 import { createMessage, type Exchange, type HttpMessage } from '../exchanges/exchange.ts';
 import { Http1Exchanges, recognizeHttp1 } from '../exchanges/http1-exchanges.ts';
 import { formatBytes, joinWords, maskIdentifiers, MAX_BODY_LENGTH } from './call-text.ts';
+import { WebSocketDecoder } from './websocket.ts';
 import type { WireProtocol } from './wire-protocol.ts';
 
 export const HTTP1: WireProtocol = {
@@ -14,38 +20,60 @@ class Http1Decoder implements CallDecoder {
   readonly #sink: CallSink;
   readonly #open = new Map<Exchange, Call>();
   readonly #reader = new Http1Exchanges((exchange) => {
-    const { method, path } = exchange;
     exchange.request = createMessage();
-    const pattern = `${method} ${maskIdentifiers(path.split('?', 1)[0]!)}`;
-    this.#open.set(
-      exchange,
-      this.#sink.add({ protocol: 'http', text: `${method} ${path}`, pattern }),
-    );
+    this.#open.set(exchange, this.#sink.add(describeExchange(exchange)));
   });
+  /** Takes over after an upgrade or a CONNECT. */
+  #successor: CallDecoder | null = null;
 
   constructor(sink: CallSink) {
     this.#sink = sink;
   }
 
   fromClient(bytes: Buffer): void {
+    this.#successor?.fromClient(bytes);
     this.#reader.sent(bytes);
-    for (const [{ request }, call] of this.#open)
-      if (request?.isComplete === true && request.chunks.length > 0)
-        call.body ??= formatBody(request);
+    for (const [exchange, call] of this.#open) updateBody(call, exchange);
   }
 
   fromServer(bytes: Buffer): void {
+    this.#successor?.fromServer(bytes);
     this.#reader.received(bytes);
     for (const [exchange, call] of this.#open) {
-      const { status, response } = exchange;
-      if (status === null || response === undefined) return;
-      const text = String(status);
-      if (response.isComplete) {
-        this.#sink.answer(call, joinWords(text, formatBody(response)), status >= 400);
-        this.#open.delete(exchange);
-      } else this.#sink.beginAnswer(call, text, status >= 400);
+      const { response } = exchange;
+      const isUpgrade = this.#reader.isUpgraded && this.#open.size === 1;
+      const rest = isUpgrade ? (response?.chunks.splice(0) ?? []) : [];
+      if (!updateResponse(this.#sink, call, exchange)) return;
+      this.#open.delete(exchange);
+      if (!isUpgrade) continue;
+      const isWebSocket = response?.headers['upgrade']?.toLowerCase() === 'websocket';
+      this.#successor = new (isWebSocket ? WebSocketDecoder : TurnDecoder)(this.#sink);
+      for (const chunk of rest) this.#successor.fromServer(chunk);
     }
   }
+}
+
+export function describeExchange({ method, path }: Exchange): CallDescription {
+  const pattern = `${method} ${maskIdentifiers(path.split('?', 1)[0]!)}`;
+  return { protocol: 'http', text: `${method} ${path}`, pattern };
+}
+
+export function updateBody(call: Call, { request }: Exchange): void {
+  if (request?.isComplete === true && request.chunks.length > 0) call.body ??= formatBody(request);
+}
+
+/** Records as much of the response as has been sent. Returns whether that is all of it. */
+export function updateResponse(
+  sink: CallSink,
+  call: Call,
+  { status, response }: Exchange,
+): boolean {
+  if (status === null || response === undefined) return false;
+  const isError = status >= 400;
+  if (response.isComplete)
+    sink.answer(call, joinWords(String(status), formatBody(response)), isError);
+  else sink.beginAnswer(call, String(status), isError);
+  return response.isComplete;
 }
 
 function formatBody({ chunks }: HttpMessage): string {

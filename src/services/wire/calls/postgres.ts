@@ -2,15 +2,8 @@ import type { Call } from '../../../sim/calls/call.ts';
 import type { CallDecoder, CallDescription, CallSink } from '../../../sim/calls/call-decoder.ts';
 import { BytesReader } from '../bytes.ts';
 import { HandshakeFilter } from '../exchanges/handshake-filter.ts';
-import {
-  formatBytes,
-  formatCount,
-  formatList,
-  joinWords,
-  maskIdentifiers,
-  shorten,
-} from './call-text.ts';
-import { describePreparation, describeStatement, formatSqlValue } from './sql-text.ts';
+import { formatBytes, formatCount, joinWords, maskIdentifiers, shorten } from './call-text.ts';
+import { describePreparation, describeStatement, formatSqlValue, RowSample } from './sql-text.ts';
 import { MessageBuffer, type WireProtocol } from './wire-protocol.ts';
 
 const MAJOR_VERSION = 3;
@@ -51,7 +44,7 @@ class PostgresDecoder implements CallDecoder {
   #hasStarted = false;
   /** The statement that was parsed, but not yet bound. */
   #unboundSql: string | null = null;
-  #firstRow = '';
+  #rows = new RowSample();
   #result = '';
   #error: string | null = null;
 
@@ -125,14 +118,14 @@ class PostgresDecoder implements CallDecoder {
 
   #readResponse(type: string, body: BytesReader): void {
     const [next] = this.#pending;
-    if (type === 'D') this.#firstRow ||= formatList(readValues(body).map(formatSqlValue));
+    if (type === 'D') this.#rows.add(() => readValues(body).map(formatSqlValue));
     else if (type === 'A') this.#readNotification(body);
     else if (type === 'E') this.#readError(body);
     else if (type === '1' && next?.until === 'prepare') this.#finish('OK');
     else if (type === 'C' || type === 'I' || type === 's') {
       const tag = type === 'C' ? body.cString() : type === 's' ? 'more rows follow' : 'OK';
-      this.#result = joinWords(formatTag(tag), this.#firstRow);
-      this.#firstRow = '';
+      this.#result = this.#rows.format(formatTag(tag));
+      this.#rows = new RowSample();
       if (next?.until === 'execute') this.#finish(this.#result);
     } else if (type === 'Z') {
       // After an error, the server skips everything up to the next Sync.
@@ -165,7 +158,8 @@ class PostgresDecoder implements CallDecoder {
   #finish(text: string, isError = false): void {
     const call = this.#pending.shift()?.call;
     if (call != null) this.#sink.answer(call, text, isError);
-    this.#firstRow = this.#result = '';
+    this.#rows = new RowSample();
+    this.#result = '';
     this.#error = null;
   }
 }

@@ -2,6 +2,7 @@ import type { CallDescription } from '../../../sim/calls/call-decoder.ts';
 import { formatBytes, formatList, joinWords, shorten, toOneLine } from './call-text.ts';
 
 const MAX_SQL_LENGTH = 300;
+const MAX_SAMPLE_ROWS = 10;
 const COMMENTS_AND_STRINGS = /--[^\n]*|\/\*[^]*?\*\/|'(?:[^'\\]|\\[^])*'/g;
 const NAME = String.raw`(?:[\p{L}\p{N}_$.]|"[^"]*"|\x60[^\x60]*\x60)+`;
 /** The start of a statement up to its table. Two groups have text between them that is left out. */
@@ -37,6 +38,21 @@ export function formatSqlValue(bytes: Buffer | null): string {
   if (bytes === null) return 'null';
   const text = formatBytes(bytes);
   return /^(?:-?\d+(?:\.\d+)?|<\d+ bytes?>)$/.test(text) ? text : `'${text}'`;
+}
+
+/** Keeps the first rows of a result. */
+export class RowSample {
+  readonly #rows: string[] = [];
+
+  add(read: () => readonly string[]): void {
+    if (this.#rows.length < MAX_SAMPLE_ROWS) this.#rows.push(formatList(read()));
+    else this.#rows[MAX_SAMPLE_ROWS] = '...';
+  }
+
+  /** Returns a text such as `2 rows: [1, 'a'], [2, 'b']`. */
+  format(summary: string): string {
+    return this.#rows.length === 0 ? summary : `${summary}: ${this.#rows.join(', ')}`;
+  }
 }
 
 function stripComments(sql: string): string {

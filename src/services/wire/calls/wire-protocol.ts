@@ -3,11 +3,16 @@ import { MalformedMessage } from '../bytes.ts';
 
 export interface WireProtocol {
   /**
-   * Returns whether a connection uses this protocol, given the client's first bytes and what the
-   * server sent before them. `maybe` asks for more bytes.
+   * Returns whether a connection uses this protocol, given the client's first bytes.
+   * `maybe` asks for more bytes.
    */
-  readonly recognize: (start: Buffer, greeting: Buffer) => boolean | 'maybe';
+  readonly recognize: (start: Buffer) => boolean | 'maybe';
   readonly createDecoder: CallDecoderFactory;
+}
+
+/** Measures a message that starts with the big-endian length of its rest. */
+export function measureSizePrefixed(start: Buffer): number | null {
+  return start.length < 4 ? null : 4 + start.readInt32BE(0);
 }
 
 /** Splits one direction of a connection into messages whose header states their length. */

@@ -14,6 +14,8 @@ export interface Exchange {
   /** A reader fills in the messages only if its `onRequest` callback has created this one. */
   request?: HttpMessage;
   response?: HttpMessage;
+  /** Present if messages are kept, and either side has reset the HTTP/2 stream. */
+  isReset?: true;
 }
 
 /** The content of a request or a response, as far as it has been transferred. */

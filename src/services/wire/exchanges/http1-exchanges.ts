@@ -30,6 +30,11 @@ export class Http1Exchanges implements ExchangeReader {
     this.#onRequest = onRequest;
   }
 
+  /** Whether the connection has switched to another protocol. */
+  get isUpgraded(): boolean {
+    return this.#isUpgraded;
+  }
+
   get isWaiting(): boolean {
     return !this.#isUpgraded && (this.#pending.length > 0 || this.#responses.isInBody);
   }

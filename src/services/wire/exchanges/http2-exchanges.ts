@@ -42,15 +42,22 @@ export class Http2Exchanges implements ExchangeReader {
   sent(bytes: Buffer): void {
     for (const frame of this.#requests.push(bytes)) {
       keepData(this.#open.get(frame.stream)?.request, frame);
-      if (frame.type === FRAME.reset) this.#open.delete(frame.stream);
+      if (frame.type === FRAME.reset) this.#reset(frame.stream);
     }
   }
 
   received(bytes: Buffer): void {
     for (const frame of this.#responses.push(bytes)) {
       keepData(this.#open.get(frame.stream)?.response, frame);
-      if (frame.type === FRAME.reset || endsStream(frame)) this.#open.delete(frame.stream);
+      if (frame.type === FRAME.reset) this.#reset(frame.stream);
+      else if (endsStream(frame)) this.#open.delete(frame.stream);
     }
+  }
+
+  #reset(stream: number): void {
+    const exchange = this.#open.get(stream);
+    if (exchange?.request !== undefined) exchange.isReset = true;
+    this.#open.delete(stream);
   }
 }
 

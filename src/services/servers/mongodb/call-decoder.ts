@@ -1,0 +1,103 @@
+import type { Call } from '../../../sim/calls/call.ts';
+import type { CallDecoder, CallSink } from '../../../sim/calls/call-decoder.ts';
+import {
+  joinWords,
+  maskIdentifiers,
+  MAX_BODY_LENGTH,
+  shorten,
+} from '../../wire/calls/call-text.ts';
+import { MessageBuffer } from '../../wire/calls/wire-protocol.ts';
+import { readBson } from './bson.ts';
+import { MessageReader, type Request } from './messages.ts';
+import { isDocument, isList, type Document, type Value } from './values.ts';
+
+const OP_REPLY = 1;
+/** The offsets of the document in an OP_REPLY and in an OP_MSG. */
+const REPLY_START = 36;
+const MESSAGE_START = 21;
+/** Fields that drivers and servers add to every message. */
+const ROUTINE_FIELDS = /^(?:\$.*|lsid|txnNumber|ordered|ok|operationTime|opTime|electionId)$/;
+
+/** Decodes the calls to a MongoDB server. */
+export class MongodbDecoder implements CallDecoder {
+  readonly #sink: CallSink;
+  readonly #requests = new MessageReader();
+  readonly #responses = new MessageBuffer((start) =>
+    start.length < 4 ? null : start.readInt32LE(0),
+  );
+  readonly #pending = new Map<number, Call>();
+
+  constructor(sink: CallSink) {
+    this.#sink = sink;
+  }
+
+  fromClient(bytes: Buffer): void {
+    this.#requests.push(bytes);
+    for (let request = this.#requests.next(); request !== null; request = this.#requests.next())
+      this.#readRequest(request);
+  }
+
+  #readRequest({ id, body, isQuery, isUnacknowledged }: Request): void {
+    const [[name, target] = ['', null], ...fields] = body;
+    const collection = typeof target === 'string' ? target : '';
+    const isHandshake = isQuery || name.startsWith('sasl');
+    const details = isHandshake ? '' : formatFields(fields);
+    const call = this.#sink.add({
+      protocol: 'mongodb',
+      kind: isHandshake ? 'handshake' : 'request',
+      text: joinWords(name, collection),
+      pattern: joinWords(name, maskIdentifiers(collection)),
+      expectsResponse: !isUnacknowledged,
+      ...(details === '' ? {} : { body: details }),
+    });
+    if (call.expectsResponse) this.#pending.set(id, call);
+  }
+
+  fromServer(bytes: Buffer): void {
+    for (const message of this.#responses.push(bytes)) {
+      const id = message.readInt32LE(8);
+      const call = this.#pending.get(id);
+      // A server monitor gets further responses to one `hello`.
+      if (call === undefined) continue;
+      this.#pending.delete(id);
+      const start = message.readInt32LE(12) === OP_REPLY ? REPLY_START : MESSAGE_START;
+      const { document } = readBson(message, start);
+      const error = findError(document);
+      const isRoutine = call.kind === 'handshake' || /^(?:hello|ismaster)$/i.test(call.text);
+      this.#sink.answer(
+        call,
+        error ?? ((isRoutine ? '' : formatResult(document)) || 'OK'),
+        error !== null,
+      );
+    }
+  }
+}
+
+function findError(response: Document): string | null {
+  const errors = response.get('writeErrors') ?? null;
+  const error = isList(errors) ? (errors[0] ?? null) : response;
+  const message = isDocument(error) ? error.get('errmsg') : undefined;
+  return typeof message === 'string' ? shorten(message, MAX_BODY_LENGTH) : null;
+}
+
+function formatResult(response: Document): string {
+  const cursor = response.get('cursor') ?? null;
+  if (!isDocument(cursor)) return formatFields([...response]);
+  return shorten(
+    formatValue(cursor.get('firstBatch') ?? cursor.get('nextBatch') ?? null),
+    MAX_BODY_LENGTH,
+  );
+}
+
+function formatFields(fields: readonly (readonly [string, Value])[]): string {
+  const shown = fields.filter(([name]) => !ROUTINE_FIELDS.test(name));
+  return shown.length === 0 ? '' : shorten(formatValue(new Map(shown)), MAX_BODY_LENGTH);
+}
+
+function formatValue(value: Value): string {
+  if (typeof value === 'string') return JSON.stringify(value);
+  if (value === null || typeof value !== 'object') return String(value);
+  if (isList(value)) return `[${value.map(formatValue).join(', ')}]`;
+  if (!isDocument(value)) return `${value.kind}(${shorten(String(value.of))})`;
+  return `{${[...value].map(([name, field]) => `${name}: ${formatValue(field)}`).join(', ')}}`;
+}

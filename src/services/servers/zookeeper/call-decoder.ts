@@ -1,0 +1,103 @@
+import type { Call } from '../../../sim/calls/call.ts';
+import type { CallDecoder, CallSink } from '../../../sim/calls/call-decoder.ts';
+import {
+  findName,
+  formatBytes,
+  formatList,
+  joinWords,
+  maskIdentifiers,
+  MAX_BODY_LENGTH,
+} from '../../wire/calls/call-text.ts';
+import { measureSizePrefixed, MessageBuffer } from '../../wire/calls/wire-protocol.ts';
+import { JuteReader } from './jute.ts';
+import { ERROR, OP } from './operations.ts';
+
+const WATCH_EVENT_ID = -1;
+const EVENTS = { created: 1, deleted: 2, dataChanged: 3, childrenChanged: 4 } as const;
+const WITHOUT_PATH =
+  /^(?:ping|multi|multiRead|auth|sasl|reconfig|setWatches2?|closeSession|-?\d+)$/;
+
+/** Decodes the calls to a ZooKeeper server. */
+export class ZookeeperDecoder implements CallDecoder {
+  readonly #sink: CallSink;
+  readonly #requests = new MessageBuffer(measureSizePrefixed);
+  readonly #responses = new MessageBuffer(measureSizePrefixed);
+  readonly #pending: { readonly id: number; readonly name: string; readonly call: Call }[] = [];
+  #session: Call | null = null;
+
+  constructor(sink: CallSink) {
+    this.#sink = sink;
+  }
+
+  fromClient(bytes: Buffer): void {
+    for (const message of this.#requests.push(bytes))
+      if (this.#session !== null) this.#readRequest(new JuteReader(message.subarray(4)));
+      else
+        this.#session = this.#sink.add({
+          protocol: 'zookeeper',
+          kind: 'handshake',
+          text: 'session',
+          pattern: 'session',
+        });
+  }
+
+  #readRequest(reader: JuteReader): void {
+    const id = reader.int32();
+    const name = findName(OP, reader.int32());
+    const path = WITHOUT_PATH.test(name) ? '' : reader.text();
+    const call = this.#sink.add({
+      protocol: 'zookeeper',
+      text: joinWords(name, path),
+      pattern: joinWords(name, maskIdentifiers(path)),
+      ...(/^(?:create|setData)/.test(name) ? { body: readData(reader) } : {}),
+    });
+    this.#pending.push({ id, name, call });
+  }
+
+  fromServer(bytes: Buffer): void {
+    for (const message of this.#responses.push(bytes)) {
+      const reader = new JuteReader(message.subarray(4));
+      if (this.#session?.answered !== null) {
+        this.#readResponse(reader);
+        continue;
+      }
+      reader.int32();
+      const isExpired = reader.int32() <= 0;
+      this.#sink.answer(this.#session, isExpired ? 'SessionExpired' : 'OK', isExpired);
+    }
+  }
+
+  #readResponse(reader: JuteReader): void {
+    const id = reader.int32();
+    reader.int64();
+    const error = reader.int32();
+    if (id === WATCH_EVENT_ID) {
+      const event = `watch ${findName(EVENTS, reader.int32())}`;
+      reader.int32();
+      const path = reader.text();
+      const pattern = joinWords(event, maskIdentifiers(path));
+      this.#sink.add({
+        protocol: 'zookeeper',
+        kind: 'push',
+        text: joinWords(event, path),
+        pattern,
+      });
+      return;
+    }
+    const index = this.#pending.findIndex((request) => request.id === id);
+    if (index < 0) return;
+    const { name, call } = this.#pending.splice(index, 1)[0]!;
+    if (error === ERROR.ok) this.#sink.answer(call, readResult(name, reader) || 'OK');
+    else this.#sink.answer(call, findName(ERROR, error), true);
+  }
+}
+
+function readResult(name: string, reader: JuteReader): string {
+  if (name.startsWith('create')) return reader.text();
+  if (name.startsWith('getChildren')) return formatList(reader.vector(() => reader.text()));
+  return name === 'getData' ? readData(reader) : '';
+}
+
+function readData(reader: JuteReader): string {
+  return formatBytes(Buffer.from(reader.data() ?? '', 'latin1'), MAX_BODY_LENGTH);
+}

@@ -1,0 +1,156 @@
+import type { Call } from '../../../sim/calls/call.ts';
+import type { CallDecoder, CallSink } from '../../../sim/calls/call-decoder.ts';
+import { createMessage, type Exchange, type HttpMessage } from '../exchanges/exchange.ts';
+import { Http2Exchanges } from '../exchanges/http2-exchanges.ts';
+import { PREFACE } from '../http2/frames.ts';
+import { listStrings } from '../protobuf.ts';
+import { formatBytes, joinWords, MAX_BODY_LENGTH, shorten } from './call-text.ts';
+import { describeExchange, updateBody, updateResponse } from './http.ts';
+import { MessageBuffer, type WireProtocol } from './wire-protocol.ts';
+
+const GRPC_HEADER_BYTES = 5;
+const GRPC_STATUSES =
+  'OK CANCELLED UNKNOWN INVALID_ARGUMENT DEADLINE_EXCEEDED NOT_FOUND ALREADY_EXISTS PERMISSION_DENIED RESOURCE_EXHAUSTED FAILED_PRECONDITION ABORTED OUT_OF_RANGE UNIMPLEMENTED INTERNAL UNAVAILABLE DATA_LOSS UNAUTHENTICATED'.split(
+    ' ',
+  );
+
+export const HTTP2: WireProtocol = {
+  recognize: (start) => {
+    const length = Math.min(start.length, PREFACE.length);
+    if (!start.subarray(0, length).equals(PREFACE.subarray(0, length))) return false;
+    return length === PREFACE.length || 'maybe';
+  },
+  createDecoder: (sink) => new Http2Decoder(sink),
+};
+
+class Http2Decoder implements CallDecoder {
+  readonly #sink: CallSink;
+  /** The value is null until the headers of the request have been stored. */
+  readonly #open = new Map<Exchange, Call | GrpcStream | null>();
+  readonly #reader = new Http2Exchanges((exchange) => {
+    exchange.request = createMessage();
+    this.#open.set(exchange, null);
+  });
+  #prefaceBytes = PREFACE.length;
+
+  constructor(sink: CallSink) {
+    this.#sink = sink;
+  }
+
+  fromClient(bytes: Buffer): void {
+    this.#reader.sent(bytes.subarray(this.#prefaceBytes));
+    this.#prefaceBytes = 0;
+    for (const [exchange, known] of this.#open) {
+      const stream = known ?? this.#begin(exchange);
+      if (stream instanceof GrpcStream) stream.readRequests();
+      else updateBody(stream, exchange);
+      if (exchange.isReset !== true) continue;
+      this.#open.delete(exchange);
+      this.#sink.abandon(stream instanceof GrpcStream ? stream.call : stream);
+    }
+  }
+
+  #begin(exchange: Exchange): Call | GrpcStream {
+    const isGrpc =
+      exchange.request?.headers['content-type']?.startsWith('application/grpc') === true;
+    const stream = isGrpc
+      ? new GrpcStream(this.#sink, exchange)
+      : this.#sink.add(describeExchange(exchange));
+    this.#open.set(exchange, stream);
+    return stream;
+  }
+
+  fromServer(bytes: Buffer): void {
+    this.#reader.received(bytes);
+    for (const [exchange, stream] of this.#open) {
+      if (stream === null) continue;
+      const isOver =
+        stream instanceof GrpcStream
+          ? stream.readResponses()
+          : updateResponse(this.#sink, stream, exchange);
+      if (isOver || exchange.isReset === true) this.#open.delete(exchange);
+      if (!isOver && exchange.isReset === true) {
+        if (stream instanceof GrpcStream) stream.finish('RST_STREAM', true);
+        else this.#sink.answer(stream, 'RST_STREAM', true);
+      }
+    }
+  }
+}
+
+/**
+ * One gRPC call. On a stream, each further message of the client is a call without a response, and
+ * each further message of the server is a push.
+ */
+class GrpcStream {
+  readonly call: Call;
+  readonly #sink: CallSink;
+  readonly #exchange: Exchange;
+  readonly #requests = new MessageBuffer(measureMessage);
+  readonly #responses = new MessageBuffer(measureMessage);
+  #firstResponse: string | null = null;
+  #isAnswered = false;
+
+  constructor(sink: CallSink, exchange: Exchange) {
+    this.#sink = sink;
+    this.#exchange = exchange;
+    const text = exchange.path.slice(1);
+    this.call = sink.add({
+      protocol: 'grpc',
+      text,
+      pattern: text,
+      command: `POST ${exchange.path}`,
+    });
+  }
+
+  readRequests(): void {
+    for (const body of takeMessages(this.#requests, this.#exchange.request))
+      if (this.call.body === null) this.call.body = body;
+      else this.#addMessage('request', body);
+  }
+
+  /** Returns whether the stream has ended. */
+  readResponses(): boolean {
+    const { request, response, grpcStatus = 0 } = this.#exchange;
+    for (const body of takeMessages(this.#responses, response)) {
+      const isFirst = this.#firstResponse === null;
+      const text = (this.#firstResponse ??= joinWords('OK', body));
+      if (isFirst && request?.isComplete === true) this.#sink.beginAnswer(this.call, text);
+      else if (!this.#isAnswered) this.finish(text, false);
+      if (!isFirst) this.#addMessage('push', body);
+    }
+    if (response?.isComplete !== true) return false;
+    const status = GRPC_STATUSES[grpcStatus] ?? `status ${grpcStatus}`;
+    const message = (response.headers['grpc-message'] ?? '').replaceAll('%20', ' ');
+    if (grpcStatus === 0) this.finish(this.#firstResponse ?? status, false);
+    else this.finish(joinWords(status, message), true);
+    return true;
+  }
+
+  finish(text: string, isError: boolean): void {
+    if (!this.#isAnswered) this.#sink.answer(this.call, text, isError);
+    else if (isError) this.#addMessage('push', text);
+    this.#isAnswered = true;
+  }
+
+  #addMessage(kind: 'request' | 'push', body: string): void {
+    const text = `${this.call.text} ${kind === 'push' ? 'event' : 'message'}`;
+    this.#sink.add({ protocol: 'grpc', kind, text, pattern: text, body, expectsResponse: false });
+  }
+}
+
+function measureMessage(start: Buffer): number | null {
+  return start.length < GRPC_HEADER_BYTES ? null : GRPC_HEADER_BYTES + start.readUInt32BE(1);
+}
+
+/** Removes the received bytes from `message`. Without a schema, only the strings are readable. */
+function takeMessages(buffer: MessageBuffer, message: HttpMessage | undefined): string[] {
+  return (message?.chunks.splice(0) ?? []).flatMap((chunk) =>
+    Array.from(buffer.push(chunk), (bytes) => {
+      const strings = listStrings(bytes.subarray(GRPC_HEADER_BYTES));
+      return shorten(
+        strings.map((string) => formatBytes(string, MAX_BODY_LENGTH)).join(' '),
+        MAX_BODY_LENGTH,
+      );
+    }),
+  );
+}
