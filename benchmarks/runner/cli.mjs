@@ -1,7 +1,7 @@
 // Drives the built command line in a project.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { text } from 'node:stream/consumers';
@@ -66,7 +66,9 @@ export async function fuzzUntil(project, faults, maxRuns, accept) {
   const campaign = start(project, faults, [...fuzzArguments(maxRuns), '--state', stateFile]);
   const failures = [];
   let isRunning = true;
-  const watching = watchState(campaign, stateFile, failures).finally(() => (isRunning = false));
+  const watching = watchState(campaign, stateFile, maxRuns, failures).finally(
+    () => (isRunning = false),
+  );
   try {
     while (isRunning || failures.length > 0) {
       const failure = failures.shift();
@@ -86,27 +88,30 @@ export async function fuzzUntil(project, faults, maxRuns, accept) {
  * Adds each failure to `failures` as the campaign saves it. The state file has every failing run,
  * whereas `--jsonl` reports only the first of each bucket, which may belong to another bug.
  */
-async function watchState({ child, output }, stateFile, failures) {
+async function watchState({ child, output }, stateFile, maxRuns, failures) {
   let hasEnded = false;
   output.then(() => (hasEnded = true));
   let runs = 0;
   let cpuSeconds = 0;
-  let lineCount = 1;
+  let readBytes = 0;
   for (let isLast = false; !isLast; await sleep(POLL_MS)) {
     isLast = hasEnded;
-    const lines = existsSync(stateFile)
-      ? readFileSync(stateFile, 'utf8').split('\n').slice(0, -1)
-      : [];
-    if (lines.length === 0 || lines.length === lineCount) continue;
-    cpuSeconds = Math.max(cpuSeconds, readCpuSeconds(child.pid));
-    // A file that has become shorter was compacted, and its first entry sums up the earlier ones.
-    for (const line of lines.slice(lines.length < lineCount ? 1 : lineCount)) {
+    const size = statSync(stateFile, { throwIfNoEntry: false })?.size ?? 0;
+    // The process may be gone by the time that its last run is read, so measure during that run.
+    if (size !== readBytes || runs >= maxRuns - 1)
+      cpuSeconds = Math.max(cpuSeconds, readCpuSeconds(child.pid));
+    if (size === readBytes) continue;
+    const bytes = readFileSync(stateFile);
+    // A file that has shrunk was compacted: one entry then sums up all runs so far.
+    const from = bytes.length < readBytes ? 0 : readBytes;
+    readBytes = bytes.lastIndexOf('\n') + 1;
+    for (const line of bytes.toString('utf8', from, readBytes).split('\n').slice(0, -1)) {
       const { ranges, tally } = JSON.parse(line);
-      runs = Math.max(runs, ranges.at(-1)[1]);
+      if (tally === undefined) continue; // The header.
+      runs = ranges.at(-1)[1];
       for (const bucket of Object.values(tally.buckets))
         failures.push({ ...bucket, runs, cpuSeconds });
     }
-    lineCount = lines.length;
   }
 }
 

@@ -1,0 +1,72 @@
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+
+import { BENCHMARKS, readBug } from '../../benchmarks/runner/bugs.mjs';
+import { readCpuSeconds } from '../../benchmarks/runner/cpu-time.mjs';
+import { findBug } from '../../benchmarks/runner/measure.mjs';
+import { prepareProject } from '../../benchmarks/runner/project.mjs';
+import { requireBuild } from '../e2e/cli.ts';
+
+describe.skipIf(process.platform !== 'linux')('the bug benchmark', () => {
+  let cache: string;
+  beforeAll(() => {
+    requireBuild();
+    cache = mkdtempSync(join(tmpdir(), 'bench-cache-'));
+  });
+  afterAll(() => {
+    rmSync(cache, { recursive: true });
+  });
+
+  it('finds a sample of the bugs with auto', () => {
+    const file = join(cache, 'results.json');
+    const options = [
+      '--profiles',
+      'auto',
+      '--fixed-runs',
+      '2',
+      '--jobs',
+      '1',
+      '--cache',
+      cache,
+      '--json',
+      file,
+    ];
+    const main = join(BENCHMARKS, 'runner', 'main.mjs');
+    const { status, stdout, stderr } = spawnSync(
+      process.execPath,
+      [main, 'ioredis-1497', 'ioredis-2193', ...options],
+      { encoding: 'utf8' },
+    );
+    expect(status, stdout + stderr).toBe(0);
+    const { summary, results } = JSON.parse(readFileSync(file, 'utf8'));
+    expect(summary, stdout).toMatchObject([{ bugs: 2, found: 2, untracedBuckets: 0 }]);
+    for (const { found, fixed } of results) {
+      expect(found.cpuSeconds).toBeGreaterThan(0);
+      expect(fixed.runs).toBe(2);
+    }
+  });
+
+  it('does not count a failure that the fixed version shows too', async () => {
+    const bug = readBug('ioredis-1497');
+    const buggy = await prepareProject(bug, 'buggy', cache);
+    expect(await findBug(bug, { buggy, fixed: buggy }, 'schedule', 1)).toEqual({
+      found: null,
+      rejectedRuns: ['1'],
+    });
+  });
+
+  it('counts the CPU time of child processes', async () => {
+    const program =
+      'while (process.cpuUsage().user < 300_000); console.log(); process.stdin.resume();';
+    const shell = spawn('sh', ['-c', '"$0" -e "$1"; true', process.execPath, program]);
+    await once(shell.stdout, 'data');
+    const seconds = readCpuSeconds(shell.pid);
+    shell.stdin.end();
+    expect(seconds).toBeGreaterThan(0.25);
+  });
+});
