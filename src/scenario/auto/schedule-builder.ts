@@ -25,6 +25,8 @@ export interface Start {
 const TRIGGER_TIME_US = 1_000_000;
 /** Another seed shifts the calls, so a trigger starts to wait before the baseline's call. */
 const MAX_LEAD_US = 300_000;
+/** A call that takes this long blocks, or has a response in several parts. */
+const SLOW_CALL_US = 20_000;
 
 export function select(...nodes: readonly BaselineNode[]): TargetSelector {
   return { kind: 'nodes', names: nodes.map(({ name }) => name) };
@@ -77,11 +79,20 @@ export class ScheduleBuilder {
   }
 
   /** Aims at a call like the one that the baseline made, at about the same time. */
-  atCall({ atUs, ...call }: Occurrence, on: CallStage): Start {
+  atCall({ from, to, pattern, atUs }: Occurrence, on: CallStage): Start {
     const { fromUs, untilUs } = this.system.busy;
     const leadUs = this.drawUs([0, Math.min(MAX_LEAD_US, Math.floor((untilUs - fromUs) / 8))]);
     const sinceUs = Math.max(this.window.fromUs, atUs - (atUs % 1000) - leadUs);
-    return { sinceUs, call: { ...call, on } };
+    return { sinceUs, call: { from, to, pattern, on } };
+  }
+
+  /** Aims at the request, at the response, or at a moment in between if the call takes a while. */
+  duringCall(call: Occurrence): Start {
+    const roomUs = Math.floor((this.window.untilUs - call.atUs) / 2);
+    const maxDelayUs = Math.min(call.durationUs, roomUs);
+    return maxDelayUs >= SLOW_CALL_US && this.chance(50)
+      ? { ...this.atCall(call, 'sent'), delayUs: this.drawUs([0, maxDelayUs]) }
+      : this.atCall(call, this.random.pick(['sent', 'answered']));
   }
 
   /**

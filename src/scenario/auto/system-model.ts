@@ -7,6 +7,8 @@ export interface Occurrence {
   readonly to: BaselineNode;
   readonly pattern: string;
   readonly atUs: number;
+  /** The time until the whole response had arrived, or 0 if there was none. */
+  readonly durationUs: number;
 }
 
 /** The occurrences of one kind of call between two services. It is never empty. */
@@ -41,11 +43,12 @@ const FOLLOW_UP_US = 500_000;
 /** @param allowed The period in which faults may start. */
 export function createSystemModel(baseline: Baseline, allowed: Period): SystemModel {
   const { nodes, calls, setupCallCount, originUs } = baseline;
-  const toOccurrence = ({ from, to, pattern, sent }: Call): Occurrence => ({
+  const toOccurrence = ({ from, to, pattern, sent, received }: Call): Occurrence => ({
     from: nodes[from]!,
     to: nodes[to]!,
     pattern,
     atUs: sent.atUs - originUs,
+    durationUs: (received ?? sent).atUs - sent.atUs,
   });
   const isAllowed = (atUs: number): boolean => atUs >= allowed.fromUs && atUs < allowed.untilUs;
   const connects = calls.filter(({ kind }) => kind === 'connect').map(toOccurrence);

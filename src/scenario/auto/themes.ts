@@ -40,7 +40,7 @@ const connections: Theme = {
       const kind = random.pick(kinds);
       const route = { from: select(call.from), to: select(call.to) };
       const id = schedule.chance(70)
-        ? schedule.add(schedule.atCall(call, random.pick(['sent', 'answered'])), { kind }, null)
+        ? schedule.add(schedule.duringCall(call), { kind }, null)
         : schedule.add(schedule.atRandomTime(), { kind, ...route, which: 'all' }, null);
       if (call.from.role === 'service') interruptRecovery(schedule, id, call, kinds);
     });
@@ -210,6 +210,22 @@ const disk: Theme = {
   },
 };
 
+/** A service starts while it cannot reach a dependency. */
+const coldStart: Theme = {
+  applies: hasLinks,
+  draw(schedule) {
+    const { from, to } = schedule.random.pick(schedule.system.links);
+    const start = schedule.atRandomTime();
+    const obstacle = schedule.random.pick([
+      { kind: 'kill', target: select(to) },
+      { kind: 'isolate', target: select(to) },
+      { kind: 'failing-names', target: select(from) },
+    ] as const);
+    schedule.add(start, obstacle, schedule.drawUs(schedule.random.pick([MEDIUM, LONG])));
+    schedule.add(start, { kind: 'kill', target: select(from) }, schedule.drawUs(BRIEF));
+  },
+};
+
 /** Two themes overlap. */
 const mixed: Theme = {
   applies: always,
@@ -223,7 +239,7 @@ const mixed: Theme = {
 /** Consecutive seeds take these in turn, so that a few seeds already cover every kind of fault. */
 export const THEME_CYCLE: readonly Theme[] = [
   ...[connections, outage, deploys, interleaving, restarts, disk, crashes, silence],
-  ...[connections, slowness, outage, restarts, disk, dns, mixed],
+  ...[connections, slowness, outage, restarts, disk, dns, mixed, coldStart],
 ];
 
 /** Draws the faults of a theme. Some seeds also get varied latency, which reorders requests. */
@@ -285,7 +301,7 @@ function pickDependency(schedule: ScheduleBuilder): BaselineNode {
 function atCallTo(schedule: ScheduleBuilder, target: BaselineNode): Start {
   const groups = selectCalls(schedule.system.outgoing, ({ to }) => to === target);
   if (groups.length === 0 || schedule.chance(40)) return schedule.atRandomTime();
-  return schedule.atCall(pickCall(schedule, groups), schedule.random.pick(['sent', 'answered']));
+  return schedule.duringCall(pickCall(schedule, groups));
 }
 
 /** Starts while `service` handles a request or waits for a response, or at a random time. */
@@ -301,7 +317,7 @@ function atWorkOf(schedule: ScheduleBuilder, service: BaselineNode): Start {
         ...schedule.atCall(call, 'delivered'),
         delayUs: schedule.random.pick([100, 1 * MS, 5 * MS]),
       }
-    : schedule.atCall(call, schedule.random.pick(['sent', 'answered']));
+    : schedule.duringCall(call);
 }
 
 function selectCalls(
