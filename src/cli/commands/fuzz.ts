@@ -70,6 +70,7 @@ export interface FuzzOptions {
   readonly verifyDeterminism?: number | true;
   readonly requireCoverage?: boolean;
   readonly metrics?: boolean;
+  readonly errorHandlers?: boolean;
   /** The folder of a corpus whose expected failures are ignored. */
   readonly known?: string;
   readonly state?: string | false;
@@ -120,6 +121,7 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
       strategy: options.strategy,
       verifyPercent: verifyPercent(options),
       ...(options.metrics === true ? { figures: true } : {}),
+      ...(options.errorHandlers !== undefined && { errorHandlers: options.errorHandlers }),
       ...(options.known === undefined ? {} : { known: readKnownFailures(options.known) }),
     },
     workers: options.workers ?? null,

@@ -74,6 +74,11 @@ function addFuzz(program: Command, setExit: SetExit): void {
       parsePercentage,
     )
     .option(
+      '--error-handlers',
+      'list the error handlers of your services that never ran (default with the fault profile auto)',
+    )
+    .option('--no-error-handlers', 'do not record which error handlers ran')
+    .option(
       '--require-coverage',
       'exit with code 2 if a fault type never had an effect or an operation never succeeded',
     )

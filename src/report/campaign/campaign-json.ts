@@ -2,6 +2,7 @@ import type { CampaignComparison } from '../../search/campaign/compare.ts';
 import type { CampaignResult } from '../../search/campaign/campaign.ts';
 import type { RecordedSubject, Subject } from '../../search/documents/document.ts';
 import { summarizeFingerprints } from '../../search/campaign/campaign-inputs.ts';
+import { listHandlers } from '../../search/campaign/handler-tally.ts';
 import { listPlanCoverage } from '../../search/campaign/plan-tally.ts';
 import { listBuckets } from '../../search/campaign/tally.ts';
 import { evaluateCampaign, countOutcomes } from '../../search/campaign/verdict.ts';
@@ -90,6 +91,9 @@ export function serializeCampaign(
       marks: tally.marks,
       ...(tally.requests === undefined ? {} : { requests: tally.requests }),
       ...(tally.plans !== undefined && { systematic: listPlanCoverage(tally) }),
+      ...(tally.errorHandlers !== undefined && {
+        errorHandlers: listHandlers(tally.errorHandlers),
+      }),
       missed,
     },
     properties: tally.verdicts,

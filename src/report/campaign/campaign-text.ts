@@ -14,6 +14,7 @@ import { formatRequestCounts } from '../../scenario/checks/services/service-summ
 import { isCheckName } from '../../scenario/checks/resilience/options.ts';
 import { SERVICE_INVARIANTS } from '../../scenario/checks/services/service-monitor.ts';
 import { listCampaignCaveats } from './campaign-notes.ts';
+import { formatHandlerCoverage } from './handler-coverage.ts';
 import { formatPlanCoverage } from './plan-coverage.ts';
 import { formatMetricTable } from './metric-summary.ts';
 import {
@@ -65,6 +66,7 @@ export function formatCampaign(
     lines.push('', `  Coverage goals missed${requireCoverage ? '' : ' (not required)'}`);
     for (const goal of outcome.missed) lines.push(`    ${goal}`);
   }
+  lines.push(...formatHandlerCoverage(tally));
   lines.push(...formatKnownFailures(result));
   const notes = [...listCampaignNotes(tally), ...listCampaignCaveats(result)];
   if (notes.length > 0) lines.push('', ...formatNotes(notes, style));

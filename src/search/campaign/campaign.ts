@@ -12,6 +12,7 @@ import { countRemainingInLineage } from '../strategies/lineage.ts';
 import { createPool, workerCount, type Pool } from '../pool/pool.ts';
 import type { PlansPart, SeedsPart } from '../pool/tasks.ts';
 import { findInputBase, type InputFingerprints } from './campaign-inputs.ts';
+import { requireServices } from './handler-tally.ts';
 import { limitToPlans, resolveStrategy } from './planned-runs.ts';
 import { DEFAULT_PLAN, type RunPlan } from './seed-runner.ts';
 import { CampaignState, type CampaignHeader } from './campaign-state.ts';
@@ -105,6 +106,7 @@ export async function runCampaign(options: CampaignOptions): Promise<CampaignRes
   const { subjects } = options;
   if (subjects.length === 0) throw new CampaignError('a campaign needs at least one scenario');
   for (const subject of subjects) compileDocument(subject);
+  if (options.plan?.errorHandlers === true) requireServices(subjects);
   const strategy = resolveStrategy(options.plan ?? {}, subjects, options.seeds);
   const plan: RunPlan = { ...DEFAULT_PLAN, ...options.plan, strategy };
   const stateFile = options.stateFile ?? null;

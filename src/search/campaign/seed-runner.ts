@@ -4,6 +4,7 @@ import { getOutcome, type RunOutcome, type RunResult } from '../../scenario/run/
 import type { Scenario } from '../../scenario/scenario.ts';
 import { RESPONSES_METRIC } from '../../scenario/checks/services/service-monitor.ts';
 import type { World } from '../../scenario/run/world.ts';
+import type { HandlerCoverage } from '../../services/runtime/index.ts';
 import type { SimulationObserver } from '../../sim/engine/ports.ts';
 import { AbstractStates } from '../strategies/abstract-states.ts';
 import { Lineages } from '../strategies/lineage.ts';
@@ -16,6 +17,7 @@ import {
   type Subject,
 } from '../documents/document.ts';
 import { findDivergence } from './divergence.ts';
+import { countHandlers, recordHandlers, type HandlerTally } from './handler-tally.ts';
 import { SearchRuns } from './search-runs.ts';
 import type { KnownFailure } from './known-failure.ts';
 import { nameRun } from './planned-runs.ts';
@@ -36,6 +38,8 @@ export interface RunPlan {
   readonly invariants: boolean;
   /** Collects metrics, which makes runs slower. */
   readonly figures?: true;
+  /** Whether to record which error handlers ran. Defaults to true for the fault profile `auto`. */
+  readonly errorHandlers?: boolean;
   /** Failures that do not fail a run. */
   readonly known?: readonly KnownFailure[];
 }
@@ -48,7 +52,7 @@ export const DEFAULT_PLAN: RunPlan = {
 };
 
 /** The data that a campaign takes from one run. */
-export interface RunReport {
+export interface RunReport extends Readonly<HandlerTally> {
   readonly seed: string;
   /** The trace hash. Unless `verified` is set, it may not cover message contents. */
   readonly hash: string;
@@ -122,9 +126,11 @@ export class SeedRunner {
   *runStepwise(seed: string): Generator<unknown, RunReport> {
     const scenario = this.getScenario(seed);
     const marks = new Set<string>();
-    const coverage: { states?: AbstractStates } = {};
+    const coverage: { states?: AbstractStates; handlers?: HandlerCoverage | undefined } = {};
+    const recordsHandlers = this.#plan.errorHandlers ?? scenario.nemesis?.isAuto === true;
     const prepare = (world: World): void => {
       if (this.#lineages !== null) coverage.states = new AbstractStates(world);
+      if (recordsHandlers) coverage.handlers = recordHandlers(world);
       collectMarks(world, marks);
     };
     const isSampled = shouldVerify(seed, this.#plan.verifyPercent);
@@ -151,6 +157,7 @@ export class SeedRunner {
     const outcome = getOutcome(result.properties);
     const failures = listFailures(result);
     const verified = isSampled || hasFailed;
+    const { handlers } = coverage;
     return {
       seed,
       hash: result.hash,
@@ -159,6 +166,7 @@ export class SeedRunner {
       divergence: verified ? yield* findDivergence(scenario, result, this.#plan.invariants) : null,
       verified,
       marks,
+      ...(handlers !== undefined && { errorHandlers: countHandlers(handlers) }),
       ...(this.#plan.figures === true ? { figures: result.figures } : {}),
       result,
     };

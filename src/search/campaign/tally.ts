@@ -4,6 +4,7 @@ import { describeInjection, listMissedFaults } from '../../scenario/systematic/p
 import { compareText } from '../../util/text/compare.ts';
 import { measureCoverage, mergeCoverage, type CoverageTally } from './coverage-tally.ts';
 import { addMetrics, mergeMetrics, type MetricTallies } from './metric-tally.ts';
+import { mergeHandlers, type HandlerTally } from './handler-tally.ts';
 import { isKnown, type KnownFailure } from './known-failure.ts';
 import { addLimits, mergeLimits, type LimitTally } from './limit-tally.ts';
 import { measurePlanProgress, mergePlanProgress, type PlanTally } from './plan-tally.ts';
@@ -61,7 +62,7 @@ export interface RunError {
  * The sum of any number of runs, as serializable data of bounded size. Merging is commutative and
  * associative, so the result does not depend on workers, shards or resuming.
  */
-export interface Tally extends LimitTally, CoverageTally, PlanTally {
+export interface Tally extends LimitTally, HandlerTally, CoverageTally, PlanTally {
   runs: number;
   passed: number;
   failed: number;
@@ -174,6 +175,7 @@ export function addReport(
   const { unsupported } = result;
   addLimits(tally, scenario, report.seed, { unsupported, notes: listNotesForSum(result) });
   mergeCoverage(tally, measureCoverage(scenario, result));
+  mergeHandlers(tally, report);
   addVerdicts(tally.verdicts, scenario, result.properties);
   if (report.figures !== undefined)
     addMetrics((tally.figures ??= {}), scenario, report.seed, report.figures);
@@ -254,6 +256,7 @@ export function mergeTally(total: Tally, part: Tally): void {
   }
   mergeLimits(total, part);
   mergeCoverage(total, part);
+  mergeHandlers(total, part);
   mergePlanProgress(total, part);
   Object.assign(total.pairs, part.pairs);
   if (part.figures !== undefined) mergeMetrics((total.figures ??= {}), part.figures);

@@ -15,6 +15,7 @@ export {
   restoreVolumes,
   saveVolumes,
 } from './machines.ts';
+export { HandlerCoverage } from './modules/error-handlers/handler-coverage.ts';
 export { getActivity } from './node-activity.ts';
 export { createClientProcess } from './service-client.ts';
 export { startCommand } from './command/command-runner.ts';

@@ -15,6 +15,7 @@ import { ProcessIsolation } from './isolation/process-isolation.ts';
 import type { ExceptionCapture } from './process/exception-capture.ts';
 import { LogLines, printLine } from './log-lines.ts';
 import type { Machines } from './machines.ts';
+import { HandlerCoverage } from './modules/error-handlers/handler-coverage.ts';
 import { ModuleGraph } from './modules/module-graph.ts';
 import { getActivity } from './node-activity.ts';
 import { describeExternalHost } from './external-hosts.ts';
@@ -178,6 +179,7 @@ export class ServiceProcess implements NodeProgram {
       addOns: isolation.addOns,
       moduleFunctions: createModuleFunctions(isolation),
       onLoad: isolation.beforeLoad,
+      findCoverage: () => HandlerCoverage.find(context.env),
     });
     this.#attach();
   }

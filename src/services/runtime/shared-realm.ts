@@ -12,6 +12,7 @@ import { Replacements } from './isolation/replacements.ts';
 import { keepChangesReversible } from './isolation/reversible-changes.ts';
 import { serviceGlobal } from './isolation/service-global.ts';
 import { SHARED_OBJECTS } from './isolation/shared-objects.ts';
+import { hideProbes } from './modules/error-handlers/handler-coverage.ts';
 
 /** Switches the shared realm between processes during a run. */
 export class SharedRealm implements Realm {
@@ -32,6 +33,7 @@ export class SharedRealm implements Realm {
     redirectHost(replacements);
     for (const name of this.#assignedNames) redirectAssigned(replacements, name);
     pinDefaultLocale(replacements, serviceGlobal);
+    hideProbes(replacements);
     keepChangesReversible(replacements, (api) => {
       this.#active.owner.onLock?.(api);
     });

@@ -4,6 +4,7 @@
 import { dirname, resolve } from 'node:path';
 
 import { type CommonJs, createCommonJsLoader } from './common-js.ts';
+import type { HandlerCoverage } from './error-handlers/handler-coverage.ts';
 import { EsModules } from './es-modules.ts';
 import type { AddOnLoader, PackageLoads } from './loader-interfaces.ts';
 import { moduleError } from './module-error.ts';
@@ -44,6 +45,8 @@ export interface ModuleEnvironment {
   readonly moduleFunctions?: Readonly<Record<string, unknown>>;
   /** Called before the code of a file runs. */
   readonly onLoad?: () => void;
+  /** Returns the record of the error handlers that ran, if the current run keeps one. */
+  readonly findCoverage?: () => HandlerCoverage | null;
 }
 
 const NO_ADD_ONS: AddOnLoader = {
@@ -68,6 +71,7 @@ export class ModuleGraph {
   readonly #commonJs: CommonJs;
   readonly #esModules: EsModules;
   readonly #packages: PackageLoads | undefined;
+  readonly #findCoverage: ModuleEnvironment['findCoverage'];
   readonly #names: readonly string[];
   /** The current values of the globals in {@link #names}. */
   readonly #globals: unknown[];
@@ -76,6 +80,7 @@ export class ModuleGraph {
   constructor(environment: ModuleEnvironment) {
     this.#files = environment.files ?? new HostFiles();
     this.#packages = environment.packages;
+    this.#findCoverage = environment.findCoverage;
     this.#resolver = new Resolver(this.#files, environment.conditions);
     const names = Object.keys(environment.globals).filter(
       (name) => IDENTIFIER.test(name) && !NO_PARAMETERS.has(name),
@@ -202,6 +207,10 @@ export class ModuleGraph {
   #compile(path: string, text: string): SourceUnit {
     const format = getSourceFormat(path, this.#resolver.packages.findScope(dirname(path)));
     const transpiled = isTypeScript(path) ? this.#files.typescript.transpile(path, text) : null;
-    return this.#compiler.compile(path, text, format, transpiled);
+    const coverage = this.#findCoverage?.() ?? null;
+    const unit = this.#compiler.compile(path, text, format, transpiled, coverage !== null);
+    const { handlers } = unit;
+    if (coverage === null || handlers === undefined) return unit;
+    return { ...unit, bind: (...values) => unit.bind(coverage.addFile(handlers), ...values) };
   }
 }

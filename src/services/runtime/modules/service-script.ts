@@ -27,6 +27,8 @@ export interface ModuleSource {
   readonly mode: ScriptMode;
   /** Returns the source map of transpiled code. Null if the file itself is JavaScript. */
   readonly getMap: (() => string) | null;
+  /** Replaces the source map, if the code was changed after it had been transpiled. */
+  readonly lookup?: PositionLookup;
 }
 
 /** A module's code with its wrapper, which must not contain a line break before the body. */
@@ -77,7 +79,7 @@ export function createScript(source: ModuleSource, parts: ScriptParts): Binder {
     input: source.code,
     shifts,
     columnOffset,
-    loadLookup: () => loadLookup(source),
+    loadLookup: () => source.lookup ?? loadLookup(source),
   });
   const bind = run(isAnnotated ? text + annotateScript(map) : text);
   return (...values) => {
@@ -86,7 +88,7 @@ export function createScript(source: ModuleSource, parts: ScriptParts): Binder {
   };
 }
 
-function loadLookup({ path, code, getMap }: ModuleSource): PositionLookup | null {
+export function loadLookup({ path, code, getMap }: ModuleSource): PositionLookup | null {
   if (getMap !== null) return parseOwnMap(getMap(), path);
   const lookup = loadAttachedMap(path, code, (file) => {
     recordInput('content', file);

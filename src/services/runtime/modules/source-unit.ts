@@ -2,6 +2,7 @@ import { compileFunction } from 'node:vm';
 import { pathToFileURL } from 'node:url';
 
 import { ContentCache } from './content-cache.ts';
+import { addProbes, PROBE, type ErrorHandler } from './error-handlers/probes.ts';
 import { exposeVariables, type ModuleVariable } from './module-variables.ts';
 import type { PackageJson } from './package-json.ts';
 import { createScript, type ModuleSource, getScriptMode } from './service-script.ts';
@@ -34,6 +35,8 @@ export interface SourceUnit {
    * implementations of `import()`, `import.meta` and `for await`.
    */
   readonly bind: (...values: unknown[]) => (...wrapper: never[]) => unknown;
+  /** If the code has probes, `bind` takes the function that they call before all other values. */
+  readonly handlers?: readonly ErrorHandler[];
 }
 
 /** Changes the value of one of a file's injected globals. */
@@ -75,31 +78,40 @@ export class Compiler {
     return compiler;
   }
 
-  /** `transpiled` is the JavaScript of a TypeScript file. */
+  /** `transpiled` is the JavaScript of a TypeScript file. Only the user's files get probes. */
   compile(
     path: string,
     text: string,
     format: SourceFormat,
     transpiled: Transpiled | null,
+    wantsProbes = false,
   ): SourceUnit {
     const mode = getScriptMode(path);
     const content = transpiled === null ? text : text + transpiled.code;
-    return this.#units.get(`${format} ${mode} ${path}`, content, () => {
+    const hasProbes = wantsProbes && mode !== 'unmapped';
+    return this.#units.get(`${format} ${mode} ${hasProbes} ${path}`, content, () => {
       const code = transpiled?.code ?? text.replace(/^\uFEFF/, '');
       const source = { path, code, mode, getMap: transpiled?.getMap ?? null };
-      if (format === 'module') return this.#module(source, rewriteEsModule(code, path), 'module');
-      if (transpiled !== null) return this.#typed(source, format);
-      try {
-        return this.#commonJs(source);
-      } catch (error) {
-        // As in Node.js, a file that fails to parse as CommonJS may be an ES module if its package
-        // has no "type".
-        const syntax =
-          format === 'detect' && MODULE_SYNTAX.test(code) ? tryParseEsModule(code, path) : null;
-        if (syntax === null) throw error;
-        return this.#module(source, syntax, 'module');
-      }
+      const probed = hasProbes ? addProbes(source) : null;
+      if (probed === null) return this.#createUnit(source, format);
+      return { ...this.#createUnit(probed, format), handlers: probed.handlers };
     });
+  }
+
+  #createUnit(source: ModuleSource, format: SourceFormat): SourceUnit {
+    const { path, code } = source;
+    if (format === 'module') return this.#module(source, rewriteEsModule(code, path), 'module');
+    if (source.getMap !== null) return this.#typed(source, format);
+    try {
+      return this.#commonJs(source);
+    } catch (error) {
+      // As in Node.js, a file that fails to parse as CommonJS may be an ES module if its package
+      // has no "type".
+      const syntax =
+        format === 'detect' && MODULE_SYNTAX.test(code) ? tryParseEsModule(code, path) : null;
+      if (syntax === null) throw error;
+      return this.#module(source, syntax, 'module');
+    }
   }
 
   #typed(source: ModuleSource, format: SourceFormat): SourceUnit {
@@ -138,10 +150,12 @@ export class Compiler {
   }
 
   /** Generates the start of the function that receives the process's globals. */
-  #open({ code, mode }: ModuleSource, setter: string, helpers: readonly string[]): string {
+  #open(source: ModuleSource, setter: string, helpers: readonly string[]): string {
+    const { code, mode } = source;
     // V8 discards the parameters that no inner function uses, even for a debugger.
     const retained = mode === 'debugger' ? `()=>[${this.#globals.join()}];` : '';
-    const parameters = [...this.#globals, setter, ...helpers].join();
+    const probe = 'handlers' in source ? [PROBE] : [];
+    const parameters = [...probe, ...this.#globals, setter, ...helpers].join();
     return `(function(${parameters}){${retained}${this.#setterFor(code, setter)}`;
   }
 

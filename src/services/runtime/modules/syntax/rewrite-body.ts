@@ -293,7 +293,7 @@ function getLiteralText(node: AnyNode): string {
   return node.type === 'Literal' && typeof node.value === 'string' ? node.value : '';
 }
 
-const isNode = (value: unknown): value is AnyNode =>
+export const isNode = (value: unknown): value is AnyNode =>
   typeof value === 'object' &&
   value !== null &&
   typeof (value as { type?: unknown }).type === 'string';
