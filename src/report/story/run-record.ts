@@ -25,6 +25,7 @@ export class RunRecord {
   readonly logs: IndexedRow[] = [];
   /** The exits and restarts of services and servers. */
   readonly processRows: IndexedRow[] = [];
+  readonly #clientStarts: number[] = [];
   readonly #connects = new Map<number, Call>();
   readonly #serverPorts = new Map<number, number>();
   readonly #drops = new Map<number, TraceRow[]>();
@@ -35,13 +36,11 @@ export class RunRecord {
     this.result = result;
     this.simulation = result.world.simulation;
     this.activity = ServiceActivity.find(this.simulation)!;
-    const lastClientStart = this.#indexRows();
-    const isChecking = findInvariantRun(this.simulation)?.phase === 'checking';
+    this.#indexRows();
+    const [firstEvent, lastEvent] = this.#findInvariantPhase();
     const isInvariantCall = (call: Call): boolean => {
       const { from, sent } = getRoot(call);
-      // The built-in checks send their requests after the last event that the result counts.
-      const isInPhase = sent.event >= lastClientStart && sent.event <= result.events;
-      return isChecking && isInPhase && this.isClient(from);
+      return this.isClient(from) && sent.event >= firstEvent && sent.event <= lastEvent;
     };
     const all = CallLog.of(this.simulation).calls;
     for (const call of all) {
@@ -53,17 +52,15 @@ export class RunRecord {
     this.invariantCalls = afterSetup.filter(isInvariantCall);
   }
 
-  /** Returns the event in which a client last started. */
-  #indexRows(): number {
+  #indexRows(): void {
     const { trace } = this.result;
-    let lastClientStart = 0;
     const down = new Set<NodeId>();
     for (let index = 0; index < trace.keptRows(); index += 1) {
       const row = trace.row(index);
       const { kind, node, payload } = row;
       this.spans.note(index, row);
       if (kind === Kind.PRINT) this.logs.push({ ...row, index });
-      else if (kind === Kind.START && this.isClient(node) && row.event <= this.result.events) lastClientStart = row.event;
+      else if (kind === Kind.START && this.isClient(node)) this.#clientStarts.push(row.event);
       else if (kind === Kind.CRASH ? !this.isClient(node) : kind === Kind.START && down.has(node)) {
         down.add(node);
         this.processRows.push({ ...row, index });
@@ -72,7 +69,13 @@ export class RunRecord {
         if (payload.type === 'tcp-syn') this.#serverPorts.set(payload.connection, payload.toPort);
       }
     }
-    return lastClientStart;
+  }
+
+  /** The invariants run in a new process on a client's node, until the last of them is decided. */
+  #findInvariantPhase(): readonly [firstEvent: number, lastEvent: number] {
+    const outcomes = [...(findInvariantRun(this.simulation)?.outcomes.values() ?? [])];
+    const lastEvent = Math.max(-1, ...outcomes.map(({ event }) => event));
+    return [this.#clientStarts.findLast((event) => event <= lastEvent) ?? 0, lastEvent];
   }
 
   #isSetup(call: Call): boolean {
