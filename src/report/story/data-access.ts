@@ -85,9 +85,12 @@ export function simplifySql(text: string): string {
     })
     .replace(/^(select) [^()']{24,}? (from) /i, '$1 ... $2 ')
     .replace(/^(insert into [\w.]+) \([^()]{24,}\)/i, '$1 (...)')
-    .replace(/ (returning) [^()']{24,}$/i, ' $1 ...');
+    .replace(/ returning [^()']{24,}$/i, '');
   const table = / join /i.test(simple) ? undefined : SQL_TARGET.exec(simple)?.[2];
-  const short = table === undefined ? simple : simple.replaceAll(` ${table}.`, ' ');
+  const short =
+    table === undefined
+      ? simple
+      : simple.replaceAll(` ${table}.`, ' ').replaceAll(`(${table}.`, '(');
   // The call log cuts a long statement off, which can remove its placeholders.
   const isCut = sql.endsWith('...') || !/\$\d|\?/.test(sql);
   return list !== undefined && (isCut || !(isComplete as boolean)) ? `${short} [${list}]` : short;

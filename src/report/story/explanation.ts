@@ -2,7 +2,7 @@ import { describeWorker } from '../../scenario/checks/resilience/describe-worker
 import type { Call, Point } from '../../sim/calls/call.ts';
 import type { NodeId } from '../../sim/engine/env.ts';
 import { CRASH } from '../../sim/engine/event-kind.ts';
-import { excerpt } from '../text/excerpt.ts';
+import { excerpt, shortenIds } from '../text/excerpt.ts';
 import type { FaultSpan } from '../trace/fault-spans.ts';
 import { findFaultOfExit, listFaultsOfCall } from './call-faults.ts';
 import { getRequestText, isIdentifier } from './clues.ts';
@@ -88,8 +88,7 @@ class Explainer {
   }
 
   #quote(call: Call): string {
-    const isClientRequest = call.protocol === 'http' && this.#run.isClient(call.from);
-    return this.#quoteText(isClientRequest ? call.text : describeRequest(call));
+    return this.#quoteText(call.protocol === 'http' ? call.text : describeRequest(call));
   }
 
   /** Returns ` (fault f1)` if a fault in the diagram hit the call. */
@@ -139,7 +138,10 @@ class Explainer {
     const { calls, repeats } = this.#selection;
     const executed = calls
       .flatMap((call) => repeats.get(call) ?? [call])
-      .filter((call) => isWrite(call) && findAccess(call) !== null && call.answered !== null)
+      .filter(
+        (call) =>
+          isWrite(call) && findAccess(call) !== null && (call.answered ?? call.read) !== null,
+      )
       .filter((call) => this.#run.isService(call.from) && call.response?.isError !== true)
       .sort((a, b) => a.sent.event - b.sent.event);
     const groups = groupBy(executed, (call) => `${call.to} ${getRequestText(call)}`);
@@ -151,10 +153,12 @@ class Explainer {
     if (group === undefined) return null;
     const [first, second] = group as [Call, Call];
     const times = group.length === 2 ? 'twice' : `${group.length} times`;
-    const fact = `${this.#name(first.to)} executed ${this.#quote(first)} ${times}.`;
-    const again = `${this.#name(second.from)} sent it again at ${this.#time(second.sent)}`;
+    const fact = `${this.#name(first.to)} received ${this.#quote(first)} ${times}.`;
+    const sender =
+      second.from === first.from && isUnanswered(first) ? '' : `${this.#name(second.from)} `;
+    const again = `${sender}sent it again at ${this.#time(second.sent)}`;
     if (isUnanswered(first))
-      return `${fact} The first response never reached ${this.#name(first.from)}${this.#blame(first)}, and ${again}.`;
+      return `${fact} ${this.#name(first.from)} got no response the first time${this.#blame(first)}, and ${again}.`;
     const between = ({ event }: { readonly event: number }): boolean =>
       event >= first.sent.event && event <= second.sent.event;
     const exit = this.#run.processRows.find((row) => row.node === first.from && between(row));
@@ -280,7 +284,7 @@ class Explainer {
     if (last === undefined || clue === undefined || clues.length > 1 || !isIdentifier(clue))
       return null;
     const route = `from ${this.#name(last.from)} to ${this.#name(last.to)}`;
-    return `The last call that mentions ${this.#quoteText(clue.value)} is ${this.#quote(last)}, ${route} at ${this.#time(last.sent)}.`;
+    return `The last call that mentions ${this.#quoteText(shortenIds(clue.value))} is ${this.#quote(last)}, ${route} at ${this.#time(last.sent)}.`;
   }
 
   #describeLogs(): string | null {
@@ -295,7 +299,8 @@ class Explainer {
   #describeWorker({ node, hasStopped }: Worker): string {
     const run = this.#run;
     const name = this.#name(node);
-    if (!hasStopped) return `${name} kept taking work, but never received it.`;
+    const value = this.#quoteText(shortenIds(this.#selection.clues[0]!.value));
+    if (!hasStopped) return `${name} kept asking for work, but never received ${value}.`;
     const fate = excerpt(describeWorker(run.simulation, node), MAX_FATE_LENGTH, []);
     const [lost, ...others] = this.#selection.calls
       .filter((call) => call.from === node && isMessage(call) && call.ended !== null)

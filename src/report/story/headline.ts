@@ -7,7 +7,7 @@ import { shortenFrame } from '../text/property-text.ts';
 import type { FailureStory } from './story.ts';
 
 /** Reasons that only say what the diagram shows. */
-const REPLACED_REASONS = ['thrown at', 'what it did last', 'asked once', 'waits, too'];
+const REPLACED_REASONS = ['thrown at', 'what it did last', 'asked once', 'waits, too', 'seen at'];
 const ERROR_REASONS = ['caused by', STACK_FRAME];
 
 /** Splits a violation into its headline, the details of its error, and the remaining evidence. */
@@ -27,8 +27,12 @@ export function describeViolation(
   const waiting = reasons.filter(({ kind }) => kind === 'waits, too').length;
   const rest = reasons.filter(({ kind }) => !isError(kind) && !REPLACED_REASONS.includes(kind));
   const evidence = property.reasons === undefined ? property.because : rest.map(({ text }) => text);
-  const others = waiting === 0 ? [] : [`${formatCount(waiting, 'other request is', 'other requests are')} also waiting.`];
-  if (!isUserInvariant(property)) return { headline: property.sentence, error, evidence: [...evidence, ...others] };
+  const others =
+    waiting === 0
+      ? []
+      : [`${formatCount(waiting, 'other request is', 'other requests are')} also waiting.`];
+  if (!isUserInvariant(property))
+    return { headline: property.sentence, error, evidence: [...evidence, ...others] };
   const [, place, message] = /^(?:(\S+:\d+): )?([^]*)/.exec(property.sentence)!;
   const title = `Invariant "${property.name}" failed${place === undefined ? '' : ` at ${place}`}`;
   const [actual, expected] = ['Actual: ', 'Expected: '].map((label) =>

@@ -11,7 +11,15 @@ import type { Call } from '../../sim/calls/call.ts';
 import type { NodeId } from '../../sim/engine/env.ts';
 import { SOCKET } from '../../sim/engine/event-kind.ts';
 import { findOperationRows } from '../trace/operation-rows.ts';
-import { extractClues, isDistinctive, isIdentifier, mentions, type Clue } from './clues.ts';
+import {
+  extractClues,
+  getRequestText,
+  isDistinctive,
+  isIdentifier,
+  mentions,
+  mentionsInRequest,
+  type Clue,
+} from './clues.ts';
 import { findSqlAccess } from './data-access.ts';
 import { getEndEvent, hasFailed, isMessage, isUnanswered, type RunRecord } from './run-record.ts';
 
@@ -85,8 +93,7 @@ function leadFromOperations(run: RunRecord, { operations, sentence }: PropertyRe
     );
     const calls = (own.length > 0 ? own : during).slice(0, MAX_LEAD_CALLS);
     callsByOperation.set(index, calls);
-    if (input == null && typeof output !== 'object') wrongReads.push(...calls);
-    else if (input == null && output === null) wrongReads.push(...calls);
+    if (input == null && !Array.isArray(output)) wrongReads.push(...calls);
     endEvent = Math.max(endEvent, last);
   }
   // The rest of the sentence has operation numbers and times, which are not the user's values.
@@ -132,7 +139,7 @@ function leadFromException(run: RunRecord): Lead {
   const others = suspects.length > 0 ? suspects : direct.length > 0 ? [] : inProgress;
   return {
     calls: [...direct.slice(0, MAX_LEAD_CALLS), ...others.slice(-MAX_LEAD_CALLS)],
-    clues: [],
+    clues: findOwnClues(run, others.at(-1)),
     nodes: [node],
     endEvent: event,
     ...(connection !== undefined && { connection }),
@@ -177,10 +184,22 @@ function leadFromHang(run: RunRecord, nodes: readonly NodeId[], endEvent: number
   const blamed = hung === undefined ? nodes : [hung.to];
   return {
     calls: hung === undefined ? [] : [hung],
-    clues: [],
+    clues: findOwnClues(run, hung),
     nodes: blamed.filter((node) => run.isService(node)),
     endEvent,
   };
+}
+
+/** A library may send a call long after the request, so that only the request's id links them. */
+function findOwnClues(run: RunRecord, request: Call | undefined): Clue[][] {
+  if (request === undefined) return [];
+  const requests = run.calls.filter(({ from, kind }) => run.isClient(from) && kind === 'request');
+  const isUnique = (clue: Clue): boolean =>
+    requests.every((other) => other === request || !mentionsInRequest(other, clue));
+  return groupClues(
+    run,
+    extractClues(getRequestText(request)).filter(isIdentifier).filter(isUnique),
+  );
 }
 
 function leadFromDuplicate(run: RunRecord, { reasons = [] }: PropertyResult): Lead {

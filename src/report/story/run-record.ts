@@ -9,6 +9,7 @@ import type { Simulation } from '../../sim/engine/simulation.ts';
 import type { TraceRow } from '../../sim/engine/trace.ts';
 import { Segment } from '../../sim/tcp/segment.ts';
 import { SpanLog } from '../trace/fault-spans.ts';
+import { containsValue } from './clues.ts';
 
 export type IndexedRow = TraceRow & { readonly index: number };
 
@@ -126,6 +127,17 @@ export class RunRecord {
   listDrops(call: Call): TraceRow[] {
     const drops = this.#drops.get(call.connection) ?? [];
     return drops.filter(({ event }) => event >= call.sent.event && event <= getEndEvent(call));
+  }
+
+  /** Whether any segment that reached the node contains the value. */
+  hasReceived(receiver: NodeId, value: string): boolean {
+    const { trace } = this.result;
+    for (let index = 0; index < trace.keptRows(); index += 1) {
+      const { kind, node, payload } = trace.row(index);
+      if (kind !== Kind.DELIVER || node !== receiver || !(payload instanceof Segment)) continue;
+      if (containsValue(Buffer.from(payload.bytes).toString(), value)) return true;
+    }
+    return false;
   }
 
   toElapsedUs({ atUs }: Point): number {

@@ -9,7 +9,7 @@ import {
   mentionsInRequest,
   type Clue,
 } from './clues.ts';
-import { findAccess, isWrite } from './data-access.ts';
+import { findAccess, isCommit, isWrite, touchSameData } from './data-access.ts';
 import type { Lead } from './lead.ts';
 import { findLastWrite, findRace, type Race } from './races.ts';
 import {
@@ -39,9 +39,12 @@ export interface Selection {
 }
 
 /** When the diagram is full, the calls with the highest rank are left out. */
-const RANK = { lead: 0, cause: 1, related: 2, context: 3, routine: 4 } as const;
-/** Together with the faults and log lines, the rows of the calls fit on one screen. */
-const MAX_CALL_ROWS = 16;
+const RANK = { lead: 0, cause: 1, related: 2, write: 3, read: 4, routine: 5 } as const;
+/**
+ * The number of rows up to which the calls of each rank are added. Together with the faults and the
+ * log lines, they fit on one screen.
+ */
+const MAX_ROWS_BY_RANK = [16, 16, 15, 10, 8, 6];
 const MAX_SIMILAR_CALLS = 3;
 /** Bounds the search for races, which compares each candidate with all calls. */
 const MAX_CANDIDATES = 40;
@@ -77,7 +80,10 @@ class CallSelector {
     const followed = this.#earlier.filter(
       (call) => trail.includes(call) || derived.some((clue) => mentions(call, clue)),
     );
-    const workers = clues.length > 0 && this.#race === null ? findWorkers(this.#run, followed) : [];
+    const workers =
+      nodes.length === 0 && this.#race === null && clues.length > 0
+        ? findWorkers(this.#run, followed, clues.flat())
+        : [];
     const stopped = workers.filter(({ hasStopped }) => hasStopped).map(({ node }) => node);
     for (const node of isAboutWorkers ? nodes : stopped)
       for (const call of listLastCalls(this.#run, node, endEvent)) this.#add(call, RANK.cause);
@@ -106,7 +112,8 @@ class CallSelector {
       if (hasFailed(other)) this.#add(other, Math.max(rank, RANK.cause));
       else if (!isMessage(other)) continue;
       else if (ROUTINE.test(other.text)) this.#add(other, RANK.routine);
-      else this.#add(other, isWrite(other) ? RANK.related : RANK.context);
+      else
+        this.#add(other, isCommit(other) ? RANK.related : isWrite(other) ? RANK.write : RANK.read);
     }
   }
 
@@ -161,7 +168,10 @@ class CallSelector {
     const isAboutRow = !clues.some(isIdentifier) && clues.length !== 1;
     for (const similar of groupBy(trail, ({ to, pattern }) => `${to} ${pattern}`)) {
       const candidates = [
-        ...new Set([...similar.slice(0, MAX_CANDIDATES / 2), ...similar.slice(-MAX_CANDIDATES / 2)]),
+        ...new Set([
+          ...similar.slice(0, MAX_CANDIDATES / 2),
+          ...similar.slice(-MAX_CANDIDATES / 2),
+        ]),
       ];
       const scores = new Map(candidates.map((call) => [call, this.#score(call)]));
       candidates.sort((a, b) => scores.get(b)! - scores.get(a)!);
@@ -229,10 +239,11 @@ class CallSelector {
     this.#add(first, RANK.related);
     if (!isUnanswered(first) && isMessage(first)) return;
     const connects = own.filter(
-      ({ kind, to, sent }) => kind === 'connect' && to === first.to && sent.event >= getEndEvent(first),
+      ({ kind, to, sent }) =>
+        kind === 'connect' && to === first.to && sent.event >= getEndEvent(first),
     );
     for (const call of connects.slice(0, MAX_RECONNECTIONS)) {
-      this.#add(call, RANK.context);
+      this.#add(call, RANK.related);
       if (!hasFailed(call)) break;
     }
   }
@@ -259,12 +270,15 @@ class CallSelector {
   }
 
   #takeBest(): Call[] {
+    const key = [...this.#ranks].filter(([, rank]) => rank <= RANK.cause).map(([call]) => call);
+    for (const call of this.#ranks.keys())
+      if (key.some((other) => touchSameData(call, other))) this.#add(call, RANK.related);
     const sorted = [...this.#ranks].sort(([, a], [, b]) => a - b);
     const taken: Call[] = [];
     let rows = 0;
     for (const [call, rank] of sorted) {
       rows += this.#run.getChildren(call).length > 0 ? 2 : 1;
-      if (rows > (rank === RANK.routine ? MAX_CALL_ROWS / 2 : MAX_CALL_ROWS)) break;
+      if (rows > MAX_ROWS_BY_RANK[rank]!) break;
       taken.push(call);
     }
     return taken;

@@ -33,7 +33,10 @@ const ECHO_US = 5_000;
 
 export function selectEvents(run: RunRecord, lead: Lead, selection: Selection): Surroundings {
   const { calls, workers } = selection;
-  const suspects = [...lead.nodes, ...workers.filter(({ hasStopped }) => hasStopped).map(({ node }) => node)];
+  const suspects = [
+    ...lead.nodes,
+    ...workers.filter(({ hasStopped }) => hasStopped).map(({ node }) => node),
+  ];
   const earlier = listEffectiveFaults(run).filter(({ startEvent }) => startEvent <= lead.endEvent);
   const hitting = calls.flatMap((call) => listFaultsOfCall(run, call));
   const exits = selectExits(run, lead, selection, suspects);
@@ -48,14 +51,17 @@ export function selectEvents(run: RunRecord, lead: Lead, selection: Selection): 
   ]);
   const shownFaults = [...faults].slice(0, MAX_FAULTS);
   const exitsOfFaults = run.processRows.filter(
-    (row) => row.kind === CRASH && shownFaults.includes(findFaultOfExit(run, row)!) &&
+    (row) =>
+      row.kind === CRASH &&
+      shownFaults.includes(findFaultOfExit(run, row)!) &&
       (names.includes(run.nameOf(row.node)) || few.length === 1),
   );
   const allExits = [...new Set([...exits, ...exitsOfFaults])];
   const restarts = allExits.flatMap(
     (exit) =>
       run.processRows.find(
-        ({ node, index, event }) => node === exit.node && index > exit.index && event <= lead.endEvent,
+        ({ node, index, event }) =>
+          node === exit.node && index > exit.index && event <= lead.endEvent,
       ) ?? [],
   );
   return {
@@ -68,26 +74,31 @@ export function selectEvents(run: RunRecord, lead: Lead, selection: Selection): 
 /** Returns the exits that interrupted a call, followed a write, or ended a suspect for good. */
 function selectExits(
   run: RunRecord,
-  { endEvent, clues, wrongReads = [] }: Lead,
+  { endEvent, clues, nodes, wrongReads = [] }: Lead,
   { calls, race }: Selection,
   suspects: readonly NodeId[],
 ): IndexedRow[] {
   const exits = run.processRows.filter(({ kind, event }) => kind === CRASH && event <= endEvent);
   const last = suspects.flatMap((suspect) => {
-    const row = run.processRows.findLast(({ node, event }) => node === suspect && event <= endEvent);
+    const row = run.processRows.findLast(
+      ({ node, event }) => node === suspect && event <= endEvent,
+    );
     return row?.kind === CRASH ? [row] : [];
   });
-  const interrupting = calls.filter(hasFailed).flatMap(
-    (call) =>
-      exits.find(
-        ({ node, event }) =>
-          (node === call.from || node === call.to) &&
-          event >= call.sent.event &&
-          event <= getEndEvent(call),
-      ) ?? [],
-  );
+  const interrupting = calls
+    .filter(hasFailed)
+    .flatMap(
+      (call) =>
+        exits.find(
+          ({ node, event }) =>
+            (node === call.from || node === call.to) &&
+            event >= call.sent.event &&
+            event <= getEndEvent(call),
+        ) ?? [],
+    );
   // A node that goes down may forget what it has acknowledged.
-  const isAboutData = race === null && (clues.length > 0 || wrongReads.length > 0);
+  const isAboutData =
+    race === null && nodes.length === 0 && (clues.length > 0 || wrongReads.length > 0);
   const forgetting = calls
     .filter((call) => isAboutData && isWrite(call) && !hasFailed(call))
     .filter((call) => !run.getChildren(call).some(isWrite))
@@ -128,11 +139,13 @@ function selectLogs(
     ...exits.flatMap(({ node, event, payload }) =>
       /exit|exception/.test(String(payload)) ? findLast(node, event) : [],
     ),
-    ...suspects.flatMap((node) => findLast(node, endEvent).filter(({ isProblem }) => isProblem)),
+    ...suspects
+      .filter((node) => leadCalls.every(({ to }) => to !== node))
+      .flatMap((node) => findLast(node, endEvent).filter(({ isProblem }) => isProblem)),
   ].filter(isRecent);
   // A service that responds without any call of its own responds from its memory.
   const fromMemory = leadCalls
-    .filter((call) => run.isService(call.to) && run.getChildren(call).length === 0)
+    .filter((call) => run.isService(call.to) && calls.every(({ from }) => from !== call.to))
     .flatMap((call) => findLast(call.to, call.answered?.event ?? call.sent.event, 2));
   const chosen = [...new Set([...lastWords, ...mentioning, ...echoes, ...fromMemory])];
   return groupBy(chosen, ({ row, text }) => `${row.node} ${text}`)

@@ -59,16 +59,9 @@ export function createSteps(
   const appearing = [...calls.toSorted((a, b) => a.row - b.row), ...events].flatMap(
     ({ kind, nodes }) => (kind === 'fault' && nodes.length > MAX_NEW_TARGETS ? [] : nodes),
   );
-  // Data flows from left to right: from clients through services and servers to workers.
-  const getRole = (node: NodeId): number =>
-    run.isClient(node)
-      ? 0
-      : !run.isService(node)
-        ? 2
-        : selection.calls.some(({ to, kind }) => to === node && kind === 'request')
-          ? 1
-          : 3;
-  const nodes = [...new Set(appearing)].sort((a, b) => getRole(a) - getRole(b));
+  const nodes = [...new Set(appearing)].sort(
+    (a, b) => getColumn(run, a, selection) - getColumn(run, b, selection),
+  );
   const toNames = (ids: readonly NodeId[]): string[] =>
     ids.filter((id) => nodes.includes(id)).map((id) => run.nameOf(id));
   const steps = drafts.map((draft): StoryStep => {
@@ -86,6 +79,27 @@ export function createSteps(
   return { participants: toNames(nodes), steps };
 }
 
+/** Data flows from left to right: from clients through services and servers to workers and mocks. */
+function getColumn(run: RunRecord, node: NodeId, { calls }: Selection): number {
+  if (run.isClient(node)) return 0;
+  if (!run.isService(node)) return run.activity.setup.mocks.includes(run.nameOf(node)) ? 4 : 2;
+  const called = calls.filter(({ kind, to }) => kind === 'request' && run.isService(to));
+  return called.length === 0 || called.some(({ to }) => to === node) ? 1 : 3;
+}
+
+/** A library ends a transaction on its own, so the line that began it is the one to look at. */
+function findSite(run: RunRecord, call: Call): string | null {
+  if (run.isClient(call.from)) return null;
+  if (!/^(?:commit|rollback)$/i.test(call.text)) return call.site;
+  const begin = run.calls.findLast(
+    ({ connection, indexOnConnection, text }) =>
+      connection === call.connection &&
+      indexOnConnection < call.indexOnConnection &&
+      /^(?:begin|start transaction)/i.test(text),
+  );
+  return (begin ?? call).site;
+}
+
 function draftCall(
   run: RunRecord,
   call: Call,
@@ -93,14 +107,15 @@ function draftCall(
   { calls, repeats }: Selection,
   events: readonly Draft[],
 ): Draft[] {
-  const { from, to, sent, delivered, answered, received, endedAt, site } = call;
+  const { from, to, sent, delivered, answered, received, endedAt } = call;
+  const site = findSite(run, call);
   const operation = [...(operations ?? [])].find(([, own]) => own.includes(call))?.[0];
   const group = repeats.get(call);
   const request = {
     nodes: [from, to],
     text: describeRequest(call),
     ...(operation !== undefined && { operation }),
-    ...(site !== null && !run.isClient(from) && { site }),
+    ...(site !== null && { site }),
     ...(group !== undefined && {
       repeats: { count: group.length, untilUs: run.toElapsedUs(group.at(-1)!.sent) },
     }),

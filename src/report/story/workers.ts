@@ -2,6 +2,7 @@ import { listWorkSources } from '../../scenario/checks/resilience/work-sources.t
 import { CallLog } from '../../sim/calls/call-log.ts';
 import type { Call } from '../../sim/calls/call.ts';
 import type { NodeId } from '../../sim/engine/env.ts';
+import type { Clue } from './clues.ts';
 import { getEndEvent, hasFailed, isMessage, isUnanswered, type RunRecord } from './run-record.ts';
 
 /** A service that takes jobs or messages from a server. */
@@ -9,7 +10,6 @@ export interface Worker {
   readonly node: NodeId;
   /** It is down, or has not asked for work since the value was last mentioned. */
   readonly hasStopped: boolean;
-  readonly hasSeenValue: boolean;
 }
 
 const MAX_WORKERS = 2;
@@ -18,18 +18,22 @@ const MOVED_ON_US = 1_000_000;
 const MAX_CALLS_AFTER_LOSS = 12;
 
 /** Returns the workers that never saw the value of `trail`, or stopped before they finished it. */
-export function findWorkers(run: RunRecord, trail: readonly Call[]): Worker[] {
+export function findWorkers(
+  run: RunRecord,
+  trail: readonly Call[],
+  clues: readonly Clue[],
+): Worker[] {
   const last = trail.findLast((call) => !run.isClient(call.from));
   if (last === undefined) return [];
   const workers = listConsumers(run).map((node) => ({
     node,
     hasStopped: !worksAfter(run, node, last.sent.atUs + MOVED_ON_US),
-    hasSeenValue: trail.some(
-      (call) =>
-        (call.from === node && call.parent === null) || (call.kind === 'push' && call.to === node),
-    ),
   }));
-  const handlers = workers.filter(({ hasSeenValue }) => hasSeenValue);
+  // The text of a call is shortened, so only its bytes prove that it lacks the value.
+  const hasSeenValue = (node: NodeId): boolean =>
+    trail.some(({ from, to }) => from === node || to === node) ||
+    clues.some(({ value, label }) => label === undefined && run.hasReceived(node, value));
+  const handlers = workers.filter(({ node }) => hasSeenValue(node));
   if (handlers.length === 0) return workers.slice(0, MAX_WORKERS);
   const isFinished = last.kind === 'request' && last.received !== null && !hasFailed(last);
   return handlers
@@ -43,7 +47,9 @@ function listConsumers(run: RunRecord): NodeId[] {
   const called = new Set([...new Set(requests.map(({ to }) => to))].map(getService));
   const services = [...run.activity.services.keys()];
   const uncalled = services.filter((node) => !called.has(getService(node)));
-  return uncalled.length > 0 ? uncalled : services.filter((node) => listPolls(run, node).length > 0);
+  return uncalled.length > 0
+    ? uncalled
+    : services.filter((node) => listPolls(run, node).length > 0);
 }
 
 /** Returns the calls with which a node asks for work. */
