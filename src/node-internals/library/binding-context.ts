@@ -9,6 +9,8 @@ import type { TcpMachine } from '../../sim/tcp/tcp-machine.ts';
 export interface CallSites {
   /** Returns the line of user code and the request that led to the current operation. */
   now(): CallOrigin;
+  /** Like `now().site`, but the costly part happens only if the result is called. */
+  capture(): () => string | null;
   /** Runs `work`, which hands the process the bytes that it has just read from a socket. */
   read(end: TcpEnd, work: () => void): void;
 }

@@ -1,5 +1,7 @@
 import { AsyncResource } from 'node:async_hooks';
 
+import type { CallSites } from './binding-context.ts';
+
 type Callback = (...args: unknown[]) => unknown;
 
 /** Runs `work` in the async context in which the scope was created. */
@@ -13,17 +15,30 @@ export interface ContextHooks {
   readonly scope: () => Scope;
 }
 
+/** How a timer was created, before its callback was bound to a context. */
+interface TimerOrigin {
+  readonly callback: unknown;
+  readonly findSite: (() => string | null) | undefined;
+}
+
+const origins = new WeakMap<object, TimerOrigin>();
+
+/** Returns undefined if contexts were not tracked when the timer was created. */
+export function findTimerOrigin(timer: object): TimerOrigin | undefined {
+  return origins.get(timer);
+}
+
 /** The properties in which Node.js timers store their callbacks. */
 const CALLBACKS = ['_onTimeout', '_onImmediate'] as const;
 
 /**
  * Replaces the async bookkeeping of Node.js. `AsyncLocalStorage` already follows promises and
  * ticks, and these hooks make it follow simulated timers and I/O too. They cost nothing until
- * `track` is called, or `tracksSites` returns true.
+ * `track` is called, or `getSites` returns a tracker.
  */
-export function createContextHooks(tracksSites: () => boolean): ContextHooks {
+export function createContextHooks(getSites: () => CallSites | null): ContextHooks {
   let usesStorage = false;
-  const isTracked = (): boolean => usesStorage || tracksSites();
+  const isTracked = (): boolean => usesStorage || getSites() !== null;
   let lastId = 0;
   const newAsyncId = (): number => {
     lastId += 1;
@@ -50,8 +65,10 @@ export function createContextHooks(tracksSites: () => boolean): ContextHooks {
     emitInit: (_id: number, _type: string, _trigger: number, resource: Record<string, unknown>) => {
       for (const name of CALLBACKS) {
         const callback = resource[name];
-        if (typeof callback === 'function')
-          resource[name] = AsyncResource.bind(callback as Callback, 'AsyncResource');
+        if (typeof callback !== 'function') continue;
+        if (name === '_onTimeout' && !origins.has(resource))
+          origins.set(resource, { callback, findSite: getSites()?.capture() });
+        resource[name] = AsyncResource.bind(callback as Callback, 'AsyncResource');
       }
     },
     emitBefore: noop,

@@ -69,7 +69,7 @@ export class LibraryModules {
     context.onReuse(() => {
       this.#forgetConnections();
     });
-    const hooks = createContextHooks(() => context.callSites !== null);
+    const hooks = createContextHooks(() => context.callSites);
     this.trackContexts = hooks.track;
     const loop = new EventLoop(context, hooks.scope);
     this.loop = loop;

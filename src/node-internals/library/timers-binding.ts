@@ -1,6 +1,7 @@
 import type { NodeHost } from '../../sim/engine/node-host.ts';
 import { drainMicrotasks } from '../../sim/engine/microtasks.ts';
 import type { BindingContext } from './binding-context.ts';
+import { findTimerOrigin } from './context-hooks.ts';
 import { IMMEDIATES, TIMERS, type LoopPhases } from './loop-phases.ts';
 
 /** The result of `getTimerCallbacks` in `internal/timers`. */
@@ -35,6 +36,8 @@ export interface PendingTimer {
   readonly repeats: boolean;
   /** The source text of the callback. */
   readonly code: string;
+  /** Returns the user's line that created the timer. It is missing unless lines are recorded. */
+  readonly findSite: (() => string | null) | undefined;
 }
 
 /** The indexes into `immediateInfo`. */
@@ -95,13 +98,17 @@ export class TimersBinding {
   listTimers(): PendingTimer[] {
     const timers: PendingTimer[] = [];
     for (const list of Object.values(this.#library!.timerListMap) as TimerNode[])
-      for (let timer = list._idleNext; timer !== list; timer = timer._idleNext)
-        if (typeof timer._onTimeout === 'function')
-          timers.push({
-            delayMs: Math.round(timer._idleTimeout),
-            repeats: timer._repeat !== null,
-            code: Function.prototype.toString.call(timer._onTimeout),
-          });
+      for (let timer = list._idleNext; timer !== list; timer = timer._idleNext) {
+        const { callback = timer._onTimeout, findSite } = findTimerOrigin(timer) ?? {};
+        if (typeof callback !== 'function') continue;
+        const code = Function.prototype.toString.call(callback);
+        timers.push({
+          delayMs: Math.round(timer._idleTimeout),
+          repeats: timer._repeat !== null,
+          code,
+          findSite,
+        });
+      }
     return timers;
   }
 

@@ -79,6 +79,11 @@ export class CallSiteTracker implements CallSites {
     return { site: this.#findSite(step), parent: step.parent };
   }
 
+  capture(): () => string | null {
+    const step = this.#createStep();
+    return () => this.#findSite(step);
+  }
+
   /**
    * What a process does with bytes from a socket has nothing to do with the line that opened the
    * socket, so it starts a new chain of steps.

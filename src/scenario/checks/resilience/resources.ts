@@ -82,7 +82,7 @@ function listAbandoned(connections: readonly Call[][]): Call[][] {
 function listTimerGroups({ observations }: CheckPhase, owner: NodeActivity): ResourceGroup[] {
   const { host, outgoingConnections } = owner.machine;
   return [...groupTimers(owner)].map(([key, timers]) => {
-    const { repeats, delayMs, code } = timers.at(-1)!;
+    const { repeats, delayMs, code, findSite } = timers.at(-1)!;
     const count = timers.length;
     const firstLevel = observations.timers.findFirstLevel(host.id, key) ?? count;
     const shortCode = code.replaceAll(/\s+/g, ' ').slice(0, MAX_CODE_LENGTH);
@@ -94,7 +94,12 @@ function listTimerGroups({ observations }: CheckPhase, owner: NodeActivity): Res
       // Each connection of a pool may have a heartbeat.
       surplus: count <= outgoingConnections.length ? 0 : count - Math.min(firstLevel, 16),
       noun: `${repeats ? 'intervals' : 'timeouts'} of ${formatDuration(delayMs * 1_000)}`,
-      describeOrigin: () => fact`Their callback is ${shortCode}`,
+      describeOrigin: () => {
+        const site = findSite?.() ?? null;
+        return site === null
+          ? fact`Their callback is ${shortCode}`
+          : fact`They are created at ${site}.`;
+      },
     };
   });
 }

@@ -99,6 +99,8 @@ export class ResilienceChecks {
   /** Returns the run's result with the checks as further properties. */
   addTo(finished: RunResult): RunResult {
     const result = { ...finished, ...this.#before };
+    // A measured run computes its metrics itself.
+    Reflect.deleteProperty(result, 'figures');
     const { world, scenario, history } = result;
     const { trace, elapsedUs, limits } = world.simulation;
     const own = scenario.checks!.map((name): PropertyResult => {

@@ -26,12 +26,12 @@ const RULES: readonly Rule[] = [
   { protocol: 'redis', start: /^(?:B[LRZ](?:M?POP\w*|MOVE)|XREAD(?:GROUP)?|[PS]?SUBSCRIBE)\b/ },
   { protocol: 'amqp', start: /^basic\.consume\b/i },
   { protocol: 'kafka', start: /^fetch\b/i },
-  { protocol: 'grpc', start: /\b(?:Watch|Observe)\b/ },
+  { protocol: 'grpc', start: /^etcdserverpb\.Watch\/Watch$/ },
   { protocol: 'mongodb', start: /\$changeStream|tailable/, next: /^getMore\b/, name: 'cursor' },
   { protocol: 'postgres', start: /^listen\b|\bskip locked\b/i, name: POLLING },
   { protocol: 'mysql', start: /\bskip locked\b/i, name: POLLING },
 ];
-const SUBSCRIPTION = /^(?:[PS]?SUBSCRIBE|basic\.consume|listen)\b/i;
+const SUBSCRIPTION = /^(?:[PS]?SUBSCRIBE|basic\.consume|listen|etcdserverpb\.Watch)\b/i;
 const TRANSACTION_CONTROL = /^(?:begin|start|commit|rollback|set|multi|exec|prepare)\b/i;
 /** A process is still busy with a request for this long after its response. */
 const AFTERMATH_US = 100_000;
@@ -62,9 +62,12 @@ export function listWorkSources(all: readonly Call[], node: number): WorkSource[
   });
 }
 
-function findSourceName({ protocol, text, command }: Call): string | null {
+function findSourceName({ protocol, text, command, body }: Call): string | null {
   const rule = RULES.find((one) => one.protocol === protocol);
-  const match = rule?.start.exec(text) ?? rule?.start.exec(command) ?? null;
+  const match =
+    rule?.start.exec(text) ??
+    rule?.start.exec(protocol === 'mongodb' ? (body ?? '') : command) ??
+    null;
   return match === null ? null : (rule!.name ?? match[0]);
 }
 
@@ -86,7 +89,7 @@ function isPeriodic(calls: readonly Call[], unprompted: ReadonlySet<Call>): bool
     return (
       periodUs >= MIN_PERIOD_US &&
       deviationUs <= PERIOD_TOLERANCE * periodUs &&
-      second.body === third.body &&
+      (third.protocol !== 'http' || second.body === third.body) &&
       second.response!.text === third.response!.text
     );
   });

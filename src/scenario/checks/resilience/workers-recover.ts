@@ -23,7 +23,9 @@ const RECENT_US = 5_000_000;
 const DRAIN_US = 2_000_000;
 const FAULT_FREE_PATIENCE_US = 65_000_000;
 const MISSING_QUEUE = /NOGROUP|NOT_FOUND|UNKNOWN_TOPIC|HistoryLost/i;
-const UNSUBSCRIPTION = /^(?:[PS]?UNSUBSCRIBE|basic\.cancel|unlisten)\b/i;
+/** A later message on a watch stream may cancel the watch. */
+const UNSUBSCRIPTION =
+  /^(?:[PS]?UNSUBSCRIBE|basic\.cancel|unlisten|etcdserverpb\.Watch\/Watch message)\b/i;
 
 /** A worker that takes no work. It has no source if a fault kept it from ever asking for any. */
 interface Stall {
@@ -67,7 +69,9 @@ function listStalls(
     return hasFailedToStart(phase, worker) ? [{ worker, source: undefined }] : [];
   return sources
     .filter((source) => !hasFinished(phase, worker, source))
-    .filter((source) => countConsumers(phase, worker, source, sinceUs) < countExpected(phase, source))
+    .filter(
+      (source) => countConsumers(phase, worker, source, sinceUs) < countExpected(phase, source),
+    )
     .map((source) => ({ worker, source }));
 }
 
@@ -77,7 +81,9 @@ function hasFailedToStart({ calls, disturbedUs }: CheckPhase, worker: NodeActivi
   if (lastPort !== null) return false;
   const own = calls.filter(({ from, expectsResponse }) => from === host.id && expectsResponse);
   const failure = own.findLastIndex(
-    (call) => !hasSucceeded(call) && (call.received ?? call.endedAt ?? { atUs: Infinity }).atUs >= disturbedUs,
+    (call) =>
+      !hasSucceeded(call) &&
+      (call.received ?? call.endedAt ?? { atUs: Infinity }).atUs >= disturbedUs,
   );
   if (failure < 0) return false;
   return host.isDown || !own.slice(failure).some((call) => isWork(call) && hasSucceeded(call));
@@ -87,26 +93,37 @@ function hasFailedToStart({ calls, disturbedUs }: CheckPhase, worker: NodeActivi
 function hasFinished(phase: CheckPhase, worker: NodeActivity, source: WorkSource): boolean {
   const [previous, last] = [source.calls.at(-2), source.calls.at(-1)];
   if (last === undefined) return false;
-  if (isSubscription(last))
-    return (
-      !worker.machine.host.isDown &&
-      last.sent.atUs >= worker.startedUs &&
-      isCancelled(phase.calls, last)
-    );
+  if (isSubscription(last)) return hasUnsubscribed(phase, worker, source);
   if (!hasSucceeded(last) || source.calls.some(isSubscription)) return false;
   const periodUs = last.sent.atUs - (previous ?? last).sent.atUs;
   const graceUs = source.name === POLLING ? 0 : RECENT_US;
   return previous !== undefined && last.received!.atUs + 2 * periodUs + graceUs < phase.disturbedUs;
 }
 
-function isCancelled(calls: readonly Call[], { connection, from, sent }: Call): boolean {
-  return calls.some(
-    (call) =>
-      call.connection === connection &&
-      call.from === from &&
-      call.sent.event > sent.event &&
-      UNSUBSCRIPTION.test(call.text),
-  );
+/** A process that cancels its subscription while it shuts down does not speak for its successor. */
+function hasUnsubscribed({ calls }: CheckPhase, worker: NodeActivity, source: WorkSource): boolean {
+  const last = source.calls.at(-1);
+  if (last === undefined || !isSubscription(last)) return false;
+  if (worker.machine.host.isDown || last.sent.atUs < worker.startedUs) return false;
+  return calls
+    .slice(calls.lastIndexOf(last))
+    .some(
+      ({ connection, from, text }) =>
+        connection === last.connection && from === last.from && UNSUBSCRIPTION.test(text),
+    );
+}
+
+/** Calls do not name their channel, so this needs a single channel or an error about a delivery. */
+function isChannelClosed(all: readonly Call[], consume: Call): boolean {
+  const calls = all.filter(({ connection }) => connection === consume.connection);
+  const hasOneChannel = calls.filter(({ text }) => text === 'channel.open').length === 1;
+  return calls.slice(calls.indexOf(consume)).some(({ kind, text, response }) => {
+    const fromBroker = kind === 'push' ? text : (response?.text ?? '');
+    return (
+      /^channel\.close \d/.test(fromBroker) &&
+      (hasOneChannel || fromBroker.includes('delivery tag'))
+    );
+  });
 }
 
 /** A process with a connection for each of several queues has to resume all of them. */
@@ -132,8 +149,9 @@ function countConsumers(
   const earliestUs = Math.max(isSlow ? phase.recoveredUs : sinceUs, worker.startedUs);
   const active = calls.filter((call) => {
     if (call.response?.isError === true) return false;
+    if (call.protocol === 'amqp' && isChannelClosed(phase.calls, call)) return false;
     if (isSubscription(call) || isPending(call)) return connections.get(call.connection) === true;
-    return call.protocol !== 'grpc' && (call.received?.atUs ?? -1) >= earliestUs;
+    return (call.received?.atUs ?? -1) >= earliestUs;
   });
   return new Set(active.map(({ connection }) => connection)).size;
 }
@@ -158,6 +176,7 @@ function countInService(
       listWorkSources(phase.calls, worker.machine.host.id)
         .filter(({ name }) => name === (wanted?.name ?? name))
         .filter(({ calls }) => calls[0]?.protocol === (wanted ?? { calls }).calls[0]?.protocol)
+        .filter((source) => !hasUnsubscribed(phase, worker, source))
         .map((source) =>
           Math.min(countConsumers(phase, worker, source, sinceUs), countExpected(phase, source)),
         ),
@@ -183,7 +202,12 @@ function createFinding(phase: CheckPhase, { worker, source }: Stall, sinceUs: nu
     reasons: [
       ...(last === undefined
         ? []
-        : [because('last work', fact`Its last successful call for work was ${last.text}, at ${formatTime(simulation, last.sent)}.`)]),
+        : [
+            because(
+              'last work',
+              fact`Its last successful call for work was ${last.text}, at ${formatTime(simulation, last.sent)}.`,
+            ),
+          ]),
       because('waited', fact`It had not resumed ${waited} after the last fault ended.`),
     ],
     nodes: [name, ...server],
