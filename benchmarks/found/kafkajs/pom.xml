@@ -1,0 +1,14 @@
+<!-- The Kafka broker for confirm.js. -->
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>splitbrain</groupId>
+  <artifactId>confirm-kafkajs</artifactId>
+  <version>1</version>
+  <dependencies>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka_2.13</artifactId>
+      <version>3.9.1</version>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,21 @@
+// Needs mongod on the PATH.
+import { setTimeout as sleep } from 'node:timers/promises';
+
+import * as real from '../real-world.mjs';
+
+const port = await real.findFreePort();
+const args = ['--bind_ip', real.HOST, '--port', port, '--nounixsocket'];
+await real.start('mongod', [...args, '--dbpath', real.createFolder()], port);
+
+await real.confirm(async (hasFault) => {
+  const proxy = await real.startProxy(port);
+  const MONGODB_URL = `mongodb://${real.HOST}:${proxy.port}/${hasFault ? 'fault' : 'control'}`;
+  const api = await real.startService({ MONGODB_URL });
+  await real.call(api, 'POST', '/');
+  await real.call(api, 'GET', '/');
+  if (hasFault) proxy.onRequest = (bytes) => bytes.includes('\x02update\0') && 'lose response';
+  await real.call(api, 'POST', '/');
+  await sleep(2000);
+  const { status, body } = await real.call(api, 'GET', '/');
+  return status === 200 ? null : `the reader cannot catch up: ${body}`;
+});

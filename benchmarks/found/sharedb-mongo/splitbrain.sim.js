@@ -1,0 +1,23 @@
+import assert from 'node:assert/strict';
+import { simulation } from 'splitbrain';
+import { mongodb } from 'splitbrain/services';
+
+export default simulation({
+  name: 'sharedb-mongo',
+  services: {
+    db: mongodb(),
+    // The driver does not retry writes on a standalone mongod either.
+    api: { entry: 'server.js', env: { MONGODB_URL: 'mongodb://db/test?retryWrites=false' } },
+  },
+  async client({ http, wait }) {
+    await wait('1s');
+    await http.post('api', '/');
+    await http.get('api', '/');
+    await http.post('api', '/');
+    await wait('2s');
+    const { status, body } = await http.get('api', '/');
+    assert.ok(status === 200, `the reader cannot catch up: ${body}`);
+  },
+  faults: [{ kind: 'reset-connection', when: { request: 'update docs*', on: 'answered' } }],
+  duration: '10s',
+});
