@@ -2,8 +2,8 @@
 import { createServer } from 'node:http';
 import kafkajs from 'kafkajs';
 
-const { BROKER, TOPIC = 'jobs', HOST, PORT = 3000 } = process.env;
-const kafka = new kafkajs.Kafka({ brokers: [BROKER], logLevel: kafkajs.logLevel.NOTHING });
+const TOPIC = 'jobs';
+const kafka = new kafkajs.Kafka({ brokers: ['kafka:9092'], logLevel: kafkajs.logLevel.NOTHING });
 const producer = kafka.producer();
 const consumer = kafka.consumer({ groupId: TOPIC });
 let consumed = 0;
@@ -19,4 +19,4 @@ await consumer.run({ eachMessage: async () => void (consumed += 1) });
 createServer(async ({ method }, response) => {
   if (method === 'POST') await producer.send({ topic: TOPIC, messages: [{ value: 'job' }] });
   response.end(String(consumed));
-}).listen(PORT, HOST);
+}).listen(3000);

@@ -4,7 +4,7 @@ import { kafka } from 'splitbrain/services';
 
 export default simulation({
   name: 'kafkajs',
-  services: { kafka: kafka(), worker: { entry: 'server.js', env: { BROKER: 'kafka:9092' } } },
+  services: { kafka: kafka(), worker: { entry: 'server.js' } },
   async client({ http, wait }) {
     await wait('15s');
     await http.post('worker', '/');

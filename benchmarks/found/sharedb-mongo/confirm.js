@@ -15,7 +15,9 @@ await real.confirm(async (hasFault) => {
   await real.call(api, 'GET', '/');
   if (hasFault) proxy.onRequest = (bytes) => bytes.includes('\x02update\0') && 'lose response';
   await real.call(api, 'POST', '/');
+  proxy.onRequest = () => undefined;
   await sleep(2000);
+  await real.call(api, 'POST', '/');
   const { status, body } = await real.call(api, 'GET', '/');
   return status === 200 ? null : `the reader cannot catch up: ${body}`;
 });

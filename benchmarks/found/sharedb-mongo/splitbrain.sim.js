@@ -15,6 +15,7 @@ export default simulation({
     await http.get('api', '/');
     await http.post('api', '/');
     await wait('2s');
+    await http.post('api', '/');
     const { status, body } = await http.get('api', '/');
     assert.ok(status === 200, `the reader cannot catch up: ${body}`);
   },

@@ -3,7 +3,7 @@ import type { SimulatedTcp } from '../tcp/simulated-tcp.ts';
 import type { TcpEnd } from '../tcp/tcp-end.ts';
 import type { Segment } from '../tcp/segment.ts';
 import type { TargetSelector } from './fault.ts';
-import type { ActiveFault, FaultContext } from './fault-definition.ts';
+import type { ActiveFault, FaultContext, TriggeringRequest } from './fault-definition.ts';
 import type { KeyValues } from './fault-keys.ts';
 import { resolveTarget, type FaultWorld } from './fault-world.ts';
 import { NO_OP } from './node-faults.ts';
@@ -70,6 +70,11 @@ export function withTcp(world: FaultWorld, begin: (tcp: SimulatedTcp) => () => v
   };
 }
 
+/** Returns the node that opened the request's connection, and the node that accepted it. */
+export function getSides({ kind, from, to }: TriggeringRequest): readonly [NodeId, NodeId] {
+  return kind === 'push' ? [to, from] : [from, to];
+}
+
 export function recordConnection({ world, details }: FaultContext, client: TcpEnd): void {
   const { simulation } = world;
   (details.connections ??= []).push({
@@ -94,8 +99,12 @@ export function breakConnections(
   const { which = 'any' } = selector;
   const hit: TcpEnd[] = [];
   const pending: (() => void)[] = [];
-  const strikeAll = (tcp: SimulatedTcp, clients: readonly TcpEnd[], text: string | null): void => {
-    if (clients.length === 1) effect.words = describeConnection(tcp, clients[0]!, text);
+  const strikeAll = (
+    tcp: SimulatedTcp,
+    clients: readonly TcpEnd[],
+    cause: TriggeringRequest | null,
+  ): void => {
+    if (clients.length === 1) effect.words = describeConnection(tcp, clients[0]!, cause);
     for (const client of clients) {
       hit.push(client);
       effect.count += 1;
@@ -121,10 +130,11 @@ export function breakConnections(
   const stopWaiting = withTcp(world, (tcp) => {
     if (request !== null && selector.which === undefined) {
       const isUnrestricted = selector.from === undefined && selector.to === undefined;
-      if (isUnrestricted || scope.includes(request.from, request.to)) {
-        const client = tcp.machineOf(request.from).findClientEnd(request);
+      const [from, to] = getSides(request);
+      if (isUnrestricted || scope.includes(from, to)) {
+        const client = tcp.machineOf(from).findClientEnd(request);
         const isIntact = client !== null && !tcp.middlebox.isBroken(client);
-        strikeAll(tcp, isIntact ? [client] : [], request.text);
+        strikeAll(tcp, isIntact ? [client] : [], request);
         return NO_OP;
       }
     }
@@ -150,15 +160,22 @@ export function breakConnections(
 }
 
 /** `the connection from api to redis:6379 before redis received "SET lock 1"`. */
-function describeConnection(tcp: SimulatedTcp, client: TcpEnd, known: string | null): string {
+function describeConnection(
+  tcp: SimulatedTcp,
+  client: TcpEnd,
+  request: TriggeringRequest | null,
+): string {
   const server = tcp.simulation.nameOf(client.peer);
   const route = `from ${client.host.name} to ${server}:${client.route.toPort}`;
   if (client.isConnecting) return `the connection attempt ${route}`;
-  if (client.pendingRequest === null && known === null) return `an idle connection ${route}`;
-  const request = known === null ? 'a request' : quoteRequest(known);
+  if (request !== null) {
+    const order = request.delivered === null ? 'before' : 'after';
+    return `the connection ${route} ${order} ${tcp.simulation.nameOf(request.to)} received ${quoteRequest(request.text)}`;
+  }
+  if (client.pendingRequest === null) return `an idle connection ${route}`;
   const received = tcp.machineOf(client.peer).findServerEnd(client.route)?.receivedOffset;
   const isDelivered = received === undefined || received >= client.bytesWritten;
-  return `the connection ${route} ${isDelivered ? 'after' : 'before'} ${server} received ${request}`;
+  return `the connection ${route} ${isDelivered ? 'after' : 'before'} ${server} received a request`;
 }
 
 export function quoteRequest(text: string): string {

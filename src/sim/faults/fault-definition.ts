@@ -1,3 +1,4 @@
+import type { Call } from '../calls/call.ts';
 import type { NodeId } from '../engine/env.ts';
 import type { RandomStream } from '../engine/random.ts';
 import type { EffectCounter } from '../network/link.ts';
@@ -28,12 +29,10 @@ export interface FaultContext {
 }
 
 /** @internal */
-export interface TriggeringRequest {
-  readonly connection: number;
-  readonly from: NodeId;
-  readonly to: NodeId;
-  readonly text: string;
-}
+export type TriggeringRequest = Pick<
+  Call,
+  'connection' | 'kind' | 'from' | 'to' | 'text' | 'delivered'
+>;
 
 /** Undoes a fault. */
 export interface FaultUndo {

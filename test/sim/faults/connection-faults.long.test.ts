@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
+import { redis } from '../../../src/api/services.ts';
 import { collectFaults } from '../../../src/report/html/fault-data.ts';
 import { SEND } from '../../../src/sim/engine/event-kind.ts';
 import type { Segment } from '../../../src/sim/tcp/segment.ts';
@@ -60,6 +61,17 @@ describe('a fault that a request starts', () => {
     expect(log('caller').includes('got /2')).toBe(seen.includes('got /2'));
   });
 
+  it('finds the connection of a message that the server pushes', async () => {
+    const fault = {
+      kind: 'reset-connection',
+      when: { request: '*hello*', from: 'cache', on: 'sent' },
+    };
+    const services = { cache: redis(), subscriber: program('subscriber') };
+    const { log, text } = await runFaults([fault], { services });
+    expect(log('subscriber')).toEqual(['ECONNRESET']);
+    expect(text).toContain('before subscriber received');
+  });
+
   it('delays only the response to that request', async () => {
     const when = { request: 'GET /2', on: 'sent' };
     const { timeMs, text } = await runFaults([{ kind: 'slow-responses', delay: '1s', when }]);
@@ -71,7 +83,12 @@ describe('a fault that a request starts', () => {
 describe('a fault at a given time', () => {
   it('hits all matching connections, and links them in the report', async () => {
     const services = { api: program('api'), caller: { ...program('caller'), replicas: 3 } };
-    const fault = { kind: 'reset-connection', at: '1s', from: ['caller1', 'caller3'], which: 'all' };
+    const fault = {
+      kind: 'reset-connection',
+      at: '1s',
+      from: ['caller1', 'caller3'],
+      which: 'all',
+    };
     const { log, result } = await runFaults([fault], { services });
     expect(['1', '2', '3'].map((n) => log(`caller${n}`).at(-1))).toEqual([
       'ECONNRESET',

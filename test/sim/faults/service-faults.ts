@@ -7,7 +7,10 @@ import { PRINT } from '../../../src/sim/engine/event-kind.ts';
 import { define } from '../../scenario/lifecycle/support.ts';
 import type { Definition } from '../../scenario/service-runs.ts';
 
-export function program(name: 'api' | 'caller', env: Record<string, string> = {}): Service {
+export function program(
+  name: 'api' | 'caller' | 'subscriber',
+  env: Record<string, string> = {},
+): Service {
   return { entry: new URL(`programs/${name}.cjs`, import.meta.url), env };
 }
 

@@ -28,6 +28,8 @@ const compiled = new Map<string, ReturnType<typeof compile>>();
 
 export interface ScriptEvents {
   readonly log: (text: string) => void;
+  /** Returns the database of the client that runs the script. */
+  readonly getDatabase: () => number;
   /** A command that a script called has failed. The script may hide that with `pcall`. */
   readonly onCommandError: (argv: readonly string[], reply: ErrorReply) => void;
   readonly onUnsupported: (feature: string) => void;
@@ -191,6 +193,8 @@ export class LuaScripts implements ScriptCommands {
   #callCommand(command: readonly string[]): Reply {
     if (NOT_IN_SCRIPTS.has(command[0]!.toUpperCase()))
       return error('ERR This Redis command is not allowed from script');
+    // Lock libraries select the database that they are already in. A switch is not simulated.
+    if (command.join(' ').toUpperCase() === `SELECT ${this.#events.getDatabase()}`) return OK;
     const reply = this.#call(...command);
     if (!isError(reply)) return reply;
     this.#events.onCommandError(command, reply);

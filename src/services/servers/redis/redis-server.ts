@@ -16,7 +16,7 @@ import {
   type Reply,
 } from '../../../redis/index.ts';
 import { Connection } from '../connection.ts';
-import { rejectPort, rejectUse, type ClientLink } from '../unsupported.ts';
+import { rejectPort, rejectUse } from '../unsupported.ts';
 import { Channels } from './channels.ts';
 import { connectionCommands } from './connection-commands.ts';
 import { informationCommands } from './information-commands.ts';
@@ -88,7 +88,7 @@ export class RedisServer implements NodeProgram {
   #effects: Effect[] = [];
   #nextClient = 1;
   /** The client whose command is running. */
-  #caller: ClientLink | null = null;
+  #caller: Session | null = null;
 
   constructor(tcp: SimulatedTcp, env: NodeEnv, settings: RedisSettings) {
     this.#tcp = tcp;
@@ -106,11 +106,12 @@ export class RedisServer implements NodeProgram {
       log: (text) => {
         env.log(() => text);
       },
+      getDatabase: () => this.#caller!.database,
       onCommandError: (argv, reply) => {
-        reportIfUnsupported(this.#caller!, argv, reply);
+        reportIfUnsupported(this.#caller!.link, argv, reply);
       },
       onUnsupported: (feature) => {
-        rejectUse(this.#caller!, `${feature} in a Redis Lua script`);
+        rejectUse(this.#caller!.link, `${feature} in a Redis Lua script`);
       },
     });
     const random = env.random('redis');
@@ -190,7 +191,7 @@ export class RedisServer implements NodeProgram {
     const name = commandName.toUpperCase();
     const command = commands.get(name);
     this.processed += 1;
-    this.#caller = session.link;
+    this.#caller = session;
     const reply =
       command === undefined
         ? toTypedReply(argv, this.execute(session, argv))

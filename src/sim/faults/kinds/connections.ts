@@ -2,6 +2,7 @@ import type { WriteDelay } from '../../tcp/simulated-tcp.ts';
 import {
   breakConnections,
   ConnectionScope,
+  getSides,
   quoteRequest,
   recordConnection,
   withTcp,
@@ -133,7 +134,11 @@ export const CONNECTIONS = {
     says: 'a server executes requests at once but responds late; TCP acknowledges them, so nothing is retransmitted',
     on: 'sockets',
     keys: {
-      target: omittableKey('target', 'target', 'the nodes that respond late; default: only the connection of the request in `when`'),
+      target: omittableKey(
+        'target',
+        'target',
+        'the nodes that respond late; default: only the connection of the request in `when`',
+      ),
       from: FROM,
       delay: requiredKey('delay', 'delayUs', 'the delay of each response'),
     },
@@ -145,12 +150,17 @@ export const CONNECTIONS = {
         return request === null || request.connection === route.connection ? delayUs : 0;
       });
       if (request === null) return { targets: scope.to, end, endAmong: end };
-      const server = context.world.simulation.nameOf(request.to);
-      context.effect.words = `the response of ${server} to ${quoteRequest(request.text)}`;
-      return { targets: [request.to], end, endAmong: end };
+      const [, server] = getSides(request);
+      const name = context.world.simulation.nameOf(server);
+      context.effect.words =
+        request.kind === 'push'
+          ? `what ${name} sent after ${quoteRequest(request.text)}`
+          : `the response of ${name} to ${quoteRequest(request.text)}`;
+      return { targets: [server], end, endAmong: end };
     },
     words: (text) => `delay ${describeResponses(text)}`,
-    describePast: (text, _action, { words }) => `delayed ${words === undefined ? describeResponses(text) : `${words} by ${text.delay}`}`,
+    describePast: (text, _action, { words }) =>
+      `delayed ${words === undefined ? describeResponses(text) : `${words} by ${text.delay}`}`,
     effectUnit: () => ['write', 'delayed'],
   }),
   jitter: defineFault({
