@@ -30,6 +30,7 @@ import {
 import { formatStoreMetrics } from './store-metrics.ts';
 import { formatKeyEvents } from './key-events.ts';
 import { formatNotes } from './note-lines.ts';
+import { formatPlannedRun } from './planned-run.ts';
 import { formatPropertyTable } from './property-table.ts';
 import { formatProperty, formatPropertyBriefly, formatWitness } from './property-text.ts';
 import { formatStory } from './story-lines.ts';
@@ -92,7 +93,7 @@ export function formatRunParts(
 ): { readonly body: readonly string[]; readonly reproduceLines: readonly string[] } {
   const { properties } = result;
   const outcome = getOutcome(properties);
-  const lines = formatHeadline(result, outcome, style);
+  const lines = [...formatHeadline(result, outcome, style), ...formatPlannedRun(result, style)];
   const passed = properties.filter((one) => getVerdictLabel(one) === 'holds' && !isFailure(one));
   const measured = formatStoreMetrics(result, outcome === 'passed');
   const figures = formatMetrics(result, verbose);
@@ -145,7 +146,12 @@ export function formatRunParts(
   const violation =
     story === null
       ? formatProperty(result, main, style, room)
-      : formatStory(story, style, verbose, verbose || main.operations.length > 2 ? formatWitness(result, main, verbose) : []);
+      : formatStory(
+          story,
+          style,
+          verbose,
+          verbose || main.operations.length > 2 ? formatWitness(result, main, verbose) : [],
+        );
   return {
     body: [...lines, ...violation, ...tail],
     reproduceLines: reproduceLines,

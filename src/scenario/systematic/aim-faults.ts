@@ -92,10 +92,10 @@ export class FaultAimer {
     first: AimedFault,
   ): DescribedFault {
     const { trigger } = second;
-    const forUs = this.#getLengthUs(
-      second.length,
-      trigger === null ? first.atUs : this.#window.untilUs - 1,
-    );
+    const { untilUs, endUs } = this.#window;
+    // The start of a triggered fault is unknown. Without `until`, the heal ends it in time.
+    const latestUs = trigger === null || untilUs === endUs ? first.atUs : untilUs;
+    const forUs = this.#getLengthUs(second.length, latestUs);
     const { action, text } = second.strike({ ...first, forUs });
     const when: Trigger =
       trigger === null
@@ -106,7 +106,7 @@ export class FaultAimer {
             to: first.callee,
             sinceFault: firstId,
             newConnection: true,
-            beforeUs: this.#window.untilUs,
+            beforeUs: untilUs,
           };
     const moment =
       trigger === null

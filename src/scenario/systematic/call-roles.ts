@@ -78,7 +78,8 @@ export function findCallRoles({ calls, nodes }: Baseline): Map<Call, CallRole> {
   return roles;
 }
 
-export function isHousekeeping({ kind, pattern }: Call): boolean {
+export function isHousekeeping({ kind, pattern, protocol }: Call): boolean {
+  if ((protocol === 'postgres' || protocol === 'mysql') && /^set /i.test(pattern)) return true;
   return kind === 'connect' || kind === 'handshake' || HOUSEKEEPING.test(pattern);
 }
 

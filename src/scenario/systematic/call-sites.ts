@@ -40,7 +40,9 @@ export function listCallSites(baseline: Baseline, window: FaultWindow): CallSite
   for (const call of baseline.calls) {
     if (!isTarget(baseline, call) || !isInWindow(baseline, call, window)) continue;
     // Requests that share a line, such as a `commit` in a helper, continue in different ways.
-    const context = roles.get(call)!.isWrite ? call.parent?.pattern : undefined;
+    const { isWrite, isHousekeeping } = roles.get(call)!;
+    const hasContext = isWrite || (call.site === null && !isHousekeeping);
+    const context = hasContext ? call.parent?.pattern : undefined;
     const [from, to] = [nodes[call.from]!.service, nodes[call.to]!.service];
     const key = JSON.stringify([from, to, call.pattern, call.site, context]);
     if (!groups.has(key)) groups.set(key, []);
@@ -63,9 +65,13 @@ export function listCallSites(baseline: Baseline, window: FaultWindow): CallSite
     const call = calls[0]!;
     const role = roles.get(call)!;
     const [caller, callee] = [nodes[getCaller(call)]!, nodes[getCallee(call)]!];
-    const channel = JSON.stringify([caller.service, callee.service, role.isWaiting]);
+    const channel = JSON.stringify([
+      caller.service,
+      callee.service,
+      isStartUp(call) ? 'start-up' : role.isWaiting,
+    ]);
     const isOneOff = all.length === 1 && call.parent === null && caller.role === 'service';
-    const weight = getRoleWeight(role) * (isStartUp(call) ? 0.1 : isOneOff ? 0.5 : 1);
+    const weight = getRoleWeight(role) * (isStartUp(call) ? 0.3 : isOneOff ? 0.5 : 1);
     return { ...role, calls, caller, callee, channel, weight };
   });
 }

@@ -58,12 +58,27 @@ const byCaller = (site: CallSite): number => (isOutgoing(site) ? 1 : 0.3);
 const byCallee = (site: CallSite): number =>
   byCaller(site) * boost(site.callee.role === 'mock', 0.5);
 
+/** A response that takes longer than this to arrive is a stream. */
+const MIN_STREAM_US = 50_000;
+
+/** Returns 0 unless the response is a stream. One that never ends counts as the shortest. */
+function getStreamUs({ answered, received, kind }: Call): number {
+  if (answered === null || kind !== 'request') return 0;
+  const streamUs = received === null ? MIN_STREAM_US : received.atUs - answered.atUs;
+  return streamUs < MIN_STREAM_US ? 0 : streamUs;
+}
+
 const getHandlingUs = ({ delivered, answered }: Call): number =>
   delivered === null || answered === null ? 0 : answered.atUs - delivered.atUs;
 
 export const resetConnection = (): Strike => ({
   action: { kind: 'reset-connection' },
   text: 'reset the connection',
+});
+
+export const closeConnection = (): Strike => ({
+  action: { kind: 'close-connection' },
+  text: 'closed the connection',
 });
 
 export function kill(node: string, forUs: number, inFlight?: 'lost'): Strike {
@@ -129,7 +144,7 @@ const CONNECTION_FAULTS: readonly SiteFault[] = [
     scope: 'connection',
     stage: 'delivered',
     weigh: (site) => when(isOutgoing(site) && !isConnect(site), 0.8),
-    strike: () => ({ action: { kind: 'close-connection' }, text: 'closed the connection' }),
+    strike: closeConnection,
   },
   {
     family: 'delay',
@@ -167,6 +182,19 @@ const CONNECTION_FAULTS: readonly SiteFault[] = [
   },
 ];
 
+/** The caller has already used the start of the response. */
+const STREAM_FAULTS: readonly SiteFault[] = [resetConnection, closeConnection].map((strike) => ({
+  family: 'lost response',
+  scope: 'connection',
+  stage: 'answered',
+  weigh: (site) => when(isOutgoing(site) && getStreamUs(site.calls[0]!) > 0, 1.5),
+  strike: ({ call }) => {
+    const { action, text } = strike();
+    const delayUs = Math.floor(getStreamUs(call) / 2);
+    return { action, text: `${text} in the middle of the response,`, delayUs };
+  },
+}));
+
 const DELAY_FAULTS: readonly SiteFault[] = [
   {
     // What the caller has read becomes stale, or its writes change their order.
@@ -176,7 +204,7 @@ const DELAY_FAULTS: readonly SiteFault[] = [
     length: 'brief',
     weigh: (site) =>
       when(isOutgoingData(site) && !site.isWaiting && site.calls[0]!.expectsResponse, 0.3) *
-      boost(site.leadsToWrite, 3),
+      boost(site.leadsToWrite, site.isWrite ? 2 : 4),
     strike: ({ forUs }) => ({
       action: { kind: 'slow-responses', delayUs: forUs },
       text: `delayed the response by ${formatDuration(forUs)}`,
@@ -342,6 +370,7 @@ const CALLER_FAULTS: readonly SiteFault[] = [
 
 export const SITE_FAULTS: readonly SiteFault[] = [
   ...CONNECTION_FAULTS,
+  ...STREAM_FAULTS,
   ...CALLEE_FAULTS,
   ...CALLER_FAULTS,
   ...DELAY_FAULTS,

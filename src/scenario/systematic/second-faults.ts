@@ -5,6 +5,7 @@ import type { Call, CallStage } from '../../sim/calls/call.ts';
 import { isHousekeeping } from './call-roles.ts';
 import type { CallSite } from './call-sites.ts';
 import {
+  closeConnection,
   kill,
   KILL_CALLER,
   RESET_BEFORE,
@@ -67,7 +68,8 @@ export function listFaultPairs(site: CallSite, connectionCalls: readonly Call[])
     const trigger = { call: step, stage: 'sent' } as const;
     const share = step === login || step === opening.at(-1) ? 1 : 0.7;
     if (step !== login) add('reopening', 0.5 * share, reset, resetAt(step, 'sent'));
-    add('second outage', 0.45 * share, restart, { trigger, length: 'short', strike: killCallee });
+    add('closed while reopening', 0.7 * share, restart, { trigger, strike: closeConnection });
+    add('second outage', 0.4 * share, restart, { trigger, length: 'short', strike: killCallee });
   }
   add('DNS', site.callee.role === 'mock' ? 0.15 : 0.35, reset, {
     trigger: null,
