@@ -116,7 +116,15 @@ describe('a campaign', () => {
       buckets: unknown[];
     };
     expect(await page.getByTestId('totals').textContent()).toContain(`${data.seeds} runs:`);
-    expect(await page.locator('table.buckets tbody tr').count()).toBe(data.buckets.length);
+    expect(await page.locator('.bucket').count()).toBe(data.buckets.length);
+    expect(await page.locator('.bucket .command').first().textContent()).toContain('replay');
+    expect(await page.locator('#main').isVisible()).toBe(false);
+
+    await page.getByRole('button', { name: 'Show this failure' }).last().click();
+    await page.locator('#space-time').waitFor();
+    await page.locator('table.events tbody tr').first().waitFor();
+    await page.getByRole('button', { name: 'Campaign' }).click();
+    await page.locator('.bucket').first().waitFor();
     expect(errors).toEqual([]);
   });
 });

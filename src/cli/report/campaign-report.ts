@@ -41,6 +41,8 @@ interface FuzzFile {
     readonly seed: string;
     readonly count: number;
     readonly sentence: string;
+    readonly property: string;
+    readonly injected?: string;
     readonly hash: string;
     readonly reproduce: string;
   }[];
@@ -64,7 +66,7 @@ export function buildCampaignReport(file: string): ReportParts {
     throw new CommandError(describeMissingCode(file, 'campaign', missing.map(getSubjectCodeFile)));
   const runs: RunData[] = [];
   const buckets = fuzz.buckets.map((bucket): CampaignData['buckets'][number] => {
-    const { signature, scenario, seed, count, sentence, reproduce } = bucket;
+    const { signature, scenario, seed, count, sentence, injected, reproduce } = bucket;
     const traced = runs.length < MAX_EMBEDDED_RUNS ? traceBucket(fuzz, bucket) : null;
     if (traced?.data !== undefined) runs.push(traced.data);
     return {
@@ -73,6 +75,7 @@ export function buildCampaignReport(file: string): ReportParts {
       seed,
       count,
       sentence,
+      ...(injected === undefined ? {} : { injected }),
       reproduce,
       run: traced?.data === undefined ? null : runs.length - 1,
       note: traced?.note ?? `only the first ${MAX_EMBEDDED_RUNS} failures are embedded as runs`,
@@ -166,7 +169,7 @@ function openSubject(
 
 function traceBucket(
   fuzz: FuzzFile,
-  { scenario, seed, hash }: FuzzFile['buckets'][number],
+  { scenario, seed, hash, property }: FuzzFile['buckets'][number],
 ): { readonly data?: RunData; readonly note: string } {
   if (fuzz.swarm === true || generatesScenarios(fuzz.strategy))
     return {
@@ -174,7 +177,7 @@ function traceBucket(
     };
   const subject = fuzz.subjects.find(({ document }) => document.name === scenario);
   if (subject === undefined) return { note: 'its scenario is not in the file' };
-  const { data, result } = traceRun(openSubject(subject, seed));
+  const { data, result } = traceRun(openSubject(subject, seed), { property });
   if (result.hash !== hash)
     return {
       note: `the code has changed: the trace is now ${result.hash.slice(0, 8)}, but was ${hash.slice(0, 8)}`,

@@ -338,6 +338,8 @@ export interface CampaignData {
     readonly seed: string;
     readonly count: number;
     readonly sentence: string;
+    /** What a planned run injected. */
+    readonly injected?: string;
     readonly reproduce: string;
     /** Index into {@link ReportData.runs}, or null if the run is not included in the file. */
     readonly run: number | null;

@@ -3,6 +3,7 @@
 // This file mounts the views, `keys.ts` defines the keyboard shortcuts, and `cursor-moves.ts`
 // computes cursor moves.
 
+import { PRINT } from '../../../sim/engine/event-kind.ts';
 import type { ReportData, RunData } from '../../html/report-data.ts';
 import { mountCampaign } from '../view/campaign-panel.ts';
 import { mountCompare } from '../view/compare-panel.ts';
@@ -12,6 +13,7 @@ import { mountHeader } from '../view/header.ts';
 import { mountHelp } from '../view/help.ts';
 import { mountInspector } from '../view/inspector.ts';
 import { mountLegend } from '../view/legend.ts';
+import { LogsPanel } from '../view/logs-panel.ts';
 import { MetricsPanel } from '../view/metrics-panel.ts';
 import { mountOperations } from '../view/operations-panel.ts';
 import { Overview } from '../view/overview.ts';
@@ -53,6 +55,8 @@ export function startPage(report: ReportData): { readonly replaceRun: (data: Run
       theme.toggle();
     },
   };
+  // This comes first, because it decides whether the other views are visible.
+  mountCampaign(report, store, copy);
   mountHeader(report, store, theme, actions);
   mountSummary(store, report.divergence?.summary);
   mountStory(store, report.divergence !== null);
@@ -69,7 +73,7 @@ export function startPage(report: ReportData): { readonly replaceRun: (data: Run
   mountSchedule(store, copy);
   mountTransactions(store);
   mountCompare(report, store);
-  mountCampaign(report, store, copy);
+  new LogsPanel(store);
   mountLiveRegion(store);
   listenToKeys(store, actions);
   syncWithHash(store);
@@ -88,11 +92,13 @@ export function startPage(report: ReportData): { readonly replaceRun: (data: Run
 }
 
 /** Returns the tabs to hide because the report has no data for them. */
-function listEmptyTabs({ divergence, campaign, runs }: ReportData): Tab[] {
+function listEmptyTabs({ divergence, runs }: ReportData): Tab[] {
   const transactional = runs.some(({ head }) => head.transactions !== null);
   return [
     ...(divergence === null ? (['compare'] as const) : []),
-    ...(campaign === null ? (['campaign'] as const) : []),
+    // The campaign is a page of its own, to which the header leads.
+    'campaign',
+    ...(runs.some(({ rows }) => rows.kind.includes(PRINT)) ? [] : (['logs'] as const)),
     ...(transactional ? [] : (['transactions'] as const)),
   ];
 }

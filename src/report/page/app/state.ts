@@ -9,6 +9,7 @@ export const TABS = [
   'transactions',
   'compare',
   'campaign',
+  'logs',
 ] as const;
 export type Tab = (typeof TABS)[number];
 
@@ -29,6 +30,9 @@ export interface ViewState {
   readonly repeats: boolean;
   readonly hidden: ReadonlySet<number>;
   readonly filter: string;
+  /** The node whose log lines are listed, or '' for all. */
+  readonly logNode: string;
+  readonly logFilter: string;
 }
 
 /** The value in a URL hash that stands for no selection. */
@@ -49,6 +53,8 @@ export function formatHash(state: ViewState, eventOfRow: (row: number) => string
   if (state.repeats) parts.push('m=all');
   if (state.hidden.size > 0) parts.push(`hide=${[...state.hidden].join(',')}`);
   if (state.filter !== '') parts.push(`q=${encodeURIComponent(state.filter)}`);
+  if (state.logNode !== '') parts.push(`ln=${encodeURIComponent(state.logNode)}`);
+  if (state.logFilter !== '') parts.push(`lq=${encodeURIComponent(state.logFilter)}`);
   return `#${parts.join('&')}`;
 }
 
@@ -76,6 +82,8 @@ export function parseHash(
           .map(Number),
       );
     else if (name === 'q') found.filter = decodeComponent(value);
+    else if (name === 'ln') found.logNode = decodeComponent(value);
+    else if (name === 'lq') found.logFilter = decodeComponent(value);
     const event = name === 'e' ? /^(\d+)(?:\.(\d+))?$/.exec(value) : null;
     if (event !== null) found.cursor = rowOfEvent(Number(event[1]), Number(event[2] ?? 0));
     const range = name === 't' ? /^(-?\d+)-(-?\d+)$/.exec(value) : null;

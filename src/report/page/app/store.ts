@@ -135,6 +135,8 @@ export class Store {
       repeats: false,
       hidden: new Set(),
       filter: '',
+      logNode: '',
+      logFilter: '',
     };
   }
 }

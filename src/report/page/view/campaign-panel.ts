@@ -1,13 +1,16 @@
 import type { CampaignData, ReportData } from '../../html/report-data.ts';
 import type { Store } from '../app/store.ts';
 import { describeTotalEffect } from '../../text/describe-fault.ts';
+import { formatCount } from '../../text/format.ts';
 import { formatFailureName, formatVerdict } from '../../text/verdict-text.ts';
 import { displayName } from '../../../util/aliases.ts';
-import { byId, h, replace, escapeControls } from './dom.ts';
+import { byId, clip, h, replace, escapeControls } from './dom.ts';
+
+const MAX_TEXT_LENGTH = 400;
 
 /**
- * Mounts the Campaign tab: failures grouped by signature, fault statistics, and missed coverage
- * goals.
+ * Mounts the first page of a campaign report: failures grouped by signature, fault statistics, and
+ * missed coverage goals.
  */
 export function mountCampaign(
   report: ReportData,
@@ -29,32 +32,31 @@ export function mountCampaign(
     );
     return;
   }
+  element.setAttribute('role', 'main');
+  store.listen(({ tab }, before) => {
+    byId('page').classList.toggle('campaign', tab === 'campaign');
+    if ((tab === 'campaign') !== (before.tab === 'campaign')) scrollTo(0, 0);
+  });
+  const { buckets, seeds, passed, failed, inconclusive } = campaign;
+  const failures = formatCount(buckets.length, 'distinct failure');
   replace(
     element,
-    h('h3', {}, `Campaign: ${formatVerdict(campaign.verdict)}`),
+    h('h1', {}, buckets.length > 0 ? failures : `Campaign: ${formatVerdict(campaign.verdict)}`),
     h(
       'p',
       { class: 'totals', 'data-testid': 'totals' },
-      `${campaign.seeds} runs: ${campaign.passed} passed, ${campaign.failed} failed, ${campaign.inconclusive} inconclusive`,
+      `${seeds} runs: ${passed} passed, ${failed} failed, ${inconclusive} inconclusive`,
     ),
-    ...campaign.text.map((line) => h('p', {}, escapeControls(line))),
     ...campaign.divergences.map((line) => h('p', { class: 'bad' }, escapeControls(line))),
-    h(
-      'table',
-      { class: 'buckets' },
+    buckets.length > 0 &&
       h(
-        'thead',
-        {},
-        h(
-          'tr',
-          {},
-          ...['failure', 'scenario', 'runs', 'seed of shortest run', 'violation', 'run'].map(
-            (name) => h('th', { scope: 'col' }, name),
-          ),
-        ),
+        'ol',
+        { class: 'buckets' },
+        ...buckets.map((bucket) => renderBucket(report, bucket, store, copy)),
       ),
-      h('tbody', {}, ...campaign.buckets.map((bucket) => renderBucketRow(bucket, store, copy))),
-    ),
+    ...campaign.text.map((line) => h('p', {}, escapeControls(line))),
+    buckets.every(({ run }) => run === null) && renderOpenButton(store, 0, 'Show a run'),
+    h('h2', { class: 'statistics' }, 'What the runs covered'),
     h(
       'div',
       { class: 'columns' },
@@ -86,56 +88,82 @@ export function mountCampaign(
       : h(
           'section',
           {},
-          h('h4', {}, 'Never reached'),
+          h('h3', {}, 'Never reached'),
           h('ul', {}, ...campaign.missed.map((goal) => h('li', {}, escapeControls(goal)))),
         ),
   );
 }
 
-function renderBucketRow(
+function renderBucket(
+  { runs, campaign }: ReportData,
   bucket: CampaignData['buckets'][number],
   store: Store,
   copy: (text: string) => void,
 ): HTMLElement {
-  const { run } = bucket;
-  const open =
-    run === null
-      ? h('span', { class: 'count' }, bucket.note)
-      : h(
-          'button',
-          {
-            class: 'small',
-            onclick: () => {
-              store.set({ run, tab: 'events' });
-            },
-          },
-          'show this run',
-        );
+  const { run, signature, sentence, scenario, seed, count, injected, reproduce } = bucket;
+  const story = run === null ? undefined : runs[run]?.head.story;
+  const name = formatFailureName(signature, sentence);
+  const headline = story?.headline.split(/\r?\n/)[0] ?? name;
+  const reasons = story === undefined || story.why.length === 0 ? [sentence] : story.why;
   return h(
-    'tr',
-    {},
-    h('td', {}, `✗ ${escapeControls(formatFailureName(bucket.signature, bucket.sentence))}`),
-    h('td', {}, escapeControls(bucket.scenario)),
-    h('td', { class: 'number' }, String(bucket.count)),
-    h('td', { class: 'number' }, escapeControls(bucket.seed)),
-    h('td', {}, escapeControls(bucket.sentence)),
+    'li',
+    { class: 'bucket' },
     h(
-      'td',
-      {},
-      open,
+      'div',
+      { class: 'title' },
+      h('h2', {}, `✗ ${escapeControls(clip(headline, MAX_TEXT_LENGTH))}`),
+      h('span', { class: 'share' }, `${count} of ${formatCount(campaign!.seeds, 'run')}`),
+      run !== null && renderOpenButton(store, run, 'Show this failure'),
+    ),
+    h('p', {}, ...renderQuoted(reasons.map((reason) => clip(reason, MAX_TEXT_LENGTH)).join(' '))),
+    injected !== undefined &&
+      story === undefined &&
+      h('p', {}, `Injected: ${escapeControls(injected)}`),
+    h(
+      'p',
+      { class: 'count' },
+      escapeControls(
+        [scenario, `shortest run: seed ${seed}`, bucket.note]
+          .filter((part) => part !== '')
+          .join(' · '),
+      ),
+    ),
+    h(
+      'p',
+      { class: 'command' },
+      h('code', {}, escapeControls(reproduce)),
       h(
         'button',
         {
           class: 'small',
-          title: bucket.reproduce,
+          'aria-label': 'Copy the command that reproduces this failure',
           onclick: () => {
-            copy(bucket.reproduce);
+            copy(reproduce);
           },
         },
-        'copy',
+        'Copy',
       ),
     ),
   );
+}
+
+function renderOpenButton(store: Store, run: number, label: string): HTMLElement {
+  return h(
+    'button',
+    {
+      onclick: () => {
+        store.set({ run, tab: 'events' });
+      },
+    },
+    label,
+  );
+}
+
+/** Shows the parts between backticks as code. */
+function renderQuoted(text: string): (HTMLElement | string)[] {
+  return escapeControls(text)
+    .split('`')
+    .map((part, index) => (index % 2 === 0 ? part : h('code', {}, part)));
 }
 
 function renderNumberTable(
@@ -143,11 +171,12 @@ function renderNumberTable(
   heads: readonly string[],
   rows: readonly (readonly string[])[],
   isIdle: (row: readonly string[]) => boolean,
-): HTMLElement {
+): HTMLElement | null {
+  if (rows.length === 0) return null;
   return h(
     'section',
     {},
-    h('h4', {}, title),
+    h('h3', {}, title),
     h(
       'table',
       {},

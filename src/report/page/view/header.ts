@@ -27,6 +27,17 @@ export function mountHeader(
     const { status: status, sign, badge } = buildHeadline(head);
     replace(
       element,
+      report.campaign === null
+        ? null
+        : h(
+            'button',
+            {
+              onclick: () => {
+                store.set({ tab: 'campaign' });
+              },
+            },
+            '← Campaign',
+          ),
       h('span', { class: `badge ${status}`, 'data-testid': 'badge' }, `${sign} ${badge}`),
       h('span', { class: 'scenario' }, escapeControls(head.scenario)),
       h('span', { class: 'fact' }, 'seed ', h('code', {}, escapeControls(head.seed))),

@@ -11,6 +11,7 @@ const TITLES: Readonly<Record<Tab, string>> = {
   transactions: 'Transactions',
   compare: 'Compare',
   campaign: 'Campaign',
+  logs: 'Logs',
 };
 
 /**
