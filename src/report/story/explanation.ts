@@ -129,7 +129,7 @@ class Explainer {
     const data = row === null ? this.#quoteText(name) : `row ${row} of ${this.#quoteText(name)}`;
     const other = first === second ? `another request on ${second}` : second;
     return (
-      `Two requests raced: ${first} read ${data} at ${this.#time(read.answered!)}, and ${other} changed it with ${this.#quote(rival)}. ` +
+      `Two requests raced: ${first} read ${data} at ${this.#time(read.read!)}, and ${other} changed it with ${this.#quote(rival)}. ` +
       `${first} had not seen that change when it ran ${this.#quote(write)} at ${this.#time(write.answered!)}.`
     );
   }

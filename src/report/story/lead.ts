@@ -20,7 +20,7 @@ import {
   mentionsInRequest,
   type Clue,
 } from './clues.ts';
-import { findSqlAccess } from './data-access.ts';
+import { findAccess, findSqlAccess } from './data-access.ts';
 import { getEndEvent, hasFailed, isMessage, isUnanswered, type RunRecord } from './run-record.ts';
 
 /** The starting point of a story: what the violation itself points to. */
@@ -33,7 +33,7 @@ export interface Lead {
   readonly nodes: readonly NodeId[];
   /** Later events cannot be a cause. */
   readonly endEvent: number;
-  /** The table that a failed invariant read. */
+  /** The table, collection or key that a failed invariant read. */
   readonly table?: string;
   /** The history operations of the violation, each with the calls that carried it out. */
   readonly operations?: ReadonlyMap<number, readonly Call[]>;
@@ -256,9 +256,7 @@ function leadFromMessage(run: RunRecord, property: PropertyResult, endEvent: num
     clues.push(...groupClues(run, rowClues));
   const own = isUserInvariant(property) ? run.invariantCalls.filter(isMessage) : [];
   const lastRequest = own.findLast(({ from, to }) => run.isClient(from) && run.isService(to));
-  const lastQuery = own.findLast((call) => clues.flat().some((clue) => mentions(call, clue)));
-  const sql = /['"`]((?:select|with)\b.*)/i.exec(query)?.[1] ?? lastQuery?.command ?? '';
-  const table = findSqlAccess(sql)?.name;
+  const table = findTable(own, query, clues.flat(), endEvent);
   const lead = { calls: [], clues, nodes: [], endEvent, ...(table !== undefined && { table }) };
   if (clues.length > 0 || table !== undefined) return lead;
   // If the invariant calls the service itself, that response is what it objects to.
@@ -275,6 +273,23 @@ function leadFromMessage(run: RunRecord, property: PropertyResult, endEvent: num
   );
   if (!isUserInvariant(property)) return { ...lead, calls: requests.slice(-1) };
   return { ...lead, calls: requests.filter(hasFailed).slice(0, MAX_LEAD_CALLS) };
+}
+
+/** Returns the table, collection or key that an invariant read when it failed. */
+function findTable(
+  calls: readonly Call[],
+  query: string,
+  clues: readonly Clue[],
+  endEvent: number,
+): string | undefined {
+  const sql = /['"`](select\b.*)/i.exec(query)?.[1];
+  if (sql !== undefined) return findSqlAccess(sql)?.name;
+  // Invariants run side by side, and each one is decided when its last response arrives.
+  const queries = calls.filter(({ protocol, parent }) => protocol !== 'http' && parent === null);
+  const last =
+    queries.findLast((call) => clues.some((clue) => mentions(call, clue))) ??
+    queries.findLast(({ received }) => received?.event === endEvent);
+  return last === undefined ? undefined : findAccess(last)?.name;
 }
 
 /** Reduces the message of a failed comparison to the lines that the two values do not share. */

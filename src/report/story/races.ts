@@ -18,7 +18,7 @@ export function findRace(run: RunRecord, write: Call): Race | null {
   const reads = run
     .getChildren(write.parent)
     .filter((call) => findAccess(call)?.isWrite === false && !/\bfor update\b/i.test(call.command))
-    .filter(({ received }) => received !== null && received.event <= write.sent.event);
+    .filter(({ read, received }) => read !== null && received !== null && received.event <= write.sent.event);
   for (const read of reads.toReversed()) {
     const rival = run.calls.findLast(
       (call) =>
@@ -28,11 +28,22 @@ export function findRace(run: RunRecord, write: Call): Race | null {
         touchSameData(call, read) &&
         isWrite(call) &&
         getRoot(call) !== root &&
-        isBetween(findEffectEvent(run, call), read.answered!.event, writeEvent),
+        isBetween(findEffectEvent(run, call), read.read!.event, writeEvent),
     );
     if (rival !== undefined) return { read, rival, write };
   }
   return null;
+}
+
+/** Finds a race in which another request overwrote `lost` without having seen it. */
+export function findOverwrite(run: RunRecord, lost: Call): Race | null {
+  const lostEvent = lost.answered?.event;
+  if (lostEvent === undefined || !isWrite(lost)) return null;
+  const next = run.calls.find(
+    (call) => (call.answered?.event ?? 0) > lostEvent && touchSameData(call, lost) && isWrite(call),
+  );
+  const race = next === undefined ? null : findRace(run, next);
+  return race?.rival === lost && touchSameData(race.read, race.write) ? race : null;
 }
 
 const isBetween = (event: number, after: number, until: number): boolean =>

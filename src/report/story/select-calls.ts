@@ -1,5 +1,6 @@
 import type { Call } from '../../sim/calls/call.ts';
 import type { NodeId } from '../../sim/engine/env.ts';
+import { listSlowingFaults } from './call-faults.ts';
 import {
   extractUniqueIds,
   getRequestText,
@@ -11,7 +12,7 @@ import {
 } from './clues.ts';
 import { findAccess, isCommit, isWrite, touchSameData } from './data-access.ts';
 import type { Lead } from './lead.ts';
-import { findLastWrite, findRace, type Race } from './races.ts';
+import { findLastWrite, findOverwrite, findRace, type Race } from './races.ts';
 import {
   getEndEvent,
   getRoot,
@@ -45,15 +46,21 @@ const RANK = { lead: 0, cause: 1, related: 2, write: 3, read: 4, routine: 5 } as
  * log lines, they fit on one screen.
  */
 const MAX_ROWS_BY_RANK = [16, 16, 15, 10, 8, 6];
+/** What makes one of several similar calls worth showing. */
+const SCORE = { race: 4, write: 2, failure: 1 } as const;
 const MAX_SIMILAR_CALLS = 3;
 /** Bounds the search for races, which compares each candidate with all calls. */
-const MAX_CANDIDATES = 40;
+const MAX_CANDIDATES = 200;
 const MAX_RECONNECTIONS = 12;
 const MAX_DERIVED_MENTIONS = 30;
 const ROUTINE = /^(?:begin|start transaction|prepare|ping|client |set \w+ (?:=|to) )/i;
 
 export function selectCalls(run: RunRecord, lead: Lead): Selection {
   return new CallSelector(run, lead).select();
+}
+
+function sample(calls: readonly Call[]): Call[] {
+  return [...new Set([...calls.slice(0, MAX_CANDIDATES / 2), ...calls.slice(-MAX_CANDIDATES / 2)])];
 }
 
 class CallSelector {
@@ -74,6 +81,8 @@ class CallSelector {
     const { calls, clues, nodes, wrongReads = [], isAboutWorkers = false, endEvent } = this.#lead;
     for (const call of calls) this.#addFlow(call, RANK.lead);
     for (const call of wrongReads) this.#addLastWrite(call);
+    if (this.#lead.operations !== undefined)
+      for (const call of calls.flatMap((one) => this.#run.getFlow(one))) this.#setRace(findOverwrite(this.#run, call));
     const trail = this.#findTrail();
     this.#addMentions(trail, clues.flat());
     const derived = this.#followGeneratedIds(trail);
@@ -109,7 +118,7 @@ class CallSelector {
     for (const other of this.#run.getFlow(call)) {
       if (other.sent.event > this.#lead.endEvent) continue;
       if (isRoutineError(other)) continue;
-      if (hasFailed(other)) this.#add(other, Math.max(rank, RANK.cause));
+      if (hasFailed(other) || listSlowingFaults(this.#run, other).length > 0) this.#add(other, Math.max(rank, RANK.cause));
       else if (!isMessage(other)) continue;
       else if (ROUTINE.test(other.text)) this.#add(other, RANK.routine);
       else
@@ -138,11 +147,13 @@ class CallSelector {
   }
 
   #addRace(call: Call): void {
-    if (this.#race !== null) return;
-    this.#race = this.#findRaceInFlow(call);
-    if (this.#race === null) return;
-    const { read, rival, write } = this.#race;
-    for (const one of [read, write, rival]) this.#addFlow(one, RANK.cause);
+    if (this.#race === null) this.#setRace(this.#findRaceInFlow(call));
+  }
+
+  #setRace(race: Race | null): void {
+    if (race === null || this.#race !== null) return;
+    this.#race = race;
+    for (const call of [race.read, race.write, race.rival]) this.#addFlow(call, RANK.cause);
   }
 
   /** Returns the calls that match the clues best, or else the writes to the invariant's table. */
@@ -155,7 +166,9 @@ class CallSelector {
       return messages.filter((_, index) => counts[index] === best);
     });
     if (trail.length > 0 || table === undefined) return trail;
-    return messages.filter((call) => this.#writesTable(call));
+    // Without a value, only a race or a failure sets a write apart from the others.
+    const writes = messages.filter((call) => this.#writesTable(call));
+    return sample(writes).filter((call) => this.#score(call) > SCORE.write);
   }
 
   #writesTable(call: Call): boolean {
@@ -167,19 +180,14 @@ class CallSelector {
   #addMentions(trail: readonly Call[], clues: readonly Clue[]): void {
     const isAboutRow = !clues.some(isIdentifier) && clues.length !== 1;
     for (const similar of groupBy(trail, ({ to, pattern }) => `${to} ${pattern}`)) {
-      const candidates = [
-        ...new Set([
-          ...similar.slice(0, MAX_CANDIDATES / 2),
-          ...similar.slice(-MAX_CANDIDATES / 2),
-        ]),
-      ];
+      const candidates = sample(similar);
       const scores = new Map(candidates.map((call) => [call, this.#score(call)]));
       candidates.sort((a, b) => scores.get(b)! - scores.get(a)!);
       const isSender = clues.some((clue) => mentionsInRequest(similar[0]!, clue));
       const count = isSender && !isAboutRow ? MAX_SIMILAR_CALLS : 1;
       for (const call of candidates.slice(0, count)) {
         // A request that merely lists the value did nothing to it.
-        const isBystander = !isSender && call.parent !== null && !this.#flowWrites(call);
+        const isBystander = !isSender && this.#run.isClient(getRoot(call).from) && !this.#flowWrites(call);
         if (isBystander && this.#ranks.size > 0) continue;
         this.#addFlow(call, RANK.cause);
         if (this.#lead.table !== undefined && !clues.some((clue) => this.#isCreatedBy(call, clue)))
@@ -202,7 +210,7 @@ class CallSelector {
     const flow = this.#run.getFlow(call);
     const writes = flow.filter((one) => this.#writesTable(one));
     const hasRace = writes.some((write) => findRace(this.#run, write) !== null);
-    return 4 * Number(hasRace) + 2 * Number(writes.length > 0) + Number(flow.some(hasFailed));
+    return (hasRace ? SCORE.race : 0) + (writes.length > 0 ? SCORE.write : 0) + (flow.some((one) => hasFailed(one) && !isRoutineError(one)) ? SCORE.failure : 0);
   }
 
   /** Follows an id that a write generated for the value, such as the id of its job. */

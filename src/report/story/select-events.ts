@@ -38,7 +38,10 @@ export function selectEvents(run: RunRecord, lead: Lead, selection: Selection): 
     ...workers.filter(({ hasStopped }) => hasStopped).map(({ node }) => node),
   ];
   const earlier = listEffectiveFaults(run).filter(({ startEvent }) => startEvent <= lead.endEvent);
-  const hitting = calls.flatMap((call) => listFaultsOfCall(run, call));
+  // Attempts to reconnect run into further faults, which matter less than the first.
+  const lost = calls.filter((call) => call.kind !== 'connect' && hasFailed(call));
+  const direct = lost.length > 0 ? calls.filter(({ kind }) => kind !== 'connect') : calls;
+  const hitting = direct.flatMap((call) => listFaultsOfCall(run, call));
   const exits = selectExits(run, lead, selection, suspects);
   const names = calls.flatMap(({ from, to }) => [run.nameOf(from), run.nameOf(to)]);
   const few = earlier.length <= FEW_FAULTS ? earlier : [];
@@ -47,7 +50,7 @@ export function selectEvents(run: RunRecord, lead: Lead, selection: Selection): 
     ...(near.length > 0 || hitting.length > 0 ? near : few),
     ...hitting,
     ...exits.flatMap((exit) => findFaultOfExit(run, exit) ?? []),
-    ...calls.flatMap((call) => listSlowingFaults(run, call)),
+    ...direct.flatMap((call) => listSlowingFaults(run, call)),
   ]);
   const shownFaults = [...faults].slice(0, MAX_FAULTS);
   const exitsOfFaults = run.processRows.filter(

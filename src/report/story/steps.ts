@@ -60,7 +60,7 @@ export function createSteps(
     ({ kind, nodes }) => (kind === 'fault' && nodes.length > MAX_NEW_TARGETS ? [] : nodes),
   );
   const nodes = [...new Set(appearing)].sort(
-    (a, b) => getColumn(run, a, selection) - getColumn(run, b, selection),
+    (a, b) => getColumn(run, a, selection) - getColumn(run, b, selection) || a - b,
   );
   const toNames = (ids: readonly NodeId[]): string[] =>
     ids.filter((id) => nodes.includes(id)).map((id) => run.nameOf(id));
@@ -131,6 +131,7 @@ function draftCall(
   const isSplit =
     call.expectsResponse &&
     group === undefined &&
+    call.kind !== 'connect' &&
     (calls.some(({ parent }) => parent === call) ||
       (received !== null && events.some(({ kind, row }) => kind === 'fault' && isInside(row))) ||
       (isLong &&
