@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+
+import { CHECK_NAMES, listEnabledChecks } from '../../../../src/scenario/checks/resilience/options.ts';
+import { simulate } from '../../../../src/scenario/run/simulate.ts';
+import type { ScenarioFile } from '../../../../src/scenario/spec/schema.ts';
+import { withExplicitFaults } from '../../../../src/search/documents/explicit.ts';
+
+type Settings = Pick<ScenarioFile, 'checks' | 'nemesis'>;
+
+test.for<[Settings, readonly string[]]>([
+  [{}, []],
+  [{ nemesis: 'default' }, []],
+  [{ nemesis: 'auto' }, CHECK_NAMES],
+  [{ nemesis: { profile: 'auto', until: '1s' }, checks: false }, []],
+  [{ checks: true }, CHECK_NAMES],
+  [{ checks: { 'graceful-shutdown': true } }, ['graceful-shutdown']],
+  [{ nemesis: 'auto', checks: { 'graceful-shutdown': false } }, CHECK_NAMES.slice(0, -1)],
+])('%j has the same checks with explicit faults', ([settings, expected]) => {
+  expect(listEnabledChecks(settings)).toEqual(expected);
+  expect(listEnabledChecks(withExplicitFaults(settings as ScenarioFile, []))).toEqual(expected);
+});
+
+test.for([
+  [true, /checks.*Node\.js service/s],
+  ['yes', /checks.*expected true/s],
+  [{ 'graceful-shutdwn': false }, /graceful-shutdown/],
+] as const)('rejects checks: %j without services', ([checks, message]) => {
+  expect(() => simulate({ nodes: { n: () => ({}) }, checks: checks as true })).toThrow(message);
+});
