@@ -6,5 +6,6 @@ export { PROTOCOLS } from '../../src/scenario/registry.ts';
 export { PRESET_GROUPS } from '../../src/cli/search/presets.ts';
 export { REDIS_COMMANDS } from '../../src/services/servers/redis/redis-server.ts';
 export { MONGODB_COMMANDS } from '../../src/services/servers/mongodb/mongodb-server.ts';
+export { CHECK_STATEMENTS } from '../../src/scenario/checks/resilience/options.ts';
 export { SERVICE_INVARIANTS } from '../../src/scenario/checks/services/service-monitor.ts';
 export { displayConfigKeys, displayName, omitOldNames } from '../../src/util/aliases.ts';

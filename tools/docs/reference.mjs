@@ -41,6 +41,13 @@ ${renderTable(
   source.SERVICE_INVARIANTS.map(({ name, statement }) => toRow(name, statement)),
 )}
 
+The [resilience checks](service-checks.md) are on with the fault profile \`auto\`, or with \`checks\`:
+
+${renderTable(
+  ['property', 'statement'],
+  Object.entries(source.CHECK_STATEMENTS).map((entry) => toRow(...entry)),
+)}
+
 ${renderProtocolSections(
   ['property', 'statement', 'source'],
   sections.filter(({ rows }) => rows.length > 0),

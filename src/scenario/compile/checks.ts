@@ -1,3 +1,4 @@
+import type { ProtocolDefinition } from '../../protocols/kit/protocol.ts';
 import { listEnabledChecks } from '../checks/resilience/options.ts';
 import type { Scenario } from '../scenario.ts';
 import type { Problems } from '../spec/problems.ts';
@@ -6,12 +7,18 @@ import type { ScenarioFile } from '../spec/schema.ts';
 /** Compiles the option `checks`. */
 export function compileChecks(
   file: ScenarioFile,
-  hasServices: boolean,
+  { asksForCauses: hasServices = false, invariants }: ProtocolDefinition,
   problems: Pick<Problems, 'add'>,
 ): Pick<Scenario, 'checks'> {
   const checks = listEnabledChecks(file);
   if (checks.length === 0) return {};
   if (!hasServices && file.checks !== undefined)
     problems.add(['checks'], 'these checks need a Node.js service', 'remove `checks`');
+  for (const name of checks.filter((check) => invariants.some((own) => own.name === check)))
+    problems.add(
+      [],
+      `"${name}" is the name of a built-in check`,
+      `rename your rule or invariant, or set checks: { '${name}': false }`,
+    );
   return { checks };
 }

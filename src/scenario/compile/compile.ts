@@ -311,7 +311,7 @@ class Compilation {
         config === null ? [] : (protocol.fatal?.(config) ?? []),
         this.#problems,
       ),
-      ...compileChecks(file, protocol.asksForCauses === true, this.#problems),
+      ...compileChecks(file, protocol, this.#problems),
       requireOkDuringFaults: this.#compileOkDuringFaults(protocol),
       required: compileRequire(file.require ?? {}, known, this.#problems, file.liveness !== 'none'),
       declared: this.#compileDeclarations(protocol),
