@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
 import { mongodb } from '../../src/services/servers/mongodb/index.ts';
-import { SEND } from '../../src/sim/engine/event-kind.ts';
-import { describeRequest } from '../../src/sim/tcp/protocol-sniffer.ts';
+import { CallLog } from '../../src/sim/calls/call-log.ts';
+import { matchesCall } from '../../src/sim/calls/call-pattern.ts';
 import { matchMessage } from '../message.ts';
 import { serviceWorld, type ServiceWorld } from '../services/runtime/service-world.ts';
 
@@ -55,14 +55,10 @@ test('common mongoose operations work', async () => {
 
 test('a fault can be triggered by a MongoDB command', async () => {
   const { simulation } = worldWith('mongodb-jobs.mjs');
+  const { calls } = CallLog.of(simulation);
   await simulation.runAsync({ untilUs: 1_000_000 });
-  const { trace } = simulation;
-  const rows = Array.from({ length: trace.rows }, (_, index) => trace.row(index));
-  const requests = new Set(
-    rows.filter(({ kind }) => kind === SEND).map(({ payload }) => describeRequest(payload)),
-  );
   for (const request of ['createIndexes agendaJobs', 'findAndModify agendaJobs'])
-    expect(requests).toContain(request);
+    expect(calls.find((call) => matchesCall(request, call))?.response?.isError).toBe(false);
 });
 
 test('agenda runs each job once, even if the database is killed in between', async () => {

@@ -1,5 +1,4 @@
 import { Segment } from '../../sim/tcp/segment.ts';
-import { sniffProtocol } from '../../sim/tcp/protocol-sniffer.ts';
 
 const FLAG_NAMES: Readonly<Record<string, string>> = {
   'tcp-syn': 'SYN',
@@ -9,13 +8,6 @@ const FLAG_NAMES: Readonly<Record<string, string>> = {
   'tcp-rst': 'RST',
 };
 const MAX_SUMMARY_LENGTH = 100;
-
-/** Summarizes an application protocol message, and includes its body if that is JSON. */
-function summarizeProtocolMessage(text: string): string | null {
-  const message = sniffProtocol(text);
-  if (message === null) return null;
-  return /^[{[]/.test(message.body) ? `${message.summary} ${message.body}` : message.summary;
-}
 
 /**
  * A segment as the HTML report stores it. The summary is precomputed, because the bytes are not
@@ -55,11 +47,9 @@ export function toStoredPayload(payload: unknown): unknown {
 export function summarizeSegment(payload: unknown): string | null {
   if (isStoredSegment(payload)) return payload.said;
   if (!(payload instanceof Segment)) return null;
-  const { type, bytes, length } = payload;
+  const { type, summary, length } = payload;
   if (length === 0) return FLAG_NAMES[type] ?? '0 bytes';
-  const text = Buffer.from(bytes).toString();
-  const words = summarizeProtocolMessage(text) ?? `${length} bytes`;
-  const line = words.replaceAll(/\s+/g, ' ');
+  const line = summary ?? `${length} bytes`;
   return line.length > MAX_SUMMARY_LENGTH ? `${line.slice(0, MAX_SUMMARY_LENGTH)}...` : line;
 }
 
@@ -87,11 +77,7 @@ export function formatSourceLine(payload: unknown): string {
   return line === null ? '' : ` (${line})`;
 }
 
-/** Returns whether a segment starts a message of a recognized application protocol. */
+/** Returns whether a segment carries a message of a recognized application protocol. */
 export function startsProtocolMessage(payload: unknown): boolean {
-  return (
-    payload instanceof Segment &&
-    payload.length > 0 &&
-    summarizeProtocolMessage(Buffer.from(payload.bytes).toString()) !== null
-  );
+  return payload instanceof Segment && payload.summary !== null;
 }

@@ -1,3 +1,4 @@
+import { CallLog } from '../../sim/calls/call-log.ts';
 import type { NodeEnv } from '../../sim/engine/env.ts';
 import { IncarnationEnv } from '../../sim/engine/node-env.ts';
 import type { Realm } from '../../sim/guard/run-guard.ts';
@@ -80,6 +81,8 @@ export function getMachines(env: NodeEnv): Machines {
   };
   created.files.volumes.restore(initialVolumes.get(simulation));
   machines.set(simulation, created);
+  // The rows of a full trace show the calls that their segments carry.
+  if (simulation.trace.level === 'full') CallLog.of(simulation);
   simulation.createCallDecoder = (sink) => new ConnectionDecoder(sink);
   const realm = created.pool?.realm ?? new SharedRealm();
   simulation.realm = combineRealms(

@@ -42,6 +42,7 @@ export class CallLog {
   private constructor(simulation: Simulation) {
     this.#simulation = simulation;
     this.#recorder = {
+      summarizes: simulation.trace.level === 'full',
       now: () => ({ event: simulation.trace.events, atUs: simulation.nowUs }),
       findDecoder: (server) =>
         simulation.serverDecoders.get(server) ?? simulation.createCallDecoder,

@@ -15,6 +15,8 @@ const MAX_COMMAND_LENGTH = 16_384;
 
 /** The part of the call log that a connection reports to. */
 export interface CallRecorder {
+  /** Whether to set the `summary` of each segment. */
+  readonly summarizes: boolean;
   now(): Point;
   /** Returns the decoder for a connection to this node. */
   findDecoder(server: NodeId): CallDecoderFactory | null;
@@ -40,6 +42,8 @@ interface Mark {
 class Stream {
   /** The number of bytes that have been transmitted at least once. */
   sentBytes = 0;
+  /** The summaries of the segments by sequence number, which retransmissions reuse. */
+  readonly summaries = new Map<number, string>();
   readonly inFlight: Mark[] = [];
   readonly unread: Mark[] = [];
   lastRead: LastRead = { parent: null, answered: [] };
@@ -56,6 +60,8 @@ export class ConnectionCalls implements CallSink {
   readonly connect: Call;
   /** The calls whose response the client has not read. */
   readonly #open = new Set<Call>();
+  /** The calls that the current segment sends or answers. */
+  readonly #carried = new Set<Call>();
   /** Null until the first byte, by which time the server has started. */
   #decoder: CallDecoder | null = null;
   #count = 0;
@@ -103,6 +109,7 @@ export class ConnectionCalls implements CallSink {
     };
     if (kind !== 'connect') this.#mark(isPush ? this.#toClient : this.#toServer, call, false);
     if (call.expectsResponse) this.#open.add(Object.assign(call, this.#ending));
+    if (protocol !== 'unknown') this.#carried.add(call);
     this.#recorder.record('sent', call);
     return call;
   }
@@ -110,6 +117,7 @@ export class ConnectionCalls implements CallSink {
   beginAnswer(call: Call, text: string, isError = false): void {
     call.response = { text: limitText(text, MAX_RESPONSE_LENGTH), isError };
     if (call.answered !== null) return;
+    if (call.protocol !== 'unknown') this.#carried.add(call);
     call.answered = this.#recorder.now();
     this.#recorder.record('answered', call);
   }
@@ -128,16 +136,29 @@ export class ConnectionCalls implements CallSink {
     stream.inFlight.push({ call, isResponse, offset: stream.sentBytes });
   }
 
-  onSegment({ type, fromClient, sequence, bytes }: Segment): void {
+  onSegment(segment: Segment): void {
+    const { type, fromClient, sequence, bytes } = segment;
     if (!fromClient && this.connect.answered === null) {
       const isRefused = type === 'tcp-rst';
       this.beginAnswer(this.connect, isRefused ? 'ECONNREFUSED' : 'connected', isRefused);
     }
+    if (bytes.length === 0) return;
     const stream = fromClient ? this.#toServer : this.#toClient;
     const repeatedBytes = stream.sentBytes - sequence;
-    if (repeatedBytes >= bytes.length || bytes.length === 0) return;
-    stream.sentBytes = sequence + bytes.length;
-    const data = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).subarray(repeatedBytes);
+    if (repeatedBytes < bytes.length) {
+      stream.sentBytes = sequence + bytes.length;
+      this.#carried.clear();
+      this.#decode(
+        fromClient,
+        Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length).subarray(repeatedBytes),
+      );
+      if (this.#recorder.summarizes && this.#carried.size > 0)
+        stream.summaries.set(sequence, summarize(this.#carried, fromClient));
+    }
+    segment.summary = stream.summaries.get(sequence) ?? null;
+  }
+
+  #decode(fromClient: boolean, data: Buffer): void {
     this.#decoder ??= this.#recorder.findDecoder(this.#server)?.(this) ?? new TurnDecoder(this);
     try {
       if (fromClient) this.#decoder.fromClient(data);
@@ -212,4 +233,12 @@ function takeUntil(marks: Mark[], offset: number): Mark[] {
 
 function limitText(text: string, maxLength: number): string {
   return text.length > maxLength ? `${text.slice(0, maxLength)}...` : text;
+}
+
+function summarize(calls: ReadonlySet<Call>, fromClient: boolean): string {
+  const texts = [...calls].map(({ kind, text, body, response }) => {
+    if (!fromClient && kind !== 'push') return response!.text;
+    return body === null ? text : `${text} ${body}`;
+  });
+  return limitText(texts.join('; '), MAX_TEXT_LENGTH);
 }

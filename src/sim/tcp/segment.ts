@@ -56,6 +56,7 @@ export class Segment implements Message, Route, SegmentNumbers {
   readonly checksum: number;
   readonly #bytes: Uint8Array;
   readonly #line: string | null;
+  #summary: string | null = null;
 
   /** The caller must not modify `bytes` afterward. */
   constructor(
@@ -90,6 +91,15 @@ export class Segment implements Message, Route, SegmentNumbers {
    */
   get line(): string | null {
     return this.#line;
+  }
+
+  /** The calls or responses that the bytes complete. The call log sets it, and it is not hashed. */
+  get summary(): string | null {
+    return this.#summary;
+  }
+
+  set summary(text: string | null) {
+    this.#summary = text;
   }
 
   /**

@@ -44,7 +44,7 @@ it("the trace describes requests and the service's log lines", async () => {
   );
   expect(descriptions).toContain('office prints: the office is open');
   expect(descriptions).toContain('office:3000 <- client2  POST /seats/1 {"who":1}');
-  expect(descriptions).toContain('client2 <- office:3000  201 Created');
+  expect(descriptions).toContain('client2 <- office:3000  201');
 });
 
 it('compressed responses are decoded inside the simulation', async () => {

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 
 import { etcd } from '../../../src/services/servers/etcd/index.ts';
+import { CallLog } from '../../../src/sim/calls/call-log.ts';
+import { findCalls } from '../../sim/calls/call-lines.ts';
 import { matchMessage } from '../../message.ts';
 import type { ServiceWorld } from '../runtime/service-world.ts';
 import { clusterWorld, linesOf } from './cluster-world.ts';
@@ -14,6 +16,7 @@ const clusterWith = (programs: readonly string[]): ServiceWorld =>
 
 test('common etcd3 operations work', async () => {
   const world = clusterWith(['etcd-tour.cjs']);
+  const { calls } = CallLog.of(world.simulation);
   await world.simulation.runAsync({ untilUs: 20_000_000 });
   expect(linesOf(world)).toEqual([
     'keys {"a":"1","b":"2"} ',
@@ -30,6 +33,11 @@ test('common etcd3 operations work', async () => {
     'leader next',
     'in a transaction 2',
     matchMessage(12, 'UNIMPLEMENTED', 'Auth/UserAdd'),
+  ]);
+  expect(findCalls(calls, '*/Put', 'etcd*/Watch event', '*/UserAdd')).toEqual([
+    'etcdserverpb.KV/Put a 1 => OK',
+    '< etcdserverpb.Watch/Watch event w/1 x',
+    expect.stringContaining('=> !UNIMPLEMENTED'),
   ]);
 });
 

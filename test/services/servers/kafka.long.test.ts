@@ -3,6 +3,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
 import { kafka, type KafkaServerOptions } from '../../../src/services/servers/kafka/index.ts';
+import { CallLog } from '../../../src/sim/calls/call-log.ts';
+import { findCalls } from '../../sim/calls/call-lines.ts';
 import { matchMessage } from '../../message.ts';
 import { serviceWorld, type ServiceWorld } from '../runtime/service-world.ts';
 
@@ -38,6 +40,7 @@ async function runUntil({ simulation }: ServiceWorld, isDone: () => boolean): Pr
 
 test('common KafkaJS operations work', async () => {
   const world = worldWith(['tour']);
+  const { calls } = CallLog.of(world.simulation);
   await runUntil(world, () => linesOf(world).includes('refused Closed connection'));
   expect(linesOf(world)).toEqual([
     'created true',
@@ -57,6 +60,11 @@ test('common KafkaJS operations work', async () => {
     matchMessage('Kafka', 'broker'),
     'transactions (Kafka)',
     'ListGroups (Kafka)',
+  ]);
+  expect(findCalls(calls, 'produce orders', 'Fetch orders', 'OffsetCommit *')).toEqual([
+    expect.stringContaining('aé, bé, cé => orders-0 offset 0'),
+    expect.stringContaining('=> orders-0 offset 0: aé,'),
+    expect.stringContaining('orders-0 offset 9 => OK'),
   ]);
 });
 

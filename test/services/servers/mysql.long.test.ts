@@ -3,6 +3,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
 import { mysql } from '../../../src/services/servers/mysql/index.ts';
+import { CallLog } from '../../../src/sim/calls/call-log.ts';
+import { findCalls } from '../../sim/calls/call-lines.ts';
 import { IS_FULL_RUN } from '../../support/full-run.ts';
 import { serviceWorld, type ServiceWorld } from '../runtime/service-world.ts';
 
@@ -27,7 +29,13 @@ function world(program: string, names: readonly string[], seed = '1'): ServiceWo
 test("MariaDB uses the run's clock and seed", async () => {
   const run = async (): Promise<readonly string[]> => {
     const { simulation, log } = world('mysql-facts.cjs', ['app']);
+    const { calls } = CallLog.of(simulation);
     await simulation.runAsync({ untilUs: 5_000_000 });
+    expect(findCalls(calls, 'UPDATE account *', 'select sum*', 'select nothing *')).toEqual([
+      expect.stringContaining('< 3 => OK, 2 rows'),
+      expect.stringContaining('id < ? [3] => 1 row: [14]'),
+      expect.stringContaining('=> !ERROR 1054'),
+    ]);
     expect(simulation.failures).toEqual([]);
     return [simulation.trace.hash(), ...log.map((line) => line.split(' ').slice(2).join(' '))];
   };

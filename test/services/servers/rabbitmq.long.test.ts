@@ -4,6 +4,8 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
 import { rabbitmq } from '../../../src/services/servers/rabbitmq/index.ts';
+import { CallLog } from '../../../src/sim/calls/call-log.ts';
+import { findCalls } from '../../sim/calls/call-lines.ts';
 import { matchMessage } from '../../message.ts';
 import { serviceWorld, type ServiceWorld } from '../runtime/service-world.ts';
 
@@ -29,6 +31,7 @@ const linesOf = ({ log }: ServiceWorld): string[] =>
 
 test('common amqplib operations work', async () => {
   const world = worldWith(['tour']);
+  const { calls } = CallLog.of(world.simulation);
   await world.simulation.runAsync({ untilUs: 10 * SECOND_US });
   expect(linesOf(world)).toEqual([
     'named true',
@@ -50,6 +53,20 @@ test('common amqplib operations work', async () => {
     expect.stringContaining("inequivalent arg 'durable' for queue 'jobs' in vhost '/'"),
     matchMessage('RabbitMQ', 'x-max-priority'),
     'Channel ended, no reply will be forthcoming',
+  ]);
+  expect(
+    findCalls(
+      calls,
+      'basic.publish jobs',
+      'basic.deliver jobs',
+      'basic.nack',
+      'queue.declare none',
+    ),
+  ).toEqual([
+    'basic.publish jobs 1 => basic.ack',
+    '< basic.deliver jobs #7 1',
+    'basic.nack #7 requeue',
+    expect.stringContaining('=> !channel.close 404'),
   ]);
 });
 

@@ -1,6 +1,8 @@
 import { expect, test } from 'vitest';
 
 import { zookeeper } from '../../../src/services/servers/zookeeper/index.ts';
+import { CallLog } from '../../../src/sim/calls/call-log.ts';
+import { findCalls } from '../../sim/calls/call-lines.ts';
 import { matchMessage } from '../../message.ts';
 import type { ServiceWorld } from '../runtime/service-world.ts';
 import { clusterWorld, linesOf } from './cluster-world.ts';
@@ -14,6 +16,7 @@ const ensembleWith = (programs: readonly string[]): ServiceWorld =>
 
 test('common node-zookeeper-client operations work', async () => {
   const world = ensembleWith(['zookeeper-tour.cjs']);
+  const { calls } = CallLog.of(world.simulation);
   await world.simulation.runAsync({ untilUs: 20_000_000 });
   expect(linesOf(world)).toEqual([
     'created /shop/a',
@@ -32,6 +35,11 @@ test('common node-zookeeper-client operations work', async () => {
     'rights UNIMPLEMENTED',
     'told NODE_CHILDREN_CHANGED /shop/orders',
     'left turn-0000000000',
+  ]);
+  expect(findCalls(calls, 'getData *', 'watch *', 'delete /shop')).toEqual([
+    'getData /shop/a => é1',
+    '< watch dataChanged /shop/a',
+    'delete /shop => !NotEmpty',
   ]);
 });
 

@@ -32,7 +32,7 @@ interface Pending {
   readonly call: Call | null;
 }
 
-class PostgresDecoder implements CallDecoder {
+export class PostgresDecoder implements CallDecoder {
   readonly #sink: CallSink;
   readonly #requests = new MessageBuffer((start) => measure(start, this.#hasStarted ? 1 : 0));
   readonly #responses = new MessageBuffer((start) => (this.#asksForTls ? 1 : measure(start, 1)));
@@ -41,15 +41,16 @@ class PostgresDecoder implements CallDecoder {
   readonly #pending: Pending[] = [];
   #tls: { readonly client: HandshakeFilter; readonly server: HandshakeFilter } | null = null;
   #asksForTls = false;
-  #hasStarted = false;
+  #hasStarted: boolean;
   /** The statement that was parsed, but not yet bound. */
   #unboundSql: string | null = null;
   #rows = new RowSample();
   #result = '';
   #error: string | null = null;
 
-  constructor(sink: CallSink) {
+  constructor(sink: CallSink, hasStarted = false) {
     this.#sink = sink;
+    this.#hasStarted = hasStarted;
   }
 
   fromClient(bytes: Buffer): void {

@@ -58,7 +58,7 @@ export class WebSocketDecoder implements CallDecoder {
             text: joinWords(verb, shorten(body)),
             command: `${verb} ${body}`,
             pattern: `${verb} *`,
-            body,
+            ...(shorten(body) === body ? {} : { body }),
           };
     this.#sink.add({ protocol: 'websocket', kind, expectsResponse: false, ...content });
   }
