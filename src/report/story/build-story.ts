@@ -1,5 +1,7 @@
+import { findInvariantRun } from '../../scenario/invariants/run-state.ts';
 import type { PropertyResult, RunResult } from '../../scenario/run/run-result.ts';
 import { readTextFile } from '../../util/text/decode-text.ts';
+import { shortenFrame } from '../text/property-text.ts';
 import { explain } from './explanation.ts';
 import { describeViolation } from './headline.ts';
 import { findLead } from './lead.ts';
@@ -13,18 +15,20 @@ const MAX_SOURCE_LENGTH = 200;
 
 /**
  * Builds the story of a violation, from a run with a full trace and a call log with sites. Returns
- * null if no call has to do with the violation.
+ * null if nothing in the run can be tied to the violation.
  */
 export function buildStory(result: RunResult, property: PropertyResult): FailureStory | null {
   const run = new RunRecord(result);
   const lead = findLead(run, property);
   const selection = selectCalls(run, lead);
-  if (selection.calls.length === 0) return null;
   const surroundings = selectEvents(run, lead, selection);
+  const isAboutProcess = surroundings.faults.length > 0 && surroundings.processRows.length > 0 && (lead.deadNode ?? lead.nodes[0]) !== undefined;
+  if (selection.calls.length === 0 && !isAboutProcess) return null;
   const { participants, steps } = createSteps(run, lead, selection, surroundings);
   const { headline, error, evidence } = describeViolation(property);
   const opened = lead.connection === undefined ? null : run.getConnect(lead.connection)?.site;
-  const thrown = error.map((line) => /([^\s(]+:\d+):\d+\)?$/.exec(line)?.[1]).find(isUserSite);
+  const frames = findInvariantRun(run.simulation)?.outcomes.get(property.name)?.frames ?? [];
+  const thrown = [...error, ...frames.map(shortenFrame)].map((line) => /([^\s(]+:\d+):\d+\)?$/.exec(line)?.[1]).find(isUserSite);
   return {
     property: property.name,
     headline,

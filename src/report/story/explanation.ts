@@ -65,13 +65,41 @@ class Explainer {
       this.#describeFailedCall() ??
       this.#describeExitAfterWrite() ??
       this.#describeSilence();
-    const sentences = [
-      cause,
-      ...(workers.length === 0 || cause !== null ? [] : [this.#describeEndOfTrail()]),
-      ...workers.map((worker) => this.#describeWorker(worker)),
-    ].filter((sentence) => sentence !== null);
-    if (sentences.length > 0) return sentences.slice(0, MAX_SENTENCES).map((one) => one.trim());
-    return [this.#describeEndOfTrail() ?? this.#describeLogs()].filter((one) => one !== null);
+    const { deadNode } = this.#lead;
+    const fates = [
+      ...(deadNode === undefined ? [] : [this.#describeFinalExit(deadNode)]),
+      ...workers.filter(({ node }) => node !== deadNode).map((one) => this.#describeWorker(one)),
+    ];
+    const first =
+      cause ??
+      this.#describeCrash() ??
+      (this.#lead.nodes.length === 0 ? this.#describeEndOfTrail() : null) ??
+      (fates.length === 0 ? this.#describeLogs() : null);
+    const sentences = first === null ? fates : [first, ...fates];
+    return sentences.slice(0, MAX_SENTENCES).map((one) => one.trim());
+  }
+
+  #describeFinalExit(node: NodeId): string {
+    const exit = this.#run.processRows.findLast((row) => row.node === node)!;
+    return `${this.#exitText(exit)} and was not restarted.`;
+  }
+
+  /** Says what a service had just received when it crashed, or that it had just restarted. */
+  #describeCrash(): string | null {
+    const { nodes, endEvent, calls } = this.#lead;
+    const exits = this.#surroundings.processRows.filter(
+      ({ kind, node }) => kind === CRASH && node === nodes[0],
+    );
+    const previous = exits.find(({ event }) => event < endEvent);
+    if (exits.every(({ event }) => event !== endEvent)) return null;
+    const name = this.#name(nodes[0]!);
+    const answered = calls.find(({ from, received }) => from === nodes[0] && received?.event === endEvent);
+    if (answered !== undefined)
+      return `${name} had just received ${this.#quoteText(answered.response!.text)} from ${this.#name(answered.to)}, in response to ${this.#quote(answered)}.`;
+    const request = calls.find(({ to, read }) => to === nodes[0] && read?.event === endEvent);
+    if (request !== undefined)
+      return `${name} had just received ${this.#quote(request)} from ${this.#name(request.from)}.`;
+    return previous === undefined ? null : `${this.#exitText(previous)}, and crashed after its restart.`;
   }
 
   #name(node: NodeId): string {
@@ -136,6 +164,8 @@ class Explainer {
 
   #describeDuplicate(): string | null {
     const { calls, repeats } = this.#selection;
+    const isRelevant = (call: Call): boolean =>
+      this.#selection.trail.includes(call) || this.#lead.calls.includes(call);
     const executed = calls
       .flatMap((call) => repeats.get(call) ?? [call])
       .filter(
@@ -144,12 +174,13 @@ class Explainer {
       )
       .filter((call) => this.#run.isService(call.from) && call.response?.isError !== true)
       .sort((a, b) => a.sent.event - b.sent.event);
-    const groups = groupBy(executed, (call) => `${call.to} ${getRequestText(call)}`);
-    const isRelevant = (call: Call): boolean =>
-      this.#selection.trail.includes(call) || this.#lead.calls.includes(call);
-    const repeated = groups.filter((group) => group.length > 1 && isRelevant(group[0]!));
+    const groups = groupBy(executed.filter(isRelevant), (call) => `${call.to} ${call.protocol === 'http' ? call.text : getRequestText(call)}`);
+    const repeated = groups.filter((group) => group.length > 1);
     const isExternal = ([call]: readonly Call[]): boolean => call!.protocol === 'http';
-    const group = repeated.find(isExternal) ?? repeated.find(([call]) => isUnanswered(call!));
+    // Requests that share a name or a status, and not an id, are not the same request.
+    const hasId = this.#selection.clues.some(isIdentifier);
+    const isSame = (one: readonly Call[]): boolean => hasId || one[0]!.body === one[1]!.body;
+    const group = repeated.filter(isSame).find(isExternal) ?? repeated.find(([call]) => isUnanswered(call!));
     if (group === undefined) return null;
     const [first, second] = group as [Call, Call];
     const times = group.length === 2 ? 'twice' : `${group.length} times`;
@@ -305,7 +336,8 @@ class Explainer {
     const [lost, ...others] = this.#selection.calls
       .filter((call) => call.from === node && isMessage(call) && call.ended !== null)
       .sort((a, b) => a.sent.event - b.sent.event);
-    if (lost === undefined || run.isDown(node)) return fate;
+    if (run.isDown(node)) return this.#describeFinalExit(node);
+    if (lost === undefined) return fate;
     const loss = `${name} sent ${this.#quote(lost)} at ${this.#time(lost.sent)}, but ${describeEnding(run, lost)}${this.#blame(lost)}.`;
     const next = others.findLast(
       (call) => call.connection > lost.connection && call.to === lost.to,

@@ -3,6 +3,7 @@ import { WORKERS_RECOVER } from '../../scenario/checks/resilience/options.ts';
 import {
   NO_DUPLICATE_SIDE_EFFECTS,
   NO_HUNG_REQUESTS,
+  SERVICE_RECOVERS,
 } from '../../scenario/checks/services/service-monitor.ts';
 import { isUserInvariant } from '../../scenario/invariants/verdicts.ts';
 import type { PropertyResult } from '../../scenario/run/run-result.ts';
@@ -39,6 +40,8 @@ export interface Lead {
   readonly operations?: ReadonlyMap<number, readonly Call[]>;
   /** The calls that returned a wrong value, which some earlier call wrote. */
   readonly wrongReads?: readonly Call[];
+  /** A service that was down for good when a wrong result was found. */
+  readonly deadNode?: NodeId;
   /** The nodes have stopped taking work. */
   readonly isAboutWorkers?: boolean;
   /** The connection whose error ended the process. */
@@ -53,6 +56,29 @@ const QUOTED_LENGTH = 20;
 const SOCKET_CALLS = ['read', 'write', 'connect', 'shutdown'];
 
 export function findLead(run: RunRecord, property: PropertyResult): Lead {
+  const lead = findOwnLead(run, property);
+  const deadNode = lead.nodes.length === 0 ? findDeadService(run, lead.endEvent) : undefined;
+  if (deadNode === undefined) return lead;
+  const lastCalls = run.result.failures[0]?.node === deadNode ? leadFromException(run).calls : [];
+  // Once a service is down, every request to it fails, so one of them proves nothing.
+  const isSpecific = lead.clues.length > 0 || lead.operations !== undefined;
+  return { ...lead, deadNode, calls: [...(isSpecific ? lead.calls : []), ...lastCalls] };
+}
+
+/** Returns a service that went down for good before the event, if another property reports it. */
+function findDeadService(run: RunRecord, endEvent: number): NodeId | undefined {
+  const reported = run.result.properties
+    .filter(({ name }) => name === NO_EXCEPTIONS || name === SERVICE_RECOVERS)
+    .flatMap(({ nodes = [] }) => nodes);
+  return [...run.activity.services.keys()].find(
+    (node) =>
+      reported.includes(run.nameOf(node)) &&
+      run.isDown(node) &&
+      run.processRows.every((row) => row.node !== node || row.event <= endEvent),
+  );
+}
+
+function findOwnLead(run: RunRecord, property: PropertyResult): Lead {
   const endEvent = property.event ?? run.result.events;
   const nodes = run.simulation.hosts
     .filter(({ name }) => property.nodes?.includes(name) === true)

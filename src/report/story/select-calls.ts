@@ -51,7 +51,6 @@ const SCORE = { race: 4, write: 2, failure: 1 } as const;
 const MAX_SIMILAR_CALLS = 3;
 /** Bounds the search for races, which compares each candidate with all calls. */
 const MAX_CANDIDATES = 200;
-const MAX_RECONNECTIONS = 12;
 const MAX_DERIVED_MENTIONS = 30;
 const ROUTINE = /^(?:begin|start transaction|prepare|ping|client |set \w+ (?:=|to) )/i;
 
@@ -97,6 +96,7 @@ class CallSelector {
     for (const node of isAboutWorkers ? nodes : stopped)
       for (const call of listLastCalls(this.#run, node, endEvent)) this.#add(call, RANK.cause);
     if (!isAboutWorkers) for (const node of nodes) this.#addLastFailure(node);
+    for (const call of [...this.#ranks.keys()].filter(hasFailed)) this.#addConsequences(call);
     const repeats = this.#foldRepeats();
     return {
       calls: this.#takeBest(),
@@ -127,7 +127,8 @@ class CallSelector {
   }
 
   #addLastWrite(wrongRead: Call): void {
-    const reads = this.#run.getFlow(wrongRead).filter(({ to }) => !this.#run.isService(to));
+    // A service that calls nobody keeps the data itself, and the path is the key.
+    const reads = this.#run.getFlow(wrongRead).filter((call) => this.#run.getChildren(call).length === 0);
     for (const read of reads.toReversed()) {
       const write = findLastWrite(this.#run, read);
       if (write === undefined) continue;
@@ -234,12 +235,31 @@ class CallSelector {
     return [id];
   }
 
+  /** Adds the retry of a service's call, or what may keep a service from making any call. */
+  #addConsequences(failed: Call): void {
+    const run = this.#run;
+    if (failed.kind !== 'request' || this.#ranks.get(failed)! > RANK.cause) return;
+    if (run.isService(failed.from)) {
+      const retry = this.#earlier.find(
+        (call) =>
+          call.from === failed.from &&
+          call.to === failed.to &&
+          call.sent.event >= getEndEvent(failed) &&
+          (call.parent === null || call.parent === failed.parent) &&
+          getRequestText(call) === getRequestText(failed),
+      );
+      if (retry !== undefined && retry !== failed) this.#add(retry, RANK.related);
+    } else if (run.isService(failed.to) && failed.read !== null) {
+      const isExplained = [...this.#ranks.keys()].some(({ from }) => from === failed.to);
+      if (!isExplained) this.#addLastFailure(failed.to, getEndEvent(failed));
+    }
+  }
+
   /** Adds the failed call of a node that is nearest to the lead, and the attempts to reconnect. */
-  #addLastFailure(node: NodeId): void {
+  #addLastFailure(node: NodeId, untilEvent = this.#lead.calls[0]?.sent.event ?? this.#lead.endEvent): void {
     const own = this.#earlier.filter(({ from }) => from === node);
     const failures = own.filter((call) => hasFailed(call) && !isRoutineError(call));
     const lost = failures.filter((call) => !call.isAbandoned || call.kind === 'connect');
-    const untilEvent = this.#lead.calls[0]?.sent.event ?? this.#lead.endEvent;
     const before = lost.filter(({ sent }) => sent.event <= untilEvent);
     const first =
       lost.find((call) => this.#ranks.has(call)) ?? before.findLast(isMessage) ?? before.at(-1);
@@ -250,7 +270,7 @@ class CallSelector {
       ({ kind, to, sent }) =>
         kind === 'connect' && to === first.to && sent.event >= getEndEvent(first),
     );
-    for (const call of connects.slice(0, MAX_RECONNECTIONS)) {
+    for (const call of connects) {
       this.#add(call, RANK.related);
       if (!hasFailed(call)) break;
     }

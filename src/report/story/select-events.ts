@@ -30,11 +30,13 @@ const MAX_EXITS = 3;
 const MAX_LOG_LINES = 4;
 /** How long after a failed call an error in the log still counts as its echo. */
 const ECHO_US = 5_000;
+const START_UP_US = 2_000_000;
 
 export function selectEvents(run: RunRecord, lead: Lead, selection: Selection): Surroundings {
   const { calls, workers } = selection;
   const suspects = [
     ...lead.nodes,
+    ...(lead.deadNode === undefined ? [] : [lead.deadNode]),
     ...workers.filter(({ hasStopped }) => hasStopped).map(({ node }) => node),
   ];
   const earlier = listEffectiveFaults(run).filter(({ startEvent }) => startEvent <= lead.endEvent);
@@ -43,7 +45,8 @@ export function selectEvents(run: RunRecord, lead: Lead, selection: Selection): 
   const direct = lost.length > 0 ? calls.filter(({ kind }) => kind !== 'connect') : calls;
   const hitting = direct.flatMap((call) => listFaultsOfCall(run, call));
   const exits = selectExits(run, lead, selection, suspects);
-  const names = calls.flatMap(({ from, to }) => [run.nameOf(from), run.nameOf(to)]);
+  const nodes = new Set([...suspects, ...calls.flatMap(({ from, to }) => [from, to])]);
+  const names = [...nodes].map((node) => run.nameOf(node));
   const few = earlier.length <= FEW_FAULTS ? earlier : [];
   const near = few.filter(({ targets }) => targets.some((name) => names.includes(name)));
   const faults = new Set([
@@ -83,10 +86,12 @@ function selectExits(
 ): IndexedRow[] {
   const exits = run.processRows.filter(({ kind, event }) => kind === CRASH && event <= endEvent);
   const last = suspects.flatMap((suspect) => {
-    const row = run.processRows.findLast(
-      ({ node, event }) => node === suspect && event <= endEvent,
-    );
-    return row?.kind === CRASH ? [row] : [];
+    const rows = run.processRows.filter(({ node, event }) => node === suspect && event <= endEvent);
+    const [previous, start, exit] = [rows.at(-3), rows.at(-2), rows.at(-1)];
+    if (exit?.kind !== CRASH) return [];
+    // A process that fails as it starts may stumble over what the previous one left.
+    const isAtStart = previous !== undefined && exit.timeUs - start!.timeUs <= START_UP_US;
+    return isAtStart ? [exit, previous] : [exit];
   });
   const interrupting = calls
     .filter(hasFailed)
@@ -136,7 +141,7 @@ function selectLogs(
         : node === call.to && event === call.answered?.event;
     return entries.filter(({ row, isProblem }) => isProblem && isNear(row)).slice(0, 1);
   });
-  const firstEvent = Math.min(...calls.map(({ sent }) => sent.event));
+  const firstEvent = Math.min(...calls.map(({ sent }) => sent.event), ...exits.map(({ event }) => event));
   const isRecent = ({ row }: LogEntry): boolean => row.event >= firstEvent;
   const lastWords = [
     ...exits.flatMap(({ node, event, payload }) =>

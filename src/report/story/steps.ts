@@ -60,7 +60,7 @@ export function createSteps(
     ({ kind, nodes }) => (kind === 'fault' && nodes.length > MAX_NEW_TARGETS ? [] : nodes),
   );
   const nodes = [...new Set(appearing)].sort(
-    (a, b) => getColumn(run, a, selection) - getColumn(run, b, selection) || a - b,
+    (a, b) => getColumn(run, a, selection) - getColumn(run, b, selection) || (run.isClient(a) ? a - b : 0),
   );
   const toNames = (ids: readonly NodeId[]): string[] =>
     ids.filter((id) => nodes.includes(id)).map((id) => run.nameOf(id));
@@ -145,7 +145,8 @@ function draftCall(
     const lostRow = isLong || delivered === null ? sentRow : run.findRow(delivered);
     const row = executed === null ? lostRow : run.findRow(executed, call.connection);
     const outcome = problem === LOST && delivered !== null ? UNANSWERED : problem;
-    return [{ kind: 'call', row, ...request, ...(result !== '' && { result }), ...outcome }];
+    const wait = received !== null && isLong ? ` (after ${formatSeconds(received.atUs - sent.atUs)})` : '';
+    return [{ kind: 'call', row, ...request, ...(result !== '' && { result: result + wait }), ...outcome }];
   }
   const lastRow = run.result.trace.firstRowOf(endEvent + 1) - 1;
   // An exit that ends the connection comes later in the same event.

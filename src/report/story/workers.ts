@@ -15,7 +15,7 @@ export interface Worker {
 const MAX_WORKERS = 2;
 /** A worker that takes work this long after a value has moved on from it. */
 const MOVED_ON_US = 1_000_000;
-const MAX_CALLS_AFTER_LOSS = 12;
+const MAX_CALLS_AFTER_LOSS = 5;
 
 /** Returns the workers that never saw the value of `trail`, or stopped before they finished it. */
 export function findWorkers(
@@ -23,7 +23,7 @@ export function findWorkers(
   trail: readonly Call[],
   clues: readonly Clue[],
 ): Worker[] {
-  const last = trail.findLast((call) => !run.isClient(call.from));
+  const last = trail.findLast((call) => !run.isClient(call.from)) ?? trail.at(-1);
   if (last === undefined) return [];
   const workers = listConsumers(run).map((node) => ({
     node,
@@ -83,5 +83,8 @@ export function listLastCalls(run: RunRecord, node: NodeId, endEvent: number): C
       getEndEvent(call) >= first.sent.event &&
       (call.kind === 'connect' ? call.to === first.to : isLost(call)),
   );
-  return [first, ...later.slice(0, MAX_CALLS_AFTER_LOSS)];
+  // The failed attempts to connect are folded into one row.
+  const attempts = later.filter((call) => call.kind === 'connect' && hasFailed(call));
+  const others = later.filter((call) => call.kind !== 'connect' || !hasFailed(call));
+  return [first, ...attempts, ...others.slice(0, MAX_CALLS_AFTER_LOSS)];
 }

@@ -18,8 +18,9 @@ export function excerpt(text: string, width: number, values: readonly string[]):
   if (value === undefined || start.includes(value) || measureWidth(value) > width / 2) return start;
   const at = short.indexOf(value);
   const wordStart = Math.max(short.lastIndexOf(' ', at) + 1, at - Math.floor(width / 4));
-  const word = short.slice(wordStart, at + value.length);
-  const tail = ` ${word}${at + value.length < short.length && !word.endsWith(MARK) ? MARK : ''}`;
+  const end = at + value.length + Number(/["']/.test(short.charAt(at + value.length)));
+  const word = short.slice(wordStart, end);
+  const tail = ` ${word}${end < short.length && !word.endsWith(MARK) ? MARK : ''}`;
   return cut(short, width - measureWidth(tail)) + tail;
 }
 

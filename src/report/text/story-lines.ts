@@ -65,10 +65,8 @@ export function formatStory(
   const isCut = !verbose && evidence.length > MAX_EVIDENCE_LINES;
   const hidden = evidence.length - MAX_EVIDENCE_LINES + 1;
   const sections = [
-    [
-      ...indent(story.headline, '  ').map((line) => paint(style, 'bold', line)),
-      ...story.error.flatMap((text) => indent(text, '    ')),
-    ],
+    indent(story.headline, '  ').map((line) => paint(style, 'bold', line)),
+    story.error.flatMap((text) => indent(text, '    ')),
     story.why.flatMap((text) => indent(text, '  ')),
     formatDiagram(story, style, width),
     formatSources(story, style, width),
