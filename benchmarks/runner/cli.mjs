@@ -73,7 +73,7 @@ export async function fuzzUntil(project, faults, maxRuns, accept) {
     while (isRunning || failures.length > 0) {
       const failure = failures.shift();
       if (failure === undefined) await sleep(POLL_MS);
-      else if (await accept(failure)) return failure;
+      else if (await whilePaused(campaign.child, () => accept(failure))) return failure;
     }
     await finish(campaign);
     return null;
@@ -81,6 +81,16 @@ export async function fuzzUntil(project, faults, maxRuns, accept) {
     campaign.child.kill('SIGINT');
     await watching;
     rmSync(folder, { recursive: true });
+  }
+}
+
+/** The campaign's further runs are usually not needed, so they get no CPU time during `action`. */
+async function whilePaused(child, action) {
+  child.kill('SIGSTOP');
+  try {
+    return await action();
+  } finally {
+    child.kill('SIGCONT');
   }
 }
 
