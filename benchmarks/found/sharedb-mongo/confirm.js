@@ -12,12 +12,10 @@ await real.confirm(async (hasFault) => {
   const MONGODB_URL = `mongodb://${real.HOST}:${proxy.port}/${hasFault ? 'fault' : 'control'}`;
   const api = await real.startService({ MONGODB_URL });
   await real.call(api, 'POST', '/');
-  await real.call(api, 'GET', '/');
   if (hasFault) proxy.onRequest = (bytes) => bytes.includes('\x02update\0') && 'lose response';
   await real.call(api, 'POST', '/');
   proxy.onRequest = () => undefined;
   await sleep(2000);
-  await real.call(api, 'POST', '/');
-  const { status, body } = await real.call(api, 'GET', '/');
-  return status === 200 ? null : `the reader cannot catch up: ${body}`;
+  const { status, body } = await real.call(api, 'POST', '/');
+  return status === 200 ? null : `the next edit fails: ${body}`;
 });

@@ -1,23 +1,22 @@
-// Two ShareDB clients have one document open: one edits it, and the other catches up on request.
+// A ShareDB client has one document open, and edits it for each request.
 import { createServer } from 'node:http';
 import { promisify } from 'node:util';
 import ShareDB from 'sharedb';
 import mongo from 'sharedb-mongo';
 
 const { MONGODB_URL, HOST, PORT = 3000 } = process.env;
-const backend = new ShareDB({ db: mongo(MONGODB_URL) });
-const [writer, reader] = [backend.connect(), backend.connect()].map((one) => one.get('docs', 'a'));
-const run = (doc, method, ...args) => promisify(doc[method]).call(doc, ...args);
+const doc = new ShareDB({ db: mongo(MONGODB_URL) }).connect().get('docs', 'a');
+const run = (method, ...args) => promisify(doc[method]).call(doc, ...args);
 
 async function edit() {
-  await run(writer, 'fetch');
-  if (writer.type === null) await run(writer, 'create', { edits: 0 });
-  else await run(writer, 'submitOp', [{ p: ['edits'], na: 1 }]);
+  await run('fetch');
+  if (doc.type === null) await run('create', { edits: 0 });
+  else await run('submitOp', [{ p: ['edits'], na: 1 }]);
 }
 
-for (const doc of [writer, reader]) doc.on('error', ({ message }) => console.error(message));
-createServer(({ method }, response) => {
-  (method === 'POST' ? edit() : run(reader, 'fetch')).then(
+doc.on('error', ({ message }) => console.error(message));
+createServer((_request, response) => {
+  edit().then(
     () => response.end('ok'),
     ({ message }) => response.writeHead(500, { 'content-type': 'text/plain' }).end(message),
   );

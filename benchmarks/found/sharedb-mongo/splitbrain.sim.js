@@ -12,12 +12,10 @@ export default simulation({
   async client({ http, wait }) {
     await wait('1s');
     await http.post('api', '/');
-    await http.get('api', '/');
     await http.post('api', '/');
     await wait('2s');
-    await http.post('api', '/');
-    const { status, body } = await http.get('api', '/');
-    assert.ok(status === 200, `the reader cannot catch up: ${body}`);
+    const { status, body } = await http.post('api', '/');
+    assert.ok(status === 200, `the next edit fails: ${body}`);
   },
   faults: [{ kind: 'reset-connection', when: { request: 'update docs*', on: 'answered' } }],
   duration: '10s',

@@ -64,7 +64,7 @@ describe('a fault that a request starts', () => {
   it('finds the connection of a message that the server pushes', async () => {
     const fault = {
       kind: 'reset-connection',
-      when: { request: '*hello*', from: 'cache', on: 'sent' },
+      when: { request: 'message news *', from: 'cache', on: 'sent' },
     };
     const services = { cache: redis(), subscriber: program('subscriber') };
     const { log, text } = await runFaults([fault], { services });
