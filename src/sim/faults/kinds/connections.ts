@@ -180,9 +180,9 @@ export const CONNECTIONS = {
       );
       return { targets: scope.from, end, endAmong: end };
     },
-    words: (text) => `add up to ${text.delay} of jitter to connections${describeRoute(text)}`,
+    words: (text) => `add up to ${text.delay} of jitter to all connections${describeRoute(text)}`,
     describePast: (text) =>
-      `added up to ${text.delay} of jitter to connections${describeRoute(text)}`,
+      `added up to ${text.delay} of jitter to all connections${describeRoute(text)}`,
     effectUnit: () => ['write', 'delayed'],
   }),
 };
