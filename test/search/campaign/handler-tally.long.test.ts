@@ -64,14 +64,13 @@ describe('the error handlers of a campaign', () => {
     expect(handlers).toMatchObject([
       { file: 'api.ts', line: 7, kind: 'catch block', runs: 4 },
       { line: 8, runs: 4 },
-      { line: 8, runs: 4 },
       { line: 10, kind: 'rejection handler' },
       { line: 14, kind: 'error listener', runs: 0 },
     ]);
-    expect(handlers[3]!.runs).toBeGreaterThan(0);
-    expect(handlers[3]!.runs).toBeLessThan(4);
+    expect(handlers[2]!.runs).toBeGreaterThan(0);
+    expect(handlers[2]!.runs).toBeLessThan(4);
     expect(formatCampaign(result, PLAIN, false).join('\n')).toMatch(
-      /never ran \(4 of 5 ran\)\n +api\.ts:14 +error listener\n\n/,
+      /never ran \(3 of 4 ran\)\n +api\.ts:14 +error listener\n\n/,
     );
     expect(serializeCampaign(result, false)).toMatchObject({
       coverage: { errorHandlers: handlers },

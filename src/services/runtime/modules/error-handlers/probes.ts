@@ -25,6 +25,7 @@ export const PROBE = 'splitbrain_probe';
 /** Encloses all inserted text, which has no line break. */
 const MARK = `/*${PROBE}*/`;
 const INSERTED = new RegExp(`/\\*${PROBE}\\*/.*?/\\*${PROBE}\\*/`, 'g');
+const ASSERTION = /\b(?:assert|strict|ok)\)?\(/;
 /** The average line of minified code is longer, and a line number says nothing about it. */
 const MAX_LINE_LENGTH = 500;
 
@@ -45,7 +46,7 @@ export function addProbes(source: ModuleSource): ProbedSource | null {
     // A compiler's helpers have no source, and a bundle may contain packages.
     const place = locate(lines.toPosition(syntax.offset));
     const file = place === null ? null : formatUserFile(place.file);
-    if (place === null || file === null) continue;
+    if (place === null || file === null || precedesAssertion(syntax.body, code, lines)) continue;
     handlers.push({ file, line: place.line + 1, column: place.column + 1, kind: syntax.kind });
     probed.push(syntax);
   }
@@ -87,6 +88,14 @@ function insertProbes(code: string, handlers: readonly HandlerSyntax[]): Edits {
     }
   }
   return edits;
+}
+
+/** `assert()` finds the text for its message by its column, which a probe on its line would move. */
+function precedesAssertion({ type, start, end }: AnyNode, code: string, lines: TextLines): boolean {
+  return (type === 'BlockStatement' ? [start] : [start, end]).some((offset) => {
+    const lineEnd = lines.starts[lines.toPosition(offset).line + 1];
+    return ASSERTION.test(code.slice(offset, lineEnd));
+  });
 }
 
 function isDirective(node: AnyNode): boolean {

@@ -47,6 +47,7 @@ describe('error handlers', () => {
     'function next() {} use((next) => work().catch(next))',
     'const text = "try {} catch {}"',
     'try {} catch {',
+    'try {} catch { assert.ok(false) }',
     `try {} catch {} ${'minified();'.repeat(100)}`,
   ])('do not include %.60s', (code) => {
     expect(probe(code)).toBeNull();
