@@ -129,6 +129,37 @@ describe('a campaign', () => {
   });
 });
 
+describe('the log view', () => {
+  it('shows output between faults, filters it and moves the cursor', async () => {
+    const { workshop } = reports;
+    workshop.write('tick.cjs', 'let n = 0; setInterval(() => console.log(`<b>tick ${++n}`), 2);');
+    const scenario = workshop.write(
+      'ticks.yaml',
+      `name: ticks
+services: { left: { entry: ./tick.cjs }, right: { entry: ./tick.cjs } }
+faults: [{ id: f1, at: 15ms, kind: kill, target: left, for: 10ms }]
+duration: 1s
+liveness: none
+`,
+    );
+    const file = await reports.write('ticks', [workshop.path(scenario)]);
+    const { page, errors } = await browser.open(file, { hash: '#v=logs' });
+    expect(await page.locator('.log .fault').first().textContent()).toContain('left');
+    const shown = await page.locator('.log .line').count();
+    await page.locator('.log .more').click();
+    expect(await page.locator('.log .line').count()).toBeGreaterThan(shown);
+
+    await page.getByLabel('Service').selectOption('right');
+    await page.getByLabel('Filter log lines').fill('TICK 444');
+    await waitForRedraw(page);
+    expect(await page.locator('.log .output bdi').allTextContents()).toEqual(['<b>tick 444']);
+    await page.locator('.log .output').click();
+    await page.locator('.log .output[aria-current=true]').waitFor();
+    expect(await page.locator('#inspector').textContent()).toContain('tick 444');
+    expect(errors).toEqual([]);
+  });
+});
+
 describe('a history of transactions', () => {
   it('is drawn as a dependency cycle with explained edges', async () => {
     const skew = [

@@ -23,17 +23,17 @@ async function countHandledOrders(when: When): Promise<number> {
     name: 'shop',
     services: {
       idle: { entry: new URL('programs/starts-once.mjs', import.meta.url) },
-      shop,
+      shop1: shop,
       cache: redis(),
     },
     async client({ http: ask, wait }) {
       for (let id = 1; id <= 3; id += 1)
-        await Promise.all([ask.post('shop', `/orders/${id}`).catch(() => null), wait('200ms')]);
+        await Promise.all([ask.post('shop1', `/orders/${id}`).catch(() => null), wait('200ms')]);
     },
     duration: '1s',
     liveness: 'none',
     faults: [
-      { id: 'f1', when, kind: 'power-loss', target: 'shop' },
+      { id: 'f1', when, kind: 'power-loss', target: 'shop1' },
       { id: 'f2', at: '150ms', kind: 'pause', target: 'cache' },
     ],
   });
@@ -67,6 +67,7 @@ it.each<[When, number]>([
 });
 
 it.each<[Omit<When, 'request'>, string]>([
+  [{ to: 'sho' }, 'unknown node "sho"'],
   [{ sinceFault: 'f9' }, 'unknown fault "f9"'],
   [{ sinceFault: 'f1' }, 'waits for itself'],
   [{ since: '5s' }, 'has ended'],

@@ -1,3 +1,4 @@
+import { matchesNodeName } from '../../sim/engine/node-env.ts';
 import type { Moment, RequestWindow, Trigger } from '../../sim/faults/fault.ts';
 import type { Names } from './target.ts';
 import { suggest } from '../../util/nearest.ts';
@@ -119,7 +120,11 @@ export class StartConditionCompiler {
       };
     }
     if ('request' in entry) {
-      const [from, to] = [node('from', entry.from), node('to', entry.to)];
+      const nodeOrService = (key: 'from' | 'to', name: string | undefined): string | null =>
+        name !== undefined && names.servers.some((server) => matchesNodeName(server, name))
+          ? name
+          : node(key, name);
+      const [from, to] = [nodeOrService('from', entry.from), nodeOrService('to', entry.to)];
       const { request, on = 'delivered', nth = 1 } = entry;
       const window = readRequestWindow(entry);
       if (entry.sinceFault !== undefined && !names.faultIds.includes(entry.sinceFault))

@@ -1,6 +1,8 @@
 import type { Call, CallStage } from '../calls/call.ts';
 import { CallLog } from '../calls/call-log.ts';
 import { matchesCall } from '../calls/call-pattern.ts';
+import type { NodeId } from '../engine/env.ts';
+import { matchesNodeName } from '../engine/node-env.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { Trigger } from './fault.ts';
 
@@ -54,6 +56,16 @@ export class RequestTriggers {
     }
   }
 
+  /** A name that no node has is that of a service, and stands for its replicas. */
+  #isNamed(node: NodeId, name: string | null): boolean {
+    const simulation = this.#simulation;
+    if (name === null || name === simulation.nameOf(node)) return true;
+    return (
+      matchesNodeName(simulation.nameOf(node), name) &&
+      simulation.hosts.every((host) => host.name !== name)
+    );
+  }
+
   #counts({ trigger, addedUs }: WaitingTrigger, call: Call): boolean {
     const simulation = this.#simulation;
     const { nowUs, originUs, elapsedUs } = simulation;
@@ -67,8 +79,8 @@ export class RequestTriggers {
       nowUs >= startUs &&
       nowUs < startUs + withinUs &&
       elapsedUs < beforeUs &&
-      (trigger.from === null || trigger.from === simulation.nameOf(call.from)) &&
-      (trigger.to === null || trigger.to === simulation.nameOf(call.to)) &&
+      this.#isNamed(call.from, trigger.from) &&
+      this.#isNamed(call.to, trigger.to) &&
       (trigger.newConnection !== true || this.#log!.findConnect(call).sent.atUs >= startUs) &&
       matchesCall(trigger.request, call, trigger.newConnection)
     );

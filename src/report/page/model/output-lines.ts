@@ -17,20 +17,21 @@ export interface OutputLine {
 export function listOutputLines(model: RunModel): OutputLine[] {
   const { rows, head } = model.data;
   const faults = new Map<number, string>();
-  for (const { id, text, label, startRow, endRow } of head.faults) {
-    faults.set(startRow, `${id}: ${text}`);
+  for (const { text, label, startRow, endRow } of head.faults) {
+    faults.set(startRow, text);
     faults.set(endRow, `end of ${label}`);
   }
   const lines: OutputLine[] = [];
   for (let row = 0; row < model.count; row += 1) {
     const kind = rows.kind[row];
     const node = model.names[rows.node[row]!] ?? '';
+    const isService = head.nodes[rows.node[row]!]?.kind === 'server';
     if (kind === Kind.PRINT) {
       const text = String(model.payload(row)).replaceAll(COLOR_CODES, '').trimEnd();
       lines.push({ row, kind: 'output', node, text });
     } else if (faults.has(row))
       lines.push({ row, kind: 'fault', node: '', text: faults.get(row)! });
-    else if (kind === Kind.CRASH || (kind === Kind.START && rows.a[row]! > 1))
+    else if (isService && (kind === Kind.CRASH || (kind === Kind.START && rows.a[row]! > 1)))
       lines.push({ row, kind: 'process', node, text: model.describe(row) });
   }
   return lines;

@@ -54,7 +54,7 @@ export function mountCampaign(
         { class: 'buckets' },
         ...buckets.map((bucket) => renderBucket(report, bucket, store, copy)),
       ),
-    ...campaign.text.map((line) => h('p', {}, escapeControls(line))),
+    ...campaign.text.map((line) => h('p', {}, ...renderQuoted(line))),
     buckets.every(({ run }) => run === null) && renderOpenButton(store, 0, 'Show a run'),
     h('h2', { class: 'statistics' }, 'What the runs covered'),
     h(
@@ -118,7 +118,7 @@ function renderBucket(
     h('p', {}, ...renderQuoted(reasons.map((reason) => clip(reason, MAX_TEXT_LENGTH)).join(' '))),
     injected !== undefined &&
       story === undefined &&
-      h('p', {}, `Injected: ${escapeControls(injected)}`),
+      h('p', {}, ...renderQuoted(`Injected: ${injected}`)),
     h(
       'p',
       { class: 'count' },
