@@ -18,7 +18,15 @@ const REDIS_WITHOUT_KEY = /^(?:AUTH|CLIENT|CONFIG|ECHO|HELLO|INFO|PING|SCRIPT|SE
 const MONGODB_TARGET = /^(?:(insert|update|delete|findAndModify)|find|count|aggregate) (\S+)/;
 const TRANSACTION_END = /^(?:commit|end|exec|commitTransaction)\b/i;
 
+/** The search for races compares each call many times. */
+const accesses = new WeakMap<Call, DataAccess | null>();
+
 export function findAccess(call: Call): DataAccess | null {
+  if (!accesses.has(call)) accesses.set(call, parseAccess(call));
+  return accesses.get(call)!;
+}
+
+function parseAccess(call: Call): DataAccess | null {
   if (call.kind !== 'request') return null;
   const [first = '', second, , fourth] = call.text.split(' ');
   switch (call.protocol) {

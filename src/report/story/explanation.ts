@@ -245,7 +245,7 @@ class Explainer {
     const call = relevant.find(isOwn) ?? relevant[0];
     if (call === undefined) return null;
     const [from, to] = [this.#name(call.from), this.#name(call.to)];
-    const lead = isOwn(call) ? '' : 'Before that, ';
+    const lead = isOwn(call) ? '' : 'Earlier, ';
     const sent =
       call.kind === 'connect'
         ? `${lead}${from} tried to connect to ${to} at ${this.#time(call.sent)}`

@@ -50,6 +50,7 @@ export interface Lead {
 
 const MAX_OPERATIONS = 4;
 const MAX_LEAD_CALLS = 2;
+const MAX_CLUES = 50;
 const MAX_ROW_CLUES = 6;
 /** A check that quotes a call keeps at least this much of it. */
 const QUOTED_LENGTH = 20;
@@ -59,7 +60,7 @@ export function findLead(run: RunRecord, property: PropertyResult): Lead {
   const lead = findOwnLead(run, property);
   const deadNode = lead.nodes.length === 0 ? findDeadService(run, lead.endEvent) : undefined;
   if (deadNode === undefined) return lead;
-  const lastCalls = run.result.failures[0]?.node === deadNode ? leadFromException(run).calls : [];
+  const lastCalls = run.result.failures[0]?.node === deadNode ? leadFromException(run).calls.filter((call) => isMessage(call) || hasFailed(call)) : [];
   // Once a service is down, every request to it fails, so one of them proves nothing.
   const isSpecific = lead.clues.length > 0 || lead.operations !== undefined;
   return { ...lead, deadNode, calls: [...(isSpecific ? lead.calls : []), ...lastCalls] };
@@ -333,7 +334,7 @@ function findDifference(message: string): string {
 
 /** Drops the clues that no call mentions. An id is followed alone, and other values together. */
 function groupClues(run: RunRecord, clues: readonly Clue[]): Clue[][] {
-  const known = clues.filter((clue) =>
+  const known = clues.slice(0, MAX_CLUES).filter((clue) =>
     run.calls.some((call) => isMessage(call) && mentions(call, clue)),
   );
   const id = known.find(isIdentifier);

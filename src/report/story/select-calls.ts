@@ -85,11 +85,12 @@ class CallSelector {
     const trail = this.#findTrail();
     this.#addMentions(trail, clues.flat());
     const derived = this.#followGeneratedIds(trail);
+    const mentioning = new Set(trail);
     const followed = this.#earlier.filter(
-      (call) => trail.includes(call) || derived.some((clue) => mentions(call, clue)),
+      (call) => mentioning.has(call) || derived.some((clue) => mentions(call, clue)),
     );
     const workers =
-      nodes.length === 0 && this.#race === null && clues.length > 0
+      nodes.length === 0 && this.#race === null && clues.flat().some(({ value }) => !value.includes(' '))
         ? findWorkers(this.#run, followed, clues.flat())
         : [];
     const stopped = workers.filter(({ hasStopped }) => hasStopped).map(({ node }) => node);
