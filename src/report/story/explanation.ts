@@ -25,6 +25,7 @@ import { describeEnding, describeExit, describeRequest, formatSeconds } from './
 import type { Worker } from './workers.ts';
 
 const MAX_FATE_LENGTH = 280;
+const EARLIER = 'Earlier, ';
 const MAX_SENTENCES = 3;
 const MAX_QUOTE_LENGTH = 56;
 
@@ -75,7 +76,11 @@ class Explainer {
       this.#describeCrash() ??
       (this.#lead.nodes.length === 0 ? this.#describeEndOfTrail() : null) ??
       (fates.length === 0 ? this.#describeLogs() : null);
-    const sentences = first === null ? fates : [first, ...fates];
+    // An earlier failure alone does not say what state the services ended up in.
+    const isRemote = cause?.startsWith(EARLIER) === true && this.#lead.wrongReads !== undefined;
+    const sentences = [first, isRemote ? this.#describeLogs() : null, ...fates].filter(
+      (one) => one !== null,
+    );
     return sentences.slice(0, MAX_SENTENCES).map((one) => one.trim());
   }
 
@@ -93,13 +98,17 @@ class Explainer {
     const previous = exits.find(({ event }) => event < endEvent);
     if (exits.every(({ event }) => event !== endEvent)) return null;
     const name = this.#name(nodes[0]!);
-    const answered = calls.find(({ from, received }) => from === nodes[0] && received?.event === endEvent);
+    const answered = calls.find(
+      ({ from, received }) => from === nodes[0] && received?.event === endEvent,
+    );
     if (answered !== undefined)
       return `${name} had just received ${this.#quoteText(answered.response!.text)} from ${this.#name(answered.to)}, in response to ${this.#quote(answered)}.`;
     const request = calls.find(({ to, read }) => to === nodes[0] && read?.event === endEvent);
     if (request !== undefined)
       return `${name} had just received ${this.#quote(request)} from ${this.#name(request.from)}.`;
-    return previous === undefined ? null : `${this.#exitText(previous)}, and crashed after its restart.`;
+    return previous === undefined
+      ? null
+      : `${this.#exitText(previous)}, and crashed after its restart.`;
   }
 
   #name(node: NodeId): string {
@@ -174,13 +183,17 @@ class Explainer {
       )
       .filter((call) => this.#run.isService(call.from) && call.response?.isError !== true)
       .sort((a, b) => a.sent.event - b.sent.event);
-    const groups = groupBy(executed.filter(isRelevant), (call) => `${call.to} ${call.protocol === 'http' ? call.text : getRequestText(call)}`);
+    const groups = groupBy(
+      executed.filter(isRelevant),
+      (call) => `${call.to} ${call.protocol === 'http' ? call.text : getRequestText(call)}`,
+    );
     const repeated = groups.filter((group) => group.length > 1);
     const isExternal = ([call]: readonly Call[]): boolean => call!.protocol === 'http';
     // Requests that share a name or a status, and not an id, are not the same request.
     const hasId = this.#selection.clues.some(isIdentifier);
     const isSame = (one: readonly Call[]): boolean => hasId || one[0]!.body === one[1]!.body;
-    const group = repeated.filter(isSame).find(isExternal) ?? repeated.find(([call]) => isUnanswered(call!));
+    const group =
+      repeated.filter(isSame).find(isExternal) ?? repeated.find(([call]) => isUnanswered(call!));
     if (group === undefined) return null;
     const [first, second] = group as [Call, Call];
     const times = group.length === 2 ? 'twice' : `${group.length} times`;
@@ -245,16 +258,17 @@ class Explainer {
     const call = relevant.find(isOwn) ?? relevant[0];
     if (call === undefined) return null;
     const [from, to] = [this.#name(call.from), this.#name(call.to)];
-    const lead = isOwn(call) ? '' : 'Earlier, ';
+    const lead = isOwn(call) ? '' : EARLIER;
     const sent =
       call.kind === 'connect'
         ? `${lead}${from} tried to connect to ${to} at ${this.#time(call.sent)}`
         : `${lead}${from} sent ${this.#quote(call)} to ${to} at ${this.#time(call.sent)}`;
     if (call.received !== null)
       return `${sent} and got ${this.#quoteText(call.response!.text)}${this.#blame(call)}.`;
+    if (!call.expectsResponse) return `${sent}, but it never arrived${this.#blame(call)}.`;
     if (call.ended === null)
       return `${sent} and is still waiting for the response${this.#blame(call)}.`;
-    const lost = `${sent}, but ${describeEnding(run, call)}${this.#blame(call)} before a response arrived.`;
+    const lost = `${sent}, but ${describeEnding(run, call)}${this.#blame(call)} before ${call.response === null ? 'a' : 'the whole'} response arrived.`;
     return isOwn(call) && !run.isDown(call.from) && isUnanswered(getRoot(call))
       ? `${lost} ${this.#describeReconnection(call)}`
       : lost;
@@ -330,8 +344,10 @@ class Explainer {
   #describeWorker({ node, hasStopped }: Worker): string {
     const run = this.#run;
     const name = this.#name(node);
-    const value = this.#quoteText(shortenIds(this.#selection.clues[0]!.value));
-    if (!hasStopped) return `${name} kept asking for work, but never received ${value}.`;
+    if (!hasStopped) {
+      const value = this.#quoteText(shortenIds(this.#selection.clues[0]!.value));
+      return `${name} kept asking for work, but never received ${value}.`;
+    }
     const fate = excerpt(describeWorker(run.simulation, node), MAX_FATE_LENGTH, []);
     const [lost, ...others] = this.#selection.calls
       .filter((call) => call.from === node && isMessage(call) && call.ended !== null)

@@ -25,10 +25,12 @@ export function describeViolation(
     .filter(({ kind, text }) => isError(kind) && !(kind === STACK_FRAME && /[( ]node:/.test(text)))
     .map(({ text }) => text);
   const waiting = reasons.filter(({ kind }) => kind === 'waits, too').length;
-  // The start of a long list says nothing, and the story shows the line of the assertion.
+  // The start of a long list says nothing, and the story shows the assertion and its requests.
   const rest = reasons
     .filter(({ kind }) => !isError(kind) && !REPLACED_REASONS.includes(kind))
-    .filter(({ kind, text }) => kind !== STACK_FRAME && !/\) returned .*\.\.\.$/.test(text));
+    .filter(
+      ({ kind, text }) => kind !== STACK_FRAME && !/^http\.|\) returned .*\.\.\.$/.test(text),
+    );
   const evidence = property.reasons === undefined ? property.because : rest.map(({ text }) => text);
   const others =
     waiting === 0

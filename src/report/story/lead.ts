@@ -40,6 +40,8 @@ export interface Lead {
   readonly operations?: ReadonlyMap<number, readonly Call[]>;
   /** The calls that returned a wrong value, which some earlier call wrote. */
   readonly wrongReads?: readonly Call[];
+  /** A request that should have given the workers something to do. */
+  readonly order?: Call;
   /** A service that was down for good when a wrong result was found. */
   readonly deadNode?: NodeId;
   /** The nodes have stopped taking work. */
@@ -60,7 +62,10 @@ export function findLead(run: RunRecord, property: PropertyResult): Lead {
   const lead = findOwnLead(run, property);
   const deadNode = lead.nodes.length === 0 ? findDeadService(run, lead.endEvent) : undefined;
   if (deadNode === undefined) return lead;
-  const lastCalls = run.result.failures[0]?.node === deadNode ? leadFromException(run).calls.filter((call) => isMessage(call) || hasFailed(call)) : [];
+  const lastCalls =
+    run.result.failures[0]?.node === deadNode
+      ? leadFromException(run).calls.filter((call) => isMessage(call) || hasFailed(call))
+      : [];
   // Once a service is down, every request to it fails, so one of them proves nothing.
   const isSpecific = lead.clues.length > 0 || lead.operations !== undefined;
   return { ...lead, deadNode, calls: [...(isSpecific ? lead.calls : []), ...lastCalls] };
@@ -282,14 +287,16 @@ function leadFromMessage(run: RunRecord, property: PropertyResult, endEvent: num
   if (clues.length === 0 && rowClues.length <= MAX_ROW_CLUES && !query.startsWith('responses'))
     clues.push(...groupClues(run, rowClues));
   const own = isUserInvariant(property) ? run.invariantCalls.filter(isMessage) : [];
-  const lastRequest = own.findLast(({ from, to }) => run.isClient(from) && run.isService(to));
+  const probes = own.filter(({ from, to }) => run.isClient(from) && run.isService(to));
+  const lastRequest = probes.at(-1);
   const table = findTable(own, query, clues.flat(), endEvent);
   const lead = { calls: [], clues, nodes: [], endEvent, ...(table !== undefined && { table }) };
   if (clues.length > 0 || table !== undefined) return lead;
   // If the invariant calls the service itself, that response is what it objects to.
-  if (query.startsWith('http.') || (query === '' && lastRequest !== undefined))
-    if (lastRequest !== undefined && (query !== '' || hasFailed(lastRequest)))
-      return { ...lead, calls: [lastRequest], nodes: [lastRequest.to] };
+  if (lastRequest && (query.startsWith('http.') || (query === '' && hasFailed(lastRequest)))) {
+    const toReplicas = probes.filter(({ text }) => text === lastRequest.text);
+    return { ...lead, calls: listLastRequests(toReplicas), nodes: [lastRequest.to] };
+  }
   const route = /^(?:responses|requests|effects)\(.*?'([A-Z]+ [^':*]*)/.exec(query)?.[1] ?? '';
   const requests = run.calls.filter(
     (call) =>
@@ -299,7 +306,11 @@ function leadFromMessage(run: RunRecord, property: PropertyResult, endEvent: num
       (route !== '' || run.isClient(call.from)),
   );
   if (!isUserInvariant(property)) return { ...lead, calls: requests.slice(-1) };
-  return { ...lead, calls: requests.filter(hasFailed).slice(0, MAX_LEAD_CALLS) };
+  const failed = requests.filter(hasFailed).slice(0, MAX_LEAD_CALLS);
+  // An invariant that sends a request and then reads a mock waits for the work that it ordered.
+  if (lastRequest !== undefined && /^(?:requests|effects)\(/.test(query) && failed.length === 0)
+    return { ...lead, calls: [lastRequest], order: lastRequest };
+  return { ...lead, calls: failed };
 }
 
 /** Returns the table, collection or key that an invariant read when it failed. */
@@ -334,9 +345,9 @@ function findDifference(message: string): string {
 
 /** Drops the clues that no call mentions. An id is followed alone, and other values together. */
 function groupClues(run: RunRecord, clues: readonly Clue[]): Clue[][] {
-  const known = clues.slice(0, MAX_CLUES).filter((clue) =>
-    run.calls.some((call) => isMessage(call) && mentions(call, clue)),
-  );
+  const known = clues
+    .slice(0, MAX_CLUES)
+    .filter((clue) => run.calls.some((call) => isMessage(call) && mentions(call, clue)));
   const id = known.find(isIdentifier);
   if (id !== undefined) return [[id]];
   return known.length === 0 ? [] : [known.slice(0, MAX_ROW_CLUES)];

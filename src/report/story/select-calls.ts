@@ -81,7 +81,8 @@ class CallSelector {
     for (const call of calls) this.#addFlow(call, RANK.lead);
     for (const call of wrongReads) this.#addLastWrite(call);
     if (this.#lead.operations !== undefined)
-      for (const call of calls.flatMap((one) => this.#run.getFlow(one))) this.#setRace(findOverwrite(this.#run, call));
+      for (const call of calls.flatMap((one) => this.#run.getFlow(one)))
+        this.#setRace(findOverwrite(this.#run, call));
     const trail = this.#findTrail();
     this.#addMentions(trail, clues.flat());
     const derived = this.#followGeneratedIds(trail);
@@ -89,15 +90,16 @@ class CallSelector {
     const followed = this.#earlier.filter(
       (call) => mentioning.has(call) || derived.some((clue) => mentions(call, clue)),
     );
-    const workers =
-      nodes.length === 0 && this.#race === null && clues.flat().some(({ value }) => !value.includes(' '))
-        ? findWorkers(this.#run, followed, clues.flat())
-        : [];
+    const workers = this.#findWorkers(followed);
     const stopped = workers.filter(({ hasStopped }) => hasStopped).map(({ node }) => node);
     for (const node of isAboutWorkers ? nodes : stopped)
       for (const call of listLastCalls(this.#run, node, endEvent)) this.#add(call, RANK.cause);
     if (!isAboutWorkers) for (const node of nodes) this.#addLastFailure(node);
     for (const call of [...this.#ranks.keys()].filter(hasFailed)) this.#addConsequences(call);
+    // A response that comes from a service's memory may reflect a call that failed earlier.
+    if (this.#lead.operations === undefined && clues.length === 0)
+      for (const call of wrongReads.filter((one) => this.#run.getChildren(one).length === 0))
+        if (this.#run.isService(call.to)) this.#addLastFailure(call.to);
     const repeats = this.#foldRepeats();
     return {
       calls: this.#takeBest(),
@@ -107,6 +109,16 @@ class CallSelector {
       race: this.#race,
       workers,
     };
+  }
+
+  #findWorkers(trail: readonly Call[]): Worker[] {
+    const { order, nodes, clues } = this.#lead;
+    if (order !== undefined)
+      return findWorkers(this.#run, [order], []).filter((one) => one.hasStopped);
+    // An error message or a name is not a job.
+    const isJob = clues.flat().some(({ value }) => !value.includes(' '));
+    if (!isJob || nodes.length > 0 || this.#race !== null) return [];
+    return findWorkers(this.#run, trail, clues.flat());
   }
 
   #add(call: Call, rank: number): void {
@@ -119,7 +131,8 @@ class CallSelector {
     for (const other of this.#run.getFlow(call)) {
       if (other.sent.event > this.#lead.endEvent) continue;
       if (isRoutineError(other)) continue;
-      if (hasFailed(other) || listSlowingFaults(this.#run, other).length > 0) this.#add(other, Math.max(rank, RANK.cause));
+      if (hasFailed(other) || listSlowingFaults(this.#run, other).length > 0)
+        this.#add(other, Math.max(rank, RANK.cause));
       else if (!isMessage(other)) continue;
       else if (ROUTINE.test(other.text)) this.#add(other, RANK.routine);
       else
@@ -129,7 +142,9 @@ class CallSelector {
 
   #addLastWrite(wrongRead: Call): void {
     // A service that calls nobody keeps the data itself, and the path is the key.
-    const reads = this.#run.getFlow(wrongRead).filter((call) => this.#run.getChildren(call).length === 0);
+    const reads = this.#run
+      .getFlow(wrongRead)
+      .filter((call) => this.#run.getChildren(call).length === 0);
     for (const read of reads.toReversed()) {
       const write = findLastWrite(this.#run, read);
       if (write === undefined) continue;
@@ -189,7 +204,8 @@ class CallSelector {
       const count = isSender && !isAboutRow ? MAX_SIMILAR_CALLS : 1;
       for (const call of candidates.slice(0, count)) {
         // A request that merely lists the value did nothing to it.
-        const isBystander = !isSender && this.#run.isClient(getRoot(call).from) && !this.#flowWrites(call);
+        const isBystander =
+          !isSender && this.#run.isClient(getRoot(call).from) && !this.#flowWrites(call);
         if (isBystander && this.#ranks.size > 0) continue;
         this.#addFlow(call, RANK.cause);
         if (this.#lead.table !== undefined && !clues.some((clue) => this.#isCreatedBy(call, clue)))
@@ -212,7 +228,11 @@ class CallSelector {
     const flow = this.#run.getFlow(call);
     const writes = flow.filter((one) => this.#writesTable(one));
     const hasRace = writes.some((write) => findRace(this.#run, write) !== null);
-    return (hasRace ? SCORE.race : 0) + (writes.length > 0 ? SCORE.write : 0) + (flow.some((one) => hasFailed(one) && !isRoutineError(one)) ? SCORE.failure : 0);
+    return (
+      (hasRace ? SCORE.race : 0) +
+      (writes.length > 0 ? SCORE.write : 0) +
+      (flow.some((one) => hasFailed(one) && !isRoutineError(one)) ? SCORE.failure : 0)
+    );
   }
 
   /** Follows an id that a write generated for the value, such as the id of its job. */
@@ -246,7 +266,9 @@ class CallSelector {
           call.from === failed.from &&
           call.to === failed.to &&
           call.sent.event >= getEndEvent(failed) &&
-          (call.parent === null || call.parent === failed.parent) &&
+          (call.parent === null ||
+            call.parent === failed.parent ||
+            getEndEvent(call.parent) < call.sent.event) &&
           getRequestText(call) === getRequestText(failed),
       );
       if (retry !== undefined && retry !== failed) this.#add(retry, RANK.related);
@@ -257,7 +279,10 @@ class CallSelector {
   }
 
   /** Adds the failed call of a node that is nearest to the lead, and the attempts to reconnect. */
-  #addLastFailure(node: NodeId, untilEvent = this.#lead.calls[0]?.sent.event ?? this.#lead.endEvent): void {
+  #addLastFailure(
+    node: NodeId,
+    untilEvent = this.#lead.calls[0]?.sent.event ?? this.#lead.endEvent,
+  ): void {
     const own = this.#earlier.filter(({ from }) => from === node);
     const failures = own.filter((call) => hasFailed(call) && !isRoutineError(call));
     const lost = failures.filter((call) => !call.isAbandoned || call.kind === 'connect');

@@ -11,7 +11,14 @@ import { containsValue } from './clues.ts';
 import { isWrite } from './data-access.ts';
 import type { Lead } from './lead.ts';
 import { listLogEntries, type LogEntry } from './log-text.ts';
-import { getEndEvent, groupBy, hasFailed, type IndexedRow, type RunRecord } from './run-record.ts';
+import {
+  getEndEvent,
+  groupBy,
+  hasFailed,
+  isUnanswered,
+  type IndexedRow,
+  type RunRecord,
+} from './run-record.ts';
 import type { Selection } from './select-calls.ts';
 
 /** What happened around the calls of a story. */
@@ -141,7 +148,10 @@ function selectLogs(
         : node === call.to && event === call.answered?.event;
     return entries.filter(({ row, isProblem }) => isProblem && isNear(row)).slice(0, 1);
   });
-  const firstEvent = Math.min(...calls.map(({ sent }) => sent.event), ...exits.map(({ event }) => event));
+  const firstEvent = Math.min(
+    ...calls.map(({ sent }) => sent.event),
+    ...exits.map(({ event }) => event),
+  );
   const isRecent = ({ row }: LogEntry): boolean => row.event >= firstEvent;
   const lastWords = [
     ...exits.flatMap(({ node, event, payload }) =>
@@ -153,7 +163,9 @@ function selectLogs(
   ].filter(isRecent);
   // A service that responds without any call of its own responds from its memory.
   const fromMemory = leadCalls
-    .filter((call) => run.isService(call.to) && calls.every(({ from }) => from !== call.to))
+    .filter(
+      (call) => run.isService(call.to) && run.getChildren(call).length === 0 && !isUnanswered(call),
+    )
     .flatMap((call) => findLast(call.to, call.answered?.event ?? call.sent.event, 2));
   const chosen = [...new Set([...lastWords, ...mentioning, ...echoes, ...fromMemory])];
   return groupBy(chosen, ({ row, text }) => `${row.node} ${text}`)

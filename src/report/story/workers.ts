@@ -75,7 +75,7 @@ export function listLastCalls(run: RunRecord, node: NodeId, endEvent: number): C
     .filter(({ sent }) => sent.event <= endEvent)
     .sort((a, b) => a.sent.event - b.sent.event)
     .at(-1);
-  const first = poll ?? own.findLast((call) => isMessage(call) && isLost(call)) ?? own.at(-1);
+  const first = poll ?? own.findLast((call) => isMessage(call) && isLost(call));
   if (first === undefined) return [];
   const later = own.filter(
     (call) =>
