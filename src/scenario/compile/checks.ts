@@ -7,12 +7,12 @@ import type { ScenarioFile } from '../spec/schema.ts';
 /** Compiles the option `checks`. */
 export function compileChecks(
   file: ScenarioFile,
-  { asksForCauses: hasServices = false, invariants }: ProtocolDefinition,
+  { asksForCauses, invariants }: ProtocolDefinition,
   problems: Pick<Problems, 'add'>,
 ): Pick<Scenario, 'checks'> {
   const checks = listEnabledChecks(file);
   if (checks.length === 0) return {};
-  if (!hasServices && file.checks !== undefined)
+  if (asksForCauses !== true && file.checks !== undefined)
     problems.add(['checks'], 'these checks need a Node.js service', 'remove `checks`');
   for (const name of checks.filter((check) => invariants.some((own) => own.name === check)))
     problems.add(
