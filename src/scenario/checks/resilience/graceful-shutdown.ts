@@ -126,6 +126,9 @@ function isLost(phase: CheckPhase, call: Call, shutdown: Shutdown): boolean {
 function hasOtherCause(phase: CheckPhase, call: Call, shutdown: Shutdown): boolean {
   const { simulation, faults, services, calls } = phase;
   const { service } = shutdown;
+  // A second SIGTERM ends a process whose handler was registered with `once`.
+  const signals = service.stopRequests.filter(({ startedUs }) => startedUs === shutdown.startedUs);
+  if (signals.length > 1 && signals[0]!.hasHandler) return true;
   const lostUs = (call.received ?? call.endedAt!).atUs;
   const replicas = services
     .filter((other) => getServiceName(other) === getServiceName(service))

@@ -18,7 +18,7 @@ import { findUnfinishedResponses } from './unfinished-responses.ts';
 
 const FIRST_PAUSE_US = 250_000;
 /** A pool may have to fail once on each of its dead connections, so the attempts stay frequent. */
-const MAX_PAUSE_US = 5_000_000;
+const MAX_PAUSE_US = 10_000_000;
 const FAULT_FREE_PATIENCE_US = 10_000_000;
 /** A service that trips over the copy of a request has reached its data, so it works. */
 const DUPLICATE = /duplicate|unique|constraint|already exists|E11000/i;

@@ -14,7 +14,7 @@ async function runSimTest(env: Env): Promise<void> {
   const tests: (() => Promise<void>)[] = [];
   const simTest = createSimTest(
     (_, body) => tests.push(body),
-    () => 'rerun',
+    ({ error }) => error.message,
     {},
   );
   const payments = http({ 'POST /charges': { status: 201 } });
@@ -43,11 +43,12 @@ test('a check fails a simTest', async () => {
 });
 
 test('a full trace adds the source line, and changes neither the hash nor the signature', async () => {
-  const faults = ['200ms', '400ms', '600ms'].map(resetAt);
+  const faults = ['1s', '1500ms', '2s'].map(resetAt);
   const subject = await define({
     ...createApi({ HEARTBEAT: 'kept' }, 'GET /count'),
     faults,
     checks: true,
+    duration: '3s',
   });
   const run = async (trace: 'off' | 'full') =>
     (await runScenarioAsync(compileDocument(subject), { seed: '1', trace }, () => true))!;

@@ -34,6 +34,11 @@ test.for<[string, Definition, string]>([
     deploy(EXIT, 'POST /slow', {}, { when: { request: 'POST /slow', nth: 2 }, kind: 'pause', target: 'cache', for: '1s' }),
     'skipped: another fault',
   ],
+  [
+    'a second SIGTERM',
+    deploy(DRAIN, 'POST /slow', {}, { when: { request: 'POST /slow', nth: 2 }, after: '80ms', kind: 'stop', target: 'api', for: '1s', mayMiss: true }),
+    'skipped: another fault',
+  ],
   ['a kill', deploy({}, 'POST /slow', { kind: 'kill' }), 'skipped: no service'],
 ])('%s', async ([, definition, expected]) => {
   expect(summarize(await run(definition), NAME)).toContain(expected);
