@@ -9,7 +9,7 @@ import { quoteCause, quoteLogLine } from '../services/service-notes.ts';
 import { formatTime, isPending, isWork, listConnections } from './service-state.ts';
 import { isSubscription, listWorkSources, type WorkSource } from './work-sources.ts';
 
-/** What became of a process. `state` is part of failure signatures. */
+/** The last state of a process. `state` is part of failure signatures. */
 export interface WorkerFate {
   readonly state: 'exited' | 'waits on a dead connection' | 'is disconnected' | 'stopped';
   readonly sentence: string;
@@ -63,8 +63,13 @@ function describeCalls(
       (isPending(call) || isSubscription(call)),
   );
   if (dead !== undefined) {
-    const wait = isPending(dead) ? waits(dead) : `sent ${dead.text} at ${since(dead)} and waits for messages`;
-    return ['waits on a dead connection', `${wait}, on a connection that ${peer(dead)} no longer has`];
+    const wait = isPending(dead)
+      ? waits(dead)
+      : `sent ${dead.text} at ${since(dead)} and waits for messages`;
+    return [
+      'waits on a dead connection',
+      `${wait}, on a connection that ${peer(dead)} no longer has`,
+    ];
   }
 
   const server = source?.server ?? calls.at(-1)?.to;
@@ -73,8 +78,14 @@ function describeCalls(
   if (server === undefined) return ['stopped', `is running and has called no other service${idle}`];
   const last = toServer.at(-1);
   if (!toServer.some(({ connection }) => connections.get(connection) === true)) {
-    const attempt = last === undefined ? '' : `. It last sent ${last.text} at ${since(last)}${describeResult(last)}`;
-    return ['is disconnected', `has no connection to ${simulation.nameOf(server)}${idle}${attempt}`];
+    const attempt =
+      last === undefined
+        ? ''
+        : `. It last sent ${last.text} at ${since(last)}${describeResult(last)}`;
+    return [
+      'is disconnected',
+      `has no connection to ${simulation.nameOf(server)}${idle}${attempt}`,
+    ];
   }
 
   const asked = source?.calls.at(-1) ?? toServer.findLast(isWork) ?? last!;

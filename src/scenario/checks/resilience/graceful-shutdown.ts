@@ -202,7 +202,7 @@ function describeLoss(
       what: fact`closed the connection of ${text} after SIGTERM, before the response was complete`,
       fix,
     };
-  const delay = formatDuration(endUs - atUs);
+  const delay = endUs === atUs ? 'immediately' : formatDuration(endUs - atUs);
   return outcome === 'killed'
     ? {
         kind: 'request never finished',

@@ -6,7 +6,7 @@ import { NO_RESOURCE_LEAKS, REQUESTS_RECOVER } from './options.ts';
 import { RequestRecorder } from './request-recorder.ts';
 import { TimerLevels } from './timer-levels.ts';
 
-/** What the checks record during a run, besides the call log. */
+/** The data that the checks record during a run, besides the call log. */
 export interface Observations {
   readonly requests: RequestRecorder;
   readonly timers: TimerLevels;

@@ -10,7 +10,7 @@ export const WORKERS_RECOVER = 'workers-recover';
 export const NO_RESOURCE_LEAKS = 'no-resource-leaks';
 export const GRACEFUL_SHUTDOWN = 'graceful-shutdown';
 
-/** What each check asserts. Of several failures in a run, an earlier one here is reported first. */
+/** The statement of each check. Of several failures in a run, an earlier one here is reported first. */
 export const CHECK_STATEMENTS = {
   [REQUESTS_RECOVER]: 'A request that succeeds without faults succeeds again after recovery.',
   [WORKERS_RECOVER]: 'A process that takes work from a server does so again after recovery.',

@@ -25,7 +25,12 @@ export interface RequestKind {
   readonly samples: readonly Sample[];
 }
 
-/** Lists the kinds that can be replayed. Safe methods come first, and `DELETE` last. */
+/** Safe methods are replayed first, and `DELETE` last. */
+export function getStage([call]: readonly Call[]): number {
+  return isSafeMethod(call!) ? 0 : call!.text.startsWith('DELETE') ? 2 : 1;
+}
+
+/** Lists the kinds that can be replayed, ordered by stage. */
 export function listRequestKinds(phase: CheckPhase): RequestKind[] {
   const { activity, simulation, observations } = phase;
   const getService = ({ to }: Call): string => getServiceName(activity.services.get(to)!);
@@ -37,22 +42,25 @@ export function listRequestKinds(phase: CheckPhase): RequestKind[] {
       activity.services.has(to) &&
       sent.atUs >= simulation.originUs,
   );
-  const getRank = ([call]: readonly Call[]): number =>
-    isSafeMethod(call!) ? 0 : call!.text.startsWith('DELETE') ? 2 : 1;
   return [...groupBy(requests, (call) => `${getService(call)} ${call.pattern}`)]
     .filter(([, calls]) => isReplayable(calls, phase.disturbedUs))
     .sort(([, a], [, b]) => b.length - a.length)
     .slice(0, MAX_KINDS)
-    .sort(([, a], [, b]) => getRank(a) - getRank(b))
+    .sort(([, a], [, b]) => getStage(a) - getStage(b))
     .flatMap(([key, calls]) => {
       const last = calls.at(-1)!;
-      const chosen = new Set([calls.findLast(hasSucceeded) ?? last, calls.find(hasSucceeded) ?? last]);
+      const chosen = new Set([
+        calls.findLast(hasSucceeded) ?? last,
+        calls.find(hasSucceeded) ?? last,
+      ]);
       const samples = [...chosen].flatMap((call) => {
         const request = observations.requests.find(call);
         return request === null ? [] : [{ ...request, call }];
       });
       const replicas = phase.services.filter((one) => getServiceName(one) === getService(last));
-      return samples.length === 0 ? [] : [{ key, isSafe: isSafeMethod(last), replicas, calls, samples }];
+      return samples.length === 0
+        ? []
+        : [{ key, isSafe: isSafeMethod(last), replicas, calls, samples }];
     });
 }
 
@@ -61,7 +69,10 @@ function isReplayable(calls: readonly Call[], disturbedUs: number): boolean {
   const successes = calls.filter(hasSucceeded);
   if (successes.length > 0)
     return successes.some((call) => !isLongPoll(call, call.received!.atUs - call.sent.atUs));
-  return calls.every(
-    (call) => call.answered === null || (call.answered.atUs >= disturbedUs && getStatus(call) >= 500),
-  ) && !isLongPoll(calls[0]!, Math.min(disturbedUs - calls[0]!.sent.atUs, 2_000_000));
+  return (
+    calls.every(
+      (call) =>
+        call.answered === null || (call.answered.atUs >= disturbedUs && getStatus(call) >= 500),
+    ) && !isLongPoll(calls[0]!, Math.min(disturbedUs - calls[0]!.sent.atUs, 2_000_000))
+  );
 }

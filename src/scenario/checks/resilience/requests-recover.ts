@@ -6,10 +6,11 @@ import { PATIENCE_US, type CheckPhase } from './check-phase.ts';
 import { describeWorker } from './describe-worker.ts';
 import type { CheckOutcome, Finding } from './finding.ts';
 import { sendProbes, type ProbeResult } from './probe.ts';
-import { listRequestKinds, type RequestKind } from './request-kinds.ts';
+import { getStage, listRequestKinds, type RequestKind } from './request-kinds.ts';
 import {
   formatTime,
   getServiceName,
+  groupBy,
   hasEndedForGood,
   hasSucceeded,
   isWork,
@@ -19,6 +20,7 @@ import { findUnfinishedResponses } from './unfinished-responses.ts';
 const FIRST_PAUSE_US = 250_000;
 /** A pool may have to fail once on each of its dead connections, so the attempts stay frequent. */
 const MAX_PAUSE_US = 10_000_000;
+const MIN_STAGE_US = 60_000_000;
 const FAULT_FREE_PATIENCE_US = 10_000_000;
 /** A service that trips over the copy of a request has reached its data, so it works. */
 const DUPLICATE = /duplicate|unique|constraint|already exists|E11000/i;
@@ -41,7 +43,7 @@ export function checkRequests(phase: CheckPhase): CheckOutcome {
     return { skipped: 'no client sent a request that can be replayed (HTTP/1 without TLS)' };
   const trials = kinds.flatMap(createTrials).filter((trial) => !hasRecovered(phase, trial));
   const startUs = phase.simulation.nowUs;
-  const failing = runTrials(phase, trials, PATIENCE_US);
+  const failing = runTrials(phase, trials);
   const excuses = failing.map((trial) => findDataLoss(phase, trial));
   const findings = failing
     .filter((_, index) => excuses[index] === null)
@@ -61,19 +63,12 @@ function hasRecovered({ recoveredUs }: CheckPhase, { kind, target }: Trial): boo
   return hasSucceeded(last) && last.sent.atUs >= Math.max(recoveredUs, target.startedUs);
 }
 
-/** Returns the trials that never passed. Other methods could change what safe ones read. */
-function runTrials(phase: CheckPhase, trials: readonly Trial[], patienceUs: number): Trial[] {
-  const deadlineUs = phase.simulation.nowUs + patienceUs;
-  const safe = trials.filter(({ kind }) => kind.isSafe);
-  const others = trials.filter(({ kind }) => !kind.isSafe);
-  return [
-    ...repeatUntilPassed(phase, safe, deadlineUs),
-    ...repeatUntilPassed(
-      phase,
-      others,
-      Math.max(deadlineUs, phase.simulation.nowUs + patienceUs / 5),
-    ),
-  ];
+/** Returns the trials that never passed. The stages keep a write from breaking an earlier kind. */
+function runTrials(phase: CheckPhase, trials: readonly Trial[]): Trial[] {
+  const deadlineUs = phase.simulation.nowUs + PATIENCE_US;
+  return [...groupBy(trials, ({ kind }) => getStage(kind.calls)).values()].flatMap((stage) =>
+    repeatUntilPassed(phase, stage, Math.max(deadlineUs, phase.simulation.nowUs + MIN_STAGE_US)),
+  );
 }
 
 function repeatUntilPassed(phase: CheckPhase, trials: Trial[], deadlineUs: number): Trial[] {

@@ -53,7 +53,10 @@ function listConnectionGroups(phase: CheckPhase, owner: NodeActivity): ResourceG
         const sample = abandoned.at(-2) ?? group.at(-1)!;
         const { site } = sample[0]!;
         const last = sample.at(-1)!;
-        const use = fact`was last used for ${last.text}${last.site === null ? '' : ` (${last.site})`}`;
+        const use =
+          last.kind === 'connect'
+            ? fact`never carried a request`
+            : fact`was last used for ${last.text}${last.site === null ? '' : ` (${last.site})`}`;
         return site === null
           ? fact`One of them ${use}.`
           : fact`One of them was opened at ${site} and ${use}.`;

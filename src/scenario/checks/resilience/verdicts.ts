@@ -37,7 +37,7 @@ const measurements = new WeakMap<object, Map<string, number>>();
 
 /** The resilience checks of one finished run. Creating them continues its simulation. */
 export class ResilienceChecks {
-  /** What happens in the phase must not change what the run had shown before. */
+  /** Copies of the parts of the result that the phase would otherwise change. */
   readonly #before: Pick<RunResult, 'operations' | 'failures' | 'notes' | 'unsupported'>;
   /** A check has no entry if the phase was aborted before it was decided. */
   readonly #outcomes = new Map<CheckName, CheckOutcome>();
@@ -66,15 +66,15 @@ export class ResilienceChecks {
       world.simulation.streams.seed,
       { ...scenario, protocol: null, faults: null, nemesis: null },
     ]);
-    const unfit = explainUnfit(result, untilEvent);
+    const obstacle = findObstacle(result, untilEvent);
     const phase = ServiceActivity.find(world.simulation) && createPhase(world, untilEvent);
     whileNotAborted(() => {
       for (const [name, check] of CHECKS) {
         if (!scenario.checks!.includes(name)) continue;
-        const isPossible = phase !== null && (unfit === null || name === GRACEFUL_SHUTDOWN);
+        const isPossible = phase !== null && (obstacle === null || name === GRACEFUL_SHUTDOWN);
         this.#outcomes.set(
           name,
-          isPossible ? check(phase) : { skipped: unfit ?? 'no service started' },
+          isPossible ? check(phase) : { skipped: obstacle ?? 'no service started' },
         );
       }
     });
@@ -167,7 +167,7 @@ function toViolation(
 }
 
 /** Returns the reason why the run cannot continue, or null if it can. */
-function explainUnfit(result: RunResult, untilEvent: number): string | null {
+function findObstacle(result: RunResult, untilEvent: number): string | null {
   const { world, scenario, properties, events, unsupported } = result;
   if (getOutcome(properties) === 'failed' || world.endedAtViolation)
     return 'another property failed first';

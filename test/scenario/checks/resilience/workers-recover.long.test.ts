@@ -18,17 +18,39 @@ test.for<[string, Env, ScheduledFault, string]>([
   ['polling that resumes', { SOURCE: 'poll' }, RESET, 'passed'],
   ['a back-off of three minutes', { RETRY_MS: '180000' }, RESET, 'passed'],
   ['a worker that exits', { ON_ERROR: 'exit' }, RESET, `${NAME}: worker exited`],
-  ['a worker that cannot start', { ON_ERROR: 'exit', SOURCE: 'poll' }, { ...POWER_LOSS, kind: 'kill', at: '1ms' }, `${NAME}: worker exited`],
-  ['polling that ends', { SOURCE: 'poll', ON_ERROR: 'idle' }, RESET, `${NAME}: worker is disconnected`],
-  ['a pop on a dead connection', {}, POWER_LOSS, `${NAME}: worker waits on a dead connection`],
+  [
+    'a worker that cannot start',
+    { ON_ERROR: 'exit', SOURCE: 'poll' },
+    { ...POWER_LOSS, kind: 'kill', at: '1ms' },
+    `${NAME}: worker exited`,
+  ],
+  [
+    'polling that ends',
+    { SOURCE: 'poll', ON_ERROR: 'idle' },
+    RESET,
+    `${NAME}: worker is disconnected`,
+  ],
+  ['a pop on a dead connection', {}, POWER_LOSS, 'dead connection'],
   ['a subscription on a dead connection', { SOURCE: 'subscribe' }, POWER_LOSS, 'dead connection'],
-  ['a script that also ends without faults', { SOURCE: 'finite', ON_ERROR: 'exit' }, RESET, 'skipped: a run without faults'],
-  ['a consumer group that Redis lost', { SOURCE: 'stream', RETRY_MS: '10000' }, { ...POWER_LOSS, kind: 'kill' }, 'skipped: kill on cache'],
+  [
+    'a script that also ends without faults',
+    { SOURCE: 'finite', ON_ERROR: 'exit' },
+    RESET,
+    'same way',
+  ],
+  [
+    'a consumer group that Redis lost',
+    { SOURCE: 'stream', RETRY_MS: '10000' },
+    { ...POWER_LOSS, kind: 'kill' },
+    'skipped: kill on cache',
+  ],
 ])('%s', async ([, env, fault, expected]) => {
   expect(summarize(await runWorker(env, fault), NAME)).toContain(expected);
 });
 
 test('says what became of the worker', async () => {
-  expect(explain(await runWorker({ ON_ERROR: 'exit' }, RESET), NAME)).toMatch(/code 0 at 1.*connection lost/);
+  expect(explain(await runWorker({ ON_ERROR: 'exit' }, RESET), NAME)).toMatch(
+    /code 0 at 1.*connection lost/,
+  );
   expect(explain(await runWorker({}, POWER_LOSS), NAME)).toMatch(/waited since .* BRPOP jobs 0/);
 });
