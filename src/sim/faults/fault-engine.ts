@@ -131,7 +131,7 @@ export class FaultEngine {
         effect: effect.count,
         ...this.#listReceivers(fault, begun),
         ...(effect.words === undefined ? {} : { words: effect.words }),
-        ...structuredClone(details),
+        ...details,
         ...(hasNoRoles ? { hasNoRoles } : {}),
       }),
     );

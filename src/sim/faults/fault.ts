@@ -148,7 +148,7 @@ export interface FaultReport {
   readonly connections?: readonly BrokenConnection[];
 }
 
-/** What became of a process that received SIGTERM. */
+/** The outcome of sending SIGTERM to one process. */
 export interface Shutdown {
   readonly node: string;
   readonly signalUs: number;

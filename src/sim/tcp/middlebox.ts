@@ -85,7 +85,7 @@ export class Middlebox {
       const route = reverseRoute(segment);
       const end = segment.sequence + segment.length + Number(segment.type === 'tcp-fin');
       const finOffset = segment.fromClient ? finOffsets.client : finOffsets.server;
-      // What a side sent before it saw the FIN is acknowledged, so that it reads a clean end.
+      // Data that a side sent before it saw the FIN is acknowledged, so that it reads a clean end.
       if (segment.acknowledged <= finOffset) closeSide(to, from, route, end);
       else if (segment.type === 'tcp-data') this.#forge('tcp-rst', to, from, route);
       else if (segment.type === 'tcp-fin')
