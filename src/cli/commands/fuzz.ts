@@ -57,6 +57,7 @@ import { shrinkBuckets, type ShrunkBucket } from './shrink-buckets.ts';
 import type { RunResult } from '../../scenario/run/run-result.ts';
 import type { Scenario } from '../../scenario/scenario.ts';
 import { displayName } from '../../util/aliases.ts';
+import { formatCount } from '../../report/text/format.ts';
 
 export interface FuzzOptions {
   /** Overrides of scenario keys, as `key=value`. */
@@ -134,7 +135,9 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
     hold: signals.hold,
     onPlanned: (runCounts) => {
       for (const [index, { document }] of subjects.entries())
-        printStderr(`note: the plan for ${document.name} has ${runCounts[index]!} runs`);
+        printStderr(
+          `note: the plan for ${document.name} has ${formatCount(runCounts[index]!, 'run')}`,
+        );
     },
     onProgress: (state) => {
       progress.show(formatProgressLine(state), () => formatProgressDisplay(state));

@@ -16,7 +16,7 @@ import { requireServices } from './handler-tally.ts';
 import { limitToPlans, resolveStrategy } from './planned-runs.ts';
 import { DEFAULT_PLAN, type RunPlan } from './seed-runner.ts';
 import { CampaignState, type CampaignHeader } from './campaign-state.ts';
-import { CampaignError, shardSeeds, type SeedList, type Shard } from './seeds.ts';
+import { CampaignError, parseSeeds, shardSeeds, type SeedList, type Shard } from './seeds.ts';
 import { StateLock } from './state-lock.ts';
 import type { Tally } from './tally.ts';
 
@@ -165,15 +165,18 @@ async function runOnPool(
  */
 async function planRuns(options: CampaignOptions, pool: Pool): Promise<SeedList | null> {
   const { signal } = options;
-  let runCounts: readonly number[] = [];
+  const parts: PlansPart[] = [];
   const tasks = Array.from({ length: pool.size }, () =>
     pool.perform({ kind: 'plans' }, (part) => {
-      ({ runCounts } = part as PlansPart);
+      parts.push(part as PlansPart);
     }),
   );
   const aborted = signal === undefined ? [] : [signal.aborted || once(signal, 'abort')];
   await Promise.race([Promise.all(tasks), ...aborted]);
   if (signal?.aborted === true) return null;
+  const { runCounts } = parts[0]!;
+  // One run repeats the error of the baseline, and reports it as any campaign does.
+  if (runCounts === null) return parseSeeds(String(options.shard?.of ?? 1));
   const seeds = limitToPlans(options.seeds, options.subjects, runCounts);
   options.onPlanned?.(runCounts);
   return seeds;

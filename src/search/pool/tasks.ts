@@ -30,8 +30,8 @@ interface PlansTask {
 }
 
 export interface PlansPart {
-  /** The number of planned runs of each scenario. */
-  readonly runCounts: readonly number[];
+  /** The number of planned runs of each scenario, or null if a baseline run was aborted. */
+  readonly runCounts: readonly number[] | null;
 }
 
 export type Task = SeedsTask | PlansTask | BugSearchTask;
@@ -97,8 +97,15 @@ export class TaskPerformer {
 
   *#computePlans(): Generator<unknown, void> {
     yield BLOCKING_STEP;
-    const plans = this.#runners.map((runner) => getPlan(runner.getScenario(PLAN_SEED), PLAN_SEED));
-    yield { runCounts: plans.map(({ runCount }) => runCount) } satisfies PlansPart;
+    let runCounts: number[] | null = null;
+    try {
+      runCounts = this.#runners.map(
+        (runner) => getPlan(runner.getScenario(PLAN_SEED), PLAN_SEED).runCount,
+      );
+    } catch (error) {
+      if (!(error instanceof AmbientAccessError || error instanceof EndlessEventError)) throw error;
+    }
+    yield { runCounts } satisfies PlansPart;
   }
 
   *#runSeeds({ from, seeds, subject }: SeedsTask): Generator<unknown, void> {

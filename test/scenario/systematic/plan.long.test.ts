@@ -123,6 +123,20 @@ describe('a systematic plan', () => {
     expect((await runSeed(subject, '1.p1')).faults[0]!.startUs).toBeGreaterThan(400_000);
   });
 
+  it('interrupts a streamed response in the middle', async () => {
+    const { entry } = ordersOptions().services.api;
+    const store = { entry: entry.replace('orders', 'stream') };
+    const subject = await defineOrders({
+      services: { ...ordersOptions().services, store },
+      invariants: {},
+    });
+    const run = (await listPlannedRuns(subject)).find(
+      ({ faults: [fault] }) => 'when' in fault!.start && fault.start.delayUs > 20_000,
+    )!;
+    expect(summarize(run)).toMatch(/^(?:reset|close)-connection answered .* store$/);
+    expect(describeInjection(await runSeed(subject, `1.p${run.number}`))).toContain('middle');
+  });
+
   it('spreads equal weights over their groups', () => {
     const run = (name: string) => ({ name, weight: 1, groups: [{ key: name[0]!, penalty: 1 }] });
     const ranked = rankRuns(['a1', 'a2', 'a3', 'b1', 'b2'].map(run));

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { serializeCampaign } from '../../../src/report/campaign/campaign-json.ts';
 import { formatCampaign } from '../../../src/report/campaign/campaign-text.ts';
 import { PLAIN } from '../../../src/report/text/format.ts';
+import { formatRun } from '../../../src/report/text/run-text.ts';
 import { runCampaign, type CampaignOptions } from '../../../src/search/campaign/campaign.ts';
 import { mergeShards, parseShardResult } from '../../../src/search/campaign/merge.ts';
 import { listPlanCoverage } from '../../../src/search/campaign/plan-tally.ts';
@@ -66,15 +67,15 @@ describe('a campaign with `faults: auto`', () => {
 
   it('has the same result in shards, and after resuming', async () => {
     const stateFile = join(folder, 'state.jsonl');
-    const whole = await campaign(orders, '6', { stateFile });
+    const whole = await campaign(orders, '4', { stateFile });
     expect(listPlanCoverage(whole.tally)).toMatchObject([
-      { covered: 3, remainingSeeds: `4..${runCount}` },
+      { covered: 2, remainingSeeds: `3..${runCount}` },
     ]);
-    expect((await campaign(orders, '6', { stateFile, resume: true })).tally).toEqual(whole.tally);
+    expect((await campaign(orders, '4', { stateFile, resume: true })).tally).toEqual(whole.tally);
     const shards = [];
     for (const index of [2, 1]) {
       const json = serializeCampaign(
-        await campaign(orders, '6', { shard: { index, of: 2 } }),
+        await campaign(orders, '4', { shard: { index, of: 2 } }),
         false,
       );
       shards.push({ file: String(index), result: parseShardResult(JSON.stringify(json), 'shard') });
@@ -135,7 +136,9 @@ describe('the systematic strategy', () => {
   it('names a failure so that it can be reproduced and shrunk', async () => {
     const result = await campaign(orders, '1', SYSTEMATIC);
     const [bucket] = listBuckets(result.tally);
-    expect((await runSeed(orders, bucket!.seed)).hash).toBe(bucket!.hash);
+    const run = await runSeed(orders, bucket!.seed);
+    expect(run.hash).toBe(bucket!.hash);
+    expect(formatRun(run, PLAIN, false)[1]).toMatch(/^ +injected: \w+/);
     const text = formatCampaign(result, PLAIN, false).join('\n');
     expect(text).toContain('--seed 1.p1 --expect');
     expect(text).toMatch(/Injected +\w+/);
@@ -149,6 +152,19 @@ describe('the systematic strategy', () => {
       runName: '1.p1',
       before: { faults: 1 },
       after: { faults: 1 },
+    });
+  });
+
+  it('reports non-determinism in the run without faults', async () => {
+    const leaky = await defineOrders({
+      async client({ wait }) {
+        await wait('1ms');
+        readFileSync(import.meta.filename);
+      },
+    });
+    expect((await campaign(leaky, '5', SYSTEMATIC)).tally).toMatchObject({
+      runs: 1,
+      divergenceCount: 1,
     });
   });
 
