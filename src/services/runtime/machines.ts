@@ -83,7 +83,7 @@ export function getMachines(env: NodeEnv): Machines {
   machines.set(simulation, created);
   // The rows of a full trace show the calls that their segments carry.
   if (simulation.trace.level === 'full') CallLog.of(simulation);
-  simulation.createCallDecoder = (sink) => new ConnectionDecoder(sink);
+  simulation.createCallDecoder = (sink, isMidStream) => new ConnectionDecoder(sink, isMidStream);
   const realm = created.pool?.realm ?? new SharedRealm();
   simulation.realm = combineRealms(
     new PortableStacks(),

@@ -34,7 +34,8 @@ export interface CallDecoder {
   fromServer(bytes: Buffer): void;
 }
 
-export type CallDecoderFactory = (sink: CallSink) => CallDecoder;
+/** `isMidStream` means that the decoder will not see the start of the connection. */
+export type CallDecoderFactory = (sink: CallSink, isMidStream?: boolean) => CallDecoder;
 
 /** Decodes an unknown protocol: each turn of the client is a call, which the server's turn answers. */
 export class TurnDecoder implements CallDecoder {

@@ -1,13 +1,17 @@
 import { describe, expect, test } from 'vitest';
 
 import { ConnectionDecoder } from '../../../src/services/wire/calls/connection-decoder.ts';
-import { describeLoneRequest } from '../../../src/services/wire/calls/lone-request.ts';
+import { describeLoneRequest } from '../../../src/sim/calls/lone-request.ts';
 import { describeStatement } from '../../../src/services/wire/calls/sql-text.ts';
 import type { Call } from '../../../src/sim/calls/call.ts';
+import type { CallDecoderFactory } from '../../../src/sim/calls/call-decoder.ts';
 import { matchesCall } from '../../../src/sim/calls/call-pattern.ts';
 import { ConnectionCalls } from '../../../src/sim/calls/connection-calls.ts';
 import { Segment } from '../../../src/sim/tcp/segment.ts';
 import { formatCall } from '../../sim/calls/call-lines.ts';
+
+const createDecoder: CallDecoderFactory = (sink, isMidStream) =>
+  new ConnectionDecoder(sink, isMidStream);
 
 /** Returns the calls of a conversation whose turns alternate, starting with the client's. */
 function decode(turns: readonly string[], segmentBytes = Infinity): Call[] {
@@ -16,7 +20,7 @@ function decode(turns: readonly string[], segmentBytes = Infinity): Call[] {
     {
       summarizes: false,
       now: () => ({ event: 0, atUs: 0 }),
-      findDecoder: () => (sink) => new ConnectionDecoder(sink),
+      findDecoder: () => createDecoder,
       record: (stage, call) => {
         if (stage === 'sent') calls.push(call);
       },
@@ -221,8 +225,10 @@ describe('PostgreSQL', () => {
   });
 
   test('a query is recognized without the start of its connection', () => {
-    expect(describeLoneRequest(Buffer.from(message('Q', 'commit\0')), undefined)).toBe('commit');
-    expect(describeLoneRequest(Buffer.from('\x01\x02'), undefined)).toBeNull();
+    expect(describeLoneRequest(Buffer.from(message('Q', 'commit\0')), createDecoder)).toBe(
+      'commit',
+    );
+    expect(describeLoneRequest(Buffer.from('\x01\x02'), createDecoder)).toBeNull();
   });
 });
 

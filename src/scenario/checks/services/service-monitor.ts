@@ -13,7 +13,7 @@ import type { NodeEnv, NodeId } from '../../../sim/engine/env.ts';
 import { matchesNodeName } from '../../../sim/engine/node-env.ts';
 import type { Simulation } from '../../../sim/engine/simulation.ts';
 import type { MachineFiles } from '../../../sim/files/machine-files.ts';
-import { describeLoneRequest } from '../../../services/wire/calls/lone-request.ts';
+import { describeLoneRequest } from '../../../sim/calls/lone-request.ts';
 import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';
 import type { TcpMachine } from '../../../sim/tcp/tcp-machine.ts';
 import { because, fact, type Fact } from '../../../checker/verdict/fact.ts';
@@ -202,7 +202,8 @@ export class ServiceMonitor {
     if (called !== null && called.atUs > (asked?.atUs ?? -1))
       return fact`The last action of ${name} was the file system call ${called.name}, at ${this.#formatTime(called.atUs)}.`;
     if (asked === null) return fact`${name} has sent no requests.`;
-    const decoder = machine!.host.simulation.serverDecoders.get(asked.peer);
+    const { serverDecoders, createCallDecoder } = machine!.host.simulation;
+    const decoder = serverDecoders.get(asked.peer) ?? createCallDecoder!;
     const summary = describeLoneRequest(asked.bytes, decoder) ?? 'unknown protocol';
     return fact`The last action of ${name} was a request to ${this.#nameOf(asked.peer)} (${summary}), at ${this.#formatTime(asked.atUs)}.`;
   }

@@ -11,16 +11,24 @@ const MAJOR_VERSION = 3;
 const SPECIAL_REQUEST = 1234;
 const CANCEL_REQUEST = 5678;
 const MAX_STARTUP_BYTES = 10_000;
+/** A Query or Parse message, whose length starts with a zero byte. */
+const SQL_START = /^[QP]\0/;
 
 export const POSTGRES: WireProtocol = {
-  recognize: (start) =>
+  recognize: (start, isMidStream) =>
+    isMidStream ? SQL_START.test(start.toString('latin1', 0, 2)) : isStartup(start),
+  createDecoder: (sink, isMidStream) => new PostgresDecoder(sink, isMidStream),
+};
+
+function isStartup(start: Buffer): boolean {
+  return (
     start.length >= 8 &&
     start.readUInt32BE(0) >= 8 &&
     start.readUInt32BE(0) <= MAX_STARTUP_BYTES &&
     (start.readUInt16BE(4) === SPECIAL_REQUEST ||
-      (start.readUInt16BE(4) === MAJOR_VERSION && start.includes('user\0', 8))),
-  createDecoder: (sink) => new PostgresDecoder(sink),
-};
+      (start.readUInt16BE(4) === MAJOR_VERSION && start.includes('user\0', 8)))
+  );
+}
 
 /**
  * Something that the server has yet to respond to. `ready` ends with ReadyForQuery, `execute` with
@@ -32,7 +40,7 @@ interface Pending {
   readonly call: Call | null;
 }
 
-export class PostgresDecoder implements CallDecoder {
+class PostgresDecoder implements CallDecoder {
   readonly #sink: CallSink;
   readonly #requests = new MessageBuffer((start) => measure(start, this.#hasStarted ? 1 : 0));
   readonly #responses = new MessageBuffer((start) => (this.#asksForTls ? 1 : measure(start, 1)));

@@ -6,7 +6,7 @@ export interface WireProtocol {
    * Returns whether a connection uses this protocol, given the client's first bytes.
    * `maybe` asks for more bytes.
    */
-  readonly recognize: (start: Buffer) => boolean | 'maybe';
+  readonly recognize: (start: Buffer, isMidStream: boolean) => boolean | 'maybe';
   readonly createDecoder: CallDecoderFactory;
 }
 

@@ -1,14 +1,5 @@
-import type { Call } from '../../../sim/calls/call.ts';
-import type {
-  CallDecoderFactory,
-  CallDescription,
-  CallSink,
-} from '../../../sim/calls/call-decoder.ts';
-import { ConnectionDecoder } from './connection-decoder.ts';
-import { PostgresDecoder } from './postgres.ts';
-
-/** A PostgreSQL Query or Parse message, whose length starts with a zero byte. */
-const SQL_START = /^[QP]\0/;
+import type { Call } from './call.ts';
+import type { CallDecoderFactory, CallDescription, CallSink } from './call-decoder.ts';
 
 /**
  * Describes the request in one write from the middle of a connection, for runs without a call log.
@@ -16,9 +7,8 @@ const SQL_START = /^[QP]\0/;
  */
 export function describeLoneRequest(
   bytes: Uint8Array,
-  createDecoder: CallDecoderFactory | undefined,
+  createDecoder: CallDecoderFactory,
 ): string | null {
-  const data = Buffer.from(bytes);
   const found: CallDescription[] = [];
   const ignore = (): void => undefined;
   const sink: CallSink = {
@@ -30,12 +20,8 @@ export function describeLoneRequest(
     beginAnswer: ignore,
     abandon: ignore,
   };
-  const isSql = SQL_START.test(data.toString('latin1', 0, 2));
-  const decoder =
-    createDecoder?.(sink) ??
-    (isSql ? new PostgresDecoder(sink, true) : new ConnectionDecoder(sink));
   try {
-    decoder.fromClient(data);
+    createDecoder(sink, true).fromClient(Buffer.from(bytes));
   } catch {
     return null;
   }
