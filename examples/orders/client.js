@@ -1,5 +1,6 @@
 // Places five orders, then reads the list to see whether the shop still has them.
 export async function client({ id, http, record, wait }) {
+  const recovery = wait('6s');
   for (let number = 1; number <= 5; number += 1) {
     await wait('200ms');
     const order = `${id}-${number}`;
@@ -12,7 +13,7 @@ export async function client({ id, http, record, wait }) {
       ordering.info('no answer'); // The shop may have accepted the order anyway.
     }
   }
-  await wait('3s');
+  await recovery;
   const reading = record('read', 'orders');
   try {
     const { status, body } = await http.get('shop', '/orders');

@@ -6,27 +6,35 @@ import { createServer } from 'node:http';
 const FILE = 'orders.json';
 const orders = existsSync(FILE) ? JSON.parse(readFileSync(FILE, 'utf8')) : [];
 
-function save() {
+function save(list) {
   const file = openSync(`${FILE}.new`, 'w');
-  writeSync(file, JSON.stringify(orders));
-  fsyncSync(file);
-  closeSync(file);
+  try {
+    writeSync(file, JSON.stringify(list));
+    fsyncSync(file);
+  } finally {
+    closeSync(file);
+  }
   renameSync(`${FILE}.new`, FILE);
   const folder = openSync('.', 'r');
   fsyncSync(folder);
   closeSync(folder);
 }
 
-createServer(async (request, response) => {
+async function handle(request, response) {
   let text = '';
   for await (const chunk of request) text += chunk;
   if (request.method === 'POST') {
+    save([...orders, JSON.parse(text)]);
     orders.push(JSON.parse(text));
-    save();
     response.statusCode = 201;
   }
   response.setHeader('content-type', 'application/json');
   response.end(JSON.stringify(orders));
+}
+
+createServer((request, response) => {
+  // The disk can be full, and a client can disconnect in the middle of a request.
+  handle(request, response).catch((error) => response.writeHead(500).end(error.message));
 }).listen(process.env.PORT ?? 3000, () => {
   console.log(`open, with ${orders.length} orders`);
 });

@@ -41,6 +41,6 @@ export default simulation({
     },
   },
 
-  faults: 'default',
-  duration: '10s',
+  faults: 'auto',
+  duration: '30s',
 });

@@ -41,4 +41,5 @@ app.get('/orders', async (request, response) => {
   response.json(await query('select * from orders where email = $1', response.locals.email));
 });
 
-app.listen(3000);
+const server = app.listen(3000);
+process.once('SIGTERM', () => server.close(() => process.exit()));

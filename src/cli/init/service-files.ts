@@ -47,8 +47,8 @@ services:
   # { entry: ..., env: { REDIS_URL: redis://cache } }
   ${name}: { entry: ${entry} }
 clients: { entry: ./${client}, count: 2 }
-# Faults stop after 3 s, so that clients can check the final state.
-faults: { profile: default, until: 3s }
+# Faults start in the first 2 s and end by 5 s, so that clients can then check the final state.
+faults: { profile: auto, until: 2s }
 duration: 8s
 `;
 }
