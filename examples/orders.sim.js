@@ -8,7 +8,7 @@ const shopWith = (name, server) =>
     services: { shop: { entry: new URL(server, import.meta.url) } },
     clients: 2,
     client,
-    faults: { profile: 'default', until: '2s' },
+    faults: { profile: 'auto', until: '2s' },
     duration: '8s',
     model: 'set',
   });

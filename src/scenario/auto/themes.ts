@@ -25,6 +25,7 @@ const GRACE_US = 10 * SECOND;
 
 const hasLinks = ({ links }: SystemModel): boolean => links.length > 0;
 const hasDependencies = ({ dependencies }: SystemModel): boolean => dependencies.length > 0;
+const hasWriters = ({ writers }: SystemModel): boolean => writers.length > 0;
 const always = (): boolean => true;
 
 /** Connections are reset or closed, often again while they are reopened. No process restarts. */
@@ -192,20 +193,27 @@ const dns: Theme = {
   },
 };
 
-/** The disk of a service is full, or the service dies in the middle of a write. */
-const disk: Theme = {
-  applies: ({ writers }) => writers.length > 0,
+const fullDisk: Theme = {
+  applies: hasWriters,
   draw(schedule) {
-    const { random, system, window } = schedule;
-    const kind = random.pick(['full-disk', 'kill-at-write', 'power-loss-at-write'] as const);
-    schedule.repeat(1, 4, () => {
+    schedule.repeat(1, 3, () => {
+      const writer = schedule.random.pick(schedule.system.writers);
+      const forUs = schedule.drawUs(schedule.random.pick([SHORT, MEDIUM]));
+      schedule.add(beforeFileChange(schedule, writer), { kind: 'full-disk', target: select(writer) }, forUs);
+    });
+  },
+};
+
+/** A service dies between two changes of its files. */
+const interruptedWrites: Theme = {
+  applies: hasWriters,
+  draw(schedule) {
+    const { random, system } = schedule;
+    schedule.repeat(2, 6, () => {
       const writer = random.pick(system.writers);
-      const times = writer.fileChangesUs.filter((us) => us >= window.fromUs && us < window.untilUs);
-      const sinceUs = Math.max(window.fromUs, random.pick(times) - schedule.drawUs([0, 100 * MS]));
-      const target = select(writer);
-      const action =
-        kind === 'full-disk' ? { kind, target } : { kind, target, nth: random.between(1, 8) };
-      schedule.add({ sinceUs }, action, schedule.drawUs(random.pick([SHORT, MEDIUM])));
+      const kind = random.pick(['kill-at-write', 'power-loss-at-write'] as const);
+      const action = { kind, target: select(writer), nth: random.between(1, random.pick([3, 12])) };
+      schedule.add(beforeFileChange(schedule, writer), action, schedule.drawUs(SHORT));
     });
   },
 };
@@ -230,7 +238,7 @@ const coldStart: Theme = {
 const mixed: Theme = {
   applies: always,
   draw(schedule) {
-    const themes = [connections, restarts, deploys, crashes, silence, slowness, dns, disk];
+    const themes = [connections, restarts, deploys, crashes, silence, slowness, dns, fullDisk, interruptedWrites];
     const possible = themes.filter(({ applies }) => applies(schedule.system));
     for (const theme of schedule.random.shuffle(possible).slice(0, 2)) theme.draw(schedule);
   },
@@ -238,8 +246,8 @@ const mixed: Theme = {
 
 /** Consecutive seeds take these in turn, so that a few seeds already cover every kind of fault. */
 export const THEME_CYCLE: readonly Theme[] = [
-  ...[connections, outage, deploys, interleaving, restarts, disk, crashes, silence],
-  ...[connections, slowness, outage, restarts, disk, dns, mixed, coldStart],
+  ...[connections, outage, deploys, interleaving, restarts, interruptedWrites, crashes, silence],
+  ...[connections, slowness, outage, restarts, fullDisk, dns, mixed, coldStart],
 ];
 
 /** Draws the faults of a theme. Some seeds also get varied latency, which reorders requests. */
@@ -318,6 +326,12 @@ function atWorkOf(schedule: ScheduleBuilder, service: BaselineNode): Start {
         delayUs: schedule.random.pick([100, 1 * MS, 5 * MS]),
       }
     : schedule.duringCall(call);
+}
+
+function beforeFileChange(schedule: ScheduleBuilder, { fileChangesUs }: BaselineNode): Start {
+  const { fromUs, untilUs } = schedule.window;
+  const atUs = schedule.random.pick(fileChangesUs.filter((us) => us >= fromUs && us < untilUs));
+  return { sinceUs: Math.max(fromUs, atUs - (atUs % MS) - schedule.drawUs([0, 100 * MS])) };
 }
 
 function selectCalls(
