@@ -199,7 +199,11 @@ const fullDisk: Theme = {
     schedule.repeat(1, 3, () => {
       const writer = schedule.random.pick(schedule.system.writers);
       const forUs = schedule.drawUs(schedule.random.pick([SHORT, MEDIUM]));
-      schedule.add(beforeFileChange(schedule, writer), { kind: 'full-disk', target: select(writer) }, forUs);
+      schedule.add(
+        beforeFileChange(schedule, writer),
+        { kind: 'full-disk', target: select(writer) },
+        forUs,
+      );
     });
   },
 };
@@ -238,7 +242,17 @@ const coldStart: Theme = {
 const mixed: Theme = {
   applies: always,
   draw(schedule) {
-    const themes = [connections, restarts, deploys, crashes, silence, slowness, dns, fullDisk, interruptedWrites];
+    const themes = [
+      connections,
+      restarts,
+      deploys,
+      crashes,
+      silence,
+      slowness,
+      dns,
+      fullDisk,
+      interruptedWrites,
+    ];
     const possible = themes.filter(({ applies }) => applies(schedule.system));
     for (const theme of schedule.random.shuffle(possible).slice(0, 2)) theme.draw(schedule);
   },
