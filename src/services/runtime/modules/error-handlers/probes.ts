@@ -75,7 +75,7 @@ function insertProbes(code: string, handlers: readonly HandlerSyntax[]): Edits {
   const insert = (offset: number, text: string): void => {
     edits.insert(offset, MARK + text + MARK);
   };
-  // Of two handlers that end together, the inner one must be closed first.
+  // If two handlers end together, the inner one must be closed first.
   for (const [index, { body }] of [...handlers.entries()].reverse()) {
     const call = `${PROBE}(${index})`;
     if (body.type === 'BlockStatement') {
