@@ -15,6 +15,7 @@ import {
   createStoreRun,
 } from '../../scenario/metrics/run-metrics.ts';
 import { isUserInvariant } from '../../scenario/invariants/verdicts.ts';
+import { NO_HUNG_REQUESTS } from '../../scenario/checks/services/service-monitor.ts';
 import { LINEARIZABLE } from '../../scenario/checks/property-names.ts';
 import { getOutcome, type PropertyResult, type RunResult } from '../../scenario/run/run-result.ts';
 import type { FailureStory } from '../story/story.ts';
@@ -100,10 +101,10 @@ export function collectRun(result: RunResult, probe: RunProbe, options: CollectO
     properties: properties.map((property) => withOpenOperations(property, result, operations)),
     told: primary === undefined ? -1 : properties.indexOf(primary),
     culprit: primary !== undefined && primary !== consistencyResult ? null : culprit,
-    // The event of an invariant is its own last query, long after the requests that broke it.
+    // An invariant or a hang is detected long after the requests that caused it.
     violationRow:
-      story !== null && isUserInvariant(primary!)
-        ? story.steps.at(-1)!.row
+      story !== null && (isUserInvariant(primary!) || primary!.name === NO_HUNG_REQUESTS)
+        ? (story.steps.findLast(({ kind }) => kind !== 'response') ?? story.steps[0]!).row
         : findViolationRow(result, primary, operations[culprit ?? -1]?.completeRow ?? -1),
     ...(story === null ? {} : { story }),
     faults: collectFaults(result),

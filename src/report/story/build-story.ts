@@ -21,19 +21,24 @@ export function buildStory(result: RunResult, property: PropertyResult): Failure
   const run = new RunRecord(result);
   const lead = findLead(run, property);
   const selection = selectCalls(run, lead);
-  const surroundings = selectEvents(run, lead, selection);
-  const isAboutProcess = surroundings.faults.length > 0 && surroundings.processRows.length > 0 && (lead.deadNode ?? lead.nodes[0]) !== undefined;
+  const events = selectEvents(run, lead, selection);
+  const isAboutProcess =
+    events.faults.length > 0 &&
+    events.processRows.length > 0 &&
+    (lead.deadNode ?? lead.nodes[0]) !== undefined;
   if (selection.calls.length === 0 && !isAboutProcess) return null;
-  const { participants, steps } = createSteps(run, lead, selection, surroundings);
+  const { participants, steps } = createSteps(run, lead, selection, events);
   const { headline, error, evidence } = describeViolation(property);
   const opened = lead.connection === undefined ? null : run.getConnect(lead.connection)?.site;
   const frames = findInvariantRun(run.simulation)?.outcomes.get(property.name)?.frames ?? [];
-  const thrown = [...error, ...frames.map(shortenFrame)].map((line) => /([^\s(]+:\d+):\d+\)?$/.exec(line)?.[1]).find(isUserSite);
+  const thrown = [...error, ...frames.map(shortenFrame)]
+    .map((line) => /([^\s(]+:\d+):\d+\)?$/.exec(line)?.[1])
+    .find(isUserSite);
   return {
     property: property.name,
     headline,
     error,
-    why: explain(run, lead, selection, surroundings),
+    why: explain(run, lead, selection, events),
     values: selection.clues.filter(({ label }) => label === undefined).map(({ value }) => value),
     participants,
     steps,

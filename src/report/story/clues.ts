@@ -12,7 +12,7 @@ const NUMBER = /^-?\d+(?:\.\d+)?$/;
 /** Words that precede a number in the text of an assertion, and not in the user's data. */
 const NOT_LABELS = /^(?:actual|expected|got|but|and|not|was|status|responded|line|equal|than)$/i;
 const MIN_UNLABELLED_DIGITS = 4;
-/** A value of this length cannot occur inside another by chance. */
+/** A value of this length is too long to be part of an unrelated one. */
 const UNIQUE_LENGTH = 12;
 
 /** Returns the quoted strings and the tokens with a digit in a text, in order. */
@@ -86,5 +86,7 @@ export function mentions(call: Call, clue: Clue): boolean {
 
 function hasLabel(call: Call, { label }: Clue): boolean {
   if (label === undefined) return true;
-  return `${call.command} ${call.body ?? ''} ${getResponseText(call)}`.toLowerCase().includes(label);
+  return `${call.command} ${call.body ?? ''} ${getResponseText(call)}`
+    .toLowerCase()
+    .includes(label);
 }

@@ -1,7 +1,7 @@
 import type { Call } from '../../sim/calls/call.ts';
 
 /** The data that a call reads or changes, as far as its text shows. */
-export interface DataAccess {
+interface DataAccess {
   /** The table, collection or key. */
   readonly name: string;
   /** The value that selects the row, or null if the call is not limited to one. */

@@ -20,7 +20,7 @@ import {
   type RunRecord,
 } from './run-record.ts';
 import type { Selection } from './select-calls.ts';
-import type { Surroundings } from './select-events.ts';
+import type { StoryEvents } from './select-events.ts';
 import { describeEnding, describeExit, describeRequest, formatSeconds } from './step-text.ts';
 import type { Worker } from './workers.ts';
 
@@ -34,9 +34,9 @@ export function explain(
   run: RunRecord,
   lead: Lead,
   selection: Selection,
-  surroundings: Surroundings,
+  events: StoryEvents,
 ): string[] {
-  return new Explainer(run, lead, selection, surroundings).explain();
+  return new Explainer(run, lead, selection, events).explain();
 }
 
 function nameFault({ fault: { id } }: FaultSpan): string {
@@ -47,13 +47,13 @@ class Explainer {
   readonly #run: RunRecord;
   readonly #lead: Lead;
   readonly #selection: Selection;
-  readonly #surroundings: Surroundings;
+  readonly #events: StoryEvents;
 
-  constructor(run: RunRecord, lead: Lead, selection: Selection, surroundings: Surroundings) {
+  constructor(run: RunRecord, lead: Lead, selection: Selection, events: StoryEvents) {
     this.#run = run;
     this.#lead = lead;
     this.#selection = selection;
-    this.#surroundings = surroundings;
+    this.#events = events;
   }
 
   explain(): string[] {
@@ -92,7 +92,7 @@ class Explainer {
   /** Says what a service had just received when it crashed, or that it had just restarted. */
   #describeCrash(): string | null {
     const { nodes, endEvent, calls } = this.#lead;
-    const exits = this.#surroundings.processRows.filter(
+    const exits = this.#events.processRows.filter(
       ({ kind, node }) => kind === CRASH && node === nodes[0],
     );
     const previous = exits.find(({ event }) => event < endEvent);
@@ -130,7 +130,7 @@ class Explainer {
 
   /** Returns ` (fault f1)` if a fault in the diagram hit the call. */
   #blame(call: Call): string {
-    const { faults } = this.#surroundings;
+    const { faults } = this.#events;
     const span = listFaultsOfCall(this.#run, call).find((one) => faults.includes(one));
     return span === undefined ? '' : nameFault(span);
   }
@@ -219,7 +219,7 @@ class Explainer {
   #describeInterruption(): string | null {
     const { calls } = this.#selection;
     for (const call of calls.filter((one) => one.kind === 'request' && one.answered === null)) {
-      const exit = this.#surroundings.processRows.find(
+      const exit = this.#events.processRows.find(
         ({ kind, node, event }) =>
           kind === CRASH &&
           node === call.to &&
@@ -296,7 +296,7 @@ class Explainer {
   #describeExitAfterWrite(): string | null {
     const { calls, workers } = this.#selection;
     if (workers.length > 0) return null;
-    for (const exit of this.#surroundings.processRows.filter(({ kind }) => kind === CRASH)) {
+    for (const exit of this.#events.processRows.filter(({ kind }) => kind === CRASH)) {
       const write = calls.findLast(
         (call) =>
           call.to === exit.node &&
@@ -333,7 +333,7 @@ class Explainer {
   }
 
   #describeLogs(): string | null {
-    const entries = this.#surroundings.logs.flat().sort((a, b) => a.row.index - b.row.index);
+    const entries = this.#events.logs.flat().sort((a, b) => a.row.index - b.row.index);
     const lastEntries = new Map(entries.map((entry) => [entry.row.node, entry]));
     const lines = [...lastEntries.values()].map(({ row, text }) => {
       return `${this.#name(row.node)} last logged ${this.#quoteText(text)} at ${formatSeconds(row.timeUs)}`;

@@ -148,7 +148,7 @@ function isScalar(value: unknown): value is string | number {
 }
 
 function leadFromException(run: RunRecord): Lead {
-  const { node, event, error } = run.result.failures[0]!;
+  const { node, event, timeUs, error } = run.result.failures[0]!;
   const before = run.calls.filter(({ sent }) => sent.event <= event);
   if (run.isClient(node)) {
     const calls = listLastRequests(before.filter((call) => call.from === node && isMessage(call)));
@@ -159,7 +159,12 @@ function leadFromException(run: RunRecord): Lead {
   const own = before.filter(({ from }) => from === node);
   const used = before.filter((call) => call.connection === connection);
   const onConnection = [...new Set([...used.slice(0, 1), ...used.slice(-1)])];
-  const justEnded = own.filter((call) => getEndEvent(call) === event && call.isAbandoned === false);
+  // An error can take a few turns of the event loop to escape.
+  const isJustNow = ({ endedAt }: Call): boolean =>
+    endedAt !== null && run.toElapsedUs(endedAt) === timeUs;
+  const justEnded = own.filter(
+    (call) => !call.isAbandoned && (getEndEvent(call) === event || isJustNow(call)),
+  );
   const justRead = before.filter(({ to, read }) => to === node && read?.event === event);
   const inProgress = before.filter(
     (call) => call.to === node && call.kind === 'request' && isOpenAt(call, event),

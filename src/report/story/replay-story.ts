@@ -14,7 +14,7 @@ import type { FailureStory } from './story.ts';
 const MAX_STORY_EVENTS = 500_000;
 
 /** A failed run, as far as a replay needs to know it. */
-export interface FailedRun {
+interface FailedRun {
   readonly scenario: Scenario;
   readonly options: RunOptions;
   readonly hash: string;

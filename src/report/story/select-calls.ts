@@ -46,7 +46,7 @@ const RANK = { lead: 0, cause: 1, related: 2, write: 3, read: 4, routine: 5 } as
  * log lines, they fit on one screen.
  */
 const MAX_ROWS_BY_RANK = [16, 16, 15, 10, 8, 6];
-/** What makes one of several similar calls worth showing. */
+/** Scores that decide which of several similar calls is shown. */
 const SCORE = { race: 4, write: 2, failure: 1 } as const;
 const MAX_SIMILAR_CALLS = 3;
 /** Bounds the search for races, which compares each candidate with all calls. */
@@ -141,7 +141,7 @@ class CallSelector {
   }
 
   #addLastWrite(wrongRead: Call): void {
-    // A service that calls nobody keeps the data itself, and the path is the key.
+    // A service that makes no calls keeps the data itself, and the path is the key.
     const reads = this.#run
       .getFlow(wrongRead)
       .filter((call) => this.#run.getChildren(call).length === 0);

@@ -21,8 +21,8 @@ import {
 } from './run-record.ts';
 import type { Selection } from './select-calls.ts';
 
-/** What happened around the calls of a story. */
-export interface Surroundings {
+/** The faults, exits and log lines around the calls of a story. */
+export interface StoryEvents {
   readonly faults: readonly FaultSpan[];
   /** The exits and restarts. */
   readonly processRows: readonly IndexedRow[];
@@ -39,7 +39,7 @@ const MAX_LOG_LINES = 4;
 const ECHO_US = 5_000;
 const START_UP_US = 2_000_000;
 
-export function selectEvents(run: RunRecord, lead: Lead, selection: Selection): Surroundings {
+export function selectEvents(run: RunRecord, lead: Lead, selection: Selection): StoryEvents {
   const { calls, workers } = selection;
   const suspects = [
     ...lead.nodes,

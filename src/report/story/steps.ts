@@ -11,7 +11,7 @@ import { findFaultOfExit, getReport } from './call-faults.ts';
 import type { Lead } from './lead.ts';
 import { isUnanswered, type IndexedRow, type RunRecord } from './run-record.ts';
 import type { Selection } from './select-calls.ts';
-import type { Surroundings } from './select-events.ts';
+import type { StoryEvents } from './select-events.ts';
 import { describeExit, describeRequest, describeResult, formatSeconds } from './step-text.ts';
 import type { StoryStep } from './story.ts';
 
@@ -34,7 +34,7 @@ export function createSteps(
   run: RunRecord,
   lead: Lead,
   selection: Selection,
-  { faults, processRows, logs }: Surroundings,
+  { faults, processRows, logs }: StoryEvents,
 ): { readonly participants: string[]; readonly steps: StoryStep[] } {
   const { trace } = run.result;
   const events: Draft[] = [
@@ -60,7 +60,8 @@ export function createSteps(
     ({ kind, nodes }) => (kind === 'fault' && nodes.length > MAX_NEW_TARGETS ? [] : nodes),
   );
   const nodes = [...new Set(appearing)].sort(
-    (a, b) => getColumn(run, a, selection) - getColumn(run, b, selection) || (run.isClient(a) ? a - b : 0),
+    (a, b) =>
+      getColumn(run, a, selection) - getColumn(run, b, selection) || (run.isClient(a) ? a - b : 0),
   );
   const toNames = (ids: readonly NodeId[]): string[] =>
     ids.filter((id) => nodes.includes(id)).map((id) => run.nameOf(id));
@@ -145,8 +146,17 @@ function draftCall(
     const lostRow = isLong || delivered === null ? sentRow : run.findRow(delivered);
     const row = executed === null ? lostRow : run.findRow(executed, call.connection);
     const outcome = problem === LOST && delivered !== null ? UNANSWERED : problem;
-    const wait = received !== null && isLong ? ` (after ${formatSeconds(received.atUs - sent.atUs)})` : '';
-    return [{ kind: 'call', row, ...request, ...(result !== '' && { result: result + wait }), ...outcome }];
+    const wait =
+      received !== null && isLong ? ` (after ${formatSeconds(received.atUs - sent.atUs)})` : '';
+    return [
+      {
+        kind: 'call',
+        row,
+        ...request,
+        ...(result !== '' && { result: result + wait }),
+        ...outcome,
+      },
+    ];
   }
   const lastRow = run.result.trace.firstRowOf(endEvent + 1) - 1;
   // An exit that ends the connection comes later in the same event.

@@ -7,11 +7,11 @@
 export interface FailureStory {
   /** The stored name of the violated property. */
   readonly property: string;
-  /** What went wrong. An error message keeps its line breaks. */
+  /** The violation in one sentence. An error message keeps its line breaks. */
   readonly headline: string;
   /** The `error.cause` chain and the stack frames of an uncaught exception. */
   readonly error: readonly string[];
-  /** What led to the failure, in up to three sentences. Calls are quoted in backticks. */
+  /** The events that led to the failure, in a few sentences. Calls are quoted in backticks. */
   readonly why: readonly string[];
   /** The ids and values that were followed through the calls. */
   readonly values: readonly string[];
@@ -28,7 +28,7 @@ export interface FailureStory {
  * A `call` is a request together with its result. If other steps happen while it is open, it is
  * split into a `request` and a `response`. A `process` step is an exit or a restart.
  */
-export type StepKind = 'call' | 'request' | 'response' | 'fault' | 'process' | 'log' | 'operation';
+type StepKind = 'call' | 'request' | 'response' | 'fault' | 'process' | 'log' | 'operation';
 
 /** One row of the sequence diagram. */
 export interface StoryStep {

@@ -5,8 +5,9 @@ import type { Store } from '../app/store.ts';
 import { getCause } from '../model/stated-cause.ts';
 import { byId, escapeControls, h, replace } from './dom.ts';
 
-const MAX_REQUEST_LENGTH = 110;
-const MAX_RESULT_LENGTH = 70;
+const MAX_REQUEST_LENGTH = 60;
+const MAX_WIDE_LENGTH = 108;
+const MAX_RESULT_LENGTH = 56;
 const MARKS: Partial<Record<StoryStep['kind'], string>> = { fault: '!', process: '●' };
 
 /**
@@ -60,7 +61,7 @@ function renderStory(store: Store, head: RunHead, story: FailureStory): (HTMLEle
     ),
     ...why.map((text) => h('p', { class: 'why' }, ...renderSentence(text, values))),
     cause !== null &&
-      head.cause !== undefined &&
+      cause.faults.length > 0 &&
       h('p', { class: 'proof' }, escapeControls(cause.sentence)),
     diagram,
     evidence.length > 0 &&
@@ -113,11 +114,7 @@ function renderStep(store: Store, story: FailureStory, step: StoryStep): HTMLEle
       isMessage && h('span', { class: 'visually-hidden' }, `${nodes.join(' to ')}: `),
       kind === 'log' && h('span', { class: 'tag' }, `${nodes[0]!} logs`),
       operation !== undefined && h('span', { class: 'tag' }, `#${operation}`),
-      h(
-        'bdi',
-        {},
-        ...shorten(text, result === undefined ? 2 * MAX_REQUEST_LENGTH : MAX_REQUEST_LENGTH),
-      ),
+      h('bdi', {}, ...shorten(text, getTextLength(step))),
       result !== undefined &&
         h('bdi', { class: 'result' }, '→ ', ...shorten(result, MAX_RESULT_LENGTH)),
       repeats !== undefined &&
@@ -135,6 +132,12 @@ function renderStep(store: Store, story: FailureStory, step: StoryStep): HTMLEle
         h('code', {}, escapeControls(source.text)),
       ),
   );
+}
+
+/** A message gets one line, which is longer without a source line beside it. */
+function getTextLength({ kind, site }: StoryStep): number {
+  if (kind === 'fault' || kind === 'process' || kind === 'log') return 2 * MAX_WIDE_LENGTH;
+  return site === undefined ? MAX_WIDE_LENGTH : MAX_REQUEST_LENGTH;
 }
 
 function renderLanes(
