@@ -4,11 +4,20 @@ import type { Call } from '../../../sim/calls/call.ts';
 import { formatDuration } from '../../spec/units.ts';
 import { PATIENCE_US, type CheckPhase } from './check-phase.ts';
 import type { Finding } from './finding.ts';
-import { formatTime, getServiceName, groupBy, hasSucceeded, isPending, listConnections } from './service-state.ts';
+import {
+  formatTime,
+  getServiceName,
+  groupBy,
+  hasSucceeded,
+  isPending,
+  listConnections,
+} from './service-state.ts';
 
 const BEGIN = /^(?:begin|start transaction)\b/i;
-const END = /(?:^|;\s*)(?:commit|end|abort|rollback(?! to)|prepare transaction|reset.?connection|change.?user)\b/i;
-const MYSQL_IMPLICIT_COMMIT = /^(?:create|alter|drop|truncate|rename|lock|unlock|set autocommit)\b/i;
+const END =
+  /(?:^|;\s*)(?:commit|end|abort|rollback(?! to)|prepare transaction|reset.?connection|change.?user)\b/i;
+const MYSQL_IMPLICIT_COMMIT =
+  /^(?:create|alter|drop|truncate|rename|lock|unlock|set autocommit)\b/i;
 /** A transaction that holds such a lock may stay open on purpose, to elect a leader. */
 const ADVISORY_LOCK = /advisory_xact_lock/i;
 
@@ -20,15 +29,17 @@ interface Transaction {
 
 /** Waits for the open transactions to end, and reports those that stay idle instead. */
 export function findIdleTransactions(phase: CheckPhase): Finding[] {
-  let open = listOpenTransactions(phase);
+  const lastStatements = new Set(listOpenTransactions(phase).map(({ last }) => last));
+  if (lastStatements.size === 0) return [];
+  // A transaction that has made progress is in use.
+  const listStalled = (): Transaction[] =>
+    listOpenTransactions(phase).filter(({ last }) => lastStatements.has(last));
   const isIdle = ({ last }: Transaction): boolean =>
     phase.simulation.nowUs - Math.max(last.sent.atUs, phase.recoveredUs) >= PATIENCE_US;
-  phase.waitUntil(() => {
-    // A transaction that has made progress is in use.
-    open = listOpenTransactions(phase).filter(({ last }) => open.some((old) => old.last === last));
-    return open.every(isIdle);
-  });
-  return open.filter(({ last }) => !isPending(last)).map((one) => createFinding(phase, one));
+  phase.waitUntil(() => listStalled().every(isIdle));
+  return listStalled()
+    .filter(({ last }) => !isPending(last))
+    .map((one) => createFinding(phase, one));
 }
 
 function listOpenTransactions({ calls, activity, services }: CheckPhase): Transaction[] {
@@ -49,7 +60,9 @@ function listOpenTransactions({ calls, activity, services }: CheckPhase): Transa
 
 function endsTransaction({ protocol, text, command }: Call): boolean {
   return (
-    END.test(text) || END.test(command) || (protocol === 'mysql' && MYSQL_IMPLICIT_COMMIT.test(text))
+    END.test(text) ||
+    END.test(command) ||
+    (protocol === 'mysql' && MYSQL_IMPLICIT_COMMIT.test(text))
   );
 }
 
@@ -66,7 +79,10 @@ function createFinding({ simulation }: CheckPhase, { owner, begin, last }: Trans
     reasons: [
       because('begin', fact`It sent ${quote(begin)} at ${formatTime(simulation, begin.sent)}.`),
       because('last', fact`Its last statement was ${quote(last)}${error}.`),
-      because('fix', fact`Commit or roll back on every path, and release the connection in a finally block.`),
+      because(
+        'fix',
+        fact`Commit or roll back on every path, and release the connection in a finally block.`,
+      ),
     ],
     nodes: [name, server],
     event: simulation.trace.events,

@@ -19,7 +19,9 @@ const SETTLE_US = 100_000;
 export function checkLeaks(phase: CheckPhase): CheckOutcome {
   const transactions = findIdleTransactions(phase);
   if (transactions.length > 0) return transactions;
-  const suspects = phase.services.flatMap((owner) => listResources(phase, owner)).filter(hasSurplus);
+  const suspects = phase.services
+    .flatMap((owner) => listResources(phase, owner))
+    .filter(hasSurplus);
   return suspects.flatMap((group) => investigate(phase, group) ?? []);
 }
 
@@ -40,19 +42,18 @@ function investigate(phase: CheckPhase, suspect: ResourceGroup): Finding | null 
   const { simulation } = phase;
   const startUs = simulation.nowUs;
   const startCount = countAgain(phase, suspect);
-  /** The times at which the count reached a new maximum. */
-  const risesUs: number[] = [];
-  let highest = startCount;
+  /** Each new maximum of the count. */
+  const rises: { readonly atUs: number; readonly count: number }[] = [];
   phase.waitUntil(() => {
     const now = findAgain(phase, suspect);
     if (!hasSurplus(now)) return true;
-    if (now.count > highest) risesUs.push(simulation.nowUs);
-    highest = Math.max(highest, now.count);
-    return risesUs.length >= MIN_SURPLUS && highest - startCount >= UNBOUNDED_GROWTH;
+    const { count } = now;
+    if (count > (rises.at(-1)?.count ?? startCount)) rises.push({ atUs: simulation.nowUs, count });
+    return rises.length >= MIN_SURPLUS && count - startCount >= UNBOUNDED_GROWTH;
   });
   const group = findAgain(phase, suspect);
   if (!hasSurplus(group)) return null;
-  if (risesUs.length >= MIN_SURPLUS && simulation.nowUs - risesUs.at(-1)! < STEADY_GROWTH_US) {
+  if (rises.length >= MIN_SURPLUS && simulation.nowUs - rises.at(-1)!.atUs < STEADY_GROWTH_US) {
     const time = formatDuration(simulation.nowUs - startUs);
     const evidence = fact`The number rose from ${startCount} to ${group.count} in ${time} without requests or faults.`;
     return createFinding(phase, group, 'time', evidence);
@@ -86,7 +87,8 @@ function repeatWhileGrowing(phase: CheckPhase, group: ResourceGroup, probe: Prob
     const previous = count;
     count = countAgain(phase, group);
     if (count > previous) continue;
-    const isExhausted = sent > 0 && (detail === 'timeout' || (sent >= MIN_SURPLUS && (status ?? 0) >= 500));
+    const isExhausted =
+      sent > 0 && (detail === 'timeout' || (sent >= MIN_SURPLUS && (status ?? 0) >= 500));
     return isExhausted && count === previous
       ? fact`Each replay of ${text} left one more, until the request failed after ${sent} replays.`
       : null;

@@ -38,20 +38,20 @@ export function checkWorkers(phase: CheckPhase): CheckOutcome {
   const skipped = explainNoRecovery(phase);
   if (skipped !== null) return { skipped };
   const sinceUs = Math.max(phase.recoveredUs, phase.simulation.nowUs - RECENT_US);
-  let stalls: Stall[] = [];
-  let workers = phase.services;
-  let hasWorker = false;
+  const listSources = ({ machine }: NodeActivity): WorkSource[] =>
+    listWorkSources(phase.calls, machine.host.id);
+  const findStalls = (worker: NodeActivity): Stall[] =>
+    listStalls(phase, worker, listSources(worker), sinceUs);
+  const stalled = new Set(phase.services);
   phase.waitUntil(() => {
-    stalls = workers.flatMap((worker) => {
-      const sources = listWorkSources(phase.calls, worker.machine.host.id);
-      hasWorker ||= sources.length > 0;
-      return listStalls(phase, worker, sources, sinceUs);
-    });
-    workers = [...new Set(stalls.map(({ worker }) => worker))];
-    return workers.every(hasEndedForGood);
+    for (const worker of stalled) if (findStalls(worker).length === 0) stalled.delete(worker);
+    return [...stalled].every(hasEndedForGood);
   });
+  const stalls = [...stalled].flatMap(findStalls);
   if (stalls.length === 0)
-    return (hasWorker as boolean) ? [] : { skipped: 'no service takes work from a server' };
+    return phase.services.some((worker) => listSources(worker).length > 0)
+      ? []
+      : { skipped: 'no service takes work from a server' };
   const excuses = stalls.map((stall) => findDataLoss(phase, stall));
   const findings = stalls
     .filter((_, index) => excuses[index] === null)
