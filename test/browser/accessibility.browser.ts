@@ -45,7 +45,17 @@ function writeFixture(name: string, text: string): string {
 
 async function campaign(): Promise<string> {
   return (
-    await reports.cli(['fuzz', 'noop-missing', '--seeds', '1..3', '--workers', '1', '--json'])
+    await reports.cli([
+      'fuzz',
+      'leader-read-local',
+      '--set',
+      'properties.linearizable=holds',
+      '--seeds',
+      '1..3',
+      '--workers',
+      '1',
+      '--json',
+    ])
   ).stdout;
 }
 
@@ -101,7 +111,9 @@ const TRANSACTIONS = toJsonLines(
 async function findAxeViolations(page: Page): Promise<string[]> {
   const found: string[] = [];
   await page.evaluate(AXE);
-  for (const tab of await page.getByRole('tab').all()) {
+  const tabs = await page.getByRole('tab').all();
+  // The first page of a campaign has no tabs.
+  for (const tab of tabs.length > 0 ? tabs : [page.locator('#panel-campaign h1')]) {
     await tab.click();
     await waitForRedraw(page);
     const { violations } = await page.evaluate<AxeResult>(

@@ -98,8 +98,9 @@ describe('a campaign', () => {
   it('lists its failures and the total number of runs', async () => {
     const fuzz = await reports.cli([
       'fuzz',
-      'noop-missing',
       'leader-read-local',
+      '--set',
+      'properties.linearizable=holds',
       '--seeds',
       '1..4',
       '--workers',

@@ -116,8 +116,10 @@ export class CallSiteTracker implements CallSites {
     if (promises.length !== calls.length) return;
     for (const [index, call] of calls.entries()) {
       const promise = promises[index]!;
-      if (call.kind !== 'request' || (promise.event >= call.sent.event && call.site !== null))
-        continue;
+      const isSameCaller =
+        promise.event >= call.sent.event ||
+        (call.parent !== null && call.parent === promise.parent);
+      if (call.kind !== 'request' || (isSameCaller && call.site !== null)) continue;
       const site = this.#findSite(promise);
       if (site !== null) Object.assign(call, { site, parent: promise.parent });
     }

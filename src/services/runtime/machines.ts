@@ -94,7 +94,7 @@ export function getMachines(env: NodeEnv): Machines {
   return created;
 }
 
-function combineRealms(...parts: readonly Realm[]): Realm {
+export function combineRealms(...parts: readonly Realm[]): Realm {
   return {
     enter: () => {
       for (const part of parts) part.enter();

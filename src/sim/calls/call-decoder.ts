@@ -1,6 +1,6 @@
 import type { Call, CallKind, CallProtocol } from './call.ts';
 
-/** What a decoder knows about a call. See {@link Call} for the fields. */
+/** The facts that a decoder knows about a call. See {@link Call} for the fields. */
 export interface CallDescription {
   readonly protocol: CallProtocol;
   readonly text: string;

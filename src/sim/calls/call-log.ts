@@ -20,7 +20,6 @@ export class CallLog {
   /** The calls in the order in which they were sent. */
   readonly calls: Call[] = [];
   hasSites = false;
-  readonly #simulation: Simulation;
   readonly #connections = new Map<number, ConnectionCalls>();
   readonly #listeners: CallListener[] = [];
   /** Listeners may reset a connection, so they are called only after a decoder has returned. */
@@ -40,7 +39,6 @@ export class CallLog {
   }
 
   private constructor(simulation: Simulation) {
-    this.#simulation = simulation;
     this.#recorder = {
       summarizes: simulation.trace.level === 'full',
       now: () => ({ event: simulation.trace.events, atUs: simulation.nowUs }),

@@ -33,7 +33,7 @@ export type CallProtocol =
  */
 export type CallKind = 'connect' | 'handshake' | 'request' | 'push';
 
-/** What became of a connection before a response arrived. */
+/** The way in which a connection ended before a response arrived. */
 export type CallEnd = 'reset' | 'closed' | 'timeout';
 
 export interface CallResponse {
@@ -73,18 +73,18 @@ export interface Call {
   /** Set when the call is answered, even if the response never arrives. */
   response: CallResponse | null;
   readonly expectsResponse: boolean;
-  /** What became of the connection, if the response was not received. */
+  /** The way in which the connection ended, if the response was not received. */
   ended: CallEnd | null;
   endedAt: Point | null;
   /** Whether the sender itself ended the connection: it gave up, exited or was killed. */
   isAbandoned: boolean;
-  /** The user's source line, such as `src/orders.ts:41`. It needs the option `sites`. */
+  /** The user's source line, such as `orders.ts:41`. It needs the option `sites`. */
   site: string | null;
   /** The incoming call that the sender was serving, if known. It needs the option `sites`. */
   parent: Call | null;
 }
 
-/** Where a call comes from in the sending process. */
+/** The source of a call in the sending process. */
 export type CallOrigin = Pick<Call, 'site' | 'parent'>;
 
 /** The moments of a call at which a trigger can fire. */

@@ -23,7 +23,7 @@ export interface CallRecorder {
   record(stage: CallStage, call: Call): void;
 }
 
-/** What a process has just read from a socket. */
+/** The messages that a process has just read from a socket. */
 export interface LastRead {
   /** The incoming call that the process is now working for, if that is certain. */
   readonly parent: Call | null;

@@ -5,7 +5,7 @@ import { SimulatedTcp } from '../../../src/sim/tcp/simulated-tcp.ts';
 import { createHostProject } from '../../../src/node-internals/fs/host-project.ts';
 import { ConnectionDecoder } from '../../../src/services/wire/calls/connection-decoder.ts';
 import { CallSiteTracker } from '../../../src/services/runtime/call-site-tracker.ts';
-import type { Machines } from '../../../src/services/runtime/machines.ts';
+import { combineRealms, type Machines } from '../../../src/services/runtime/machines.ts';
 import { SharedRealm } from '../../../src/services/runtime/shared-realm.ts';
 import {
   ServiceProcess,
@@ -72,7 +72,8 @@ export function serviceWorld({
     pool: null,
     callSites,
   };
-  simulation.realm = callSites ?? new SharedRealm();
+  simulation.realm =
+    callSites === null ? new SharedRealm() : combineRealms(new SharedRealm(), callSites);
   const log: string[] = [];
   simulation.observer = {
     onLog: (node, text) => {

@@ -37,7 +37,7 @@ const BEFORE_ATTRIBUTES_BYTES = 9;
 const BEFORE_COUNT_BYTES = 34;
 const COMPRESSION_MASK = 7;
 
-/** What a response says about one partition. */
+/** The result of a request for one partition. */
 interface Outcome {
   readonly error: number;
   readonly text: string;
@@ -206,9 +206,9 @@ function readSized(reader: KafkaReader): Buffer {
 /** Reads a zigzag varint. */
 function readVarint(reader: KafkaReader): number {
   let value = 0;
-  for (let shift = 0, byte = 0x80; byte >= 0x80; shift += 7) {
+  for (let weight = 1, byte = 0x80; byte >= 0x80; weight *= 0x80) {
     byte = reader.uint8();
-    value += (byte & 0x7f) * 2 ** shift;
+    value += (byte & 0x7f) * weight;
   }
   return value % 2 === 0 ? value / 2 : -(value + 1) / 2;
 }
