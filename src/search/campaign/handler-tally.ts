@@ -1,6 +1,7 @@
 import { listServiceNodes } from '../../scenario/compile/fault-requirements.ts';
 import { omitSetupNodes } from '../../scenario/lifecycle/supervision.ts';
 import type { World } from '../../scenario/run/world.ts';
+import type { Scenario } from '../../scenario/scenario.ts';
 import { getServiceRuntime } from '../../scenario/spec/services.ts';
 import type { HandlerCoverage } from '../../services/runtime/index.ts';
 import { compareText } from '../../util/text/compare.ts';
@@ -32,6 +33,11 @@ export function requireServices(subjects: readonly Subject[]): void {
     throw new CampaignError(
       `--error-handlers applies to the code of Node.js services, but ${other.document.name} has none. Remove the flag`,
     );
+}
+
+/** The probes would change the branches that the user's own coverage tool reports. */
+export function recordsHandlersByDefault({ nemesis }: Scenario): boolean {
+  return nemesis?.isAuto === true && getServiceRuntime()?.isCoverageEnabled() !== true;
 }
 
 /** Starts to record the error handlers of the services. Faults never reach a job, so jobs are left out. */

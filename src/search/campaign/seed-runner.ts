@@ -17,7 +17,12 @@ import {
   type Subject,
 } from '../documents/document.ts';
 import { findDivergence } from './divergence.ts';
-import { countHandlers, recordHandlers, type HandlerTally } from './handler-tally.ts';
+import {
+  countHandlers,
+  recordHandlers,
+  recordsHandlersByDefault,
+  type HandlerTally,
+} from './handler-tally.ts';
 import { SearchRuns } from './search-runs.ts';
 import type { KnownFailure } from './known-failure.ts';
 import { nameRun } from './planned-runs.ts';
@@ -127,7 +132,7 @@ export class SeedRunner {
     const scenario = this.getScenario(seed);
     const marks = new Set<string>();
     const coverage: { states?: AbstractStates; handlers?: HandlerCoverage | undefined } = {};
-    const recordsHandlers = this.#plan.errorHandlers ?? scenario.nemesis?.isAuto === true;
+    const recordsHandlers = this.#plan.errorHandlers ?? recordsHandlersByDefault(scenario);
     const prepare = (world: World): void => {
       if (this.#lineages !== null) coverage.states = new AbstractStates(world);
       if (recordsHandlers) coverage.handlers = recordHandlers(world);
