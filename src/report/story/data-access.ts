@@ -29,25 +29,20 @@ export function findAccess(call: Call): DataAccess | null {
 function parseAccess(call: Call): DataAccess | null {
   if (call.kind !== 'request') return null;
   const [first = '', second, , fourth] = call.text.split(' ');
-  switch (call.protocol) {
-    case 'postgres':
-    case 'mysql':
-      return findSqlAccess(simplifySql(call.text));
-    case 'redis': {
-      const name = first.startsWith('EVAL') ? fourth : second;
-      if (name === undefined || REDIS_WITHOUT_KEY.test(first)) return null;
-      return { name, row: null, isWrite: !REDIS_READS.test(first) };
-    }
-    case 'mongodb': {
-      const [, write, name] = MONGODB_TARGET.exec(call.text) ?? [];
-      const row = /\b_?id"?: ?("[^"]*"|'[^']*'|\w+)/.exec(call.text)?.[1] ?? null;
-      return name === undefined ? null : { name, row, isWrite: write !== undefined };
-    }
-    case 'http':
-      return { name: second ?? '', row: null, isWrite: !/^(?:GET|HEAD|OPTIONS)$/.test(first) };
-    default:
-      return null;
+  const { protocol, text } = call;
+  if (protocol === 'postgres' || protocol === 'mysql') return findSqlAccess(simplifySql(text));
+  if (protocol === 'redis') {
+    const name = first.startsWith('EVAL') ? fourth : second;
+    if (name === undefined || REDIS_WITHOUT_KEY.test(first)) return null;
+    return { name, row: null, isWrite: !REDIS_READS.test(first) };
   }
+  if (protocol === 'mongodb') {
+    const [, write, name] = MONGODB_TARGET.exec(text) ?? [];
+    const row = /\b_?id"?: ?("[^"]*"|'[^']*'|\w+)/.exec(call.body ?? text)?.[1] ?? null;
+    return name === undefined ? null : { name, row, isWrite: write !== undefined };
+  }
+  if (protocol !== 'http') return null;
+  return { name: second ?? '', row: null, isWrite: !/^(?:GET|HEAD|OPTIONS)$/.test(first) };
 }
 
 export function findSqlAccess(sql: string): DataAccess | null {
