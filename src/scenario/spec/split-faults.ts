@@ -1,5 +1,6 @@
 // Users write every kind of fault under `faults`. Searches, the shrinker and stored files keep the
 // scheduled faults (`faults`) apart from the profile (`nemesis`), which is also the older spelling.
+import { CHECK_NAMES } from '../checks/resilience/options.ts';
 import type { Problems } from './problems.ts';
 import type { ScenarioFile } from './schema.ts';
 import { isMapping, type Path } from './yaml-source.ts';
@@ -81,6 +82,10 @@ export function prepareChange(
   value: unknown,
 ): readonly string[] {
   const [key, inner] = path;
+  const { checks } = document;
+  // Setting one check leaves the others as `checks: true` or `checks: false` set them.
+  if (key === 'checks' && inner !== undefined && typeof checks === 'boolean')
+    document['checks'] = Object.fromEntries(CHECK_NAMES.map((name) => [name, checks]));
   if (key !== 'faults' && key !== 'nemesis') return matchSpelling(document, path);
   const { list, profile } = separate(document['faults'] as WrittenSpec['faults']);
   if (key === 'faults' && inner === undefined) {

@@ -1,8 +1,12 @@
 import { expect, test } from 'vitest';
 
-import { CHECK_NAMES, listEnabledChecks } from '../../../../src/scenario/checks/resilience/options.ts';
+import {
+  CHECK_NAMES,
+  listEnabledChecks,
+} from '../../../../src/scenario/checks/resilience/options.ts';
 import { simulate } from '../../../../src/scenario/run/simulate.ts';
 import type { ScenarioFile } from '../../../../src/scenario/spec/schema.ts';
+import { prepareChange } from '../../../../src/scenario/spec/split-faults.ts';
 import { withExplicitFaults } from '../../../../src/search/documents/explicit.ts';
 
 type Settings = Pick<ScenarioFile, 'checks' | 'nemesis'>;
@@ -26,4 +30,10 @@ test.for([
   [{ 'graceful-shutdwn': false }, /graceful-shutdown/],
 ] as const)('rejects checks: %j without services', ([checks, message]) => {
   expect(() => simulate({ nodes: { n: () => ({}) }, checks: checks as true })).toThrow(message);
+});
+
+test('--set of one check keeps the others on', () => {
+  const document = { checks: true };
+  prepareChange(document, ['checks', 'graceful-shutdown'], false);
+  expect(document.checks).toEqual(Object.fromEntries(CHECK_NAMES.map((name) => [name, true])));
 });
