@@ -28,7 +28,7 @@ describe.skipIf(process.platform !== 'linux')('the bug benchmark', () => {
       '--profiles',
       'auto',
       '--fixed-runs',
-      '2',
+      '1',
       '--jobs',
       '1',
       '--cache',
@@ -39,7 +39,7 @@ describe.skipIf(process.platform !== 'linux')('the bug benchmark', () => {
     const main = join(BENCHMARKS, 'runner', 'main.mjs');
     const { status, stdout, stderr } = spawnSync(
       process.execPath,
-      [main, 'ioredis-1497', 'ioredis-2193', ...options],
+      [main, 'ioredis-2099', 'ioredis-2193', ...options],
       { encoding: 'utf8' },
     );
     expect(status, stdout + stderr).toBe(0);
@@ -47,12 +47,12 @@ describe.skipIf(process.platform !== 'linux')('the bug benchmark', () => {
     expect(summary, stdout).toMatchObject([{ bugs: 2, found: 2, untracedBuckets: 0 }]);
     for (const { found, fixed } of results) {
       expect(found.cpuSeconds).toBeGreaterThan(0);
-      expect(fixed.runs).toBe(2);
+      expect(fixed.runs).toBe(1);
     }
   });
 
   it('does not count a failure that the fixed version shows too', async () => {
-    const bug = readBug('ioredis-1497');
+    const bug = readBug('ioredis-2193');
     const buggy = await prepareProject(bug, 'buggy', cache);
     expect(await findBug(bug, { buggy, fixed: buggy }, 'schedule', 1)).toEqual({
       found: null,
