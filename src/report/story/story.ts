@@ -46,7 +46,7 @@ export interface StoryStep {
   readonly problem?: 'error' | 'lost' | 'unanswered';
   /** The index of the history operation that the step belongs to. */
   readonly operation?: number;
-  /** The user's source line, such as `src/orders.ts:41`. */
+  /** The user's source line, such as `orders.ts:41`. */
   readonly site?: string;
   /** Set if the step stands for several equal ones. */
   readonly repeats?: { readonly count: number; readonly untilUs: number };

@@ -179,7 +179,7 @@ export class ServiceProcess implements NodeProgram {
       addOns: isolation.addOns,
       moduleFunctions: createModuleFunctions(isolation),
       onLoad: isolation.beforeLoad,
-      findCoverage: () => HandlerCoverage.find(context.env),
+      findCoverage: () => HandlerCoverage.find(context.host),
     });
     this.#attach();
   }

@@ -1,5 +1,4 @@
-import type { NodeEnv } from '../../../../sim/engine/env.ts';
-import { IncarnationEnv } from '../../../../sim/engine/node-env.ts';
+import type { NodeHost } from '../../../../sim/engine/node-host.ts';
 import type { Simulation } from '../../../../sim/engine/simulation.ts';
 import type { Replacements } from '../../isolation/replacements.ts';
 import { serviceGlobal } from '../../isolation/service-global.ts';
@@ -24,9 +23,9 @@ export class HandlerCoverage {
   }
 
   /** Returns null if the handlers of this node are not recorded. */
-  static find(env: NodeEnv): HandlerCoverage | null {
-    const coverage = coverages.get(IncarnationEnv.hostOf(env).simulation);
-    return coverage !== undefined && coverage.#nodes.includes(env.name) ? coverage : null;
+  static find({ simulation, name }: NodeHost): HandlerCoverage | null {
+    const coverage = coverages.get(simulation);
+    return coverage !== undefined && coverage.#nodes.includes(name) ? coverage : null;
   }
 
   private constructor(nodes: readonly string[]) {
