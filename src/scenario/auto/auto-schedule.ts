@@ -6,6 +6,9 @@ import { ScheduleBuilder, type FaultWindow } from './schedule-builder.ts';
 import { createSystemModel } from './system-model.ts';
 import { drawTheme, THEME_CYCLE } from './themes.ts';
 
+/** A seed that is not a number gets a random place in the cycle of themes. */
+const MAX_RANDOM_INDEX = 1_000_000;
+
 /** Returns the scenario's scheduled faults, followed by those that `auto` draws for the seed. */
 export function createAutoSchedule(scenario: Scenario, seed: string): readonly Fault[] {
   const window = getFaultWindow(scenario);
@@ -14,11 +17,11 @@ export function createAutoSchedule(scenario: Scenario, seed: string): readonly F
   if (system.services.length === 0) return scenario.faults;
   const random = new RandomStream(seed, 'faults/auto/schedule');
   const themes = THEME_CYCLE.filter(({ applies }) => applies(system));
-  const isCounted = /^[1-9]\d{0,14}$/.test(seed);
-  const theme = isCounted ? themes[(Number(seed) - 1) % themes.length]! : random.pick(themes);
+  const index = /^[1-9]\d{0,14}$/.test(seed) ? Number(seed) - 1 : random.below(MAX_RANDOM_INDEX);
+  const theme = themes[index % themes.length]!;
   const taken = scenario.faults.map(({ id }) => id);
   const schedule = new ScheduleBuilder(system, window, random, taken);
-  drawTheme(theme, schedule);
+  drawTheme(theme, schedule, Math.floor(index / themes.length));
   return [...scenario.faults, ...schedule.faults];
 }
 

@@ -9,7 +9,8 @@ import type { CallGroup, Occurrence, SystemModel } from './system-model.ts';
 export interface Theme {
   /** Whether the faults of this theme can affect the system. */
   readonly applies: (system: SystemModel) => boolean;
-  readonly draw: (schedule: ScheduleBuilder) => void;
+  /** @param cycle How often the seeds have gone through all themes. Variants take turns by it. */
+  readonly draw: (schedule: ScheduleBuilder, cycle: number) => void;
 }
 
 const MS = 1000;
@@ -120,13 +121,13 @@ const crashes: Theme = {
 /** Connections die without a reset, so only a timeout or the next write reveals it. */
 const silence: Theme = {
   applies: hasLinks,
-  draw(schedule) {
+  draw(schedule, cycle) {
     const { random, system } = schedule;
-    const kind = random.pick(['half-open-connection', 'drop-connection', 'idle'] as const);
+    const kind = takeTurn(['drop-connection', 'half-open-connection', 'idle'] as const, cycle);
     schedule.repeat(1, 3, () => {
       const link = random.pick(system.links);
       const route = { from: select(link.from), to: select(link.to) };
-      const forUs = schedule.drawUs(random.pick([SHORT, MEDIUM, LONG]));
+      const forUs = schedule.drawUs(random.pick([SHORT, MEDIUM, LONG, VERY_LONG]));
       if (kind === 'idle') {
         const idleUs = schedule.drawUs(random.pick([BRIEF, SHORT, MEDIUM]));
         const action = { kind: 'drop-idle-connections', ...route, idleUs } as const;
@@ -225,14 +226,17 @@ const interruptedWrites: Theme = {
 /** A service starts while it cannot reach a dependency. */
 const coldStart: Theme = {
   applies: hasLinks,
-  draw(schedule) {
+  draw(schedule, cycle) {
     const { from, to } = schedule.random.pick(schedule.system.links);
     const start = schedule.atRandomTime();
-    const obstacle = schedule.random.pick([
-      { kind: 'kill', target: select(to) },
-      { kind: 'isolate', target: select(to) },
-      { kind: 'failing-names', target: select(from) },
-    ] as const);
+    const obstacle = takeTurn(
+      [
+        { kind: 'kill', target: select(to) },
+        { kind: 'isolate', target: select(to) },
+        { kind: 'failing-names', target: select(from) },
+      ] as const,
+      cycle,
+    );
     schedule.add(start, obstacle, schedule.drawUs(schedule.random.pick([MEDIUM, LONG])));
     schedule.add(start, { kind: 'kill', target: select(from) }, schedule.drawUs(BRIEF));
   },
@@ -241,7 +245,7 @@ const coldStart: Theme = {
 /** Two themes overlap. */
 const mixed: Theme = {
   applies: always,
-  draw(schedule) {
+  draw(schedule, cycle) {
     const themes = [
       connections,
       restarts,
@@ -254,7 +258,7 @@ const mixed: Theme = {
       interruptedWrites,
     ];
     const possible = themes.filter(({ applies }) => applies(schedule.system));
-    for (const theme of schedule.random.shuffle(possible).slice(0, 2)) theme.draw(schedule);
+    for (const theme of schedule.random.shuffle(possible).slice(0, 2)) theme.draw(schedule, cycle);
   },
 };
 
@@ -265,8 +269,8 @@ export const THEME_CYCLE: readonly Theme[] = [
 ];
 
 /** Draws the faults of a theme. Some seeds also get varied latency, which reorders requests. */
-export function drawTheme(theme: Theme, schedule: ScheduleBuilder): void {
-  theme.draw(schedule);
+export function drawTheme(theme: Theme, schedule: ScheduleBuilder, cycle: number): void {
+  theme.draw(schedule, cycle);
   if (theme !== interleaving && schedule.chance(35))
     varyLatency(schedule, [2 * MS, 10 * MS, 40 * MS]);
 }
@@ -306,6 +310,10 @@ function interruptRecovery(
           )
         : schedule.addDuringRecovery(previous, link, { kind }, null);
   }
+}
+
+function takeTurn<Item>(items: readonly Item[], cycle: number): Item {
+  return items[cycle % items.length]!;
 }
 
 function pickCall({ random }: ScheduleBuilder, groups: readonly CallGroup[]): Occurrence {

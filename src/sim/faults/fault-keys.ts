@@ -54,7 +54,7 @@ export interface FaultKey<
   readonly isOmittable?: boolean;
 }
 
-interface Omittable {
+export interface Omittable {
   readonly isOmittable: true;
 }
 
@@ -63,9 +63,13 @@ export type FaultKeys = Readonly<Record<string, FaultKey>>;
 
 /** The action fields that correspond to these keys. */
 export type FieldsOf<Keys extends FaultKeys> = {
-  readonly [Key in keyof Keys as Keys[Key] extends Omittable ? never : Keys[Key]['field']]: KeyValues[Keys[Key]['type']];
+  readonly [
+    Key in keyof Keys as Keys[Key] extends Omittable ? never : Keys[Key]['field']
+  ]: KeyValues[Keys[Key]['type']];
 } & {
-  readonly [Key in keyof Keys as Keys[Key] extends Omittable ? Keys[Key]['field'] : never]?: KeyValues[Keys[Key]['type']];
+  readonly [
+    Key in keyof Keys as Keys[Key] extends Omittable ? Keys[Key]['field'] : never
+  ]?: KeyValues[Keys[Key]['type']];
 };
 
 /** Declares a required key. */
