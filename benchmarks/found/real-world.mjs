@@ -94,7 +94,9 @@ export async function startProxy(targetPort) {
       if (fate === 'lose request') client.resetAndDestroy();
       else upstream.write(bytes);
     });
-    upstream.on('data', (bytes) => (losesResponse ? client.resetAndDestroy() : client.write(bytes)));
+    upstream.on('data', (bytes) =>
+      losesResponse ? client.resetAndDestroy() : client.write(bytes),
+    );
     client.on('close', () => (sockets.delete(client), upstream.destroy()));
     upstream.on('error', () => undefined).on('close', () => client.destroy());
   });

@@ -17,7 +17,10 @@ await real.confirm(async (hasFault) => {
   ];
   const etcd = await real.start('etcd', args, port);
   await sleep(3000);
-  const replicas = [await real.startService({ ETCD_URL: url }), await real.startService({ ETCD_URL: url })];
+  const replicas = [
+    await real.startService({ ETCD_URL: url }),
+    await real.startService({ ETCD_URL: url }),
+  ];
   await sleep(3000);
   if (hasFault) {
     await etcd.kill();

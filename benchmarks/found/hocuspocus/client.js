@@ -9,9 +9,14 @@ export async function compareReplicas(urls, beforeEdit = () => undefined) {
   await beforeEdit();
   providers[0].document.getText().insert(0, 'hello');
   await sleep(70_000);
-  const states = providers.map(({ document, synced }) => ({ text: `${document.getText()}`, synced }));
+  const states = providers.map(({ document, synced }) => ({
+    text: `${document.getText()}`,
+    synced,
+  }));
   for (const provider of providers) provider.destroy();
-  return states[0].text === states[1].text ? null : `the replicas differ: ${JSON.stringify(states)}`;
+  return states[0].text === states[1].text
+    ? null
+    : `the replicas differ: ${JSON.stringify(states)}`;
 }
 
 export async function client({ wait }) {

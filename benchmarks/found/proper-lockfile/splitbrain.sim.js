@@ -4,7 +4,12 @@ import { simulation } from 'splitbrain';
 export default simulation({
   name: 'proper-lockfile',
   services: {
-    api: { entry: 'server.js', replicas: 3, env: { LOCKS: '/locks' }, volumes: { '/locks': 'locks' } },
+    api: {
+      entry: 'server.js',
+      replicas: 3,
+      env: { LOCKS: '/locks' },
+      volumes: { '/locks': 'locks' },
+    },
   },
   async client({ http, wait }) {
     await wait('100ms');
@@ -13,7 +18,10 @@ export default simulation({
     await wait('8s');
     for (const path of paths) {
       const responses = await Promise.all([http.post('api1', path), http.post('api2', path)]);
-      assert.ok(responses.some(({ status }) => status !== 200), 'two processes hold one lock');
+      assert.ok(
+        responses.some(({ status }) => status !== 200),
+        'two processes hold one lock',
+      );
     }
   },
   network: { latency: '1ms' },

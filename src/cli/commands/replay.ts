@@ -32,16 +32,20 @@ export interface ReplayOptions extends RunCommandOptions {
 export function replay(arg: string, options: ReplayOptions): number {
   const opened = openRun(arg, options.seed, options);
   const runOptions: RunOptions = {
-      seed: opened.seed,
-      schedule: resolveSchedule(opened, options.without ?? []),
-      trace: options.verbose === true ? 'full' : 'off',
-      ...(options.until === undefined ? {} : { untilEvent: options.until }),
-    };
+    seed: opened.seed,
+    schedule: resolveSchedule(opened, options.without ?? []),
+    trace: options.verbose === true ? 'full' : 'off',
+    ...(options.until === undefined ? {} : { untilEvent: options.until }),
+  };
   const runOnce = (): RunResult => runScenario(opened.scenario, runOptions);
   const result = runOnce();
   const story = replayStory(toFailedRun(result, runOptions));
   // A story comes from a second run with the same hash.
-  const expected = getExpectedHash(opened, options, () => (story === null ? runOnce() : result).hash);
+  const expected = getExpectedHash(
+    opened,
+    options,
+    () => (story === null ? runOnce() : result).hash,
+  );
   const without = options.without ?? [];
   const reproduce =
     opened.keptOnlyIn === null

@@ -52,11 +52,11 @@ export async function run(names: readonly string[], options: RunCommandOptions):
   const shouldContinue = (): boolean => !signals.signal.aborted;
   for (const scenario of scenarios) {
     const runOptions = {
-        seed: options.seed ?? scenario.defaultSeed,
-        trace: options.verbose === true ? 'full' : 'off',
-        freeze: options.verbose === true,
-        stopAtViolation: options.stopAtViolation ?? false,
-      } as const;
+      seed: options.seed ?? scenario.defaultSeed,
+      trace: options.verbose === true ? 'full' : 'off',
+      freeze: options.verbose === true,
+      stopAtViolation: options.stopAtViolation ?? false,
+    } as const;
     const result = await runScenarioAsync(
       scenario,
       runOptions,
@@ -79,7 +79,13 @@ export async function run(names: readonly string[], options: RunCommandOptions):
   const interrupted = !shouldContinue();
   signals.release();
   if (options.json === true)
-    print(JSON.stringify({ runs: results.map((result) => serializeRun(result, undefined, stories.get(result))) }, null, 2));
+    print(
+      JSON.stringify(
+        { runs: results.map((result) => serializeRun(result, undefined, stories.get(result))) },
+        null,
+        2,
+      ),
+    );
   if (interrupted) printStderr(`Interrupted after ${results.length} of ${scenarios.length} runs.`);
   if (options.json !== true && (interrupted || options.quiet !== true))
     print(`${formatSummary(outcomes)}${codes.length > 0 ? `, ${codes.length} unreadable` : ''}`);
@@ -100,7 +106,12 @@ function tryWriteRunFolder(result: RunResult): CommandError | null {
 }
 
 /** Prints the result of a run, preceded by its timeline with `--verbose`. */
-export function printRun(result: RunResult, options: RunCommandOptions, reproduce?: string, story: FailureStory | null = null): void {
+export function printRun(
+  result: RunResult,
+  options: RunCommandOptions,
+  reproduce?: string,
+  story: FailureStory | null = null,
+): void {
   if (options.quiet === true && getOutcome(result.properties) === 'passed') return;
   if (options.verbose === true) {
     const { scenario } = result;
@@ -116,6 +127,12 @@ export function printRun(result: RunResult, options: RunCommandOptions, reproduc
     print('');
     printLines(drawLockTimeline(result, style));
   }
-  const lines = formatRun(result, getStdoutStyle(options), options.verbose ?? false, reproduce, story);
+  const lines = formatRun(
+    result,
+    getStdoutStyle(options),
+    options.verbose ?? false,
+    reproduce,
+    story,
+  );
   printLines(lines);
 }

@@ -37,7 +37,10 @@ export async function* shrinkBuckets(
     progress.clear();
     if (shrunk !== null) {
       const file = writeShrunk(shrunk, undefined);
-      const story = await replayStoryAsync(shrunkToFailedRun(shrunk), () => !background.interrupted);
+      const story = await replayStoryAsync(
+        shrunkToFailedRun(shrunk),
+        () => !background.interrupted,
+      );
       yield { shrunk, file, story, json: serializeShrinkResult(shrunk, file, story) };
     }
     if (background.interrupted) return;

@@ -70,7 +70,10 @@ export async function shrinkCommand(arg: string, options: ShrinkCommandOptions):
     },
   );
   await background.close();
-  const story = await replayStoryAsync(shrunk && shrunkToFailedRun(shrunk), () => !signals.signal.aborted);
+  const story = await replayStoryAsync(
+    shrunk && shrunkToFailedRun(shrunk),
+    () => !signals.signal.aborted,
+  );
   progress.clear();
   signals.release();
   const interrupted = signals.signal.aborted;
@@ -83,7 +86,8 @@ export async function shrinkCommand(arg: string, options: ShrinkCommandOptions):
     return interrupted ? signals.exitCode() : EXIT.inconclusive;
   }
   const file = writeShrunk(shrunk, options.out);
-  if (options.json === true) print(JSON.stringify(serializeShrinkResult(shrunk, file, story), null, 2));
+  if (options.json === true)
+    print(JSON.stringify(serializeShrinkResult(shrunk, file, story), null, 2));
   else {
     printLines(formatShrinkResult(shrunk, getStdoutStyle(options), '--', story));
     print('');

@@ -30,7 +30,9 @@ export function formatShrinkResult(
       'red',
       `${getVerdictSign(style, 'violated')} ${name}: ${formatFailureName(failure.signature, failure.sentence)}`,
     ) + paint(style, 'dim', `   seed ${seed}   trace ${shrunk.hash.slice(0, 8)}`),
-    ...(story === null ? ['', ...wrapMessage(failure.sentence, WIDTH - 2).map((line) => `  ${line}`.trimEnd())] : formatStory(story, style)),
+    ...(story === null
+      ? ['', ...wrapMessage(failure.sentence, WIDTH - 2).map((line) => `  ${line}`.trimEnd())]
+      : formatStory(story, style)),
     '',
     ...formatShrunkRun(shrunk),
   ];
@@ -168,7 +170,11 @@ export function createShrinkNotes(shrunk: ShrunkRun): ScenarioNotes {
 }
 
 /** Converts the result to JSON. Seeds and hashes are strings. */
-export function serializeShrinkResult(shrunk: ShrunkRun, file: string, story: FailureStory | null = null): Record<string, unknown> {
+export function serializeShrinkResult(
+  shrunk: ShrunkRun,
+  file: string,
+  story: FailureStory | null = null,
+): Record<string, unknown> {
   return {
     scenario: shrunk.subject.document.name,
     seed: shrunk.seed,

@@ -338,7 +338,7 @@ export interface CampaignData {
     readonly seed: string;
     readonly count: number;
     readonly sentence: string;
-    /** What a planned run injected. */
+    /** The faults that a planned run injected. */
     readonly injected?: string;
     readonly reproduce: string;
     /** Index into {@link ReportData.runs}, or null if the run is not included in the file. */

@@ -9,7 +9,8 @@ export interface LogEntry {
   readonly isProblem: boolean;
 }
 
-const PROBLEM = /err|fail|fatal|warn|exception|refused|time[d ]*out|\bE[A-Z]{4,}\b|lost|closed|cannot/i;
+const PROBLEM =
+  /err|fail|fatal|warn|exception|refused|time[d ]*out|\bE[A-Z]{4,}\b|lost|closed|cannot/i;
 /** The fields that JSON loggers add to every line. */
 const STANDARD_FIELDS = /^(?:level|time|timestamp|pid|hostname|name|v|msg|message|stack)$/;
 const PINO_WARN = 40;

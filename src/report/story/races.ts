@@ -18,7 +18,10 @@ export function findRace(run: RunRecord, write: Call): Race | null {
   const reads = run
     .getChildren(write.parent)
     .filter((call) => findAccess(call)?.isWrite === false && !/\bfor update\b/i.test(call.command))
-    .filter(({ read, received }) => read !== null && received !== null && received.event <= write.sent.event);
+    .filter(
+      ({ read, received }) =>
+        read !== null && received !== null && received.event <= write.sent.event,
+    );
   for (const read of reads.toReversed()) {
     const rival = run.calls.findLast(
       (call) =>

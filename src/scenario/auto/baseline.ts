@@ -19,7 +19,7 @@ export const BASELINE_SEED = '1';
  * A `service` runs the user's code, a `server` is a database or broker, a `mock` is an `http()`
  * stub, and a `setup` node is a job or a health check.
  */
-export type NodeRole = 'client' | 'service' | 'server' | 'mock' | 'setup';
+type NodeRole = 'client' | 'service' | 'server' | 'mock' | 'setup';
 
 export interface BaselineNode {
   readonly name: string;
@@ -30,7 +30,7 @@ export interface BaselineNode {
   readonly fileChangesUs: readonly number[];
 }
 
-/** What a simulation does in its fault phase if no random fault is injected. */
+/** The activity of a simulation in its fault phase, without random faults. */
 export interface Baseline {
   /** Indexed by the `from` and `to` of a call. */
   readonly nodes: readonly BaselineNode[];

@@ -32,7 +32,11 @@ export function checkFaultRequirements(
   }
   const trigger = 'when' in start && start.delayUs === 0 ? start.when : null;
   const point = trigger?.kind === 'request' ? trigger.on : null;
-  if (action.kind === 'slow-responses' && action.target === undefined && (point === null || point === 'answered'))
+  if (
+    action.kind === 'slow-responses' &&
+    action.target === undefined &&
+    (point === null || point === 'answered')
+  )
     problems.add(
       path,
       'a slow-responses fault needs "target", unless it starts before the response to a request',
@@ -40,9 +44,9 @@ export function checkFaultRequirements(
       'kind',
     );
   if ('inFlight' in action && (point === null || point === 'delivered'))
-      problems.add(
-        [...path, 'inFlight'],
-        '`inFlight` applies to the request or response that starts the fault, and there is none',
-        'add `when: { request: ..., on: sent }` or `on: answered` without `after`, or remove `inFlight`',
-      );
+    problems.add(
+      [...path, 'inFlight'],
+      '`inFlight` applies to the request or response that starts the fault, and there is none',
+      'add `when: { request: ..., on: sent }` or `on: answered` without `after`, or remove `inFlight`',
+    );
 }

@@ -1,7 +1,7 @@
 import type { Call } from '../../sim/calls/call.ts';
 import type { Baseline } from '../auto/baseline.ts';
 
-/** What a call does for its caller, which decides the faults that matter most at it. */
+/** The purpose of a call for its caller, which decides the faults that matter most at it. */
 export interface CallRole {
   /** It has a side effect. In a transaction, only the commit has one. */
   readonly isWrite: boolean;

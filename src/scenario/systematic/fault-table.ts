@@ -29,7 +29,7 @@ export type FaultLength = 'brief' | 'short' | 'long' | 'longest';
 export interface SiteFault {
   /** Faults of one family have similar results at the same site. */
   readonly family: 'lost request' | 'lost response' | 'outage' | 'shutdown' | 'delay' | 'recovery';
-  /** What the fault affects. Repeating it on the same node has less value. */
+  /** The target of the fault. Repeating it on the same node has less value. */
   readonly scope: 'connection' | 'caller' | 'callee';
   readonly stage: CallStage;
   readonly length?: FaultLength;
@@ -197,7 +197,7 @@ const STREAM_FAULTS: readonly SiteFault[] = [resetConnection, closeConnection].m
 
 const DELAY_FAULTS: readonly SiteFault[] = [
   {
-    // What the caller has read becomes stale, or its writes change their order.
+    // The data that the caller has read becomes stale, or its writes change their order.
     family: 'delay',
     scope: 'connection',
     stage: 'sent',

@@ -17,7 +17,7 @@ interface Candidate extends Ranked {
   readonly site: CallSite;
   readonly first: AimedFault;
   readonly second: SecondFault | null;
-  /** Of the candidates with the same key, only the best is planned. */
+  /** Only the best of the candidates with the same key is planned. */
   readonly onceKey: string | null;
 }
 

@@ -8,7 +8,7 @@ export interface PlannedRun {
   readonly site: number;
   /** One or two faults, which are added to the scenario's scripted faults. */
   readonly faults: readonly Fault[];
-  /** What each fault does and where: "reset the connection after `commit` at orders.ts:41". */
+  /** The action and place of each fault: "reset the connection after `commit` at orders.ts:41". */
   readonly descriptions: readonly string[];
 }
 

@@ -22,7 +22,7 @@ export interface PlanTally {
   plans?: Record<string, PlanProgress>;
 }
 
-/** What a campaign covered of one scenario's plan. */
+/** The part of one scenario's plan that a campaign covered. */
 export interface PlanCoverage {
   readonly scenario: string;
   readonly faultPoints: number;

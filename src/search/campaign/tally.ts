@@ -22,7 +22,7 @@ export interface Bucket {
   events: number;
   hash: string;
   sentence: string;
-  /** What that run injected and where, if it is a planned run. */
+  /** The faults that this run injected, if it is a planned run. */
   injected?: string;
 }
 

@@ -36,7 +36,7 @@ export type CallKind = 'connect' | 'handshake' | 'request' | 'push';
 /** The way in which a connection ended before a response arrived. */
 export type CallEnd = 'reset' | 'closed' | 'timeout';
 
-export interface CallResponse {
+interface CallResponse {
   readonly text: string;
   readonly isError: boolean;
 }

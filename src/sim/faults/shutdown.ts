@@ -11,7 +11,7 @@ const READY_POLL_US = 50_000;
 const WORKER_START_US = 1_000_000;
 
 /** Stops one process with SIGTERM, and keeps its node down until {@link restart}. */
-export class GracefulStop {
+class GracefulStop {
   readonly #hit: TargetNode;
   /** Null if the node was already down. */
   readonly #record: { -readonly [Key in keyof Shutdown]: Shutdown[Key] } | null = null;
@@ -33,15 +33,24 @@ export class GracefulStop {
     if (this.#isOrchestrated) findTcp(world)?.hostTable.outOfService.push(hit.node);
     if (host.status !== 'down') {
       effect.count += 1;
-      this.#record = { node: host.name, signalUs: simulation.elapsedUs, endUs: null, outcome: null };
+      this.#record = {
+        node: host.name,
+        signalUs: simulation.elapsedUs,
+        endUs: null,
+        outcome: null,
+      };
       (details.shutdowns ??= []).push(this.#record);
       host.onNextCrash((cause) => {
         this.#onCrash(cause === 'exit' || cause === 'exception');
       });
       if (graceUs !== undefined)
-        simulation.control(simulation.nowUs + graceUs, `end of grace period of ${host.name}`, () => {
-          if (this.#isRunning) this.#kill('killed');
-        });
+        simulation.control(
+          simulation.nowUs + graceUs,
+          `end of grace period of ${host.name}`,
+          () => {
+            if (this.#isRunning) this.#kill('killed');
+          },
+        );
     }
     host.askToStop();
     // Like systemd, kill a process that has not exited by the deadline.

@@ -487,7 +487,10 @@ export class TcpEnd implements KernelNotification {
     if (atUs !== this.#timerAtUs || this.#state === 'over') return false;
     this.#timerAtUs = Infinity;
     const { nowUs } = this.#machine;
-    if (Math.min(this.#retryAtUs, this.#delayed.nextUs) <= nowUs || (this.#state === 'open' && this.#probeAtUs() <= nowUs))
+    if (
+      Math.min(this.#retryAtUs, this.#delayed.nextUs) <= nowUs ||
+      (this.#state === 'open' && this.#probeAtUs() <= nowUs)
+    )
       return true;
     this.#setTimer();
     return false;
@@ -495,9 +498,9 @@ export class TcpEnd implements KernelNotification {
 
   onTimer(): void {
     if (this.#delayed.nextUs <= this.#machine.nowUs) {
- this.#delayed.release(this.#machine.nowUs);
- this.#transmit();
- } else if (this.#retryAtUs <= this.#machine.nowUs) this.#retry();
+      this.#delayed.release(this.#machine.nowUs);
+      this.#transmit();
+    } else if (this.#retryAtUs <= this.#machine.nowUs) this.#retry();
     else if (this.#probes === this.#keepAlive?.probes) this.#fail('ETIMEDOUT');
     else {
       this.#probes += 1;

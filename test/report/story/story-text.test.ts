@@ -14,7 +14,13 @@ describe('extractClues', () => {
   it.each([
     ['order a-17 (actual: 0, expected: 1)', [['a-17', undefined]]],
     ['orderId: 17', [['17', 'order']]],
-    ["name: 'Front row', stock: -1", [['Front row', undefined], ['-1', 'stock']]],
+    [
+      "name: 'Front row', stock: -1",
+      [
+        ['Front row', undefined],
+        ['-1', 'stock'],
+      ],
+    ],
     ['{"invoice":20417}', [['20417', undefined]]],
     ['status 500', []],
   ])('reads %s', (text, expected) => {
@@ -36,7 +42,10 @@ describe('containsValue', () => {
 
 describe('simplifySql', () => {
   it.each([
-    ['update "t" set "n" = $2 where "t"."id" = $1 [7, \'a, b\']', "update t set n = 'a, b' where id = 7"],
+    [
+      'update "t" set "n" = $2 where "t"."id" = $1 [7, \'a, b\']',
+      "update t set n = 'a, b' where id = 7",
+    ],
     ['select * from `t` where id = ? [7]', 'select * from t where id = 7'],
     ['select \'$1 "x"\', $1 [7]', 'select \'$1 "x"\', 7'],
     ['select $1, $2 [7]', 'select 7, $2 [7]'],
@@ -87,7 +96,14 @@ describe('formatStory', () => {
     values: [],
     participants,
     steps: [
-      { ...step, kind: 'call', nodes: ['worker', 'db'], result: hostile, problem: 'lost', site: 'a:1' },
+      {
+        ...step,
+        kind: 'call',
+        nodes: ['worker', 'db'],
+        result: hostile,
+        problem: 'lost',
+        site: 'a:1',
+      },
       { ...step, kind: 'log', nodes: ['worker'], repeats: { count: 3, untilUs: 9 } },
       { ...step, kind: 'fault', nodes: ['db'] },
     ],

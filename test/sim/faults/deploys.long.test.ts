@@ -42,7 +42,11 @@ describe('a rolling deploy', () => {
   });
 
   it('waits for the ready check', async () => {
-    const { shutdowns } = await runReplicas(DEPLOY, { WARM_MS: '700' }, { ready: { http: '/health' } });
+    const { shutdowns } = await runReplicas(
+      DEPLOY,
+      { WARM_MS: '700' },
+      { ready: { http: '/health' } },
+    );
     expect(shutdowns[1]!.signalUs - shutdowns[0]!.endUs!).toBeGreaterThanOrEqual(700_000);
   });
 
@@ -59,7 +63,9 @@ it.each([
   [{ for: '100ms' }, 'killed', 1_100_000, 1_100_000],
 ])('stop with %o ends a process that ignores SIGTERM', async (keys, outcome, endUs, restartUs) => {
   const services = { api: program('api', { SIGTERM: 'ignore' }) };
-  const { report } = await runFaults([{ kind: 'stop', target: 'api', at: '1s', ...keys }], { services });
+  const { report } = await runFaults([{ kind: 'stop', target: 'api', at: '1s', ...keys }], {
+    services,
+  });
   expect(report).toMatchObject({ endUs: restartUs, shutdowns: [{ outcome, endUs }] });
 });
 
@@ -79,6 +85,8 @@ describe('a full disk', () => {
 
   it.each(['cache', 'random 1'])('rejects a target that may be a server: %s', async (target) => {
     const services = { api: program('api'), cache: redis() };
-    await expect(runFaults([{ kind: 'full-disk', target }], { services })).rejects.toThrow('not for cache');
+    await expect(runFaults([{ kind: 'full-disk', target }], { services })).rejects.toThrow(
+      'not for cache',
+    );
   });
 });

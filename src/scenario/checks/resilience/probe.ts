@@ -80,7 +80,10 @@ class ProbeSocket implements SocketOwner {
     const [head = '', body = ''] = this.#response.split('\r\n\r\n');
     const content = /chunked/i.test(head) ? (body.split('\r\n')[1] ?? '') : body;
     const text = /content-encoding/i.test(head) ? '' : content;
-    return text.replaceAll(/[\s\p{Cc}]+/gu, ' ').trim().slice(0, MAX_BODY_LENGTH);
+    return text
+      .replaceAll(/[\s\p{Cc}]+/gu, ' ')
+      .trim()
+      .slice(0, MAX_BODY_LENGTH);
   }
 
   connected(failure: string | null): void {

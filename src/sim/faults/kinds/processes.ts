@@ -5,7 +5,13 @@ import { findTcp, quoteRequest } from '../connection-faults.ts';
 import { defineFault, LEADER, RANDOM_SERVER, RANDOM_CLIENT } from '../fault-definition.ts';
 import { omittableKey, requiredKey, optionalKey } from '../fault-keys.ts';
 import { resolveTarget } from '../fault-world.ts';
-import { NO_OP, applyToTargets, takeDown, takeDownAtChange, type TargetNode } from '../node-faults.ts';
+import {
+  NO_OP,
+  applyToTargets,
+  takeDown,
+  takeDownAtChange,
+  type TargetNode,
+} from '../node-faults.ts';
 import { describeShutdowns, stopInTurn, stopTogether } from '../shutdown.ts';
 
 const TARGET = requiredKey('target', 'target', 'the nodes whose processes are affected');
@@ -43,7 +49,9 @@ export const PROCESSES = {
       ),
     words: ({ target, inFlight }) => `kill ${target}${describeInFlight(inFlight)}`,
     describePast: ({ target }, _action, { effect, words }) =>
-      effect > 0 ? `killed ${target}${words === undefined ? '' : ` ${words}`}` : describeHeldDown(target),
+      effect > 0
+        ? `killed ${target}${words === undefined ? '' : ` ${words}`}`
+        : describeHeldDown(target),
     holdsTargets: true,
     nemesisEntries: {
       'kill-leader': {
@@ -79,7 +87,9 @@ export const PROCESSES = {
     words: ({ target, grace }) =>
       `send SIGTERM to ${target}${grace === '' ? '' : ` (SIGKILL after ${grace})`}`,
     describePast: ({ target }, _action, { effect, shutdowns }) =>
-      effect > 0 ? `sent SIGTERM to ${target}${describeShutdowns(shutdowns)}` : describeHeldDown(target),
+      effect > 0
+        ? `sent SIGTERM to ${target}${describeShutdowns(shutdowns)}`
+        : describeHeldDown(target),
     holdsTargets: true,
     nemesisEntries: {
       'stop-one': {
@@ -106,7 +116,10 @@ export const PROCESSES = {
   'power-loss': defineFault({
     says: 'the machine loses power, and writes that were not fsynced may be lost',
     on: 'process',
-    keys: { target: requiredKey('target', 'target', 'the nodes whose machines lose power'), inFlight: IN_FLIGHT },
+    keys: {
+      target: requiredKey('target', 'target', 'the nodes whose machines lose power'),
+      inFlight: IN_FLIGHT,
+    },
     atOnce: true,
     takesDown: true,
     seenInLane: true,
@@ -123,7 +136,9 @@ export const PROCESSES = {
       ),
     words: ({ target, inFlight }) => `cut power to ${target}${describeInFlight(inFlight)}`,
     describePast: ({ target }, _action, { effect, words }) =>
-      effect > 0 ? `cut power to ${target}${words === undefined ? '' : ` ${words}`}` : describeHeldDown(target),
+      effect > 0
+        ? `cut power to ${target}${words === undefined ? '' : ` ${words}`}`
+        : describeHeldDown(target),
     holdsTargets: true,
     nemesisEntries: {
       'power-loss-one': {

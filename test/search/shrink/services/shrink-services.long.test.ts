@@ -61,7 +61,10 @@ async function expectReproducible({ document, subject, hash, failure, seed }: Sh
 async function createTimedFaults(): Promise<Faults> {
   const noise = ['500ms', '1s', '1500ms'].map((at) => ({ at, ...reset }));
   const others = [...noise, skew('700ms'), skew('2001ms'), skew('4s')];
-  const run = await runSeed(await define({ ...RECONNECTS, faults: [...TWO_RESETS, ...others] }), '1');
+  const run = await runSeed(
+    await define({ ...RECONNECTS, faults: [...TWO_RESETS, ...others] }),
+    '1',
+  );
   const at = `${run.faults[1]!.startUs! + 100}us`;
   return [TWO_RESETS[0]!, { id: 'second', at, ...reset }, ...others];
 }
@@ -113,11 +116,14 @@ describe('shrinking a failure of services', () => {
   });
 
   it('needs almost no runs for a failure without faults', async () => {
-    const shrunk = await shrinkSeed({
-      ...RECONNECTS,
-      faults: 'default',
-      invariants: { never: () => false },
-    }, { signature: 'never' });
+    const shrunk = await shrinkSeed(
+      {
+        ...RECONNECTS,
+        faults: 'default',
+        invariants: { never: () => false },
+      },
+      { signature: 'never' },
+    );
     expect(shrunk).toMatchObject({ runs: 2, minimal: true, after: { faults: 0, clients: 1 } });
   });
 
@@ -125,7 +131,9 @@ describe('shrinking a failure of services', () => {
     const shrunk = await shrinkSeed({
       ...RECONNECTS,
       faults: [{ at: '10ms', kind: 'kill', target: 'api', for: '1s' }],
-      invariants: { all: ({ responses }) => responses('GET /').filter(({ ok }) => ok).length === 3 },
+      invariants: {
+        all: ({ responses }) => responses('GET /').filter(({ ok }) => ok).length === 3,
+      },
     });
     expect(shrunk.after).toMatchObject({ faults: 1, clients: 3 });
   });

@@ -66,7 +66,11 @@ describe('a probe', () => {
     ['const err = 1, error = 0; if (err) if (error) return 1; else return 2', 2, [0]],
     ['return { catch: (f) => f() }.catch(() => ({ a: 1 }))', { a: 1 }, [0]],
     ['return { catch: (f) => f() }.catch(() => /a/).source', 'a', [0]],
-    ['return { catch: (f) => f() }.catch(function () { "use strict"\nreturn this })', undefined, [0]],
+    [
+      'return { catch: (f) => f() }.catch(function () { "use strict"\nreturn this })',
+      undefined,
+      [0],
+    ],
     ['const err = 1; if (err) var f = () => 3\nreturn { catch: (g) => g() }.catch(f)', 3, [0, 1]],
   ])('keeps the meaning of %j', (code, value, ran) => {
     expect(run(code)).toEqual({ value, ran });
