@@ -105,6 +105,8 @@ describe('the URL hash', () => {
     repeats: true,
     hidden: new Set([1, 4]),
     filter: 'n1 kind:drop "#&=',
+    logNode: 'api1',
+    logFilter: 'error & retry',
   };
 
   it('round-trips the whole view state', () => {
