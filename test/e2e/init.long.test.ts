@@ -87,14 +87,15 @@ it('`fuzz` reports a service that never responds', async () => {
 const NOTES = {
   'package.json': { name: 'notes', scripts: { start: 'node --env-file=.env server.ts' } },
   '.env.example': 'CREATED=201\nAUDIT_URL=https://audit.example.com\n',
-  'server.ts': `require('node:http').createServer(async (request: any, response: any) => {
+  'server.ts': `const server = require('node:http').createServer(async (request: any, response: any) => {
     if (!process.features.typescript) process.exit(1);
     if (request.url === '/login') return response.end('{ "data": { "accessToken": "t" } }');
     if (request.headers.authorization !== 'Bearer t') return response.writeHead(401).end();
     if (request.method === 'GET') return response.end('[]');
     const audit = await fetch(process.env.AUDIT_URL!, { signal: AbortSignal.timeout(1000) }).catch(() => null);
     response.writeHead(audit?.ok ? Number(process.env.CREATED) : 503).end();
-  }).listen(3000);`,
+  }).listen(3000);
+  process.once('SIGTERM', () => server.close(() => process.exit()));`,
   'openapi.yaml': `openapi: 3.0.0
 paths:
   /login:

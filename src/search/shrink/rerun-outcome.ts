@@ -1,4 +1,5 @@
 import { EXPECTATIONS_MET } from '../../scenario/checks/property-names.ts';
+import { isCheckName } from '../../scenario/checks/resilience/options.ts';
 import type { PropertyResult, RunResult } from '../../scenario/run/run-result.ts';
 
 /**
@@ -22,7 +23,10 @@ export function classifyRerun(
   const before = [...listViolated(original), EXPECTATIONS_MET];
   if (listViolated(rerun).some((name) => !before.includes(name))) return 'different';
   const isUndecided = rerun.properties.some(({ verdict }) => verdict === 'inconclusive');
-  const isChecked = now === undefined || (now.verdict === 'holds' && now.notJudged === undefined);
+  // A resilience check is skipped in a run that lacks the faults under which it could fail.
+  const isChecked =
+    now === undefined ||
+    (now.verdict === 'holds' && (now.notJudged === undefined || isCheckName(now.name)));
   return isChecked && !isUndecided ? 'gone' : 'unknown';
 }
 
