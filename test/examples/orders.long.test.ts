@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { splitbrain } from './splitbrain.ts';
 
 it('the profile auto finds that the service cannot restart after a kill during a write', async () => {
-  const text = splitbrain('run', 'examples/orders.sim.js:orders', '--seed', '45', '--no-files');
+  const text = splitbrain('run', 'examples/orders.sim.js:orders', '--seed', '26', '--no-files');
   await expect(text).toMatchFileSnapshot('orders-failure.txt');
 });
 

@@ -26,7 +26,7 @@ it('runs like the same simulation defined in a program', async () => {
   const example = 'examples/orders.yaml';
   const { scenarios } = await loadUserModule(example);
   const scenario = compileScenario(scenarios.get('orders-file')!, example, PROTOCOLS);
-  const { properties } = await onNextMacrotask(() => runScenario(scenario, { seed: '45' }));
+  const { properties } = await onNextMacrotask(() => runScenario(scenario, { seed: '26' }));
   const failed = properties.find(({ verdict }) => verdict === 'violated');
   expect(failed?.sentence).toBe('shop crashed: SyntaxError: Unexpected end of JSON input');
 });

@@ -61,7 +61,7 @@ export function findFaultOfExit(run: RunRecord, exit: IndexedRow): FaultSpan | u
     .get(exit.node)
     ?.exits.some(({ event }) => event === exit.event);
   if (isOwnExit === true) return undefined;
-  return run.spans.faults.findLast(
+  return listEffectiveFaults(run).findLast(
     ({ fault, targets, startRow, endEvent }) =>
       getFaultDefinition(fault.action.kind).takesDown === true &&
       targets.includes(run.nameOf(exit.node)) &&

@@ -2,6 +2,7 @@
 // erases a hang that a reset caused, and any outage excuses a request that a deploy dropped.
 
 import type { FaultAction } from '../../sim/faults/fault.ts';
+import { NEMESIS_GENERATORS } from '../../sim/faults/nemesis-profile.ts';
 import type { BaselineNode } from './baseline.ts';
 import { select, type RangeUs, type ScheduleBuilder, type Start } from './schedule-builder.ts';
 import type { CallGroup, Occurrence, SystemModel } from './system-model.ts';
@@ -242,6 +243,24 @@ const coldStart: Theme = {
   },
 };
 
+/** Many short partitions, pauses and packet losses overlap. No process restarts. */
+const turbulence: Theme = {
+  applies: always,
+  draw(schedule) {
+    const { random, system } = schedule;
+    const nodes = [...system.services, ...system.dependencies];
+    const kinds = schedule.pickSome(['isolate', 'pause', 'drop', 'delay'] as const);
+    schedule.repeat(10, 30, () => {
+      const kind = random.pick(kinds);
+      const action =
+        kind === 'isolate' || kind === 'pause'
+          ? { kind, target: select(random.pick(nodes)) }
+          : NEMESIS_GENERATORS.get(kind)!.draw(random);
+      schedule.add(schedule.atRandomTime(), action, schedule.drawUs(SHORT));
+    });
+  },
+};
+
 /** Two themes overlap. */
 const mixed: Theme = {
   applies: always,
@@ -265,7 +284,18 @@ const mixed: Theme = {
 /** Consecutive seeds take these in turn, so that a few seeds already cover every kind of fault. */
 export const THEME_CYCLE: readonly Theme[] = [
   ...[connections, outage, deploys, interleaving, restarts, interruptedWrites, crashes, silence],
-  ...[connections, slowness, outage, restarts, fullDisk, dns, mixed, coldStart],
+  ...[
+    connections,
+    slowness,
+    outage,
+    restarts,
+    fullDisk,
+    dns,
+    mixed,
+    coldStart,
+    turbulence,
+    turbulence,
+  ],
 ];
 
 /** Draws the faults of a theme. Some seeds also get varied latency, which reorders requests. */

@@ -53,6 +53,7 @@ describe('the faults that auto draws', () => {
       'isolate',
       'jitter',
       'kill',
+      'messages',
       'pause',
       'power-loss',
       'reset-connection',
