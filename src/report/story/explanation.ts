@@ -8,10 +8,10 @@ import { findFaultOfExit, listFaultsOfCall } from './call-faults.ts';
 import { getRequestText, isIdentifier } from './clues.ts';
 import { findAccess, isWrite } from './data-access.ts';
 import type { Lead } from './lead.ts';
+import { groupBy } from '../../util/group-by.ts';
 import {
   getEndEvent,
   getRoot,
-  groupBy,
   hasFailed,
   isMessage,
   isRoutineError,

@@ -164,12 +164,6 @@ function append<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void 
   else list.push(item);
 }
 
-export function groupBy<Item>(items: Iterable<Item>, getKey: (item: Item) => string): Item[][] {
-  const groups = new Map<string, Item[]>();
-  for (const item of items) append(groups, getKey(item), item);
-  return [...groups.values()];
-}
-
 export function getRoot(call: Call): Call {
   return call.parent === null ? call : getRoot(call.parent);
 }

@@ -13,10 +13,10 @@ import {
 import { findAccess, isCommit, isWrite, touchSameData } from './data-access.ts';
 import type { Lead } from './lead.ts';
 import { findLastWrite, findOverwrite, findRace, type Race } from './races.ts';
+import { groupBy } from '../../util/group-by.ts';
 import {
   getEndEvent,
   getRoot,
-  groupBy,
   hasFailed,
   isMessage,
   isRoutineError,

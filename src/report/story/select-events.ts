@@ -11,9 +11,9 @@ import { containsValue } from './clues.ts';
 import { isWrite } from './data-access.ts';
 import type { Lead } from './lead.ts';
 import { listLogEntries, type LogEntry } from './log-text.ts';
+import { groupBy } from '../../util/group-by.ts';
 import {
   getEndEvent,
-  groupBy,
   hasFailed,
   isUnanswered,
   type IndexedRow,

@@ -1,4 +1,5 @@
 import type { Call } from '../../sim/calls/call.ts';
+import { groupBy } from '../../util/group-by.ts';
 import type { Baseline, BaselineNode } from './baseline.ts';
 
 /** One call of the baseline. The time is counted from the end of set-up. */
@@ -99,14 +100,4 @@ function groupCalls(calls: readonly Occurrence[], busy: Period): CallGroup[] {
     const whileBusy = group.filter(({ atUs }) => atUs < busy.untilUs);
     return whileBusy.length > 0 ? whileBusy : group;
   });
-}
-
-function groupBy<Item>(items: readonly Item[], getKey: (item: Item) => string): Item[][] {
-  const groups = new Map<string, Item[]>();
-  for (const item of items) {
-    const key = getKey(item);
-    if (!groups.has(key)) groups.set(key, []);
-    groups.get(key)!.push(item);
-  }
-  return [...groups.values()];
 }

@@ -23,7 +23,7 @@ const MEDIUM: RangeUs = [1500 * MS, 6 * SECOND];
 const LONG: RangeUs = [6 * SECOND, 16 * SECOND];
 const VERY_LONG: RangeUs = [16 * SECOND, 90 * SECOND];
 /** The default of `docker stop`. */
-const GRACE_US = 10 * SECOND;
+export const GRACE_US = 10 * SECOND;
 
 const hasLinks = ({ links }: SystemModel): boolean => links.length > 0;
 const hasDependencies = ({ dependencies }: SystemModel): boolean => dependencies.length > 0;

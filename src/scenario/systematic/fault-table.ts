@@ -3,6 +3,7 @@
 
 import type { Call, CallStage } from '../../sim/calls/call.ts';
 import type { FaultAction, TargetSelector } from '../../sim/faults/fault.ts';
+import { GRACE_US } from '../auto/themes.ts';
 import { formatDuration } from '../spec/units.ts';
 import type { CallSite } from './call-sites.ts';
 
@@ -39,9 +40,6 @@ export interface SiteFault {
   weigh(site: CallSite): number;
   strike(aim: Aim): Strike;
 }
-
-/** The default of Docker. */
-const GRACE_US = 10_000_000;
 
 export const selectNode = (name: string): TargetSelector => ({ kind: 'nodes', names: [name] });
 
