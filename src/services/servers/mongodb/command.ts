@@ -1,5 +1,6 @@
 import type { Cursors } from './cursors.ts';
 import { notSimulated } from './errors.ts';
+import type { Oplog } from './oplog.ts';
 import type { PipelineContext } from './stages.ts';
 import type { Store } from './store.ts';
 import { isTrue } from './values.ts';
@@ -15,7 +16,25 @@ export interface Call {
   readonly context: PipelineContext;
   readonly cursors: Cursors;
   readonly newId: () => Value;
+  readonly oplog: Oplog;
+  /** How long the command has waited since its first attempt. See {@link CommandWaits}. */
+  readonly waitedMs: number;
 }
+
+/**
+ * Thrown by a command that has nothing to return yet. The server runs it again when the oplog or
+ * its majority point advances, and after `remainingMs` at the latest.
+ */
+export class CommandWaits extends Error {
+  readonly remainingMs: number;
+
+  constructor(remainingMs: number) {
+    super();
+    this.remainingMs = remainingMs;
+  }
+}
+
+export const getCommandName = (body: Document): string => body.keys().next().value ?? '';
 
 export interface Command {
   /**

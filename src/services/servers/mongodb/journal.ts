@@ -1,6 +1,6 @@
 import { TORN_RECORD } from '../../../sim/engine/env.ts';
 import type { DiskError, NodeEnv } from '../../../sim/engine/env.ts';
-import type { Effect } from './store.ts';
+import type { OplogEntry } from './oplog.ts';
 
 const FILE = 'journal';
 const FLUSH_TIMER = 'journal-flush';
@@ -14,7 +14,7 @@ const FLUSH_EVERY_US = 100_000;
  */
 export class Journal {
   readonly #env: NodeEnv;
-  #buffer: (readonly Effect[])[] = [];
+  #buffer: OplogEntry[] = [];
   /** Tokens of the last fsync that was started and of the last that completed. */
   #begun = 0;
   #ended = 0;
@@ -25,20 +25,17 @@ export class Journal {
   }
 
   /** Returns the journal's changes, oldest first, and truncates a torn tail. */
-  load(): readonly Effect[] {
+  load(): readonly OplogEntry[] {
     const records = this.#env.disk.read(FILE);
     const torn = records.indexOf(TORN_RECORD);
     if (torn >= 0) this.#env.disk.truncate(FILE, torn);
-    return (
-      (torn >= 0 ? records.slice(0, torn) : records) as readonly (readonly Effect[])[]
-    ).flat();
+    return (torn >= 0 ? records.slice(0, torn) : records) as readonly OplogEntry[];
   }
 
   /** Buffers one command's changes as a single atomic record. */
-  write(effects: readonly Effect[]): void {
-    if (effects.length === 0) return;
+  write(entry: OplogEntry): void {
     if (this.#buffer.length === 0) this.#env.setTimer(FLUSH_TIMER, FLUSH_EVERY_US);
-    this.#buffer.push(effects);
+    this.#buffer.push(entry);
   }
 
   /** Calls `act` once all earlier writes are durable. */
@@ -65,7 +62,7 @@ export class Journal {
   #flush(): void {
     if (this.#buffer.length === 0) return;
     this.#env.cancelTimer(FLUSH_TIMER);
-    for (const effects of this.#buffer) this.#env.disk.append(FILE, effects);
+    for (const entry of this.#buffer) this.#env.disk.append(FILE, entry);
     this.#buffer = [];
     this.#begun += 1;
     this.#env.disk.sync(this.#begun);

@@ -7,24 +7,22 @@ import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
 import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';
 import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
 import { Connection } from '../connection.ts';
-import { catalogueCommands } from './catalogue-commands.ts';
-import { validateOptions } from './command.ts';
-import type { Call, Command } from './command.ts';
-import { Cursors } from './cursors.ts';
-import { findNotSimulated, MongoFailure, notSimulated } from './errors.ts';
+import { CommandRunner } from './command-runner.ts';
+import { CommandWaits, getCommandName } from './command.ts';
+import { COMMANDS, isWriteCommand } from './commands.ts';
+import { findNotSimulated, MongoFailure } from './errors.ts';
 import { compileFilter } from './filters.ts';
-import { buildHelloResponse, serverCommands, getAwaitUs } from './hello.ts';
+import { buildHelloResponse, getAwaitUs } from './hello.ts';
 import { Logins } from './logins.ts';
 import { Journal } from './journal.ts';
 import { encodeResponse, MessageReader } from './messages.ts';
 import type { Request } from './messages.ts';
-import { readingCommands } from './reading-commands.ts';
-import { REAL_COMMANDS } from './real-names.ts';
-import { Store } from './store.ts';
+import { Oplog } from './oplog.ts';
+import type { OplogEntry } from './oplog.ts';
+import type { Store } from './store.ts';
 import { WriteBlocked, Transactions } from './transactions.ts';
 import { toBsonDate, toDocument, isDocument, isNumber, toKey } from './values.ts';
-import type { Document, Value } from './values.ts';
-import { writingCommands } from './writing-commands.ts';
+import type { Document } from './values.ts';
 
 /** The options of `mongodb()`. */
 export interface MongodbOptions {
@@ -51,35 +49,20 @@ const TRANSACTION_TIMER = 'transaction ';
 /** MongoDB's `transactionLifetimeLimitSeconds`. */
 const MAX_TRANSACTION_US = 60_000_000;
 
-const commands: ReadonlyMap<string, Command> = new Map(
-  Object.entries({
-    ...readingCommands,
-    ...writingCommands,
-    ...catalogueCommands,
-    ...serverCommands,
-  }),
-);
 const TRANSACTION_END_COMMANDS = new Set(['commitTransaction', 'abortTransaction']);
 /** The commands that the server supports. */
 export const MONGODB_COMMANDS: readonly string[] = [
   'hello',
   'saslStart',
   'saslContinue',
-  ...commands.keys(),
+  ...COMMANDS.keys(),
   ...TRANSACTION_END_COMMANDS,
 ].sort((a, b) => (a < b ? -1 : 1));
-const WRITE_COMMANDS: ReadonlySet<string> = new Set([
-  ...Object.keys(writingCommands),
-  'create',
-  'drop',
-  'dropDatabase',
-  'createIndexes',
-  'dropIndexes',
-]);
 
 interface Waiting {
   readonly connection: Connection;
   readonly request: Request;
+  readonly sinceUs?: number;
 }
 
 /** One incarnation of a MongoDB server, which is the primary of a one-member replica set. */
@@ -88,9 +71,10 @@ export class MongodbServer implements NodeProgram {
   readonly #env: NodeEnv;
   readonly #settings: MongodbSettings;
   readonly #journal: Journal;
-  readonly #store = new Store();
+  readonly #oplog = new Oplog();
+  readonly #store = this.#oplog.getLatestStore();
   readonly #transactions = new Transactions(this.#store);
-  readonly #cursors: Cursors;
+  readonly #runner: CommandRunner;
   readonly #logins: Logins;
   /** Writes that are blocked by an open transaction. */
   #waiting: Waiting[] = [];
@@ -106,11 +90,13 @@ export class MongodbServer implements NodeProgram {
     this.#settings = settings;
     this.#logins = new Logins(settings.password);
     this.#journal = new Journal(env);
-    this.#cursors = new Cursors(env.random('mongodb').below(0x7fff_ffff));
+    this.#runner = new CommandRunner(env, this.#oplog);
   }
 
   onStart(): void {
-    for (const effect of this.#journal.load()) this.#store.apply(effect);
+    for (const entry of this.#journal.load()) this.#oplog.append(entry);
+    this.#oplog.commit(this.#oplog.last.index);
+    this.#oplog.getLatestStore();
     const endpoint = { address: ANY_ADDRESS, port: this.#settings.port };
     this.#tcp.machineOf(this.#env.id).listen(endpoint, BACKLOG, (end) => {
       this.#accept(end);
@@ -126,7 +112,8 @@ export class MongodbServer implements NodeProgram {
       this.#sendAwaitedHello(watching);
       return;
     }
-    if (name === EXPIRY_TIMER) {
+    if (name.startsWith('wait ')) this.#retryBlocked();
+    else if (name === EXPIRY_TIMER) {
       this.#expire();
       this.#env.setTimer(EXPIRY_TIMER, EXPIRY_EVERY_US);
     } else {
@@ -183,13 +170,19 @@ export class MongodbServer implements NodeProgram {
       this.#watch(one, afterUs);
       return;
     }
-    const response = this.#execute(request);
+    const sinceUs = one.sinceUs ?? this.#env.monotonicUs();
+    const response = this.#execute(request, (this.#env.monotonicUs() - sinceUs) / 1_000);
     if (response === null) {
-      this.#waiting.push(one);
+      this.#waiting.push({ ...one, sinceUs });
       return;
     }
     reportUnsupported(connection, response);
-    this.#journal.write(this.#store.takeEffects());
+    const { body } = request;
+    this.#log(
+      getCommandName(body) === 'commitTransaction'
+        ? { lsid: body.get('lsid') as Document, txnNumber: body.get('txnNumber')! }
+        : null,
+    );
     if (!request.isUnacknowledged) {
       this.#responseCount += 1;
       const bytes = encodeResponse(request, this.#responseCount, response);
@@ -231,7 +224,7 @@ export class MongodbServer implements NodeProgram {
   }
 
   /** Returns the response, or null if the request must wait for a transaction. */
-  #execute(request: Request): Document | null {
+  #execute(request: Request, waitedMs: number): Document | null {
     const { body } = request;
     const session = getSessionId(body);
     const number = toKey(body.get('txnNumber'));
@@ -241,7 +234,7 @@ export class MongodbServer implements NodeProgram {
       const isRetryable = body.has('txnNumber');
       const known = this.#store.getLastWrite(session);
       if (isRetryable && known?.number === number) return known.answer;
-      if (!WRITE_COMMANDS.has(getCommandName(body))) return this.#run(request, this.#store);
+      if (!isWriteCommand(body)) return this.#run(request, this.#store, waitedMs);
       return this.#transactions.writeOutsideTransaction((store) => {
         const response = this.#run(request, store);
         if (isRetryable) store.run({ op: 'answered', session, number, answer: response });
@@ -249,6 +242,10 @@ export class MongodbServer implements NodeProgram {
       });
     } catch (error) {
       if (error instanceof WriteBlocked) return null;
+      if (error instanceof CommandWaits) {
+        this.#env.setTimer(`wait ${(this.#watched += 1)}`, Math.ceil(error.remainingMs * 1_000));
+        return null;
+      }
       if (!(error instanceof MongoFailure)) throw error;
       // Any error aborts the transaction.
       if (isInTransaction && this.#transactions.isOpen(session, number))
@@ -280,7 +277,8 @@ export class MongodbServer implements NodeProgram {
     return response;
   }
 
-  #run({ body, database, isQuery }: Request, store: Store): Document {
+  #run(request: Request, store: Store, waitedMs = 0): Document {
+    const { body, isQuery } = request;
     const name = getCommandName(body);
     if (name === 'hello' || name.toLowerCase() === 'ismaster')
       return buildHelloResponse({
@@ -293,40 +291,8 @@ export class MongodbServer implements NodeProgram {
       });
     if (name === 'saslStart') return this.#logins.start(body);
     if (name === 'saslContinue') return this.#logins.continue(body);
-    const command = commands.get(name);
-    if (command === undefined)
-      throw REAL_COMMANDS.has(name)
-        ? notSimulated(`the command ${name}`)
-        : new MongoFailure(59, 'CommandNotFound', `no such command: '${name}'`);
-    const random = this.#env.random('mongodb');
-    const letVariables = body.get('let');
-    const call: Call = {
-      name,
-      body,
-      database,
-      store,
-      cursors: this.#cursors,
-      context: {
-        variables: new Map<string, Value>([
-          ['NOW', toBsonDate(this.#nowMs())],
-          ...(isDocument(letVariables) ? letVariables : []),
-        ]),
-        random,
-        from: (collection) => store.documents(`${database}.${collection}`),
-      },
-      newId: () => {
-        const parts = [
-          Math.floor(this.#nowMs() / 1_000),
-          random.below(2 ** 32),
-          random.below(2 ** 32),
-        ];
-        const of = parts.map((part) => part.toString(16).padStart(8, '0')).join('');
-        return { kind: 'objectId', of };
-      },
-    };
-    validateOptions(call, command.options);
-    const response = command.run(call);
-    return WRITE_COMMANDS.has(name) ? withConcern(body, response) : response;
+    const response = this.#runner.run(request, store, waitedMs);
+    return isWriteCommand(body) ? withConcern(body, response) : response;
   }
 
   /** Deletes the documents that TTL indexes have expired. */
@@ -343,7 +309,21 @@ export class MongodbServer implements NodeProgram {
             store.remove(namespace, document);
         }
     });
-    this.#journal.write(this.#store.takeEffects());
+    this.#log(null);
+  }
+
+  #log(transaction: OplogEntry['transaction']): void {
+    const effects = this.#store.takeEffects();
+    if (effects.length === 0) return;
+    const { last } = this.#oplog;
+    const wallMs = this.#nowMs();
+    const second = BigInt(Math.floor(wallMs / 1_000)) << 32n;
+    const time = (second > last.time ? second : last.time) + BigInt(effects.length);
+    const entry = { index: last.index + 1, term: 1, time, wallMs, effects, transaction };
+    this.#oplog.appendApplied(entry);
+    this.#oplog.commit(entry.index);
+    this.#journal.write(entry);
+    if (this.#waiting.length > 0) this.#env.setTimer('wait 0', 0);
   }
 }
 
@@ -361,8 +341,6 @@ function reportUnsupported(connection: Connection, response: Document): void {
     );
 }
 
-const getCommandName = (body: Document): string => [...body.keys()][0] ?? '';
-
 /** Returns a session ID that contains no spaces, so that it can be part of a timer name. */
 function getSessionId(body: Document): string {
   const session = body.get('lsid');
@@ -375,7 +353,7 @@ function getSessionId(body: Document): string {
  */
 function isAwaitingDisk(body: Document): boolean {
   const name = getCommandName(body);
-  if (!WRITE_COMMANDS.has(name) && !TRANSACTION_END_COMMANDS.has(name)) {
+  if (!isWriteCommand(body) && !TRANSACTION_END_COMMANDS.has(name)) {
     const concern = body.get('readConcern');
     const level = isDocument(concern) ? concern.get('level') : 'local';
     return level === 'majority' || level === 'linearizable';

@@ -6,8 +6,18 @@ import type { Document } from './values.ts';
 /** One change, as stored in the journal. A namespace is `<database>.<collection>`. */
 export type Effect =
   | { readonly op: 'create' | 'drop'; readonly namespace: string }
-  | { readonly op: 'put'; readonly namespace: string; readonly document: Document }
-  | { readonly op: 'remove'; readonly namespace: string; readonly id: string }
+  | {
+      readonly op: 'put';
+      readonly namespace: string;
+      readonly document: Document;
+      readonly before: Document | null;
+    }
+  | {
+      readonly op: 'remove';
+      readonly namespace: string;
+      readonly id: string;
+      readonly before: Document;
+    }
   | { readonly op: 'index'; readonly namespace: string; readonly spec: Document }
   | { readonly op: 'drop-index'; readonly namespace: string; readonly name: string }
   | ({ readonly op: 'answered'; readonly session: string } & LastWrite);
@@ -85,19 +95,20 @@ export class Store {
     if (existing?.documents.has(toKey(document.get('_id'))) === true)
       throw duplicateKeyError(namespace, '_id_', ID_INDEX, document);
     existing?.check(document, namespace);
-    this.run({ op: 'put', namespace, document });
+    this.run({ op: 'put', namespace, document, before: null });
   }
 
   replace(namespace: string, document: Document): void {
     const existing = this.#collections.get(namespace)!;
     this.#guard(namespace, existing.getWriteKeys(document));
     existing.check(document, namespace);
-    this.run({ op: 'put', namespace, document });
+    const before = existing.documents.get(toKey(document.get('_id')))!;
+    this.run({ op: 'put', namespace, document, before });
   }
 
   remove(namespace: string, document: Document): void {
     this.#guard(namespace, this.#collections.get(namespace)!.getWriteKeys(document));
-    this.run({ op: 'remove', namespace, id: toKey(document.get('_id')) });
+    this.run({ op: 'remove', namespace, id: toKey(document.get('_id')), before: document });
   }
 
   /** Applies a change and records it for the journal. */
