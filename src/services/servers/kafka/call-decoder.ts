@@ -1,214 +1,157 @@
 import type { Call } from '../../../sim/calls/call.ts';
 import type { CallDecoder, CallSink } from '../../../sim/calls/call-decoder.ts';
+import { BytesReader } from '../../wire/bytes.ts';
 import {
   findName,
   formatBytes,
-  formatCount,
   joinWords,
   maskIdentifiers,
   MAX_BODY_LENGTH,
   shorten,
 } from '../../wire/calls/call-text.ts';
 import { measureSizePrefixed, MessageBuffer } from '../../wire/calls/wire-protocol.ts';
-import { ERROR, KafkaReader } from './records.ts';
-import { UNSUPPORTED_APIS } from './unsupported-apis.ts';
+import { ERROR } from './records.ts';
+import { readHeader, readRequest, readResponse } from './wire/apis.ts';
+import type { DecodedResponse, KafkaRequest, RequestHeader } from './wire/apis.ts';
+import { readEntry } from './wire/message-sets.ts';
+import { getCodecName, splitEntries } from './wire/record-batches.ts';
 
-const API_KEYS = {
-  Produce: 0,
-  Fetch: 1,
-  ListOffsets: 2,
-  Metadata: 3,
-  OffsetCommit: 8,
-  OffsetFetch: 9,
-  FindCoordinator: 10,
-  JoinGroup: 11,
-  Heartbeat: 12,
-  LeaveGroup: 13,
-  SyncGroup: 14,
-  ApiVersions: 18,
-  CreateTopics: 19,
-  DeleteTopics: 20,
-  InitProducerId: 22,
-} as const;
-/** These requests start with a group, and their responses with the throttle time and an error. */
-const GROUP_API = /Group$|^Heartbeat$|^FindCoordinator$/;
-/** The bytes of a record batch between its length and its attributes, and from there to its count. */
-const BEFORE_ATTRIBUTES_BYTES = 9;
-const BEFORE_COUNT_BYTES = 34;
-const COMPRESSION_MASK = 7;
-
-/** The result of a request for one partition. */
-interface Outcome {
-  readonly error: number;
-  readonly text: string;
+interface RequestSummary {
+  readonly names?: readonly string[];
+  readonly body?: string;
+  readonly expectsResponse?: boolean;
 }
 
-/** Decodes the calls to a Kafka broker, in the versions of the APIs that the broker offers. */
+/** Decodes the calls to a Kafka broker. */
 export class KafkaDecoder implements CallDecoder {
   readonly #sink: CallSink;
+  readonly #topicNames: Map<string, string>;
   readonly #requests = new MessageBuffer(measureSizePrefixed);
   readonly #responses = new MessageBuffer(measureSizePrefixed);
-  readonly #pending = new Map<number, { readonly api: string; readonly call: Call }>();
+  readonly #pending = new Map<number, { readonly header: RequestHeader; readonly call: Call }>();
 
-  constructor(sink: CallSink) {
+  /**
+   * `topicNames` maps topic IDs to names. The decoders of a cluster share it, because a client
+   * learns an ID on one connection and fetches by it on another.
+   */
+  constructor(sink: CallSink, topicNames: Map<string, string> = new Map()) {
     this.#sink = sink;
+    this.#topicNames = topicNames;
   }
 
   fromClient(bytes: Buffer): void {
     for (const message of this.#requests.push(bytes)) {
-      const reader = new KafkaReader(message.subarray(4));
-      const key = reader.int16();
-      const api = UNSUPPORTED_APIS.get(key) ?? findName(API_KEYS, key);
-      reader.int16();
-      const correlation = reader.int32();
-      reader.text();
-      const { names = [], body, expectsResponse = true } = readRequest(api, reader);
+      const reader = new BytesReader(message.subarray(4));
+      const header = readHeader(reader);
+      const { name } = header;
+      const summary = header.isKnown ? this.#summarize(name, readRequest(reader, header)) : {};
+      const { names = [], body, expectsResponse = true } = summary;
       const call = this.#sink.add({
         protocol: 'kafka',
-        kind: api === 'ApiVersions' ? 'handshake' : 'request',
-        text: joinWords(api, ...names),
-        pattern: joinWords(api, names.length > 1 ? '*' : maskIdentifiers(names[0] ?? '')),
+        kind: name === 'ApiVersions' ? 'handshake' : 'request',
+        text: joinWords(name, ...names),
+        pattern: joinWords(name, names.length > 1 ? '*' : maskIdentifiers(names[0] ?? '')),
         expectsResponse,
         ...(body === undefined ? {} : { body: shorten(body, MAX_BODY_LENGTH) }),
       });
-      if (expectsResponse) this.#pending.set(correlation, { api, call });
+      if (expectsResponse) this.#pending.set(header.correlationId, { header, call });
     }
   }
 
   fromServer(bytes: Buffer): void {
     for (const message of this.#responses.push(bytes)) {
-      const reader = new KafkaReader(message.subarray(4));
-      const correlation = reader.int32();
-      const request = this.#pending.get(correlation);
+      const reader = new BytesReader(message.subarray(4));
+      const correlationId = reader.int32();
+      const request = this.#pending.get(correlationId);
       if (request === undefined) continue;
-      this.#pending.delete(correlation);
-      const outcomes = readResponse(request.api, reader);
-      const failure = outcomes.find(({ error }) => error !== ERROR.none);
-      const result = outcomes.flatMap(({ text }) => (text === '' ? [] : [text])).join(', ');
-      if (failure !== undefined)
-        this.#sink.answer(request.call, findName(ERROR, failure.error), true);
-      else
-        this.#sink.answer(request.call, result || (request.api === 'Fetch' ? 'no records' : 'OK'));
+      this.#pending.delete(correlationId);
+      const { header, call } = request;
+      const response = header.isKnown ? readResponse(reader, header) : null;
+      const result = this.#describeResult(header.name, response);
+      // Metadata reports on topics that do not exist yet, which is not a failure of the call.
+      const errorCode = header.name === 'Metadata' ? ERROR.none : findErrorCode(response);
+      if (errorCode === ERROR.none) this.#sink.answer(call, result);
+      else this.#sink.answer(call, findName(ERROR, errorCode), true);
     }
   }
-}
 
-function readRequest(
-  api: string,
-  reader: KafkaReader,
-): { names?: readonly string[]; body?: string; expectsResponse?: boolean } {
-  if (api === 'Produce') {
-    reader.text();
-    const expectsResponse = reader.int16() !== 0;
-    reader.int32();
-    const { topics, results } = readPartitions(reader, () => readRecords(reader));
-    return {
-      names: topics,
-      body: results
-        .flat()
-        .map(({ value }) => value)
-        .join(', '),
-      expectsResponse,
-    };
+  #summarize(name: string, request: unknown): RequestSummary {
+    if (name === 'Produce') {
+      const { acks, topicData } = request as KafkaRequest<'Produce'>;
+      const values = topicData
+        .flatMap(({ partitionData }) => partitionData)
+        .flatMap(({ records }) => formatRecords(records).map(({ value }) => value));
+      const names = topicData.map((topic) => topic.name);
+      return { names, body: values.join(', '), expectsResponse: acks !== 0 };
+    }
+    if (name === 'Fetch')
+      return { names: (request as KafkaRequest<'Fetch'>).topics.map((one) => this.#getName(one)) };
+    if (name === 'OffsetCommit') {
+      const { groupId, topics } = request as KafkaRequest<'OffsetCommit'>;
+      const offsets = topics.flatMap(({ name: topic, partitions }) =>
+        partitions.map((one) => `${topic}-${one.partitionIndex} offset ${one.committedOffset}`),
+      );
+      return { names: [groupId], body: offsets.join(', ') };
+    }
+    if (name === 'FindCoordinator') {
+      const { key, coordinatorKeys } = request as KafkaRequest<'FindCoordinator'>;
+      return { names: key === '' ? coordinatorKeys : [key] };
+    }
+    if (name === 'OffsetFetch') {
+      const { groupId, groups } = request as KafkaRequest<'OffsetFetch'>;
+      return { names: groupId === '' ? groups.map((group) => group.groupId) : [groupId] };
+    }
+    const { groupId } = request as { readonly groupId?: string };
+    return groupId === undefined ? {} : { names: [groupId] };
   }
-  if (api === 'Fetch') {
-    // The replica, the wait time, two sizes and the isolation level.
-    reader.piece(17);
-    return { names: readPartitions(reader, () => reader.piece(12)).topics };
+
+  #describeResult(name: string, response: unknown): string {
+    if (name === 'Produce') {
+      const offsets = (response as DecodedResponse<'Produce'>).responses.flatMap((topic) =>
+        topic.partitionResponses.map(
+          (one) => `${topic.name}-${one.index} offset ${one.baseOffset}`,
+        ),
+      );
+      return offsets.join(', ') || 'OK';
+    }
+    if (name === 'Fetch') {
+      const fetched = (response as DecodedResponse<'Fetch'>).responses.flatMap((topic) =>
+        topic.partitions.flatMap(({ partitionIndex, records }) =>
+          formatRecords(records).map(
+            ({ offset, value }) =>
+              `${this.#getName(topic)}-${partitionIndex} offset ${offset}: ${value}`,
+          ),
+        ),
+      );
+      return fetched.join(', ') || 'no records';
+    }
+    if (name === 'Metadata')
+      for (const topic of (response as DecodedResponse<'Metadata'>).topics)
+        if (topic.name !== null) this.#topicNames.set(topic.topicId, topic.name);
+    return 'OK';
   }
-  if (api === 'OffsetCommit') {
-    const group = reader.text();
-    reader.int32();
-    reader.text();
-    const { results } = readPartitions(reader, (partition) => {
-      const offset = reader.int64();
-      reader.text();
-      return `${partition} offset ${offset}`;
-    });
-    return { names: [group], body: results.join(', ') };
+
+  #getName({ topic, topicId }: { readonly topic: string; readonly topicId: string }): string {
+    return topic || (this.#topicNames.get(topicId) ?? topicId);
   }
-  return GROUP_API.test(api) || api === 'OffsetFetch' ? { names: [reader.text()] } : {};
 }
 
-function readResponse(api: string, reader: KafkaReader): readonly Outcome[] {
-  if (api === 'Produce')
-    return readPartitions(reader, (partition) => {
-      const outcome = { error: reader.int16(), text: `${partition} offset ${reader.int64()}` };
-      reader.piece(16);
-      return outcome;
-    }).results;
-  if (!GROUP_API.test(api) && api !== 'Fetch' && api !== 'OffsetCommit') return [];
-  reader.int32();
-  if (GROUP_API.test(api)) return [{ error: reader.int16(), text: '' }];
-  return readPartitions(reader, (partition) => {
-    const error = reader.int16();
-    if (api === 'OffsetCommit') return { error, text: '' };
-    // Two offsets, and the aborted transactions.
-    reader.piece(16);
-    reader.list(() => reader.piece(16));
-    const records = readRecords(reader).map(
-      ({ offset, value }) => `${partition} offset ${offset}: ${value}`,
-    );
-    return { error, text: records.join(', ') };
-  }).results;
-}
-
-/** Reads a list of topics with their partitions. `read` gets a name such as `orders-0`. */
-function readPartitions<T>(
-  reader: KafkaReader,
-  read: (partition: string) => T,
-): { topics: string[]; results: T[] } {
-  const results: T[] = [];
-  const topics = reader.list(() => {
-    const topic = reader.text();
-    results.push(...reader.list(() => read(`${topic}-${reader.int32()}`)));
-    return topic;
-  });
-  return { topics, results };
-}
-
-/** Reads a set of record batches, the last of which a size limit may have cut off. */
-function readRecords(outer: KafkaReader): { offset: number; value: string }[] {
-  const reader = new KafkaReader(outer.piece(Math.max(0, outer.int32())));
-  const records = [];
-  while (reader.left >= 12) {
-    const offset = reader.int64();
-    const length = reader.int32();
-    if (length > reader.left) break;
-    const batch = new KafkaReader(reader.piece(length));
-    batch.piece(BEFORE_ATTRIBUTES_BYTES);
-    const isCompressed = (batch.int16() & COMPRESSION_MASK) !== 0;
-    batch.piece(BEFORE_COUNT_BYTES);
-    const count = batch.int32();
-    if (isCompressed)
-      records.push({ offset, value: `<${formatCount(count, 'compressed record')}>` });
-    else
-      for (let index = 0; index < count; index += 1)
-        records.push({ offset: offset + index, value: readValue(batch) });
+/** Returns the first error of a response or of any of its topics, partitions and groups. */
+function findErrorCode(value: unknown): number {
+  if (typeof value !== 'object' || value === null) return ERROR.none;
+  for (const [name, field] of Object.entries(value)) {
+    const errorCode = name === 'errorCode' ? (field as number) : findErrorCode(field);
+    if (errorCode !== ERROR.none) return errorCode;
   }
-  return records;
+  return ERROR.none;
 }
 
-function readValue(batch: KafkaReader): string {
-  const record = new KafkaReader(readSized(batch));
-  // The attributes, the timestamp, the offset and the key come first.
-  record.int8();
-  readVarint(record);
-  readVarint(record);
-  readSized(record);
-  return formatBytes(readSized(record), MAX_BODY_LENGTH);
-}
-
-function readSized(reader: KafkaReader): Buffer {
-  return reader.piece(Math.max(0, readVarint(reader)));
-}
-
-/** Reads a zigzag varint. */
-function readVarint(reader: KafkaReader): number {
-  let value = 0;
-  for (let weight = 1, byte = 0x80; byte >= 0x80; weight *= 0x80) {
-    byte = reader.uint8();
-    value += (byte & 0x7f) * weight;
-  }
-  return value % 2 === 0 ? value / 2 : -(value + 1) / 2;
+function formatRecords(log: string): { offset: number; value: string }[] {
+  return splitEntries(Buffer.from(log, 'latin1')).flatMap(
+    (entry) =>
+      readEntry(entry)?.map(({ offset, value }) => ({
+        offset,
+        value: formatBytes(value ?? Buffer.alloc(0), MAX_BODY_LENGTH),
+      })) ?? { offset: Number(entry.readBigInt64BE()), value: `<${getCodecName(entry)} records>` },
+  );
 }
