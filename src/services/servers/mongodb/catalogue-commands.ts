@@ -1,9 +1,10 @@
 import { getNamespace } from './command.ts';
 import type { Command } from './command.ts';
+import { toBatches } from './cursors.ts';
 import { MongoFailure, notSimulated } from './errors.ts';
 import { compileFilter } from './filters.ts';
-import { toDocument, isDocument, isEqual, isTrue, formatValue } from './values.ts';
-import type { Document } from './values.ts';
+import { toDocument, isDocument, isEqual, isNumber, isTrue, formatValue, toKey } from './values.ts';
+import type { Document, Value } from './values.ts';
 
 const INDEX_OPTIONS = new Set([
   'key',
@@ -19,6 +20,8 @@ const INDEX_OPTIONS = new Set([
   'default_language',
 ]);
 
+const INDEX_KINDS = ['text', 'hashed', '2d', '2dsphere'];
+
 const noNamespace = (namespace: string): MongoFailure =>
   new MongoFailure(26, 'NamespaceNotFound', `ns not found ${namespace}`);
 
@@ -28,9 +31,9 @@ export const catalogueCommands: Readonly<Record<string, Command>> = {
     options: [],
     run: (call) => {
       const namespace = getNamespace(call);
-      if (call.store.has(namespace))
-        throw new MongoFailure(48, 'NamespaceExists', `namespace ${namespace} already exists`);
-      call.store.run({ op: 'create', namespace });
+      if (!call.store.has(namespace)) call.store.run({ op: 'create', namespace });
+      else if (call.body.get('autocommit') === false)
+        throw new MongoFailure(48, 'NamespaceExists', `Collection ${namespace} already exists.`);
       return toDocument({ ok: 1 });
     },
   },
@@ -45,14 +48,16 @@ export const catalogueCommands: Readonly<Record<string, Command>> = {
   dropDatabase: {
     options: [],
     run: ({ store, database }) => {
-      for (const namespace of store.namespaces)
-        if (namespace.startsWith(`${database}.`)) store.run({ op: 'drop', namespace });
+      const namespaces = store.namespaces.filter((one) => one.startsWith(`${database}.`));
+      for (const namespace of namespaces) store.run({ op: 'drop', namespace });
+      if (namespaces.length > 0) store.run({ op: 'drop-database', namespace: database });
       return toDocument({ dropped: database, ok: 1 });
     },
   },
   listCollections: {
     options: ['filter', 'nameOnly', 'cursor', 'authorizedCollections'],
-    run: ({ body, store, database, cursors }) => {
+    run: (call) => {
+      const { body, store, database, cursors, context } = call;
       const query = body.get('filter');
       const all = store.namespaces
         .filter((namespace) => namespace.startsWith(`${database}.`))
@@ -65,7 +70,7 @@ export const catalogueCommands: Readonly<Record<string, Command>> = {
           }),
         );
       const found = isDocument(query) ? all.filter(compileFilter(query)) : all;
-      return cursors.open(`${database}.$cmd.listCollections`, found, body.get('cursor'));
+      return cursors.open(call, `${database}.$cmd.listCollections`, toBatches(context.random.shuffle(found)));
     },
   },
   listDatabases: {
@@ -87,18 +92,11 @@ export const catalogueCommands: Readonly<Record<string, Command>> = {
         for (const [option, value] of spec)
           if (!INDEX_OPTIONS.has(option) && isTrue(value))
             throw notSimulated(`the option ${option} of an index`);
-        const name = spec.get('name')!;
-        const same = store
-          .indexes(namespace)
-          .find((one) => one.get('name') === name || isEqual(one.get('key'), spec.get('key')));
-        if (same === undefined)
-          store.run({ op: 'index', namespace, spec: normalizeIndexSpec(spec) });
-        else if (!isSameIndex(same, spec))
-          throw new MongoFailure(
-            86,
-            'IndexKeySpecsConflict',
-            `An existing index has the same name as the requested index, or the same key and other options: ${name as string}`,
-          );
+        validateIndex(spec);
+        if (isExistingIndex(store.indexes(namespace), spec)) continue;
+        if (body.get('autocommit') === false && store.documents(namespace).length > 0)
+          throw new MongoFailure(263, 'OperationNotSupportedInTransaction', `Cannot create new indexes on existing collection ${namespace} in a multi-document transaction.`);
+        store.run({ op: 'index', namespace, spec: normalizeIndexSpec(spec) });
       }
       return toDocument({
         numIndexesBefore,
@@ -113,7 +111,7 @@ export const catalogueCommands: Readonly<Record<string, Command>> = {
     run: (call) => {
       const namespace = getNamespace(call);
       if (!call.store.has(namespace)) throw noNamespace(namespace);
-      return call.cursors.open(namespace, call.store.indexes(namespace), call.body.get('cursor'));
+      return call.cursors.open(call, namespace, toBatches(call.store.indexes(namespace)));
     },
   },
   dropIndexes: {
@@ -148,7 +146,35 @@ export const catalogueCommands: Readonly<Record<string, Command>> = {
 const normalizeIndexSpec = (spec: Document): Document =>
   new Map([['v', 2], ['key', spec.get('key')!], ['name', spec.get('name')!], ...spec]);
 
-const isSameIndex = (a: Document, b: Document): boolean =>
-  ['name', 'key', 'unique', 'sparse', 'partialFilterExpression', 'expireAfterSeconds'].every(
-    (option) => isEqual(a.get(option) || null, b.get(option) || null),
-  );
+function validateIndex(spec: Document): void {
+  const refuse = (text: string): MongoFailure => new MongoFailure(67, 'CannotCreateIndex', text);
+  const key = spec.get('key') as Document;
+  const [seconds, partial] = [spec.get('expireAfterSeconds'), spec.get('partialFilterExpression')];
+  if (!spec.has('name'))
+    throw new MongoFailure(9, 'FailedToParse', "The 'name' field is a required property of an index specification");
+  const isValid = ([path, kind]: readonly [string, Value]): boolean =>
+    !/^\$(?!\*\*)/.test(path) && (typeof kind === 'string' ? INDEX_KINDS.includes(kind) : isTrue(kind));
+  if (key.size === 0 || ![...key].every(isValid)) throw refuse(`Invalid index key ${formatValue(key)}`);
+  if (seconds !== undefined && key.size > 1)
+    throw refuse('TTL indexes are single-field indexes, compound indexes do not support TTL.');
+  if (seconds !== undefined && !(isNumber(seconds) && seconds >= 0))
+    throw refuse("TTL index 'expireAfterSeconds' option must be a number that is not less than 0");
+  if (partial !== undefined && spec.get('sparse') === true)
+    throw refuse('cannot mix "partialFilterExpression" and "sparse" options');
+  if (/"\$(?:ne|nin|not|nor|regex|expr|size|elemMatch)":|"\$exists":false/.test(toKey(partial)))
+    throw refuse('Expression not supported in partial index');
+}
+
+/** Returns true if the index already exists, and throws if it conflicts with another. */
+function isExistingIndex(indexes: readonly Document[], spec: Document): boolean {
+  const agree = (one: Document, ...options: string[]): boolean =>
+    options.every((option) => isEqual(one.get(option) ?? false, spec.get(option) ?? false));
+  if (isEqual(spec.get('key'), indexes[0]!.get('key')) && !isTrue(spec.get('unique'))) return true;
+  const equivalent = indexes.find((one) => agree(one, 'key', 'unique', 'sparse', 'partialFilterExpression'));
+  const named = indexes.find((one) => agree(one, 'name'));
+  if (named !== undefined && named !== equivalent)
+    throw new MongoFailure(86, 'IndexKeySpecsConflict', `An existing index has the same name as the requested index: ${spec.get('name') as string}`);
+  if (equivalent !== undefined && !agree(equivalent, 'name', 'expireAfterSeconds'))
+    throw new MongoFailure(85, 'IndexOptionsConflict', `Index already exists with a different name or different options: ${equivalent.get('name') as string}`);
+  return equivalent !== undefined;
+}

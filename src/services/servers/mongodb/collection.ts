@@ -5,7 +5,7 @@ import { findValues, itemsAt, splitPath } from './paths.ts';
 import { isDocument, toKey, formatValue } from './values.ts';
 import type { Document, Value } from './values.ts';
 
-/** An index. Only unique indexes have an effect, because queries always scan. */
+/** An index. Only unique indexes keep entries. A query sorts the documents by the key instead. */
 interface Index {
   readonly spec: Document;
   readonly isUnique: boolean;
@@ -23,6 +23,9 @@ export interface WriteKey {
 export class Collection {
   readonly documents: Map<string, Document>;
   readonly #indexes: Map<string, Index>;
+  /** Increases with each change of a document. */
+  version = 0;
+  #recordIds = new Map<string, number>();
 
   constructor(
     documents: Iterable<readonly [string, Document]> = [],
@@ -40,7 +43,15 @@ export class Collection {
     const indexes = [...this.#indexes].map(
       ([name, index]) => [name, { ...index, taken: new Map(index.taken) }] as const,
     );
-    return new Collection(this.documents, indexes);
+    const copy = new Collection(this.documents, indexes);
+    copy.version = this.version;
+    copy.#recordIds = new Map(this.#recordIds);
+    return copy;
+  }
+
+  /** Returns a number that increases in the order of insertion. */
+  getRecordId(id: string): number {
+    return this.#recordIds.get(id)!;
   }
 
   /** Returns the document or `_id` that currently occupies the key. */
@@ -79,6 +90,7 @@ export class Collection {
   put(document: Document): void {
     const id = toKey(document.get('_id'));
     this.#forget(id);
+    if (!this.documents.has(id)) this.#recordIds.set(id, this.version);
     this.documents.set(id, document);
     for (const index of this.#indexes.values())
       for (const key of getIndexEntries(index, document)) index.taken.set(key, id);
@@ -87,6 +99,7 @@ export class Collection {
   remove(id: string): void {
     this.#forget(id);
     this.documents.delete(id);
+    this.#recordIds.delete(id);
   }
 
   /** Throws if existing documents violate the new unique index. */
@@ -114,6 +127,7 @@ export class Collection {
   }
 
   #forget(id: string): void {
+    this.version += 1;
     const before = this.documents.get(id);
     if (before === undefined) return;
     for (const index of this.#indexes.values())

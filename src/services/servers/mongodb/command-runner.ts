@@ -1,6 +1,6 @@
 import { EPOCH_MS } from '../../../sim/engine/clock.ts';
 import type { NodeEnv } from '../../../sim/engine/env.ts';
-import { getCommandName, validateOptions } from './command.ts';
+import { getCommandName } from './command.ts';
 import type { Call } from './command.ts';
 import { COMMANDS } from './commands.ts';
 import { Cursors } from './cursors.ts';
@@ -9,6 +9,7 @@ import type { Request } from './messages.ts';
 import type { Oplog } from './oplog.ts';
 import { REAL_COMMANDS } from './real-names.ts';
 import type { Store } from './store.ts';
+import { validateCommand } from './validation.ts';
 import { isDocument, toBsonDate } from './values.ts';
 import type { Document, Value } from './values.ts';
 
@@ -42,6 +43,7 @@ export class CommandRunner {
       cursors: this.#cursors,
       oplog: this.#oplog,
       waitedMs,
+      nowMs,
       context: {
         variables: new Map<string, Value>([
           ['NOW', toBsonDate(nowMs)],
@@ -56,7 +58,15 @@ export class CommandRunner {
         return { kind: 'objectId', of };
       },
     };
-    validateOptions(call, command.options);
-    return command.run(call);
+    validateCommand(call, command.options);
+    this.#cursors.expire(call);
+    try {
+      return command.run(call);
+    } catch (error) {
+      // Operands are not all validated. One of an unexpected type must not crash the server.
+      if (error instanceof TypeError || error instanceof RangeError)
+        throw notSimulated(`this form of ${name} (${error.message})`);
+      throw error;
+    }
   }
 }

@@ -1,9 +1,7 @@
 import type { Cursors } from './cursors.ts';
-import { notSimulated } from './errors.ts';
 import type { Oplog } from './oplog.ts';
 import type { PipelineContext } from './stages.ts';
 import type { Store } from './store.ts';
-import { isTrue } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 /** A client's command and the state that it operates on. */
@@ -16,6 +14,7 @@ export interface Call {
   readonly context: PipelineContext;
   readonly cursors: Cursors;
   readonly newId: () => Value;
+  readonly nowMs: number;
   readonly oplog: Oplog;
   /** How long the command has waited since its first attempt. See {@link CommandWaits}. */
   readonly waitedMs: number;
@@ -43,37 +42,6 @@ export interface Command {
    */
   readonly options: readonly string[];
   readonly run: (call: Call) => Document;
-}
-
-/**
- * Options that every command accepts. The server handles sessions, concerns and preferences, and
- * the others do not affect results.
- */
-const COMMON_OPTIONS = new Set([
-  'lsid',
-  '$db',
-  'txnNumber',
-  'startTransaction',
-  'autocommit',
-  '$clusterTime',
-  '$readPreference',
-  'readConcern',
-  'writeConcern',
-  'apiVersion',
-  'apiStrict',
-  'apiDeprecationErrors',
-  'comment',
-  'maxTimeMS',
-  'hint',
-  'allowDiskUse',
-  'noCursorTimeout',
-  'bypassDocumentValidation',
-]);
-
-export function validateOptions({ name, body }: Call, known: readonly string[]): void {
-  for (const [option, value] of body)
-    if (option !== name && !COMMON_OPTIONS.has(option) && !known.includes(option) && isTrue(value))
-      throw notSimulated(`the option ${option} of ${name}`);
 }
 
 /** Returns the namespace of the collection named in the command's first field. */

@@ -1,11 +1,15 @@
+import { add, divide, fromDecimal, isNumeric, multiply, subtract, toDecimal } from './arithmetic.ts';
+import type { Numeric } from './arithmetic.ts';
 import { dateOperators } from './date-operators.ts';
-import { badValue, MongoFailure, notSimulated } from './errors.ts';
+import { formatDecimal, parseDecimal, roundDecimal } from './decimal.ts';
+import { badValue, MongoFailure, notSimulated, typeMismatch } from './errors.ts';
 import { splitPath, valueAt } from './paths.ts';
 import { REAL_EXPRESSIONS } from './real-names.ts';
 import {
   compare,
   isDocument,
   isEqual,
+  isInt32,
   isList,
   isNumber,
   isSpecial,
@@ -110,6 +114,7 @@ const specialForms = new Map<string, (operand: Value) => Expression>([
   [
     '$filter',
     (operand) => {
+      if ((operand as Document).has('limit')) throw notSimulated('limit in $filter');
       const [input, test] = [argument(operand, 'input'), argument(operand, 'cond')];
       const name = nameIn(operand, 'as');
       return (variables) => {
@@ -150,27 +155,20 @@ const specialForms = new Map<string, (operand: Value) => Expression>([
 ]);
 
 /** As in MongoDB, the result is null if any operand is null or missing. */
-const arithmetic =
-  (work: (...numbers: number[]) => number) =>
+const numeric =
+  (work: (...numbers: Numeric[]) => Numeric) =>
   (...args: Result[]): Result => {
     if (args.some((arg) => arg === undefined || arg === null)) return null;
-    for (const arg of args) if (!isNumber(arg)) throw badValue('arithmetic needs numbers');
-    return work(...args.map(Number));
+    if (!args.every(isNumeric)) throw typeMismatch('arithmetic only supports numeric types');
+    return work(...args);
   };
 
-export function add(a: number | bigint, b: number | bigint): number | bigint {
-  return isWhole(a, b) ? BigInt(a) + BigInt(b) : Number(a) + Number(b);
-}
-
-export function multiply(a: number | bigint, b: number | bigint): number | bigint {
-  return isWhole(a, b) ? BigInt(a) * BigInt(b) : Number(a) * Number(b);
-}
-
-/** Returns true if at least one operand is an int64 and both are integers. */
-const isWhole = (a: number | bigint, b: number | bigint): boolean =>
-  typeof a !== typeof b
-    ? Number.isInteger(Number(a)) && Number.isInteger(Number(b))
-    : typeof a === 'bigint';
+/** Creates an operator that is computed with doubles. */
+const arithmetic = (name: string, work: (...numbers: number[]) => number) =>
+  numeric((...args) => {
+    if (!args.every(isNumber)) throw notSimulated(`${name} of a Decimal128`);
+    return work(...args.map(Number));
+  });
 
 const createComparison =
   (test: (difference: number) => boolean) =>
@@ -181,12 +179,11 @@ const createComparison =
 const spread = (args: readonly Result[]): readonly Result[] =>
   args.length === 1 && isList(args[0]) ? args[0] : args;
 
-export const sum = (values: readonly Result[]): number | bigint =>
-  values.filter(isNumber).reduce<number | bigint>((total, value) => add(total, value), 0);
+export const sum = (values: readonly Result[]): Numeric => values.filter(isNumeric).reduce(add, 0);
 
 export function average(values: readonly Result[]): Value {
-  const numbers = values.filter(isNumber);
-  return numbers.length === 0 ? null : Number(sum(numbers)) / numbers.length;
+  const numbers = values.filter(isNumeric);
+  return numbers.length === 0 ? null : divide(sum(numbers), numbers.length);
 }
 
 /** `sign` is 1 for the minimum and -1 for the maximum. */
@@ -208,12 +205,15 @@ const toText = (value: Result): string => {
   if (value === undefined || value === null) return '';
   if (typeof value === 'string') return value;
   if (isSpecial(value, 'date')) return new Date(value.of).toISOString();
+  if (isSpecial(value, 'decimal')) return formatDecimal(toDecimal(value));
   return isSpecial(value, 'objectId') ? String(value.of) : toKey(value);
 };
+const conversionFailure = (value: Result): MongoFailure =>
+  new MongoFailure(241, 'ConversionFailure', `Failed to parse number '${toText(value)}'`);
 const toNumber = (value: Result): Value => {
   if (value === undefined || value === null) return null;
-  const number = isSpecial(value, 'date') ? Number(value.of) : Number(value);
-  if (Number.isNaN(number)) throw badValue(`Failed to parse number '${toText(value)}'`);
+  const number = isSpecial(value, 'date') ? Number(value.of) : Number(isSpecial(value, 'decimal') ? toText(value) : value);
+  if (Number.isNaN(number) || value === '') throw conversionFailure(value);
   return number;
 };
 const whole = (value: Result): Value => {
@@ -224,13 +224,21 @@ const expectArray = (value: Result): readonly Value[] => {
   if (!isList(value)) throw badValue('an array is needed');
   return value;
 };
-const round = (value: number, places = 0): number => {
-  // Ties round to even.
-  const scaled = Number(`${value}e${places}`);
-  const [low, rest] = [Math.floor(scaled), scaled - Math.floor(scaled)];
-  const whole = rest === 0.5 ? low + (low % 2 === 0 ? 0 : 1) : Math.round(scaled);
-  return Number(`${whole}e${-places}`);
-};
+function round(value: Numeric, places: Numeric = 0): Numeric {
+  if (typeof value === 'object') return fromDecimal(roundDecimal(toDecimal(value), -Number(places)));
+  const exact = parseDecimal(typeof value === 'bigint' ? String(value) : value.toPrecision(34));
+  if (exact === null) return value;
+  const text = formatDecimal(roundDecimal(exact, -Number(places)));
+  return typeof value === 'bigint' && Number(places) >= 0 ? value : Number(text);
+}
+
+function convertToDecimal(value: Result): Value {
+  if (value === undefined || value === null) return null;
+  if (typeof value !== 'string') return fromDecimal(toDecimal(isNumeric(value) ? value : (toNumber(value) as number)));
+  const decimal = parseDecimal(value);
+  if (decimal === null) throw conversionFailure(value);
+  return fromDecimal(decimal);
+}
 
 const operators = new Map<string, (...args: Result[]) => Result>([
   ['$eq', createComparison((difference) => difference === 0)],
@@ -249,34 +257,36 @@ const operators = new Map<string, (...args: Result[]) => Result>([
     (...args) => {
       if (args.some((arg) => arg === undefined || arg === null)) return null;
       const date = args.find((arg) => isSpecial(arg, 'date'));
-      const total = sum(args);
-      return date === undefined ? total : { kind: 'date', of: Number(date.of) + Number(total) };
+      const total = numeric((...numbers) => sum(numbers))(...args.filter((arg) => arg !== date));
+      return date === undefined ? total : { kind: 'date', of: Number(date.of) + Math.round(Number(toNumber(total))) };
     },
   ],
   [
     '$subtract',
     (a, b) => {
-      if (!isSpecial(a, 'date')) return arithmetic((x, y) => x - y)(a, b);
+      if (b === undefined || b === null) return null;
+      if (!isSpecial(a, 'date')) return numeric(subtract)(a, b);
       if (isSpecial(b, 'date')) return BigInt(Number(a.of) - Number(b.of));
       return { kind: 'date', of: Number(a.of) - Number(b) };
     },
   ],
-  ['$multiply', arithmetic((...numbers) => numbers.reduce((a, b) => a * b, 1))],
-  [
-    '$divide',
-    arithmetic((a, b) => {
-      if (b === 0) throw badValue("can't $divide by zero");
-      return a / b;
-    }),
-  ],
-  ['$mod', arithmetic((a, b) => a % b)],
-  ['$abs', arithmetic((a) => Math.abs(a))],
-  ['$ceil', arithmetic((a) => Math.ceil(a))],
-  ['$floor', arithmetic((a) => Math.floor(a))],
-  ['$trunc', arithmetic((a) => Math.trunc(a))],
-  ['$round', arithmetic((a, places) => round(a, places))],
-  ['$sqrt', arithmetic((a) => Math.sqrt(a))],
-  ['$pow', arithmetic((a, b) => a ** b)],
+  ['$multiply', numeric((...numbers) => numbers.reduce(multiply, 1))],
+  ['$divide', numeric(divide)],
+  ['$mod', arithmetic('$mod', (a, b) => {
+    if (b === 0) throw new MongoFailure(16_610, 'Location16610', "can't $mod by zero");
+    return a % b;
+  })],
+  ['$abs', numeric((a) => (compare(a, 0) < 0 ? multiply(a, -1) : a))],
+  ['$ceil', arithmetic('$ceil', (a) => Math.ceil(a))],
+  ['$floor', arithmetic('$floor', (a) => Math.floor(a))],
+  ['$trunc', arithmetic('$trunc', (a, places = 0) => {
+    if (places !== 0) throw notSimulated('decimal places in $trunc');
+    return Math.trunc(a);
+  })],
+  ['$round', numeric(round)],
+  ['$sqrt', arithmetic('$sqrt', (a) => Math.sqrt(a))],
+  ['$pow', arithmetic('$pow', (a, b) => a ** b)],
+  ['$toDecimal', convertToDecimal],
   ['$sum', (...args) => sum(spread(args))],
   ['$avg', (...args) => average(spread(args))],
   ['$min', (...args) => extreme(spread(args), 1)],
@@ -315,7 +325,7 @@ const operators = new Map<string, (...args: Result[]) => Result>([
   ],
   ['$concatArrays', (...args) => (args.every(isList) ? args.flatMap((list) => list) : null)],
   ['$reverseArray', (list) => (list == null ? null : [...expectArray(list)].reverse())],
-  ['$setUnion', (...args) => (args.every(isList) ? distinct(args.flat()) : null)],
+  ['$setUnion', (...args) => (args.every(isList) ? distinct(args.flat()).sort(compare) : null)],
   [
     '$setIntersection',
     (first, ...others) =>
@@ -363,6 +373,7 @@ const operators = new Map<string, (...args: Result[]) => Result>([
 
 function typeName(value: Value): string {
   if (typeof value === 'bigint') return 'long';
-  if (typeof value === 'number') return Number.isInteger(value) ? 'int' : 'double';
+  if (isSpecial(value, 'decimal')) return 'decimal';
+  if (typeof value === 'number') return isInt32(value) ? 'int' : 'double';
   return typeOf(value);
 }

@@ -29,6 +29,13 @@ export function compileFilter(query: Document, variables: Variables = new Map())
   return (document) => tests.every((test) => test(document));
 }
 
+/** Returns a query's top-level conditions, including those nested in `$and`. */
+export function listConditions(query: Document): readonly (readonly [name: string, Value])[] {
+  return [...query].flatMap(([name, value]) =>
+    name === '$and' ? (value as readonly Document[]).flatMap(listConditions) : [[name, value] as const],
+  );
+}
+
 function compileClause(name: string, value: Value, variables: Variables): Filter {
   if (!name.startsWith('$')) return compileField(name, value, variables);
   if (name === '$comment') return () => true;
@@ -170,7 +177,14 @@ function toRegExp(value: Value, options?: Value): RegExp {
   const unknown = /[^imsu]/.exec(flags);
   if (unknown?.[0] === 'x') throw notSimulated('the option x of a regular expression');
   if (unknown !== null) throw badValue(`invalid flag in regex options: ${unknown[0]}`);
-  return new RegExp(text.slice(0, end), flags);
+  const pattern = text.slice(0, end);
+  const pcreOnly = /(?<!\\)(?:\\\\)*(\\[AZzpPQhRK]|\[:\w+:\])/.exec(pattern)?.[1];
+  if (pcreOnly !== undefined) throw notSimulated(`${pcreOnly} in a regular expression`);
+  try {
+    return new RegExp(pattern, flags);
+  } catch {
+    throw notSimulated(`the regular expression /${pattern}/`);
+  }
 }
 
 function unknownOperator(name: string): Error {

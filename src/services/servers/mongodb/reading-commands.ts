@@ -1,64 +1,68 @@
+import { openChangeStream } from './change-streams.ts';
 import { getNamespace } from './command.ts';
 import type { Call, Command } from './command.ts';
-import { notSimulated } from './errors.ts';
+import { toBatches } from './cursors.ts';
+import { badValue, MongoFailure, notSimulated } from './errors.ts';
 import { distinct } from './expressions.ts';
-import { compileFilter } from './filters.ts';
 import { findCandidates, splitPath } from './paths.ts';
 import { compileProjection } from './projections.ts';
-import { compileSort } from './sorting.ts';
+import { runQuery } from './query-plan.ts';
+import type { Query } from './query-plan.ts';
 import { compilePipeline } from './stages.ts';
-import { toDocument, isDocument, isList } from './values.ts';
+import { compare, toDocument, isDocument, isList, isNumber } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 /** Returns the documents that match a query, after sorting, `skip` and `limit`. */
-export function select(
-  { store, context, ...call }: Call,
-  {
-    query = null,
-    sort = null,
-    skip = 0,
-    limit = 0,
-  }: { query?: Value; sort?: Value; skip?: Value; limit?: Value },
-): readonly Document[] {
-  const all = store.documents(getNamespace({ store, context, ...call }));
-  let documents = isDocument(query) ? all.filter(compileFilter(query, context.variables)) : all;
-  if (isDocument(sort) && sort.size > 0) documents = [...documents].sort(compileSort(sort));
-  const first = Number(skip);
-  const count = Math.abs(Number(limit));
-  return documents.slice(first, count === 0 ? undefined : first + count);
+export const select = (call: Call, query: Query): readonly Document[] => [...runQuery(call, query)];
+
+const toQuery = ({ body }: Call, filterField: string): Query => ({
+  query: body.get(filterField),
+  sort: body.get('sort'),
+  skip: body.get('skip'),
+  limit: body.get('limit'),
+  hint: body.get('hint'),
+});
+
+function* mapLazily(documents: Iterable<Document>, map: (document: Document) => readonly Document[]): Iterable<Document> {
+  for (const document of documents) yield* map(document);
 }
 
-const optional = (body: Document, name: string): Value => body.get(name) ?? null;
+/**
+ * MongoDB runs a leading `$match` and `$sort` as a query. If only projections follow, the cursor
+ * is as live as that of `find`.
+ */
+function aggregate(call: Call, pipeline: readonly Document[]): Iterable<Document> {
+  const rest = [...pipeline];
+  const take = (name: string): Value | undefined => {
+    const operand = rest[0]?.get(name);
+    const isValid = name === '$limit' ? isNumber(operand) && operand > 0 : isDocument(operand);
+    return isValid ? rest.shift()!.get(name) : undefined;
+  };
+  const query = { query: take('$match'), sort: take('$sort'), limit: take('$limit') };
+  const run = compilePipeline(rest, call.context);
+  const found = runQuery(call, { ...query, hint: call.body.get('hint') });
+  const isLive = rest.every((stage) => stage.has('$project'));
+  return isLive ? mapLazily(found, (document) => run([document])) : run([...found]);
+}
 
 export const readingCommands: Readonly<Record<string, Command>> = {
   find: {
-    options: ['filter', 'sort', 'projection', 'skip', 'limit', 'batchSize', 'singleBatch', 'let'],
+    options: ['filter', 'sort', 'projection', 'skip', 'limit', 'batchSize', 'singleBatch', 'let', 'hint', 'allowDiskUse', 'noCursorTimeout', 'allowPartialResults', 'tailable', 'awaitData'],
     run: (call) => {
       const { body, context } = call;
-      const found = select(call, {
-        query: optional(body, 'filter'),
-        sort: optional(body, 'sort'),
-        skip: optional(body, 'skip'),
-        limit: optional(body, 'limit'),
-      });
+      // No collection is capped, because `create` rejects that option.
+      if (body.get('tailable') === true) throw badValue('tailable cursor requested on non capped collection');
+      if (body.get('awaitData') === true)
+        throw new MongoFailure(9, 'FailedToParse', "Cannot set 'awaitData' without also setting 'tailable'");
+      const found = runQuery(call, toQuery(call, 'filter'));
       const fields = body.get('projection');
       const project = isDocument(fields) && fields.size > 0 ? compileProjection(fields) : null;
-      const documents =
-        project === null ? found : found.map((one) => project(one, context.variables));
-      return call.cursors.open(getNamespace(call), documents, body);
+      const documents = project === null ? found : mapLazily(found, (one) => [project(one, context.variables)]);
+      const limit = Number(body.get('limit') ?? 0) || Infinity;
+      return call.cursors.open(call, getNamespace(call), toBatches(documents, limit));
     },
   },
-  getMore: {
-    options: ['collection', 'batchSize'],
-    run: ({ body, database, cursors }) => {
-      const size = body.get('batchSize');
-      return cursors.more(
-        body.get('getMore') as bigint,
-        `${database}.${body.get('collection') as string}`,
-        size === undefined || size === 0 ? undefined : Number(size),
-      );
-    },
-  },
+  getMore: { options: ['collection', 'batchSize'], run: (call) => call.cursors.more(call) },
   killCursors: {
     options: ['cursors'],
     run: ({ body, cursors }) => {
@@ -69,36 +73,30 @@ export const readingCommands: Readonly<Record<string, Command>> = {
     },
   },
   count: {
-    options: ['query', 'skip', 'limit'],
-    run: (call) => {
-      const [query, skip, limit] = ['query', 'skip', 'limit'].map((name) =>
-        optional(call.body, name),
-      );
-      return toDocument({
-        n: select(call, { query: query!, skip: skip!, limit: limit! }).length,
-        ok: 1,
-      });
-    },
+    options: ['query', 'skip', 'limit', 'hint'],
+    run: (call) => toDocument({ n: select(call, toQuery(call, 'query')).length, ok: 1 }),
   },
   distinct: {
-    options: ['key', 'query'],
+    options: ['key', 'query', 'hint'],
     run: (call) => {
       const parts = splitPath(call.body.get('key') as string);
-      const values = select(call, { query: optional(call.body, 'query') }).flatMap((document) =>
+      const values = select(call, toQuery(call, 'query')).flatMap((document) =>
         findCandidates(document, parts).filter((value) => !isList(value)),
       );
-      return toDocument({ values: distinct(values), ok: 1 });
+      return toDocument({ values: distinct(values).sort(compare), ok: 1 });
     },
   },
   aggregate: {
-    options: ['pipeline', 'cursor', 'let'],
+    options: ['pipeline', 'cursor', 'let', 'hint', 'allowDiskUse', 'bypassDocumentValidation'],
     run: (call) => {
-      const { body, store, context, cursors } = call;
+      const { body, cursors } = call;
+      if (!body.has('cursor')) throw new MongoFailure(9, 'FailedToParse', "The 'cursor' option is required");
+      const pipeline = body.get('pipeline') as readonly Document[];
+      const stream = pipeline[0]?.get('$changeStream');
+      if (isDocument(stream)) return openChangeStream(call, stream, pipeline.slice(1));
       if (typeof body.get('aggregate') !== 'string')
         throw notSimulated('an aggregation without a collection');
-      const run = compilePipeline(body.get('pipeline') as readonly Document[], context);
-      const namespace = getNamespace(call);
-      return cursors.open(namespace, run(store.documents(namespace)), body.get('cursor'));
+      return cursors.open(call, getNamespace(call), toBatches(aggregate(call, pipeline)));
     },
   },
 };

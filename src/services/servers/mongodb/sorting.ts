@@ -1,6 +1,6 @@
-import { notSimulated } from './errors.ts';
+import { MongoFailure, notSimulated } from './errors.ts';
 import { itemsAt, splitPath } from './paths.ts';
-import { compare, isNumber } from './values.ts';
+import { compare, isDocument, isNumber } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 /**
@@ -9,11 +9,16 @@ import type { Document, Value } from './values.ts';
  */
 export function compileSort(sort: Document): (a: Value, b: Value) => number {
   const keys = [...sort].map(([path, direction]) => {
-    if (!isNumber(direction)) throw notSimulated('sorting by $meta');
+    if (isDocument(direction)) throw notSimulated('sorting by $meta');
+    if (!isNumber(direction))
+      throw new MongoFailure(15_974, 'Location15974', `Illegal key in $sort specification: ${path}`);
+    if (Math.abs(Number(direction)) !== 1)
+      throw new MongoFailure(15_975, 'Location15975', '$sort key ordering must be 1 (for ascending) or -1 (for descending)');
     return [splitPath(path), Number(direction)] as const;
   });
   const keyAt = (value: Value, parts: readonly string[], direction: number): Value | undefined =>
-    itemsAt(value, parts).reduce((best, one) => (compare(one, best) * direction < 0 ? one : best));
+    { const [first, ...others] = itemsAt(value, parts);
+ return others.reduce((best, one) => (compare(one, best) * direction < 0 ? one : best), first); };
   return (a, b) => {
     for (const [parts, direction] of keys) {
       const difference = compare(keyAt(a, parts, direction), keyAt(b, parts, direction));

@@ -128,7 +128,7 @@ const accumulators = new Map<string, (values: readonly (Value | undefined)[]) =>
   ['$mergeObjects', (values) => new Map(values.filter(isDocument).flatMap((one) => [...one]))],
 ]);
 
-const group: StageFactory = (operand, { variables }) => {
+const group: StageFactory = (operand, { variables, random }) => {
   const { _id: id, ...fields } = Object.fromEntries(operand as Document);
   const key = compileExpression(id ?? null);
   const computed = Object.entries(fields).map(([name, value]) => {
@@ -138,7 +138,9 @@ const group: StageFactory = (operand, { variables }) => {
       throw REAL_ACCUMULATORS.has(kind)
         ? notSimulated(`${kind} in $group`)
         : new MongoFailure(15_952, 'Location15952', `unknown group operator '${kind}'`);
-    return { name, accumulate, expression: compileExpression(of) };
+    // MongoDB returns groups and set members in the order of a hash table.
+    const shuffled = (values: readonly (Value | undefined)[]): Value => random.shuffle(distinct(values));
+    return { name, accumulate: kind === '$addToSet' ? shuffled : accumulate, expression: compileExpression(of) };
   });
   return (documents) => {
     const groups = new Map<string, { readonly id: Value; readonly members: Variables[] }>();
@@ -149,7 +151,7 @@ const group: StageFactory = (operand, { variables }) => {
       groups.set(toKey(value), known);
       known.members.push(seen);
     }
-    return [...groups.values()].map(
+    return random.shuffle([...groups.values()]).map(
       ({ id: value, members }) =>
         new Map([
           ['_id', value],

@@ -1,16 +1,19 @@
 import { Collection, duplicateKeyError } from './collection.ts';
 import type { WriteKey } from './collection.ts';
+import { checkStorable } from './limits.ts';
 import { toDocument, toKey } from './values.ts';
-import type { Document } from './values.ts';
+import type { Document, Value } from './values.ts';
 
 /** One change, as stored in the journal. A namespace is `<database>.<collection>`. */
 export type Effect =
-  | { readonly op: 'create' | 'drop'; readonly namespace: string }
+  | { readonly op: 'create' | 'drop' | 'drop-database'; readonly namespace: string }
   | {
       readonly op: 'put';
       readonly namespace: string;
       readonly document: Document;
       readonly before: Document | null;
+      /** The operators or the pipeline of an update. Absent for an insert or a replacement. */
+      readonly update?: Value;
     }
   | {
       readonly op: 'remove';
@@ -73,6 +76,10 @@ export class Store {
     return this.#collections.has(namespace);
   }
 
+  collection(namespace: string): Collection | undefined {
+    return this.#collections.get(namespace);
+  }
+
   documents(namespace: string): readonly Document[] {
     return [...(this.#collections.get(namespace)?.documents.values() ?? [])];
   }
@@ -90,6 +97,7 @@ export class Store {
   }
 
   insert(namespace: string, document: Document): void {
+    checkStorable(document);
     const existing = this.#collections.get(namespace);
     this.#guard(namespace, (existing ?? new Collection()).getWriteKeys(document));
     if (existing?.documents.has(toKey(document.get('_id'))) === true)
@@ -98,12 +106,13 @@ export class Store {
     this.run({ op: 'put', namespace, document, before: null });
   }
 
-  replace(namespace: string, document: Document): void {
+  replace(namespace: string, document: Document, update?: Value): void {
+    checkStorable(document);
     const existing = this.#collections.get(namespace)!;
     this.#guard(namespace, existing.getWriteKeys(document));
     existing.check(document, namespace);
     const before = existing.documents.get(toKey(document.get('_id')))!;
-    this.run({ op: 'put', namespace, document, before });
+    this.run({ op: 'put', namespace, document, before, ...(update === undefined ? {} : { update }) });
   }
 
   remove(namespace: string, document: Document): void {
@@ -122,6 +131,7 @@ export class Store {
       this.#lastWrites.set(effect.session, effect);
       return;
     }
+    if (effect.op === 'drop-database') return;
     if (effect.op === 'drop') {
       this.#collections.delete(effect.namespace);
       return;

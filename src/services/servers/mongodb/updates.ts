@@ -1,13 +1,14 @@
 import { badValue, MongoFailure, notSimulated, typeMismatch } from './errors.ts';
-import { add, multiply } from './expressions.ts';
+import { add, isNumeric, multiply } from './arithmetic.ts';
+import type { Numeric } from './arithmetic.ts';
 import type { Variables } from './expressions.ts';
-import { compileElementTest, compileFilter } from './filters.ts';
+import { compileElementTest, compileFilter, listConditions } from './filters.ts';
 import { compileSort } from './sorting.ts';
 import { updatePath, findValues, splitPath, valueAt } from './paths.ts';
 import { REAL_UPDATE_OPERATORS } from './real-names.ts';
 import { compilePipeline } from './stages.ts';
 import type { PipelineContext } from './stages.ts';
-import { compare, isDocument, isEqual, isList, isNumber, formatValue, typeOf } from './values.ts';
+import { compare, isDocument, isEqual, isList, isSpecial, formatValue, typeOf } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 export interface Change {
@@ -152,7 +153,7 @@ function selectIndexes(
   const all = [...items.keys()];
   if (sign === '$[]') return all;
   if (sign === '$') {
-    const tests = conditions(query).flatMap(([name, value]) => {
+    const tests = listConditions(query).flatMap(([name, value]) => {
       if (name === path) {
         const each = isDocument(value) ? value.get('$elemMatch') : undefined;
         return [compileElementTest(each ?? value)];
@@ -174,18 +175,12 @@ function selectIndexes(
   return all.filter((at) => matches(new Map([[name, items[at]!]])));
 }
 
-/** Returns the query's top-level conditions, including those nested in `$and`. */
-function conditions(query: Document): readonly (readonly [name: string, Value])[] {
-  return [...query].flatMap(([name, value]) =>
-    name === '$and' ? (value as readonly Document[]).flatMap(conditions) : [[name, value] as const],
-  );
-}
-
 /** Builds an upsert's initial document from the query's equality conditions. */
 export function fromQuery(query: Document): Document {
   let document: Document = new Map();
-  for (const [name, value] of conditions(query)) {
+  for (const [name, value] of listConditions(query)) {
     if (name.startsWith('$')) continue;
+    if (isSpecial(value, 'regex')) continue;
     const isPlain = !isDocument(value) || ![...value.keys()].some((key) => key.startsWith('$'));
     const equal = isPlain ? value : value.get('$eq');
     if (equal !== undefined) document = updatePath(document, name, () => equal);
@@ -194,11 +189,11 @@ export function fromQuery(query: Document): Document {
 }
 
 const numeric =
-  (work: (a: number | bigint, b: number | bigint) => number | bigint, name: string): Operator =>
+  (work: (a: Numeric, b: Numeric) => Numeric, name: string): Operator =>
   (before, operand, _, { id, path }) => {
-    if (!isNumber(operand))
+    if (!isNumeric(operand))
       throw typeMismatch(`Cannot ${name} with non-numeric argument: ${formatValue(operand)}`);
-    if (before !== undefined && !isNumber(before))
+    if (before !== undefined && !isNumeric(before))
       throw typeMismatch(
         `Cannot apply $${name === 'increment' ? 'inc' : 'mul'} to a value of non-numeric type. {_id: ${formatValue(id)}} has the field '${path}' of non-numeric type ${typeOf(before)}`,
       );

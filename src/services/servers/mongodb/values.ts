@@ -1,3 +1,6 @@
+import { decodeDecimal, parseDecimal, subtractDecimals, trimDecimal } from './decimal.ts';
+import type { Decimal } from './decimal.ts';
+
 /**
  * A BSON value. Integers that fit in 32 bits are encoded as int32 and other numbers as doubles, as
  * the JavaScript drivers do. An int64 is a bigint.
@@ -108,14 +111,38 @@ export function compare(a: Value | undefined, b: Value | undefined): number {
   if (a === undefined || b === undefined || a === null || b === null) return 0;
   if (isList(a) && isList(b)) return compareAll(a, b);
   if (isDocument(a) && isDocument(b)) return compareFields([...a], [...b]);
-  if (isSpecial(a, 'decimal') || isSpecial(b, 'decimal'))
-    return Number(toKey(a) > toKey(b)) - Number(toKey(a) < toKey(b));
+  if (isSpecial(a, 'decimal') || isSpecial(b, 'decimal')) {
+    const [x, y] = [toExact(a), toExact(b)];
+    if (typeof x === 'number' || typeof y === 'number')
+      return compare(typeof x === 'number' ? x : 0, typeof y === 'number' ? y : 0);
+    return Math.sign(Number(subtractDecimals(x, y).coefficient));
+  }
+  // NaN sorts below all other numbers.
+  if (Number.isNaN(a) || Number.isNaN(b)) return Number(Number.isNaN(b)) - Number(Number.isNaN(a));
   const [x, y] = [plain(a), plain(b)];
   return Number(x > y) - Number(x < y);
 }
 
+/** Returns the value of a number of any type as a decimal, unless it is NaN or infinite. */
+function toExact(value: Value): Decimal | number {
+  if (isSpecial(value, 'decimal')) return decodeDecimal(String(value.of));
+  return parseDecimal(typeof value === 'number' ? value.toPrecision(34) : toKey(value)) ?? Number(value);
+}
+
+/** A decimal that equals a double or an int64 has the same key. */
+function toDecimalKey(value: Special): string {
+  const exact = toExact(value);
+  if (typeof exact === 'number') return String(exact);
+  const { coefficient, exponent } = trimDecimal(exact, 0);
+  const double = Number(`${coefficient}e${exponent}`);
+  if (compare(value, double) === 0) return toKey(double);
+  return exponent === 0 ? String(coefficient) : `${coefficient}E${exponent}`;
+}
+
 function plain(value: Value): string | number | bigint | boolean {
-  return typeof value === 'object' ? (value as Special).of : value;
+  if (typeof value !== 'object') return value;
+  const { kind, of } = value as Special;
+  return kind === 'timestamp' ? Buffer.from(String(of), 'hex').readBigUInt64LE() : of;
 }
 
 function compareAll(a: readonly Value[], b: readonly Value[]): number {
@@ -150,7 +177,17 @@ export function toKey(value: Value | undefined): string {
   if (isList(value)) return `[${value.map(toKey).join()}]`;
   if (isDocument(value))
     return `{${[...value].map(([name, one]) => `${JSON.stringify(name)}:${toKey(one)}`).join()}}`;
-  return `${value.kind}(${value.of})`;
+  return value.kind === 'decimal' ? toDecimalKey(value) : `${value.kind}(${value.of})`;
+}
+
+/** Unlike {@link isEqual}, this distinguishes an int32 from an int64, and 1.5 from 1.50. */
+export function isIdentical(a: Value, b: Value): boolean {
+  if (Object.is(a, b)) return true;
+  if (isDocument(a) && isDocument(b)) return isIdentical([...a], [...b]);
+  if (isList(a) && isList(b))
+    return a.length === b.length && a.every((item, at) => isIdentical(item, b[at]!));
+  if (typeof a !== 'object' || a === null || !('kind' in a)) return false;
+  return isSpecial(b, a.kind) && a.of === b.of;
 }
 
 export const isEqual = (a: Value | undefined, b: Value | undefined): boolean =>

@@ -1,29 +1,36 @@
 import { getNamespace } from './command.ts';
 import type { Call, Command } from './command.ts';
-import { badValue, withExecutorError, MongoFailure, notSimulated } from './errors.ts';
+import { withExecutorError, MongoFailure } from './errors.ts';
 import { compileProjection } from './projections.ts';
 import { select } from './reading-commands.ts';
 import { fromQuery, compileUpdate } from './updates.ts';
 import type { Update } from './updates.ts';
-import { toDocument, isDocument, isEqual } from './values.ts';
+import { validateFields } from './validation.ts';
+import { toDocument, isDocument, isIdentical } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 const WRITE_CONFLICT = 112;
+
+const failedToParse = (text: string): MongoFailure => new MongoFailure(9, 'FailedToParse', text);
+
+/** Returns the operators or the pipeline of an update, or undefined for a replacement. */
+function getModifiers(statement: Document): Value | undefined {
+  const update = statement.get('u') ?? statement.get('update');
+  return isDocument(update) && ![...update.keys()].some((name) => name.startsWith('$')) ? undefined : update;
+}
 
 /**
  * Executes the statements in order. A failure stops the remaining ones unless the command has
  * `ordered: false`.
  */
 function runStatements(
-  { name, body }: Call,
+  { body }: Call,
   all: readonly Document[],
   execute: (statement: Document, index: number) => void,
 ): Readonly<Record<string, Value>> {
   const writeErrors: Document[] = [];
   for (const [index, statement] of all.entries()) {
     try {
-      if (statement.has('collation') && name !== 'insert')
-        throw notSimulated(`the option collation of ${name}`);
       execute(statement, index);
     } catch (error) {
       if (!(error instanceof MongoFailure) || error.code === WRITE_CONFLICT) throw error;
@@ -51,7 +58,7 @@ function upsert({ store, newId, ...call }: Call, query: Document, update: Update
 
 export const writingCommands: Readonly<Record<string, Command>> = {
   insert: {
-    options: ['documents', 'ordered'],
+    options: ['documents', 'ordered', 'bypassDocumentValidation'],
     run: (call) => {
       let n = 0;
       const failed = runStatements(
@@ -67,25 +74,31 @@ export const writingCommands: Readonly<Record<string, Command>> = {
     },
   },
   update: {
-    options: ['updates', 'ordered', 'let'],
+    options: ['updates', 'ordered', 'let', 'bypassDocumentValidation'],
     run: (call) => {
       const namespace = getNamespace(call);
       let [n, nModified] = [0, 0];
       const upserted: Document[] = [];
       const all = call.body.get('updates') as readonly Document[];
+      for (const statement of all)
+        validateFields('update.updates', statement, ['q', 'u', 'multi', 'upsert', 'arrayFilters', 'hint', 'sort']);
       const failed = runStatements(call, all, (statement, index) => {
         const query = statement.get('q') as Document;
         const update = updateFor(call, statement, query);
         const isMany = statement.get('multi') === true;
         const sort = statement.get('sort') ?? null;
-        const found = select(call, { query, sort, limit: isMany ? 0 : 1 });
+        const modifiers = getModifiers(statement);
+        if (isMany && modifiers === undefined) throw failedToParse('multi update is not supported for replacement-style update');
+        if (isMany && sort !== null) throw failedToParse('Cannot specify sort with multi=true');
+        const found = select(call, { query, sort, limit: isMany ? 0 : 1, hint: statement.get('hint') });
         withExecutorError('update', () => {
           for (const document of found) {
             const after = update(document, false);
+            if (!isIdentical(after, document)) {
+              call.store.replace(namespace, after, modifiers);
+              nModified += 1;
+            }
             n += 1;
-            if (isEqual(after, document)) continue;
-            call.store.replace(namespace, after);
-            nModified += 1;
           }
         });
         if (found.length > 0 || statement.get('upsert') !== true) return;
@@ -103,13 +116,17 @@ export const writingCommands: Readonly<Record<string, Command>> = {
     },
   },
   delete: {
-    options: ['deletes', 'ordered', 'let'],
+    options: ['deletes', 'ordered', 'let', 'bypassDocumentValidation'],
     run: (call) => {
       let n = 0;
       const all = call.body.get('deletes') as readonly Document[];
+      for (const statement of all) {
+        validateFields('delete.deletes', statement, ['q', 'limit', 'hint']);
+        if (Number(statement.get('limit')) > 1) throw failedToParse('The limit field in delete objects must be 0 or 1.');
+      }
       const failed = runStatements(call, all, (statement) => {
         const limit = statement.get('limit') ?? 0;
-        for (const document of select(call, { query: statement.get('q')!, limit })) {
+        for (const document of select(call, { query: statement.get('q'), limit, hint: statement.get('hint') })) {
           call.store.remove(getNamespace(call), document);
           n += 1;
         }
@@ -128,11 +145,13 @@ export const writingCommands: Readonly<Record<string, Command>> = {
       'fields',
       'arrayFilters',
       'let',
+      'hint',
+      'bypassDocumentValidation',
     ],
     run: (call) => {
       const { body, store, context } = call;
       const query = (body.get('query') as Document | undefined) ?? new Map();
-      const [before] = select(call, { query, sort: body.get('sort') ?? null, limit: 1 });
+      const [before] = select(call, { query, sort: body.get('sort') ?? null, limit: 1, hint: body.get('hint') });
       const buildResponse = (
         value: Document | undefined,
         about: Readonly<Record<string, Value>>,
@@ -145,10 +164,12 @@ export const writingCommands: Readonly<Record<string, Command>> = {
         return toDocument({ lastErrorObject: toDocument(about), value: shown ?? null, ok: 1 });
       };
       if (body.get('remove') === true) {
+        const other = ['update', 'new', 'upsert'].find((name) => (body.get(name) ?? false) !== false);
+        if (other !== undefined) throw failedToParse(`Cannot specify both '${other}' and 'remove'=true`);
         if (before !== undefined) store.remove(getNamespace(call), before);
         return buildResponse(before, { n: before === undefined ? 0 : 1 });
       }
-      if (!body.has('update')) throw badValue('Either an update or remove=true must be specified');
+      if (!body.has('update')) throw failedToParse('Either an update or remove=true must be specified');
       const update = updateFor(call, body, query);
       if (before === undefined) {
         if (body.get('upsert') !== true)
@@ -162,7 +183,7 @@ export const writingCommands: Readonly<Record<string, Command>> = {
       }
       const after = withExecutorError('findAndModify', () => {
         const changed = update(before, false);
-        if (!isEqual(changed, before)) store.replace(getNamespace(call), changed);
+        if (!isIdentical(changed, before)) store.replace(getNamespace(call), changed, getModifiers(body));
         return changed;
       });
       return buildResponse(body.get('new') === true ? after : before, {
