@@ -3,7 +3,16 @@ import type { Command } from './command.ts';
 import { toBatches } from './cursors.ts';
 import { MongoFailure, notSimulated } from './errors.ts';
 import { compileFilter } from './filters.ts';
-import { toDocument, isDocument, isEqual, isNumber, isTrue, formatValue, toKey } from './values.ts';
+import {
+  toDocument,
+  isDocument,
+  isEqual,
+  isList,
+  isNumber,
+  isTrue,
+  formatValue,
+  toKey,
+} from './values.ts';
 import type { Document, Value } from './values.ts';
 
 const INDEX_OPTIONS = new Set([
@@ -70,7 +79,11 @@ export const catalogueCommands: Readonly<Record<string, Command>> = {
           }),
         );
       const found = isDocument(query) ? all.filter(compileFilter(query)) : all;
-      return cursors.open(call, `${database}.$cmd.listCollections`, toBatches(context.random.shuffle(found)));
+      return cursors.open(
+        call,
+        `${database}.$cmd.listCollections`,
+        toBatches(context.random.shuffle(found)),
+      );
     },
   },
   listDatabases: {
@@ -95,7 +108,11 @@ export const catalogueCommands: Readonly<Record<string, Command>> = {
         validateIndex(spec);
         if (isExistingIndex(store.indexes(namespace), spec)) continue;
         if (body.get('autocommit') === false && store.documents(namespace).length > 0)
-          throw new MongoFailure(263, 'OperationNotSupportedInTransaction', `Cannot create new indexes on existing collection ${namespace} in a multi-document transaction.`);
+          throw new MongoFailure(
+            263,
+            'OperationNotSupportedInTransaction',
+            `Cannot create new indexes on existing collection ${namespace} in a multi-document transaction.`,
+          );
         store.run({ op: 'index', namespace, spec: normalizeIndexSpec(spec) });
       }
       return toDocument({
@@ -122,6 +139,9 @@ export const catalogueCommands: Readonly<Record<string, Command>> = {
       if (!store.has(namespace)) throw noNamespace(namespace);
       const indexes = store.indexes(namespace);
       const requested = body.get('index');
+      if (requested === '_id_')
+        throw new MongoFailure(72, 'InvalidOptions', 'cannot drop _id index');
+      if (isList(requested)) throw notSimulated('a list of names in dropIndexes');
       const dropped = indexes.filter(
         (one) =>
           one.get('name') !== '_id_' &&
@@ -151,10 +171,28 @@ function validateIndex(spec: Document): void {
   const key = spec.get('key') as Document;
   const [seconds, partial] = [spec.get('expireAfterSeconds'), spec.get('partialFilterExpression')];
   if (!spec.has('name'))
-    throw new MongoFailure(9, 'FailedToParse', "The 'name' field is a required property of an index specification");
+    throw new MongoFailure(
+      9,
+      'FailedToParse',
+      "The 'name' field is a required property of an index specification",
+    );
   const isValid = ([path, kind]: readonly [string, Value]): boolean =>
-    !/^\$(?!\*\*)/.test(path) && (typeof kind === 'string' ? INDEX_KINDS.includes(kind) : isTrue(kind));
-  if (key.size === 0 || ![...key].every(isValid)) throw refuse(`Invalid index key ${formatValue(key)}`);
+    !/^\$(?!\*\*)/.test(path) &&
+    (typeof kind === 'string' ? INDEX_KINDS.includes(kind) : isTrue(kind));
+  if (key.size === 0 || ![...key].every(isValid))
+    throw refuse(`Invalid index key ${formatValue(key)}`);
+  if (spec.get('unique') === true && isEqual(key, toDocument({ _id: 1 })))
+    throw new MongoFailure(
+      197,
+      'InvalidIndexSpecificationOption',
+      "The field 'unique' is not valid for an _id index specification.",
+    );
+  if (spec.get('unique') === true && [...key.values()].includes('hashed'))
+    throw new MongoFailure(
+      16_764,
+      'Location16764',
+      'Currently hashed indexes cannot guarantee uniqueness.',
+    );
   if (seconds !== undefined && key.size > 1)
     throw refuse('TTL indexes are single-field indexes, compound indexes do not support TTL.');
   if (seconds !== undefined && !(isNumber(seconds) && seconds >= 0))
@@ -170,11 +208,21 @@ function isExistingIndex(indexes: readonly Document[], spec: Document): boolean 
   const agree = (one: Document, ...options: string[]): boolean =>
     options.every((option) => isEqual(one.get(option) ?? false, spec.get(option) ?? false));
   if (isEqual(spec.get('key'), indexes[0]!.get('key')) && !isTrue(spec.get('unique'))) return true;
-  const equivalent = indexes.find((one) => agree(one, 'key', 'unique', 'sparse', 'partialFilterExpression'));
+  const equivalent = indexes.find((one) =>
+    agree(one, 'key', 'unique', 'sparse', 'partialFilterExpression'),
+  );
   const named = indexes.find((one) => agree(one, 'name'));
   if (named !== undefined && named !== equivalent)
-    throw new MongoFailure(86, 'IndexKeySpecsConflict', `An existing index has the same name as the requested index: ${spec.get('name') as string}`);
+    throw new MongoFailure(
+      86,
+      'IndexKeySpecsConflict',
+      `An existing index has the same name as the requested index: ${spec.get('name') as string}`,
+    );
   if (equivalent !== undefined && !agree(equivalent, 'name', 'expireAfterSeconds'))
-    throw new MongoFailure(85, 'IndexOptionsConflict', `Index already exists with a different name or different options: ${equivalent.get('name') as string}`);
+    throw new MongoFailure(
+      85,
+      'IndexOptionsConflict',
+      `Index already exists with a different name or different options: ${equivalent.get('name') as string}`,
+    );
   return equivalent !== undefined;
 }

@@ -1,8 +1,8 @@
-import { MongoFailure } from './errors.ts';
+import { fail, MongoFailure } from './errors.ts';
 import { compileFilter } from './filters.ts';
 import type { Filter } from './filters.ts';
 import { findValues, itemsAt, splitPath } from './paths.ts';
-import { isDocument, toKey, formatValue } from './values.ts';
+import { isDocument, isList, toKey, formatValue } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 /** An index. Only unique indexes keep entries. A query sorts the documents by the key instead. */
@@ -78,6 +78,14 @@ export class Collection {
 
   /** Throws if the document would violate a unique index. */
   check(document: Document, namespace: string): void {
+    for (const { spec, covers } of this.#indexes.values()) {
+      const paths = [...(spec.get('key') as Document)].filter(([, kind]) => kind !== 'text');
+      const arrays = new Set(
+        paths.map(([path]) => splitPath(path)[0]!).filter((name) => isList(document.get(name))),
+      );
+      if (arrays.size > 1 && covers(document))
+        fail(171, `cannot index parallel arrays [${[...arrays].join('] [')}]`);
+    }
     const id = toKey(document.get('_id'));
     for (const [name, index] of this.#indexes)
       for (const key of getIndexEntries(index, document)) {
@@ -139,12 +147,29 @@ export class Collection {
  * Returns a document's entries in a unique index, one per array item. Other indexes need no
  * entries.
  */
-function getIndexEntries({ spec, isUnique, covers }: Index, document: Document): readonly string[] {
+function getIndexEntries(index: Index, document: Document): readonly string[] {
+  const { spec, isUnique, covers } = index;
   if (!isUnique || !covers(document)) return [];
   const values = [...(spec.get('key') as Document).keys()].map((path) =>
     itemsAt(document, splitPath(path)),
   );
   if (spec.get('sparse') === true && values.flat().every((value) => value === undefined)) return [];
+  const paths = [...(spec.get('key') as Document).keys()];
+  // Fields of the same array are combined item by item.
+  const shared = splitPath(paths[0]!)[0]!;
+  const items = document.get(shared);
+  if (
+    isList(items) &&
+    items.length > 1 &&
+    paths.filter((path) => path.startsWith(`${shared}.`)).length > 1
+  )
+    return [
+      ...new Set(
+        items.flatMap((item) =>
+          getIndexEntries({ ...index, covers: () => true }, new Map([...document, [shared, item]])),
+        ),
+      ),
+    ];
   const entries = values.reduce<readonly string[]>(
     (starts, all) =>
       starts.flatMap((start) =>

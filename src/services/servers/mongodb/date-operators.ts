@@ -1,5 +1,5 @@
-import { notSimulated } from './errors.ts';
-import { isDocument, isSpecial } from './values.ts';
+import { fail, notSimulated } from './errors.ts';
+import { isDocument, isInt32, isSpecial, typeOf } from './values.ts';
 import type { Value } from './values.ts';
 
 type Result = Value | undefined;
@@ -9,8 +9,25 @@ const createDatePartOperator =
   (part: (date: Date) => number) =>
   (value: Result): Result => {
     if (isDocument(value)) throw notSimulated('a time zone in an expression');
-    return isSpecial(value, 'date') ? part(new Date(value.of)) : null;
+    const date = toDate(value);
+    return date === null ? null : part(date);
   };
+
+function toDate(value: Result): Date | null {
+  if (value === undefined || value === null) return null;
+  if (isSpecial(value, 'date')) return new Date(value.of);
+  if (isSpecial(value, 'objectId'))
+    return new Date(Number.parseInt(String(value.of).slice(0, 8), 16) * 1_000);
+  if (isSpecial(value, 'timestamp')) throw notSimulated('a timestamp as a date');
+  return fail(16_006, `can't convert from BSON type ${typeOf(value)} to Date`);
+}
+
+/** Parses an ISO 8601 date, which is in UTC unless it has an offset. */
+function parseDate(text: string): number {
+  const match = /^\d{4}-\d\d-\d\d(T\d\d:\d\d(?::\d\d(?:\.\d+)?)?(Z|[-+]\d\d:\d\d)?)?$/.exec(text);
+  if (match === null) throw notSimulated('$toDate of a string that is not in ISO 8601 format');
+  return new Date(match[1] !== undefined && match[2] === undefined ? `${text}Z` : text).getTime();
+}
 
 const pad = (value: number, length = 2): string => String(value).padStart(length, '0');
 
@@ -40,9 +57,11 @@ export const dateOperators = new Map<string, (value: Result) => Result>([
     '$toDate',
     (value) => {
       if (value === undefined || value === null || isSpecial(value, 'date')) return value;
+      if (isInt32(value)) fail(241, 'Unsupported conversion from int to date');
+      if (typeof value === 'string') return { kind: 'date', of: parseDate(value) };
       return {
         kind: 'date',
-        of: new Date(typeof value === 'string' ? value : Number(value)).getTime(),
+        of: Math.trunc(Number(typeof value === 'object' ? toDate(value) : value)),
       };
     },
   ],
@@ -51,13 +70,13 @@ export const dateOperators = new Map<string, (value: Result) => Result>([
     (value) => {
       if (!isDocument(value)) return null;
       if (value.has('timezone')) throw notSimulated('a time zone in an expression');
-      const date = value.get('date');
-      if (!isSpecial(date, 'date')) return value.get('onNull') ?? null;
+      const date = toDate(value.get('date'));
+      if (date === null) return value.get('onNull') ?? null;
       const format = (value.get('format') as string | undefined) ?? '%Y-%m-%dT%H:%M:%S.%LZ';
       return format.replaceAll(/%./g, (code) => {
         const write = FORMATS.get(code);
         if (write === undefined) throw notSimulated(`${code} in a format of dates`);
-        return write(new Date(date.of));
+        return write(date);
       });
     },
   ],

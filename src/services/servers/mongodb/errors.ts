@@ -36,6 +36,23 @@ export function withExecutorError<T>(operation: string, act: () => T): T {
   }
 }
 
+const CODE_NAMES = new Map([
+  [2, 'BadValue'],
+  [9, 'FailedToParse'],
+  [14, 'TypeMismatch'],
+  [40, 'ConflictingUpdateOperators'],
+  [56, 'EmptyFieldName'],
+  [66, 'ImmutableField'],
+  [72, 'InvalidOptions'],
+  [171, 'CannotIndexParallelArrays'],
+  [241, 'ConversionFailure'],
+]);
+
+/** Throws an error. MongoDB names most codes after their place in its source. */
+export function fail(code: number, text: string): never {
+  throw new MongoFailure(code, CODE_NAMES.get(code) ?? `Location${code}`, text);
+}
+
 export const badValue = (text: string): MongoFailure => new MongoFailure(2, 'BadValue', text);
 
 export const typeMismatch = (text: string): MongoFailure =>

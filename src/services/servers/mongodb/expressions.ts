@@ -1,8 +1,17 @@
-import { add, divide, fromDecimal, isNumeric, multiply, subtract, toDecimal } from './arithmetic.ts';
+import {
+  add,
+  divide,
+  fromDecimal,
+  isNumeric,
+  multiply,
+  subtract,
+  toDecimal,
+} from './arithmetic.ts';
 import type { Numeric } from './arithmetic.ts';
 import { dateOperators } from './date-operators.ts';
 import { formatDecimal, parseDecimal, roundDecimal } from './decimal.ts';
-import { badValue, MongoFailure, notSimulated, typeMismatch } from './errors.ts';
+import { fail, MongoFailure, notSimulated, typeMismatch } from './errors.ts';
+import { checkOperand } from './operands.ts';
 import { splitPath, valueAt } from './paths.ts';
 import { REAL_EXPRESSIONS } from './real-names.ts';
 import {
@@ -33,6 +42,8 @@ export function compileExpression(value: Value): Expression {
   }
   if (!isDocument(value)) return () => value;
   const [name = '', operand = null] = [...value][0] ?? [];
+  if (name.startsWith('$') && value.size > 1)
+    fail(40_181, 'an expression specification must contain exactly one field');
   if (name.startsWith('$')) return compileOperator(name, operand);
   const fields = [...value].map(([field, one]) => [field, compileExpression(one)] as const);
   return (variables) =>
@@ -50,12 +61,13 @@ function compilePath(text: string): Expression {
   const [variable, parts] = isVariable ? [name!, rest] : ['CURRENT', [name!, ...rest]];
   if (variable === 'REMOVE') return () => undefined;
   return (variables) => {
-    if (!variables.has(variable)) throw badValue(`Use of undefined variable: ${variable}`);
+    if (!variables.has(variable)) fail(17_276, `Use of undefined variable: ${variable}`);
     return valueAt(variables.get(variable), parts);
   };
 }
 
 function compileOperator(name: string, operand: Value): Expression {
+  checkOperand('expression', name, operand);
   const form = specialForms.get(name);
   if (form !== undefined) return form(operand);
   const operator = operators.get(name) ?? dateOperators.get(name);
@@ -64,7 +76,56 @@ function compileOperator(name: string, operand: Value): Expression {
       ? notSimulated(`${name} in an expression`)
       : new MongoFailure(168, 'InvalidPipelineOperator', `Unrecognized expression '${name}'`);
   const args = (isList(operand) ? operand : [operand]).map(compileExpression);
-  return (variables) => operator(...args.map((arg) => arg(variables)));
+  const isDecisive = SHORT_CIRCUITS.get(name);
+  const [type, code] = ARGUMENT_TYPES.get(name) ?? [];
+  return (variables) => {
+    const values: Result[] = [];
+    for (const arg of args) {
+      values.push(arg(variables));
+      if (isDecisive?.(values.at(-1)) === true) break;
+    }
+    if (type !== undefined)
+      for (const value of VARIADIC.test(name) ? values : values.slice(0, 1)) {
+        if (value === undefined || value === null) return null;
+        expectType(value, type, code!, name);
+      }
+    return operator(...values);
+  };
+}
+
+const SHORT_CIRCUITS = new Map<string, (value: Result) => boolean>([
+  ['$and', (value) => !isTrue(value)],
+  ['$or', isTrue],
+  ['$ifNull', (value) => value !== undefined && value !== null],
+]);
+/** These operators check all of their arguments, and the others only the first. */
+const VARIADIC = /^\$(?:concat|set)/;
+/** Operators that return null for a null argument, and fail with this code for another type. */
+const ARGUMENT_TYPES = new Map<string, readonly [type: string, code: number]>([
+  ['$concat', ['string', 16_702]],
+  ['$split', ['string', 40_085]],
+  ['$concatArrays', ['array', 28_664]],
+  ['$setUnion', ['array', 17_043]],
+  ['$setIntersection', ['array', 17_047]],
+  ['$setDifference', ['array', 17_048]],
+  ['$arrayElemAt', ['array', 28_689]],
+  ['$first', ['array', 28_689]],
+  ['$last', ['array', 28_689]],
+  ['$slice', ['array', 28_724]],
+  ['$objectToArray', ['object', 40_390]],
+  ['$round', ['number', 51_081]],
+  ['$trunc', ['number', 51_081]],
+  ['$floor', ['number', 28_765]],
+  ['$ceil', ['number', 28_765]],
+]);
+
+function expectType(value: Result, type: string, code: number, name: string): void {
+  if (typeOf(value) !== type) fail(code, `${name} needs the type ${type}, found: ${typeOf(value)}`);
+}
+
+/** Returns the input of `$filter`, `$map` or `$reduce`, or null if it is null or missing. */
+function toInput(value: Result, code: number): readonly Value[] | null {
+  return value === undefined || value === null ? null : expectArray(value, code);
 }
 
 /** Compiles a named argument, as in `{ $filter: { input, as, cond } }`. */
@@ -93,7 +154,13 @@ const specialForms = new Map<string, (operand: Value) => Expression>([
       const branches = ((operand as Document).get('branches') as readonly Document[]).map(
         (one) => [argument(one, 'case'), argument(one, 'then')] as const,
       );
-      const otherwise = argument(operand, 'default');
+      const otherwise = (operand as Document).has('default')
+        ? argument(operand, 'default')
+        : () =>
+            fail(
+              40_066,
+              '$switch could not find a matching branch for an input, and no default was specified.',
+            );
       return (variables) =>
         (branches.find(([test]) => isTrue(test(variables)))?.[1] ?? otherwise)(variables);
     },
@@ -118,8 +185,8 @@ const specialForms = new Map<string, (operand: Value) => Expression>([
       const [input, test] = [argument(operand, 'input'), argument(operand, 'cond')];
       const name = nameIn(operand, 'as');
       return (variables) => {
-        const items = input(variables);
-        if (!isList(items)) return null;
+        const items = toInput(input(variables), 28_651);
+        if (items === null) return null;
         return items.filter((item) => isTrue(test(new Map([...variables, [name, item]]))));
       };
     },
@@ -130,8 +197,8 @@ const specialForms = new Map<string, (operand: Value) => Expression>([
       const [input, within] = [argument(operand, 'input'), argument(operand, 'in')];
       const name = nameIn(operand, 'as');
       return (variables) => {
-        const items = input(variables);
-        if (!isList(items)) return null;
+        const items = toInput(input(variables), 16_883);
+        if (items === null) return null;
         return items.map((item) => within(new Map([...variables, [name, item]])) ?? null);
       };
     },
@@ -143,8 +210,8 @@ const specialForms = new Map<string, (operand: Value) => Expression>([
         argument(operand, name),
       );
       return (variables) => {
-        const items = input!(variables);
-        if (!isList(items)) return null;
+        const items = toInput(input!(variables), 40_080);
+        if (items === null) return null;
         return items.reduce<Result>(
           (value, item) => within!(new Map([...variables, ['value', value], ['this', item]])),
           first!(variables),
@@ -173,13 +240,25 @@ const arithmetic = (name: string, work: (...numbers: number[]) => number) =>
 const createComparison =
   (test: (difference: number) => boolean) =>
   (a: Result, b: Result): boolean =>
-    test(a === undefined && b !== undefined ? -1 : compare(a, b));
+    test(Number(b === undefined) - Number(a === undefined) || compare(a, b));
 
 /** Returns the items of a single array argument, or else all arguments. */
 const spread = (args: readonly Result[]): readonly Result[] =>
   args.length === 1 && isList(args[0]) ? args[0] : args;
 
-export const sum = (values: readonly Result[]): Numeric => values.filter(isNumeric).reduce(add, 0);
+/** Sums doubles with compensation for rounding, as MongoDB does: 0.1 + 0.2 + 0.3 is 0.6. */
+export function sum(values: readonly Result[]): Numeric {
+  let [total, error]: [Numeric, number] = [0, 0];
+  for (const value of values.filter(isNumeric)) {
+    const next = add(total, value);
+    if (typeof next === 'number' && Number.isFinite(next)) {
+      const added = next - Number(total);
+      error += Number(total) - (next - added) + (Number(value) - added);
+    }
+    total = next;
+  }
+  return typeof total === 'number' ? total + error : total;
+}
 
 export function average(values: readonly Result[]): Value {
   const numbers = values.filter(isNumeric);
@@ -212,20 +291,31 @@ const conversionFailure = (value: Result): MongoFailure =>
   new MongoFailure(241, 'ConversionFailure', `Failed to parse number '${toText(value)}'`);
 const toNumber = (value: Result): Value => {
   if (value === undefined || value === null) return null;
-  const number = isSpecial(value, 'date') ? Number(value.of) : Number(isSpecial(value, 'decimal') ? toText(value) : value);
+  const number = isSpecial(value, 'date')
+    ? Number(value.of)
+    : Number(isSpecial(value, 'decimal') ? toText(value) : value);
   if (Number.isNaN(number) || value === '') throw conversionFailure(value);
   return number;
 };
-const whole = (value: Result): Value => {
+function toInteger(value: Result, bits: 32 | 64): Value {
   const number = toNumber(value);
-  return number === null ? null : Math.trunc(number as number);
-};
-const expectArray = (value: Result): readonly Value[] => {
-  if (!isList(value)) throw badValue('an array is needed');
-  return value;
-};
+  if (number === null) return null;
+  if (typeof value === 'string' ? !/^[-+]?\d+$/.test(value) : !Number.isFinite(number))
+    throw conversionFailure(value);
+  const result = BigInt(
+    typeof value === 'string' || typeof value === 'bigint' ? value : Math.trunc(Number(number)),
+  );
+  if (BigInt.asIntN(bits, result) !== result) throw conversionFailure(value);
+  return bits === 32 ? Number(result) : result;
+}
+
+function expectArray(value: Result, code = 2): readonly Value[] {
+  return isList(value) ? value : fail(code, `expected an array, found: ${typeOf(value)}`);
+}
+
 function round(value: Numeric, places: Numeric = 0): Numeric {
-  if (typeof value === 'object') return fromDecimal(roundDecimal(toDecimal(value), -Number(places)));
+  if (typeof value === 'object')
+    return fromDecimal(roundDecimal(toDecimal(value), -Number(places)));
   const exact = parseDecimal(typeof value === 'bigint' ? String(value) : value.toPrecision(34));
   if (exact === null) return value;
   const text = formatDecimal(roundDecimal(exact, -Number(places)));
@@ -234,7 +324,8 @@ function round(value: Numeric, places: Numeric = 0): Numeric {
 
 function convertToDecimal(value: Result): Value {
   if (value === undefined || value === null) return null;
-  if (typeof value !== 'string') return fromDecimal(toDecimal(isNumeric(value) ? value : (toNumber(value) as number)));
+  if (typeof value !== 'string')
+    return fromDecimal(toDecimal(isNumeric(value) ? value : (toNumber(value) as number)));
   const decimal = parseDecimal(value);
   if (decimal === null) throw conversionFailure(value);
   return fromDecimal(decimal);
@@ -257,8 +348,12 @@ const operators = new Map<string, (...args: Result[]) => Result>([
     (...args) => {
       if (args.some((arg) => arg === undefined || arg === null)) return null;
       const date = args.find((arg) => isSpecial(arg, 'date'));
-      const total = numeric((...numbers) => sum(numbers))(...args.filter((arg) => arg !== date));
-      return date === undefined ? total : { kind: 'date', of: Number(date.of) + Math.round(Number(toNumber(total))) };
+      const total = numeric((...numbers) => numbers.reduce(add, 0))(
+        ...args.filter((arg) => arg !== date),
+      );
+      return date === undefined
+        ? total
+        : { kind: 'date', of: Number(date.of) + Math.round(Number(toNumber(total))) };
     },
   ],
   [
@@ -272,19 +367,30 @@ const operators = new Map<string, (...args: Result[]) => Result>([
   ],
   ['$multiply', numeric((...numbers) => numbers.reduce(multiply, 1))],
   ['$divide', numeric(divide)],
-  ['$mod', arithmetic('$mod', (a, b) => {
-    if (b === 0) throw new MongoFailure(16_610, 'Location16610', "can't $mod by zero");
-    return a % b;
-  })],
+  [
+    '$mod',
+    arithmetic('$mod', (a, b) => {
+      if (b === 0) throw new MongoFailure(16_610, 'Location16610', "can't $mod by zero");
+      return a % b;
+    }),
+  ],
   ['$abs', numeric((a) => (compare(a, 0) < 0 ? multiply(a, -1) : a))],
   ['$ceil', arithmetic('$ceil', (a) => Math.ceil(a))],
   ['$floor', arithmetic('$floor', (a) => Math.floor(a))],
-  ['$trunc', arithmetic('$trunc', (a, places = 0) => {
-    if (places !== 0) throw notSimulated('decimal places in $trunc');
-    return Math.trunc(a);
-  })],
+  [
+    '$trunc',
+    arithmetic('$trunc', (a, places = 0) => {
+      if (places !== 0) throw notSimulated('decimal places in $trunc');
+      return Math.trunc(a);
+    }),
+  ],
   ['$round', numeric(round)],
-  ['$sqrt', arithmetic('$sqrt', (a) => Math.sqrt(a))],
+  [
+    '$sqrt',
+    arithmetic('$sqrt', (a) =>
+      a < 0 ? fail(28_714, "$sqrt's argument must be greater than or equal to 0") : Math.sqrt(a),
+    ),
+  ],
   ['$pow', arithmetic('$pow', (a, b) => a ** b)],
   ['$toDecimal', convertToDecimal],
   ['$sum', (...args) => sum(spread(args))],
@@ -292,9 +398,15 @@ const operators = new Map<string, (...args: Result[]) => Result>([
   ['$min', (...args) => extreme(spread(args), 1)],
   ['$max', (...args) => extreme(spread(args), -1)],
   ['$concat', (...args) => (args.every((arg) => typeof arg === 'string') ? args.join('') : null)],
-  ['$toUpper', (value) => toText(value).toUpperCase()],
-  ['$toLower', (value) => toText(value).toLowerCase()],
-  ['$strLenCP', (value) => Array.from(toText(value)).length],
+  ['$toUpper', (value) => toText(value).replaceAll(/[a-z]+/g, (ascii) => ascii.toUpperCase())],
+  ['$toLower', (value) => toText(value).replaceAll(/[A-Z]+/g, (ascii) => ascii.toLowerCase())],
+  [
+    '$strLenCP',
+    (value) => {
+      expectType(value, 'string', 34_471, '$strLenCP');
+      return Array.from(toText(value)).length;
+    },
+  ],
   [
     '$substrCP',
     (value, from, length) =>
@@ -304,13 +416,13 @@ const operators = new Map<string, (...args: Result[]) => Result>([
   ],
   ['$split', (value, by) => (value == null ? null : toText(value).split(toText(by)))],
   ['$toString', (value) => (value == null ? null : toText(value))],
-  ['$toInt', whole],
-  ['$toLong', whole],
+  ['$toInt', (value) => toInteger(value, 32)],
+  ['$toLong', (value) => toInteger(value, 64)],
   ['$toDouble', toNumber],
   ['$type', (value) => (value === undefined ? 'missing' : typeName(value))],
   ['$isArray', isList],
-  ['$size', (value) => expectArray(value).length],
-  ['$in', (value, list) => expectArray(list).some((one) => isEqual(one, value))],
+  ['$size', (value) => expectArray(value, 17_124).length],
+  ['$in', (value, list) => expectArray(list, 40_081).some((one) => isEqual(one, value))],
   ['$arrayElemAt', (list, at) => (list == null ? null : expectArray(list).at(Number(at)))],
   ['$first', (list) => (list == null ? null : expectArray(list)[0])],
   ['$last', (list) => (list == null ? null : expectArray(list).at(-1))],
@@ -329,9 +441,11 @@ const operators = new Map<string, (...args: Result[]) => Result>([
   [
     '$setIntersection',
     (first, ...others) =>
-      distinct(expectArray(first)).filter((one) =>
-        others.every((other) => expectArray(other).some((value) => isEqual(value, one))),
-      ),
+      distinct(expectArray(first))
+        .sort(compare)
+        .filter((one) =>
+          others.every((other) => expectArray(other).some((value) => isEqual(value, one))),
+        ),
   ],
   [
     '$setDifference',

@@ -3,6 +3,7 @@
 import { badValue, notSimulated } from './errors.ts';
 import { compileExpression } from './expressions.ts';
 import type { Variables } from './expressions.ts';
+import { checkOperand } from './operands.ts';
 import { findCandidates, findValues, splitPath } from './paths.ts';
 import { REAL_QUERY_OPERATORS } from './real-names.ts';
 import {
@@ -32,7 +33,9 @@ export function compileFilter(query: Document, variables: Variables = new Map())
 /** Returns a query's top-level conditions, including those nested in `$and`. */
 export function listConditions(query: Document): readonly (readonly [name: string, Value])[] {
   return [...query].flatMap(([name, value]) =>
-    name === '$and' ? (value as readonly Document[]).flatMap(listConditions) : [[name, value] as const],
+    name === '$and'
+      ? (value as readonly Document[]).flatMap(listConditions)
+      : [[name, value] as const],
   );
 }
 
@@ -59,13 +62,15 @@ function compileField(path: string, value: Value, variables: Variables): Filter 
 }
 
 const hasOperators = (value: Value): value is Document =>
-  isDocument(value) && [...value.keys()][0]?.startsWith('$') === true;
+  isDocument(value) && [...value.keys()][0]?.startsWith('$') === true && !value.has('$ref');
 
 function compileCondition(value: Value, variables: Variables): Test {
   if (isSpecial(value, 'regex')) return regexTest(toRegExp(value));
   if (!hasOperators(value)) return equals(value);
   const tests = [...value].flatMap(([name, operand]) => {
+    if (name === '$options' && !value.has('$regex')) throw badValue('$options needs a $regex');
     if (name === '$options') return [];
+    checkOperand('query', name, operand);
     if (name === '$regex') return [regexTest(toRegExp(operand, value.get('$options')))];
     const operator = operators.get(name);
     if (operator === undefined) throw unknownOperator(name);
@@ -83,7 +88,12 @@ const ordered =
   (accepts: (difference: number) => boolean) =>
   (operand: Value): Test =>
   (values) =>
-    values.some((value) => typeOf(value) === typeOf(operand) && accepts(compare(value, operand)));
+    values.some((value) => isComparable(value, operand) && accepts(compare(value, operand)));
+
+function isComparable(value: Value | undefined, operand: Value): boolean {
+  if (isSpecial(operand, 'minKey') || isSpecial(operand, 'maxKey')) return true;
+  return typeOf(value) === typeOf(operand) && Number.isNaN(value) === Number.isNaN(operand);
+}
 
 const not =
   (test: Test): Test =>
@@ -128,7 +138,12 @@ const operators = new Map<string, (operand: Value, variables: Variables) => Test
     (operand) => {
       const [divisor, rest] = (operand as readonly Value[]).map(Number);
       return (values) =>
-        values.some((value) => isNumber(value) && Math.trunc(Number(value)) % divisor! === rest);
+        values.some((value) => {
+          if (isSpecial(value, 'decimal')) throw notSimulated('$mod of a Decimal128');
+          if (typeof value === 'bigint')
+            return Number(value % BigInt(Math.trunc(divisor!))) === rest;
+          return isNumber(value) && Math.trunc(value) % divisor! === rest;
+        });
     },
   ],
   [
@@ -181,7 +196,11 @@ function toRegExp(value: Value, options?: Value): RegExp {
   const pcreOnly = /(?<!\\)(?:\\\\)*(\\[AZzpPQhRK]|\[:\w+:\])/.exec(pattern)?.[1];
   if (pcreOnly !== undefined) throw notSimulated(`${pcreOnly} in a regular expression`);
   try {
-    return new RegExp(pattern, flags);
+    // Without the option m, PCRE's `$` also matches before a final line break.
+    return new RegExp(
+      flags.includes('m') ? pattern : pattern.replace(/(?<!\\)\$$/, '\\n?$$'),
+      flags,
+    );
   } catch {
     throw notSimulated(`the regular expression /${pattern}/`);
   }

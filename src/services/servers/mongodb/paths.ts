@@ -49,7 +49,29 @@ export function valueAt(value: Value | undefined, parts: readonly string[]): Val
   if (part === undefined) return value;
   if (isDocument(value)) return valueAt(value.get(part), rest);
   if (!isList(value)) return undefined;
-  return value.map((one) => valueAt(one, parts)).filter((one) => one !== undefined);
+  return value
+    .filter(isDocument)
+    .map((one) => valueAt(one, parts))
+    .filter((one) => one !== undefined);
+}
+
+/**
+ * Sets or removes a field as projections and pipeline stages do. Unlike in an update, a path
+ * through an array applies to each item.
+ */
+export function projectPath(document: Document, path: string, result: Value | undefined): Document {
+  const visit = (value: Value | undefined, parts: readonly string[]): Value | undefined => {
+    const [part, ...rest] = parts;
+    if (part === undefined) return result;
+    if (isList(value)) return value.map((item) => visit(item, parts)!);
+    if (result === undefined && !isDocument(value)) return value;
+    const fields = new Map(isDocument(value) ? value : []);
+    const after = visit(fields.get(part), rest);
+    if (after === undefined) fields.delete(part);
+    else fields.set(part, after);
+    return fields;
+  };
+  return visit(document, splitPath(path)) as Document;
 }
 
 /**

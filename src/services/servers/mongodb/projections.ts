@@ -1,8 +1,8 @@
-import { badValue, notSimulated } from './errors.ts';
+import { fail, notSimulated } from './errors.ts';
 import { compileExpression } from './expressions.ts';
 import type { Variables } from './expressions.ts';
 import { compileElementTest } from './filters.ts';
-import { updatePath, splitPath } from './paths.ts';
+import { projectPath, updatePath, splitPath } from './paths.ts';
 import { isDocument, isList, isNumber } from './values.ts';
 import type { Document, Value } from './values.ts';
 
@@ -11,16 +11,29 @@ export type Projection = (document: Document, variables: Variables) => Document;
 /** Compiles a projection for `find` or `$project`. */
 export function compileProjection(fields: Document): Projection {
   const flat = flatten(fields);
+  for (const [path, value] of flat)
+    if (isDocument(value) && value.size === 0)
+      fail(51_270, `Invalid empty sub-projection: ${path}`);
   const requested = flat.filter(([path]) => path !== '_id');
   const isExcluding =
     requested.length > 0
       ? requested.every(([, value]) => isExclusion(value) || isSlice(value))
       : isExclusion(fields.get('_id'));
   if (!isExcluding && requested.some(([, value]) => isExclusion(value)))
-    throw badValue('Cannot do exclusion on a field in inclusion projection');
+    fail(
+      isExclusion(requested[0]![1]) ? 31_253 : 31_254,
+      'Cannot mix inclusion and exclusion in a projection',
+    );
+  checkPaths(flat.map(([path]) => path));
   const includedPaths = buildTree(
     flat
-      .filter(([, value]) => isInclusion(value) || isElemMatch(value) || isSlice(value))
+      .filter(
+        ([path, value]) =>
+          isInclusion(value) ||
+          isElemMatch(value) ||
+          isSlice(value) ||
+          (path.includes('.') && !isExclusion(value)),
+      )
       .map(([path]) => path),
   );
   const hasId = fields.has('_id') ? isInclusion(fields.get('_id')) : true;
@@ -31,7 +44,7 @@ export function compileProjection(fields: Document): Projection {
     let result = document;
     if (isExcluding) {
       for (const [path, value] of flat)
-        if (isExclusion(value)) result = updatePath(result, path, () => undefined);
+        if (isExclusion(value)) result = projectPath(result, path, undefined);
     } else {
       const id = document.get('_id');
       const rest = [...(pickFields(document, includedPaths) as Document)].filter(
@@ -42,6 +55,17 @@ export function compileProjection(fields: Document): Projection {
     for (const compute of computed) result = compute(result, document, variables);
     return result;
   };
+}
+
+function checkPaths(paths: readonly string[]): void {
+  for (const [at, path] of paths.entries()) {
+    if (path === '') fail(40_352, 'FieldPath cannot be constructed with empty string');
+    if (path.startsWith('$')) fail(16_410, "FieldPath field names may not start with '$'.");
+    for (const earlier of paths.slice(0, at)) {
+      if (path.startsWith(`${earlier}.`)) fail(31_249, `Path collision at ${path}`);
+      if (earlier.startsWith(`${path}.`)) fail(31_250, `Path collision at ${path}`);
+    }
+  }
 }
 
 const isInclusion = (value: Value | undefined): boolean =>
@@ -63,10 +87,13 @@ const isExpressionSlice = (value: Document): boolean => {
 const isElemMatch = (value: Value): boolean => getOperator(value) === '$elemMatch';
 
 /** Flattens `{ a: { b: 1 } }` to `{ 'a.b': 1 }`. */
-function flatten(fields: Document, before = ''): readonly (readonly [path: string, Value])[] {
+export function flatten(
+  fields: Document,
+  before = '',
+): readonly (readonly [path: string, Value])[] {
   return [...fields].flatMap(([name, value]) => {
     if (name.endsWith('.$') || name === '$') throw notSimulated('$ in a projection');
-    return isDocument(value) && !getOperator(value).startsWith('$')
+    return isDocument(value) && value.size > 0 && !getOperator(value).startsWith('$')
       ? flatten(value, `${before}${name}.`)
       : [[`${before}${name}`, value] as const];
   });
@@ -127,6 +154,6 @@ function compileComputedField([path, value]: readonly [string, Value]): Computed
   const expression = compileExpression(value);
   return (result, document, variables) => {
     const computed = expression(new Map([...variables, ['ROOT', document], ['CURRENT', document]]));
-    return updatePath(result, path, () => computed);
+    return projectPath(result, path, computed);
   };
 }

@@ -23,7 +23,10 @@ const toQuery = ({ body }: Call, filterField: string): Query => ({
   hint: body.get('hint'),
 });
 
-function* mapLazily(documents: Iterable<Document>, map: (document: Document) => readonly Document[]): Iterable<Document> {
+function* mapLazily(
+  documents: Iterable<Document>,
+  map: (document: Document) => readonly Document[],
+): Iterable<Document> {
   for (const document of documents) yield* map(document);
 }
 
@@ -35,8 +38,11 @@ function aggregate(call: Call, pipeline: readonly Document[]): Iterable<Document
   const rest = [...pipeline];
   const take = (name: string): Value | undefined => {
     const operand = rest[0]?.get(name);
-    const isValid = name === '$limit' ? isNumber(operand) && operand > 0 : isDocument(operand);
-    return isValid ? rest.shift()!.get(name) : undefined;
+    const isValid =
+      name === '$limit'
+        ? isNumber(operand) && operand > 0
+        : isDocument(operand) && operand.size > 0;
+    return isValid && rest[0]!.size === 1 ? rest.shift()!.get(name) : undefined;
   };
   const query = { query: take('$match'), sort: take('$sort'), limit: take('$limit') };
   const run = compilePipeline(rest, call.context);
@@ -47,17 +53,38 @@ function aggregate(call: Call, pipeline: readonly Document[]): Iterable<Document
 
 export const readingCommands: Readonly<Record<string, Command>> = {
   find: {
-    options: ['filter', 'sort', 'projection', 'skip', 'limit', 'batchSize', 'singleBatch', 'let', 'hint', 'allowDiskUse', 'noCursorTimeout', 'allowPartialResults', 'tailable', 'awaitData'],
+    options: [
+      'filter',
+      'sort',
+      'projection',
+      'skip',
+      'limit',
+      'batchSize',
+      'singleBatch',
+      'let',
+      'hint',
+      'allowDiskUse',
+      'noCursorTimeout',
+      'allowPartialResults',
+      'tailable',
+      'awaitData',
+    ],
     run: (call) => {
       const { body, context } = call;
       // No collection is capped, because `create` rejects that option.
-      if (body.get('tailable') === true) throw badValue('tailable cursor requested on non capped collection');
+      if (body.get('tailable') === true)
+        throw badValue('tailable cursor requested on non capped collection');
       if (body.get('awaitData') === true)
-        throw new MongoFailure(9, 'FailedToParse', "Cannot set 'awaitData' without also setting 'tailable'");
+        throw new MongoFailure(
+          9,
+          'FailedToParse',
+          "Cannot set 'awaitData' without also setting 'tailable'",
+        );
       const found = runQuery(call, toQuery(call, 'filter'));
       const fields = body.get('projection');
       const project = isDocument(fields) && fields.size > 0 ? compileProjection(fields) : null;
-      const documents = project === null ? found : mapLazily(found, (one) => [project(one, context.variables)]);
+      const documents =
+        project === null ? found : mapLazily(found, (one) => [project(one, context.variables)]);
       const limit = Number(body.get('limit') ?? 0) || Infinity;
       return call.cursors.open(call, getNamespace(call), toBatches(documents, limit));
     },
@@ -90,7 +117,8 @@ export const readingCommands: Readonly<Record<string, Command>> = {
     options: ['pipeline', 'cursor', 'let', 'hint', 'allowDiskUse', 'bypassDocumentValidation'],
     run: (call) => {
       const { body, cursors } = call;
-      if (!body.has('cursor')) throw new MongoFailure(9, 'FailedToParse', "The 'cursor' option is required");
+      if (!body.has('cursor'))
+        throw new MongoFailure(9, 'FailedToParse', "The 'cursor' option is required");
       const pipeline = body.get('pipeline') as readonly Document[];
       const stream = pipeline[0]?.get('$changeStream');
       if (isDocument(stream)) return openChangeStream(call, stream, pipeline.slice(1));

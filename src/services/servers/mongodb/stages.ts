@@ -1,10 +1,11 @@
 import type { RandomStream } from '../../../sim/engine/random.ts';
-import { badValue, MongoFailure, notSimulated } from './errors.ts';
+import { fail, MongoFailure, notSimulated } from './errors.ts';
 import { average, distinct, compileExpression, extreme, sum } from './expressions.ts';
 import type { Variables } from './expressions.ts';
 import { compileFilter } from './filters.ts';
-import { updatePath, splitPath, valueAt } from './paths.ts';
-import { compileProjection } from './projections.ts';
+import { checkOperand } from './operands.ts';
+import { projectPath, updatePath, splitPath, valueAt } from './paths.ts';
+import { compileProjection, flatten } from './projections.ts';
 import { REAL_ACCUMULATORS, REAL_STAGES } from './real-names.ts';
 import { compileSort } from './sorting.ts';
 import { toDocument, isDocument, isList, toKey } from './values.ts';
@@ -23,6 +24,9 @@ export type Stage = (documents: readonly Document[]) => readonly Document[];
 export function compilePipeline(stages: readonly Document[], context: PipelineContext): Stage {
   const steps = stages.map((stage) => {
     const [name = '', operand = null] = [...stage][0] ?? [];
+    if (stage.size !== 1)
+      fail(40_323, 'A pipeline stage specification object must contain exactly one field.');
+    checkOperand('stage', name, operand);
     const make = stageFactories.get(name);
     if (make === undefined)
       throw REAL_STAGES.has(name)
@@ -43,20 +47,20 @@ const replace: StageFactory = (operand, { variables }) => {
   return (documents) =>
     documents.map((document) => {
       const root = expression(bindDocument(variables, document));
-      if (!isDocument(root)) throw badValue("'newRoot' expression must evaluate to an object");
+      if (!isDocument(root)) fail(40_228, "'newRoot' expression must evaluate to an object");
       return root;
     });
 };
 
 const addFields: StageFactory = (operand, { variables }) => {
-  const fields = [...(operand as Document)].map(
+  const fields = flatten(operand as Document).map(
     ([path, value]) => [path, compileExpression(value)] as const,
   );
   return (documents) =>
     documents.map((document) => {
       const seen = bindDocument(variables, document);
       return fields.reduce(
-        (result, [path, expression]) => updatePath(result, path, () => expression(seen)),
+        (result, [path, expression]) => projectPath(result, path, expression(seen)),
         document,
       );
     });
@@ -79,7 +83,7 @@ const unwind: StageFactory = (operand) => {
         const one = updatePath(document, path, () => item);
         return index === undefined
           ? one
-          : updatePath(one, index, () => (isList(value) && !isEmpty ? at : null));
+          : updatePath(one, index, () => (isList(value) && !isEmpty ? BigInt(at) : null));
       });
     });
 };
@@ -138,9 +142,15 @@ const group: StageFactory = (operand, { variables, random }) => {
       throw REAL_ACCUMULATORS.has(kind)
         ? notSimulated(`${kind} in $group`)
         : new MongoFailure(15_952, 'Location15952', `unknown group operator '${kind}'`);
+    if (isList(of)) fail(40_237, `The ${kind} accumulator is a unary operator`);
     // MongoDB returns groups and set members in the order of a hash table.
-    const shuffled = (values: readonly (Value | undefined)[]): Value => random.shuffle(distinct(values));
-    return { name, accumulate: kind === '$addToSet' ? shuffled : accumulate, expression: compileExpression(of) };
+    const shuffled = (values: readonly (Value | undefined)[]): Value =>
+      random.shuffle(distinct(values));
+    return {
+      name,
+      accumulate: kind === '$addToSet' ? shuffled : accumulate,
+      expression: compileExpression(of),
+    };
   });
   return (documents) => {
     const groups = new Map<string, { readonly id: Value; readonly members: Variables[] }>();
@@ -151,16 +161,18 @@ const group: StageFactory = (operand, { variables, random }) => {
       groups.set(toKey(value), known);
       known.members.push(seen);
     }
-    return random.shuffle([...groups.values()]).map(
-      ({ id: value, members }) =>
-        new Map([
-          ['_id', value],
-          ...computed.map(
-            ({ name, accumulate, expression }) =>
-              [name, accumulate(members.map(expression))] as const,
-          ),
-        ]),
-    );
+    return random
+      .shuffle([...groups.values()])
+      .map(
+        ({ id: value, members }) =>
+          new Map([
+            ['_id', value],
+            ...computed.map(
+              ({ name, accumulate, expression }) =>
+                [name, accumulate(members.map(expression))] as const,
+            ),
+          ]),
+      );
   };
 };
 
@@ -189,7 +201,7 @@ const stageFactories = new Map<string, StageFactory>([
     (operand) => (documents) =>
       documents.map((document) =>
         (isList(operand) ? operand : [operand]).reduce<Document>(
-          (rest, path) => updatePath(rest, path as string, () => undefined),
+          (rest, path) => projectPath(rest, path as string, undefined),
           document,
         ),
       ),

@@ -1,8 +1,9 @@
-import { badValue, MongoFailure, notSimulated, typeMismatch } from './errors.ts';
+import { badValue, fail, MongoFailure, notSimulated, typeMismatch } from './errors.ts';
 import { add, isNumeric, multiply } from './arithmetic.ts';
 import type { Numeric } from './arithmetic.ts';
 import type { Variables } from './expressions.ts';
 import { compileElementTest, compileFilter, listConditions } from './filters.ts';
+import { checkOperand } from './operands.ts';
 import { compileSort } from './sorting.ts';
 import { updatePath, findValues, splitPath, valueAt } from './paths.ts';
 import { REAL_UPDATE_OPERATORS } from './real-names.ts';
@@ -10,6 +11,8 @@ import { compilePipeline } from './stages.ts';
 import type { PipelineContext } from './stages.ts';
 import { compare, isDocument, isEqual, isList, isSpecial, formatValue, typeOf } from './values.ts';
 import type { Document, Value } from './values.ts';
+
+const UPDATE_STAGES = /^\$(?:set|addFields|unset|project|replaceRoot|replaceWith)$/;
 
 export interface Change {
   readonly query: Document;
@@ -31,10 +34,12 @@ interface FieldLocation {
 }
 
 export function compileUpdate({ query, update, arrayFilters, context: context }: Change): Update {
+  const hasOperators =
+    isDocument(update) && [...update.keys()].some((name) => name.startsWith('$'));
   const preserveId = (before: Document, after: Document): Document => {
     const id = before.get('_id');
     if (id === undefined) return after;
-    if (after.has('_id') && !isEqual(after.get('_id'), id))
+    if ((after.has('_id') || hasOperators) && !isEqual(after.get('_id'), id))
       throw new MongoFailure(
         66,
         'ImmutableField',
@@ -43,23 +48,38 @@ export function compileUpdate({ query, update, arrayFilters, context: context }:
     return new Map([['_id', id], ...after]);
   };
   if (!isDocument(update)) {
+    for (const [name] of (update as readonly Document[]).flatMap((stage) => [...stage]))
+      if (!UPDATE_STAGES.test(name)) fail(72, `${name} is not allowed to be used within an update`);
     const run = compilePipeline(update as readonly Document[], context);
     return (document) => preserveId(document, run([document])[0]!);
   }
-  if (![...update.keys()].some((name) => name.startsWith('$')))
-    return (document) => preserveId(document, update);
+  if (!hasOperators) return (document) => preserveId(document, update);
   const steps = [...update].flatMap(([name, fields]) => {
     const operator = operators.get(name);
     if (operator === undefined && name !== '$rename' && name !== '$setOnInsert')
       throw REAL_UPDATE_OPERATORS.has(name)
         ? notSimulated(`${name} in an update`)
         : new MongoFailure(9, 'FailedToParse', `Unknown modifier: ${name}`);
-    return [...(fields as Document)].map(([path, operand]) => {
+    if (!isDocument(fields))
+      fail(9, `Modifiers operate on fields but we found type ${typeOf(fields)} instead.`);
+    return [...fields].map(([path, operand]) => {
+      if (splitPath(path).includes(''))
+        fail(56, `The update path '${path}' contains an empty field name, which is not allowed.`);
+      checkOperand('update', name, operand);
+      if (name === '$rename' && operand === path)
+        throw badValue(`The source and target field for $rename must differ: ${path}`);
       const target = name === '$rename' ? (operand as string) : path;
       return { name, operator, path, operand, target: splitPath(target) };
     });
   });
-  rejectConflictingPaths(steps.map(({ path }) => path));
+  rejectConflictingPaths(
+    steps.flatMap(({ name, path, operand }) =>
+      name === '$rename' ? [path, operand as string] : [path],
+    ),
+  );
+  for (const name of arrayFilters.map(getIdentifier))
+    if (!steps.some(({ target }) => target.includes(`$[${name}]`)))
+      fail(9, `The array filter for identifier '${name}' was not used in the update`);
   // MongoDB adds new fields in the order of their names, regardless of the operator.
   steps.sort((a, b) => comparePaths(a.target, b.target));
   return (before, isNew) => {
@@ -69,6 +89,8 @@ export function compileUpdate({ query, update, arrayFilters, context: context }:
       if (name === '$rename') {
         const value = valueAt(document, splitPath(path));
         if (value === undefined) continue;
+        if (splitPath(path).some((_, at, parts) => isList(valueAt(document, parts.slice(0, at)))))
+          throw badValue(`The source field cannot be an array element, '${path}'`);
         document = updatePath(document, path, () => undefined);
         document = updatePath(document, operand as string, () => value);
         continue;
@@ -143,6 +165,13 @@ function expandPositionalPath(
 const getAtIndexedPath = (document: Document, parts: readonly string[]): Old =>
   findValues(document, parts)[0];
 
+function getIdentifier(filter: Document): string {
+  const [name = '', value] = [...filter][0] ?? [];
+  return name.startsWith('$') && isList(value)
+    ? getIdentifier(value[0] as Document)
+    : splitPath(name)[0]!;
+}
+
 function selectIndexes(
   items: readonly Value[],
   sign: string,
@@ -168,7 +197,7 @@ function selectIndexes(
     return [first];
   }
   const name = sign.slice(2, -1);
-  const filter = arrayFilters.find((one) => splitPath([...one.keys()][0] ?? '')[0] === name);
+  const filter = arrayFilters.find((one) => getIdentifier(one) === name);
   if (filter === undefined)
     throw badValue(`No array filter found for identifier '${name}' in path '${path}'`);
   const matches = compileFilter(filter);
@@ -182,11 +211,15 @@ export function fromQuery(query: Document): Document {
     if (name.startsWith('$')) continue;
     if (isSpecial(value, 'regex')) continue;
     const isPlain = !isDocument(value) || ![...value.keys()].some((key) => key.startsWith('$'));
-    const equal = isPlain ? value : value.get('$eq');
+    const equal = isPlain
+      ? value
+      : (value.get('$eq') ?? getOnlyItem(value.get('$in') ?? value.get('$all')));
     if (equal !== undefined) document = updatePath(document, name, () => equal);
   }
   return document;
 }
+
+const getOnlyItem = (list: Old): Old => (isList(list) && list.length === 1 ? list[0] : undefined);
 
 const numeric =
   (work: (a: Numeric, b: Numeric) => Numeric, name: string): Operator =>
@@ -197,7 +230,12 @@ const numeric =
       throw typeMismatch(
         `Cannot apply $${name === 'increment' ? 'inc' : 'mul'} to a value of non-numeric type. {_id: ${formatValue(id)}} has the field '${path}' of non-numeric type ${typeOf(before)}`,
       );
-    return work(before ?? 0, operand);
+    const result = work(before ?? 0, operand);
+    if (typeof before === 'bigint' && typeof result === 'number' && Math.abs(result) >= 2 ** 63)
+      throw badValue(
+        `Failed to ${name} the current value (${before}) for document {_id: ${formatValue(id)}}`,
+      );
+    return result;
   };
 
 const listAt = (before: Old, name: string): readonly Value[] => {

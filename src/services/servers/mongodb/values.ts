@@ -46,6 +46,8 @@ const TYPES = [
   ['javascript', 13],
   ['maxKey', 127],
 ] as const;
+/** Strings sort by their UTF-8 bytes, which differs from JavaScript's order only for these. */
+const SURROGATE = /[\ud800-\udfff]/;
 type TypeName = (typeof TYPES)[number][0];
 const RANKS = new Map<string, number>(TYPES.map(([name], at) => [name, at]));
 const NUMBERS = new Map<string | number, (value: Value) => boolean>([
@@ -104,6 +106,11 @@ export function isOfType(value: Value, type: Value): boolean {
   return type === name || type === number;
 }
 
+export const isOfKnownType = (type: Value): boolean =>
+  typeof type === 'string'
+    ? NUMBERS.has(type) || RANKS.has(type) || /^(?:undefined|symbol|dbPointer)$/.test(type)
+    : isNumber(type);
+
 /** Compares in BSON sort order. The result is negative if `a` sorts first. */
 export function compare(a: Value | undefined, b: Value | undefined): number {
   const [left, right] = [typeOf(a), typeOf(b)];
@@ -119,6 +126,8 @@ export function compare(a: Value | undefined, b: Value | undefined): number {
   }
   // NaN sorts below all other numbers.
   if (Number.isNaN(a) || Number.isNaN(b)) return Number(Number.isNaN(b)) - Number(Number.isNaN(a));
+  if (typeof a === 'string' && typeof b === 'string' && SURROGATE.test(a) !== SURROGATE.test(b))
+    return Buffer.compare(Buffer.from(a), Buffer.from(b));
   const [x, y] = [plain(a), plain(b)];
   return Number(x > y) - Number(x < y);
 }
@@ -126,7 +135,9 @@ export function compare(a: Value | undefined, b: Value | undefined): number {
 /** Returns the value of a number of any type as a decimal, unless it is NaN or infinite. */
 function toExact(value: Value): Decimal | number {
   if (isSpecial(value, 'decimal')) return decodeDecimal(String(value.of));
-  return parseDecimal(typeof value === 'number' ? value.toPrecision(34) : toKey(value)) ?? Number(value);
+  return (
+    parseDecimal(typeof value === 'number' ? value.toPrecision(34) : toKey(value)) ?? Number(value)
+  );
 }
 
 /** A decimal that equals a double or an int64 has the same key. */
@@ -208,6 +219,6 @@ export function isTrue(value: Value | undefined): boolean {
     value !== undefined &&
     value !== null &&
     value !== false &&
-    !(isNumber(value) && Number(value) === 0)
+    !(typeOf(value) === 'number' && compare(value, 0) === 0)
   );
 }

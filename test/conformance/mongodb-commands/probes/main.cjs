@@ -3,7 +3,8 @@ const { MongoClient } = require('mongodb');
 
 /** Formats a value so that the BSON number types differ: 1, 1L, 1.0 and 1m. */
 function format(value) {
-  if (value === null || typeof value !== 'object') return JSON.stringify(value) ?? 'missing';
+  if (value === null || typeof value !== 'object')
+    return (Number.isNaN(value) ? 'NaN' : JSON.stringify(value)) ?? 'missing';
   if (Array.isArray(value)) return `[${value.map(format).join(', ')}]`;
   if (value instanceof Date) return value.toISOString();
   if (value instanceof RegExp) return String(value);
