@@ -68,7 +68,7 @@ export const SERVERS: Readonly<Record<string, ServerEntry>> = {
   mongodb: {
     says: 'a MongoDB server at mongodb://<name>',
     lacks:
-      'multi-member replica sets, change streams, users and roles, collations, views, schema validation, geospatial and text search',
+      'multi-member replica sets, users and roles, capped collections, collations, views, schema validation, geospatial and text search',
     options: { replicaSet: 'text', password: 'text', port: 'count' },
     load: async () => (await import('./mongodb/index.ts')).mongodb,
   },

@@ -34,7 +34,7 @@ const uses = {
       .on('error', () => {})
       .get('a'),
 
-  'mongodb-stage': async () => (await orders()).watch().next(),
+  'mongodb-stage': async () => (await orders()).aggregate([{ $out: 'copy' }]).next(),
   'mongodb-command': async () => (await mongo()).command({ serverStatus: 1 }),
   'mongodb-update': async () => (await orders()).updateOne({ $where: 'true' }, { $set: { a: 1 } }),
   'mongodb-typo': async () => (await orders()).findOne({ total: { $gtt: 1 } }),

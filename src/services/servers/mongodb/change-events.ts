@@ -27,6 +27,7 @@ export function describeUpdate(before: Document, after: Document, update: Value)
     return named.some(
       (parts) =>
         parts.length > path.length &&
+        !parts[path.length]!.startsWith('$[') &&
         path.every((part, at) => parts[at] === part || parts[at]!.startsWith('$')) &&
         !(parts[path.length] === APPENDED && isList(old) && old.length === 0),
     );
@@ -47,7 +48,7 @@ export function describeUpdate(before: Document, after: Document, update: Value)
   return toDocument({ updatedFields, removedFields, truncatedArrays: [] });
 }
 
-/** Stands for the indexes of the items that `$push` appends. */
+/** Stands for the indexes of the items that `$push` and `$addToSet` append. */
 const APPENDED = '$appended';
 
 function listNamedPaths(update: Document): readonly (readonly string[])[] {
@@ -55,7 +56,12 @@ function listNamedPaths(update: Document): readonly (readonly string[])[] {
     [...(fields as Document)].flatMap(([path, operand]) => {
       if (operator === '$rename') return [splitPath(path), splitPath(operand as string)];
       const isRearranged = isDocument(operand) && operand.has('$each') && operand.size > 1;
-      return [[...splitPath(path), ...(operator === '$push' && !isRearranged ? [APPENDED] : [])]];
+      return [
+        [
+          ...splitPath(path),
+          ...(/^\$(?:push|addToSet)$/.test(operator) && !isRearranged ? [APPENDED] : []),
+        ],
+      ];
     }),
   );
 }

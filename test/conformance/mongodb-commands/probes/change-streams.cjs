@@ -17,7 +17,9 @@ module.exports = ({ client, db, items, fill, describeError }) => {
     try {
       const first = await stream.tryNext();
       await act();
-      return first === null ? await take(stream, count) : [first, ...(await take(stream, count - 1))];
+      return first === null
+        ? await take(stream, count)
+        : [first, ...(await take(stream, count - 1))];
     } finally {
       await stream.close();
     }
@@ -41,35 +43,59 @@ module.exports = ({ client, db, items, fill, describeError }) => {
     { $pull: { list: 1 } },
     { $inc: { 'list.$[]': 1 } },
     { $rename: { same: 'other' } },
-    [{ $set: { 'deep.y': 9 } }],
   ];
   const oneInsert = () => items.insertOne({});
   return {
     events: () => show(items, 4, write),
     'update descriptions': async () => {
-      await fill([{ _id: 1, deep: { x: 1, y: 1 }, same: 1, gone: 1, list: [1, 2], empty: [], text: 'x'.repeat(200) }]);
+      await fill([
+        {
+          _id: 1,
+          deep: { x: 1, y: 1 },
+          same: 1,
+          gone: 1,
+          list: [1, 2],
+          empty: [],
+          text: 'x'.repeat(200),
+        },
+      ]);
       const events = await record(items, updates.length, async () => {
         for (const update of updates) await change(update);
       });
-      return events.map(({ updateDescription: { updatedFields, ...rest } }) => [Object.entries(updatedFields).sort(), rest]);
+      return events.map(({ updateDescription: { updatedFields, ...rest } }) => [
+        Object.entries(updatedFields).sort(),
+        rest,
+      ]);
     },
+    'description of a pipeline update': async () =>
+      (await record(items, 1, () => change([{ $set: { 'deep.y': 9 } }])))[0].updateDescription,
     'updateLookup returns the current document': async () => {
       await fill([{ _id: 1, a: 0 }]);
       const twice = () => change({ $inc: { a: 1 } }).then(() => change({ $inc: { a: 1 } }));
       return show(items, 2, twice, [], { fullDocument: 'updateLookup' });
     },
     'images that are not available': () =>
-      show(items, 1, () => change({ $inc: { a: 1 } }), [], { fullDocument: 'whenAvailable', fullDocumentBeforeChange: 'whenAvailable' }),
-    'a required image': () => show(items, 1, () => change({ $inc: { a: 1 } }), [], { fullDocument: 'required' }),
+      show(items, 1, () => change({ $inc: { a: 1 } }), [], {
+        fullDocument: 'whenAvailable',
+        fullDocumentBeforeChange: 'whenAvailable',
+      }),
+    'a required image': () =>
+      show(items, 1, () => change({ $inc: { a: 1 } }), [], { fullDocument: 'required' }),
     pipeline: async () => {
       await fill([]);
-      return record(items, 1, write, [{ $match: { operationType: 'replace' } }, { $project: { b: '$fullDocument.b' } }]).then(([{ b }]) => b);
+      return record(items, 1, write, [
+        { $match: { operationType: 'replace' } },
+        { $project: { b: '$fullDocument.b' } },
+      ]).then(([{ b }]) => b);
     },
-    'a pipeline that removes the token': () => show(items, 1, oneInsert, [{ $project: { _id: 0 } }]),
+    'a pipeline that removes the token': () =>
+      show(items, 1, oneInsert, [{ $project: { _id: 0 } }]),
     'a stage that is not permitted': () => show(items, 1, nothing, [{ $limit: 1 }]),
     transaction: () =>
       show(items, 2, () =>
-        client.withSession((session) => session.withTransaction(() => items.insertMany([{ _id: 7 }, { _id: 8 }], { session }))),
+        client.withSession((session) =>
+          session.withTransaction(() => items.insertMany([{ _id: 7 }, { _id: 8 }], { session })),
+        ),
       ),
     resumption: async () => {
       const [, { _id, clusterTime }] = await record(items, 2, write);
@@ -77,7 +103,10 @@ module.exports = ({ client, db, items, fill, describeError }) => {
         await types(items, 2, nothing, [], { resumeAfter: _id }),
         await types(items, 2, nothing, [], { startAfter: _id, batchSize: 1 }),
         await types(items, 3, nothing, [], { startAtOperationTime: clusterTime }),
-        await types(items, 1, nothing, [], { resumeAfter: _id, startAtOperationTime: clusterTime }).catch(describeError),
+        await types(items, 1, nothing, [], {
+          resumeAfter: _id,
+          startAtOperationTime: clusterTime,
+        }).catch(describeError),
         await types(items, 1, nothing, [], { resumeAfter: { _data: 'zz' } }).catch(describeError),
       ];
     },
@@ -115,7 +144,12 @@ module.exports = ({ client, db, items, fill, describeError }) => {
       ];
     },
     database: () => show(db, 7, () => write().then(() => db.dropDatabase())),
-    deployment: () => types(client, 7, () => oneInsert().then(() => db.dropDatabase()).then(write)),
+    deployment: () =>
+      types(client, 7, () =>
+        oneInsert()
+          .then(() => db.dropDatabase())
+          .then(write),
+      ),
     'the admin database': () => types(client.db('admin'), 1, nothing),
     'expanded events': () => types(items, 1, oneInsert, [], { showExpandedEvents: true }),
   };
