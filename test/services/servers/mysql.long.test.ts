@@ -74,3 +74,21 @@ test("lock waits, deadlocks and kills in two replicas' transactions are determin
   expect(lines.filter((line) => line.includes('ER_LOCK_DEADLOCK'))).not.toEqual([]);
   expect(lines.filter((line) => line.includes('moved')).length).toBeGreaterThan(10 * seeds);
 });
+
+test('timeouts, sleep and get_lock use simulated time', async () => {
+  const { simulation, log } = world('mysql-time-limits.cjs', ['app']);
+  await simulation.runAsync({ untilUs: 200_000_000 });
+  expect(simulation.failures).toEqual([]);
+  expect(simulation.limits.tolerated).toMatchObject([{ feature: 'sleep (MySQL)' }]);
+  expect(log.flatMap((line) => /app (\d+ s .*)/.exec(line)?.[1] ?? [])).toEqual([
+    '0 s {"@@innodb_lock_wait_timeout":50}',
+    '2 s {"sleep(2)":0}',
+    '1 s {"got":0}',
+    '1 s {"got":1}',
+    '2 s 1205',
+    '1 s 1969',
+    '1 s 1969',
+    '0 s {"sleep(0 * id)":0}',
+    '2 s closed',
+  ]);
+});

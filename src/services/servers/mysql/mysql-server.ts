@@ -9,9 +9,10 @@ import { Connection } from '../connection.ts';
 import type { DatabaseEngine } from '../steps/engine.ts';
 import { type DatabaseClient, QueryScheduler } from '../steps/query-scheduler.ts';
 import { findInitialState, SavedDatabase } from '../steps/saved-databases.ts';
-import { TLS_ADVICE } from '../unsupported.ts';
+import { describeUse, TLS_ADVICE } from '../unsupported.ts';
 import { buildHandshake } from './login.ts';
 import { COMMANDS, errorPacket, getPacketType, PacketReader, TLS_CAPABILITY } from './packets.ts';
+import { TimeLimits } from './time-limits.ts';
 
 const BACKLOG = 200;
 /** Commands that have no response. */
@@ -24,6 +25,7 @@ const REPLICATION: readonly number[] = [
 const LOAD_LOCAL = /^\s*load\s+(?:data|xml)\s+(?:\w+\s+)?local\s/i;
 
 interface Client extends DatabaseClient {
+  readonly end: TcpEnd;
   readonly reader: PacketReader;
   /** True once the client has sent its login packet. */
   isLoggedIn: boolean;
@@ -42,13 +44,28 @@ export class MysqlServer implements NodeProgram {
   readonly #engine: DatabaseEngine;
   readonly #clients = new Map<number, Client>();
   readonly #scheduler: QueryScheduler;
+  readonly #limits: TimeLimits;
 
   constructor(tcp: SimulatedTcp, env: NodeEnv, port: number, engine: DatabaseEngine) {
     this.#tcp = tcp;
     this.#env = env;
     this.#port = port;
     this.#engine = engine;
-    this.#scheduler = new QueryScheduler(env, engine, this.#clients, 'HY000');
+    this.#limits = new TimeLimits(env, engine, {
+      nowUs: () => this.#scheduler.nowUs(),
+      deliver: (responses) => {
+        this.#scheduler.deliver(responses);
+      },
+      disconnect: (connection) => {
+        this.#clients.get(connection)?.connection?.end();
+      },
+      onRealTime: (connection, feature) => {
+        const { end } = this.#clients.get(connection)!;
+        const advice = 'In this form, the server measures it in real time.';
+        tcp.simulation.limits.tolerate(describeUse(end, `${feature} (MySQL)`, advice));
+      },
+    });
+    this.#scheduler = new QueryScheduler(env, this.#limits, this.#clients, 'HY000');
   }
 
   onStart(): void {
@@ -71,7 +88,7 @@ export class MysqlServer implements NodeProgram {
   }
 
   onTimer(name: string): void {
-    this.#scheduler.onTimer(name);
+    if (!this.#limits.onTimer(name)) this.#scheduler.onTimer(name);
   }
 
   onStop(): void {
@@ -82,6 +99,7 @@ export class MysqlServer implements NodeProgram {
     const client: Client = {
       id: this.#scheduler.nextNumber(),
       name: this.#env.nameOf(end.peer),
+      end,
       reader: new PacketReader(),
       connection: null,
       isLoggedIn: false,
@@ -97,7 +115,7 @@ export class MysqlServer implements NodeProgram {
       },
       closed: () => {
         this.#clients.delete(client.id);
-        this.#scheduler.deliver(this.#engine.close(client.id, this.#scheduler.nowUs()));
+        this.#scheduler.deliver(this.#limits.close(client.id));
       },
     });
     client.connection.write(buildHandshake(this.#engine.version, client.id));

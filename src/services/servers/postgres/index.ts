@@ -18,8 +18,9 @@ export function postgres({
   server = false,
   password,
   port = 5432,
+  maxConnections = 100,
 }: PostgresOptions = {}): Server {
-  const settings = { password: password ?? null, port };
+  const settings = { password: password ?? null, port, maxConnections };
   const sql = readSchema(schema);
   const { kind, start } = server === false ? pglite(sql) : real(server, sql);
   return ({ tcp }, env) => {

@@ -71,3 +71,16 @@ export class MessageReader {
     return one;
   }
 }
+
+/** Returns a field of an ErrorResponse or NoticeResponse, such as `C` for the SQLSTATE. */
+export function readField(one: Buffer, type: string): string {
+  const fields = one.toString('utf8', 5).split('\0');
+  return fields.find((field) => field.startsWith(type))?.slice(1) ?? '';
+}
+
+/** Returns the first column of each row in a response. NULL becomes an empty string. */
+export function readValues(bytes: Buffer): string[] {
+  return splitMessages(bytes)
+    .filter((one) => getMessageType(one) === 'D')
+    .map((row) => row.toString('utf8', 11, 11 + Math.max(0, row.readInt32BE(7))));
+}

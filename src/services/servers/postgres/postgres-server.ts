@@ -7,9 +7,10 @@ import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
 import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';
 import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
 import { Connection } from '../connection.ts';
-import type { DatabaseEngine } from '../steps/engine.ts';
+import type { DatabaseEngine, Login } from '../steps/engine.ts';
 import { type DatabaseClient, QueryScheduler } from '../steps/query-scheduler.ts';
 import { findInitialState, SavedDatabase } from '../steps/saved-databases.ts';
+import { describeUse } from '../unsupported.ts';
 import {
   errorResponse,
   int32,
@@ -18,9 +19,12 @@ import {
   readyForQuery,
   readCString,
   getMessageType,
+  splitMessages,
 } from './messages.ts';
 import { PgliteEngine } from './pglite/engine.ts';
 import { PgliteLimits } from './pglite/limits.ts';
+import { readLogin } from './sessions/login.ts';
+import { Sessions } from './sessions/sessions.ts';
 import { checkStartupParameters, describeTlsUse, TLS_FALLBACK_US } from './startup-limits.ts';
 
 /** The options of `postgres()`. */
@@ -40,14 +44,20 @@ export interface PostgresOptions {
   readonly password?: string;
   /** Port to listen on. Defaults to 5432. */
   readonly port?: number;
+  /** The server's `max_connections`. Defaults to 100. */
+  readonly maxConnections?: number;
 }
 
 export interface PostgresSettings {
   readonly password: string | null;
   readonly port: number;
+  readonly maxConnections?: number;
 }
 
 const BACKLOG = 200;
+const DEFAULT_MAX_CONNECTIONS = 100;
+/** After a restart, the server refuses logins for between one and five times this long. */
+const MIN_RECOVERY_US = 20_000;
 /** Timer name prefix, followed by the client's ID. */
 const TLS_TIMER = 'tls ';
 
@@ -65,6 +75,7 @@ interface Client extends DatabaseClient {
   readonly end: TcpEnd;
   readonly secret: number;
   readonly reader: MessageReader;
+  login: Login | null;
   isAuthenticated: boolean;
   /** Messages received since the last one that expects a response. */
   messages: Buffer[];
@@ -81,6 +92,11 @@ export class PostgresServer implements NodeProgram {
   readonly #engine: DatabaseEngine;
   readonly #clients = new Map<number, Client>();
   readonly #scheduler: QueryScheduler;
+  readonly #sessions: Sessions;
+  /** Monotonic time at which recovery ends. */
+  #readyUs = 0;
+  /** The first database name other than `postgres` that a client used. */
+  #database: string | null = null;
   /** Clients that requested TLS and have not yet continued without it, by timer name. */
   readonly #declinedTls = new Map<string, SuspectPeriod>();
 
@@ -91,7 +107,24 @@ export class PostgresServer implements NodeProgram {
     this.#engine = engine;
     const { host } = tcp.machineOf(env.id);
     const observer = engine instanceof PgliteEngine ? new PgliteLimits(host, engine) : null;
-    this.#scheduler = new QueryScheduler(env, engine, this.#clients, '55P03', observer);
+    if (engine instanceof PgliteEngine)
+      engine.onLimit = (connection, feature) => {
+        const client = this.#clients.get(connection) ?? [...this.#clients.values()][0]!;
+        observer!.onSharedSession(client, feature);
+      };
+    this.#sessions = new Sessions(env, engine, {
+      nowUs: () => this.#scheduler.nowUs(),
+      deliver: (responses) => {
+        this.#scheduler.deliver(responses);
+      },
+      disconnect: (connection, bytes) => {
+        this.#scheduler.disconnect(connection, bytes);
+      },
+      reject: (connection, feature, advice) => {
+        this.#clients.get(connection)?.connection?.reject(feature, advice);
+      },
+    });
+    this.#scheduler = new QueryScheduler(env, this.#sessions, this.#clients, '55P03', observer);
   }
 
   onStart(): void {
@@ -102,6 +135,9 @@ export class PostgresServer implements NodeProgram {
         findInitialState(this.#env)?.slot,
       );
     else this.#engine.crash(this.#scheduler.nowUs());
+    if (this.#env.incarnation > 1)
+      this.#readyUs =
+        this.#env.monotonicUs() + MIN_RECOVERY_US + this.#env.random('recovery').below(4 * MIN_RECOVERY_US);
     const endpoint = { address: ANY_ADDRESS, port: this.#settings.port };
     this.#tcp.machineOf(this.#env.id).listen(endpoint, BACKLOG, (end) => {
       this.#accept(end);
@@ -114,6 +150,7 @@ export class PostgresServer implements NodeProgram {
   }
 
   onTimer(name: string): void {
+    if (this.#sessions.onTimer(name)) return;
     const declined = this.#declinedTls.get(name);
     if (declined === undefined) this.#scheduler.onTimer(name);
     else this.#tcp.simulation.limits.tolerate({ ...declined, needsFault: true });
@@ -137,6 +174,7 @@ export class PostgresServer implements NodeProgram {
       secret: this.#env.random('postgres').below(0x7fff_ffff),
       reader: new MessageReader(),
       connection: null,
+      login: null,
       isAuthenticated: false,
       messages: [],
       queued: [],
@@ -152,7 +190,7 @@ export class PostgresServer implements NodeProgram {
       closed: () => {
         this.#clients.delete(client.id);
         if (client.isAuthenticated)
-          this.#scheduler.deliver(this.#engine.close(client.id, this.#scheduler.nowUs()));
+          this.#scheduler.deliver(this.#sessions.close(client.id));
       },
     });
   }
@@ -178,14 +216,20 @@ export class PostgresServer implements NodeProgram {
       const other = this.#clients.get(one.readInt32BE(8));
       if (other?.secret === one.readInt32BE(12))
         this.#scheduler.deliver(
-          this.#engine.cancel(other.id, '57014', 'canceling statement due to user request'),
+          this.#sessions.cancel(other.id, '57014', 'canceling statement due to user request'),
         );
       client.connection?.end();
     } else {
       client.reader.isStarted = true;
       this.#acceptFallback(client);
       checkStartupParameters(client.end, one);
-      if (this.#settings.password === null) this.#completeStartup(client);
+      const login = readLogin(one);
+      client.login = login;
+      if (login.unknownOption !== null)
+        client.connection?.reject(`the PostgreSQL startup option ${login.unknownOption}`, 'Write it as -c name=value.');
+      if (this.#env.monotonicUs() < this.#readyUs && !isTestQuery(login))
+        refuse(client, errorResponse('FATAL', '57P03', 'the database system is starting up'));
+      else if (this.#settings.password === null) this.#completeStartup(client);
       else client.connection?.write(message('R', int32(CLEARTEXT_PASSWORD)));
     }
   }
@@ -216,13 +260,36 @@ export class PostgresServer implements NodeProgram {
       this.#completeStartup(client);
       return;
     }
-    client.connection?.write(errorResponse('FATAL', '28P01', 'password authentication failed'));
-    client.connection?.end();
+    const text = `password authentication failed for user "${client.login!.user}"`;
+    refuse(client, errorResponse('FATAL', '28P01', text));
+  }
+
+  /** Every name leads to the same database, which only matters if the clients use several. */
+  #checkDatabase({ end }: Client, { database }: Login): void {
+    if (database === 'postgres' || database === 'template1') return;
+    this.#database ??= database;
+    if (database === this.#database) return;
+    const feature = `a second PostgreSQL database (${database})`;
+    const advice = `It shares its tables with ${this.#database}. Add a postgres service for each database.`;
+    this.#tcp.simulation.limits.tolerate(describeUse(end, feature, advice));
   }
 
   #completeStartup(client: Client): void {
+    const login = client.login!;
+    const { maxConnections = DEFAULT_MAX_CONNECTIONS } = this.#settings;
+    const greeting =
+      this.#sessions.count >= maxConnections && !isTestQuery(login)
+        ? errorResponse('FATAL', '53300', 'sorry, too many clients already')
+        : this.#sessions.open(client.id, login);
+    if (greeting.length > 0 && getMessageType(greeting) === 'E') {
+      refuse(client, greeting);
+      return;
+    }
     client.isAuthenticated = true;
-    this.#engine.open(client.id, this.#scheduler.nowUs());
+    this.#checkDatabase(client, login);
+    const reported = splitMessages(greeting)
+      .map((one) => one.toString('utf8', 5).split('\0').slice(0, 2) as [string, string])
+      .filter(([name]) => name !== 'server_version' && name !== 'in_hot_standby');
     const parameters = Object.entries({
       server_version: this.#engine.version,
       server_encoding: 'UTF8',
@@ -232,6 +299,7 @@ export class PostgresServer implements NodeProgram {
       TimeZone: 'UTC',
       integer_datetimes: 'on',
       standard_conforming_strings: 'on',
+      ...Object.fromEntries(reported),
     });
     client.connection?.write(
       Buffer.concat([
@@ -242,4 +310,14 @@ export class PostgresServer implements NodeProgram {
       ]),
     );
   }
+}
+
+function refuse({ connection }: Client, error: Buffer): void {
+  connection?.write(error);
+  connection?.end();
+}
+
+/** Queries of `sql()` in test code inspect the data, so they are not subject to the server's load. */
+function isTestQuery({ settings }: Login): boolean {
+  return settings.some(([name, value]) => name === 'application_name' && value === 'splitbrain');
 }

@@ -11,6 +11,13 @@ export interface EngineResponse {
   readonly tookUs: number;
 }
 
+/** What a PostgreSQL client asked for when it connected. */
+export interface Login {
+  readonly user: string;
+  readonly database: string;
+  readonly settings: readonly (readonly [name: string, value: string])[];
+}
+
 /** The database engine behind a simulated server. Calls to it take no simulated time. */
 export interface DatabaseEngine {
   readonly version: string;
@@ -20,16 +27,21 @@ export interface DatabaseEngine {
   save(slot: number, nowUs: number): void;
   /** Simulates a crash: drops all connections and rolls back uncommitted transactions. */
   crash(nowUs: number): void;
-  open(connection: number, nowUs: number): void;
+  /** With a `login`, returns the session's parameters or the error that refuses it. */
+  open(connection: number, nowUs: number, login?: Login): Uint8Array | undefined;
+  /** Returns the values of an idle connection's settings. */
+  readSettings(connection: number, names: readonly string[], nowUs: number): readonly string[];
   /**
    * Executes a client's messages, up to one that expects a response. The result includes responses
    * for other connections that this unblocked. It has none for `connection` if the request is
-   * waiting.
+   * waiting. An empty list of messages ends the connection's sleep.
    */
   run(connection: number, messages: readonly Buffer[], nowUs: number): readonly EngineResponse[];
   close(connection: number, nowUs: number): readonly EngineResponse[];
   /** Returns the connection that blocks this one, or null if it is not waiting. */
   holderFor(connection: number): number | null;
+  /** Returns the connections whose locks this one waits for. */
+  listHolders(connection: number): readonly number[];
   /**
    * Fails the connection's waiting request. `code` and `reason` are used if the engine has no error
    * of its own.

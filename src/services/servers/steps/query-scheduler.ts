@@ -12,6 +12,11 @@ const RESPONSE_TIMER = 'answer';
 const WAIT = 'wait';
 const LONG_WAIT = 'long-wait';
 
+export type ScheduledEngine = Pick<
+  DatabaseEngine,
+  'run' | 'holderFor' | 'listHolders' | 'cancel' | 'waitReason' | 'maxWaitUs'
+>;
+
 /** A client connection of a database server. */
 export interface DatabaseClient {
   readonly id: number;
@@ -39,7 +44,7 @@ export interface WaitObserver {
  */
 export class QueryScheduler {
   readonly #env: NodeEnv;
-  readonly #engine: DatabaseEngine;
+  readonly #engine: ScheduledEngine;
   readonly #clients: ReadonlyMap<number, DatabaseClient>;
   /** The protocol's error code for a lock wait timeout. */
   readonly #timeoutCode: string;
@@ -49,7 +54,7 @@ export class QueryScheduler {
 
   constructor(
     env: NodeEnv,
-    engine: DatabaseEngine,
+    engine: ScheduledEngine,
     clients: ReadonlyMap<number, DatabaseClient>,
     timeoutCode: string,
     observer: WaitObserver | null = null,
@@ -77,6 +82,16 @@ export class QueryScheduler {
     this.#serve(client);
   }
 
+  /** Closes a connection after the responses that are already due. */
+  disconnect(id: number, lastMessage: Buffer): void {
+    const connection = this.#clients.get(id)?.connection;
+    const isDue = (this.#clients.get(id)?.lastResponseUs ?? 0) <= this.#env.monotonicUs() + RESPONSE_US;
+    for (const response of isDue ? this.#pendingResponses.values() : [])
+      if (response.connection === id) connection?.write(response.bytes);
+    connection?.write(lastMessage);
+    connection?.end();
+  }
+
   onTimer(name: string): void {
     const [kind, number] = name.split(' ');
     if (kind === RESPONSE_TIMER) {
@@ -87,11 +102,14 @@ export class QueryScheduler {
     }
     const client = this.#clients.get(Number(number));
     const holder = client === undefined ? null : this.#engine.holderFor(client.id);
-    if (client === undefined || holder === null) return;
-    const { maxWaitUs: maxWaitUs, waitReason: waitReason } = this.#engine;
+    if (client === undefined || holder === null || holder === client.id) return;
+    const isLockWait = this.#engine.listHolders(client.id).length > 0;
+    const { maxWaitUs } = this.#engine;
+    const waitReason = isLockWait ? 'which holds a lock' : this.#engine.waitReason;
     const message = `${client.name} waits for ${this.#clients.get(holder)?.name ?? 'another'}, ${waitReason}`;
     if (kind === WAIT) {
       this.#env.log(() => message);
+      if (isLockWait) return;
       this.#observer?.onLongWait(client);
       if (maxWaitUs !== null)
         this.#env.setTimer(`${LONG_WAIT} ${client.id}`, maxWaitUs - LONG_WAIT_US);

@@ -1,10 +1,14 @@
 import { serveThread } from '../../threads/serve-thread.ts';
+import type { Login } from './engine.ts';
 
 export interface StepResponse {
   readonly connection: number;
   readonly bytes: Uint8Array;
 }
-/** The responses that a step produced, and the lock waits that remain after it. */
+/**
+ * The responses that a step produced, and the lock waits that remain after it. A sleeping connection
+ * is its own holder.
+ */
 export interface Step {
   readonly responses: readonly StepResponse[];
   readonly waits: readonly (readonly [connection: number, holder: number])[];
@@ -18,7 +22,9 @@ export type ServerCall =
       readonly slot: number | undefined;
     }
   | { readonly call: 'save'; readonly slot: number }
-  | { readonly call: 'open' | 'close'; readonly connection: number; readonly nowUs: number }
+  | { readonly call: 'open'; readonly connection: number; readonly nowUs: number; readonly login?: Login | undefined }
+  | { readonly call: 'settings'; readonly connection: number; readonly names: readonly string[] }
+  | { readonly call: 'close'; readonly connection: number; readonly nowUs: number }
   | { readonly call: 'crash' }
   | { readonly call: 'cancel'; readonly connection: number }
   | {
@@ -33,9 +39,10 @@ export interface ServerSteps {
   start(): Promise<void>;
   /** Releases the server so that it can shut down. */
   end(): void;
-  open(connection: number, nowUs: number): Promise<void>;
+  open(connection: number, nowUs: number, login?: Login): Promise<Uint8Array | undefined>;
+  readSettings(connection: number, names: readonly string[]): Promise<readonly string[]>;
   run(connection: number, bytes: Uint8Array, nowUs: number): Promise<Step>;
-  close(connection: number): Promise<Step>;
+  close(connection: number, nowUs: number): Promise<Step>;
   closeAll(): Promise<void>;
   cancel(connection: number): Promise<Step>;
 }
@@ -61,11 +68,13 @@ export function serveSteps<Start extends { readonly call: 'start' }>(
         steps = null;
         return save(request.slot);
       case 'open':
-        return steps!.open(request.connection, request.nowUs);
+        return steps!.open(request.connection, request.nowUs, request.login);
+      case 'settings':
+        return steps!.readSettings(request.connection, request.names);
       case 'run':
         return steps!.run(request.connection, request.bytes, request.nowUs);
       case 'close':
-        return steps!.close(request.connection);
+        return steps!.close(request.connection, request.nowUs);
       case 'cancel':
         return steps!.cancel(request.connection);
       case 'crash':

@@ -1,24 +1,23 @@
 import type { HostThread } from '../../threads/host-thread.ts';
-import type { DatabaseEngine, EngineResponse } from './engine.ts';
+import type { DatabaseEngine, EngineResponse, Login } from './engine.ts';
 import type { ServerCall, Step } from './serve-steps.ts';
 
 /** A `DatabaseEngine` that forwards each call to a real server in a worker thread. */
 export class ServerEngine implements DatabaseEngine {
   readonly version: string;
   readonly waitReason = 'which holds a lock';
-  readonly maxWaitUs: number | null;
+  readonly maxWaitUs = null;
   readonly #thread: HostThread;
-  #waits: ReadonlyMap<number, number> = new Map();
+  #waits: Step['waits'] = [];
 
-  constructor(thread: HostThread, version: string, maxWaitUs: number | null = null) {
+  constructor(thread: HostThread, version: string) {
     this.#thread = thread;
-    this.maxWaitUs = maxWaitUs;
     this.version = version;
   }
 
   begin(seed: number, nowUs: number, slot?: number): void {
     this.#call({ call: 'begin', seed, nowUs, slot });
-    this.#waits = new Map();
+    this.#waits = [];
   }
 
   save(slot: number): void {
@@ -28,11 +27,15 @@ export class ServerEngine implements DatabaseEngine {
 
   crash(): void {
     this.#call({ call: 'crash' });
-    this.#waits = new Map();
+    this.#waits = [];
   }
 
-  open(connection: number, nowUs: number): void {
-    this.#call({ call: 'open', connection, nowUs });
+  open(connection: number, nowUs: number, login?: Login): Uint8Array | undefined {
+    return this.#call({ call: 'open', connection, nowUs, login });
+  }
+
+  readSettings(connection: number, names: readonly string[]): readonly string[] {
+    return this.#call({ call: 'settings', connection, names });
   }
 
   run(connection: number, messages: readonly Buffer[], nowUs: number): readonly EngineResponse[] {
@@ -44,7 +47,13 @@ export class ServerEngine implements DatabaseEngine {
   }
 
   holderFor(connection: number): number | null {
-    return this.#waits.get(connection) ?? null;
+    return this.#waits.find(([waiter]) => waiter === connection)?.[1] ?? null;
+  }
+
+  listHolders(connection: number): readonly number[] {
+    return this.#waits
+      .filter(([waiter, holder]) => waiter === connection && holder !== connection)
+      .map(([, holder]) => holder);
   }
 
   cancel(connection: number): readonly EngineResponse[] {
@@ -53,7 +62,7 @@ export class ServerEngine implements DatabaseEngine {
 
   #step(request: ServerCall): EngineResponse[] {
     const { responses: responses, waits } = this.#call<Step>(request);
-    this.#waits = new Map(waits);
+    this.#waits = waits;
     return responses.map(({ connection, bytes }) => ({
       connection,
       bytes: Buffer.from(bytes),

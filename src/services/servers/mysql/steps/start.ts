@@ -9,8 +9,6 @@ import type { MysqlStart } from './thread.ts';
 
 /** Debian installs the server in directories that are only on root's PATH. */
 const EXTRA_PATHS = ['/usr/sbin', '/usr/local/sbin'];
-/** The default of `innodb_lock_wait_timeout`. */
-const MAX_WAIT_US = 50_000_000;
 
 export interface MariadbPrograms {
   readonly install: string;
@@ -37,5 +35,5 @@ export function startServer(
 ): ServerEngine {
   const thread = new HostThread(workerUrl('mysql'));
   const start: MysqlStart = { call: 'start', programs, database, schema };
-  return new ServerEngine(thread, thread.call<string>(start), MAX_WAIT_US);
+  return new ServerEngine(thread, thread.call<string>(start));
 }

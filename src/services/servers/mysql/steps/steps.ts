@@ -62,8 +62,14 @@ export class MariadbStepper implements ServerSteps {
     this.#monitor?.close();
   }
 
-  async open(): Promise<void> {
-    // The real connection is opened when the client sends its login packet.
+  /** The real connection is opened when the client sends its login packet. */
+  open(): Promise<undefined> {
+    return Promise.resolve(undefined);
+  }
+
+  async readSettings(connection: number, names: readonly string[]): Promise<readonly string[]> {
+    const sql = `select ${names.map((name) => `@@${name}`).join()}`;
+    return (await this.#clients.get(connection)?.session.rows(sql))?.[0] ?? [];
   }
 
   async run(connection: number, bytes: Uint8Array, nowUs: number): Promise<Step> {

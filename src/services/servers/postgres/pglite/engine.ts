@@ -2,7 +2,7 @@
 // clock and seeded randomness.
 
 import type { HostThread } from '../../../threads/host-thread.ts';
-import type { DatabaseEngine, EngineResponse } from '../../steps/engine.ts';
+import type { DatabaseEngine, EngineResponse, Login } from '../../steps/engine.ts';
 import {
   errorResponse,
   message,
@@ -11,24 +11,42 @@ import {
   getSql,
   readCString,
   getMessageType,
+  readField,
+  readValues,
 } from '../messages.ts';
+import { splitStatements } from '../sessions/rewrite-sql.ts';
+import { readEvent } from '../sessions/session-functions.ts';
+import { AdvisoryLocks } from './advisory-locks.ts';
+import { LOCK_WAIT_CODE } from './replaced-functions.ts';
+import { findError, SessionSettings } from './session-settings.ts';
+import { Subscriptions } from './subscriptions.ts';
 import type { PgliteResponse, PgliteCall } from './thread.ts';
 
 interface Client {
-  /** The Parse message of the client's latest unnamed statement. */
-  unnamed: Buffer | null;
-  readonly channels: Set<string>;
-  /** True if the client has used advisory locks, which can outlive a transaction. */
-  usesAdvisoryLocks: boolean;
+  /** The client's Parse messages by statement name, which is empty for the unnamed statement. */
+  readonly prepared: Map<string, Buffer>;
+  readonly settings: SessionSettings;
+  readonly subscriptions: Subscriptions;
+  /** True if a statement in the current transaction removes every prepared statement. */
+  deallocates: boolean;
 }
 
 interface Waiting {
   readonly connection: number;
   readonly messages: readonly Buffer[];
+  /** The advisory lock that the request waits for, and its owners at that time. */
+  readonly lock?: { readonly key: string; readonly owners: readonly number[] };
 }
 
-const LISTENING = /^\s*(un)?listen\s+("[^"]+"|[\w$]+|\*)/i;
-const ADVISORY_HELD = "select 'held' from pg_locks where locktype = 'advisory' limit 1";
+const DEALLOCATES = /^(?:discard|deallocate(?:\s+prepare)?)\s+all$/i;
+/** State that all connections share, although a server keeps it per session. */
+const SHARED_STATE: readonly (readonly [RegExp, string])[] = [
+  [/^create\s+(?:\w+\s+){0,2}temp(?:orary)?\s(?![^]*\bon\s+commit\s+drop\b)/i, 'temporary tables'],
+  [/^prepare\s+(?!transaction\b)/i, 'PREPARE'],
+  [/^declare\b[^]*\bwith\s+hold\b/i, 'cursors WITH HOLD'],
+];
+const READS_SEQUENCE = /\b(?:currval|lastval)\s*\(/i;
+const READS_SESSIONS = /\bpg_(?:stat_activity|locks|blocking_pids|listening_channels)\b/i;
 const COPY_FROM_CLIENT = /^\s*copy\b[^;]*\bfrom\s+stdin\b/i;
 /** A CopyInResponse in text format, without column information. */
 const SEND_ROWS = message('G', Buffer.alloc(3));
@@ -38,7 +56,7 @@ const FAILED_TRANSACTION = 'E';
 /**
  * Multiplexes many connections onto PGlite's single session. A connection holds the session until
  * its transaction ends, and the others wait. Prepared statement names are prefixed with the
- * connection number.
+ * connection number. Settings, advisory locks and subscriptions are kept per connection.
  */
 export class PgliteEngine implements DatabaseEngine {
   readonly version: string;
@@ -54,6 +72,14 @@ export class PgliteEngine implements DatabaseEngine {
   #waiting: Waiting[] = [];
   /** The messages of a COPY FROM STDIN that is waiting for its rows. */
   #copy: readonly Buffer[] | null = null;
+  readonly #locks = new AdvisoryLocks();
+  /** The connection that used the session last, and the script that configured the session. */
+  #active = 0;
+  #script = '';
+  /** The connection that first created each kind of shared state. */
+  readonly #sharedState = new Map<string, number>();
+  /** Called when a connection uses something that a single session cannot provide. */
+  onLimit: ((connection: number, feature: string) => void) | null = null;
 
   constructor(thread: HostThread, version: string) {
     this.#thread = thread;
@@ -81,12 +107,25 @@ export class PgliteEngine implements DatabaseEngine {
     this.#reset();
   }
 
-  open(connection: number): void {
-    this.#clients.set(connection, {
-      unnamed: null,
-      channels: new Set(),
-      usesAdvisoryLocks: false,
-    });
+  open(connection: number, nowUs: number, login?: Login): Uint8Array | undefined {
+    const client: Client = {
+      prepared: new Map(),
+      settings: new SessionSettings(login),
+      subscriptions: new Subscriptions(),
+      deallocates: false,
+    };
+    this.#clients.set(connection, client);
+    // While another connection holds the session, the first request reports an invalid setting.
+    const error = this.#holder === null ? this.#activate(connection, client, nowUs) : undefined;
+    if (error === undefined) return undefined;
+    this.#clients.delete(connection);
+    return errorResponse('FATAL', readField(error, 'C'), readField(error, 'M'));
+  }
+
+  readSettings(connection: number, names: readonly string[], nowUs: number): readonly string[] {
+    if (this.#holder === connection && this.#isInTransaction)
+      return readValues(this.#query(names.map((name) => `show ${name}`).join(';'), nowUs));
+    return names.map((name) => this.#clients.get(connection)?.settings.get(name) ?? '');
   }
 
   run(connection: number, messages: readonly Buffer[], nowUs: number): readonly EngineResponse[] {
@@ -100,20 +139,27 @@ export class PgliteEngine implements DatabaseEngine {
   }
 
   close(connection: number, nowUs: number): readonly EngineResponse[] {
-    const client = this.#clients.get(connection);
     this.#clients.delete(connection);
+    this.#locks.releaseAll(connection);
     this.#waiting = this.#waiting.filter((one) => one.connection !== connection);
-    if (this.#holder !== connection) return [];
-    this.#copy = null;
-    if (this.#isInTransaction) this.#query('rollback', nowUs);
-    if (client?.usesAdvisoryLocks === true) this.#query('select pg_advisory_unlock_all()', nowUs);
-    this.#holder = null;
-    this.#isInTransaction = false;
+    if (this.#holder === connection) {
+      this.#copy = null;
+      if (this.#isInTransaction) this.#query('rollback', nowUs);
+      this.#script = '';
+      this.#holder = null;
+      this.#isInTransaction = false;
+    }
     return this.#runWaiting(nowUs);
   }
 
   holderFor(connection: number): number | null {
-    return this.#waiting.some((one) => one.connection === connection) ? this.#holder : null;
+    const waiting = this.#waiting.find((one) => one.connection === connection);
+    return waiting === undefined ? null : (this.listHolders(connection)[0] ?? this.#holder);
+  }
+
+  listHolders(connection: number): readonly number[] {
+    const lock = this.#waiting.find((one) => one.connection === connection)?.lock;
+    return lock === undefined ? [] : this.#locks.listOwners(lock.key, connection);
   }
 
   cancel(connection: number, code: string, reason: string): readonly EngineResponse[] {
@@ -141,57 +187,111 @@ export class PgliteEngine implements DatabaseEngine {
 
   #runWaiting(nowUs: number): EngineResponse[] {
     const results: EngineResponse[] = [];
-    while (this.#holder === null && this.#waiting.length > 0) {
-      const { connection, messages } = this.#waiting.shift()!;
-      results.push(...this.#execute(connection, messages, nowUs));
+    const canRun = ({ connection, lock }: Waiting): boolean =>
+      lock === undefined || this.listHolders(connection).join() !== lock.owners.join();
+    while (this.#holder === null) {
+      const next = this.#waiting.find(canRun);
+      if (next === undefined) break;
+      this.#waiting.splice(this.#waiting.indexOf(next), 1);
+      results.push(...this.#execute(next.connection, next.messages, nowUs));
     }
     return results;
   }
 
+  /** Gives the session the connection's settings. Returns the error if one is invalid. */
+  #activate(connection: number, { settings }: Client, nowUs: number): Buffer | undefined {
+    this.#active = connection;
+    settings.resolve((sql) => this.#query(sql, nowUs));
+    if (settings.script === this.#script) return undefined;
+    const error = findError(this.#query(settings.script, nowUs));
+    if (error === undefined) this.#script = settings.script;
+    return error;
+  }
+
   #execute(connection: number, messages: readonly Buffer[], nowUs: number): EngineResponse[] {
     const client = this.#clients.get(connection)!;
+    const isSwitch = this.#active !== connection;
+    const wasIdle = this.#holder === null;
+    const refusal = wasIdle ? this.#activate(connection, client, nowUs) : undefined;
+    if (refusal !== undefined)
+      return [{ connection, bytes: Buffer.concat([refusal, readyForQuery('I')]), tookUs: 0 }];
     const prefixed = messages.map((one) => prefixStatementName(one, connection));
     const isParsedAgain = this.#needsUnnamed(connection, client, messages);
-    if (isParsedAgain) prefixed.unshift(client.unnamed!);
-    for (const one of messages) this.#trackMessage(connection, client, one);
-    const { bytes, tookUs } = this.#call<PgliteResponse>({
-      call: 'run',
-      bytes: Buffer.concat(prefixed),
-      nowUs,
-    });
+    if (isParsedAgain) prefixed.unshift(client.prepared.get('')!);
+    for (const one of messages) this.#trackMessage(connection, client, one, isSwitch);
+    const { bytes, tookUs } = this.#send(Buffer.concat(prefixed), nowUs);
     const responses = splitMessages(Buffer.from(bytes));
     if (isParsedAgain && responses[0] !== undefined && getMessageType(responses[0]) === '1')
       responses.shift();
     const notices = responses.filter((one) => getMessageType(one) === 'A');
     // Drop the CopyInResponse, which the client has already received.
     const response = responses.filter((one) => !/[AG]/.test(getMessageType(one)));
-    this.#updateHolder(connection, client, response.at(-1), nowUs);
+    this.#updateHolder(connection, response.at(-1));
+    const error = response.find((one) => getMessageType(one) === 'E');
+    const tags = response.filter((one) => getMessageType(one) === 'C').map((one) => readCString(one, 5));
+    if (error !== undefined && readField(error, 'C') === LOCK_WAIT_CODE) {
+      // Only a request that was rolled back as a whole can be repeated.
+      if (!this.#isInTransaction && !tags.includes('COMMIT') && this.#holder === null) {
+        this.#park(connection, messages, readField(error, 'M'), nowUs);
+        return [];
+      }
+      this.onLimit?.(connection, 'a wait for an advisory lock inside a transaction');
+    }
+    for (const one of response) this.#locks.apply(connection, readEvent(one) ?? []);
+    if (tags.includes('DISCARD ALL')) this.#locks.releaseAll(connection);
+    if (this.#holder === null)
+      this.#finishTransaction(client, error === undefined && tags.at(-1) !== 'ROLLBACK', nowUs);
     return [
       ...notices.flatMap((notice) => this.#notify(connection, notice)),
       { connection, bytes: Buffer.concat(response), tookUs },
     ];
   }
 
-  /**
-   * A connection keeps the session while it is in a transaction, in the middle of an extended
-   * query, or holding an advisory lock.
-   */
-  #updateHolder(connection: number, client: Client, last: Buffer | undefined, nowUs: number): void {
+  /** Queues a request until the owners of the advisory lock change. */
+  #park(connection: number, messages: readonly Buffer[], key: string, nowUs: number): void {
+    const owners = this.#locks.listOwners(key, connection);
+    this.#waiting.push({ connection, messages, lock: { key, owners } });
+    // Prepared statements survive the rollback, and the request will parse them again.
+    const closes = messages
+      .filter((one) => getMessageType(one) === 'P' && one[5] !== 0)
+      .map((one) => message('C', `S${connection}:${readCString(one, 5)}`));
+    if (closes.length > 0) this.#send(Buffer.concat([...closes, message('S')]), nowUs);
+  }
+
+  /** Records the client's own changes to the session, and undoes their effect on other clients. */
+  #finishTransaction(client: Client, isCommitted: boolean, nowUs: number): void {
+    if (client.settings.isChanged) {
+      client.settings.capture((sql) => this.#query(sql, nowUs));
+      this.#script = '';
+    }
+    if (client.subscriptions.finishTransaction(isCommitted))
+      for (const { subscriptions } of this.#clients.values())
+        for (const channel of subscriptions.channels)
+          this.#query(`listen "${channel.replaceAll('"', '""')}"`, nowUs);
+    if (!client.deallocates) return;
+    client.deallocates = false;
+    client.prepared.clear();
+    for (const [connection, other] of this.#clients)
+      for (const [name, parse] of other.prepared) {
+        if (name === '') continue;
+        this.#activate(connection, other, nowUs);
+        this.#send(Buffer.concat([prefixStatementName(parse, connection), message('S')]), nowUs);
+      }
+  }
+
+  /** A connection keeps the session while it is in a transaction or an extended query. */
+  #updateHolder(connection: number, last: Buffer | undefined): void {
     const isReady = last !== undefined && getMessageType(last) === 'Z';
     const status = isReady ? String.fromCharCode(last[5]!) : null;
     this.#isInTransaction =
       status === null
         ? this.#isInTransaction
         : status === OPEN_TRANSACTION || status === FAILED_TRANSACTION;
-    const isHeld =
-      !isReady ||
-      this.#isInTransaction ||
-      (client.usesAdvisoryLocks && this.#query(ADVISORY_HELD, nowUs).includes('held\0', 40));
-    this.#holder = isHeld ? connection : null;
+    this.#holder = !isReady || this.#isInTransaction ? connection : null;
   }
 
   #needsUnnamed(connection: number, client: Client, messages: readonly Buffer[]): boolean {
-    if (this.#unnamedOwner === connection || client.unnamed === null) return false;
+    if (this.#unnamedOwner === connection || !client.prepared.has('')) return false;
     const first = messages.find(
       (one) => /[PBD]/.test(getMessageType(one)) && findStatementName(one) !== null,
     );
@@ -200,26 +300,35 @@ export class PgliteEngine implements DatabaseEngine {
     );
   }
 
-  /**
-   * Tracks the client messages that affect other connections: unnamed statements, advisory locks
-   * and LISTEN.
-   */
-  #trackMessage(connection: number, client: Client, one: Buffer): void {
+  /** Tracks the client messages that affect other connections. */
+  #trackMessage(connection: number, client: Client, one: Buffer, isSwitch: boolean): void {
     const type = getMessageType(one);
-    const sql = getSql(one);
-    if (sql === '') return;
+    const nameAt = findStatementName(one);
+    const name = nameAt === null ? null : readCString(one, nameAt);
     if (type === 'Q') this.#unnamedOwner = null;
-    else if (one[5] === 0) {
-      client.unnamed = one;
-      this.#unnamedOwner = connection;
+    else if (type === 'C' && name !== null) client.prepared.delete(name);
+    else if (type === 'P') {
+      client.prepared.set(name!, one);
+      if (name === '') this.#unnamedOwner = connection;
     }
-    if (/advisory/i.test(sql)) client.usesAdvisoryLocks = true;
-    const [, ends, name = ''] = LISTENING.exec(sql) ?? [];
-    const channel = name.startsWith('"') ? name.slice(1, -1) : name.toLowerCase();
-    if (channel === '') return;
-    if (ends === undefined) client.channels.add(channel);
-    else if (channel === '*') client.channels.clear();
-    else client.channels.delete(channel);
+    const source = type === 'B' ? client.prepared.get(name!) : type === 'Q' ? one : undefined;
+    for (const statement of source === undefined ? [] : splitStatements(getSql(source))) {
+      client.settings.observe(statement, () => (type === 'B' ? one.toString('latin1') : ''));
+      client.subscriptions.observe(statement);
+      client.deallocates ||= DEALLOCATES.test(statement);
+      this.#checkSharedState(connection, statement, isSwitch);
+    }
+  }
+
+  #checkSharedState(connection: number, statement: string, isSwitch: boolean): void {
+    for (const [pattern, feature] of SHARED_STATE)
+      if (pattern.test(statement)) this.#sharedState.set(feature, connection);
+    for (const [feature, owner] of this.#sharedState)
+      if (owner !== connection) this.onLimit?.(owner, `${feature} with several connections`);
+    if (isSwitch && READS_SEQUENCE.test(statement) && !/\b(?:next|set)val\b/i.test(statement))
+      this.onLimit?.(connection, 'currval or lastval with several connections');
+    const [view] = READS_SESSIONS.exec(statement) ?? [];
+    if (view !== undefined) this.onLimit?.(connection, view.toLowerCase());
   }
 
   #notify(from: number, notice: Buffer): EngineResponse[] {
@@ -227,12 +336,16 @@ export class PgliteEngine implements DatabaseEngine {
     const bytes = Buffer.from(notice);
     bytes.writeInt32BE(from, 5);
     return [...this.#clients]
-      .filter(([, { channels }]) => channels.has(channel))
+      .filter(([, { subscriptions }]) => subscriptions.channels.has(channel))
       .map(([connection]) => ({ connection, bytes, tookUs: 0 }));
   }
 
   #reset(): void {
     this.#clients.clear();
+    this.#locks.held = [];
+    this.#sharedState.clear();
+    this.#active = 0;
+    this.#script = '';
     this.#waiting = [];
     this.#copy = null;
     this.#holder = null;
@@ -242,8 +355,12 @@ export class PgliteEngine implements DatabaseEngine {
 
   #query(sql: string, nowUs: number): Buffer {
     this.#unnamedOwner = null;
-    const { bytes } = this.#call<PgliteResponse>({ call: 'run', bytes: message('Q', sql), nowUs });
-    return Buffer.from(bytes);
+    return Buffer.from(this.#send(message('Q', sql), nowUs).bytes);
+  }
+
+  #send(bytes: Buffer, nowUs: number): PgliteResponse {
+    const context = { pid: this.#active, backends: [...this.#clients.keys()], locks: this.#locks.held };
+    return this.#call({ call: 'run', bytes, nowUs, context: JSON.stringify(context) });
   }
 
   #call<T>(request: PgliteCall): T {

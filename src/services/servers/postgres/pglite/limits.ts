@@ -18,6 +18,15 @@ export class PgliteLimits implements WaitObserver {
     this.#engine = engine;
   }
 
+  /** The run continues, but a violation after this point is inconclusive. */
+  onSharedSession({ name }: DatabaseClient, feature: string): void {
+    this.#host.simulation.limits.tolerate({
+      node: name,
+      feature: `${feature} in PGlite`,
+      message: `${name} uses ${feature} on ${this.#host.name}, which needs separate sessions, and PGlite has only one. ${ADVICE}`,
+    });
+  }
+
   onWait(): void {
     if (!this.#engine.isInTransaction) return;
     this.#host.simulation.limits.note({
@@ -56,7 +65,7 @@ export class PgliteLimits implements WaitObserver {
     return {
       node: name,
       feature: 'concurrent sessions in PGlite',
-      message: `A query from ${name} waited for another connection to ${this.#host.name} to end its transaction or release its advisory lock, because PGlite has a single session. ${ADVICE}`,
+      message: `A query from ${name} waited for another connection to ${this.#host.name} to end its transaction, because PGlite has a single session. ${ADVICE}`,
     };
   }
 }

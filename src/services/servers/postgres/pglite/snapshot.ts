@@ -19,6 +19,7 @@ export interface Emscripten {
     open(path: string, flags: string): OpenFile;
     read(file: OpenFile, into: Uint8Array, at: number, length: number): number;
     close(file: OpenFile): void;
+    writeFile(path: string, text: string): void;
   };
 }
 

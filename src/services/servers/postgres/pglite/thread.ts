@@ -7,6 +7,8 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 
 import { EPOCH_MS } from '../../../../sim/engine/clock.ts';
 import { serveThread } from '../../../threads/serve-thread.ts';
+import { TIMEOUT_SETTINGS, withSimulatedTimeouts } from '../sessions/rewrite-sql.ts';
+import { CONTEXT_FILE, PGLITE_FUNCTIONS } from './replaced-functions.ts';
 import { PgliteSnapshot, type Emscripten } from './snapshot.ts';
 import { SimulatedGlobals } from './simulated-globals.ts';
 
@@ -29,7 +31,7 @@ export type PgliteCall =
       readonly slot: number | undefined;
     }
   | { readonly call: 'save'; readonly slot: number }
-  | { readonly call: 'run'; readonly bytes: Uint8Array; readonly nowUs: number };
+  | { readonly call: 'run'; readonly bytes: Uint8Array; readonly nowUs: number; readonly context: string };
 
 export interface PgliteResponse {
   readonly bytes: Uint8Array;
@@ -69,6 +71,8 @@ async function start({
   const extensions = loadExtensions(file);
   // Always load from the cache file, because a freshly initialised database has a different state.
   const loadDataDir = new Blob([gunzipSync(readFileSync(cache))]);
+  const settings = ['search_path="$user", public', ...TIMEOUT_SETTINGS.map((name) => `${name}=`)];
+  startParams.push(...settings.flatMap((setting) => ['-c', setting]));
   database = new PGlite({ startParams, loadDataDir, extensions });
   await database.waitReady;
   // Emscripten tracks loaded libraries outside its memory, so they must be loaded before the
@@ -76,8 +80,10 @@ async function start({
   await database.exec('do $$ begin perform 1; end $$');
   for (const name of LIBRARIES) await database.exec(`load '${name}'`);
   globals.startBatch(EPOCH_MS * 1_000);
+  database.mod.FS.writeFile(CONTEXT_FILE, '{"pid":0,"backends":[],"locks":[]}');
+  await database.exec(PGLITE_FUNCTIONS);
   if (schema !== '')
-    await database.exec(schema).catch((error: unknown) => {
+    await database.exec(withSimulatedTimeouts(schema)).catch((error: unknown) => {
       throw new Error(`postgres({ schema }): ${(error as Error).message}`);
     });
   const [shown] = await database.exec('show server_version');
@@ -127,8 +133,9 @@ function reset({ seed, nowUs, slot }: PgliteCall & { call: 'reset' }): void {
   snapshot.drainRandomBuffer(() => globals.fills);
 }
 
-function run(bytes: Uint8Array, nowUs: number): PgliteResponse {
+function run({ bytes, nowUs, context }: PgliteCall & { call: 'run' }): PgliteResponse {
   globals.startBatch(nowUs);
+  database!.mod.FS.writeFile(CONTEXT_FILE, context);
   const response = database!.execProtocolRawSync(bytes);
   return { bytes: response.slice(), tookUs: globals.spentUs };
 }
@@ -144,6 +151,6 @@ serveThread((request: PgliteCall) => {
       save(request.slot);
       return undefined;
     case 'run':
-      return run(request.bytes, request.nowUs);
+      return run(request);
   }
 });

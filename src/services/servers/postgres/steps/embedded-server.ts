@@ -6,10 +6,11 @@ import type { Interface } from 'node:readline';
 
 import { restoreDirectory } from '../../steps/restore-directory.ts';
 import { SupervisedProgram } from '../../steps/supervised-program.ts';
+import { TIMEOUT_SETTINGS } from '../sessions/rewrite-sql.ts';
 import { RealSession } from './real-session.ts';
-import { HOST_FUNCTIONS, withSimulatedTime } from './simulated-functions.ts';
+import { HOST_FUNCTIONS, rewriteSchema } from './simulated-functions.ts';
 
-/** These settings disable background activity and log lock waits promptly. */
+/** These settings disable background activity, and leave timeouts and deadlocks to the simulation. */
 const SETTINGS = {
   listen_addresses: '',
   fsync: 'off',
@@ -21,8 +22,8 @@ const SETTINGS = {
   max_connections: '200',
   TimeZone: 'UTC',
   log_timezone: 'UTC',
-  deadlock_timeout: '5ms',
-  log_lock_waits: 'on',
+  deadlock_timeout: '24d',
+  ...Object.fromEntries(TIMEOUT_SETTINGS.map((name) => [name, ''])),
   log_line_prefix: '%p ',
   lc_messages: 'C',
 };
@@ -77,7 +78,7 @@ export class EmbeddedServer {
     await this.#start(data);
     const session = await RealSession.open(this.#folder);
     await session.query(HOST_FUNCTIONS);
-    if (schema !== '') await session.query(withSimulatedTime(schema));
+    if (schema !== '') await session.query(rewriteSchema(schema));
     const version = await session.value('show server_version');
     await session.query('checkpoint');
     await this.#program.stop('INT');

@@ -1,7 +1,9 @@
 import { connect, type Socket } from 'node:net';
 import { join } from 'node:path';
 
-import { int32, message, splitMessages, getMessageType } from '../messages.ts';
+import type { Login } from '../../steps/engine.ts';
+import { int32, message, splitMessages, getMessageType, readField } from '../messages.ts';
+import { readEvent } from '../sessions/session-functions.ts';
 
 /** Message types that end the response to one message of the extended query protocol. */
 const ENDS_ONE = /[123nTCIs]/;
@@ -22,6 +24,10 @@ export class RealSession {
   /** Process ID of the backend. */
   pid = 0;
   hasResponse = false;
+  /** The server's response to the startup message. */
+  greeting: Buffer[] = [];
+  /** The event with which the current request began to sleep, until it is taken. */
+  sleepEvent: Buffer | null = null;
 
   private constructor(socket: Socket) {
     this.#socket = socket;
@@ -32,10 +38,11 @@ export class RealSession {
     socket.on('error', () => undefined);
   }
 
-  static async open(folder: string): Promise<RealSession> {
+  static async open(folder: string, login?: Login): Promise<RealSession> {
     const session = new RealSession(connect(join(folder, '.s.PGSQL.5432')));
-    const start = Buffer.from('user\0postgres\0database\0postgres\0\0');
-    await session.request(Buffer.concat([int32(start.length + 8, 196_608), start]));
+    const fields = ['user', login?.user ?? 'postgres', 'database', 'postgres'];
+    const start = Buffer.from(`${[...fields, ...(login?.settings.flat() ?? [])].join('\0')}\0\0`);
+    session.greeting = await session.request(Buffer.concat([int32(start.length + 8, 196_608), start]));
     return session;
   }
 
@@ -56,9 +63,9 @@ export class RealSession {
     this.#socket.write(bytes);
   }
 
-  /** Calls `listener` once the response is complete. */
+  /** Calls `listener` once the response is complete, or the request sleeps. */
   whenResponded(listener: () => void): void {
-    if (this.hasResponse) listener();
+    if (this.hasResponse || this.sleepEvent !== null) listener();
     else this.#onResponse = listener;
   }
 
@@ -111,17 +118,22 @@ export class RealSession {
     for (const one of whole) if (getMessageType(one) === 'K') this.pid = one.readInt32BE(5);
     // Notifications can arrive at any time, so they are kept apart from responses.
     this.#notices.push(...whole.filter((one) => getMessageType(one) === 'A'));
-    this.#responses.push(...whole.filter((one) => getMessageType(one) !== 'A'));
-    if (this.hasResponse || !this.#isComplete(this.#responses)) return;
-    this.hasResponse = true;
+    for (const one of whole)
+      if (readEvent(one)?.[0] === 'sleep') this.sleepEvent = one;
+      else if (getMessageType(one) !== 'A') this.#responses.push(one);
+    if (this.hasResponse) return;
+    this.hasResponse = this.#isComplete(this.#responses);
+    if (!this.hasResponse && this.sleepEvent === null) return;
     const listener = this.#onResponse;
     this.#onResponse = () => undefined;
     listener();
   }
 }
 
-/** Returns true if the last message is ReadyForQuery or CopyInResponse. */
+/** Returns true if the last message is ReadyForQuery, CopyInResponse or a fatal error. */
 function endsReady(responses: readonly Buffer[]): boolean {
   const last = responses.at(-1);
-  return last !== undefined && /[ZG]/.test(getMessageType(last));
+  if (last === undefined) return false;
+  const type = getMessageType(last);
+  return /[ZG]/.test(type) || (type === 'E' && readField(last, 'V') === 'FATAL');
 }

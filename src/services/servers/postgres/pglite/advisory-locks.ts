@@ -1,0 +1,28 @@
+interface HeldLock {
+  readonly key: string;
+  readonly mode: string;
+  readonly owner: number;
+}
+
+/** The session-level advisory locks of all connections. A lock appears once per acquisition. */
+export class AdvisoryLocks {
+  held: HeldLock[] = [];
+
+  /** Applies an event of the replaced lock functions, and ignores any other. */
+  apply(owner: number, [action, key = '', mode = '']: readonly string[]): void {
+    if (action === 'lock') this.held.push({ key, mode, owner });
+    else if (action === 'unlock-all') this.releaseAll(owner);
+    else if (action === 'unlock') {
+      const lock = this.held.find((one) => one.owner === owner && one.key === key && one.mode === mode);
+      this.held = this.held.filter((one) => one !== lock);
+    }
+  }
+
+  releaseAll(owner: number): void {
+    this.held = this.held.filter((one) => one.owner !== owner);
+  }
+
+  listOwners(key: string, except: number): number[] {
+    return this.held.filter((one) => one.key === key && one.owner !== except).map(({ owner }) => owner);
+  }
+}

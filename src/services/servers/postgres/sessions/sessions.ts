@@ -1,0 +1,261 @@
+// Overview: The parts of a PostgreSQL session that depend on time or on other sessions: timeouts,
+// deadlock checks, `pg_sleep` and signals. They run in simulated time, in front of either engine.
+
+import type { NodeEnv } from '../../../../sim/engine/env.ts';
+import type { DatabaseEngine, EngineResponse, Login } from '../../steps/engine.ts';
+import type { ScheduledEngine } from '../../steps/query-scheduler.ts';
+import {
+  errorResponse,
+  getMessageType,
+  getSql,
+  readField,
+  splitMessages,
+} from '../messages.ts';
+import {
+  MENTIONS_TIMEOUT,
+  rewriteMessage,
+  type Timeout,
+  TIMEOUT_SETTINGS,
+  TIMEOUTS,
+  withSimulatedTimeouts,
+} from './rewrite-sql.ts';
+import { readEvent } from './session-functions.ts';
+import {
+  applySetStatements,
+  parseTimeouts,
+  type Timeouts,
+} from './timeouts.ts';
+
+type Failure = readonly [code: string, text: string];
+
+const FAILURES: Readonly<Record<Timeout | 'cancel' | 'terminate', Failure>> = {
+  statement_timeout: ['57014', 'canceling statement due to statement timeout'],
+  lock_timeout: ['55P03', 'canceling statement due to lock timeout'],
+  deadlock_timeout: ['40P01', 'deadlock detected'],
+  idle_in_transaction_session_timeout: [
+    '25P03',
+    'terminating connection due to idle-in-transaction timeout',
+  ],
+  idle_session_timeout: ['57P05', 'terminating connection due to idle-session timeout'],
+  cancel: ['57014', 'canceling statement due to user request'],
+  terminate: ['57P01', 'terminating connection due to administrator command'],
+};
+const TIMER = 'session';
+/** Command tags after which a timeout may have another value. */
+const CHANGES_SETTINGS = /^(?:SET|RESET|DISCARD|COMMIT|ROLLBACK)/;
+
+type TimerKind = Timeout | 'sleep' | 'cancel' | 'terminate';
+
+interface Session {
+  timeouts: Timeouts;
+  /** True once a request has named a timeout. Until then, the values from the login apply. */
+  setsTimeouts: boolean;
+  isStale: boolean;
+  /** Monotonic time until which a response that has already been computed is held back. */
+  busyUntilUs: number;
+  readonly timers: Set<TimerKind>;
+}
+
+/** What the sessions need from their server. */
+export interface SessionHost {
+  nowUs(): number;
+  deliver(responses: readonly EngineResponse[]): void;
+  /** Sends a last message and closes the connection. */
+  disconnect(connection: number, bytes: Buffer): void;
+  reject(connection: number, feature: string, advice: string): void;
+}
+
+export class Sessions implements ScheduledEngine {
+  readonly waitReason: string;
+  readonly maxWaitUs: number | null;
+  readonly #env: NodeEnv;
+  readonly #engine: DatabaseEngine;
+  readonly #host: SessionHost;
+  readonly #sessions = new Map<number, Session>();
+
+  constructor(env: NodeEnv, engine: DatabaseEngine, host: SessionHost) {
+    this.#env = env;
+    this.#engine = engine;
+    this.#host = host;
+    this.waitReason = engine.waitReason;
+    this.maxWaitUs = engine.maxWaitUs;
+  }
+
+  get count(): number {
+    return this.#sessions.size;
+  }
+
+  /** Returns the ParameterStatus messages, or the error that refuses the login. */
+  open(connection: number, login: Login): Buffer {
+    const greeting = Buffer.from(this.#engine.open(connection, this.#host.nowUs(), login) ?? []);
+    if (greeting.length > 0 && getMessageType(greeting) === 'E') return greeting;
+    const session: Session = {
+      timeouts: parseTimeouts([]),
+      setsTimeouts: false,
+      isStale: false,
+      busyUntilUs: 0,
+      timers: new Set(),
+    };
+    this.#sessions.set(connection, session);
+    this.#readTimeouts(connection, session);
+    this.#startTimeout(connection, 'idle_session_timeout');
+    return greeting;
+  }
+
+  close(connection: number): readonly EngineResponse[] {
+    this.#stopTimers(connection);
+    if (!this.#sessions.delete(connection)) return [];
+    return this.#inspect(this.#engine.close(connection, this.#host.nowUs()));
+  }
+
+  run(connection: number, messages: readonly Buffer[], nowUs: number): readonly EngineResponse[] {
+    const session = this.#sessions.get(connection);
+    if (session === undefined) return [];
+    this.#stopTimers(connection);
+    const rewritten = messages.map((one) => this.#rewrite(session, one));
+    const responses = this.#inspect(this.#engine.run(connection, rewritten, nowUs));
+    // A wait for PGlite's only session would not happen on a server, so no timeout applies to it.
+    if (session.timers.has('sleep') || this.listHolders(connection).length > 0)
+      this.#startTimeout(connection, 'statement_timeout');
+    this.#startLockWait(connection);
+    return responses;
+  }
+
+  holderFor(connection: number): number | null {
+    return this.#engine.holderFor(connection);
+  }
+
+  listHolders(connection: number): readonly number[] {
+    return this.#engine.listHolders(connection);
+  }
+
+  cancel(connection: number, code: string, reason: string): readonly EngineResponse[] {
+    if ((this.#sessions.get(connection)?.busyUntilUs ?? 0) > this.#env.monotonicUs())
+      this.#host.reject(
+        connection,
+        'cancellation of pg_sleep in PGlite',
+        'Set `server: true` to run a real PostgreSQL server.',
+      );
+    // A real engine reports every cancellation as the user's request.
+    const replace = (one: Buffer): Buffer =>
+      getMessageType(one) === 'E' && readField(one, 'C') === '57014'
+        ? errorResponse('ERROR', code, reason)
+        : one;
+    return this.#inspect(
+      this.#engine.cancel(connection, code, reason).map((response) => {
+        if (response.connection !== connection) return response;
+        return { ...response, bytes: Buffer.concat(splitMessages(response.bytes).map(replace)) };
+      }),
+    );
+  }
+
+  /** Returns false if the timer is not one of the sessions'. */
+  onTimer(name: string): boolean {
+    const [prefix, kind, number] = name.split(' ') as [string, TimerKind, string];
+    if (prefix !== TIMER) return false;
+    const connection = Number(number);
+    const session = this.#sessions.get(connection);
+    if (session === undefined) return true;
+    session.timers.delete(kind);
+    if (kind === 'sleep') {
+      this.#host.deliver(this.#inspect(this.#engine.run(connection, [], this.#host.nowUs())));
+      this.#startLockWait(connection);
+    } else if (kind === 'terminate' || kind.startsWith('idle'))
+      this.#host.disconnect(connection, errorResponse('FATAL', ...FAILURES[kind]));
+    else if (kind !== 'deadlock_timeout' || this.#isDeadlocked(connection))
+      this.#host.deliver(this.cancel(connection, ...FAILURES[kind]));
+    return true;
+  }
+
+  #rewrite(session: Session, one: Buffer): Buffer {
+    const isBind = getMessageType(one) === 'B';
+    if (!one.includes('_timeout') && !one.includes('_TIMEOUT')) return one;
+    if (isBind && session.setsTimeouts) session.isStale = true;
+    const sql = getSql(one);
+    if (!MENTIONS_TIMEOUT.test(sql)) return one;
+    session.setsTimeouts = session.isStale = true;
+    applySetStatements(session.timeouts, sql);
+    return rewriteMessage(one, withSimulatedTimeouts);
+  }
+
+  /** Acts on the events in the responses and removes them, and restarts the sessions' timers. */
+  #inspect(responses: readonly EngineResponse[]): EngineResponse[] {
+    return responses.flatMap((response) => {
+      const { connection } = response;
+      const session = this.#sessions.get(connection);
+      if (session === undefined) return [];
+      const { tookUs } = response;
+      const all = splitMessages(response.bytes);
+      const kept = all.filter((one) => {
+        const [action, value] = readEvent(one) ?? [];
+        if (action === 'sleep') this.#startSleep(connection, Number(value));
+        else if (action === 'cancel' || action === 'terminate')
+          this.#env.setTimer(`${TIMER} ${action} ${value!}`, 1);
+        else if (session.setsTimeouts && getMessageType(one) === 'C')
+          session.isStale ||= CHANGES_SETTINGS.test(one.toString('latin1', 5));
+        return action === undefined;
+      });
+      if (tookUs > 0) session.busyUntilUs = this.#env.monotonicUs() + tookUs;
+      const last = kept.at(-1);
+      if (last === undefined && all.length > 0) return [];
+      if (last !== undefined && getMessageType(last) === 'Z') this.#finishRequest(connection, session, last, tookUs);
+      const bytes = kept.length === all.length ? response.bytes : Buffer.concat(kept);
+      return [{ connection, bytes, tookUs }];
+    });
+  }
+
+  #finishRequest(connection: number, session: Session, ready: Buffer, tookUs: number): void {
+    const status = ready.toString('latin1', 5);
+    this.#stopTimers(connection);
+    if (session.isStale && status !== 'E') this.#readTimeouts(connection, session);
+    const kind = status === 'I' ? 'idle_session_timeout' : 'idle_in_transaction_session_timeout';
+    this.#startTimeout(connection, kind, tookUs);
+  }
+
+  #readTimeouts(connection: number, session: Session): void {
+    const values = this.#engine.readSettings(connection, TIMEOUT_SETTINGS, this.#host.nowUs());
+    session.timeouts = parseTimeouts(values);
+    session.isStale = false;
+    const invalid = TIMEOUTS.find((name) => Number.isNaN(session.timeouts[name]));
+    if (invalid !== undefined)
+      this.#host.reject(connection, `an invalid value of ${invalid}`, 'PostgreSQL refuses it.');
+  }
+
+  /** PostgreSQL checks once per wait, and the session that finds the cycle is the victim. */
+  #isDeadlocked(connection: number): boolean {
+    const reached = new Set(this.listHolders(connection));
+    for (const holder of reached)
+      for (const next of this.listHolders(holder)) reached.add(next);
+    if (reached.has(connection)) return true;
+    // The statement may go on to wait for another lock, which the engine does not report.
+    if (reached.size > 0) this.#startTimeout(connection, 'deadlock_timeout');
+    return false;
+  }
+
+  #startSleep(connection: number, durationUs: number): void {
+    this.#env.cancelTimer(`${TIMER} lock_timeout ${connection}`);
+    this.#startTimer(connection, 'sleep', durationUs);
+  }
+
+  #startLockWait(connection: number): void {
+    if (this.listHolders(connection).length === 0) return;
+    this.#startTimeout(connection, 'lock_timeout');
+    this.#startTimeout(connection, 'deadlock_timeout');
+  }
+
+  #startTimeout(connection: number, kind: Timeout, delayUs = 0): void {
+    const limitUs = this.#sessions.get(connection)!.timeouts[kind];
+    if (limitUs > 0) this.#startTimer(connection, kind, delayUs + limitUs);
+  }
+
+  #startTimer(connection: number, kind: TimerKind, delayUs: number): void {
+    this.#sessions.get(connection)!.timers.add(kind);
+    this.#env.setTimer(`${TIMER} ${kind} ${connection}`, delayUs);
+  }
+
+  #stopTimers(connection: number): void {
+    const timers = this.#sessions.get(connection)?.timers;
+    for (const kind of timers ?? []) this.#env.cancelTimer(`${TIMER} ${kind} ${connection}`);
+    timers?.clear();
+  }
+}
