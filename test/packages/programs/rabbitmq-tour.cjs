@@ -67,7 +67,8 @@ async function main() {
   for (const ask of [
     (other) => other.checkQueue('none'),
     (other) => other.assertQueue('jobs', { durable: false, ...deadLetters }),
-    (other) => other.assertQueue('ranked', { maxPriority: 3 }),
+    (other) =>
+      other.assertQueue('ranked', { arguments: { 'x-dead-letter-strategy': 'at-least-once' } }),
   ]) {
     const other = await connection.createChannel();
     other.on('error', () => undefined);

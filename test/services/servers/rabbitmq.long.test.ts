@@ -51,7 +51,7 @@ test('common amqplib operations work', async () => {
     'late late',
     expect.stringContaining("NOT_FOUND - no queue 'none' in vhost '/'"),
     expect.stringContaining("inequivalent arg 'durable' for queue 'jobs' in vhost '/'"),
-    matchMessage('RabbitMQ', 'x-max-priority'),
+    matchMessage('RabbitMQ', 'x-dead-letter-strategy'),
     'Channel ended, no reply will be forthcoming',
   ]);
   expect(
@@ -80,6 +80,20 @@ test('edge cases behave as on a real RabbitMQ server', async () => {
   const world = worldWith(['edges']);
   await world.simulation.runAsync({ untilUs: 20 * SECOND_US });
   expect(linesOf(world)).toEqual(expected.trimEnd().split('\n'));
+});
+
+test('queue types, arguments and routing options behave as on a real RabbitMQ server', async () => {
+  // Output against a new RabbitMQ 3.10.8, from `AMQP=amqp://127.0.0.1 node rabbitmq-queues.cjs`.
+  const recorded = join(import.meta.dirname, '../../golden/rabbitmq-3.10.8-queues.txt');
+  const world = worldWith(['queues']);
+  await world.simulation.runAsync({ untilUs: 30 * SECOND_US });
+  expect(linesOf(world)).toEqual(readFileSync(recorded, 'utf8').trimEnd().split('\n'));
+});
+
+test('a delivery that is held past the consumer timeout closes the channel', async () => {
+  const world = worldWith(['timeout']);
+  await world.simulation.runAsync({ untilUs: 130 * SECOND_US });
+  expect(linesOf(world)).toEqual([expect.stringContaining('70000 ms'), 'redelivered true']);
 });
 
 test('every confirmed job is processed despite kills and power loss', async () => {

@@ -3,7 +3,8 @@ import { assertEquivalent, rejectReservedName } from './declarations.ts';
 import { AmqpError } from './errors.ts';
 import type { Entry } from './journal.ts';
 import type { QueuedMessage, Message } from './messages.ts';
-import { Queue, type DeathReason, type QueueDeps, type QueueSettings } from './queue.ts';
+import { Queue, type DeathReason, type QueueDeps } from './queue.ts';
+import type { QueueSettings } from './queue-settings.ts';
 import { EXCHANGE_TYPES, isSame, route, type Binding, type Exchange } from './routing.ts';
 
 export interface BrokerDeps extends Pick<QueueDeps, 'nowMs' | 'wakeAt'> {
@@ -22,7 +23,7 @@ export class Broker {
     this.#deps = deps;
     for (const type of EXCHANGE_TYPES) {
       const name = `amq.${type}`;
-      const common = { isDurable: true, isAutoDelete: false, isInternal: false };
+      const common = { isDurable: true, isAutoDelete: false, isInternal: false, alternate: null };
       this.#exchanges.set(name, { name, type, ...common });
     }
   }
@@ -49,9 +50,9 @@ export class Broker {
         const known = inQueue?.get(number);
         if (kind === 'message') {
           const [, , , message, expiresMs] = entry;
-          inQueue?.set(number, { number, message, expiresMs, isRedelivered: false });
+          inQueue?.set(number, { number, message, expiresMs, deliveries: 0 });
         } else if (kind === 'gone') inQueue?.delete(number);
-        else if (known !== undefined) known.isRedelivered = true;
+        else if (known !== undefined) known.deliveries = entry[3];
       }
     }
     for (const [name, all] of messages)
@@ -73,7 +74,7 @@ export class Broker {
         if (!queue.keeps(held.message)) continue;
         const { name } = queue.settings;
         all.push(['message', name, held.number, held.message, held.expiresMs]);
-        if (held.isRedelivered) all.push(['delivered', name, held.number]);
+        if (held.deliveries > 0) all.push(['delivered', name, held.number, held.deliveries]);
       }
     return all;
   }
@@ -108,6 +109,7 @@ export class Broker {
   }
 
   bind(binding: Binding): void {
+    if (binding.exchange === '' || binding.name === '') rejectReservedName('exchange', '');
     this.exchange(binding.exchange);
     if (binding.to === 'exchange') this.exchange(binding.name);
     if (this.#bindings.some((one) => isSame(one, binding))) return;
@@ -174,9 +176,10 @@ export class Broker {
     return length;
   }
 
-  /** An auto-delete queue is deleted with its last consumer. */
+  /** Deletes an auto-delete queue with its last consumer, or lets a waiting consumer take over. */
   consumerLeft(queue: Queue): void {
     if (queue.settings.isAutoDelete && queue.consumers === 0) this.deleteQueue(queue);
+    else queue.serve();
   }
 
   /** Deletes the exclusive queues of a closed connection. */
@@ -189,14 +192,15 @@ export class Broker {
     const queue = new Queue(settings, owner, {
       nowMs: this.#deps.nowMs,
       wakeAt: this.#deps.wakeAt,
-      died: (from, held, reason) => {
-        this.#deadLetter(from.settings, held, reason);
+      died: (from, message, reason) => {
+        this.#deadLetter(from.settings, message, reason);
       },
-      keeps: (event, { settings: { name } }, { number, message, expiresMs }) => {
+      expired: (unused) => this.deleteQueue(unused),
+      keeps: (event, { settings: { name } }, { number, message, expiresMs, deliveries }) => {
         if (!queue.keeps(message)) return;
-        this.#deps.write(
-          event === 'message' ? [event, name, number, message, expiresMs] : [event, name, number],
-        );
+        if (event === 'message') this.#deps.write([event, name, number, message, expiresMs]);
+        else if (event === 'delivered') this.#deps.write([event, name, number, deliveries]);
+        else this.#deps.write([event, name, number]);
       },
     });
     this.queues.set(settings.name, queue);
@@ -205,19 +209,18 @@ export class Broker {
 
   // --- messages ---
 
-  /** Routes a message and returns the queues that received it. */
-  publish(message: Message): readonly Queue[] {
-    const names = route(this.#exchanges, this.#bindings, message.exchange, message.key);
+  /** Routes a message. Returns the queues that it reached, and whether a full one rejected it. */
+  publish(message: Message): { readonly queues: readonly Queue[]; readonly isRejected: boolean } {
+    const names = route(this.#exchanges, this.#bindings, message);
     const queues = names.flatMap((name) => this.queues.get(name) ?? []);
-    for (const queue of queues) queue.publish(message);
-    return queues;
+    return { queues, isRejected: queues.map((queue) => queue.publish(message)).includes(false) };
   }
 
-  #deadLetter(settings: QueueSettings, held: QueuedMessage, reason: DeathReason): void {
+  #deadLetter(settings: QueueSettings, message: Message, reason: DeathReason): void {
     const { deadLetterExchange: exchange } = settings;
     if (exchange === null || (exchange !== '' && !this.#exchanges.has(exchange))) return;
-    const letter = toDeadLetter(held, settings, reason, this.#deps.nowMs());
-    for (const name of route(this.#exchanges, this.#bindings, exchange, letter.key))
+    const letter = toDeadLetter(message, settings, reason, this.#deps.nowMs());
+    for (const name of route(this.#exchanges, this.#bindings, letter))
       if (!isDeadLetterCycle(letter, name)) this.queues.get(name)?.publish(letter);
   }
 }

@@ -1,20 +1,23 @@
 import type { BytesReader } from '../../wire/bytes.ts';
 import type { Broker } from './broker.ts';
+import { ChannelConsumer } from './channel-consumer.ts';
 import { parseExchangeType } from './declarations.ts';
 import { AmqpError, unsupported, notImplemented } from './errors.ts';
 import type { QueuedMessage, Message } from './messages.ts';
 import * as methods from './methods.ts';
 import type { Method } from './methods.ts';
-import { readProperties } from './properties.ts';
-import type { Consumer, Queue } from './queue.ts';
-import { parseQueueSettings } from './queue-settings.ts';
-import { AmqpReader, type Table } from './tables.ts';
+import { addDeliveryCount, checkMessageSize, parseMessage } from './published-messages.ts';
+import type { Queue } from './queue.ts';
+import { parseQueueSettings, readText } from './queue-settings.ts';
+import { AmqpReader, getScalar, type Table } from './tables.ts';
 
 /** The parts of its connection that a channel uses. */
 export interface ChannelDeps {
   readonly broker: Broker;
   /** Identifies the connection, which owns exclusive queues. */
   readonly user: object;
+  readonly userName: string;
+  monotonicUs(): number;
   send<V>(method: Method<V>, values: V): void;
   sendMessage<V>(method: Method<V>, values: V, message: Message): void;
   whenSafe(act: () => void): void;
@@ -27,6 +30,7 @@ interface Delivered {
   readonly held: QueuedMessage;
   readonly queue: Queue;
   readonly consumer: ChannelConsumer | null;
+  readonly sentUs: number;
 }
 
 interface Publishing {
@@ -38,7 +42,8 @@ interface Publishing {
   readonly body: string[];
 }
 
-const PERSISTENT = 2;
+/** RabbitMQ's `consumer_timeout`. */
+const CONSUMER_TIMEOUT_MS = 1_800_000;
 const NO_ROUTE = 312;
 
 /**
@@ -91,6 +96,7 @@ export class Channel {
       throw new AmqpError('UNEXPECTED_FRAME', 'a content header without basic.publish');
     reader.uint32();
     this.#publishing.bytesLeft = reader.int64();
+    checkMessageSize(this.#publishing.bytesLeft);
     this.#publishing.properties = reader.piece(reader.left).toString('latin1');
     this.#publishIfComplete();
   }
@@ -103,6 +109,15 @@ export class Channel {
     this.#publishIfComplete();
   }
 
+  /** Returns the consumer timeout that an unacknowledged delivery has exceeded, or null. */
+  findExceededTimeoutMs(): number | null {
+    for (const { queue, sentUs } of this.#unacked.values()) {
+      const timeoutMs = queue.settings.consumerTimeoutMs ?? CONSUMER_TIMEOUT_MS;
+      if (this.#deps.monotonicUs() - sentUs > 1_000 * timeoutMs) return timeoutMs;
+    }
+    return null;
+  }
+
   /** Closes the channel and requeues its unacknowledged messages. */
   close(): void {
     if (this.#isClosed) return;
@@ -110,7 +125,7 @@ export class Channel {
     const consumers = [...this.#consumers.values()];
     this.#consumers.clear();
     for (const consumer of consumers) consumer.queue.remove(consumer);
-    for (const queue of this.#requeueUnacked()) queue.serve();
+    for (const queue of this.#requeueUnacked('closed')) queue.serve();
     for (const { queue } of consumers) this.#broker.consumerLeft(queue);
   }
 
@@ -120,7 +135,7 @@ export class Channel {
     const { exchange } = methods;
     return [
       on(exchange.declare, ({ name, type, is, with: with_ }) => {
-        rejectArguments(with_);
+        rejectArguments(with_, 'alternate-exchange');
         if (is.passive) this.#broker.exchange(name);
         else
           this.#broker.declareExchange({
@@ -129,6 +144,7 @@ export class Channel {
             isDurable: is.durable,
             isAutoDelete: is.autoDelete,
             isInternal: is.internal,
+            alternate: readText(with_, 'alternate-exchange'),
           });
         this.#reply(is, exchange.declareOk, {});
       }),
@@ -161,6 +177,7 @@ export class Channel {
               this.#deps.user,
               hasName,
             );
+        declared.markUsed();
         this.#latestQueue = declared.settings.name;
         const { length: messages, consumers } = declared;
         this.#reply(is, queue.declareOk, { name: this.#latestQueue, messages, consumers });
@@ -182,6 +199,10 @@ export class Channel {
       on(queue.delete, ({ name, is }) => {
         const known = this.#broker.queues.has(name || this.#latestQueue);
         const target = known ? this.#queue(name) : null;
+        if (target?.settings.isQuorum === true && (is.ifUnused || is.ifEmpty))
+          throw notImplemented(
+            `cannot delete queue '${name}' in vhost '/'. queue.delete operations with if-${is.ifUnused ? 'unused' : 'empty'} flag set are not supported by quorum queues`,
+          );
         if (target !== null && is.ifUnused && target.consumers > 0)
           throw new AmqpError('PRECONDITION_FAILED', `queue '${name}' in vhost '/' in use`);
         if (target !== null && is.ifEmpty && target.length > 0)
@@ -226,10 +247,11 @@ export class Channel {
           delivery: this.#recordDelivery({ held, queue, consumer: null }, is.noAck),
           exchange,
           key,
-          is: { redelivered: held.isRedelivered },
+          is: { redelivered: held.deliveries > 1 },
           messages: queue.length,
         };
-        this.#deps.sendMessage(basic.getOk, values, held.message);
+        const message = queue.settings.isQuorum ? addDeliveryCount(held) : held.message;
+        this.#deps.sendMessage(basic.getOk, values, message);
       }),
       on(basic.ack, ({ delivery, is }) => {
         for (const { held, queue } of this.#takeDeliveries(delivery, is.multiple))
@@ -244,7 +266,7 @@ export class Channel {
       }),
       on(basic.recover, ({ is }) => {
         if (!is.requeue) throw notImplemented('requeue=false');
-        const queues = this.#requeueUnacked();
+        const queues = this.#requeueUnacked('returned');
         this.#deps.send(basic.recoverOk, {});
         for (const queue of queues) queue.serve();
       }),
@@ -258,24 +280,36 @@ export class Channel {
     with_: Table,
   ): void {
     if (name === 'amq.rabbitmq.reply-to') throw unsupported('direct reply-to');
-    if (is.exclusive) throw unsupported('exclusive consumers');
-    rejectArguments(with_);
+    rejectArguments(with_, 'x-priority');
     const queue = this.#queue(name);
+    if (queue.settings.isQuorum && this.#globalPrefetch !== 0)
+      throw notImplemented(
+        `queue '${queue.settings.name}' in vhost '/' does not support global qos`,
+      );
     const tag = requested === '' ? this.#deps.newName('amq.ctag-') : requested;
     if (this.#consumers.has(tag))
       throw new AmqpError('NOT_ALLOWED', `attempt to reuse consumer tag '${tag}'`);
-    const consumer = new ChannelConsumer(this, queue, tag, is.noAck, this.#prefetch);
+    const consumer = new ChannelConsumer(this, queue, {
+      tag,
+      noAck: is.noAck,
+      isExclusive: is.exclusive,
+      priority: Number(getScalar(with_, 'x-priority') ?? 0),
+      prefetch: this.#prefetch,
+    });
+    queue.add(consumer);
     this.#consumers.set(tag, consumer);
     this.#reply(is, methods.basic.consumeOk, { tag });
-    queue.add(consumer);
+    queue.serve();
   }
 
   deliver(consumer: ChannelConsumer, held: QueuedMessage): void {
     const { queue, tag, noAck } = consumer;
     const delivery = this.#recordDelivery({ held, queue, consumer }, noAck);
     const { exchange, key } = held.message;
-    const values = { tag, delivery, is: { redelivered: held.isRedelivered }, exchange, key };
-    this.#deps.sendMessage(methods.basic.deliver, values, held.message);
+    const values = { tag, delivery, is: { redelivered: held.deliveries > 1 }, exchange, key };
+    const isCounted = queue.settings.isQuorum && held.deliveries > 1;
+    const message = isCounted ? addDeliveryCount(held) : held.message;
+    this.#deps.sendMessage(methods.basic.deliver, values, message);
   }
 
   cancelled({ tag }: ChannelConsumer): void {
@@ -283,11 +317,11 @@ export class Channel {
     this.#deps.send(methods.basic.cancel, { tag, is: { nowait: true } });
   }
 
-  #recordDelivery(delivered: Delivered, noAck: boolean): number {
+  #recordDelivery(delivered: Omit<Delivered, 'sentUs'>, noAck: boolean): number {
     this.#lastDelivery += 1;
     if (noAck) delivered.queue.settle(delivered.held);
     else {
-      this.#unacked.set(this.#lastDelivery, delivered);
+      this.#unacked.set(this.#lastDelivery, { ...delivered, sentUs: this.#deps.monotonicUs() });
       if (delivered.consumer !== null) delivered.consumer.unacked += 1;
     }
     return this.#lastDelivery;
@@ -302,7 +336,7 @@ export class Channel {
     const target = isMultiple
       ? all.filter(([number]) => delivery === 0 || number <= delivery)
       : all.filter(([number]) => number === delivery);
-    if (target.length === 0 && !(isMultiple && delivery === 0))
+    if (!this.#unacked.has(delivery) && !(isMultiple && delivery === 0))
       throw new AmqpError('PRECONDITION_FAILED', `unknown delivery tag ${delivery}`);
     return target.map(([number, delivered]) => this.#forget(number, delivered));
   }
@@ -317,18 +351,21 @@ export class Channel {
     const queues = new Set(all.map(({ queue }) => queue));
     for (const queue of queues) {
       const selected = all.filter((one) => one.queue === queue).map(({ held }) => held);
-      if (shouldRequeue) queue.requeue(selected);
+      if (shouldRequeue) queue.requeue(selected, 'returned');
       else for (const held of selected) queue.reject(held);
     }
     for (const queue of queues) queue.serve();
     this.#serve();
   }
 
-  #requeueUnacked(): ReadonlySet<Queue> {
+  #requeueUnacked(cause: 'returned' | 'closed'): ReadonlySet<Queue> {
     const all = [...this.#unacked].map(([number, delivered]) => this.#forget(number, delivered));
     const queues = new Set(all.map(({ queue }) => queue));
     for (const queue of queues)
-      queue.requeue(all.filter((one) => one.queue === queue).map(({ held }) => held));
+      queue.requeue(
+        all.filter((one) => one.queue === queue).map(({ held }) => held),
+        cause,
+      );
     return queues;
   }
 
@@ -372,19 +409,9 @@ export class Channel {
     const { exchange, key, isMandatory, properties, bytesLeft, body } = this.#publishing!;
     if (bytesLeft > 0) return;
     this.#publishing = null;
-    const { deliveryMode, expiration } = readProperties(properties);
-    const ttlMs = expiration === undefined ? null : Number(expiration);
-    if (ttlMs !== null && !/^\d+$/.test(expiration!))
-      throw new AmqpError('PRECONDITION_FAILED', `invalid expiration '${expiration}': no_integer`);
-    const message: Message = {
-      exchange,
-      key,
-      properties,
-      body: body.join(''),
-      isPersistent: deliveryMode === PERSISTENT,
-      ttlMs,
-    };
-    const queues = this.#broker.publish(message);
+    const published = { exchange, key, properties, body: body.join('') };
+    const message = parseMessage(published, this.#deps.userName);
+    const { queues, isRejected } = this.#broker.publish(message);
     if (queues.length === 0 && isMandatory) {
       const values = { code: NO_ROUTE, text: 'NO_ROUTE', exchange, key };
       this.#deps.sendMessage(methods.basic.return, values, message);
@@ -392,6 +419,10 @@ export class Channel {
     if (this.#published === null) return;
     this.#published += 1;
     const delivery = this.#published;
+    if (isRejected) {
+      this.#deps.send(methods.basic.nack, { delivery, is: { multiple: false, requeue: false } });
+      return;
+    }
     const sendConfirm = (): void => {
       if (!this.#isClosed)
         this.#deps.send(methods.basic.ack, { delivery, is: { multiple: false } });
@@ -409,36 +440,6 @@ export class Channel {
   }
 }
 
-class ChannelConsumer implements Consumer {
-  readonly queue: Queue;
-  readonly tag: string;
-  readonly noAck: boolean;
-  unacked = 0;
-  readonly #channel: Channel;
-  readonly #prefetch: number;
-
-  constructor(channel: Channel, queue: Queue, tag: string, noAck: boolean, prefetch: number) {
-    this.#channel = channel;
-    this.queue = queue;
-    this.tag = tag;
-    this.noAck = noAck;
-    this.#prefetch = prefetch;
-  }
-
-  get hasRoom(): boolean {
-    if (this.noAck) return true;
-    return (this.#prefetch === 0 || this.unacked < this.#prefetch) && this.#channel.hasRoom;
-  }
-
-  take(held: QueuedMessage): void {
-    this.#channel.deliver(this, held);
-  }
-
-  cancelled(): void {
-    this.#channel.cancelled(this);
-  }
-}
-
 function on<V>(
   { id, read }: Method<V>,
   handle: (values: V) => void,
@@ -451,7 +452,7 @@ function on<V>(
   ];
 }
 
-function rejectArguments(table: Table): void {
-  const [name] = table.keys();
-  if (name !== undefined) throw unsupported(`argument ${name} here`);
+function rejectArguments(table: Table, supported?: string): void {
+  const name = [...table.keys()].find((field) => field !== supported);
+  if (name !== undefined) throw unsupported(`argument ${name}`);
 }

@@ -42,6 +42,7 @@ export class ClientConnection {
    */
   readonly #closing = new Set<number>();
   #buffer: Buffer = Buffer.alloc(0);
+  #userName = '';
   #hasBegun = false;
   #isOpen = false;
   #isClosing = false;
@@ -77,6 +78,16 @@ export class ClientConnection {
     }
     this.#write(encodeFrame(FRAME.heartbeat, 0, Buffer.alloc(0)));
     this.#deps.beatAfter(this, this.#heartbeatUs / 2);
+  }
+
+  /** Closes the channels that have held a delivery for longer than the consumer timeout. */
+  checkConsumerTimeouts(): void {
+    for (const [number, channel] of [...this.#channels]) {
+      const timeoutMs = channel.findExceededTimeoutMs();
+      if (timeoutMs === null) continue;
+      const text = `delivery acknowledgement on channel ${number} timed out. Timeout value used: ${timeoutMs} ms. This timeout value can be configured, see consumers doc guide to learn more`;
+      this.#failed(new AmqpError('PRECONDITION_FAILED', text), number, 0);
+    }
   }
 
   close(error: AmqpError, method = 0): void {
@@ -139,6 +150,12 @@ export class ClientConnection {
     let method = 0;
     try {
       if (frame.at(-1) !== FRAME_END) throw new AmqpError('FRAME_ERROR', 'a frame without its end');
+      // RabbitMQ tolerates clients that do not count the overhead as part of a frame.
+      if (reader.left > this.#frameBytes)
+        throw new AmqpError(
+          'FRAME_ERROR',
+          `type ${type}, all octets = <<>>: {frame_too_large,${reader.left},${this.#frameBytes - FRAME_OVERHEAD}}`,
+        );
       if (type === FRAME.heartbeat) return;
       if (type === FRAME.method) method = reader.uint32();
       if (number === 0) this.#method(method, reader);
@@ -197,6 +214,8 @@ export class ClientConnection {
       whenSafe,
       newName,
       user: this,
+      userName: this.#userName,
+      monotonicUs: () => this.#deps.monotonicUs(),
       send: (method, values) => {
         this.#send(number, method, values);
       },
@@ -235,7 +254,9 @@ export class ClientConnection {
 
   #logIn(mechanism: string, response: string): void {
     const { password } = this.#deps;
-    const sentPassword = Buffer.from(response, 'latin1').toString('utf8').split('\0').at(-1);
+    const [, userName = '', sentPassword] = Buffer.from(response, 'latin1').toString().split('\0');
+    this.#userName = userName;
+    if (mechanism === 'AMQPLAIN') throw unsupported('AMQPLAIN authentication');
     if (mechanism === 'PLAIN' && (password === null || sentPassword === password)) return;
     throw new AmqpError(
       'ACCESS_REFUSED',

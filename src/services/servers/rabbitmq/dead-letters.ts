@@ -1,6 +1,8 @@
-import type { QueuedMessage, Message } from './messages.ts';
+import type { Message } from './messages.ts';
 import { readProperties, writeProperties } from './properties.ts';
-import type { DeathReason, QueueSettings } from './queue.ts';
+import { readKeys } from './published-messages.ts';
+import type { DeathReason } from './queue.ts';
+import type { QueueSettings } from './queue-settings.ts';
 import { getScalar, toTable, type Table, type Value } from './tables.ts';
 
 /**
@@ -8,7 +10,7 @@ import { getScalar, toTable, type Table, type Value } from './tables.ts';
  * first.
  */
 export function toDeadLetter(
-  { message }: QueuedMessage,
+  message: Message,
   { name, deadLetterExchange, deadLetterKey }: QueueSettings,
   reason: DeathReason,
   nowMs: number,
@@ -19,12 +21,14 @@ export function toDeadLetter(
   const isThis = (death: Table): boolean =>
     getScalar(death, 'queue') === name && getScalar(death, 'reason') === reason;
   const count = Number(getScalar(earlier.find(isThis) ?? new Map(), 'count') ?? 0) + 1;
+  const keys = [message.key, ...readKeys(headers, 'CC')];
+  if (deadLetterKey !== null) headers.delete('CC');
   const death = new Map<string, Value>([
     ['count', ['l', count]],
     ...toTable({ reason, queue: name }),
     ['time', ['T', Math.floor(nowMs / 1_000)]],
     ...toTable({ exchange: message.exchange }),
-    ['routing-keys', ['A', [['S', Buffer.from(message.key).toString('latin1')]]]],
+    ['routing-keys', ['A', keys.map((key): Value => ['S', Buffer.from(key).toString('latin1')])]],
     ...(expiration === undefined ? [] : toTable({ 'original-expiration': expiration })),
   ]);
   const deaths = [death, ...earlier.filter((one) => !isThis(one))];
@@ -40,6 +44,7 @@ export function toDeadLetter(
     ...message,
     exchange: deadLetterExchange!,
     key: deadLetterKey ?? message.key,
+    copyKeys: deadLetterKey === null ? message.copyKeys : [],
     properties: writeProperties({ ...properties, headers }),
     ttlMs: null,
   };

@@ -1,4 +1,5 @@
 import { AmqpError, unsupported } from './errors.ts';
+import { QUEUE_ARGUMENTS } from './queue-settings.ts';
 import { EXCHANGE_TYPES, type Exchange } from './routing.ts';
 
 export function rejectReservedName(kind: string, name: string): void {
@@ -22,11 +23,8 @@ const FLAGS: Readonly<Record<string, string>> = {
   isInternal: 'internal',
 };
 const ARGUMENTS: Readonly<Record<string, string>> = {
-  ttlMs: 'x-message-ttl',
-  maxLength: 'x-max-length',
-  deadLetterExchange: 'x-dead-letter-exchange',
-  deadLetterKey: 'x-dead-letter-routing-key',
-  isQuorum: 'x-queue-type',
+  ...QUEUE_ARGUMENTS,
+  alternate: 'alternate-exchange',
 };
 
 /** Throws if a redeclaration differs from the existing exchange or queue. */
@@ -36,10 +34,13 @@ export function assertEquivalent<T extends { readonly name: string }>(
   requested: T,
 ): void {
   const field = (Object.keys(existing) as (keyof T & string)[]).find(
-    (one) => existing[one] !== requested[one],
+    (one) => one !== 'consumerTimeoutMs' && existing[one] !== requested[one],
   );
   if (field === undefined) return;
-  const format = field in FLAGS ? (value: Setting) => `'${String(value)}'` : formatArgument;
+  const format = (value: Setting): string => {
+    if (field in FLAGS) return `'${String(value)}'`;
+    return formatArgument(field === 'isQuorum' ? (value === true ? 'quorum' : 'classic') : value);
+  };
   const name = FLAGS[field] ?? ARGUMENTS[field];
   throw new AmqpError(
     'PRECONDITION_FAILED',
@@ -50,7 +51,7 @@ export function assertEquivalent<T extends { readonly name: string }>(
 /** Formats an argument for an error message, with the type that most clients send it as. */
 function formatArgument(value: Setting): string {
   if (value === null) return 'none';
-  if (typeof value === 'boolean') return formatArgument(value ? 'quorum' : 'classic');
+  if (typeof value === 'boolean') return `the value '${value}' of type 'bool'`;
   const types = { byte: 0x80, short: 0x8000, signedint: 0x8000_0000, long: Infinity };
   const type =
     typeof value === 'number'

@@ -1,7 +1,7 @@
 import { TORN_RECORD, type DiskError, type NodeEnv } from '../../../sim/engine/env.ts';
 import type { Binding, Exchange } from './routing.ts';
 import type { Message } from './messages.ts';
-import type { QueueSettings } from './queue.ts';
+import type { QueueSettings } from './queue-settings.ts';
 
 /**
  * A durable state change. Messages are identified by their queue and their sequence number in it.
@@ -14,7 +14,8 @@ export type Entry =
   | readonly ['bind', Binding]
   | readonly ['unbind', Binding]
   | readonly ['message', string, number, Message, expiresMs: number | null]
-  | readonly ['delivered' | 'gone', string, number];
+  | readonly ['delivered', string, number, deliveries: number]
+  | readonly ['gone', string, number];
 
 const FILE = 'rabbitmq';
 const FLUSH = 'journal-flush';

@@ -2,6 +2,9 @@
 export interface Message {
   readonly exchange: string;
   readonly key: string;
+  /** Further routing keys, from the CC and BCC headers. */
+  readonly copyKeys: readonly string[];
+  readonly priority: number;
   readonly properties: string;
   readonly body: string;
   readonly isPersistent: boolean;
@@ -17,5 +20,6 @@ export interface QueuedMessage {
   readonly number: number;
   readonly message: Message;
   readonly expiresMs: number | null;
-  isRedelivered: boolean;
+  /** How often the message has been delivered, including a current delivery. */
+  deliveries: number;
 }

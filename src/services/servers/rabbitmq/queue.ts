@@ -1,36 +1,18 @@
+import { Consumers, type Consumer } from './consumers.ts';
 import type { QueuedMessage, Message } from './messages.ts';
-
-export interface QueueSettings {
-  readonly name: string;
-  readonly isDurable: boolean;
-  readonly isExclusive: boolean;
-  readonly isAutoDelete: boolean;
-  /** TTL of every message in ms. */
-  readonly ttlMs: number | null;
-  readonly maxLength: number | null;
-  readonly deadLetterExchange: string | null;
-  readonly deadLetterKey: string | null;
-  /** On a single server, a quorum queue is a durable queue that persists every message. */
-  readonly isQuorum: boolean;
-}
-
-export interface Consumer {
-  readonly tag: string;
-  readonly hasRoom: boolean;
-  take(held: QueuedMessage): void;
-  /** Called when the queue is deleted. */
-  cancelled(): void;
-}
+import type { QueueSettings } from './queue-settings.ts';
 
 /** The reason why a message was dead-lettered. */
-export type DeathReason = 'rejected' | 'expired' | 'maxlen';
+export type DeathReason = 'rejected' | 'expired' | 'maxlen' | 'delivery_limit';
 
 /** The parts of the server that a queue uses. */
 export interface QueueDeps {
   readonly nowMs: () => number;
   /** Schedules a call of the queue's `onTimer` at this time. */
   readonly wakeAt: (queue: Queue, timeMs: number) => void;
-  readonly died: (queue: Queue, held: QueuedMessage, reason: DeathReason) => void;
+  readonly died: (queue: Queue, message: Message, reason: DeathReason) => void;
+  /** Called when the queue has been unused for `x-expires`. */
+  readonly expired: (queue: Queue) => void;
   readonly keeps: (
     event: 'message' | 'delivered' | 'gone',
     queue: Queue,
@@ -38,16 +20,21 @@ export interface QueueDeps {
   ) => void;
 }
 
+/** A quorum queue checks `x-expires` only on its periodic tick. */
+const QUORUM_TICK_MS = 5_000;
+
 export class Queue {
   readonly settings: QueueSettings;
   /** The connection that has exclusive use of the queue, or null. */
   readonly owner: object | null;
   readonly #deps: QueueDeps;
+  readonly #consumers: Consumers;
+  /** By descending priority, and then by number. */
   #ready: QueuedMessage[] = [];
+  #readyBytes = 0;
   readonly #unacked = new Set<QueuedMessage>();
-  /** In round-robin order, with the next consumer first. */
-  #consumers: Consumer[] = [];
   #lastNumber = 0;
+  #lastUsedMs: number;
   #wakesAtMs: number | null = null;
   #isDeleted = false;
 
@@ -55,6 +42,8 @@ export class Queue {
     this.settings = settings;
     this.owner = owner;
     this.#deps = deps;
+    this.#consumers = new Consumers(settings);
+    this.#lastUsedMs = deps.nowMs();
   }
 
   get length(): number {
@@ -62,7 +51,7 @@ export class Queue {
   }
 
   get consumers(): number {
-    return this.#consumers.length;
+    return this.#consumers.count;
   }
 
   /** All ready and unacknowledged messages, in order. */
@@ -75,50 +64,54 @@ export class Queue {
     return isDurable && !isExclusive && (isPersistent || isQuorum);
   }
 
-  publish(message: Message): void {
+  /** Returns false if the queue is full and rejects the message. */
+  publish(message: Message): boolean {
+    if (this.#rejects(message)) {
+      if (this.settings.overflow === 'reject-publish-dlx') this.#deps.died(this, message, 'maxlen');
+      return false;
+    }
     const ttls = [this.settings.ttlMs, message.ttlMs].filter((ttlMs) => ttlMs !== null);
     const expiresMs = ttls.length === 0 ? null : this.#deps.nowMs() + Math.min(...ttls);
-    this.#lastNumber += 1;
-    const held: QueuedMessage = {
-      number: this.#lastNumber,
-      message,
-      expiresMs,
-      isRedelivered: false,
-    };
-    this.#deps.keeps('message', this, held);
-    this.#ready.push(held);
-    const { maxLength } = this.settings;
-    if (maxLength !== null && this.#ready.length > maxLength)
-      this.#deadLetter(this.#ready.shift()!, 'maxlen');
-    this.serve();
+    const held = this.#store({ message, expiresMs, deliveries: 0 });
+    // A consumer that is waiting gets the message before the TTL and the length limit apply.
+    const consumer = this.#ready.length === 0 ? this.#consumers.takeTurn() : null;
+    if (consumer !== null) consumer.take(this.#checkOut(held));
+    else {
+      this.#insert(held);
+      this.#dropOverflow();
+      this.serve();
+    }
+    return true;
   }
 
   /** Adds a message that was recovered from disk. */
   restore(held: QueuedMessage): void {
     this.#lastNumber = Math.max(this.#lastNumber, held.number);
-    this.#ready.push(held);
+    this.#insert(held);
   }
 
-  /** Dispatches ready messages round-robin to the consumers that have prefetch capacity. */
+  /** Dispatches ready messages to the consumers that have prefetch capacity. */
   serve(): void {
-    this.#expire();
-    while (this.#ready.length > 0) {
-      const at = this.#consumers.findIndex(({ hasRoom }) => hasRoom);
-      if (at === -1) return;
-      const [consumer] = this.#consumers.splice(at, 1);
-      this.#consumers.push(consumer!);
-      consumer!.take(this.take()!);
+    for (this.#expire(); this.#ready.length > 0; this.#expire()) {
+      const consumer = this.#consumers.takeTurn();
+      if (consumer === null) break;
+      consumer.take(this.#checkOut(this.#shift()));
     }
+    this.#setTimer();
   }
 
   /** Takes the next message, which stays unacknowledged until it is settled or requeued. */
   take(): QueuedMessage | null {
     this.#expire();
-    const held = this.#ready.shift();
-    if (held === undefined) return null;
-    this.#unacked.add(held);
-    this.#deps.keeps('delivered', this, held);
+    const held = this.#ready.length === 0 ? null : this.#checkOut(this.#shift());
+    this.markUsed();
     return held;
+  }
+
+  /** Restarts the period of `x-expires`. */
+  markUsed(): void {
+    this.#lastUsedMs = this.#deps.nowMs();
+    this.#setTimer();
   }
 
   settle(held: QueuedMessage): void {
@@ -129,60 +122,133 @@ export class Queue {
     if (this.#unacked.delete(held)) this.#deadLetter(held, 'rejected');
   }
 
-  /** Requeues messages at their original positions. The caller must then dispatch them. */
-  requeue(all: readonly QueuedMessage[]): void {
-    if (this.#isDeleted) return;
+  /**
+   * Requeues messages at their original positions, except that a quorum queue without a delivery
+   * limit moves those that the consumer returned to the back. The caller must then dispatch them.
+   */
+  requeue(all: readonly QueuedMessage[], cause: 'returned' | 'closed'): void {
+    const { isQuorum, deliveryLimit } = this.settings;
     for (const held of all) {
-      this.#unacked.delete(held);
-      held.isRedelivered = true;
+      if (!this.#unacked.delete(held)) continue;
+      if (held.deliveries > (deliveryLimit ?? Infinity)) this.#deadLetter(held, 'delivery_limit');
+      else if (isQuorum && deliveryLimit === null && cause === 'returned') {
+        this.#deps.keeps('gone', this, held);
+        this.#insert(this.#store(held));
+      } else this.#insert(held);
     }
-    this.#ready = [...all, ...this.#ready].sort((one, other) => one.number - other.number);
+    this.#dropOverflow();
   }
 
   purge(): number {
     const purged = this.#ready;
     this.#ready = [];
+    this.#readyBytes = 0;
     for (const held of purged) this.#deps.keeps('gone', this, held);
     return purged.length;
   }
 
+  /** The caller must then dispatch messages. */
   add(consumer: Consumer): void {
-    this.#consumers.push(consumer);
-    this.serve();
+    this.#consumers.add(consumer);
   }
 
   remove(consumer: Consumer): void {
-    this.#consumers = this.#consumers.filter((one) => one !== consumer);
+    this.#consumers.remove(consumer);
+    this.markUsed();
   }
 
   deleted(): void {
     this.#isDeleted = true;
     this.#ready = [];
     this.#unacked.clear();
-    for (const consumer of this.#consumers.splice(0)) consumer.cancelled();
+    this.#consumers.cancelAll();
   }
 
   onTimer(): void {
     this.#wakesAtMs = null;
-    this.serve();
+    if (this.#getExpiryMs() <= this.#deps.nowMs()) this.#deps.expired(this);
+    else this.serve();
+  }
+
+  #store(content: Omit<QueuedMessage, 'number'>): QueuedMessage {
+    this.#lastNumber += 1;
+    const held = { ...content, number: this.#lastNumber };
+    this.#deps.keeps('message', this, held);
+    if (held.deliveries > 0) this.#deps.keeps('delivered', this, held);
+    return held;
+  }
+
+  #insert(held: QueuedMessage): void {
+    const getPriority = ({ message }: QueuedMessage): number =>
+      Math.min(message.priority, this.settings.maxPriority ?? 0);
+    const previous = this.#ready.findLastIndex(
+      (other) => (getPriority(other) - getPriority(held) || held.number - other.number) > 0,
+    );
+    this.#ready.splice(previous + 1, 0, held);
+    this.#readyBytes += held.message.body.length;
+  }
+
+  #shift(): QueuedMessage {
+    const held = this.#ready.shift()!;
+    this.#readyBytes -= held.message.body.length;
+    return held;
+  }
+
+  #checkOut(held: QueuedMessage): QueuedMessage {
+    held.deliveries += 1;
+    this.#unacked.add(held);
+    this.#deps.keeps('delivered', this, held);
+    return held;
+  }
+
+  /** A quorum queue does not know `reject-publish-dlx`, and drops the head instead. */
+  get #dropsHead(): boolean {
+    const { overflow, isQuorum } = this.settings;
+    return isQuorum ? overflow !== 'reject-publish' : (overflow ?? 'drop-head') === 'drop-head';
+  }
+
+  /** A quorum queue rejects messages only once it is already over its limit. */
+  #rejects({ body }: Message): boolean {
+    if (this.#dropsHead) return false;
+    return this.settings.isQuorum ? this.#exceedsLimit(0, 0) : this.#exceedsLimit(1, body.length);
+  }
+
+  #exceedsLimit(addedMessages: number, addedBytes: number): boolean {
+    const { maxLength, maxBytes } = this.settings;
+    return (
+      this.#ready.length + addedMessages > (maxLength ?? Infinity) ||
+      this.#readyBytes + addedBytes > (maxBytes ?? Infinity)
+    );
+  }
+
+  #dropOverflow(): void {
+    while (this.#dropsHead && this.#ready.length > 0 && this.#exceedsLimit(0, 0))
+      this.#deadLetter(this.#shift(), 'maxlen');
   }
 
   /** Messages expire only at the head of the queue. */
   #expire(): void {
-    for (;;) {
-      const expiresMs = this.#ready[0]?.expiresMs ?? null;
-      if (expiresMs === null) return;
-      if (expiresMs > this.#deps.nowMs()) {
-        if (this.#wakesAtMs !== expiresMs) this.#deps.wakeAt(this, expiresMs);
-        this.#wakesAtMs = expiresMs;
-        return;
-      }
-      this.#deadLetter(this.#ready.shift()!, 'expired');
-    }
+    while ((this.#ready[0]?.expiresMs ?? Infinity) <= this.#deps.nowMs())
+      this.#deadLetter(this.#shift(), 'expired');
+  }
+
+  /** Returns the time at which the queue itself expires. */
+  #getExpiryMs(): number {
+    const { expiresMs, isQuorum } = this.settings;
+    if (expiresMs === null || this.consumers > 0) return Infinity;
+    const stepMs = isQuorum ? QUORUM_TICK_MS : 1;
+    return this.#lastUsedMs + Math.ceil(expiresMs / stepMs) * stepMs;
+  }
+
+  #setTimer(): void {
+    const timeMs = Math.min(this.#ready[0]?.expiresMs ?? Infinity, this.#getExpiryMs());
+    if (this.#isDeleted || timeMs === Infinity || timeMs === this.#wakesAtMs) return;
+    this.#wakesAtMs = timeMs;
+    this.#deps.wakeAt(this, timeMs);
   }
 
   #deadLetter(held: QueuedMessage, reason: DeathReason): void {
-    this.#deps.died(this, held, reason);
+    this.#deps.died(this, held.message, reason);
     this.#deps.keeps('gone', this, held);
   }
 }

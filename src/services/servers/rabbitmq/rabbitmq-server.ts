@@ -15,6 +15,9 @@ const BACKLOG = 128;
 const TLS_PORT = 5671;
 const BEAT = 'heartbeat ';
 const EXPIRY = 'expiry ';
+const TICK = 'channel tick';
+/** RabbitMQ's `channel_tick_interval`, at which it checks consumer timeouts. */
+const TICK_US = 60_000_000;
 
 /** One incarnation of a RabbitMQ server. */
 export class RabbitmqServer implements NodeProgram {
@@ -50,6 +53,7 @@ export class RabbitmqServer implements NodeProgram {
     rejectPort(this.#tcp.machineOf(this.#env.id), TLS_PORT, 'TLS', TLS_ADVICE);
     const endpoint = { address: ANY_ADDRESS, port: this.#port };
     this.#tcp.machineOf(this.#env.id).listen(endpoint, BACKLOG, (end) => {
+      if (this.#connections.size === 0) this.#env.setTimer(TICK, TICK_US);
       this.#lastConnection += 1;
       const connection = new ClientConnection(end, this.#lastConnection, this.#deps);
       this.#connections.set(this.#lastConnection, connection);
@@ -59,7 +63,13 @@ export class RabbitmqServer implements NodeProgram {
   onTimer(name: string): void {
     if (name.startsWith(BEAT)) this.#connections.get(Number(name.slice(BEAT.length)))?.beat();
     else if (name.startsWith(EXPIRY)) this.#broker.queues.get(name.slice(EXPIRY.length))?.onTimer();
+    else if (name === TICK) this.#tick();
     else this.#journal.onTimer(name);
+  }
+
+  #tick(): void {
+    for (const connection of [...this.#connections.values()]) connection.checkConsumerTimeouts();
+    if (this.#connections.size > 0) this.#env.setTimer(TICK, TICK_US);
   }
 
   onSynced(token: number, error: DiskError | null): void {
@@ -101,6 +111,7 @@ export class RabbitmqServer implements NodeProgram {
       },
       closed: ({ number }) => {
         this.#connections.delete(number);
+        if (this.#connections.size === 0) env.cancelTimer(TICK);
       },
     };
   }

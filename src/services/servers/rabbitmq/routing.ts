@@ -1,3 +1,5 @@
+import type { Message } from './messages.ts';
+
 export const EXCHANGE_TYPES = ['direct', 'fanout', 'topic'] as const;
 
 export interface Exchange {
@@ -6,6 +8,8 @@ export interface Exchange {
   readonly isDurable: boolean;
   readonly isAutoDelete: boolean;
   readonly isInternal: boolean;
+  /** Receives the messages that match no binding. */
+  readonly alternate: string | null;
 }
 
 export interface Binding {
@@ -31,17 +35,22 @@ export function isSame(one: Binding, other: Binding): boolean {
 export function route(
   exchanges: ReadonlyMap<string, Exchange>,
   bindings: readonly Binding[],
-  exchange: string,
-  key: string,
+  { exchange, key, copyKeys }: Message,
 ): readonly string[] {
-  if (exchange === '') return [key];
+  const keys = new Set([key, ...copyKeys]);
+  if (exchange === '') return [...keys];
   const queues = new Set<string>();
   const passed = new Set([exchange]);
   // Iterating a Set also visits the exchanges that are added during the loop.
   for (const name of passed) {
-    const type = exchanges.get(name)?.type;
-    for (const binding of bindings) {
-      if (binding.exchange !== name || !matches(type, binding.key, key)) continue;
+    const { type, alternate = null } = exchanges.get(name) ?? {};
+    const matching = bindings.filter(
+      (binding) =>
+        binding.exchange === name && [...keys].some((one) => matches(type, binding.key, one)),
+    );
+    if (matching.length === 0 && alternate === '') for (const one of keys) queues.add(one);
+    else if (matching.length === 0 && alternate !== null) passed.add(alternate);
+    for (const binding of matching) {
       if (binding.to === 'queue') queues.add(binding.name);
       else passed.add(binding.name);
     }
@@ -50,8 +59,12 @@ export function route(
 }
 
 function matches(type: Exchange['type'] | undefined, pattern: string, key: string): boolean {
-  if (type === 'topic') return matchesTopic(pattern.split('.'), key.split('.'));
+  if (type === 'topic') return matchesTopic(splitWords(pattern), splitWords(key));
   return type === 'fanout' || (type === 'direct' && pattern === key);
+}
+
+function splitWords(key: string): readonly string[] {
+  return key === '' ? [] : key.split('.');
 }
 
 /** `*` matches exactly one word of the routing key, and `#` matches zero or more. */
