@@ -1,6 +1,7 @@
 /** `splitbrain/services`: databases, brokers and HTTP stubs for the services under test. */
 
 import { getMachines } from '../services/runtime/machines.ts';
+import { withTopology } from '../scenario/compile/clusters.ts';
 import type { NodeBuilder } from '../scenario/compile/node-source.ts';
 import { registerServer } from '../scenario/lifecycle/server-states.ts';
 import { createServerBuilder } from '../scenario/spec/services.ts';
@@ -53,6 +54,10 @@ function toNodeBuilder(server: Server): NodeBuilder {
   return (env) => server(getMachines(env), env);
 }
 
+function toServerBuilder(server: Server, name: string, options: object): NodeBuilder {
+  return withTopology(registerServer(toNodeBuilder(server), name, options), name, options);
+}
+
 /**
  * Creates a Redis server. Services connect to `redis://<name>:6379`.
  *
@@ -64,7 +69,7 @@ function toNodeBuilder(server: Server): NodeBuilder {
  */
 export function redis(options: RedisServerOptions = {}): NodeBuilder {
   checkServerOptions('redis', options);
-  return registerServer(toNodeBuilder(redisServer(options)), 'redis', options);
+  return toServerBuilder(redisServer(options), 'redis', options);
 }
 
 /**
@@ -75,7 +80,7 @@ export function redis(options: RedisServerOptions = {}): NodeBuilder {
  */
 export function postgres(options: PostgresOptions = {}): NodeBuilder {
   checkServerOptions('postgres', options);
-  return registerServer(toNodeBuilder(postgresServer(options)), 'postgres', options);
+  return toServerBuilder(postgresServer(options), 'postgres', options);
 }
 
 /**
@@ -97,7 +102,7 @@ export function mysql(options: MysqlOptions = {}): NodeBuilder {
  */
 export function mongodb(options: MongodbOptions = {}): NodeBuilder {
   checkServerOptions('mongodb', options);
-  return registerServer(toNodeBuilder(mongodbServer(options)), 'mongodb', options);
+  return toServerBuilder(mongodbServer(options), 'mongodb', options);
 }
 
 /**

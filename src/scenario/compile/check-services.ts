@@ -1,6 +1,7 @@
 import { checkKeys, describeValue, type KeySet } from '../../util/check-keys.ts';
 import { LIFECYCLE_KEYS } from '../lifecycle/options.ts';
 import type { ClientFile, Service, ServiceOptions } from '../spec/services.ts';
+import { countNodes, findNameCollision } from './clusters.ts';
 
 /** The maximum number of servers in a scenario. */
 export const MAX_SERVERS = 64;
@@ -77,20 +78,14 @@ export function checkSize({ services = {}, clients }: ServiceOptions): void {
       throw new RangeError(
         `services.${name}.replicas: expected at most ${MAX_SERVERS} replicas, got ${source.replicas}`,
       );
-  const total = Object.values(services).reduce(
-    (sum: number, source) => sum + countNodes(source),
-    0,
-  );
+  const total = countNodes(services);
   if (total > MAX_SERVERS)
     throw new RangeError(
       `services: expected at most ${MAX_SERVERS} services, counting each replica and member, got ${total}: lower \`replicas\` or \`members\``,
     );
-}
-
-function countNodes(source: object): number {
-  if (Array.isArray(source)) return source[1] as number;
-  const { replicas, members } = source as { readonly replicas?: number; readonly members?: number };
-  return replicas ?? members ?? 1;
+  const collision = findNameCollision(services);
+  if (collision !== null)
+    throw new TypeError(`services: ${collision.message}: rename one of the two`);
 }
 
 function checkService(where: string, service: Service): void {

@@ -4,6 +4,7 @@ import type { HostEntries, PublishedPort } from '../../sim/tcp/host-table.ts';
 import { describeValue } from '../../util/check-keys.ts';
 import { suggest } from '../../util/nearest.ts';
 import { isMapping } from '../spec/yaml-source.ts';
+import { listMembers, listReplicaHosts, withSentinels } from './clusters.ts';
 
 /** An invalid entry of the `hosts` option. */
 interface HostProblem {
@@ -26,9 +27,12 @@ export function compileServiceHosts(
     throw new TypeError(
       `hosts: expected an object such as { 'localhost:5432': 'db' }, got ${describeValue(hosts)}`,
     );
-  const members = new Map(
-    Object.entries(services).map(([name, source]) => [name, listMembers(name, source)]),
-  );
+  const members = new Map([
+    ...Object.entries(withSentinels(services)).map(
+      ([name, source]) => [name, listMembers(name, source)] as const,
+    ),
+    ...listReplicaHosts(services),
+  ]);
   const nodes = [...members.values()].flat().map((node) => [node, [node]] as const);
   const targets = new Map<string, readonly string[]>([...members, ...nodes]);
   const names = new Map<string, readonly string[]>(
@@ -88,20 +92,6 @@ function parseAddress(text: unknown): { host: string; port: number | undefined }
   const port = digits === undefined ? undefined : Number(digits);
   if (host === undefined || port === 0 || (port ?? 0) > MAX_PORT) return null;
   return { host, port };
-}
-
-/** Returns the number of replicas or members, or undefined for one node without a number. */
-export function countMembers(source: object): number | undefined {
-  const { replicas, members } = source as { readonly replicas?: number; readonly members?: number };
-  return Array.isArray(source) ? (source[1] as number) : (replicas ?? members);
-}
-
-/** Returns the names of the nodes of a service, a server or a node. */
-export function listMembers(name: string, source: object): string[] {
-  const count = countMembers(source);
-  return count === undefined
-    ? [name]
-    : Array.from({ length: count }, (_, at) => `${name}${at + 1}`);
 }
 
 function throwProblem({ key, message, fix }: HostProblem): never {

@@ -5,17 +5,6 @@ import { matchesNodeName } from '../../sim/engine/node-env.ts';
 /** Creates the program of a node. Client nodes use `record` to add operations to the history. */
 export type NodeBuilder = (env: NodeEnv, record: Recorder) => NodeProgram;
 
-/** A builder for several nodes. Under the name `etcd`, they are etcd1, etcd2, ... */
-export type ClusterBuilder = NodeBuilder & { readonly members: number };
-
-/** Marks the builder as a cluster if the server's options ask for more than one member. */
-export function withMembers(
-  build: NodeBuilder,
-  { members = 1 }: { readonly members?: number },
-): NodeBuilder | ClusterBuilder {
-  return members === 1 ? build : Object.assign(build, { members });
-}
-
 /** The class of a node, or a function that creates its program. */
 export type NodeSource = NodeBuilder | (new (env: NodeEnv, record: Recorder) => NodeProgram);
 

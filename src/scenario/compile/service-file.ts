@@ -4,8 +4,10 @@ import { basename, dirname, relative, resolve } from 'node:path';
 import { suggest } from '../../util/nearest.ts';
 import { SERVERS } from '../../services/servers/catalogue.ts';
 import { ROUTE } from '../../services/servers/http/routes.ts';
+import { checkTopology } from '../../services/servers/topology.ts';
 import { MAX_SERVERS } from './check-services.ts';
-import { compileServiceHosts, countMembers } from './hosts.ts';
+import { countNodes, findNameCollision } from './clusters.ts';
+import { compileServiceHosts } from './hosts.ts';
 import { mapVolumePaths } from './volumes.ts';
 import { expandCompose, type ComposeServiceOptions } from '../compose/expand-compose.ts';
 import { mapComposePaths } from '../compose/options.ts';
@@ -89,7 +91,7 @@ export function compileServicesFile(text: string, file: string, hasLines = true)
     problems,
   );
   const all = written.services!;
-  const nodeCount = Object.values(all).reduce((sum, one) => sum + (countMembers(one) ?? 1), 0);
+  const nodeCount = countNodes(all);
   if (nodeCount === 0 || nodeCount > MAX_SERVERS)
     problems.add(
       ['services'],
@@ -101,6 +103,9 @@ export function compileServicesFile(text: string, file: string, hasLines = true)
   if (taken !== undefined)
     problems.add(['services', taken], `"${taken}" is reserved for a client`, 'rename the service');
   problems.throwIfAny();
+  const collision = findNameCollision(all);
+  if (collision !== null)
+    problems.add(['services'], collision.message, 'rename one of the two', collision.name);
   compileServiceHosts(written.hosts ?? {}, all, ({ key, message, fix }) => {
     problems.add(['hosts'], message, fix, key);
   });
@@ -243,7 +248,10 @@ class ServiceReader {
     const stored = toStoredKeys(options, SERVER_ALIASES, (message, fix, key) => {
       this.#problems.add([...path, name], message, fix, key);
     });
-    return createServerBuilder(name, this.#resolveFiles(name, stored, path));
+    const problem = checkTopology(name, stored);
+    if (problem === null) return createServerBuilder(name, this.#resolveFiles(name, stored, path));
+    this.#problems.add([...path, name], problem.message, problem.fix, problem.key);
+    return createServerBuilder(name, {});
   }
 
   /** Resolves the file paths in a server's options relative to the scenario file. */

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 
 import { suggest } from '../../util/nearest.ts';
 import { checkServices, MAX_SERVERS } from '../compile/check-services.ts';
-import { countMembers, listMembers } from '../compile/hosts.ts';
+import { countNodes, listMembers, listReplicaHosts, withSentinels } from '../compile/clusters.ts';
 import type { DependencyCondition } from '../lifecycle/options.ts';
 import { PARSE_OPTIONS, type Problems } from '../spec/problems.ts';
 import { ScenarioError } from '../spec/scenario-error.ts';
@@ -286,7 +286,7 @@ function checkCommands(
 }
 
 function checkNodeCount(services: Readonly<Record<string, Source>>, problems: Problems): void {
-  const count = Object.values(services).reduce((sum, one) => sum + (countMembers(one) ?? 1), 0);
+  const count = countNodes(services);
   if (count === 0 || count > MAX_SERVERS)
     problems.add(
       ['compose'],
@@ -305,10 +305,13 @@ function mergeHosts(
   own: Readonly<Record<string, string>>,
 ): Record<string, string> {
   if (!isMapping(own)) return own;
-  const targets = Object.entries(services).flatMap(([name, source]) => [
-    name,
-    ...listMembers(name, source),
-  ]);
+  const targets = [
+    ...Object.entries(withSentinels(services)).flatMap(([name, source]) => [
+      name,
+      ...listMembers(name, source),
+    ]),
+    ...listReplicaHosts(services).map(([name]) => name),
+  ];
   const taken = [...targets, ...Object.keys(own)].map((name) =>
     name.toLowerCase().replace(/^127\.0\.0\.1:/, 'localhost:'),
   );

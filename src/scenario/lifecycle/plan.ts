@@ -1,6 +1,7 @@
 import type { Machines } from '../../services/runtime/machines.ts';
 import type { NodeEnv } from '../../sim/engine/env.ts';
 import { resolveServiceCommand } from '../command/service-command.ts';
+import { withSentinels } from '../compile/clusters.ts';
 import { listNodeNames, type NodeBuilder, type NodeSources } from '../compile/node-source.ts';
 import type { Service, ServiceOptions, ServiceNodes } from '../spec/services.ts';
 import { checkLifecycle, listDependencies } from './check-lifecycle.ts';
@@ -41,7 +42,7 @@ export function createLifecyclePlan(
   nodes: NodeSources,
   hook: ServiceOrigin | null,
 ): LifecyclePlan | null {
-  const entries = Object.entries(services).map(([name, source]) => {
+  const entries = Object.entries(withSentinels(services)).map(([name, source]) => {
     const isProgram = typeof source !== 'function' && !Array.isArray(source);
     return { name, isProgram, options: isProgram ? pickOptions(source as Service) : {} };
   });

@@ -1,4 +1,5 @@
 import type { SavedDatabase } from '../../services/servers/steps/saved-databases.ts';
+import { findTopology } from '../../services/servers/topology.ts';
 import type { NodeHost } from '../../sim/engine/node-host.ts';
 import type { DiskArray } from '../../sim/storage/disk-array.ts';
 
@@ -24,7 +25,8 @@ export function registerServer<Builder extends object>(
   options: object,
 ): Builder {
   const isVolatile = 'persistence' in options && options.persistence === 'none';
-  if (RESTORABLE_SERVERS.includes(server) && !isVolatile) restorable.add(builder);
+  const isSingle = findTopology(server, options) === null;
+  if (RESTORABLE_SERVERS.includes(server) && !isVolatile && isSingle) restorable.add(builder);
   return builder;
 }
 

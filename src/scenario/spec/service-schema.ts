@@ -16,6 +16,7 @@ const share = z.number(FRACTION).min(0, FRACTION).max(1, FRACTION);
 const MILLISECONDS = 'expected milliseconds, or a range: [5, 50]';
 const milliseconds = z.number(MILLISECONDS).nonnegative(MILLISECONDS);
 const TEXT = 'expected text';
+const AMOUNT = 'expected a whole number of 0 or more';
 
 function countUpTo(max: number, what: string): z.ZodInt {
   const expected = `expected a number of ${what} from 1 to ${max}`;
@@ -25,6 +26,7 @@ function countUpTo(max: number, what: string): z.ZodInt {
 const WRITTEN = {
   text: z.string(TEXT),
   count,
+  amount: z.int(AMOUNT).nonnegative(AMOUNT),
   share,
   sql: z.string(TEXT),
   installed: z.union(

@@ -9,10 +9,11 @@ import { SERVERS } from '../../services/servers/catalogue.ts';
 import type { Server } from '../../services/servers/server.ts';
 import type { NodeEnv } from '../../sim/engine/env.ts';
 import type { ProgramSource } from '../../services/runtime/process/process-sources.ts';
+import { Primaries } from '../../sim/primaries/primaries.ts';
 import type { Watchdog } from '../../sim/engine/ports.ts';
 import { checkServices, checkSize } from '../compile/check-services.ts';
 import { compileServiceHosts } from '../compile/hosts.ts';
-import { withMembers } from '../compile/node-source.ts';
+import { isCluster, listClusters, withSentinels, withTopology } from '../compile/clusters.ts';
 import { compileVolumes, type VolumeSource } from '../compile/volumes.ts';
 import type { NodeBuilder, NodeSource, NodeSources } from '../compile/node-source.ts';
 import type { HandledRequest } from '../checks/services/duplicate-effects.ts';
@@ -207,7 +208,7 @@ export function createServerBuilder(name: string, options: object): NodeBuilder 
     Object.defineProperty(builder, 'requests', {
       get: () => (server as { readonly requests?: unknown } | null)?.requests ?? [],
     });
-  return withMembers(builder, options);
+  return withTopology(builder, name, options);
 }
 
 /** @param notes What was guessed or skipped in a Compose file, for the summary of each run. */
@@ -235,10 +236,9 @@ export function createServiceNodes(
   if (Object.keys(services).length > 0 || client !== undefined) loadRuntime();
   const setup = createSetup(options, client !== undefined && !needsNode, notes);
   const programs: ProgramSource[] = clientFile === null ? [] : [{ entry: clientFile }];
-  const started = Object.entries(services).map(([name, source]) => {
-    if (typeof source === 'function')
-      return [name, 'members' in source ? ([source, source.members] as const) : source] as const;
-    if (isCounted(source)) return [name, source];
+  const started = Object.entries(withSentinels(services)).map(([name, source]) => {
+    if (typeof source === 'function' || isCounted(source))
+      return [name, joinCluster(source, setup)];
     const { replicas } = source;
     const node = createServiceBuilder(name, source, setup, programs);
     return [name, replicas === undefined ? node : ([node, replicas] as const)];
@@ -255,6 +255,9 @@ export function createServiceNodes(
   ];
   const watched = listMonitoredNodes(services, needsNode ? clientNames.slice(0, -1) : clientNames);
   const serviceNodes = Object.fromEntries(started) as NodeSources;
+  const otherNodes = Object.entries(withSentinels(nodes)).map(
+    ([name, source]) => [name, joinCluster(source, setup)] as const,
+  );
   const plan = createLifecyclePlan(options, serviceNodes, hook?.origin ?? null);
   const probeNodes = createProbeNodes(
     options,
@@ -265,7 +268,7 @@ export function createServiceNodes(
   return {
     ...(watched === null ? {} : { watched }),
     ...(plan === null ? {} : { plan: { ...plan, programs } }),
-    nodes: { ...probeNodes, ...serviceNodes, ...nodes, ...clientNodes },
+    nodes: { ...probeNodes, ...serviceNodes, ...Object.fromEntries(otherNodes), ...clientNodes },
     clients: clientNames,
     programs,
     checkSource,
@@ -288,7 +291,21 @@ function createSetup(
     notes,
     expectedStatuses,
     hosts: compileServiceHosts(hosts, { ...services, ...nodes }),
+    clusters: listClusters({ ...services, ...nodes }),
   };
+}
+
+/** Gives a replicated server its nodes, which learn about each other before they start. */
+function joinCluster(entry: NodeSources[string], setup: ServiceSetup): NodeSources[string] {
+  const [source, count] = isCounted(entry) ? entry : [entry];
+  if (!isCluster(source)) return entry;
+  const build: NodeBuilder = (env, record) => {
+    const { tcp } = runtime!.getMachines(env);
+    tcp.hostTable.entries = setup.hosts;
+    Primaries.of(tcp.simulation).clusters = setup.clusters;
+    return source(env, record);
+  };
+  return [build, count ?? source.members];
 }
 
 /** Returns the first name that collides with one of `count` clients. */

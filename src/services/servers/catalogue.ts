@@ -12,6 +12,8 @@ import type { Server } from './server.ts';
 export type OptionType =
   | 'text'
   | 'count'
+  /** A count that may be 0. */
+  | 'amount'
   | 'share'
   | 'times'
   /** SQL text, or the path of an SQL file. */
@@ -48,6 +50,11 @@ export const SERVERS: Readonly<Record<string, ServerEntry>> = {
       persistence: ['snapshots', 'everysec', 'always', 'no', 'none'],
       password: 'text',
       port: 'count',
+      replicas: 'amount',
+      sentinels: 'amount',
+      quorum: 'count',
+      masterName: 'text',
+      cluster: 'count',
     },
     load: async () => (await import('./redis/index.ts')).redis,
   },
@@ -55,7 +62,14 @@ export const SERVERS: Readonly<Record<string, ServerEntry>> = {
     says: 'a PostgreSQL server at postgres://<name>',
     lacks:
       'replication, loss of committed data. With PGlite: concurrent transactions (they run one at a time), per-session settings and advisory locks. With `server: true`: timeouts in simulated time (`lock_timeout` and `pg_sleep` use real time)',
-    options: { schema: 'sql', server: 'installed', password: 'text', port: 'count' },
+    options: {
+      schema: 'sql',
+      server: 'installed',
+      password: 'text',
+      maxConnections: 'count',
+      port: 'count',
+      replicas: 'amount',
+    },
     load: async () => (await import('./postgres/index.ts')).postgres,
   },
   mysql: {
@@ -69,7 +83,7 @@ export const SERVERS: Readonly<Record<string, ServerEntry>> = {
     says: 'a MongoDB server at mongodb://<name>',
     lacks:
       'multi-member replica sets, users and roles, capped collections, collations, views, schema validation, geospatial and text search',
-    options: { replicaSet: 'text', password: 'text', port: 'count' },
+    options: { replicaSet: 'text', password: 'text', port: 'count', members: 'count' },
     load: async () => (await import('./mongodb/index.ts')).mongodb,
   },
   http: {
@@ -113,7 +127,14 @@ export const SERVERS: Readonly<Record<string, ServerEntry>> = {
   kafka: {
     says: 'a Kafka broker at <name>:9092',
     lacks: 'multiple brokers, transactions, topic configuration, retention limits',
-    options: { flush: ['system', 'always'], port: 'count' },
+    options: {
+      flush: ['system', 'always'],
+      port: 'count',
+      brokers: 'count',
+      replicationFactor: 'count',
+      minInSyncReplicas: 'count',
+      partitions: 'count',
+    },
     load: async () => (await import('./kafka/index.ts')).kafka,
   },
   rabbitmq: {

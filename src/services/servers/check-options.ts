@@ -1,6 +1,7 @@
 import { checkKeys, describeValue, type KeySet } from '../../util/check-keys.ts';
 import { SERVERS, type OptionType } from './catalogue.ts';
 import { ROUTE, type HttpAnswer, type HttpRoutes } from './http/routes.ts';
+import { checkTopology } from './topology.ts';
 
 const isAmount = (value: unknown): boolean => typeof value === 'number' && value >= 0;
 
@@ -12,6 +13,7 @@ const EXPECTED: Readonly<
 > = {
   text: ['a string', (value) => typeof value === 'string'],
   count: ['a non-negative number', isAmount],
+  amount: ['a non-negative number', isAmount],
   share: ['a number from 0 to 1', (value) => isAmount(value) && (value as number) <= 1],
   times: [
     'milliseconds, or a range such as [5, 50]',
@@ -32,15 +34,8 @@ const RESPONSE_KEYS: KeySet<HttpAnswer> = { status: true, headers: true, body: t
  * @throws TypeError
  */
 export function checkServerOptions(server: string, options: object): void {
-  const { options: types, lacks } = SERVERS[server]!;
-  const topology = `${server}() is a single server. Not simulated: ${lacks}`;
-  const advice = Object.fromEntries(
-    ['members', 'replicas', 'brokers', 'cluster', 'sentinel', 'sentinels'].map((key) => [
-      key,
-      topology,
-    ]),
-  );
-  checkKeys(`${server}()`, options, types, 'members' in types ? {} : advice);
+  const { options: types } = SERVERS[server]!;
+  checkKeys(`${server}()`, options, types, createTopologyAdvice(server));
   for (const [key, value] of Object.entries(options) as [string, unknown][]) {
     if (value === undefined) continue;
     const type = types[key]!;
@@ -51,6 +46,23 @@ export function checkServerOptions(server: string, options: object): void {
     if (!isValid(value))
       throw new TypeError(`${server}(): ${key}: expected ${expected}, got ${describeValue(value)}`);
   }
+  const problem = checkTopology(server, options);
+  if (problem !== null)
+    throw new RangeError(`${server}(): ${problem.key}: ${problem.message}: ${problem.fix}`);
+}
+
+const TOPOLOGY_KEYS = ['members', 'replicas', 'brokers', 'cluster', 'sentinels'];
+
+/** Returns the advice for each topology option that only other servers have. */
+function createTopologyAdvice(server: string): Record<string, string> {
+  const { options, lacks } = SERVERS[server]!;
+  const own = TOPOLOGY_KEYS.filter((key) => key in options);
+  const advice =
+    own.length === 0
+      ? `${server}() is a single server. Not simulated: ${lacks}`
+      : `for several nodes, use ${own.map((key) => `\`${key}\``).join(' or ')}`;
+  const others = [...TOPOLOGY_KEYS, 'sentinel'].filter((key) => !own.includes(key));
+  return Object.fromEntries(others.map((key) => [key, advice]));
 }
 
 /**

@@ -27,6 +27,8 @@ export class HostTable {
   /** The replicas that are being replaced. A node is listed once for each fault that stops it. */
   readonly outOfService: NodeId[] = [];
   readonly #simulation: Simulation;
+  /** Keyed by the list of a service's nodes, which its extra host names share. */
+  readonly #routes = new Map<readonly string[], () => readonly NodeId[]>();
 
   constructor(simulation: Simulation) {
     this.#simulation = simulation;
@@ -40,6 +42,24 @@ export class HostTable {
     if (node !== undefined) return [node];
     const members = this.entries.names.get(name) ?? [];
     return hosts.filter((host) => members.includes(host.name));
+  }
+
+  /**
+   * Makes the name of a service, its extra names and its published ports lead to some of its nodes,
+   * as the endpoint of a managed database does. While `select` returns none, they lead to all.
+   */
+  route(service: string, select: () => readonly NodeId[]): void {
+    const members = this.entries.names.get(service.toLowerCase());
+    if (members !== undefined) this.#routes.set(members, select);
+  }
+
+  /** Like {@link findNodes}, but only the nodes to which the name currently leads. */
+  findRouted(hostname: string): NodeHost[] {
+    const members = this.entries.names.get(hostname.toLowerCase());
+    const routed = members === undefined ? [] : (this.#routes.get(members)?.() ?? []);
+    return routed.length > 0
+      ? routed.map((node) => this.#simulation.hosts[node]!)
+      : this.findNodes(hostname);
   }
 
   findPublished(port: number): PublishedPort | undefined {
@@ -65,7 +85,7 @@ export class HostTable {
    * so that the connection fails in the same way as one to a single node that is down.
    */
   resolve(hostname: string, caller: NodeHost): NodeHost[] {
-    const nodes = this.findNodes(hostname);
+    const nodes = this.findRouted(hostname);
     const running = this.preferInService(nodes.filter(({ status }) => status !== 'down'));
     const answer = running.length > 0 ? running : nodes;
     if (answer.length <= 1) return answer;

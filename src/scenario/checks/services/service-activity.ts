@@ -1,5 +1,6 @@
 import type { NodeActivity, ProcessExitRecord } from '../../../services/runtime/node-activity.ts';
 import type { Simulation } from '../../../sim/engine/simulation.ts';
+import type { ClusterLayout } from '../../../sim/primaries/primaries.ts';
 import type { HostEntries } from '../../../sim/tcp/host-table.ts';
 import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
 import type { Exchange } from '../../../services/wire/exchanges/exchange.ts';
@@ -12,6 +13,7 @@ export interface ServiceSetup {
   /** Statuses of 400 and above that count as success. */
   readonly expectedStatuses: readonly number[];
   readonly hosts: HostEntries;
+  readonly clusters: readonly ClusterLayout[];
   /** Notes about the guessed or skipped parts of a Compose file. */
   readonly notes: readonly string[];
 }

@@ -1,0 +1,172 @@
+/** The nodes that a server's options ask for. */
+export interface Topology {
+  /** The kind of server, such as `redis`. */
+  readonly server: string;
+  /** Under the name `cache`, the members are cache1, cache2, ... */
+  readonly members: number;
+  /** Under the name `cache`, the Sentinels are cache-sentinel1, cache-sentinel2, ... */
+  readonly sentinels: number;
+  /** True if the service's name leads to the primary, and `<name>-replica` to the other members. */
+  readonly hasEndpoints: boolean;
+}
+
+/** An option that describes a topology that cannot work. */
+export interface TopologyProblem {
+  readonly key: string;
+  readonly message: string;
+  readonly fix: string;
+}
+
+/** The options of all servers that concern their topology. */
+interface TopologyOptions {
+  readonly members?: number;
+  readonly replicas?: number;
+  readonly sentinels?: number;
+  readonly quorum?: number;
+  readonly masterName?: string;
+  readonly cluster?: number;
+  readonly server?: boolean | string;
+  readonly brokers?: number;
+  readonly replicationFactor?: number;
+  readonly minInSyncReplicas?: number;
+  readonly partitions?: number;
+}
+
+type Rule = (options: TopologyOptions) => TopologyProblem | null;
+
+const MIN_CLUSTER_MASTERS = 3;
+const MAX_VOTING_MEMBERS = 7;
+const MAX_DEFAULT_REPLICATION_FACTOR = 3;
+
+/** Returns null for a single node. */
+export function findTopology(server: string, options: TopologyOptions): Topology | null {
+  const { replicas = 0, sentinels = 0, cluster } = options;
+  const members = options.members ?? options.brokers ?? (cluster ?? 1) * (1 + replicas);
+  const hasEndpoints = replicas > 0 && cluster === undefined;
+  return members === 1 ? null : { server, members, sentinels, hasEndpoints };
+}
+
+/** Returns the number of copies of each partition, for topics that do not set one. */
+export function getReplicationFactor({ brokers = 1, replicationFactor }: TopologyOptions): number {
+  return replicationFactor ?? Math.min(brokers, MAX_DEFAULT_REPLICATION_FACTOR);
+}
+
+/** Returns the first reason why a server cannot run with these options, or null. */
+export function checkTopology(server: string, options: TopologyOptions): TopologyProblem | null {
+  for (const rule of [checkCounts, ...(RULES[server] ?? [])]) {
+    const problem = rule(options);
+    if (problem !== null) return problem;
+  }
+  return null;
+}
+
+const MINIMUMS = {
+  members: 1,
+  replicas: 0,
+  sentinels: 0,
+  quorum: 1,
+  cluster: 0,
+  brokers: 1,
+  replicationFactor: 1,
+  minInSyncReplicas: 1,
+  partitions: 1,
+} as const;
+
+function checkCounts(options: TopologyOptions): TopologyProblem | null {
+  for (const [key, minimum] of Object.entries(MINIMUMS)) {
+    const value = options[key as keyof typeof MINIMUMS];
+    if (value !== undefined && !(Number.isInteger(value) && value >= minimum))
+      return {
+        key,
+        message: `expected a whole number of at least ${minimum}, got ${value}`,
+        fix: 'correct the number, or remove the option',
+      };
+  }
+  return null;
+}
+
+function checkRedisCluster({ cluster, sentinels = 0 }: TopologyOptions): TopologyProblem | null {
+  if (cluster === undefined) return null;
+  if (cluster < MIN_CLUSTER_MASTERS)
+    return {
+      key: 'cluster',
+      message: `a Redis Cluster needs at least ${MIN_CLUSTER_MASTERS} masters, got ${cluster}`,
+      fix: 'write `cluster: 3`, or remove `cluster` for a single master',
+    };
+  if (sentinels > 0)
+    return {
+      key: 'sentinels',
+      message: 'a Redis Cluster fails over by itself and does not use Sentinels',
+      fix: 'remove `sentinels` or `cluster`',
+    };
+  return null;
+}
+
+function checkSentinels(options: TopologyOptions): TopologyProblem | null {
+  const { replicas = 0, sentinels = 0, quorum = 1 } = options;
+  if (sentinels === 0) {
+    const key = (['quorum', 'masterName'] as const).find((one) => options[one] !== undefined);
+    return key === undefined
+      ? null
+      : { key, message: 'only Sentinels use this option', fix: 'add `sentinels: 3`, or remove it' };
+  }
+  if (replicas === 0)
+    return {
+      key: 'sentinels',
+      message: 'the Sentinels have no replica to promote',
+      fix: 'add `replicas: 2`',
+    };
+  if (quorum > sentinels)
+    return {
+      key: 'quorum',
+      message: `${sentinels} Sentinels can never reach a quorum of ${quorum}`,
+      fix: `write \`quorum: ${Math.floor(sentinels / 2) + 1}\`, or raise \`sentinels\` to ${quorum}`,
+    };
+  return null;
+}
+
+function checkPostgresReplicas({
+  replicas = 0,
+  server = false,
+}: TopologyOptions): TopologyProblem | null {
+  if (replicas === 0 || server !== false) return null;
+  return {
+    key: 'replicas',
+    message: 'PGlite, the default PostgreSQL engine, cannot have replicas',
+    fix: 'add `server: true` to use the installed PostgreSQL',
+  };
+}
+
+function checkReplicaSet({ members = 1 }: TopologyOptions): TopologyProblem | null {
+  if (members <= MAX_VOTING_MEMBERS) return null;
+  return {
+    key: 'members',
+    message: `a replica set has at most ${MAX_VOTING_MEMBERS} voting members, got ${members}`,
+    fix: 'write `members: 3`, 5 or 7',
+  };
+}
+
+function checkReplicationFactor(options: TopologyOptions): TopologyProblem | null {
+  const { brokers = 1, minInSyncReplicas = 1 } = options;
+  const factor = getReplicationFactor(options);
+  if (factor > brokers)
+    return {
+      key: 'replicationFactor',
+      message: `a replication factor of ${factor} needs ${factor} brokers, got ${brokers}`,
+      fix: `write \`brokers: ${factor}\`, or lower \`replicationFactor\` to ${brokers}`,
+    };
+  if (minInSyncReplicas > factor)
+    return {
+      key: 'minInSyncReplicas',
+      message: `${minInSyncReplicas} in-sync replicas are more than the replication factor of ${factor}, so every write with acks=all would fail`,
+      fix: `lower \`minInSyncReplicas\` to ${factor}, or raise \`brokers\` and \`replicationFactor\``,
+    };
+  return null;
+}
+
+const RULES: Readonly<Record<string, readonly Rule[]>> = {
+  redis: [checkRedisCluster, checkSentinels],
+  postgres: [checkPostgresReplicas],
+  mongodb: [checkReplicaSet],
+  kafka: [checkReplicationFactor],
+};
