@@ -8,6 +8,7 @@ import { expect, test } from 'vitest';
 
 import { postgres } from '../../src/services/servers/postgres/index.ts';
 import { serviceWorld } from '../services/runtime/service-world.ts';
+import { IS_FULL_RUN } from '../support/full-run.ts';
 import { pg } from './clients.ts';
 import { IS_RECORDING, REAL_SERVER_WITH_EXPIRY } from './mode.ts';
 import { Postgres } from './postgres.ts';
@@ -68,7 +69,7 @@ test('a real server gives the recorded results', REAL_SERVER_WITH_EXPIRY, async 
 test('server: true agrees on every probe, deterministically', async () => {
   const first = await simulate(true);
   expect(first).toMatchObject({ lines: readGolden(), limits: [] });
-  expect(await simulate(true)).toEqual(first);
+  if (IS_FULL_RUN) expect(await simulate(true)).toEqual(first);
 });
 
 const NEEDS_SESSIONS = {
@@ -82,7 +83,7 @@ test('PGlite agrees on the probes that one session can serve, deterministically'
   const lines = readGolden().filter((line) => !(getName(line) in NEEDS_SESSIONS));
   const first = await simulate(false, lines.map(getName));
   expect(first).toMatchObject({ lines, limits: [] });
-  expect(await simulate(false, lines.map(getName))).toEqual(first);
+  if (IS_FULL_RUN) expect(await simulate(false, lines.map(getName))).toEqual(first);
 });
 
 test.each(Object.entries(NEEDS_SESSIONS))('PGlite names its limit: %s', async (name, feature) => {

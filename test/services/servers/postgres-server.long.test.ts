@@ -49,5 +49,6 @@ test('concurrent transactions on a real server can lose updates', async () => {
 
 test('transactions on a real server deadlock deterministically', async () => {
   const lines = await twice('postgres-locks.cjs');
-  expect(new Set(lines)).toEqual(new Set(['a done', 'b 40P01']));
+  // The transaction that waits first also checks for a deadlock first.
+  expect(lines.filter((line) => !line.includes('waits'))).toEqual(['a 40P01', 'b done']);
 });

@@ -57,3 +57,14 @@ test('transactions wait for each other, and the wait is logged', async () => {
   expect(lines.at(-1)).toBe('3');
   expect(lines).toContainEqual(matchMessage(/app .* app/, 'transaction'));
 });
+
+test('logins fail while the server recovers from a crash', async () => {
+  const { simulation, hosts, log } = worldWith('postgres-restart.cjs');
+  simulation.control(100_000, 'kill', () => {
+    hosts[0]!.crash('process-kill');
+  });
+  simulation.start(0, 150_000);
+  await simulation.runAsync({ untilUs: 1_000_000 });
+  const lines = linesOf(log);
+  expect(lines.filter((line, i) => line !== lines[i - 1])).toEqual(['ready', '57P03', 'ready']);
+});

@@ -18,6 +18,7 @@ import {
   MessageReader,
   readyForQuery,
   readCString,
+  readField,
   getMessageType,
   splitMessages,
 } from './messages.ts';
@@ -120,6 +121,11 @@ export class PostgresServer implements NodeProgram {
       disconnect: (connection, bytes) => {
         this.#scheduler.disconnect(connection, bytes);
       },
+      tolerate: (connection, feature, advice) => {
+        tcp.simulation.limits.tolerate(
+          describeUse(this.#clients.get(connection)!.end, feature, advice),
+        );
+      },
       reject: (connection, feature, advice) => {
         this.#clients.get(connection)?.connection?.reject(feature, advice);
       },
@@ -137,7 +143,9 @@ export class PostgresServer implements NodeProgram {
     else this.#engine.crash(this.#scheduler.nowUs());
     if (this.#env.incarnation > 1)
       this.#readyUs =
-        this.#env.monotonicUs() + MIN_RECOVERY_US + this.#env.random('recovery').below(4 * MIN_RECOVERY_US);
+        this.#env.monotonicUs() +
+        MIN_RECOVERY_US +
+        this.#env.random('recovery').below(4 * MIN_RECOVERY_US);
     const endpoint = { address: ANY_ADDRESS, port: this.#settings.port };
     this.#tcp.machineOf(this.#env.id).listen(endpoint, BACKLOG, (end) => {
       this.#accept(end);
@@ -189,8 +197,7 @@ export class PostgresServer implements NodeProgram {
       },
       closed: () => {
         this.#clients.delete(client.id);
-        if (client.isAuthenticated)
-          this.#scheduler.deliver(this.#sessions.close(client.id));
+        if (client.isAuthenticated) this.#scheduler.deliver(this.#sessions.close(client.id));
       },
     });
   }
@@ -226,7 +233,10 @@ export class PostgresServer implements NodeProgram {
       const login = readLogin(one);
       client.login = login;
       if (login.unknownOption !== null)
-        client.connection?.reject(`the PostgreSQL startup option ${login.unknownOption}`, 'Write it as -c name=value.');
+        client.connection?.reject(
+          `the PostgreSQL startup option ${login.unknownOption}`,
+          'Write it as -c name=value.',
+        );
       if (this.#env.monotonicUs() < this.#readyUs && !isTestQuery(login))
         refuse(client, errorResponse('FATAL', '57P03', 'the database system is starting up'));
       else if (this.#settings.password === null) this.#completeStartup(client);
@@ -277,11 +287,16 @@ export class PostgresServer implements NodeProgram {
   #completeStartup(client: Client): void {
     const login = client.login!;
     const { maxConnections = DEFAULT_MAX_CONNECTIONS } = this.#settings;
-    const greeting =
-      this.#sessions.count >= maxConnections && !isTestQuery(login)
-        ? errorResponse('FATAL', '53300', 'sorry, too many clients already')
-        : this.#sessions.open(client.id, login);
+    const isFull = this.#sessions.count >= maxConnections && !isTestQuery(login);
+    const greeting = isFull
+      ? errorResponse('FATAL', '53300', 'sorry, too many clients already')
+      : this.#sessions.open(client.id, login);
     if (greeting.length > 0 && getMessageType(greeting) === 'E') {
+      if (!isFull && readField(greeting, 'M').startsWith('sorry'))
+        client.connection?.reject(
+          `more than ${this.#sessions.count} PostgreSQL connections`,
+          'Use smaller pools.',
+        );
       refuse(client, greeting);
       return;
     }

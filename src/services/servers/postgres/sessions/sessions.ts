@@ -4,13 +4,7 @@
 import type { NodeEnv } from '../../../../sim/engine/env.ts';
 import type { DatabaseEngine, EngineResponse, Login } from '../../steps/engine.ts';
 import type { ScheduledEngine } from '../../steps/query-scheduler.ts';
-import {
-  errorResponse,
-  getMessageType,
-  getSql,
-  readField,
-  splitMessages,
-} from '../messages.ts';
+import { errorResponse, getMessageType, getSql, readField, splitMessages } from '../messages.ts';
 import {
   MENTIONS_TIMEOUT,
   rewriteMessage,
@@ -20,11 +14,7 @@ import {
   withSimulatedTimeouts,
 } from './rewrite-sql.ts';
 import { readEvent } from './session-functions.ts';
-import {
-  applySetStatements,
-  parseTimeouts,
-  type Timeouts,
-} from './timeouts.ts';
+import { applySetStatements, findRealTimeUse, parseTimeouts, type Timeouts } from './timeouts.ts';
 
 type Failure = readonly [code: string, text: string];
 
@@ -63,6 +53,8 @@ export interface SessionHost {
   /** Sends a last message and closes the connection. */
   disconnect(connection: number, bytes: Buffer): void;
   reject(connection: number, feature: string, advice: string): void;
+  /** Reports a feature after whose use a violation is inconclusive. */
+  tolerate(connection: number, feature: string, advice: string): void;
 }
 
 export class Sessions implements ScheduledEngine {
@@ -112,7 +104,7 @@ export class Sessions implements ScheduledEngine {
     const session = this.#sessions.get(connection);
     if (session === undefined) return [];
     this.#stopTimers(connection);
-    const rewritten = messages.map((one) => this.#rewrite(session, one));
+    const rewritten = messages.map((one) => this.#rewrite(connection, session, one));
     const responses = this.#inspect(this.#engine.run(connection, rewritten, nowUs));
     // A wait for PGlite's only session would not happen on a server, so no timeout applies to it.
     if (session.timers.has('sleep') || this.listHolders(connection).length > 0)
@@ -167,11 +159,16 @@ export class Sessions implements ScheduledEngine {
     return true;
   }
 
-  #rewrite(session: Session, one: Buffer): Buffer {
-    const isBind = getMessageType(one) === 'B';
+  #rewrite(connection: number, session: Session, one: Buffer): Buffer {
     if (!one.includes('_timeout') && !one.includes('_TIMEOUT')) return one;
-    if (isBind && session.setsTimeouts) session.isStale = true;
     const sql = getSql(one);
+    const feature = findRealTimeUse(one);
+    if (feature !== null)
+      this.#host.tolerate(
+        connection,
+        feature,
+        'Use SET and SHOW with statement_timeout or lock_timeout.',
+      );
     if (!MENTIONS_TIMEOUT.test(sql)) return one;
     session.setsTimeouts = session.isStale = true;
     applySetStatements(session.timeouts, sql);
@@ -198,7 +195,8 @@ export class Sessions implements ScheduledEngine {
       if (tookUs > 0) session.busyUntilUs = this.#env.monotonicUs() + tookUs;
       const last = kept.at(-1);
       if (last === undefined && all.length > 0) return [];
-      if (last !== undefined && getMessageType(last) === 'Z') this.#finishRequest(connection, session, last, tookUs);
+      if (last !== undefined && getMessageType(last) === 'Z')
+        this.#finishRequest(connection, session, last, tookUs);
       const bytes = kept.length === all.length ? response.bytes : Buffer.concat(kept);
       return [{ connection, bytes, tookUs }];
     });
@@ -224,8 +222,7 @@ export class Sessions implements ScheduledEngine {
   /** PostgreSQL checks once per wait, and the session that finds the cycle is the victim. */
   #isDeadlocked(connection: number): boolean {
     const reached = new Set(this.listHolders(connection));
-    for (const holder of reached)
-      for (const next of this.listHolders(holder)) reached.add(next);
+    for (const holder of reached) for (const next of this.listHolders(holder)) reached.add(next);
     if (reached.has(connection)) return true;
     // The statement may go on to wait for another lock, which the engine does not report.
     if (reached.size > 0) this.#startTimeout(connection, 'deadlock_timeout');

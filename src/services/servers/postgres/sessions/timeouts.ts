@@ -1,4 +1,5 @@
-import { splitStatements, type Timeout, TIMEOUTS } from './rewrite-sql.ts';
+import { getMessageType, getSql } from '../messages.ts';
+import { MENTIONS_TIMEOUT, splitStatements, type Timeout, TIMEOUTS } from './rewrite-sql.ts';
 
 /** Limits in µs. 0 disables a limit. */
 export type Timeouts = Record<Timeout, number>;
@@ -33,4 +34,17 @@ export function applySetStatements(timeouts: Timeouts, sql: string): void {
     const name = TIMEOUTS.find((one) => one === written.toLowerCase());
     if (name !== undefined) timeouts[name] = parseTimeoutUs(name, value);
   }
+}
+
+/** Names a use of a timeout that bypasses the simulated settings, or returns null. */
+export function findRealTimeUse(one: Buffer): string | null {
+  const sql = getSql(one);
+  if (/\btransaction_timeout'?\s*(?:=|to|,)\s*'?[1-9]/i.test(sql)) return 'transaction_timeout';
+  if (/\bpg_settings\b/i.test(sql) && MENTIONS_TIMEOUT.test(sql)) return 'a timeout in pg_settings';
+  // A value is preceded by its length.
+  const isBound = (name: string): boolean =>
+    one.includes(`\0${String.fromCharCode(name.length)}${name}`);
+  return getMessageType(one) === 'B' && TIMEOUTS.some(isBound)
+    ? "a timeout's name as a query parameter"
+    : null;
 }
