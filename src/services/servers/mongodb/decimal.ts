@@ -15,14 +15,19 @@ export interface Decimal {
 
 const abs = (value: bigint): bigint => (value < 0n ? -value : value);
 const countDigits = (value: bigint): number => String(abs(value)).length;
-const scale = (value: bigint, places: number): bigint => value * 10n ** BigInt(places);
+const scale = (value: bigint, places: number): bigint =>
+  value * BigInt('1'.padEnd(places + 1, '0'));
 
 /** Decodes little-endian hexadecimal digits. NaN and the infinities are returned as numbers. */
 export function decodeDecimal(hex: string): Decimal | number {
   const bits = BigInt(`0x${Buffer.from(hex, 'hex').reverse().toString('hex')}`);
   const sign = bits >> 127n === 1n ? -1n : 1n;
-  if (((bits >> 125n) & 3n) === 3n) return ((bits >> 122n) & 1n) === 1n ? NaN : Number(sign) * Infinity;
-  return { coefficient: sign * BigInt.asUintN(113, bits), exponent: Number((bits >> 113n) & 0x3fffn) - BIAS };
+  if (((bits >> 125n) & 3n) === 3n)
+    return ((bits >> 122n) & 1n) === 1n ? NaN : Number(sign) * Infinity;
+  return {
+    coefficient: sign * BigInt.asUintN(113, bits),
+    exponent: Number((bits >> 113n) & 0x3fffn) - BIAS,
+  };
 }
 
 /** Rounds to 34 digits and encodes the result. */
@@ -32,7 +37,8 @@ export function encodeDecimal(exact: Decimal): string {
     value = roundDecimal(value, value.exponent + countDigits(value.coefficient) - DIGITS);
   const { coefficient, exponent } = value;
   if (exponent < -BIAS || exponent > MAX_EXPONENT) throw notSimulated('a Decimal128 overflow');
-  const bits = (BigInt(coefficient < 0n) << 127n) | (BigInt(exponent + BIAS) << 113n) | abs(coefficient);
+  const bits =
+    (BigInt(coefficient < 0n) << 127n) | (BigInt(exponent + BIAS) << 113n) | abs(coefficient);
   return Buffer.from(bits.toString(16).padStart(32, '0'), 'hex').reverse().toString('hex');
 }
 
@@ -40,7 +46,10 @@ export function parseDecimal(text: string): Decimal | null {
   const match = /^([-+]?)(?=\.?\d)(\d*)\.?(\d*)(?:e([-+]?\d+))?$/i.exec(text);
   if (match === null) return null;
   const [, sign, whole, fraction = '', exponent = '0'] = match;
-  return { coefficient: BigInt(`${sign === '-' ? '-' : ''}${whole!}${fraction}`), exponent: Number(exponent) - fraction.length };
+  return {
+    coefficient: BigInt(`${sign === '-' ? '-' : ''}${whole!}${fraction}`),
+    exponent: Number(exponent) - fraction.length,
+  };
 }
 
 export function numberToDecimal(value: number | bigint): Decimal | null {
@@ -60,7 +69,10 @@ export function roundDecimal(value: Decimal, exponent: number): Decimal {
 
 export function addDecimals(a: Decimal, b: Decimal): Decimal {
   const exponent = Math.min(a.exponent, b.exponent);
-  return { coefficient: roundDecimal(a, exponent).coefficient + roundDecimal(b, exponent).coefficient, exponent };
+  return {
+    coefficient: roundDecimal(a, exponent).coefficient + roundDecimal(b, exponent).coefficient,
+    exponent,
+  };
 }
 
 export const subtractDecimals = (a: Decimal, b: Decimal): Decimal =>
@@ -97,5 +109,7 @@ export function formatDecimal({ coefficient, exponent }: Decimal): string {
   if (exponent > 0 || adjusted < -6)
     return `${sign}${digits.replace(/^(.)(?=.)/, '$1.')}E${adjusted < 0 ? '' : '+'}${adjusted}`;
   const padded = digits.padStart(1 - exponent, '0');
-  return exponent === 0 ? sign + digits : `${sign}${padded.slice(0, exponent)}.${padded.slice(exponent)}`;
+  return exponent === 0
+    ? sign + digits
+    : `${sign}${padded.slice(0, exponent)}.${padded.slice(exponent)}`;
 }

@@ -7,14 +7,15 @@ import type { Document, Value } from './values.ts';
 export const MAX_DOCUMENT_BYTES = 16_777_216;
 const MAX_STORED_DEPTH = 180;
 
-const sizes = new WeakMap<Document, number>();
-
 /** Returns the size of a document in bytes, and throws if it is too large. */
 export function checkSize(document: Document): number {
-  const bytes = sizes.get(document) ?? writeBson(document).length;
-  sizes.set(document, bytes);
+  const bytes = writeBson(document).length;
   if (bytes > MAX_DOCUMENT_BYTES)
-    throw new MongoFailure(10_334, 'BSONObjectTooLarge', `Size ${bytes} exceeds maximum ${MAX_DOCUMENT_BYTES}`);
+    throw new MongoFailure(
+      10_334,
+      'BSONObjectTooLarge',
+      `Size ${bytes} exceeds maximum ${MAX_DOCUMENT_BYTES}`,
+    );
   return bytes;
 }
 
@@ -31,7 +32,11 @@ export function checkStorable(document: Document): void {
   if (isList(id) || isSpecial(id, 'regex'))
     throw new MongoFailure(53, 'InvalidIdField', `The '_id' value cannot be of type ${typeOf(id)}`);
   if (isDocument(id) && [...id.keys()].some((name) => /^\$(?!ref$|id$|db$)/.test(name)))
-    throw new MongoFailure(52, 'DollarPrefixedFieldName', "_id fields may not contain '$'-prefixed fields");
+    throw new MongoFailure(
+      52,
+      'DollarPrefixedFieldName',
+      "_id fields may not contain '$'-prefixed fields",
+    );
   checkDepth(document, MAX_STORED_DEPTH);
   checkSize(document);
 }

@@ -7,7 +7,7 @@ import { compileFilter, listConditions } from './filters.ts';
 import type { Filter } from './filters.ts';
 import { itemsAt, splitPath } from './paths.ts';
 import { compileSort } from './sorting.ts';
-import { compare, isDocument, isEqual, isList, isNumber, isSpecial } from './values.ts';
+import { compare, isDocument, isEqual, isList, isNumber, isSpecial, toDocument } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 export interface Query {
@@ -30,7 +30,7 @@ interface Plan {
   readonly bounds: Conditions;
 }
 
-const NONE: Document = new Map();
+const NONE = toDocument({});
 const asDocument = (value: Value | undefined): Document => (isDocument(value) ? value : NONE);
 
 /**
@@ -147,7 +147,7 @@ function* scanIndex(collection: Collection, plan: Plan, matches: Filter): Iterab
     }),
   });
   let last: Entry | undefined;
-  for (let version = -1; version !== collection.version; ) {
+  for (let version = -1; version !== collection.version;) {
     version = collection.version;
     const entries: Entry[] = [];
     for (const [id, document] of collection.documents)
@@ -220,7 +220,9 @@ function isComplete({ spec, bounds }: Plan, conditions: Conditions): boolean {
   return listConditions(asDocument(spec.get('partialFilterExpression'))).every(([path, required]) =>
     conditions.some(([name, one]) => {
       if (name !== path) return false;
-      const values = isEquality(one) ? [asDocument(one).get('$eq') ?? one] : asDocument(one).get('$in');
+      const values = isEquality(one)
+        ? [asDocument(one).get('$eq') ?? one]
+        : asDocument(one).get('$in');
       return isEqual(one, required) || (isList(values) && values.every(compileKeyTest(required)));
     }),
   );
