@@ -1,0 +1,27 @@
+import type { Message, NodeId } from '../../../sim/engine/env.ts';
+import type { ErrorReply } from '../../../redis/index.ts';
+import type { Replication } from './replication/replication.ts';
+import type { ServerCommand } from './server-command.ts';
+import type { Session } from './session.ts';
+
+/** What a topology adds to a Redis server. */
+export interface ServerMode {
+  /** The mode that HELLO and INFO report. */
+  readonly name: 'standalone' | 'sentinel' | 'cluster';
+  readonly replication: Replication | null;
+  /** By upper-case name. They take precedence over the built-in commands. */
+  readonly commands: ReadonlyMap<string, ServerCommand>;
+  /** Returns an error if the command may not run or be queued on this server. */
+  checkCommand?(session: Session, argv: readonly string[]): ErrorReply | null;
+  onStart?(): void;
+  /** Called every 100 ms, like Redis' `serverCron`. */
+  onRound?(): void;
+  onTimer?(name: string): void;
+  onMessage?(from: NodeId, message: Message): void;
+}
+
+export const SINGLE_SERVER: ServerMode = {
+  name: 'standalone',
+  replication: null,
+  commands: new Map(),
+};
