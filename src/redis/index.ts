@@ -31,6 +31,7 @@ export {
 export { error, isError, isNoScript, isOk, NIL, OK } from './reply.ts';
 export type { ErrorReply } from './reply.ts';
 export { parseStreamRequest } from './commands/stream-reading.ts';
+export { noSuchCommand } from './commands/unknown-command.ts';
 export { formatStreamId } from './commands/stream-ids.ts';
 export { castToInteger, integerReply, parseInteger } from './integers.ts';
 export { strtod } from './floats.ts';

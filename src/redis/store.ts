@@ -52,7 +52,7 @@ export type Publish = (channel: string, text: string) => number;
 /** Hooks through which the server restricts commands. */
 export interface Limits {
   /** Returns the error for write commands while persistence is failing, and null otherwise. */
-  readonly writeError: () => ErrorReply | null;
+  readonly writeError: (commandName: string) => ErrorReply | null;
   /**
    * Called before each client command. Returns false if memory is over the limit and nothing can be
    * evicted.
@@ -69,6 +69,8 @@ export interface StoreOptions {
   readonly lengthOf: (text: string) => number;
   /** Returns a random integer in [0, bound). */
   readonly below: (bound: number) => number;
+  /** A replica hides expired keys, and waits for its primary to delete them. */
+  readonly keepsExpired: () => boolean;
 }
 
 const NO_LIMITS: Limits = { writeError: () => null, makeRoom: () => true, used: () => undefined };
@@ -135,6 +137,7 @@ export class RedisStore {
       scripts: new NamedScripts(),
       lengthOf: byteLength,
       below: () => 0,
+      keepsExpired: () => false,
       ...options,
     };
   }
@@ -159,6 +162,11 @@ export class RedisStore {
     return args.length < minArgs || tooMany ? wrongArity(commandName.toLowerCase()) : null;
   }
 
+  /** Whether a command has Redis' `write` flag. The name is in upper case. */
+  static isWriteCommand(name: string): boolean {
+    return name !== 'PING' && commandHandlers.get(name)?.needsPersistence === true;
+  }
+
   /** Executes a command from a client or a script. */
   #run(command: readonly string[], nowMs: number): Reply {
     const commandName = command[0] ?? '';
@@ -177,7 +185,7 @@ export class RedisStore {
     if (args.length < minArgs || (tooMany && minArgs === maxArgs))
       return wrongArity(commandName.toLowerCase());
     if (known.grows === true && this.#isFull) return OUT_OF_MEMORY;
-    const writeError = known.needsPersistence ? this.#limits.writeError() : null;
+    const writeError = known.needsPersistence ? this.#limits.writeError(commandName) : null;
     if (writeError !== null) return writeError;
     if (known.needsPersistence) this.#isFull = false;
     if (tooMany) return wrongArity(commandName.toLowerCase());
@@ -191,7 +199,7 @@ export class RedisStore {
   live(key: string, nowMs: number): StoredValue | undefined {
     const stored = this.#keys.get(key);
     if (stored === undefined || !isExpired(stored, nowMs)) return stored;
-    this.remove(key, 'expired');
+    if (!this.#options.keepsExpired()) this.remove(key, 'expired');
     return undefined;
   }
 
@@ -202,6 +210,7 @@ export class RedisStore {
 
   /** Runs the active expiry cycle, which removes every expired key. */
   expire(nowMs: number): void {
+    if (this.#options.keepsExpired()) return;
     const overdue: string[] = [];
     this.#keys.forEach((stored, key) => {
       if (isExpired(stored, nowMs)) overdue.push(key);

@@ -30,6 +30,11 @@ const MAX_ECHOED_BYTES = 128;
  */
 export function unknownCommand(commandName: string, args: readonly string[]): ErrorReply {
   if (NOT_MODELLED.has(commandName.toLowerCase())) return notModelled(commandName.toUpperCase());
+  return noSuchCommand(commandName, args);
+}
+
+/** Returns Redis' error for a command that the server does not have. */
+export function noSuchCommand(commandName: string, args: readonly string[]): ErrorReply {
   let shown = '';
   for (const arg of args) {
     const left = MAX_ECHOED_BYTES - byteLength(shown);

@@ -1,4 +1,5 @@
 import type { NodeEnv } from '../../../sim/engine/env.ts';
+import { error } from '../../../redis/index.ts';
 import type { Session } from './session.ts';
 import type { TypedReply } from './resp-writer.ts';
 
@@ -13,6 +14,9 @@ export interface Waiting {
 }
 
 const TIMER = 'waits ';
+const ROLE_CHANGED = error(
+  'UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)',
+);
 
 /** Blocked clients, in the order in which they blocked. */
 export class BlockedClients {
@@ -58,6 +62,15 @@ export class BlockedClients {
     session.queueReply(session.waiting!.timeoutReply);
     this.remove(session);
     this.#served.push(session);
+  }
+
+  /** Redis' `disconnectAllBlockedClients`, for a server that starts to follow another one. */
+  disconnectAll(): void {
+    for (const session of this.#sessions) {
+      session.queueReply(ROLE_CHANGED);
+      session.isClosing = true;
+      this.remove(session);
+    }
   }
 
   /** Replies to the clients whose keys now have data. */

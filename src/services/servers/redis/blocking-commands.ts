@@ -1,5 +1,15 @@
-import { NIL, error, formatStreamId, parseStreamRequest, strtod } from '../../../redis/index.ts';
+import {
+  NIL,
+  NOT_INTEGER,
+  RedisStore,
+  error,
+  formatStreamId,
+  parseInteger,
+  parseStreamRequest,
+  strtod,
+} from '../../../redis/index.ts';
 import type { RedisServer } from './redis-server.ts';
+import { ACKS } from './replication/replication.ts';
 import type { TypedReply } from './resp-writer.ts';
 import type { ServerCommand } from './server-command.ts';
 import type { Session } from './session.ts';
@@ -31,21 +41,44 @@ export const blockingCommands: Readonly<Record<string, ServerCommand>> = {
   BZMPOP: createBlockingMultiPop('ZMPOP'),
   XREAD: createStreamRead('xread', 3),
   XREADGROUP: createStreamRead('xreadgroup', 6),
-  WAIT: {
-    arity: [2, 2],
-    // The server never has replicas, so a positive count can only time out.
-    run: (server, session, [count, timeout]) => {
-      const timeoutMs = Number(timeout);
-      if (Number(count) === 0) return 0;
-      return wait(server, session, {
-        keys: [],
-        attempt: () => NIL,
-        timeoutUs: timeoutMs * 1_000,
-        timeoutReply: 0,
-      });
-    },
-  },
+  WAIT: { arity: [2, 2], run: waitForReplicas },
 };
+
+/** Whether a command has Redis' `write` flag. The name is in upper case. */
+export function isWriteCommand(name: string): boolean {
+  const isBlockingPop = name.startsWith('B') && Object.hasOwn(blockingCommands, name);
+  return isBlockingPop || RedisStore.isWriteCommand(name);
+}
+
+function waitForReplicas(
+  server: RedisServer,
+  session: Session,
+  args: readonly string[],
+): TypedReply | undefined {
+  const { replication } = server;
+  if (replication !== null && replication.primary !== null)
+    return error(
+      'ERR WAIT cannot be used with replica instances. Please also note that since Redis 4.0 if a replica is configured to be writable (which is not the default) writes to replicas are just local and are not propagated.',
+    );
+  const [wanted, timeoutMs] = [parseInteger(args[0]!), parseInteger(args[1]!)];
+  if (wanted === null) return NOT_INTEGER;
+  if (timeoutMs === null) return error('ERR timeout is not an integer or out of range');
+  if (timeoutMs < 0n) return error('ERR timeout is negative');
+  const { offset } = session;
+  const count = (): number =>
+    replication?.listReplicas().filter((replica) => replica.offset >= offset).length ?? 0;
+  if (count() >= wanted || session.isExecuting) return count();
+  const waiting = {
+    keys: [ACKS],
+    attempt: () => (count() >= wanted ? count() : null),
+    get timeoutReply() {
+      return count();
+    },
+  };
+  server.waiting.add(session, waiting, Math.min(Number(timeoutMs) * 1_000, 2 ** 50));
+  replication?.requestAcks();
+  return undefined;
+}
 
 /** `BLPOP key... timeout` pops from the first non-empty key. */
 function createBlockingPop(commandName: string): ServerCommand {

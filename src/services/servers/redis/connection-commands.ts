@@ -97,14 +97,15 @@ function hello(
       'NOAUTH HELLO must be called with the client already authenticated, otherwise the HELLO <proto> AUTH <user> <pass> option can be used to authenticate the client and select the RESP protocol version at the same time',
     );
   session.protocol = protocol;
+  const role = (server.replication?.primary ?? null) === null ? 'master' : 'replica';
   return {
     map: [
       ['server', 'redis'],
       ['version', VERSION],
       ['proto', protocol],
       ['id', session.id],
-      ['mode', 'standalone'],
-      ['role', 'master'],
+      ['mode', server.mode.name],
+      ...(server.mode.name === 'sentinel' ? [] : [['role', role] as const]),
       ['modules', []],
     ],
   };

@@ -1,7 +1,10 @@
+import { findCluster } from '../cluster.ts';
 import { registerEndpoint } from '../endpoints.ts';
 import type { Server } from '../server.ts';
-import type { RedisServerOptions } from './options.ts';
+import { SENTINEL_PORT, type RedisServerOptions } from './options.ts';
 import { RedisServer } from './redis-server.ts';
+import { Member } from './replication/member.ts';
+import { Sentinel } from './sentinel/sentinel.ts';
 
 export type { Persistence, RedisServerOptions } from './options.ts';
 
@@ -10,10 +13,40 @@ export function redis({
   persistence = 'snapshots',
   password,
   port = 6379,
+  replicationLagMs = 0,
+  minReplicasToWrite = 0,
+  minReplicasMaxLagS = 10,
+  sentinels = 0,
+  masterName = 'mymaster',
+  quorum = Math.floor(sentinels / 2) + 1,
+  downAfterMs = 3_000,
+  failoverTimeoutMs = 5_000,
+  sentinelPassword,
 }: RedisServerOptions = {}): Server {
   const settings = { persistence, password: password ?? null, port };
+  const replication = { lagMs: replicationLagMs, minReplicasToWrite, minReplicasMaxLagS };
+  const monitoring = { masterName, quorum, downAfterMs, failoverTimeoutMs, memberPort: port };
+  const sentinel = {
+    persistence: 'none',
+    password: sentinelPassword ?? null,
+    port: SENTINEL_PORT,
+  } as const;
   return ({ tcp }, env) => {
-    registerEndpoint(env, { kind: 'redis', ...settings });
-    return new RedisServer(tcp, env, settings);
+    const cluster = findCluster(tcp, env);
+    registerEndpoint(env, { kind: 'redis', ...(cluster.isSentinel ? sentinel : settings) });
+    if (cluster.isSentinel)
+      return new RedisServer(
+        tcp,
+        env,
+        sentinel,
+        (server) => new Sentinel(server, cluster, monitoring),
+      );
+    if (cluster.members.length === 1) return new RedisServer(tcp, env, settings);
+    return new RedisServer(
+      tcp,
+      env,
+      settings,
+      (server) => new Member(server, cluster, replication),
+    );
   };
 }

@@ -1,7 +1,9 @@
 import { OK, error, matchesGlob, notModelled } from '../../../redis/index.ts';
 import type { RedisServer } from './redis-server.ts';
+import { describeReplication, describeRole } from './replication/status.ts';
 import type { TypedReply } from './resp-writer.ts';
 import { VERSION, type ServerCommand } from './server-command.ts';
+import type { InfoSections } from './server-mode.ts';
 
 /** Commands that report on the server or affect all its databases. */
 export const informationCommands: Readonly<Record<string, ServerCommand>> = {
@@ -12,7 +14,7 @@ export const informationCommands: Readonly<Record<string, ServerCommand>> = {
     run: (_server, _session, [sub]) =>
       sub!.toUpperCase() === 'LIST' ? [] : notModelled(`MODULE ${sub!.toUpperCase()}`),
   },
-  ROLE: { arity: [0, 0], run: () => ['master', 0, []] },
+  ROLE: { arity: [0, 0], run: describeRole },
   LASTSAVE: {
     arity: [0, 0],
     run: (server) => Math.floor(server.startedMs / 1_000),
@@ -73,10 +75,10 @@ function info(server: RedisServer, requested: readonly string[]): string {
       `keys=${entries.length},expires=${expiring.length},avg_ttl=0`,
     ] as const;
   });
-  const sections: Readonly<Record<string, Readonly<Record<string, string | number>>>> = {
+  const sections: InfoSections = {
     Server: {
       redis_version: VERSION,
-      redis_mode: 'standalone',
+      redis_mode: server.mode.name,
       os: 'Linux',
       process_id: 1,
       tcp_port: server.settings.port,
@@ -98,14 +100,14 @@ function info(server: RedisServer, requested: readonly string[]): string {
       aof_last_write_status: server.persistence.writeError === null ? 'ok' : 'err',
     },
     Stats: { total_commands_processed: server.processed },
-    Replication: { role: 'master', connected_slaves: 0 },
-    Cluster: { cluster_enabled: 0 },
+    Replication: describeReplication(server),
+    Cluster: { cluster_enabled: Number(server.mode.name === 'cluster') },
     Keyspace: Object.fromEntries(counts.filter(([, text]) => !text.startsWith('keys=0,'))),
   };
   const names = requested.map((name) => name.toLowerCase());
   const isAll =
     names.length === 0 || names.some((name) => ['all', 'default', 'everything'].includes(name));
-  return Object.entries(sections)
+  return Object.entries(server.mode.editInfo?.(sections) ?? sections)
     .filter(([name]) => isAll || names.includes(name.toLowerCase()))
     .map(([name, lines]) => {
       const text = Object.entries(lines).map(([key, value]) => `${key}:${value}\r\n`);

@@ -14,8 +14,36 @@ export interface RedisServerOptions {
   readonly password?: string;
   /** Port to listen on. Defaults to 6379. */
   readonly port?: number;
+  /**
+   * Number of asynchronous replicas. Under the name `cache` the members are cache1, cache2 and so
+   * on. `cache` leads to the primary, and `cache-replica` to the replicas. Defaults to 0.
+   */
+  readonly replicas?: number;
+  /** How long the primary holds a write back from its replicas, or a range. Defaults to 0. */
+  readonly replicationLagMs?: number | readonly [min: number, max: number];
+  /** `min-replicas-to-write`: a primary with fewer good replicas refuses writes. Defaults to 0. */
+  readonly minReplicasToWrite?: number;
+  /** `min-replicas-max-lag`: how long a silent replica still counts as good. Defaults to 10. */
+  readonly minReplicasMaxLagS?: number;
+  /**
+   * Number of Sentinels, at cache-sentinel1:26379 and so on. Without them, there is no automatic
+   * failover. Defaults to 0.
+   */
+  readonly sentinels?: number;
+  /** The name by which the Sentinels know the primary. Defaults to `mymaster`. */
+  readonly masterName?: string;
+  /** How many Sentinels must agree that the primary is down. Defaults to a majority. */
+  readonly quorum?: number;
+  /** Sentinel's `down-after-milliseconds`. Defaults to 3000, where Redis has 30000. */
+  readonly downAfterMs?: number;
+  /** Sentinel's `failover-timeout`. Defaults to 5000, where Redis has 180000. */
+  readonly failoverTimeoutMs?: number;
+  /** The password of the Sentinels. `password` applies only to the members. */
+  readonly sentinelPassword?: string;
 }
 
-export type RedisSettings = Required<Omit<RedisServerOptions, 'password'>> & {
+export const SENTINEL_PORT = 26_379;
+
+export type RedisSettings = Required<Pick<RedisServerOptions, 'persistence' | 'port'>> & {
   readonly password: string | null;
 };

@@ -1,7 +1,7 @@
 // Overview: A Redis server that speaks RESP2 and RESP3. It adds connections, transactions, blocking
 // commands, pub/sub and Lua scripts to the store in `src/redis`.
 
-import type { DiskError, NodeEnv, NodeProgram } from '../../../sim/engine/env.ts';
+import type { DiskError, Message, NodeEnv, NodeId, NodeProgram } from '../../../sim/engine/env.ts';
 import { EPOCH_MS } from '../../../sim/engine/clock.ts';
 import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
 import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';
@@ -15,31 +15,36 @@ import {
   type ErrorReply,
   type Reply,
 } from '../../../redis/index.ts';
+import { findCluster } from '../cluster.ts';
 import { Connection } from '../connection.ts';
 import { rejectPort, rejectUse } from '../unsupported.ts';
 import { Channels } from './channels.ts';
+import { ConfigFiles } from './config-files.ts';
 import { connectionCommands } from './connection-commands.ts';
 import { informationCommands } from './information-commands.ts';
 import { LuaScripts } from './lua-scripts.ts';
-import type { RedisSettings } from './options.ts';
+import { SENTINEL_PORT, type RedisSettings } from './options.ts';
 import { PersistenceManager } from './persistence-manager.ts';
 import { publishingCommands } from './publishing-commands.ts';
+import type { Replication } from './replication/replication.ts';
 import { ProtocolError } from './resp-reader.ts';
 import type { TypedReply } from './resp-writer.ts';
 import type { ServerCommand } from './server-command.ts';
+import { SINGLE_SERVER, type ServerMode } from './server-mode.ts';
 import { Session } from './session.ts';
 import { transactionCommands } from './transaction-commands.ts';
 import { toTypedReply } from './typed-replies.ts';
-import { reportIfUnsupported, SINGLE_SERVER_ADVICE } from './unsupported.ts';
+import { reportIfUnsupported, SENTINEL_ADVICE } from './unsupported.ts';
 import { BlockedClients } from './blocked-clients.ts';
-import { blockingCommands } from './blocking-commands.ts';
+import { blockingCommands, isWriteCommand } from './blocking-commands.ts';
 
 const DATABASES = 16;
 const EXPIRY_TIMER = 'active-expiry';
 /** Redis' `hz 10`. */
 const EXPIRY_EVERY_US = 100_000;
 const BACKLOG = 511;
-const SENTINEL_PORT = 26_379;
+/** Redis' `shutdown-timeout`. */
+const SHUTDOWN_TIMEOUT_MS = 10_000;
 
 /**
  * This is a Map because a client could send a name such as `constructor`, which every object has.
@@ -82,23 +87,33 @@ export class RedisServer implements NodeProgram {
   readonly startedMs: number;
   /** Number of commands processed. */
   processed = 0;
-  readonly #tcp: SimulatedTcp;
-  readonly #stores: readonly RedisStore[];
+  readonly tcp: SimulatedTcp;
+  readonly stores: readonly RedisStore[];
+  readonly config: ConfigFiles;
+  readonly mode: ServerMode;
+  /** True while the clients' commands wait for the replicas to catch up. */
+  #isHolding = false;
   /** Changes made so far by the current command. */
   #effects: Effect[] = [];
   #nextClient = 1;
   /** The client whose command is running. */
   #caller: Session | null = null;
 
-  constructor(tcp: SimulatedTcp, env: NodeEnv, settings: RedisSettings) {
-    this.#tcp = tcp;
+  constructor(
+    tcp: SimulatedTcp,
+    env: NodeEnv,
+    settings: RedisSettings,
+    createMode: (server: RedisServer) => ServerMode = () => SINGLE_SERVER,
+  ) {
+    this.tcp = tcp;
     this.env = env;
     this.settings = settings;
     this.startedUs = env.monotonicUs();
     this.startedMs = this.nowMs();
+    this.config = new ConfigFiles(env);
     this.waiting = new BlockedClients(env);
     this.persistence = new PersistenceManager(env, settings.persistence, () =>
-      this.#stores.flatMap((store, database) =>
+      this.stores.flatMap((store, database) =>
         store.entries().map(([key, stored]) => [key, stored, database] as const),
       ),
     );
@@ -115,7 +130,7 @@ export class RedisServer implements NodeProgram {
       },
     });
     const random = env.random('redis');
-    this.#stores = Array.from({ length: DATABASES }, (_, database) => {
+    this.stores = Array.from({ length: DATABASES }, (_, database) => {
       return new RedisStore(
         (effect, before) => {
           const scoped = database === 0 ? effect : { ...effect, database };
@@ -125,52 +140,114 @@ export class RedisServer implements NodeProgram {
         },
         (channel, text) => this.publish(channel, text),
         {
-          writeError: () => this.persistence.writeError,
+          writeError: (name) =>
+            this.persistence.writeError ??
+            (name.toUpperCase() === 'PING' ? null : (this.replication?.writeError ?? null)),
           makeRoom: () => true,
           used: () => undefined,
         },
-        { scripts, lengthOf: (text) => text.length, below: (bound) => random.below(bound) },
+        {
+          scripts,
+          lengthOf: (text) => text.length,
+          below: (bound) => random.below(bound),
+          keepsExpired: () => (this.replication?.primary ?? null) !== null,
+        },
       );
     });
+    this.mode = createMode(this);
+  }
+
+  get replication(): Replication | null {
+    return this.mode.replication;
   }
 
   onStart(): void {
     for (const effect of this.persistence.load()) this.store(effect.database ?? 0).apply(effect);
     const endpoint = { address: ANY_ADDRESS, port: this.settings.port };
-    this.#tcp.machineOf(this.env.id).listen(endpoint, BACKLOG, (end) => {
+    this.tcp.machineOf(this.env.id).listen(endpoint, BACKLOG, (end) => {
       this.#accept(end);
     });
-    rejectPort(
-      this.#tcp.machineOf(this.env.id),
-      SENTINEL_PORT,
-      'Redis Sentinel',
-      SINGLE_SERVER_ADVICE,
-    );
+    this.mode.onStart?.();
+    if (this.mode.name === 'sentinel') return;
+    if (findCluster(this.tcp, this.env).sentinels.length === 0)
+      rejectPort(this.tcp.machineOf(this.env.id), SENTINEL_PORT, 'Redis Sentinel', SENTINEL_ADVICE);
     this.env.setTimer(EXPIRY_TIMER, EXPIRY_EVERY_US);
+  }
+
+  onMessage(from: NodeId, message: Message): void {
+    if (this.replication?.onMessage(from, message) !== true) this.mode.onMessage?.(from, message);
+    this.waiting.serve();
+    this.#settle();
   }
 
   onTimer(name: string): void {
     if (name === EXPIRY_TIMER) {
-      for (const store of this.#stores) store.expire(this.nowMs());
+      for (const store of this.stores) store.expire(this.nowMs());
+      this.#persistEffects();
       this.persistence.onRound();
+      this.replication?.onRound();
+      this.mode.onRound?.();
       this.env.setTimer(EXPIRY_TIMER, EXPIRY_EVERY_US);
-    } else if (!this.persistence.onTimer(name)) this.waiting.onTimer(name);
+    } else if (!this.persistence.onTimer(name)) {
+      this.waiting.onTimer(name);
+      this.mode.onTimer?.(name);
+    }
     this.#settle();
   }
 
   onSynced(token: number, failure: DiskError | null): void {
-    this.persistence.onSynced(token, failure);
+    if (this.config.onSynced(token)) this.#settle();
+    else this.persistence.onSynced(token, failure);
   }
 
   /** Handles SHUTDOWN or SIGTERM: closes the connections, persists the data and exits. */
   onStop(): void {
-    for (const session of this.sessions.values()) session.isClosing = true;
-    this.#settle();
-    this.persistence.close(() => this.env.exit('asked to end'));
+    const close = (): void => {
+      this.closeClients();
+      this.#settle();
+      const hasSnapshot = this.settings.persistence === 'snapshots';
+      const storePosition = hasSnapshot ? this.replication?.preparePosition() : undefined;
+      this.persistence.close(() => {
+        storePosition?.();
+        this.env.exit('asked to end');
+      });
+    };
+    if (this.replication === null) close();
+    else this.replication.drain(SHUTDOWN_TIMEOUT_MS, close);
+  }
+
+  /** Closes the client connections once their pending replies are sent. */
+  closeClients(except?: Session): void {
+    for (const session of this.sessions.values()) {
+      if (session === except) continue;
+      session.isClosing = true;
+      this.waiting.remove(session);
+    }
+  }
+
+  /** Leaves the clients' commands in their buffers until {@link releaseClients}. */
+  holdClients(): void {
+    this.#isHolding = true;
+  }
+
+  releaseClients(): void {
+    this.#isHolding = false;
+    for (const session of this.sessions.values()) this.#serve(session);
+  }
+
+  /** Applies and persists changes from a primary, without adding them to the replication stream. */
+  applyEffects(effects: readonly Effect[]): void {
+    for (const effect of effects) {
+      const { database = 0, key } = effect;
+      this.persistence.changed(effect, this.store(database).stored(key));
+      this.store(database).apply(effect);
+      this.#touched(`${database} ${key}`);
+    }
+    this.persistence.write(effects);
   }
 
   store(database: number): RedisStore {
-    return this.#stores[database]!;
+    return this.stores[database]!;
   }
 
   nowMs(): number {
@@ -189,7 +266,7 @@ export class RedisServer implements NodeProgram {
   run(session: Session, argv: readonly string[]): TypedReply | undefined {
     const [commandName = '', ...args] = argv;
     const name = commandName.toUpperCase();
-    const command = commands.get(name);
+    const command = this.mode.commands.get(name) ?? commands.get(name);
     this.processed += 1;
     this.#caller = session;
     const reply =
@@ -205,20 +282,22 @@ export class RedisServer implements NodeProgram {
    */
   validateCommand(argv: readonly string[]): TypedReply | null {
     const [commandName = '', ...args] = argv;
-    const command = commands.get(commandName.toUpperCase());
+    const name = commandName.toUpperCase();
+    const command = this.mode.commands.get(name) ?? commands.get(name);
     return command === undefined
       ? RedisStore.validateCommand(argv)
-      : checkArity(commandName.toUpperCase(), command, args);
+      : checkArity(name, command, args);
   }
 
   publish(channel: string, text: string): number {
+    this.replication?.publish(channel, text);
     return this.channels.publish(channel, text);
   }
 
   #accept(end: TcpEnd): void {
     const id = this.#nextClient;
     this.#nextClient += 1;
-    const address = `${this.#tcp.addressOf(end.peer)}:${end.route.toPort}`;
+    const address = `${this.tcp.addressOf(end.peer)}:${end.route.toPort}`;
     const session = new Session(id, end, address, this.settings.password === null);
     this.sessions.set(id, session);
     session.connection = new Connection(end, {
@@ -238,13 +317,14 @@ export class RedisServer implements NodeProgram {
   /** Executes the client's buffered commands until one blocks. */
   #serve(session: Session): void {
     try {
-      while (session.waiting === null && !session.isClosing) {
+      while (session.waiting === null && !session.isClosing && !this.#isHolding) {
         const argv = session.reader.next();
         if (argv === null) return;
         if (argv.length === 0) continue;
         const reply = this.#handleCommand(session, argv);
         if (reply !== undefined) session.queueReply(reply);
-        this.#persistEffects();
+        this.#persistEffects(argv);
+        session.offset = this.replication?.offset ?? 0;
       }
     } catch (thrown) {
       if (!(thrown instanceof ProtocolError)) throw thrown;
@@ -262,6 +342,8 @@ export class RedisServer implements NodeProgram {
         `ERR Can't execute '${argv[0]!.toLowerCase()}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context`,
       );
     const { transaction } = session;
+    const refusal = this.mode.checkCommand?.(session, argv) ?? this.#checkWrite(session, argv);
+    if (refusal !== null) return refuse(session, commandName, refusal);
     if (transaction === null || NOT_QUEUED_IN_MULTI.has(commandName))
       return this.run(session, argv);
     const validationError = this.validateCommand(argv);
@@ -274,16 +356,26 @@ export class RedisServer implements NodeProgram {
     return { simple: 'QUEUED' };
   }
 
+  /** Returns READONLY or NOREPLICAS for a write, or for the EXEC of a transaction with one. */
+  #checkWrite({ transaction }: Session, argv: readonly string[]): ErrorReply | null {
+    const writeError = this.replication?.writeError ?? null;
+    if (writeError === null || this.validateCommand(argv) !== null) return null;
+    const all = argv[0]!.toUpperCase() === 'EXEC' ? (transaction?.commands ?? []) : [argv];
+    return all.some(([name]) => isWriteCommand(name!.toUpperCase())) ? writeError : null;
+  }
+
   /**
    * Writes a command's changes as one AOF record, and then serves the clients that were blocked on
    * those keys.
    */
-  #persistEffects(): void {
+  #persistEffects(argv: readonly string[] | null = null): void {
+    this.replication?.append(this.#effects, argv);
     while (this.#effects.length > 0) {
       const effects = this.#effects;
       this.#effects = [];
       this.persistence.write(effects);
       this.waiting.serve();
+      this.replication?.append(this.#effects, null);
     }
   }
 
@@ -296,13 +388,28 @@ export class RedisServer implements NodeProgram {
   /** Resumes unblocked clients, and sends pending replies once the fsync policy allows it. */
   #settle(): void {
     this.#persistEffects();
-    for (let next = this.waiting.next(); next !== undefined; next = this.waiting.next())
+    for (let next = this.waiting.next(); next !== undefined; next = this.waiting.next()) {
+      next.offset = this.replication?.offset ?? 0;
       this.#serve(next);
+    }
+    this.replication?.flush();
     for (const session of this.sessions.values()) {
       const send = session.take();
       if (send !== null) this.persistence.whenSafe(send);
     }
   }
+}
+
+/** Redis' `rejectCommand`: a refused command aborts the open transaction. */
+function refuse(session: Session, commandName: string, refusal: ErrorReply): ErrorReply {
+  if (session.transaction === null) return refusal;
+  session.transaction.isBroken = true;
+  if (commandName !== 'EXEC') return refusal;
+  session.transaction = null;
+  session.unwatchAll();
+  if (/^(?:READONLY|NOREPLICAS) /.test(refusal.error))
+    return error(`EXECABORT Transaction discarded because of: ${refusal.error}`);
+  return refusal;
 }
 
 function checkReply(

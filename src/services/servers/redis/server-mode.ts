@@ -4,6 +4,9 @@ import type { Replication } from './replication/replication.ts';
 import type { ServerCommand } from './server-command.ts';
 import type { Session } from './session.ts';
 
+/** The fields of INFO, by section. */
+export type InfoSections = Readonly<Record<string, Readonly<Record<string, string | number>>>>;
+
 /** What a topology adds to a Redis server. */
 export interface ServerMode {
   /** The mode that HELLO and INFO report. */
@@ -13,6 +16,7 @@ export interface ServerMode {
   readonly commands: ReadonlyMap<string, ServerCommand>;
   /** Returns an error if the command may not run or be queued on this server. */
   checkCommand?(session: Session, argv: readonly string[]): ErrorReply | null;
+  editInfo?(sections: InfoSections): InfoSections;
   onStart?(): void;
   /** Called every 100 ms, like Redis' `serverCron`. */
   onRound?(): void;

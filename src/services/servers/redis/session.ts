@@ -27,6 +27,8 @@ export class Session {
   /** The blocking command that the client is waiting on. */
   waiting: Waiting | null = null;
   isClosing = false;
+  /** The replication offset after the client's last command, which WAIT waits for. */
+  offset = 0;
   #unsent: string[] = [];
   #connection: Connection | null = null;
 

@@ -1,7 +1,10 @@
+import { Primaries } from '../../../sim/primaries/primaries.ts';
 import { findNotModelled, type ErrorReply } from '../../../redis/index.ts';
 import { describeUse, rejectUse, type ClientLink } from '../unsupported.ts';
 
-export const SINGLE_SERVER_ADVICE =
+export const SENTINEL_ADVICE =
+  'Add Sentinels with `redis: { replicas: 2, sentinels: 3 }`, and connect to <name>-sentinel1:26379.';
+const SINGLE_SERVER_ADVICE =
   'Connect to a single Redis server in simulations, for example redis://<name>:6379.';
 
 const CLUSTER_COMMANDS = new Set(['CLUSTER', 'READONLY', 'READWRITE', 'ASKING']);
@@ -41,7 +44,8 @@ export function reportIfUnsupported(
 ): void {
   const name = commandName.toUpperCase();
   const feature = findNotModelled(reply) ?? findNewerFeature(name, args, reply);
-  if (name === 'SENTINEL') rejectUse(link, 'Redis Sentinel', SINGLE_SERVER_ADVICE);
+  if (name === 'SENTINEL' && feature === null && !hasSentinels(link))
+    rejectUse(link, 'Redis Sentinel', SENTINEL_ADVICE);
   else if (feature === null) return;
   else if (CLUSTER_COMMANDS.has(name)) rejectUse(link, 'Redis Cluster', SINGLE_SERVER_ADVICE);
   else if (name === 'COMMAND') {
@@ -49,6 +53,10 @@ export function reportIfUnsupported(
     const use = describeUse(link, 'Redis COMMAND');
     link.host.simulation.limits.tolerate({ ...use, probeError: reply.error });
   } else rejectUse(link, `Redis ${feature}`);
+}
+
+function hasSentinels({ host }: ClientLink): boolean {
+  return (Primaries.of(host.simulation).findCluster(host.name)?.sentinels.length ?? 0) > 0;
 }
 
 function findNewerFeature(name: string, args: readonly string[], reply: ErrorReply): string | null {

@@ -1,6 +1,6 @@
 import type { Message, NodeId } from '../../../../sim/engine/env.ts';
 import { Primaries } from '../../../../sim/primaries/primaries.ts';
-import { OK, error, notModelled, parseInteger, noSuchCommand } from '../../../../redis/index.ts';
+import { OK, error, notModelled, parseInteger } from '../../../../redis/index.ts';
 import type { Cluster } from '../../cluster.ts';
 import type { RedisServer } from '../redis-server.ts';
 import type { TypedReply } from '../resp-writer.ts';
@@ -55,13 +55,7 @@ export class Member implements ServerMode {
       arity: [2, 2],
       run: (_server, _session, [host, port]) => this.#replicaOf(host!, port!),
     };
-    const sentinel: ServerCommand = {
-      arity: [0, Infinity],
-      run: (_server, _session, args) => noSuchCommand('sentinel', args),
-    };
-    this.commands = new Map(
-      Object.entries({ REPLICAOF: replicaOf, SLAVEOF: replicaOf, SENTINEL: sentinel }),
-    );
+    this.commands = new Map(Object.entries({ REPLICAOF: replicaOf, SLAVEOF: replicaOf }));
   }
 
   onStart(): void {
@@ -100,10 +94,20 @@ export class Member implements ServerMode {
     if (message.type === 'sentinel-ping') {
       if (message.hello.configEpoch >= (this.#hello?.configEpoch ?? 0)) this.#hello = message.hello;
       const { primary, offset, isLinkUp, hasSynced, linkDownMs } = this.replication;
-      const info = { runId: this.#runId, primary, offset, isLinkUp, linkDownMs: hasSynced ? linkDownMs : -1_000 };
+      const info = {
+        runId: this.#runId,
+        primary,
+        offset,
+        isLinkUp,
+        linkDownMs: hasSynced ? linkDownMs : -1_000,
+      };
       // PING fails with MISCONF while the server cannot persist, which Sentinel counts as down.
       if (this.#server.persistence.writeError === null)
-        env.send<Pong>(from, { type: 'sentinel-pong', hello: this.#hello, info: message.wantsInfo ? info : null });
+        env.send<Pong>(from, {
+          type: 'sentinel-pong',
+          hello: this.#hello,
+          info: message.wantsInfo ? info : null,
+        });
     } else if (message.type === 'sentinel-replicaof') {
       // Sentinel sends REPLICAOF, CONFIG REWRITE and CLIENT KILL in one transaction.
       const { primary, epoch } = message;

@@ -16,6 +16,9 @@ export interface ReplicaLink {
   snapshot: FullSync | null;
 }
 
+/** A delay in milliseconds, or the range from which each delay is drawn. */
+export type Lag = number | readonly [min: number, max: number];
+
 /** The history that the links send. */
 export interface StreamSource {
   readonly replicationId: string;
@@ -37,7 +40,7 @@ const LAG_TIMER = 'replication-lag';
 export class ReplicaLinks {
   readonly #env: NodeEnv;
   readonly #source: StreamSource;
-  readonly #lagUs: number;
+  readonly #lagUs: readonly number[];
   readonly #links = new Map<NodeId, ReplicaLink>();
   /** The ends of the stream that the configured lag still holds back, oldest first. */
   #held: { readonly offset: number; readonly untilUs: number }[] = [];
@@ -46,10 +49,10 @@ export class ReplicaLinks {
   #resentUs = 0;
   #pingedUs = 0;
 
-  constructor(env: NodeEnv, source: StreamSource, lagMs: number) {
+  constructor(env: NodeEnv, source: StreamSource, lagMs: Lag) {
     this.#env = env;
     this.#source = source;
-    this.#lagUs = lagMs * 1_000;
+    this.#lagUs = [lagMs].flat().map((ms) => Math.round(ms * 1_000));
   }
 
   list(): readonly ReplicaLink[] {
@@ -78,7 +81,8 @@ export class ReplicaLinks {
 
   onPsync(from: NodeId, { link, offset }: Psync, canContinue: boolean): void {
     const known = this.#links.get(from);
-    const replica = known?.link === link ? known : this.add(from, link, canContinue ? offset : null);
+    const replica =
+      known?.link === link ? known : this.add(from, link, canContinue ? offset : null);
     if (replica.fullSyncAtUs === null) this.#send(replica, true);
   }
 
@@ -141,10 +145,15 @@ export class ReplicaLinks {
 
   #release(): void {
     const { offset } = this.#source.backlog;
-    if (this.#lagUs === 0) this.#releasedOffset = offset;
+    const [minUs, maxUs] = [Math.min(...this.#lagUs), Math.max(...this.#lagUs)];
+    if (maxUs === 0) this.#releasedOffset = offset;
     if (this.#releasedOffset === offset) return;
     const nowUs = this.#env.monotonicUs();
-    if (this.#held.at(-1)?.offset !== offset) this.#held.push({ offset, untilUs: nowUs + this.#lagUs });
+    if (this.#held.at(-1)?.offset !== offset)
+      this.#held.push({
+        offset,
+        untilUs: nowUs + this.#env.random('redis-lag').between(minUs, maxUs),
+      });
     while ((this.#held[0]?.untilUs ?? Infinity) <= nowUs)
       this.#releasedOffset = this.#held.shift()!.offset;
     // The server flushes after every timer.
@@ -157,7 +166,13 @@ export class ReplicaLinks {
     const snapshot = this.#source.takeSnapshot();
     replica.fullSyncAtUs = null;
     replica.offset = replica.sentOffset = offset;
-    replica.snapshot = { type: 'redis-full-sync', link: replica.link, replicationId, offset, snapshot };
+    replica.snapshot = {
+      type: 'redis-full-sync',
+      link: replica.link,
+      replicationId,
+      offset,
+      snapshot,
+    };
     this.#send(replica, true);
   }
 

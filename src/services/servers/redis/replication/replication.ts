@@ -8,14 +8,14 @@ import { error, type Effect, type ErrorReply } from '../../../../redis/index.ts'
 import type { RedisServer } from '../redis-server.ts';
 import { Backlog, type BacklogEntry } from './backlog.ts';
 import { Payload, type FullSync, type ReplicationMessage, type Stream } from './messages.ts';
-import { LINK_TIMEOUT_US, ReplicaLinks, type ReplicaLink } from './replica-links.ts';
+import { LINK_TIMEOUT_US, ReplicaLinks, type Lag, type ReplicaLink } from './replica-links.ts';
 import { WriteLedger } from './write-ledger.ts';
 
 export interface ReplicationSettings {
   /** The roles at time 0. */
   readonly primary: NodeId;
   readonly replicas: readonly NodeId[];
-  readonly lagMs: number;
+  readonly lagMs: Lag;
   readonly minReplicasToWrite: number;
   readonly minReplicasMaxLagS: number;
 }
@@ -259,7 +259,7 @@ export class Replication {
   }
 
   #onFullSync({ replicationId, offset, snapshot }: FullSync): void {
-    if (!this.isLinkUp) {
+    if (!this.isLinkUp || offset > this.offset) {
       const { effects, head } = snapshot.open();
       const removals = this.#server.stores.flatMap((store, database) =>
         store.entries().map(([key]): Effect => ({ op: 'del', key, why: 'deleted', database })),
