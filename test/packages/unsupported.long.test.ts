@@ -41,7 +41,7 @@ describe('a feature that only the real server has', () => {
     ['mongodb-members', matchMessage('MongoDB', 'w > 1')],
     ['kafka-request', 'ListGroups (Kafka)'],
     ['kafka-transactions', 'transactions (Kafka)'],
-    ['rabbitmq-argument', 'queues with x-max-priority (RabbitMQ)'],
+    ['rabbitmq-argument', 'queues with x-max-age (RabbitMQ)'],
     ['rabbitmq-vhost', 'virtual host shop (RabbitMQ)'],
     ['etcd-method', 'Auth/UserList (etcd)'],
     ['zookeeper-request', 'getACL (ZooKeeper)'],

@@ -47,7 +47,8 @@ const uses = {
   },
   'kafka-transactions': () => kafka().producer({ transactionalId: 'shop' }).transaction(),
 
-  'rabbitmq-argument': async () => (await channel()).assertQueue('jobs', { maxPriority: 5 }),
+  'rabbitmq-argument': async () =>
+    (await channel()).assertQueue('jobs', { arguments: { 'x-max-age': '1D' } }),
   'rabbitmq-vhost': () => channel('amqp://db/shop'),
   'rabbitmq-typo': async () => (await channel()).assertExchange('events', 'fanuot'),
 

@@ -1,3 +1,6 @@
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
 import { expect, test } from 'vitest';
 
 import { etcd } from '../../../src/services/servers/etcd/index.ts';
@@ -39,6 +42,14 @@ test('common etcd3 operations work', async () => {
     '< etcdserverpb.Watch/Watch event w/1 x',
     expect.stringContaining('=> !UNIMPLEMENTED'),
   ]);
+});
+
+test('requests are limited as on a real etcd server', async () => {
+  // Output against etcd 3.4.23, from `ETCD=http://127.0.0.1:2379 node etcd-limits.cjs`.
+  const recorded = join(import.meta.dirname, '../../golden/etcd-3.4.23-limits.txt');
+  const world = clusterWith(['etcd-limits.cjs']);
+  await world.simulation.runAsync({ untilUs: 20_000_000 });
+  expect(linesOf(world)).toEqual(readFileSync(recorded, 'utf8').trimEnd().split('\n'));
 });
 
 test('no increment is lost or duplicated while each member in turn is killed or loses power', async () => {

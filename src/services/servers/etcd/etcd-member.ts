@@ -25,6 +25,8 @@ import {
   buildRangeResponse,
   type RangeRequest,
 } from './ranges.ts';
+import { checkMessageSize, checkOperation, checkTxn } from './request-checks.ts';
+import type { Failure, RequestOp, TxnRequest } from './request-checks.ts';
 import { Watches } from './watches.ts';
 
 const VERSION = '3.4.23';
@@ -36,12 +38,13 @@ const SECOND_US = 1_000_000;
 const REQUEST_TIMEOUT_US = 5 * SECOND_US;
 /** Retry interval of a request while the cluster has no leader. */
 const RETRY_US = 50_000;
+/** One and a half of a real server's default election timeouts, rounded up. */
+const MIN_LEASE_TTL_S = 2;
+const MAX_LEASE_TTL_S = 9_000_000_000;
 const TIMEOUT_TIMER_PREFIX = 'give up on request ';
 const RETRY_TIMER_PREFIX = 'request again ';
 const TIMED_OUT = 'etcdserver: request timed out';
-const FAILURES: Readonly<
-  Record<'LeaseNotFound' | 'KeyNotFound', readonly [status: number, text: string]>
-> = {
+const FAILURES: Readonly<Record<'LeaseNotFound' | 'KeyNotFound', Failure>> = {
   LeaseNotFound: [STATUS.notFound, 'etcdserver: requested lease not found'],
   KeyNotFound: [STATUS.invalidArgument, 'etcdserver: key not found'],
 };
@@ -52,10 +55,6 @@ interface PendingRequest {
   readonly answer: (outcome: Outcome | null, status: keyof typeof FAILURES | 'ok') => void;
   readonly giveUp: () => void;
 }
-
-type Values<M> = M extends Message<infer F> ? ReturnType<Message<F>['decode']> : never;
-type TxnRequest = Values<typeof messages.txnRequest>;
-type RequestOp = TxnRequest['success'][number];
 
 /** An etcd cluster member that serves clients over gRPC. */
 export class EtcdMember extends EtcdServer {
@@ -187,10 +186,12 @@ export class EtcdMember extends EtcdServer {
   }
 
   readonly #methods: Readonly<Record<string, (call: Call) => CallHandler>> = {
-    'KV/Range': unary(messages.rangeRequest, (request, call) => {
+    'KV/Range': unary(messages.rangeRequest, (request, call, bytes) => {
+      if (endIfFailed(call, checkOperation({ request_range: request }, bytes))) return;
       this.#range(request, call);
     }),
-    'KV/Put': unary(messages.putRequest, (request, call) => {
+    'KV/Put': unary(messages.putRequest, (request, call, bytes) => {
+      if (endIfFailed(call, checkOperation({ request_put: request }, bytes))) return;
       const { prev_kv: hasBefore } = request;
       this.#txn(call, [{ request_put: request }], ({ revision, results: [before = []] }) => {
         sendResponse(call, messages.putResponse, {
@@ -199,7 +200,8 @@ export class EtcdMember extends EtcdServer {
         });
       });
     }),
-    'KV/DeleteRange': unary(messages.deleteRequest, (request, call) => {
+    'KV/DeleteRange': unary(messages.deleteRequest, (request, call, bytes) => {
+      if (endIfFailed(call, checkOperation({ request_delete_range: request }, bytes))) return;
       this.#txn(
         call,
         [{ request_delete_range: request }],
@@ -211,17 +213,13 @@ export class EtcdMember extends EtcdServer {
         },
       );
     }),
-    'KV/Txn': unary(messages.txnRequest, (request, call) => {
+    'KV/Txn': unary(messages.txnRequest, (request, call, bytes) => {
       const unsupported = findUnsupported(request);
       if (unsupported !== null) {
         rejectCall(call, unsupported);
         return;
       }
-      const rejection = validateTxn(request);
-      if (rejection !== null) {
-        call.end(...rejection);
-        return;
-      }
+      if (endIfFailed(call, checkTxn(request, bytes))) return;
       const { success, failure } = request;
       const change: Change = {
         op: 'txn',
@@ -244,9 +242,11 @@ export class EtcdMember extends EtcdServer {
         rejectCall(call, 'lease IDs chosen by the client');
         return;
       }
-      const { electionTimeoutMinUs } = this.config.raft;
-      const minTtlS = Math.ceil((1.5 * electionTimeoutMinUs) / SECOND_US);
-      const ttlS = Math.max(TTL, minTtlS);
+      if (TTL > MAX_LEASE_TTL_S) {
+        call.end(STATUS.outOfRange, 'etcdserver: too large lease TTL');
+        return;
+      }
+      const ttlS = Math.max(TTL, MIN_LEASE_TTL_S);
       this.#change(call, { op: 'grant', ttlUs: ttlS * SECOND_US }, ({ lease, revision }) => {
         sendResponse(call, messages.leaseResponse, {
           header: this.#header(revision),
@@ -337,13 +337,19 @@ function createConfig(members: number): EtcdConfig {
 /** Defines a unary gRPC method. */
 function unary<F>(
   request: Message<F>,
-  serve: (request: ReturnType<Message<F>['decode']>, call: Call) => void,
+  serve: (request: ReturnType<Message<F>['decode']>, call: Call, bytes: number) => void,
 ): (call: Call) => CallHandler {
   return (call) => ({
     message: (bytes) => {
-      serve(request.decode(bytes), call);
+      if (endIfFailed(call, checkMessageSize(bytes.length))) return;
+      serve(request.decode(bytes), call, bytes.length);
     },
   });
+}
+
+function endIfFailed(call: Call, failure: Failure | null): boolean {
+  if (failure !== null) call.end(...failure);
+  return failure !== null;
 }
 
 function sendResponse<F>(
@@ -394,17 +400,4 @@ function findUnsupported({ success, failure }: TxnRequest): string | null {
   return operations.some((one) => (one!.request_range?.revision ?? 0) > 0)
     ? 'earlier revisions within transactions'
     : null;
-}
-
-/** Returns the error that a real server gives for an invalid transaction, or null. */
-function validateTxn({
-  success,
-  failure,
-}: TxnRequest): readonly [status: number, text: string] | null {
-  for (const operations of [success, failure]) {
-    const keys = operations.flatMap((one) => one!.request_put?.key ?? []);
-    if (new Set(keys).size < keys.length)
-      return [STATUS.invalidArgument, 'etcdserver: duplicate key given in txn request'];
-  }
-  return null;
 }
