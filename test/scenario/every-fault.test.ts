@@ -102,7 +102,7 @@ describe.each(FAULT_DEFINITIONS.filter(([kind]) => kind !== 'full-disk'))(
     it(
       'starts, has an effect, ends, and has a band in the report',
       skipUnless(
-        definition.on !== 'sockets' && kind !== 'rolling-deploy',
+        definition.on !== 'sockets' && !['rolling-deploy', 'failover'].includes(kind),
         'needs services: the long tests in test/sim/faults cover it',
       ),
       () => {

@@ -1,3 +1,4 @@
+import { formatClusterTarget } from '../../scenario/compile/cluster-targets.ts';
 import { nameBusiestServer } from '../../sim/faults/busiest-server.ts';
 import type { FaultDefinition } from '../../sim/faults/fault-definition.ts';
 import type { FaultKey } from '../../sim/faults/fault-keys.ts';
@@ -76,7 +77,7 @@ function formatKey(key: FaultKey, value: unknown, { resolved, exact }: DescribeO
 function describeTarget(selector: TargetSelector, nodes: readonly string[] = []): string {
   const planned = describeSelector(selector);
   if (nodes.length === 0 || !isDynamicSelector(selector)) return planned;
-  const isByRole = selector.kind === 'role' || selector.kind === 'followers';
+  const isByRole = ['role', 'followers', 'primary', 'replicas'].includes(selector.kind);
   return `${nodes.join(', ')}${isByRole ? ` (${planned})` : ''}`;
 }
 
@@ -88,6 +89,9 @@ function describeSelector(selector: TargetSelector): string {
       return `the ${selector.role}`;
     case 'followers':
       return 'the followers';
+    case 'primary':
+    case 'replicas':
+      return `the ${formatClusterTarget(selector)}`;
     case 'random':
     case 'random-clients': {
       const noun = selector.kind === 'random' ? 'random server' : 'random client';

@@ -6,6 +6,7 @@ import { CallLog } from '../../sim/calls/call-log.ts';
 import type { Call } from '../../sim/calls/call.ts';
 import { FILE_CHANGE } from '../../sim/engine/event-kind.ts';
 import type { Trace } from '../../sim/engine/trace.ts';
+import { Primaries, type ClusterLayout } from '../../sim/primaries/primaries.ts';
 import { ServiceActivity } from '../checks/services/service-activity.ts';
 import { getSupervision } from '../lifecycle/supervision.ts';
 import { ActiveRun } from '../run/active-run.ts';
@@ -26,6 +27,10 @@ export interface BaselineNode {
   /** The name that all replicas share: `api` for api1. */
   readonly service: string;
   readonly role: NodeRole;
+  /** The replicated server that the node is a member of. Sentinels are not members. */
+  readonly cluster: ClusterLayout | null;
+  /** True if the node was a primary of its cluster at some time. */
+  readonly isPrimary: boolean;
   /** The times at which the node changed a file after set-up, since the end of set-up. */
   readonly fileChangesUs: readonly number[];
 }
@@ -80,6 +85,7 @@ export function observeBaseline(world: World): () => Baseline {
   });
   return () => {
     const { originUs } = simulation;
+    const { clusters, tenures } = Primaries.of(simulation);
     const changes = listFileChanges(simulation.trace, setup.rows, scenario.durationUs);
     const kept = calls.filter(({ sent }) => sent.atUs < originUs + scenario.durationUs);
     return {
@@ -87,6 +93,8 @@ export function observeBaseline(world: World): () => Baseline {
         name,
         service: findServiceName(world, name),
         role: findRole(world, id),
+        cluster: clusters.find(({ members }) => members.includes(name)) ?? null,
+        isPrimary: tenures.some(({ node }) => node === name),
         fileChangesUs: changes.get(id) ?? [],
       })),
       calls: kept,

@@ -1,4 +1,5 @@
 import type { Call } from '../../sim/calls/call.ts';
+import type { ClusterLayout } from '../../sim/primaries/primaries.ts';
 import { groupBy } from '../../util/group-by.ts';
 import type { Baseline, BaselineNode } from './baseline.ts';
 
@@ -21,6 +22,8 @@ export interface SystemModel {
   readonly services: readonly BaselineNode[];
   /** The servers and mocks that receive calls. */
   readonly dependencies: readonly BaselineNode[];
+  /** The replicated servers among the dependencies. */
+  readonly clusters: readonly ClusterLayout[];
   /** The services that change files while faults can start. */
   readonly writers: readonly BaselineNode[];
   /** The calls that clients send. */
@@ -66,13 +69,15 @@ export function createSystemModel(baseline: Baseline, allowed: Period): SystemMo
     connects.filter(({ from, to }) => from.role === 'service' && from !== to),
     ({ from, to }) => `${from.name} ${to.name}`,
   ).map(([first]) => first!);
+  const dependencies = nodes.filter(
+    (node) =>
+      ['server', 'mock'].includes(node.role) &&
+      connects.some(({ from, to }) => to === node && from.role !== 'setup'),
+  );
   return {
     services,
-    dependencies: nodes.filter(
-      (node) =>
-        ['server', 'mock'].includes(node.role) &&
-        connects.some(({ from, to }) => to === node && from.role !== 'setup'),
-    ),
+    dependencies,
+    clusters: [...new Set(dependencies.flatMap(({ cluster }) => cluster ?? []))],
     writers: services.filter(({ fileChangesUs }) => fileChangesUs.some(isAllowed)),
     incoming: groupCalls(incoming, busy),
     outgoing: groupCalls(outgoing, busy),

@@ -4,6 +4,7 @@
 import type { FaultAction } from '../../sim/faults/fault.ts';
 import { NEMESIS_GENERATORS } from '../../sim/faults/nemesis-profile.ts';
 import type { BaselineNode } from './baseline.ts';
+import { lostPrimary, plannedFailovers, replicationLag, splitBrain } from './failover-themes.ts';
 import { select, type RangeUs, type ScheduleBuilder, type Start } from './schedule-builder.ts';
 import type { CallGroup, Occurrence, SystemModel } from './system-model.ts';
 
@@ -283,19 +284,10 @@ const mixed: Theme = {
 
 /** Consecutive seeds take these in turn, so that a few seeds already cover every kind of fault. */
 export const THEME_CYCLE: readonly Theme[] = [
-  ...[connections, outage, deploys, interleaving, restarts, interruptedWrites, crashes, silence],
-  ...[
-    connections,
-    slowness,
-    outage,
-    restarts,
-    fullDisk,
-    dns,
-    mixed,
-    coldStart,
-    turbulence,
-    turbulence,
-  ],
+  ...[lostPrimary, splitBrain, plannedFailovers, connections, outage, deploys, interleaving],
+  ...[replicationLag, restarts, interruptedWrites, crashes, lostPrimary, silence, connections],
+  ...[splitBrain, slowness, outage, restarts, plannedFailovers, fullDisk, dns, mixed, coldStart],
+  ...[turbulence, turbulence],
 ];
 
 /** Draws the faults of a theme. Some seeds also get varied latency, which reorders requests. */

@@ -70,7 +70,9 @@ export function listClusters(services: Sources): ClusterLayout[] {
     const build = (Array.isArray(source) ? source[0] : source) as object;
     if (!isCluster(build)) return [];
     const sentinels = listMembers(getSentinelName(name), [build, build.sentinels]);
-    return [{ name, server: build.server, members: listMembers(name, source), sentinels }];
+    const { server, isSharded, canFailOver } = build;
+    const members = listMembers(name, source);
+    return [{ name, server, members, sentinels, isSharded, canFailOver }];
   });
 }
 

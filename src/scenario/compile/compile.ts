@@ -11,6 +11,7 @@ import { compileBug } from './bug.ts';
 import { compileCapacity } from './capacity.ts';
 import { compileConfig } from './config.ts';
 import { getFaultDefinition } from '../../sim/faults/fault-kinds.ts';
+import { getClusters } from './cluster-targets.ts';
 import { listServiceNodes } from './fault-requirements.ts';
 import { FaultCompiler } from './faults.ts';
 import { compileChecks } from './checks.ts';
@@ -214,6 +215,7 @@ class Compilation {
       clients,
       setupNodes: servers.filter((name) => !targets.includes(name)),
       serviceNodes: listServiceNodes(protocol),
+      clusters: getClusters(protocol),
       linked: protocol.asksItself === true ? [...targets, ...clients] : targets,
       faultIds: entries.map((fault) => fault.id),
       lastingFaultIds: entries

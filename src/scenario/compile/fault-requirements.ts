@@ -2,6 +2,7 @@ import type { ProtocolDefinition } from '../../protocols/kit/protocol.ts';
 import type { Fault } from '../../sim/faults/fault.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { Path } from '../spec/yaml-source.ts';
+import { checkFailover } from './cluster-targets.ts';
 import type { Names } from './target.ts';
 
 /** Returns the nodes that run the user's own Node.js services, without servers and mocks. */
@@ -12,10 +13,11 @@ export function listServiceNodes(protocol: ProtocolDefinition): readonly string[
 /** Reports a fault that would be accepted but could not do what it says. */
 export function checkFaultRequirements(
   { action, start }: Fault,
-  { servers, serviceNodes }: Pick<Names, 'servers' | 'serviceNodes'>,
+  { servers, serviceNodes, clusters }: Pick<Names, 'servers' | 'serviceNodes' | 'clusters'>,
   problems: Problems,
   path: Path,
 ): void {
+  checkFailover(action, clusters, problems, path);
   if (action.kind === 'full-disk') {
     const { target } = action;
     const candidates = target.kind === 'nodes' ? target.names : servers;

@@ -1,5 +1,6 @@
 import type { Fault, FaultAction, FaultEnd } from '../../sim/faults/fault.ts';
 import { getFaultDefinition } from '../../sim/faults/fault-kinds.ts';
+import { expandFailoverTarget } from './cluster-targets.ts';
 import { checkFaultRequirements } from './fault-requirements.ts';
 import type { StartConditionCompiler } from './start-condition.ts';
 import { readValue } from '../spec/read-values.ts';
@@ -35,9 +36,10 @@ export class FaultCompiler {
       end = { until: { atUs: parseDurationUs(entry.until) } };
     else if (entry.until !== undefined)
       end = { until: this.#moments.compile(entry.until, [...path, 'until'], entry.id) };
-    const fault = { id: entry.id, start, end, action: this.#compileAction(entry, path) };
+    const action = this.#compileAction(expandFailoverTarget(entry, this.#names.clusters), path);
+    const fault = { id: entry.id, start, end, action };
     this.#checkLength(fault, path);
-    if (fault.action.kind !== 'full-disk' || entry.target !== undefined)
+    if (!['full-disk', 'failover'].includes(action.kind) || entry.target !== undefined)
       checkFaultRequirements(fault, this.#names, this.#problems, path);
     return fault;
   }

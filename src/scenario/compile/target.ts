@@ -1,9 +1,11 @@
 import { matchesNodeName } from '../../sim/engine/node-env.ts';
 import type { TargetSelector } from '../../sim/faults/fault.ts';
+import type { ClusterLayout } from '../../sim/primaries/primaries.ts';
 import { suggest } from '../../util/nearest.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { TargetEntry } from '../spec/schema.ts';
 import type { Path } from '../spec/yaml-source.ts';
+import { checkClusterTarget, parseClusterTarget } from './cluster-targets.ts';
 
 /** The names that a scenario may refer to, and the limits of its run. */
 export interface Names {
@@ -13,6 +15,7 @@ export interface Names {
   readonly setupNodes: readonly string[];
   /** The nodes that run the user's own Node.js services. */
   readonly serviceNodes: readonly string[];
+  readonly clusters: readonly ClusterLayout[];
   /** The nodes that a partition splits: the servers, and clients that are ordinary nodes. */
   readonly linked: readonly string[];
   readonly faultIds: readonly string[];
@@ -67,6 +70,11 @@ export function compileTarget(
         problems.add([...targetPath, index], `unknown node "${name}"`, suggest(name, all));
     return { kind: 'nodes', names: entry };
   }
+  const byRole = parseClusterTarget(entry);
+  if (byRole !== null) {
+    checkClusterTarget(byRole, names.clusters, problems, targetPath);
+    return byRole;
+  }
   const random = /^random (\d+)( clients?)?$/.exec(entry);
   if (random !== null) {
     const count = Number(random[1]);
@@ -118,7 +126,12 @@ export function compileTarget(
     problems.add(
       targetPath,
       `"${entry}" is neither a node nor a target keyword`,
-      suggest(entry, [...all, ...TARGET_KEYWORDS, 'random 1']),
+      suggest(entry, [
+        ...all,
+        ...TARGET_KEYWORDS,
+        'random 1',
+        ...names.clusters.map(({ name }) => `primary of ${name}`),
+      ]),
     );
   return { kind: 'nodes', names: [entry] };
 }

@@ -223,6 +223,7 @@ export function createNodesProtocol(
     model = null,
     promises,
     watched,
+    clusters = [],
     plan,
     programs = [],
   } = definition;
@@ -272,6 +273,7 @@ export function createNodesProtocol(
     unfinished: (monitor) => monitor.unfinished(),
     judgeEnd: (monitor) => monitor.services?.checkEnd() ?? [],
     figures: (monitor) => monitor.services?.measure() ?? [],
+    ...(clusters.length === 0 ? {} : { clusters }),
     ...(watched === undefined ? {} : { asksForCauses: true, serviceNodes: [...watched.programs] }),
     invariants: [
       ...rules.map((rule) => ({ name: rule, statement: rule, source: name })),

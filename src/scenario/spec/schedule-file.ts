@@ -1,14 +1,15 @@
 import { z } from 'zod';
 
-import type { Fault } from '../../sim/faults/fault.ts';
+import type { Fault, TargetSelector } from '../../sim/faults/fault.ts';
 import { getFaultDefinition, FAULT_DEFINITIONS } from '../../sim/faults/fault-kinds.ts';
 import { suggest } from '../../util/nearest.ts';
+import { checkClusterTarget, getClusters } from '../compile/cluster-targets.ts';
 import { checkFaultRequirements, listServiceNodes } from '../compile/fault-requirements.ts';
 import { omitSetupNodes } from '../lifecycle/supervision.ts';
 import { listNodes, getStoredSchema, type NamedNode } from './read-values.ts';
 import { PARSE_OPTIONS, Problems } from './problems.ts';
 import type { Scenario } from '../scenario.ts';
-import { YamlSource } from './yaml-source.ts';
+import { isMapping, YamlSource } from './yaml-source.ts';
 import { nth, us } from './stored-values.ts';
 
 const trigger = z.discriminatedUnion('kind', [
@@ -94,6 +95,7 @@ export function parseSchedule(text: string, file: string, scenario: Scenario): r
   const names = {
     servers: omitSetupNodes(protocol, scenario.servers),
     serviceNodes: listServiceNodes(protocol),
+    clusters: getClusters(protocol),
   };
   const seen = new Set<string>();
   for (const [index, fault] of faults.entries()) {
@@ -101,6 +103,13 @@ export function parseSchedule(text: string, file: string, scenario: Scenario): r
       problems.add([index, 'id'], `the id "${fault.id}" is used twice`, 'rename one');
     seen.add(fault.id);
     checkFaultRequirements(fault, names, problems, [index, 'action']);
+    for (const [key, value] of Object.entries(fault.action))
+      if (isMapping(value) && 'service' in value)
+        checkClusterTarget(value as TargetSelector, names.clusters, problems, [
+          index,
+          'action',
+          key,
+        ]);
     for (const { name, path } of listNamedNodes(fault))
       if (!known.includes(name))
         problems.add([index, 'action', ...path], `unknown node "${name}"`, suggest(name, known));

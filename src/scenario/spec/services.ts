@@ -9,7 +9,7 @@ import { SERVERS } from '../../services/servers/catalogue.ts';
 import type { Server } from '../../services/servers/server.ts';
 import type { NodeEnv } from '../../sim/engine/env.ts';
 import type { ProgramSource } from '../../services/runtime/process/process-sources.ts';
-import { Primaries } from '../../sim/primaries/primaries.ts';
+import { Primaries, type ClusterLayout } from '../../sim/primaries/primaries.ts';
 import type { Watchdog } from '../../sim/engine/ports.ts';
 import { checkServices, checkSize } from '../compile/check-services.ts';
 import { compileServiceHosts } from '../compile/hosts.ts';
@@ -127,6 +127,8 @@ export interface ServiceNodes {
   readonly programs?: readonly ProgramSource[];
   /** The invariants, and the clients file that may export more. */
   readonly checkSource?: CheckSource;
+  /** The replicated servers. */
+  readonly clusters?: readonly ClusterLayout[];
 }
 
 const CLIENT = 'client';
@@ -272,6 +274,7 @@ export function createServiceNodes(
     clients: clientNames,
     programs,
     checkSource,
+    clusters: setup.clusters,
   };
 }
 

@@ -13,6 +13,11 @@ export const nth = z.int().positive();
 export const target = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('nodes'), names }),
   z.strictObject({ kind: z.literal('role'), role: z.string() }),
+  z.strictObject({
+    kind: z.enum(['primary', 'replicas']),
+    service: z.string(),
+    shard: z.string().optional(),
+  }),
   z.strictObject({ kind: z.enum(['random', 'random-clients']), count: z.int().positive() }),
   z.strictObject({
     kind: z.enum(['followers', 'minority', 'majority', 'servers', 'clients']),

@@ -1,3 +1,4 @@
+import { formatClusterTarget } from '../compile/cluster-targets.ts';
 import type { Capacity, ServiceTime } from '../../sim/capacity/capacity.ts';
 import type { FaultKey, KeyValues } from '../../sim/faults/fault-keys.ts';
 import type { TargetSelector } from '../../sim/faults/fault.ts';
@@ -82,6 +83,9 @@ function toTargetEntry(target: TargetSelector): TargetEntry {
       return target.names.length === 1 ? target.names[0]! : [...target.names];
     case 'role':
       return target.role;
+    case 'primary':
+    case 'replicas':
+      return formatClusterTarget(target);
     case 'random':
       return `random ${target.count}`;
     case 'random-clients':

@@ -72,7 +72,8 @@ export class FaultAimer {
     if (isLong && fault.family === 'outage' && forUs < 1.5 * this.#getLengthUs(shorter, atUs))
       return null;
     const [caller, callee] = [this.#nameOf(getCaller(call)), this.#nameOf(getCallee(call))];
-    return { fault, call, stage, atUs, forUs, caller, callee };
+    const { cluster } = this.#baseline.nodes[getCallee(call)]!;
+    return { fault, call, stage, atUs, forUs, caller, callee, cluster };
   }
 
   createFirst(id: string, aimed: AimedFault): DescribedFault {

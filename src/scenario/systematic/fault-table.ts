@@ -3,15 +3,19 @@
 
 import type { Call, CallStage } from '../../sim/calls/call.ts';
 import type { FaultAction, TargetSelector } from '../../sim/faults/fault.ts';
+import type { ClusterLayout } from '../../sim/primaries/primaries.ts';
 import { GRACE_US } from '../auto/themes.ts';
 import { formatDuration } from '../spec/units.ts';
 import type { CallSite } from './call-sites.ts';
+import { FAILOVER_FAULTS } from './failover-faults.ts';
 
 /** The call that a fault strikes at. */
 export interface Aim {
   readonly call: Call;
   readonly caller: string;
   readonly callee: string;
+  /** The replicated server that the callee is a member of. */
+  readonly cluster: ClusterLayout | null;
   /** The fault's duration, or 0 if it has none. */
   readonly forUs: number;
 }
@@ -29,7 +33,8 @@ export type FaultLength = 'brief' | 'short' | 'long' | 'longest';
 
 export interface SiteFault {
   /** Faults of one family have similar results at the same site. */
-  readonly family: 'lost request' | 'lost response' | 'outage' | 'shutdown' | 'delay' | 'recovery';
+  readonly family:
+    'lost request' | 'lost response' | 'outage' | 'shutdown' | 'delay' | 'recovery' | 'failover';
   /** The target of the fault. Repeating it on the same node has less value. */
   readonly scope: 'connection' | 'caller' | 'callee';
   readonly stage: CallStage;
@@ -372,4 +377,5 @@ export const SITE_FAULTS: readonly SiteFault[] = [
   ...CALLEE_FAULTS,
   ...CALLER_FAULTS,
   ...DELAY_FAULTS,
+  ...FAILOVER_FAULTS,
 ];

@@ -8,6 +8,8 @@ export interface Topology {
   readonly sentinels: number;
   /** True if the service's name leads to the primary, and `<name>-replica` to the other members. */
   readonly hasEndpoints: boolean;
+  readonly isSharded: boolean;
+  readonly canFailOver: boolean;
 }
 
 /** An option that describes a topology that cannot work. */
@@ -43,7 +45,14 @@ export function findTopology(server: string, options: TopologyOptions): Topology
   const { replicas = 0, sentinels = 0, cluster } = options;
   const members = options.members ?? options.brokers ?? (cluster ?? 1) * (1 + replicas);
   const hasEndpoints = replicas > 0 && cluster === undefined;
-  return members === 1 ? null : { server, members, sentinels, hasEndpoints };
+  const isSharded = cluster !== undefined || server === 'kafka';
+  const canFailOver =
+    replicas > 0 ||
+    server === 'mongodb' ||
+    (server === 'kafka' && getReplicationFactor(options) > 1);
+  return members === 1
+    ? null
+    : { server, members, sentinels, hasEndpoints, isSharded, canFailOver };
 }
 
 /** Returns the number of copies of each partition, for topics that do not set one. */

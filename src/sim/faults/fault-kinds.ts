@@ -1,6 +1,7 @@
 import type { FaultDefinition } from './fault-definition.ts';
 import type { FieldsOf } from './fault-keys.ts';
 import { CLOCKS } from './kinds/clocks.ts';
+import { CLUSTERS } from './kinds/clusters.ts';
 import { CONNECTIONS } from './kinds/connections.ts';
 import { DISKS } from './kinds/disks.ts';
 import { MESSAGES } from './kinds/messages.ts';
@@ -20,6 +21,7 @@ export const FAULT_KINDS = {
   ...CLOCKS,
   ...SOCKETS,
   ...CONNECTIONS,
+  ...CLUSTERS,
 };
 
 type Kinds = typeof FAULT_KINDS;

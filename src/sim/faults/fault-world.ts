@@ -2,6 +2,7 @@ import type { NodeId } from '../engine/env.ts';
 import type { RandomStream } from '../engine/random.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { Network } from '../network/network.ts';
+import { Primaries, type FailoverRequest } from '../primaries/primaries.ts';
 import type { DiskArray } from '../storage/disk-array.ts';
 import type { TargetSelector } from './fault.ts';
 
@@ -66,6 +67,12 @@ export function resolveTarget(
     }
     case 'followers':
       return servers.filter((node) => !['', 'leader'].includes(world.roleOf(node)));
+    case 'primary': {
+      const picked = pickPrimary(world, selector, stream);
+      return picked === null ? [] : [picked.primary];
+    }
+    case 'replicas':
+      return listReplicas(world, selector);
     case 'random':
       return pickNodes(servers, selector.count, stream);
     case 'random-clients':
@@ -79,6 +86,38 @@ export function resolveTarget(
     case 'clients':
       return [...world.clients];
   }
+}
+
+type ClusterSelector = Extract<TargetSelector, { readonly service: string }>;
+
+/** The name of a Kafka topic matches all its partitions: `orders` matches `orders-0`. */
+function listPrimaries(world: FaultWorld, selector: ClusterSelector): FailoverRequest[] {
+  const { service, shard: wanted } = selector;
+  return [...Primaries.of(world.simulation).list(service)]
+    .filter(([shard]) => [undefined, shard, shard.replace(/-\d+$/, '')].includes(wanted))
+    .map(([shard, primary]) => ({ shard, primary }));
+}
+
+/** Returns null while no running node is a primary that the selector matches. */
+export function pickPrimary(
+  world: FaultWorld,
+  selector: ClusterSelector,
+  stream: RandomStream,
+): FailoverRequest | null {
+  const primaries = listPrimaries(world, selector);
+  return primaries.length === 0 ? null : stream.pick(primaries);
+}
+
+function listReplicas(world: FaultWorld, selector: ClusterSelector): NodeId[] {
+  const { simulation } = world;
+  const primaries = listPrimaries(world, selector).map(({ primary }) => primary);
+  const cluster = Primaries.of(simulation).clusters.find(({ name }) => name === selector.service);
+  return simulation.hosts
+    .filter(
+      ({ id, name, isDown }) =>
+        !isDown && !primaries.includes(id) && cluster?.members.includes(name),
+    )
+    .map(({ id }) => id);
 }
 
 export function findNode(world: FaultWorld, name: string): NodeId {

@@ -13,6 +13,11 @@ export type TargetSelector =
   | { readonly kind: 'role'; readonly role: string }
   /** Every server that is up and does not hold the role `leader`. */
   | { readonly kind: 'followers' }
+  /**
+   * The primary of a replicated server, or its other running members. If several shards match, one
+   * is picked at random.
+   */
+  | { readonly kind: 'primary' | 'replicas'; readonly service: string; readonly shard?: string }
   /** `count` random servers. */
   | { readonly kind: 'random'; readonly count: number }
   /** `count` random clients. */

@@ -13,6 +13,10 @@ export interface ClusterLayout {
   readonly server: string;
   readonly members: readonly string[];
   readonly sentinels: readonly string[];
+  /** True if each part of the data has a primary of its own. */
+  readonly isSharded: boolean;
+  /** True if the server supports the `failover` fault. */
+  readonly canFailOver: boolean;
 }
 
 /** A period in which a node acted as a primary. In a split brain, two of them overlap. */
@@ -39,7 +43,7 @@ export interface LostWrites {
 }
 
 /** Asks a cluster to replace this primary, as an operator would. */
-interface FailoverRequest {
+export interface FailoverRequest {
   readonly primary: NodeId;
   readonly shard: string;
 }

@@ -1,6 +1,7 @@
 // The faults after which a correct service need not recover.
 
 import type { Call } from '../../../sim/calls/call.ts';
+import { Primaries } from '../../../sim/primaries/primaries.ts';
 import { displayName } from '../../../util/aliases.ts';
 import type { CheckPhase } from './check-phase.ts';
 
@@ -30,6 +31,10 @@ export function explainNoRecovery({ faults }: CheckPhase): string | null {
 /** Says why the receiver of the call may have lost data, or returns null if it cannot have. */
 export function explainDataLoss({ faults, simulation }: CheckPhase, call: Call): string | null {
   const server = simulation.nameOf(call.to);
+  const primaries = Primaries.of(simulation);
+  const service = primaries.findCluster(server)?.name;
+  if (primaries.losses.some((loss) => loss.service === service))
+    return `${service} lost acknowledged writes, which ${simulation.nameOf(call.from)} may need`;
   const fault = faults.find(
     ({ kind, targets }) => targets.includes(server) && ERASING_FAULTS[call.protocol]?.test(kind),
   );
