@@ -13,6 +13,7 @@ export const WORKER_SOURCES = {
   pglite: 'services/servers/postgres/pglite/thread.ts',
   pool: 'search/pool/worker.ts',
   postgres: 'services/servers/postgres/steps/thread.ts',
+  'postgres-cluster': 'services/servers/postgres/replication/physical/thread.ts',
   'run-hash': 'cli/doctor/run-hash-worker.ts',
   'runner-stand-ins': 'testing/modules/runner-stand-ins.ts',
   'self-test': 'cli/doctor/self-test-process.ts',

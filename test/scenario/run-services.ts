@@ -4,12 +4,13 @@ import {
   type SimulationDefinition,
 } from '../../src/scenario/spec/define-simulation.ts';
 import type { RunResult } from '../../src/scenario/run/run-result.ts';
-import { runScenarioAsync } from '../../src/scenario/run/run.ts';
+import { runScenarioAsync, type RunOptions } from '../../src/scenario/run/run.ts';
 import { waitForServices } from '../../src/scenario/spec/services.ts';
 
 /** Runs seed 1 of a simulation in this process. */
 export async function runServices(
   definition: Omit<SimulationDefinition, 'name'>,
+  options: Omit<RunOptions, 'seed'> = {},
 ): Promise<RunResult> {
   const { scenario, protocol } = simulation({ name: 'test', ...definition });
   await waitForServices();
@@ -18,5 +19,5 @@ export async function runServices(
     file: 'test',
     protocols: { test: protocol },
   });
-  return (await runScenarioAsync(compiled, { seed: '1' }, () => true))!;
+  return (await runScenarioAsync(compiled, { seed: '1', ...options }, () => true))!;
 }

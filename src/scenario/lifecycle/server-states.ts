@@ -25,8 +25,9 @@ export function registerServer<Builder extends object>(
   options: object,
 ): Builder {
   const isVolatile = 'persistence' in options && options.persistence === 'none';
-  const isSingle = findTopology(server, options) === null;
-  if (RESTORABLE_SERVERS.includes(server) && !isVolatile && isSingle) restorable.add(builder);
+  // PostgreSQL's replicas start from the data of their primary.
+  const hasOneState = server === 'postgres' || findTopology(server, options) === null;
+  if (RESTORABLE_SERVERS.includes(server) && !isVolatile && hasOneState) restorable.add(builder);
   return builder;
 }
 

@@ -4,6 +4,7 @@
 
 import type * as nodeNet from 'node:net';
 
+import { Primaries } from '../../sim/primaries/primaries.ts';
 import type { SimulatedTcp } from '../../sim/tcp/simulated-tcp.ts';
 import { describeValue } from '../../util/check-keys.ts';
 import { findEndpoint, type DatabaseEndpoint } from '../servers/endpoints.ts';
@@ -142,8 +143,9 @@ function findServer(
   const servers = tcp.simulation.hosts.filter((host) =>
     kinds.includes(findEndpoint(host)?.kind as Kind),
   );
-  const [host, other] = tcp.hostTable.findNodes(name).filter((node) => servers.includes(node));
-  if (host === undefined || other !== undefined) {
+  const [host, other] = tcp.hostTable.findRouted(name).filter((node) => servers.includes(node));
+  const isCluster = Primaries.of(tcp.simulation).findCluster(host?.name ?? '') !== undefined;
+  if (host === undefined || (other !== undefined && !isCluster)) {
     const names = servers.map((one) => one.name).join(', ');
     const fix = names === '' ? 'The simulation has none' : `Use one of: ${names}`;
     throw new TypeError(`the first argument must name a ${kinds.join(' or ')} server. ${fix}`);

@@ -59,9 +59,9 @@ export const SERVERS: Readonly<Record<string, ServerEntry>> = {
     load: async () => (await import('./redis/index.ts')).redis,
   },
   postgres: {
-    says: 'a PostgreSQL server at postgres://<name>',
+    says: 'a PostgreSQL server at postgres://<name>, or with `replicas: 1` a primary there and a read replica at postgres://<name>-replica',
     lacks:
-      'replication, loss of committed data. With PGlite: concurrent transactions (they run one at a time), per-session settings and advisory locks. With `server: true`: timeouts in simulated time (`lock_timeout` and `pg_sleep` use real time)',
+      'logical replication, replication slots, loss of committed data in a power loss. With PGlite: concurrent transactions (they run one at a time), per-session settings and advisory locks. With `server: true`: timeouts in simulated time (`lock_timeout` and `pg_sleep` use real time)',
     options: {
       schema: 'sql',
       server: 'installed',
@@ -69,6 +69,10 @@ export const SERVERS: Readonly<Record<string, ServerEntry>> = {
       maxConnections: 'count',
       port: 'count',
       replicas: 'amount',
+      replicationLagMs: 'times',
+      synchronousCommit: ['local', 'on', 'remote_apply'],
+      failoverAfterMs: 'count',
+      dnsTtlMs: 'amount',
     },
     load: async () => (await import('./postgres/index.ts')).postgres,
   },

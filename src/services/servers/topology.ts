@@ -28,6 +28,10 @@ interface TopologyOptions {
   readonly masterName?: string;
   readonly cluster?: number;
   readonly server?: boolean | string;
+  readonly replicationLagMs?: unknown;
+  readonly synchronousCommit?: string;
+  readonly failoverAfterMs?: number;
+  readonly dnsTtlMs?: number;
   readonly brokers?: number;
   readonly replicationFactor?: number;
   readonly minInSyncReplicas?: number;
@@ -146,6 +150,13 @@ function checkPostgresReplicas({
   };
 }
 
+function checkPostgresReplication(options: TopologyOptions): TopologyProblem | null {
+  const keys = ['replicationLagMs', 'synchronousCommit', 'failoverAfterMs', 'dnsTtlMs'] as const;
+  const key = keys.find((one) => options[one] !== undefined);
+  if (key === undefined || (options.replicas ?? 0) > 0) return null;
+  return { key, message: 'this option needs a replica', fix: 'add `replicas: 1`, or remove it' };
+}
+
 function checkReplicaSet({ members = 1 }: TopologyOptions): TopologyProblem | null {
   if (members <= MAX_VOTING_MEMBERS) return null;
   return {
@@ -175,7 +186,7 @@ function checkReplicationFactor(options: TopologyOptions): TopologyProblem | nul
 
 const RULES: Readonly<Record<string, readonly Rule[]>> = {
   redis: [checkRedisCluster, checkSentinels],
-  postgres: [checkPostgresReplicas],
+  postgres: [checkPostgresReplicas, checkPostgresReplication],
   mongodb: [checkReplicaSet],
   kafka: [checkReplicationFactor],
 };

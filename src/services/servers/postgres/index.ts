@@ -4,8 +4,11 @@ import type { Server } from '../server.ts';
 import type { DatabaseEngine } from '../steps/engine.ts';
 import { EnginePool } from '../steps/engine-pool.ts';
 import { readSchema } from '../steps/schema.ts';
-import { PostgresServer, type PostgresOptions } from './postgres-server.ts';
+import { PostgresServer, type PostgresOptions, type PostgresSettings } from './postgres-server.ts';
 import { findPglite, startPglite } from './pglite/start.ts';
+import { getControlPlane, type ClusterStart } from './replication/index.ts';
+import { toReplicationSettings } from './replication/options.ts';
+import { ReplicatedServer } from './replication/replicated-server.ts';
 import { findPrograms, startServer } from './steps/start.ts';
 
 export type { PostgresOptions } from './postgres-server.ts';
@@ -19,9 +22,16 @@ export function postgres({
   password,
   port = 5432,
   maxConnections = 100,
+  ...replication
 }: PostgresOptions = {}): Server {
   const settings = { password: password ?? null, port, maxConnections };
   const sql = readSchema(schema);
+  if (server !== false && (replication.replicas ?? 0) > 0)
+    return replicated(settings, {
+      programs: findPrograms(server),
+      schema: sql,
+      replication: toReplicationSettings(replication),
+    });
   const { kind, start } = server === false ? pglite(sql) : real(server, sql);
   return ({ tcp }, env) => {
     registerEndpoint(env, { kind: 'postgres', ...settings });
@@ -31,6 +41,13 @@ export function postgres({
       settings,
       engines.acquire(tcp, env, `${kind}\n${sql}`, start),
     );
+  };
+}
+
+function replicated(settings: PostgresSettings, start: ClusterStart): Server {
+  return ({ tcp }, env) => {
+    registerEndpoint(env, { kind: 'postgres', ...settings });
+    return new ReplicatedServer(tcp, env, settings, getControlPlane(tcp, env, start));
   };
 }
 

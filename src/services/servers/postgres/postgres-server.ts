@@ -7,7 +7,7 @@ import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
 import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';
 import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
 import { Connection } from '../connection.ts';
-import type { DatabaseEngine, Login } from '../steps/engine.ts';
+import type { DatabaseEngine, EngineResponse, Login } from '../steps/engine.ts';
 import { type DatabaseClient, QueryScheduler } from '../steps/query-scheduler.ts';
 import { findInitialState, SavedDatabase } from '../steps/saved-databases.ts';
 import { describeUse } from '../unsupported.ts';
@@ -24,12 +24,13 @@ import {
 } from './messages.ts';
 import { PgliteEngine } from './pglite/engine.ts';
 import { PgliteLimits } from './pglite/limits.ts';
+import type { ReplicationOptions } from './replication/options.ts';
 import { readLogin } from './sessions/login.ts';
 import { Sessions } from './sessions/sessions.ts';
 import { checkStartupParameters, describeTlsUse, TLS_FALLBACK_US } from './startup-limits.ts';
 
 /** The options of `postgres()`. */
-export interface PostgresOptions {
+export interface PostgresOptions extends ReplicationOptions {
   /**
    * Initial contents of the database in each run: SQL text, a path that ends in `.sql`, or a file
    * URL.
@@ -66,6 +67,11 @@ const CANCEL_REQUEST = 80_877_102;
 const SSL_REQUEST = 80_877_103;
 const GSS_REQUEST = 80_877_104;
 const CLEARTEXT_PASSWORD = 3;
+const TERMINATED = errorResponse(
+  'FATAL',
+  '57P01',
+  'terminating connection due to administrator command',
+);
 /**
  * Message types after which a client waits for a response: Query, Sync, Flush, FunctionCall,
  * CopyDone and CopyFail.
@@ -91,6 +97,7 @@ export class PostgresServer implements NodeProgram {
   readonly #env: NodeEnv;
   readonly #settings: PostgresSettings;
   readonly #engine: DatabaseEngine;
+  readonly #isShuttingDown: () => boolean;
   readonly #clients = new Map<number, Client>();
   readonly #scheduler: QueryScheduler;
   readonly #sessions: Sessions;
@@ -101,7 +108,14 @@ export class PostgresServer implements NodeProgram {
   /** Clients that requested TLS and have not yet continued without it, by timer name. */
   readonly #declinedTls = new Map<string, SuspectPeriod>();
 
-  constructor(tcp: SimulatedTcp, env: NodeEnv, settings: PostgresSettings, engine: DatabaseEngine) {
+  constructor(
+    tcp: SimulatedTcp,
+    env: NodeEnv,
+    settings: PostgresSettings,
+    engine: DatabaseEngine,
+    isShuttingDown: () => boolean = () => false,
+  ) {
+    this.#isShuttingDown = isShuttingDown;
     this.#tcp = tcp;
     this.#env = env;
     this.#settings = settings;
@@ -167,11 +181,28 @@ export class PostgresServer implements NodeProgram {
 
   /** Performs a fast shutdown on SIGTERM. */
   onStop(): void {
-    for (const { connection } of this.#clients.values())
-      connection?.write(
-        errorResponse('FATAL', '57P01', 'terminating connection due to administrator command'),
-      );
+    for (const { connection } of this.#clients.values()) connection?.write(TERMINATED);
     this.#env.exit('asked to end');
+  }
+
+  /** Ends all sessions as a fast shutdown does, but keeps listening. */
+  disconnectAll(): void {
+    this.#engine.crash(this.#scheduler.nowUs());
+    for (const client of [...this.#clients.values()]) {
+      this.#clients.delete(client.id);
+      this.#sessions.close(client.id);
+      client.connection?.write(TERMINATED);
+      client.connection?.end();
+    }
+  }
+
+  /** Sends responses that replication has delayed or unblocked. */
+  deliver(responses: readonly EngineResponse[]): void {
+    this.#scheduler.deliver(responses);
+  }
+
+  reject(connection: number, feature: string, advice: string): void {
+    this.#clients.get(connection)?.connection?.reject(feature, advice);
   }
 
   #accept(end: TcpEnd): void {
@@ -285,6 +316,10 @@ export class PostgresServer implements NodeProgram {
   }
 
   #completeStartup(client: Client): void {
+    if (this.#isShuttingDown()) {
+      refuse(client, errorResponse('FATAL', '57P03', 'the database system is shutting down'));
+      return;
+    }
     const login = client.login!;
     const { maxConnections = DEFAULT_MAX_CONNECTIONS } = this.#settings;
     const isFull = this.#sessions.count >= maxConnections && !isTestQuery(login);

@@ -22,7 +22,12 @@ export type ServerCall =
       readonly slot: number | undefined;
     }
   | { readonly call: 'save'; readonly slot: number }
-  | { readonly call: 'open'; readonly connection: number; readonly nowUs: number; readonly login?: Login | undefined }
+  | {
+      readonly call: 'open';
+      readonly connection: number;
+      readonly nowUs: number;
+      readonly login?: Login | undefined;
+    }
   | { readonly call: 'settings'; readonly connection: number; readonly names: readonly string[] }
   | { readonly call: 'close'; readonly connection: number; readonly nowUs: number }
   | { readonly call: 'crash' }
@@ -54,11 +59,20 @@ export function serveSteps<Start extends { readonly call: 'start' }>(
   begin: (seed: number, slot: number | undefined) => Promise<ServerSteps>,
   save: (slot: number) => Promise<void>,
 ): void {
+  const handle = createStepHandler(begin, save);
+  serveThread((request: ServerCall | Start) =>
+    request.call === 'start' ? prepare(request) : handle(request),
+  );
+}
+
+/** Returns a function that executes the calls for one server. */
+export function createStepHandler(
+  begin: (seed: number, slot: number | undefined) => Promise<ServerSteps>,
+  save: (slot: number) => Promise<void>,
+): (request: ServerCall) => Promise<unknown> {
   let steps: ServerSteps | null = null;
-  serveThread(async (request: ServerCall | Start) => {
+  return async (request) => {
     switch (request.call) {
-      case 'start':
-        return prepare(request);
       case 'begin':
         steps?.end();
         steps = await begin(request.seed, request.slot);
@@ -80,5 +94,5 @@ export function serveSteps<Start extends { readonly call: 'start' }>(
       case 'crash':
         return steps!.closeAll();
     }
-  });
+  };
 }

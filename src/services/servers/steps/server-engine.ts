@@ -7,10 +7,10 @@ export class ServerEngine implements DatabaseEngine {
   readonly version: string;
   readonly waitReason = 'which holds a lock';
   readonly maxWaitUs = null;
-  readonly #thread: HostThread;
+  readonly #thread: Pick<HostThread, 'call'>;
   #waits: Step['waits'] = [];
 
-  constructor(thread: HostThread, version: string) {
+  constructor(thread: Pick<HostThread, 'call'>, version: string) {
     this.#thread = thread;
     this.version = version;
   }

@@ -1,5 +1,14 @@
 import { execFileSync } from 'node:child_process';
-import { chownSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import {
+  chownSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Interface } from 'node:readline';
@@ -27,7 +36,8 @@ const SETTINGS = {
   log_line_prefix: '%p ',
   lc_messages: 'C',
 };
-const READY = 'database system is ready to accept connections';
+/** A standby continues with "read-only connections". */
+const READY = 'database system is ready to accept';
 
 export interface RunningServer {
   /** The directory of the Unix socket. */
@@ -38,26 +48,38 @@ export interface RunningServer {
   readonly lines: Interface;
 }
 
+interface EmbeddedOptions {
+  /** The directory in which the server creates its own. */
+  readonly parent?: string;
+  readonly settings?: Readonly<Record<string, string>>;
+}
+
 /** A private PostgreSQL server that listens only on a Unix socket. */
 export class EmbeddedServer {
   readonly #programs: string;
-  readonly #folder: string;
+  readonly folder: string;
+  /** The data directory of the running server. */
+  readonly data: string;
+  readonly #settings: Readonly<Record<string, string>>;
   /** PostgreSQL refuses to run as root. */
   readonly #user: { readonly uid?: number; readonly gid?: number };
   readonly #program = new SupervisedProgram();
   /** The directory that the running server's data was copied from. */
   #source: string | null = null;
+  #sourceChangedMs = 0;
 
-  constructor(programs: string) {
+  constructor(programs: string, { parent = tmpdir(), settings = {} }: EmbeddedOptions = {}) {
     this.#programs = programs;
-    this.#folder = mkdtempSync(join(tmpdir(), 'splitbrain-postgres-'));
+    this.folder = mkdtempSync(join(parent, parent === tmpdir() ? 'splitbrain-postgres-' : 'r'));
+    this.data = join(this.folder, 'data');
+    this.#settings = settings;
     this.#user = process.getuid?.() === 0 ? findUnprivilegedUser() : {};
-    this.#chown(this.#folder);
+    this.#chown(this.folder);
   }
 
   /** Creates the database that every run starts from, and returns the server's version. */
   async prepare(schema: string): Promise<string> {
-    const data = join(this.#folder, 'first');
+    const data = join(this.folder, 'first');
     execFileSync(
       join(this.#programs, 'initdb'),
       [
@@ -73,10 +95,10 @@ export class EmbeddedServer {
         '--no-sync',
         '--wal-segsize=1',
       ],
-      { ...this.#user, cwd: this.#folder, stdio: ['ignore', 'ignore', 'pipe'] },
+      { ...this.#user, cwd: this.folder, stdio: ['ignore', 'ignore', 'pipe'] },
     );
     await this.#start(data);
-    const session = await RealSession.open(this.#folder);
+    const session = await RealSession.open(this.folder);
     await session.query(HOST_FUNCTIONS);
     if (schema !== '') await session.query(rewriteSchema(schema));
     const version = await session.value('show server_version');
@@ -87,21 +109,39 @@ export class EmbeddedServer {
 
   /** Restarts from a copy of the prepared data, including its sequences. */
   async restart(slot?: number): Promise<RunningServer> {
+    await this.#restore(this.getSource(slot));
+    return this.#start(this.data);
+  }
+
+  /** Restarts as a hot standby, from a copy of another server's {@link getSource}. */
+  async restartAsStandby(source: string): Promise<RunningServer> {
+    // That server may have saved other data under the same name.
+    if (statSync(source).ctimeMs !== this.#sourceChangedMs) this.#source = null;
+    this.#sourceChangedMs = statSync(source).ctimeMs;
+    await this.#restore(source);
+    writeFileSync(join(this.data, 'standby.signal'), '');
+    this.#chown(join(this.data, 'standby.signal'));
+    return this.#start(this.data);
+  }
+
+  /** Returns the directory of the prepared data, or of a saved state. */
+  getSource(slot?: number): string {
+    return join(this.folder, slot === undefined ? 'first' : `saved-${slot}`);
+  }
+
+  async #restore(source: string): Promise<void> {
     await this.#program.stop('QUIT');
-    const data = join(this.#folder, 'data');
-    const source = join(this.#folder, slot === undefined ? 'first' : `saved-${slot}`);
-    if (source !== this.#source) rmSync(data, { recursive: true, force: true });
+    if (source !== this.#source) rmSync(this.data, { recursive: true, force: true });
     this.#source = source;
-    restoreDirectory(source, data, this.#user);
-    return this.#start(data);
+    restoreDirectory(source, this.data, this.#user);
   }
 
   /** Shuts down cleanly and keeps the data for {@link restart}. */
   async save(slot: number): Promise<void> {
     await this.#program.stop('INT');
-    const saved = join(this.#folder, `saved-${slot}`);
+    const saved = join(this.folder, `saved-${slot}`);
     rmSync(saved, { recursive: true, force: true });
-    renameSync(join(this.#folder, 'data'), saved);
+    renameSync(join(this.folder, 'data'), saved);
   }
 
   #chown(folder: string): void {
@@ -110,10 +150,14 @@ export class EmbeddedServer {
   }
 
   async #start(data: string): Promise<RunningServer> {
-    const settings = Object.entries({ ...SETTINGS, unix_socket_directories: this.#folder });
+    const settings = Object.entries({
+      ...SETTINGS,
+      ...this.#settings,
+      unix_socket_directories: this.folder,
+    });
     const lines = await this.#program.start({
       name: 'PostgreSQL',
-      folder: this.#folder,
+      folder: this.folder,
       command: [
         join(this.#programs, 'postgres'),
         '-D',
@@ -126,7 +170,7 @@ export class EmbeddedServer {
     const clocks = join(data, 'clocks');
     mkdirSync(clocks, { recursive: true });
     this.#chown(clocks);
-    return { folder: this.#folder, clocks, lines };
+    return { folder: this.folder, clocks, lines };
   }
 }
 

@@ -1,0 +1,23 @@
+import { workerUrl } from '../../../../util/package-paths.ts';
+import { HostThread } from '../../../threads/host-thread.ts';
+import { ServerEngine } from '../../steps/server-engine.ts';
+import type { ClusterCall, MemberCall, MemberResult } from './physical/calls.ts';
+
+/** The real servers of one cluster. `begin` and `save` apply to the cluster as a whole. */
+export class ClusterEngine extends ServerEngine {
+  readonly #thread: HostThread;
+
+  constructor(programs: string, schema: string) {
+    const thread = new HostThread(workerUrl('postgres-cluster'));
+    super(thread, thread.call<string>({ call: 'start', programs, schema } satisfies ClusterCall));
+    this.#thread = thread;
+  }
+
+  callMember(call: Omit<MemberCall, 'call'>): MemberResult {
+    return this.#thread.call<MemberResult>({ call: 'member', ...call } satisfies ClusterCall);
+  }
+
+  discard(member: number): void {
+    this.#thread.call({ call: 'discard', member } satisfies ClusterCall);
+  }
+}

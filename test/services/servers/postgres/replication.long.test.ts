@@ -1,0 +1,160 @@
+import { expect, test } from 'vitest';
+
+import { postgres } from '../../../../src/api/services.ts';
+import type { Queries } from '../../../../src/services/queries/queries.ts';
+import type { ReplicationOptions } from '../../../../src/services/servers/postgres/replication/options.ts';
+import { runServices } from '../../../scenario/run-services.ts';
+
+const schema = 'create table item (id serial primary key, name text)';
+const NAMES = "select coalesce(string_agg(name, ' ' order by id), '') from item";
+const insert = (name: string): string => `insert into item (name) values ('${name}')`;
+
+/** A time to wait, or a server and its SQL. */
+type Step = `${number}s` | readonly [server: string, sql: string];
+
+/** Returns the first value or the error code of each query that has either. */
+async function run(
+  options: ReplicationOptions,
+  faults: readonly object[],
+  steps: readonly Step[],
+): Promise<unknown[]> {
+  const results: unknown[] = [];
+  const query = async ({ sql }: Queries, server: string, text: string): Promise<void> => {
+    const rows = await sql(server, text).catch(({ code }: { code: string }) => [{ code }]);
+    results.push(...Object.values<unknown>(rows[0] ?? {}));
+  };
+  const { failures } = await runServices({
+    services: { db: postgres({ server: true, replicas: 1, schema, ...options }) },
+    duration: '30s',
+    faults: faults.map((fault, index) => ({ id: `f${index}`, ...fault })) as never,
+    async client(context) {
+      for (const step of steps)
+        await (typeof step === 'string' ? context.wait(step) : query(context, ...step));
+    },
+  });
+  expect(failures).toEqual([]);
+  return results;
+}
+
+const killPrimary = { kind: 'kill', target: 'db1', at: '2s', for: '6s' };
+
+test('a replica shows a commit after its lag, and rejects writes', async () => {
+  const replayed = ['db-replica', 'select pg_last_wal_replay_lsn()'] as const;
+  const results = await run(
+    { replicationLagMs: 500 },
+    [],
+    [
+      ['db', `begin; ${insert('a')}; commit; select pg_current_wal_lsn()`],
+      ['db-replica', NAMES],
+      replayed,
+      '1s',
+      ['db-replica', NAMES],
+      replayed,
+      ['db-replica', insert('b')],
+    ],
+  );
+  expect(results).toEqual(['0/3000100', '', '0/3000000', 'a', '0/3000100', '25006']);
+});
+
+test('a replica replays large transactions and commits that were not flushed', async () => {
+  const results = await run(
+    {},
+    [],
+    [
+      ['db', 'insert into item (name) select generate_series(1, 30000)'],
+      ['db', `set synchronous_commit = off; ${insert('a')}`],
+      '1s',
+      ['db2', 'select count(*) from item'],
+    ],
+  );
+  expect(results).toEqual([30_001]);
+});
+
+test('a paused replica catches up', async () => {
+  const pause = { kind: 'pause', target: 'db2', at: '1s', for: '5s' };
+  const steps: Step[] = ['2s', ['db', insert('a')], '5s', ['db2', NAMES]];
+  expect(await run({}, [pause], steps)).toEqual(['a']);
+});
+
+test.for([
+  ['local', 'a c'],
+  ['on', 'a b c'],
+] as const)('with synchronousCommit %s, a failover keeps %s', async ([synchronousCommit, kept]) => {
+  const results = await run(
+    { synchronousCommit, replicationLagMs: 1_000 },
+    [killPrimary],
+    [
+      ['db', insert('a')],
+      '1.5s',
+      ['db', insert('b')],
+      '5s',
+      ['db', insert('c')],
+      '4s',
+      ['db', NAMES],
+      ['db1', NAMES],
+      ['db1', insert('d')],
+    ],
+  );
+  expect(results).toEqual([kept, kept, '25006']);
+});
+
+test('with remote_apply, a commit is visible on the replica at once', async () => {
+  const options = { synchronousCommit: 'remote_apply', replicationLagMs: 500 } as const;
+  expect(
+    await run(
+      options,
+      [],
+      [
+        ['db', insert('a')],
+        ['db-replica', NAMES],
+      ],
+    ),
+  ).toEqual(['a']);
+});
+
+test('a replica that synchronous commits went on without is not promoted', async () => {
+  const faults = [
+    { kind: 'kill', target: 'db2', at: '1s', for: '8s' },
+    { kind: 'kill', target: 'db1', at: '8s', for: '8s' },
+  ];
+  const steps: Step[] = ['2s', ['db', insert('a')], '15s', ['db1', insert('b')], ['db', NAMES]];
+  expect(await run({ synchronousCommit: 'on' }, faults, steps)).toEqual(['a b']);
+});
+
+test('the name leads to the read-only former primary until DNS caches expire', async () => {
+  const steps: Step[] = ['9s', ['db', insert('a')], '3s', ['db', insert('b')], ['db', NAMES]];
+  expect(await run({ dnsTtlMs: 5_000 }, [killPrimary], steps)).toEqual(['25006', 'b']);
+});
+
+test('all members follow through several failovers', async () => {
+  const faults = [killPrimary, { kind: 'pause', target: 'db2', at: '10s', for: '6s' }];
+  const results = await run({ replicas: 2 }, faults, [
+    ['db', insert('a')],
+    ['db3', 'select'],
+    '7s',
+    ['db', insert('b')],
+    '8s',
+    ['db', insert('c')],
+    '3s',
+    ...['db1', 'db2', 'db3'].map((node): Step => [node, `${NAMES}`]),
+    ['db2', 'select pg_is_in_recovery()'],
+  ]);
+  expect(results).toEqual(['a b c', 'a b c', 'a b c', true]);
+});
+
+test.for([
+  ['select pg_promote()', 'pg_promote'],
+  ['set synchronous_commit = local', 'synchronous_commit'],
+] as const)('%s makes the run inconclusive', async ([text, feature]) => {
+  const { unsupported } = await runServices({
+    services: { db: postgres({ server: true, replicas: 1, schema, synchronousCommit: 'on' }) },
+    async client({ sql }) {
+      await sql('db', text).catch(() => null);
+    },
+  });
+  expect(unsupported[0]?.feature).toContain(feature);
+});
+
+test('replication options without replicas are rejected', () => {
+  expect(() => postgres({ server: true, replicationLagMs: 5 })).toThrow('replicas: 1');
+});
