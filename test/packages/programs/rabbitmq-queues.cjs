@@ -219,6 +219,32 @@ check('empty topic key', async ({ channel, publish, drain, q, dead }) => {
   for (const key of ['', 'a']) await publish(q, key, key);
   return drain(dead);
 });
+for (const mode of [undefined, 'any', 'all-with-x', 'other'])
+  check(`headers ${mode}`, async ({ channel, publish, drain, q, dead }) => {
+    await channel.assertExchange(q, 'headers');
+    await channel.bindQueue(dead, q, '', { 'x-match': mode, a: 1, b: null, 'x-c': 'c' });
+    const all = [{}, { a: 1 }, { a: '1', b: 2 }, { a: 1, b: 2 }, { a: 1, b: 2, 'x-c': 'c' }];
+    for (const [index, headers] of all.entries()) await publish(q, '', `${index}`, { headers });
+    return (await drain(dead)).map(([text]) => text);
+  });
+check('unbind with other arguments', async ({ channel, publish, drain, q, dead }) => {
+  await channel.assertExchange(q, 'direct');
+  await channel.bindQueue(dead, q, 'a', { own: 1 });
+  await channel.unbindQueue(dead, q, 'a');
+  await publish(q, 'a', '1');
+  return drain(dead);
+});
+const replyTo = 'amq.rabbitmq.reply-to';
+check('direct reply', async ({ channel, declare, publish, consume, q }) => {
+  const replies = [await channel.assertQueue(replyTo)];
+  await declare();
+  await channel.consume(replyTo, ({ content }) => replies.push(String(content)), { noAck: true });
+  await consume({ noAck: true }, ({ properties }) => publish('', properties.replyTo, 'reply'));
+  await publish('', q, 'request', { replyTo });
+  return replies;
+});
+check('direct reply without a consumer', ({ publish, q }) => publish('', q, '1', { replyTo }));
+check('direct reply with acks', ({ channel }) => channel.consume(replyTo, () => undefined));
 
 async function main() {
   await wait();

@@ -1,6 +1,7 @@
 import { toDeadLetter, isDeadLetterCycle } from './dead-letters.ts';
 import { assertEquivalent, rejectReservedName } from './declarations.ts';
 import { AmqpError } from './errors.ts';
+import { checkMatchMode } from './header-matching.ts';
 import type { Entry } from './journal.ts';
 import type { QueuedMessage, Message } from './messages.ts';
 import { Queue, type DeathReason, type QueueDeps } from './queue.ts';
@@ -21,8 +22,9 @@ export class Broker {
 
   constructor(deps: BrokerDeps) {
     this.#deps = deps;
-    for (const type of EXCHANGE_TYPES) {
-      const name = `amq.${type}`;
+    for (const suffix of [...EXCHANGE_TYPES, 'match'] as const) {
+      const name = `amq.${suffix}`;
+      const type = suffix === 'match' ? 'headers' : suffix;
       const common = { isDurable: true, isAutoDelete: false, isInternal: false, alternate: null };
       this.#exchanges.set(name, { name, type, ...common });
     }
@@ -110,7 +112,7 @@ export class Broker {
 
   bind(binding: Binding): void {
     if (binding.exchange === '' || binding.name === '') rejectReservedName('exchange', '');
-    this.exchange(binding.exchange);
+    if (this.exchange(binding.exchange).type === 'headers') checkMatchMode(binding.arguments);
     if (binding.to === 'exchange') this.exchange(binding.name);
     if (this.#bindings.some((one) => isSame(one, binding))) return;
     this.#bindings.push(binding);

@@ -1,28 +1,23 @@
 import type { BytesReader } from '../../wire/bytes.ts';
 import type { Broker } from './broker.ts';
 import { ChannelConsumer } from './channel-consumer.ts';
-import { parseExchangeType } from './declarations.ts';
+import { DirectReplies, REPLY_TO } from './direct-replies.ts';
 import { AmqpError, unsupported, notImplemented } from './errors.ts';
 import type { QueuedMessage, Message } from './messages.ts';
+import { on, rejectArguments } from './method-handlers.ts';
 import * as methods from './methods.ts';
 import type { Method } from './methods.ts';
 import { addDeliveryCount, checkMessageSize, parseMessage } from './published-messages.ts';
 import type { Queue } from './queue.ts';
-import { parseQueueSettings, readText } from './queue-settings.ts';
-import { AmqpReader, getScalar, type Table } from './tables.ts';
+import { getScalar, type AmqpReader, type Table } from './tables.ts';
+import { TopologyMethods, type TopologyDeps } from './topology-methods.ts';
 
 /** The parts of its connection that a channel uses. */
-export interface ChannelDeps {
-  readonly broker: Broker;
-  /** Identifies the connection, which owns exclusive queues. */
-  readonly user: object;
+export interface ChannelDeps extends TopologyDeps {
   readonly userName: string;
   monotonicUs(): number;
-  send<V>(method: Method<V>, values: V): void;
   sendMessage<V>(method: Method<V>, values: V, message: Message): void;
   whenSafe(act: () => void): void;
-  /** Generates a server-assigned queue name or consumer tag. */
-  newName(prefix: string): string;
 }
 
 /** A delivered message that has not been acknowledged yet. */
@@ -53,6 +48,8 @@ const NO_ROUTE = 312;
 export class Channel {
   readonly #deps: ChannelDeps;
   readonly #broker: Broker;
+  readonly #topology: TopologyMethods;
+  readonly #replies: DirectReplies;
   readonly #consumers = new Map<string, ChannelConsumer>();
   readonly #unacked = new Map<number, Delivered>();
   #lastDelivery = 0;
@@ -60,8 +57,6 @@ export class Channel {
   #prefetch = 0;
   /** Prefetch limit shared by all consumers of the channel. */
   #globalPrefetch = 0;
-  /** The most recently declared queue, to which an empty queue name refers. */
-  #latestQueue = '';
   #publishing: Publishing | null = null;
   /** Number of messages published in confirm mode, or null if confirms are off. */
   #published: number | null = null;
@@ -71,9 +66,10 @@ export class Channel {
   constructor(deps: ChannelDeps) {
     this.#deps = deps;
     this.#broker = deps.broker;
+    this.#topology = new TopologyMethods(deps);
+    this.#replies = new DirectReplies(deps.broker);
     this.#handlers = new Map([
-      ...this.#exchangeMethods(),
-      ...this.#queueMethods(),
+      ...this.#topology.handlers,
       ...this.#consumerMethods(),
       ...this.#publisherMethods(),
     ]);
@@ -129,90 +125,6 @@ export class Channel {
     for (const { queue } of consumers) this.#broker.consumerLeft(queue);
   }
 
-  // --- exchanges and queues ---
-
-  #exchangeMethods() {
-    const { exchange } = methods;
-    return [
-      on(exchange.declare, ({ name, type, is, with: with_ }) => {
-        rejectArguments(with_, 'alternate-exchange');
-        if (is.passive) this.#broker.exchange(name);
-        else
-          this.#broker.declareExchange({
-            name,
-            type: parseExchangeType(type),
-            isDurable: is.durable,
-            isAutoDelete: is.autoDelete,
-            isInternal: is.internal,
-            alternate: readText(with_, 'alternate-exchange'),
-          });
-        this.#reply(is, exchange.declareOk, {});
-      }),
-      on(exchange.delete, ({ name, is }) => {
-        this.#broker.deleteExchange(name, is.ifUnused);
-        this.#reply(is, exchange.deleteOk, {});
-      }),
-      on(exchange.bind, ({ source, destination: name, key, is, with: with_ }) => {
-        rejectArguments(with_);
-        this.#broker.bind({ exchange: source, key, to: 'exchange', name });
-        this.#reply(is, exchange.bindOk, {});
-      }),
-      on(exchange.unbind, ({ source, destination: name, key, is }) => {
-        this.#broker.unbind({ exchange: source, key, to: 'exchange', name });
-        this.#reply(is, exchange.unbindOk, {});
-      }),
-    ];
-  }
-
-  #queueMethods() {
-    const { queue } = methods;
-    return [
-      on(queue.declare, ({ name, is, with: with_ }) => {
-        const hasName = name !== '';
-        const selected = hasName ? name : this.#deps.newName('amq.gen-');
-        const declared = is.passive
-          ? this.#queue(name)
-          : this.#broker.declareQueue(
-              parseQueueSettings(selected, is, with_),
-              this.#deps.user,
-              hasName,
-            );
-        declared.markUsed();
-        this.#latestQueue = declared.settings.name;
-        const { length: messages, consumers } = declared;
-        this.#reply(is, queue.declareOk, { name: this.#latestQueue, messages, consumers });
-      }),
-      on(queue.bind, ({ name, exchange, key, is, with: with_ }) => {
-        rejectArguments(with_);
-        const { settings } = this.#queue(name);
-        this.#broker.bind({ exchange, key, to: 'queue', name: settings.name });
-        this.#reply(is, queue.bindOk, {});
-      }),
-      on(queue.unbind, ({ name, exchange, key }) => {
-        const { settings } = this.#queue(name);
-        this.#broker.unbind({ exchange, key, to: 'queue', name: settings.name });
-        this.#deps.send(queue.unbindOk, {});
-      }),
-      on(queue.purge, ({ name, is }) => {
-        this.#reply(is, queue.purgeOk, { messages: this.#queue(name).purge() });
-      }),
-      on(queue.delete, ({ name, is }) => {
-        const known = this.#broker.queues.has(name || this.#latestQueue);
-        const target = known ? this.#queue(name) : null;
-        if (target?.settings.isQuorum === true && (is.ifUnused || is.ifEmpty))
-          throw notImplemented(
-            `cannot delete queue '${name}' in vhost '/'. queue.delete operations with if-${is.ifUnused ? 'unused' : 'empty'} flag set are not supported by quorum queues`,
-          );
-        if (target !== null && is.ifUnused && target.consumers > 0)
-          throw new AmqpError('PRECONDITION_FAILED', `queue '${name}' in vhost '/' in use`);
-        if (target !== null && is.ifEmpty && target.length > 0)
-          throw new AmqpError('PRECONDITION_FAILED', `queue '${name}' in vhost '/' not empty`);
-        const messages = target === null ? 0 : this.#broker.deleteQueue(target);
-        this.#reply(is, queue.deleteOk, { messages });
-      }),
-    ];
-  }
-
   // --- consumers ---
 
   #consumerMethods() {
@@ -236,7 +148,7 @@ export class Channel {
         if (consumer !== undefined) this.#broker.consumerLeft(consumer.queue);
       }),
       on(basic.get, ({ queue: name, is }) => {
-        const queue = this.#queue(name);
+        const queue = this.#topology.queue(name);
         const held = queue.take();
         if (held === null) {
           this.#deps.send(basic.getEmpty, { cluster: '' });
@@ -279,9 +191,11 @@ export class Channel {
     is: Readonly<Record<'noLocal' | 'noAck' | 'exclusive' | 'nowait', boolean>>,
     with_: Table,
   ): void {
-    if (name === 'amq.rabbitmq.reply-to') throw unsupported('direct reply-to');
     rejectArguments(with_, 'x-priority');
-    const queue = this.#queue(name);
+    const queue =
+      name === REPLY_TO
+        ? this.#replies.open(this.#deps.newName(`${REPLY_TO}.`), is.noAck)
+        : this.#topology.queue(name);
     if (queue.settings.isQuorum && this.#globalPrefetch !== 0)
       throw notImplemented(
         `queue '${queue.settings.name}' in vhost '/' does not support global qos`,
@@ -409,7 +323,12 @@ export class Channel {
     const { exchange, key, isMandatory, properties, bytesLeft, body } = this.#publishing!;
     if (bytesLeft > 0) return;
     this.#publishing = null;
-    const published = { exchange, key, properties, body: body.join('') };
+    const published = {
+      exchange,
+      key,
+      properties: this.#replies.addAddress(properties),
+      body: body.join(''),
+    };
     const message = parseMessage(published, this.#deps.userName);
     const { queues, isRejected } = this.#broker.publish(message);
     if (queues.length === 0 && isMandatory) {
@@ -431,28 +350,7 @@ export class Channel {
     else sendConfirm();
   }
 
-  #queue(name: string): Queue {
-    return this.#broker.queue(name === '' ? this.#latestQueue : name, this.#deps.user);
-  }
-
   #reply<V>({ nowait }: { readonly nowait: boolean }, method: Method<V>, values: V): void {
     if (!nowait) this.#deps.send(method, values);
   }
-}
-
-function on<V>(
-  { id, read }: Method<V>,
-  handle: (values: V) => void,
-): readonly [number, (reader: AmqpReader) => void] {
-  return [
-    id,
-    (reader) => {
-      handle(read(reader));
-    },
-  ];
-}
-
-function rejectArguments(table: Table, supported?: string): void {
-  const name = [...table.keys()].find((field) => field !== supported);
-  if (name !== undefined) throw unsupported(`argument ${name}`);
 }

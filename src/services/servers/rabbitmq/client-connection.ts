@@ -132,6 +132,10 @@ export class ClientConnection {
       exchange_exchange_bindings: true,
       'basic.nack': true,
       consumer_cancel_notify: true,
+      consumer_priorities: true,
+      authentication_failure_close: true,
+      per_consumer_qos: true,
+      direct_reply_to: true,
     });
     this.#send(0, methods.connection.start, {
       major: 0,

@@ -64,7 +64,6 @@ function formatArgument(value: Setting): string {
 export function parseExchangeType(name: string): Exchange['type'] {
   const type = EXCHANGE_TYPES.find((known) => known === name);
   if (type !== undefined) return type;
-  if (name === 'headers') throw unsupported('exchanges by headers');
   // Plugins add these types.
   if (name.startsWith('x-')) throw unsupported(`exchanges of type ${name}`);
   throw new AmqpError('COMMAND_INVALID', `unknown exchange type '${name}'`);

@@ -1,6 +1,8 @@
+import { matchesHeaders } from './header-matching.ts';
 import type { Message } from './messages.ts';
+import { readProperties } from './properties.ts';
 
-export const EXCHANGE_TYPES = ['direct', 'fanout', 'topic'] as const;
+export const EXCHANGE_TYPES = ['direct', 'fanout', 'topic', 'headers'] as const;
 
 export interface Exchange {
   readonly name: string;
@@ -17,6 +19,8 @@ export interface Binding {
   readonly key: string;
   readonly to: 'queue' | 'exchange';
   readonly name: string;
+  /** From `encodeArguments`. Only a headers exchange routes by them. */
+  readonly arguments: string;
 }
 
 export function isSame(one: Binding, other: Binding): boolean {
@@ -24,7 +28,8 @@ export function isSame(one: Binding, other: Binding): boolean {
     one.exchange === other.exchange &&
     one.key === other.key &&
     one.to === other.to &&
-    one.name === other.name
+    one.name === other.name &&
+    one.arguments === other.arguments
   );
 }
 
@@ -35,7 +40,7 @@ export function isSame(one: Binding, other: Binding): boolean {
 export function route(
   exchanges: ReadonlyMap<string, Exchange>,
   bindings: readonly Binding[],
-  { exchange, key, copyKeys }: Message,
+  { exchange, key, copyKeys, properties }: Message,
 ): readonly string[] {
   const keys = new Set([key, ...copyKeys]);
   if (exchange === '') return [...keys];
@@ -44,10 +49,11 @@ export function route(
   // Iterating a Set also visits the exchanges that are added during the loop.
   for (const name of passed) {
     const { type, alternate = null } = exchanges.get(name) ?? {};
-    const matching = bindings.filter(
-      (binding) =>
-        binding.exchange === name && [...keys].some((one) => matches(type, binding.key, one)),
-    );
+    const isMatch = (binding: Binding): boolean =>
+      type === 'headers'
+        ? matchesHeaders(binding.arguments, readProperties(properties).headers ?? new Map())
+        : [...keys].some((one) => matches(type, binding.key, one));
+    const matching = bindings.filter((binding) => binding.exchange === name && isMatch(binding));
     if (matching.length === 0 && alternate === '') for (const one of keys) queues.add(one);
     else if (matching.length === 0 && alternate !== null) passed.add(alternate);
     for (const binding of matching) {
