@@ -59,7 +59,8 @@ function toServerBuilder(server: Server, name: string, options: object): NodeBui
 }
 
 /**
- * Creates a Redis server. Services connect to `redis://<name>:6379`.
+ * Creates a Redis server. Services connect to `redis://<name>:6379`. With `replicas`, that name
+ * leads to the primary. With `sentinels`, clients find it through `<name>-sentinel1:26379`.
  *
  * @example
  * const services = {

@@ -43,17 +43,23 @@ export interface ServerEntry {
  */
 export const SERVERS: Readonly<Record<string, ServerEntry>> = {
   redis: {
-    says: 'a Redis server at redis://<name>:6379',
+    says: 'a Redis server at redis://<name>:6379, or with `replicas: 2, sentinels: 3` a primary and replicas that Sentinels watch from <name>-sentinel1:26379 and so on',
     lacks:
-      'cluster mode, replication, Sentinel, modules, functions, geospatial commands, bitmap commands other than `GETBIT` and `SETBIT`, HyperLogLog, ACLs, SORT, MONITOR',
+      'cluster mode, the `FAILOVER` command, reconfiguration of Sentinels, modules, functions, geospatial commands, bitmap commands other than `GETBIT` and `SETBIT`, HyperLogLog, ACLs, SORT, MONITOR',
     options: {
       persistence: ['snapshots', 'everysec', 'always', 'no', 'none'],
       password: 'text',
       port: 'count',
       replicas: 'amount',
+      replicationLagMs: 'times',
+      minReplicasToWrite: 'amount',
+      minReplicasMaxLagS: 'amount',
       sentinels: 'amount',
       quorum: 'count',
       masterName: 'text',
+      downAfterMs: 'count',
+      failoverTimeoutMs: 'count',
+      sentinelPassword: 'text',
       cluster: 'count',
     },
     load: async () => (await import('./redis/index.ts')).redis,

@@ -26,6 +26,11 @@ interface TopologyOptions {
   readonly sentinels?: number;
   readonly quorum?: number;
   readonly masterName?: string;
+  readonly downAfterMs?: number;
+  readonly failoverTimeoutMs?: number;
+  readonly sentinelPassword?: string;
+  readonly minReplicasToWrite?: number;
+  readonly minReplicasMaxLagS?: number;
   readonly cluster?: number;
   readonly server?: boolean | string;
   readonly replicationLagMs?: unknown;
@@ -78,6 +83,10 @@ const MINIMUMS = {
   replicas: 0,
   sentinels: 0,
   quorum: 1,
+  downAfterMs: 1,
+  failoverTimeoutMs: 1,
+  minReplicasToWrite: 0,
+  minReplicasMaxLagS: 0,
   cluster: 0,
   brokers: 1,
   replicationFactor: 1,
@@ -115,10 +124,27 @@ function checkRedisCluster({ cluster, sentinels = 0 }: TopologyOptions): Topolog
   return null;
 }
 
+function checkRedisReplicas(options: TopologyOptions): TopologyProblem | null {
+  const { replicas = 0, minReplicasToWrite = 0 } = options;
+  const key = (['replicationLagMs', 'minReplicasMaxLagS'] as const).find(
+    (one) => options[one] !== undefined,
+  );
+  if (replicas === 0 && key !== undefined)
+    return { key, message: 'the server has no replicas', fix: 'add `replicas: 2`, or remove it' };
+  if (minReplicasToWrite <= replicas) return null;
+  return {
+    key: 'minReplicasToWrite',
+    message: `a primary with ${replicas} replicas would refuse every write`,
+    fix: `write \`replicas: ${minReplicasToWrite + 1}\`, or lower \`minReplicasToWrite\``,
+  };
+}
+
 function checkSentinels(options: TopologyOptions): TopologyProblem | null {
   const { replicas = 0, sentinels = 0, quorum = 1 } = options;
   if (sentinels === 0) {
-    const key = (['quorum', 'masterName'] as const).find((one) => options[one] !== undefined);
+    const key = (
+      ['quorum', 'masterName', 'downAfterMs', 'failoverTimeoutMs', 'sentinelPassword'] as const
+    ).find((one) => options[one] !== undefined);
     return key === undefined
       ? null
       : { key, message: 'only Sentinels use this option', fix: 'add `sentinels: 3`, or remove it' };
@@ -185,7 +211,7 @@ function checkReplicationFactor(options: TopologyOptions): TopologyProblem | nul
 }
 
 const RULES: Readonly<Record<string, readonly Rule[]>> = {
-  redis: [checkRedisCluster, checkSentinels],
+  redis: [checkRedisCluster, checkRedisReplicas, checkSentinels],
   postgres: [checkPostgresReplicas, checkPostgresReplication],
   mongodb: [checkReplicaSet],
   kafka: [checkReplicationFactor],
