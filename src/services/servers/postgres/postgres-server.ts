@@ -7,7 +7,7 @@ import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
 import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';
 import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
 import { Connection } from '../connection.ts';
-import type { DatabaseEngine, EngineResponse, Login } from '../steps/engine.ts';
+import type { DatabaseEngine, Login } from '../steps/engine.ts';
 import { type DatabaseClient, QueryScheduler } from '../steps/query-scheduler.ts';
 import { findInitialState, SavedDatabase } from '../steps/saved-databases.ts';
 import { describeUse } from '../unsupported.ts';
@@ -197,8 +197,8 @@ export class PostgresServer implements NodeProgram {
   }
 
   /** Sends responses that replication has delayed or unblocked. */
-  deliver(responses: readonly EngineResponse[]): void {
-    this.#scheduler.deliver(responses);
+  resumeWaiting(): void {
+    this.#scheduler.deliver(this.#sessions.resumeWaiting());
   }
 
   reject(connection: number, feature: string, advice: string): void {

@@ -112,6 +112,17 @@ test('with remote_apply, a commit is visible on the replica at once', async () =
   ).toEqual(['a']);
 });
 
+test('a request that commits synchronously can sleep afterwards', async () => {
+  const step = ['db', `begin; ${insert('a')}; commit; select pg_sleep(1); ${NAMES}`] as const;
+  expect(await run({ synchronousCommit: 'on' }, [], [step])).toEqual(['a']);
+});
+
+test('a planned failover loses nothing, whatever the lag', async () => {
+  const failover = { kind: 'failover', target: 'db', at: '1s' };
+  const steps: Step[] = [['db', insert('a')], '2s', ['db', NAMES], ['db1', insert('b')]];
+  expect(await run({ replicationLagMs: 20_000 }, [failover], steps)).toEqual(['a', '25006']);
+});
+
 test('a replica that synchronous commits went on without is not promoted', async () => {
   const faults = [
     { kind: 'kill', target: 'db2', at: '1s', for: '8s' },

@@ -1,9 +1,9 @@
 import type { NodeEnv } from '../../../../sim/engine/env.ts';
 import type { UnsupportedFeature } from '../../../../sim/engine/limits.ts';
-import type { EngineResponse } from '../../steps/engine.ts';
-import type { ServerCall, Step } from '../../steps/serve-steps.ts';
+import type { ServerCall, Step, StepResponse } from '../../steps/serve-steps.ts';
 import { ServerEngine } from '../../steps/server-engine.ts';
 import { getSql, splitMessages } from '../messages.ts';
+import { NO_CONNECTION } from '../sessions/sessions.ts';
 import type { ControlPlane, MemberState, WalEntry } from './control-plane.ts';
 import type { MemberCall } from './physical/calls.ts';
 import { findUnsupportedSql } from './replication-limits.ts';
@@ -31,8 +31,8 @@ export class MemberEngine {
   /** The last statement of each connection that may have written. */
   readonly #writes = new Map<number, string>();
   /** Responses that wait until the synchronous replicas have `position`. */
-  #held: { readonly position: number; readonly response: EngineResponse }[] = [];
-  #hasWaits = false;
+  #held: { readonly position: number; readonly response: StepResponse }[] = [];
+  #waits: Step['waits'] = [];
   #wallUs = 0;
 
   constructor(env: NodeEnv, control: ControlPlane, state: MemberState, events: MemberEvents) {
@@ -58,38 +58,50 @@ export class MemberEngine {
   discard(): void {
     this.#control.engine.discard(this.#control.members.indexOf(this.#state));
     this.promotedAt = null;
+    [this.#held, this.#waits] = [[], []];
   }
 
-  /**
-   * Replay is otherwise deferred until the next request, but a waiting query may need it now.
-   * Closing a connection that does not exist resumes such queries.
-   */
-  resumeWaiting(): readonly EngineResponse[] {
-    if (!this.#hasWaits) return [];
-    this.#call({ call: 'replay' });
-    return this.engine.close(0, this.#wallUs);
+  /** Replay is deferred until the next request, unless a waiting query may need it now. */
+  get hasWaits(): boolean {
+    return this.#waits.length > 0;
   }
 
-  /** Returns the held responses that the synchronous replicas have caught up with. */
-  release(): EngineResponse[] {
-    const { acknowledged } = this.#control;
-    const released = this.#held.filter(({ position }) => position <= acknowledged);
-    this.#held = this.#held.slice(released.length);
-    return released.map(({ response }) => response);
+  /** True if the synchronous replicas have caught up with a held response. */
+  get canRelease(): boolean {
+    return (this.#held[0]?.position ?? Infinity) <= this.#control.acknowledged;
   }
 
   #step(request: ServerCall): unknown {
     // The control plane begins the run for all members.
     if (request.call === 'begin' || this.isFenced) return NO_STEP;
     if ('nowUs' in request) this.#wallUs = request.nowUs;
-    if (request.call === 'run') this.#inspect(request.connection, request.bytes);
-    if (request.call === 'close') this.#writes.delete(request.connection);
-    if (request.call === 'crash') this.#held = [];
-    const result = this.#call(request);
-    if (!['run', 'close', 'cancel'].includes(request.call)) return result;
-    const step = result as Step;
-    this.#hasWaits = step.waits.length > 0;
-    return this.#holdResponses(step);
+    switch (request.call) {
+      case 'run':
+        for (const sql of splitMessages(Buffer.from(request.bytes)).map(getSql))
+          this.#inspect(request.connection, sql);
+        break;
+      case 'close':
+        this.#writes.delete(request.connection);
+        if (request.connection !== NO_CONNECTION) break;
+        if (this.canRelease) return this.#holdResponses([]);
+        this.#call({ call: 'replay' });
+        break;
+      case 'cancel':
+        break;
+      case 'open':
+        for (const [name] of request.login?.settings ?? [])
+          this.#inspect(request.connection, `${name} =`);
+        return this.#call(request);
+      case 'crash':
+        [this.#held, this.#waits] = [[], []];
+        return this.#call(request);
+      case 'save':
+      case 'settings':
+        return this.#call(request);
+    }
+    const { responses, waits } = this.#call(request) as Step;
+    this.#waits = waits;
+    return this.#holdResponses(responses);
   }
 
   #call(request: MemberCall['request']): unknown {
@@ -113,26 +125,31 @@ export class MemberEngine {
     return result;
   }
 
-  #inspect(connection: number, bytes: Uint8Array): void {
-    for (const sql of splitMessages(Buffer.from(bytes)).map(getSql)) {
-      if (WRITE.test(sql)) this.#writes.set(connection, sql);
-      const unsupported = findUnsupportedSql(sql, this.#control.isSynchronous);
-      if (unsupported !== null)
-        this.#events.reject(connection, unsupported.feature, unsupported.advice);
-    }
+  #inspect(connection: number, sql: string): void {
+    if (WRITE.test(sql)) this.#writes.set(connection, sql);
+    const unsupported = findUnsupportedSql(sql, this.#control.isSynchronous);
+    if (unsupported !== null)
+      this.#events.reject(connection, unsupported.feature, unsupported.advice);
   }
 
   /**
    * PostgreSQL hides a synchronous commit from other sessions until the standby has it. Here it is
    * visible at once, so every response waits, and no client sees data that a failover could lose.
    */
-  #holdResponses(step: Step): Step {
+  #holdResponses(responses: readonly StepResponse[]): Step {
     const { isSynchronous, acknowledged } = this.#control;
     const { isPrimary, received: position } = this.#state;
-    if (!isSynchronous || !isPrimary || position <= acknowledged) return step;
-    for (const { connection, bytes } of step.responses)
-      this.#held.push({ position, response: { connection, bytes: Buffer.from(bytes), tookUs: 0 } });
-    return { ...step, responses: [] };
+    if (!isSynchronous || !isPrimary) return { responses, waits: this.#waits };
+    const all = [...this.#held, ...responses.map((response) => ({ position, response }))];
+    this.#held = all.filter((one) => one.position > acknowledged);
+    return {
+      responses: all.slice(0, all.length - this.#held.length).map(({ response }) => response),
+      // Like a sleeping connection, one with a held response is its own holder.
+      waits: [
+        ...this.#waits,
+        ...this.#held.map(({ response: { connection } }) => [connection, connection] as const),
+      ],
+    };
   }
 }
 

@@ -119,7 +119,7 @@ export class ReplicatedServer implements NodeProgram {
   #actAsPrimary(): void {
     this.#primaries.claim(this.#env, { epoch: this.#state.epoch + 1 });
     this.#sender = new WalSender(this.#env, this.#control, () => {
-      this.#server.deliver(this.#member.release());
+      if (this.#member.canRelease) this.#server.resumeWaiting();
     });
     this.#sender.sendDue();
   }
@@ -149,7 +149,7 @@ export class ReplicatedServer implements NodeProgram {
     this.#actAsPrimary();
     const example = lost.find((commit) => commit.example !== undefined)?.example;
     this.#primaries.reportLoss(this.#env, { count: lost.length, example });
-    this.#server.deliver(this.#member.resumeWaiting());
+    if (this.#member.hasWaits) this.#server.resumeWaiting();
   }
 
   #demote(): void {
@@ -196,6 +196,6 @@ export class ReplicatedServer implements NodeProgram {
     const { epoch, received, applied } = state;
     const status: StandbyStatus = { type: 'standby-status', epoch, received, applied };
     this.#env.send(primary.node, status);
-    this.#server.deliver(this.#member.resumeWaiting());
+    if (this.#member.hasWaits) this.#server.resumeWaiting();
   }
 }

@@ -30,6 +30,7 @@ const FAILURES: Readonly<Record<Timeout | 'cancel' | 'terminate', Failure>> = {
   cancel: ['57014', 'canceling statement due to user request'],
   terminate: ['57P01', 'terminating connection due to administrator command'],
 };
+export const NO_CONNECTION = 0;
 const TIMER = 'session';
 /** Command tags after which a timeout may have another value. */
 const CHANGES_SETTINGS = /^(?:SET|RESET|DISCARD|COMMIT|ROLLBACK)/;
@@ -92,6 +93,11 @@ export class Sessions implements ScheduledEngine {
     this.#readTimeouts(connection, session);
     this.#startTimeout(connection, 'idle_session_timeout');
     return greeting;
+  }
+
+  /** Closing a connection that does not exist only lets the waiting requests continue. */
+  resumeWaiting(): readonly EngineResponse[] {
+    return this.#inspect(this.#engine.close(NO_CONNECTION, this.#host.nowUs()));
   }
 
   close(connection: number): readonly EngineResponse[] {
