@@ -19,7 +19,7 @@ const entry = join(project, 'programs/postgres-probes.cjs');
 const GOLDEN = join(project, '../golden/postgres-sessions-15.txt');
 const schema = `
   create table item (owner text); insert into item values ('reader'), ('other');
-  create sequence counter;
+  create sequence counter; create sequence own;
   create role reader login; alter role reader set lock_timeout = '3s';
   grant select on item to reader;
   alter table item enable row level security;

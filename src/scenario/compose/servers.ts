@@ -170,6 +170,10 @@ function readPostgres(settings: ServerSettings): ServerOptions {
     password: hasOnePassword
       ? settings.getVariable('POSTGRES_PASSWORD', 'POSTGRESQL_PASSWORD')
       : undefined,
+    maxConnections:
+      Number(
+        settings.getFlag('max_connections') ?? settings.getVariable('POSTGRESQL_MAX_CONNECTIONS'),
+      ) || undefined,
     port: toPort(
       settings.getFlag('p', 'port') ?? settings.getVariable('PGPORT', 'POSTGRESQL_PORT_NUMBER'),
     ),

@@ -63,6 +63,7 @@ describe('the image of a server', () => {
       'image: postgres, environment: [POSTGRES_USER=shop]',
       { schema: 'create role "shop" superuser login;\n' },
     ],
+    ['image: postgres, command: -c max_connections=5', { maxConnections: 5 }],
     ['image: mariadb, environment: [MARIADB_DATABASE=shop]', { database: 'shop' }],
     [
       'image: mongo, command: mongod --replSet a --bind_ip_all, environment: [MONGO_INITDB_ROOT_PASSWORD=b]',
@@ -102,9 +103,11 @@ describe('the image of a server', () => {
 
   it('notes other settings', () => {
     const { notes } = readServer(
-      "image: postgres, command: -c max_connections=5, volumes: ['./a:/etc/postgresql.conf']",
+      "image: postgres, command: -c max_locks_per_transaction=5, volumes: ['./a:/etc/postgresql.conf']",
     );
-    expect(notes).toEqual([expect.stringContaining('max_connections, /etc/postgresql.conf')]);
+    expect(notes).toEqual([
+      expect.stringContaining('max_locks_per_transaction, /etc/postgresql.conf'),
+    ]);
   });
 
   it('uses the installed PostgreSQL on request', () => {

@@ -124,8 +124,7 @@ export class PostgresServer implements NodeProgram {
     const observer = engine instanceof PgliteEngine ? new PgliteLimits(host, engine) : null;
     if (engine instanceof PgliteEngine)
       engine.onLimit = (connection, feature) => {
-        const client = this.#clients.get(connection) ?? [...this.#clients.values()][0]!;
-        observer!.onSharedSession(client, feature);
+        observer!.onSharedSession(this.#clients.get(connection)!, feature);
       };
     this.#sessions = new Sessions(env, engine, {
       nowUs: () => this.#scheduler.nowUs(),

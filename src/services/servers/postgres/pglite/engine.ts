@@ -19,6 +19,7 @@ import { readEvent } from '../sessions/session-functions.ts';
 import { AdvisoryLocks } from './advisory-locks.ts';
 import { LOCK_WAIT_CODE } from './replaced-functions.ts';
 import { findError, SessionSettings } from './session-settings.ts';
+import { SharedState } from './shared-state.ts';
 import { Subscriptions } from './subscriptions.ts';
 import type { PgliteResponse, PgliteCall } from './thread.ts';
 
@@ -39,14 +40,6 @@ interface Waiting {
 }
 
 const DEALLOCATES = /^(?:discard|deallocate(?:\s+prepare)?)\s+all$/i;
-/** State that all connections share, although a server keeps it per session. */
-const SHARED_STATE: readonly (readonly [RegExp, string])[] = [
-  [/^create\s+(?:\w+\s+){0,2}temp(?:orary)?\s(?![^]*\bon\s+commit\s+drop\b)/i, 'temporary tables'],
-  [/^prepare\s+(?!transaction\b)/i, 'PREPARE'],
-  [/^declare\b[^]*\bwith\s+hold\b/i, 'cursors WITH HOLD'],
-];
-const READS_SEQUENCE = /\b(?:currval|lastval)\s*\(/i;
-const READS_SESSIONS = /\bpg_(?:stat_activity|locks|blocking_pids|listening_channels)\b/i;
 const COPY_FROM_CLIENT = /^\s*copy\b[^;]*\bfrom\s+stdin\b/i;
 /** A CopyInResponse in text format, without column information. */
 const SEND_ROWS = message('G', Buffer.alloc(3));
@@ -76,8 +69,7 @@ export class PgliteEngine implements DatabaseEngine {
   /** The connection that used the session last, and the script that configured the session. */
   #active = 0;
   #script = '';
-  /** The connection that first created each kind of shared state. */
-  readonly #sharedState = new Map<string, number>();
+  #sharedState = new SharedState();
   /** Called when a connection uses something that a single session cannot provide. */
   onLimit: ((connection: number, feature: string) => void) | null = null;
 
@@ -201,6 +193,8 @@ export class PgliteEngine implements DatabaseEngine {
   /** Gives the session the connection's settings. Returns the error if one is invalid. */
   #activate(connection: number, { settings }: Client, nowUs: number): Buffer | undefined {
     this.#active = connection;
+    for (const sql of this.#sharedState.takeAbandoned((owner) => this.#clients.has(owner)))
+      this.#query(sql, nowUs);
     settings.resolve((sql) => this.#query(sql, nowUs));
     if (settings.script === this.#script) return undefined;
     const error = findError(this.#query(settings.script, nowUs));
@@ -210,7 +204,6 @@ export class PgliteEngine implements DatabaseEngine {
 
   #execute(connection: number, messages: readonly Buffer[], nowUs: number): EngineResponse[] {
     const client = this.#clients.get(connection)!;
-    const isSwitch = this.#active !== connection;
     const wasIdle = this.#holder === null;
     const refusal = wasIdle ? this.#activate(connection, client, nowUs) : undefined;
     if (refusal !== undefined)
@@ -218,7 +211,7 @@ export class PgliteEngine implements DatabaseEngine {
     const prefixed = messages.map((one) => prefixStatementName(one, connection));
     const isParsedAgain = this.#needsUnnamed(connection, client, messages);
     if (isParsedAgain) prefixed.unshift(client.prepared.get('')!);
-    for (const one of messages) this.#trackMessage(connection, client, one, isSwitch);
+    for (const one of messages) this.#trackMessage(connection, client, one);
     const { bytes, tookUs } = this.#send(Buffer.concat(prefixed), nowUs);
     const responses = splitMessages(Buffer.from(bytes));
     if (isParsedAgain && responses[0] !== undefined && getMessageType(responses[0]) === '1')
@@ -228,7 +221,9 @@ export class PgliteEngine implements DatabaseEngine {
     const response = responses.filter((one) => !/[AG]/.test(getMessageType(one)));
     this.#updateHolder(connection, response.at(-1));
     const error = response.find((one) => getMessageType(one) === 'E');
-    const tags = response.filter((one) => getMessageType(one) === 'C').map((one) => readCString(one, 5));
+    const tags = response
+      .filter((one) => getMessageType(one) === 'C')
+      .map((one) => readCString(one, 5));
     if (error !== undefined && readField(error, 'C') === LOCK_WAIT_CODE) {
       // Only a request that was rolled back as a whole can be repeated.
       if (!this.#isInTransaction && !tags.includes('COMMIT') && this.#holder === null) {
@@ -301,7 +296,7 @@ export class PgliteEngine implements DatabaseEngine {
   }
 
   /** Tracks the client messages that affect other connections. */
-  #trackMessage(connection: number, client: Client, one: Buffer, isSwitch: boolean): void {
+  #trackMessage(connection: number, client: Client, one: Buffer): void {
     const type = getMessageType(one);
     const nameAt = findStatementName(one);
     const name = nameAt === null ? null : readCString(one, nameAt);
@@ -316,19 +311,9 @@ export class PgliteEngine implements DatabaseEngine {
       client.settings.observe(statement, () => (type === 'B' ? one.toString('latin1') : ''));
       client.subscriptions.observe(statement);
       client.deallocates ||= DEALLOCATES.test(statement);
-      this.#checkSharedState(connection, statement, isSwitch);
+      const feature = this.#sharedState.observe(connection, statement);
+      if (feature !== null) this.onLimit?.(connection, feature);
     }
-  }
-
-  #checkSharedState(connection: number, statement: string, isSwitch: boolean): void {
-    for (const [pattern, feature] of SHARED_STATE)
-      if (pattern.test(statement)) this.#sharedState.set(feature, connection);
-    for (const [feature, owner] of this.#sharedState)
-      if (owner !== connection) this.onLimit?.(owner, `${feature} with several connections`);
-    if (isSwitch && READS_SEQUENCE.test(statement) && !/\b(?:next|set)val\b/i.test(statement))
-      this.onLimit?.(connection, 'currval or lastval with several connections');
-    const [view] = READS_SESSIONS.exec(statement) ?? [];
-    if (view !== undefined) this.onLimit?.(connection, view.toLowerCase());
   }
 
   #notify(from: number, notice: Buffer): EngineResponse[] {
@@ -343,7 +328,7 @@ export class PgliteEngine implements DatabaseEngine {
   #reset(): void {
     this.#clients.clear();
     this.#locks.held = [];
-    this.#sharedState.clear();
+    this.#sharedState = new SharedState();
     this.#active = 0;
     this.#script = '';
     this.#waiting = [];
@@ -359,7 +344,11 @@ export class PgliteEngine implements DatabaseEngine {
   }
 
   #send(bytes: Buffer, nowUs: number): PgliteResponse {
-    const context = { pid: this.#active, backends: [...this.#clients.keys()], locks: this.#locks.held };
+    const context = {
+      pid: this.#active,
+      backends: [...this.#clients.keys()],
+      locks: this.#locks.held,
+    };
     return this.#call({ call: 'run', bytes, nowUs, context: JSON.stringify(context) });
   }
 

@@ -24,6 +24,9 @@ const signal = (action: string): string => `returns boolean strict language plpg
     return false;
   end if;
   ${raiseEvent(`'${action}', $1`)}
+  if $1 = pg_backend_pid() then
+    raise query_canceled using message = 'canceling statement due to user request';
+  end if;
   return true;
 end $$`;
 

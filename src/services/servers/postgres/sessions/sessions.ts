@@ -189,6 +189,8 @@ export class Sessions implements ScheduledEngine {
       if (session === undefined) return [];
       const { tookUs } = response;
       const all = splitMessages(response.bytes);
+      // A session that terminates itself gets only the fatal error.
+      const isEnding = all.some((one) => readEvent(one)?.join(' ') === `terminate ${connection}`);
       const kept = all.filter((one) => {
         const [action, value] = readEvent(one) ?? [];
         if (action === 'sleep') this.#startSleep(connection, Number(value));
@@ -196,7 +198,7 @@ export class Sessions implements ScheduledEngine {
           this.#env.setTimer(`${TIMER} ${action} ${value!}`, 1);
         else if (session.setsTimeouts && getMessageType(one) === 'C')
           session.isStale ||= CHANGES_SETTINGS.test(one.toString('latin1', 5));
-        return action === undefined;
+        return action === undefined && !isEnding;
       });
       if (tookUs > 0) session.busyUntilUs = this.#env.monotonicUs() + tookUs;
       const last = kept.at(-1);

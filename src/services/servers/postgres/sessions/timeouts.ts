@@ -41,6 +41,8 @@ export function findRealTimeUse(one: Buffer): string | null {
   const sql = getSql(one);
   if (/\btransaction_timeout'?\s*(?:=|to|,)\s*'?[1-9]/i.test(sql)) return 'transaction_timeout';
   if (/\bpg_settings\b/i.test(sql) && MENTIONS_TIMEOUT.test(sql)) return 'a timeout in pg_settings';
+  if (/\bexecute\s+(?:format\s*\(\s*)?'[^']*_timeout\b/i.test(sql))
+    return 'a timeout in dynamic SQL';
   // A value is preceded by its length.
   const isBound = (name: string): boolean =>
     one.includes(`\0${String.fromCharCode(name.length)}${name}`);
