@@ -24,6 +24,7 @@ export {
   FILE_FAILING,
   NOT_INTEGER,
   SNAPSHOT_FAILING,
+  SYNTAX,
   findNotModelled,
   notModelled,
   wrongArity,

@@ -9,6 +9,8 @@ export interface KeyAccess {
   readonly lengthOf: (text: string) => number;
   /** Returns a random integer in [0, bound). */
   readonly randomInt: (bound: number) => number;
+  /** Decides the order of hash tables. */
+  readonly hashSeed: number;
   /** Returns all keys in insertion order. */
   names(): readonly string[];
   get(key: string): Value | undefined;

@@ -69,6 +69,8 @@ export interface StoreOptions {
   readonly lengthOf: (text: string) => number;
   /** Returns a random integer in [0, bound). */
   readonly below: (bound: number) => number;
+  /** Decides the order of hash tables. */
+  readonly hashSeed: number;
   /** A replica hides expired keys, and waits for its primary to delete them. */
   readonly keepsExpired: () => boolean;
 }
@@ -137,6 +139,7 @@ export class RedisStore {
       scripts: new NamedScripts(),
       lengthOf: byteLength,
       below: () => 0,
+      hashSeed: 0,
       keepsExpired: () => false,
       ...options,
     };
@@ -289,14 +292,16 @@ class CommandKeys implements KeyAccess {
   readonly nowMs: number;
   readonly lengthOf: StoreOptions['lengthOf'];
   readonly randomInt: StoreOptions['below'];
+  readonly hashSeed: number;
   readonly #store: RedisStore;
   /** Notified of each key that the command accesses. */
   readonly #limits: Limits;
 
-  constructor(store: RedisStore, { lengthOf, below }: StoreOptions, nowMs: number, limits: Limits) {
+  constructor(store: RedisStore, options: StoreOptions, nowMs: number, limits: Limits) {
     this.nowMs = nowMs;
-    this.lengthOf = lengthOf;
-    this.randomInt = below;
+    this.lengthOf = options.lengthOf;
+    this.randomInt = options.below;
+ this.hashSeed = options.hashSeed;
     this.#store = store;
     this.#limits = limits;
   }

@@ -19,12 +19,16 @@ export interface HashValue {
   readonly kind: 'hash';
   /** In insertion order. Never empty. */
   readonly fields: readonly (readonly [field: string, value: string])[];
+  /** Set once the hash has outgrown the packed encoding, to which Redis never returns. */
+  readonly isHashTable?: true;
 }
 
-interface SetValue {
+export interface SetValue {
   readonly kind: 'set';
   /** In insertion order. Never empty. */
   readonly members: readonly string[];
+  /** Set once the set has outgrown the packed encoding, to which Redis never returns. */
+  readonly isHashTable?: true;
 }
 
 export interface StreamValue {

@@ -1,11 +1,16 @@
+import { hashWithSeed } from '../../util/seeded-hash.ts';
 import { NOT_INTEGER, SYNTAX } from '../errors.ts';
 import { compileGlob } from '../glob.ts';
 import { parseInteger } from '../integers.ts';
 import { error } from '../reply.ts';
 import type { ErrorReply, Reply } from '../reply.ts';
 
-/** Redis stores collections up to this size in a packed encoding and returns them in one scan. */
-const MAX_PACKED_MEMBERS = 128;
+interface Scanned {
+  readonly names: readonly string[];
+  /** A packed collection is returned in one step, in the order of `names`. */
+  readonly isPacked: boolean;
+  readonly hashSeed: number;
+}
 
 interface ScanOptions {
   readonly fits: (name: string) => boolean;
@@ -21,7 +26,7 @@ interface ScanOptions {
  */
 export function scan(
   [cursor, ...args]: readonly string[],
-  names: readonly string[],
+  { names, isPacked, hashSeed }: Scanned,
   formatEntry: (name: string) => readonly string[],
   typeOf: ((name: string) => string) | null = null,
 ): Reply {
@@ -30,11 +35,11 @@ export function scan(
   const options = parseScanOptions(args, typeOf !== null);
   if ('error' in options) return options;
   const { fits, count, type } = options;
-  const isPacked = typeOf === null && names.length <= MAX_PACKED_MEMBERS;
+  // Positions start at 1, because cursor 0 marks the start and the end of a scan.
   const ahead = isPacked
     ? names.map((name) => [name, 0] as const)
     : names
-        .map((name) => [name, hashName(name)] as const)
+        .map((name) => [name, hashWithSeed(name, hashSeed) + 1] as const)
         .filter(([, position]) => position >= from)
         .sort(([, a], [, b]) => a - b);
   const end = isPacked ? undefined : ahead[count]?.[1];
@@ -43,13 +48,6 @@ export function scan(
     .filter(([name]) => type === null || typeOf?.(name) === type)
     .flatMap(([name]) => formatEntry(name));
   return [String(end ?? 0), found];
-}
-
-/** Returns the FNV-1a hash plus 1, because cursor 0 marks the start and the end of a scan. */
-function hashName(name: string): number {
-  let hash = 0x811c9dc5 | 0;
-  for (let i = 0; i < name.length; i += 1) hash = Math.imul(hash ^ name.charCodeAt(i), 0x01000193);
-  return (hash >>> 0) + 1;
 }
 
 function parseScanOptions(args: readonly string[], knowsTypes: boolean): ScanOptions | ErrorReply {

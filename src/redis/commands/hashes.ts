@@ -1,5 +1,6 @@
 import { scan } from './cursor.ts';
 import { addDecimals } from '../decimals.ts';
+import { isPackedHash, orderFields } from '../encodings.ts';
 import { sample } from './sampling.ts';
 import { NOT_INTEGER, SYNTAX, WRONG_TYPE, wrongArity } from '../errors.ts';
 import { MAX_INTEGER, MIN_INTEGER, parseInteger, integerReply } from '../integers.ts';
@@ -37,12 +38,12 @@ export const hashCommands: Readonly<Record<string, CommandHandler>> = {
       withHash(keys, key!, (fields) => names.map((name) => getField(fields, name) ?? NIL)),
     Infinity,
   ),
-  HGETALL: readCommand(1, ([key], keys) => withHash(keys, key!, (fields) => fields.flat())),
+  HGETALL: readCommand(1, ([key], keys) => withOrderedFields(keys, key!, (fields) => fields.flat())),
   HKEYS: readCommand(1, ([key], keys) =>
-    withHash(keys, key!, (fields) => fields.map(([name]) => name)),
+    withOrderedFields(keys, key!, (fields) => fields.map(([name]) => name)),
   ),
   HVALS: readCommand(1, ([key], keys) =>
-    withHash(keys, key!, (fields) => fields.map(([, value]) => value)),
+    withOrderedFields(keys, key!, (fields) => fields.map(([, value]) => value)),
   ),
   HLEN: readCommand(1, ([key], keys) => withHash(keys, key!, ({ length }) => length)),
   HEXISTS: readCommand(2, ([key, field], keys) =>
@@ -67,9 +68,10 @@ export const hashCommands: Readonly<Record<string, CommandHandler>> = {
   HSCAN: readCommand(
     2,
     ([key, ...scanArgs], keys) =>
-      withHash(keys, key!, (fields) => {
+      withHash(keys, key!, (fields, hash) => {
         const values = new Map(fields);
-        return scan(scanArgs, [...values.keys()], (name) => [name, values.get(name)!]);
+        const scanned = { names: [...values.keys()], isPacked: isPackedHash(hash), hashSeed: keys.hashSeed };
+        return scan(scanArgs, scanned, (name) => [name, values.get(name)!]);
       }),
     Infinity,
   ),
@@ -125,7 +127,7 @@ function hincrbyfloat([key, field, by]: readonly string[], keys: KeyAccess): Rep
 function hrandfield([key, count, ...options]: readonly string[], keys: KeyAccess): Reply {
   const withValues = options[0]?.toUpperCase() === 'WITHVALUES';
   if (options.length > 1 || (options.length === 1 && !withValues)) return SYNTAX;
-  return withHash(keys, key!, (fields) => {
+  return withOrderedFields(keys, key!, (fields) => {
     if (count === undefined)
       return fields.length === 0 ? NIL : fields[keys.randomInt(fields.length)]![0];
     const sampled = sample(fields, count, keys);
@@ -135,12 +137,21 @@ function hrandfield([key, count, ...options]: readonly string[], keys: KeyAccess
 }
 
 function store(keys: KeyAccess, key: string, fields: Fields): void {
-  keys.put(key, fields.length === 0 ? null : { kind: 'hash', fields });
+  const encoding = isPackedHash(getHash(keys, key)!) ? {} : ({ isHashTable: true } as const);
+  keys.put(key, fields.length === 0 ? null : { kind: 'hash', fields, ...encoding });
 }
 
-/** Calls `then` with the fields of the hash. A missing key has no fields. */
-function withHash(keys: KeyAccess, key: string, then: (fields: Fields) => Reply): Reply {
-  const value = keys.get(key);
-  if (value === undefined) return then([]);
-  return typeof value === 'object' && value.kind === 'hash' ? then(value.fields) : WRONG_TYPE;
+function withOrderedFields(keys: KeyAccess, key: string, then: (fields: Fields) => Reply): Reply {
+  return withHash(keys, key, (_, hash) => then(orderFields(hash, keys.hashSeed)));
+}
+
+function withHash(keys: KeyAccess, key: string, then: (fields: Fields, hash: HashValue) => Reply): Reply {
+  const hash = getHash(keys, key);
+  return hash === null ? WRONG_TYPE : then(hash.fields, hash);
+}
+
+/** Returns an empty hash for a missing key, and null for a key of another type. */
+function getHash(keys: KeyAccess, key: string): HashValue | null {
+  const value = keys.get(key) ?? { kind: 'hash', fields: [] };
+  return typeof value === 'object' && value.kind === 'hash' ? value : null;
 }

@@ -1,3 +1,4 @@
+import { sortByHash } from '../../util/seeded-hash.ts';
 import { scan } from './cursor.ts';
 import { SYNTAX } from '../errors.ts';
 import { compileGlob } from '../glob.ts';
@@ -27,14 +28,15 @@ export const keyspaceCommands: Readonly<Record<string, CommandHandler>> = {
   DBSIZE: readCommand(0, (_, keys) => keys.names().length),
   KEYS: readCommand(1, ([pattern], keys) => {
     const expression = compileGlob(pattern!);
-    return keys.names().filter((name) => expression.test(name));
+    const names = keys.names().filter((name) => expression.test(name));
+    return sortByHash(names, (name) => name, keys.hashSeed);
   }),
   SCAN: readCommand(
     1,
     (args, keys) =>
       scan(
         args,
-        keys.names(),
+        { names: keys.names(), isPacked: false, hashSeed: keys.hashSeed },
         (name) => [name],
         (name) => typeName(keys.get(name)),
       ),

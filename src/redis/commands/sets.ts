@@ -1,10 +1,12 @@
 import { scan } from './cursor.ts';
 import { sample, sampleDistinct } from './sampling.ts';
+import { isPackedSet, orderMembers } from '../encodings.ts';
 import { NOT_POSITIVE, SYNTAX, WRONG_TYPE } from '../errors.ts';
 import { parseInteger } from '../integers.ts';
 import type { KeyAccess, CommandHandler } from '../key-access.ts';
 import { NIL, error } from '../reply.ts';
 import type { Reply } from '../reply.ts';
+import type { SetValue } from '../value.ts';
 import { allocatingCommand, readCommand, writeCommand } from './define-command.ts';
 
 type Members = readonly string[];
@@ -41,7 +43,7 @@ export const setCommands: Readonly<Record<string, CommandHandler>> = {
       }),
     Infinity,
   ),
-  SMEMBERS: readCommand(1, ([key], keys) => withMembers(keys, key!, (members) => members)),
+  SMEMBERS: readCommand(1, ([key], keys) => withSet(keys, key!, (set) => orderMembers(set, keys.hashSeed))),
   SCARD: readCommand(1, ([key], keys) => withMembers(keys, key!, ({ length }) => length)),
   SISMEMBER: readCommand(2, ([key, member], keys) =>
     withMembers(keys, key!, (members) => (members.includes(member!) ? 1 : 0)),
@@ -59,8 +61,9 @@ export const setCommands: Readonly<Record<string, CommandHandler>> = {
     1,
     ([key, count, ...more], keys) => {
       if (more.length > 0) return SYNTAX;
-      return withMembers(keys, key!, (members) => {
-        if (count !== undefined) return sample(members, count, keys);
+      return withSet(keys, key!, (set) => {
+        if (count !== undefined) return sample(orderMembers(set, keys.hashSeed), count, keys);
+        const { members } = set;
         return members.length === 0 ? NIL : members[keys.randomInt(members.length)]!;
       });
     },
@@ -77,7 +80,12 @@ export const setCommands: Readonly<Record<string, CommandHandler>> = {
   SSCAN: readCommand(
     2,
     ([key, ...args], keys) =>
-      withMembers(keys, key!, (members) => scan(args, members, (member) => [member])),
+      withSet(keys, key!, (set) => {
+const { hashSeed } = keys;
+const isPacked = isPackedSet(set);
+const names = isPacked ? orderMembers(set, hashSeed) : set.members;
+return scan(args, { names, isPacked, hashSeed }, (member) => [member]);
+}),
     Infinity,
   ),
 };
@@ -86,7 +94,8 @@ function spop([key, text, ...more]: readonly string[], keys: KeyAccess): Reply {
   if (more.length > 0) return SYNTAX;
   const count = text === undefined ? 1n : parseInteger(text);
   if (count === null || count < 0n) return NOT_POSITIVE;
-  return withMembers(keys, key!, (members) => {
+  return withSet(keys, key!, (set) => {
+    const members = count > 1n ? orderMembers(set, keys.hashSeed) : set.members;
     const popped = sampleDistinct(members, Number(count), keys.randomInt);
     if (popped.length > 0) store(keys, key!, difference([members, popped]));
     return text === undefined ? (popped[0] ?? NIL) : popped;
@@ -107,7 +116,7 @@ function smove([source, target, member]: readonly string[], keys: KeyAccess): Re
 }
 
 function createSetOperation(join: Join): CommandHandler {
-  return readCommand(1, (names, keys) => withSets(keys, names, join), Infinity);
+  return readCommand(1, (names, keys) => withSets(keys, names, (sets) => orderMembers({ kind: 'set', members: join(sets) }, keys.hashSeed)), Infinity);
 }
 
 function createStoreOperation(join: Join): CommandHandler {
@@ -139,7 +148,8 @@ function sintercard([text, ...args]: readonly string[], keys: KeyAccess): Reply 
 }
 
 function store(keys: KeyAccess, key: string, members: Members): void {
-  keys.put(key, members.length === 0 ? null : { kind: 'set', members });
+  const encoding = isPackedSet(getSet(keys, key)!) ? {} : ({ isHashTable: true } as const);
+  keys.put(key, members.length === 0 ? null : { kind: 'set', members, ...encoding });
 }
 
 function withSets(
@@ -147,18 +157,21 @@ function withSets(
   names: readonly string[],
   then: (sets: readonly Members[]) => Reply,
 ): Reply {
-  const sets = names.map((name) => getMembers(keys, name));
+  const sets = names.map((name) => getSet(keys, name)?.members ?? null);
   return sets.includes(null) ? WRONG_TYPE : then(sets as readonly Members[]);
 }
 
 function withMembers(keys: KeyAccess, key: string, then: (members: Members) => Reply): Reply {
-  const members = getMembers(keys, key);
-  return members === null ? WRONG_TYPE : then(members);
+  return withSet(keys, key, ({ members }) => then(members));
 }
 
-/** Returns an empty list for a missing key, and null for a key of another type. */
-function getMembers(keys: KeyAccess, key: string): Members | null {
-  const value = keys.get(key);
-  if (value === undefined) return [];
-  return typeof value === 'object' && value.kind === 'set' ? value.members : null;
+function withSet(keys: KeyAccess, key: string, then: (set: SetValue) => Reply): Reply {
+  const set = getSet(keys, key);
+  return set === null ? WRONG_TYPE : then(set);
+}
+
+/** Returns an empty set for a missing key, and null for a key of another type. */
+function getSet(keys: KeyAccess, key: string): SetValue | null {
+  const value = keys.get(key) ?? { kind: 'set', members: [] };
+  return typeof value === 'object' && value.kind === 'set' ? value : null;
 }

@@ -10,6 +10,7 @@ import {
 } from './sorted-set-members.ts';
 import { zadd } from './zadd.ts';
 import { scan } from './cursor.ts';
+import { isPackedSortedSet } from '../encodings.ts';
 import { sample } from './sampling.ts';
 import { NOT_POSITIVE, SYNTAX, WRONG_TYPE } from '../errors.ts';
 import { parseInteger } from '../integers.ts';
@@ -59,7 +60,8 @@ export const sortedSetCommands: Readonly<Record<string, CommandHandler>> = {
       const members = getMembers(keys, key!);
       if (members === null) return WRONG_TYPE;
       const scores = new Map(members);
-      return scan(tokens, [...scores.keys()], (name) => [name, formatFloat(scores.get(name)!)]);
+      const scanned = { names: [...scores.keys()], isPacked: isPackedSortedSet(members), hashSeed: keys.hashSeed };
+      return scan(tokens, scanned, (name) => [name, formatFloat(scores.get(name)!)]);
     },
     Infinity,
   ),

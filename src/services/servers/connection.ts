@@ -1,4 +1,7 @@
 import type { SocketOwner, TcpEnd } from '../../sim/tcp/tcp-end.ts';
+import type { KeepAlive } from '../../sim/tcp/tcp-options.ts';
+import { findEndpoint } from './endpoints.ts';
+import { DATABASE_KEEP_ALIVE } from './keep-alive.ts';
 import { rejectUse, TLS_ADVICE } from './unsupported.ts';
 
 export interface ConnectionEvents {
@@ -25,6 +28,18 @@ export class Connection implements SocketOwner {
     this.#events = events;
     end.owner = this;
     end.read(true);
+    const kind = findEndpoint(end.host)?.kind;
+    if (kind !== undefined) end.keepAlive(DATABASE_KEEP_ALIVE[kind] ?? null);
+  }
+
+  /** Number of written bytes that are waiting for room in the TCP send buffer. */
+  get unsentBytes(): number {
+    return this.#unsent.reduce((sum, { length }) => sum + length, 0);
+  }
+
+  /** Changes how the server probes an idle client. Null turns the probes off. */
+  keepAlive(settings: KeepAlive | null): void {
+    this.#end.keepAlive(settings);
   }
 
   /** The client's `address:port`. */

@@ -6,6 +6,7 @@ import { Http2Connection } from '../../wire/http2/connection.ts';
 import type { Header } from '../../wire/http2/header-table.ts';
 import type { Stream } from '../../wire/http2/stream.ts';
 import { Connection } from '../connection.ts';
+import { ETCD_KEEP_ALIVE } from '../keep-alive.ts';
 
 /** gRPC status codes (grpc.github.io/grpc/core/md_doc_statuscodes.html). */
 export const STATUS = {
@@ -110,6 +111,7 @@ class GrpcConnection {
         for (const call of calls) call.closed();
       },
     });
+    this.#socket.keepAlive(ETCD_KEEP_ALIVE);
     this.#http.settings([]);
     this.flush();
   }

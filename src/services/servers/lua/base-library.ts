@@ -8,7 +8,7 @@ import { LuaError, isTrue, typeOf, type LuaFunction, type LuaValue } from './val
 export function createBaseFunctions(lua: Operators): Readonly<Record<string, LuaFunction>> {
   const next: LuaFunction = (table, key) => {
     if (!(table instanceof LuaTable)) return lua.fail("bad argument #1 to 'next' (table expected)");
-    return table.next(key) ?? [undefined];
+    return table.next(key, lua.hashSeed) ?? [undefined];
   };
   const natives: Readonly<Record<string, Native>> = {
     assert: ({ all }) => {
@@ -127,7 +127,7 @@ export function createTableLibrary(lua: Operators): LuaTable {
     },
     maxn: (params) => {
       let maximum = 0;
-      for (const [key] of params.table(1).entries())
+      for (const [key] of params.table(1).entries(lua.hashSeed))
         if (typeof key === 'number') maximum = Math.max(maximum, key);
       return maximum;
     },

@@ -47,7 +47,7 @@ export function createCjsonLibrary(lua: Operators): LuaTable {
       const items = Array.from({ length }, (_, at) => encode(value.get(at + 1), depth + 1));
       return `[${items.join(',')}]`;
     }
-    const members = [...value.entries()].map(([key, member]) => {
+    const members = [...value.entries(lua.hashSeed)].map(([key, member]) => {
       if (typeof key !== 'string' && typeof key !== 'number')
         lua.fail('Cannot serialise table: table key must be a number or string');
       const name =
@@ -80,7 +80,7 @@ export function createCjsonLibrary(lua: Operators): LuaTable {
 function arrayLength(lua: Operators, table: LuaTable): number {
   let last = 0;
   let count = 0;
-  for (const [key] of table.entries()) {
+  for (const [key] of table.entries(lua.hashSeed)) {
     if (typeof key !== 'number' || key < 1 || !Number.isInteger(key)) return 0;
     last = Math.max(last, key);
     count += 1;

@@ -11,7 +11,7 @@ export function createCmsgpackLibrary(lua: Operators): LuaTable {
   return createLibrary(lua, {
     pack: (args) => {
       if (args.all.length === 0) args.fail(0, 'MessagePack pack needs input.');
-      const bytes = args.all.flatMap((value) => pack(value, 0));
+      const bytes = args.all.flatMap((value) => pack(value, 0, lua.hashSeed));
       return bytes.map((part) => part.toString('latin1')).join('');
     },
     unpack: (args) => new Unpacker(args.text(1), lua).values(Infinity),
@@ -28,7 +28,7 @@ export function createCmsgpackLibrary(lua: Operators): LuaTable {
   });
 }
 
-function pack(value: LuaValue, depth: number): Buffer[] {
+function pack(value: LuaValue, depth: number, hashSeed: number): Buffer[] {
   if (typeof value === 'boolean') return [Buffer.of(value ? 0xc3 : 0xc2)];
   if (typeof value === 'number') return [packNumber(value)];
   if (typeof value === 'string') {
@@ -37,7 +37,7 @@ function pack(value: LuaValue, depth: number): Buffer[] {
     return [head, Buffer.from(value, 'latin1')];
   }
   if (!(value instanceof LuaTable) || depth === MAX_DEPTH) return [Buffer.of(0xc0)];
-  const entries = [...value.entries()];
+  const entries = [...value.entries(hashSeed)];
   const { length } = entries;
   const isList = length === value.length;
   const head =
@@ -45,8 +45,8 @@ function pack(value: LuaValue, depth: number): Buffer[] {
       ? Buffer.of((isList ? 0x90 : 0x80) | length)
       : packLength(length, isList ? [0, 0xdc, 0xdd] : [0, 0xde, 0xdf]);
   const items = entries.flatMap(([key, item]) => [
-    ...(isList ? [] : pack(key, depth + 1)),
-    ...pack(item, depth + 1),
+    ...(isList ? [] : pack(key, depth + 1, hashSeed)),
+    ...pack(item, depth + 1, hashSeed),
   ]);
   return [head, ...items];
 }

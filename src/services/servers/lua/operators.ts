@@ -5,6 +5,9 @@ import { LuaError, isTrue, typeOf, type LuaFunction, type LuaValue } from './val
 /** A script whose loops exceed this many iterations is assumed never to terminate. */
 const MAX_LOOP_ITERATIONS = 50_000_000;
 
+/** Stops a script that seems to be endless. Unlike a Lua error, `pcall` does not catch it. */
+export class EndlessScript extends Error {}
+
 /**
  * The runtime that compiled code calls for each operation. `what` names the operand in error
  * messages, as in `local 'job'`.
@@ -15,6 +18,8 @@ export class Operators {
   /** The line that is currently executing. */
   line = 0;
   iterations = 0;
+  /** Decides the order in which tables are iterated. */
+  hashSeed = 0;
   onUnsupported: ((feature: string) => void) | null = null;
 
   fail(text: string): never {
@@ -29,8 +34,7 @@ export class Operators {
 
   turn(): void {
     this.iterations += 1;
-    if (this.iterations > MAX_LOOP_ITERATIONS)
-      this.reject(`a loop of more than ${MAX_LOOP_ITERATIONS} iterations`);
+    if (this.iterations > MAX_LOOP_ITERATIONS) throw new EndlessScript();
   }
 
   #handler(value: LuaValue, event: string): LuaValue {

@@ -1,14 +1,16 @@
+import { sortByHash } from '../../../util/seeded-hash.ts';
 import { LuaError, type LuaValue } from './value.ts';
 
 /**
- * A Lua table. Keys 1 to n are stored in an array, and other keys are iterated in insertion order.
+ * A Lua table. Keys 1 to n are stored in an array. Lua promises no order for the other keys, so
+ * they are iterated in the order of a seeded hash.
  */
 export class LuaTable {
   metatable: LuaTable | undefined;
   readonly #list: LuaValue[] = [];
   readonly #others = new Map<LuaValue, LuaValue>();
   /** The position of the last {@link next} call. */
-  #cursor: { key: LuaValue; readonly rest: MapIterator<[LuaValue, LuaValue]> } | null = null;
+  #cursor: { key: LuaValue; readonly keys: readonly LuaValue[]; next: number } | null = null;
 
   static of(list: readonly LuaValue[]): LuaTable {
     const table = new LuaTable();
@@ -59,30 +61,41 @@ export class LuaTable {
   }
 
   /** Returns the entry after `key`, or undefined at the end. */
-  next(key: LuaValue): readonly [LuaValue, LuaValue] | undefined {
+  next(key: LuaValue, hashSeed: number): readonly [LuaValue, LuaValue] | undefined {
     const isIndex = typeof key === 'number' && key >= 1 && Number.isInteger(key);
     if (key === undefined || (isIndex && key <= this.#list.length))
       for (let at = key === undefined ? 0 : key; at < this.#list.length; at += 1)
         if (this.#list[at] !== undefined) return [at + 1, this.#list[at]];
-    if (this.#cursor === null || this.#cursor.key !== key || key === undefined) this.#seek(key);
-    const entry = this.#cursor!.rest.next();
-    if (entry.done === true) {
-      this.#cursor = null;
-      return undefined;
+    if (this.#cursor === null || this.#cursor.key !== key || key === undefined)
+      this.#seek(key, hashSeed);
+    const cursor = this.#cursor!;
+    while (cursor.next < cursor.keys.length) {
+      cursor.key = cursor.keys[cursor.next];
+      cursor.next += 1;
+      // A loop may delete entries.
+      if (this.#others.has(cursor.key)) return [cursor.key, this.#others.get(cursor.key)];
     }
-    this.#cursor!.key = entry.value[0];
-    return entry.value;
+    this.#cursor = null;
+    return undefined;
   }
 
-  #seek(key: LuaValue): void {
-    this.#cursor = { key, rest: this.#others.entries() };
-    if (!this.#others.has(key)) return;
-    for (const [other] of this.#cursor.rest) if (other === key) break;
+  /** Places the cursor after `key`. If a loop has deleted that key, the earlier order still has it. */
+  #seek(key: LuaValue, hashSeed: number): void {
+    const earlier = this.#cursor?.keys ?? [];
+    const keys = earlier.includes(key) && !this.#others.has(key) ? earlier : this.#orderKeys(hashSeed);
+    this.#cursor = { key, keys, next: keys.indexOf(key) + 1 };
   }
 
-  *entries(): Generator<readonly [LuaValue, LuaValue]> {
+  /** Tables and functions have no stable hash, so they keep their insertion order as keys. */
+  #orderKeys(hashSeed: number): readonly LuaValue[] {
+    const getText = (key: LuaValue): string =>
+      typeof key === 'string' || typeof key === 'number' ? String(key) : '';
+    return sortByHash([...this.#others.keys()], getText, hashSeed);
+  }
+
+  *entries(hashSeed: number): Generator<readonly [LuaValue, LuaValue]> {
     for (const [at, value] of this.#list.entries()) if (value !== undefined) yield [at + 1, value];
-    yield* this.#others;
+    for (const key of this.#orderKeys(hashSeed)) yield [key, this.#others.get(key)];
   }
 
   /** The array part, for functions that reorder it in place. */

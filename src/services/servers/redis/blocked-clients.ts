@@ -88,6 +88,11 @@ export class BlockedClients {
     }
   }
 
+  /** Lets a client that was held up by something else continue with its buffered commands. */
+  resume(session: Session): void {
+    this.#served.push(session);
+  }
+
   /** Returns the next unblocked client, whose buffered commands can now run. */
   next(): Session | undefined {
     return this.#served.shift();

@@ -1,18 +1,21 @@
 import { matchesGlob } from '../../../redis/index.ts';
 import type { Session } from './session.ts';
 
+export type SubscriptionKind = 'channels' | 'patterns' | 'shardChannels';
+
 /** Pub/sub subscriptions, by channel and by pattern. */
 export class Channels {
   readonly #byChannel = new Map<string, Set<Session>>();
   readonly #byPattern = new Map<string, Set<Session>>();
+  readonly #byShardChannel = new Map<string, Set<Session>>();
 
-  add(kind: 'channels' | 'patterns', name: string, session: Session): void {
+  add(kind: SubscriptionKind, name: string, session: Session): void {
     const listeners = this.#getSubscriptions(kind);
     session[kind].add(name);
     listeners.set(name, (listeners.get(name) ?? new Set()).add(session));
   }
 
-  remove(kind: 'channels' | 'patterns', name: string, session: Session): void {
+  remove(kind: SubscriptionKind, name: string, session: Session): void {
     const listeners = this.#getSubscriptions(kind);
     session[kind].delete(name);
     listeners.get(name)?.delete(session);
@@ -21,7 +24,7 @@ export class Channels {
 
   /** Removes all subscriptions of a session. */
   removeAll(session: Session): void {
-    for (const kind of ['channels', 'patterns'] as const)
+    for (const kind of ['channels', 'patterns', 'shardChannels'] as const)
       for (const name of [...session[kind]]) this.remove(kind, name, session);
   }
 
@@ -41,19 +44,31 @@ export class Channels {
     return receivers;
   }
 
-  names(): readonly string[] {
-    return [...this.#byChannel.keys()];
+  /** Returns the number of receivers. Patterns do not apply to shard channels. */
+  publishToShard(channel: string, text: string): number {
+    for (const session of this.#byShardChannel.get(channel) ?? [])
+      session.queueReply({ push: ['smessage', channel, text] });
+    return this.countSubscribers('shardChannels', channel);
   }
 
-  countSubscribers(channel: string): number {
-    return this.#byChannel.get(channel)?.size ?? 0;
+  /** Unsubscribes everyone from a channel whose slot has left this node. */
+  closeShardChannel(channel: string): void {
+    for (const session of [...(this.#byShardChannel.get(channel) ?? [])]) {
+      this.remove('shardChannels', channel, session);
+      session.queueReply({ push: ['sunsubscribe', channel, session.shardChannels.size] });
+    }
   }
 
-  get patterns(): number {
-    return this.#byPattern.size;
+  names(kind: SubscriptionKind): readonly string[] {
+    return [...this.#getSubscriptions(kind).keys()];
   }
 
-  #getSubscriptions(kind: 'channels' | 'patterns'): Map<string, Set<Session>> {
+  countSubscribers(kind: SubscriptionKind, channel: string): number {
+    return this.#getSubscriptions(kind).get(channel)?.size ?? 0;
+  }
+
+  #getSubscriptions(kind: SubscriptionKind): Map<string, Set<Session>> {
+    if (kind === 'shardChannels') return this.#byShardChannel;
     return kind === 'channels' ? this.#byChannel : this.#byPattern;
   }
 }

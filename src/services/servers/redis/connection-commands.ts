@@ -1,4 +1,4 @@
-import { NOT_INTEGER, OK, error, parseInteger, notModelled } from '../../../redis/index.ts';
+import { NOT_INTEGER, OK, error, parseInteger, notModelled, wrongArity } from '../../../redis/index.ts';
 import { rejectUse } from '../unsupported.ts';
 import type { RedisServer } from './redis-server.ts';
 import type { TypedReply } from './resp-writer.ts';
@@ -45,6 +45,7 @@ export const connectionCommands: Readonly<Record<string, ServerCommand>> = {
       session.transaction = null;
       session.database = 0;
       session.name = '';
+      session.readsFromReplica = false;
       session.protocol = 2;
       session.isAuthenticated = server.settings.password === null;
       return { simple: 'RESET' };
@@ -117,11 +118,9 @@ const UNSUPPORTED_CLIENT_SUBCOMMANDS = [
   'GETREDIR',
   'KILL',
   'NO-EVICT',
-  'PAUSE',
   'REPLY',
   'TRACKING',
   'TRACKINGINFO',
-  'UNPAUSE',
   'HELP',
 ];
 
@@ -144,7 +143,13 @@ function client(
     case 'INFO':
       return { text: formatClientInfo(session) };
     case 'LIST':
+      if (args.length > 0) return notModelled(`CLIENT LIST ${args[0]!.toUpperCase()}`);
       return { text: [...server.sessions.values()].map(formatClientInfo).join('') };
+    case 'PAUSE':
+      return pause(server, args);
+    case 'UNPAUSE':
+      server.pauses.end('client');
+      return OK;
     case 'UNBLOCK':
       return unblock(server, args);
     default:
@@ -152,6 +157,17 @@ function client(
         ? notModelled(`CLIENT ${keyword}`)
         : error(`ERR unknown subcommand '${sub!.slice(0, 128)}'. Try CLIENT HELP.`);
   }
+}
+
+function pause(server: RedisServer, args: readonly string[]): TypedReply {
+  if (args.length === 0 || args.length > 2) return wrongArity('client|pause');
+  const scope = args[1]?.toLowerCase() ?? 'all';
+  if (scope !== 'all' && scope !== 'write') return error('ERR CLIENT PAUSE mode must be WRITE or ALL');
+  const timeoutMs = parseInteger(args[0]!);
+  if (timeoutMs === null) return error('ERR timeout is not an integer or out of range');
+  if (timeoutMs < 0) return error('ERR timeout is negative');
+  server.pauses.begin('client', scope, Math.min(Number(timeoutMs), 2 ** 31));
+  return OK;
 }
 
 function unblock(server: RedisServer, [id = '', how = 'TIMEOUT']: readonly string[]): TypedReply {

@@ -1,6 +1,7 @@
 import { findCluster } from '../cluster.ts';
 import { registerEndpoint } from '../endpoints.ts';
 import type { Server } from '../server.ts';
+import { ClusterMode } from './cluster/cluster-mode.ts';
 import { SENTINEL_PORT, type RedisServerOptions } from './options.ts';
 import { RedisServer } from './redis-server.ts';
 import { Member } from './replication/member.ts';
@@ -13,6 +14,12 @@ export function redis({
   persistence = 'snapshots',
   password,
   port = 6379,
+  maxClients = 10_000,
+  loadingMs = 50,
+  cluster: shards,
+  nodeTimeoutMs = shards === undefined ? 15_000 : 2_000,
+  requireFullCoverage = 'yes',
+  reshardEveryMs,
   replicationLagMs = 0,
   minReplicasToWrite = 0,
   minReplicasMaxLagS = 10,
@@ -23,10 +30,11 @@ export function redis({
   failoverTimeoutMs = 5_000,
   sentinelPassword,
 }: RedisServerOptions = {}): Server {
-  const settings = { persistence, password: password ?? null, port };
+  const settings = { persistence, password: password ?? null, port, maxClients, loadingMs, nodeTimeoutMs, requireFullCoverage, isCluster: shards !== undefined };
   const replication = { lagMs: replicationLagMs, minReplicasToWrite, minReplicasMaxLagS };
   const monitoring = { masterName, quorum, downAfterMs, failoverTimeoutMs, memberPort: port };
   const sentinel = {
+    ...settings,
     persistence: 'none',
     password: sentinelPassword ?? null,
     port: SENTINEL_PORT,
@@ -42,6 +50,10 @@ export function redis({
         (server) => new Sentinel(server, cluster, monitoring),
       );
     if (cluster.members.length === 1) return new RedisServer(tcp, env, settings);
+    if (shards !== undefined) {
+ const options = { shards, reshardEveryMs: reshardEveryMs ?? null, replication };
+ return new RedisServer(tcp, env, settings, (server) => new ClusterMode(server, cluster, options));
+}
     return new RedisServer(
       tcp,
       env,

@@ -1,4 +1,4 @@
-import { OK, error, matchesGlob, notModelled } from '../../../redis/index.ts';
+import { OK, error, notModelled } from '../../../redis/index.ts';
 import type { RedisServer } from './redis-server.ts';
 import { describeReplication, describeRole } from './replication/status.ts';
 import type { TypedReply } from './resp-writer.ts';
@@ -33,40 +33,26 @@ export const informationCommands: Readonly<Record<string, ServerCommand>> = {
 
 function config(server: RedisServer, [sub, ...args]: readonly string[]): TypedReply {
   const subcommand = sub!.toUpperCase();
-  if (subcommand === 'RESETSTAT') return OK;
-  if (subcommand !== 'GET')
-    return ['SET', 'REWRITE', 'HELP'].includes(subcommand)
-      ? notModelled(`CONFIG ${subcommand}`)
-      : error(`ERR unknown subcommand '${sub!.slice(0, 128)}'. Try CONFIG HELP.`);
-  const map = Object.entries(parameters(server)).filter(([name]) =>
-    args.some((pattern) => matchesGlob(pattern.toLowerCase(), name)),
-  );
-  return { map };
-}
-
-function parameters({ settings }: RedisServer): Readonly<Record<string, string>> {
-  const { persistence, password, port } = settings;
-  const hasFile = persistence !== 'snapshots' && persistence !== 'none';
-  return {
-    appendfsync: hasFile ? persistence : 'everysec',
-    appendonly: hasFile ? 'yes' : 'no',
-    databases: '16',
-    hz: '10',
-    maxclients: '10000',
-    maxmemory: '0',
-    'maxmemory-policy': 'noeviction',
-    'notify-keyspace-events': '',
-    port: String(port),
-    'proto-max-bulk-len': '536870912',
-    requirepass: password ?? '',
-    save: persistence === 'snapshots' ? '3600 1 300 100 60 10000' : '',
-    timeout: '0',
-  };
+  switch (subcommand) {
+    case 'GET':
+      return server.parameters.list(args);
+    case 'SET':
+      return server.parameters.set(args);
+    case 'RESETSTAT':
+      server.processed = 0;
+      return OK;
+    case 'REWRITE':
+    case 'HELP':
+      return notModelled(`CONFIG ${subcommand}`);
+    default:
+      return error(`ERR unknown subcommand '${sub!.slice(0, 128)}'. Try CONFIG HELP.`);
+  }
 }
 
 function info(server: RedisServer, requested: readonly string[]): string {
   const upS = Math.floor((server.env.monotonicUs() - server.startedUs) / 1_000_000);
-  const config = parameters(server);
+  const { parameters } = server;
+  const { loadingEtaS } = server.availability;
   const counts = Array.from({ length: 16 }, (_, database) => {
     const entries = server.store(database).entries();
     const expiring = entries.filter(([, { deadlineMs }]) => deadlineMs !== null);
@@ -88,15 +74,16 @@ function info(server: RedisServer, requested: readonly string[]): string {
     },
     Clients: {
       connected_clients: server.sessions.size,
-      maxclients: 10_000,
+      maxclients: parameters.get('maxclients'),
       blocked_clients: server.waiting.count,
     },
-    Memory: { maxmemory: 0, maxmemory_policy: 'noeviction' },
+    Memory: { maxmemory: 0, maxmemory_policy: parameters.get('maxmemory-policy') },
     Persistence: {
-      loading: 0,
+      loading: Number(loadingEtaS !== null),
+ ...(loadingEtaS === null ? {} : { loading_eta_seconds: loadingEtaS }),
       rdb_changes_since_last_save: server.persistence.changes,
       rdb_last_bgsave_status: 'ok',
-      aof_enabled: config['appendonly'] === 'yes' ? 1 : 0,
+      aof_enabled: Number(parameters.isOn('appendonly')),
       aof_last_write_status: server.persistence.writeError === null ? 'ok' : 'err',
     },
     Stats: { total_commands_processed: server.processed },

@@ -16,36 +16,95 @@ import {
 } from '../../../redis/index.ts';
 import { createLibrary } from '../lua/arguments.ts';
 import { compile } from '../lua/compile.ts';
+import { EndlessScript } from '../lua/operators.ts';
 import { LuaState } from '../lua/state.ts';
 import { LuaTable } from '../lua/table.ts';
 import { LuaError, type LuaFunction, type LuaValue } from '../lua/value.ts';
 import { toLua, toReply } from './lua-replies.ts';
+import { parseScriptFlags } from './script-flags.ts';
 import { VERSION } from './server-command.ts';
 
 /** Compiled scripts by source text, shared by all servers and runs. */
 // eslint-disable-next-line determinism/no-module-state -- caches a pure function
 const compiled = new Map<string, ReturnType<typeof compile>>();
 
+/** Estimates of the time that a real server needs. */
+const ITERATION_US = 0.01;
+const CALL_US = 1;
+/** A script that reads the clock this often is waiting, so each further reading takes 1 ms. */
+const MAX_QUICK_CLOCK_READINGS = 1_000;
+/** A script that calls more commands is assumed never to end. */
+const MAX_CALLS = 1_000_000;
+/** Faster scripts take no simulated time, like all other commands. */
+const MIN_SLOW_SCRIPT_US = 50_000;
+
+export interface ScriptCost {
+  /** Infinity for a script that does not end. */
+  readonly durationUs: number;
+  readonly hasWritten: boolean;
+  /** What the caller gets after `SCRIPT KILL`. */
+  readonly killedReply: Reply;
+}
+
+interface Script {
+  readonly run: LuaFunction;
+  /** Null without a `#!lua` line. */
+  readonly flags: readonly string[] | null;
+}
+
+interface RunningScript {
+  readonly call: Call;
+  readonly isReadOnly: boolean;
+  /** Holds its first key if all others must be in the same hash slot. */
+  readonly slotKeys: string[] | null;
+  calls: number;
+  clockReadings: number;
+  hasWritten: boolean;
+}
+
 export interface ScriptEvents {
   readonly log: (text: string) => void;
-  /** Returns the database of the client that runs the script. */
-  readonly getDatabase: () => number;
   /** A command that a script called has failed. The script may hide that with `pcall`. */
   readonly onCommandError: (argv: readonly string[], reply: ErrorReply) => void;
   readonly onUnsupported: (feature: string) => void;
+  readonly onEndless: () => void;
+  readonly isWrite: (argv: readonly string[]) => boolean;
+  /** Returns the error if a script with these flags may not start, or null. */
+  readonly checkFlags: (flags: readonly string[]) => ErrorReply | null;
+  /** Returns the reply to a command that must not go to the store, or undefined. */
+  readonly intercept: (argv: readonly string[], slotKeys: string[] | null) => Reply | undefined;
+  readonly kill: () => Reply;
 }
 
 /** The Lua scripts of one server, by the SHA-1 of their source. */
 export class LuaScripts implements ScriptCommands {
   readonly #lua = new LuaState();
-  readonly #loaded = new Map<string, LuaFunction>();
-  #call: Call = () => null;
+  readonly #loaded = new Map<string, Script>();
+  #running: RunningScript | null = null;
+  #cost: ScriptCost | null = null;
+  #isReadOnly = false;
   readonly #events: ScriptEvents;
 
-  constructor(events: ScriptEvents) {
+  constructor(events: ScriptEvents, hashSeed: number) {
+    this.#lua.operators.hashSeed = hashSeed;
     this.#events = events;
     this.#lua.operators.onUnsupported = events.onUnsupported;
     this.#lua.define('redis', this.#redis());
+  }
+
+  /** Returns the cost of the last script if it was slow, and only once. */
+  takeCost(): ScriptCost | null {
+    const cost = this.#cost;
+    this.#cost = null;
+    return cost;
+  }
+
+  /** Runs `evaluate` as `EVAL_RO` does. */
+  withoutWrites(evaluate: () => Reply): Reply {
+    this.#isReadOnly = true;
+    const reply = evaluate();
+    this.#isReadOnly = false;
+    return reply;
   }
 
   evaluate(commandName: string, argv: readonly string[], call: Call): Reply {
@@ -58,7 +117,7 @@ export class LuaScripts implements ScriptCommands {
     }
     const hash = sha1(request.script);
     const script = this.#load(hash, request.script);
-    return typeof script === 'function' ? this.#run(hash, script, request, call) : script;
+    return 'run' in script ? this.#run(hash, script, request, call) : script;
   }
 
   manage([sub, ...args]: readonly string[]): Reply {
@@ -68,16 +127,18 @@ export class LuaScripts implements ScriptCommands {
         if (args.length !== 1) return wrongArity('script|load');
         const hash = sha1(args[0]!);
         const script = this.#load(hash, args[0]!);
-        return typeof script === 'function' ? hash : script;
+        return 'run' in script ? hash : script;
       }
       case 'EXISTS':
         if (args.length === 0) return wrongArity('script|exists');
         return args.map((hash) => (this.#loaded.has(hash.toLowerCase()) ? 1 : 0));
       case 'FLUSH':
+        if (args.length > 1 || !/^A?SYNC$/i.test(args[0] ?? 'SYNC'))
+ return error('ERR SCRIPT FLUSH only support SYNC|ASYNC option');
         this.#loaded.clear();
         return OK;
       case 'KILL':
-        return error('NOTBUSY No scripts in execution right now.');
+        return this.#events.kill();
       case 'DEBUG':
       case 'HELP':
         return notModelled(`SCRIPT ${sub.toUpperCase()}`);
@@ -86,16 +147,18 @@ export class LuaScripts implements ScriptCommands {
     }
   }
 
-  #load(hash: string, text: string): LuaFunction | ReturnType<typeof error> {
+  #load(hash: string, text: string): Script | ErrorReply {
     const known = this.#loaded.get(hash);
     if (known !== undefined) return known;
+    const flags = parseScriptFlags(text);
+    if (flags !== null && 'error' in flags) return flags;
     try {
       let code = compiled.get(text);
       if (code === undefined) {
-        code = compile(text);
+        code = compile(text.replace(/^#!.*/, ''));
         compiled.set(text, code);
       }
-      const script = this.#lua.bind(code);
+      const script = { run: this.#lua.bind(code), flags };
       this.#loaded.set(hash, script);
       return script;
     } catch (thrown) {
@@ -105,21 +168,47 @@ export class LuaScripts implements ScriptCommands {
     }
   }
 
-  #run(hash: string, script: LuaFunction, { keys, args }: EvalRequest, call: Call): Reply {
-    const outer = this.#call;
-    this.#call = call;
+  #run(hash: string, { run, flags }: Script, { keys, args }: EvalRequest, call: Call): Reply {
+    const refusal = flags === null ? null : this.#events.checkFlags(flags);
+    if (refusal !== null) return refusal;
+    if (this.#isReadOnly && flags?.includes('no-writes') === false)
+      return error('ERR Can not execute a script with write flag using *_ro command.');
+    const isReadOnly = this.#isReadOnly || flags?.includes('no-writes') === true;
+    const slotKeys = flags?.includes('allow-cross-slot-keys') === false ? keys.slice(0, 1) : null;
+    this.#running = { call, isReadOnly, slotKeys, calls: 0, clockReadings: 0, hasWritten: false };
+    let isEndless = false;
     try {
       this.#lua.define('KEYS', LuaTable.of(keys));
       this.#lua.define('ARGV', LuaTable.of(args));
-      return toReply(this.#lua.run(script)[0]);
+      return toReply(this.#lua.run(run)[0]);
     } catch (thrown) {
       if (thrown instanceof LuaError) return this.#failure(thrown.value, hash);
       if (thrown instanceof RangeError)
         return this.#failure(`user_script:${this.#lua.line}: stack overflow`, hash);
-      throw thrown;
+      if (!(thrown instanceof EndlessScript)) throw thrown;
+      this.#events.onEndless();
+      isEndless = true;
+      return null;
     } finally {
-      this.#call = outer;
+      const durationUs = isEndless ? Infinity : this.#getElapsedUs();
+      if (durationUs >= MIN_SLOW_SCRIPT_US) {
+        const killedReply = this.#failure('Script killed by user with SCRIPT KILL...', hash);
+        this.#cost = { durationUs, hasWritten: this.#running.hasWritten, killedReply };
+      }
     }
+  }
+
+  #getElapsedUs(): number {
+    const { calls, clockReadings } = this.#running!;
+    const waitedUs = Math.max(0, clockReadings - MAX_QUICK_CLOCK_READINGS) * 1_000;
+    return Math.floor(this.#lua.operators.iterations * ITERATION_US) + calls * CALL_US + waitedUs;
+  }
+
+  /** Adds the script's running time to the reply of `TIME`. */
+  #advanceTime([seconds, microseconds]: readonly string[]): Reply {
+    this.#running!.clockReadings += 1;
+    const us = Number(microseconds) + this.#getElapsedUs();
+    return [String(Number(seconds) + Math.floor(us / 1_000_000)), String(us % 1_000_000)];
   }
 
   #failure(value: LuaValue, hash: string): Reply {
@@ -165,7 +254,10 @@ export class LuaScripts implements ScriptCommands {
         return [];
       },
       replicate_commands: () => true,
-      set_repl: () => [],
+      set_repl: (callArgs) => {
+        if (callArgs.integer(1) !== 3) this.#lua.operators.reject('redis.set_repl');
+        return [];
+      },
       setresp: (callArgs) => {
         if (callArgs.integer(1) !== 2) this.#lua.operators.reject('redis.setresp(3)');
         return [];
@@ -193,10 +285,18 @@ export class LuaScripts implements ScriptCommands {
   #callCommand(command: readonly string[]): Reply {
     if (NOT_IN_SCRIPTS.has(command[0]!.toUpperCase()))
       return error('ERR This Redis command is not allowed from script');
-    // Lock libraries select the database that they are already in. A switch is not simulated.
-    if (command.join(' ').toUpperCase() === `SELECT ${this.#events.getDatabase()}`) return OK;
-    const reply = this.#call(...command);
-    if (!isError(reply)) return reply;
+    const running = this.#running!;
+    running.calls += 1;
+    if (running.calls > MAX_CALLS) throw new EndlessScript();
+    const isWrite = this.#events.isWrite(command);
+    if (running.isReadOnly && (isWrite || /^S?PUBLISH$/i.test(command[0]!)))
+      return error('ERR Write commands are not allowed from read-only scripts.');
+    const reply = this.#events.intercept(command, running.slotKeys) ?? running.call(...command);
+    if (!isError(reply)) {
+      running.hasWritten ||= isWrite;
+      const isTime = command[0]!.toUpperCase() === 'TIME';
+      return isTime ? this.#advanceTime(reply as readonly string[]) : reply;
+    }
     this.#events.onCommandError(command, reply);
     if (reply.error.startsWith('ERR unknown command'))
       return error('ERR Unknown Redis command called from script');
@@ -209,7 +309,11 @@ export class LuaScripts implements ScriptCommands {
 const NOT_IN_SCRIPTS = new Set([
   'EVAL',
   'EVALSHA',
+  'EVAL_RO',
+  'EVALSHA_RO',
   'SCRIPT',
+  'SSUBSCRIBE',
+  'SUNSUBSCRIBE',
   'MULTI',
   'EXEC',
   'DISCARD',

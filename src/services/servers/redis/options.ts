@@ -14,6 +14,21 @@ export interface RedisServerOptions {
   readonly password?: string;
   /** Port to listen on. Defaults to 6379. */
   readonly port?: number;
+  /** `maxclients`: the number of connections that the server accepts. Defaults to 10000. */
+  readonly maxClients?: number;
+  /** How long a server that restarts with data replies with `LOADING`. Defaults to 50. */
+  readonly loadingMs?: number;
+  /**
+   * Number of masters of a Redis Cluster, at least 3. Each has `replicas` replicas. Under the name
+   * `cache` the nodes are cache1, cache2 and so on, the masters first.
+   */
+  readonly cluster?: number;
+  /** `cluster-node-timeout`. Defaults to 2000, where Redis has 15000. */
+  readonly nodeTimeoutMs?: number;
+  /** `cluster-require-full-coverage`: whether a lost shard stops all others. Defaults to `yes`. */
+  readonly requireFullCoverage?: 'yes' | 'no';
+  /** Each master of a cluster moves a slot with keys to another at this interval. Off by default. */
+  readonly reshardEveryMs?: number;
   /**
    * Number of asynchronous replicas. Under the name `cache` the members are cache1, cache2 and so
    * on. `cache` leads to the primary, and `cache-replica` to the replicas. Defaults to 0.
@@ -44,6 +59,7 @@ export interface RedisServerOptions {
 
 export const SENTINEL_PORT = 26_379;
 
-export type RedisSettings = Required<Pick<RedisServerOptions, 'persistence' | 'port'>> & {
+export type RedisSettings = Required<Pick<RedisServerOptions, 'persistence' | 'port' | 'maxClients' | 'loadingMs' | 'nodeTimeoutMs' | 'requireFullCoverage'>> & {
+  readonly isCluster: boolean;
   readonly password: string | null;
 };

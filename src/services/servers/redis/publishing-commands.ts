@@ -1,27 +1,36 @@
 import { error, matchesGlob, notModelled } from '../../../redis/index.ts';
+import { sortByHash } from '../../../util/seeded-hash.ts';
+import type { SubscriptionKind } from './channels.ts';
 import type { RedisServer } from './redis-server.ts';
 import type { ServerCommand } from './server-command.ts';
 import type { Session } from './session.ts';
-
-type Kind = 'channels' | 'patterns';
 
 export const publishingCommands: Readonly<Record<string, ServerCommand>> = {
   SUBSCRIBE: createSubscribeCommand('subscribe', 'channels'),
   PSUBSCRIBE: createSubscribeCommand('psubscribe', 'patterns'),
   UNSUBSCRIBE: createUnsubscribeCommand('unsubscribe', 'channels'),
   PUNSUBSCRIBE: createUnsubscribeCommand('punsubscribe', 'patterns'),
+  SSUBSCRIBE: createSubscribeCommand('ssubscribe', 'shardChannels'),
+  SUNSUBSCRIBE: createUnsubscribeCommand('sunsubscribe', 'shardChannels'),
+  SPUBLISH: {
+    arity: [2, 2],
+    run: (server, _, [channel, text]) => server.publishToShard(channel!, text!),
+  },
   PUBSUB: {
     arity: [1, Infinity],
-    run: ({ channels }, _, [sub, ...args]) => {
+    run: ({ channels, hashSeed }, _, [sub, ...args]) => {
+      const kind = sub!.toUpperCase().startsWith('SHARD') ? 'shardChannels' : 'channels';
       switch (sub!.toUpperCase()) {
         case 'CHANNELS':
-          return channels.names().filter((name) => matchesGlob(args[0] ?? '*', name));
+        case 'SHARDCHANNELS': {
+          const names = channels.names(kind).filter((name) => matchesGlob(args[0] ?? '*', name));
+          return sortByHash(names, (name) => name, hashSeed);
+        }
         case 'NUMSUB':
-          return args.flatMap((name) => [name, channels.countSubscribers(name)]);
-        case 'NUMPAT':
-          return channels.patterns;
-        case 'SHARDCHANNELS':
         case 'SHARDNUMSUB':
+          return args.flatMap((name) => [name, channels.countSubscribers(kind, name)]);
+        case 'NUMPAT':
+          return channels.names('patterns').length;
         case 'HELP':
           return notModelled(`PUBSUB ${sub!.toUpperCase()}`);
         default:
@@ -31,13 +40,13 @@ export const publishingCommands: Readonly<Record<string, ServerCommand>> = {
   },
 };
 
-function createSubscribeCommand(replyType: string, kind: Kind): ServerCommand {
+function createSubscribeCommand(replyType: string, kind: SubscriptionKind): ServerCommand {
   return {
     arity: [1, Infinity],
     run: (server, session, names) => {
       for (const name of names) {
         server.channels.add(kind, name, session);
-        sendConfirmation(session, replyType, name);
+        sendConfirmation(session, kind, replyType, name);
       }
       return undefined;
     },
@@ -48,21 +57,23 @@ function createSubscribeCommand(replyType: string, kind: Kind): ServerCommand {
  * Without arguments, unsubscribes from everything. A client without subscriptions still gets one
  * reply.
  */
-function createUnsubscribeCommand(replyType: string, kind: Kind): ServerCommand {
+function createUnsubscribeCommand(replyType: string, kind: SubscriptionKind): ServerCommand {
   return {
     arity: [0, Infinity],
     run: (server: RedisServer, session, names) => {
       const left = names.length > 0 ? names : [...session[kind]];
       for (const name of left) {
         server.channels.remove(kind, name, session);
-        sendConfirmation(session, replyType, name);
+        sendConfirmation(session, kind, replyType, name);
       }
-      if (left.length === 0) sendConfirmation(session, replyType, null);
+      if (left.length === 0) sendConfirmation(session, kind, replyType, null);
       return undefined;
     },
   };
 }
 
-function sendConfirmation(session: Session, replyType: string, name: string | null): void {
-  session.queueReply({ push: [replyType, name, session.channels.size + session.patterns.size] });
+function sendConfirmation(session: Session, kind: SubscriptionKind, replyType: string, name: string | null): void {
+  const { channels, patterns, shardChannels } = session;
+  const count = kind === 'shardChannels' ? shardChannels.size : channels.size + patterns.size;
+  session.queueReply({ push: [replyType, name, count] });
 }

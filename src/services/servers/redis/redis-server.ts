@@ -15,20 +15,27 @@ import {
   type ErrorReply,
   type Reply,
 } from '../../../redis/index.ts';
+import { hashWithSeed } from '../../../util/seeded-hash.ts';
 import { findCluster } from '../cluster.ts';
 import { Connection } from '../connection.ts';
-import { rejectPort, rejectUse } from '../unsupported.ts';
+import { getRedisKeepAlive } from '../keep-alive.ts';
+import { rejectPort } from '../unsupported.ts';
+import { Availability } from './availability.ts';
 import { Channels } from './channels.ts';
+import { enforceClientLimits } from './client-limits.ts';
 import { ConfigFiles } from './config-files.ts';
 import { connectionCommands } from './connection-commands.ts';
 import { informationCommands } from './information-commands.ts';
 import { LuaScripts } from './lua-scripts.ts';
 import { SENTINEL_PORT, type RedisSettings } from './options.ts';
+import { Parameters } from './parameters.ts';
+import { Pauses } from './pauses.ts';
 import { PersistenceManager } from './persistence-manager.ts';
 import { publishingCommands } from './publishing-commands.ts';
 import type { Replication } from './replication/replication.ts';
 import { ProtocolError } from './resp-reader.ts';
 import type { TypedReply } from './resp-writer.ts';
+import { createScriptEvents, scriptCommands } from './script-host.ts';
 import type { ServerCommand } from './server-command.ts';
 import { SINGLE_SERVER, type ServerMode } from './server-mode.ts';
 import { Session } from './session.ts';
@@ -40,6 +47,7 @@ import { blockingCommands, isWriteCommand } from './blocking-commands.ts';
 
 const DATABASES = 16;
 const EXPIRY_TIMER = 'active-expiry';
+const STOP_TIMER = 'stop';
 /** Redis' `hz 10`. */
 const EXPIRY_EVERY_US = 100_000;
 const BACKLOG = 511;
@@ -56,6 +64,7 @@ const commands: ReadonlyMap<string, ServerCommand> = new Map(
     ...publishingCommands,
     ...transactionCommands,
     ...blockingCommands,
+    ...scriptCommands,
   }),
 );
 /** Upper-case names of all commands that the server supports. */
@@ -69,10 +78,15 @@ const WHILE_SUBSCRIBED = new Set([
   'UNSUBSCRIBE',
   'PSUBSCRIBE',
   'PUNSUBSCRIBE',
+  'SSUBSCRIBE',
+  'SUNSUBSCRIBE',
   'PING',
   'QUIT',
   'RESET',
 ]);
+
+/** A pause of writes also holds these. */
+const MAY_REPLICATE = new Set(['EVAL', 'EVALSHA', 'PUBLISH', 'SPUBLISH']);
 
 /** One incarnation of a Redis server that speaks RESP over TCP. */
 export class RedisServer implements NodeProgram {
@@ -91,6 +105,12 @@ export class RedisServer implements NodeProgram {
   readonly stores: readonly RedisStore[];
   readonly config: ConfigFiles;
   readonly mode: ServerMode;
+  readonly parameters: Parameters;
+  readonly pauses: Pauses;
+  readonly availability = new Availability(this);
+  readonly scripts: LuaScripts;
+  /** Decides the order of hash tables. As in Redis, it changes with each start. */
+  readonly hashSeed: number;
   /** True while the clients' commands wait for the replicas to catch up. */
   #isHolding = false;
   /** Changes made so far by the current command. */
@@ -117,18 +137,12 @@ export class RedisServer implements NodeProgram {
         store.entries().map(([key, stored]) => [key, stored, database] as const),
       ),
     );
-    const scripts = new LuaScripts({
-      log: (text) => {
-        env.log(() => text);
-      },
-      getDatabase: () => this.#caller!.database,
-      onCommandError: (argv, reply) => {
-        reportIfUnsupported(this.#caller!.link, argv, reply);
-      },
-      onUnsupported: (feature) => {
-        rejectUse(this.#caller!.link, `${feature} in a Redis Lua script`);
-      },
-    });
+    this.hashSeed = hashWithSeed(`${tcp.simulation.streams.seed} ${env.name}`, env.incarnation);
+    this.parameters = new Parameters(settings);
+    this.pauses = new Pauses(env);
+    // Lua's hash function is fixed, so all servers of a run iterate a table in the same order.
+    const luaSeed = hashWithSeed(tcp.simulation.streams.seed, 0);
+    this.scripts = new LuaScripts(createScriptEvents(this, () => this.#caller!), luaSeed);
     const random = env.random('redis');
     this.stores = Array.from({ length: DATABASES }, (_, database) => {
       return new RedisStore(
@@ -137,6 +151,7 @@ export class RedisServer implements NodeProgram {
           this.persistence.changed(scoped, before);
           this.#effects.push(scoped);
           this.#touched(`${database} ${effect.key}`);
+          if (effect.op === 'del' && effect.why === 'expired') this.#announceExpiry(database, effect.key);
         },
         (channel, text) => this.publish(channel, text),
         {
@@ -147,10 +162,11 @@ export class RedisServer implements NodeProgram {
           used: () => undefined,
         },
         {
-          scripts,
+          scripts: this.scripts,
+          hashSeed: this.hashSeed,
           lengthOf: (text) => text.length,
           below: (bound) => random.below(bound),
-          keepsExpired: () => (this.replication?.primary ?? null) !== null,
+          keepsExpired: () => this.pauses.holdsWrites || (this.replication?.primary ?? null) !== null,
         },
       );
     });
@@ -161,8 +177,15 @@ export class RedisServer implements NodeProgram {
     return this.mode.replication;
   }
 
+  /** The error for write commands, or null if they are allowed. */
+  get writeError(): ErrorReply | null {
+    return this.persistence.writeError ?? this.replication?.writeError ?? null;
+  }
+
   onStart(): void {
     for (const effect of this.persistence.load()) this.store(effect.database ?? 0).apply(effect);
+    const hasData = this.stores.some((store) => store.entries().length > 0);
+    if (hasData && this.env.incarnation > 1) this.availability.startLoading();
     const endpoint = { address: ANY_ADDRESS, port: this.settings.port };
     this.tcp.machineOf(this.env.id).listen(endpoint, BACKLOG, (end) => {
       this.#accept(end);
@@ -176,19 +199,25 @@ export class RedisServer implements NodeProgram {
 
   onMessage(from: NodeId, message: Message): void {
     if (this.replication?.onMessage(from, message) !== true) this.mode.onMessage?.(from, message);
-    this.waiting.serve();
+    if (!this.availability.isBusy) this.waiting.serve();
     this.#settle();
   }
 
   onTimer(name: string): void {
     if (name === EXPIRY_TIMER) {
+      if (!this.availability.isBusy) {
       for (const store of this.stores) store.expire(this.nowMs());
       this.#persistEffects();
       this.persistence.onRound();
+      enforceClientLimits(this);
+      }
       this.replication?.onRound();
       this.mode.onRound?.();
       this.env.setTimer(EXPIRY_TIMER, EXPIRY_EVERY_US);
-    } else if (!this.persistence.onTimer(name)) {
+    } else if (name === STOP_TIMER) this.onStop();
+ else if (!this.persistence.onTimer(name)) {
+      this.pauses.onTimer(name);
+      this.availability.onTimer(name);
       this.waiting.onTimer(name);
       this.mode.onTimer?.(name);
     }
@@ -212,7 +241,8 @@ export class RedisServer implements NodeProgram {
         this.env.exit('asked to end');
       });
     };
-    if (this.replication === null) close();
+    if (this.availability.isBusy) this.env.setTimer(STOP_TIMER, EXPIRY_EVERY_US);
+    else if (this.replication === null) close();
     else this.replication.drain(SHUTDOWN_TIMEOUT_MS, close);
   }
 
@@ -290,8 +320,34 @@ export class RedisServer implements NodeProgram {
   }
 
   publish(channel: string, text: string): number {
-    this.replication?.publish(channel, text);
+    if (this.mode.onPublish === undefined) this.replication?.publish(channel, text);
+    else this.mode.onPublish(channel, text, false);
     return this.channels.publish(channel, text);
+  }
+
+  publishToShard(channel: string, text: string): number {
+    if (this.mode.onPublish === undefined) this.replication?.publish(channel, text, true);
+    else this.mode.onPublish(channel, text, true);
+    return this.channels.publishToShard(channel, text);
+  }
+
+  isWrite([commandName = '']: readonly string[]): boolean {
+    const name = commandName.toUpperCase();
+    return name === 'MIGRATE' || isWriteCommand(name);
+  }
+
+  /** Calls `act` once the changes so far are as safe as those of an acknowledged command. */
+  afterWrites(act: () => void): void {
+    this.#persistEffects();
+    this.persistence.whenSafe(act);
+  }
+
+  /** Keyspace notifications stay on the node that they concern. */
+  #announceExpiry(database: number, key: string): void {
+    const flags = this.parameters.get('notify-keyspace-events');
+    if (!flags.includes('x')) return;
+    if (flags.includes('K')) this.channels.publish(`__keyspace@${database}__:${key}`, 'expired');
+    if (flags.includes('E')) this.channels.publish(`__keyevent@${database}__:expired`, key);
   }
 
   #accept(end: TcpEnd): void {
@@ -310,19 +366,34 @@ export class RedisServer implements NodeProgram {
         this.sessions.delete(id);
         this.waiting.remove(session);
         this.channels.removeAll(session);
+        session.isClosing = true;
       },
     });
+    session.activeUs = this.env.monotonicUs();
+    session.connection.keepAlive(getRedisKeepAlive(this.parameters.getNumber('tcp-keepalive')));
+    if (this.sessions.size <= this.parameters.getNumber('maxclients')) return;
+    const limit = this.mode.name === 'cluster' ? 'clients + cluster connections' : 'clients';
+    session.queueReply(error(`ERR max number of ${limit} reached`));
+    session.isClosing = true;
+    this.#settle();
   }
 
   /** Executes the client's buffered commands until one blocks. */
   #serve(session: Session): void {
     try {
       while (session.waiting === null && !session.isClosing && !this.#isHolding) {
-        const argv = session.reader.next();
+        if (this.availability.isRunningScript(session)) return;
+        const argv = session.postponed ?? session.reader.next(session.isAuthenticated);
         if (argv === null) return;
         if (argv.length === 0) continue;
+        session.postponed = this.#mustPostpone(session, argv) ? argv : null;
+        if (session.postponed !== null) return;
         const reply = this.#handleCommand(session, argv);
-        if (reply !== undefined) session.queueReply(reply);
+        const cost = this.scripts.takeCost();
+        if (cost !== null) this.availability.startScript(session, reply ?? null, cost);
+        else if (reply !== undefined) session.queueReply(reply);
+        if (session.transaction === null && argv[0]!.toUpperCase() !== 'ASKING') session.isAsking = false;
+        session.activeUs = this.env.monotonicUs();
         this.#persistEffects(argv);
         session.offset = this.replication?.offset ?? 0;
       }
@@ -331,6 +402,12 @@ export class RedisServer implements NodeProgram {
       session.queueReply(error(`ERR ${thrown.message}`));
       session.isClosing = true;
     }
+  }
+
+  #mustPostpone({ transaction }: Session, argv: readonly string[]): boolean {
+    if (!this.pauses.holdsWrites) return false;
+    const all = argv[0]!.toUpperCase() === 'EXEC' ? (transaction?.commands ?? []) : [argv];
+    return this.pauses.holdsAll || all.some((command) => this.isWrite(command) || MAY_REPLICATE.has(command[0]!.toUpperCase()));
   }
 
   #handleCommand(session: Session, argv: readonly string[]): TypedReply | undefined {
@@ -342,7 +419,7 @@ export class RedisServer implements NodeProgram {
         `ERR Can't execute '${argv[0]!.toLowerCase()}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context`,
       );
     const { transaction } = session;
-    const refusal = this.mode.checkCommand?.(session, argv) ?? this.#checkWrite(session, argv);
+    const refusal = this.mode.checkCommand?.(session, argv) ?? this.#checkWrite(session, argv) ?? this.availability.checkCommand(commandName, argv[1]);
     if (refusal !== null) return refuse(session, commandName, refusal);
     if (transaction === null || NOT_QUEUED_IN_MULTI.has(commandName))
       return this.run(session, argv);
@@ -369,6 +446,7 @@ export class RedisServer implements NodeProgram {
    * those keys.
    */
   #persistEffects(argv: readonly string[] | null = null): void {
+    if (this.availability.isBusy) return;
     this.replication?.append(this.#effects, argv);
     while (this.#effects.length > 0) {
       const effects = this.#effects;
@@ -388,6 +466,7 @@ export class RedisServer implements NodeProgram {
   /** Resumes unblocked clients, and sends pending replies once the fsync policy allows it. */
   #settle(): void {
     this.#persistEffects();
+    if (this.pauses.takeEnded()) for (const session of this.sessions.values()) this.#serve(session);
     for (let next = this.waiting.next(); next !== undefined; next = this.waiting.next()) {
       next.offset = this.replication?.offset ?? 0;
       this.#serve(next);
@@ -407,7 +486,7 @@ function refuse(session: Session, commandName: string, refusal: ErrorReply): Err
   if (commandName !== 'EXEC') return refusal;
   session.transaction = null;
   session.unwatchAll();
-  if (/^(?:READONLY|NOREPLICAS) /.test(refusal.error))
+  if (/^(?:READONLY|NOREPLICAS|BUSY) /.test(refusal.error))
     return error(`EXECABORT Transaction discarded because of: ${refusal.error}`);
   return refusal;
 }

@@ -3,7 +3,11 @@
 
 /** Longer arguments are rejected, as with Redis' `proto-max-bulk-len`. */
 const MAX_ARGUMENT_BYTES = 512 * 1024 * 1024;
-const MAX_ARGUMENTS = 1_024 * 1_024;
+const MAX_ARGUMENTS = 2 ** 31 - 1;
+const MAX_INLINE_BYTES = 64 * 1024;
+/** The limits for a client that has not authenticated. */
+const MAX_ANONYMOUS_ARGUMENTS = 10;
+const MAX_ANONYMOUS_BYTES = 16_384;
 
 /** A malformed request. The server sends the error and closes the connection. */
 export class ProtocolError extends Error {}
@@ -23,18 +27,20 @@ export class RespReader {
    * Returns the next command, or null if it has not fully arrived. An empty line gives an empty
    * command.
    */
-  next(): readonly string[] | null {
+  next(isAuthenticated: boolean): readonly string[] | null {
     const from = this.#offset;
-    const command = this.#command();
+    const command = this.#command(isAuthenticated);
     if (command === null) this.#offset = from;
     return command;
   }
 
-  #command(): readonly string[] | null {
+  #command(isAuthenticated: boolean): readonly string[] | null {
     const head = this.#line();
     if (head === null) return null;
     if (!head.startsWith('*')) return parseInlineCommand(head);
     const count = parseLength(head.slice(1), MAX_ARGUMENTS, 'invalid multibulk length');
+    if (!isAuthenticated && count > MAX_ANONYMOUS_ARGUMENTS)
+ throw new ProtocolError('Protocol error: unauthenticated multibulk length');
     const args: string[] = [];
     while (args.length < count) {
       const line = this.#line();
@@ -42,6 +48,8 @@ export class RespReader {
       if (!line.startsWith('$'))
         throw new ProtocolError(`Protocol error: expected '$', got '${line[0] ?? '\r'}'`);
       const length = parseLength(line.slice(1), MAX_ARGUMENT_BYTES, 'invalid bulk length');
+      if (!isAuthenticated && length > MAX_ANONYMOUS_BYTES)
+ throw new ProtocolError('Protocol error: unauthenticated bulk length');
       if (this.#bytes.length < this.#offset + length + 2) return null;
       args.push(this.#bytes.toString('latin1', this.#offset, this.#offset + length));
       this.#offset += length + 2;
@@ -51,6 +59,8 @@ export class RespReader {
 
   #line(): string | null {
     const end = this.#bytes.indexOf('\n', this.#offset);
+    if (end < 0 && this.#bytes.length - this.#offset > MAX_INLINE_BYTES)
+ throw new ProtocolError('Protocol error: too big inline request');
     if (end < 0) return null;
     const line = this.#bytes.toString('latin1', this.#offset, end);
     this.#offset = end + 1;

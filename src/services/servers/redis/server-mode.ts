@@ -17,6 +17,10 @@ export interface ServerMode {
   /** Returns an error if the command may not run or be queued on this server. */
   checkCommand?(session: Session, argv: readonly string[]): ErrorReply | null;
   editInfo?(sections: InfoSections): InfoSections;
+  /** The same for a command that a script calls. `slotKeys` restricts it to the slot of a key. */
+  checkScriptCommand?(session: Session, argv: readonly string[], slotKeys: string[] | null): ErrorReply | null;
+  /** Forwards a published message to other nodes, in place of the replication stream. */
+  onPublish?(channel: string, text: string, isSharded: boolean): void;
   onStart?(): void;
   /** Called every 100 ms, like Redis' `serverCron`. */
   onRound?(): void;

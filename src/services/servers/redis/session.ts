@@ -24,6 +24,17 @@ export class Session {
   isStale = false;
   readonly channels = new Set<string>();
   readonly patterns = new Set<string>();
+  readonly shardChannels = new Set<string>();
+  /** Set by ASKING, for the next command or transaction. */
+  isAsking = false;
+  /** Set by READONLY. */
+  readsFromReplica = false;
+  /** The time of the last command. */
+  activeUs = 0;
+  /** Since when a subscriber's unsent messages have exceeded the soft limit. */
+  laggingSinceUs: number | null = null;
+  /** The command that waits for a pause to end. */
+  postponed: readonly string[] | null = null;
   /** The blocking command that the client is waiting on. */
   waiting: Waiting | null = null;
   isClosing = false;
@@ -39,12 +50,16 @@ export class Session {
     this.isAuthenticated = isAuthenticated;
   }
 
+  get connection(): Connection {
+    return this.#connection!;
+  }
+
   set connection(connection: Connection) {
     this.#connection = connection;
   }
 
   get isSubscribed(): boolean {
-    return this.channels.size + this.patterns.size > 0;
+    return this.channels.size + this.patterns.size + this.shardChannels.size > 0;
   }
 
   queueReply(reply: TypedReply): void {

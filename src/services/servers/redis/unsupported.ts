@@ -4,8 +4,8 @@ import { describeUse, rejectUse, type ClientLink } from '../unsupported.ts';
 
 export const SENTINEL_ADVICE =
   'Add Sentinels with `redis: { replicas: 2, sentinels: 3 }`, and connect to <name>-sentinel1:26379.';
-const SINGLE_SERVER_ADVICE =
-  'Connect to a single Redis server in simulations, for example redis://<name>:6379.';
+const CLUSTER_ADVICE =
+  'Write `redis: { cluster: 3, replicas: 1 }` for a cluster, or connect with a client for a single server.';
 
 const CLUSTER_COMMANDS = new Set(['CLUSTER', 'READONLY', 'READWRITE', 'ASKING']);
 const MODULE_COMMAND = /^(?:JSON|FT|TS|BF|CF|CMS|TOPK|TDIGEST)\.[A-Z_]+$/;
@@ -47,7 +47,7 @@ export function reportIfUnsupported(
   if (name === 'SENTINEL' && feature === null && !hasSentinels(link))
     rejectUse(link, 'Redis Sentinel', SENTINEL_ADVICE);
   else if (feature === null) return;
-  else if (CLUSTER_COMMANDS.has(name)) rejectUse(link, 'Redis Cluster', SINGLE_SERVER_ADVICE);
+  else if (CLUSTER_COMMANDS.has(feature)) rejectUse(link, 'Redis Cluster', CLUSTER_ADVICE);
   else if (name === 'COMMAND') {
     // Clients send it to discover what the server supports.
     const use = describeUse(link, 'Redis COMMAND');

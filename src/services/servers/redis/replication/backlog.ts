@@ -7,7 +7,7 @@ export interface BacklogEntry {
   readonly start: number;
   readonly end: number;
   readonly effects: readonly Effect[];
-  readonly published: readonly (readonly [channel: string, text: string])[];
+  readonly published: readonly (readonly [channel: string, text: string, isSharded: boolean])[];
   readonly write: Write | null;
 }
 

@@ -173,8 +173,8 @@ export class Replication {
   }
 
   /** Adds a message to the next entry of the stream. A replica's own messages stay local. */
-  publish(channel: string, text: string): void {
-    if (this.primary === null) this.#published.push([channel, text]);
+  publish(channel: string, text: string, isSharded = false): void {
+    if (this.primary === null) this.#published.push([channel, text, isSharded]);
   }
 
   /** Adds the changes of one command to the stream. */
@@ -253,7 +253,9 @@ export class Replication {
       this.backlog.push(entry);
       this.#ledger.head = entry.write;
       this.#server.applyEffects(entry.effects);
-      for (const [channel, text] of entry.published) this.#server.publish(channel, text);
+      for (const [channel, text, isSharded] of entry.published)
+ if (isSharded) this.#server.publishToShard(channel, text);
+ else this.#server.publish(channel, text);
     }
     if (wantsAck) this.#acknowledge();
   }
