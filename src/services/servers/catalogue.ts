@@ -45,7 +45,7 @@ export const SERVERS: Readonly<Record<string, ServerEntry>> = {
   redis: {
     says: 'a Redis server at redis://<name>:6379, or with `replicas: 2, sentinels: 3` a primary and replicas that Sentinels watch from <name>-sentinel1:26379 and so on',
     lacks:
-      'cluster mode, the `FAILOVER` command, reconfiguration of Sentinels, modules, functions, geospatial commands, bitmap commands other than `GETBIT` and `SETBIT`, HyperLogLog, ACLs, SORT, MONITOR',
+      'adding or removing cluster nodes, `maxmemory`, keyspace notifications other than `expired`, the `FAILOVER` command, reconfiguration of Sentinels, modules, functions, geospatial commands, bitmap commands other than `GETBIT` and `SETBIT`, HyperLogLog, ACLs, SORT, MONITOR',
     options: {
       persistence: ['snapshots', 'everysec', 'always', 'no', 'none'],
       password: 'text',
@@ -61,6 +61,11 @@ export const SERVERS: Readonly<Record<string, ServerEntry>> = {
       failoverTimeoutMs: 'count',
       sentinelPassword: 'text',
       cluster: 'count',
+      nodeTimeoutMs: 'count',
+      requireFullCoverage: ['yes', 'no'],
+      reshardEveryMs: 'count',
+      maxClients: 'count',
+      loadingMs: 'amount',
     },
     load: async () => (await import('./redis/index.ts')).redis,
   },

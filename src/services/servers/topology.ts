@@ -32,6 +32,10 @@ interface TopologyOptions {
   readonly minReplicasToWrite?: number;
   readonly minReplicasMaxLagS?: number;
   readonly cluster?: number;
+  readonly nodeTimeoutMs?: number;
+  readonly requireFullCoverage?: string;
+  readonly reshardEveryMs?: number;
+  readonly maxClients?: number;
   readonly server?: boolean | string;
   readonly replicationLagMs?: unknown;
   readonly synchronousCommit?: string;
@@ -88,6 +92,9 @@ const MINIMUMS = {
   minReplicasToWrite: 0,
   minReplicasMaxLagS: 0,
   cluster: 0,
+  nodeTimeoutMs: 1,
+  reshardEveryMs: 1,
+  maxClients: 1,
   brokers: 1,
   replicationFactor: 1,
   minInSyncReplicas: 1,
@@ -107,8 +114,20 @@ function checkCounts(options: TopologyOptions): TopologyProblem | null {
   return null;
 }
 
-function checkRedisCluster({ cluster, sentinels = 0 }: TopologyOptions): TopologyProblem | null {
-  if (cluster === undefined) return null;
+const CLUSTER_OPTIONS = ['nodeTimeoutMs', 'requireFullCoverage', 'reshardEveryMs'] as const;
+
+function checkRedisCluster(options: TopologyOptions): TopologyProblem | null {
+  const { cluster, sentinels = 0 } = options;
+  if (cluster === undefined) {
+    const key = CLUSTER_OPTIONS.find((one) => options[one] !== undefined);
+    return key === undefined
+      ? null
+      : {
+          key,
+          message: 'only a Redis Cluster uses this option',
+          fix: 'add `cluster: 3`, or remove it',
+        };
+  }
   if (cluster < MIN_CLUSTER_MASTERS)
     return {
       key: 'cluster',
