@@ -74,7 +74,8 @@ export function redis(options: RedisServerOptions = {}): NodeBuilder {
 }
 
 /**
- * Creates a PostgreSQL server. Services connect to `postgres://<name>`.
+ * Creates a PostgreSQL server. Services connect to `postgres://<name>`. With `replicas`, that
+ * name leads to the primary, and `<name>-replica` to the read replicas.
  *
  * @example
  * const db = postgres({ schema: 'create table orders (id serial primary key)' });
