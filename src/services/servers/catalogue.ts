@@ -155,7 +155,7 @@ export const SERVERS: Readonly<Record<string, ServerEntry>> = {
   rabbitmq: {
     says: 'a RabbitMQ server at amqp://<name>',
     lacks:
-      'transactions, headers exchanges, streams, priorities, `x-expires`, exclusive consumers, direct reply-to, virtual hosts other than `/`, multi-member quorum queues',
+      'transactions, streams, plugins, policies, `x-dead-letter-strategy`, virtual hosts other than `/`, multi-member quorum queues',
     options: { password: 'text', port: 'count' },
     load: async () => (await import('./rabbitmq/index.ts')).rabbitmq,
   },

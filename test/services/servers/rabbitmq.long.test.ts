@@ -90,6 +90,15 @@ test('queue types, arguments and routing options behave as on a real RabbitMQ se
   expect(linesOf(world)).toEqual(readFileSync(recorded, 'utf8').trimEnd().split('\n'));
 });
 
+test('frames are limited to the negotiated size, which has a minimum', async () => {
+  const world = worldWith(['frames']);
+  await world.simulation.runAsync({ untilUs: SECOND_US });
+  expect(linesOf(world)).toEqual([
+    'read ECONNRESET',
+    expect.stringContaining('{frame_too_large,9025,8184}'),
+  ]);
+});
+
 test('a delivery that is held past the consumer timeout closes the channel', async () => {
   const world = worldWith(['timeout']);
   await world.simulation.runAsync({ untilUs: 130 * SECOND_US });

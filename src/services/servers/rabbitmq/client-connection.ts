@@ -17,6 +17,7 @@ const FRAME_END = 0xce;
 /** Bytes for the frame type, channel, length and end marker. */
 const FRAME_OVERHEAD = 8;
 const TUNED = { channels: 2_047, frameBytes: 131_072, heartbeatS: 60 };
+const MIN_FRAME_BYTES = 4_096;
 const SECOND_US = 1_000_000;
 
 /** The parts of the server that a connection uses. */
@@ -245,6 +246,11 @@ export class ClientConnection {
       this.#send(0, tune, TUNED);
     } else if (id === tuneOk.id) {
       const { frameBytes, heartbeatS } = tuneOk.read(reader);
+      if (frameBytes !== 0 && frameBytes < MIN_FRAME_BYTES) {
+        this.#isClosing = true;
+        this.#socket.reset();
+        return;
+      }
       if (frameBytes !== 0) this.#frameBytes = Math.min(frameBytes, TUNED.frameBytes);
       this.#heartbeatUs = heartbeatS * SECOND_US;
       if (heartbeatS > 0) this.#deps.beatAfter(this, this.#heartbeatUs / 2);
