@@ -36,6 +36,7 @@ import { collectRows } from './row-columns.ts';
 import type { RunProbe } from './run-probe.ts';
 import type { RowLocations } from './source-locations.ts';
 import { collectTransactions } from './transaction-data.ts';
+import { getPrimaryTimeline } from '../trace/primary-timeline.ts';
 
 export interface CollectOptions {
   /** The command that reproduces the run. */
@@ -108,6 +109,7 @@ export function collectRun(result: RunResult, probe: RunProbe, options: CollectO
         : findViolationRow(result, primary, operations[culprit ?? -1]?.completeRow ?? -1),
     ...(story === null ? {} : { story }),
     faults: collectFaults(result),
+    primaries: getPrimaryTimeline(result) ?? undefined,
     operations,
     clocks: probe.clocks,
     model: collectModel(result.history, getModel(scenario.protocol)),

@@ -6,6 +6,7 @@ import type { Status } from '../../history/history.ts';
 import type { FaultKind } from '../../sim/faults/fault.ts';
 import type { Cuts } from '../../sim/network/partition.ts';
 import type { FailureStory } from '../story/story.ts';
+import type { PrimaryTimeline } from '../trace/primary-timeline.ts';
 import type { ValueList } from './value-list.ts';
 
 /** The data embedded in a report file. `container.ts` serializes and parses it. */
@@ -288,6 +289,8 @@ export interface RunHead {
   /** Present for a failure of services. The report opens on it. */
   readonly story?: FailureStory;
   readonly faults: readonly FaultData[];
+  /** Present if the run has a replicated server. */
+  readonly primaries?: PrimaryTimeline | undefined;
   readonly operations: readonly OperationData[];
   readonly clocks: readonly ClockPoint[];
   readonly model: ModelData | null;

@@ -7,6 +7,7 @@ import type { FaultSpan } from '../trace/fault-spans.ts';
 import { findFaultOfExit, listFaultsOfCall } from './call-faults.ts';
 import { getRequestText, isIdentifier } from './clues.ts';
 import { findAccess, isWrite } from './data-access.ts';
+import { explainFailover } from './failovers.ts';
 import type { Lead } from './lead.ts';
 import { groupBy } from '../../util/group-by.ts';
 import {
@@ -78,7 +79,8 @@ class Explainer {
       (fates.length === 0 ? this.#describeLogs() : null);
     // An earlier failure alone does not say what state the services ended up in.
     const isRemote = cause?.startsWith(EARLIER) === true && this.#lead.wrongReads !== undefined;
-    const sentences = [first, isRemote ? this.#describeLogs() : null, ...fates].filter(
+    const failover = explainFailover(this.#run, this.#events.failovers);
+    const sentences = [failover, first, isRemote ? this.#describeLogs() : null, ...fates].filter(
       (one) => one !== null,
     );
     return sentences.slice(0, MAX_SENTENCES).map((one) => one.trim());

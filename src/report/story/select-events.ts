@@ -9,6 +9,7 @@ import {
 } from './call-faults.ts';
 import { containsValue } from './clues.ts';
 import { isWrite } from './data-access.ts';
+import { selectFailovers, type Failovers } from './failovers.ts';
 import type { Lead } from './lead.ts';
 import { listLogEntries, type LogEntry } from './log-text.ts';
 import { groupBy } from '../../util/group-by.ts';
@@ -26,6 +27,7 @@ export interface StoryEvents {
   readonly faults: readonly FaultSpan[];
   /** The exits and restarts. */
   readonly processRows: readonly IndexedRow[];
+  readonly failovers: Failovers;
   /** Each group holds equal lines. */
   readonly logs: readonly (readonly LogEntry[])[];
 }
@@ -80,6 +82,7 @@ export function selectEvents(run: RunRecord, lead: Lead, selection: Selection): 
   return {
     faults: shownFaults,
     processRows: [...allExits, ...restarts],
+    failovers: selectFailovers(run, calls, lead.endEvent),
     logs: selectLogs(run, lead, selection, suspects, allExits),
   };
 }

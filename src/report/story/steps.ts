@@ -5,9 +5,11 @@ import type { NodeId } from '../../sim/engine/env.ts';
 import { CRASH } from '../../sim/engine/event-kind.ts';
 import { getFaultDefinition } from '../../sim/faults/fault-kinds.ts';
 import { describeOutcome } from '../text/describe-fault.ts';
+import { describeLoss } from '../text/primary-lines.ts';
 import type { FaultSpan } from '../trace/fault-spans.ts';
 import { findOperationRows } from '../trace/operation-rows.ts';
 import { findFaultOfExit, getReport } from './call-faults.ts';
+import { describePromotion, type Failovers } from './failovers.ts';
 import type { Lead } from './lead.ts';
 import { isUnanswered, type IndexedRow, type RunRecord } from './run-record.ts';
 import type { Selection } from './select-calls.ts';
@@ -34,12 +36,13 @@ export function createSteps(
   run: RunRecord,
   lead: Lead,
   selection: Selection,
-  { faults, processRows, logs }: StoryEvents,
+  { faults, processRows, failovers, logs }: StoryEvents,
 ): { readonly participants: string[]; readonly steps: StoryStep[] } {
   const { trace } = run.result;
   const events: Draft[] = [
     ...faults.map((span) => draftFault(run, span)),
     ...processRows.flatMap((row) => draftProcess(run, row, faults)),
+    ...draftFailovers(run, failovers),
     ...logs.map(([first, ...rest]): Draft => ({
       kind: 'log',
       row: first!.row.index,
@@ -215,6 +218,19 @@ function draftProcess(run: RunRecord, row: IndexedRow, faults: readonly FaultSpa
   const fault = findFaultOfExit(run, row);
   if (fault !== undefined && !isShutdown(fault) && faults.includes(fault)) return [];
   return [{ ...step, text: `${name} ${describeExit(run, row)}`, problem: 'error' }];
+}
+
+function draftFailovers({ simulation }: RunRecord, { promotions, losses }: Failovers): Draft[] {
+  const draft = (node: string, row: number, text: string): Draft => {
+    const nodes = [simulation.hosts.findIndex(({ name }) => name === node)];
+    return { kind: 'process', row, nodes, text };
+  };
+  return [
+    ...promotions.map(({ tenure }) =>
+      draft(tenure.node, tenure.startRow, describePromotion(tenure)),
+    ),
+    ...losses.map((loss) => ({ ...draft(loss.node, loss.row, describeLoss(loss)), ...ERROR })),
+  ];
 }
 
 /** Shows the operations that a client recorded without sending anything. */

@@ -31,6 +31,8 @@ import { formatStoreMetrics } from './store-metrics.ts';
 import { formatKeyEvents } from './key-events.ts';
 import { formatNotes } from './note-lines.ts';
 import { formatPlannedRun } from './planned-run.ts';
+import { formatPrimaries } from './primary-lines.ts';
+import { getPrimaryTimeline } from '../trace/primary-timeline.ts';
 import { formatPropertyTable } from './property-table.ts';
 import { formatProperty, formatPropertyBriefly, formatWitness } from './property-text.ts';
 import { formatStory } from './story-lines.ts';
@@ -101,6 +103,7 @@ export function formatRunParts(
     ...(outcome === 'passed'
       ? [...formatEvidence(result, style, verbose), ...formatKeyEvents(result, style, verbose)]
       : formatResponseLines(result, style)),
+    ...formatPrimaries(getPrimaryTimeline(result), style),
     ...(verbose ? [] : formatUncheckedProperties(properties, style)),
     ...formatNotes(
       result.notes

@@ -27,6 +27,8 @@ export interface Tenure {
   readonly shard: string;
   epoch: number;
   readonly startUs: number;
+  /** The index of the trace row at which it started. */
+  readonly startRow: number;
   /** Null if the node is still a primary. */
   endUs: number | null;
   endedBy: 'crash' | 'demotion' | null;
@@ -37,6 +39,8 @@ export interface LostWrites {
   readonly service: string;
   readonly node: string;
   readonly atUs: number;
+  /** The index of the trace row. */
+  readonly row: number;
   readonly count: number;
   /** The text of one of the writes. */
   readonly example?: string | undefined;
@@ -82,43 +86,36 @@ export class Primaries {
 
   /** Records that a node acts as a primary, until it resigns or crashes. */
   claim(env: NodeEnv, { epoch, shard = '' }: { epoch: number; shard?: string }): void {
-    const host = IncarnationEnv.hostOf(env);
-    if (host.env !== env) return;
     const held = this.#findTenure(env.id, shard);
-    if (held !== undefined) {
-      held.epoch = epoch;
-      return;
+    if (held !== undefined) held.epoch = epoch;
+    else if (isRunning(env)) {
+      env.mark('primary', shard === '' ? { epoch } : { shard, epoch });
+      this.#begin(env, epoch, shard);
     }
-    const tenure: Tenure = {
-      service: this.#findService(env),
-      node: env.name,
-      shard,
-      epoch,
-      startUs: this.#simulation.nowUs,
-      endUs: null,
-      endedBy: null,
-    };
-    this.tenures.push(tenure);
-    this.#current.set(tenure, env.id);
-    host.onNextCrash(() => {
-      this.#end(tenure, 'crash');
-    });
-    env.mark('primary', shard === '' ? { epoch } : { shard, epoch });
   }
 
   /** Records that a node no longer acts as a primary. It has no effect if the node is not one. */
   resign(env: NodeEnv, shard = ''): void {
     const tenure = this.#findTenure(env.id, shard);
-    if (tenure === undefined || IncarnationEnv.hostOf(env).env !== env) return;
+    if (tenure === undefined || !isRunning(env)) return;
     this.#end(tenure, 'demotion');
     env.mark('demoted', shard === '' ? {} : { shard });
   }
 
+  /** Records the role of a Raft server, which writes marks of its own. Call it after each event. */
+  followLeader(env: NodeEnv, { role, currentTerm }: { role: string; currentTerm: number }): void {
+    if (this.findCluster(env.name) === undefined || !isRunning(env)) return;
+    const held = this.#findTenure(env.id, '');
+    if (role === 'leader' && held === undefined) this.#begin(env, currentTerm, '');
+    else if (role !== 'leader' && held !== undefined) this.#end(held, 'demotion');
+  }
+
   reportLoss(env: NodeEnv, { count, example }: Pick<LostWrites, 'count' | 'example'>): void {
     if (count === 0) return;
-    const atUs = this.#simulation.nowUs;
-    this.losses.push({ service: this.#findService(env), node: env.name, atUs, count, example });
     env.mark('writes-lost', { count });
+    const { nowUs: atUs, trace } = this.#simulation;
+    const service = this.#findService(env);
+    this.losses.push({ service, node: env.name, atUs, row: trace.rows - 1, count, example });
   }
 
   /**
@@ -152,6 +149,24 @@ export class Primaries {
     return this.list(service).get(shard) ?? null;
   }
 
+  #begin(env: NodeEnv, epoch: number, shard: string): void {
+    const tenure: Tenure = {
+      service: this.#findService(env),
+      node: env.name,
+      shard,
+      epoch,
+      startUs: this.#simulation.nowUs,
+      startRow: Math.max(0, this.#simulation.trace.rows - 1),
+      endUs: null,
+      endedBy: null,
+    };
+    this.tenures.push(tenure);
+    this.#current.set(tenure, env.id);
+    IncarnationEnv.hostOf(env).onNextCrash(() => {
+      this.#end(tenure, 'crash');
+    });
+  }
+
   #findService({ name }: NodeEnv): string {
     return this.findCluster(name)?.name ?? name;
   }
@@ -167,4 +182,8 @@ export class Primaries {
     tenure.endUs = this.#simulation.nowUs;
     tenure.endedBy = endedBy;
   }
+}
+
+function isRunning(env: NodeEnv): boolean {
+  return IncarnationEnv.hostOf(env).env === env;
 }

@@ -3,6 +3,7 @@ import type { Store } from '../app/store.ts';
 import { buildHeadline } from '../model/headline.ts';
 import { getCause } from '../model/stated-cause.ts';
 import { byId, h, replace, escapeControls } from './dom.ts';
+import { mountPrimaries } from './primaries-view.ts';
 
 /**
  * Mounts the summary, which contains the exact text that the command line prints for the run.
@@ -42,6 +43,7 @@ function mountHeadline(store: Store, head: RunHead, difference?: string): void {
       : h('span', { class: 'source' }, ` Source: ${escapeControls(head.source)}`),
   );
   mountKeyEvents(store, head);
+  mountPrimaries(store, head.primaries);
   // Expand the details if the run did not pass, or if there is no claim that explains it. A story
   // already shows most of them.
   const { outcome } = head;

@@ -28,6 +28,7 @@ import {
 import { checkMessageSize, checkOperation, checkTxn } from './request-checks.ts';
 import type { Failure, RequestOp, TxnRequest } from './request-checks.ts';
 import { Watches } from './watches.ts';
+import { Primaries } from '../../../sim/primaries/primaries.ts';
 
 const VERSION = '3.4.23';
 const SECOND_US = 1_000_000;
@@ -92,6 +93,16 @@ export class EtcdMember extends EtcdServer {
     } else if (name.startsWith(RETRY_TIMER_PREFIX))
       this.#submit(Number(name.slice(RETRY_TIMER_PREFIX.length)));
     else super.onTimer(name);
+    this.#reportRole();
+  }
+
+  override onMessage(...args: Parameters<EtcdServer['onMessage']>): void {
+    super.onMessage(...args);
+    this.#reportRole();
+  }
+
+  #reportRole(): void {
+    Primaries.of(this.#tcp.simulation).followLeader(this.env, this.replica);
   }
 
   override applied(...args: Parameters<EtcdServer['applied']>): void {

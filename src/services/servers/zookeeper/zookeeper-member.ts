@@ -13,6 +13,7 @@ import type { DiskError, Message, NodeEnv, NodeId } from '../../../sim/engine/en
 import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
 import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
 import { ClientConnection, type Backend, type Request } from './client-connection.ts';
+import { Primaries } from '../../../sim/primaries/primaries.ts';
 
 const BACKLOG = 50;
 /**
@@ -146,6 +147,7 @@ export class ZookeeperMember extends ZookeeperServer implements Backend {
 
   /** Closes all client connections when the leader is lost or changes. */
   #followLeader(): void {
+    Primaries.of(this.#tcp.simulation).followLeader(this.env, this.replica);
     const { leaderId, currentTerm } = this.replica;
     const leaderTerm = leaderId === null ? 0 : currentTerm;
     if (leaderTerm === this.#leaderTerm) return;

@@ -1,0 +1,63 @@
+import type { Call } from '../../sim/calls/call.ts';
+import { Primaries, type LostWrites, type Tenure } from '../../sim/primaries/primaries.ts';
+import { describeLoss } from '../text/primary-lines.ts';
+import { getShardName } from '../trace/primary-timeline.ts';
+import type { RunRecord } from './run-record.ts';
+import { formatSeconds } from './step-text.ts';
+
+/** The changes of primary and the lost writes of the servers that a story's calls went to. */
+export interface Failovers {
+  readonly promotions: readonly { readonly tenure: Tenure; readonly previous: Tenure }[];
+  readonly losses: readonly LostWrites[];
+}
+
+const MAX_PROMOTIONS = 2;
+const MAX_LOSSES = 2;
+
+export function selectFailovers(
+  run: RunRecord,
+  calls: readonly Call[],
+  endEvent: number,
+): Failovers {
+  const primaries = Primaries.of(run.simulation);
+  const { trace } = run.result;
+  const callees = calls.map(({ to }) => run.nameOf(to));
+  const services = callees.map((name) => primaries.findCluster(name)?.name);
+  const isRelevant = (service: string, row: number): boolean =>
+    services.includes(service) && row < trace.keptRows() && trace.row(row).event <= endEvent;
+  const promotions = primaries.tenures.flatMap((tenure, index) => {
+    const previous = primaries.tenures
+      .slice(0, index)
+      .findLast((other) => getShardName(other) === getShardName(tenure));
+    const isChange = previous !== undefined && previous.node !== tenure.node;
+    return isChange && isRelevant(tenure.service, tenure.startRow) ? [{ tenure, previous }] : [];
+  });
+  // Of many shards, those count whose old primary took part and that the calls name.
+  const rank = ({ tenure: { shard }, previous }: Failovers['promotions'][number]): number =>
+    Number(callees.includes(previous.node)) +
+    Number(calls.some(({ text }) => text.includes(shard.replace(/-\d+$/, ''))));
+  return {
+    promotions: promotions.sort((a, b) => rank(b) - rank(a)).slice(0, MAX_PROMOTIONS),
+    losses: primaries.losses
+      .filter(({ service, row }) => isRelevant(service, row))
+      .slice(0, MAX_LOSSES),
+  };
+}
+
+export function describePromotion(tenure: Tenure): string {
+  return `${tenure.node} became the primary of ${getShardName(tenure)}`;
+}
+
+/** Sums up the first failover and the first loss, or returns null if there was neither. */
+export function explainFailover(run: RunRecord, { promotions, losses }: Failovers): string | null {
+  const toUs = (us: number): number => run.simulation.toElapsedUs(us);
+  const sentences = promotions.slice(0, 1).map(({ tenure, previous }) => {
+    const { node, endUs } = previous;
+    const fact = `${describePromotion(tenure)} at ${formatSeconds(toUs(tenure.startUs))}`;
+    if (endUs !== null && endUs <= tenure.startUs) return `${fact}, in place of ${node}.`;
+    const until = endUs === null ? '' : ` until ${formatSeconds(toUs(endUs))}`;
+    return `${fact}, while ${node} still acted as the primary${until}.`;
+  });
+  for (const loss of losses.slice(0, 1)) sentences.push(`${describeLoss(loss, toUs(loss.atUs))}.`);
+  return sentences.length === 0 ? null : sentences.join(' ');
+}
