@@ -72,7 +72,7 @@ export const SERVERS: Readonly<Record<string, ServerEntry>> = {
   postgres: {
     says: 'a PostgreSQL server at postgres://<name>, or with `replicas: 1` a primary there and a read replica at postgres://<name>-replica',
     lacks:
-      'logical replication, replication slots, loss of committed data in a power loss. With PGlite: concurrent transactions (they run one at a time), per-session settings and advisory locks. With `server: true`: timeouts in simulated time (`lock_timeout` and `pg_sleep` use real time)',
+      'logical replication, replication slots, loss of committed data in a power loss, TLS, several databases (every name leads to the same one). With PGlite: concurrent transactions (they run one at a time), per-session temporary tables and `currval`, `pg_stat_activity`',
     options: {
       schema: 'sql',
       server: 'installed',
@@ -90,7 +90,7 @@ export const SERVERS: Readonly<Record<string, ServerEntry>> = {
   mysql: {
     says: 'a MariaDB server at mysql://<name>/test',
     lacks:
-      "TLS, compression, `load data local`, changing a connection's user, replication. `uuid()` is not deterministic, and `sleep`, `get_lock` and session timeouts use real time",
+      "TLS, compression, `load data local`, changing a connection's user, replication. `uuid()` is not deterministic, and `sleep` and `get_lock` use simulated time only in a statement of their own",
     options: { schema: 'sql', database: 'text', port: 'count' },
     load: async () => (await import('./mysql/index.ts')).mysql,
   },
