@@ -11,6 +11,7 @@ import { findEndpoint, type DatabaseEndpoint } from '../servers/endpoints.ts';
 import { queryMongodb } from './mongodb.ts';
 import { queryMysql } from './mysql.ts';
 import { queryPostgres } from './postgres.ts';
+import { findClusterMasters, queryRedisCluster } from './redis-cluster.ts';
 import { queryRedis } from './redis.ts';
 import { ServerSocket } from './server-socket.ts';
 
@@ -33,6 +34,7 @@ export interface Queries {
   readonly sql: (server: string, text: string, parameters?: readonly unknown[]) => Promise<Row[]>;
   /**
    * Runs a Redis command. `HGETALL` returns an object. The server `cache/2` selects database 2.
+   * On a Redis Cluster it follows redirections, and `KEYS` and `DBSIZE` cover all masters.
    *
    * @example
    * const waiting = await redis('cache', 'LLEN', 'bull:emails:wait');
@@ -68,6 +70,10 @@ const KINDS: Readonly<Record<keyof Queries, readonly Kind[]>> = {
 const TIMEOUT_MS = 30_000;
 
 export function createQueries(process: QueryProcess): Queries {
+  const sleep = (ms: number): Promise<unknown> =>
+    new Promise((resolve) =>
+      (process.load('timers') as typeof import('node:timers')).setTimeout(resolve, ms),
+    );
   const query = async <Result>(
     name: keyof Queries,
     server: string,
@@ -91,8 +97,20 @@ export function createQueries(process: QueryProcess): Queries {
         const send = endpoint.kind === 'mysql' ? queryMysql : queryPostgres;
         return send(socket, endpoint, text, parameters);
       }),
-    redis: (server, ...command) =>
-      query('redis', server, (socket, endpoint) => queryRedis(socket, endpoint, command)),
+    redis: (server, ...command) => {
+      const send = (node: string, isAsking: boolean): Promise<unknown> =>
+        query('redis', node, (socket, endpoint) => queryRedis(socket, endpoint, command, isAsking));
+      const { tcp } = process;
+      const route = (): Promise<unknown> => {
+        const masters = findClusterMasters(tcp, server);
+        if (masters === null) return send(server, false);
+        return queryRedisCluster(tcp, masters, String(command[0]), { send, sleep });
+      };
+      // At time 0, the members may not have started yet.
+      const isEarly =
+        tcp.simulation.nowUs === 0 && Primaries.of(tcp.simulation).clusters.length > 0;
+      return isEarly ? sleep(1).then(route) : route();
+    },
     mongodb: (server, namespace, filter = {}, ...extra: unknown[]) =>
       query('mongodb', server, (socket) => {
         if (typeof namespace !== 'string' || typeof filter !== 'object' || extra.length > 0)

@@ -9,6 +9,7 @@ export async function queryRedis(
   socket: ServerSocket,
   { password, database }: DatabaseEndpoint,
   command: readonly unknown[],
+  isAsking = false,
 ): Promise<unknown> {
   const [name] = command;
   if (typeof name !== 'string' || !/^\S+$/.test(name))
@@ -18,6 +19,7 @@ export async function queryRedis(
   const commands = [
     ...(password == null ? [] : [['AUTH', password]]),
     ...(database === undefined ? [] : [['SELECT', database]]),
+    ...(isAsking ? [['ASKING']] : []),
     command,
   ].map(encodeCommand);
   let reply: unknown;

@@ -43,7 +43,7 @@ export interface ServerEntry {
  */
 export const SERVERS: Readonly<Record<string, ServerEntry>> = {
   redis: {
-    says: 'a Redis server at redis://<name>:6379, or with `replicas: 2, sentinels: 3` a primary and replicas that Sentinels watch from <name>-sentinel1:26379 and so on',
+    says: 'a Redis server at redis://<name>:6379, or with `replicas: 2, sentinels: 3` a primary and replicas that Sentinels watch from <name>-sentinel1:26379 and so on, or with `cluster: 3, replicas: 1` a Redis Cluster',
     lacks:
       'adding or removing cluster nodes, `maxmemory`, keyspace notifications other than `expired`, the `FAILOVER` command, reconfiguration of Sentinels, modules, functions, geospatial commands, bitmap commands other than `GETBIT` and `SETBIT`, HyperLogLog, ACLs, SORT, MONITOR',
     options: {

@@ -9,6 +9,8 @@ export interface DatabaseEndpoint {
   readonly port: number;
   readonly password?: string | null;
   readonly database?: string;
+  /** True for a node of a Redis Cluster. */
+  readonly isCluster?: boolean;
 }
 
 export interface StubEndpoint {

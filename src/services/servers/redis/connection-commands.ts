@@ -1,5 +1,13 @@
-import { NOT_INTEGER, OK, error, parseInteger, notModelled, wrongArity } from '../../../redis/index.ts';
+import {
+  NOT_INTEGER,
+  OK,
+  error,
+  parseInteger,
+  notModelled,
+  wrongArity,
+} from '../../../redis/index.ts';
 import { rejectUse } from '../unsupported.ts';
+import { describeClient, killClients, listClients } from './client-filters.ts';
 import type { RedisServer } from './redis-server.ts';
 import type { TypedReply } from './resp-writer.ts';
 import { VERSION, type ServerCommand } from './server-command.ts';
@@ -116,7 +124,6 @@ function hello(
 const UNSUPPORTED_CLIENT_SUBCOMMANDS = [
   'CACHING',
   'GETREDIR',
-  'KILL',
   'NO-EVICT',
   'REPLY',
   'TRACKING',
@@ -141,10 +148,11 @@ function client(
       session.name = args[0] ?? '';
       return OK;
     case 'INFO':
-      return { text: formatClientInfo(session) };
+      return { text: describeClient(server, session) };
     case 'LIST':
-      if (args.length > 0) return notModelled(`CLIENT LIST ${args[0]!.toUpperCase()}`);
-      return { text: [...server.sessions.values()].map(formatClientInfo).join('') };
+      return listClients(server, args);
+    case 'KILL':
+      return killClients(server, session, args);
     case 'PAUSE':
       return pause(server, args);
     case 'UNPAUSE':
@@ -162,7 +170,8 @@ function client(
 function pause(server: RedisServer, args: readonly string[]): TypedReply {
   if (args.length === 0 || args.length > 2) return wrongArity('client|pause');
   const scope = args[1]?.toLowerCase() ?? 'all';
-  if (scope !== 'all' && scope !== 'write') return error('ERR CLIENT PAUSE mode must be WRITE or ALL');
+  if (scope !== 'all' && scope !== 'write')
+    return error('ERR CLIENT PAUSE mode must be WRITE or ALL');
   const timeoutMs = parseInteger(args[0]!);
   if (timeoutMs === null) return error('ERR timeout is not an integer or out of range');
   if (timeoutMs < 0) return error('ERR timeout is negative');
@@ -181,8 +190,4 @@ function unblock(server: RedisServer, [id = '', how = 'TIMEOUT']: readonly strin
     };
   server.waiting.timeOut(other);
   return 1;
-}
-
-function formatClientInfo({ id, address, name, database, protocol }: Session): string {
-  return `id=${id} addr=${address} name=${name} db=${database} resp=${protocol}\n`;
 }

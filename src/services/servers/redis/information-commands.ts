@@ -35,7 +35,7 @@ function config(server: RedisServer, [sub, ...args]: readonly string[]): TypedRe
   const subcommand = sub!.toUpperCase();
   switch (subcommand) {
     case 'GET':
-      return server.parameters.list(args);
+      return server.parameters.list(args, getReplicationParameters(server));
     case 'SET':
       return server.parameters.set(args);
     case 'RESETSTAT':
@@ -47,6 +47,19 @@ function config(server: RedisServer, [sub, ...args]: readonly string[]): TypedRe
     default:
       return error(`ERR unknown subcommand '${sub!.slice(0, 128)}'. Try CONFIG HELP.`);
   }
+}
+
+function getReplicationParameters({
+  replication,
+  settings,
+  tcp,
+}: RedisServer): Record<string, string> {
+  const primary = replication?.primary ?? null;
+  return {
+    'min-replicas-max-lag': String(replication?.settings.minReplicasMaxLagS ?? 10),
+    'min-replicas-to-write': String(replication?.settings.minReplicasToWrite ?? 0),
+    replicaof: primary === null ? '' : `${tcp.addressOf(primary)} ${settings.port}`,
+  };
 }
 
 function info(server: RedisServer, requested: readonly string[]): string {
@@ -80,7 +93,7 @@ function info(server: RedisServer, requested: readonly string[]): string {
     Memory: { maxmemory: 0, maxmemory_policy: parameters.get('maxmemory-policy') },
     Persistence: {
       loading: Number(loadingEtaS !== null),
- ...(loadingEtaS === null ? {} : { loading_eta_seconds: loadingEtaS }),
+      ...(loadingEtaS === null ? {} : { loading_eta_seconds: loadingEtaS }),
       rdb_changes_since_last_save: server.persistence.changes,
       rdb_last_bgsave_status: 'ok',
       aof_enabled: Number(parameters.isOn('appendonly')),

@@ -1,4 +1,12 @@
-import { OK, error, matchesGlob, notModelled, parseInteger, wrongArity, type ErrorReply } from '../../../redis/index.ts';
+import {
+  OK,
+  error,
+  matchesGlob,
+  notModelled,
+  parseInteger,
+  wrongArity,
+  type ErrorReply,
+} from '../../../redis/index.ts';
 import type { RedisSettings } from './options.ts';
 import type { TypedReply } from './resp-writer.ts';
 
@@ -19,7 +27,16 @@ const integer =
 const yesOrNo: Parser = (text) =>
   /^(?:yes|no)$/i.test(text) ? text.toLowerCase() : { problem: "argument must be 'yes' or 'no'" };
 
-const POLICIES = ['volatile-lru', 'volatile-lfu', 'volatile-random', 'volatile-ttl', 'allkeys-lru', 'allkeys-lfu', 'allkeys-random', 'noeviction'];
+const POLICIES = [
+  'volatile-lru',
+  'volatile-lfu',
+  'volatile-random',
+  'volatile-ttl',
+  'allkeys-lru',
+  'allkeys-lfu',
+  'allkeys-random',
+  'noeviction',
+];
 
 /** The parameters that `CONFIG SET` can change. */
 const PARSERS: ReadonlyMap<string, Parser> = new Map(
@@ -36,7 +53,9 @@ const PARSERS: ReadonlyMap<string, Parser> = new Map(
         : { problem: `argument(s) must be one of the following: ${POLICIES.join(', ')}` },
     // Only the events for expired keys are simulated. Evictions (`e`) never happen.
     'notify-keyspace-events': (text) =>
-      /^[xeKE]*$/.test(text) ? ['x', 'e', 'K', 'E'].filter((flag) => text.includes(flag)).join('') : null,
+      /^[xeKE]*$/.test(text)
+        ? ['x', 'e', 'K', 'E'].filter((flag) => text.includes(flag)).join('')
+        : null,
     'tcp-keepalive': integer(0n, MAX_INT),
     timeout: integer(0n, MAX_INT),
   }),
@@ -44,7 +63,8 @@ const PARSERS: ReadonlyMap<string, Parser> = new Map(
 
 const DEFAULTS = {
   'busy-reply-threshold': '5000',
-  'client-output-buffer-limit': 'normal 0 0 0 slave 268435456 67108864 60 pubsub 33554432 8388608 60',
+  'client-output-buffer-limit':
+    'normal 0 0 0 slave 268435456 67108864 60 pubsub 33554432 8388608 60',
   'cluster-allow-reads-when-down': 'no',
   databases: '16',
   'hash-max-listpack-entries': '512',
@@ -105,15 +125,18 @@ export class Parameters {
   }
 
   /** `CONFIG GET`. A parameter that is missing here may exist in Redis, so its name is rejected. */
-  list(patterns: readonly string[]): TypedReply {
+  list(patterns: readonly string[], others: Readonly<Record<string, string>>): TypedReply {
     if (patterns.length === 0) return wrongArity('config|get');
-    const names = [...this.#values.keys(), ...ALIASES.keys()];
-    const missing = patterns.find((text) => !/[*?[]/.test(text) && !names.includes(text.toLowerCase()));
+    const values = new Map([...this.#values, ...Object.entries(others)]);
+    const names = [...values.keys(), ...ALIASES.keys()];
+    const missing = patterns.find(
+      (text) => !/[*?[]/.test(text) && !names.includes(text.toLowerCase()),
+    );
     if (missing !== undefined) return notModelled(`CONFIG GET ${missing}`);
     return {
       map: names
         .filter((name) => patterns.some((pattern) => matchesGlob(pattern.toLowerCase(), name)))
-        .map((name) => [name, this.get(ALIASES.get(name) ?? name)]),
+        .map((name) => [name, values.get(ALIASES.get(name) ?? name)!]),
     };
   }
 

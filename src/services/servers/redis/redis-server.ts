@@ -142,7 +142,10 @@ export class RedisServer implements NodeProgram {
     this.pauses = new Pauses(env);
     // Lua's hash function is fixed, so all servers of a run iterate a table in the same order.
     const luaSeed = hashWithSeed(tcp.simulation.streams.seed, 0);
-    this.scripts = new LuaScripts(createScriptEvents(this, () => this.#caller!), luaSeed);
+    this.scripts = new LuaScripts(
+      createScriptEvents(this, () => this.#caller!),
+      luaSeed,
+    );
     const random = env.random('redis');
     this.stores = Array.from({ length: DATABASES }, (_, database) => {
       return new RedisStore(
@@ -151,7 +154,8 @@ export class RedisServer implements NodeProgram {
           this.persistence.changed(scoped, before);
           this.#effects.push(scoped);
           this.#touched(`${database} ${effect.key}`);
-          if (effect.op === 'del' && effect.why === 'expired') this.#announceExpiry(database, effect.key);
+          if (effect.op === 'del' && effect.why === 'expired')
+            this.#announceExpiry(database, effect.key);
         },
         (channel, text) => this.publish(channel, text),
         {
@@ -166,7 +170,8 @@ export class RedisServer implements NodeProgram {
           hashSeed: this.hashSeed,
           lengthOf: (text) => text.length,
           below: (bound) => random.below(bound),
-          keepsExpired: () => this.pauses.holdsWrites || (this.replication?.primary ?? null) !== null,
+          keepsExpired: () =>
+            this.pauses.holdsWrites || (this.replication?.primary ?? null) !== null,
         },
       );
     });
@@ -206,16 +211,16 @@ export class RedisServer implements NodeProgram {
   onTimer(name: string): void {
     if (name === EXPIRY_TIMER) {
       if (!this.availability.isBusy) {
-      for (const store of this.stores) store.expire(this.nowMs());
-      this.#persistEffects();
-      this.persistence.onRound();
-      enforceClientLimits(this);
+        for (const store of this.stores) store.expire(this.nowMs());
+        this.#persistEffects();
+        this.persistence.onRound();
+        enforceClientLimits(this);
       }
       this.replication?.onRound();
       this.mode.onRound?.();
       this.env.setTimer(EXPIRY_TIMER, EXPIRY_EVERY_US);
     } else if (name === STOP_TIMER) this.onStop();
- else if (!this.persistence.onTimer(name)) {
+    else if (!this.persistence.onTimer(name)) {
       this.pauses.onTimer(name);
       this.availability.onTimer(name);
       this.waiting.onTimer(name);
@@ -369,7 +374,7 @@ export class RedisServer implements NodeProgram {
         session.isClosing = true;
       },
     });
-    session.activeUs = this.env.monotonicUs();
+    session.connectedUs = session.activeUs = this.env.monotonicUs();
     session.connection.keepAlive(getRedisKeepAlive(this.parameters.getNumber('tcp-keepalive')));
     if (this.sessions.size <= this.parameters.getNumber('maxclients')) return;
     const limit = this.mode.name === 'cluster' ? 'clients + cluster connections' : 'clients';
@@ -392,7 +397,8 @@ export class RedisServer implements NodeProgram {
         const cost = this.scripts.takeCost();
         if (cost !== null) this.availability.startScript(session, reply ?? null, cost);
         else if (reply !== undefined) session.queueReply(reply);
-        if (session.transaction === null && argv[0]!.toUpperCase() !== 'ASKING') session.isAsking = false;
+        if (session.transaction === null && argv[0]!.toUpperCase() !== 'ASKING')
+          session.isAsking = false;
         session.activeUs = this.env.monotonicUs();
         this.#persistEffects(argv);
         session.offset = this.replication?.offset ?? 0;
@@ -407,7 +413,10 @@ export class RedisServer implements NodeProgram {
   #mustPostpone({ transaction }: Session, argv: readonly string[]): boolean {
     if (!this.pauses.holdsWrites) return false;
     const all = argv[0]!.toUpperCase() === 'EXEC' ? (transaction?.commands ?? []) : [argv];
-    return this.pauses.holdsAll || all.some((command) => this.isWrite(command) || MAY_REPLICATE.has(command[0]!.toUpperCase()));
+    return (
+      this.pauses.holdsAll ||
+      all.some((command) => this.isWrite(command) || MAY_REPLICATE.has(command[0]!.toUpperCase()))
+    );
   }
 
   #handleCommand(session: Session, argv: readonly string[]): TypedReply | undefined {
@@ -419,7 +428,10 @@ export class RedisServer implements NodeProgram {
         `ERR Can't execute '${argv[0]!.toLowerCase()}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed in this context`,
       );
     const { transaction } = session;
-    const refusal = this.mode.checkCommand?.(session, argv) ?? this.#checkWrite(session, argv) ?? this.availability.checkCommand(commandName, argv[1]);
+    const refusal =
+      this.mode.checkCommand?.(session, argv) ??
+      this.#checkWrite(session, argv) ??
+      this.availability.checkCommand(commandName, argv[1]);
     if (refusal !== null) return refuse(session, commandName, refusal);
     if (transaction === null || NOT_QUEUED_IN_MULTI.has(commandName))
       return this.run(session, argv);

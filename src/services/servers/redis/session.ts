@@ -29,6 +29,7 @@ export class Session {
   isAsking = false;
   /** Set by READONLY. */
   readsFromReplica = false;
+  connectedUs = 0;
   /** The time of the last command. */
   activeUs = 0;
   /** Since when a subscriber's unsent messages have exceeded the soft limit. */
