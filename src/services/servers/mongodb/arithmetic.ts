@@ -1,16 +1,26 @@
-import { addDecimals, decodeDecimal, divideDecimals, encodeDecimal, multiplyDecimals, numberToDecimal, subtractDecimals } from './decimal.ts';
-import type { Decimal } from './decimal.ts';
-import { badValue, notSimulated } from './errors.ts';
-import { compare, isInt32, isSpecial, typeOf } from './values.ts';
+import { addDecimals, decodeDecimal, divideDecimals, encodeDecimal, multiplyDecimals, parseDecimal, roundDecimal, subtractDecimals } from './decimal.ts';
+import type { Decimal, Rounding } from './decimal.ts';
+import { badValue, fail, notSimulated } from './errors.ts';
+import { compare, isInt32, isSpecial, toBsonDouble, toExact, toNumber, typeOf } from './values.ts';
 import type { Special, Value } from './values.ts';
+
+/** MongoDB converts a double to a decimal with this many significant digits. */
+const DOUBLE_DIGITS = 15;
 
 /** An int32, a double, an int64 or a Decimal128. */
 export type Numeric = number | bigint | Special;
 
 export const isNumeric = (value: Value | undefined): value is Numeric => typeOf(value) === 'number';
 
+const isInteger = (value: Numeric): boolean => typeof value === 'bigint' || isInt32(value);
+const hasDecimal = (...values: Numeric[]): boolean => values.some((value) => isSpecial(value, 'decimal'));
+const toBigInt = (value: Numeric): bigint => BigInt(value as number | bigint);
+
 export function toDecimal(value: Numeric): Decimal {
-  const decimal = typeof value === 'object' ? decodeDecimal(String(value.of)) : numberToDecimal(value);
+  let decimal: Decimal | number | null;
+  if (isInteger(value)) decimal = { coefficient: toBigInt(value), exponent: 0 };
+  else if (hasDecimal(value)) decimal = decodeDecimal(String((value as Special).of));
+  else decimal = parseDecimal(toNumber(value).toPrecision(DOUBLE_DIGITS));
   if (decimal === null || typeof decimal === 'number')
     throw notSimulated('Decimal128 arithmetic with NaN or Infinity');
   return decimal;
@@ -18,9 +28,12 @@ export function toDecimal(value: Numeric): Decimal {
 
 export const fromDecimal = (value: Decimal): Special => ({ kind: 'decimal', of: encodeDecimal(value) });
 
-const isInteger = (value: Numeric): value is number | bigint => typeof value === 'bigint' || isInt32(value);
+/** Gives an integer the type of the widest operand, or a wider one if it does not fit. */
+function fromInteger(result: bigint, ...operands: Numeric[]): Numeric {
+  const fitsInt32 = operands.every(isInt32) && isInt32(Number(result));
+  return fitsInt32 || BigInt.asIntN(64, result) !== result ? Number(result) : result;
+}
 
-/** The result has the wider type of the two operands. An integer that overflows is widened. */
 const createOperation =
   (
     onDecimals: (a: Decimal, b: Decimal) => Decimal,
@@ -28,20 +41,62 @@ const createOperation =
     onDoubles: (a: number, b: number) => number,
   ) =>
   (a: Numeric, b: Numeric): Numeric => {
-    if (typeof a === 'object' || typeof b === 'object') return fromDecimal(onDecimals(toDecimal(a), toDecimal(b)));
-    if (!isInteger(a) || !isInteger(b)) return onDoubles(Number(a), Number(b));
-    const result = onIntegers(BigInt(a), BigInt(b));
-    const fitsInt32 = typeof a === 'number' && typeof b === 'number' && isInt32(Number(result));
-    return fitsInt32 || BigInt.asIntN(64, result) !== result ? Number(result) : result;
+    if (hasDecimal(a, b)) return fromDecimal(onDecimals(toDecimal(a), toDecimal(b)));
+    return isInteger(a) && isInteger(b)
+      ? fromInteger(onIntegers(toBigInt(a), toBigInt(b)), a, b)
+      : toBsonDouble(onDoubles(toNumber(a), toNumber(b)));
   };
 
 export const add = createOperation(addDecimals, (a, b) => a + b, (a, b) => a + b);
 export const subtract = createOperation(subtractDecimals, (a, b) => a - b, (a, b) => a - b);
 export const multiply = createOperation(multiplyDecimals, (a, b) => a * b, (a, b) => a * b);
 
+const getRemainder = createOperation(
+  (a, b) => {
+    const exponent = Math.min(a.exponent, b.exponent);
+    return { coefficient: roundDecimal(a, exponent).coefficient % roundDecimal(b, exponent).coefficient, exponent };
+  },
+  (a, b) => a % b,
+  (a, b) => a % b,
+);
+
+export const modulo = (a: Numeric, b: Numeric): Numeric =>
+  compare(b, 0) === 0 ? fail(16_610, "can't $mod by zero") : getRemainder(a, b);
+
 export function divide(a: Numeric, b: Numeric): Numeric {
   if (compare(b, 0) === 0) throw badValue("can't $divide by zero");
-  return isSpecial(a, 'decimal') || isSpecial(b, 'decimal')
+  return hasDecimal(a, b)
     ? fromDecimal(divideDecimals(toDecimal(a), toDecimal(b)))
-    : Number(a) / Number(b);
+    : toBsonDouble(toNumber(a) / toNumber(b));
+}
+
+/** Rounds to a number of decimal places, and keeps the type. */
+export function round(rounding: Rounding, value: Numeric, places: Numeric = 0): Numeric {
+  const exact = toExact(value);
+  if (typeof exact === 'number') return value;
+  const rounded = roundDecimal(exact, -toNumber(places), rounding);
+  if (hasDecimal(value)) return fromDecimal(rounded);
+  return isInteger(value)
+    ? fromInteger(roundDecimal(rounded, 0).coefficient, value)
+    : toBsonDouble(Number(`${rounded.coefficient}e${rounded.exponent}`));
+}
+
+export function squareRoot(value: Numeric): Numeric {
+  if (hasDecimal(value)) throw notSimulated('$sqrt of a Decimal128');
+  if (toNumber(value) < 0) fail(28_714, "$sqrt's argument must be greater than or equal to 0");
+  return toBsonDouble(Math.sqrt(toNumber(value)));
+}
+
+/** Sums doubles with compensation for rounding, as MongoDB does: 0.1 + 0.2 + 0.3 is 0.6. */
+export function sum(values: readonly (Value | undefined)[]): Numeric {
+  let [total, error]: [Numeric, number] = [0, 0];
+  for (const value of values.filter(isNumeric)) {
+    const next = add(total, value);
+    if (!isInteger(next) && Number.isFinite(toNumber(next))) {
+      const added = toNumber(next) - toNumber(total);
+      error += toNumber(total) - (toNumber(next) - added) + (toNumber(value) - added);
+    }
+    total = next;
+  }
+  return isInteger(total) || hasDecimal(total) ? total : toBsonDouble(toNumber(total) + error);
 }

@@ -1,7 +1,7 @@
 // The bson package is not used because it reorders integer-like keys, and a server must preserve
 // field order.
 import { notSimulated } from './errors.ts';
-import { isInt32, isDocument, isList } from './values.ts';
+import { isInt32, isDocument, isList, toBsonDouble } from './values.ts';
 import type { Document, Special, Value } from './values.ts';
 
 const INITIAL_CAPACITY = 256;
@@ -34,7 +34,7 @@ function readValue(type: number, bytes: Buffer, offset: number): readonly [Value
   const hex = (length: number): string => bytes.toString('hex', offset, offset + length);
   switch (type) {
     case 0x01:
-      return [bytes.readDoubleLE(offset), offset + 8];
+      return [toBsonDouble(bytes.readDoubleLE(offset)), offset + 8];
     case 0x02:
     case 0x0e: {
       const end = offset + 4 + bytes.readInt32LE(offset);
@@ -149,6 +149,10 @@ class Writer {
       this.#bytes.writeInt32LE(value, offset);
       return 0x10;
     }
+    return this.#double(value);
+  }
+
+  #double(value: number): number {
     const offset = this.#take(8);
     this.#bytes.writeDoubleLE(value, offset);
     return 0x01;
@@ -156,6 +160,8 @@ class Writer {
 
   #special({ kind, of }: Special): number {
     switch (kind) {
+      case 'double':
+        return this.#double(Number(of));
       case 'date': {
         const offset = this.#take(8);
         this.#bytes.writeBigInt64LE(BigInt(of), offset);

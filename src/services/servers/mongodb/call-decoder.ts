@@ -98,6 +98,7 @@ function formatValue(value: Value): string {
   if (typeof value === 'string') return JSON.stringify(value);
   if (value === null || typeof value !== 'object') return String(value);
   if (isList(value)) return `[${value.map(formatValue).join(', ')}]`;
+  if (!isDocument(value) && value.kind === 'double') return String(value.of);
   if (!isDocument(value)) return `${value.kind}(${shorten(String(value.of))})`;
   return `{${[...value].map(([name, field]) => `${name}: ${formatValue(field)}`).join(', ')}}`;
 }

@@ -1,18 +1,17 @@
+import { isNumeric } from './arithmetic.ts';
 import { getNamespace } from './command.ts';
 import type { Command } from './command.ts';
 import { toBatches } from './cursors.ts';
-import { MongoFailure, notSimulated } from './errors.ts';
+import { badValue, MongoFailure, notSimulated } from './errors.ts';
 import { compileFilter } from './filters.ts';
 import {
   toDocument,
   isDocument,
   isEqual,
   isList,
-  isNumber,
   isTrue,
   formatValue,
-  toKey,
-} from './values.ts';
+  toKey, toNumber } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 const INDEX_OPTIONS = new Set([
@@ -31,18 +30,35 @@ const INDEX_OPTIONS = new Set([
 
 const INDEX_KINDS = ['text', 'hashed', '2d', '2dsphere'];
 
+const IMAGES = 'changeStreamPreAndPostImages';
+
+const wantsImages = (body: Document): boolean => (body.get(IMAGES) as Document | undefined)?.get('enabled') === true;
+
 const noNamespace = (namespace: string): MongoFailure =>
   new MongoFailure(26, 'NamespaceNotFound', `ns not found ${namespace}`);
 
 /** Commands that manage databases, collections and indexes. */
 export const catalogueCommands: Readonly<Record<string, Command>> = {
   create: {
-    options: [],
+    options: [IMAGES],
     run: (call) => {
+      const { store, body } = call;
       const namespace = getNamespace(call);
-      if (!call.store.has(namespace)) call.store.run({ op: 'create', namespace });
-      else if (call.body.get('autocommit') === false)
+      const [existing, isEnabled] = [store.collection(namespace), wantsImages(body)];
+      if (existing !== undefined && (body.get('autocommit') === false || existing.hasImages !== isEnabled))
         throw new MongoFailure(48, 'NamespaceExists', `Collection ${namespace} already exists.`);
+      if (existing === undefined) store.run({ op: 'create', namespace });
+      if (existing === undefined && isEnabled) store.run({ op: 'images', namespace, isEnabled });
+      return toDocument({ ok: 1 });
+    },
+  },
+  collMod: {
+    options: [IMAGES],
+    run: (call) => {
+      const { store, body } = call;
+      const namespace = getNamespace(call);
+      if (!store.has(namespace)) throw noNamespace(namespace);
+      if (body.has(IMAGES)) store.run({ op: 'images', namespace, isEnabled: wantsImages(body) });
       return toDocument({ ok: 1 });
     },
   },
@@ -74,8 +90,11 @@ export const catalogueCommands: Readonly<Record<string, Command>> = {
           toDocument({
             name: namespace.slice(database.length + 1),
             type: 'collection',
-            options: toDocument({}),
-            info: toDocument({ readOnly: false }),
+            ...(body.get('nameOnly') === true ? {} : {
+              options: toDocument(store.collection(namespace)!.hasImages ? { [IMAGES]: toDocument({ enabled: true }) } : {}),
+              info: toDocument({ readOnly: false }),
+              idIndex: store.indexes(namespace)[0]!,
+            }),
           }),
         );
       const found = isDocument(query) ? all.filter(compileFilter(query)) : all;
@@ -101,7 +120,9 @@ export const catalogueCommands: Readonly<Record<string, Command>> = {
       const namespace = getNamespace(call);
       const createdCollectionAutomatically = !store.has(namespace);
       const numIndexesBefore = store.indexes(namespace).length;
-      for (const spec of body.get('indexes') as readonly Document[]) {
+      const specs = body.get('indexes') as readonly Document[];
+      if (specs.length === 0) throw badValue('Must specify at least one index to create');
+      for (const spec of specs) {
         for (const [option, value] of spec)
           if (!INDEX_OPTIONS.has(option) && isTrue(value))
             throw notSimulated(`the option ${option} of an index`);
@@ -164,7 +185,7 @@ export const catalogueCommands: Readonly<Record<string, Command>> = {
 
 /** Orders the fields as MongoDB lists them, with `v`, `key` and `name` first. */
 const normalizeIndexSpec = (spec: Document): Document =>
-  new Map([['v', 2], ['key', spec.get('key')!], ['name', spec.get('name')!], ...spec]);
+  new Map([['v', 2], ['key', spec.get('key')!], ['name', spec.get('name')!], ...[...spec].map(([option, value]) => [option, option === 'expireAfterSeconds' ? toNumber(value) : value] as const)]);
 
 function validateIndex(spec: Document): void {
   const refuse = (text: string): MongoFailure => new MongoFailure(67, 'CannotCreateIndex', text);
@@ -195,7 +216,7 @@ function validateIndex(spec: Document): void {
     );
   if (seconds !== undefined && key.size > 1)
     throw refuse('TTL indexes are single-field indexes, compound indexes do not support TTL.');
-  if (seconds !== undefined && !(isNumber(seconds) && seconds >= 0))
+  if (seconds !== undefined && !(isNumeric(seconds) && toNumber(seconds) >= 0))
     throw refuse("TTL index 'expireAfterSeconds' option must be a number that is not less than 0");
   if (partial !== undefined && spec.get('sparse') === true)
     throw refuse('cannot mix "partialFilterExpression" and "sparse" options');

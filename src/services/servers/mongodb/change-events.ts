@@ -1,5 +1,6 @@
 // https://www.mongodb.com/docs/manual/reference/change-events/
 import { splitPath } from './paths.ts';
+import { diffDocuments, toFields } from './pipeline-diff.ts';
 import type { Effect } from './store.ts';
 import { isDocument, isIdentical, isList, toDocument } from './values.ts';
 import type { Document, Value } from './values.ts';
@@ -11,27 +12,31 @@ export function getOperationType(effect: Effect): string | null {
   if (effect.op === 'drop-database') return 'dropDatabase';
   if (effect.op !== 'put') return null;
   if (effect.before === null) return 'insert';
-  return effect.update === undefined ? 'replace' : 'update';
+  const { before, document, update } = effect;
+  const isReplacement = update === undefined || (isList(update) && diffDocuments(before, document) === null);
+  return isReplacement ? 'replace' : 'update';
 }
 
 /**
  * Builds an `updateDescription`. Operators report the paths that they name, so `$set: { a: { b: 1 } }`
- * reports `a`, and `$set: { 'a.b': 1 }` reports `a.b`. A pipeline reports what differs.
+ * reports `a`, and `$set: { 'a.b': 1 }` reports `a.b`.
  */
 export function describeUpdate(before: Document, after: Document, update: Value): Document {
-  const named = isDocument(update) ? listNamedPaths(update) : null;
+  if (!isDocument(update)) {
+    const { updatedFields, removedFields, truncatedArrays } = diffDocuments(before, after)!;
+    return toDocument({ updatedFields, removedFields, truncatedArrays });
+  }
+  const named = listNamedPaths(update);
   const updatedFields = new Map<string, Value>();
   const removedFields: string[] = [];
-  const isDescended = (path: readonly string[], old: Value): boolean => {
-    if (named === null) return isDocument(old);
-    return named.some(
+  const isDescended = (path: readonly string[], old: Value): boolean =>
+    named.some(
       (parts) =>
         parts.length > path.length &&
         !parts[path.length]!.startsWith('$[') &&
         path.every((part, at) => parts[at] === part || parts[at]!.startsWith('$')) &&
         !(parts[path.length] === APPENDED && isList(old) && old.length === 0),
     );
-  };
   const visit = (old: Value, current: Value, path: readonly string[]): void => {
     const [oldFields, fields] = [toFields(old)!, toFields(current)!];
     for (const name of oldFields.keys())
@@ -64,9 +69,4 @@ function listNamedPaths(update: Document): readonly (readonly string[])[] {
       ];
     }),
   );
-}
-
-function toFields(value: Value | undefined): Document | null {
-  if (isList(value)) return new Map(value.map((item, at) => [String(at), item]));
-  return isDocument(value) ? value : null;
 }

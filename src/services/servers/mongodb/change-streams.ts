@@ -9,6 +9,7 @@ import { fromTimestamp, getEffectTime, toTimestamp } from './oplog.ts';
 import type { Oplog, OplogEntry } from './oplog.ts';
 import { compilePipeline } from './stages.ts';
 import type { Stage } from './stages.ts';
+import type { Effect } from './store.ts';
 import { isDocument, isEqual, isSpecial, isTrue, toBsonDate, toDocument, toKey } from './values.ts';
 import type { Document, Value } from './values.ts';
 
@@ -159,7 +160,7 @@ class ChangeStream {
         yield create(token, operationType, {
           ...entry.transaction,
           ns: toDocument(coll === undefined ? { db } : { db, coll }),
-          ...(effect.op === 'put' || effect.op === 'remove' ? this.#describe(effect) : {}),
+          ...(effect.op === 'put' || effect.op === 'remove' ? this.#describe(effect, operationType) : {}),
         });
       const invalidate = createToken(time, position + 1, true);
       const endsStream =
@@ -175,27 +176,25 @@ class ChangeStream {
     return database === this.#database && (this.#collection ?? collection) === collection;
   }
 
-  #describe(change: { namespace: string; before: Document | null; document?: Document; update?: Value }): Record<string, Value> {
-    const { namespace, before, document, update } = change;
-    const _id = (document ?? before)!.get('_id')!;
+  #describe(effect: Extract<Effect, { op: 'put' | 'remove' }>, type: string): Record<string, Value> {
+    const { namespace, before, hasImages } = effect;
+    const after = effect.op === 'put' ? effect.document : null;
+    const _id = (after ?? before)!.get('_id')!;
     const fields: Record<string, Value> = { documentKey: toDocument({ _id }) };
-    if (update !== undefined) {
-      fields['updateDescription'] = describeUpdate(before!, document!, update);
+    const addImage = (name: string, image: Document | null): void => {
+      const mode = this.#options.get(name);
+      if (mode === 'required' && hasImages !== true)
+        throw new MongoFailure(47, 'NoMatchingDocument', `Change stream was configured to require ${name}, but the image was not found`);
+      if (mode === 'required' || mode === 'whenAvailable') fields[name] = hasImages === true ? image : null;
+    };
+    if (effect.op === 'put' && type === 'update') {
+      fields['updateDescription'] = describeUpdate(before!, effect.document, effect.update!);
+      addImage('fullDocument', after);
       // The lookup returns the current version, which may be later than this update.
       if (this.#options.get('fullDocument') === 'updateLookup')
-        fields['fullDocument'] =
-          this.#oplog.getCommittedStore().collection(namespace)?.documents.get(toKey(_id)) ?? null;
-      else this.#addMissingImage(fields, 'fullDocument');
-    } else if (document !== undefined) fields['fullDocument'] = document;
-    if (before !== null) this.#addMissingImage(fields, 'fullDocumentBeforeChange');
+        fields['fullDocument'] = this.#oplog.getCommittedStore().collection(namespace)?.documents.get(toKey(_id)) ?? null;
+    } else if (after !== null) fields['fullDocument'] = after;
+    if (before !== null) addImage('fullDocumentBeforeChange', before);
     return fields;
-  }
-
-  /** No collection has images, because `changeStreamPreAndPostImages` is rejected. */
-  #addMissingImage(fields: Record<string, Value>, name: string): void {
-    const mode = this.#options.get(name);
-    if (mode === 'whenAvailable') fields[name] = null;
-    else if (mode === 'required')
-      throw new MongoFailure(47, 'NoMatchingDocument', `Change stream was configured to require ${name}, but the image was not found`);
   }
 }

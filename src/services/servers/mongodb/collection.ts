@@ -25,6 +25,8 @@ export class Collection {
   readonly #indexes: Map<string, Index>;
   /** Increases with each change of a document. */
   version = 0;
+  /** The option `changeStreamPreAndPostImages`. */
+  hasImages = false;
   #recordIds = new Map<string, number>();
 
   constructor(
@@ -45,6 +47,7 @@ export class Collection {
     );
     const copy = new Collection(this.documents, indexes);
     copy.version = this.version;
+    copy.hasImages = this.hasImages;
     copy.#recordIds = new Map(this.#recordIds);
     return copy;
   }

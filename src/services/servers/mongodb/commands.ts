@@ -19,6 +19,7 @@ export const COMMANDS: ReadonlyMap<string, Command> = new Map(
 const WRITE_COMMANDS: ReadonlySet<string> = new Set([
   ...Object.keys(writingCommands),
   'create',
+  'collMod',
   'drop',
   'dropDatabase',
   'createIndexes',

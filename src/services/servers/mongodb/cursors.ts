@@ -1,7 +1,7 @@
 import type { Call } from './command.ts';
 import { badValue, MongoFailure } from './errors.ts';
 import { checkSize, MAX_DOCUMENT_BYTES } from './limits.ts';
-import { toDocument, isDocument, toKey } from './values.ts';
+import { toDocument, isDocument, toKey, toNumber } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 const FIRST_BATCH = 101;
@@ -82,7 +82,7 @@ export class Cursors {
     const { name, body, nowMs } = call;
     const options = name === 'find' ? body : body.get('cursor');
     const size = isDocument(options) ? options.get('batchSize') : undefined;
-    const batch = read(Number(size ?? FIRST_BATCH), call);
+    const batch = read(toNumber(size ?? FIRST_BATCH), call);
     if (batch.isLast || body.get('singleBatch') === true)
       return toResponse('firstBatch', batch, 0n, namespace);
     const ownTimeoutMs = body.get('noCursorTimeout') === true ? Infinity : CURSOR_TIMEOUT_MS;
@@ -107,7 +107,7 @@ export class Cursors {
     checkOwner(call, id, cursor);
     cursor.usedMs = call.nowMs;
     try {
-      const batch = cursor.read(Number(call.body.get('batchSize') ?? 0) || Infinity, call);
+      const batch = cursor.read(toNumber(call.body.get('batchSize') ?? 0) || Infinity, call);
       if (batch.isLast) this.#open.delete(id);
       return toResponse('nextBatch', batch, batch.isLast ? 0n : id, cursor.namespace);
     } catch (error) {

@@ -1,5 +1,5 @@
 import { fail, notSimulated } from './errors.ts';
-import { isDocument, isInt32, isSpecial, typeOf } from './values.ts';
+import { isDocument, isInt32, isSpecial, toBsonDate, toNumber, typeOf } from './values.ts';
 import type { Value } from './values.ts';
 
 type Result = Value | undefined;
@@ -29,6 +29,12 @@ function parseDate(text: string): number {
   return new Date(match[1] !== undefined && match[2] === undefined ? `${text}Z` : text).getTime();
 }
 
+export function convertToDate(value: Value): Value {
+  if (isInt32(value)) fail(241, 'Unsupported conversion from int to date');
+  if (typeof value === 'string') return toBsonDate(parseDate(value));
+  return toBsonDate(typeOf(value) === 'number' ? Math.trunc(toNumber(value)) : toDate(value)!.getTime());
+}
+
 const pad = (value: number, length = 2): string => String(value).padStart(length, '0');
 
 const FORMATS = new Map<string, (date: Date) => string>([
@@ -53,18 +59,6 @@ export const dateOperators = new Map<string, (value: Result) => Result>([
   ['$minute', createDatePartOperator((date) => date.getUTCMinutes())],
   ['$second', createDatePartOperator((date) => date.getUTCSeconds())],
   ['$millisecond', createDatePartOperator((date) => date.getUTCMilliseconds())],
-  [
-    '$toDate',
-    (value) => {
-      if (value === undefined || value === null || isSpecial(value, 'date')) return value;
-      if (isInt32(value)) fail(241, 'Unsupported conversion from int to date');
-      if (typeof value === 'string') return { kind: 'date', of: parseDate(value) };
-      return {
-        kind: 'date',
-        of: Math.trunc(Number(typeof value === 'object' ? toDate(value) : value)),
-      };
-    },
-  ],
   [
     '$dateToString',
     (value) => {

@@ -4,8 +4,6 @@ import { notSimulated } from './errors.ts';
 const DIGITS = 34;
 const BIAS = 6176;
 const MAX_EXPONENT = 6111;
-/** MongoDB converts a double to a decimal with this many significant digits. */
-const DOUBLE_DIGITS = 15;
 
 /** The number `coefficient * 10 ** exponent`. Trailing zeros are kept, so 1.50 is not 1.5. */
 export interface Decimal {
@@ -52,19 +50,22 @@ export function parseDecimal(text: string): Decimal | null {
   };
 }
 
-export function numberToDecimal(value: number | bigint): Decimal | null {
-  const isWhole = typeof value === 'bigint' || (value | 0) === value;
-  return parseDecimal(isWhole ? String(value) : value.toPrecision(DOUBLE_DIGITS));
-}
+/** `nearest` rounds ties to even. */
+export type Rounding = 'nearest' | 'truncate' | 'floor' | 'ceil';
 
-/** Rounds to a multiple of `10 ** exponent`. Ties round to even. */
-export function roundDecimal(value: Decimal, exponent: number): Decimal {
+/** Rounds to a multiple of `10 ** exponent`. */
+export function roundDecimal(value: Decimal, exponent: number, rounding: Rounding = 'nearest'): Decimal {
   const places = exponent - value.exponent;
   if (places <= 0) return { coefficient: scale(value.coefficient, -places), exponent };
   const unit = scale(1n, places);
+  const isNegative = value.coefficient < 0n;
   const [low, rest] = [abs(value.coefficient) / unit, 2n * (abs(value.coefficient) % unit)];
-  const rounded = rest > unit || (rest === unit && low % 2n === 1n) ? low + 1n : low;
-  return { coefficient: value.coefficient < 0n ? -rounded : rounded, exponent };
+  const growsAway =
+    rounding === 'nearest'
+      ? rest > unit || (rest === unit && low % 2n === 1n)
+      : rest > 0n && rounding === (isNegative ? 'floor' : 'ceil');
+  const rounded = growsAway ? low + 1n : low;
+  return { coefficient: isNegative ? -rounded : rounded, exponent };
 }
 
 export function addDecimals(a: Decimal, b: Decimal): Decimal {

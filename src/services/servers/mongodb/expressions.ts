@@ -1,15 +1,7 @@
-import {
-  add,
-  divide,
-  fromDecimal,
-  isNumeric,
-  multiply,
-  subtract,
-  toDecimal,
-} from './arithmetic.ts';
+import { add, divide, isNumeric, modulo, multiply, round, squareRoot, subtract, sum } from './arithmetic.ts';
 import type { Numeric } from './arithmetic.ts';
 import { dateOperators } from './date-operators.ts';
-import { formatDecimal, parseDecimal, roundDecimal } from './decimal.ts';
+import { CONVERSION_FAILURE, conversions, toText } from './conversions.ts';
 import { fail, MongoFailure, notSimulated, typeMismatch } from './errors.ts';
 import { checkOperand } from './operands.ts';
 import { splitPath, valueAt } from './paths.ts';
@@ -20,10 +12,11 @@ import {
   isEqual,
   isInt32,
   isList,
-  isNumber,
   isSpecial,
   isTrue,
-  toKey,
+  toBsonDate,
+  toBsonDouble,
+  toNumber,
   typeOf,
 } from './values.ts';
 import type { Document, Value } from './values.ts';
@@ -140,6 +133,23 @@ const nameIn = (operand: Value, name: string): string =>
 const specialForms = new Map<string, (operand: Value) => Expression>([
   ['$literal', (operand) => () => operand],
   [
+    '$convert',
+    (operand) => {
+      const [input, to, onError, onNull] = ['input', 'to', 'onError', 'onNull'].map((name) => argument(operand, name));
+      const has = (name: string): boolean => (operand as Document).has(name);
+      return (variables) => {
+        const value = input!(variables) ?? null;
+        if (value === null && has('onNull')) return onNull!(variables);
+        try {
+          return convert(value, to!(variables));
+        } catch (error) {
+          if (error instanceof MongoFailure && error.code === CONVERSION_FAILURE && has('onError')) return onError!(variables);
+          throw error;
+        }
+      };
+    },
+  ],
+  [
     '$cond',
     (operand) => {
       const [test, yes, no] = isList(operand)
@@ -230,12 +240,20 @@ const numeric =
     return work(...args);
   };
 
-/** Creates an operator that is computed with doubles. */
-const arithmetic = (name: string, work: (...numbers: number[]) => number) =>
-  numeric((...args) => {
-    if (!args.every(isNumber)) throw notSimulated(`${name} of a Decimal128`);
-    return work(...args.map(Number));
-  });
+function power(base: Numeric, exponent: Numeric): Numeric {
+  if (isSpecial(base, 'decimal') || isSpecial(exponent, 'decimal')) throw notSimulated('$pow of a Decimal128');
+  const [a, b] = [toNumber(base), toNumber(exponent)];
+  if (a === 0 && b < 0) fail(28_764, '$pow cannot take a base of 0 and a negative exponent');
+  // Repeated multiplication keeps an integer exact. Beyond 63 factors the result is a double.
+  if (typeName(exponent) === 'double' || b < 0 || b > 63) return toBsonDouble(a ** b);
+  return Array.from({ length: b }, () => base).reduce(multiply, typeof exponent === 'bigint' ? 1n : 1);
+}
+
+function convert(value: Result, type: Result): Value {
+  const conversion = conversions.get(type as string);
+  if (conversion === undefined) throw notSimulated(`$convert to ${toText(type)}`);
+  return value === undefined || value === null ? null : conversion(value);
+}
 
 const createComparison =
   (test: (difference: number) => boolean) =>
@@ -245,20 +263,6 @@ const createComparison =
 /** Returns the items of a single array argument, or else all arguments. */
 const spread = (args: readonly Result[]): readonly Result[] =>
   args.length === 1 && isList(args[0]) ? args[0] : args;
-
-/** Sums doubles with compensation for rounding, as MongoDB does: 0.1 + 0.2 + 0.3 is 0.6. */
-export function sum(values: readonly Result[]): Numeric {
-  let [total, error]: [Numeric, number] = [0, 0];
-  for (const value of values.filter(isNumeric)) {
-    const next = add(total, value);
-    if (typeof next === 'number' && Number.isFinite(next)) {
-      const added = next - Number(total);
-      error += Number(total) - (next - added) + (Number(value) - added);
-    }
-    total = next;
-  }
-  return typeof total === 'number' ? total + error : total;
-}
 
 export function average(values: readonly Result[]): Value {
   const numbers = values.filter(isNumeric);
@@ -280,55 +284,8 @@ export const distinct = (values: readonly Result[]): Value[] =>
     return all;
   }, []);
 
-const toText = (value: Result): string => {
-  if (value === undefined || value === null) return '';
-  if (typeof value === 'string') return value;
-  if (isSpecial(value, 'date')) return new Date(value.of).toISOString();
-  if (isSpecial(value, 'decimal')) return formatDecimal(toDecimal(value));
-  return isSpecial(value, 'objectId') ? String(value.of) : toKey(value);
-};
-const conversionFailure = (value: Result): MongoFailure =>
-  new MongoFailure(241, 'ConversionFailure', `Failed to parse number '${toText(value)}'`);
-const toNumber = (value: Result): Value => {
-  if (value === undefined || value === null) return null;
-  const number = isSpecial(value, 'date')
-    ? Number(value.of)
-    : Number(isSpecial(value, 'decimal') ? toText(value) : value);
-  if (Number.isNaN(number) || value === '') throw conversionFailure(value);
-  return number;
-};
-function toInteger(value: Result, bits: 32 | 64): Value {
-  const number = toNumber(value);
-  if (number === null) return null;
-  if (typeof value === 'string' ? !/^[-+]?\d+$/.test(value) : !Number.isFinite(number))
-    throw conversionFailure(value);
-  const result = BigInt(
-    typeof value === 'string' || typeof value === 'bigint' ? value : Math.trunc(Number(number)),
-  );
-  if (BigInt.asIntN(bits, result) !== result) throw conversionFailure(value);
-  return bits === 32 ? Number(result) : result;
-}
-
 function expectArray(value: Result, code = 2): readonly Value[] {
   return isList(value) ? value : fail(code, `expected an array, found: ${typeOf(value)}`);
-}
-
-function round(value: Numeric, places: Numeric = 0): Numeric {
-  if (typeof value === 'object')
-    return fromDecimal(roundDecimal(toDecimal(value), -Number(places)));
-  const exact = parseDecimal(typeof value === 'bigint' ? String(value) : value.toPrecision(34));
-  if (exact === null) return value;
-  const text = formatDecimal(roundDecimal(exact, -Number(places)));
-  return typeof value === 'bigint' && Number(places) >= 0 ? value : Number(text);
-}
-
-function convertToDecimal(value: Result): Value {
-  if (value === undefined || value === null) return null;
-  if (typeof value !== 'string')
-    return fromDecimal(toDecimal(isNumeric(value) ? value : (toNumber(value) as number)));
-  const decimal = parseDecimal(value);
-  if (decimal === null) throw conversionFailure(value);
-  return fromDecimal(decimal);
 }
 
 const operators = new Map<string, (...args: Result[]) => Result>([
@@ -347,13 +304,14 @@ const operators = new Map<string, (...args: Result[]) => Result>([
     '$add',
     (...args) => {
       if (args.some((arg) => arg === undefined || arg === null)) return null;
-      const date = args.find((arg) => isSpecial(arg, 'date'));
+      const [date, second] = args.filter((arg) => isSpecial(arg, 'date'));
+      if (second !== undefined) fail(16_612, 'only one date allowed in an $add expression');
       const total = numeric((...numbers) => numbers.reduce(add, 0))(
         ...args.filter((arg) => arg !== date),
       );
       return date === undefined
         ? total
-        : { kind: 'date', of: Number(date.of) + Math.round(Number(toNumber(total))) };
+        : { kind: 'date', of: Number(date.of) + Math.round(toNumber(total)) };
     },
   ],
   [
@@ -362,37 +320,23 @@ const operators = new Map<string, (...args: Result[]) => Result>([
       if (b === undefined || b === null) return null;
       if (!isSpecial(a, 'date')) return numeric(subtract)(a, b);
       if (isSpecial(b, 'date')) return BigInt(Number(a.of) - Number(b.of));
-      return { kind: 'date', of: Number(a.of) - Number(b) };
+      return toBsonDate(Number(a.of) - Math.round(toNumber(numeric((ms) => ms)(b))));
     },
   ],
   ['$multiply', numeric((...numbers) => numbers.reduce(multiply, 1))],
   ['$divide', numeric(divide)],
-  [
-    '$mod',
-    arithmetic('$mod', (a, b) => {
-      if (b === 0) throw new MongoFailure(16_610, 'Location16610', "can't $mod by zero");
-      return a % b;
-    }),
-  ],
+  ['$mod', numeric(modulo)],
   ['$abs', numeric((a) => (compare(a, 0) < 0 ? multiply(a, -1) : a))],
-  ['$ceil', arithmetic('$ceil', (a) => Math.ceil(a))],
-  ['$floor', arithmetic('$floor', (a) => Math.floor(a))],
-  [
-    '$trunc',
-    arithmetic('$trunc', (a, places = 0) => {
-      if (places !== 0) throw notSimulated('decimal places in $trunc');
-      return Math.trunc(a);
-    }),
-  ],
-  ['$round', numeric(round)],
-  [
-    '$sqrt',
-    arithmetic('$sqrt', (a) =>
-      a < 0 ? fail(28_714, "$sqrt's argument must be greater than or equal to 0") : Math.sqrt(a),
-    ),
-  ],
-  ['$pow', arithmetic('$pow', (a, b) => a ** b)],
-  ['$toDecimal', convertToDecimal],
+  ['$ceil', numeric((a) => round('ceil', a))],
+  ['$floor', numeric((a) => round('floor', a))],
+  ['$trunc', numeric((a, places) => round('truncate', a, places))],
+  ['$round', numeric((a, places) => round('nearest', a, places))],
+  ['$sqrt', numeric(squareRoot)],
+  ['$pow', numeric(power)],
+  ['$isNumber', isNumeric],
+  ...[...conversions.keys()].map(
+    (type) => [`$to${type[0]!.toUpperCase()}${type.slice(1)}`, (value: Result) => convert(value, type)] as const,
+  ),
   ['$sum', (...args) => sum(spread(args))],
   ['$avg', (...args) => average(spread(args))],
   ['$min', (...args) => extreme(spread(args), 1)],
@@ -409,28 +353,28 @@ const operators = new Map<string, (...args: Result[]) => Result>([
   ],
   [
     '$substrCP',
-    (value, from, length) =>
-      Array.from(toText(value))
-        .slice(Number(from), Number(from) + Number(length))
-        .join(''),
+    (value, from, length) => {
+      const [start, count] = [toNumber(from), toNumber(length)];
+      if (start < 0 || count < 0) fail(start < 0 ? 34_455 : 34_454, '$substrCP needs nonnegative integers');
+      return Array.from(toText(value)).slice(start, start + count).join('');
+    },
   ],
-  ['$split', (value, by) => (value == null ? null : toText(value).split(toText(by)))],
-  ['$toString', (value) => (value == null ? null : toText(value))],
-  ['$toInt', (value) => toInteger(value, 32)],
-  ['$toLong', (value) => toInteger(value, 64)],
-  ['$toDouble', toNumber],
+  ['$split', (value, by) => (by === '' ? fail(40_087, '$split requires a non-empty separator') : toText(value).split(toText(by)))],
   ['$type', (value) => (value === undefined ? 'missing' : typeName(value))],
   ['$isArray', isList],
   ['$size', (value) => expectArray(value, 17_124).length],
   ['$in', (value, list) => expectArray(list, 40_081).some((one) => isEqual(one, value))],
-  ['$arrayElemAt', (list, at) => (list == null ? null : expectArray(list).at(Number(at)))],
-  ['$first', (list) => (list == null ? null : expectArray(list)[0])],
-  ['$last', (list) => (list == null ? null : expectArray(list).at(-1))],
+  ['$arrayElemAt', (list, at) => {
+ if (at === undefined || at === null) return null;
+ if (!Number.isInteger(toNumber(at))) fail(28_691, "$arrayElemAt's second argument must be an integer");
+ return expectArray(list).at(toNumber(at)); }],
+  ['$first', (list) => expectArray(list)[0]],
+  ['$last', (list) => expectArray(list).at(-1)],
   [
     '$slice',
     (list, from, length) => {
-      if (list == null) return null;
-      const [first, count] = [Number(from), Number(length)];
+      const [first, count] = [toNumber(from), toNumber(length)];
+      if (count <= 0) fail(28_729, `Third argument to $slice must be positive: ${count}`);
       if (length !== undefined) return expectArray(list).slice(first).slice(0, count);
       return first < 0 ? expectArray(list).slice(first) : expectArray(list).slice(0, first);
     },
@@ -459,8 +403,8 @@ const operators = new Map<string, (...args: Result[]) => Result>([
     (...args) =>
       new Map(
         spread(args)
-          .filter(isDocument)
-          .flatMap((fields) => [...fields]),
+          .filter((one) => one !== undefined && one !== null)
+          .flatMap((one) => (isDocument(one) ? [...one] : fail(40_400, '$mergeObjects requires object inputs'))),
       ),
   ],
   [
@@ -487,7 +431,7 @@ const operators = new Map<string, (...args: Result[]) => Result>([
 
 function typeName(value: Value): string {
   if (typeof value === 'bigint') return 'long';
-  if (isSpecial(value, 'decimal')) return 'decimal';
+  if (isSpecial(value, 'decimal') || isSpecial(value, 'double')) return value.kind;
   if (typeof value === 'number') return isInt32(value) ? 'int' : 'double';
   return typeOf(value);
 }

@@ -11,12 +11,10 @@ import {
   isDocument,
   isEqual,
   isList,
-  isNumber,
   isOfType,
   isSpecial,
   isTrue,
-  typeOf,
-} from './values.ts';
+  typeOf, toNumber } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 export type Filter = (document: Document) => boolean;
@@ -131,18 +129,17 @@ const operators = new Map<string, (operand: Value, variables: Variables) => Test
   [
     '$size',
     (operand) => (_, whole) =>
-      whole.some((value) => isList(value) && value.length === Number(operand)),
+      whole.some((value) => isList(value) && value.length === toNumber(operand)),
   ],
   [
     '$mod',
     (operand) => {
-      const [divisor, rest] = (operand as readonly Value[]).map(Number);
+      const [divisor, rest] = (operand as readonly Value[]).map(toNumber);
       return (values) =>
         values.some((value) => {
-          if (isSpecial(value, 'decimal')) throw notSimulated('$mod of a Decimal128');
           if (typeof value === 'bigint')
-            return Number(value % BigInt(Math.trunc(divisor!))) === rest;
-          return isNumber(value) && Math.trunc(value) % divisor! === rest;
+            return toNumber(value % BigInt(Math.trunc(divisor!))) === rest;
+          return typeOf(value) === 'number' && Math.trunc(toNumber(value)) % divisor! === rest;
         });
     },
   ],
@@ -181,7 +178,7 @@ export function compileElementTest(
 const regexTest =
   (regex: RegExp): Test =>
   (values) =>
-    values.some((value) => typeof value === 'string' && regex.test(value));
+    values.some((value) => (typeof value === 'string' ? regex.test(value) : isSpecial(value, 'regex') && value.of === `${regex.source}/${regex.flags.replace('u', '')}`));
 
 function toRegExp(value: Value, options?: Value): RegExp {
   if (typeof value !== 'string' && !isSpecial(value, 'regex'))
@@ -193,17 +190,19 @@ function toRegExp(value: Value, options?: Value): RegExp {
   if (unknown?.[0] === 'x') throw notSimulated('the option x of a regular expression');
   if (unknown !== null) throw badValue(`invalid flag in regex options: ${unknown[0]}`);
   const pattern = text.slice(0, end);
-  const pcreOnly = /(?<!\\)(?:\\\\)*(\\[AZzpPQhRK]|\[:\w+:\])/.exec(pattern)?.[1];
+  const pcreOnly = /(?<!\\)(?:\\\\)*(\\[AZzQhRK]|\[:\w+:\])/.exec(pattern)?.[1];
   if (pcreOnly !== undefined) throw notSimulated(`${pcreOnly} in a regular expression`);
-  try {
-    // Without the option m, PCRE's `$` also matches before a final line break.
-    return new RegExp(
-      flags.includes('m') ? pattern : pattern.replace(/(?<!\\)\$$/, '\\n?$$'),
-      flags,
-    );
-  } catch {
-    throw notSimulated(`the regular expression /${pattern}/`);
-  }
+  // Without the option m, PCRE's `$` also matches before a final line break.
+  const source = flags.includes('m') ? pattern : pattern.replace(/(?<!\\)\$$/, '\\n?$$');
+  // PCRE matches code points, but the flag u forbids needless escapes such as `\-`.
+  const unicode = flags.includes('u') ? flags : `${flags}u`;
+  for (const attempt of /\\p\{/i.test(pattern) ? [unicode] : [unicode, flags.replace('u', '')])
+    try {
+      return new RegExp(source, attempt);
+    } catch {
+      continue;
+    }
+  throw notSimulated(`the regular expression /${pattern}/`);
 }
 
 function unknownOperator(name: string): Error {

@@ -1,24 +1,22 @@
 // MongoDB refuses these operands when it parses a command, even if no document matches.
+import { isNumeric } from './arithmetic.ts';
 import { fail } from './errors.ts';
 import {
   isDocument,
   isList,
-  isNumber,
   isOfKnownType,
   isSpecial,
   formatValue,
-  typeOf,
-} from './values.ts';
+  toNumber } from './values.ts';
 import type { Value } from './values.ts';
 
 /** MongoDB's error code, and a test that valid operands pass. */
 type Rule = readonly [code: number, isValid: (operand: Value) => boolean];
 
 const isCount = (value: Value | undefined): boolean =>
-  isNumber(value) && Number.isInteger(Number(value)) && value >= 0;
-const isDirection = (value: Value): boolean => isNumber(value) && Math.abs(Number(value)) === 1;
+  isNumeric(value) && Number.isInteger(toNumber(value)) && toNumber(value) >= 0;
+const isDirection = (value: Value): boolean => isNumeric(value) && Math.abs(toNumber(value)) === 1;
 const isFilled = (value: Value): boolean => isDocument(value) && value.size > 0;
-const isNumeric = (value: Value): boolean => typeOf(value) === 'number';
 const listKeys = (value: Value): readonly string[] => (isDocument(value) ? [...value.keys()] : []);
 const hasOnly = (names: string) => (value: Value) =>
   listKeys(value).every((name) => names.split(' ').includes(name));
@@ -76,7 +74,7 @@ const RULES: Readonly<
     $match: [[15_959, isDocument]],
     $limit: [
       [5_107_201, isCount],
-      [15_958, (value) => Number(value) > 0],
+      [15_958, (value) => toNumber(value) > 0],
     ],
     $skip: [[5_107_200, isCount]],
     $sort: [[15_976, isFilled]],
@@ -121,6 +119,7 @@ const RULES: Readonly<
       [17_081, has('then')],
       [17_082, has('else')],
     ],
+    $convert: [[9, hasOnly('input to onError onNull')]],
     $filter: [[28_647, hasOnly('input as cond limit')]],
     $map: [
       [16_879, hasOnly('input as in')],

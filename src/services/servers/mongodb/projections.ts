@@ -1,9 +1,10 @@
+import { isNumeric } from './arithmetic.ts';
 import { fail, notSimulated } from './errors.ts';
 import { compileExpression } from './expressions.ts';
 import type { Variables } from './expressions.ts';
 import { compileElementTest } from './filters.ts';
 import { projectPath, updatePath, splitPath } from './paths.ts';
-import { isDocument, isList, isNumber } from './values.ts';
+import { isDocument, isList, toNumber } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 export type Projection = (document: Document, variables: Variables) => Document;
@@ -69,9 +70,9 @@ function checkPaths(paths: readonly string[]): void {
 }
 
 const isInclusion = (value: Value | undefined): boolean =>
-  value === true || (isNumber(value) && Number(value) !== 0);
+  value === true || (isNumeric(value) && toNumber(value) !== 0);
 const isExclusion = (value: Value | undefined): boolean =>
-  value === false || (isNumber(value) && Number(value) === 0);
+  value === false || (isNumeric(value) && toNumber(value) === 0);
 const getOperator = (value: Value | undefined): string =>
   isDocument(value) ? ([...value.keys()][0] ?? '') : '';
 const isSlice = (value: Value): boolean =>
@@ -82,7 +83,7 @@ const isSlice = (value: Value): boolean =>
  */
 const isExpressionSlice = (value: Document): boolean => {
   const operand = value.get('$slice');
-  return isList(operand) && !isNumber(operand[0]);
+  return isList(operand) && !isNumeric(operand[0]);
 };
 const isElemMatch = (value: Value): boolean => getOperator(value) === '$elemMatch';
 
@@ -143,7 +144,7 @@ function compileComputedField([path, value]: readonly [string, Value]): Computed
   }
   if (isSlice(value)) {
     const operand = (value as Document).get('$slice')!;
-    const [from, length] = isList(operand) ? operand.map(Number) : [Number(operand)];
+    const [from, length] = isList(operand) ? operand.map(toNumber) : [toNumber(operand)];
     return (result) =>
       updatePath(result, path, (list) => {
         if (!isList(list)) return list;

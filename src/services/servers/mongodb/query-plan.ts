@@ -1,3 +1,4 @@
+import { isNumeric } from './arithmetic.ts';
 import type { RandomStream } from '../../../sim/engine/random.ts';
 import type { Collection } from './collection.ts';
 import { getNamespace } from './command.ts';
@@ -7,7 +8,7 @@ import { compileFilter, listConditions } from './filters.ts';
 import type { Filter } from './filters.ts';
 import { itemsAt, splitPath } from './paths.ts';
 import { compileSort } from './sorting.ts';
-import { compare, isDocument, isEqual, isList, isNumber, isSpecial, toDocument } from './values.ts';
+import { compare, isDocument, isEqual, isList, isSpecial, toDocument, toKey, toNumber } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 export interface Query {
@@ -46,22 +47,27 @@ export function runQuery(call: Call, options: Query): Iterable<Document> {
   const namespace = getNamespace(call);
   const collection = store.collection(namespace);
   if (collection === undefined) return [];
+  const id = findId(query);
+  if (id !== undefined && options.hint === undefined) {
+    const document = collection.documents.get(toKey(id));
+    return document === undefined ? [] : [document].slice(toNumber(options.skip ?? 0));
+  }
   const conditions = listConditions(query);
   const plans = store
     .indexes(namespace)
     .filter((spec) => spec.get('hidden') !== true)
     .map((spec) => toPlan(spec, conditions, sort));
+  const isFree = natural === undefined && isEqual(hint, NONE);
   let plan: Plan | undefined;
-  if (natural === undefined)
-    plan = isEqual(hint, NONE)
-      ? choosePlan(plans, conditions, collection, context.random)
-      : findHinted(plans, hint);
+  if (isFree) plan = choosePlan(plans, conditions, collection, context.random);
+  else if (natural === undefined) plan = findHinted(plans, hint);
 
-  const skip = Number(options.skip ?? 0);
-  const end = skip + (Math.abs(Number(options.limit ?? 0)) || Infinity);
+  const skip = toNumber(options.skip ?? 0);
+  const end = skip + (Math.abs(toNumber(options.limit ?? 0)) || Infinity);
   let found =
     plan === undefined
-      ? scanCollection(collection, matches, Number(natural) < 0)
+      ? ((isFree ? scanBranches(call, collection, plans, conditions, matches) : null) ??
+        scanCollection(collection, matches, toNumber(natural) < 0))
       : scanIndex(collection, plan, matches);
   if (sort.size > 0 && (plan?.sortDirection ?? 0) === 0) {
     const all = [...found];
@@ -74,6 +80,47 @@ export function runQuery(call: Call, options: Query): Iterable<Document> {
       return isGone ? 'query plan killed :: index dropped' : null;
     });
   return slice(found, skip, end);
+}
+
+/** Returns the `_id` if a query has no other condition than that it equals a value. */
+export function findId(query: Value | undefined): Value | undefined {
+  const id = isDocument(query) && query.size === 1 ? query.get('_id') : undefined;
+  return isDocument(id) || isSpecial(id, 'regex') ? undefined : id;
+}
+
+/** Scans one index for each branch of an `$or`. Returns null if a branch has no index. */
+function scanBranches(
+  { context }: Call,
+  collection: Collection,
+  plans: readonly Plan[],
+  conditions: Conditions,
+  matches: Filter,
+): Iterable<Document> | null {
+  const branches = conditions.find(([name]) => name === '$or')?.[1];
+  if (!isList(branches)) return null;
+  const scans: (readonly [Plan, Filter])[] = [];
+  for (const branch of branches as readonly Document[]) {
+    const own = listConditions(branch);
+    const plan = choosePlan(plans.map(({ spec }) => toPlan(spec, own, NONE)), own, collection, context.random);
+    if (plan === undefined) return null;
+    const isInBranch = compileFilter(branch, context.variables);
+    scans.push([plan, (document) => isInBranch(document) && matches(document)]);
+  }
+  // MongoDB merges branches on the same index, and promises no order for the others.
+  const [first] = scans[0]!;
+  if (scans.every(([{ spec }]) => spec === first.spec)) return scanIndex(collection, { ...first, bounds: [] }, matches);
+  return scanUnion(collection, context.random.shuffle(scans));
+}
+
+function* scanUnion(collection: Collection, scans: readonly (readonly [Plan, Filter])[]): Iterable<Document> {
+  const returned = new Set<string>();
+  for (const [plan, matches] of scans)
+    for (const document of scanIndex(collection, plan, matches)) {
+      const id = toKey(document.get('_id'));
+      if (returned.has(id)) continue;
+      returned.add(id);
+      yield document;
+    }
 }
 
 function* slice(documents: Iterable<Document>, start: number, end: number): Iterable<Document> {
@@ -119,7 +166,7 @@ function* scanIndex(collection: Collection, plan: Plan, matches: Filter): Iterab
   const direction = plan.sortDirection || 1;
   const fields = [...plan.key].map(([path, sign]) => ({
     parts: splitPath(path),
-    sign: Math.sign(Number(sign)) * direction,
+    sign: Math.sign(toNumber(sign)) * direction,
     tests: plan.bounds.filter(([name]) => name === path).map(([, one]) => compileKeyTest(one)),
   }));
   const compareEntries = (a: Entry, b: Entry): number => {
@@ -179,7 +226,7 @@ function compileCoverage({ spec, key }: Plan): Filter {
 }
 
 const isOrdered = ({ key }: Plan): boolean =>
-  [...key].every(([path, sign]) => isNumber(sign) && !path.endsWith('$**'));
+  [...key].every(([path, sign]) => isNumeric(sign) && !path.endsWith('$**'));
 
 function isEquality(condition: Value): boolean {
   if (!isDocument(condition)) return !isSpecial(condition, 'regex');
@@ -202,7 +249,7 @@ function toPlan(spec: Document, conditions: Conditions, sort: Document): Plan {
   const [first = 0, ...others] = [...sort]
     .filter(varies)
     .map(([path, sign], at) =>
-      fields[at]?.[0] === path ? Math.sign(Number(sign) * Number(fields[at][1])) : 0,
+      fields[at]?.[0] === path ? Math.sign(toNumber(sign) * toNumber(fields[at][1])) : 0,
     );
   return { spec, key, bounds, sortDirection: others.every((one) => one === first) ? first : 0 };
 }

@@ -1,3 +1,4 @@
+import { isNumeric } from './arithmetic.ts';
 import { openChangeStream } from './change-streams.ts';
 import { getNamespace } from './command.ts';
 import type { Call, Command } from './command.ts';
@@ -6,10 +7,11 @@ import { badValue, MongoFailure, notSimulated } from './errors.ts';
 import { distinct } from './expressions.ts';
 import { findCandidates, splitPath } from './paths.ts';
 import { compileProjection } from './projections.ts';
-import { runQuery } from './query-plan.ts';
+import { findId, runQuery } from './query-plan.ts';
 import type { Query } from './query-plan.ts';
 import { compilePipeline } from './stages.ts';
-import { compare, toDocument, isDocument, isList, isNumber } from './values.ts';
+import type { Stage } from './stages.ts';
+import { compare, toDocument, isDocument, isList, toNumber } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 /** Returns the documents that match a query, after sorting, `skip` and `limit`. */
@@ -30,6 +32,22 @@ function* mapLazily(
   for (const document of documents) yield* map(document);
 }
 
+/** Stages that handle each document on its own. */
+const STREAMING_STAGES = /^\$(?:match|project|set|addFields|unset|unwind|lookup|replaceRoot|replaceWith)$/;
+/** MongoDB's `internalDocumentSourceCursorInitialBatchSize`. */
+const FIRST_READ_AHEAD = 32;
+
+/** Feeds a pipeline with batches that double in size. */
+function* readAhead(documents: Iterable<Document>, run: Stage): Iterable<Document> {
+  let [batch, size]: [Document[], number] = [[], FIRST_READ_AHEAD];
+  for (const document of documents) {
+    if (batch.push(document) < size) continue;
+    yield* run(batch);
+    [batch, size] = [[], size * 2];
+  }
+  yield* run(batch);
+}
+
 /**
  * MongoDB runs a leading `$match` and `$sort` as a query. If only projections follow, the cursor
  * is as live as that of `find`.
@@ -40,15 +58,16 @@ function aggregate(call: Call, pipeline: readonly Document[]): Iterable<Document
     const operand = rest[0]?.get(name);
     const isValid =
       name === '$limit'
-        ? isNumber(operand) && operand > 0
+        ? isNumeric(operand) && toNumber(operand) > 0
         : isDocument(operand) && operand.size > 0;
     return isValid && rest[0]!.size === 1 ? rest.shift()!.get(name) : undefined;
   };
   const query = { query: take('$match'), sort: take('$sort'), limit: take('$limit') };
   const run = compilePipeline(rest, call.context);
   const found = runQuery(call, { ...query, hint: call.body.get('hint') });
-  const isLive = rest.every((stage) => stage.has('$project'));
-  return isLive ? mapLazily(found, (document) => run([document])) : run([...found]);
+  const names = rest.flatMap((stage) => [...stage.keys()]);
+  if (names.every((name) => name === '$project')) return mapLazily(found, (document) => run([document]));
+  return names.every((name) => STREAMING_STAGES.test(name)) ? readAhead(found, run) : run([...found]);
 }
 
 export const readingCommands: Readonly<Record<string, Command>> = {
@@ -85,7 +104,7 @@ export const readingCommands: Readonly<Record<string, Command>> = {
       const project = isDocument(fields) && fields.size > 0 ? compileProjection(fields) : null;
       const documents =
         project === null ? found : mapLazily(found, (one) => [project(one, context.variables)]);
-      const limit = Number(body.get('limit') ?? 0) || Infinity;
+      const limit = findId(body.get('filter')) === undefined ? toNumber(body.get('limit') ?? 0) || Infinity : 1;
       return call.cursors.open(call, getNamespace(call), toBatches(documents, limit));
     },
   },

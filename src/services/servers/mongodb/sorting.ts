@@ -1,6 +1,7 @@
+import { isNumeric } from './arithmetic.ts';
 import { MongoFailure, notSimulated } from './errors.ts';
 import { itemsAt, splitPath } from './paths.ts';
-import { compare, isDocument, isNumber } from './values.ts';
+import { compare, isDocument, toNumber } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 /**
@@ -10,11 +11,11 @@ import type { Document, Value } from './values.ts';
 export function compileSort(sort: Document): (a: Value, b: Value) => number {
   const keys = [...sort].map(([path, direction]) => {
     if (isDocument(direction)) throw notSimulated('sorting by $meta');
-    if (!isNumber(direction))
+    if (!isNumeric(direction))
       throw new MongoFailure(15_974, 'Location15974', `Illegal key in $sort specification: ${path}`);
-    if (Math.abs(Number(direction)) !== 1)
+    if (Math.abs(toNumber(direction)) !== 1)
       throw new MongoFailure(15_975, 'Location15975', '$sort key ordering must be 1 (for ascending) or -1 (for descending)');
-    return [splitPath(path), Number(direction)] as const;
+    return [splitPath(path), toNumber(direction)] as const;
   });
   const keyAt = (value: Value, parts: readonly string[], direction: number): Value | undefined =>
     { const [first, ...others] = itemsAt(value, parts);

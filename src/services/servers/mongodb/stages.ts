@@ -1,6 +1,7 @@
 import type { RandomStream } from '../../../sim/engine/random.ts';
+import { sum } from './arithmetic.ts';
 import { fail, MongoFailure, notSimulated } from './errors.ts';
-import { average, distinct, compileExpression, extreme, sum } from './expressions.ts';
+import { average, distinct, compileExpression, extreme } from './expressions.ts';
 import type { Variables } from './expressions.ts';
 import { compileFilter } from './filters.ts';
 import { checkOperand } from './operands.ts';
@@ -8,7 +9,7 @@ import { projectPath, updatePath, splitPath, valueAt } from './paths.ts';
 import { compileProjection, flatten } from './projections.ts';
 import { REAL_ACCUMULATORS, REAL_STAGES } from './real-names.ts';
 import { compileSort } from './sorting.ts';
-import { toDocument, isDocument, isList, toKey } from './values.ts';
+import { toDocument, isDocument, isList, toKey, toNumber } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 /** The context that pipeline stages need besides their input documents. */
@@ -185,8 +186,8 @@ const stageFactories = new Map<string, StageFactory>([
     },
   ],
   ['$sort', (operand) => (documents) => [...documents].sort(compileSort(operand as Document))],
-  ['$limit', (operand) => (documents) => documents.slice(0, Number(operand))],
-  ['$skip', (operand) => (documents) => documents.slice(Number(operand))],
+  ['$limit', (operand) => (documents) => documents.slice(0, toNumber(operand))],
+  ['$skip', (operand) => (documents) => documents.slice(toNumber(operand))],
   [
     '$project',
     (operand, { variables }) => {
@@ -249,6 +250,6 @@ const stageFactories = new Map<string, StageFactory>([
     '$sample',
     (operand, { random }) =>
       (documents) =>
-        random.shuffle(documents).slice(0, Number((operand as Document).get('size'))),
+        random.shuffle(documents).slice(0, toNumber((operand as Document).get('size'))),
   ],
 ]);

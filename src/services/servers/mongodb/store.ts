@@ -7,8 +7,11 @@ import type { Document, Value } from './values.ts';
 /** One change, as stored in the journal. A namespace is `<database>.<collection>`. */
 export type Effect =
   | { readonly op: 'create' | 'drop' | 'drop-database'; readonly namespace: string }
+  | { readonly op: 'images'; readonly namespace: string; readonly isEnabled: boolean }
   | {
       readonly op: 'put';
+      /** True if change streams may report the versions before and after this change. */
+      readonly hasImages?: boolean;
       readonly namespace: string;
       readonly document: Document;
       readonly before: Document | null;
@@ -17,6 +20,7 @@ export type Effect =
     }
   | {
       readonly op: 'remove';
+      readonly hasImages?: boolean;
       readonly namespace: string;
       readonly id: string;
       readonly before: Document;
@@ -112,12 +116,15 @@ export class Store {
     this.#guard(namespace, existing.getWriteKeys(document));
     existing.check(document, namespace);
     const before = existing.documents.get(toKey(document.get('_id')))!;
-    this.run({ op: 'put', namespace, document, before, ...(update === undefined ? {} : { update }) });
+    const { hasImages } = existing;
+    this.run({ op: 'put', namespace, document, before, hasImages, ...(update === undefined ? {} : { update }) });
   }
 
   remove(namespace: string, document: Document): void {
-    this.#guard(namespace, this.#collections.get(namespace)!.getWriteKeys(document));
-    this.run({ op: 'remove', namespace, id: toKey(document.get('_id')), before: document });
+    const existing = this.#collections.get(namespace)!;
+    this.#guard(namespace, existing.getWriteKeys(document));
+    const id = toKey(document.get('_id'));
+    this.run({ op: 'remove', namespace, id, before: document, hasImages: existing.hasImages });
   }
 
   /** Applies a change and records it for the journal. */
@@ -140,6 +147,7 @@ export class Store {
     this.#collections.set(effect.namespace, existing);
     if (effect.op === 'put') existing.put(effect.document);
     else if (effect.op === 'remove') existing.remove(effect.id);
+    else if (effect.op === 'images') existing.hasImages = effect.isEnabled;
     else if (effect.op === 'index') existing.addIndex(effect.spec, effect.namespace);
     else if (effect.op === 'drop-index') existing.dropIndex(effect.name);
   }

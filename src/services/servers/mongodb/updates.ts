@@ -9,7 +9,7 @@ import { updatePath, findValues, splitPath, valueAt } from './paths.ts';
 import { REAL_UPDATE_OPERATORS } from './real-names.ts';
 import { compilePipeline } from './stages.ts';
 import type { PipelineContext } from './stages.ts';
-import { compare, isDocument, isEqual, isList, isSpecial, formatValue, typeOf } from './values.ts';
+import { compare, isDocument, isEqual, isList, isSpecial, formatValue, typeOf, toNumber } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 const UPDATE_STAGES = /^\$(?:set|addFields|unset|project|replaceRoot|replaceWith)$/;
@@ -241,7 +241,7 @@ const numeric =
 const listAt = (before: Old, name: string): readonly Value[] => {
   if (before === undefined) return [];
   if (!isList(before))
-    throw badValue(`The field must be an array but is of type ${typeOf(before)} for ${name}`);
+    fail(name === '$pop' ? 14 : 2, `The field must be an array but is of type ${typeOf(before)} for ${name}`);
   return before;
 };
 
@@ -253,13 +253,13 @@ const getEachValues = (operand: Value): readonly Value[] =>
 function push(before: Old, operand: Value): Value {
   const list = listAt(before, '$push');
   const how: Document = isDocument(operand) && operand.has('$each') ? operand : new Map();
-  const at = how.has('$position') ? Number(how.get('$position')) : list.length;
+  const at = how.has('$position') ? toNumber(how.get('$position')) : list.length;
   let items = [...list.slice(0, at), ...getEachValues(operand), ...list.slice(at)];
   const sort = how.get('$sort');
   if (isDocument(sort)) items = items.sort(compileSort(sort));
-  else if (sort !== undefined) items = items.sort((a, b) => compare(a, b) * Number(sort));
+  else if (sort !== undefined) items = items.sort((a, b) => compare(a, b) * toNumber(sort));
   if (!how.has('$slice')) return items;
-  const slice = Number(how.get('$slice'));
+  const slice = toNumber(how.get('$slice'));
   if (slice === 0) return [];
   return slice < 0 ? items.slice(slice) : items.slice(0, slice);
 }
@@ -316,7 +316,7 @@ const operators = new Map<string, Operator>([
     (before, operand) =>
       before === undefined
         ? undefined
-        : Number(operand) < 0
+        : toNumber(operand) < 0
           ? listAt(before, '$pop').slice(1)
           : listAt(before, '$pop').slice(0, -1),
   ],

@@ -1,7 +1,8 @@
+import { isNumeric } from './arithmetic.ts';
 import type { Call } from './command.ts';
 import { MongoFailure, notSimulated } from './errors.ts';
 import { checkDepth } from './limits.ts';
-import { isDocument, isEqual, isList, isNumber, isTrue, toDocument, typeOf } from './values.ts';
+import { isDocument, isEqual, isList, isTrue, toDocument, typeOf, toNumber } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 const MAX_COMMAND_DEPTH = 200;
@@ -33,7 +34,7 @@ const UNSUPPORTED_FIELDS = new Map(
     'delete.deletes': 'collation',
     ping: '',
     create:
-      'capped size max timeseries expireAfterSeconds clusteredIndex changeStreamPreAndPostImages ' +
+      'capped size max timeseries expireAfterSeconds clusteredIndex ' +
       'autoIndexId storageEngine validator validationLevel validationAction indexOptionDefaults ' +
       'viewOn pipeline collation encryptedFields idIndex flags',
   }).map(([name, fields]) => [name, toSet(fields)]),
@@ -90,11 +91,11 @@ function checkType(place: string, field: string, value: Value): void {
   if (expected === undefined || (value === null && field !== 'filter')) return;
   if (typeOf(value) !== expected)
     throw new CommandRefused(14, 'TypeMismatch', `${place} is the wrong type '${typeOf(value)}', expected type '${expected}'`);
-  if (!isNumber(value) || place === "BSON field 'count.limit'") return;
-  if (value < 0 || (field === 'maxTimeMS' && value > MAX_TIME_MS))
-    throw new CommandRefused(2, 'BadValue', `${place} is out of range, actual value '${value}'`);
-  if (field === 'maxTimeMS' && !Number.isInteger(Number(value)))
-    throw new CommandRefused(9, 'FailedToParse', `Expected an integer: maxTimeMS: ${value}`);
+  if (!isNumeric(value) || place === "BSON field 'count.limit'") return;
+  if (toNumber(value) < 0 || (field === 'maxTimeMS' && toNumber(value) > MAX_TIME_MS))
+    throw new CommandRefused(2, 'BadValue', `${place} is out of range, actual value '${toNumber(value)}'`);
+  if (field === 'maxTimeMS' && !Number.isInteger(toNumber(value)))
+    throw new CommandRefused(9, 'FailedToParse', `Expected an integer: maxTimeMS: ${toNumber(value)}`);
 }
 
 /** Throws if MongoDB would refuse the command before running it. */

@@ -2,8 +2,8 @@ import { decodeDecimal, parseDecimal, subtractDecimals, trimDecimal } from './de
 import type { Decimal } from './decimal.ts';
 
 /**
- * A BSON value. Integers that fit in 32 bits are encoded as int32 and other numbers as doubles, as
- * the JavaScript drivers do. An int64 is a bigint.
+ * A BSON value. A number is an int32 if it is an integer that fits, and a double otherwise. A double
+ * with such a value is a `Special`. An int64 is a bigint.
  */
 export type Value =
   null | boolean | number | bigint | string | Special | Document | readonly Value[];
@@ -19,6 +19,7 @@ export interface Special {
     | 'regex'
     | 'timestamp'
     | 'decimal'
+    | 'double'
     | 'javascript'
     | 'minKey'
     | 'maxKey';
@@ -55,8 +56,8 @@ const NUMBERS = new Map<string | number, (value: Value) => boolean>([
   [16, isInt32],
   ['long', (value) => typeof value === 'bigint'],
   [18, (value) => typeof value === 'bigint'],
-  ['double', (value) => typeof value === 'number' && !isInt32(value)],
-  [1, (value) => typeof value === 'number' && !isInt32(value)],
+  ['double', isDouble],
+  [1, isDouble],
   ['decimal', (value) => isSpecial(value, 'decimal')],
   [19, (value) => isSpecial(value, 'decimal')],
 ]);
@@ -66,6 +67,20 @@ export const toDocument = (fields: Readonly<Record<string, Value>>): Document =>
 
 export function isInt32(value: Value): boolean {
   return typeof value === 'number' && (value | 0) === value && !Object.is(value, -0);
+}
+
+function isDouble(value: Value): boolean {
+  return typeof value === 'number' ? !isInt32(value) : isSpecial(value, 'double');
+}
+
+export const toBsonDouble = (value: number): number | Special => (isInt32(value) ? { kind: 'double', of: value } : value);
+
+/** Converts a number of any BSON type to the nearest JavaScript number. */
+export function toNumber(value: Value | undefined): number {
+  if (isSpecial(value, 'double')) return Number(value.of);
+  if (!isSpecial(value, 'decimal')) return Number(value);
+  const exact = toExact(value);
+  return typeof exact === 'number' ? exact : Number(`${exact.coefficient}e${exact.exponent}`);
 }
 
 export function isDocument(value: Value | undefined): value is Document {
@@ -94,7 +109,7 @@ export function typeOf(value: Value | undefined): TypeName {
   if (typeof value === 'boolean') return 'bool';
   if (isList(value)) return 'array';
   if (isDocument(value)) return 'object';
-  return value.kind === 'decimal' ? 'number' : value.kind;
+  return value.kind === 'decimal' || value.kind === 'double' ? 'number' : value.kind;
 }
 
 /** `type` is a name or a number, as `$type` accepts. */
@@ -133,7 +148,7 @@ export function compare(a: Value | undefined, b: Value | undefined): number {
 }
 
 /** Returns the value of a number of any type as a decimal, unless it is NaN or infinite. */
-function toExact(value: Value): Decimal | number {
+export function toExact(value: Value): Decimal | number {
   if (isSpecial(value, 'decimal')) return decodeDecimal(String(value.of));
   return (
     parseDecimal(typeof value === 'number' ? value.toPrecision(34) : toKey(value)) ?? Number(value)
@@ -188,6 +203,7 @@ export function toKey(value: Value | undefined): string {
   if (isList(value)) return `[${value.map(toKey).join()}]`;
   if (isDocument(value))
     return `{${[...value].map(([name, one]) => `${JSON.stringify(name)}:${toKey(one)}`).join()}}`;
+  if (value.kind === 'double') return String(value.of);
   return value.kind === 'decimal' ? toDecimalKey(value) : `${value.kind}(${value.of})`;
 }
 

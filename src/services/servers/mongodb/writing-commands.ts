@@ -6,7 +6,7 @@ import { select } from './reading-commands.ts';
 import { fromQuery, compileUpdate } from './updates.ts';
 import type { Update } from './updates.ts';
 import { validateFields } from './validation.ts';
-import { toDocument, isDocument, isIdentical } from './values.ts';
+import { toDocument, isDocument, isIdentical, toNumber } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 const WRITE_CONFLICT = 112;
@@ -122,7 +122,7 @@ export const writingCommands: Readonly<Record<string, Command>> = {
       const all = call.body.get('deletes') as readonly Document[];
       for (const statement of all) {
         validateFields('delete.deletes', statement, ['q', 'limit', 'hint']);
-        if (Number(statement.get('limit')) > 1) throw failedToParse('The limit field in delete objects must be 0 or 1.');
+        if (toNumber(statement.get('limit')) > 1) throw failedToParse('The limit field in delete objects must be 0 or 1.');
       }
       const failed = runStatements(call, all, (statement) => {
         const limit = statement.get('limit') ?? 0;

@@ -67,8 +67,21 @@ module.exports = ({ client, db, items, fill, describeError }) => {
         rest,
       ]);
     },
-    'description of a pipeline update': async () =>
-      (await record(items, 1, () => change([{ $set: { 'deep.y': 9 } }])))[0].updateDescription,
+    'descriptions of pipeline updates': async () => {
+      const text = 'x'.repeat(100);
+      await fill([{ _id: 1, small: { x: 1, y: 1 }, large: { text, y: 1 }, list: [text, 1, 2] }]);
+      const changes = [{ 'small.y': 2 }, { 'large.y': 2 }, { list: [text, 3] }, { small: '$$REMOVE', fresh: 1 }, { large: 1, list: 1 }];
+      return show(items, changes.length, async () => {
+        for (const $set of changes) await change([{ $set }]);
+      });
+    },
+    'pre-images and post-images': async () => {
+      const enable = (enabled) => db.command({ collMod: 'items', changeStreamPreAndPostImages: { enabled } });
+      await fill([]);
+      await enable(true);
+      const options = { fullDocument: 'required', fullDocumentBeforeChange: 'required' };
+      return show(items, 4, write, [], options).finally(() => enable(false));
+    },
     'updateLookup returns the current document': async () => {
       await fill([{ _id: 1, a: 0 }]);
       const twice = () => change({ $inc: { a: 1 } }).then(() => change({ $inc: { a: 1 } }));
