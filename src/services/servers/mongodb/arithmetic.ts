@@ -1,4 +1,4 @@
-import { addDecimals, decodeDecimal, divideDecimals, encodeDecimal, multiplyDecimals, parseDecimal, roundDecimal, subtractDecimals } from './decimal.ts';
+import { addDecimals, decodeDecimal, divideDecimals, encodeDecimal, multiplyDecimals, parseDecimal, roundDecimal, subtractDecimals, trimDecimal } from './decimal.ts';
 import type { Decimal, Rounding } from './decimal.ts';
 import { badValue, fail, notSimulated } from './errors.ts';
 import { compare, isInt32, isSpecial, toBsonDouble, toExact, toNumber, typeOf } from './values.ts';
@@ -90,7 +90,8 @@ export function squareRoot(value: Numeric): Numeric {
 /** Sums doubles with compensation for rounding, as MongoDB does: 0.1 + 0.2 + 0.3 is 0.6. */
 export function sum(values: readonly (Value | undefined)[]): Numeric {
   let [total, error]: [Numeric, number] = [0, 0];
-  for (const value of values.filter(isNumeric)) {
+  const numbers = values.filter(isNumeric);
+  for (const value of numbers.filter((one) => !hasDecimal(one))) {
     const next = add(total, value);
     if (!isInteger(next) && Number.isFinite(toNumber(next))) {
       const added = toNumber(next) - toNumber(total);
@@ -98,5 +99,10 @@ export function sum(values: readonly (Value | undefined)[]): Numeric {
     }
     total = next;
   }
-  return isInteger(total) || hasDecimal(total) ? total : toBsonDouble(toNumber(total) + error);
+  if (!isInteger(total)) total = toBsonDouble(toNumber(total) + error);
+  const decimals = numbers.filter((one) => hasDecimal(one));
+  if (decimals.length === 0) return total;
+  // Unlike `$add`, this converts the sum of the doubles with all of its digits.
+  const exact = toExact(total);
+  return decimals.reduce(add, typeof exact === 'number' ? total : fromDecimal(trimDecimal(exact, 0)));
 }

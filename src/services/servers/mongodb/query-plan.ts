@@ -53,10 +53,12 @@ export function runQuery(call: Call, options: Query): Iterable<Document> {
     return document === undefined ? [] : [document].slice(toNumber(options.skip ?? 0));
   }
   const conditions = listConditions(query);
+  // An index has one entry for each array item, so it cannot sort by an array.
+  const indexedSort = [...sort.keys()].some((path) => hasArrays(collection, path)) ? NONE : sort;
   const plans = store
     .indexes(namespace)
     .filter((spec) => spec.get('hidden') !== true)
-    .map((spec) => toPlan(spec, conditions, sort));
+    .map((spec) => toPlan(spec, conditions, indexedSort));
   const isFree = natural === undefined && isEqual(hint, NONE);
   let plan: Plan | undefined;
   if (isFree) plan = choosePlan(plans, conditions, collection, context.random);
@@ -121,6 +123,11 @@ function* scanUnion(collection: Collection, scans: readonly (readonly [Plan, Fil
       returned.add(id);
       yield document;
     }
+}
+
+function hasArrays({ documents }: Collection, path: string): boolean {
+  const parts = splitPath(path);
+  return [...documents.values()].some((document) => itemsAt(document, parts).length > 1);
 }
 
 function* slice(documents: Iterable<Document>, start: number, end: number): Iterable<Document> {
@@ -211,9 +218,9 @@ function* scanIndex(collection: Collection, plan: Plan, matches: Filter): Iterab
 }
 
 function compileKeyTest(condition: Value): (value: Value | undefined) => boolean {
-  const inner = asDocument(condition).get('$elemMatch') ?? condition;
-  const matches = compileFilter(new Map([['key', inner]]));
-  return (value) => matches(value === undefined ? NONE : new Map([['key', value]]));
+  const matches = compileFilter(toDocument({ key: condition }));
+  const isOfItems = asDocument(condition).has('$elemMatch');
+  return (value) => matches(value === undefined ? NONE : toDocument({ key: isOfItems ? [value] : value }));
 }
 
 /** Tests whether a sparse or partial index has an entry for a document. */
@@ -270,7 +277,7 @@ function isComplete({ spec, bounds }: Plan, conditions: Conditions): boolean {
       const values = isEquality(one)
         ? [asDocument(one).get('$eq') ?? one]
         : asDocument(one).get('$in');
-      return isEqual(one, required) || (isList(values) && values.every(compileKeyTest(required)));
+      return isEqual(one, required) || (isList(values) && !values.includes(null) && values.every(compileKeyTest(required)));
     }),
   );
 }

@@ -91,16 +91,19 @@ export const writingCommands: Readonly<Record<string, Command>> = {
         if (isMany && modifiers === undefined) throw failedToParse('multi update is not supported for replacement-style update');
         if (isMany && sort !== null) throw failedToParse('Cannot specify sort with multi=true');
         const found = select(call, { query, sort, limit: isMany ? 0 : 1, hint: statement.get('hint') });
+        // MongoDB counts nothing for a statement that fails, although its earlier changes remain.
+        let modified = 0;
         withExecutorError('update', () => {
           for (const document of found) {
             const after = update(document, false);
             if (!isIdentical(after, document)) {
               call.store.replace(namespace, after, modifiers);
-              nModified += 1;
+              modified += 1;
             }
-            n += 1;
           }
         });
+        n += found.length;
+        nModified += modified;
         if (found.length > 0 || statement.get('upsert') !== true) return;
         const _id = withExecutorError('update', () => upsert(call, query, update)).get('_id')!;
         n += 1;
