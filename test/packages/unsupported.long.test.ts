@@ -35,7 +35,7 @@ describe('a feature that only the real server has', () => {
     ['redis-tls', 'TLS'],
     ['redis-cluster', 'Redis Cluster'],
     ['redis-sentinel', 'Redis Sentinel (port 26379)'],
-    ['mongodb-stage', 'the stage $changeStream (MongoDB)'],
+    ['mongodb-stage', 'the stage $out (MongoDB)'],
     ['mongodb-command', 'the command serverStatus (MongoDB)'],
     ['mongodb-update', '$where in a query (MongoDB)'],
     ['mongodb-members', matchMessage('MongoDB', 'w > 1')],
