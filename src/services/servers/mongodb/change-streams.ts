@@ -66,7 +66,7 @@ function findStartToken(options: Document, oplog: Oplog): string {
   if (isSpecial(time, 'timestamp')) return createToken(fromTimestamp(time), 0);
   if (time !== undefined) throw typeMismatch('startAtOperationTime must be a timestamp');
   const given = options.get('resumeAfter') ?? options.get('startAfter');
-  if (given === undefined) return createToken(oplog.last.time, AFTER_ALL);
+  if (given === undefined) return createToken(oplog.applied.time, AFTER_ALL);
   const token = isDocument(given) ? given.get('_data') : undefined;
   if (typeof token !== 'string')
     throw new MongoFailure(40_647, 'Location40647', 'Bad resume token: _data of missing or of wrong type');
@@ -110,7 +110,7 @@ class ChangeStream {
       postBatchResumeToken: toDocument({ _data: this.#token }),
     });
     let bytes = 0;
-    for (; this.#index <= this.#oplog.committed.index; this.#index += 1) {
+    for (; this.#index <= this.#oplog.visible.index; this.#index += 1) {
       const entry = this.#oplog.at(this.#index)!;
       for (const [token, event] of this.#listEvents(entry)) {
         if (documents.length >= size) return finish(false);

@@ -1,66 +1,47 @@
+import type { NodeEnv } from '../../../sim/engine/env.ts';
 import type { Command } from './command.ts';
 import { notSimulated } from './errors.ts';
-import { toBsonDate, toDocument, isDocument, isEqual } from './values.ts';
-import type { Document, Value } from './values.ts';
+import type { Member } from './replication/member.ts';
+import { describeOpTime, formatHost, toElectionId, toOpTimeDate } from './replication/set-commands.ts';
+import { toBsonDate, toDocument } from './values.ts';
+import type { Document } from './values.ts';
 
 /** The MongoDB version that the server reports. */
 const VERSION = [8, 0, 0, 0];
 const WIRE_VERSION = 25;
 
-export interface HelloContext {
-  readonly replicaSet: string;
-  readonly host: string;
-  readonly port: number;
-  readonly incarnation: number;
-  readonly connection: number;
-  readonly nowMs: number;
-  /** True if the client used the legacy `isMaster` command. */
-  readonly isLegacy: boolean;
+export const isHello = (name: string): boolean => name === 'hello' || name === 'isMaster' || name === 'ismaster';
+
+/** A `hello` that carries the current version is answered when it changes, or after a timeout. */
+export function toTopologyVersion({ id, incarnation }: NodeEnv, counter: number): Document {
+  const of = [id, incarnation].map((part) => part.toString(16).padStart(12, '0')).join('');
+  return toDocument({ processId: { kind: 'objectId', of }, counter: BigInt(counter) });
 }
 
-/**
- * Identifies this incarnation. A `hello` that carries the current ID is answered when the topology
- * changes or `maxAwaitTimeMS` passes.
- */
-const processId = (incarnation: number): Value => ({
-  kind: 'objectId',
-  of: incarnation.toString(16).padStart(24, '0'),
-});
-
-/**
- * Returns the delay in µs of the response to an awaitable `hello`, or null for any other request.
- */
-export function getAwaitUs(body: Document, incarnation: number): number | null {
-  const version = body.get('topologyVersion');
-  if (!isDocument(version) || !body.has('maxAwaitTimeMS')) return null;
-  const isKnown = isEqual(version.get('processId'), processId(incarnation));
-  return isKnown ? Number(body.get('maxAwaitTimeMS')) * 1_000 : 0;
-}
-
-/** Builds a primary's response to `hello`. */
-export function buildHelloResponse(context: HelloContext): Document {
-  const me = `${context.host}:${context.port}`;
+export function buildHelloResponse(env: NodeEnv, member: Member, body: Document, connectionId: number): Document {
+  const { oplog, state, primary, isWritable } = member;
   return toDocument({
-    topologyVersion: toDocument({ processId: processId(context.incarnation), counter: 0n }),
-    helloOk: true,
-    [context.isLegacy ? 'ismaster' : 'isWritablePrimary']: true,
-    secondary: false,
-    setName: context.replicaSet,
+    ...(body.get('helloOk') === true ? { helloOk: true } : {}),
+    hosts: member.members.map((id) => formatHost(env, member, id)),
+    setName: member.settings.replicaSet,
     setVersion: 1,
-    hosts: [me],
-    primary: me,
-    me,
-    // The ID increases with each election, which lets drivers recognize the newest primary.
-    electionId: {
-      kind: 'objectId',
-      of: `7fffffff${context.incarnation.toString(16).padStart(16, '0')}`,
-    },
+    [body.has('hello') ? 'isWritablePrimary' : 'ismaster']: isWritable,
+    secondary: !isWritable && (state === 'SECONDARY' || state === 'PRIMARY'),
+    ...(primary === null ? {} : { primary: formatHost(env, member, primary) }),
+    me: formatHost(env, member, env.id),
+    ...(state === 'PRIMARY' ? { electionId: toElectionId(member.term) } : {}),
+    lastWrite: toDocument({
+      opTime: describeOpTime(oplog.applied),
+      lastWriteDate: toOpTimeDate(oplog.applied),
+      majorityOpTime: describeOpTime(oplog.visible),
+      majorityWriteDate: toOpTimeDate(oplog.visible),
+    }),
     maxBsonObjectSize: 16_777_216,
     maxMessageSizeBytes: 48_000_000,
     maxWriteBatchSize: 100_000,
-    localTime: toBsonDate(context.nowMs),
+    localTime: toBsonDate(member.nowMs),
     logicalSessionTimeoutMinutes: 30,
-    connectionId: context.connection,
+    connectionId,
     minWireVersion: 0,
     maxWireVersion: WIRE_VERSION,
     readOnly: false,

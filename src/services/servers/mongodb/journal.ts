@@ -3,6 +3,7 @@ import type { DiskError, NodeEnv } from '../../../sim/engine/env.ts';
 import type { OplogEntry } from './oplog.ts';
 
 const FILE = 'journal';
+const VOTE_FILE = 'vote';
 const FLUSH_TIMER = 'journal-flush';
 /** MongoDB's `commitIntervalMs`. */
 const FLUSH_EVERY_US = 100_000;
@@ -13,23 +14,34 @@ const FLUSH_EVERY_US = 100_000;
  * failed fsync terminates the server.
  */
 export class Journal {
+  /** The last oplog entry that survives a power loss. */
+  durableIndex = 0;
+  /** The last term in which this member voted. The first term has no election. */
+  votedTerm = 1;
   readonly #env: NodeEnv;
   #buffer: OplogEntry[] = [];
-  /** Tokens of the last fsync that was started and of the last that completed. */
-  #begun = 0;
-  #ended = 0;
-  #waiting: { readonly sync: number; readonly act: () => void }[] = [];
+  #writtenIndex = 0;
+  #lastToken = 0;
+  /** The fsyncs in progress, which complete in order. */
+  readonly #syncs: { index: number; readonly act: (() => void) | undefined }[] = [];
 
   constructor(env: NodeEnv) {
     this.#env = env;
   }
 
-  /** Returns the journal's changes, oldest first, and truncates a torn tail. */
+  /** Returns the journal's entries, oldest first, and truncates a torn tail. */
   load(): readonly OplogEntry[] {
-    const records = this.#env.disk.read(FILE);
-    const torn = records.indexOf(TORN_RECORD);
-    if (torn >= 0) this.#env.disk.truncate(FILE, torn);
-    return (torn >= 0 ? records.slice(0, torn) : records) as readonly OplogEntry[];
+    const { disk } = this.#env;
+    const [vote] = disk.read(VOTE_FILE);
+    if (typeof vote === 'number') this.votedTerm = vote;
+    const records = disk.read(FILE) as readonly (OplogEntry | typeof TORN_RECORD)[];
+    const torn = records.findIndex((record, at) => record === TORN_RECORD || record.index !== at + 1);
+    const entries = records.slice(0, torn >= 0 ? torn : undefined) as readonly OplogEntry[];
+    if (torn >= 0) disk.truncate(FILE, torn);
+    this.#writtenIndex = entries.length;
+    // After a kill, the last entries may only be in the page cache.
+    if (entries.length > 0) this.#sync();
+    return entries;
   }
 
   /** Buffers one command's changes as a single atomic record. */
@@ -38,33 +50,47 @@ export class Journal {
     this.#buffer.push(entry);
   }
 
-  /** Calls `act` once all earlier writes are durable. */
-  whenSafe(act: () => void): void {
-    this.#flush();
-    if (this.#begun === this.#ended) act();
-    else this.#waiting.push({ sync: this.#begun, act });
+  /** Calls `act` once the vote is durable. */
+  saveVote(term: number, act: () => void): void {
+    this.votedTerm = term;
+    this.#env.disk.put(VOTE_FILE, term);
+    this.#sync(act);
+  }
+
+  /** Removes the entries that follow `index`. */
+  truncate(index: number): void {
+    this.flush();
+    this.#env.disk.truncate(FILE, index);
+    this.#writtenIndex = index;
+    this.durableIndex = Math.min(this.durableIndex, index);
+    for (const sync of this.#syncs) sync.index = Math.min(sync.index, index);
+  }
+
+  flush(): void {
+    if (this.#buffer.length === 0) return;
+    this.#env.cancelTimer(FLUSH_TIMER);
+    for (const entry of this.#buffer) this.#env.disk.append(FILE, entry);
+    this.#writtenIndex += this.#buffer.length;
+    this.#buffer = [];
+    this.#sync();
   }
 
   onTimer(name: string): boolean {
     if (name !== FLUSH_TIMER) return false;
-    this.#flush();
+    this.flush();
     return true;
   }
 
-  onSynced(sync: number, failure: DiskError | null): void {
+  onSynced(failure: DiskError | null): void {
     if (failure !== null) this.#env.exit('the journal could not be written');
-    this.#ended = sync;
-    const free = this.#waiting.filter((one) => one.sync <= sync);
-    this.#waiting = this.#waiting.filter((one) => one.sync > sync);
-    for (const { act } of free) act();
+    const { index, act } = this.#syncs.shift()!;
+    this.durableIndex = index;
+    act?.();
   }
 
-  #flush(): void {
-    if (this.#buffer.length === 0) return;
-    this.#env.cancelTimer(FLUSH_TIMER);
-    for (const entry of this.#buffer) this.#env.disk.append(FILE, entry);
-    this.#buffer = [];
-    this.#begun += 1;
-    this.#env.disk.sync(this.#begun);
+  #sync(act?: () => void): void {
+    this.#syncs.push({ index: this.#writtenIndex, act });
+    this.#lastToken += 1;
+    this.#env.disk.sync(this.#lastToken);
   }
 }

@@ -1,4 +1,6 @@
 import { readBson, writeBson } from './bson.ts';
+import { notSimulated } from './errors.ts';
+import { isDocument } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 const HEADER = 16;
@@ -53,10 +55,13 @@ function parseRequest(message: Buffer): Request {
   if (code === OP_QUERY) {
     const nameEnd = message.indexOf(0, HEADER + 4);
     const [database = ''] = message.toString('utf8', HEADER + 4, nameEnd).split('.');
-    const { document: body } = readBson(message, nameEnd + 9);
+    const { document } = readBson(message, nameEnd + 9);
+    // Old drivers wrap the command when they add a read preference.
+    const query = document.get('$query');
+    const body = isDocument(query) ? query : document;
     return { id, body, database, isQuery: true, isUnacknowledged: false, allowsExhaust: false };
   }
-  if (code !== OP_MSG) throw new Error(`unknown MongoDB opcode ${code}`);
+  if (code !== OP_MSG) throw notSimulated(`the opcode ${code}`);
   const flags = message.readUInt32LE(HEADER);
   const end = message.length - ((flags & CHECKSUM_PRESENT) === 0 ? 0 : 4);
   const body = new Map<string, Value>();

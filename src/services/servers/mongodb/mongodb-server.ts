@@ -1,27 +1,31 @@
 // Overview: A MongoDB server. It decodes BSON messages, runs queries, updates and aggregations on
 // an in-memory store, and persists changes in a journal.
 
-import type { DiskError, NodeEnv, NodeProgram } from '../../../sim/engine/env.ts';
-import { EPOCH_MS } from '../../../sim/engine/clock.ts';
+import type { DiskError, Message, NodeEnv, NodeId, NodeProgram } from '../../../sim/engine/env.ts';
 import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
 import type { TcpEnd } from '../../../sim/tcp/tcp-end.ts';
 import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
+import { findCluster } from '../cluster.ts';
 import { Connection } from '../connection.ts';
 import { CommandRunner } from './command-runner.ts';
-import { CommandWaits, getCommandName } from './command.ts';
+import { getCommandName } from './command.ts';
 import { COMMANDS, isWriteCommand } from './commands.ts';
 import { findNotSimulated, MongoFailure } from './errors.ts';
-import { compileFilter } from './filters.ts';
-import { buildHelloResponse, getAwaitUs } from './hello.ts';
+import { expireDocuments } from './expiry.ts';
+import { buildHelloResponse, isHello, toTopologyVersion } from './hello.ts';
 import { Logins } from './logins.ts';
-import { Journal } from './journal.ts';
 import { encodeResponse, MessageReader } from './messages.ts';
 import type { Request } from './messages.ts';
-import { Oplog } from './oplog.ts';
-import type { OplogEntry } from './oplog.ts';
-import type { Store } from './store.ts';
-import { WriteBlocked, Transactions } from './transactions.ts';
-import { toBsonDate, toDocument, isDocument, isNumber, toKey } from './values.ts';
+import { Operation } from './operation.ts';
+import type { Steps } from './operation.ts';
+import { fromTimestamp, toTimestamp } from './oplog.ts';
+import type { MemberMessage } from './replication/member-messages.ts';
+import { Member } from './replication/member.ts';
+import { RoleReporter } from './replication/role-reporter.ts';
+import { SET_COMMANDS, stepDown } from './replication/set-commands.ts';
+import { extend, hasStateError, isTransactionEnd, toErrorResponse, withErrorLabels } from './responses.ts';
+import { Transactions, WriteBlocked } from './transactions.ts';
+import { isDocument, isEqual, isNumber, isSpecial, toDocument } from './values.ts';
 import type { Document } from './values.ts';
 
 /** The options of `mongodb()`. */
@@ -32,108 +36,162 @@ export interface MongodbOptions {
   readonly password?: string;
   /** Port to listen on. Defaults to 27017. */
   readonly port?: number;
+  /** The number of members. The service `db` then has the nodes `db1` to `dbN`. Defaults to 1. */
+  readonly members?: number;
+  /**
+   * The time without a primary before a secondary runs for election, and without a majority before
+   * a primary steps down. Defaults to 3000, so that a failover fits a short run. MongoDB's default
+   * is 10000.
+   */
+  readonly electionTimeoutMs?: number;
+  /**
+   * A secondary applies a write between half of this time and this time after receiving it. Its
+   * reads are stale until then. Defaults to 5.
+   */
+  readonly replicationLagMs?: number;
 }
 
-export type MongodbSettings = Required<Omit<MongodbOptions, 'password'>> & {
+export type MongodbSettings = Required<Omit<MongodbOptions, 'password' | 'members'>> & {
   readonly password: string | null;
 };
 
 const BACKLOG = 128;
-/** Timer name prefix, followed by a number. */
-const WATCH_TIMER = 'watch ';
+const WAKE_TIMER = 'wake';
+const FAILOVER_TIMER = 'failover';
 const EXPIRY_TIMER = 'ttl-monitor';
 /** MongoDB's `ttlMonitorSleepSecs`. */
 const EXPIRY_EVERY_US = 60_000_000;
-/** Timer name prefix, followed by the session ID and the transaction number. */
-const TRANSACTION_TIMER = 'transaction ';
-/** MongoDB's `transactionLifetimeLimitSeconds`. */
-const MAX_TRANSACTION_US = 60_000_000;
+const NO_OP_TIMER = 'periodic-no-op';
+/** MongoDB's `periodicNoopIntervalSecs`. */
+const NO_OP_EVERY_US = 10_000_000;
+/** The time in which a stopping member lets clients move to others. MongoDB takes up to 15 s. */
+const QUIESCE_US = 1_000_000;
+const SIGNATURE = toDocument({ hash: { kind: 'binData', of: '00'.repeat(21) }, keyId: 0n });
+const LEGACY_COMMANDS = new Set(['saslStart', 'saslContinue', 'authenticate', 'buildInfo', 'buildinfo']);
 
-const TRANSACTION_END_COMMANDS = new Set(['commitTransaction', 'abortTransaction']);
 /** The commands that the server supports. */
 export const MONGODB_COMMANDS: readonly string[] = [
   'hello',
   'saslStart',
   'saslContinue',
+  'commitTransaction',
+  'abortTransaction',
   ...COMMANDS.keys(),
-  ...TRANSACTION_END_COMMANDS,
+  ...SET_COMMANDS.keys(),
 ].sort((a, b) => (a < b ? -1 : 1));
 
-interface Waiting {
+interface Client {
+  readonly id: number;
   readonly connection: Connection;
-  readonly request: Request;
-  readonly sinceUs?: number;
+  /** The first request is being served, and the others wait for it. */
+  readonly requests: Request[];
+  knowsHello: boolean;
+  isClosed: boolean;
 }
 
-/** One incarnation of a MongoDB server, which is the primary of a one-member replica set. */
+/** One incarnation of a member of a MongoDB replica set. */
 export class MongodbServer implements NodeProgram {
   readonly #tcp: SimulatedTcp;
   readonly #env: NodeEnv;
-  readonly #settings: MongodbSettings;
-  readonly #journal: Journal;
-  readonly #oplog = new Oplog();
-  readonly #store = this.#oplog.getLatestStore();
-  readonly #transactions = new Transactions(this.#store);
-  readonly #runner: CommandRunner;
+  readonly #member: Member;
   readonly #logins: Logins;
-  /** Writes that are blocked by an open transaction. */
-  #waiting: Waiting[] = [];
-  /** Pending awaitable `hello` requests, by timer name. */
-  readonly #watching = new Map<string, Waiting>();
+  /** Null for a single server. */
+  readonly #reporter: RoleReporter | null;
+  #runner: CommandRunner;
+  #transactions: Transactions;
+  readonly #clients = new Set<Client>();
+  /** Work that waits, with its deadline. */
+  readonly #waiting = new Map<Steps<unknown>, number>();
+  #wakeUs = Infinity;
   #connections = 0;
   #responseCount = 0;
-  #watched = 0;
+  #topology = { description: '', counter: 0 };
+  #isQuiescing = false;
+  #indexAtLastNoOp = 0;
 
   constructor(tcp: SimulatedTcp, env: NodeEnv, settings: MongodbSettings) {
     this.#tcp = tcp;
     this.#env = env;
-    this.#settings = settings;
     this.#logins = new Logins(settings.password);
-    this.#journal = new Journal(env);
-    this.#runner = new CommandRunner(env, this.#oplog);
+    const { members } = findCluster(tcp, env);
+    this.#reporter =
+      members.length === 1
+        ? null
+        : new RoleReporter(tcp, env, () => {
+            env.setTimer(FAILOVER_TIMER, 0);
+          });
+    const member: Member = new Member(env, members, settings, {
+      onWritable: (isWritable) => {
+        // A step-down aborts all transactions.
+        this.#transactions = new Transactions(env, member.oplog.getLatestStore());
+        this.#reporter?.reportRole(isWritable, member.term);
+      },
+      onRollback: () => {
+        this.#runner = new CommandRunner(env, member.oplog);
+        for (const { connection } of this.#clients) connection.end();
+      },
+      onCommit: () => this.#reporter?.reportLosses(member.oplog),
+    });
+    this.#member = member;
+    this.#runner = new CommandRunner(env, member.oplog);
+    this.#transactions = new Transactions(env, member.oplog.getLatestStore());
   }
 
   onStart(): void {
-    for (const entry of this.#journal.load()) this.#oplog.append(entry);
-    this.#oplog.commit(this.#oplog.last.index);
-    this.#oplog.getLatestStore();
-    const endpoint = { address: ANY_ADDRESS, port: this.#settings.port };
+    this.#member.start();
+    const endpoint = { address: ANY_ADDRESS, port: this.#member.settings.port };
     this.#tcp.machineOf(this.#env.id).listen(endpoint, BACKLOG, (end) => {
       this.#accept(end);
     });
     this.#env.setTimer(EXPIRY_TIMER, EXPIRY_EVERY_US);
+    this.#env.setTimer(NO_OP_TIMER, NO_OP_EVERY_US);
+  }
+
+  onMessage(from: NodeId, message: Message): void {
+    this.#member.onMessage(from, message as MemberMessage);
+    this.#wake();
   }
 
   onTimer(name: string): void {
-    if (this.#journal.onTimer(name)) return;
-    const watching = this.#watching.get(name);
-    if (watching !== undefined) {
-      this.#watching.delete(name);
-      this.#sendAwaitedHello(watching);
-      return;
-    }
-    if (name.startsWith('wait ')) this.#retryBlocked();
-    else if (name === EXPIRY_TIMER) {
-      this.#expire();
-      this.#env.setTimer(EXPIRY_TIMER, EXPIRY_EVERY_US);
-    } else {
-      const [session, number] = name.slice(TRANSACTION_TIMER.length).split(' ');
-      if (this.#transactions.isOpen(session!, number!)) this.#transactions.abort(session!, number!);
-      this.#retryBlocked();
-    }
+    if (name === WAKE_TIMER) this.#wakeUs = Infinity;
+    else if (name === EXPIRY_TIMER) this.#expire();
+    else if (name === NO_OP_TIMER) this.#writeNoOpIfIdle();
+    else if (name === FAILOVER_TIMER) this.#waiting.set(this.#handOver(false), 0);
+    else if (!this.#member.onTimer(name)) this.#transactions.onTimer(name);
+    this.#wake();
   }
 
-  onSynced(token: number, failure: DiskError | null): void {
-    this.#journal.onSynced(token, failure);
+  onSynced(_token: number, failure: DiskError | null): void {
+    this.#member.journal.onSynced(failure);
+    this.#member.onDurable();
+    this.#wake();
   }
 
-  /** Flushes the journal before exiting on SIGTERM. */
   onStop(): void {
-    this.#journal.whenSafe(() => this.#env.exit('asked to end'));
+    this.#waiting.set(this.#shutDown(), 0);
+    this.#wake();
   }
 
-  #nowMs(): number {
-    return EPOCH_MS + Math.floor(this.#env.wallUs() / 1_000);
+  *#handOver(isForced: boolean): Steps<void> {
+    const member = this.#member;
+    const timeoutUs = member.electionTimeoutUs;
+    if (member.isWritable) yield* stepDown(this.#env, member, { freezeUs: timeoutUs, catchUpUs: isForced ? QUIESCE_US : timeoutUs, isForced });
+  }
+
+  /** On SIGTERM, a member steps down, lets clients move away, and flushes the journal. */
+  *#shutDown(): Steps<void> {
+    const member = this.#member;
+    member.isStopping = true;
+    if (member.members.length > 1) {
+      yield* this.#handOver(true);
+      this.#isQuiescing = true;
+      const endUs = this.#env.monotonicUs() + QUIESCE_US;
+      while (this.#env.monotonicUs() < endUs) yield endUs;
+    }
+    member.journal.flush();
+    const { index } = member.oplog.last;
+    while (member.journal.durableIndex < Math.min(index, member.oplog.last.index)) yield Infinity;
+    this.#env.exit('asked to end');
   }
 
   #accept(end: TcpEnd): void {
@@ -141,252 +199,182 @@ export class MongodbServer implements NodeProgram {
     const reader = new MessageReader();
     const connection = new Connection(end, {
       received: (bytes) => {
+        const isIdle = client.requests.length === 0;
         reader.push(bytes);
         try {
-          for (let one = reader.next(); one !== null; one = reader.next())
-            this.#serve({ connection, request: one });
+          for (let one = reader.next(); one !== null; one = reader.next()) client.requests.push(one);
         } catch (error) {
           // The request could not be decoded, so the connection is closed without a response.
           if (!(error instanceof MongoFailure)) throw error;
-          reportUnsupported(connection, toErrorResponse(error));
+          this.#reportUnsupported(connection, toErrorResponse(error));
           connection.end();
         }
+        if (isIdle) this.#waiting.set(this.#serve(client), 0);
+        this.#wake();
       },
       closed: () => {
-        this.#waiting = this.#waiting.filter((one) => one.connection !== connection);
-        for (const [timer, one] of this.#watching)
-          if (one.connection === connection) {
-            this.#watching.delete(timer);
-            this.#env.cancelTimer(timer);
-          }
+        client.isClosed = true;
+        this.#clients.delete(client);
       },
     });
+    const client: Client = { id: this.#connections, connection, requests: [], knowsHello: false, isClosed: false };
+    this.#clients.add(client);
   }
 
-  #serve(one: Waiting): void {
-    const { connection, request } = one;
-    const afterUs = getAwaitUs(request.body, this.#env.incarnation);
-    if (afterUs !== null) {
-      this.#watch(one, afterUs);
-      return;
-    }
-    const sinceUs = one.sinceUs ?? this.#env.monotonicUs();
-    const response = this.#execute(request, (this.#env.monotonicUs() - sinceUs) / 1_000);
-    if (response === null) {
-      this.#waiting.push({ ...one, sinceUs });
-      return;
-    }
-    reportUnsupported(connection, response);
-    const { body } = request;
-    this.#log(
-      getCommandName(body) === 'commitTransaction'
-        ? { lsid: body.get('lsid') as Document, txnNumber: body.get('txnNumber')! }
-        : null,
-    );
-    if (!request.isUnacknowledged) {
-      this.#responseCount += 1;
-      const bytes = encodeResponse(request, this.#responseCount, response);
-      const send = (): void => {
-        connection.write(bytes);
-      };
-      if (isAwaitingDisk(request.body)) this.#journal.whenSafe(send);
-      else send();
-    }
-    if (TRANSACTION_END_COMMANDS.has(getCommandName(request.body)) || response.get('ok') === 0)
-      this.#retryBlocked();
-  }
-
-  #watch(one: Waiting, afterUs: number): void {
-    this.#watched += 1;
-    const timer = `${WATCH_TIMER}${this.#watched}`;
-    this.#watching.set(timer, one);
-    this.#env.setTimer(timer, afterUs);
-  }
-
-  /**
-   * Responds to an awaitable `hello` whose wait is over. The response serves as the driver's
-   * heartbeat.
-   */
-  #sendAwaitedHello({ connection, request }: Waiting): void {
-    this.#responseCount += 1;
-    const response = this.#run(request, this.#store);
-    connection.write(encodeResponse(request, this.#responseCount, response, request.allowsExhaust));
-    if (!request.allowsExhaust) return;
-    const next = { connection, request: { ...request, id: this.#responseCount } };
-    this.#watch(next, Number(request.body.get('maxAwaitTimeMS')) * 1_000);
-  }
-
-  /** Retries the blocked writes after a transaction has ended. */
-  #retryBlocked(): void {
-    const waiting = this.#waiting;
-    this.#waiting = [];
-    for (const one of waiting) this.#serve(one);
-  }
-
-  /** Returns the response, or null if the request must wait for a transaction. */
-  #execute(request: Request, waitedMs: number): Document | null {
-    const { body } = request;
-    const session = getSessionId(body);
-    const number = toKey(body.get('txnNumber'));
-    const isInTransaction = body.get('autocommit') === false;
-    try {
-      if (isInTransaction) return this.#inTransaction(request, session, number);
-      const isRetryable = body.has('txnNumber');
-      const known = this.#store.getLastWrite(session);
-      if (isRetryable && known?.number === number) return known.answer;
-      if (!isWriteCommand(body)) return this.#run(request, this.#store, waitedMs);
-      return this.#transactions.writeOutsideTransaction((store) => {
-        const response = this.#run(request, store);
-        if (isRetryable) store.run({ op: 'answered', session, number, answer: response });
-        return response;
-      });
-    } catch (error) {
-      if (error instanceof WriteBlocked) return null;
-      if (error instanceof CommandWaits) {
-        this.#env.setTimer(`wait ${(this.#watched += 1)}`, Math.ceil(error.remainingMs * 1_000));
-        return null;
+  /** Resumes all waiting work, again and again as long as it changes what others may wait for. */
+  #wake(): void {
+    let progress: string;
+    do {
+      progress = this.#describeProgress();
+      for (const steps of this.#waiting.keys()) {
+        const step = steps.next();
+        if (step.done === true) this.#waiting.delete(steps);
+        else this.#waiting.set(steps, step.value);
       }
-      if (!(error instanceof MongoFailure)) throw error;
-      // Any error aborts the transaction.
-      if (isInTransaction && this.#transactions.isOpen(session, number))
-        this.#transactions.abort(session, number);
-      return toErrorResponse(error);
+    } while (this.#waiting.size > 0 && progress !== this.#describeProgress());
+    const wakeUs = Math.min(...this.#waiting.values());
+    if (wakeUs >= this.#wakeUs) return;
+    this.#wakeUs = wakeUs;
+    this.#env.setTimer(WAKE_TIMER, Math.max(1, wakeUs - this.#env.monotonicUs()));
+  }
+
+  #describeProgress(): string {
+    return `${this.#getTopologyCounter()} ${this.#member.oplog.last.index} ${this.#transactions.endCount}`;
+  }
+
+  #getTopologyCounter(): number {
+    const { state, isWritable, term, primary } = this.#member;
+    const description = `${state} ${isWritable} ${term} ${primary} ${this.#isQuiescing}`;
+    if (description !== this.#topology.description) this.#topology = { description, counter: this.#topology.counter + 1 };
+    return this.#topology.counter;
+  }
+
+  *#serve(client: Client): Steps<void> {
+    for (let request = client.requests[0]; request !== undefined; request = client.requests[0]) {
+      const { body } = request;
+      const steps = isHello(getCommandName(body)) ? this.#serveHello(client, request) : this.#serveCommand(client, request);
+      // MongoDB finishes a write even if its client has gone.
+      const outlivesClient = isWriteCommand(body) || isTransactionEnd(body) || body.has('replSetStepDown');
+      for (const deadlineUs of steps) {
+        yield deadlineUs;
+        if (client.isClosed && !outlivesClient) return;
+      }
+      client.requests.shift();
     }
   }
 
-  #inTransaction(request: Request, session: string, number: string): Document {
+  /** An awaitable `hello` serves as the driver's heartbeat, and may get a stream of responses. */
+  *#serveHello(client: Client, request: Request): Steps<void> {
     const { body } = request;
-    const name = getCommandName(body);
-    const done = toDocument({ ok: 1 });
-    if (name === 'commitTransaction') {
-      if (this.#store.getLastWrite(session)?.number === number) return done;
-      this.#transactions.commit(session, number);
-      this.#store.run({ op: 'answered', session, number, answer: done });
-      return done;
+    const awaitMs = body.get('maxAwaitTimeMS');
+    let known = body.get('topologyVersion');
+    const isAwaitable = isDocument(known) && isNumber(awaitMs);
+    if (body.get('helloOk') === true) client.knowsHello = true;
+    for (let { id } = request; ; id = this.#responseCount) {
+      const counter = this.#getTopologyCounter();
+      if (isAwaitable && !this.#isQuiescing && isEqual(known, toTopologyVersion(this.#env, counter))) {
+        const endUs = this.#env.monotonicUs() + Math.max(1, Math.ceil(Number(awaitMs))) * 1_000;
+        while (counter === this.#topology.counter && this.#env.monotonicUs() < endUs) yield endUs;
+      }
+      known = toTopologyVersion(this.#env, this.#getTopologyCounter());
+      const response = this.#isQuiescing
+        ? toErrorResponse(new MongoFailure(91, 'ShutdownInProgress', 'The server is in quiesce mode and will shut down'))
+        : buildHelloResponse(this.#env, this.#member, body, client.id);
+      const isFollowed = isAwaitable && request.allowsExhaust && !this.#isQuiescing;
+      this.#send(client, { ...request, id }, extend(response, { topologyVersion: known }), null, isFollowed);
+      if (!isFollowed) return;
     }
-    if (name === 'abortTransaction') {
-      this.#transactions.abort(session, number);
-      return done;
-    }
-    if (body.get('startTransaction') === true) {
-      this.#transactions.begin(session, number);
-      this.#env.setTimer(`${TRANSACTION_TIMER}${session} ${number}`, MAX_TRANSACTION_US);
-    }
-    const response = this.#run(request, this.#transactions.getSnapshot(session, number));
-    if (response.has('writeErrors')) this.#transactions.abort(session, number);
-    return response;
   }
 
-  #run(request: Request, store: Store, waitedMs = 0): Document {
-    const { body, isQuery } = request;
+  *#serveCommand(client: Client, request: Request): Steps<void> {
+    const { body } = request;
+    const member = this.#member;
+    const gossip = body.get('$clusterTime');
+    const time = isDocument(gossip) ? gossip.get('clusterTime') : null;
+    if (isSpecial(time, 'timestamp')) member.observeTime(fromTimestamp(time));
+    const operation = new Operation(
+      {
+        env: this.#env,
+        member,
+        runner: this.#runner,
+        transactions: this.#transactions,
+        primaryWord: client.knowsHello ? 'primary' : 'master',
+        onAcknowledged: (entry) => this.#reporter?.addAcknowledged(entry, member.oplog),
+      },
+      request,
+    );
+    let response: Document;
+    try {
+      response = yield* this.#execute(request, operation);
+    } catch (error) {
+      if (!(error instanceof MongoFailure)) throw error;
+      response = toErrorResponse(error);
+    }
+    this.#reportUnsupported(client.connection, response);
+    if (hasStateError(response)) {
+      response = extend(response, { topologyVersion: toTopologyVersion(this.#env, this.#getTopologyCounter()) });
+      // A client that expects no response learns in this way that it has the wrong member.
+      if (request.isUnacknowledged) client.connection.end();
+    }
+    if (!request.isUnacknowledged) this.#send(client, request, withErrorLabels(body, response), operation.readTime);
+  }
+
+  *#execute({ body, database, isQuery }: Request, operation: Operation): Steps {
     const name = getCommandName(body);
-    if (name === 'hello' || name.toLowerCase() === 'ismaster')
-      return buildHelloResponse({
-        ...this.#settings,
-        host: this.#env.name,
-        incarnation: this.#env.incarnation,
-        connection: this.#connections,
-        nowMs: this.#nowMs(),
-        isLegacy: isQuery || name !== 'hello',
-      });
+    if (isQuery && !LEGACY_COMMANDS.has(name))
+      throw new MongoFailure(352, 'UnsupportedOpQueryCommand', `Unsupported OP_QUERY command: ${name}. The client driver may require an upgrade.`);
     if (name === 'saslStart') return this.#logins.start(body);
     if (name === 'saslContinue') return this.#logins.continue(body);
-    const response = this.#runner.run(request, store, waitedMs);
-    return isWriteCommand(body) ? withConcern(body, response) : response;
+    const command = SET_COMMANDS.get(name);
+    if (command === undefined) return yield* operation.run();
+    if (database !== 'admin') throw new MongoFailure(13, 'Unauthorized', `${name} may only be run against the admin database.`);
+    const result = command(this.#env, this.#member, body);
+    return 'next' in result ? yield* result : result;
   }
 
-  /** Deletes the documents that TTL indexes have expired. */
-  #expire(): void {
-    this.#transactions.writeOutsideTransaction((store) => {
-      for (const namespace of store.namespaces)
-        for (const index of store.indexes(namespace)) {
-          const seconds = index.get('expireAfterSeconds');
-          const [path] = [...(index.get('key') as Document).keys()];
-          if (!isNumber(seconds)) continue;
-          const before = toBsonDate(this.#nowMs() - Number(seconds) * 1_000);
-          const isExpired = compileFilter(toDocument({ [path!]: toDocument({ $lt: before }) }));
-          for (const document of store.documents(namespace).filter(isExpired))
-            store.remove(namespace, document);
-        }
+  #send({ connection }: Client, request: Request, response: Document, readTime: bigint | null, isFollowed = false): void {
+    const { clusterTime, oplog } = this.#member;
+    const complete = extend(response, {
+      $clusterTime: toDocument({ clusterTime: toTimestamp(clusterTime), signature: SIGNATURE }),
+      operationTime: toTimestamp(readTime ?? oplog.applied.time),
     });
-    this.#log(null);
+    this.#responseCount += 1;
+    connection.write(encodeResponse(request, this.#responseCount, complete, isFollowed));
   }
 
-  #log(transaction: OplogEntry['transaction']): void {
-    const effects = this.#store.takeEffects();
-    if (effects.length === 0) return;
-    const { last } = this.#oplog;
-    const wallMs = this.#nowMs();
-    const second = BigInt(Math.floor(wallMs / 1_000)) << 32n;
-    const time = (second > last.time ? second : last.time) + BigInt(effects.length);
-    const entry = { index: last.index + 1, term: 1, time, wallMs, effects, transaction };
-    this.#oplog.appendApplied(entry);
-    this.#oplog.commit(entry.index);
-    this.#journal.write(entry);
-    if (this.#waiting.length > 0) this.#env.setTimer('wait 0', 0);
+  /** Reports errors in the response that stem from a feature that is not simulated. */
+  #reportUnsupported(connection: Connection, response: Document): void {
+    const writeErrors = (response.get('writeErrors') ?? []) as readonly Document[];
+    for (const error of [response, ...writeErrors]) {
+      const feature = findNotSimulated(error.get('code'), error.get('errmsg') as string);
+      if (feature !== null) connection.reject(`${feature} (MongoDB)`);
+    }
+    const error = response.get('writeConcernError');
+    if (this.#reporter === null && isDocument(error) && error.get('code') === 100)
+      connection.reject('a MongoDB write concern with w > 1', "The replica set has one member: set `members: 3`, or use w: 'majority'.");
   }
-}
 
-/** Reports errors in the response that stem from a feature that is not simulated. */
-function reportUnsupported(connection: Connection, response: Document): void {
-  const writeErrors = (response.get('writeErrors') ?? []) as readonly Document[];
-  for (const error of [response, ...writeErrors]) {
-    const feature = findNotSimulated(error.get('code'), error.get('errmsg') as string);
-    if (feature !== null) connection.reject(`${feature} (MongoDB)`);
+  /** Keeps the cluster time of an idle set moving, on which drivers base `maxStalenessSeconds`. */
+  #writeNoOpIfIdle(): void {
+    const member = this.#member;
+    this.#env.setTimer(NO_OP_TIMER, NO_OP_EVERY_US);
+    if (member.isWritable && member.oplog.last.index === this.#indexAtLastNoOp) member.write([]);
+    this.#indexAtLastNoOp = member.oplog.last.index;
   }
-  if (response.has('writeConcernError'))
-    connection.reject(
-      'a MongoDB write concern with w > 1',
-      "The replica set has one member: use w: 'majority'.",
-    );
-}
 
-/** Returns a session ID that contains no spaces, so that it can be part of a timer name. */
-function getSessionId(body: Document): string {
-  const session = body.get('lsid');
-  return isDocument(session) ? toKey(session.get('id')) : '';
-}
-
-/**
- * Returns true if the response must wait for the journal. This is the default for writes, and also
- * applies to `majority` and `linearizable` reads.
- */
-function isAwaitingDisk(body: Document): boolean {
-  const name = getCommandName(body);
-  if (!isWriteCommand(body) && !TRANSACTION_END_COMMANDS.has(name)) {
-    const concern = body.get('readConcern');
-    const level = isDocument(concern) ? concern.get('level') : 'local';
-    return level === 'majority' || level === 'linearizable';
+  #expire(): void {
+    const member = this.#member;
+    this.#env.setTimer(EXPIRY_TIMER, EXPIRY_EVERY_US);
+    if (!member.isWritable) return;
+    try {
+      this.#transactions.writeOutsideTransaction((store) => {
+        expireDocuments(store, member.nowMs);
+      });
+    } catch (error) {
+      // A transaction holds an expired document, which the next pass deletes.
+      if (!(error instanceof WriteBlocked)) throw error;
+    }
+    const effects = member.oplog.getLatestStore().takeEffects();
+    if (effects.length > 0) member.write(effects);
   }
-  if (body.get('autocommit') === false && !TRANSACTION_END_COMMANDS.has(name)) return false;
-  const concern = body.get('writeConcern');
-  if (!isDocument(concern)) return true;
-  const journaled = concern.get('j');
-  return journaled === undefined
-    ? (concern.get('w') ?? 'majority') === 'majority'
-    : journaled === true;
-}
-
-/** Adds a write concern error if `w` requires more than the single member. */
-function withConcern(body: Document, response: Document): Document {
-  const concern = body.get('writeConcern');
-  const members = isDocument(concern) ? concern.get('w') : undefined;
-  if (!isNumber(members) || Number(members) <= 1) return response;
-  const writeConcernError = toDocument({
-    code: 100,
-    codeName: 'UnsatisfiableWriteConcern',
-    errmsg: 'Not enough data-bearing nodes',
-  });
-  return new Map([...response, ['writeConcernError', writeConcernError]]);
-}
-
-function toErrorResponse({ code, codeName, message, labels, duplicate }: MongoFailure): Document {
-  return toDocument({
-    ok: 0,
-    errmsg: message,
-    code,
-    codeName,
-    ...duplicate,
-    ...(labels.length === 0 ? {} : { errorLabels: labels }),
-  });
 }

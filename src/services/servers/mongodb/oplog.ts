@@ -1,3 +1,4 @@
+import { EPOCH_MS } from '../../../sim/engine/clock.ts';
 import { Store } from './store.ts';
 import type { Effect } from './store.ts';
 import type { Document, Special, Value } from './values.ts';
@@ -15,14 +16,8 @@ export interface OplogEntry {
   readonly transaction: { readonly lsid: Document; readonly txnNumber: Value } | null;
 }
 
-const START: OplogEntry = {
-  index: 0,
-  term: 0,
-  time: 0n,
-  wallMs: 0,
-  effects: [],
-  transaction: null,
-};
+/** The entry with which the replica set was initiated. */
+const START: OplogEntry = { index: 0, term: 0, time: BigInt(EPOCH_MS / 1_000) << 32n, wallMs: EPOCH_MS, effects: [], transaction: null };
 
 export function toTimestamp(time: bigint): Special {
   const bytes = Buffer.alloc(8);
@@ -51,12 +46,23 @@ interface View {
 export class Oplog {
   readonly #entries: OplogEntry[] = [START];
   #committedIndex = 0;
+  #appliedIndex = 0;
   #latest: View = { store: new Store(), index: 0 };
-  readonly #majority: View = { store: new Store(), index: 0 };
+  #majority: View = { store: new Store(), index: 0 };
   #snapshot: View | null = null;
 
   get last(): OplogEntry {
     return this.#entries.at(-1)!;
+  }
+
+  /** The last entry that reads see. On a secondary, it lags behind `last`. */
+  get applied(): OplogEntry {
+    return this.#entries[this.#appliedIndex]!;
+  }
+
+  /** The last committed entry that reads see. */
+  get visible(): OplogEntry {
+    return this.#entries[Math.min(this.#committedIndex, this.#appliedIndex)]!;
   }
 
   /** The majority point: the last entry that this member knows can never be rolled back. */
@@ -75,7 +81,7 @@ export class Oplog {
 
   /** Returns the index of the last entry that is not later than `time`, or 0. */
   findIndexAt(time: bigint): number {
-    return this.#entries.findLastIndex((entry) => entry.time <= time);
+    return Math.max(0, this.#entries.findLastIndex((entry) => entry.time <= time));
   }
 
   /** Appends an entry from the journal or from another member. */
@@ -88,24 +94,35 @@ export class Oplog {
     this.getLatestStore();
     this.#entries.push(entry);
     this.#latest.index = entry.index;
+    this.#appliedIndex = entry.index;
+  }
+
+  applyUpTo(index: number): void {
+    this.#appliedIndex = index;
   }
 
   commit(index: number): void {
     this.#committedIndex = Math.max(this.#committedIndex, index);
   }
 
-  /** Removes and returns the entries that follow `index`, and undoes their effects. */
-  rollBackTo(index: number): readonly OplogEntry[] {
+  /** Removes the entries that follow `index`, and undoes their effects. */
+  rollBackTo(index: number): void {
     this.#latest = { store: new Store(), index: 0 };
-    return this.#entries.splice(index + 1);
+    this.#entries.length = index + 1;
+    this.#appliedIndex = index;
+    // Committed entries are only lost with the disks that held them.
+    if (index >= this.#committedIndex) return;
+    this.#committedIndex = index;
+    this.#majority = { store: new Store(), index: 0 };
+    this.#snapshot = null;
   }
 
   getLatestStore(): Store {
-    return this.#advance(this.#latest, this.last.index);
+    return this.#advance(this.#latest, this.#appliedIndex);
   }
 
   getCommittedStore(): Store {
-    return this.#advance(this.#majority, this.#committedIndex);
+    return this.#advance(this.#majority, this.visible.index);
   }
 
   /** Returns the data as of a committed entry. The result never changes. */
