@@ -97,10 +97,11 @@ export function mysql(options: MysqlOptions = {}): NodeBuilder {
 }
 
 /**
- * Creates a MongoDB server. Services connect to `mongodb://<name>`.
+ * Creates a MongoDB replica set. Services connect to `mongodb://<name>`. With `members: 3`, it has
+ * the nodes `<name>1` to `<name>3`, which elect a primary.
  *
  * @example
- * const db = mongodb({ replicaSet: 'rs0' });
+ * const db = mongodb({ members: 3 });
  */
 export function mongodb(options: MongodbOptions = {}): NodeBuilder {
   checkServerOptions('mongodb', options);

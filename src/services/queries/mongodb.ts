@@ -15,6 +15,7 @@ interface Reply extends Row {
 const OP_MSG = 2013;
 /** The message header, the flags and the kind of the first section. */
 const PREFIX_BYTES = 21;
+const STATE_ERRORS = ['NotPrimaryOrSecondary', 'NotWritablePrimary'];
 const OBJECT_ID = /^[\da-f]{24}$/;
 
 export async function queryMongodb(
@@ -55,7 +56,12 @@ function matchObjectIds(filter: object): object {
 
 /** Returns all documents of the command's cursor, or its reply if it has none. */
 async function runCommand(socket: ServerSocket, database: string, command: object): Promise<Row[]> {
-  const reply = await send(socket, { ...command, $db: database });
+  const request = { ...command, $db: database, $readPreference: { mode: 'primaryPreferred' } };
+  const reply = await send(socket, request).catch(async (error: unknown) => {
+    if (!STATE_ERRORS.includes((error as QueryError).code)) throw error;
+    await waitForRecovery(socket);
+    return send(socket, request);
+  });
   let { cursor } = reply;
   if (cursor === undefined) return [reply];
   let documents = cursor.firstBatch!;
@@ -66,6 +72,21 @@ async function runCommand(socket: ServerSocket, database: string, command: objec
     documents = documents.concat(cursor.nextBatch!);
   }
   return documents;
+}
+
+/** Waits, as a driver does, while a member starts or rolls back. */
+async function waitForRecovery(socket: ServerSocket): Promise<void> {
+  const isReady = (hello: Reply): boolean =>
+    hello['isWritablePrimary'] === true ||
+    (hello['secondary'] === true && (hello['hosts'] as unknown[]).length > 1);
+  for (let hello = await send(socket, { hello: 1, $db: 'admin' }); !isReady(hello);) {
+    const { processId, counter } = hello['topologyVersion'] as {
+      processId: string;
+      counter: number;
+    };
+    const topologyVersion = { processId: { $oid: processId }, counter };
+    hello = await send(socket, { hello: 1, topologyVersion, maxAwaitTimeMS: 10_000, $db: 'admin' });
+  }
 }
 
 async function send(socket: ServerSocket, command: object): Promise<Reply> {

@@ -68,6 +68,7 @@ const KINDS: Readonly<Record<keyof Queries, readonly Kind[]>> = {
   mongodb: ['mongodb'],
 };
 const TIMEOUT_MS = 30_000;
+const PRIMARY_POLL_MS = 100;
 
 export function createQueries(process: QueryProcess): Queries {
   const sleep = (ms: number): Promise<unknown> =>
@@ -138,7 +139,10 @@ async function connect<Result>(
   const timers = load('timers') as typeof import('node:timers');
   // Clients and servers start at the same instant, in any order.
   if (tcp.simulation.nowUs === 0) await new Promise((resolve) => timers.setTimeout(resolve, 1));
-  const { host, endpoint } = findServer(tcp, kinds, server);
+  const sleep = (ms: number): Promise<void> =>
+    new Promise((resolve) => timers.setTimeout(resolve, ms));
+  const target = kinds.includes('mongodb') ? await findMongodbPrimary(tcp, server, sleep) : server;
+  const { host, endpoint } = findServer(tcp, kinds, target);
   const socket = new ServerSocket((load('net') as typeof nodeNet).connect(endpoint.port, host));
   const timer = timers.setTimeout(() => {
     const message = `no response within ${TIMEOUT_MS / 1_000} s`;
@@ -150,6 +154,25 @@ async function connect<Result>(
     timers.clearTimeout(timer);
     socket.close();
   }
+}
+
+/** Waits for the primary of a replica set, as a driver does. Any other name is returned as it is. */
+async function findMongodbPrimary(
+  { simulation }: SimulatedTcp,
+  server: unknown,
+  sleep: (ms: number) => Promise<void>,
+): Promise<unknown> {
+  const primaries = Primaries.of(simulation);
+  const set = primaries.clusters.find((one) => one.name === server && one.server === 'mongodb');
+  if (set === undefined) return server;
+  for (let waitedMs = 0; waitedMs < TIMEOUT_MS; waitedMs += PRIMARY_POLL_MS) {
+    const primary = primaries.find(set.name);
+    if (primary !== null) return simulation.nameOf(primary);
+    await sleep(PRIMARY_POLL_MS);
+  }
+  throw Object.assign(new Error(`no primary within ${TIMEOUT_MS / 1_000} s`), {
+    code: 'ETIMEDOUT',
+  });
 }
 
 function findServer(

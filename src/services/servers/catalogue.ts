@@ -95,10 +95,17 @@ export const SERVERS: Readonly<Record<string, ServerEntry>> = {
     load: async () => (await import('./mysql/index.ts')).mysql,
   },
   mongodb: {
-    says: 'a MongoDB server at mongodb://<name>',
+    says: 'a MongoDB replica set at mongodb://<name>, with elections and rollback if it has several members',
     lacks:
-      'multi-member replica sets, users and roles, capped collections, collations, views, schema validation, geospatial and text search',
-    options: { replicaSet: 'text', password: 'text', port: 'count', members: 'count' },
+      'sharding, arbiters, member priorities and tags, users and roles, capped collections, collations, views, schema validation, geospatial and text search',
+    options: {
+      replicaSet: 'text',
+      password: 'text',
+      port: 'count',
+      members: 'count',
+      electionTimeoutMs: 'count',
+      replicationLagMs: 'amount',
+    },
     load: async () => (await import('./mongodb/index.ts')).mongodb,
   },
   http: {
