@@ -183,8 +183,8 @@ export default defineConfig(
     rules: { 'determinism/no-inexact-math': 'off' },
   },
   {
-    // These use Date to convert stored dates, not to read the clock.
-    files: ['src/services/servers/mongodb/{date-operators,expressions}.ts'],
+    // This uses Date to convert stored dates, not to read the clock.
+    files: ['src/services/servers/mongodb/date-operators.ts'],
     rules: {
       'no-restricted-globals': ['error', ...ambientGlobals.filter((name) => name !== 'Date')],
       'determinism/no-ambient-clock': 'off',

@@ -32,8 +32,12 @@ function parseDate(text: string): number {
 export function convertToDate(value: Value): Value {
   if (isInt32(value)) fail(241, 'Unsupported conversion from int to date');
   if (typeof value === 'string') return toBsonDate(parseDate(value));
-  return toBsonDate(typeOf(value) === 'number' ? Math.trunc(toNumber(value)) : toDate(value)!.getTime());
+  return toBsonDate(
+    typeOf(value) === 'number' ? Math.trunc(toNumber(value)) : toDate(value)!.getTime(),
+  );
 }
+
+export const formatDate = (value: Value): string => toDate(value)!.toISOString();
 
 const pad = (value: number, length = 2): string => String(value).padStart(length, '0');
 
