@@ -29,7 +29,7 @@ export function formatPlace({ file, line }: Place): string {
 /** Collects the notes and problems of one service. */
 export class Findings {
   /** The key of the service in `services`. */
-  readonly service: string;
+  service: string;
   readonly notes: ComposeNote[] = [];
   readonly problems: ComposeProblem[] = [];
 

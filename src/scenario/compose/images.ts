@@ -2,7 +2,7 @@
 const SERVER_IMAGES = {
   postgres:
     /^(postgres|postgresql|postgis|timescaledb(-ha)?|pgvector|pgautoupgrade|postgresql-\d+.*)$/,
-  redis: /^(redis|valkey|redis-stack(-server)?|redismod|keydb)$/,
+  redis: /^((redis|valkey)(-sentinel|-cluster)?|redis-stack(-server)?|redismod|keydb)$/,
   mysql: /^(mysql|mysql-server|mariadb|percona(-server)?)$/,
   mongodb: /^(mongo|mongodb|mongodb-(community|enterprise)-server|percona-server-mongodb)$/,
   rabbitmq: /^rabbitmq$/,

@@ -19,7 +19,7 @@ import type { Variables } from './interpolate.ts';
 import { loadModel, withEnvFiles, type ComposeModel } from './load-model.ts';
 import { chooseKeys } from './names.ts';
 import { getKind } from './read-input.ts';
-import { readService, type ReadService } from './read-service.ts';
+import { readService, rejectService, type ReadService } from './read-service.ts';
 import type { ServerOptions } from './servers.ts';
 import { checkServiceKeys } from './service-keys.ts';
 import { Topology } from './topology.ts';
@@ -114,6 +114,7 @@ export function readCompose(input: ComposeInput): ComposeProject {
     isReplaced: (name) => isListed(input.replaced, name),
     isWanted: (name) => isListed(input.wanted, name),
   });
+  for (const { container } of all) keys.set(container.name, container.findings.service);
   const services = topology.kept.map(
     (read) => [read.container.findings.service, convert(read, topology, input)] as const,
   );
@@ -202,9 +203,12 @@ function convert(
     ports: [...new Set(read.ports.map(({ target }) => target))],
   };
   if (read.kind === 'server') {
+    const hasReplicas = read.server === 'postgres' && 'replicas' in read.options;
+    if (hasReplicas && postgres === 'pglite')
+      rejectService(read.container, 'PGlite cannot have replicas', "write postgres: 'installed' in `compose`");
     const isInstalled =
       read.server === 'postgres' &&
-      (postgres === undefined ? hasPostgres() : postgres === 'installed');
+      (postgres === undefined ? hasReplicas || hasPostgres() : postgres === 'installed');
     return {
       ...common,
       kind: 'server',
@@ -220,6 +224,7 @@ function convert(
   const isJob = topology.isJob(read);
   const service: Service = {
     ...rest,
+    ...(rest.env !== undefined && { env: redirectVariables(rest.env, topology) }),
     ...(read.replicas > 1 && { replicas: read.replicas }),
     dependsOn: Object.fromEntries(dependencies),
     ...(isJob ? { job: true } : ready && { ready }),
@@ -227,6 +232,15 @@ function convert(
     ...(restart !== undefined && (!isJob || restart.startsWith('on-failure')) && { restart }),
   };
   return { ...common, kind: 'program', service, isNode: read.kind === 'program' };
+}
+
+function redirectVariables(env: NonNullable<Service['env']>, topology: Topology): typeof env {
+  return Object.fromEntries(
+    Object.entries(env).map(([name, value]) => [
+      name,
+      typeof value === 'string' ? topology.redirect(value) : value,
+    ]),
+  );
 }
 
 function hasPostgres(): boolean {

@@ -1,5 +1,6 @@
 import { MAX_SERVERS } from '../compile/check-services.ts';
 import type { Service } from '../spec/services.ts';
+import type { ClusterRole } from './cluster-roles.ts';
 import { UnsupportedSetting, type ComposeValue } from './compose-value.ts';
 import { Container } from './container.ts';
 import type { Findings } from './findings.ts';
@@ -8,7 +9,7 @@ import type { ComposeModel, ServiceDefinition } from './load-model.ts';
 import { listMounts } from './mounts.ts';
 import { readPortEntry, type PortMapping } from './ports.ts';
 import { readProgram, runsNode } from './program.ts';
-import { getDefaultPort, readServerOptions, type ServerOptions } from './servers.ts';
+import { getDefaultPort, readServer, type ServerOptions } from './servers.ts';
 import { reportUnusedKeys } from './service-keys.ts';
 
 /** One service of a Compose file, before it is connected to the others. */
@@ -17,7 +18,7 @@ export type ReadService = {
   readonly ports: readonly PortMapping[];
   readonly replicas: number;
 } & (
-  | { readonly kind: 'server'; readonly server: ServerKind; options: ServerOptions }
+  | { readonly kind: 'server'; readonly server: ServerKind; readonly role: ClusterRole | null; options: ServerOptions }
   | { readonly kind: 'program' | 'tool' | 'proxy' | 'unknown'; readonly service: Service }
 );
 
@@ -44,15 +45,9 @@ export function readService(
   const isNode = server === undefined && runsNode(container);
   reportUnusedKeys(container, isNode);
   if (server !== undefined) {
-    const options =
-      findings.attempt(null, () => readServerOptions(server, container, mounts)) ?? {};
-    if (replicas > 1)
-      rejectService(
-        container,
-        `a simulated ${server} server has no replicas`,
-        `use one with ${findings.formatOverride(`${server}()`)}`,
-      );
-    const port = Number(options['port'] ?? getDefaultPort(server));
+    const { options = {}, role = null } =
+      findings.attempt(null, () => readServer(server, container, mounts)) ?? {};
+    const port = role?.kind === 'sentinel' ? role.port : Number(options['port'] ?? getDefaultPort(server));
     const isForwarded = ({ target }: PortMapping): boolean =>
       server === 'kafka' && /9\d$/.test(String(target));
     const own = ports.map((mapping) =>
@@ -62,6 +57,7 @@ export function readService(
       kind: 'server',
       server,
       options,
+      role,
       container,
       replicas,
       ports: withHostNetwork(value, [...own, { published: null, target: port }]),

@@ -84,7 +84,7 @@ export class ServerSettings {
 
   /** Adds the directives of a file such as redis.conf. Flags take precedence over them. */
   addConfigurationFile(path: string): void {
-    const file = this.#findFile(path);
+    const file = findContainerFile(this.container, this.mounts, path);
     if (file === null) return;
     this.#applied.add(path);
     const settings = file.text.split('\n').flatMap((line, at) => {
@@ -104,18 +104,6 @@ export class ServerSettings {
     }
   }
 
-  #findFile(path: string): { text: string; place: Place } | null {
-    const mount = this.mounts.findLast(({ target }) => `${path}/`.startsWith(`${target}/`));
-    if (mount?.kind === 'content') return { text: mount.source, place: mount.value.place };
-    const candidates =
-      mount?.kind === 'bind'
-        ? [mount.source + path.slice(mount.target.length)]
-        : this.container.image.sources.flatMap((find) => find(path));
-    const file = candidates.find((candidate) => getKind(candidate) === 'file');
-    if (file === undefined) return null;
-    return { text: readInput(file), place: { file, line: 1, column: 1, path: '' } };
-  }
-
   /** Returns the value of the last of these flags. A flag without a value gives an empty string. */
   getFlag(...names: readonly string[]): string | undefined {
     for (const name of names) this.#applied.add(name);
@@ -127,7 +115,7 @@ export class ServerSettings {
     const files = names.map((name) => `${name}_FILE`);
     for (const name of [...names, ...files]) this.#applied.add(name);
     const path = this.container.getVariable(...files);
-    return this.container.getVariable(...names) ?? (path && this.#findFile(path)?.text.trimEnd());
+    return this.container.getVariable(...names) ?? (path && findContainerFile(this.container, this.mounts, path)?.text.trimEnd());
   }
 
   /** Rejects or notes every setting that has not been applied. */
@@ -162,6 +150,20 @@ export class ServerSettings {
 }
 
 const MAX_NAMED = 8;
+
+/** Reads a file of a container from its mounts or its build context. */
+  export function findContainerFile(container: Container, mounts: readonly ComposeMount[], path: string): { text: string; place: Place } | null {
+    const mount = mounts.findLast(({ target }) => `${path}/`.startsWith(`${target}/`));
+    if (mount?.kind === 'content') return { text: mount.source, place: mount.value.place };
+    const candidates =
+      mount?.kind === 'bind'
+        ? [mount.source + path.slice(mount.target.length)]
+        : container.image.sources.flatMap((find) => find(path));
+    const file = candidates.find((candidate) => getKind(candidate) === 'file');
+    if (file === undefined) return null;
+    return { text: readInput(file), place: { file, line: 1, column: 1, path: '' } };
+  }
+
 
 /** Splits a script into its commands, without their control flow. */
 function splitScript(script: string, { plainEnv }: Container): (readonly string[])[] {

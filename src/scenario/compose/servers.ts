@@ -1,3 +1,4 @@
+import { formatCommand, readReplicaSetName, readRole, readRoleFromScript, type ClusterRole } from './cluster-roles.ts';
 import type { Container } from './container.ts';
 import type { ServerKind } from './images.ts';
 import {
@@ -8,7 +9,7 @@ import {
   listInitScripts,
 } from './init-scripts.ts';
 import type { ComposeMount } from './mounts.ts';
-import { ServerSettings, type SettingRules } from './server-settings.ts';
+import { findContainerFile, ServerSettings, type SettingRules } from './server-settings.ts';
 import { splitWords } from './words.ts';
 
 /** The options of a server from `splitbrain/services`. */
@@ -32,7 +33,7 @@ const IMAGES: Readonly<Record<ServerKind, ServerImage>> = {
     harmless:
       /^(log|.*(buffers|_mem|cache_size|wal_size|_cost|_workers?|_concurrency)|wal_level|max_(wal|replication|worker|parallel)|checkpoint|pg_stat|track_|listen_addresses|shared_preload|full_page|jit|autovacuum)/,
     unsupported:
-      /^(default_transaction_isolation=(?!.?read.committed)|(statement|lock|idle_\w+)_timeout=(?!0)|ssl=on|primary_conninfo|POSTGRES(QL)?_REPLICATION_MODE=(slave|replica))/,
+      /^(default_transaction_isolation=(?!.?read.committed)|(statement|lock|idle_\w+)_timeout=(?!0)|ssl=on)/,
     read: readPostgres,
   },
   redis: {
@@ -40,9 +41,9 @@ const IMAGES: Readonly<Record<ServerKind, ServerImage>> = {
     program: /^((redis|valkey|keydb)(-stack)?-server|(docker-)?entrypoint\.sh|run\.sh)$/,
     variables: /^(REDIS|VALKEY)_(REPLICATION_MODE|TLS_ENABLED|NODES|ACLFILE|CLUSTER_\w+)$/,
     harmless:
-      /^(log|bind|protected-mode|dir|dbfilename|appendfilename|daemonize|pidfile|tcp-|databases|io-threads|maxmemory-policy|rdb|supervised|always-show-logo|hz|slowlog|lazyfree|auto-aof|aof-|.*-max-)/,
+      /^(log|bind|protected-mode|dir|dbfilename|appendfilename|daemonize|pidfile|tcp-|databases|io-threads|maxmemory-policy|rdb|supervised|always-show-logo|masterauth|(replica|slave|cluster)-announce|cluster-(config-file|preferred)|\w+_CLUSTER_|hz|slowlog|lazyfree|auto-aof|aof-|.*-max-)/,
     unsupported:
-      /^((replicaof|slaveof|sentinel|tls-port|aclfile|user)=|cluster-enabled=yes|notify-keyspace-events=.|\w+_(REPLICATION_MODE=(slave|replica)|TLS_ENABLED=yes))/,
+      /^((sentinel|tls-port|aclfile|user)=|notify-keyspace-events=.|\w+_TLS_ENABLED=yes)/,
     read: readRedis,
   },
   mysql: {
@@ -62,7 +63,7 @@ const IMAGES: Readonly<Record<ServerKind, ServerImage>> = {
     harmless:
       /^(bind_ip|quiet|log|dbpath|keyFile|(no)?auth|oplogSize|wiredTiger|storageEngine|smallfiles|journal|ipv6|MONGODB_REPLICA_SET_MODE)/,
     unsupported:
-      /^(shardsvr|configsvr|(tls|ssl)Mode=require|MONGODB_REPLICA_SET_MODE=(secondary|arbiter))/,
+      /^(shardsvr|configsvr|(tls|ssl)Mode=require|MONGODB_REPLICA_SET_MODE=(hidden|arbiter))/,
     read: readMongodb,
   },
   rabbitmq: {
@@ -84,7 +85,7 @@ const IMAGES: Readonly<Record<ServerKind, ServerImage>> = {
       /^KAFKA_(CFG_)?(NUM_PARTITIONS|CREATE_TOPICS|AUTO_CREATE_TOPICS_ENABLE|LOG_(RETENTION|CLEANUP)\w+|MESSAGE_MAX_BYTES)$/,
     harmless:
       /addr$|^(smp|memory|reserve-memory|overprovisioned|node-id|check|mode|default-log-level)$/,
-    unsupported: /NUM_PARTITIONS=(?!1$)|CREATE_TOPICS=(.*,)?[^:,]+:(?!1\b)/,
+    unsupported: /CREATE_TOPICS=(.*,)?[^:,]+:(?!1\b)/,
     read: readKafka,
   },
   etcd: {
@@ -120,16 +121,25 @@ export function getDefaultPort(kind: ServerKind): number {
 }
 
 /** @throws UnsupportedSetting if the server would behave differently from the real one. */
-export function readServerOptions(
+export function readServer(
   kind: ServerKind,
   container: Container,
   mounts: readonly ComposeMount[],
-): ServerOptions {
+): { readonly options: ServerOptions; readonly role: ClusterRole | null } {
+  const scripted = readRoleFromScript(kind, container, () => readMountedScripts(container, mounts));
+  if (scripted !== null) return { options: {}, role: scripted };
   const image = IMAGES[kind];
   const settings = new ServerSettings(container, mounts, kind, image.program);
-  const options = image.read(settings);
+  const options = Object.entries(image.read(settings)).filter(([, value]) => value !== undefined);
+  const role = readRole(kind, settings);
   settings.reportOthers(image, image.variables);
-  return Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
+  return { options: Object.fromEntries(options), role };
+}
+
+/** Returns the text of the configuration files and scripts that the command names. */
+function readMountedScripts(container: Container, mounts: readonly ComposeMount[]): string {
+  const paths = formatCommand(container.value).match(/\/[\w./-]+\.(conf|sh)\b/g) ?? [];
+  return paths.map((path) => findContainerFile(container, mounts, path)?.text ?? '').join('\n');
 }
 
 function toPort(text: string | undefined): number | undefined {
@@ -238,7 +248,7 @@ function readMongodb(settings: ServerSettings): ServerOptions {
   const fix = `write ${override}, and create documents in a Node.js job or in \`setup\``;
   const created = findMongoPassword(listInitScripts(container, mounts), container.plainEnv, fix);
   return {
-    replicaSet: settings.getFlag('replSet') ?? settings.getVariable('MONGODB_REPLICA_SET_NAME'),
+    replicaSet: readReplicaSetName(settings),
     password:
       created ??
       settings.getVariable(
@@ -279,5 +289,6 @@ function readKafka(settings: ServerSettings): ServerOptions {
         ? 'always'
         : undefined,
     port: toPort(/:(\d+)$/.exec(listener)?.[1]),
+    partitions: Number(getSetting('NUM_PARTITIONS')) > 1 ? Number(getSetting('NUM_PARTITIONS')) : undefined,
   };
 }

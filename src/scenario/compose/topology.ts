@@ -1,9 +1,9 @@
+import { formatCommand } from './cluster-roles.ts';
+import { getPort, joinClusters, type Member, type ReadServer } from './clusters.ts';
 import type { ComposeValue } from './compose-value.ts';
 import { listDependencies } from './dependencies.ts';
 import { listHostNames } from './names.ts';
 import { rejectService, type ReadService } from './read-service.ts';
-
-type Server = Extract<ReadService, { kind: 'server' }>;
 
 /** The effect of the user's `services` option on a Compose service. */
 interface Overrides {
@@ -14,29 +14,26 @@ interface Overrides {
 /** Such as `migrate`, `db-seed` and `init_db`, but not `seed-service`. */
 const JOB_NAME =
   /^(?!.*(service|server|api|worker)$)(.*[-_.])?(migrat[a-z]*|seed[a-z]*|init|setup|bootstrap)($|[-_.])/i;
-/** The setting that makes several containers of an image one cluster. */
-const CLUSTER_SETTING = /initial.cluster\b|ZOO(KEEPER)?_SERVERS/i;
 
 /** Decides which services are simulated, and under which names they are reached. */
 export class Topology {
   readonly kept: readonly ReadService[];
   readonly #all: readonly ReadService[];
   readonly #overrides: Overrides;
-  /** The members of etcd and ZooKeeper clusters, each with the first member and its own number. */
-  readonly #members = new Map<ReadService, { readonly first: Server; readonly number: number }>();
+  /** The containers that are part of a cluster. */
+  readonly #members: ReadonlyMap<ReadService, Member>;
 
   constructor(all: readonly ReadService[], overrides: Overrides) {
     this.#all = all;
     this.#overrides = overrides;
     const needed = all.filter((read) => !this.#skipIfUnneeded(read));
     const servers = needed.filter(
-      (read): read is Server =>
+      (read): read is ReadServer =>
         read.kind === 'server' && !overrides.isReplaced(read.container.name),
     );
-    for (const kind of ['etcd', 'zookeeper'])
-      this.#joinCluster(servers.filter(({ server }) => server === kind));
-    for (const server of servers) this.#checkServer(server, servers);
-    this.kept = needed.filter((read) => (this.#members.get(read)?.number ?? 1) === 1);
+    this.#members = joinClusters(servers, all);
+    for (const server of servers) this.#checkDatabases(server);
+    this.kept = needed.filter((read) => (this.#members.get(read)?.first ?? read) === read);
   }
 
   /** Returns the key in `services` of a simulated service. */
@@ -80,6 +77,7 @@ export class Topology {
   #findReasonToSkip(read: ReadService): string | null {
     const { name, value } = read.container;
     if (read.replicas === 0) return 'it has no replicas';
+    if (read.kind === 'server' && read.role?.kind === 'helper') return read.role.reason;
     if (
       read.kind === 'server' &&
       read.server === 'mongodb' &&
@@ -121,41 +119,22 @@ export class Topology {
     );
   }
 
-  #joinCluster(servers: readonly Server[]): void {
-    const members = servers.filter(({ container: { value, env } }) =>
-      CLUSTER_SETTING.test(`${formatCommand(value)} ${[...env.keys()].join(' ')}`),
-    );
-    const [first] = members;
-    if (first === undefined || members.length === 1) return;
-    first.options = { ...first.options, members: members.length };
-    for (const [at, member] of members.entries())
-      this.#members.set(member, { first, number: at + 1 });
-    const { value, findings } = first.container;
-    const names = members.map(({ container }) => container.name).join(', ');
-    findings.note(
-      value.place,
-      `${names} are the nodes ${findings.service}1 to ${findings.service}${members.length} of one cluster.`,
-    );
+  /** Returns a program's variable with the port on which the simulated cluster listens. */
+  redirect(text: string): string {
+    let changed = text;
+    for (const [read, { port }] of this.#members) {
+      const { name, value } = read.container;
+      const hosts = listHostNames(name, value).map(([host]) => `${host}:${getPort(read as ReadServer)}`);
+      changed = changed.replaceAll(/[\w.-]+:\d+/g, (address) =>
+        hosts.includes(address) ? address.replace(/\d+$/, String(port)) : address,
+      );
+    }
+    return changed;
   }
 
-  /** Rejects what would make a simulated server differ from the group or the databases it stands for. */
-  #checkServer(read: Server, servers: readonly Server[]): void {
-    const { container, server, options } = read;
+  #checkDatabases(read: ReadServer): void {
+    const { container, server } = read;
     const { findings } = container;
-    const first = servers.find(
-      (other) =>
-        other.server === server &&
-        other.options['replicaSet'] === options['replicaSet'] &&
-        other.container.findings.problems.length === 0,
-    );
-    const isCluster =
-      server === 'kafka' || (server === 'mongodb' && options['replicaSet'] !== undefined);
-    if (isCluster && first !== read && findings.problems.length === 0)
-      rejectService(
-        container,
-        `a simulated ${server} server has one node, so it cannot form a cluster with ${first!.container.name}`,
-        `remove this member with ${findings.formatOverride('null')}`,
-      );
     const databases = server === 'postgres' ? this.#listDatabases(read) : [];
     if (databases.length > 1)
       rejectService(
@@ -190,12 +169,8 @@ export class Topology {
       ]),
     );
     const services = [...new Set([...this.kept, ...this.#members.keys()])];
-    const getTarget = (read: ReadService): string => {
-      const member = this.#members.get(read);
-      return member === undefined
-        ? read.container.findings.service
-        : `${member.first.container.findings.service}${member.number}`;
-    };
+    const getTarget = (read: ReadService): string =>
+      this.#members.get(read)?.host ?? read.container.findings.service;
     const add = (
       host: string,
       target: string,
@@ -214,18 +189,17 @@ export class Topology {
     for (const read of services) {
       const { name, value, findings } = read.container;
       const target = getTarget(read);
-      if (findings.service !== name)
+      if (findings.service !== name && !this.#members.has(read))
         findings.note(
           value.place,
           `${name} is named ${findings.service} in the simulation. Both names reach it.`,
         );
       for (const [host, source] of listHostNames(name, value)) add(host, target, read, source);
-      const first = this.#members.get(read)?.first;
       for (const { published, target: port } of read.ports)
         if (published !== null)
           add(
             `localhost:${published}`,
-            `${target}:${Number(first?.options['port'] ?? port)}`,
+            `${target}:${this.#members.get(read)?.port ?? port}`,
             read,
             value.get('ports'),
           );
@@ -248,8 +222,3 @@ export class Topology {
   }
 }
 
-function formatCommand(service: ComposeValue): string {
-  return [...service.get('entrypoint').items(), ...service.get('command').items()]
-    .map((item) => item.scalar().text)
-    .join(' ');
-}

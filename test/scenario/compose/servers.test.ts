@@ -84,16 +84,15 @@ describe('the image of a server', () => {
   });
 
   it.each([
-    ['image: redis, command: --replicaof a 1', 'replicaof'],
+    ['image: redis, command: --replicaof a 1', 'follows "a"'],
     ['image: redis, command: redis-cli ping', 'redis-cli'],
-    ['image: redis, scale: 2', 'no replicas'],
+    ['image: redis, scale: 2', 'not share'],
     [
       'image: postgres, command: postgres -c default_transaction_isolation=serializable',
       'isolation',
     ],
     ['image: mariadb, command: --transaction-isolation=READ-COMMITTED', 'isolation'],
     ['image: rabbitmq, environment: [RABBITMQ_DEFAULT_VHOST=shop]', 'VHOST'],
-    ['image: kafka, environment: [KAFKA_NUM_PARTITIONS=3]', 'PARTITIONS'],
     ["image: kafka, environment: ['KAFKA_ADVERTISED_LISTENERS=SASL_SSL://db:9093']", 'SASL'],
   ])('cannot be simulated with { %s }', (keys, phrase) => {
     expect(readServer(keys).problems).toEqual([
