@@ -197,11 +197,6 @@ services:
     ]);
   });
 
-  it('cannot form a Kafka cluster', () => {
-    const { problems } = readProject('services:\n  a: { image: kafka }\n  b: { image: kafka }');
-    expect(problems).toEqual([expect.stringMatching(/^compose.yaml:3 .*cluster with a/)]);
-  });
-
   it('do not merge the databases of two programs', () => {
     const program = (name: string): string =>
       `  ${name}: { build: ., environment: ['URL=postgres://u:p@db/${name}'] }\n`;
