@@ -20,7 +20,7 @@ test('a client sees replication, a planned failover and a killed primary', async
 });
 
 // A stalled machine makes the real Sentinels fail over by themselves, hence the retries.
-test('it sees the same on real Redis', { ...REAL_SERVER_WITH_EXPIRY, retry: 0, timeout: 150_000 }, async () => {
+test('it sees the same on real Redis', { ...REAL_SERVER_WITH_EXPIRY, timeout: 150_000 }, async () => {
   const [simulated, real] = [await runSimulated(sequences), await runReal(sequences, 60_000)];
   expect(real.at(-1)).toBe('done');
   expect(simulated).toEqual(real);

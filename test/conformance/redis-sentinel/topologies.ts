@@ -1,7 +1,7 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer, type AddressInfo } from 'node:net';
+import { connect, createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -86,7 +86,12 @@ export async function runReal(sequences: Sequences, timeoutMs: number): Promise<
       `sentinel down-after-milliseconds mymaster ${DOWN_AFTER_MS}`,
       `sentinel failover-timeout mymaster ${FAILOVER_TIMEOUT_MS}`,
     ];
-    for (const port of ports.slice(3)) start(port, monitor, '--sentinel').stdout!.resume();
+    for (const port of ports.slice(3))
+      createInterface(start(port, monitor, '--sentinel').stdout!).on('line', (line) => {
+        // Fresh INFO shortens the test by some seconds, and changes no outcome.
+        if (line.includes('+monitor'))
+          connect(port, '127.0.0.1').on('error', () => undefined).end('SENTINEL DEBUG INFO-PERIOD 2000\r\n').resume();
+      });
     const addresses = ports.map((port) => ['127.0.0.1', port]);
     const TOPOLOGY = JSON.stringify({ members: addresses.slice(0, 3), sentinels: addresses.slice(3), sequences });
     const client = spawn(process.execPath, [CLIENT], { env: { TOPOLOGY }, stdio: ['ignore', 'pipe', 'inherit'], timeout: timeoutMs });
