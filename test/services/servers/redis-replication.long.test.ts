@@ -115,7 +115,7 @@ test.each(Array.from({ length: SCHEDULES }, (_, seed) => seed))('the topology he
     const [at, duration] = [`${random.between(500, 25_000)}ms`, `${random.between(200, 15_000)}ms`];
     const kind = random.pick(['kill', 'power-loss', 'pause', 'stop', 'isolate', 'failover', 'drop']);
     if (kind === 'failover') return { kind, target: 'cache', at };
-    if (kind === 'drop') return { kind, probability: 0.3, at, for: duration };
+    if (kind === 'drop') return { kind: 'messages', drop: '30%', at, for: duration };
     return { kind, target: random.pick([...MEMBERS, ...NODES]), at, for: duration };
   });
   const writes = Array.from({ length: 12 }, (_, at): Step[] => ['2s', `${random.pick(MEMBERS)}: SET ${at} 1`]);
