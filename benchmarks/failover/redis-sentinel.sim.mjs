@@ -33,7 +33,10 @@ export default simulation({
       async eventually({ responses, redis: query }) {
         for (const member of MEMBERS) {
           const keys = await query(member, 'KEYS', '*');
-          assert.deepEqual(listGranted(responses).filter((key) => !keys.includes(key)), []);
+          assert.deepEqual(
+            listGranted(responses).filter((key) => !keys.includes(key)),
+            [],
+          );
         }
       },
       within: '2m',

@@ -22,7 +22,12 @@ const FAILOVER_TIMEOUT_MS = 5_000;
 export async function runSimulated(sequences: Sequences): Promise<readonly string[]> {
   const members = ['cache1', 'cache2', 'cache3'];
   const sentinels = ['cache-sentinel1', 'cache-sentinel2', 'cache-sentinel3'];
-  const server = redis({ replicas: 2, sentinels: 3, downAfterMs: DOWN_AFTER_MS, failoverTimeoutMs: FAILOVER_TIMEOUT_MS });
+  const server = redis({
+    replicas: 2,
+    sentinels: 3,
+    downAfterMs: DOWN_AFTER_MS,
+    failoverTimeoutMs: FAILOVER_TIMEOUT_MS,
+  });
   const TOPOLOGY = JSON.stringify({
     members: [1, 2, 3].map((host) => [`10.0.0.${host}`, 6379]),
     sentinels: sentinels.map((name) => [name, 26_379]),
@@ -65,14 +70,22 @@ export async function runReal(sequences: Sequences, timeoutMs: number): Promise<
   const processes: ChildProcess[] = [];
   const start = (port: number, settings: readonly string[], ...args: string[]): ChildProcess => {
     const file = join(folder, `${port}.conf`);
-    writeFileSync(file, [`port ${port}`, 'bind 127.0.0.1', `dir ${folder}`, ...settings].join('\n'));
+    writeFileSync(
+      file,
+      [`port ${port}`, 'bind 127.0.0.1', `dir ${folder}`, ...settings].join('\n'),
+    );
     processes.push(spawn(BINARY, [file, ...args]));
     return processes.at(-1)!;
   };
   try {
     const online = ports.slice(0, 3).map((port, index) => {
       const role = index === 0 ? [] : [`replicaof 127.0.0.1 ${ports[0]!}`];
-      const { stdout } = start(port, ['save ""', `dbfilename ${port}.rdb`, 'repl-diskless-sync-delay 0', ...role]);
+      const { stdout } = start(port, [
+        'save ""',
+        `dbfilename ${port}.rdb`,
+        'repl-diskless-sync-delay 0',
+        ...role,
+      ]);
       return new Promise((resolve) => {
         createInterface(stdout!).on('line', (line) => {
           if (index === 0 || line.includes('Finished with success')) resolve(null);
@@ -90,11 +103,22 @@ export async function runReal(sequences: Sequences, timeoutMs: number): Promise<
       createInterface(start(port, monitor, '--sentinel').stdout!).on('line', (line) => {
         // Fresh INFO shortens the test by some seconds, and changes no outcome.
         if (line.includes('+monitor'))
-          connect(port, '127.0.0.1').on('error', () => undefined).end('SENTINEL DEBUG INFO-PERIOD 2000\r\n').resume();
+          connect(port, '127.0.0.1')
+            .on('error', () => undefined)
+            .end('SENTINEL DEBUG INFO-PERIOD 2000\r\n')
+            .resume();
       });
     const addresses = ports.map((port) => ['127.0.0.1', port]);
-    const TOPOLOGY = JSON.stringify({ members: addresses.slice(0, 3), sentinels: addresses.slice(3), sequences });
-    const client = spawn(process.execPath, [CLIENT], { env: { TOPOLOGY }, stdio: ['ignore', 'pipe', 'inherit'], timeout: timeoutMs });
+    const TOPOLOGY = JSON.stringify({
+      members: addresses.slice(0, 3),
+      sentinels: addresses.slice(3),
+      sequences,
+    });
+    const client = spawn(process.execPath, [CLIENT], {
+      env: { TOPOLOGY },
+      stdio: ['ignore', 'pipe', 'inherit'],
+      timeout: timeoutMs,
+    });
     processes.push(client);
     const lines: string[] = [];
     for await (const line of createInterface(client.stdout)) {

@@ -254,8 +254,8 @@ export class Replication {
       this.#ledger.head = entry.write;
       this.#server.applyEffects(entry.effects);
       for (const [channel, text, isSharded] of entry.published)
- if (isSharded) this.#server.publishToShard(channel, text);
- else this.#server.publish(channel, text);
+        if (isSharded) this.#server.publishToShard(channel, text);
+        else this.#server.publish(channel, text);
     }
     if (wantsAck) this.#acknowledge();
   }

@@ -82,7 +82,10 @@ export class WriteLedger {
       }
     }
     this.#formerHeads = [];
-    Primaries.of(this.#host.simulation).reportLoss(env, { count: lost.length, example: lost.at(-1) });
+    Primaries.of(this.#host.simulation).reportLoss(env, {
+      count: lost.length,
+      example: lost.at(-1),
+    });
   }
 }
 

@@ -8,7 +8,9 @@ type Fields = Readonly<Record<string, string | number>>;
 
 const NO_SUCH_MASTER = error('ERR No such master with that name');
 const UNSUPPORTED = new Set(
-  'CONFIG DEBUG HELP INFO-CACHE IS-MASTER-DOWN-BY-ADDR MONITOR PENDING-SCRIPTS REMOVE RESET SET SIMULATE-FAILURE'.split(' '),
+  'CONFIG DEBUG HELP INFO-CACHE IS-MASTER-DOWN-BY-ADDR MONITOR PENDING-SCRIPTS REMOVE RESET SET SIMULATE-FAILURE'.split(
+    ' ',
+  ),
 );
 
 /** The subcommands whose only argument is the name of the master. */
@@ -28,7 +30,10 @@ const WITHOUT_ARGUMENTS = new Map<string, (monitor: Monitor) => TypedReply>([
   ['FLUSHCONFIG', () => OK],
 ]);
 
-export function runSentinelCommand(monitor: Monitor, [sub = '', ...args]: readonly string[]): TypedReply {
+export function runSentinelCommand(
+  monitor: Monitor,
+  [sub = '', ...args]: readonly string[],
+): TypedReply {
   const name = sub.toUpperCase();
   const run = BY_NAME.get(name) ?? WITHOUT_ARGUMENTS.get(name);
   if (UNSUPPORTED.has(name)) return notModelled(`SENTINEL ${name}`);
@@ -41,7 +46,8 @@ export function runSentinelCommand(monitor: Monitor, [sub = '', ...args]: readon
 
 export function forceFailover(monitor: Monitor): TypedReply {
   if (monitor.failover !== null) return error('INPROG Failover already in progress');
-  if (selectReplica(monitor) === undefined) return error('NOGOODSLAVE No suitable replica to promote');
+  if (selectReplica(monitor) === undefined)
+    return error('NOGOODSLAVE No suitable replica to promote');
   monitor.startFailover(true);
   return OK;
 }

@@ -9,7 +9,12 @@ const MAX_ELECTION_MS = 10_000;
 const RECONFIGURE_TIMEOUT_MS = 10_000;
 
 /** Redis' `sentinelSelectSlave`: of the healthy replicas, the one with the most data. */
-export function selectReplica({ primary, replicas, nowMs, settings }: Monitor): Instance | undefined {
+export function selectReplica({
+  primary,
+  replicas,
+  nowMs,
+  settings,
+}: Monitor): Instance | undefined {
   const maxLinkDownMs = nowMs - (primary.downSinceMs ?? nowMs) + 10 * settings.downAfterMs;
   const maxInfoAgeMs = primary.isDown ? 5 * PING_PERIOD_MS : 3 * INFO_PERIOD_MS;
   return replicas
@@ -20,7 +25,9 @@ export function selectReplica({ primary, replicas, nowMs, settings }: Monitor): 
         nowMs - replica.infoMs <= maxInfoAgeMs &&
         replica.info!.linkDownMs <= maxLinkDownMs,
     )
-    .sort(({ info: a }, { info: b }) => getOffset(b!) - getOffset(a!) || (a!.runId < b!.runId ? -1 : 1))[0];
+    .sort(
+      ({ info: a }, { info: b }) => getOffset(b!) - getOffset(a!) || (a!.runId < b!.runId ? -1 : 1),
+    )[0];
 }
 
 /** A member that acts as a primary reports no `slave_repl_offset`. */
@@ -37,7 +44,8 @@ export class Failover {
   readonly #isForced: boolean;
   #stateSinceMs: number;
   /** The replica that is being reconfigured. There is one at a time (`parallel-syncs 1`). */
-  #current: { readonly replica: Instance; readonly sinceMs: number; hasBegun: boolean } | null = null;
+  #current: { readonly replica: Instance; readonly sinceMs: number; hasBegun: boolean } | null =
+    null;
   readonly #done = new Set<Instance>();
 
   constructor(monitor: Monitor, isForced: boolean) {

@@ -7,7 +7,17 @@ import type { Cluster } from '../../cluster.ts';
 import type { RedisServer } from '../redis-server.ts';
 import { Failover } from './failover.ts';
 import { INFO_PERIOD_MS, Instance, PING_PERIOD_MS } from './instance.ts';
-import type { DownQuery, DownReply, Hello, MemberInfo, Ping, Pong, ReplicaOf, SentinelMessage, Vote } from './messages.ts';
+import type {
+  DownQuery,
+  DownReply,
+  Hello,
+  MemberInfo,
+  Ping,
+  Pong,
+  ReplicaOf,
+  SentinelMessage,
+  Vote,
+} from './messages.ts';
 
 export interface SentinelSettings {
   readonly masterName: string;
@@ -273,7 +283,11 @@ export class Monitor {
       member.reportsPrimaryRole = isPrimary;
       member.roleChangedMs = nowMs;
       const sign = isPrimary === (member === this.primary) ? '+' : '-';
-      this.emit(`${sign}role-change`, member, ` new reported role is ${isPrimary ? 'master' : 'slave'}`);
+      this.emit(
+        `${sign}role-change`,
+        member,
+        ` new reported role is ${isPrimary ? 'master' : 'slave'}`,
+      );
     }
     if (this.tiltSinceMs !== null || member === this.primary) return;
     if (this.failover !== null) this.failover.onInfo(member, info);

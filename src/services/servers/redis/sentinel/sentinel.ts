@@ -14,7 +14,9 @@ const TICK_TIMER = 'sentinel-tick';
 const FAILOVER_TIMER = 'planned-failover';
 /** The commands that exist in Sentinel mode. */
 const COMMANDS = new Set(
-  'ACL AUTH CLIENT COMMAND HELLO INFO PING PSUBSCRIBE PUBLISH PUNSUBSCRIBE ROLE SENTINEL SHUTDOWN SUBSCRIBE UNSUBSCRIBE'.split(' '),
+  'ACL AUTH CLIENT COMMAND HELLO INFO PING PSUBSCRIBE PUBLISH PUNSUBSCRIBE ROLE SENTINEL SHUTDOWN SUBSCRIBE UNSUBSCRIBE'.split(
+    ' ',
+  ),
 );
 
 /** A Redis server in Sentinel mode. */
@@ -33,7 +35,10 @@ export class Sentinel implements ServerMode {
     this.#monitor = monitor;
     this.commands = new Map(
       Object.entries<ServerCommand>({
-        SENTINEL: { arity: [1, Infinity], run: (_server, _session, args) => runSentinelCommand(monitor, args) },
+        SENTINEL: {
+          arity: [1, Infinity],
+          run: (_server, _session, args) => runSentinelCommand(monitor, args),
+        },
         ROLE: { arity: [0, 0], run: () => ['sentinel', [settings.masterName]] },
         PUBLISH: {
           arity: [2, 2],
@@ -87,7 +92,8 @@ export class Sentinel implements ServerMode {
       Sentinel: {
         sentinel_masters: 1,
         sentinel_tilt: Number(tiltSinceMs !== null),
-        sentinel_tilt_since_seconds: tiltSinceMs === null ? -1 : Math.floor((nowMs - tiltSinceMs) / 1_000),
+        sentinel_tilt_since_seconds:
+          tiltSinceMs === null ? -1 : Math.floor((nowMs - tiltSinceMs) / 1_000),
         sentinel_running_scripts: 0,
         sentinel_scripts_queue_length: 0,
         sentinel_simulate_failure_flags: 0,
