@@ -256,7 +256,7 @@ const probes = {
     'a: select pg_sleep(0.01)',
     'a: select pg_try_advisory_lock(12)',
   ),
-  'terminate nobody': script('a: select pg_terminate_backend(99999999)'),
+  'terminate an unknown process': script('a: select pg_terminate_backend(99999999)'),
   cancel: pair(async (a, b) => {
     await a.query('select pg_advisory_lock(11)');
     let code;

@@ -11,7 +11,7 @@ export interface EngineResponse {
   readonly tookUs: number;
 }
 
-/** What a PostgreSQL client asked for when it connected. */
+/** The contents of a PostgreSQL startup message. */
 export interface Login {
   readonly user: string;
   readonly database: string;

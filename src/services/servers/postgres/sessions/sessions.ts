@@ -47,7 +47,7 @@ interface Session {
   readonly timers: Set<TimerKind>;
 }
 
-/** What the sessions need from their server. */
+/** The operations of the server that its sessions use. */
 export interface SessionHost {
   nowUs(): number;
   deliver(responses: readonly EngineResponse[]): void;
