@@ -20,7 +20,7 @@ function createStepWorld(...steps: readonly (readonly (string | number)[])[]) {
 }
 
 test('live resharding moves slots and loses no write', async () => {
-  const { simulation, lines } = createCounterWorld({ reshardEveryMs: 1_000 });
+  const { simulation, lines } = createCounterWorld({ reshardEveryMs: 500 });
   await simulation.runAsync({ untilUs: 20_000_000 });
   expect(lines()[0]).toBe('lost 0, failed 0');
   expect(parseInt(lines()[1]!)).toBeGreaterThan(3);

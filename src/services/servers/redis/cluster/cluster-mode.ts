@@ -14,7 +14,12 @@ import type { ServerMode } from '../server-mode.ts';
 import type { Session } from '../session.ts';
 import { ClusterBus } from './cluster-bus.ts';
 import { createClusterCommands } from './cluster-commands.ts';
-import { ClusterView, createInitialView, type ClusterNode, type SavedView } from './cluster-view.ts';
+import {
+  ClusterView,
+  createInitialView,
+  type ClusterNode,
+  type SavedView,
+} from './cluster-view.ts';
 import { Elections } from './elections.ts';
 import { FailureDetector } from './failure-detector.ts';
 import { getKeySlot } from './hash-slots.ts';
@@ -58,7 +63,11 @@ export class ClusterMode implements ServerMode {
       server.config.read<SavedView>(CONFIG_FILE) ?? createInitialView(members.length, shards),
     );
     const [primary, ...replicas] = members.filter((_, at) => at % shards === index % shards);
-    this.replication = new Replication(server, { ...options.replication, primary: primary!, replicas });
+    this.replication = new Replication(server, {
+      ...options.replication,
+      primary: primary!,
+      replicas,
+    });
     this.bus = new ClusterBus(env, {
       createHeader: () => this.#createHeader(),
       whenDurable: (send) => {
@@ -94,7 +103,8 @@ export class ClusterMode implements ServerMode {
       this.primaries.claim(env, { epoch: myself.configEpoch, shard: myself.shard });
     this.primaries.onFailover(env, ({ primary }) => {
       const replicas = this.view.getReplicas(this.#findNode(primary));
-      if (replicas.find(({ health }) => health === 'ok') === myself) env.setTimer(FAILOVER_TIMER, 0);
+      if (replicas.find(({ health }) => health === 'ok') === myself)
+        env.setTimer(FAILOVER_TIMER, 0);
     });
   }
 
@@ -122,7 +132,11 @@ export class ClusterMode implements ServerMode {
     return checkClientCommand(this, session, argv);
   }
 
-  checkScriptCommand(session: Session, argv: readonly string[], slotKeys: string[] | null): ErrorReply | null {
+  checkScriptCommand(
+    session: Session,
+    argv: readonly string[],
+    slotKeys: string[] | null,
+  ): ErrorReply | null {
     return checkScriptCommand(this, session, argv, slotKeys);
   }
 
@@ -217,7 +231,7 @@ export class ClusterMode implements ServerMode {
       master: myself.master?.index ?? null,
       shard: myself.shard,
       configEpoch: myMaster.configEpoch,
-      slots: view.getSlots(myMaster),
+      slots: view.getClaimedSlots(myMaster),
       replicationOffset: this.replication.offset,
       failing: view.others.filter(({ health }) => health !== 'ok').map(({ index }) => index),
     };

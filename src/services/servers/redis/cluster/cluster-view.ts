@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 
 import type { NodeId } from '../../../../sim/engine/env.ts';
-import { getInitialSlots, SLOT_COUNT, type SlotRange } from './hash-slots.ts';
+import { getInitialSlots, removeSlot, SLOT_COUNT, type SlotRange } from './hash-slots.ts';
 
 /** What one node believes about a member of the cluster, which may be the node itself. */
 export class ClusterNode {
@@ -125,6 +125,12 @@ export class ClusterView {
   getSlots({ index }: ClusterNode): readonly SlotRange[] {
     this.#ranges ??= this.#findRanges();
     return this.#ranges[index]!;
+  }
+
+  getClaimedSlots(node: ClusterNode): readonly SlotRange[] {
+    let ranges = this.getSlots(node);
+    for (const slot of this.unclaimed) ranges = removeSlot(ranges, slot);
+    return ranges;
   }
 
   /** Gives this node the highest config epoch without an election. Returns false if it has it. */

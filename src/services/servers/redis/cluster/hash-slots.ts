@@ -25,6 +25,15 @@ export function* listSlots(ranges: readonly SlotRange[]): Generator<number> {
   for (const [first, last] of ranges) for (let slot = first; slot <= last; slot += 1) yield slot;
 }
 
+export function removeSlot(ranges: readonly SlotRange[], slot: number): readonly SlotRange[] {
+  return ranges
+    .flatMap(([first, last]): SlotRange[] => [
+      [first, Math.min(last, slot - 1)],
+      [Math.max(first, slot + 1), last],
+    ])
+    .filter(([first, last]) => first <= last);
+}
+
 export function countSlots(ranges: readonly SlotRange[]): number {
   return ranges.reduce((count, [first, last]) => count + last - first + 1, 0);
 }

@@ -51,7 +51,7 @@ export class Resharder {
     const owner = view.getOwner(slot);
     if (type === 'ClusterPullSlot') {
       if (owner === view.myself) this.#moveKeys(slot, sender);
-    } else if (owner !== sender || view.unclaimed.has(slot)) return;
+    } else if (owner !== sender) return;
     else if (type === 'ClusterOfferSlot') this.#open(view.importing, slot, sender);
     else if (view.importing.has(slot)) ownership.assign(slot, view.myself);
   }
@@ -76,8 +76,11 @@ export class Resharder {
     if (migration.isRunning || server.pauses.holdsWrites || !server.availability.isServing) return;
     this.#open(view.migrating, slot, target);
     const keys = this.#cluster.listKeys(slot);
-    if (keys.length === 0) bus.send(target.node, { type: 'ClusterSlotEmpty', slot });
-    else
+    if (keys.length === 0) {
+      // Otherwise an import that raises this node's epoch would take the slot back.
+      view.unclaimed.add(slot);
+      bus.send(target.node, { type: 'ClusterSlotEmpty', slot });
+    } else
       migration.start({
         target,
         keys: earlier === undefined ? keys.slice(0, Math.ceil(keys.length / 2)) : keys,

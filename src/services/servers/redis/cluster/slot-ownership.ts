@@ -87,7 +87,8 @@ export class SlotOwnership {
     if (node.master === master) return;
     node.master = master;
     view.isDirty = true;
-    if (master !== null) for (const slot of listSlots(view.getSlots(node))) view.setOwner(slot, null);
+    if (master !== null)
+      for (const slot of listSlots(view.getSlots(node))) view.setOwner(slot, null);
   }
 
   /** `clusterUpdateSlotsConfigWith`: a shard that loses its last slot follows the new owner. */
@@ -123,7 +124,7 @@ export class SlotOwnership {
         type: 'ClusterUpdate',
         owner: owner.index,
         configEpoch: owner.configEpoch,
-        slots: view.getSlots(owner),
+        slots: view.getClaimedSlots(owner),
       });
       return;
     }
@@ -157,6 +158,7 @@ export class SlotOwnership {
 
 function areEqual(a: readonly SlotRange[], b: readonly SlotRange[]): boolean {
   return (
-    a.length === b.length && a.every(([first, last], at) => first === b[at]![0] && last === b[at]![1])
+    a.length === b.length &&
+    a.every(([first, last], at) => first === b[at]![0] && last === b[at]![1])
   );
 }
