@@ -177,7 +177,7 @@ export class PhysicalMember {
   async #isReplayBlocked(): Promise<boolean> {
     const blocked = await this.#session!.value(
       `select 1 from pg_stat_get_activity(${this.#startupPid})
-      where cardinality(host_pg_blocking_pids(pid)) > 0 or wait_event like 'RecoveryConflict%'
+      where wait_event_type = 'Lock' or wait_event like 'RecoveryConflict%'
         or wait_event ilike 'Buffer%Pin' or wait_event = 'BufferCleanup'`,
     );
     return blocked !== null;

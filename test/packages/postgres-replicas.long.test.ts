@@ -1,0 +1,62 @@
+import { cpSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { expect, onTestFinished, test } from 'vitest';
+
+import { postgres } from '../../src/api/services.ts';
+import { splitbrain } from '../examples/splitbrain.ts';
+import { runServices } from '../scenario/run-services.ts';
+
+const project = import.meta.dirname;
+const WITHOUT_FILES = ['--no-state', '--no-files', '--no-shrink', '-j', '0'];
+
+test('a replica starts from the data of a job, keeps a snapshot, and reports a conflict', async () => {
+  const entry = join(project, 'programs/replica-snapshot.cjs');
+  const services = {
+    db: postgres({ server: true, replicas: 1 }),
+    migrate: { entry, argv: ['migrate'], job: true, dependsOn: ['db'] },
+    app: { entry, dependsOn: ['migrate'] },
+  };
+  const first = await runServices({ services, duration: '5s' }, { trace: 'full' });
+  const second = await runServices({ services, duration: '5s' }, { trace: 'full' });
+  expect(first.world.logs.map(({ text }) => text).filter((text) => /^\d$/.test(text))).toEqual([
+    '0',
+    '0',
+    '1',
+  ]);
+  expect(first.unsupported[0]?.feature).toBe('a recovery conflict');
+  expect(second.hash).toBe(first.hash);
+});
+
+test('target_session_attrs finds the primary before and after a failover', async () => {
+  const { world } = await runServices(
+    {
+      services: {
+        db: postgres({ server: true, replicas: 1 }),
+        app: { entry: join(project, 'programs/session-attrs.cjs') },
+      },
+      duration: '5s',
+      faults: [{ id: 'f1', kind: 'failover', target: 'db', at: '1s' }],
+    },
+    { trace: 'full' },
+  );
+  expect(world.logs.map(({ text }) => text)).toEqual(['off on', 'off on']);
+});
+
+test('a user does not see their own write on a replica, unless the service compares LSNs', () => {
+  const copy = join(project, '.splitbrain/stale-read');
+  cpSync(join(project, '../../examples/failover/stale-read'), copy, { recursive: true });
+  onTestFinished(() => {
+    rmSync(copy, { recursive: true });
+  });
+  const fuzz = (name: string): string =>
+    splitbrain(
+      'fuzz',
+      `test/packages/.splitbrain/stale-read/stale-read.sim.js:${name}`,
+      '--seeds',
+      '2',
+      ...WITHOUT_FILES,
+    );
+  expect(fuzz('stale-read')).toContain('their own write');
+  expect(fuzz('stale-read-fixed')).toContain('2 passed, 0 failed');
+});
