@@ -92,10 +92,12 @@ export class Queue {
 
   /** Dispatches ready messages to the consumers that have prefetch capacity. */
   serve(): void {
-    for (this.#expire(); this.#ready.length > 0; this.#expire()) {
+    this.#expire();
+    while (this.#ready.length > 0) {
       const consumer = this.#consumers.takeTurn();
       if (consumer === null) break;
       consumer.take(this.#checkOut(this.#shift()));
+      this.#expire();
     }
     this.#setTimer();
   }
