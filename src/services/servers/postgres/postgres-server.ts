@@ -338,7 +338,7 @@ export class PostgresServer implements NodeProgram {
     this.#checkDatabase(client, login);
     const reported = splitMessages(greeting)
       .map((one) => one.toString('utf8', 5).split('\0').slice(0, 2) as [string, string])
-      .filter(([name]) => name !== 'server_version' && name !== 'in_hot_standby');
+      .filter(([name]) => name !== 'server_version');
     const parameters = Object.entries({
       server_version: this.#engine.version,
       server_encoding: 'UTF8',

@@ -2,7 +2,7 @@
 // connected to each other. A standby gets WAL files up to the position that the simulation has
 // delivered, and only when a client uses it, so an idle replica costs nothing.
 
-import { mkdirSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 
 import type { ServerCall } from '../../../steps/serve-steps.ts';
@@ -30,7 +30,6 @@ export class PhysicalCluster {
   readonly #programs: string;
   readonly #first: EmbeddedServer;
   readonly #members = new Map<number, PhysicalMember>();
-  readonly #archive: string;
   #begin: BeginCall | null = null;
   /** The timeline of each epoch. */
   #timelines: Timeline[] = [];
@@ -41,7 +40,6 @@ export class PhysicalCluster {
     this.#programs = programs;
     this.#first = new EmbeddedServer(programs, { settings: SETTINGS });
     this.#members.set(0, new PhysicalMember(this.#first));
-    this.#archive = join(this.#first.folder, 'archive');
   }
 
   prepare(schema: string): Promise<string> {
@@ -51,8 +49,8 @@ export class PhysicalCluster {
   async begin(request: BeginCall): Promise<void> {
     this.#begin = request;
     for (const member of this.#members.values()) member.timeline = null;
-    rmSync(this.#archive, { recursive: true, force: true });
-    mkdirSync(this.#archive);
+    for (const epoch of this.#timelines.keys())
+      rmSync(this.#getArchive(epoch), { recursive: true, force: true });
     const primary = this.#getMember(0);
     this.#timelines = [await primary.startPrimary(request)];
     this.#xmin = await primary.readXmin();
@@ -66,7 +64,7 @@ export class PhysicalCluster {
   async discard(index: number): Promise<void> {
     const member = this.#getMember(index);
     if (member.timeline !== null && member.isPrimary)
-      await member.archive(join(this.#archive, String(this.#timelines.indexOf(member.timeline))));
+      await member.archive(this.#getArchive(this.#timelines.indexOf(member.timeline)));
     member.timeline = null;
   }
 
@@ -103,6 +101,10 @@ export class PhysicalCluster {
     for (const member of this.#members.values())
       if (member.isPrimary && member.timeline === timeline) await member.flush(lsn);
     return standby.replay(timeline, lsn);
+  }
+
+  #getArchive(epoch: number): string {
+    return join(this.#first.folder, `wal-${epoch}`);
   }
 
   #getMember(index: number): PhysicalMember {

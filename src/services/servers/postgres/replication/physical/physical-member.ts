@@ -1,6 +1,7 @@
-import { constants, cpSync, writeFileSync } from 'node:fs';
+import { constants, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { restoreDirectory } from '../../../steps/restore-directory.ts';
 import { createStepHandler, type ServerCall } from '../../../steps/serve-steps.ts';
 import type { EmbeddedServer } from '../../steps/embedded-server.ts';
 import { RealSession } from '../../steps/real-session.ts';
@@ -146,7 +147,7 @@ export class PhysicalMember {
     const timeline = this.timeline!;
     await this.flush(timeline.ends.at(-1)!);
     // The server keeps running, because its supervisor removes the files when this process exits.
-    cpSync(timeline.directory, directory, { recursive: true });
+    restoreDirectory(timeline.directory, directory, statSync(timeline.directory));
     timeline.directory = directory;
   }
 
