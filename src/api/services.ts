@@ -133,10 +133,10 @@ export function gateway(options: GatewayOptions): NodeBuilder {
 }
 
 /**
- * Creates a Kafka broker. Services connect to `<name>:9092`.
+ * Creates a Kafka broker, or with `brokers` a cluster. Services connect to `<name>:9092`.
  *
  * @example
- * const broker = kafka({ flush: 'always' });
+ * const broker = kafka({ brokers: 3, minInSyncReplicas: 2 });
  */
 export function kafka(options: KafkaServerOptions = {}): NodeBuilder {
   checkServerOptions('kafka', options);

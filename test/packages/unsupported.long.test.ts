@@ -39,7 +39,7 @@ describe('a feature that only the real server has', () => {
     ['mongodb-command', 'the command serverStatus (MongoDB)'],
     ['mongodb-update', '$where in a query (MongoDB)'],
     ['mongodb-members', matchMessage('MongoDB', 'w > 1')],
-    ['kafka-request', 'ListGroups (Kafka)'],
+    ['kafka-request', 'DescribeAcls (Kafka)'],
     ['kafka-transactions', 'transactions (Kafka)'],
     ['rabbitmq-argument', 'queues with x-max-age (RabbitMQ)'],
     ['rabbitmq-vhost', 'virtual host shop (RabbitMQ)'],

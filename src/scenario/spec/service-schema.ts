@@ -28,6 +28,7 @@ const WRITTEN = {
   count,
   amount: z.int(AMOUNT).nonnegative(AMOUNT),
   share,
+  flag: z.boolean('expected true or false'),
   sql: z.string(TEXT),
   installed: z.union(
     [z.boolean(), z.string()],

@@ -15,6 +15,7 @@ export type OptionType =
   /** A count that may be 0. */
   | 'amount'
   | 'share'
+  | 'flag'
   | 'times'
   /** SQL text, or the path of an SQL file. */
   | 'sql'
@@ -147,8 +148,9 @@ export const SERVERS: Readonly<Record<string, ServerEntry>> = {
     load: async () => (await import('./etcd/index.ts')).etcd,
   },
   kafka: {
-    says: 'a Kafka broker at <name>:9092',
-    lacks: 'multiple brokers, transactions, topic configuration, retention limits',
+    says: 'a Kafka broker at <name>:9092, or with `brokers: 3` a cluster at <name>1, <name>2 and <name>3',
+    lacks:
+      'transactions, SASL, ACLs, quotas, log compaction, compression by the broker, reassignments, broker configuration, the consumer protocol of KIP-848',
     options: {
       flush: ['system', 'always'],
       port: 'count',
@@ -156,6 +158,10 @@ export const SERVERS: Readonly<Record<string, ServerEntry>> = {
       replicationFactor: 'count',
       minInSyncReplicas: 'count',
       partitions: 'count',
+      uncleanLeaderElection: 'flag',
+      brokerSessionTimeoutMs: 'count',
+      replicaLagTimeMaxMs: 'count',
+      maxMessageBytes: 'count',
     },
     load: async () => (await import('./kafka/index.ts')).kafka,
   },

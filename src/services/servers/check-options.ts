@@ -14,6 +14,7 @@ const EXPECTED: Readonly<
   text: ['a string', (value) => typeof value === 'string'],
   count: ['a non-negative number', isAmount],
   amount: ['a non-negative number', isAmount],
+  flag: ['true or false', (value) => typeof value === 'boolean'],
   share: ['a number from 0 to 1', (value) => isAmount(value) && (value as number) <= 1],
   times: [
     'milliseconds, or a range such as [5, 50]',

@@ -45,6 +45,9 @@ interface TopologyOptions {
   readonly replicationFactor?: number;
   readonly minInSyncReplicas?: number;
   readonly partitions?: number;
+  readonly brokerSessionTimeoutMs?: number;
+  readonly replicaLagTimeMaxMs?: number;
+  readonly maxMessageBytes?: number;
 }
 
 type Rule = (options: TopologyOptions) => TopologyProblem | null;
@@ -99,6 +102,10 @@ const MINIMUMS = {
   replicationFactor: 1,
   minInSyncReplicas: 1,
   partitions: 1,
+  // Shorter times would remove healthy brokers between two heartbeats or fetches.
+  brokerSessionTimeoutMs: 500,
+  replicaLagTimeMaxMs: 1_000,
+  maxMessageBytes: 1,
 } as const;
 
 function checkCounts(options: TopologyOptions): TopologyProblem | null {

@@ -51,7 +51,13 @@ async function main() {
   const refusals = [
     () => admin.createTopics({ topics: [{ topic: 'many', replicationFactor: 3 }] }),
     () => kafka.producer({ transactionalId: 't', retry: { retries: 0 } }).transaction(),
-    () => admin.listGroups(),
+    () =>
+      admin.describeAcls({
+        resourceType: 1,
+        resourcePatternType: 1,
+        operation: 1,
+        permissionType: 1,
+      }),
   ];
   for (const ask of refusals)
     await ask().then(

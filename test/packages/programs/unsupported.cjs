@@ -43,7 +43,12 @@ const uses = {
   'kafka-request': async () => {
     const admin = kafka().admin();
     await admin.connect();
-    await admin.listGroups();
+    await admin.describeAcls({
+      resourceType: 1,
+      resourcePatternType: 1,
+      operation: 1,
+      permissionType: 1,
+    });
   },
   'kafka-transactions': () => kafka().producer({ transactionalId: 'shop' }).transaction(),
 

@@ -49,17 +49,16 @@ test('common KafkaJS operations work', async () => {
     'ends 9',
     'read 9 a aé 1 b bé 1 c cé 1',
     'committed 9',
-    matchMessage('Kafka', 'broker'),
+    matchMessage('many', 3, 1),
     'refused Replication-factor is invalid',
     matchMessage('Kafka', 'transactions'),
     'refused Transactional Id authorization failed',
-    matchMessage('Kafka', 16, 0),
+    matchMessage('Kafka', 'DescribeAcls'),
     'refused Closed connection',
   ]);
   expect(world.simulation.limits.unsupported.map(({ feature }) => feature)).toEqual([
-    matchMessage('Kafka', 'broker'),
     'transactions (Kafka)',
-    'ListGroups (Kafka)',
+    'DescribeAcls (Kafka)',
   ]);
   expect(findCalls(calls, 'produce orders', 'Fetch orders', 'OffsetCommit *')).toEqual([
     expect.stringContaining('aé, bé, cé => orders-0 offset 0'),

@@ -10,7 +10,7 @@ import {
   shorten,
 } from '../../wire/calls/call-text.ts';
 import { measureSizePrefixed, MessageBuffer } from '../../wire/calls/wire-protocol.ts';
-import { ERROR } from './records.ts';
+import { ERROR } from './errors.ts';
 import { readHeader, readRequest, readResponse } from './wire/apis.ts';
 import type { DecodedResponse, KafkaRequest, RequestHeader } from './wire/apis.ts';
 import { readEntry } from './wire/message-sets.ts';

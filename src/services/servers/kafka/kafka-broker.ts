@@ -1,151 +1,148 @@
-// Overview: A single Kafka broker. It decodes the wire protocol, stores partition logs on the
-// simulated disk, and coordinates consumer groups (`group.ts`).
+// Overview: A Kafka broker, alone or in a cluster, modelled on Kafka 3.9 with KRaft. This file
+// connects its parts: the controller decides who leads each partition, the replicas store and copy
+// the logs, the coordinator runs consumer groups, and the request handlers serve clients.
 
-import type { DiskError, NodeEnv, NodeProgram } from '../../../sim/engine/env.ts';
+import type { DiskError, Message, NodeId, NodeProgram } from '../../../sim/engine/env.ts';
+import { RandomStream } from '../../../sim/engine/random.ts';
+import { Primaries } from '../../../sim/primaries/primaries.ts';
 import type { SimulatedTcp } from '../../../sim/tcp/simulated-tcp.ts';
 import { ANY_ADDRESS } from '../../../sim/tcp/tcp-machine.ts';
-import {
-  ClientConnection,
-  type Api,
-  type Respond,
-  type ConnectionDeps,
-  type Request,
-} from './client-connection.ts';
-import { GroupRequests } from './group-requests.ts';
-import { LogRequests } from './log-requests.ts';
-import { Offsets } from './offsets.ts';
-import { ERROR } from './records.ts';
-import { Topics } from './topics.ts';
-import { UNSUPPORTED_APIS } from './unsupported-apis.ts';
+import type { BrokerContext } from './broker-context.ts';
+import { isActive, type Controller, type Leadership } from './controller/metadata.ts';
+import { QuorumController, type QuorumMessage } from './controller/quorum.ts';
+import { StandaloneController } from './controller/standalone.ts';
+import { Coordinator } from './groups/coordinator.ts';
+import type { ReplicaFetch, ReplicaFetchReply } from './replication/replica-fetch.ts';
+import { ReplicaManager } from './replication/replica-manager.ts';
+import { createCommitHandlers } from './requests/commits.ts';
+import { createConfigHandlers } from './requests/configs.ts';
+import { createFetchHandlers } from './requests/fetch.ts';
+import { createMembershipHandlers } from './requests/membership.ts';
+import { createOffsetHandlers } from './requests/offsets.ts';
+import { createProduceHandlers } from './requests/produce.ts';
+import { TopicAdmin } from './requests/topic-admin.ts';
+import { createTopicHandlers } from './requests/topics.ts';
+import { ClientConnection, type Handlers } from './wire/client-connection.ts';
 
 const BACKLOG = 50;
-const API_VERSIONS = 18;
-const UNSUPPORTED_VERSION = 35;
-const NEWEST_API_VERSIONS = 2;
-const WRITEBACK = 'writeback';
 /** Linux writes back dirty pages of this age (vm.dirty_expire_centisecs). */
 const WRITEBACK_US = 30_000_000;
-const GROUP = 'group ';
-const FETCH = 'fetch ';
 
-/** One incarnation of a Kafka broker, which is the only broker in its cluster. */
-export class KafkaBroker implements NodeProgram, ConnectionDeps {
-  readonly #env: NodeEnv;
+/** One incarnation of a Kafka broker. */
+export class KafkaBroker implements NodeProgram {
+  readonly controller: Controller;
+  readonly replicas: ReplicaManager;
+  readonly handlers: Handlers;
   readonly #tcp: SimulatedTcp;
-  readonly #port: number;
-  readonly #topics: Topics;
-  readonly #groups: GroupRequests;
-  readonly #logs: LogRequests;
-  readonly #apis: ReadonlyMap<number, Api>;
-  readonly #syncing = new Map<number, () => void>();
-  #lastSync = 0;
-  #producers = 0;
+  readonly #context: BrokerContext;
+  /** Null for a single broker. */
+  readonly #quorum: QuorumController | null;
+  readonly #coordinator: Coordinator;
+  #isListening = false;
 
-  constructor(tcp: SimulatedTcp, env: NodeEnv, port: number, flushesAlways: boolean) {
-    this.#env = env;
+  constructor(tcp: SimulatedTcp, context: BrokerContext) {
+    const { simulation } = tcp;
+    const { id, nodes } = context;
     this.#tcp = tcp;
-    this.#port = port;
-    this.#topics = new Topics(env.disk);
-    const random = env.random('kafka');
-    const setTimer =
-      (kind: string) =>
-      (name: string, delayUs: number | null): void => {
-        if (delayUs === null) env.cancelTimer(kind + name);
-        else env.setTimer(kind + name, delayUs);
-      };
-    const endpoint = { host: env.name, port };
-    this.#groups = new GroupRequests({
-      ...endpoint,
-      offsets: new Offsets(env.disk),
-      newName: (prefix) =>
-        prefix + Array.from({ length: 20 }, () => random.below(36).toString(36)).join(''),
-      setTimer: setTimer(GROUP),
+    this.#context = context;
+    // All brokers compute the same first controller.
+    const first =
+      1 + new RandomStream(simulation.streams.seed, 'kafka/controller').below(nodes.size);
+    this.#quorum = nodes.size > 1 ? new QuorumController(context, id === first) : null;
+    const controller = this.#quorum ?? new StandaloneController(context);
+    const primaries = nodes.size > 1 ? Primaries.of(simulation) : null;
+    const replicas = new ReplicaManager(context, controller, primaries);
+    this.controller = controller;
+    this.replicas = replicas;
+    this.#coordinator = new Coordinator(context, replicas);
+    const deps = { context, controller, replicas, coordinator: this.#coordinator };
+    const admin = new TopicAdmin(deps);
+    this.handlers = {
+      ...createProduceHandlers(deps),
+      ...createFetchHandlers(deps),
+      ...createOffsetHandlers(deps),
+      ...createTopicHandlers(deps, admin),
+      ...createConfigHandlers(deps, admin),
+      ...createMembershipHandlers(deps, admin),
+      ...createCommitHandlers(deps),
+    };
+    primaries?.onFailover(context.env, ({ primary, shard }) => {
+      context.scheduler.after('failover', 0, () => {
+        this.#moveLeaders(primary, shard);
+      });
     });
-    this.#logs = new LogRequests({
-      ...endpoint,
-      topics: this.#topics,
-      flushesAlways,
-      whenSynced: (act) => {
-        this.#whenSynced(act);
-      },
-      newProducer: () => {
-        this.#producers += 1;
-        return env.incarnation * 1_000_000 + this.#producers;
-      },
-      log: (text) => {
-        this.log(text);
-      },
-      setTimer: setTimer(FETCH),
-    });
-    this.#apis = new Map([...this.#logs.apis, ...this.#groups.apis].map((api) => [api.key, api]));
   }
 
   onStart(): void {
-    const endpoint = { address: ANY_ADDRESS, port: this.#port };
-    this.#tcp.machineOf(this.#env.id).listen(endpoint, BACKLOG, (end) => {
-      new ClientConnection(end, this);
+    const { scheduler } = this.#context;
+    this.replicas.start();
+    this.controller.start(() => {
+      this.replicas.applyMetadata();
+      this.#coordinator.applyMetadata();
+      this.#listenOnceActive();
     });
-    this.#env.setTimer(WRITEBACK, WRITEBACK_US);
+    scheduler.every('writeback', WRITEBACK_US, () => {
+      scheduler.whenSynced(() => undefined);
+    });
+  }
+
+  onMessage(from: NodeId, received: Message): void {
+    const message = received as QuorumMessage | ReplicaFetch | ReplicaFetchReply;
+    if (message.type === 'ReplicaFetch' || message.type === 'ReplicaFetchReply')
+      this.replicas.onMessage(message);
+    else this.#quorum?.onMessage(from, message);
   }
 
   onTimer(name: string): void {
-    if (name.startsWith(GROUP)) this.#groups.onTimer(name.slice(GROUP.length));
-    else if (name.startsWith(FETCH)) this.#logs.onTimer(name.slice(FETCH.length));
-    else {
-      this.#whenSynced(() => undefined);
-      this.#env.setTimer(WRITEBACK, WRITEBACK_US);
-    }
+    this.#context.scheduler.onTimer(name);
   }
 
   onSynced(token: number, error: DiskError | null): void {
-    if (error !== null) this.#env.exit('the disk has failed');
-    const act = this.#syncing.get(token);
-    this.#syncing.delete(token);
-    act?.();
+    this.#context.scheduler.onSynced(token, error);
   }
 
-  /** Flushes the logs before exiting. */
+  /** Hands over the partitions and flushes the logs before exiting. */
   onStop(): void {
-    this.#whenSynced(() => this.#env.exit('asked to end'));
+    const { env, scheduler } = this.#context;
+    this.controller.shutDown(() => {
+      scheduler.whenSynced(() => env.exit('asked to end'));
+    });
   }
 
   /** Returns the state shown in reports. */
   describe(): string {
-    return `topics=${this.#topics.names.length}`;
+    const topics = `topics=${this.controller.metadata.topics.length}`;
+    if (this.#quorum === null) return topics;
+    const led = this.replicas.partitions.filter(({ isLeader }) => isLeader).length;
+    return `${topics} leaders=${led}${this.#quorum.isActiveController ? ' controller' : ''}`;
   }
 
-  serve(request: Request, respond: Respond): boolean {
-    const { key, version } = request;
-    if (key === API_VERSIONS) {
-      this.#sendApiVersions(version, respond);
-      return true;
-    }
-    const api = this.#apis.get(key);
-    if (api?.version !== version) return false;
-    api.serve(request, respond);
-    return true;
-  }
-
-  log(text: string): void {
-    this.#env.log(() => text);
-  }
-
-  #sendApiVersions(version: number, respond: Respond): void {
-    const isKnown = version <= NEWEST_API_VERSIONS;
-    const all = [...this.#apis.values()].map((api) => [api.key, api.version, api.version] as const);
-    for (const key of UNSUPPORTED_APIS.keys()) all.push([key, 0, 0]);
-    respond((writer) => {
-      writer.int16(isKnown ? ERROR.none : UNSUPPORTED_VERSION);
-      writer.list([...all, [API_VERSIONS, 0, NEWEST_API_VERSIONS] as const], ([key, from, to]) => {
-        writer.int16(key).int16(from).int16(to);
+  /** A broker accepts clients once the controller has unfenced it (BrokerServer.startup). */
+  #listenOnceActive(): void {
+    const { id, env, settings } = this.#context;
+    if (this.#isListening || !isActive(this.controller.metadata, id)) return;
+    this.#isListening = true;
+    const endpoint = { address: ANY_ADDRESS, port: settings.port };
+    this.#tcp.machineOf(env.id).listen(endpoint, BACKLOG, (end) => {
+      new ClientConnection(end, {
+        handlers: this.handlers,
+        clientAddress: this.#tcp.addressOf(end.peer),
+        log: (text) => {
+          env.log(() => text);
+        },
       });
-      if (isKnown && version > 0) writer.int32(0);
     });
   }
 
-  #whenSynced(act: () => void): void {
-    this.#lastSync += 1;
-    this.#syncing.set(this.#lastSync, act);
-    this.#env.disk.sync(this.#lastSync);
+  /** Every broker asks for the move, and the leader epochs make only the first request count. */
+  #moveLeaders(primary: NodeId, shard: string): void {
+    const partitions = this.controller.metadata.topics.flatMap((topic) =>
+      topic.partitions.flatMap(({ leader, leaderEpoch }, index): Leadership[] => {
+        const isChosen = shard === '' || shard === `${topic.name}-${index}`;
+        const isLed = this.#context.nodes.get(leader) === primary;
+        return isChosen && isLed ? [{ topicId: topic.id, index, leaderEpoch }] : [];
+      }),
+    );
+    this.controller.submit({ type: 'MoveLeaders', partitions }, () => undefined);
   }
 }
