@@ -17,9 +17,10 @@ test('Mongoose sees change events, timeouts in simulated time, and unordered gro
   await simulation.runAsync({ untilUs: 4_000_000_000 });
   expect(log.map((line) => line.split(' ').slice(2).join(' '))).toEqual([
     'insert',
+    'insert',
     'commit 251',
-    'before expiry 1',
-    'after expiry 0',
+    'before expiry 2',
+    'after expiry 1',
     'shuffled true',
     'cursor 0',
     'cursor 1',

@@ -4,7 +4,13 @@ const mongoose = require('mongoose');
 
 const MINUTE_MS = 60_000;
 const options = { serverMonitoringMode: 'poll', heartbeatFrequencyMS: 60 * MINUTE_MS };
-const Item = mongoose.model('Item', new mongoose.Schema({ at: { type: Date, expires: 90 } }));
+const Item = mongoose.model(
+  'Item',
+  new mongoose.Schema({ at: Date, isDraft: Boolean }).index(
+    { at: 1 },
+    { expireAfterSeconds: 90, partialFilterExpression: { isDraft: true } },
+  ),
+);
 const toCode = ({ code }) => code;
 
 async function main() {
@@ -12,7 +18,7 @@ async function main() {
   await Item.init();
   const stream = Item.watch().on('change', (event) => console.log(event.operationType));
   await sleep(100);
-  await Item.create({ at: new Date() });
+  await Item.create([{ at: new Date(), isDraft: true }, { at: new Date() }]);
   await sleep(100);
   await stream.close();
 
