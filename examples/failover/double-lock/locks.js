@@ -20,7 +20,7 @@ export function connect(options) {
 
 /** Serves `POST /locks/:name`, which returns 201 to the one caller that gets the lock. */
 export function serve(acquire) {
-  createServer(async (request, response) => {
+  const server = createServer(async (request, response) => {
     try {
       const isHolder = await acquire(`lock:${request.url.split('/')[2]}`);
       response.writeHead(isHolder ? 201 : 409).end();
@@ -28,4 +28,5 @@ export function serve(acquire) {
       response.writeHead(503).end(error.message);
     }
   }).listen(3000);
+  process.once('SIGTERM', () => server.close(() => process.exit()));
 }
