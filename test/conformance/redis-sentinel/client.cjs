@@ -84,7 +84,9 @@ async function waitUntilFormed() {
     await until(async () => {
       const replicas = await ask(address, 'SENTINEL replicas mymaster');
       const others = await ask(address, 'SENTINEL sentinels mymaster');
-      return Array.isArray(replicas) && replicas.filter(isReady).length === 2 && others.length === 2;
+      return (
+        Array.isArray(replicas) && replicas.filter(isReady).length === 2 && others.length === 2
+      );
     });
 }
 
@@ -130,13 +132,24 @@ async function compareSequence(index, commands) {
     if (String(await connections[1](argv, [])).startsWith('-READONLY')) refused.push(at);
   }
   await connections[0]('WAIT 2 0');
-  const reads = { string: 'GET', list: 'LRANGE 0 -1', hash: 'HGETALL', set: 'SMEMBERS', zset: 'ZRANGE 0 -1 WITHSCORES', stream: 'XRANGE - +' };
+  const reads = {
+    string: 'GET',
+    list: 'LRANGE 0 -1',
+    hash: 'HGETALL',
+    set: 'SMEMBERS',
+    zset: 'ZRANGE 0 -1 WITHSCORES',
+    stream: 'XRANGE - +',
+  };
   const dumps = [];
   for (const send of connections) {
     const dump = [];
     for (const key of (await send('KEYS *')).sort()) {
       const [name, ...args] = reads[(await send('TYPE', key)).slice(1)].split(' ');
-      dump.push([key, [await send(name, key, ...args)].flat().sort(), await send('PEXPIRETIME', key)]);
+      dump.push([
+        key,
+        [await send(name, key, ...args)].flat().sort(),
+        await send('PEXPIRETIME', key),
+      ]);
     }
     dumps.push(JSON.stringify(dump));
   }
@@ -148,7 +161,13 @@ async function compareSentinel() {
   await show(sentinel, 'PING', 'ROLE', 'GET a', 'SELECT 0', 'ECHO a', 'MULTI', 'PUBLISH a b');
   await show(sentinel, 'SENTINEL', 'SENTINEL nothing', 'SENTINEL master', 'SENTINEL master other');
   await show(sentinel, 'SENTINEL get-master-addr-by-name other', 'SENTINEL ckquorum mymaster');
-  await show(sentinel, 'SENTINEL failover other', 'CLIENT SETNAME me', 'CLIENT SETINFO a b', 'AUTH x');
+  await show(
+    sentinel,
+    'SENTINEL failover other',
+    'CLIENT SETNAME me',
+    'CLIENT SETINFO a b',
+    'AUTH x',
+  );
   print('HELLO', keysOf(await sentinel('HELLO 2')));
   print('INFO', fieldNames(await sentinel('INFO sentinel')));
   for (const command of ['masters', 'replicas mymaster', 'sentinels mymaster']) {
@@ -156,6 +175,10 @@ async function compareSentinel() {
     print(command, [valueOf(first, 'flags'), ...keysOf(first)]);
   }
   await show(sentinel, 'QUIT');
+  const subscriber = connect(members[0]);
+  await subscriber('SUBSCRIBE __sentinel__:hello');
+  await until(() => subscriber.pushed.length > 0);
+  printEvents([{ type: 'hello', text: subscriber.pushed[0][2] }], 'hello');
 }
 
 /** Returns the events of all Sentinels, once each has announced the new primary. */
@@ -164,14 +187,17 @@ async function watchFailover(start) {
   for (const watcher of watchers) await watcher('PSUBSCRIBE *');
   await start();
   const list = (watcher) => watcher.pushed.map(([, , type, text]) => ({ type, text }));
-  await until(() => watchers.every((one) => list(one).some(({ type }) => type === '+switch-master')));
+  await until(() =>
+    watchers.every((one) => list(one).some(({ type }) => type === '+switch-master')),
+  );
   return watchers.flatMap(list);
 }
 
 /** Events that depend on the timing, such as a split vote, are left out. */
 function printEvents(events, types) {
   const hide = (text) => text.replace(/[\da-f]{40}/g, 'ID').replace(/\d+/g, 'N');
-  for (const type of types.split(' ')) print(type, hide(events.find((one) => one.type === type)?.text ?? 'none'));
+  for (const type of types.split(' '))
+    print(type, hide(events.find((one) => one.type === type)?.text ?? 'none'));
 }
 
 async function comparePlannedFailover() {
@@ -179,8 +205,13 @@ async function comparePlannedFailover() {
   const popped = blocked('BLPOP empty 0');
   const waited = waiting('WAIT 3 0');
   await show(queued, 'MULTI', 'SET a 3');
-  const events = await watchFailover(() => show(connect(sentinels[0]), 'SENTINEL failover mymaster'));
-  printEvents(events, '+new-epoch +try-failover +vote-for-leader +elected-leader +selected-slave +promoted-slave +slave-reconf-sent +failover-end +config-update-from +switch-master');
+  const events = await watchFailover(() =>
+    show(connect(sentinels[0]), 'SENTINEL failover mymaster'),
+  );
+  printEvents(
+    events,
+    '+new-epoch +try-failover +vote-for-leader +elected-leader +selected-slave +promoted-slave +slave-reconf-sent +failover-end +config-update-from +switch-master',
+  );
   // The old primary accepts writes until Sentinel demotes it some seconds later.
   const next = members[await findPrimary()];
   await show(idle, 'SET lost 1');

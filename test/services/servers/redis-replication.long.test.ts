@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { redis } from '../../../src/api/services.ts';
 import type { RedisServerOptions } from '../../../src/services/servers/redis/index.ts';
 import { RandomStream } from '../../../src/sim/engine/random.ts';
+import { Primaries } from '../../../src/sim/primaries/primaries.ts';
 import { runServices } from '../../scenario/run-services.ts';
 
 /** A time to wait, or a server and its command. */
@@ -73,6 +74,24 @@ test('a primary that is cut off accepts writes, and loses them when it is demote
     ],
   );
   expect(replies).toEqual(['OK', 'OK', 'OK', 'slave', 0, 2]);
+});
+
+test('each lost write is reported once, at the promotion or at the resynchronization', async () => {
+  const { world } = await runServices({
+    services: { cache: redis(SENTINELS) },
+    duration: '35s',
+    faults: [{ id: 'f1', ...cutOff('cache1', '1s', '10s') }] as never,
+    async client({ redis: query, wait }) {
+      for (const [key, pause] of Object.entries({ kept: 2_000, early: 7_000, late: 25_000 })) {
+        await query('cache1', 'SET', key, 1);
+        await wait(pause);
+      }
+    },
+  });
+  expect(Primaries.of(world.simulation).losses).toMatchObject([
+    { count: 1, example: 'SET early 1' },
+    { count: 1, example: 'SET late 1', node: 'cache1' },
+  ]);
 });
 
 test('minReplicasToWrite stops a primary that is cut off', async () => {

@@ -89,7 +89,7 @@ export class Member implements ServerMode {
   }
 
   onMessage(from: NodeId, received: Message): void {
-    const { env, config } = this.#server;
+    const { env, config, channels, persistence, availability } = this.#server;
     const message = received as SentinelMessage;
     if (message.type === 'sentinel-ping') {
       if (message.hello.configEpoch >= (this.#hello?.configEpoch ?? 0)) this.#hello = message.hello;
@@ -101,8 +101,9 @@ export class Member implements ServerMode {
         isLinkUp,
         linkDownMs: hasSynced ? linkDownMs : -1_000,
       };
-      // PING fails with MISCONF while the server cannot persist, which Sentinel counts as down.
-      if (this.#server.persistence.writeError === null)
+      if (message.helloText !== null) channels.publish('__sentinel__:hello', message.helloText);
+      // Sentinel counts a PING that fails with MISCONF or BUSY as unanswered.
+      if (persistence.writeError === null && !availability.isBusy)
         env.send<Pong>(from, {
           type: 'sentinel-pong',
           hello: this.#hello,

@@ -64,7 +64,7 @@ export class Replication {
   #linkDownSinceUs: number;
   #cronUs = 0;
   #published: BacklogEntry['published'][number][] = [];
-  #drain: { readonly untilUs: number; readonly done: () => void } | null = null;
+  #drain: { readonly untilUs: number; readonly callbacks: readonly (() => void)[] } | null = null;
 
   constructor(server: RedisServer, settings: ReplicationSettings) {
     this.settings = settings;
@@ -162,7 +162,9 @@ export class Replication {
 
   /** Holds the clients' commands until all replicas have the whole stream, or the time is up. */
   drain(timeoutMs: number, done: () => void): void {
-    this.#drain = { untilUs: this.#env.monotonicUs() + timeoutMs * 1_000, done };
+    // A shutdown and a planned failover can overlap.
+    const callbacks = [...(this.#drain?.callbacks ?? []), done];
+    this.#drain = { untilUs: this.#env.monotonicUs() + timeoutMs * 1_000, callbacks };
     this.#server.holdClients();
     this.requestAcks();
     this.#checkDrain();
@@ -319,11 +321,11 @@ export class Replication {
 
   #checkDrain(): void {
     if (this.#drain === null) return;
-    const { untilUs, done } = this.#drain;
+    const { untilUs, callbacks } = this.#drain;
     const isBehind = this.listReplicas().some(({ offset }) => offset < this.offset);
     if (isBehind && this.#env.monotonicUs() < untilUs) return;
     this.#drain = null;
-    done();
+    for (const done of callbacks) done();
     this.#server.releaseClients();
   }
 

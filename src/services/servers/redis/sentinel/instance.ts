@@ -8,6 +8,7 @@ export const INFO_PERIOD_MS = 10_000;
 export class Instance {
   readonly node: NodeId;
   lastPingMs = -Infinity;
+  lastHelloMs = -Infinity;
   /** The time of the oldest unanswered ping. */
   pendingSinceMs: number | null = null;
   lastPongMs: number;

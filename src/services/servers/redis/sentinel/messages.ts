@@ -22,6 +22,8 @@ export interface MemberInfo {
 export interface Ping {
   readonly type: 'sentinel-ping';
   readonly hello: Hello;
+  /** The text of `hello` for the member's subscribers, if it is due. */
+  readonly helloText: string | null;
   readonly wantsInfo: boolean;
 }
 

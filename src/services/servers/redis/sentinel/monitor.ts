@@ -40,8 +40,9 @@ const CONFIG_FILE = 'sentinel.conf';
 const ASK_PERIOD_MS = 1_000;
 /** Lost pings are repeated, as TCP would retransmit them. */
 const RESEND_AFTER_MS = 400;
-/** Four hello periods, in which a newer configuration would have arrived. */
-const CONVERT_AFTER_MS = 8_000;
+const HELLO_PERIOD_MS = 2_000;
+/** A newer configuration would have arrived in this time. */
+const CONVERT_AFTER_MS = 4 * HELLO_PERIOD_MS;
 const TILT_TRIGGER_MS = 2_000;
 const TILT_PERIOD_MS = 30_000;
 const MAX_DESYNC_MS = 1_000;
@@ -249,7 +250,15 @@ export class Monitor {
     instance.lastPingMs = nowMs;
     instance.pendingSinceMs ??= nowMs;
     const hello = { sentinel: this.env.id, currentEpoch, primary, configEpoch };
-    this.env.send<Ping>(instance.node, { type: 'sentinel-ping', hello, wantsInfo });
+    const helloText =
+      nowMs - instance.lastHelloMs >= HELLO_PERIOD_MS ? this.#formatHello(hello) : null;
+    if (helloText !== null) instance.lastHelloMs = nowMs;
+    this.env.send<Ping>(instance.node, { type: 'sentinel-ping', hello, helloText, wantsInfo });
+  }
+
+  #formatHello({ sentinel, currentEpoch, primary, configEpoch }: Hello): string {
+    const own = [...this.getAddress(sentinel), this.getRunId(sentinel), currentEpoch];
+    return [...own, this.settings.masterName, ...this.getAddress(primary), configEpoch].join();
   }
 
   #onPong(from: NodeId, { hello, info }: Pong): void {
