@@ -95,7 +95,11 @@ function runShrink({ quick, printRow }: BenchContext): Metrics {
 async function runServices({ quick }: BenchContext): Promise<Metrics> {
   // Loaded late, so that the service runtime has no effect on the other measurements.
   const { benchServices } = await import('./speed/services-bench.ts');
-  return benchServices(quick ? 1_000 : 10_000, quick ? 10 : 100);
+  const { benchTopologies } = await import('./speed/topology-bench.ts');
+  return {
+    ...(await benchServices(quick ? 1_000 : 10_000, quick ? 10 : 100)),
+    ...(await benchTopologies(quick ? 3 : 9)),
+  };
 }
 
 function runStores({ quick, printRow }: BenchContext): Metrics {

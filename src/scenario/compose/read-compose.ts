@@ -6,8 +6,7 @@
 import { dirname, join, resolve } from 'node:path';
 
 import { suggest } from '../../util/nearest.ts';
-import { findPrograms } from '../../services/servers/postgres/steps/start.ts';
-import { NotInstalledError } from '../../services/servers/server.ts';
+import { hasPostgres } from '../../services/servers/postgres/steps/start.ts';
 import type { Service } from '../spec/services.ts';
 import { rejectAt } from './compose-value.ts';
 import { listDependencies, listProfiles, selectServices } from './dependencies.ts';
@@ -243,12 +242,3 @@ function redirectVariables(env: NonNullable<Service['env']>, topology: Topology)
   );
 }
 
-function hasPostgres(): boolean {
-  try {
-    findPrograms(true);
-    return true;
-  } catch (error) {
-    if (error instanceof NotInstalledError) return false;
-    throw error;
-  }
-}

@@ -35,6 +35,16 @@ export function findPrograms(directory: string | true): string {
   );
 }
 
+export function hasPostgres(): boolean {
+  try {
+    findPrograms(true);
+    return true;
+  } catch (error) {
+    if (error instanceof NotInstalledError) return false;
+    throw error;
+  }
+}
+
 export function startServer(programs: string, schema: string): ServerEngine {
   const thread = new HostThread(workerUrl('postgres'));
   const start: PostgresStart = { call: 'start', programs, schema };
