@@ -31,8 +31,8 @@ export default simulation({
   async client({ id, http, wait }) {
     const browser = http.with({ cookies: true });
     let acknowledged = 0;
-    for (let version = 1; ; version += 1) {
-      await wait('700ms');
+    for (let version = 1; version <= 18; version += 1) {
+      await wait('1s');
       const saved = await browser.put('api', `/profiles/${id}`, { version }).catch(() => null);
       if (saved?.status === 200) acknowledged = version;
       const loaded = await browser.get('api', `/profiles/${id}`).catch(() => null);

@@ -22,7 +22,7 @@ export const LOAD = 'select version from profiles where id = $1';
 
 /** Serves `PUT /profiles/:id` and `GET /profiles/:id`. */
 export function serve({ save, load }) {
-  createServer(async (request, response) => {
+  const server = createServer(async (request, response) => {
     const id = request.url.split('/')[2];
     response.setHeader('content-type', 'application/json');
     try {
@@ -35,4 +35,5 @@ export function serve({ save, load }) {
       response.writeHead(503).end(JSON.stringify({ error: error.message }));
     }
   }).listen(3000);
+  process.on('SIGTERM', () => server.close(() => process.exit()));
 }
