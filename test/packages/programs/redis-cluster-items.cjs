@@ -13,9 +13,13 @@ async function store(key) {
   return error === null && replicas === 1;
 }
 
-createServer(async (request, response) => {
+const server = createServer(async (request, response) => {
   const timer = setTimeout(() => response.writeHead(503).end(), 3_000);
   const isStored = await store(request.url).catch(() => false);
   clearTimeout(timer);
-  if (!response.headersSent) response.writeHead(isStored ? 201 : 503).end();
+  if (response.headersSent) return;
+  if (!server.listening) response.setHeader('connection', 'close');
+  response.writeHead(isStored ? 201 : 503).end();
 }).listen(80);
+
+process.on('SIGTERM', () => server.close(() => process.exit(0)));
