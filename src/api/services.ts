@@ -60,7 +60,8 @@ function toServerBuilder(server: Server, name: string, options: object): NodeBui
 
 /**
  * Creates a Redis server. Services connect to `redis://<name>:6379`. With `replicas`, that name
- * leads to the primary. With `sentinels`, clients find it through `<name>-sentinel1:26379`.
+ * leads to the primary. With `sentinels`, clients find it through `<name>-sentinel1:26379`. With
+ * `cluster`, it leads to any node of a Redis Cluster.
  *
  * @example
  * const services = {

@@ -4,7 +4,9 @@ const { setTimeout: sleep } = require('node:timers/promises');
 const Redis = require('ioredis');
 
 const addresses = process.env.NODES.split(',');
-const seeds = addresses.map((address) => address.split(':')).map(([host, port]) => ({ host, port: Number(port) }));
+const seeds = addresses
+  .map((address) => address.split(':'))
+  .map(([host, port]) => ({ host, port: Number(port) }));
 const connect = (at) => new Redis({ ...seeds[at], protocol: 2 }).on('error', () => {});
 const nodes = seeds.map((_, at) => connect(at));
 let ids = [];
@@ -21,7 +23,13 @@ const ask = (at, line) => send(nodes[at], line.split(' '));
 
 async function show(at, ...lines) {
   for (const line of lines)
-    print(`${at} ${line}`, await ask(at, line.replace(/#(\d)/, (_, node) => ids[node])));
+    print(
+      `${at} ${line}`,
+      await ask(
+        at,
+        line.replace(/#(\d)/, (_, node) => ids[node]),
+      ),
+    );
 }
 
 async function until(isDone) {
@@ -47,13 +55,33 @@ async function waitForOwner(slot, owner, observers) {
 async function redirections() {
   await show(0, 'SET b 1', 'SET c 1', 'MGET b c', 'MSET {b}1 1 {b}2 2', 'GET', 'DBSIZE');
   await show(0, 'SELECT 1', 'SELECT 0', 'SWAPDB 0 1', 'MOVE b 1', 'REPLICAOF NO ONE');
-  for (const key of ['a{b}c', '{}b', '{b', 'x{b}{c}', '{{b}}', 'é']) await show(0, `CLUSTER KEYSLOT ${key}`);
+  for (const key of ['a{b}c', '{}b', '{b', 'x{b}{c}', '{{b}}', 'é'])
+    await show(0, `CLUSTER KEYSLOT ${key}`);
   await show(0, 'MULTI', 'SET b 2', 'SET c 2', 'EXEC', 'MULTI', 'SET b 3', 'SET f 3', 'EXEC');
   await show(0, "EVAL return(redis.call('get','c')) 0", "EVAL return(redis.call('get','f')) 1 b");
-  await show(0, 'EVAL return(1) 1 c', 'EVAL return(1) 2 b c', "EVAL_RO return(redis.call('del','b')) 1 b");
-  await show(0, 'CLUSTER FAILOVER', 'CLUSTER NOPE', 'CLUSTER SLOTS 1', 'CLUSTER COUNTKEYSINSLOT 16384');
+  await show(
+    0,
+    'EVAL return(1) 1 c',
+    'EVAL return(1) 2 b c',
+    "EVAL_RO return(redis.call('del','b')) 1 b",
+  );
+  await show(
+    0,
+    'CLUSTER FAILOVER',
+    'CLUSTER NOPE',
+    'CLUSTER SLOTS 1',
+    'CLUSTER COUNTKEYSINSLOT 16384',
+  );
   await until(async () => (await ask(0, 'WAIT 1 100')) === 1);
-  await show(3, 'GET b', 'READONLY', 'GET b', 'GET c', 'SET b 2', "EVAL return(redis.call('del','b')) 1 b");
+  await show(
+    3,
+    'GET b',
+    'READONLY',
+    'GET b',
+    'GET c',
+    'SET b 2',
+    "EVAL return(redis.call('del','b')) 1 b",
+  );
   await show(3, 'FLUSHALL', 'READWRITE', 'GET b', 'CLUSTER SETSLOT 1 STABLE');
 }
 
@@ -66,7 +94,10 @@ async function randomCommands() {
 
 async function migration() {
   const migrate = async (...rest) =>
-    print(`MIGRATE ${rest}`, await send(nodes[0], ['MIGRATE', seeds[1].host, seeds[1].port, '', 0, 60_000, ...rest]));
+    print(
+      `MIGRATE ${rest}`,
+      await send(nodes[0], ['MIGRATE', seeds[1].host, seeds[1].port, '', 0, 60_000, ...rest]),
+    );
   const shard = connect(0);
   await shard.ssubscribe('b');
   await show(0, 'SPUBLISH b hello', 'SPUBLISH c hello', 'PUBSUB SHARDCHANNELS', 'PEXPIRE b 900000');
@@ -94,7 +125,10 @@ async function publishing() {
   const subscriber = connect(5);
   const received = [];
   await subscriber.on('message', (_, text) => received.push(text)).subscribe('news');
-  print('PUBLISH', await Promise.all([1, 2, 3, 4, 5].map((text) => ask(2, `PUBLISH news ${text}`))));
+  print(
+    'PUBLISH',
+    await Promise.all([1, 2, 3, 4, 5].map((text) => ask(2, `PUBLISH news ${text}`))),
+  );
   await ask(2, 'PUBLISH news end');
   await until(() => received.includes('end'));
   print('received', received);
@@ -102,7 +136,11 @@ async function publishing() {
 
 async function failovers() {
   const cluster = new Redis.Cluster(seeds, { redisOptions: { protocol: 2 } }).on('error', () => {});
-  const increment = (key) => cluster.incr(key).then(() => true, () => false);
+  const increment = (key) =>
+    cluster.incr(key).then(
+      () => true,
+      () => false,
+    );
   await until(() => increment('a'));
   await until(async () => (await ask(2, 'WAIT 1 100')) === 1);
   await show(5, 'CLUSTER FAILOVER');
@@ -115,8 +153,10 @@ async function failovers() {
   print('lost in a planned failover', count - Number(await cluster.get('a')));
   await show(2, 'GET a');
 
-  await until(async () => (await ask(1, 'SET c kept')) === 'OK' && (await ask(1, 'WAIT 1 100')) === 1);
-  for (const node of nodes) await node.config('SET', 'cluster-node-timeout', 500);
+  await until(
+    async () => (await ask(1, 'SET c kept')) === 'OK' && (await ask(1, 'WAIT 1 100')) === 1,
+  );
+  for (const node of nodes) await node.config('SET', 'cluster-node-timeout', 1_000);
   console.log('kill 1');
   await waitForOwner(7_365, 4, [0, 4, 5]);
   await until(() => increment('{c}count'));

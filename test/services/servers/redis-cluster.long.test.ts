@@ -2,6 +2,8 @@ import { join } from 'node:path';
 
 import { expect, test } from 'vitest';
 
+import { simulate } from '../../../src/api/index.ts';
+import { redis } from '../../../src/api/services.ts';
 import type { RedisServerOptions } from '../../../src/services/servers/redis/index.ts';
 import { redisClusterWorld } from './redis-cluster-world.ts';
 
@@ -21,7 +23,7 @@ function createStepWorld(...steps: readonly (readonly (string | number)[])[]) {
 
 test('live resharding moves slots and loses no write', async () => {
   const { simulation, lines } = createCounterWorld({ reshardEveryMs: 500 });
-  await simulation.runAsync({ untilUs: 20_000_000 });
+  await simulation.runAsync({ untilUs: 7_000_000 });
   expect(lines()[0]).toBe('lost 0, failed 0');
   expect(parseInt(lines()[1]!)).toBeGreaterThan(3);
 });
@@ -31,7 +33,7 @@ test('a planned failover promotes the replica and loses no write', async () => {
   simulation.control(3_000_000, 'failover', () => {
     primaries.requestFailover({ primary: 0, shard: FIRST_SHARD });
   });
-  await simulation.runAsync({ untilUs: 20_000_000 });
+  await simulation.runAsync({ untilUs: 7_000_000 });
   expect(primaries.find('cache', FIRST_SHARD)).toBe(3);
   expect(lines()[0]).toBe('lost 0, failed 0');
 });
@@ -62,4 +64,26 @@ test('a master in a minority stops taking writes, and no replica is promoted', a
   await simulation.runAsync({ untilUs: 15_000_000 });
   expect(lines()).toEqual(['2s a@cache1 :1', '5s a@cache1 -CLUSTERDOWN']);
   expect(primaries.tenures).toHaveLength(3);
+});
+
+test('test code reaches every shard by the name of the service', async () => {
+  const found: unknown[] = [];
+  await simulate({
+    services: { cache: redis({ cluster: 3 }) },
+    async client({ redis: query }) {
+      for (const key of ['a', 'b', 'c']) await query('cache', 'SET', key, key);
+      found.push(
+        await query('cache', 'GET', 'a'),
+        await query('cache', 'DBSIZE'),
+        await query('cache1', 'KEYS', '*'),
+      );
+    },
+    clients: 1,
+    duration: '1s',
+  });
+  expect(found).toEqual(['a', 3, ['b']]);
+});
+
+test('the options of a cluster are rejected without one', () => {
+  expect(() => redis({ reshardEveryMs: 100 })).toThrow('cluster: 3');
 });

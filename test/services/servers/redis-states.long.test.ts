@@ -11,7 +11,11 @@ type Step = readonly [atMs: number, connection: string, ...command: (string | nu
 
 const project = join(import.meta.dirname, 'programs');
 
-function createWorld(options: RedisServerOptions, steps: readonly Step[], others: readonly Step[] = []): ServiceWorld {
+function createWorld(
+  options: RedisServerOptions,
+  steps: readonly Step[],
+  others: readonly Step[] = [],
+): ServiceWorld {
   const start = (list: readonly Step[]) => ({
     entry: join(project, 'redis-steps.cjs'),
     env: { STEPS: JSON.stringify(list) },
@@ -31,7 +35,10 @@ async function run(world: ServiceWorld, seconds = 20): Promise<string[]> {
 }
 
 test('a client whose machine is gone no longer takes a job after ten minutes', async () => {
-  const steps: Step[] = [[660_000, 'a', 'RPUSH', 'jobs', 'job'], [661_000, 'a', 'LLEN', 'jobs']];
+  const steps: Step[] = [
+    [660_000, 'a', 'RPUSH', 'jobs', 'job'],
+    [661_000, 'a', 'LLEN', 'jobs'],
+  ];
   const world = createWorld({}, steps, [[1, 'worker', 'BLPOP', 'jobs', 0]]);
   world.simulation.control(1_000_000, 'power loss', () => {
     world.disks.powerLoss(2);
@@ -67,7 +74,10 @@ test('an endless script blocks the server, which is busy after 5 s, until it is 
 test('a slow script that has written cannot be killed, and ends by itself', async () => {
   const script = `redis.call('incr', 'n') local start = redis.call('time')[1]
     while redis.call('time')[1] - start < 8 do end return 7`;
-  const world = createWorld({}, [[1, 'a', 'EVAL', script, 0], [6_000, 'b', 'SCRIPT', 'KILL']]);
+  const world = createWorld({}, [
+    [1, 'a', 'EVAL', script, 0],
+    [6_000, 'b', 'SCRIPT', 'KILL'],
+  ]);
   expect(await run(world)).toEqual(['6s b -UNKILLABLE', '8s a :7']);
 });
 
@@ -77,11 +87,33 @@ test('the server refuses clients above maxClients, and closes idle ones after CO
     [1_000, 'b', 'PING'],
     [5_000, 'c', 'PING'],
   ]);
-  expect(await run(world)).toEqual(['0s a +OK', expect.stringMatching(/^1s b (-ERR|closed)/), '5s c +PONG']);
+  expect(await run(world)).toEqual([
+    '0s a +OK',
+    expect.stringMatching(/^1s b (-ERR|closed)/),
+    '5s c +PONG',
+  ]);
+});
+
+test('CLIENT PAUSE WRITE holds only writes, and CLIENT KILL closes the other connections', async () => {
+  const world = createWorld({}, [
+    [1, 'a', 'CLIENT', 'PAUSE', 3_000, 'WRITE'],
+    [1_000, 'b', 'INCR', 'n'],
+    [2_000, 'a', 'EXISTS', 'n'],
+    [4_000, 'b', 'BLPOP', 'jobs', 0],
+    [5_000, 'a', 'CLIENT', 'KILL', 'TYPE', 'normal'],
+  ]);
+  expect((await run(world)).sort()).toEqual([
+    '0s a +OK',
+    '2s a :0',
+    '3s b :1',
+    '5s a :1',
+    '5s b closed',
+  ]);
 });
 
 test.each([
   ['CONFIG SET maxmemory', ['CONFIG', 'SET', 'maxmemory', '1mb']],
+  ['Redis Cluster', ['CLUSTER', 'SLOTS']],
   ['CONFIG GET dir', ['CONFIG', 'GET', 'dir']],
   ['redis.set_repl', ['EVAL', 'redis.set_repl(redis.REPL_NONE)', 0]],
 ])('%s makes the run inconclusive', async (feature, command) => {
@@ -111,7 +143,12 @@ test('sets, keys, large hashes and Lua tables do not keep their insertion order'
     ['SMEMBERS', 'set'],
     ['HKEYS', 'hash'],
     ['KEYS', 'name*'],
-    ['EVAL', 'local t = {} for _, n in ipairs(ARGV) do t[n] = 1 end return cjson.encode(t)', '0', ...names],
+    [
+      'EVAL',
+      'local t = {} for _, n in ipairs(ARGV) do t[n] = 1 end return cjson.encode(t)',
+      '0',
+      ...names,
+    ],
     ['HKEYS', 'small'],
     ['SSCAN', 'set', '0'],
   ]);

@@ -32,7 +32,9 @@ export function createScriptEvents(server: RedisServer, getCaller: () => Session
     onEndless: () => {
       const { link } = getCaller();
       const advice = 'The server treats it as a script that never ends, and replies with BUSY.';
-      link.host.simulation.limits.tolerate(describeUse(link, 'a very long Redis Lua script', advice));
+      link.host.simulation.limits.tolerate(
+        describeUse(link, 'a very long Redis Lua script', advice),
+      );
     },
     isWrite: (argv) => server.isWrite(argv),
     checkFlags: (flags) => checkFlags(server, flags),
@@ -41,7 +43,10 @@ export function createScriptEvents(server: RedisServer, getCaller: () => Session
   };
 }
 
-function checkFlags({ mode, replication, writeError }: RedisServer, flags: readonly string[]): ErrorReply | null {
+function checkFlags(
+  { mode, replication, writeError }: RedisServer,
+  flags: readonly string[],
+): ErrorReply | null {
   if (mode.name === 'cluster' && flags.includes('no-cluster'))
     return error("ERR Can not run script on cluster, 'no-cluster' flag is set.");
   if (flags.includes('no-writes')) return null;
@@ -50,11 +55,20 @@ function checkFlags({ mode, replication, writeError }: RedisServer, flags: reado
     : error('READONLY Can not run script with write flag on readonly replica');
 }
 
-function intercept(server: RedisServer, session: Session, argv: readonly string[], slotKeys: string[] | null): Reply | undefined {
+function intercept(
+  server: RedisServer,
+  session: Session,
+  argv: readonly string[],
+  slotKeys: string[] | null,
+): Reply | undefined {
   const name = argv[0]!.toUpperCase();
   // Lock libraries select the database that they are already in. A switch is not simulated.
   if (name === 'SELECT' && argv.length === 2 && argv[1] === String(session.database)) return OK;
+  // The store's READONLY takes precedence over the cluster's errors.
+  if (server.writeError !== null && server.isWrite(argv)) return undefined;
   const refusal = server.mode.checkScriptCommand?.(session, argv, slotKeys) ?? null;
   if (refusal !== null) return refusal;
-  return name === 'SPUBLISH' && argv.length === 3 ? server.publishToShard(argv[1]!, argv[2]!) : undefined;
+  return name === 'SPUBLISH' && argv.length === 3
+    ? server.publishToShard(argv[1]!, argv[2]!)
+    : undefined;
 }

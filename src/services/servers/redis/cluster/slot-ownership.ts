@@ -22,8 +22,7 @@ export class SlotOwnership {
     sender.replicationOffset = header.replicationOffset;
     sender.shard = header.shard;
     this.#setRole(sender, header.master === null ? null : view.nodes[header.master]!);
-    const isKnown = areEqual(view.getSlots(sender.master ?? sender), header.slots);
-    if (!isKnown || view.unclaimed.size > 0) {
+    if (!areEqual(view.getClaimedSlots(sender.master ?? sender), header.slots)) {
       if (sender.master === null) this.#applyClaim(sender, header.configEpoch, header.slots);
       this.#correctOutdatedClaim(sender, header);
     }
