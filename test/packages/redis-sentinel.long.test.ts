@@ -27,10 +27,10 @@ test.each([
     const statuses: number[] = [];
     await runServices({
       services: { api: { entry: join(copy, file) }, cache: redis({ replicas: 2, sentinels: 3 }) },
-      duration: '25s',
-      faults: [{ id: 'f1', kind: 'partition', groups: [['cache1'], others], at: '1s', for: '22s' }],
+      duration: '40s',
+      faults: [{ id: 'f1', kind: 'partition', groups: [['cache1'], others], at: '1s', for: '10s' }],
       async client({ http, wait }) {
-        for (const pauseMs of [2_000, 20_000]) {
+        for (const pauseMs of [2_000, 35_000]) {
           await wait(pauseMs);
           statuses.push((await http.post('api', '/locks/a')).status);
         }

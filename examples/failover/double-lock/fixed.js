@@ -6,7 +6,7 @@ const REPLICAS = 2;
 const redis = connect({ autoResendUnfulfilledCommands: false });
 
 // The fix: the lock counts only when every replica has it, so whichever one is promoted has it too.
-// The price is that nobody gets a lock while a member is down. The fix does not cover a holder that
+// The price is that no lock is granted while a member is down. The fix does not cover a holder that
 // outlives its lease (that takes a fencing token), or a primary that restarts without its data.
 serve(async (key) => {
   const [reply, copies] = await Promise.all([

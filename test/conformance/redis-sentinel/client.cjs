@@ -25,7 +25,7 @@ function parse(text, at) {
   return result;
 }
 
-/** Returns a function that sends a command. Replies that nobody waits for go to its `pushed`. */
+/** Returns a function that sends a command. Unrequested replies go to its `pushed`. */
 function connect([host, port]) {
   const socket = net.connect({ host, port: Number(port), noDelay: true }).setEncoding('latin1');
   const waiting = [];

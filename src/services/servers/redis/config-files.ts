@@ -5,14 +5,13 @@ export class ConfigFiles {
   readonly #env: NodeEnv;
   /** Tokens are negative, because those of the data files are positive. */
   #lastToken = 0;
-  /** What waits for each unfinished sync. */
+  /** The callbacks that wait for each unfinished sync. */
   readonly #waiting = new Map<number, (() => void)[]>();
 
   constructor(env: NodeEnv) {
     this.#env = env;
   }
 
-  // eslint-disable-next-line @typescript-eslint/no-unnecessary-type-parameters -- records are untyped
   read<Contents>(file: string): Contents | undefined {
     return this.#env.disk.read(file)[0] as Contents | undefined;
   }

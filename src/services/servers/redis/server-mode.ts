@@ -7,7 +7,7 @@ import type { Session } from './session.ts';
 /** The fields of INFO, by section. */
 export type InfoSections = Readonly<Record<string, Readonly<Record<string, string | number>>>>;
 
-/** What a topology adds to a Redis server. */
+/** The commands and behaviour that a topology adds to a Redis server. */
 export interface ServerMode {
   /** The mode that HELLO and INFO report. */
   readonly name: 'standalone' | 'sentinel' | 'cluster';
@@ -18,7 +18,11 @@ export interface ServerMode {
   checkCommand?(session: Session, argv: readonly string[]): ErrorReply | null;
   editInfo?(sections: InfoSections): InfoSections;
   /** The same for a command that a script calls. `slotKeys` restricts it to the slot of a key. */
-  checkScriptCommand?(session: Session, argv: readonly string[], slotKeys: string[] | null): ErrorReply | null;
+  checkScriptCommand?(
+    session: Session,
+    argv: readonly string[],
+    slotKeys: string[] | null,
+  ): ErrorReply | null;
   /** Forwards a published message to other nodes, in place of the replication stream. */
   onPublish?(channel: string, text: string, isSharded: boolean): void;
   onStart?(): void;

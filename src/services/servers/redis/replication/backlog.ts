@@ -1,7 +1,7 @@
 import type { Effect } from '../../../../redis/index.ts';
 import type { Write } from './write-ledger.ts';
 
-/** What one command, script or transaction adds to the replication stream. */
+/** The changes of one command, script or transaction in the replication stream. */
 export interface BacklogEntry {
   /** The entry covers the offsets in (start, end]. */
   readonly start: number;

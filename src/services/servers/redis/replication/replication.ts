@@ -50,7 +50,7 @@ export class Replication {
   /** Whether the link to a primary has been up since the process started. */
   hasSynced = false;
   replicationId: string;
-  /** Where the current history branched off. A replica that is not past it can continue. */
+  /** The end of the previous history. A replica that is not past it can continue. */
   previous: Position | null = null;
   backlog = new Backlog(0);
   /** The time at which the primary last sent something. */

@@ -4,7 +4,7 @@ import type { MemberInfo, Vote } from './messages.ts';
 export const PING_PERIOD_MS = 1_000;
 export const INFO_PERIOD_MS = 10_000;
 
-/** What a Sentinel knows about a member or another Sentinel. Times are on its monotonic clock. */
+/** A Sentinel's view of a member or another Sentinel. Times are on its monotonic clock. */
 export class Instance {
   readonly node: NodeId;
   lastPingMs = -Infinity;

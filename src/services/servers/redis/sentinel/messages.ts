@@ -8,7 +8,7 @@ export interface Hello {
   readonly configEpoch: number;
 }
 
-/** What Sentinel reads from a member's INFO. */
+/** The fields that Sentinel reads from a member's INFO. */
 export interface MemberInfo {
   readonly runId: string;
   /** Null if the member is a primary. */
