@@ -26,7 +26,7 @@ async function run(use: string, onError: 'crash' | 'swallow') {
 describe('a feature that only the real server has', () => {
   test.each([
     ['redis-command', 'Redis PFADD'],
-    ['redis-subcommand', 'Redis CONFIG SET'],
+    ['redis-subcommand', 'Redis CONFIG SET maxmemory'],
     ['redis-newer-option', 'Redis ZRANK WITHSCORE'],
     ['redis-module', 'Redis JSON.GET'],
     ['redis-transaction', 'Redis GEOADD'],

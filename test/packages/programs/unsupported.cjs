@@ -18,7 +18,7 @@ const postgres = async (options) => {
 const uses = {
   'redis-command': () => redis().pfadd('visitors', 'a'),
   'redis-typo': () => redis().call('GTE', 'a'),
-  'redis-subcommand': () => redis().config('SET', 'notify-keyspace-events', 'Ex'),
+  'redis-subcommand': () => redis().config('SET', 'maxmemory', '1mb'),
   'redis-newer-option': () => redis().call('ZRANK', 'board', 'a', 'WITHSCORE'),
   'redis-module': () => redis().call('JSON.GET', 'a'),
   'redis-transaction': () => redis().multi().geoadd('places', 1, 1, 'a').exec(),

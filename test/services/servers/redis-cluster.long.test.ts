@@ -2,9 +2,9 @@ import { join } from 'node:path';
 
 import { expect, test } from 'vitest';
 
-import { simulate } from '../../../src/api/index.ts';
 import { redis } from '../../../src/api/services.ts';
 import type { RedisServerOptions } from '../../../src/services/servers/redis/index.ts';
+import { runServices } from '../../scenario/run-services.ts';
 import { redisClusterWorld } from './redis-cluster-world.ts';
 
 const packages = join(import.meta.dirname, '../../packages');
@@ -68,7 +68,7 @@ test('a master in a minority stops taking writes, and no replica is promoted', a
 
 test('test code reaches every shard by the name of the service', async () => {
   const found: unknown[] = [];
-  await simulate({
+  await runServices({
     services: { cache: redis({ cluster: 3 }) },
     async client({ redis: query }) {
       for (const key of ['a', 'b', 'c']) await query('cache', 'SET', key, key);
