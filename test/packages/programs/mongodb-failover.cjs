@@ -78,14 +78,16 @@ async function useThroughStepDown() {
 async function useThroughCrash() {
   await increment({ writeConcern: { w: 3 } });
   const [before, count] = [await findPrimary(), await read()];
-  const stream = items.watch();
-  await stream.tryNext();
+  const first = items.watch([], { maxAwaitTimeMS: 10 });
+  await first.tryNext();
+  const resumeAfter = first.resumeToken;
+  await first.close();
   console.log(`kill ${before}`);
   let added = 0;
   do added += await increment();
   while ((await findPrimary().catch(() => before)) === before);
   await show('lost or repeated', async () => (await read()) - count - added);
-  const seen = [];
+  const [stream, seen] = [items.watch([], { resumeAfter }), []];
   while (seen.length < added) seen.push((await stream.next()).updateDescription.updatedFields.n);
   await show('stream is complete', async () => seen.every((n, at) => n === count + at + 1));
   await show('w 3 without a member', () => increment({ writeConcern: { w: 3, wtimeoutMS: 200 } }));
