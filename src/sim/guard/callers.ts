@@ -66,6 +66,14 @@ export function isHostWork(callee: Callee): boolean {
   );
 }
 
+/** Whether the call is part of a function such as `gunzipSync`, which uses no thread. */
+export function isSynchronousZlib(callee: Callee): boolean {
+  return captureCallerFrames(callee).some(
+    (frame) =>
+      frame.getFileName() === 'node:zlib' && frame.getFunctionName() === 'syncBufferWrapper',
+  );
+}
+
 /**
  * Whether the nearest caller outside Node.js is an installed package, such as a test runner that
  * sets its own timers.

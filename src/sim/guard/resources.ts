@@ -1,4 +1,10 @@
-import { isHostWork, isImport, isCalledByPackage, type Callee } from './callers.ts';
+import {
+  isHostWork,
+  isImport,
+  isCalledByPackage,
+  isSynchronousZlib,
+  type Callee,
+} from './callers.ts';
 
 interface Hook {
   enable(): void;
@@ -67,6 +73,7 @@ export function createHostWorkHook(
       return;
     }
     if (HARMLESS.has(type) || resource instanceof AsyncResource) return;
+    if (type === 'ZLIB' && isSynchronousZlib(init)) return;
     if (TIMERS.has(type) ? isCalledByPackage(init) : isHostWork(init)) return;
     // Only report it, because an exception in an async hook would terminate the process.
     onStart(`real async operation (${type})`, init);

@@ -19,6 +19,10 @@ import {
   encodeBatch,
   readRecords,
 } from '../../../../src/services/servers/kafka/wire/record-batches.ts';
+import { kafka } from '../../../../src/services/servers/kafka/index.ts';
+import { CallLog } from '../../../../src/sim/calls/call-log.ts';
+import { findCalls } from '../../../sim/calls/call-lines.ts';
+import { serviceWorld } from '../../runtime/service-world.ts';
 import { BytesReader, MalformedMessage } from '../../../../src/services/wire/bytes.ts';
 
 /** One API in KafkaJS, whose codec is independent of ours. */
@@ -30,7 +34,8 @@ interface ClientApi {
   };
 }
 
-const require = createRequire(join(import.meta.dirname, '../../../packages/package.json'));
+const project = join(import.meta.dirname, '../../../packages');
+const require = createRequire(join(project, 'package.json'));
 const produce = require('kafkajs/src/protocol/requests/produce') as ClientApi;
 const fetch = require('kafkajs/src/protocol/requests/fetch') as ClientApi;
 
@@ -117,6 +122,19 @@ test('names a codec that prevents a conversion', () => {
   expect(() => convertToMessageSet(batch.toString('latin1'), 1, 0)).toThrow(
     new UnsupportedCodec('Snappy'),
   );
+});
+
+test('decompressing a batch does not count as real asynchronous work', async () => {
+  const { simulation, log } = serviceWorld({
+    project,
+    guard: true,
+    servers: { kafka: kafka() },
+    services: { app: { entry: join(project, 'programs/kafka-gzip.cjs') } },
+  });
+  const { calls } = CallLog.of(simulation);
+  await simulation.runAsync({ untilUs: 5_000_000 });
+  expect(log).toEqual([expect.stringContaining('sent')]);
+  expect(findCalls(calls, 'Produce *')).toEqual(['Produce t a => t-0 offset 0']);
 });
 
 test('the checksums have their standard check values', () => {
