@@ -187,6 +187,16 @@ export class RedisServer implements NodeProgram {
     return this.persistence.writeError ?? this.replication?.writeError ?? null;
   }
 
+  /** Returns the state shown in reports. */
+  describe(): string {
+    const { replication } = this;
+    const clients = `clients=${this.sessions.size}`;
+    if (replication === null) return `${this.mode.name} ${clients}`;
+    const { primary, offset } = replication;
+    const role = primary === null ? 'primary' : `replica of ${this.env.nameOf(primary)}`;
+    return `${role} offset=${offset} ${clients}`;
+  }
+
   onStart(): void {
     for (const effect of this.persistence.load()) this.store(effect.database ?? 0).apply(effect);
     const hasData = this.stores.some((store) => store.entries().length > 0);
