@@ -42,7 +42,7 @@ export interface ScriptCost {
   /** Infinity for a script that does not end. */
   readonly durationUs: number;
   readonly hasWritten: boolean;
-  /** What the caller gets after `SCRIPT KILL`. */
+  /** The caller's reply after `SCRIPT KILL`. */
   readonly killedReply: Reply;
 }
 
@@ -134,7 +134,7 @@ export class LuaScripts implements ScriptCommands {
         return args.map((hash) => (this.#loaded.has(hash.toLowerCase()) ? 1 : 0));
       case 'FLUSH':
         if (args.length > 1 || !/^A?SYNC$/i.test(args[0] ?? 'SYNC'))
- return error('ERR SCRIPT FLUSH only support SYNC|ASYNC option');
+          return error('ERR SCRIPT FLUSH only support SYNC|ASYNC option');
         this.#loaded.clear();
         return OK;
       case 'KILL':

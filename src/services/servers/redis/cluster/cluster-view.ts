@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import type { NodeId } from '../../../../sim/engine/env.ts';
 import { getInitialSlots, removeSlot, SLOT_COUNT, type SlotRange } from './hash-slots.ts';
 
-/** What one node believes about a member of the cluster, which may be the node itself. */
+/** One node's knowledge of a member of the cluster, which may be the node itself. */
 export class ClusterNode {
   /** The position among the members. Messages and `nodes.conf` name nodes by it. */
   readonly index: number;

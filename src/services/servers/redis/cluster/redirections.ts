@@ -81,15 +81,17 @@ export function checkScriptCommand(
   if (redirection === null) {
     const [key] = findCommandKeys(argv);
     if (slotKeys === null || key === undefined) return null;
-    slotKeys[0] ??= key;
-    return getKeySlot(key) === getKeySlot(slotKeys[0])
+    if (slotKeys.length === 0) slotKeys.push(key);
+    return getKeySlot(key) === getKeySlot(slotKeys[0]!)
       ? null
       : error('ERR Script attempted to access keys that do not hash to the same slot');
   }
   if (redirection === DOWN)
     return error('ERR Script attempted to execute a command while the cluster is down');
   return redirection === READS_ONLY
-    ? error('ERR Script attempted to execute a write command while the cluster is down and readonly')
+    ? error(
+        'ERR Script attempted to execute a write command while the cluster is down and readonly',
+      )
     : error('ERR Script attempted to access a non local key in a cluster node');
 }
 
