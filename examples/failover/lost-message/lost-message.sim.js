@@ -6,7 +6,7 @@ import { kafka } from 'splitbrain/services';
  * A service writes orders to Kafka. To run it, copy this folder into your project and run
  * `npm install --save-dev splitbrain kafkajs`.
  */
-export const ordersWith = (name, acks, options) =>
+const ordersWith = (name, acks, options) =>
   simulation({
     name,
     services: {

@@ -1,5 +1,6 @@
 import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { Kafka, logLevel } from 'kafkajs';
 
 const topic = 'orders';
@@ -43,12 +44,16 @@ async function placeOrder({ id }) {
   return { id };
 }
 
-createServer(async (request, response) => {
+const server = createServer(async (request, response) => {
   response.setHeader('content-type', 'application/json');
   try {
-    const isOrder = request.method === 'POST';
-    response.end(JSON.stringify(await (isOrder ? placeOrder(await json(request)) : listOrders())));
+    const work = request.method === 'POST' ? placeOrder(await json(request)) : listOrders();
+    // KafkaJS can retry for much longer than a user waits.
+    const deadline = sleep(8000).then(() => Promise.reject(new Error('Kafka did not respond')));
+    response.end(JSON.stringify(await Promise.race([work, deadline])));
   } catch (error) {
     response.writeHead(503).end(JSON.stringify({ error: error.message }));
   }
 }).listen(3000);
+
+process.once('SIGTERM', () => server.close(() => process.exit(0)));

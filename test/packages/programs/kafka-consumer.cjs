@@ -11,6 +11,8 @@ async function main() {
     sessionTimeout: 6_000,
     heartbeatInterval: 500,
   });
+  // KafkaJS gives up if a connection is reset while it looks for the coordinator.
+  consumer.on(consumer.events.CRASH, ({ payload }) => payload.restart || main());
   await consumer.connect();
   await consumer.subscribe({ topics: ['orders'], fromBeginning: true });
   await consumer.run({

@@ -19,7 +19,7 @@ export interface BrokerSettings {
   readonly maxReplicaLagUs: number;
 }
 
-/** What every part of a broker needs. */
+/** The identity, settings and services that all parts of a broker share. */
 export interface BrokerContext {
   readonly id: BrokerId;
   /** The node of each broker, including this one. */

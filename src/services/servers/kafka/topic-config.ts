@@ -97,7 +97,9 @@ const SETTINGS: ReadonlyMap<string, Setting> = new Map<string, Setting>([
   ['segment.jitter.ms', fixed('0', atLeast(0))],
 ]);
 
-export const TOPIC_SETTING_NAMES: readonly string[] = [...SETTINGS.keys()].sort();
+export const TOPIC_SETTING_NAMES: readonly string[] = [...SETTINGS.keys()].sort((a, b) =>
+  a < b ? -1 : 1,
+);
 
 /** Returns the value of a known setting for a topic that does not override it. */
 export function getDefault(name: string, settings: BrokerSettings): string {

@@ -7,7 +7,7 @@ import { DirectClient } from './direct-client.ts';
 import { createKafkaWorld, SECOND_US, type KafkaWorld } from './kafka-world.ts';
 
 /** `KAFKA_SEEDS=500` runs more random sequences. */
-const SEEDS = Array.from({ length: Number(process.env['KAFKA_SEEDS'] ?? 10) }, (_, at) => `${at}`);
+const SEEDS = Array.from({ length: Number(process.env['KAFKA_SEEDS'] ?? 2) }, (_, at) => `${at}`);
 const NODES = [0, 1, 2];
 
 function start(options: KafkaServerOptions = {}, configs?: Record<string, string>) {

@@ -25,7 +25,7 @@ export interface PartitionDeps {
   readonly onProgress: () => void;
 }
 
-/** What a leader knows of a follower (kafka.cluster.Replica). */
+/** The leader's view of a follower (kafka.cluster.Replica). */
 interface Follower {
   /** The epoch of the follower's broker at its last fetch, or -1. */
   brokerEpoch: number;
