@@ -1,25 +1,17 @@
 import assert from 'node:assert/strict';
-import { cpSync, existsSync, readFileSync, statSync } from 'node:fs';
 import { simulation } from 'splitbrain';
 import { postgres } from 'splitbrain/services';
 
-const schema = 'create table profiles (id integer primary key, version integer)';
+import { copyExample } from './copy-example.mjs';
 
-// The example runs from a copy, where it finds the packages of test/packages.
-const copy = new URL('../../test/packages/.splitbrain/postgres-failover/', import.meta.url);
-cpSync(new URL('../../examples/failover/stale-read/', import.meta.url), copy, {
-  recursive: true,
-  // Workers load this file too, while others already read the copy.
-  filter: (from, to) =>
-    !existsSync(to) || statSync(to).isDirectory() || !readFileSync(from).equals(readFileSync(to)),
-});
+const schema = 'create table profiles (id integer primary key, version integer)';
 
 /** The fixed read-your-writes example, on a synchronous cluster that must lose nothing. */
 export default simulation({
   name: 'postgres-failover',
   services: {
     api: {
-      entry: new URL('fixed.js', copy),
+      entry: new URL('fixed.js', copyExample('stale-read')),
       env: {
         DATABASE_URL: 'postgres://postgres@db',
         REPLICA_URL: 'postgres://postgres@db-replica',

@@ -32,7 +32,7 @@ export function selectFailovers(
     const isChange = previous !== undefined && previous.node !== tenure.node;
     return isChange && isRelevant(tenure.service, tenure.startRow) ? [{ tenure, previous }] : [];
   });
-  // Of many shards, those count whose old primary took part and that the calls name.
+  // A shard matters more if its old primary took part, or if the calls name it.
   const rank = ({ tenure: { shard }, previous }: Failovers['promotions'][number]): number =>
     Number(callees.includes(previous.node)) +
     Number(calls.some(({ text }) => text.includes(shard.replace(/-\d+$/, ''))));

@@ -9,7 +9,7 @@ export interface PrimaryHistory {
   readonly tenures: readonly Pick<Tenure, 'node' | 'startUs' | 'endUs' | 'endedBy' | 'startRow'>[];
 }
 
-/** Who was primary when, as plain data for the terminal and the HTML report. */
+/** The primaries over time, as plain data for the terminal and the HTML report. */
 export interface PrimaryTimeline {
   readonly histories: readonly PrimaryHistory[];
   /** The number of shards that are left out of `histories`. */

@@ -17,7 +17,14 @@ export interface OplogEntry {
 }
 
 /** The entry with which the replica set was initiated. */
-const START: OplogEntry = { index: 0, term: 0, time: BigInt(EPOCH_MS / 1_000) << 32n, wallMs: EPOCH_MS, effects: [], transaction: null };
+const START: OplogEntry = {
+  index: 0,
+  term: 0,
+  time: BigInt(EPOCH_MS / 1_000) << 32n,
+  wallMs: EPOCH_MS,
+  effects: [],
+  transaction: null,
+};
 
 export function toTimestamp(time: bigint): Special {
   const bytes = Buffer.alloc(8);
@@ -36,7 +43,7 @@ export function getEffectTime(
   return transaction === null ? time - BigInt(effects.length - 1 - position) : time;
 }
 
-/** A store that is brought up to an entry only when somebody reads it. */
+/** A store that is brought up to an entry only when a command reads it. */
 interface View {
   readonly store: Store;
   index: number;
@@ -81,7 +88,10 @@ export class Oplog {
 
   /** Returns the index of the last entry that is not later than `time`, or 0. */
   findIndexAt(time: bigint): number {
-    return Math.max(0, this.#entries.findLastIndex((entry) => entry.time <= time));
+    return Math.max(
+      0,
+      this.#entries.findLastIndex((entry) => entry.time <= time),
+    );
   }
 
   /** Appends an entry from the journal or from another member. */

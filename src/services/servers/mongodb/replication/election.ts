@@ -9,11 +9,15 @@ const ELECTION_TIMER = 'election';
 /** MongoDB's `replElectionTimeoutOffsetLimitFraction`. */
 const MAX_TIMEOUT_OFFSET = 0.15;
 
-/** Runs for election and votes. A dry run comes first, so that a lost cause disturbs nobody. */
+/** Runs for election and votes. A dry run comes first, so that a member that cannot win does not raise the term. */
 export class Election {
   readonly #member: Member;
   readonly #env: NodeEnv;
-  #round: { readonly term: number; readonly isDryRun: boolean; readonly votes: Set<NodeId> } | null = null;
+  #round: {
+    readonly term: number;
+    readonly isDryRun: boolean;
+    readonly votes: Set<NodeId>;
+  } | null = null;
   #frozenUntilUs = 0;
 
   constructor(member: Member, env: NodeEnv) {
@@ -33,7 +37,9 @@ export class Election {
 
   postpone(): void {
     const timeoutUs = this.#member.electionTimeoutUs;
-    const offsetUs = this.#env.random('mongodb-election').below(Math.ceil(timeoutUs * MAX_TIMEOUT_OFFSET));
+    const offsetUs = this.#env
+      .random('mongodb-election')
+      .below(Math.ceil(timeoutUs * MAX_TIMEOUT_OFFSET));
     this.#env.setTimer(ELECTION_TIMER, timeoutUs + offsetUs);
   }
 

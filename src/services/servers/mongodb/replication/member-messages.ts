@@ -6,7 +6,7 @@ export type OpTime = Pick<OplogEntry, 'index' | 'term' | 'time' | 'wallMs'>;
 
 export type MemberState = 'PRIMARY' | 'SECONDARY' | 'RECOVERING' | 'ROLLBACK';
 
-/** What a member says about itself in every message. */
+/** The status that a member sends in every message. */
 export interface Status {
   readonly id: NodeId;
   /** With `sequence`, this orders the statuses of one member. */
@@ -40,7 +40,13 @@ export type MemberPayload =
 
 export type MemberMessage = MemberPayload & { readonly status: Status };
 
-export const toOpTime = ({ index, term, time, wallMs }: OpTime): OpTime => ({ index, term, time, wallMs });
+export const toOpTime = ({ index, term, time, wallMs }: OpTime): OpTime => ({
+  index,
+  term,
+  time,
+  wallMs,
+});
 
 /** The result is negative if `a` is older. */
-export const compareOpTimes = (a: OpTime, b: OpTime): number => a.term - b.term || a.index - b.index;
+export const compareOpTimes = (a: OpTime, b: OpTime): number =>
+  a.term - b.term || a.index - b.index;

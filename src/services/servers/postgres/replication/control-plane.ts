@@ -20,7 +20,7 @@ export interface WalEntry {
   readonly dueUs: number;
 }
 
-/** What a member has on its disk: `applied <= received <= history.length`. */
+/** The log on a member's disk: `applied <= received <= history.length`. */
 export interface MemberState {
   readonly node: NodeId;
   /** The epoch of the primary whose history the member has a prefix of. */

@@ -17,7 +17,7 @@ export interface MemberCall {
 }
 
 export interface MemberResult {
-  /** What a single server returns for the request. */
+  /** The result that a single server gives for the request. */
   readonly result: unknown;
   /** Set if transactions that wrote ended on the primary, which adds one entry to its history. */
   readonly ended: 'commit' | 'abort' | null;
