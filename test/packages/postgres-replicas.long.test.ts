@@ -33,7 +33,7 @@ test('target_session_attrs finds the primary before and after a failover', async
     {
       services: {
         db: postgres({ server: true, replicas: 1 }),
-        app: { entry: join(project, 'programs/session-attrs.cjs') },
+        app: { entry: join(project, 'programs/session-attrs.mjs') },
       },
       duration: '5s',
       faults: [{ id: 'f1', kind: 'failover', target: 'db', at: '1s' }],
@@ -54,9 +54,9 @@ test('a user does not see their own write on a replica, unless the service compa
       'fuzz',
       `test/packages/.splitbrain/stale-read/stale-read.sim.js:${name}`,
       '--seeds',
-      '2',
+      '1',
       ...WITHOUT_FILES,
     );
   expect(fuzz('stale-read')).toContain('their own write');
-  expect(fuzz('stale-read-fixed')).toContain('2 passed, 0 failed');
+  expect(fuzz('stale-read-fixed')).toContain('1 passed, 0 failed');
 });

@@ -147,7 +147,7 @@ test('all members follow through several failovers', async () => {
     '8s',
     ['db', insert('c')],
     '3s',
-    ...['db1', 'db2', 'db3'].map((node): Step => [node, `${NAMES}`]),
+    ...['db1', 'db2', 'db3'].map((node): Step => [node, NAMES]),
     ['db2', 'select pg_is_in_recovery()'],
   ]);
   expect(results).toEqual(['a b c', 'a b c', 'a b c', true]);

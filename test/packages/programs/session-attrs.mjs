@@ -1,6 +1,6 @@
 // Prints transaction_read_only of the servers that postgres.js selects, now and after 3 s.
-const { setTimeout: sleep } = require('node:timers/promises');
-const postgres = require('postgres');
+import { setTimeout as sleep } from 'node:timers/promises';
+import postgres from 'postgres';
 
 async function check(target) {
   const sql = postgres(`postgres://postgres@db1,db2/postgres?target_session_attrs=${target}`);
