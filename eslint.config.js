@@ -164,6 +164,7 @@ export default defineConfig(
     files: [
       'src/services/servers/{catalogue,gateway/program}.ts',
       'src/services/servers/**/steps/*.ts',
+      'src/services/servers/postgres/replication/physical/*.ts',
       'src/services/servers/postgres/pglite/{start,simulated-globals,thread}.ts',
     ],
     rules: {

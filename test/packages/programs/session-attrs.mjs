@@ -12,7 +12,7 @@ async function check(target) {
 async function main() {
   for (const delayMs of [100, 3000]) {
     await sleep(delayMs);
-    console.log(await check('read-write'), await check('standby'));
+    console.log(await check('primary'), await check('standby'));
   }
 }
 

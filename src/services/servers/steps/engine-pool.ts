@@ -2,8 +2,8 @@ import type { NodeEnv } from '../../../sim/engine/env.ts';
 import type { DatabaseEngine } from './engine.ts';
 import { canUseEngine } from './saved-databases.ts';
 
-interface PoolEntry {
-  readonly engine: DatabaseEngine;
+interface PoolEntry<Engine> {
+  readonly engine: Engine;
   /** Token of the run that is using the engine or used it last. */
   run: object;
   node: string;
@@ -13,15 +13,15 @@ interface PoolEntry {
  * A pool of engines that consecutive runs share, because starting an engine takes seconds and
  * resetting it is much faster. `Run` is an object that identifies a run.
  */
-export class EnginePool<Run extends object> {
-  readonly #entries = new Map<string, PoolEntry[]>();
+export class EnginePool<Run extends object, Engine extends DatabaseEngine = DatabaseEngine> {
+  readonly #entries = new Map<string, PoolEntry<Engine>[]>();
   /** Maps runs to tokens, so that the pool does not keep a run in memory. */
   readonly #runs = new WeakMap<Run, object>();
 
   /**
    * Returns the engine of this node in this run. Engines of the same `kind` are interchangeable.
    */
-  acquire(run: Run, env: NodeEnv, kind: string, start: () => DatabaseEngine): DatabaseEngine {
+  acquire(run: Run, env: NodeEnv, kind: string, start: () => Engine): Engine {
     const known = this.#runs.get(run) ?? {};
     this.#runs.set(run, known);
     const candidates = this.#entries.get(kind) ?? [];

@@ -70,6 +70,11 @@ test('a replica replays large transactions and commits that were not flushed', a
   expect(results).toEqual([30_001]);
 });
 
+test('a replica reports the time of the last commit that it replayed', async () => {
+  const age = 'select extract(epoch from now() - pg_last_xact_replay_timestamp())::integer';
+  expect(await run({}, [], [['db', insert('a')], '3s', ['db2', age]])).toEqual([3]);
+});
+
 test('a paused replica catches up', async () => {
   const pause = { kind: 'pause', target: 'db2', at: '1s', for: '5s' };
   const steps: Step[] = ['2s', ['db', insert('a')], '5s', ['db2', NAMES]];

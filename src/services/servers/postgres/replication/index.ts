@@ -15,7 +15,7 @@ export interface ClusterStart {
   readonly replication: ReplicationSettings;
 }
 
-const engines = new EnginePool<SimulatedTcp>();
+const engines = new EnginePool<SimulatedTcp, ClusterEngine>();
 // eslint-disable-next-line determinism/no-module-state -- its keys belong to one run
 const runs = new WeakMap<SimulatedTcp, Map<string, ControlPlane>>();
 
@@ -31,7 +31,7 @@ export function getControlPlane(
   const known = planes.get(cluster.name);
   if (known !== undefined) return known;
   const start = (): ClusterEngine => new ClusterEngine(programs, schema);
-  const engine = engines.acquire(tcp, env, `${programs}\n${schema}`, start) as ClusterEngine;
+  const engine = engines.acquire(tcp, env, `${programs}\n${schema}`, start);
   const seed = tcp.simulation.streams.get(`postgres/${cluster.name}`).below(0x1_0000_0000);
   engine.begin(seed, EPOCH_MS * 1_000 + env.wallUs(), findInitialState(env)?.slot);
   const control = new ControlPlane(tcp, cluster, engine, replication);

@@ -40,7 +40,6 @@ export class MemberEngine {
     this.#control = control;
     this.#state = state;
     this.#events = events;
-    // eslint-disable-next-line @typescript-eslint/no-unnecessary-type-parameters
     const call = <T>(request: object): T => this.#step(request as ServerCall) as T;
     this.engine = new ServerEngine({ call }, control.engine.version);
   }

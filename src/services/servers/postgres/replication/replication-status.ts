@@ -22,7 +22,7 @@ export function describeStatus(
       : {
           received: toLsn(member.isPrimary ? replayed : member.received),
           replayed: toLsn(replayed),
-          replayedAt: findCommitTime(member, replayed),
+          replayedAtUs: findCommitTimeUs(member, replayed),
         };
   return JSON.stringify({
     ...standby,
@@ -32,10 +32,10 @@ export function describeStatus(
   });
 }
 
-function findCommitTime({ history }: MemberState, position: number): string | null {
+function findCommitTimeUs({ history }: MemberState, position: number): number | null {
   for (let index = position - 1; index >= 0; index -= 1) {
     const { commit } = history[index]!;
-    if (commit !== null) return new Date(Math.floor(commit.wallUs / 1_000)).toISOString();
+    if (commit !== null) return commit.wallUs;
   }
   return null;
 }

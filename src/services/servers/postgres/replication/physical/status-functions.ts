@@ -31,6 +31,8 @@ const replaceCurrentLsn = (name: string): string =>
       else ${ENTRY_BYTES} end where host_${name}() is not null`,
   );
 
+const REPLAY_TIME = `to_timestamp((replication_status()->>'replayedAtUs')::float8 / 1e6)`;
+
 const replaceView = (name: string, field: string): string =>
   `alter view pg_catalog.${name} rename to host_${name};
   create view pg_catalog.${name} as
@@ -46,7 +48,7 @@ export const STATUS_FUNCTIONS = `set allow_system_table_mods = on;
   ${replaceCurrentLsn('pg_current_wal_flush_lsn')}
   ${replaceWithField('pg_last_wal_receive_lsn', 'pg_lsn', 'received')}
   ${replaceWithField('pg_last_wal_replay_lsn', 'pg_lsn', 'replayed')}
-  ${replaceWithField('pg_last_xact_replay_timestamp', 'timestamptz', 'replayedAt')}
+  ${replaceFunction('pg_last_xact_replay_timestamp', 'timestamptz', REPLAY_TIME)}
   ${replaceView('pg_stat_replication', 'senders')}
   ${replaceView('pg_stat_wal_receiver', 'receivers')}
   reset allow_system_table_mods;`;
