@@ -1,17 +1,19 @@
 import { spawn } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 
 import { expect, onTestFinished, test } from 'vitest';
 
+import { mongodb as mongodbService } from '../../src/api/services.ts';
 import { mongodb } from '../../src/services/servers/mongodb/index.ts';
 import { Primaries } from '../../src/sim/primaries/primaries.ts';
 import { mongo } from '../conformance/clients.ts';
 import { REAL_SERVER } from '../conformance/mode.ts';
 import { findFreePorts } from '../conformance/replication/free-ports.ts';
 import { until } from '../conformance/replication/until.ts';
+import { runServices } from '../scenario/run-services.ts';
 import { serviceWorld, type ServiceWorld } from '../services/runtime/service-world.ts';
 
 const project = import.meta.dirname;
@@ -55,15 +57,21 @@ function createWorld(entry: string, env: Record<string, string>): ServiceWorld {
     servers: Object.fromEntries(MEMBERS.map((name) => [name, mongodb({ replicationLagMs: 50 })])),
     services: { app: { entry, env } },
   });
-  Primaries.of(world.simulation).clusters = [{ name: 'db', server: 'mongodb', members: MEMBERS, sentinels: [] }];
+  Primaries.of(world.simulation).clusters = [
+    { name: 'db', server: 'mongodb', members: MEMBERS, sentinels: [] },
+  ];
   return world;
 }
 
 const linesOf = ({ log }: ServiceWorld): string[] =>
-  log.filter((line) => line.split(' ')[1] === 'app').map((line) => line.split(' ').slice(2).join(' '));
+  log
+    .filter((line) => line.split(' ')[1] === 'app')
+    .map((line) => line.split(' ').slice(2).join(' '));
 
 test('a client works through a step-down and a crash of the primary', async () => {
-  const world = createWorld(FAILOVER_PROGRAM, { HOSTS: MEMBERS.map((name) => `${name}:27017`).join() });
+  const world = createWorld(FAILOVER_PROGRAM, {
+    HOSTS: MEMBERS.map((name) => `${name}:27017`).join(),
+  });
   const { simulation, hosts } = world;
   const findVictim = (): string | undefined => /^kill (\w+)/m.exec(linesOf(world).join('\n'))?.[1];
   for (let untilUs = 0; findVictim() === undefined && untilUs < 20_000_000; untilUs += 20_000)
@@ -75,39 +83,58 @@ test('a client works through a step-down and a crash of the primary', async () =
   expect(linesOf(world).filter((line) => !line.startsWith('kill'))).toEqual(FAILOVER_LINES);
 });
 
-test('the client sees the same on a real replica set', { ...REAL_SERVER, timeout: 180_000 }, async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'mongodb-set-'));
-  const ports = await findFreePorts(MEMBERS.length);
-  const hosts = ports.map((port) => `127.0.0.1:${port}`);
-  const servers = ports.map((port) => {
-    const data = join(folder, String(port));
-    mkdirSync(data);
-    const options = '--bind_ip=127.0.0.1 --nounixsocket --replSet=rs0 --oplogSize=50 --wiredTigerCacheSizeGB=0.25';
-    return spawn(process.env['MONGOD'] ?? 'mongod', [`--dbpath=${data}`, `--port=${port}`, ...options.split(' ')], { stdio: 'ignore' });
-  });
-  onTestFinished(() => {
-    for (const server of servers) server.kill('SIGKILL');
-    rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
-  });
-  const first = await mongo().MongoClient.connect(`mongodb://${hosts[0]!}/?directConnection=true`);
-  const settings = { electionTimeoutMillis: 5_000, heartbeatIntervalMillis: 500 };
-  const members = hosts.map((host, _id) => ({ _id, host }));
-  await until('the set is initiated', () => first.db('admin').command({ replSetInitiate: { _id: 'rs0', settings, members } }));
-  await until('a primary is elected', () => first.db('admin').command({ replSetStepUp: 1 }));
-  await first.close();
-  const client = spawn(process.execPath, [FAILOVER_PROGRAM], { env: { HOSTS: hosts.join() }, stdio: ['ignore', 'pipe', 'inherit'] });
-  onTestFinished(() => {
-    client.kill('SIGKILL');
-  });
-  const lines: string[] = [];
-  for await (const line of createInterface(client.stdout))
-    if (line.startsWith('kill ')) servers[hosts.indexOf(line.slice('kill '.length))]!.kill('SIGKILL');
-    else lines.push(line);
-  expect(lines).toEqual(FAILOVER_LINES);
-});
+test(
+  'the client sees the same on a real replica set',
+  { ...REAL_SERVER, timeout: 180_000 },
+  async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'mongodb-set-'));
+    const ports = await findFreePorts(MEMBERS.length);
+    const hosts = ports.map((port) => `127.0.0.1:${port}`);
+    const servers = ports.map((port) => {
+      const data = join(folder, String(port));
+      mkdirSync(data);
+      const options =
+        '--bind_ip=127.0.0.1 --nounixsocket --replSet=rs0 --oplogSize=50 --wiredTigerCacheSizeGB=0.25';
+      return spawn(
+        process.env['MONGOD'] ?? 'mongod',
+        [`--dbpath=${data}`, `--port=${port}`, ...options.split(' ')],
+        { stdio: 'ignore' },
+      );
+    });
+    onTestFinished(() => {
+      for (const server of servers) server.kill('SIGKILL');
+      rmSync(folder, { recursive: true, force: true, maxRetries: 5 });
+    });
+    const first = await mongo().MongoClient.connect(
+      `mongodb://${hosts[0]!}/?directConnection=true`,
+    );
+    const settings = { electionTimeoutMillis: 5_000, heartbeatIntervalMillis: 500 };
+    const members = hosts.map((host, _id) => ({ _id, host }));
+    await until('the set is initiated', () =>
+      first.db('admin').command({ replSetInitiate: { _id: 'rs0', settings, members } }),
+    );
+    await until('a primary is elected', () => first.db('admin').command({ replSetStepUp: 1 }));
+    await first.close();
+    const client = spawn(process.execPath, [FAILOVER_PROGRAM], {
+      env: { HOSTS: hosts.join() },
+      stdio: ['ignore', 'pipe', 'inherit'],
+    });
+    onTestFinished(() => {
+      client.kill('SIGKILL');
+    });
+    const lines: string[] = [];
+    for await (const line of createInterface(client.stdout))
+      if (line.startsWith('kill '))
+        servers[hosts.indexOf(line.slice('kill '.length))]!.kill('SIGKILL');
+      else lines.push(line);
+    expect(lines).toEqual(FAILOVER_LINES);
+  },
+);
 
 /** Keeps the secondaries down while the primary takes its last writes, and then replaces it. */
-async function replacePrimary(w: string): Promise<{ world: ServiceWorld; acknowledged: number; lost: number[] }> {
+async function replacePrimary(
+  w: string,
+): Promise<{ world: ServiceWorld; acknowledged: number; lost: number[] }> {
   const world = createWorld(join(project, 'programs/mongodb-writer.cjs'), { W: w });
   const { simulation, hosts } = world;
   simulation.control(3_000_000, 'kill the secondaries', () => {
@@ -116,9 +143,13 @@ async function replacePrimary(w: string): Promise<{ world: ServiceWorld; acknowl
   simulation.control(4_500_000, 'kill the primary', () => {
     hosts[0]!.crash('process-kill');
   });
-  for (const [node, atUs] of [12_000_000, 5_000_000, 5_000_000].entries()) simulation.start(node, atUs);
+  for (const [node, atUs] of [12_000_000, 5_000_000, 5_000_000].entries())
+    simulation.start(node, atUs);
   await simulation.runAsync({ untilUs: 50_000_000 });
-  return { world, ...(JSON.parse(linesOf(world).at(-1)!) as { acknowledged: number; lost: number[] }) };
+  return {
+    world,
+    ...(JSON.parse(linesOf(world).at(-1)!) as { acknowledged: number; lost: number[] }),
+  };
 }
 
 test('a former primary rolls back its `w: 1` writes, and the loss is reported', async () => {
@@ -126,7 +157,9 @@ test('a former primary rolls back its `w: 1` writes, and the loss is reported', 
   const { count, example } = Primaries.of(world.simulation).losses[0]!;
   expect(lost).toEqual([count, count, count]);
   expect(example).toContain('insert test.items');
-  expect((await replacePrimary('1')).world.simulation.trace.hash()).toBe(world.simulation.trace.hash());
+  expect((await replacePrimary('1')).world.simulation.trace.hash()).toBe(
+    world.simulation.trace.hash(),
+  );
 });
 
 test('majority writes survive the same failover', async () => {
@@ -135,3 +168,36 @@ test('majority writes survive the same failover', async () => {
   expect(lost).toEqual([0, 0, 0]);
   expect(Primaries.of(world.simulation).losses).toEqual([]);
 });
+
+test.each([
+  { w: '1', expected: [201, 0] },
+  { w: 'majority', expected: [201, 1] },
+])(
+  'the example with w: $w responds and stores $expected across a partition',
+  async ({ w, expected }) => {
+    const copy = join(project, `.splitbrain/rolled-back-write-${w}`);
+    cpSync(join(project, '../../examples/failover/rolled-back-write'), copy, { recursive: true });
+    onTestFinished(() => {
+      rmSync(copy, { recursive: true });
+    });
+    const env = { MONGODB_URL: `mongodb://db/shop?replicaSet=rs0&w=${w}` };
+    const results: number[] = [];
+    await runServices({
+      services: {
+        api: { entry: join(copy, 'server.js'), env },
+        db: mongodbService({ members: 3 }),
+      },
+      duration: '20s',
+      faults: [
+        { id: 'f1', kind: 'partition', groups: [['db1'], ['db2', 'db3']], at: '1s', for: '10s' },
+      ],
+      async client({ http, mongodb: find, wait }) {
+        await wait('2s');
+        results.push((await http.post('api', '/orders', { id: 'a' })).status);
+        await wait('12s');
+        results.push((await find('db', 'shop.orders')).length);
+      },
+    });
+    expect(results).toEqual(expected);
+  },
+);

@@ -2,7 +2,11 @@ import { createServer } from 'node:http';
 import { json } from 'node:stream/consumers';
 import { MongoClient } from 'mongodb';
 
-const client = new MongoClient(process.env.MONGODB_URL, { timeoutMS: 8000 });
+const client = new MongoClient(process.env.MONGODB_URL, {
+  connectTimeoutMS: 2000,
+  socketTimeoutMS: 4000,
+  serverSelectionTimeoutMS: 5000,
+});
 const orders = client.db().collection('orders');
 
 createServer(async (request, response) => {

@@ -5,7 +5,9 @@ const { MongoClient } = require('mongodb');
 
 const client = new MongoClient('mongodb://db1,db2,db3/bank?replicaSet=rs0', {
   readConcernLevel: 'majority',
-  timeoutMS: 8000,
+  connectTimeoutMS: 2000,
+  socketTimeoutMS: 4000,
+  serverSelectionTimeoutMS: 5000,
 });
 const [accounts, transfers, counters] = ['accounts', 'transfers', 'counters'].map((name) =>
   client.db().collection(name),
@@ -23,7 +25,10 @@ const routes = {
   async '/counters'(session, { id }) {
     const options = { session, upsert: true, returnDocument: 'after' };
     const written = await counters.findOneAndUpdate({ _id: id }, { $inc: { n: 1 } }, options);
-    const read = await counters.findOne({ _id: id }, { session, readPreference: 'secondaryPreferred' });
+    const read = await counters.findOne(
+      { _id: id },
+      { session, readPreference: 'secondaryPreferred' },
+    );
     return { written: written.n, read: read?.n ?? 0 };
   },
 };

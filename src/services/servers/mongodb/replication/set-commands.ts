@@ -13,14 +13,19 @@ const DEFAULT_FREEZE_SECONDS = 60;
 const DEFAULT_CATCH_UP_SECONDS = 10;
 
 /** The ID increases with each election, which lets drivers recognize the newest primary. */
-export const toElectionId = (term: number): Value => ({ kind: 'objectId', of: `7fffffff${term.toString(16).padStart(16, '0')}` });
+export const toElectionId = (term: number): Value => ({
+  kind: 'objectId',
+  of: `7fffffff${term.toString(16).padStart(16, '0')}`,
+});
 
-export const describeOpTime = ({ time, term }: OpTime): Document => toDocument({ ts: toTimestamp(time), t: BigInt(term) });
+export const describeOpTime = ({ time, term }: OpTime): Document =>
+  toDocument({ ts: toTimestamp(time), t: BigInt(term) });
 
 /** MongoDB derives the date of an optime from its timestamp, so it has whole seconds. */
 export const toOpTimeDate = ({ time }: OpTime): Value => toBsonDate(Number(time >> 32n) * 1_000);
 
-export const formatHost = (env: NodeEnv, member: Member, id: NodeId): string => `${env.nameOf(id)}:${member.settings.port}`;
+export const formatHost = (env: NodeEnv, member: Member, id: NodeId): string =>
+  `${env.nameOf(id)}:${member.settings.port}`;
 
 /** Stops accepting writes, waits for a secondary to catch up, and hands over to it. */
 export function* stepDown(
@@ -51,19 +56,27 @@ function* runStepDown(env: NodeEnv, member: Member, body: Document): Steps {
   const period = body.get('secondaryCatchUpPeriodSecs');
   const defaultPeriod = isForced ? 0 : DEFAULT_CATCH_UP_SECONDS;
   const catchUpSeconds = isNumber(period) ? Number(period) : defaultPeriod;
-  if (seconds < 0 || catchUpSeconds < 0) throw badValue('stepdown period must be a positive integer');
-  if (seconds < catchUpSeconds) throw badValue('stepdown period must be longer than secondaryCatchUpPeriodSecs');
-  if (!member.isWritable) throw new MongoFailure(10_107, 'NotWritablePrimary', "not primary so can't step down");
+  if (seconds < 0 || catchUpSeconds < 0)
+    throw badValue('stepdown period must be a positive integer');
+  if (seconds < catchUpSeconds)
+    throw badValue('stepdown period must be longer than secondaryCatchUpPeriodSecs');
+  if (!member.isWritable)
+    throw new MongoFailure(10_107, 'NotWritablePrimary', "not primary so can't step down");
   const [freezeUs, catchUpUs] = [Math.trunc(seconds) * 1e6, Math.trunc(catchUpSeconds) * 1e6];
   if (yield* stepDown(env, member, { freezeUs, catchUpUs, isForced })) return OK;
-  throw new MongoFailure(262, 'ExceededTimeLimit', `No electable secondaries caught up as of ${new Date(member.nowMs).toISOString()}. Please use the replSetStepDown command with the argument {force: true} to force node to step down.`);
+  throw new MongoFailure(
+    262,
+    'ExceededTimeLimit',
+    'No electable secondaries caught up. Please use the replSetStepDown command with the argument {force: true} to force node to step down.',
+  );
 }
 
 function* runStepUp(env: NodeEnv, member: Member): Steps {
   const deadlineUs = env.monotonicUs() + member.heartbeatUs;
   member.election.start(true);
   while (member.state !== 'PRIMARY') {
-    if (env.monotonicUs() >= deadlineUs) throw new MongoFailure(125, 'CommandFailed', 'Election failed.');
+    if (env.monotonicUs() >= deadlineUs)
+      throw new MongoFailure(125, 'CommandFailed', 'Election failed.');
     yield deadlineUs;
   }
   return OK;
@@ -71,7 +84,11 @@ function* runStepUp(env: NodeEnv, member: Member): Steps {
 
 function freeze(_env: NodeEnv, member: Member, body: Document): Document {
   if (member.state === 'PRIMARY')
-    throw new MongoFailure(95, 'NotSecondary', 'Cannot freeze node when primary or running for election, state: Primary');
+    throw new MongoFailure(
+      95,
+      'NotSecondary',
+      'Cannot freeze node when primary or running for election, state: Primary',
+    );
   const seconds = Math.max(0, Math.trunc(Number(body.get('replSetFreeze'))) || 0);
   member.election.freeze(seconds * 1e6);
   return seconds === 0 ? toDocument({ info: 'unfreezing', ok: 1 }) : OK;
@@ -86,7 +103,8 @@ function getStatus(env: NodeEnv, member: Member): Document {
   const describe = (id: NodeId, _id: number): Document => {
     const status = [own, ...member.reachablePeers].find((one) => one.id === id);
     const name = formatHost(env, member, id);
-    if (status === undefined) return toDocument({ _id, name, health: 0, state: 8, stateStr: '(not reachable/healthy)' });
+    if (status === undefined)
+      return toDocument({ _id, name, health: 0, state: 8, stateStr: '(not reachable/healthy)' });
     return toDocument({
       _id,
       name,
@@ -133,7 +151,17 @@ function getConfig(env: NodeEnv, member: Member): Document {
     version: 1,
     term: member.term,
     members: member.members.map((id, _id) =>
-      toDocument({ _id, host: formatHost(env, member, id), arbiterOnly: false, buildIndexes: true, hidden: false, priority: 1, tags: toDocument({}), secondaryDelaySecs: 0n, votes: 1 }),
+      toDocument({
+        _id,
+        host: formatHost(env, member, id),
+        arbiterOnly: false,
+        buildIndexes: true,
+        hidden: false,
+        priority: 1,
+        tags: toDocument({}),
+        secondaryDelaySecs: 0n,
+        votes: 1,
+      }),
     ),
     protocolVersion: 1n,
     writeConcernMajorityJournalDefault: true,
