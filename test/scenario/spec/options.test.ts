@@ -8,7 +8,7 @@ import { simulation } from '../../../src/scenario/spec/define-simulation.ts';
 import { compileServicesFile } from '../../../src/scenario/compile/service-file.ts';
 import { waitForServices } from '../../../src/scenario/spec/services.ts';
 import { simulate, type SimulateOptions } from '../../../src/scenario/run/simulate.ts';
-import { http, kafka, redis } from '../../../src/api/services.ts';
+import { http, rabbitmq, redis } from '../../../src/api/services.ts';
 import type { NodeEnv } from '../../../src/sim/engine/env.ts';
 import { matchMessage } from '../../message.ts';
 
@@ -138,7 +138,7 @@ describe('an option that would be ignored is rejected by name', () => {
     ],
     ['redis(): unknown option "persistance"', () => redis({ persistance: 'always' } as object)],
     ['persistence: expected one of', () => redis({ persistence: 'aof' } as object)],
-    ['kafka() is a single server', () => kafka({ brokers: 3 } as object)],
+    ['rabbitmq() is a single server', () => rabbitmq({ members: 3 } as object)],
     ['errorRate: expected a number from 0 to 1', () => http({}, { errorRate: 10 })],
     ['"errorRate" is not a route', () => http({ errorRate: 0.1 } as never)],
     ['GET /: unknown option "json"', () => http({ 'GET /': { json: {} } as object })],
