@@ -69,8 +69,8 @@ function sampleOf(keys: FaultKeys): Record<string, unknown> {
   );
 }
 
-// A full disk and `inFlight` need services: test/sim/faults/deploys.long.test.ts and its neighbors have them.
-describe.each(FAULT_DEFINITIONS.filter(([kind]) => kind !== 'full-disk'))(
+// A full disk, a failover and `inFlight` need services: test/sim/faults/deploys.long.test.ts and its neighbors have them.
+describe.each(FAULT_DEFINITIONS.filter(([kind]) => !['full-disk', 'failover'].includes(kind)))(
   'a %s fault',
   (kind, definition) => {
     const scenario = withFault({ kind, ...sampleOf(definition.keys) });
@@ -102,7 +102,7 @@ describe.each(FAULT_DEFINITIONS.filter(([kind]) => kind !== 'full-disk'))(
     it(
       'starts, has an effect, ends, and has a band in the report',
       skipUnless(
-        definition.on !== 'sockets' && !['rolling-deploy', 'failover'].includes(kind),
+        definition.on !== 'sockets' && kind !== 'rolling-deploy',
         'needs services: the long tests in test/sim/faults cover it',
       ),
       () => {
