@@ -15,6 +15,8 @@ export function connect(options) {
     socketTimeout: 3000,
     ...options,
   });
+  // ioredis ends the connection for good if a failover is announced while it reconnects.
+  redis.on('end', () => redis.connect().catch(() => {}));
   return redis.on('error', (error) => console.error(error.message));
 }
 

@@ -1,5 +1,4 @@
 import { listWorkSources } from '../../scenario/checks/resilience/work-sources.ts';
-import { CallLog } from '../../sim/calls/call-log.ts';
 import type { Call } from '../../sim/calls/call.ts';
 import type { NodeId } from '../../sim/engine/env.ts';
 import type { Clue } from './clues.ts';
@@ -54,7 +53,7 @@ function listConsumers(run: RunRecord): NodeId[] {
 
 /** Returns the calls with which a node asks for work. */
 function listPolls({ simulation }: RunRecord, node: NodeId): Call[] {
-  return listWorkSources(CallLog.of(simulation).calls, node).flatMap(({ calls }) => calls);
+  return listWorkSources(simulation, node).flatMap(({ calls }) => calls);
 }
 
 function worksAfter(run: RunRecord, node: NodeId, atUs: number): boolean {

@@ -22,7 +22,7 @@ export interface WorkerFate {
 export function describeWorker(simulation: Simulation, node: NodeId): string {
   const service = ServiceActivity.find(simulation)?.services.get(node);
   if (service === undefined) return `${simulation.nameOf(node)} is not a Node.js service.`;
-  const [source] = listWorkSources(CallLog.of(simulation).calls, node);
+  const [source] = listWorkSources(simulation, node);
   return findFate(service, source).sentence;
 }
 

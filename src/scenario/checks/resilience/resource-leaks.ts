@@ -109,7 +109,7 @@ function suspectFaults(phase: CheckPhase, group: ResourceGroup): Finding | null 
         const groups = faultFree.services
           .filter((replica) => getServiceName(replica) === service)
           .flatMap((replica) => listResources(faultFree, replica))
-          .filter((other) => other.key === key);
+          .filter((other) => (other.server ?? other.key) === (group.server ?? key));
         // If they pile up without faults too, their number depends on the clients' requests.
         return groups.some(hasSurplus) ? Infinity : Math.max(0, ...groups.map((one) => one.count));
       },

@@ -3,6 +3,7 @@
 import type { NodeActivity } from '../../../services/runtime/node-activity.ts';
 import type { Call, Point } from '../../../sim/calls/call.ts';
 import type { Simulation } from '../../../sim/engine/simulation.ts';
+import { Primaries } from '../../../sim/primaries/primaries.ts';
 import { formatDuration } from '../../spec/units.ts';
 import { findFinalExit, type ServiceActivity } from '../services/service-activity.ts';
 
@@ -11,7 +12,8 @@ const LONG_POLL_HINT = /poll|watch|wait|stream|subscribe|events|changes/i;
 const LONG_POLL_US = 2_000_000;
 /** Other methods are rarely used for long polls, and more often do slow work. */
 const LONG_WRITE_US = 10_000_000;
-const KEEP_ALIVE_CALL = /^(?:ping|hello|ismaster|info|heartbeat|select 1|health)\b/i;
+const KEEP_ALIVE_CALL =
+  /^(?:ping|hello|ismaster|info|heartbeat|select 1|health|cluster|sentinel)\b/i;
 
 /** Returns `api` for the replica `api2`. A failure must have one signature for all replicas. */
 export function getServiceName({ machine }: NodeActivity): string {
@@ -46,6 +48,12 @@ export function isPending({ expectsResponse, received, ended }: Call): boolean {
 
 export function hasSucceeded({ received, response }: Call): boolean {
   return received !== null && response?.isError === false;
+}
+
+/** Returns the name of the node, or that of its replicated server. */
+export function getServerName(simulation: Simulation, node: number): string {
+  const name = simulation.nameOf(node);
+  return Primaries.of(simulation).findCluster(name)?.name ?? name;
 }
 
 /** Whether the call does work, unlike a handshake or a heartbeat. */

@@ -1,8 +1,12 @@
+import { CallLog } from '../../../sim/calls/call-log.ts';
 import type { Call } from '../../../sim/calls/call.ts';
-import { groupBy, hasSucceeded, isWork } from './service-state.ts';
+import type { Simulation } from '../../../sim/engine/simulation.ts';
+import { Primaries } from '../../../sim/primaries/primaries.ts';
+import { getServerName, groupBy, hasSucceeded, isWork } from './service-state.ts';
 
 /** A way in which a process takes work from a server. */
 export interface WorkSource {
+  /** The node that was called last. The work may move between the members of a cluster. */
   readonly server: number;
   /** It is the same in every run: `BRPOP`, `SUBSCRIBE`, `polling`. */
   readonly name: string;
@@ -45,21 +49,35 @@ export function isSubscription({ text }: Call): boolean {
 }
 
 /** Finds the sources from which a node has taken work on its own, and not to serve a request. */
-export function listWorkSources(all: readonly Call[], node: number): WorkSource[] {
+export function listWorkSources(simulation: Simulation, node: number): WorkSource[] {
+  const all = CallLog.of(simulation).calls;
+  // A Sentinel gives no work, and a client needs only one of them.
+  const sentinels = Primaries.of(simulation).clusters.flatMap((cluster) => cluster.sentinels);
   const unprompted = listUnprompted(all, node);
-  const outgoing = all.filter((call) => call.from === node && call.to !== node && isWork(call));
-  return [...groupBy(outgoing, ({ to }) => to)].flatMap(([server, calls]) => {
-    const sources = [...groupBy(calls, findSourceName)].flatMap(([name, starts]) => {
-      if (name === null || !starts.some((call) => unprompted.has(call))) return [];
-      const next = RULES.find((rule) => rule.name === name)?.next;
-      return [{ server, name, calls: next ? calls.filter(({ text }) => next.test(text)) : starts }];
-    });
-    // A queue library also has periodic housekeeping, which must not pass for taking work.
-    if (sources.some(({ name }) => name !== POLLING)) return sources;
-    const polls = new Set([...(sources[0]?.calls ?? []), ...listPolls(calls, unprompted)]);
-    if (polls.size === 0) return [];
-    return [{ server, name: POLLING, calls: calls.filter((call) => polls.has(call)) }];
-  });
+  const outgoing = all.filter(
+    (call) =>
+      call.from === node &&
+      call.to !== node &&
+      isWork(call) &&
+      !sentinels.includes(simulation.nameOf(call.to)),
+  );
+  return [...groupBy(outgoing, ({ to }) => getServerName(simulation, to)).values()].flatMap(
+    (calls) => {
+      const server = calls.at(-1)!.to;
+      const sources = [...groupBy(calls, findSourceName)].flatMap(([name, starts]) => {
+        if (name === null || !starts.some((call) => unprompted.has(call))) return [];
+        const next = RULES.find((rule) => rule.name === name)?.next;
+        return [
+          { server, name, calls: next ? calls.filter(({ text }) => next.test(text)) : starts },
+        ];
+      });
+      // A queue library also has periodic housekeeping, which must not pass for taking work.
+      if (sources.some(({ name }) => name !== POLLING)) return sources;
+      const polls = new Set([...(sources[0]?.calls ?? []), ...listPolls(calls, unprompted)]);
+      if (polls.size === 0) return [];
+      return [{ server, name: POLLING, calls: calls.filter((call) => polls.has(call)) }];
+    },
+  );
 }
 
 function findSourceName({ protocol, text, command, body }: Call): string | null {

@@ -39,7 +39,7 @@ export function checkWorkers(phase: CheckPhase): CheckOutcome {
   if (skipped !== null) return { skipped };
   const sinceUs = Math.max(phase.recoveredUs, phase.simulation.nowUs - RECENT_US);
   const listSources = ({ machine }: NodeActivity): WorkSource[] =>
-    listWorkSources(phase.calls, machine.host.id);
+    listWorkSources(phase.simulation, machine.host.id);
   const findStalls = (worker: NodeActivity): Stall[] =>
     listStalls(phase, worker, listSources(worker), sinceUs);
   const stalled = new Set(phase.services);
@@ -173,7 +173,7 @@ function countInService(
   const counts = phase.services
     .filter((worker) => getServiceName(worker) === service)
     .flatMap((worker) =>
-      listWorkSources(phase.calls, worker.machine.host.id)
+      listWorkSources(phase.simulation, worker.machine.host.id)
         .filter(({ name }) => name === (wanted?.name ?? name))
         .filter(({ calls }) => calls[0]?.protocol === (wanted ?? { calls }).calls[0]?.protocol)
         .filter((source) => !hasUnsubscribed(phase, worker, source))
