@@ -9,7 +9,7 @@ import {
 } from '../../../../src/services/servers/kafka/wire/record-batches.ts';
 import type { KafkaWorld } from './kafka-world.ts';
 
-export const TOPIC = 'orders';
+const TOPIC = 'orders';
 const STEP_US = 5_000;
 
 interface ProduceOptions {

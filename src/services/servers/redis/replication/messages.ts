@@ -51,7 +51,7 @@ export interface Ack {
 }
 
 /** The FIN or RST of a replication connection. */
-export interface Close {
+interface Close {
   readonly type: 'redis-close';
   readonly link: string;
 }
