@@ -15,7 +15,7 @@ export default simulation({
     let acknowledged = 0;
     for (let attempt = 1; attempt <= 10; attempt += 1) {
       await wait('2s');
-      await post('/transfers', { id: `${id}-${attempt}`, from: id, to: 10 + attempt % 3 });
+      await post('/transfers', { id: `${id}-${attempt}`, from: id, to: 10 + (attempt % 3) });
       const counter = await post('/counters', { id });
       if (counter?.status !== 200) continue;
       const { written, read } = counter.body;
@@ -33,14 +33,17 @@ export default simulation({
           for (const { ok, request } of responses('POST /transfers'))
             assert.ok(!ok || stored.includes(request.body.id), `${member} lost a transfer`);
           const accounts = await mongodb(member, 'bank.accounts');
-          assert.equal(accounts.reduce((sum, { balance }) => sum + balance, 0), 0);
+          assert.equal(
+            accounts.reduce((sum, { balance }) => sum + balance, 0),
+            0,
+          );
         }
       },
     },
     'the primary accepts writes': {
       async eventually({ mongodb }) {
- await mongodb('db', 'bank', { insert: 'probes', documents: [{}] });
- },
+        await mongodb('db', 'bank', { insert: 'probes', documents: [{}] });
+      },
     },
   },
   duration: '30s',

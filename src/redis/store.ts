@@ -301,7 +301,7 @@ class CommandKeys implements KeyAccess {
     this.nowMs = nowMs;
     this.lengthOf = options.lengthOf;
     this.randomInt = options.below;
- this.hashSeed = options.hashSeed;
+    this.hashSeed = options.hashSeed;
     this.#store = store;
     this.#limits = limits;
   }

@@ -38,7 +38,9 @@ export const hashCommands: Readonly<Record<string, CommandHandler>> = {
       withHash(keys, key!, (fields) => names.map((name) => getField(fields, name) ?? NIL)),
     Infinity,
   ),
-  HGETALL: readCommand(1, ([key], keys) => withOrderedFields(keys, key!, (fields) => fields.flat())),
+  HGETALL: readCommand(1, ([key], keys) =>
+    withOrderedFields(keys, key!, (fields) => fields.flat()),
+  ),
   HKEYS: readCommand(1, ([key], keys) =>
     withOrderedFields(keys, key!, (fields) => fields.map(([name]) => name)),
   ),
@@ -70,7 +72,11 @@ export const hashCommands: Readonly<Record<string, CommandHandler>> = {
     ([key, ...scanArgs], keys) =>
       withHash(keys, key!, (fields, hash) => {
         const values = new Map(fields);
-        const scanned = { names: [...values.keys()], isPacked: isPackedHash(hash), hashSeed: keys.hashSeed };
+        const scanned = {
+          names: [...values.keys()],
+          isPacked: isPackedHash(hash),
+          hashSeed: keys.hashSeed,
+        };
         return scan(scanArgs, scanned, (name) => [name, values.get(name)!]);
       }),
     Infinity,
@@ -145,7 +151,11 @@ function withOrderedFields(keys: KeyAccess, key: string, then: (fields: Fields) 
   return withHash(keys, key, (_, hash) => then(orderFields(hash, keys.hashSeed)));
 }
 
-function withHash(keys: KeyAccess, key: string, then: (fields: Fields, hash: HashValue) => Reply): Reply {
+function withHash(
+  keys: KeyAccess,
+  key: string,
+  then: (fields: Fields, hash: HashValue) => Reply,
+): Reply {
   const hash = getHash(keys, key);
   return hash === null ? WRONG_TYPE : then(hash.fields, hash);
 }

@@ -43,7 +43,9 @@ export const setCommands: Readonly<Record<string, CommandHandler>> = {
       }),
     Infinity,
   ),
-  SMEMBERS: readCommand(1, ([key], keys) => withSet(keys, key!, (set) => orderMembers(set, keys.hashSeed))),
+  SMEMBERS: readCommand(1, ([key], keys) =>
+    withSet(keys, key!, (set) => orderMembers(set, keys.hashSeed)),
+  ),
   SCARD: readCommand(1, ([key], keys) => withMembers(keys, key!, ({ length }) => length)),
   SISMEMBER: readCommand(2, ([key, member], keys) =>
     withMembers(keys, key!, (members) => (members.includes(member!) ? 1 : 0)),
@@ -81,11 +83,11 @@ export const setCommands: Readonly<Record<string, CommandHandler>> = {
     2,
     ([key, ...args], keys) =>
       withSet(keys, key!, (set) => {
-const { hashSeed } = keys;
-const isPacked = isPackedSet(set);
-const names = isPacked ? orderMembers(set, hashSeed) : set.members;
-return scan(args, { names, isPacked, hashSeed }, (member) => [member]);
-}),
+        const { hashSeed } = keys;
+        const isPacked = isPackedSet(set);
+        const names = isPacked ? orderMembers(set, hashSeed) : set.members;
+        return scan(args, { names, isPacked, hashSeed }, (member) => [member]);
+      }),
     Infinity,
   ),
 };
@@ -116,7 +118,14 @@ function smove([source, target, member]: readonly string[], keys: KeyAccess): Re
 }
 
 function createSetOperation(join: Join): CommandHandler {
-  return readCommand(1, (names, keys) => withSets(keys, names, (sets) => orderMembers({ kind: 'set', members: join(sets) }, keys.hashSeed)), Infinity);
+  return readCommand(
+    1,
+    (names, keys) =>
+      withSets(keys, names, (sets) =>
+        orderMembers({ kind: 'set', members: join(sets) }, keys.hashSeed),
+      ),
+    Infinity,
+  );
 }
 
 function createStoreOperation(join: Join): CommandHandler {

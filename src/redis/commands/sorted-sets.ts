@@ -60,7 +60,11 @@ export const sortedSetCommands: Readonly<Record<string, CommandHandler>> = {
       const members = getMembers(keys, key!);
       if (members === null) return WRONG_TYPE;
       const scores = new Map(members);
-      const scanned = { names: [...scores.keys()], isPacked: isPackedSortedSet(members), hashSeed: keys.hashSeed };
+      const scanned = {
+        names: [...scores.keys()],
+        isPacked: isPackedSortedSet(members),
+        hashSeed: keys.hashSeed,
+      };
       return scan(tokens, scanned, (name) => [name, formatFloat(scores.get(name)!)]);
     },
     Infinity,

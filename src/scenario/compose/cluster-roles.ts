@@ -41,7 +41,9 @@ export function readRoleFromScript(
 ): ClusterRole | null {
   const command = formatCommand(container.value).replaceAll('\\\n', ' ');
   if (kind === 'postgres') {
-    const copy = /pg_basebackup\b.*?\s(?:-h\s*|--host[=\s]|-d .*?host=)["']?([\w.-]+)/.exec(command);
+    const copy = /pg_basebackup\b.*?\s(?:-h\s*|--host[=\s]|-d .*?host=)["']?([\w.-]+)/.exec(
+      command,
+    );
     return copy === null ? null : { kind: 'replica', primary: copy[1]! };
   }
   if (kind !== 'redis') return null;
@@ -59,7 +61,8 @@ function readSentinel(container: Container, script: string): ClusterRole {
   const text = script.replaceAll(/^\s*#.*$/gm, '');
   const getVariable = (name: string): string | undefined =>
     container.getVariable(`REDIS_${name}`, `VALKEY_${name}`);
-  const [, name, host, quorum] = /sentinel\s+monitor\s+(\S+)\s+(\S+)\s+\S+\s+(\d+)/i.exec(text) ?? [];
+  const [, name, host, quorum] =
+    /sentinel\s+monitor\s+(\S+)\s+(\S+)\s+\S+\s+(\d+)/i.exec(text) ?? [];
   const downAfterMs =
     /down-after-milliseconds\s+\S+\s+(\d+)/i.exec(text)?.[1] ??
     getVariable('SENTINEL_DOWN_AFTER_MILLISECONDS');
@@ -89,7 +92,10 @@ export function readRole(kind: ServerKind, settings: ServerSettings): ClusterRol
     }
     case 'kafka':
       return readKafkaRole(settings);
-    default:
+    case 'etcd':
+    case 'mysql':
+    case 'rabbitmq':
+    case 'zookeeper':
       return null;
   }
 }

@@ -99,7 +99,9 @@ function listMemberGroups(servers: readonly ReadServer[], all: readonly ReadServ
     const isRedis = role?.kind === 'member' && role.set === REDIS_CLUSTER;
     if (count === 1 && !isRedis) return [];
     const shared: ServerOptions = Object.fromEntries(
-      members.flatMap((one) => (one.role?.kind === 'member' ? Object.entries(one.role.options ?? {}) : [])),
+      members.flatMap((one) =>
+        one.role?.kind === 'member' ? Object.entries(one.role.options ?? {}) : [],
+      ),
     );
     const replicas = Number(shared['replicas'] ?? findClusterReplicas(all));
     const size = isRedis
@@ -167,7 +169,10 @@ function join({ members, sentinels, options }: Group, places: Map<ReadService, M
   place(members, findings.service, getPort(first));
   place(sentinels, `${findings.service}-sentinel`, SENTINEL_PORT);
   if (first.role === null && 'replicas' in options && findings.service === first.container.name)
-    findings.note(value.place, `The name ${findings.service} follows the primary after a failover.`);
+    findings.note(
+      value.place,
+      `The name ${findings.service} follows the primary after a failover.`,
+    );
 }
 
 function checkSingle({ container, role, replicas, server }: ReadServer): void {

@@ -204,7 +204,11 @@ function convert(
   if (read.kind === 'server') {
     const hasReplicas = read.server === 'postgres' && 'replicas' in read.options;
     if (hasReplicas && postgres === 'pglite')
-      rejectService(read.container, 'PGlite cannot have replicas', "write postgres: 'installed' in `compose`");
+      rejectService(
+        read.container,
+        'PGlite cannot have replicas',
+        "write postgres: 'installed' in `compose`",
+      );
     const isInstalled =
       read.server === 'postgres' &&
       (postgres === undefined ? hasReplicas || hasPostgres() : postgres === 'installed');
@@ -241,4 +245,3 @@ function redirectVariables(env: NonNullable<Service['env']>, topology: Topology)
     ]),
   );
 }
-

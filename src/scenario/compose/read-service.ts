@@ -18,7 +18,12 @@ export type ReadService = {
   readonly ports: readonly PortMapping[];
   readonly replicas: number;
 } & (
-  | { readonly kind: 'server'; readonly server: ServerKind; readonly role: ClusterRole | null; options: ServerOptions }
+  | {
+      readonly kind: 'server';
+      readonly server: ServerKind;
+      readonly role: ClusterRole | null;
+      options: ServerOptions;
+    }
   | { readonly kind: 'program' | 'tool' | 'proxy' | 'unknown'; readonly service: Service }
 );
 
@@ -47,7 +52,8 @@ export function readService(
   if (server !== undefined) {
     const { options = {}, role = null } =
       findings.attempt(null, () => readServer(server, container, mounts)) ?? {};
-    const port = role?.kind === 'sentinel' ? role.port : Number(options['port'] ?? getDefaultPort(server));
+    const port =
+      role?.kind === 'sentinel' ? role.port : Number(options['port'] ?? getDefaultPort(server));
     const isForwarded = ({ target }: PortMapping): boolean =>
       server === 'kafka' && /9\d$/.test(String(target));
     const own = ports.map((mapping) =>

@@ -115,7 +115,10 @@ export class ServerSettings {
     const files = names.map((name) => `${name}_FILE`);
     for (const name of [...names, ...files]) this.#applied.add(name);
     const path = this.container.getVariable(...files);
-    return this.container.getVariable(...names) ?? (path && findContainerFile(this.container, this.mounts, path)?.text.trimEnd());
+    return (
+      this.container.getVariable(...names) ??
+      (path && findContainerFile(this.container, this.mounts, path)?.text.trimEnd())
+    );
   }
 
   /** Rejects or notes every setting that has not been applied. */
@@ -152,18 +155,21 @@ export class ServerSettings {
 const MAX_NAMED = 8;
 
 /** Reads a file of a container from its mounts or its build context. */
-  export function findContainerFile(container: Container, mounts: readonly ComposeMount[], path: string): { text: string; place: Place } | null {
-    const mount = mounts.findLast(({ target }) => `${path}/`.startsWith(`${target}/`));
-    if (mount?.kind === 'content') return { text: mount.source, place: mount.value.place };
-    const candidates =
-      mount?.kind === 'bind'
-        ? [mount.source + path.slice(mount.target.length)]
-        : container.image.sources.flatMap((find) => find(path));
-    const file = candidates.find((candidate) => getKind(candidate) === 'file');
-    if (file === undefined) return null;
-    return { text: readInput(file), place: { file, line: 1, column: 1, path: '' } };
-  }
-
+export function findContainerFile(
+  container: Container,
+  mounts: readonly ComposeMount[],
+  path: string,
+): { text: string; place: Place } | null {
+  const mount = mounts.findLast(({ target }) => `${path}/`.startsWith(`${target}/`));
+  if (mount?.kind === 'content') return { text: mount.source, place: mount.value.place };
+  const candidates =
+    mount?.kind === 'bind'
+      ? [mount.source + path.slice(mount.target.length)]
+      : container.image.sources.flatMap((find) => find(path));
+  const file = candidates.find((candidate) => getKind(candidate) === 'file');
+  if (file === undefined) return null;
+  return { text: readInput(file), place: { file, line: 1, column: 1, path: '' } };
+}
 
 /** Splits a script into its commands, without their control flow. */
 function splitScript(script: string, { plainEnv }: Container): (readonly string[])[] {

@@ -1,4 +1,10 @@
-import { formatCommand, readReplicaSetName, readRole, readRoleFromScript, type ClusterRole } from './cluster-roles.ts';
+import {
+  formatCommand,
+  readReplicaSetName,
+  readRole,
+  readRoleFromScript,
+  type ClusterRole,
+} from './cluster-roles.ts';
 import type { Container } from './container.ts';
 import type { ServerKind } from './images.ts';
 import {
@@ -289,6 +295,7 @@ function readKafka(settings: ServerSettings): ServerOptions {
         ? 'always'
         : undefined,
     port: toPort(/:(\d+)$/.exec(listener)?.[1]),
-    partitions: Number(getSetting('NUM_PARTITIONS')) > 1 ? Number(getSetting('NUM_PARTITIONS')) : undefined,
+    partitions:
+      Number(getSetting('NUM_PARTITIONS')) > 1 ? Number(getSetting('NUM_PARTITIONS')) : undefined,
   };
 }

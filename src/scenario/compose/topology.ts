@@ -124,7 +124,9 @@ export class Topology {
     let changed = text;
     for (const [read, { port }] of this.#members) {
       const { name, value } = read.container;
-      const hosts = listHostNames(name, value).map(([host]) => `${host}:${getPort(read as ReadServer)}`);
+      const hosts = listHostNames(name, value).map(
+        ([host]) => `${host}:${getPort(read as ReadServer)}`,
+      );
       changed = changed.replaceAll(/[\w.-]+:\d+/g, (address) =>
         hosts.includes(address) ? address.replace(/\d+$/, String(port)) : address,
       );
@@ -221,4 +223,3 @@ export class Topology {
     return Object.fromEntries(hosts);
   }
 }
-

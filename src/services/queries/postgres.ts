@@ -43,7 +43,17 @@ export async function queryPostgres(
 ): Promise<Row[]> {
   const request = parameters.length === 0 ? [message('Q', text)] : encodeBound(text, parameters);
   // The startup message has no type byte.
-  socket.write(message('-', int32(PROTOCOL_VERSION), 'user', 'postgres', 'application_name', 'splitbrain', '').subarray(1));
+  socket.write(
+    message(
+      '-',
+      int32(PROTOCOL_VERSION),
+      'user',
+      'postgres',
+      'application_name',
+      'splitbrain',
+      '',
+    ).subarray(1),
+  );
   if (password != null) socket.write(message('p', password));
   await readResult(socket);
   socket.write(...request);

@@ -16,7 +16,8 @@ import { until } from '../replication/until.ts';
 
 const GROUPS = ['cursors', 'commands', 'operators', 'random-queries', 'change-streams'];
 const MAIN = join(import.meta.dirname, 'probes/main.cjs');
-const getRecordingPath = (group: string): string => join(import.meta.dirname, 'recorded', `${group}.txt`);
+const getRecordingPath = (group: string): string =>
+  join(import.meta.dirname, 'recorded', `${group}.txt`);
 
 test.each(GROUPS)('the %s probes differ from MongoDB only as listed', async (group) => {
   const { simulation, log } = serviceWorld({
@@ -36,28 +37,43 @@ test.each(GROUPS)('the %s probes differ from MongoDB only as listed', async (gro
   expect({ agreeing: lines.length - others.length - 1, rejected, different }).toMatchSnapshot();
 });
 
-test('the recordings are those of a real MongoDB', { ...REAL_SERVER, timeout: 180_000 }, async () => {
-  const [port] = await findFreePorts(1);
-  const folder = mkdtempSync(join(tmpdir(), 'splitbrain-mongodb-'));
-  const server = spawn(
-    process.env['MONGOD'] ?? 'mongod',
-    [`--dbpath=${folder}`, `--port=${port}`, '--bind_ip=127.0.0.1', '--nounixsocket', '--replSet=rs0', '--wiredTigerCacheSizeGB=0.25'],
-    { stdio: 'ignore' },
-  );
-  const closed = once(server, 'close');
-  onTestFinished(async () => {
-    server.kill('SIGKILL');
-    await closed;
-    rmSync(folder, { recursive: true });
-  });
-  const host = `127.0.0.1:${port}`;
-  const client = await until('MongoDB listens', () => mongo().MongoClient.connect(`mongodb://${host}/?directConnection=true`));
-  await client.db('admin').command({ replSetInitiate: { _id: 'rs0', members: [{ _id: 0, host }] } });
-  await client.close();
-  for (const group of GROUPS) {
-    const env = { PROBES: group, MONGODB_URL: `mongodb://${host}` };
-    const { stdout } = await promisify(execFile)(process.execPath, [MAIN], { env });
-    if (IS_RECORDING) writeFileSync(getRecordingPath(group), stdout);
-    expect(stdout).toBe(readFileSync(getRecordingPath(group), 'utf8'));
-  }
-});
+test(
+  'the recordings are those of a real MongoDB',
+  { ...REAL_SERVER, timeout: 180_000 },
+  async () => {
+    const [port] = await findFreePorts(1);
+    const folder = mkdtempSync(join(tmpdir(), 'splitbrain-mongodb-'));
+    const server = spawn(
+      process.env['MONGOD'] ?? 'mongod',
+      [
+        `--dbpath=${folder}`,
+        `--port=${port}`,
+        '--bind_ip=127.0.0.1',
+        '--nounixsocket',
+        '--replSet=rs0',
+        '--wiredTigerCacheSizeGB=0.25',
+      ],
+      { stdio: 'ignore' },
+    );
+    const closed = once(server, 'close');
+    onTestFinished(async () => {
+      server.kill('SIGKILL');
+      await closed;
+      rmSync(folder, { recursive: true });
+    });
+    const host = `127.0.0.1:${port}`;
+    const client = await until('MongoDB listens', () =>
+      mongo().MongoClient.connect(`mongodb://${host}/?directConnection=true`),
+    );
+    await client
+      .db('admin')
+      .command({ replSetInitiate: { _id: 'rs0', members: [{ _id: 0, host }] } });
+    await client.close();
+    for (const group of GROUPS) {
+      const env = { PROBES: group, MONGODB_URL: `mongodb://${host}` };
+      const { stdout } = await promisify(execFile)(process.execPath, [MAIN], { env });
+      if (IS_RECORDING) writeFileSync(getRecordingPath(group), stdout);
+      expect(stdout).toBe(readFileSync(getRecordingPath(group), 'utf8'));
+    }
+  },
+);

@@ -12,7 +12,13 @@ async function time(promise) {
 
 async function main() {
   const [a, b] = [await connect(), await connect()];
-  const ask = (sql) => time(a.query(sql).then(([[row]]) => JSON.stringify(row), ({ errno }) => errno));
+  const ask = (sql) =>
+    time(
+      a.query(sql).then(
+        ([[row]]) => JSON.stringify(row),
+        ({ errno }) => errno,
+      ),
+    );
   await ask('select @@innodb_lock_wait_timeout');
   await ask('select sleep(2)');
   await b.query("select get_lock('job', 5)");

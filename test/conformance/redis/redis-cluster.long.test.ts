@@ -19,9 +19,10 @@ const RANDOM_COMMANDS = 1_500;
 const STATEFUL = /^(?:MULTI|EXEC|DISCARD|SELECT|HELLO|RESET|QUIT|[PS]?(?:UN)?SUBSCRIBE)$/i;
 
 const COMMANDS = JSON.stringify(
-  generateCommands(new RandomStream(process.env['SEED'] ?? '1', 'commands'), RANDOM_COMMANDS).filter(
-    ([name]) => !STATEFUL.test(name!),
-  ),
+  generateCommands(
+    new RandomStream(process.env['SEED'] ?? '1', 'commands'),
+    RANDOM_COMMANDS,
+  ).filter(([name]) => !STATEFUL.test(name!)),
 );
 
 async function startRealCluster(): Promise<readonly RealRedis[]> {
@@ -44,12 +45,18 @@ async function startRealCluster(): Promise<readonly RealRedis[]> {
   }
   for (const at of [3, 4, 5]) {
     const master = (await nodes[at - 3]!.send(['CLUSTER', 'MYID'])) as string;
-    await until('it replicates', async () => (await send(at, `CLUSTER REPLICATE ${master}`)) === '"OK"');
+    await until(
+      'it replicates',
+      async () => (await send(at, `CLUSTER REPLICATE ${master}`)) === '"OK"',
+    );
     await until('it is in sync', async () => (await send(at, 'ROLE')).includes('"connected"'));
   }
   for (const at of nodes.keys()) {
     await until('it is up', async () => (await send(at, 'CLUSTER INFO')).includes('state:ok'));
-    await until('it knows all', async () => (await send(at, 'CLUSTER NODES')).split('slave').length === 4);
+    await until(
+      'it knows all',
+      async () => (await send(at, 'CLUSTER NODES')).split('slave').length === 4,
+    );
   }
   return nodes;
 }
@@ -72,7 +79,10 @@ async function runOnRealCluster(): Promise<readonly string[]> {
 
 async function runOnSimulatedCluster(): Promise<readonly string[]> {
   const NODES = [1, 2, 3, 4, 5, 6].map((number) => `10.0.0.${number}:6379`).join(',');
-  const { simulation, hosts, lines } = redisClusterWorld({}, project, { entry, env: { NODES, COMMANDS } });
+  const { simulation, hosts, lines } = redisClusterWorld({}, project, {
+    entry,
+    env: { NODES, COMMANDS },
+  });
   while (!lines().includes('done') && simulation.nowUs < 60_000_000) {
     await simulation.runAsync({ untilUs: simulation.nowUs + 100_000 });
     for (const host of hosts)

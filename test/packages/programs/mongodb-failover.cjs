@@ -19,7 +19,10 @@ async function until(isDone) {
 
 const findPrimary = async () => (await admin.command({ hello: 1 })).me;
 const listStates = async () =>
-  (await admin.command({ replSetGetStatus: 1 })).members.map(({ state }) => state).sort().join();
+  (await admin.command({ replSetGetStatus: 1 })).members
+    .map(({ state }) => state)
+    .sort()
+    .join();
 const read = async (options) => (await items.findOne({ _id: 1 }, options)).n;
 const increment = async (options) =>
   (await items.updateOne({ _id: 1 }, { $inc: { n: 1 } }, options)).modifiedCount;
@@ -34,7 +37,9 @@ async function useInCalm() {
   await client.withSession(async (session) => {
     await increment({ session, writeConcern: { w: 1 } });
     await show('causal', () => read({ session, readPreference: 'secondary' }));
-    await show('causal majority', () => read({ session, readPreference: 'secondary', readConcern: { level: 'majority' } }));
+    await show('causal majority', () =>
+      read({ session, readPreference: 'secondary', readConcern: { level: 'majority' } }),
+    );
   });
   await client.withSession({ snapshot: true }, async (session) => {
     const before = await read({ session });
@@ -42,9 +47,13 @@ async function useInCalm() {
     await show('snapshot session', async () => (await read({ session })) - before);
   });
   const primary = await findPrimary();
-  const secondary = new MongoClient(`mongodb://${hosts.find((host) => host !== primary)}/test?directConnection=true&retryWrites=false`);
+  const secondary = new MongoClient(
+    `mongodb://${hosts.find((host) => host !== primary)}/test?directConnection=true&retryWrites=false`,
+  );
   await show('write on a secondary', () => secondary.db().collection('items').insertOne({}));
-  await show('step-down of a secondary', () => secondary.db('admin').command({ replSetStepDown: 20 }));
+  await show('step-down of a secondary', () =>
+    secondary.db('admin').command({ replSetStepDown: 20 }),
+  );
   await secondary.close();
 }
 
@@ -52,7 +61,9 @@ async function useInCalm() {
 async function inSession(id, txnNumber, database, command) {
   const session = client.startSession({ causalConsistency: false });
   Object.assign(session.serverSession, { id: { id }, txnNumber });
-  const reply = await client.db(database).command({ ...command, txnNumber: Long.fromInt(txnNumber) }, { session });
+  const reply = await client
+    .db(database)
+    .command({ ...command, txnNumber: Long.fromInt(txnNumber) }, { session });
   return reply.n ?? reply.ok;
 }
 

@@ -92,14 +92,19 @@ describe('the containers of a replicated server', () => {
     });
     expect(problems).toEqual([]);
     expect(servers).toEqual({ mongo: { members: 3, replicaSet: 'rs', port: 27_017 } });
-    expect(services['api'].service.env.URL).toBe('mongodb://mongo1:27017,mongo2:27017,mongo3:27017/a');
+    expect(services['api'].service.env.URL).toBe(
+      'mongodb://mongo1:27017,mongo2:27017,mongo3:27017/a',
+    );
   });
 
   it('become Kafka brokers, without their controller', () => {
     const environment = { KAFKA_DEFAULT_REPLICATION_FACTOR: 3, KAFKA_MIN_INSYNC_REPLICAS: 2 };
     const { servers } = read({
       controller: { image: 'apache/kafka', environment: { KAFKA_PROCESS_ROLES: 'controller' } },
-      ...repeat(['broker-1', 'broker-2', 'broker-3'], () => ({ image: 'apache/kafka', environment })),
+      ...repeat(['broker-1', 'broker-2', 'broker-3'], () => ({
+        image: 'apache/kafka',
+        environment,
+      })),
     });
     expect(servers).toEqual({ broker: { brokers: 3, replicationFactor: 3, minInSyncReplicas: 2 } });
   });

@@ -82,7 +82,8 @@ export class LuaTable {
   /** Places the cursor after `key`. If a loop has deleted that key, the earlier order still has it. */
   #seek(key: LuaValue, hashSeed: number): void {
     const earlier = this.#cursor?.keys ?? [];
-    const keys = earlier.includes(key) && !this.#others.has(key) ? earlier : this.#orderKeys(hashSeed);
+    const keys =
+      earlier.includes(key) && !this.#others.has(key) ? earlier : this.#orderKeys(hashSeed);
     this.#cursor = { key, keys, next: keys.indexOf(key) + 1 };
   }
 

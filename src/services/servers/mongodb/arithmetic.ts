@@ -1,4 +1,14 @@
-import { addDecimals, decodeDecimal, divideDecimals, encodeDecimal, multiplyDecimals, parseDecimal, roundDecimal, subtractDecimals, trimDecimal } from './decimal.ts';
+import {
+  addDecimals,
+  decodeDecimal,
+  divideDecimals,
+  encodeDecimal,
+  multiplyDecimals,
+  parseDecimal,
+  roundDecimal,
+  subtractDecimals,
+  trimDecimal,
+} from './decimal.ts';
 import type { Decimal, Rounding } from './decimal.ts';
 import { badValue, fail, notSimulated } from './errors.ts';
 import { compare, isInt32, isSpecial, toBsonDouble, toExact, toNumber, typeOf } from './values.ts';
@@ -13,7 +23,8 @@ export type Numeric = number | bigint | Special;
 export const isNumeric = (value: Value | undefined): value is Numeric => typeOf(value) === 'number';
 
 const isInteger = (value: Numeric): boolean => typeof value === 'bigint' || isInt32(value);
-const hasDecimal = (...values: Numeric[]): boolean => values.some((value) => isSpecial(value, 'decimal'));
+const hasDecimal = (...values: Numeric[]): boolean =>
+  values.some((value) => isSpecial(value, 'decimal'));
 const toBigInt = (value: Numeric): bigint => BigInt(value as number | bigint);
 
 export function toDecimal(value: Numeric): Decimal {
@@ -26,7 +37,10 @@ export function toDecimal(value: Numeric): Decimal {
   return decimal;
 }
 
-export const fromDecimal = (value: Decimal): Special => ({ kind: 'decimal', of: encodeDecimal(value) });
+export const fromDecimal = (value: Decimal): Special => ({
+  kind: 'decimal',
+  of: encodeDecimal(value),
+});
 
 /** Gives an integer the type of the widest operand, or a wider one if it does not fit. */
 function fromInteger(result: bigint, ...operands: Numeric[]): Numeric {
@@ -47,14 +61,29 @@ const createOperation =
       : toBsonDouble(onDoubles(toNumber(a), toNumber(b)));
   };
 
-export const add = createOperation(addDecimals, (a, b) => a + b, (a, b) => a + b);
-export const subtract = createOperation(subtractDecimals, (a, b) => a - b, (a, b) => a - b);
-export const multiply = createOperation(multiplyDecimals, (a, b) => a * b, (a, b) => a * b);
+export const add = createOperation(
+  addDecimals,
+  (a, b) => a + b,
+  (a, b) => a + b,
+);
+export const subtract = createOperation(
+  subtractDecimals,
+  (a, b) => a - b,
+  (a, b) => a - b,
+);
+export const multiply = createOperation(
+  multiplyDecimals,
+  (a, b) => a * b,
+  (a, b) => a * b,
+);
 
 const getRemainder = createOperation(
   (a, b) => {
     const exponent = Math.min(a.exponent, b.exponent);
-    return { coefficient: roundDecimal(a, exponent).coefficient % roundDecimal(b, exponent).coefficient, exponent };
+    return {
+      coefficient: roundDecimal(a, exponent).coefficient % roundDecimal(b, exponent).coefficient,
+      exponent,
+    };
   },
   (a, b) => a % b,
   (a, b) => a % b,
@@ -104,5 +133,8 @@ export function sum(values: readonly (Value | undefined)[]): Numeric {
   if (decimals.length === 0) return total;
   // Unlike `$add`, this converts the sum of the doubles with all of its digits.
   const exact = toExact(total);
-  return decimals.reduce(add, typeof exact === 'number' ? total : fromDecimal(trimDecimal(exact, 0)));
+  return decimals.reduce(
+    add,
+    typeof exact === 'number' ? total : fromDecimal(trimDecimal(exact, 0)),
+  );
 }

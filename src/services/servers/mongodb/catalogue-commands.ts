@@ -11,7 +11,9 @@ import {
   isList,
   isTrue,
   formatValue,
-  toKey, toNumber } from './values.ts';
+  toKey,
+  toNumber,
+} from './values.ts';
 import type { Document, Value } from './values.ts';
 
 const INDEX_OPTIONS = new Set([
@@ -32,7 +34,8 @@ const INDEX_KINDS = ['text', 'hashed', '2d', '2dsphere'];
 
 const IMAGES = 'changeStreamPreAndPostImages';
 
-const wantsImages = (body: Document): boolean => (body.get(IMAGES) as Document | undefined)?.get('enabled') === true;
+const wantsImages = (body: Document): boolean =>
+  (body.get(IMAGES) as Document | undefined)?.get('enabled') === true;
 
 const noNamespace = (namespace: string): MongoFailure =>
   new MongoFailure(26, 'NamespaceNotFound', `ns not found ${namespace}`);
@@ -45,7 +48,10 @@ export const catalogueCommands: Readonly<Record<string, Command>> = {
       const { store, body } = call;
       const namespace = getNamespace(call);
       const [existing, isEnabled] = [store.collection(namespace), wantsImages(body)];
-      if (existing !== undefined && (body.get('autocommit') === false || existing.hasImages !== isEnabled))
+      if (
+        existing !== undefined &&
+        (body.get('autocommit') === false || existing.hasImages !== isEnabled)
+      )
         throw new MongoFailure(48, 'NamespaceExists', `Collection ${namespace} already exists.`);
       if (existing === undefined) store.run({ op: 'create', namespace });
       if (existing === undefined && isEnabled) store.run({ op: 'images', namespace, isEnabled });
@@ -90,11 +96,17 @@ export const catalogueCommands: Readonly<Record<string, Command>> = {
           toDocument({
             name: namespace.slice(database.length + 1),
             type: 'collection',
-            ...(body.get('nameOnly') === true ? {} : {
-              options: toDocument(store.collection(namespace)!.hasImages ? { [IMAGES]: toDocument({ enabled: true }) } : {}),
-              info: toDocument({ readOnly: false }),
-              idIndex: store.indexes(namespace)[0]!,
-            }),
+            ...(body.get('nameOnly') === true
+              ? {}
+              : {
+                  options: toDocument(
+                    store.collection(namespace)!.hasImages
+                      ? { [IMAGES]: toDocument({ enabled: true }) }
+                      : {},
+                  ),
+                  info: toDocument({ readOnly: false }),
+                  idIndex: store.indexes(namespace)[0]!,
+                }),
           }),
         );
       const found = isDocument(query) ? all.filter(compileFilter(query)) : all;
@@ -185,7 +197,15 @@ export const catalogueCommands: Readonly<Record<string, Command>> = {
 
 /** Orders the fields as MongoDB lists them, with `v`, `key` and `name` first. */
 const normalizeIndexSpec = (spec: Document): Document =>
-  new Map([['v', 2], ['key', spec.get('key')!], ['name', spec.get('name')!], ...[...spec].map(([option, value]) => [option, option === 'expireAfterSeconds' ? toNumber(value) : value] as const)]);
+  new Map([
+    ['v', 2],
+    ['key', spec.get('key')!],
+    ['name', spec.get('name')!],
+    ...[...spec].map(
+      ([option, value]) =>
+        [option, option === 'expireAfterSeconds' ? toNumber(value) : value] as const,
+    ),
+  ]);
 
 function validateIndex(spec: Document): void {
   const refuse = (text: string): MongoFailure => new MongoFailure(67, 'CannotCreateIndex', text);

@@ -13,7 +13,8 @@ export function getOperationType(effect: Effect): string | null {
   if (effect.op !== 'put') return null;
   if (effect.before === null) return 'insert';
   const { before, document, update } = effect;
-  const isReplacement = update === undefined || (isList(update) && diffDocuments(before, document) === null);
+  const isReplacement =
+    update === undefined || (isList(update) && diffDocuments(before, document) === null);
   return isReplacement ? 'replace' : 'update';
 }
 

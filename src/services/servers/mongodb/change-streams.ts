@@ -15,8 +15,23 @@ import type { Document, Value } from './values.ts';
 
 const DEFAULT_AWAIT_MS = 1_000;
 const START_OPTIONS = ['resumeAfter', 'startAfter', 'startAtOperationTime'];
-const OPTIONS = [...START_OPTIONS, 'fullDocument', 'fullDocumentBeforeChange', 'allChangesForCluster'];
-const STAGES = ['$match', '$project', '$set', '$addFields', '$unset', '$replaceRoot', '$replaceWith', '$redact', '$changeStreamSplitLargeEvent'];
+const OPTIONS = [
+  ...START_OPTIONS,
+  'fullDocument',
+  'fullDocumentBeforeChange',
+  'allChangesForCluster',
+];
+const STAGES = [
+  '$match',
+  '$project',
+  '$set',
+  '$addFields',
+  '$unset',
+  '$replaceRoot',
+  '$replaceWith',
+  '$redact',
+  '$changeStreamSplitLargeEvent',
+];
 const INTERNAL_DATABASES = ['admin', 'config', 'local'];
 /** The rank of a token that follows all events of its cluster time. Rank 0 precedes them. */
 const AFTER_ALL = 0xffff_ffff;
@@ -29,7 +44,11 @@ function createToken(time: bigint, rank: number, isInvalidate = false): string {
 }
 
 /** Opens the cursor of an `aggregate` whose first stage is `$changeStream`. */
-export function openChangeStream(call: Call, options: Document, stages: readonly Document[]): Document {
+export function openChangeStream(
+  call: Call,
+  options: Document,
+  stages: readonly Document[],
+): Document {
   const target = call.body.get('aggregate');
   const collection = typeof target === 'string' ? target : null;
   validateStream(call, options, stages, collection);
@@ -38,27 +57,57 @@ export function openChangeStream(call: Call, options: Document, stages: readonly
   return call.cursors.open(call, namespace, (size, next) => stream.read(size, next), true);
 }
 
-function validateStream({ body, database }: Call, options: Document, stages: readonly Document[], collection: string | null): void {
+function validateStream(
+  { body, database }: Call,
+  options: Document,
+  stages: readonly Document[],
+  collection: string | null,
+): void {
   if (body.get('autocommit') === false)
-    throw new MongoFailure(263, 'OperationNotSupportedInTransaction', 'Operation not permitted in transaction :: caused by :: Aggregation stage $changeStream cannot run within a multi-document transaction.');
+    throw new MongoFailure(
+      263,
+      'OperationNotSupportedInTransaction',
+      'Operation not permitted in transaction :: caused by :: Aggregation stage $changeStream cannot run within a multi-document transaction.',
+    );
   for (const [name, value] of options)
-    if (!OPTIONS.includes(name) && isTrue(value)) throw notSimulated(`the option ${name} of a change stream`);
+    if (!OPTIONS.includes(name) && isTrue(value))
+      throw notSimulated(`the option ${name} of a change stream`);
   if (START_OPTIONS.filter((name) => options.has(name)).length > 1)
-    throw new MongoFailure(40_674, 'Location40674', 'Only one type of resume option is allowed, but multiple were found.');
+    throw new MongoFailure(
+      40_674,
+      'Location40674',
+      'Only one type of resume option is allowed, but multiple were found.',
+    );
   for (const [name, values] of [
     ['fullDocument', ['default', 'updateLookup', 'whenAvailable', 'required']],
     ['fullDocumentBeforeChange', ['off', 'whenAvailable', 'required']],
   ] as const)
     if (options.has(name) && !values.some((one) => one === options.get(name)))
-      throw badValue(`Enumeration value ${toKey(options.get(name))} for field '$changeStream.${name}' is not a valid value.`);
+      throw badValue(
+        `Enumeration value ${toKey(options.get(name))} for field '$changeStream.${name}' is not a valid value.`,
+      );
   if (options.get('allChangesForCluster') === true) {
     if (database !== 'admin' || collection !== null)
-      throw new MongoFailure(72, 'InvalidOptions', "A $changeStream with 'allChangesForCluster:true' may only be opened on the 'admin' database, and with no collection name");
+      throw new MongoFailure(
+        72,
+        'InvalidOptions',
+        "A $changeStream with 'allChangesForCluster:true' may only be opened on the 'admin' database, and with no collection name",
+      );
   } else if (INTERNAL_DATABASES.includes(database))
-    throw new MongoFailure(73, 'InvalidNamespace', `$changeStream may not be opened on the internal ${database} database`);
-  const refused = stages.flatMap((stage) => [...stage.keys()]).find((name) => !STAGES.includes(name));
+    throw new MongoFailure(
+      73,
+      'InvalidNamespace',
+      `$changeStream may not be opened on the internal ${database} database`,
+    );
+  const refused = stages
+    .flatMap((stage) => [...stage.keys()])
+    .find((name) => !STAGES.includes(name));
   if (refused !== undefined)
-    throw new MongoFailure(20, 'IllegalOperation', `${refused} is not permitted in a $changeStream pipeline`);
+    throw new MongoFailure(
+      20,
+      'IllegalOperation',
+      `${refused} is not permitted in a $changeStream pipeline`,
+    );
 }
 
 function findStartToken(options: Document, oplog: Oplog): string {
@@ -69,12 +118,20 @@ function findStartToken(options: Document, oplog: Oplog): string {
   if (given === undefined) return createToken(oplog.applied.time, AFTER_ALL);
   const token = isDocument(given) ? given.get('_data') : undefined;
   if (typeof token !== 'string')
-    throw new MongoFailure(40_647, 'Location40647', 'Bad resume token: _data of missing or of wrong type');
+    throw new MongoFailure(
+      40_647,
+      'Location40647',
+      'Bad resume token: _data of missing or of wrong type',
+    );
   if (!/^[\dA-F]*$/i.test(token))
     throw new MongoFailure(9, 'FailedToParse', 'resume token string was not a valid hex string');
   if (!TOKEN.test(token)) throw notSimulated('a resume token from another server');
   if (options.has('resumeAfter') && token.endsWith('1'))
-    throw new MongoFailure(260, 'InvalidResumeToken', "Attempting to resume a change stream using 'resumeAfter' is not allowed from an invalidate notification.");
+    throw new MongoFailure(
+      260,
+      'InvalidResumeToken',
+      "Attempting to resume a change stream using 'resumeAfter' is not allowed from an invalidate notification.",
+    );
   return token;
 }
 
@@ -91,7 +148,12 @@ class ChangeStream {
   /** The next oplog entry to read. */
   #index: number;
 
-  constructor(call: Call, options: Document, stages: readonly Document[], collection: string | null) {
+  constructor(
+    call: Call,
+    options: Document,
+    stages: readonly Document[],
+    collection: string | null,
+  ) {
     this.#oplog = call.oplog;
     this.#options = options;
     this.#pipeline = compilePipeline(stages, call.context);
@@ -125,14 +187,20 @@ class ChangeStream {
       if (passed > this.#token) this.#token = passed;
     }
     const remainingMs = Number(body.get('maxTimeMS') ?? DEFAULT_AWAIT_MS) - waitedMs;
-    if (name === 'getMore' && documents.length === 0 && remainingMs > 0) throw new CommandWaits(remainingMs);
+    if (name === 'getMore' && documents.length === 0 && remainingMs > 0)
+      throw new CommandWaits(remainingMs);
     return finish(false);
   }
 
   #transform(event: Document): Document | undefined {
     const [result] = this.#pipeline([event]);
     if (result !== undefined && !isEqual(result.get('_id'), event.get('_id')))
-      throw new MongoFailure(280, 'ChangeStreamFatalError', 'Encountered an event whose _id field, which contains the resume token, was modified by the pipeline.', { labels: ['NonResumableChangeStreamError'] });
+      throw new MongoFailure(
+        280,
+        'ChangeStreamFatalError',
+        'Encountered an event whose _id field, which contains the resume token, was modified by the pipeline.',
+        { labels: ['NonResumableChangeStreamError'] },
+      );
     return result;
   }
 
@@ -160,7 +228,9 @@ class ChangeStream {
         yield create(token, operationType, {
           ...entry.transaction,
           ns: toDocument(coll === undefined ? { db } : { db, coll }),
-          ...(effect.op === 'put' || effect.op === 'remove' ? this.#describe(effect, operationType) : {}),
+          ...(effect.op === 'put' || effect.op === 'remove'
+            ? this.#describe(effect, operationType)
+            : {}),
         });
       const invalidate = createToken(time, position + 1, true);
       const endsStream =
@@ -176,7 +246,10 @@ class ChangeStream {
     return database === this.#database && (this.#collection ?? collection) === collection;
   }
 
-  #describe(effect: Extract<Effect, { op: 'put' | 'remove' }>, type: string): Record<string, Value> {
+  #describe(
+    effect: Extract<Effect, { op: 'put' | 'remove' }>,
+    type: string,
+  ): Record<string, Value> {
     const { namespace, before, hasImages } = effect;
     const after = effect.op === 'put' ? effect.document : null;
     const _id = (after ?? before)!.get('_id')!;
@@ -184,15 +257,21 @@ class ChangeStream {
     const addImage = (name: string, image: Document | null): void => {
       const mode = this.#options.get(name);
       if (mode === 'required' && hasImages !== true)
-        throw new MongoFailure(47, 'NoMatchingDocument', `Change stream was configured to require ${name}, but the image was not found`);
-      if (mode === 'required' || mode === 'whenAvailable') fields[name] = hasImages === true ? image : null;
+        throw new MongoFailure(
+          47,
+          'NoMatchingDocument',
+          `Change stream was configured to require ${name}, but the image was not found`,
+        );
+      if (mode === 'required' || mode === 'whenAvailable')
+        fields[name] = hasImages === true ? image : null;
     };
     if (effect.op === 'put' && type === 'update') {
       fields['updateDescription'] = describeUpdate(before!, effect.document, effect.update!);
       addImage('fullDocument', after);
       // The lookup returns the current version, which may be later than this update.
       if (this.#options.get('fullDocument') === 'updateLookup')
-        fields['fullDocument'] = this.#oplog.getCommittedStore().collection(namespace)?.documents.get(toKey(_id)) ?? null;
+        fields['fullDocument'] =
+          this.#oplog.getCommittedStore().collection(namespace)?.documents.get(toKey(_id)) ?? null;
     } else if (after !== null) fields['fullDocument'] = after;
     if (before !== null) addImage('fullDocumentBeforeChange', before);
     return fields;

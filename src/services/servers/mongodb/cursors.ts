@@ -124,9 +124,17 @@ export class Cursors {
 function checkOwner(call: Call, id: bigint, cursor: Cursor): void {
   const namespace = `${call.database}.${call.body.get('collection') as string}`;
   const refuse = (code: number, owner: string): MongoFailure =>
-    new MongoFailure(code, `Location${code}`, `Cannot run getMore on cursor ${id}, which was created in another ${owner}`);
+    new MongoFailure(
+      code,
+      `Location${code}`,
+      `Cannot run getMore on cursor ${id}, which was created in another ${owner}`,
+    );
   if (namespace !== cursor.namespace)
-    throw new MongoFailure(13, 'Unauthorized', `Requested getMore on namespace '${namespace}', but cursor belongs to a different namespace ${cursor.namespace}`);
+    throw new MongoFailure(
+      13,
+      'Unauthorized',
+      `Requested getMore on namespace '${namespace}', but cursor belongs to a different namespace ${cursor.namespace}`,
+    );
   if (getSession(call) !== cursor.session) throw refuse(50_738, 'session');
   if (getTransaction(call) !== cursor.transaction)
     throw refuse(call.body.has('txnNumber') ? 50_741 : 50_740, 'transaction');

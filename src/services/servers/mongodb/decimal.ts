@@ -54,7 +54,11 @@ export function parseDecimal(text: string): Decimal | null {
 export type Rounding = 'nearest' | 'truncate' | 'floor' | 'ceil';
 
 /** Rounds to a multiple of `10 ** exponent`. */
-export function roundDecimal(value: Decimal, exponent: number, rounding: Rounding = 'nearest'): Decimal {
+export function roundDecimal(
+  value: Decimal,
+  exponent: number,
+  rounding: Rounding = 'nearest',
+): Decimal {
   const places = exponent - value.exponent;
   if (places <= 0) return { coefficient: scale(value.coefficient, -places), exponent };
   const unit = scale(1n, places);

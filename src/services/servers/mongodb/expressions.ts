@@ -1,4 +1,14 @@
-import { add, divide, isNumeric, modulo, multiply, round, squareRoot, subtract, sum } from './arithmetic.ts';
+import {
+  add,
+  divide,
+  isNumeric,
+  modulo,
+  multiply,
+  round,
+  squareRoot,
+  subtract,
+  sum,
+} from './arithmetic.ts';
 import type { Numeric } from './arithmetic.ts';
 import { dateOperators } from './date-operators.ts';
 import { CONVERSION_FAILURE, conversions, toText } from './conversions.ts';
@@ -135,7 +145,9 @@ const specialForms = new Map<string, (operand: Value) => Expression>([
   [
     '$convert',
     (operand) => {
-      const [input, to, onError, onNull] = ['input', 'to', 'onError', 'onNull'].map((name) => argument(operand, name));
+      const [input, to, onError, onNull] = ['input', 'to', 'onError', 'onNull'].map((name) =>
+        argument(operand, name),
+      );
       const has = (name: string): boolean => (operand as Document).has(name);
       return (variables) => {
         const value = input!(variables) ?? null;
@@ -143,7 +155,8 @@ const specialForms = new Map<string, (operand: Value) => Expression>([
         try {
           return convert(value, to!(variables));
         } catch (error) {
-          if (error instanceof MongoFailure && error.code === CONVERSION_FAILURE && has('onError')) return onError!(variables);
+          if (error instanceof MongoFailure && error.code === CONVERSION_FAILURE && has('onError'))
+            return onError!(variables);
           throw error;
         }
       };
@@ -241,12 +254,16 @@ const numeric =
   };
 
 function power(base: Numeric, exponent: Numeric): Numeric {
-  if (isSpecial(base, 'decimal') || isSpecial(exponent, 'decimal')) throw notSimulated('$pow of a Decimal128');
+  if (isSpecial(base, 'decimal') || isSpecial(exponent, 'decimal'))
+    throw notSimulated('$pow of a Decimal128');
   const [a, b] = [toNumber(base), toNumber(exponent)];
   if (a === 0 && b < 0) fail(28_764, '$pow cannot take a base of 0 and a negative exponent');
   // Repeated multiplication keeps an integer exact. Beyond 63 factors the result is a double.
   if (typeName(exponent) === 'double' || b < 0 || b > 63) return toBsonDouble(a ** b);
-  return Array.from({ length: b }, () => base).reduce(multiply, typeof exponent === 'bigint' ? 1n : 1);
+  return Array.from({ length: b }, () => base).reduce(
+    multiply,
+    typeof exponent === 'bigint' ? 1n : 1,
+  );
 }
 
 function convert(value: Result, type: Result): Value {
@@ -335,7 +352,11 @@ const operators = new Map<string, (...args: Result[]) => Result>([
   ['$pow', numeric(power)],
   ['$isNumber', isNumeric],
   ...[...conversions.keys()].map(
-    (type) => [`$to${type[0]!.toUpperCase()}${type.slice(1)}`, (value: Result) => convert(value, type)] as const,
+    (type) =>
+      [
+        `$to${type[0]!.toUpperCase()}${type.slice(1)}`,
+        (value: Result) => convert(value, type),
+      ] as const,
   ),
   ['$sum', (...args) => sum(spread(args))],
   ['$avg', (...args) => average(spread(args))],
@@ -355,19 +376,33 @@ const operators = new Map<string, (...args: Result[]) => Result>([
     '$substrCP',
     (value, from, length) => {
       const [start, count] = [toNumber(from), toNumber(length)];
-      if (start < 0 || count < 0) fail(start < 0 ? 34_455 : 34_454, '$substrCP needs nonnegative integers');
-      return Array.from(toText(value)).slice(start, start + count).join('');
+      if (start < 0 || count < 0)
+        fail(start < 0 ? 34_455 : 34_454, '$substrCP needs nonnegative integers');
+      return Array.from(toText(value))
+        .slice(start, start + count)
+        .join('');
     },
   ],
-  ['$split', (value, by) => (by === '' ? fail(40_087, '$split requires a non-empty separator') : toText(value).split(toText(by)))],
+  [
+    '$split',
+    (value, by) =>
+      by === ''
+        ? fail(40_087, '$split requires a non-empty separator')
+        : toText(value).split(toText(by)),
+  ],
   ['$type', (value) => (value === undefined ? 'missing' : typeName(value))],
   ['$isArray', isList],
   ['$size', (value) => expectArray(value, 17_124).length],
   ['$in', (value, list) => expectArray(list, 40_081).some((one) => isEqual(one, value))],
-  ['$arrayElemAt', (list, at) => {
- if (at === undefined || at === null) return null;
- if (!Number.isInteger(toNumber(at))) fail(28_691, "$arrayElemAt's second argument must be an integer");
- return expectArray(list).at(toNumber(at)); }],
+  [
+    '$arrayElemAt',
+    (list, at) => {
+      if (at === undefined || at === null) return null;
+      if (!Number.isInteger(toNumber(at)))
+        fail(28_691, "$arrayElemAt's second argument must be an integer");
+      return expectArray(list).at(toNumber(at));
+    },
+  ],
   ['$first', (list) => expectArray(list)[0]],
   ['$last', (list) => expectArray(list).at(-1)],
   [
@@ -404,7 +439,9 @@ const operators = new Map<string, (...args: Result[]) => Result>([
       new Map(
         spread(args)
           .filter((one) => one !== undefined && one !== null)
-          .flatMap((one) => (isDocument(one) ? [...one] : fail(40_400, '$mergeObjects requires object inputs'))),
+          .flatMap((one) =>
+            isDocument(one) ? [...one] : fail(40_400, '$mergeObjects requires object inputs'),
+          ),
       ),
   ],
   [

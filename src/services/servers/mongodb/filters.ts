@@ -14,7 +14,9 @@ import {
   isOfType,
   isSpecial,
   isTrue,
-  typeOf, toNumber } from './values.ts';
+  typeOf,
+  toNumber,
+} from './values.ts';
 import type { Document, Value } from './values.ts';
 
 export type Filter = (document: Document) => boolean;
@@ -178,7 +180,12 @@ export function compileElementTest(
 const regexTest =
   (regex: RegExp): Test =>
   (values) =>
-    values.some((value) => (typeof value === 'string' ? regex.test(value) : isSpecial(value, 'regex') && value.of === `${regex.source}/${regex.flags.replace('u', '')}`));
+    values.some((value) =>
+      typeof value === 'string'
+        ? regex.test(value)
+        : isSpecial(value, 'regex') &&
+          value.of === `${regex.source}/${regex.flags.replace('u', '')}`,
+    );
 
 function toRegExp(value: Value, options?: Value): RegExp {
   if (typeof value !== 'string' && !isSpecial(value, 'regex'))

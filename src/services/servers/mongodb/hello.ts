@@ -2,7 +2,12 @@ import type { NodeEnv } from '../../../sim/engine/env.ts';
 import type { Command } from './command.ts';
 import { notSimulated } from './errors.ts';
 import type { Member } from './replication/member.ts';
-import { describeOpTime, formatHost, toElectionId, toOpTimeDate } from './replication/set-commands.ts';
+import {
+  describeOpTime,
+  formatHost,
+  toElectionId,
+  toOpTimeDate,
+} from './replication/set-commands.ts';
 import { toBsonDate, toDocument } from './values.ts';
 import type { Document } from './values.ts';
 
@@ -10,7 +15,8 @@ import type { Document } from './values.ts';
 const VERSION = [8, 0, 0, 0];
 const WIRE_VERSION = 25;
 
-export const isHello = (name: string): boolean => name === 'hello' || name === 'isMaster' || name === 'ismaster';
+export const isHello = (name: string): boolean =>
+  name === 'hello' || name === 'isMaster' || name === 'ismaster';
 
 /** A `hello` that carries the current version is answered when it changes, or after a timeout. */
 export function toTopologyVersion({ id, incarnation }: NodeEnv, counter: number): Document {
@@ -18,7 +24,12 @@ export function toTopologyVersion({ id, incarnation }: NodeEnv, counter: number)
   return toDocument({ processId: { kind: 'objectId', of }, counter: BigInt(counter) });
 }
 
-export function buildHelloResponse(env: NodeEnv, member: Member, body: Document, connectionId: number): Document {
+export function buildHelloResponse(
+  env: NodeEnv,
+  member: Member,
+  body: Document,
+  connectionId: number,
+): Document {
   const { oplog, state, primary, isWritable } = member;
   return toDocument({
     ...(body.get('helloOk') === true ? { helloOk: true } : {}),

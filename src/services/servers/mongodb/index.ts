@@ -19,6 +19,12 @@ export function mongodb({
   return ({ tcp }, env) => {
     tcp.simulation.serverDecoders.set(env.id, (sink) => new MongodbDecoder(sink));
     registerEndpoint(env, { kind: 'mongodb', port });
-    return new MongodbServer(tcp, env, { replicaSet, password: password ?? null, port, electionTimeoutMs, replicationLagMs });
+    return new MongodbServer(tcp, env, {
+      replicaSet,
+      password: password ?? null,
+      port,
+      electionTimeoutMs,
+      replicationLagMs,
+    });
   };
 }

@@ -35,7 +35,9 @@ export class Journal {
     const [vote] = disk.read(VOTE_FILE);
     if (typeof vote === 'number') this.votedTerm = vote;
     const records = disk.read(FILE) as readonly (OplogEntry | typeof TORN_RECORD)[];
-    const torn = records.findIndex((record, at) => record === TORN_RECORD || record.index !== at + 1);
+    const torn = records.findIndex(
+      (record, at) => record === TORN_RECORD || record.index !== at + 1,
+    );
     const entries = records.slice(0, torn >= 0 ? torn : undefined) as readonly OplogEntry[];
     if (torn >= 0) disk.truncate(FILE, torn);
     this.#writtenIndex = entries.length;

@@ -23,7 +23,13 @@ import type { MemberMessage } from './replication/member-messages.ts';
 import { Member } from './replication/member.ts';
 import { RoleReporter } from './replication/role-reporter.ts';
 import { SET_COMMANDS, stepDown } from './replication/set-commands.ts';
-import { extend, hasStateError, isTransactionEnd, toErrorResponse, withErrorLabels } from './responses.ts';
+import {
+  extend,
+  hasStateError,
+  isTransactionEnd,
+  toErrorResponse,
+  withErrorLabels,
+} from './responses.ts';
 import { Transactions, WriteBlocked } from './transactions.ts';
 import { isDocument, isEqual, isNumber, isSpecial, toDocument } from './values.ts';
 import type { Document } from './values.ts';
@@ -67,7 +73,13 @@ const NO_OP_EVERY_US = 10_000_000;
 /** The time in which a stopping member lets clients move to others. MongoDB takes up to 15 s. */
 const QUIESCE_US = 1_000_000;
 const SIGNATURE = toDocument({ hash: { kind: 'binData', of: '00'.repeat(21) }, keyId: 0n });
-const LEGACY_COMMANDS = new Set(['saslStart', 'saslContinue', 'authenticate', 'buildInfo', 'buildinfo']);
+const LEGACY_COMMANDS = new Set([
+  'saslStart',
+  'saslContinue',
+  'authenticate',
+  'buildInfo',
+  'buildinfo',
+]);
 
 /** The commands that the server supports. */
 export const MONGODB_COMMANDS: readonly string[] = [
@@ -175,7 +187,12 @@ export class MongodbServer implements NodeProgram {
   *#handOver(isForced: boolean): Steps<void> {
     const member = this.#member;
     const timeoutUs = member.electionTimeoutUs;
-    if (member.isWritable) yield* stepDown(this.#env, member, { freezeUs: timeoutUs, catchUpUs: isForced ? QUIESCE_US : timeoutUs, isForced });
+    if (member.isWritable)
+      yield* stepDown(this.#env, member, {
+        freezeUs: timeoutUs,
+        catchUpUs: isForced ? QUIESCE_US : timeoutUs,
+        isForced,
+      });
   }
 
   /** On SIGTERM, a member steps down, lets clients move away, and flushes the journal. */
@@ -202,7 +219,8 @@ export class MongodbServer implements NodeProgram {
         const isIdle = client.requests.length === 0;
         reader.push(bytes);
         try {
-          for (let one = reader.next(); one !== null; one = reader.next()) client.requests.push(one);
+          for (let one = reader.next(); one !== null; one = reader.next())
+            client.requests.push(one);
         } catch (error) {
           // The request could not be decoded, so the connection is closed without a response.
           if (!(error instanceof MongoFailure)) throw error;
@@ -217,7 +235,13 @@ export class MongodbServer implements NodeProgram {
         this.#clients.delete(client);
       },
     });
-    const client: Client = { id: this.#connections, connection, requests: [], knowsHello: false, isClosed: false };
+    const client: Client = {
+      id: this.#connections,
+      connection,
+      requests: [],
+      knowsHello: false,
+      isClosed: false,
+    };
     this.#clients.add(client);
   }
 
@@ -245,16 +269,20 @@ export class MongodbServer implements NodeProgram {
   #getTopologyCounter(): number {
     const { state, isWritable, term, primary } = this.#member;
     const description = `${state} ${isWritable} ${term} ${primary} ${this.#isQuiescing}`;
-    if (description !== this.#topology.description) this.#topology = { description, counter: this.#topology.counter + 1 };
+    if (description !== this.#topology.description)
+      this.#topology = { description, counter: this.#topology.counter + 1 };
     return this.#topology.counter;
   }
 
   *#serve(client: Client): Steps<void> {
     for (let request = client.requests[0]; request !== undefined; request = client.requests[0]) {
       const { body } = request;
-      const steps = isHello(getCommandName(body)) ? this.#serveHello(client, request) : this.#serveCommand(client, request);
+      const steps = isHello(getCommandName(body))
+        ? this.#serveHello(client, request)
+        : this.#serveCommand(client, request);
       // MongoDB finishes a write even if its client has gone.
-      const outlivesClient = isWriteCommand(body) || isTransactionEnd(body) || body.has('replSetStepDown');
+      const outlivesClient =
+        isWriteCommand(body) || isTransactionEnd(body) || body.has('replSetStepDown');
       for (const deadlineUs of steps) {
         yield deadlineUs;
         if (client.isClosed && !outlivesClient) return;
@@ -272,16 +300,32 @@ export class MongodbServer implements NodeProgram {
     if (body.get('helloOk') === true) client.knowsHello = true;
     for (let { id } = request; ; id = this.#responseCount) {
       const counter = this.#getTopologyCounter();
-      if (isAwaitable && !this.#isQuiescing && isEqual(known, toTopologyVersion(this.#env, counter))) {
+      if (
+        isAwaitable &&
+        !this.#isQuiescing &&
+        isEqual(known, toTopologyVersion(this.#env, counter))
+      ) {
         const endUs = this.#env.monotonicUs() + Math.max(1, Math.ceil(Number(awaitMs))) * 1_000;
         while (counter === this.#topology.counter && this.#env.monotonicUs() < endUs) yield endUs;
       }
       known = toTopologyVersion(this.#env, this.#getTopologyCounter());
       const response = this.#isQuiescing
-        ? toErrorResponse(new MongoFailure(91, 'ShutdownInProgress', 'The server is in quiesce mode and will shut down'))
+        ? toErrorResponse(
+            new MongoFailure(
+              91,
+              'ShutdownInProgress',
+              'The server is in quiesce mode and will shut down',
+            ),
+          )
         : buildHelloResponse(this.#env, this.#member, body, client.id);
       const isFollowed = isAwaitable && request.allowsExhaust && !this.#isQuiescing;
-      this.#send(client, { ...request, id }, extend(response, { topologyVersion: known }), null, isFollowed);
+      this.#send(
+        client,
+        { ...request, id },
+        extend(response, { topologyVersion: known }),
+        null,
+        isFollowed,
+      );
       if (!isFollowed) return;
     }
   }
@@ -312,27 +356,45 @@ export class MongodbServer implements NodeProgram {
     }
     this.#reportUnsupported(client.connection, response);
     if (hasStateError(response)) {
-      response = extend(response, { topologyVersion: toTopologyVersion(this.#env, this.#getTopologyCounter()) });
+      response = extend(response, {
+        topologyVersion: toTopologyVersion(this.#env, this.#getTopologyCounter()),
+      });
       // A client that expects no response learns in this way that it has the wrong member.
       if (request.isUnacknowledged) client.connection.end();
     }
-    if (!request.isUnacknowledged) this.#send(client, request, withErrorLabels(body, response), operation.readTime);
+    if (!request.isUnacknowledged)
+      this.#send(client, request, withErrorLabels(body, response), operation.readTime);
   }
 
   *#execute({ body, database, isQuery }: Request, operation: Operation): Steps {
     const name = getCommandName(body);
     if (isQuery && !LEGACY_COMMANDS.has(name))
-      throw new MongoFailure(352, 'UnsupportedOpQueryCommand', `Unsupported OP_QUERY command: ${name}. The client driver may require an upgrade.`);
+      throw new MongoFailure(
+        352,
+        'UnsupportedOpQueryCommand',
+        `Unsupported OP_QUERY command: ${name}. The client driver may require an upgrade.`,
+      );
     if (name === 'saslStart') return this.#logins.start(body);
     if (name === 'saslContinue') return this.#logins.continue(body);
     const command = SET_COMMANDS.get(name);
     if (command === undefined) return yield* operation.run();
-    if (database !== 'admin') throw new MongoFailure(13, 'Unauthorized', `${name} may only be run against the admin database.`);
+    if (database !== 'admin')
+      throw new MongoFailure(
+        13,
+        'Unauthorized',
+        `${name} may only be run against the admin database.`,
+      );
     const result = command(this.#env, this.#member, body);
     return 'next' in result ? yield* result : result;
   }
 
-  #send({ connection }: Client, request: Request, response: Document, readTime: bigint | null, isFollowed = false): void {
+  #send(
+    { connection }: Client,
+    request: Request,
+    response: Document,
+    readTime: bigint | null,
+    isFollowed = false,
+  ): void {
     const { clusterTime, oplog } = this.#member;
     const complete = extend(response, {
       $clusterTime: toDocument({ clusterTime: toTimestamp(clusterTime), signature: SIGNATURE }),
@@ -351,7 +413,10 @@ export class MongodbServer implements NodeProgram {
     }
     const error = response.get('writeConcernError');
     if (this.#reporter === null && isDocument(error) && error.get('code') === 100)
-      connection.reject('a MongoDB write concern with w > 1', "The replica set has one member: set `members: 3`, or use w: 'majority'.");
+      connection.reject(
+        'a MongoDB write concern with w > 1',
+        "The replica set has one member: set `members: 3`, or use w: 'majority'.",
+      );
   }
 
   /** Keeps the cluster time of an idle set moving, on which drivers base `maxStalenessSeconds`. */

@@ -1,13 +1,7 @@
 // MongoDB refuses these operands when it parses a command, even if no document matches.
 import { isNumeric } from './arithmetic.ts';
 import { fail } from './errors.ts';
-import {
-  isDocument,
-  isList,
-  isOfKnownType,
-  isSpecial,
-  formatValue,
-  toNumber } from './values.ts';
+import { isDocument, isList, isOfKnownType, isSpecial, formatValue, toNumber } from './values.ts';
 import type { Value } from './values.ts';
 
 /** MongoDB's error code, and a test that valid operands pass. */

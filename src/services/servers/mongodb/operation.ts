@@ -2,7 +2,12 @@ import type { NodeEnv } from '../../../sim/engine/env.ts';
 import type { CommandRunner } from './command-runner.ts';
 import { CommandWaits, getCommandName } from './command.ts';
 import { isReadCommand, isWriteCommand } from './commands.ts';
-import { allowsSecondary, invalidOptions, parseReadConcern, parseWriteConcern } from './concerns.ts';
+import {
+  allowsSecondary,
+  invalidOptions,
+  parseReadConcern,
+  parseWriteConcern,
+} from './concerns.ts';
 import type { ReadConcern, WriteConcern } from './concerns.ts';
 import { MongoFailure, notSimulated } from './errors.ts';
 import type { Request } from './messages.ts';
@@ -37,7 +42,13 @@ export interface OperationContext {
 const OK = toDocument({ ok: 1 });
 /** MongoDB's `minSnapshotHistoryWindowInSeconds`, as a difference of cluster times. */
 const SNAPSHOT_WINDOW = 300n << 32n;
-const RETRYABLE_COMMANDS = new Set(['insert', 'update', 'delete', 'findAndModify', 'findandmodify']);
+const RETRYABLE_COMMANDS = new Set([
+  'insert',
+  'update',
+  'delete',
+  'findAndModify',
+  'findandmodify',
+]);
 
 /** Runs one command under its session, read concern and write concern. */
 export class Operation {
@@ -66,7 +77,10 @@ export class Operation {
     this.#number = toKey(body.get('txnNumber'));
     this.#startUs = context.env.monotonicUs();
     const limitMs = body.get('maxTimeMS');
-    this.#deadlineUs = isNumber(limitMs) && limitMs > 0 ? this.#startUs + Math.ceil(Number(limitMs) * 1_000) : Infinity;
+    this.#deadlineUs =
+      isNumber(limitMs) && limitMs > 0
+        ? this.#startUs + Math.ceil(Number(limitMs) * 1_000)
+        : Infinity;
   }
 
   *run(): Steps {
@@ -75,8 +89,13 @@ export class Operation {
     const concern = parseReadConcern(body);
     const isInTransaction = body.get('autocommit') === false;
     if (body.has('txnNumber') && !isInTransaction && !RETRYABLE_COMMANDS.has(name))
-      throw new MongoFailure(50_768, 'NotARetryableWriteCommand', `txnNumber may only be provided for multi-document transactions and retryable write commands. autocommit:false was not provided, and ${name} is not a retryable write command.`);
-    if (isTransactionEnd(body) && !isInTransaction) throw invalidOptions(`${name} must be run within a transaction`);
+      throw new MongoFailure(
+        50_768,
+        'NotARetryableWriteCommand',
+        `txnNumber may only be provided for multi-document transactions and retryable write commands. autocommit:false was not provided, and ${name} is not a retryable write command.`,
+      );
+    if (isTransactionEnd(body) && !isInTransaction)
+      throw invalidOptions(`${name} must be run within a transaction`);
     if (!isInTransaction && !isWriteCommand(body)) return yield* this.#read(concern);
     const writeConcern = parseWriteConcern(body);
     this.#requirePrimary(`not ${this.#context.primaryWord}`);
@@ -115,9 +134,14 @@ export class Operation {
     yield* this.#waitForTime(concern, 'visible');
     const time = concern.atTime ?? oplog.visible.time;
     this.readTime = time;
-    if (concern.level === 'majority') return yield* this.#runUntilDone(() => oplog.getCommittedStore());
+    if (concern.level === 'majority')
+      return yield* this.#runUntilDone(() => oplog.getCommittedStore());
     if (time < oplog.visible.time - SNAPSHOT_WINDOW)
-      throw new MongoFailure(239, 'SnapshotTooOld', `Read timestamp ${formatTime(time)} is older than the oldest available timestamp.`);
+      throw new MongoFailure(
+        239,
+        'SnapshotTooOld',
+        `Read timestamp ${formatTime(time)} is older than the oldest available timestamp.`,
+      );
     const response = yield* this.#runUntilDone(() => oplog.getStoreAt(oplog.findIndexAt(time)));
     const [cursor, fields] = [response.get('cursor'), { atClusterTime: toTimestamp(time) }];
     return extend(response, isDocument(cursor) ? { cursor: extend(cursor, fields) } : fields);
@@ -152,10 +176,14 @@ export class Operation {
     const { runner, transactions } = this.#context;
     const isRetryable = this.#body.has('txnNumber');
     for (;;) {
-      const known = isRetryable ? transactions.beginRetryableWrite(this.#session, this.#number) : null;
+      const known = isRetryable
+        ? transactions.beginRetryableWrite(this.#session, this.#number)
+        : null;
       if (known !== null) return this.#withOpTime(known);
       try {
-        const answer = transactions.writeOutsideTransaction((store) => runner.run(this.#request, store, 0));
+        const answer = transactions.writeOutsideTransaction((store) =>
+          runner.run(this.#request, store, 0),
+        );
         this.#log(isRetryable ? answer : null);
         return this.#withOpTime(answer);
       } catch (error) {
@@ -178,12 +206,19 @@ export class Operation {
     let effects = store.takeEffects();
     if (effects.length === 0) return;
     if (answer !== null) {
-      const record: Effect = { op: 'answered', session: this.#session, number: this.#number, answer };
+      const record: Effect = {
+        op: 'answered',
+        session: this.#session,
+        number: this.#number,
+        answer,
+      };
       store.apply(record);
       effects = [record, ...effects];
     }
     const body = this.#body;
-    const transaction = isTransactionEnd(body) ? { lsid: body.get('lsid') as Document, txnNumber: body.get('txnNumber')! } : null;
+    const transaction = isTransactionEnd(body)
+      ? { lsid: body.get('lsid') as Document, txnNumber: body.get('txnNumber')! }
+      : null;
     this.#entry = this.#member.write(effects, transaction);
   }
 
@@ -199,7 +234,8 @@ export class Operation {
       if (response.has('writeErrors')) transactions.abort(session, number);
       return response;
     } catch (error) {
-      if (error instanceof MongoFailure && !(error instanceof CommandRefused)) transactions.abort(session, number);
+      if (error instanceof MongoFailure && !(error instanceof CommandRefused))
+        transactions.abort(session, number);
       throw error;
     }
   }
@@ -222,10 +258,15 @@ export class Operation {
       (typeof w === 'string'
         ? member.oplog.committed.index >= index
         : member.countMembersAt(index, isJournaled ? 'durable' : 'applied') >= w);
-    const timeoutUs = timeoutMs === 0 ? Infinity : this.#context.env.monotonicUs() + timeoutMs * 1_000;
+    const timeoutUs =
+      timeoutMs === 0 ? Infinity : this.#context.env.monotonicUs() + timeoutMs * 1_000;
     try {
       if (typeof w === 'string' && w !== 'majority')
-        throw new MongoFailure(79, 'UnknownReplWriteConcern', `No write concern mode named '${w}' found in replica set configuration`);
+        throw new MongoFailure(
+          79,
+          'UnknownReplWriteConcern',
+          `No write concern mode named '${w}' found in replica set configuration`,
+        );
       if (typeof w === 'number' && w > member.members.length)
         throw new MongoFailure(100, 'UnsatisfiableWriteConcern', 'Not enough data-bearing nodes');
       if (isJournaled) member.journal.flush();
@@ -236,7 +277,10 @@ export class Operation {
     } catch (error) {
       if (!(error instanceof MongoFailure)) throw error;
       const { code, codeName, message: errmsg } = error;
-      const errInfo = toDocument({ ...(code === 64 ? { wtimeout: true } : {}), writeConcern: concern.document });
+      const errInfo = toDocument({
+        ...(code === 64 ? { wtimeout: true } : {}),
+        writeConcern: concern.document,
+      });
       return toDocument({ code, codeName, errmsg, errInfo });
     }
   }
@@ -244,9 +288,11 @@ export class Operation {
   /** By default, an index build on a collection with documents waits for every member. */
   #getCommitQuorum(response: Document): number {
     const collection = this.#body.get('createIndexes');
-    if (typeof collection !== 'string' || this.#entry === null || response.get('ok') !== 1) return 0;
+    if (typeof collection !== 'string' || this.#entry === null || response.get('ok') !== 1)
+      return 0;
     const { oplog, majority, members } = this.#member;
-    if (oplog.getLatestStore().documents(`${this.#request.database}.${collection}`).length === 0) return 0;
+    if (oplog.getLatestStore().documents(`${this.#request.database}.${collection}`).length === 0)
+      return 0;
     const quorum = this.#body.get('commitQuorum');
     if (isNumber(quorum)) return Math.min(Number(quorum), members.length);
     return quorum === 'majority' ? majority : members.length;
@@ -257,18 +303,26 @@ export class Operation {
     if (time === null) return;
     const { oplog, clusterTime } = this.#member;
     if (time > clusterTime)
-      throw invalidOptions(`readConcern ${afterTime === null ? 'at' : 'after'}ClusterTime value must not be greater than the current clusterTime. Requested clusterTime: { ts: ${formatTime(time)} }; current clusterTime: { ts: ${formatTime(clusterTime)} }`);
+      throw invalidOptions(
+        `readConcern ${afterTime === null ? 'at' : 'after'}ClusterTime value must not be greater than the current clusterTime. Requested clusterTime: { ts: ${formatTime(time)} }; current clusterTime: { ts: ${formatTime(clusterTime)} }`,
+      );
     yield* this.#waitUntil(() => oplog[point].time >= time);
   }
 
   *#waitUntil(isDone: () => boolean, timeoutUs = Infinity): Steps<void> {
     for (;;) {
       if (this.#interruptions !== null && this.#interruptions !== this.#member.interruptions)
-        throw new MongoFailure(11_602, 'InterruptedDueToReplStateChange', 'operation was interrupted');
+        throw new MongoFailure(
+          11_602,
+          'InterruptedDueToReplStateChange',
+          'operation was interrupted',
+        );
       if (isDone()) return;
       const nowUs = this.#context.env.monotonicUs();
-      if (nowUs >= this.#deadlineUs) throw new MongoFailure(50, 'MaxTimeMSExpired', 'operation exceeded time limit');
-      if (nowUs >= timeoutUs) throw new MongoFailure(64, 'WriteConcernTimeout', 'waiting for replication timed out');
+      if (nowUs >= this.#deadlineUs)
+        throw new MongoFailure(50, 'MaxTimeMSExpired', 'operation exceeded time limit');
+      if (nowUs >= timeoutUs)
+        throw new MongoFailure(64, 'WriteConcernTimeout', 'waiting for replication timed out');
       yield Math.min(timeoutUs, this.#deadlineUs);
     }
   }
@@ -282,10 +336,19 @@ export class Operation {
     const { state, isWritable } = this.#member;
     const word = this.#context.primaryWord;
     if (!allowsSecondary(this.#body) && !isWritable)
-      throw new MongoFailure(13_435, 'NotPrimaryNoSecondaryOk', `not ${word} and ${word === 'master' ? 'slaveOk' : 'secondaryOk'}=false`);
+      throw new MongoFailure(
+        13_435,
+        'NotPrimaryNoSecondaryOk',
+        `not ${word} and ${word === 'master' ? 'slaveOk' : 'secondaryOk'}=false`,
+      );
     if (state !== 'PRIMARY' && state !== 'SECONDARY')
-      throw new MongoFailure(13_436, 'NotPrimaryOrSecondary', `not ${word} or secondary; cannot currently read from this replSet member`);
+      throw new MongoFailure(
+        13_436,
+        'NotPrimaryOrSecondary',
+        `not ${word} or secondary; cannot currently read from this replSet member`,
+      );
   }
 }
 
-const formatTime = (time: bigint): string => `Timestamp(${time >> 32n}, ${BigInt.asUintN(32, time)})`;
+const formatTime = (time: bigint): string =>
+  `Timestamp(${time >> 32n}, ${BigInt.asUintN(32, time)})`;

@@ -29,7 +29,12 @@ export const diffDocuments = (before: Document, after: Document): Changes | null
 function diff(before: Value, after: Value, path: readonly string[], extraBytes = 0): Diff | null {
   const [oldFields, fields] = [toFields(before), toFields(after)];
   if (oldFields === null || fields === null || isList(before) !== isList(after)) return null;
-  const result: Diff = { updatedFields: new Map(), removedFields: [], truncatedArrays: [], encoded: new Map() };
+  const result: Diff = {
+    updatedFields: new Map(),
+    removedFields: [],
+    truncatedArrays: [],
+    encoded: new Map(),
+  };
   const { updatedFields, removedFields, truncatedArrays, encoded } = result;
   const encode = (section: string, name: string, value: Value): void => {
     if (isList(after)) encoded.set(`u${name}`, value);

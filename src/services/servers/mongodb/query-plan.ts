@@ -8,7 +8,16 @@ import { compileFilter, listConditions } from './filters.ts';
 import type { Filter } from './filters.ts';
 import { itemsAt, splitPath } from './paths.ts';
 import { compileSort } from './sorting.ts';
-import { compare, isDocument, isEqual, isList, isSpecial, toDocument, toKey, toNumber } from './values.ts';
+import {
+  compare,
+  isDocument,
+  isEqual,
+  isList,
+  isSpecial,
+  toDocument,
+  toKey,
+  toNumber,
+} from './values.ts';
 import type { Document, Value } from './values.ts';
 
 export interface Query {
@@ -103,18 +112,27 @@ function scanBranches(
   const scans: (readonly [Plan, Filter])[] = [];
   for (const branch of branches as readonly Document[]) {
     const own = listConditions(branch);
-    const plan = choosePlan(plans.map(({ spec }) => toPlan(spec, own, NONE)), own, collection, context.random);
+    const plan = choosePlan(
+      plans.map(({ spec }) => toPlan(spec, own, NONE)),
+      own,
+      collection,
+      context.random,
+    );
     if (plan === undefined) return null;
     const isInBranch = compileFilter(branch, context.variables);
     scans.push([plan, (document) => isInBranch(document) && matches(document)]);
   }
   // MongoDB merges branches on the same index, and promises no order for the others.
   const [first] = scans[0]!;
-  if (scans.every(([{ spec }]) => spec === first.spec)) return scanIndex(collection, { ...first, bounds: [] }, matches);
+  if (scans.every(([{ spec }]) => spec === first.spec))
+    return scanIndex(collection, { ...first, bounds: [] }, matches);
   return scanUnion(collection, context.random.shuffle(scans));
 }
 
-function* scanUnion(collection: Collection, scans: readonly (readonly [Plan, Filter])[]): Iterable<Document> {
+function* scanUnion(
+  collection: Collection,
+  scans: readonly (readonly [Plan, Filter])[],
+): Iterable<Document> {
   const returned = new Set<string>();
   for (const [plan, matches] of scans)
     for (const document of scanIndex(collection, plan, matches)) {
@@ -220,7 +238,8 @@ function* scanIndex(collection: Collection, plan: Plan, matches: Filter): Iterab
 function compileKeyTest(condition: Value): (value: Value | undefined) => boolean {
   const matches = compileFilter(toDocument({ key: condition }));
   const isOfItems = asDocument(condition).has('$elemMatch');
-  return (value) => matches(value === undefined ? NONE : toDocument({ key: isOfItems ? [value] : value }));
+  return (value) =>
+    matches(value === undefined ? NONE : toDocument({ key: isOfItems ? [value] : value }));
 }
 
 /** Tests whether a sparse or partial index has an entry for a document. */
@@ -277,7 +296,10 @@ function isComplete({ spec, bounds }: Plan, conditions: Conditions): boolean {
       const values = isEquality(one)
         ? [asDocument(one).get('$eq') ?? one]
         : asDocument(one).get('$in');
-      return isEqual(one, required) || (isList(values) && !values.includes(null) && values.every(compileKeyTest(required)));
+      return (
+        isEqual(one, required) ||
+        (isList(values) && !values.includes(null) && values.every(compileKeyTest(required)))
+      );
     }),
   );
 }

@@ -33,7 +33,8 @@ function* mapLazily(
 }
 
 /** Stages that handle each document on its own. */
-const STREAMING_STAGES = /^\$(?:match|project|set|addFields|unset|unwind|lookup|replaceRoot|replaceWith)$/;
+const STREAMING_STAGES =
+  /^\$(?:match|project|set|addFields|unset|unwind|lookup|replaceRoot|replaceWith)$/;
 /** MongoDB's `internalDocumentSourceCursorInitialBatchSize`. */
 const FIRST_READ_AHEAD = 32;
 
@@ -66,8 +67,11 @@ function aggregate(call: Call, pipeline: readonly Document[]): Iterable<Document
   const run = compilePipeline(rest, call.context);
   const found = runQuery(call, { ...query, hint: call.body.get('hint') });
   const names = rest.flatMap((stage) => [...stage.keys()]);
-  if (names.every((name) => name === '$project')) return mapLazily(found, (document) => run([document]));
-  return names.every((name) => STREAMING_STAGES.test(name)) ? readAhead(found, run) : run([...found]);
+  if (names.every((name) => name === '$project'))
+    return mapLazily(found, (document) => run([document]));
+  return names.every((name) => STREAMING_STAGES.test(name))
+    ? readAhead(found, run)
+    : run([...found]);
 }
 
 export const readingCommands: Readonly<Record<string, Command>> = {
@@ -104,7 +108,8 @@ export const readingCommands: Readonly<Record<string, Command>> = {
       const project = isDocument(fields) && fields.size > 0 ? compileProjection(fields) : null;
       const documents =
         project === null ? found : mapLazily(found, (one) => [project(one, context.variables)]);
-      const limit = findId(body.get('filter')) === undefined ? toNumber(body.get('limit') ?? 0) || Infinity : 1;
+      const limit =
+        findId(body.get('filter')) === undefined ? toNumber(body.get('limit') ?? 0) || Infinity : 1;
       return call.cursors.open(call, getNamespace(call), toBatches(documents, limit));
     },
   },

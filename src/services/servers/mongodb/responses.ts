@@ -4,7 +4,9 @@ import { isDocument, isList, toDocument } from './values.ts';
 import type { Document, Value } from './values.ts';
 
 /** The errors that come from a change of a member's state. */
-const STATE_ERRORS: ReadonlySet<Value | undefined> = new Set([91, 10_107, 11_600, 11_602, 13_435, 13_436]);
+const STATE_ERRORS: ReadonlySet<Value | undefined> = new Set([
+  91, 10_107, 11_600, 11_602, 13_435, 13_436,
+]);
 
 export const extend = (document: Document, fields: Readonly<Record<string, Value>>): Document =>
   new Map([...document, ...Object.entries(fields)]);
@@ -12,7 +14,13 @@ export const extend = (document: Document, fields: Readonly<Record<string, Value
 export const isTransactionEnd = (body: Document): boolean =>
   body.has('commitTransaction') || body.has('abortTransaction');
 
-export function toErrorResponse({ code, codeName, message, labels, duplicate }: MongoFailure): Document {
+export function toErrorResponse({
+  code,
+  codeName,
+  message,
+  labels,
+  duplicate,
+}: MongoFailure): Document {
   return toDocument({
     ok: 0,
     errmsg: message,
@@ -25,7 +33,10 @@ export function toErrorResponse({ code, codeName, message, labels, duplicate }: 
 
 export function hasStateError(response: Document): boolean {
   const concernError = response.get('writeConcernError');
-  return STATE_ERRORS.has(response.get('code')) || (isDocument(concernError) && STATE_ERRORS.has(concernError.get('code')));
+  return (
+    STATE_ERRORS.has(response.get('code')) ||
+    (isDocument(concernError) && STATE_ERRORS.has(concernError.get('code')))
+  );
 }
 
 /** Sets the labels by which drivers decide whether to retry a write, a transaction or a stream. */
@@ -40,7 +51,8 @@ export function withErrorLabels(body: Document, response: Document): Document {
 }
 
 function chooseStateLabel(body: Document): string | null {
-  if (body.get('autocommit') === false && !isTransactionEnd(body)) return 'TransientTransactionError';
+  if (body.get('autocommit') === false && !isTransactionEnd(body))
+    return 'TransientTransactionError';
   if (body.has('txnNumber')) return 'RetryableWriteError';
   const pipeline = getCommandName(body) === 'aggregate' ? body.get('pipeline') : null;
   const [stage] = isList(pipeline) ? pipeline : [];

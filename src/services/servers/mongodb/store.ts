@@ -117,7 +117,14 @@ export class Store {
     existing.check(document, namespace);
     const before = existing.documents.get(toKey(document.get('_id')))!;
     const { hasImages } = existing;
-    this.run({ op: 'put', namespace, document, before, hasImages, ...(update === undefined ? {} : { update }) });
+    this.run({
+      op: 'put',
+      namespace,
+      document,
+      before,
+      hasImages,
+      ...(update === undefined ? {} : { update }),
+    });
   }
 
   remove(namespace: string, document: Document): void {

@@ -65,7 +65,11 @@ export class Transactions {
 
   begin(session: string, number: string): void {
     if (!this.#advance(session, number))
-      throw new MongoFailure(117, 'ConflictingOperationInProgress', 'Only servers in a sharded cluster can start a new transaction at the active transaction number');
+      throw new MongoFailure(
+        117,
+        'ConflictingOperationInProgress',
+        'Only servers in a sharded cluster can start a new transaction at the active transaction number',
+      );
     const held = new Set<string>();
     const store: Store = this.#store.copy((namespace, writeKeys) => {
       for (const writeKey of writeKeys) {
@@ -127,7 +131,11 @@ export class Transactions {
     const transaction = this.#open.get(session);
     if (transaction?.number === number) return transaction;
     if (this.#isCommitted(session, number))
-      throw new MongoFailure(256, 'TransactionCommitted', `Transaction with { txnNumber: ${number} } has been committed.`);
+      throw new MongoFailure(
+        256,
+        'TransactionCommitted',
+        `Transaction with { txnNumber: ${number} } has been committed.`,
+      );
     this.#checkNotTooOld(session, number);
     throw noTransaction(number);
   }
@@ -147,10 +155,20 @@ export class Transactions {
 
   /** Rejects a delayed request that a later one has overtaken. Returns the active number. */
   #checkNotTooOld(session: string, number: string): bigint {
-    if (!/^\d+$/.test(number)) throw new CommandRefused(72, 'InvalidOptions', 'Transaction number must be a non-negative integer');
-    const active = this.#numbers.get(session) ?? BigInt(this.#store.getLastWrite(session)?.number ?? -1);
+    if (!/^\d+$/.test(number))
+      throw new CommandRefused(
+        72,
+        'InvalidOptions',
+        'Transaction number must be a non-negative integer',
+      );
+    const active =
+      this.#numbers.get(session) ?? BigInt(this.#store.getLastWrite(session)?.number ?? -1);
     if (BigInt(number) >= active) return active;
-    throw new CommandRefused(225, 'TransactionTooOld', `txnNumber ${number} is prohibited on this session because a newer operation with txnNumber ${active} has already started on this session.`);
+    throw new CommandRefused(
+      225,
+      'TransactionTooOld',
+      `txnNumber ${number} is prohibited on this session because a newer operation with txnNumber ${active} has already started on this session.`,
+    );
   }
 
   #close(session: string): void {

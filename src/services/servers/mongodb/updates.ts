@@ -9,7 +9,16 @@ import { updatePath, findValues, splitPath, valueAt } from './paths.ts';
 import { REAL_UPDATE_OPERATORS } from './real-names.ts';
 import { compilePipeline } from './stages.ts';
 import type { PipelineContext } from './stages.ts';
-import { compare, isDocument, isEqual, isList, isSpecial, formatValue, typeOf, toNumber } from './values.ts';
+import {
+  compare,
+  isDocument,
+  isEqual,
+  isList,
+  isSpecial,
+  formatValue,
+  typeOf,
+  toNumber,
+} from './values.ts';
 import type { Document, Value } from './values.ts';
 
 const UPDATE_STAGES = /^\$(?:set|addFields|unset|project|replaceRoot|replaceWith)$/;
@@ -241,7 +250,10 @@ const numeric =
 const listAt = (before: Old, name: string): readonly Value[] => {
   if (before === undefined) return [];
   if (!isList(before))
-    fail(name === '$pop' ? 14 : 2, `The field must be an array but is of type ${typeOf(before)} for ${name}`);
+    fail(
+      name === '$pop' ? 14 : 2,
+      `The field must be an array but is of type ${typeOf(before)} for ${name}`,
+    );
   return before;
 };
 

@@ -81,7 +81,11 @@ export function validateFields(name: string, fields: Document, supported: readon
   }
   const missing = REQUIRED_FIELDS.get(name)?.find((field) => !fields.has(field));
   if (missing !== undefined)
-    throw new CommandRefused(40_414, 'IDLFailedToParse', `BSON field '${name}.${missing}' is missing but a required field`);
+    throw new CommandRefused(
+      40_414,
+      'IDLFailedToParse',
+      `BSON field '${name}.${missing}' is missing but a required field`,
+    );
 }
 
 function checkType(place: string, field: string, value: Value): void {
@@ -90,12 +94,24 @@ function checkType(place: string, field: string, value: Value): void {
     throw new CommandRefused(9, 'FailedToParse', 'Hint must be a string or an object');
   if (expected === undefined || (value === null && field !== 'filter')) return;
   if (typeOf(value) !== expected)
-    throw new CommandRefused(14, 'TypeMismatch', `${place} is the wrong type '${typeOf(value)}', expected type '${expected}'`);
+    throw new CommandRefused(
+      14,
+      'TypeMismatch',
+      `${place} is the wrong type '${typeOf(value)}', expected type '${expected}'`,
+    );
   if (!isNumeric(value) || place === "BSON field 'count.limit'") return;
   if (toNumber(value) < 0 || (field === 'maxTimeMS' && toNumber(value) > MAX_TIME_MS))
-    throw new CommandRefused(2, 'BadValue', `${place} is out of range, actual value '${toNumber(value)}'`);
+    throw new CommandRefused(
+      2,
+      'BadValue',
+      `${place} is out of range, actual value '${toNumber(value)}'`,
+    );
   if (field === 'maxTimeMS' && !Number.isInteger(toNumber(value)))
-    throw new CommandRefused(9, 'FailedToParse', `Expected an integer: maxTimeMS: ${toNumber(value)}`);
+    throw new CommandRefused(
+      9,
+      'FailedToParse',
+      `Expected an integer: maxTimeMS: ${toNumber(value)}`,
+    );
 }
 
 /** Throws if MongoDB would refuse the command before running it. */
@@ -107,7 +123,11 @@ export function validateCommand(call: Call, supported: readonly string[]): void 
   if (COLLECTION_COMMANDS.has(name)) checkNamespace(call);
   const batch = body.get('documents') ?? body.get('updates') ?? body.get('deletes');
   if (isList(batch) && (batch.length === 0 || batch.length > MAX_BATCH_SIZE))
-    throw new CommandRefused(16, 'InvalidLength', `Write batch sizes must be between 1 and ${MAX_BATCH_SIZE}. Got ${batch.length} operations.`);
+    throw new CommandRefused(
+      16,
+      'InvalidLength',
+      `Write batch sizes must be between 1 and ${MAX_BATCH_SIZE}. Got ${batch.length} operations.`,
+    );
   if (body.get('autocommit') === false) checkInTransaction(call);
   if (body.has('writeConcern') && ['find', 'count', 'distinct'].includes(name))
     throw new CommandRefused(72, 'InvalidOptions', 'Command does not support writeConcern');
@@ -116,11 +136,19 @@ export function validateCommand(call: Call, supported: readonly string[]): void 
 function checkApiVersion({ name, body }: Call): void {
   const version = body.get('apiVersion');
   if (version === undefined && body.has('apiStrict'))
-    throw new CommandRefused(4_886_600, 'Location4886600', 'Provided apiStrict without passing apiVersion');
+    throw new CommandRefused(
+      4_886_600,
+      'Location4886600',
+      'Provided apiStrict without passing apiVersion',
+    );
   if ((version ?? '1') !== '1')
     throw new CommandRefused(322, 'APIVersionError', 'API version must be "1"');
   if (body.get('apiStrict') === true && (name === 'distinct' || name === 'buildInfo'))
-    throw new CommandRefused(323, 'APIStrictError', `Provided apiStrict:true, but the command ${name} is not in API Version 1.`);
+    throw new CommandRefused(
+      323,
+      'APIStrictError',
+      `Provided apiStrict:true, but the command ${name} is not in API Version 1.`,
+    );
 }
 
 function checkNamespace({ name, body, database }: Call): void {
@@ -131,8 +159,14 @@ function checkNamespace({ name, body, database }: Call): void {
     collection !== '' &&
     !(creates && /\$|^system\.(?!js$)/.test(collection)) &&
     !(creates && Buffer.byteLength(`${database}.${collection}`) > MAX_NAMESPACE_BYTES);
-  if (!isValid) throw new CommandRefused(73, 'InvalidNamespace', `Invalid collection name in ${name} on ${database}`);
-  if (database === 'local' && collection === 'oplog.rs') throw notSimulated('reading local.oplog.rs');
+  if (!isValid)
+    throw new CommandRefused(
+      73,
+      'InvalidNamespace',
+      `Invalid collection name in ${name} on ${database}`,
+    );
+  if (database === 'local' && collection === 'oplog.rs')
+    throw notSimulated('reading local.oplog.rs');
 }
 
 function checkInTransaction({ name, body, database }: Call): void {
@@ -144,9 +178,19 @@ function checkInTransaction({ name, body, database }: Call): void {
   if (database === 'local' || database === 'config')
     throw refuse(`Cannot run command against the '${database}' database in a transaction.`);
   if (typeof collection === 'string' && collection.startsWith('system.'))
-    throw refuse(`Cannot run command against the '${database}.${collection}' collection in a transaction.`);
+    throw refuse(
+      `Cannot run command against the '${database}.${collection}' collection in a transaction.`,
+    );
   if (body.has('writeConcern'))
-    throw new CommandRefused(72, 'InvalidOptions', 'writeConcern is not allowed within a multi-statement transaction');
+    throw new CommandRefused(
+      72,
+      'InvalidOptions',
+      'writeConcern is not allowed within a multi-statement transaction',
+    );
   if (body.has('readConcern') && !body.has('startTransaction'))
-    throw new CommandRefused(72, 'InvalidOptions', 'Only the first command in a transaction may specify a readConcern');
+    throw new CommandRefused(
+      72,
+      'InvalidOptions',
+      'Only the first command in a transaction may specify a readConcern',
+    );
 }

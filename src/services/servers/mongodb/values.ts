@@ -73,7 +73,8 @@ function isDouble(value: Value): boolean {
   return typeof value === 'number' ? !isInt32(value) : isSpecial(value, 'double');
 }
 
-export const toBsonDouble = (value: number): number | Special => (isInt32(value) ? { kind: 'double', of: value } : value);
+export const toBsonDouble = (value: number): number | Special =>
+  isInt32(value) ? { kind: 'double', of: value } : value;
 
 /** Converts a number of any BSON type to the nearest JavaScript number. */
 export function toNumber(value: Value | undefined): number {

@@ -16,7 +16,9 @@ const failedToParse = (text: string): MongoFailure => new MongoFailure(9, 'Faile
 /** Returns the operators or the pipeline of an update, or undefined for a replacement. */
 function getModifiers(statement: Document): Value | undefined {
   const update = statement.get('u') ?? statement.get('update');
-  return isDocument(update) && ![...update.keys()].some((name) => name.startsWith('$')) ? undefined : update;
+  return isDocument(update) && ![...update.keys()].some((name) => name.startsWith('$'))
+    ? undefined
+    : update;
 }
 
 /**
@@ -81,16 +83,30 @@ export const writingCommands: Readonly<Record<string, Command>> = {
       const upserted: Document[] = [];
       const all = call.body.get('updates') as readonly Document[];
       for (const statement of all)
-        validateFields('update.updates', statement, ['q', 'u', 'multi', 'upsert', 'arrayFilters', 'hint', 'sort']);
+        validateFields('update.updates', statement, [
+          'q',
+          'u',
+          'multi',
+          'upsert',
+          'arrayFilters',
+          'hint',
+          'sort',
+        ]);
       const failed = runStatements(call, all, (statement, index) => {
         const query = statement.get('q') as Document;
         const update = updateFor(call, statement, query);
         const isMany = statement.get('multi') === true;
         const sort = statement.get('sort') ?? null;
         const modifiers = getModifiers(statement);
-        if (isMany && modifiers === undefined) throw failedToParse('multi update is not supported for replacement-style update');
+        if (isMany && modifiers === undefined)
+          throw failedToParse('multi update is not supported for replacement-style update');
         if (isMany && sort !== null) throw failedToParse('Cannot specify sort with multi=true');
-        const found = select(call, { query, sort, limit: isMany ? 0 : 1, hint: statement.get('hint') });
+        const found = select(call, {
+          query,
+          sort,
+          limit: isMany ? 0 : 1,
+          hint: statement.get('hint'),
+        });
         // MongoDB counts nothing for a statement that fails, although its earlier changes remain.
         let modified = 0;
         withExecutorError('update', () => {
@@ -125,11 +141,16 @@ export const writingCommands: Readonly<Record<string, Command>> = {
       const all = call.body.get('deletes') as readonly Document[];
       for (const statement of all) {
         validateFields('delete.deletes', statement, ['q', 'limit', 'hint']);
-        if (toNumber(statement.get('limit')) > 1) throw failedToParse('The limit field in delete objects must be 0 or 1.');
+        if (toNumber(statement.get('limit')) > 1)
+          throw failedToParse('The limit field in delete objects must be 0 or 1.');
       }
       const failed = runStatements(call, all, (statement) => {
         const limit = statement.get('limit') ?? 0;
-        for (const document of select(call, { query: statement.get('q'), limit, hint: statement.get('hint') })) {
+        for (const document of select(call, {
+          query: statement.get('q'),
+          limit,
+          hint: statement.get('hint'),
+        })) {
           call.store.remove(getNamespace(call), document);
           n += 1;
         }
@@ -154,7 +175,12 @@ export const writingCommands: Readonly<Record<string, Command>> = {
     run: (call) => {
       const { body, store, context } = call;
       const query = (body.get('query') as Document | undefined) ?? new Map();
-      const [before] = select(call, { query, sort: body.get('sort') ?? null, limit: 1, hint: body.get('hint') });
+      const [before] = select(call, {
+        query,
+        sort: body.get('sort') ?? null,
+        limit: 1,
+        hint: body.get('hint'),
+      });
       const buildResponse = (
         value: Document | undefined,
         about: Readonly<Record<string, Value>>,
@@ -167,12 +193,16 @@ export const writingCommands: Readonly<Record<string, Command>> = {
         return toDocument({ lastErrorObject: toDocument(about), value: shown ?? null, ok: 1 });
       };
       if (body.get('remove') === true) {
-        const other = ['update', 'new', 'upsert'].find((name) => (body.get(name) ?? false) !== false);
-        if (other !== undefined) throw failedToParse(`Cannot specify both '${other}' and 'remove'=true`);
+        const other = ['update', 'new', 'upsert'].find(
+          (name) => (body.get(name) ?? false) !== false,
+        );
+        if (other !== undefined)
+          throw failedToParse(`Cannot specify both '${other}' and 'remove'=true`);
         if (before !== undefined) store.remove(getNamespace(call), before);
         return buildResponse(before, { n: before === undefined ? 0 : 1 });
       }
-      if (!body.has('update')) throw failedToParse('Either an update or remove=true must be specified');
+      if (!body.has('update'))
+        throw failedToParse('Either an update or remove=true must be specified');
       const update = updateFor(call, body, query);
       if (before === undefined) {
         if (body.get('upsert') !== true)
@@ -186,7 +216,8 @@ export const writingCommands: Readonly<Record<string, Command>> = {
       }
       const after = withExecutorError('findAndModify', () => {
         const changed = update(before, false);
-        if (!isIdentical(changed, before)) store.replace(getNamespace(call), changed, getModifiers(body));
+        if (!isIdentical(changed, before))
+          store.replace(getNamespace(call), changed, getModifiers(body));
         return changed;
       });
       return buildResponse(body.get('new') === true ? after : before, {

@@ -19,7 +19,12 @@ const REAL_TIME = new RegExp(
   String.raw`\bsleep(?=\s*\()|\bget_lock(?=\s*\((?![^()]*,\s*0\s*\)))|\bset\s+statement\b(?=[^;]*_time)|\bglobal[\s.]+(?:${NAMES.join('|')})(?=\s*=)|\b(?:lock_wait_timeout|idle_\w*transaction_timeout)(?=\s*=)|\bfor\s+update\s+wait\b`,
   'i',
 );
-const STATEMENT_TIMEOUT = errorPacket(1, 1_969, '70100', 'Query execution was interrupted (max_statement_time exceeded)');
+const STATEMENT_TIMEOUT = errorPacket(
+  1,
+  1_969,
+  '70100',
+  'Query execution was interrupted (max_statement_time exceeded)',
+);
 const TIMER = 'limit';
 const TIMER_KINDS = ['lock', 'statement', 'idle', 'get_lock'] as const;
 type TimerKind = (typeof TIMER_KINDS)[number];
@@ -58,9 +63,11 @@ export class TimeLimits implements ScheduledEngine {
     const last = packets.at(-1)!;
     // The login packet has the sequence number 1.
     const command = last[3] === 0 ? getPacketType(last) : null;
-    const sql = command === COMMANDS.query || command === COMMANDS.prepare ? last.toString('utf8', 5) : '';
+    const sql =
+      command === COMMANDS.query || command === COMMANDS.prepare ? last.toString('utf8', 5) : '';
     const timed = command === COMMANDS.query ? TIMED_CALL.exec(sql) : null;
-    if (timed !== null) return this.#finish(this.#runTimedCall(connection, sql, timed[1]!, timed[2]!));
+    if (timed !== null)
+      return this.#finish(this.#runTimedCall(connection, sql, timed[1]!, timed[2]!));
     const [feature] = REAL_TIME.exec(sql) ?? [];
     if (feature !== undefined) this.#host.onRealTime(connection, feature.toLowerCase());
     const namesLimit = MENTIONS_LIMIT.test(sql);
@@ -77,7 +84,10 @@ export class TimeLimits implements ScheduledEngine {
     this.#stopTimers(connection);
     this.#limits.delete(connection);
     this.#lockRequests.delete(connection);
-    return this.#finish([...this.#engine.close(connection, this.#host.nowUs()), ...this.#retryLocks()]);
+    return this.#finish([
+      ...this.#engine.close(connection, this.#host.nowUs()),
+      ...this.#retryLocks(),
+    ]);
   }
 
   holderFor(connection: number): number | null {
@@ -91,7 +101,9 @@ export class TimeLimits implements ScheduledEngine {
   cancel(connection: number, code: string, reason: string): readonly EngineResponse[] {
     const request = this.#lockRequests.get(connection);
     this.#lockRequests.delete(connection);
-    return this.#finish(request === undefined ? this.#engine.cancel(connection, code, reason) : [request.refusal]);
+    return this.#finish(
+      request === undefined ? this.#engine.cancel(connection, code, reason) : [request.refusal],
+    );
   }
 
   /** Returns false if the timer is not one of the limits'. */
@@ -103,7 +115,9 @@ export class TimeLimits implements ScheduledEngine {
     else
       this.#host.deliver(
         this.cancel(connection, 'HY000', '').map((one) =>
-          kind === 'statement' && one.connection === connection ? { ...one, bytes: STATEMENT_TIMEOUT } : one,
+          kind === 'statement' && one.connection === connection
+            ? { ...one, bytes: STATEMENT_TIMEOUT }
+            : one,
         ),
       );
     return true;
@@ -113,7 +127,10 @@ export class TimeLimits implements ScheduledEngine {
   #runTimedCall(connection: number, sql: string, call: string, seconds: string): EngineResponse[] {
     const instant = call.replace(/-?[\d.]+(?=\s*\)$)/, '0'.repeat(seconds.length));
     const attempt = (): EngineResponse[] =>
-      this.#query(connection, sql.replace(call, () => instant)).map((response) => {
+      this.#query(
+        connection,
+        sql.replace(call, () => instant),
+      ).map((response) => {
         const at = response.bytes.indexOf(instant);
         if (at !== -1) response.bytes.write(call, at);
         return response;

@@ -5,7 +5,9 @@ import type { TypedReply } from './resp-writer.ts';
 import type { Session } from './session.ts';
 
 const LOADING = error('LOADING Redis is loading the dataset in memory');
-const BUSY = error('BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.');
+const BUSY = error(
+  'BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE.',
+);
 const UNKILLABLE = error(
   'UNKILLABLE Sorry the script already executed write commands against the dataset. You can either wait the script termination or kill the server in a hard way using the SHUTDOWN NOSAVE command.',
 );

@@ -30,7 +30,16 @@ export function redis({
   failoverTimeoutMs = 5_000,
   sentinelPassword,
 }: RedisServerOptions = {}): Server {
-  const settings = { persistence, password: password ?? null, port, maxClients, loadingMs, nodeTimeoutMs, requireFullCoverage, isCluster: shards !== undefined };
+  const settings = {
+    persistence,
+    password: password ?? null,
+    port,
+    maxClients,
+    loadingMs,
+    nodeTimeoutMs,
+    requireFullCoverage,
+    isCluster: shards !== undefined,
+  };
   const replication = { lagMs: replicationLagMs, minReplicasToWrite, minReplicasMaxLagS };
   const monitoring = { masterName, quorum, downAfterMs, failoverTimeoutMs, memberPort: port };
   const sentinel = {
@@ -51,9 +60,14 @@ export function redis({
       );
     if (cluster.members.length === 1) return new RedisServer(tcp, env, settings);
     if (shards !== undefined) {
- const options = { shards, reshardEveryMs: reshardEveryMs ?? null, replication };
- return new RedisServer(tcp, env, settings, (server) => new ClusterMode(server, cluster, options));
-}
+      const options = { shards, reshardEveryMs: reshardEveryMs ?? null, replication };
+      return new RedisServer(
+        tcp,
+        env,
+        settings,
+        (server) => new ClusterMode(server, cluster, options),
+      );
+    }
     return new RedisServer(
       tcp,
       env,

@@ -59,7 +59,12 @@ export interface RedisServerOptions {
 
 export const SENTINEL_PORT = 26_379;
 
-export type RedisSettings = Required<Pick<RedisServerOptions, 'persistence' | 'port' | 'maxClients' | 'loadingMs' | 'nodeTimeoutMs' | 'requireFullCoverage'>> & {
+export type RedisSettings = Required<
+  Pick<
+    RedisServerOptions,
+    'persistence' | 'port' | 'maxClients' | 'loadingMs' | 'nodeTimeoutMs' | 'requireFullCoverage'
+  >
+> & {
   readonly isCluster: boolean;
   readonly password: string | null;
 };

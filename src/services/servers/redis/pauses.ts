@@ -30,8 +30,8 @@ export class Pauses {
 
   end(reason: Reason): void {
     if (!this.#scopes.delete(reason)) return;
- this.#env.cancelTimer(`${TIMER}${reason}`);
- this.#hasEnded = true;
+    this.#env.cancelTimer(`${TIMER}${reason}`);
+    this.#hasEnded = true;
   }
 
   /** Returns true once after a pause has ended. */

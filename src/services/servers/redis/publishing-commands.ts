@@ -72,7 +72,12 @@ function createUnsubscribeCommand(replyType: string, kind: SubscriptionKind): Se
   };
 }
 
-function sendConfirmation(session: Session, kind: SubscriptionKind, replyType: string, name: string | null): void {
+function sendConfirmation(
+  session: Session,
+  kind: SubscriptionKind,
+  replyType: string,
+  name: string | null,
+): void {
   const { channels, patterns, shardChannels } = session;
   const count = kind === 'shardChannels' ? shardChannels.size : channels.size + patterns.size;
   session.queueReply({ push: [replyType, name, count] });

@@ -40,7 +40,7 @@ export class RespReader {
     if (!head.startsWith('*')) return parseInlineCommand(head);
     const count = parseLength(head.slice(1), MAX_ARGUMENTS, 'invalid multibulk length');
     if (!isAuthenticated && count > MAX_ANONYMOUS_ARGUMENTS)
- throw new ProtocolError('Protocol error: unauthenticated multibulk length');
+      throw new ProtocolError('Protocol error: unauthenticated multibulk length');
     const args: string[] = [];
     while (args.length < count) {
       const line = this.#line();
@@ -49,7 +49,7 @@ export class RespReader {
         throw new ProtocolError(`Protocol error: expected '$', got '${line[0] ?? '\r'}'`);
       const length = parseLength(line.slice(1), MAX_ARGUMENT_BYTES, 'invalid bulk length');
       if (!isAuthenticated && length > MAX_ANONYMOUS_BYTES)
- throw new ProtocolError('Protocol error: unauthenticated bulk length');
+        throw new ProtocolError('Protocol error: unauthenticated bulk length');
       if (this.#bytes.length < this.#offset + length + 2) return null;
       args.push(this.#bytes.toString('latin1', this.#offset, this.#offset + length));
       this.#offset += length + 2;
@@ -60,7 +60,7 @@ export class RespReader {
   #line(): string | null {
     const end = this.#bytes.indexOf('\n', this.#offset);
     if (end < 0 && this.#bytes.length - this.#offset > MAX_INLINE_BYTES)
- throw new ProtocolError('Protocol error: too big inline request');
+      throw new ProtocolError('Protocol error: too big inline request');
     if (end < 0) return null;
     const line = this.#bytes.toString('latin1', this.#offset, end);
     this.#offset = end + 1;

@@ -11,7 +11,9 @@ export function parseScriptFlags(source: string): readonly string[] | ErrorReply
   if (engine !== '#!lua') return error(`ERR Unexpected engine in script shebang: ${engine!}`);
   const unknownOption = options.find((option) => !option.startsWith('flags='));
   if (unknownOption !== undefined) return error(`ERR Unknown lua shebang option: ${unknownOption}`);
-  const flags = options.flatMap((option) => (option === 'flags=' ? [] : option.slice('flags='.length).split(',')));
+  const flags = options.flatMap((option) =>
+    option === 'flags=' ? [] : option.slice('flags='.length).split(','),
+  );
   const unknown = flags.find((flag) => !FLAGS.includes(flag));
   return unknown === undefined ? flags : error(`ERR Unexpected flag in script shebang: ${unknown}`);
 }

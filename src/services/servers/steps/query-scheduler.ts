@@ -85,7 +85,8 @@ export class QueryScheduler {
   /** Closes a connection after the responses that are already due. */
   disconnect(id: number, lastMessage: Buffer): void {
     const connection = this.#clients.get(id)?.connection;
-    const isDue = (this.#clients.get(id)?.lastResponseUs ?? 0) <= this.#env.monotonicUs() + RESPONSE_US;
+    const isDue =
+      (this.#clients.get(id)?.lastResponseUs ?? 0) <= this.#env.monotonicUs() + RESPONSE_US;
     for (const response of isDue ? this.#pendingResponses.values() : [])
       if (response.connection === id) connection?.write(response.bytes);
     connection?.write(lastMessage);

@@ -70,13 +70,20 @@ module.exports = ({ client, db, items, fill, describeError }) => {
     'descriptions of pipeline updates': async () => {
       const text = 'x'.repeat(100);
       await fill([{ _id: 1, small: { x: 1, y: 1 }, large: { text, y: 1 }, list: [text, 1, 2] }]);
-      const changes = [{ 'small.y': 2 }, { 'large.y': 2 }, { list: [text, 3] }, { small: '$$REMOVE', fresh: 1 }, { large: 1, list: 1 }];
+      const changes = [
+        { 'small.y': 2 },
+        { 'large.y': 2 },
+        { list: [text, 3] },
+        { small: '$$REMOVE', fresh: 1 },
+        { large: 1, list: 1 },
+      ];
       return show(items, changes.length, async () => {
         for (const $set of changes) await change([{ $set }]);
       });
     },
     'pre-images and post-images': async () => {
-      const enable = (enabled) => db.command({ collMod: 'items', changeStreamPreAndPostImages: { enabled } });
+      const enable = (enabled) =>
+        db.command({ collMod: 'items', changeStreamPreAndPostImages: { enabled } });
       await fill([]);
       await enable(true);
       const options = { fullDocument: 'required', fullDocumentBeforeChange: 'required' };

@@ -4,9 +4,15 @@ const { ObjectId } = require('mongodb');
 const nest = (depth) => (depth === 0 ? 1 : { a: nest(depth - 1) });
 const find = (fields) => ({ find: 'items', ...fields });
 const insert = (...documents) => ({ insert: 'items', documents });
-const update = (fields) => ({ update: 'items', updates: [{ q: {}, u: { $set: { a: 1 } }, ...fields }] });
+const update = (fields) => ({
+  update: 'items',
+  updates: [{ q: {}, u: { $set: { a: 1 } }, ...fields }],
+});
 const modify = (fields) => ({ findAndModify: 'items', ...fields });
-const index = (key, fields) => ({ createIndexes: 'items', indexes: [{ key, name: 'new', ...fields }] });
+const index = (key, fields) => ({
+  createIndexes: 'items',
+  indexes: [{ key, name: 'new', ...fields }],
+});
 
 /** Commands that run on one document and an index on `a`. Only their success is compared. */
 const COMMANDS = [
@@ -155,15 +161,23 @@ module.exports = ({ client, db, items, fill, run, format, describeError }) => {
   return {
     ...Object.fromEntries(COMMANDS.map((command) => [label(command), succeeds(command)])),
     ...Object.fromEntries(
-      IN_TRANSACTION.map((command) => [`in a transaction ${label(command)}`, inTransaction(command)]),
+      IN_TRANSACTION.map((command) => [
+        `in a transaction ${label(command)}`,
+        inTransaction(command),
+      ]),
     ),
-    'create in a snapshot transaction': inTransaction({ create: 'later' }, { readConcern: { level: 'snapshot' } }),
+    'create in a snapshot transaction': inTransaction(
+      { create: 'later' },
+      { readConcern: { level: 'snapshot' } },
+    ),
     'a transaction on the admin and local databases': async () => {
       const results = [];
       for (const name of ['admin', 'local', 'config'])
         await client.withSession(async (session) => {
           session.startTransaction();
-          results.push(await client.db(name).collection('items').findOne({}, { session }).catch(describeError));
+          results.push(
+            await client.db(name).collection('items').findOne({}, { session }).catch(describeError),
+          );
         });
       return results;
     },
@@ -200,8 +214,21 @@ module.exports = ({ client, db, items, fill, run, format, describeError }) => {
       return [await attempt(insert({ a: [1], b: [2] })), await attempt(insert({ a: [1], b: 2 }))];
     },
     'a unique index on fields of array items': async () => {
-      await fill([{ a: [{ x: 1, y: 1 }, { x: 2, y: 2 }] }], [{ 'a.x': 1, 'a.y': 1 }, { unique: true }]);
-      return [await attempt(insert({ a: [{ x: 1, y: 2 }] })), await attempt(insert({ a: [{ x: 2, y: 2 }] }))];
+      await fill(
+        [
+          {
+            a: [
+              { x: 1, y: 1 },
+              { x: 2, y: 2 },
+            ],
+          },
+        ],
+        [{ 'a.x': 1, 'a.y': 1 }, { unique: true }],
+      );
+      return [
+        await attempt(insert({ a: [{ x: 1, y: 2 }] })),
+        await attempt(insert({ a: [{ x: 2, y: 2 }] })),
+      ];
     },
     'a null _id': async () => {
       await fill([]);
@@ -209,14 +236,24 @@ module.exports = ({ client, db, items, fill, run, format, describeError }) => {
       return items.find().toArray();
     },
     'a failed updateMany keeps its earlier changes': async () => {
-      await fill([{ _id: 1, a: 1 }, { _id: 2, a: 'x' }, { _id: 3, a: 1 }]);
+      await fill([
+        { _id: 1, a: 1 },
+        { _id: 2, a: 'x' },
+        { _id: 3, a: 1 },
+      ]);
       const { n, nModified } = await db.command(update({ u: { $inc: { a: 1 } }, multi: true }));
       return [n, nModified, await items.find().toArray()];
     },
     'an upsert creates an ObjectId': async () =>
-      (await items.updateOne({ b: 1 }, { $set: { c: 1 } }, { upsert: true })).upsertedId instanceof ObjectId,
+      (await items.updateOne({ b: 1 }, { $set: { c: 1 } }, { upsert: true })).upsertedId instanceof
+      ObjectId,
     'listed indexes': async () => {
-      await fill([], [{ a: 1 }, { unique: true, background: true }], [{ b: -1 }, { expireAfterSeconds: 0 }], { c: 'text' });
+      await fill(
+        [],
+        [{ a: 1 }, { unique: true, background: true }],
+        [{ b: -1 }, { expireAfterSeconds: 0 }],
+        { c: 'text' },
+      );
       return items.indexes();
     },
     'listed collections': async () => {

@@ -85,7 +85,9 @@ module.exports = ({ client, db, items, fill, run, describeError }) => {
       { tags: { $elemMatch: { $gt: 4 } } },
     ),
     'order with two indexes': order([{ price: 1 }, { kind: 1 }], { ...cheap, kind: 'a' }),
-    'order of $or on one index': order([{ price: 1 }], { $or: [{ price: 3 }, { price: { $lt: 3 } }] }),
+    'order of $or on one index': order([{ price: 1 }], {
+      $or: [{ price: 3 }, { price: { $lt: 3 } }],
+    }),
     'order of a partial index': order(
       [[{ price: 1 }, { partialFilterExpression: { kind: 'b' } }]],
       cheap,

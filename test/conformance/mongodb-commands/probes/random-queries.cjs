@@ -33,13 +33,20 @@ module.exports = ({ items, fill, format }) => {
   for (const [at, index] of INDEXES.entries()) {
     probes[`index ${format(index)}`] = () => fill(documents, index);
     for (let count = 0; count < QUERIES_PER_INDEX; count += 1) {
-      const filter = Object.fromEntries([0, 1].slice(below(2)).map(() => [pick('a', 'b', 'list'), condition()]));
+      const filter = Object.fromEntries(
+        [0, 1].slice(below(2)).map(() => [pick('a', 'b', 'list'), condition()]),
+      );
       const sort = pick({}, {}, { [pick('a', 'b', 'list')]: pick(1, -1) });
       // A sort promises no order for equal values, so only the values are compared.
       const [field = '_id'] = Object.keys(sort);
       const toKey = ({ [field]: key = null }) =>
         Array.isArray(key) ? (sort[field] > 0 ? Math.min(...key) : Math.max(...key)) : key;
-      probes[`${at} ${format(filter)} ${format(sort)}`] = () => items.find(filter, { sort }).map((one) => [toKey(one)]).toArray().then((keys) => keys.flat());
+      probes[`${at} ${format(filter)} ${format(sort)}`] = () =>
+        items
+          .find(filter, { sort })
+          .map((one) => [toKey(one)])
+          .toArray()
+          .then((keys) => keys.flat());
     }
   }
   return probes;

@@ -6,6 +6,9 @@ const connections = new Map();
 for (const [atMs, name, ...command] of JSON.parse(process.env.STEPS))
   setTimeout(async () => {
     if (!connections.has(name)) connections.set(name, connect(name.split('@')[1] ?? 'cache'));
-    const reply = await connections.get(name).send(...command).catch(() => 'closed');
+    const reply = await connections
+      .get(name)
+      .send(...command)
+      .catch(() => 'closed');
     console.log(`${Math.floor(performance.now() / 1000)}s ${name} ${reply.split(' ', 1)[0]}`);
   }, atMs);

@@ -59,7 +59,12 @@ export class Member {
   readonly #startedUs: number;
   #sequence = 0;
 
-  constructor(env: NodeEnv, members: readonly NodeId[], settings: MemberSettings, listener: MemberListener) {
+  constructor(
+    env: NodeEnv,
+    members: readonly NodeId[],
+    settings: MemberSettings,
+    listener: MemberListener,
+  ) {
     this.#env = env;
     this.#startedUs = env.monotonicUs();
     this.members = members;
@@ -156,7 +161,8 @@ export class Member {
     else if (message.type === 'oplog-diverged') this.sync.onDiverged(from, message);
     else if (message.type === 'request-vote') this.election.onRequest(from, message);
     else if (message.type === 'vote') this.election.onVote(from, message);
-    else if (message.type === 'step-up' && message.status.term === this.term) this.election.start(false);
+    else if (message.type === 'step-up' && message.status.term === this.term)
+      this.election.start(false);
     else if (message.type === 'update-position' && from === message.status.id) {
       // The primary may only be reachable through this member.
       const { primary } = this;
@@ -170,7 +176,11 @@ export class Member {
     else if (name === RECOVERY_TIMER) this.#finishRecovery();
     else if (name === CATCH_UP_TIMER) {
       if (this.isCatchingUp) this.finishCatchUp();
-    } else if (!this.journal.onTimer(name) && !this.election.onTimer(name) && !this.sync.onTimer(name))
+    } else if (
+      !this.journal.onTimer(name) &&
+      !this.election.onTimer(name) &&
+      !this.sync.onTimer(name)
+    )
       return false;
     this.#advance();
     return true;
@@ -233,7 +243,8 @@ export class Member {
   findSuccessor(): NodeId | null {
     const { last } = this.oplog;
     if (this.countMembersAt(last.index, 'applied') < this.majority) return null;
-    const isReady = (peer: Status): boolean => peer.isElectable && compareOpTimes(peer.applied, last) >= 0;
+    const isReady = (peer: Status): boolean =>
+      peer.isElectable && compareOpTimes(peer.applied, last) >= 0;
     return this.reachablePeers.find(isReady)?.id ?? null;
   }
 
@@ -291,7 +302,8 @@ export class Member {
   #observe(from: NodeId, status: Status): void {
     const known = this.#peers.get(status.id)?.status;
     const isNew =
-      known === undefined || (status.incarnation - known.incarnation || status.sequence - known.sequence) > 0;
+      known === undefined ||
+      (status.incarnation - known.incarnation || status.sequence - known.sequence) > 0;
     if (!isNew || status.id === this.#env.id) return;
     this.#peers.set(status.id, { status, heardUs: this.#env.monotonicUs() });
     this.observeTerm(status.term);
@@ -318,7 +330,9 @@ export class Member {
 
   #getPeersHeardWithin(durationUs: number): readonly Status[] {
     const sinceUs = this.#env.monotonicUs() - durationUs;
-    return [...this.#peers.values()].filter(({ heardUs }) => heardUs >= sinceUs).map(({ status }) => status);
+    return [...this.#peers.values()]
+      .filter(({ heardUs }) => heardUs >= sinceUs)
+      .map(({ status }) => status);
   }
 
   /** A position counts only if the member is in this term and its entry is in this oplog. */

@@ -25,7 +25,8 @@ export class OplogSync {
   /** Prefers the primary, and otherwise chains from any member that is ahead. */
   chooseSource(): void {
     const member = this.#member;
-    const isAhead = ({ written }: Status): boolean => compareOpTimes(written, member.oplog.last) > 0;
+    const isAhead = ({ written }: Status): boolean =>
+      compareOpTimes(written, member.oplog.last) > 0;
     const peers = member.state === 'PRIMARY' && !member.isCatchingUp ? [] : member.reachablePeers;
     const source =
       peers.find(({ id }) => id === member.primary) ??
@@ -47,7 +48,8 @@ export class OplogSync {
   }
 
   serveFetches(): void {
-    for (const [from, fetch] of this.#fetches) if (this.#respond(from, fetch)) this.#fetches.delete(from);
+    for (const [from, fetch] of this.#fetches)
+      if (this.#respond(from, fetch)) this.#fetches.delete(from);
   }
 
   onBatch(from: NodeId, { after, entries, committedIndex }: MessageOf<'oplog-batch'>): void {
@@ -104,7 +106,8 @@ export class OplogSync {
 
   #setApplyTimer(): void {
     const [next] = this.#unapplied;
-    if (next !== undefined) this.#env.setTimer(APPLY_TIMER, Math.max(0, next.dueUs - this.#env.monotonicUs()));
+    if (next !== undefined)
+      this.#env.setTimer(APPLY_TIMER, Math.max(0, next.dueUs - this.#env.monotonicUs()));
   }
 
   #isCurrent(from: NodeId, after: OpTime): boolean {
@@ -116,7 +119,9 @@ export class OplogSync {
     const after = status.written;
     if (oplog.at(after.index)?.term !== after.term) {
       if (oplog.last.term <= after.term) return false;
-      const termEnds = Object.fromEntries(oplog.getEntriesAfter(0).map(({ term, index }) => [term, index]));
+      const termEnds = Object.fromEntries(
+        oplog.getEntriesAfter(0).map(({ term, index }) => [term, index]),
+      );
       this.#member.send(to, { type: 'oplog-diverged', after, termEnds });
       return true;
     }

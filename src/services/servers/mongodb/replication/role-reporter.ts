@@ -40,17 +40,23 @@ export class RoleReporter {
     const lost: OplogEntry[] = [];
     for (const entry of this.#writes) {
       const isKept = oplog.at(entry.index)?.term === entry.term;
-      if (isKept ? entry.index > oplog.committed.index : entry.term >= oplog.committed.term) continue;
+      if (isKept ? entry.index > oplog.committed.index : entry.term >= oplog.committed.term)
+        continue;
       this.#writes.delete(entry);
       if (!isKept) lost.push(entry);
     }
-    if (lost.length > 0) this.#primaries.reportLoss(this.#env, { count: lost.length, example: describeWrite(lost[0]!) });
+    if (lost.length > 0)
+      this.#primaries.reportLoss(this.#env, {
+        count: lost.length,
+        example: describeWrite(lost[0]!),
+      });
   }
 }
 
 function describeWrite({ effects }: OplogEntry): string | undefined {
   for (const effect of effects) {
-    if (effect.op === 'remove') return `delete ${effect.namespace} ${formatValue(effect.before.get('_id'))}`;
+    if (effect.op === 'remove')
+      return `delete ${effect.namespace} ${formatValue(effect.before.get('_id'))}`;
     if (effect.op === 'put')
       return `${effect.before === null ? 'insert' : 'update'} ${effect.namespace} ${formatValue(effect.document.get('_id'))}`;
   }

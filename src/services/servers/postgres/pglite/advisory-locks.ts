@@ -13,7 +13,9 @@ export class AdvisoryLocks {
     if (action === 'lock') this.held.push({ key, mode, owner });
     else if (action === 'unlock-all') this.releaseAll(owner);
     else if (action === 'unlock') {
-      const lock = this.held.find((one) => one.owner === owner && one.key === key && one.mode === mode);
+      const lock = this.held.find(
+        (one) => one.owner === owner && one.key === key && one.mode === mode,
+      );
       this.held = this.held.filter((one) => one !== lock);
     }
   }
@@ -23,6 +25,8 @@ export class AdvisoryLocks {
   }
 
   listOwners(key: string, except: number): number[] {
-    return this.held.filter((one) => one.key === key && one.owner !== except).map(({ owner }) => owner);
+    return this.held
+      .filter((one) => one.key === key && one.owner !== except)
+      .map(({ owner }) => owner);
   }
 }

@@ -4,7 +4,8 @@ import { quoteLiteral, TIMEOUTS } from '../sessions/rewrite-sql.ts';
 
 type Query = (sql: string) => Buffer;
 
-const CHANGES_SETTINGS = /^(?:set\s+(?!local\b|transaction\b|constraints\b)|reset\b|discard\b)|\bset_config\b/i;
+const CHANGES_SETTINGS =
+  /^(?:set\s+(?!local\b|transaction\b|constraints\b)|reset\b|discard\b)|\bset_config\b/i;
 const CUSTOM_NAME = /\b[a-z_]\w*\.[a-z_][\w.]*/gi;
 const USER = 'session_authorization';
 
@@ -67,7 +68,10 @@ export class SessionSettings {
     // The identity comes last, because only the superuser may change every setting.
     const calls = [...this.#current]
       .sort(([a], [b]) => Number(isIdentity(a)) - Number(isIdentity(b)))
-      .map(([name, value]) => `select set_config(${quoteLiteral(name)}, ${quoteLiteral(value)}, false)`);
+      .map(
+        ([name, value]) =>
+          `select set_config(${quoteLiteral(name)}, ${quoteLiteral(value)}, false)`,
+      );
     this.script = ['set session authorization postgres; reset role; reset all', ...calls].join(';');
   }
 }

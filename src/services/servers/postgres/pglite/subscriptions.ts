@@ -14,7 +14,9 @@ export class Subscriptions {
   finishTransaction(isCommitted: boolean): boolean {
     let hasRemoved = false;
     for (const [, ends, name = '*'] of isCommitted ? this.#pending : []) {
-      const channel = name.startsWith('"') ? name.slice(1, -1).replaceAll('""', '"') : name.toLowerCase();
+      const channel = name.startsWith('"')
+        ? name.slice(1, -1).replaceAll('""', '"')
+        : name.toLowerCase();
       if (name === '*') this.channels.clear();
       else if (ends === undefined) this.channels.add(channel);
       else this.channels.delete(channel);

@@ -31,7 +31,12 @@ export type PgliteCall =
       readonly slot: number | undefined;
     }
   | { readonly call: 'save'; readonly slot: number }
-  | { readonly call: 'run'; readonly bytes: Uint8Array; readonly nowUs: number; readonly context: string };
+  | {
+      readonly call: 'run';
+      readonly bytes: Uint8Array;
+      readonly nowUs: number;
+      readonly context: string;
+    };
 
 export interface PgliteResponse {
   readonly bytes: Uint8Array;

@@ -39,13 +39,26 @@ export function renameTimeout(name: string): string {
 export const TIMEOUT_SETTINGS = TIMEOUTS.map(renameTimeout);
 
 export function withSimulatedTime(sql: string): string {
-  return sql.replaceAll(TIME_TOKENS, (token, type: string | undefined, keyword: string | undefined, digits: string | undefined, at: number) => {
-    // Migration tools read column defaults back, and recognize only the usual spellings.
-    if (/^current_timestamp/i.test(token) && /default[\s(]*$/i.test(sql.slice(Math.max(0, at - 20), at))) return 'now()';
-    if (keyword !== undefined) return `pg_catalog."${keyword.toLowerCase()}"(${digits ?? ''})`;
-    if (type !== undefined) return `(now()::${type})`;
-    return /^'now'\s*::/i.test(token) ? 'now()::' : token;
-  });
+  return sql.replaceAll(
+    TIME_TOKENS,
+    (
+      token,
+      type: string | undefined,
+      keyword: string | undefined,
+      digits: string | undefined,
+      at: number,
+    ) => {
+      // Migration tools read column defaults back, and recognize only the usual spellings.
+      if (
+        /^current_timestamp/i.test(token) &&
+        /default[\s(]*$/i.test(sql.slice(Math.max(0, at - 20), at))
+      )
+        return 'now()';
+      if (keyword !== undefined) return `pg_catalog."${keyword.toLowerCase()}"(${digits ?? ''})`;
+      if (type !== undefined) return `(now()::${type})`;
+      return /^'now'\s*::/i.test(token) ? 'now()::' : token;
+    },
+  );
 }
 
 export function withSimulatedTimeouts(sql: string): string {
@@ -75,5 +88,4 @@ export function rewriteMessage(one: Buffer, rewrite: (sql: string) => string): B
   return message('P', one.subarray(5, start), changed, one.subarray(one.indexOf(0, start) + 1));
 }
 
-export const quoteLiteral = (text: string): string =>
-  `e'${text.replaceAll(/['\\]/g, '$&$&')}'`;
+export const quoteLiteral = (text: string): string => `e'${text.replaceAll(/['\\]/g, '$&$&')}'`;

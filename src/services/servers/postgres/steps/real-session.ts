@@ -42,7 +42,9 @@ export class RealSession {
     const session = new RealSession(connect(join(folder, '.s.PGSQL.5432')));
     const fields = ['user', login?.user ?? 'postgres', 'database', 'postgres'];
     const start = Buffer.from(`${[...fields, ...(login?.settings.flat() ?? [])].join('\0')}\0\0`);
-    session.greeting = await session.request(Buffer.concat([int32(start.length + 8, 196_608), start]));
+    session.greeting = await session.request(
+      Buffer.concat([int32(start.length + 8, 196_608), start]),
+    );
     return session;
   }
 

@@ -111,7 +111,9 @@ export class PostgresStepper implements ServerSteps {
       this.#writeTime(client);
       return this.#finishStep(await this.#settle(connection, client));
     }
-    const messages = splitMessages(Buffer.from(bytes)).map((one) => rewriteMessage(one, withSimulatedTime));
+    const messages = splitMessages(Buffer.from(bytes)).map((one) =>
+      rewriteMessage(one, withSimulatedTime),
+    );
     client.listens ||= messages.some((one) => /listen/i.test(getSql(one)));
     if (!client.isInTransaction) client.beganUs = nowUs;
     client.requestUs = nowUs;
@@ -169,7 +171,10 @@ export class PostgresStepper implements ServerSteps {
       if (client.listens && !isWaiting(client) && !client.isInTransaction) {
         const notifications = await client.session.notices();
         if (notifications.length > 0)
-          responses.push({ connection, bytes: Buffer.concat(notifications.map((one) => this.#hideHostIds(one))) });
+          responses.push({
+            connection,
+            bytes: Buffer.concat(notifications.map((one) => this.#hideHostIds(one))),
+          });
       }
     const waits = [...this.#clients.values()]
       .filter(isWaiting)
@@ -204,7 +209,9 @@ export class PostgresStepper implements ServerSteps {
   }
 
   async #isBlocked(client: Client): Promise<boolean> {
-    const rows = await this.#monitor!.query(`select unnest(host_pg_blocking_pids(${client.session.pid}))`);
+    const rows = await this.#monitor!.query(
+      `select unnest(host_pg_blocking_pids(${client.session.pid}))`,
+    );
     client.holders = readValues(Buffer.concat(rows))
       .map((pid) => this.#connections.get(Number(pid)) ?? 0)
       .sort((a, b) => a - b);

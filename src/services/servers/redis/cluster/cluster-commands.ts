@@ -1,4 +1,13 @@
-import { NOT_INTEGER, OK, SYNTAX, error, notModelled, parseInteger, wrongArity, type ErrorReply } from '../../../../redis/index.ts';
+import {
+  NOT_INTEGER,
+  OK,
+  SYNTAX,
+  error,
+  notModelled,
+  parseInteger,
+  wrongArity,
+  type ErrorReply,
+} from '../../../../redis/index.ts';
 import type { TypedReply } from '../resp-writer.ts';
 import type { ServerCommand } from '../server-command.ts';
 import type { ClusterMode } from './cluster-mode.ts';
@@ -11,25 +20,53 @@ type Run = (cluster: ClusterMode, args: readonly string[]) => TypedReply;
 
 /** The members of a simulated cluster are fixed, and every slot has an owner. */
 const UNSUPPORTED = new Set(
-  'ADDSLOTS ADDSLOTSRANGE DELSLOTS DELSLOTSRANGE FLUSHSLOTS FORGET HELP LINKS MEET MYSHARDID RESET SLOT-STATS'.split(' '),
+  'ADDSLOTS ADDSLOTSRANGE DELSLOTS DELSLOTSRANGE FLUSHSLOTS FORGET HELP LINKS MEET MYSHARDID RESET SLOT-STATS'.split(
+    ' ',
+  ),
 );
 
 const subcommands: ReadonlyMap<string, readonly [minArgs: number, maxArgs: number, Run]> = new Map(
   Object.entries<readonly [number, number, Run]>({
-    BUMPEPOCH: [0, 0, ({ view }) => ({ simple: `${view.bumpEpoch() ? 'BUMPED' : 'STILL'} ${view.myself.configEpoch}` })],
-    'COUNT-FAILURE-REPORTS': [1, 1, (cluster, [id]) => withNode(cluster, id!, (node) => cluster.detector.countReports(node))],
+    BUMPEPOCH: [
+      0,
+      0,
+      ({ view }) => ({
+        simple: `${view.bumpEpoch() ? 'BUMPED' : 'STILL'} ${view.myself.configEpoch}`,
+      }),
+    ],
+    'COUNT-FAILURE-REPORTS': [
+      1,
+      1,
+      (cluster, [id]) => withNode(cluster, id!, (node) => cluster.detector.countReports(node)),
+    ],
     COUNTKEYSINSLOT: [1, 1, countKeysInSlot],
     FAILOVER: [0, Infinity, failover],
     GETKEYSINSLOT: [2, 2, getKeysInSlot],
     INFO: [0, 0, (cluster) => ({ text: describeState(cluster) })],
     KEYSLOT: [1, 1, (_, [key]) => getKeySlot(key!)],
     MYID: [0, 0, ({ view }) => view.myself.id],
-    NODES: [0, 0, (cluster) => ({ text: cluster.listNodes().map((node) => `${describeNode(cluster, node)}\n`).join('') })],
+    NODES: [
+      0,
+      0,
+      (cluster) => ({
+        text: cluster
+          .listNodes()
+          .map((node) => `${describeNode(cluster, node)}\n`)
+          .join(''),
+      }),
+    ],
     REPLICAS: [1, 1, listReplicas],
     REPLICATE: [1, 1, replicate],
     // Every change is saved at once.
     SAVECONFIG: [0, 0, () => OK],
-    'SET-CONFIG-EPOCH': [1, 1, () => error('ERR The user can assign a config epoch only when the node does not know any other node.')],
+    'SET-CONFIG-EPOCH': [
+      1,
+      1,
+      () =>
+        error(
+          'ERR The user can assign a config epoch only when the node does not know any other node.',
+        ),
+    ],
     SETSLOT: [2, Infinity, setSlot],
     SHARDS: [0, 0, describeShards],
     SLAVES: [1, 1, listReplicas],
@@ -54,7 +91,11 @@ export function createClusterCommands(cluster: ClusterMode): ReadonlyMap<string,
     Object.entries<ServerCommand>({
       ASKING: setFlag('isAsking', true),
       CLUSTER: { arity: [1, Infinity], run: (_server, _session, args) => run(cluster, args) },
-      FAILOVER: forbid(0, Infinity, 'FAILOVER not allowed in cluster mode. Use CLUSTER FAILOVER command instead.'),
+      FAILOVER: forbid(
+        0,
+        Infinity,
+        'FAILOVER not allowed in cluster mode. Use CLUSTER FAILOVER command instead.',
+      ),
       MIGRATE: { arity: [5, Infinity], run: (_, session, args) => migrate(cluster, session, args) },
       MOVE: forbid(2, 2, 'MOVE is not allowed in cluster mode'),
       READONLY: setFlag('readsFromReplica', true),
@@ -135,9 +176,14 @@ function replicate(cluster: ClusterMode, [id]: readonly string[]): TypedReply {
   });
 }
 
-function failover({ view, elections, ownership }: ClusterMode, args: readonly string[]): TypedReply {
+function failover(
+  { view, elections, ownership }: ClusterMode,
+  args: readonly string[],
+): TypedReply {
   if (args.length > 1)
-    return error("ERR unknown subcommand or wrong number of arguments for 'FAILOVER'. Try CLUSTER HELP.");
+    return error(
+      "ERR unknown subcommand or wrong number of arguments for 'FAILOVER'. Try CLUSTER HELP.",
+    );
   const option = args[0]?.toUpperCase();
   if (option !== undefined && option !== 'FORCE' && option !== 'TAKEOVER') return SYNTAX;
   const { master } = view.myself;
@@ -167,21 +213,29 @@ function setSlot(cluster: ClusterMode, [text, keyword, ...rest]: readonly string
   if (!['MIGRATING', 'IMPORTING', 'NODE'].includes(action) || rest.length !== 1)
     return error('ERR Invalid CLUSTER SETSLOT action or number of arguments. Try CLUSTER HELP');
   if (action === 'MIGRATING' && !isMine) return error(`ERR I'm not the owner of hash slot ${slot}`);
-  if (action === 'IMPORTING' && isMine) return error(`ERR I'm already the owner of hash slot ${slot}`);
+  if (action === 'IMPORTING' && isMine)
+    return error(`ERR I'm already the owner of hash slot ${slot}`);
   const apply = (node: ClusterNode): TypedReply => {
     if (node.master !== null) return error('ERR Target node is not a master');
     if (action === 'NODE') return assignSlot(cluster, slot, node) ?? OK;
     (action === 'MIGRATING' ? view.migrating : view.importing).set(slot, node);
     return OK;
   };
-  return withNode(cluster, rest[0]!, apply, action === 'NODE' ? undefined : "I don't know about node");
+  return withNode(
+    cluster,
+    rest[0]!,
+    apply,
+    action === 'NODE' ? undefined : "I don't know about node",
+  );
 }
 
 function assignSlot(cluster: ClusterMode, slot: number, node: ClusterNode): ErrorReply | null {
   const { view, ownership } = cluster;
   const isLeaving = view.getOwner(slot) === view.myself && node !== view.myself;
   if (isLeaving && cluster.listKeys(slot).length > 0)
-    return error(`ERR Can't assign hashslot ${slot} to a different node while I still hold keys for this hash slot.`);
+    return error(
+      `ERR Can't assign hashslot ${slot} to a different node while I still hold keys for this hash slot.`,
+    );
   ownership.assign(slot, node);
   return null;
 }

@@ -33,7 +33,10 @@ const KEY_POSITIONS: readonly (readonly [names: string, FindKeys])[] = [
       'SUNSUBSCRIBE TOUCH UNLINK WATCH',
     (args) => args,
   ],
-  ['BLMOVE BRPOPLPUSH LMOVE RENAME RENAMENX RPOPLPUSH SMOVE ZRANGESTORE', (args) => args.slice(0, 2)],
+  [
+    'BLMOVE BRPOPLPUSH LMOVE RENAME RENAMENX RPOPLPUSH SMOVE ZRANGESTORE',
+    (args) => args.slice(0, 2),
+  ],
   ['BLPOP BRPOP BZPOPMAX BZPOPMIN', (args) => args.slice(0, -1)],
   ['MSET MSETNX', (args) => args.filter((_, at) => at % 2 === 0)],
   ['LMPOP SINTERCARD ZDIFF ZINTER ZMPOP ZUNION', counted(0)],

@@ -13,8 +13,15 @@ export function describeSlots(cluster: ClusterMode): TypedReply {
   const { view, server } = cluster;
   return view.voters
     .flatMap((master) => {
-      const replicas = view.getReplicas(master).filter((node) => getHealth(cluster, node) === 'online');
-      const nodes = [master, ...replicas].map(({ address, id }) => [address, server.settings.port, id, { map: [] }]);
+      const replicas = view
+        .getReplicas(master)
+        .filter((node) => getHealth(cluster, node) === 'online');
+      const nodes = [master, ...replicas].map(({ address, id }) => [
+        address,
+        server.settings.port,
+        id,
+        { map: [] },
+      ]);
       return view.getSlots(master).map((range) => [...range, ...nodes] as const);
     })
     .sort(([a], [b]) => a - b);
@@ -72,7 +79,9 @@ export function describeNode(cluster: ClusterMode, node: ClusterNode): string {
 
 export function describeState({ view, detector, bus }: ClusterMode): string {
   const count = (...states: readonly ClusterNode['health'][]): number =>
-    countSlots(view.voters.flatMap((node) => (states.includes(node.health) ? view.getSlots(node) : [])));
+    countSlots(
+      view.voters.flatMap((node) => (states.includes(node.health) ? view.getSlots(node) : [])),
+    );
   return Object.entries({
     cluster_state: detector.isClusterUp ? 'ok' : 'fail',
     cluster_slots_assigned: count('ok', 'pfail', 'fail'),

@@ -93,7 +93,10 @@ export class Elections {
     if (master.health !== 'fail' && !request.isManual) return;
     if (nowMs - (this.#votedMs.get(master) ?? -Infinity) < 2 * nodeTimeoutMs) return;
     for (const slot of listSlots(request.slots))
-      if ((view.getOwner(slot)?.configEpoch ?? 0) > request.configEpoch && !view.unclaimed.has(slot))
+      if (
+        (view.getOwner(slot)?.configEpoch ?? 0) > request.configEpoch &&
+        !view.unclaimed.has(slot)
+      )
         return;
     view.lastVoteEpoch = view.currentEpoch;
     view.isDirty = true;

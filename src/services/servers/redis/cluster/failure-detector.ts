@@ -100,7 +100,10 @@ export class FailureDetector {
       !isInMinority &&
       (servedSlots === SLOT_COUNT || !server.parameters.isOn('cluster-require-full-coverage'));
     if (isUp === this.isClusterUp) return;
-    const rejoinDelayMs = Math.min(Math.max(nodeTimeoutMs, MIN_REJOIN_DELAY_MS), MAX_REJOIN_DELAY_MS);
+    const rejoinDelayMs = Math.min(
+      Math.max(nodeTimeoutMs, MIN_REJOIN_DELAY_MS),
+      MAX_REJOIN_DELAY_MS,
+    );
     const mustWait =
       nowMs - this.#inMinorityMs < rejoinDelayMs || nowMs - this.#startedMs < WRITABLE_DELAY_MS;
     if (isUp && view.myself.master === null && mustWait) return;

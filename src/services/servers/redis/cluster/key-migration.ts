@@ -39,7 +39,14 @@ export class KeyMigration {
     this.#running = { ...request, transfer };
     server.pauses.begin('migrate', 'all');
     server.env.setTimer(MIGRATION_TIMER, timeoutMs * 1_000);
-    bus.send(target.node, { type: 'ClusterRestore', transfer, entries, replaces, password, database });
+    bus.send(target.node, {
+      type: 'ClusterRestore',
+      transfer,
+      entries,
+      replaces,
+      password,
+      database,
+    });
   }
 
   onRestore(source: ClusterNode, restore: Restore): void {
@@ -88,7 +95,7 @@ export class KeyMigration {
     const failure =
       findRedirection(cluster, client, { name: 'RESTORE', keys: [key], isWrite: true }) ??
       server.writeError ??
- server.availability.checkCommand('RESTORE');
+      server.availability.checkCommand('RESTORE');
     if (failure !== null) return failure.error;
     return !replaces && cluster.hasKey(key) ? 'BUSYKEY Target key name already exists.' : null;
   }

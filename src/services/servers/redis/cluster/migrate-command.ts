@@ -1,4 +1,11 @@
-import { NOT_INTEGER, SYNTAX, error, notModelled, parseInteger, type ErrorReply } from '../../../../redis/index.ts';
+import {
+  NOT_INTEGER,
+  SYNTAX,
+  error,
+  notModelled,
+  parseInteger,
+  type ErrorReply,
+} from '../../../../redis/index.ts';
 import type { TypedReply } from '../resp-writer.ts';
 import type { Session } from '../session.ts';
 import type { ClusterMode } from './cluster-mode.ts';
@@ -49,11 +56,15 @@ function parseOptions(key: string, args: readonly string[]): Options | ErrorRepl
     else if (option === 'AUTH' || option === 'AUTH2') {
       at += option === 'AUTH' ? 1 : 2;
       if (at >= args.length) return SYNTAX;
-      if (option === 'AUTH2' && args[at - 1] !== 'default') return notModelled('MIGRATE as an ACL user');
+      if (option === 'AUTH2' && args[at - 1] !== 'default')
+        return notModelled('MIGRATE as an ACL user');
       options = { ...options, password: args[at]! };
     } else if (option !== 'KEYS') return SYNTAX;
     else if (key === '') return { ...options, keys: args.slice(at + 1) };
-    else return error('ERR When using MIGRATE KEYS option, the key argument must be set to the empty string');
+    else
+      return error(
+        'ERR When using MIGRATE KEYS option, the key argument must be set to the empty string',
+      );
   }
   return options;
 }
