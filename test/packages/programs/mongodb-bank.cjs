@@ -37,6 +37,8 @@ const server = createServer(async (request, response) => {
   response.setHeader('content-type', 'application/json').setHeader('connection', 'close');
   try {
     const body = await json(request);
+    // If the driver's own first attempt to connect fails, it stays closed.
+    await client.connect();
     const result = await client.withSession((session) => routes[request.url](session, body));
     response.end(JSON.stringify(result ?? {}));
   } catch (error) {
