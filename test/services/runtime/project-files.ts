@@ -4,8 +4,8 @@ import { join } from 'node:path';
 
 import { expect, onTestFinished } from 'vitest';
 
-/** Installed packages are too many to read, and `.splitbrain` holds the CLI's own output. */
-const SKIPPED: readonly string[] = ['node_modules', '.splitbrain'];
+/** Installed packages are too many to read. The CLI and other tests write to the hidden folders. */
+const SKIPPED: readonly string[] = ['node_modules', '.splitbrain', '.cache'];
 
 /** Returns every entry under a directory, with the hash of each file. */
 export function hashProject(directory: string): Record<string, string> {
