@@ -32,16 +32,12 @@ serve({
 /** Discards the connection after an error, such as 25006 from a primary that became read-only. */
 async function withConnection(pool, use) {
   const connection = await pool.connect();
-  connection.on('error', ignore);
   try {
     const result = await use(connection);
-    connection.off('error', ignore).release();
+    connection.release();
     return result;
   } catch (error) {
     connection.release(error);
     throw error;
   }
 }
-
-/** The pending query fails with the same error. */
-function ignore() {}

@@ -10,6 +10,8 @@ function createPool(connectionString) {
   });
   // A failover closes idle connections. The pool opens new ones.
   pool.on('error', (error) => console.error(error.message));
+  // A connection that is in use emits the error itself, and its pending query fails too.
+  pool.on('connect', (connection) => connection.on('error', () => {}));
   return pool;
 }
 

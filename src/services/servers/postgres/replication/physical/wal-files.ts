@@ -6,6 +6,7 @@ import {
   ftruncateSync,
   openSync,
   readSync,
+  renameSync,
   statSync,
   writeSync,
 } from 'node:fs';
@@ -43,8 +44,11 @@ export function copyTimelineStart(timeline: Timeline, directory: string): void {
   const name = `${toHex(timeline.id)}.history`;
   const { startLsn } = timeline;
   copyWal(timeline, directory, startLsn - (startLsn % SEGMENT_BYTES), startLsn);
-  copyFileSync(join(timeline.directory, name), join(directory, name));
-  inheritOwner(directory, name);
+  // The standby may look for the file at any time, and exits if it cannot read it.
+  const staged = `${name}.tmp`;
+  copyFileSync(join(timeline.directory, name), join(directory, staged));
+  inheritOwner(directory, staged);
+  renameSync(join(directory, staged), join(directory, name));
 }
 
 /** Writes a range of WAL into a standby's `pg_wal`, as its WAL receiver would. */
