@@ -20,10 +20,12 @@ export { JSON_TYPE } from './inspect/api/openapi.ts';
 export type {
   Api,
   Authentication,
+  Method,
   Operation,
   Parameter,
   RequestBody,
 } from './inspect/api/operation.ts';
+export { isPlaceholder, Reference, Secret, UniqueText } from './inspect/api/placeholders.ts';
 export { findField, isRecord, replaceUniqueText } from './inspect/api/sample-values.ts';
 export { findSeedUser, type SeedUser } from './inspect/api/seed-user.ts';
 export {

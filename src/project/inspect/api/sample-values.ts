@@ -1,16 +1,6 @@
 import { isMapping } from '../../../util/index.ts';
 import type { DocumentNode } from './document.ts';
-
-/** Text with a number in the middle that differs in each request, for fields that must be unique. */
-class UniqueText {
-  readonly prefix: string;
-  readonly suffix: string;
-
-  constructor(prefix: string, suffix = '') {
-    this.prefix = prefix;
-    this.suffix = suffix;
-  }
-}
+import { isPlaceholder, UniqueText } from './placeholders.ts';
 
 const MAX_DEPTH = 5;
 /** Schemas that refer to each other multiply a sample at every level. */
@@ -202,7 +192,7 @@ function fitLength(value: unknown, minLength: number, maxLength: number): unknow
 export function replaceUniqueText(value: unknown, replace: (text: UniqueText) => unknown): unknown {
   if (value instanceof UniqueText) return replace(value);
   if (Array.isArray(value)) return value.map((item) => replaceUniqueText(item, replace));
-  if (!isMapping(value)) return value;
+  if (!isRecord(value)) return value;
   return Object.fromEntries(
     Object.entries(value).map(([key, item]) => [key, replaceUniqueText(item, replace)]),
   );
@@ -224,5 +214,5 @@ export function findField(sample: unknown, matches: (key: string) => boolean): s
 }
 
 export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
-  return isMapping(value) && !(value instanceof UniqueText);
+  return isMapping(value) && !isPlaceholder(value);
 }

@@ -1,0 +1,3 @@
+// Learns how to call a project's API by running it in the simulator.
+
+export type { LiveRoute, Observations } from './probe/observations.ts';
