@@ -20,6 +20,7 @@ export const LAYERS = [
   'search',
   'report',
   'testing',
+  'discovery',
   'api',
   'bench',
   'cli',
