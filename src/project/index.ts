@@ -16,7 +16,7 @@ export {
 } from './compose/options.ts';
 export { findCommandError } from './compose/program.ts';
 export { readCompose, type ComposeInput, type ComposeProject } from './compose/read-compose.ts';
-export { JSON_TYPE } from './inspect/api/openapi.ts';
+export { JSON_TYPE, parseOpenApi } from './inspect/api/openapi.ts';
 export type {
   Api,
   Authentication,
@@ -26,7 +26,13 @@ export type {
   RequestBody,
 } from './inspect/api/operation.ts';
 export { isPlaceholder, Reference, Secret, UniqueText } from './inspect/api/placeholders.ts';
-export { findField, isRecord, replaceUniqueText } from './inspect/api/sample-values.ts';
+export {
+  findField,
+  guessValue,
+  isRecord,
+  replaceUniqueText,
+  sampleJsonSchema,
+} from './inspect/api/sample-values.ts';
 export { findSeedUser, type SeedUser } from './inspect/api/seed-user.ts';
 export {
   Call,

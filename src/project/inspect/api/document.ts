@@ -10,13 +10,15 @@ import {
   YamlSource,
   type Path,
 } from '../../../util/index.ts';
-import { readText } from '../../files/index.ts';
+import { ProjectError, readText } from '../../files/index.ts';
 
 const MAX_REFERENCE_HOPS = 32;
 
 interface SourceFile {
   readonly file: string;
-  readonly source: YamlSource;
+  /** Null for a value that was not read from a file. */
+  readonly source: YamlSource | null;
+  readonly root: unknown;
   /** All files of the description that have been read so far. */
   readonly files: Map<string, SourceFile>;
 }
@@ -35,9 +37,17 @@ export class DocumentNode {
 
   /** @throws ScenarioError or ProjectError if the file is not valid YAML or JSON. */
   static read(file: string, files: SourceFile['files'] = new Map()): DocumentNode {
-    const origin = files.get(file) ?? { file, source: new YamlSource(readText(file), file), files };
-    files.set(file, origin);
-    return new DocumentNode(origin.source.value, origin, []);
+    if (!files.has(file)) {
+      const source = new YamlSource(readText(file), file);
+      files.set(file, { file, source, root: source.value, files });
+    }
+    const origin = files.get(file)!;
+    return new DocumentNode(origin.root, origin, []);
+  }
+
+  /** Wraps a parsed value. Its references to files and URLs are not followed. */
+  static wrap(root: unknown, name: string): DocumentNode {
+    return new DocumentNode(root, { file: name, source: null, root, files: new Map() }, []);
   }
 
   /** Identifies the value across files, to detect recursive schemas. */
@@ -81,6 +91,7 @@ export class DocumentNode {
   fail(message: string, fix: string): never {
     const { file, source } = this.#origin;
     const path = visible(formatPath(this.#path));
+    if (source === null) throw new ProjectError(`${file}: ${path}: ${visible(message)}`, fix);
     throw new ScenarioError(file, [
       { ...source.locate(this.#path), path, message: visible(message), fix },
     ]);
@@ -100,19 +111,25 @@ export class DocumentNode {
   /** Returns the target of this `$ref` value. */
   #follow(): DocumentNode {
     const reference = this.text!;
+    const origin = this.#origin;
+    const isInMemory = origin.source === null;
     // A remote definition is never downloaded, so nothing is known about it.
-    if (/^https?:/.test(reference)) return new DocumentNode({}, this.#origin, this.#path);
+    const unknown = new DocumentNode({}, origin, this.#path);
+    if (isInMemory ? !reference.startsWith('#') : /^https?:/.test(reference)) return unknown;
     const [name = '', pointer = ''] = reference.split('#').map(decodeOrKeep);
     const file = name === '' ? this.#origin.file : join(dirname(this.#origin.file), name);
-    if (!existsSync(file))
+    if (name !== '' && !existsSync(file))
       this.fail(`${file} does not exist`, 'write the path relative to this file');
     const target = pointer
       .split('/')
       .slice(1)
       .reduce(
         (node, key) => node.#getChild(key.replaceAll('~1', '/').replaceAll('~0', '~')),
-        DocumentNode.read(file, this.#origin.files),
+        name === ''
+          ? new DocumentNode(origin.root, origin, [])
+          : DocumentNode.read(file, origin.files),
       );
+    if (target.value === undefined && isInMemory) return unknown;
     if (target.value === undefined)
       this.fail(`${reference} is not defined`, 'define it, or correct the reference');
     return target;

@@ -46,7 +46,19 @@ export function findOpenApiFiles(folder: string, files: readonly string[]): stri
  * @throws ScenarioError with the file and line of a mistake.
  */
 export function readOpenApi(file: string): Api {
-  const root = DocumentNode.read(file);
+  return readDescription(DocumentNode.read(file), file);
+}
+
+/**
+ * Reads a parsed description that a service serves. It follows no reference to a file or URL.
+ * @param source Where the description comes from, for error messages and `Api.file`.
+ * @throws ProjectError with the position of a mistake.
+ */
+export function parseOpenApi(document: unknown, source: string): Api {
+  return readDescription(DocumentNode.wrap(document, source), source);
+}
+
+function readDescription(root: DocumentNode, file: string): Api {
   const version = root.get(root.get('swagger').exists ? 'swagger' : 'openapi');
   if (!/^[23](\.|$)/.test(String(version.value)))
     version.fail(
@@ -172,6 +184,9 @@ function sampleBody(media: DocumentNode, type: string): RequestBody {
   const keys = properties.keys();
   return {
     value: schema.exists ? sampleSchema(schema, 'text', 'request') : {},
+    get fullValue() {
+      return schema.exists ? sampleSchema(schema, 'text', 'full-request') : {};
+    },
     type,
     isExample:
       keys.length > 0 && keys.every((key) => findExample(properties.get(key)) !== undefined),

@@ -1,6 +1,8 @@
 // Overview: Describes a project's HTTP API as a list of operations with sample values. `openapi.ts`
 // reads them from an OpenAPI file, and `source-routes.ts` guesses them from the source code.
 
+import type { Reference, Secret } from './placeholders.ts';
+
 export const METHODS = ['get', 'post', 'put', 'patch', 'delete'] as const;
 export type Method = (typeof METHODS)[number];
 
@@ -12,6 +14,8 @@ export interface Parameter {
 
 export interface RequestBody {
   readonly value: unknown;
+  /** The value with all writable properties of its schema. It is computed on first use. */
+  readonly fullValue?: unknown;
   readonly type: string;
   /** False if the value was made from a schema. */
   readonly isExample: boolean;
@@ -36,8 +40,23 @@ export interface Operation {
 
 /** How a request proves who sends it. `token` is anything that a login returns. */
 export type Authentication =
-  | { readonly kind: 'token' | 'basic' | 'cookie' }
-  | { readonly kind: 'key'; readonly place: 'header' | 'query'; readonly name: string };
+  | {
+      readonly kind: 'token';
+      /** The word before the token in `Authorization`. Empty for none, and `Bearer` by default. */
+      readonly scheme?: string;
+      /** The recorded token, if no recorded response contained it. */
+      readonly secret?: Secret;
+      /** The response that contained the recorded token. */
+      readonly source?: Reference;
+    }
+  | { readonly kind: 'basic' | 'cookie' }
+  | {
+      readonly kind: 'key';
+      readonly place: 'header' | 'query';
+      readonly name: string;
+      readonly secret?: Secret;
+      readonly source?: Reference;
+    };
 
 export interface Api {
   /** The OpenAPI file, or null if the operations were guessed. */

@@ -1,10 +1,10 @@
 import { isMapping } from '../../../util/index.ts';
-import type { DocumentNode } from './document.ts';
+import { DocumentNode } from './document.ts';
 import { isPlaceholder, UniqueText } from './placeholders.ts';
 
 const MAX_DEPTH = 5;
 /** Schemas that refer to each other multiply a sample at every level. */
-const MAX_VALUES = { request: 200, response: 2_000 };
+const MAX_VALUES = { request: 200, 'full-request': 200, response: 2_000 };
 const MAX_ITEMS = 10;
 const MAX_TEXT_LENGTH = 256;
 /** The most digits that a client puts into a {@link UniqueText}. */
@@ -81,7 +81,21 @@ export function sampleSchema(schema: DocumentNode, name: string, role: Role): un
   return sample;
 }
 
-type Role = 'request' | 'response';
+/** Makes a request value from a JSON Schema. With no required property, `required` gives all. */
+export function sampleJsonSchema(
+  schema: object,
+  name: string,
+  fields: 'required' | 'all',
+): unknown {
+  try {
+    const root = DocumentNode.wrap({ ...schema, 'x-root': schema }, name).get('x-root');
+    return sampleSchema(root, name, fields === 'all' ? 'full-request' : 'request');
+  } catch {
+    return guessValue(name);
+  }
+}
+
+type Role = 'request' | 'full-request' | 'response';
 
 interface Sampling {
   readonly role: Role;
@@ -155,9 +169,12 @@ function sampleObject(
   });
   const isSent = ([key, property]: readonly [string, DocumentNode]): boolean =>
     property.get('readOnly').value !== true &&
-    (required.length === 0 || required.includes(key) || findExample(property) !== undefined);
+    (role === 'full-request' ||
+      required.length === 0 ||
+      required.includes(key) ||
+      findExample(property) !== undefined);
   return Object.fromEntries(
-    (role === 'request' ? properties.filter(isSent) : properties)
+    (role !== 'response' ? properties.filter(isSent) : properties)
       .map(([key, property]) => [key, sampleChild(property, key)] as const)
       .filter(([, value]) => value !== undefined),
   );
