@@ -15,6 +15,11 @@ export {
   type ProcessExitRecord,
   type StopRequest,
 } from './node-activity.ts';
+export {
+  observeProcesses,
+  type ObservedProcess,
+  type ProcessObserver,
+} from './process-observer.ts';
 export type { ProcessPool } from './process-pool.ts';
 export type { ProgramSource } from './process/process-sources.ts';
 export type { HandlerCoverage } from './processes.ts';

@@ -13,6 +13,7 @@ import { createHostProject } from '../../node-internals/index.ts';
 import { ConnectionDecoder } from '../wire/index.ts';
 import { CallSiteTracker } from './call-site-tracker.ts';
 import { PortableStacks } from './portable-stacks.ts';
+import { findObserverFactory } from './process-observer.ts';
 import { listProjectFolders } from './project-folders.ts';
 import { SharedRealm } from './shared-realm.ts';
 import type { ProgramSource } from './process/process-sources.ts';
@@ -71,7 +72,8 @@ export function getMachines(env: NodeEnv): Machines {
     files: new SimulatedFiles(simulation, disks, {
       project: createHostProject(listProjectFolders(process.cwd(), programs.get(simulation) ?? [])),
     }),
-    pool: pools.get(simulation) ?? null,
+    // An observer patches packages, which a pooled process would keep.
+    pool: findObserverFactory(simulation) === undefined ? (pools.get(simulation) ?? null) : null,
     callSites:
       simulation.trace.level === 'full' || simulation.callLog?.hasSites === true
         ? new CallSiteTracker(simulation)

@@ -32,6 +32,7 @@ import { SharedRealm } from './shared-realm.ts';
 import { rejectFeature } from './built-ins/unsupported-apis.ts';
 import { checkRuntimeAfterFailure } from './self-test/run-self-test.ts';
 import { ProcessContext } from './process-context.ts';
+import { findObserverFactory, type ProcessObserver } from './process-observer.ts';
 import { ThreadGroup } from './worker-threads/thread-group.ts';
 import type { ThreadStart } from './worker-threads/child-program.ts';
 
@@ -69,6 +70,7 @@ export class ServiceProcess implements NodeProgram {
   readonly #advice = new Map<string, string>();
   #main: ServiceStart['main'];
   #lifecycle!: ProcessLifecycle;
+  #observer: ProcessObserver | undefined;
 
   constructor(
     machines: ProcessContext['machines'],
@@ -183,6 +185,7 @@ export class ServiceProcess implements NodeProgram {
       addOns: isolation.addOns,
       moduleFunctions: createModuleFunctions(isolation),
       onLoad: isolation.beforeLoad,
+      onEvaluated: (file, exports) => this.#observer?.onModule(file, exports),
       findCoverage: () => HandlerCoverage.find(context.host),
     });
     this.#attach();
@@ -246,6 +249,7 @@ export class ServiceProcess implements NodeProgram {
     AmbientGuard.nameProgram(this.#globals, host.name, this.#isolation.threadWork.report);
     this.#advice.clear();
     host.onUncaught = (error, origin, promise) => {
+      if (this.#observer?.onUncaught(error) === true) return true;
       activity.recordUncaught(error);
       this.#explain(error);
       this.#isolation.explainCrash(error);
@@ -278,6 +282,7 @@ export class ServiceProcess implements NodeProgram {
 
   onStart(): void {
     this.#run(() => {
+      if (this.#main === undefined) this.#startObserver();
       if (this.#main !== undefined)
         void this.#awaitMain(
           this.#main(
@@ -287,6 +292,16 @@ export class ServiceProcess implements NodeProgram {
         );
       else if (this.#thread?.source !== undefined) this.#evaluate(this.#thread.source, this.#entry);
       else this.#startScript();
+    });
+  }
+
+  #startObserver(): void {
+    const { host } = this.#context;
+    this.#observer = findObserverFactory(host.simulation)?.({
+      node: host.name,
+      globals: this.#globals as typeof globalThis,
+      loadBuiltIn: (name) => this.#builtIns.load(name),
+      hasEnded: () => this.#context.hasEnded,
     });
   }
 

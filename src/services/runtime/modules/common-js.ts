@@ -7,6 +7,7 @@ import type {
   CommonJsModule,
   CommonJsSide,
   EsModuleSide,
+  OnEvaluated,
   PackageLoads,
 } from './loader-interfaces.ts';
 import { moduleError, pointAtImport } from './module-error.ts';
@@ -38,6 +39,7 @@ export interface CommonJsDeps {
   readonly registerSetter: (path: string) => RegisterFile;
   readonly esModules: EsModuleSide;
   readonly packages: PackageLoads | undefined;
+  readonly onEvaluated: OnEvaluated | undefined;
   readonly addOns: AddOnLoader;
   builtin(name: string): unknown;
   compile(path: string, text: string): SourceUnit;
@@ -230,6 +232,7 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
         dirname(filename),
       );
       if (unit.format === 'typed') linkTypeScriptModule(unit.syntax!, result, this, require);
+      deps.onEvaluated?.(filename, this.exports);
       return result;
     }
   }

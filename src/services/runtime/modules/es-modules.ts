@@ -3,7 +3,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 
 import { findCommonJsExports } from './common-js-names.ts';
 import { Evaluator } from './evaluate.ts';
-import type { CommonJsSide, EsModuleSide, PackageLoads } from './loader-interfaces.ts';
+import type { CommonJsSide, EsModuleSide, OnEvaluated, PackageLoads } from './loader-interfaces.ts';
 import { moduleError, pointAtImport } from './module-error.ts';
 import type { ModuleFiles } from './module-files.ts';
 import { type ModuleRecord, ValueRecord } from './module-record.ts';
@@ -62,6 +62,7 @@ export interface EsModuleDeps {
   readonly globals: readonly unknown[];
   readonly registerSetter: (path: string) => RegisterFile;
   readonly packages: PackageLoads | undefined;
+  readonly onEvaluated: OnEvaluated | undefined;
   readonly commonJs: CommonJsSide;
   getUnit(path: string): SourceUnit;
 }
@@ -80,7 +81,7 @@ export class EsModules implements EsModuleSide {
 
   constructor(deps: EsModuleDeps) {
     this.#deps = deps;
-    this.#evaluator = new Evaluator(deps.packages);
+    this.#evaluator = new Evaluator(deps.packages, deps.onEvaluated);
   }
 
   /** Implements `import()`. It never evaluates a module synchronously. */

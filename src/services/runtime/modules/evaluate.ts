@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 
-import type { PackageLoads } from './loader-interfaces.ts';
+import type { OnEvaluated, PackageLoads } from './loader-interfaces.ts';
 import type { ModuleRecord } from './module-record.ts';
 import { type Completion, SourceRecord } from './source-record.ts';
 
@@ -10,10 +10,12 @@ import { type Completion, SourceRecord } from './source-record.ts';
  */
 export class Evaluator {
   readonly #packages: PackageLoads | undefined;
+  readonly #onEvaluated: OnEvaluated | undefined;
   #asyncCount = 0;
 
-  constructor(packages: PackageLoads | undefined) {
+  constructor(packages: PackageLoads | undefined, onEvaluated: OnEvaluated | undefined) {
     this.#packages = packages;
+    this.#onEvaluated = onEvaluated;
   }
 
   /**
@@ -78,14 +80,24 @@ export class Evaluator {
     if (record.pendingAsyncDependencies > 0 || record.syntax.hasTopLevelAwait) {
       record.asyncOrder = this.#asyncCount++;
       if (record.pendingAsyncDependencies === 0) this.#runAsync(record);
-    } else record.body!.next();
+    } else this.#runSync(record);
     if (record.dfsAncestorIndex === record.dfsIndex) closeCycle(record, stack);
     return next;
+  }
+
+  #runSync(record: SourceRecord): void {
+    record.body!.next();
+    this.#report(record);
+  }
+
+  #report({ url, namespace }: SourceRecord): void {
+    this.#onEvaluated?.(url.startsWith('file:') ? fileURLToPath(url) : url, namespace);
   }
 
   #runAsync(record: SourceRecord): void {
     drive(record.body!).then(
       () => {
+        this.#report(record);
         this.#fulfilled(record);
       },
       (error: unknown) => {
@@ -104,7 +116,7 @@ export class Evaluator {
       if (parent.syntax.hasTopLevelAwait) this.#runAsync(parent);
       else {
         try {
-          parent.body!.next();
+          this.#runSync(parent);
         } catch (error) {
           reject(parent, error);
           continue;

@@ -37,6 +37,9 @@ export interface PackageLoads {
   request(path: string): void;
 }
 
+/** Receives a file and its exports after its code has run. */
+export type OnEvaluated = (file: string, exports: unknown) => void;
+
 /** The interface that the ES module loader exposes to the CommonJS loader. */
 export interface EsModuleSide {
   import(specifier: string, from: string, options?: unknown): Promise<unknown>;

@@ -6,7 +6,7 @@ import { dirname, resolve } from 'node:path';
 import { type CommonJs, createCommonJsLoader } from './common-js.ts';
 import type { HandlerCoverage } from './error-handlers/handler-coverage.ts';
 import { EsModules } from './es-modules.ts';
-import type { AddOnLoader, PackageLoads } from './loader-interfaces.ts';
+import type { AddOnLoader, OnEvaluated, PackageLoads } from './loader-interfaces.ts';
 import { moduleError } from './module-error.ts';
 import { HostFiles, type ModuleFiles } from './module-files.ts';
 import { Resolver } from './resolver.ts';
@@ -45,6 +45,7 @@ export interface ModuleEnvironment {
   readonly moduleFunctions?: Readonly<Record<string, unknown>>;
   /** Called before the code of a file runs. */
   readonly onLoad?: () => void;
+  readonly onEvaluated?: OnEvaluated;
   /** Returns the record of the error handlers that ran, if the current run keeps one. */
   readonly findCoverage?: () => HandlerCoverage | null;
 }
@@ -93,6 +94,7 @@ export class ModuleGraph {
       resolver: this.#resolver,
       globals: this.#globals,
       packages: environment.packages,
+      onEvaluated: environment.onEvaluated,
       registerSetter: (path: string): RegisterFile => {
         environment.onLoad?.();
         return (set, variables = []) => {

@@ -1,0 +1,31 @@
+import type { Server } from 'node:http';
+
+import type { LiveRoute } from '../observations.ts';
+
+/** A server that has listened on a TCP port. */
+export interface HttpServer {
+  readonly server: Server;
+  readonly port: number;
+  /** Includes removed listeners, because Socket.IO replaces them with one that calls them. */
+  readonly requestListeners: readonly unknown[];
+}
+
+/** An application that is not mounted in another one. */
+export interface App {
+  /** Returns true if the server is known to pass its requests to this application. */
+  isServedBy(server: HttpServer): boolean;
+  listRoutes(): LiveRoute[];
+}
+
+/** Watches one framework in one process. */
+export interface Framework {
+  /** `file` has forward slashes. */
+  onModule(file: string, exports: unknown): void;
+  listApps(): App[];
+}
+
+export interface FrameworkHost {
+  loadBuiltIn(name: string): unknown;
+  /** Records an error that reached the framework's error handling. */
+  reportError(error: unknown): void;
+}

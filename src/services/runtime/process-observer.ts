@@ -1,0 +1,39 @@
+import type { Simulation } from '../../sim/index.ts';
+
+/** A service's process or worker thread, before any of its code has run. */
+export interface ObservedProcess {
+  /** The name of the node, such as `api` or `api1`. */
+  readonly node: string;
+  /** The value of `globalThis` in the process. */
+  readonly globals: typeof globalThis;
+  /** Returns the process's version of a built-in module, named without `node:`. */
+  loadBuiltIn(name: string): unknown;
+  hasEnded(): boolean;
+}
+
+/** The callbacks run inside the process, so their patches affect no other process. */
+export interface ProcessObserver {
+  /** Called after a file has been evaluated. The exports of an ES module are its namespace. */
+  onModule(file: string, exports: unknown): void;
+  /**
+   * Sees an uncaught exception or unhandled rejection before the listeners of the process do.
+   * Returns true to discard it, which keeps the process alive.
+   */
+  onUncaught(error: unknown): boolean;
+}
+
+type CreateObserver = (process: ObservedProcess) => ProcessObserver;
+
+const factories = new WeakMap<Simulation, CreateObserver>();
+
+/**
+ * Observes every service process of a simulation, but not its clients. The simulation then uses no
+ * process pool. Call it before the first event.
+ */
+export function observeProcesses(simulation: Simulation, create: CreateObserver): void {
+  factories.set(simulation, create);
+}
+
+export function findObserverFactory(simulation: Simulation): CreateObserver | undefined {
+  return factories.get(simulation);
+}
