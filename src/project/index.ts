@@ -25,6 +25,7 @@ export type {
   Parameter,
   RequestBody,
 } from './inspect/api/operation.ts';
+export { METHODS } from './inspect/api/operation.ts';
 export { isPlaceholder, Reference, Secret, UniqueText } from './inspect/api/placeholders.ts';
 export {
   findField,

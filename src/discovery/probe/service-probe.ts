@@ -15,9 +15,7 @@ import type { LiveRoute, Observations } from './observations.ts';
 import { ProcessRoutes, type ServedRoutes } from './routes/process-routes.ts';
 
 /** Patches the packages of one process as they load. */
-interface ModuleWatcher {
-  onModule(file: string, exports: unknown): void;
-}
+type ModuleWatcher = Pick<ProcessObserver, 'onModule'>;
 
 /** Reads what the services of a simulation serve, and what they do with each request. */
 export class ServiceProbe {
@@ -68,10 +66,10 @@ export class ServiceProbe {
     this.#processes.push({ process, routes });
     const watchers: ModuleWatcher[] = [routes];
     return {
-      onModule: (file, exports) => {
+      onModule: (file, exports, replace) => {
         for (const watcher of watchers)
           try {
-            watcher.onModule(file.replaceAll('\\', '/'), exports);
+            watcher.onModule(file.replaceAll('\\', '/'), exports, replace);
           } catch {
             // An unknown version of a package must still load.
           }

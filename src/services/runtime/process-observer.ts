@@ -13,8 +13,11 @@ export interface ObservedProcess {
 
 /** The callbacks run inside the process, so their patches affect no other process. */
 export interface ProcessObserver {
-  /** Called after a file has been evaluated. The exports of an ES module are its namespace. */
-  onModule(file: string, exports: unknown): void;
+  /**
+   * Called after a file has been evaluated. `replace` sets `module.exports`. An ES module passes its
+   * namespace, which cannot be replaced.
+   */
+  onModule(file: string, exports: unknown, replace?: (exports: unknown) => void): void;
   /**
    * Sees an uncaught exception or unhandled rejection before the listeners of the process do.
    * Returns true to discard it, which keeps the process alive.

@@ -185,7 +185,7 @@ export class ServiceProcess implements NodeProgram {
       addOns: isolation.addOns,
       moduleFunctions: createModuleFunctions(isolation),
       onLoad: isolation.beforeLoad,
-      onEvaluated: (file, exports) => this.#observer?.onModule(file, exports),
+      onEvaluated: (file, exports, replace) => this.#observer?.onModule(file, exports, replace),
       findCoverage: () => HandlerCoverage.find(context.host),
     });
     this.#attach();

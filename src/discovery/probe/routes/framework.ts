@@ -6,7 +6,6 @@ import type { LiveRoute } from '../observations.ts';
 export interface HttpServer {
   readonly server: Server;
   readonly port: number;
-  /** Includes removed listeners, because Socket.IO replaces them with one that calls them. */
   readonly requestListeners: readonly unknown[];
 }
 
@@ -19,13 +18,15 @@ export interface App {
 
 /** Watches one framework in one process. */
 export interface Framework {
-  /** `file` has forward slashes. */
-  onModule(file: string, exports: unknown): void;
+  /** `file` has forward slashes. Only the exports of a CommonJS module can be replaced. */
+  onModule?(file: string, exports: unknown, replace?: (exports: unknown) => void): void;
+  /** Called when the process calls `server.listen()`. */
+  onListen?(server: Server): void;
   listApps(): App[];
 }
 
 export interface FrameworkHost {
-  loadBuiltIn(name: string): unknown;
+  readonly loadBuiltIn: (name: string) => unknown;
   /** Records an error that reached the framework's error handling. */
-  reportError(error: unknown): void;
+  readonly reportError: (error: unknown) => void;
 }

@@ -232,7 +232,9 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
         dirname(filename),
       );
       if (unit.format === 'typed') linkTypeScriptModule(unit.syntax!, result, this, require);
-      deps.onEvaluated?.(filename, this.exports);
+      deps.onEvaluated?.(filename, this.exports, (exports) => {
+        this.exports = exports;
+      });
       return result;
     }
   }

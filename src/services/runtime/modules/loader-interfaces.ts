@@ -37,8 +37,12 @@ export interface PackageLoads {
   request(path: string): void;
 }
 
-/** Receives a file and its exports after its code has run. */
-export type OnEvaluated = (file: string, exports: unknown) => void;
+/** Receives a file and its exports after its code has run. Only CommonJS passes `replace`. */
+export type OnEvaluated = (
+  file: string,
+  exports: unknown,
+  replace?: (exports: unknown) => void,
+) => void;
 
 /** The interface that the ES module loader exposes to the CommonJS loader. */
 export interface EsModuleSide {
