@@ -16,7 +16,8 @@ export {
 } from './compose/options.ts';
 export { findCommandError } from './compose/program.ts';
 export { readCompose, type ComposeInput, type ComposeProject } from './compose/read-compose.ts';
-export { JSON_TYPE, parseOpenApi } from './inspect/api/openapi.ts';
+export { parseOpenApi } from './inspect/api/openapi.ts';
+export { JSON_TYPE } from './inspect/api/operation.ts';
 export type {
   Api,
   Authentication,
@@ -27,6 +28,8 @@ export type {
 } from './inspect/api/operation.ts';
 export { METHODS } from './inspect/api/operation.ts';
 export { isPlaceholder, Reference, Secret, UniqueText } from './inspect/api/placeholders.ts';
+export { findRecordingFiles } from './inspect/api/recordings/find-recordings.ts';
+export { readRecordedRequests } from './inspect/api/recordings/read-requests.ts';
 export {
   findField,
   guessValue,

@@ -52,7 +52,7 @@ export {
 } from './package-paths.ts';
 export { reportPhase, runPhase, setPhaseListener } from './phases.ts';
 export { Replacements } from './replacements.ts';
-export { findSecrets } from './secrets/find-secrets.ts';
+export { findSecrets, isOrdinaryText } from './secrets/find-secrets.ts';
 export {
   addPublicNames,
   addVariables,

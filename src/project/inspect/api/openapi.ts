@@ -3,7 +3,10 @@ import { join, posix } from 'node:path';
 import { readTextFile } from '../../../util/index.ts';
 import { DocumentNode } from './document.ts';
 import {
+  FORM_TYPE,
+  JSON_TYPE,
   METHODS,
+  SUCCESS_STATUSES,
   type Api,
   type Authentication,
   type Method,
@@ -13,15 +16,12 @@ import {
 } from './operation.ts';
 import { findExample, sampleSchema } from './sample-values.ts';
 
-const FORM = 'application/x-www-form-urlencoded';
-export const JSON_TYPE = 'application/json';
-
 const USUAL_NAME = /^(openapi|swagger)\.(ya?ml|json)$/i;
 const POSSIBLE_NAME = /(api|swagger|spec|oas|doc).*\.(ya?ml|json)$/i;
 const VERSION_KEY = /^(?:\s*\{?\s*"|'?)(openapi|swagger)["']?\s*:\s*["']?[23]\b/m;
 const PLACES: readonly string[] = ['path', 'query', 'header', 'cookie'];
 const RANGES: Readonly<Record<string, readonly number[]>> = {
-  '2XX': [200, 201, 202, 204],
+  '2XX': SUCCESS_STATUSES,
   '3XX': [301, 302, 303, 304, 307, 308],
 };
 
@@ -96,7 +96,9 @@ function readOperation(
     path: readBasePath(root, item, operation) + path,
     parameters: readParameters(declared),
     body: readBody(root, operation, declared),
-    statuses: statuses.some((status) => status < 400) ? statuses : [...RANGES['2XX']!, ...statuses],
+    statuses: statuses.some((status) => status < 400)
+      ? statuses
+      : [...SUCCESS_STATUSES, ...statuses],
     allowsOtherErrors: codes.some((code) => /^(4XX|default)$/i.test(code)),
     // Few operations need this sample, which can be large.
     get response() {
@@ -155,7 +157,7 @@ function readBody(
   const content = operation.get('requestBody').get('content');
   const types = content.keys();
   if (types.length > 0) {
-    const type = types.find(isJson) ?? types.find((one) => one.startsWith(FORM));
+    const type = types.find(isJson) ?? types.find((one) => one.startsWith(FORM_TYPE));
     if (type === undefined) return 'unknown';
     return sampleBody(content.get(type), type.includes('*') ? JSON_TYPE : type);
   }
@@ -164,14 +166,14 @@ function readBody(
   const fields = declared.filter((parameter) => parameter.get('in').text === 'formData');
   if (fields.length === 0) return null;
   const consumes = (operation.get('consumes').exists ? operation : root).get('consumes').items();
-  const isMultipart = consumes.length > 0 && consumes.every(({ text }) => text !== FORM);
+  const isMultipart = consumes.length > 0 && consumes.every(({ text }) => text !== FORM_TYPE);
   if (isMultipart || fields.some((field) => field.get('type').text === 'file')) return 'unknown';
   const entries = fields.map((field) => {
     const name = String(field.get('name').value);
     return [name, sampleSchema(field, name, 'request')] as const;
   });
   const isExample = fields.every((field) => findExample(field) !== undefined);
-  return { value: Object.fromEntries(entries), type: FORM, isExample };
+  return { value: Object.fromEntries(entries), type: FORM_TYPE, isExample };
 }
 
 const isJson = (type: string): boolean => /\bjson\b|^\*\/\*$/.test(type);

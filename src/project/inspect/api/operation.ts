@@ -3,6 +3,10 @@
 
 import type { Reference, Secret } from './placeholders.ts';
 
+export const JSON_TYPE = 'application/json';
+export const FORM_TYPE = 'application/x-www-form-urlencoded';
+export const SUCCESS_STATUSES: readonly number[] = [200, 201, 202, 204];
+
 export const METHODS = ['get', 'post', 'put', 'patch', 'delete'] as const;
 export type Method = (typeof METHODS)[number];
 

@@ -1,7 +1,7 @@
 import { join, posix } from 'node:path';
 
 import { readTextFile } from '../../../util/index.ts';
-import { JSON_TYPE } from './openapi.ts';
+import { JSON_TYPE } from './operation.ts';
 import type { Api, Method, Operation } from './operation.ts';
 import { guessBody } from './source-bodies.ts';
 

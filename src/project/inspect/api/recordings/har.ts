@@ -1,0 +1,57 @@
+// Reads HAR 1.2. It is plain JSON, so it needs no parser.
+
+import { Buffer } from 'node:buffer';
+
+import { FORM_TYPE } from '../operation.ts';
+import { parseBody, toFormBody, tryParseJson } from './bodies.ts';
+import type { JsonNode } from './json-node.ts';
+import { findHeader, type Pair, type RecordedRequest, type Recording } from './recording.ts';
+import { Variables } from './variables.ts';
+
+export function readHar(root: JsonNode): Recording {
+  const entries = root.get('log', 'entries');
+  if (!entries.exists) entries.fail('expected a list of requests');
+  const variables = new Variables();
+  const requests = entries.items().map((entry) => readEntry(entry, variables));
+  return { requests, variables, isTraffic: true };
+}
+
+function readEntry(entry: JsonNode, variables: Variables): RecordedRequest {
+  const request = entry.get('request');
+  const [method, url] = [request.get('method').text, request.get('url').text];
+  if (method === '' || url === '') request.fail('a request needs `method` and `url`');
+  const headers = request.get('headers').pairs('name');
+  const cookies = request.get('cookies').pairs('name');
+  const status = entry.get('response', 'status');
+  const content = entry.get('response', 'content');
+  const responseType = content.get('mimeType').text;
+  return {
+    method,
+    url,
+    headers: [...headers, ...cookies.map((cookie): Pair => ['cookie', cookie.join('=')])],
+    body: readBody(request.get('postData'), headers, variables),
+    status: status.exists ? Number(status.value) : null,
+    responseType,
+    response: /json/i.test(responseType) ? tryParseJson(decodeContent(content)) : undefined,
+  };
+}
+
+function readBody(
+  data: JsonNode,
+  headers: readonly Pair[],
+  variables: Variables,
+): RecordedRequest['body'] {
+  const type = data.get('mimeType').text || findHeader(headers, 'content-type');
+  const fields = data.get('params').pairs('name');
+  const text = decodeContent(data);
+  if (text === '' && fields.length > 0)
+    return type?.startsWith(FORM_TYPE) === true ? toFormBody(fields) : 'unknown';
+  const body = parseBody(text, type, variables);
+  // The user cannot correct what a browser has sent.
+  return body === 'invalid' ? 'unknown' : body;
+}
+
+function decodeContent(content: JsonNode): string {
+  const { text } = content.get('text');
+  return content.get('encoding').text === 'base64' ? Buffer.from(text, 'base64').toString() : text;
+}

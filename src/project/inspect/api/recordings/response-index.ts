@@ -1,0 +1,88 @@
+import { getOrCreate, type Path } from '../../../../util/index.ts';
+import type { Source } from './recording.ts';
+import { isGenerated, isIdName, isSecretName, toSnakeCase } from './secret-values.ts';
+import type { ApiRequest } from './select-requests.ts';
+
+interface Candidate extends Source {
+  readonly key: string;
+  /** The words that say what the value identifies. */
+  readonly words: readonly string[];
+  readonly isCreated: boolean;
+}
+
+const HANDLE_NAME = /^(?:user_?name|handle|code|key|cursor|next_?cursor)$/i;
+/** Small numbers identify a row of every table, so an equal value alone proves nothing. */
+const MIN_DISTINCT_LENGTH = 4;
+const MAX_CANDIDATES = 50;
+const MAX_LIST_ITEMS = 100;
+
+/** Finds the response that a value of a later request was taken from. */
+export class ResponseIndex {
+  readonly #candidates = new Map<string, Candidate[]>();
+
+  constructor(requests: readonly ApiRequest[]) {
+    const sent = new Set<string>();
+    for (const request of requests) {
+      const { index, method, body, response } = request;
+      if (typeof body === 'object')
+        for (const [, text] of listLeaves(body?.value)) if (isDistinct(text)) sent.add(text);
+      const resource = request.path.split('/').findLast((part) => /^[a-z_-]+$/i.test(part)) ?? '';
+      for (const [path, text] of listLeaves(response)) {
+        const keys = path.filter((key) => typeof key === 'string');
+        const key = keys.at(-1) ?? 'id';
+        // A response that repeats a password or a name is not where that value came from.
+        const isEcho = sent.has(text) && !isIdName(key);
+        if (
+          isEcho ||
+          !(isIdName(key) || isSecretName(key) || HANDLE_NAME.test(key) || isGenerated(text))
+        )
+          continue;
+        const [own, parent] = [listWords(key), listWords(keys.at(-2) ?? '')];
+        const words = [own, parent, listWords(resource)].find((list) => list.length > 0) ?? [];
+        const candidates = getOrCreate(this.#candidates, text, () => []);
+        if (candidates.length < MAX_CANDIDATES)
+          candidates.push({ index, path, key, words, isCreated: method === 'post' });
+      }
+    }
+  }
+
+  /**
+   * @param name The field, or the path segment before the value.
+   * @param before The index of the request that has the value.
+   */
+  find(text: string, name: string, before: number, isSegment: boolean): Source | undefined {
+    const words = listWords(name);
+    const isRelated = (one: Candidate): boolean => one.words.some((word) => words.includes(word));
+    const isNamed = isSegment || isIdName(name) || isSecretName(name) || HANDLE_NAME.test(name);
+    const isPlausible = (one: Candidate): boolean =>
+      isGenerated(text) ||
+      (isNamed && (isDistinct(text) || (words.length === 0 && !isSegment))) ||
+      (isRelated(one) && (isNamed || isIdName(one.key)));
+    const score = (one: Candidate): number => 2 * Number(isRelated(one)) + Number(one.isCreated);
+    return this.#candidates
+      .get(text)
+      ?.filter((one) => one.index < before && isPlausible(one))
+      .sort((one, other) => score(other) - score(one))[0];
+  }
+}
+
+function isDistinct(text: string): boolean {
+  return text.length >= MIN_DISTINCT_LENGTH;
+}
+
+/** Lists the singular nouns of a name, without those that fit any resource. */
+function listWords(name: string): string[] {
+  return toSnakeCase(name)
+    .split('_')
+    .map((word) => word.replace(/ies$/, 'y').replace(/(?<=ss|x|ch|sh)es$|(?<!s)s$/, ''))
+    .filter((word) => !/^(?:|id|uuid|guid|slug|data|result|row|record)$/.test(word));
+}
+
+export function listLeaves(value: unknown, path: Path = []): (readonly [Path, string])[] {
+  if (typeof value === 'number' || (typeof value === 'string' && value !== ''))
+    return [[path, String(value)]];
+  if (Array.isArray(value))
+    return value.slice(0, MAX_LIST_ITEMS).flatMap((item, at) => listLeaves(item, [...path, at]));
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(value).flatMap(([key, item]) => listLeaves(item, [...path, key]));
+}

@@ -1,0 +1,53 @@
+// Decides which values of a recording are secret. It extends the rules for environment variables.
+
+import { findSecrets } from '../../../../util/index.ts';
+
+const OTHER_SECRET_NAME =
+  /(?:^|_)(?:otp|totp|cvv|cvc|ssn|iban|[cx]srf|sid|session|session_id|passcode|card_number|(?:verification|recovery|reset|security|mfa)_code)$/;
+const PUBLIC_KEY_NAME = /idempotency|(?:^|_)(?:is|has)_/;
+const NUMERIC_SECRET_NAME = /pass|pin$|otp|cv[vc]|ssn|card_?number|code$|secret/i;
+const ID_NAME = /(?:^|_)(?:id|uuid|guid|slug|sku|ref|reference|number|isbn)s?$/;
+const JWT = /\beyJ[\w-]{5,}\.[\w-]{5,}\./;
+const KEY_PREFIX = /\b(?:[sr]k[-_]|whsec_|gh[opsu]_|xox[abp]-|AKIA)[\w-]{8}|PRIVATE KEY-----/;
+/** An argument in a GraphQL query. */
+const INLINE_SECRET = /(?:password|secret|token|apikey)\s*:\s*["']/i;
+const UUID = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;
+const OBJECT_ID = /^[\da-f]{24}$/i;
+const TIMESTAMP = /^\d{4}-\d\d-\d\dT[\d:.+Z-]+$/;
+/** Only the start of a longer text is searched, so all of it counts as secret. */
+const MAX_SEARCHED_LENGTH = 16_384;
+
+export function toSnakeCase(name: string): string {
+  return name
+    .replaceAll(/(?<=[a-z\d])(?=[A-Z])|[^A-Za-z\d]+/g, '_')
+    .toLowerCase()
+    .replace(/_$/, '');
+}
+
+export function isSecretName(name: string): boolean {
+  const words = toSnakeCase(name);
+  if (PUBLIC_KEY_NAME.test(words)) return false;
+  return OTHER_SECRET_NAME.test(words) || findSecrets(words, 'x').length > 0;
+}
+
+export function isIdName(name: string): boolean {
+  return ID_NAME.test(toSnakeCase(name));
+}
+
+/** Whether a text looks like the output of an id or token generator. */
+export function isGenerated(text: string): boolean {
+  return (
+    /^[\w.~+/=-]{12,4096}$/.test(text) &&
+    !TIMESTAMP.test(text) &&
+    (JWT.test(text) || findSecrets('', text).length > 0)
+  );
+}
+
+export function isSecretValue(name: string, value: string | number): boolean {
+  if (typeof value === 'number') return isSecretName(name) && NUMERIC_SECRET_NAME.test(name);
+  if (value === '') return false;
+  if (isSecretName(name) || value.length > MAX_SEARCHED_LENGTH) return true;
+  if ([JWT, KEY_PREFIX, INLINE_SECRET].some((pattern) => pattern.test(value))) return true;
+  if (isIdName(name) || [UUID, OBJECT_ID, TIMESTAMP].some((one) => one.test(value))) return false;
+  return findSecrets('', value).length > 0;
+}

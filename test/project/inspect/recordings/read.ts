@@ -1,0 +1,52 @@
+import { join } from 'node:path';
+
+import { ProjectError } from '../../../../src/project/files/index.ts';
+import {
+  readRecordedRequests,
+  Reference,
+  Secret,
+  UniqueText,
+  type Api,
+} from '../../../../src/project/index.ts';
+import { createProject, type Files } from '../project-folder.ts';
+
+/** Reads the first of these files. */
+export function read(files: Files): Api {
+  return readRecordedRequests(join(createProject(files), Object.keys(files)[0]!));
+}
+
+export function readError(files: Files): ProjectError {
+  try {
+    read(files);
+  } catch (error) {
+    if (error instanceof ProjectError) return error;
+    throw error;
+  }
+  throw new Error('the file was accepted');
+}
+
+/** Writes placeholders as text: `user#@example.com`, `<secret>` and `<POST /items data.id>`. */
+export function show(value: unknown): unknown {
+  const text = JSON.stringify(value, (_, one: unknown) => {
+    if (one instanceof UniqueText) return `${one.prefix}#${one.suffix}`;
+    if (one instanceof Reference) return `<${one.operation} ${one.path.join('.')}>`;
+    return one instanceof Secret ? '<secret>' : one;
+  });
+  return JSON.parse(text);
+}
+
+/** Maps each operation to the values that it sends. */
+export function summarize({ operations }: Api): Record<string, unknown> {
+  return Object.fromEntries(
+    operations.map(({ method, path, parameters, body, isSecured }) => [
+      `${method.toUpperCase()} ${path}`,
+      show({
+        ...Object.fromEntries(
+          parameters.map(({ place, name, value }) => [`${place} ${name}`, value]),
+        ),
+        ...(body !== null && { body: body === 'unknown' ? body : body.value }),
+        ...(isSecured && { isSecured }),
+      }),
+    ]),
+  );
+}
