@@ -15,6 +15,9 @@ import { nodesIn } from '../syntax-tree.mjs';
 const NOT_PRIVATE = new Set([
   // Documented for subclasses of `v8.Deserializer`.
   '_readHostObject',
+  // Used by Express 4 and hapi.
+  '_router',
+  '_core',
   // Documented for implementers of streams.
   '_construct',
   '_destroy',

@@ -47,8 +47,8 @@ export function watchFastify({ loadBuiltIn, reportError }: FrameworkHost): Frame
     });
   }
 
-  const { channel } = loadBuiltIn('diagnostics_channel') as typeof import('diagnostics_channel');
-  channel('fastify.initialization').subscribe((message) => {
+  const channels = loadBuiltIn('diagnostics_channel') as typeof import('diagnostics_channel');
+  channels.subscribe('fastify.initialization', (message) => {
     attempt(() => {
       addApp((message as { fastify: Fastify }).fastify);
     });
