@@ -29,6 +29,7 @@ export const WORKER_SOURCES = {
 export const PROGRAM_SOURCES = {
   gateway: 'services/servers/gateway/program.ts',
   'self-test': 'services/runtime/self-test/program.ts',
+  sqlite3: 'project/command/sqlite-program.ts',
 } as const;
 
 export type WorkerName = keyof typeof WORKER_SOURCES;

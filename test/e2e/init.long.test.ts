@@ -1,4 +1,4 @@
-import { mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
 import { matchMessage } from '../message.ts';
@@ -116,4 +116,12 @@ it('writes a simulation of a project that runs without edits, and checks the sta
   expect(shop.spawned(['run']).stdout).toContain('responded 200, not 201');
   expect((await shop.cli(['init'])).stdout).toContain('kept    splitbrain.sim.mjs');
   expect((await shop.cli(['init', '--example'])).stdout).toContain('simulation/order-numbers');
+});
+
+it('explains why a project cannot start, and writes no example in its place', async () => {
+  writeFiles(shop.folder, { 'api/package.json': { scripts: { start: 'bun server.ts' } } });
+  const { code, stdout } = await shop.cli(['init']);
+  expect(code).toBe(64);
+  expect(stdout).toMatch(/api\/package\.json[^]*bun/);
+  expect(readdirSync(shop.folder)).toEqual(['api']);
 });

@@ -96,13 +96,10 @@ function initProject(sources: ProjectSources): void {
   // Generating the client adds to the findings.
   const text = inspected === null ? '' : generateSimulation(inspected);
   printLines(formatFindings(findings, getStdoutStyle({}).width));
-  if (inspected === null) {
-    print(
-      'No Node.js service that can be simulated was found, so this is an example. For a single\nservice, pass its entry file: splitbrain init ./server.js\n',
+  if (inspected === null)
+    throw new CommandError(
+      'none of the services of this project can be started, so no simulation was written. Fix what is listed above, or pass an entry file: splitbrain init ./server.js. For an example, use --example.',
     );
-    initExample(folder);
-    return;
-  }
   const { modules, packages: dependencies } = readProject(folder);
   const existing = PROJECT_SIMULATIONS.find((name) => existsSync(join(folder, name)));
   const file = existing ?? `splitbrain.sim.${modules && dependencies !== null ? 'js' : 'mjs'}`;

@@ -2,6 +2,7 @@ import { basename, resolve } from 'node:path';
 
 import type { CommandPlan } from '../../services/runtime/index.ts';
 import { createNotFoundError, getKind, ProjectError } from '../files/index.ts';
+import { DATABASE_TOOLS } from './database-tools.ts';
 import { findBin, followBin, resolveExecutable } from './executables.ts';
 import type { Invocation, Program } from './invocation.ts';
 import { resolveNode } from './node-program.ts';
@@ -15,6 +16,7 @@ import { WAIT_TOOLS } from './wait-tools.ts';
 const PROGRAMS: ReadonlyMap<string, Program> = new Map(
   Object.entries({
     node: resolveNode,
+    ...DATABASE_TOOLS,
     ...PACKAGE_MANAGERS,
     ...SCRIPT_RUNNERS,
     ...UTILITIES,

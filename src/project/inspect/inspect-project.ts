@@ -8,10 +8,14 @@ import { guessApi } from './api/source-routes.ts';
 import { Deployment, type Program, type Findings } from './deployment/deployment.ts';
 import { findEnvExample } from './deployment/environment.ts';
 import { addCompose, API_NAME } from './deployment/from-compose.ts';
-import { addJobs, addPrograms, isService, orderPrograms } from './deployment/from-scripts.ts';
-import { addSchema, addServers, checkEngines } from './deployment/servers.ts';
+import { addPrograms } from './deployment/from-scripts.ts';
+import { addJobs, orderPrograms } from './deployment/jobs.ts';
+import { isService, mayBeService } from './deployment/package-kinds.ts';
+import { checkInstallations } from './deployment/prerequisites.ts';
+import { addServers, checkEngines } from './deployment/servers.ts';
+import { addSchemas } from './deployment/sql-files.ts';
 import { addStubs } from './deployment/stubs.ts';
-import { listPackages, readCheckedManifest, type Package } from './packages.ts';
+import { listPackages, type Package } from './packages.ts';
 import { listProjectFiles } from './list-files.ts';
 import { readEnvFile } from '../command/env-files.ts';
 import { getKind, readText } from '../files/index.ts';
@@ -52,10 +56,9 @@ export function findSources(folder: string, chosen: ChosenFiles): ProjectSources
   const standard =
     chosen.compose ?? findComposeFile(folder) ?? (listsComposeFiles(folder) ? folder : null);
   const isChosen = standard !== null || chosen.openapi !== undefined;
-  if (!isChosen && readCheckedManifest(folder) === null) return null;
   const files = listProjectFiles(folder);
-  const packages = listPackages(folder, files, (root) => isService(folder, root));
-  if (!isChosen && !packages.some((pack) => isService(folder, pack))) return null;
+  const packages = listPackages(folder, files, (pack) => isService(folder, pack));
+  if (!isChosen && !packages.some((pack) => mayBeService(folder, pack))) return null;
   const composeFile =
     standard === null
       ? (files.find((file) => OTHER_COMPOSE_FILE.test(file)) ?? null)
@@ -94,10 +97,11 @@ export function inspectProject(
   const dependencies =
     composeFile === null ? new Map<string, object>() : addCompose(deployment, composeFile);
   if (deployment.programs.every(({ isJob }) => isJob)) addPrograms(deployment);
+  checkInstallations(deployment);
   if (deployment.programs.every(({ isJob }) => isJob)) return null;
-  const needsSchema = addJobs(deployment);
+  const schemas = addJobs(deployment);
   addServers(deployment);
-  if (needsSchema) addSchema(deployment);
+  addSchemas(deployment, schemas);
   addStubs(deployment);
   orderPrograms(deployment, dependencies);
   checkEngines(deployment);

@@ -10,7 +10,10 @@ import {
   readManifest,
 } from '../files/index.ts';
 
-const NESTED_PACKAGE = /^((?:(?:apps|services|packages)\/)?[^/]+)\/package\.json$/;
+const NESTED_PACKAGE = /^((?:[^/]+\/){0,2}[^/]+)\/package\.json$/;
+/** Folders whose packages are not a part of the running system. */
+const SIDE_PROJECT =
+  /(?:^|\/)(?:docs?|documentation|website|demos?|samples?|playground|bench(?:marks?)?|tools|scripts|templates?|te?mp)(?:\/|$)/;
 const VERSIONS = z.record(z.string(), z.unknown()).default({});
 const MANIFEST = z.object({
   name: z.string().catch(''),
@@ -28,6 +31,8 @@ export interface Package {
   /** Relative to the project, with `/`. The root is `.`. */
   readonly folder: string;
   readonly manifest: CheckedManifest;
+  /** Whether its dependencies are installed from the root. */
+  readonly isWorkspace: boolean;
 }
 
 /**
@@ -49,27 +54,29 @@ export function readCheckedManifest(folder: string): CheckedManifest | null {
 
 /**
  * Lists the root package and its workspaces. Without workspaces, packages in folders such as
- * `backend` and `services/orders` count, unless the root is a service itself.
+ * `backend` and `services/orders` count. If the root is a service, only other services do.
  * @throws ProjectError
  */
 export function listPackages(
   folder: string,
   files: readonly string[],
-  isService: (root: Package) => boolean,
+  isService: (pack: Package) => boolean,
 ): Package[] {
-  const read = (path: string): Package[] => {
+  const read = (path: string, isWorkspace = false): Package[] => {
     const manifest = readCheckedManifest(join(folder, path));
-    return manifest === null ? [] : [{ folder: path, manifest }];
+    return manifest === null ? [] : [{ folder: path, manifest, isWorkspace }];
   };
   const root = read('.');
-  const workspaces = listWorkspaces(folder).map((path) =>
-    relative(folder, path).replaceAll('\\', '/'),
-  );
-  const nested = root.some(isService)
-    ? []
-    : files.flatMap((file) => NESTED_PACKAGE.exec(file)?.[1] ?? []);
-  return [
-    ...root,
-    ...(workspaces.length > 0 ? workspaces : nested).filter((path) => path !== '').flatMap(read),
-  ];
+  const workspaces = listWorkspaces(folder)
+    .map((path) => relative(folder, path).replaceAll('\\', '/'))
+    .filter((path) => path !== '');
+  if (workspaces.length > 0) return [...root, ...workspaces.flatMap((path) => read(path, true))];
+  const nested = files
+    .flatMap((file) => NESTED_PACKAGE.exec(file)?.[1] ?? [])
+    .filter((path) => !SIDE_PROJECT.test(path))
+    .flatMap((path) => read(path));
+  // A package.json that only sets `type` does not make its folder a package.
+  const isOwnService = (pack: Package): boolean =>
+    Object.keys(pack.manifest.scripts).length > 0 && isService(pack);
+  return [...root, ...(root.some(isService) ? nested.filter(isOwnService) : nested)];
 }

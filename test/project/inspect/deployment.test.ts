@@ -67,12 +67,19 @@ test('does not mock the URLs of the service itself, or of tests', () => {
 });
 
 test('adds a mail server for nodemailer', () => {
-  const { code } = generate(withManifest({ dependencies: { nodemailer: '7' } }));
+  const { code } = generate(
+    withManifest({ dependencies: { nodemailer: '7' } }, { 'mail.js': "require('nodemailer')" }),
+  );
   expect(code).toContain('smtp: smtp()');
 });
 
 test('adds servers and mocks for the client libraries that no variable configures', () => {
-  const { code } = generate(withManifest({ dependencies: { ioredis: '5', stripe: '1' } }));
+  const { code } = generate(
+    withManifest(
+      { dependencies: { ioredis: '5', stripe: '1' } },
+      { 'cache.js': "require('ioredis')" },
+    ),
+  );
   expect(code).toContain("hosts: { 'localhost:6379': 'redis', 'api.stripe.com': 'stripe' }");
 });
 
@@ -86,7 +93,7 @@ test('runs the migration and the seed script in order, then the API and the work
   const files = {
     'src/main.mts': SERVER,
     'worker.js': '',
-    'up.js': '',
+    'up.js': 'process.env.DB',
     'seed.js': '',
     '.env.example': 'DB=mongodb://localhost',
   };
@@ -103,9 +110,9 @@ test('runs the migration and the seed script in order, then the API and the work
 test('applies the SQL files of a migration tool that cannot be simulated', () => {
   const scripts = { start: 'node server.js', migrate: 'prisma migrate deploy' };
   const files = { '.env': 'DB=postgres://localhost/a', 'prisma/migrations/1/migration.sql': '' };
-  const { code, skipped } = generate(withManifest({ scripts }, files));
+  const { code, guessed } = generate(withManifest({ scripts }, files));
   expect(code).toMatch(/readdirSync\('prisma\/migrations'.*postgres\(\{.*schema/);
-  expect(skipped.join()).toContain('prisma migrate');
+  expect(guessed.join()).toContain('prisma/migrations');
 });
 
 test('starts the services among the workspaces, and connects them to each other', () => {

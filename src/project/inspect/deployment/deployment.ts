@@ -1,6 +1,7 @@
 // Overview: Works out what a project runs. `from-compose.ts` takes the services of a Compose file,
-// `from-scripts.ts` adds programs and jobs from package.json, and `servers.ts` and `stubs.ts` add
-// whatever their environment points to (`endpoints.ts`). This file holds the result.
+// `from-scripts.ts` adds programs from package.json, `jobs.ts` their migrations and seed scripts, and
+// `servers.ts` and `stubs.ts` whatever their environment points to (`endpoints.ts`).
+// `prerequisites.ts` finds what has to be installed or built first. This file holds the result.
 
 import { dirname, join } from 'node:path';
 import { parseEnv } from 'node:util';
@@ -10,6 +11,7 @@ import { readText } from '../../files/index.ts';
 import { slugify } from '../../../util/index.ts';
 import { Code, formatAccess, quote } from '../code.ts';
 import type { Package } from '../packages.ts';
+import { SourceIndex } from './source-index.ts';
 
 export type Variables = Readonly<Record<string, string>>;
 
@@ -34,6 +36,8 @@ export interface Program {
   readonly env: Variables;
   /** The variables that Compose sets, or null if the program comes from package.json. */
   readonly composeEnv: Variables | null;
+  /** The volumes that Compose mounts. Paths of the project are relative to it. */
+  readonly composeVolumes?: Readonly<Record<string, string>>;
   /** The file from which it takes further variables. */
   readonly envFile: string | null;
   readonly isJob: boolean;
@@ -52,6 +56,7 @@ export class Deployment {
   readonly folder: string;
   readonly packages: readonly Package[];
   readonly files: readonly string[];
+  readonly sources: SourceIndex;
   readonly findings: Findings;
   /** The value of the `compose` option. */
   compose: unknown = null;
@@ -69,7 +74,7 @@ export class Deployment {
   /** Imported names by module, and statements, that the generated file needs. */
   readonly imports = new Map<string, Set<string>>();
   readonly declarations: string[] = [];
-  /** The commands that install what the simulation needs. */
+  /** The commands that install or build what the simulation needs. */
   readonly installs = new Set<string>();
   readonly #envNames = new Map<string, string>();
 
@@ -82,6 +87,7 @@ export class Deployment {
     this.folder = folder;
     this.packages = packages;
     this.files = files;
+    this.sources = new SourceIndex(folder, files);
     this.findings = findings;
   }
 

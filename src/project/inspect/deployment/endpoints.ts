@@ -1,6 +1,8 @@
 import { isIP } from 'node:net';
 
 import type { Deployment, Program } from './deployment.ts';
+import { isExample } from './environment.ts';
+import { escapePattern } from './source-index.ts';
 
 /** An address that a program finds in its environment. */
 export interface Endpoint {
@@ -26,6 +28,22 @@ export function listEndpoints({ programs }: Deployment): Endpoint[] {
       const host = address.host.toLowerCase();
       return [{ ...address, program, variable, host: LOCAL_HOST.test(host) ? 'localhost' : host }];
     }),
+  );
+}
+
+/** Whether the program may read the variable. An example file often lists some that nothing reads. */
+export function isRead(deployment: Deployment, { program, variable }: Endpoint): boolean {
+  const { sources } = deployment;
+  const { envFile, composeEnv } = program;
+  if (envFile === null || variable in (composeEnv ?? {}) || !isExample(deployment, envFile))
+    return true;
+  const hasHiddenSource =
+    !sources.has(/\S/, program.folder) ||
+    program.processes.some((line) => /(?:^|\/)node_modules\//.test(line) && !program.isJob);
+  // A computed name, or a library that reads all variables, may lead to any of them.
+  return (
+    hasHiddenSource ||
+    sources.has(new RegExp(`\\b${escapePattern(variable)}\\b|env\\[\`|\\bnconf\\b`))
   );
 }
 

@@ -50,6 +50,13 @@ export function findEnvExample(folder: string): string | undefined {
   return existsSync(join(folder, '.env')) ? undefined : listExamples(folder)[0];
 }
 
+/** Whether an environment file is an example, or an unchanged copy of one. */
+export function isExample({ folder }: Deployment, file: string): boolean {
+  const parent = join(folder, posix.dirname(file));
+  const text = readText(join(folder, file));
+  return listExamples(parent).some((name) => readText(join(parent, name)) === text);
+}
+
 /** Reads the environment file of a package, or else that of the project. */
 export function readEnvironment(
   { folder, compose }: Deployment,

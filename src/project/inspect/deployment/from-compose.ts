@@ -1,4 +1,4 @@
-import { dirname, join, relative } from 'node:path';
+import { dirname, isAbsolute, join, relative } from 'node:path';
 
 import type { ComposeProblem } from '../../compose/findings.ts';
 import {
@@ -6,10 +6,23 @@ import {
   type ComposeProject,
   type ComposeService,
 } from '../../compose/read-compose.ts';
+import { quoteWord } from '../../command/invocation.ts';
 import { Call } from '../code.ts';
+import { toProjectPath } from './build-sources.ts';
 import type { Deployment, Variables } from './deployment.ts';
 import { PLACEHOLDER, readEnvironment, reportEnvironment } from './environment.ts';
-import { chooseStart, findSourceCommand, listStartCommands, tryStart } from './start-commands.ts';
+import { listServerFiles } from './package-kinds.ts';
+import { findOwner } from './package-state.ts';
+import { reportBuild } from './prerequisites.ts';
+import {
+  chooseStart,
+  deferStart,
+  findSourceCommand,
+  listLastSteps,
+  listStartCommands,
+  tryStart,
+  type Start,
+} from './start-commands.ts';
 
 type ComposeProgram = ComposeService & { readonly kind: 'program' };
 
@@ -17,7 +30,7 @@ export const API_NAME = /(^|[-_])(api|app|server|backend|web|gateway)([-_]|$)/;
 /** The value that replaces each option of a Compose service if it cannot be simulated. */
 const NEUTRAL: Readonly<Record<string, unknown>> = {
   ready: { timeout: '2m' },
-  restart: 'always',
+  restart: 'no',
   replicas: 2,
   volumes: {},
   envFile: [],
@@ -150,12 +163,13 @@ function addProgram(
   const cwd = relative(folder, String(service.cwd ?? folder)).replaceAll('\\', '/') || '.';
   const changes: Record<string, unknown> = {};
   const removed: Record<string, null> = {};
+  const broken = problems.find(({ option }) => option === 'command');
+  const other = broken && findStart(deployment, program, cwd, broken);
   for (const problem of problems) {
     const { option } = problem;
     if (option?.startsWith('env.') === true) removed[option.slice('env.'.length)] = null;
     else if (option !== null)
-      changes[option] =
-        option === 'command' ? findCommand(deployment, program, cwd, problem) : NEUTRAL[option];
+      changes[option] = option === 'command' ? other?.command : NEUTRAL[option];
     if (option !== null && (option.startsWith('env.') || changes[option] !== undefined)) continue;
     override(deployment, name, null, problem, 'is left out');
     return false;
@@ -165,7 +179,8 @@ function addProgram(
       (entry): entry is [string, string] => entry[1] !== null,
     ),
   );
-  const start = tryStart(folder, { ...service, ...changes, env: composeEnv });
+  const tried = tryStart(folder, { ...service, ...changes, env: composeEnv });
+  const start = 'problem' in tried && other?.isDeferred === true ? other : tried;
   if ('problem' in start) {
     override(
       deployment,
@@ -183,6 +198,7 @@ function addProgram(
       );
     else
       findings.skipped.push(`${origin}: ${message}, so \`${option!}\` of ${name} is overridden.`);
+  if (other !== undefined) reportBuild(deployment, name, cwd, other);
   const environment = readEnvironment(deployment, cwd);
   // The image would contain the developer's .env, which the project's example stands in for.
   const envFile = environment.file?.endsWith('.env') === false ? environment.file : undefined;
@@ -202,6 +218,7 @@ function addProgram(
     processes: start.processes,
     env: { ...environment.variables, ...start.env },
     composeEnv,
+    composeVolumes: listVolumes(deployment, program),
     envFile: environment.file,
     isJob: service.job === true,
     hasPort: program.ports.length > 0 || service.ready?.http !== undefined,
@@ -209,21 +226,48 @@ function addProgram(
   return true;
 }
 
+function listVolumes(deployment: Deployment, { service }: ComposeProgram): Record<string, string> {
+  const convert = (path: string): string =>
+    isAbsolute(path) && !toProjectPath(deployment, path).startsWith('..')
+      ? `./${toProjectPath(deployment, path)}`.replace('./.', '.')
+      : path;
+  return Object.fromEntries(
+    Object.entries(service.volumes ?? {}).flatMap(([path, source]) =>
+      typeof source === 'string' ? [[convert(path), convert(source)]] : [],
+    ),
+  );
+}
+
 /** Finds another way to start a Node.js program whose own command cannot be simulated. */
-function findCommand(
+function findStart(
   deployment: Deployment,
   { isNode, service }: ComposeProgram,
   cwd: string,
-  { missingPath }: ComposeProblem,
-): string | undefined {
-  const { folder, packages, programs } = deployment;
+  { message, missingPath }: ComposeProblem,
+): Start | undefined {
+  const { folder, programs } = deployment;
   if (!isNode) return undefined;
-  const source = findSourceCommand(join(folder, cwd), missingPath);
-  if (source !== undefined || service.job === true) return source;
-  const pack = packages.find((one) => one.folder === cwd);
-  const start = pack === undefined ? null : chooseStart(folder, cwd, listStartCommands(pack));
-  if (start === null || typeof start === 'string') return undefined;
-  return programs.some(({ processes }) => processes.at(-1) === start.processes.at(-1))
-    ? undefined
-    : start.command;
+  const choose = (commands: readonly string[]): Start[] => {
+    const start = chooseStart(deployment, cwd, commands);
+    return start === null || typeof start === 'string' ? [] : [start];
+  };
+  const source = findSourceCommand(deployment, cwd, missingPath);
+  if (source !== undefined) return choose([source])[0];
+  const words = [service.command ?? []]
+    .flat()
+    .map((word) => word.replace(`${join(folder, cwd)}/`, ''));
+  const own = deferStart(deployment, cwd, words.map(quoteWord).join(' '), {
+    problem: message,
+    missingPath,
+  });
+  const pack = findOwner(deployment, cwd);
+  if (service.job === true || pack?.folder !== cwd) return own;
+  const files = listServerFiles(folder, pack).map((file) => `node ${quoteWord(file)}`);
+  const others = [listStartCommands(pack), listLastSteps(pack), files]
+    .flatMap(choose)
+    .filter((start) =>
+      programs.every(({ processes }) => processes.at(-1) !== start.processes.at(-1)),
+    );
+  const [first] = others;
+  return first?.isDeferred === true ? (own ?? first) : (first ?? own);
 }

@@ -1,5 +1,3 @@
-import { posix } from 'node:path';
-
 import {
   findMysqlPrograms as findMariadb,
   findPglite,
@@ -8,9 +6,17 @@ import {
   SERVERS,
   type ServerClients,
 } from '../../../services/servers/index.ts';
-import { Call, Code, joinText, quote } from '../code.ts';
-import type { Deployment } from './deployment.ts';
-import { findService, isMappable, listEndpoints, nameService, type Endpoint } from './endpoints.ts';
+import { Call, Code } from '../code.ts';
+import { listDialects, listSelectedDialects } from './databases.ts';
+import type { Deployment, Program } from './deployment.ts';
+import {
+  findService,
+  isMappable,
+  isRead,
+  listEndpoints,
+  nameService,
+  type Endpoint,
+} from './endpoints.ts';
 
 type ServerKind = ServerClients & { readonly name: string; readonly port: number };
 
@@ -20,16 +26,18 @@ const KINDS: readonly ServerKind[] = Object.entries(SERVERS)
   .sort((a, b) => Number(b.isDatabase ?? false) - Number(a.isDatabase ?? false));
 export const SERVER_CLIENTS: readonly string[] = KINDS.flatMap(({ packages }) => packages);
 const DATABASE_VARIABLE = /(^|_)(DB|DATABASE|TYPEORM)_/;
+const ORMS = ['knex', 'sequelize', 'typeorm', '@mikro-orm/core', '@prisma/client', 'drizzle-orm'];
 const TLS = /^(rediss|amqps|mongodb\+srv):|[?&](ssl|tls)(mode)?=(?!disable|false)/;
-const MIGRATION_FILE = /^(.*?(?:^|\/)(?:migrations|drizzle))\/(?!.*(?:down|undo)\.sql$).*\.sql$/;
 
-/** Adds a server for each address in the environment, and for each client library without one. */
+/** Adds a server for each address that the project uses, and for each client library without one. */
 export function addServers(deployment: Deployment): void {
-  const { findings, servers } = deployment;
+  const { findings, servers, programs } = deployment;
   const replaced = new Map<string, string>();
   for (const endpoint of listEndpoints(deployment)) {
     const kind = findKind(deployment, endpoint);
-    if (kind !== undefined) connect(deployment, endpoint, kind, replaced);
+    if (kind === undefined || isOtherDialect(deployment, endpoint.program, kind)) continue;
+    if (isRead(deployment, endpoint) || isUsed(deployment, kind))
+      connect(deployment, endpoint, kind, replaced);
   }
   for (const kind of KINDS) {
     const client = deployment.findDependency(kind.packages);
@@ -40,6 +48,8 @@ export function addServers(deployment: Deployment): void {
     if (
       client === undefined ||
       isCovered ||
+      !isUsed(deployment, kind) ||
+      programs.every((program) => isOtherDialect(deployment, program, kind)) ||
       findService(deployment, 'localhost', kind.port) !== undefined
     )
       continue;
@@ -50,17 +60,47 @@ export function addServers(deployment: Deployment): void {
   }
 }
 
+/** Whether the code refers to a server of this kind, and the project has a package for it. */
+function isUsed(
+  deployment: Deployment,
+  { name, packages, address, isDatabase }: ServerKind,
+): boolean {
+  const { sources } = deployment;
+  const clients = deployment.packages
+    .flatMap(({ manifest }) => Object.keys(manifest.dependencies))
+    .filter((one) => packages.includes(one) || one.includes(name));
+  if (clients.length === 0) return false;
+  // An ORM loads its driver itself, and a queue library its client.
+  const isIndirect = isDatabase === true && deployment.findDependency(ORMS) !== undefined;
+  return isIndirect || sources.importsPackage(clients) || sources.has(address);
+}
+
+/** Whether this is a SQL server, and the program is configured for another database. */
+function isOtherDialect(
+  deployment: Deployment,
+  program: Program,
+  { name, packages }: ServerKind,
+): boolean {
+  const dialects: readonly string[] = listDialects(deployment, program);
+  if (!['postgres', 'mysql'].includes(name) || dialects.length === 0 || dialects.includes(name))
+    return false;
+  return listSelectedDialects(program).length > 0 || !deployment.sources.importsPackage(packages);
+}
+
 export function findKind(
   deployment: Deployment,
-  { url, variable, port }: Endpoint,
+  { url, variable, port, program }: Endpoint,
 ): ServerKind | undefined {
   if (url !== null)
     return KINDS.find(
       ({ name, address }) =>
         address.test(url.protocol) || (name === 'etcd' && address.test(variable)),
     );
+  const [dialect] = DATABASE_VARIABLE.test(variable) ? listDialects(deployment, program) : [];
   const named =
-    KINDS.find(({ address }) => address.test(variable)) ?? KINDS.find((kind) => kind.port === port);
+    KINDS.find(({ address }) => address.test(variable)) ??
+    KINDS.find(({ name }) => name === dialect) ??
+    KINDS.find((kind) => kind.port === port);
   if (named !== undefined || !DATABASE_VARIABLE.test(variable)) return named;
   return KINDS.find(
     ({ isDatabase, packages }) => isDatabase && deployment.findDependency(packages) !== undefined,
@@ -148,29 +188,6 @@ function createServer(
   const args = Object.values<unknown>(all).some((value) => value !== undefined) ? [all] : [];
   deployment.servers.set(name, kind.name);
   deployment.services.set(name, { value: new Call(kind.name, ...args), comment });
-}
-
-/** Passes the project's SQL migrations to its database, for a migration tool that cannot run. */
-export function addSchema(deployment: Deployment): void {
-  const [name, kind] =
-    [...deployment.servers].find(([, one]) => one === 'postgres' || one === 'mysql') ?? [];
-  const folder = deployment.files
-    .map((file) => MIGRATION_FILE.exec(file)?.[1])
-    .find((one) => one !== undefined);
-  if (name === undefined || folder === undefined) return;
-  const old = deployment.services.get(name)?.value;
-  const inherited =
-    old instanceof Call ? (old.args[0] as object | undefined) : deployment.composeServers.get(name);
-  const value = new Call(kind!, { ...inherited, password: undefined, schema: new Code('schema') });
-  deployment.services.set(name, { value, comment: 'Starts with the migrations applied.' });
-  deployment.addImports('node:fs', 'readdirSync', 'readFileSync');
-  const path = joinText(posix.join(folder, '/'), new Code('file')) as Code;
-  deployment.declarations.push(`const schema = readdirSync(${quote(folder)}, { recursive: true })
-  .filter((file) => /(?<!down|undo)\\.sql$/.test(file))
-  .sort()
-  .map((file) => readFileSync(${path.text}, 'utf8'))
-  .join('\\n');`);
-  deployment.findings.guessed.push(`${name} starts with the SQL files in ${folder} applied.`);
 }
 
 /** Reports which engines will run the SQL databases, and what has to be installed. */

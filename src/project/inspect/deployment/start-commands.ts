@@ -5,7 +5,9 @@ import { ProjectError } from '../../files/index.ts';
 import { quoteWord } from '../../command/invocation.ts';
 import { resolveCommand, type StartOptions } from '../../command/resolve-command.ts';
 import type { Package } from '../packages.ts';
-import type { Variables } from './deployment.ts';
+import { findSource, isBuildOutput, toProjectPath } from './build-sources.ts';
+import type { Deployment, Variables } from './deployment.ts';
+import { findBuildCommand, findOwner, listMissingDependencies } from './package-state.ts';
 
 const START_SCRIPTS = ['start', 'start:dev', 'dev', 'serve', 'server', 'start:prod'];
 const ENTRY_FILES = ['src', '.'].flatMap((folder) =>
@@ -13,7 +15,6 @@ const ENTRY_FILES = ['src', '.'].flatMap((folder) =>
     ['ts', 'js', 'mts', 'mjs', 'cjs'].map((end) => posix.join(folder, `${name}.${end}`)),
   ),
 );
-const BUILD_OUTPUT = /^(?:.*\/)?(?:dist|build|out|lib)\/(.+?)(?:\.[cm]?js)?$/;
 /** Development servers and other tools that do not start a service of the project. */
 const TOOL =
   /node_modules\/(vite|vitest|jest|react-scripts|webpack[\w-]*|@angular|@vue|parcel|expo|storybook|electron|drizzle-kit|wrangler|serverless)\//;
@@ -25,6 +26,10 @@ export interface Start {
   readonly processes: readonly string[];
   /** The environment of the last process. */
   readonly env: Variables;
+  /** True if it works only after an installation or a build. */
+  readonly isDeferred?: boolean;
+  /** The build that has to run first, and the file that is missing until then. */
+  readonly build?: { readonly command: string; readonly output: string };
 }
 
 /** The reason why a command cannot be simulated. */
@@ -48,8 +53,12 @@ export function tryStart(
     const isUnbuiltNext = ({ entry, argv, cwd }: (typeof processes)[number]): boolean =>
       entry.includes('node_modules/next/') &&
       (argv[0] !== 'start' || !existsSync(join(cwd, '.next', 'BUILD_ID')));
-    if (processes.some(isUnbuiltNext))
-      return { problem: 'Next.js runs only with `next start`, after `next build`' };
+    const next = processes.find(isUnbuiltNext);
+    if (next !== undefined)
+      return {
+        problem: 'Next.js runs only with `next start`, after `next build`',
+        missingPath: next.argv[0] === 'start' ? join(next.cwd, '.next', 'BUILD_ID') : undefined,
+      };
     const missing = processes.find(({ entry }) => !existsSync(entry));
     if (missing !== undefined)
       return {
@@ -69,39 +78,70 @@ export function tryStart(
 
 /** Returns the first command that can be simulated, or the problem of the first one. */
 export function chooseStart(
-  folder: string,
+  deployment: Deployment,
   cwd: string,
   commands: readonly string[],
 ): Start | string | null {
-  const problems: StartProblem[] = [];
-  const attempt = (command: string): Start | undefined => {
-    const result = tryStart(folder, { command, cwd: join(folder, cwd) });
-    if (!('problem' in result)) return { command, ...result };
-    problems.push(result);
+  const { folder } = deployment;
+  const problems = new Map<string, StartProblem>();
+  const tryEach = (candidates: readonly string[]): Start | undefined => {
+    for (const command of candidates) {
+      const result = tryStart(folder, { command, cwd: join(folder, cwd) });
+      if (!('problem' in result)) return { command, ...result };
+      problems.set(command, result);
+    }
     return undefined;
   };
-  for (const command of commands) {
-    const start = attempt(command);
-    if (start !== undefined) return start;
-  }
-  const source = problems
-    .map(({ missingPath }) => findSourceCommand(join(folder, cwd), missingPath))
-    .find((one) => one !== undefined);
-  return (source === undefined ? undefined : attempt(source)) ?? problems[0]?.problem ?? null;
+  return (
+    tryEach(commands) ??
+    tryEach(
+      [...problems.values()].flatMap(
+        ({ missingPath }) => findSourceCommand(deployment, cwd, missingPath) ?? [],
+      ),
+    ) ??
+    [...problems].flatMap((failed) => deferStart(deployment, cwd, ...failed) ?? [])[0] ??
+    [...problems.values()][0]?.problem ??
+    null
+  );
+}
+
+/** Accepts a command that will work once the project is built or its dependencies are installed. */
+export function deferStart(
+  deployment: Deployment,
+  cwd: string,
+  command: string,
+  { problem, missingPath }: StartProblem,
+): Start | undefined {
+  const pack = findOwner(deployment, cwd);
+  const needsPackage =
+    problem.includes('no installed package') || missingPath?.includes('node_modules') === true;
+  if (needsPackage)
+    return pack !== undefined && listMissingDependencies(deployment, pack).length > 0
+      ? { command, processes: [posix.join(cwd, command)], env: {}, isDeferred: true }
+      : undefined;
+  if (missingPath === undefined) return undefined;
+  const output = toProjectPath(deployment, missingPath);
+  const build = findBuildCommand(deployment, output);
+  return build === undefined || !isBuildOutput(deployment, output)
+    ? undefined
+    : {
+        command,
+        processes: [output],
+        env: {},
+        isDeferred: true,
+        build: { command: build, output },
+      };
 }
 
 /** If the missing path is a build output, returns the command that runs its source. */
 export function findSourceCommand(
+  deployment: Deployment,
   cwd: string,
   missingPath: string | undefined,
 ): string | undefined {
   if (missingPath === undefined) return undefined;
-  const output = BUILD_OUTPUT.exec(relative(cwd, missingPath).replaceAll('\\', '/'))?.[1];
-  if (output === undefined) return undefined;
-  const source = [`src/${output}`, output]
-    .flatMap((path) => [`${path}.ts`, `${path}.mts`])
-    .find((path) => existsSync(join(cwd, path)));
-  return source === undefined ? undefined : `node ${quoteWord(source)}`;
+  const source = findSource(deployment, toProjectPath(deployment, missingPath));
+  return source === undefined ? undefined : `node ${quoteWord(posix.relative(cwd, source))}`;
 }
 
 export function toScriptCommand(script: string): string {
@@ -112,6 +152,13 @@ export function toScriptCommand(script: string): string {
 export function listStartCommands({ manifest }: Package): string[] {
   return START_SCRIPTS.filter((script) => Object.hasOwn(manifest.scripts, script)).map(
     toScriptCommand,
+  );
+}
+
+/** Lists the last steps of scripts such as `prisma migrate deploy && node server.js`. */
+export function listLastSteps({ manifest }: Package): string[] {
+  return START_SCRIPTS.flatMap(
+    (name) => /^.*(?:&&|;) *(.+)$/.exec(manifest.scripts[name] ?? '')?.[1] ?? [],
   );
 }
 

@@ -1,8 +1,9 @@
 import { Call } from '../code.ts';
-import type { Deployment } from './deployment.ts';
+import type { Deployment, Program } from './deployment.ts';
 import {
   findService,
   isMappable,
+  isRead,
   listEndpoints,
   nameService,
   parsePort,
@@ -26,14 +27,24 @@ const SDK_HOSTS: Readonly<Record<string, string>> = {
 /** URLs that a service puts into links and headers, and does not call. */
 const OWN_URL =
   /CORS|ORIGIN|FRONTEND|CALLBACK|REDIRECT|PUBLIC|DOMAIN|AUDIENCE|^(VITE|REACT_APP)_|^(APP|BASE|SITE|WEB|CLIENT|SERVER|BACKEND|HOST|NEXTAUTH)(_BASE)?_UR[LI]$|^URL$/;
+/** Such as `listen(4000)` and `const port = process.env.PORT || 4000`. */
+const DEFAULT_PORT =
+  /(?:\blisten\((?:\{\s*port:\s*)?|\bPORT\)?\s*(?:\|\||\?\?)\s*['"]?|\b(?:PORT|port) = )(\d{4,5})\b/;
 
 /** Adds a mock for each HTTP API that the programs call, and connects the programs to each other. */
 export function addStubs(deployment: Deployment): void {
   for (const endpoint of listEndpoints(deployment)) {
     const { url, variable } = endpoint;
     if (findKind(deployment, endpoint) !== undefined || OWN_URL.test(variable)) continue;
+    // An SDK reads its own variables, such as SENTRY_DSN.
+    const vendor = variable.split('_')[0]!.toLowerCase();
+    const hasSdk = deployment.packages.some(({ manifest }) =>
+      Object.keys(manifest.dependencies).some((name) => name.includes(vendor)),
+    );
+    if (!hasSdk && !isRead(deployment, endpoint)) continue;
     if (url?.protocol === 'http:' || url?.protocol === 'https:') connect(deployment, endpoint, url);
   }
+  connectPrograms(deployment);
   for (const [sdk, host] of Object.entries(SDK_HOSTS)) {
     if (
       deployment.findDependency([sdk]) === undefined ||
@@ -46,6 +57,26 @@ export function addStubs(deployment: Deployment): void {
   }
 }
 
+function findPort({ sources }: Deployment, { env, folder }: Program): number {
+  const [written] = sources.search(DEFAULT_PORT, folder);
+  return parsePort(env['PORT']) ?? parsePort(DEFAULT_PORT.exec(written?.text ?? '')?.[1]) ?? 3_000;
+}
+
+/** Follows the addresses in the code at which one package calls another on a developer's machine. */
+function connectPrograms(deployment: Deployment): void {
+  const services = deployment.programs.filter(({ isJob }) => !isJob);
+  for (const program of services.filter(({ hasPort }) => hasPort)) {
+    const port = findPort(deployment, program);
+    const address = new RegExp(`//(?:localhost|127\\.0\\.0\\.1):${port}\\b`);
+    const isCalled = services.some(
+      (other) =>
+        findPort(deployment, other) !== port && deployment.sources.has(address, other.folder),
+    );
+    if (isCalled && findService(deployment, 'localhost', port) === undefined)
+      deployment.hosts.set(`localhost:${port}`, program.name);
+  }
+}
+
 function connect(
   deployment: Deployment,
   { program, variable, host, port: written }: Endpoint,
@@ -55,9 +86,7 @@ function connect(
   if (findService(deployment, host, port) !== undefined) return;
   const isLocal = host === 'localhost';
   const owners = isLocal
-    ? deployment.programs.filter(
-        ({ env, hasPort }) => hasPort && (parsePort(env['PORT']) ?? 3_000) === port,
-      )
+    ? deployment.programs.filter((other) => other.hasPort && findPort(deployment, other) === port)
     : [];
   if (owners.length > 0) {
     if (!owners.includes(program)) deployment.hosts.set(`localhost:${port}`, owners[0]!.name);

@@ -6,6 +6,7 @@ import { getOrCreate } from '../../../util/index.ts';
 import { createBetterSqlite3AddOn } from './drivers/better-sqlite3/add-on.ts';
 import { createLibsqlAddOn } from './drivers/libsql.ts';
 import { createNodeSqliteModule } from './drivers/node-sqlite/module.ts';
+import { createShellAddOn } from './drivers/shell.ts';
 import { createSqlite3AddOn } from './drivers/sqlite3/add-on.ts';
 import { Vfs } from './engine/vfs.ts';
 import type { SqliteHost } from './host.ts';
@@ -35,6 +36,7 @@ const SUBSTITUTIONS: readonly Substitution[] = [
   { pattern: /\/better-sqlite3\/lib\/[^/]+\n.*\.node$/, create: createBetterSqlite3AddOn },
   { pattern: /\/sqlite3\/lib\/sqlite3\.js\n.*sqlite3-binding/, create: createSqlite3AddOn },
   { pattern: /\n@libsql\/(?:linux|darwin|win32)-[\w-]+$/, create: createLibsqlAddOn },
+  { pattern: /\/programs\/sqlite3\.js\nsqlite-binding$/, create: createShellAddOn },
   // A bundled application loads the add-on itself. Forks with encryption use the same file names.
   { pattern: /^(?![^]*cipher).*\n.*\bbetter_sqlite3\.node$/, create: createBetterSqlite3AddOn },
   { pattern: /^(?![^]*cipher).*\n.*\bnode_sqlite3\.node$/, create: createSqlite3AddOn },

@@ -1,0 +1,74 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+
+import type { Files } from '../project/inspect/project-folder.ts';
+import { createLocalProject } from './local-project.ts';
+
+/** Exits unless the database has exactly the seeded user. */
+const SERVER = `const db = new (require('better-sqlite3'))(require('node:path').join(__dirname, 'data', 'app.db'));
+const { length } = db.prepare('select name from users').all();
+if (length !== 1) throw new Error(length + ' users');
+const app = require('express')();
+app.get('/users', (request, response) => response.json(db.prepare('select name from users').all()));
+app.listen(3000);`;
+const INSERT = "insert into users (name) values ('ada');";
+
+function createProject(files: Files, scripts: object = {}) {
+  const dependencies = { 'better-sqlite3': '*', express: '*', knex: '*', typeorm: '*' };
+  return createLocalProject({
+    'package.json': { scripts: { start: 'node server.js', ...scripts }, dependencies },
+    'server.js': SERVER,
+    ...files,
+  });
+}
+
+test.each<[string, Files, object?]>([
+  [
+    'drizzle-kit and a seed script',
+    {
+      'drizzle/0000_users.sql': '-- Users\ncreate table users (name text);',
+      'seed.js': `new (require('better-sqlite3'))('data/app.db').exec("${INSERT}");`,
+    },
+    { 'db:migrate': 'drizzle-kit migrate', 'db:seed': 'node seed.js' },
+  ],
+  [
+    'numbered SQL files that can be reverted',
+    {
+      'migrations/9-users.sql': 'create table users (id);\n-- Down\ndrop table users;',
+      'migrations/10-name.sql': 'alter table users add name text;',
+      'seed.sql': INSERT,
+    },
+  ],
+  [
+    'a script that calls sqlite3',
+    { 'tables.sql': `create table users (name text); ${INSERT}` },
+    { 'db:init': 'sqlite3 data/app.db ".read tables.sql"' },
+  ],
+  [
+    'knex',
+    {
+      'data/.gitkeep': '',
+      'knexfile.js':
+        "exports.development = { client: 'better-sqlite3', connection: { filename: 'data/app.db' } };\nmodule.exports = { development: { ...exports.development }, production: { client: 'pg' } };",
+      'migrations/1.js':
+        "exports.up = exports.down = (db) => db.raw('create table users (name text)');",
+      'seeds/1.js': `exports.seed = (db) => db.raw("${INSERT}");`,
+    },
+  ],
+])('a SQLite database is migrated and seeded with %s', (_, files, scripts) => {
+  const project = createProject(files, scripts);
+  const initialized = project.run('init');
+  expect(initialized.code, initialized.output).toBe(0);
+  const { code, output } = project.run('run', '--set', 'faults=none');
+  expect(code, output).toBe(0);
+  expect(existsSync(join(project.folder, 'data/app.db'))).toBe(false);
+});
+
+test('a migration that fails is a set-up error', () => {
+  const project = createProject({ 'schema.sql': 'alter table absent add name text;' });
+  project.run('init');
+  const { code, output } = project.run('run');
+  expect(code, output).toBe(64);
+  expect(output).toContain('no such table: absent');
+});

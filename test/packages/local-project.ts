@@ -1,0 +1,35 @@
+import { spawnSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { join } from 'node:path';
+import { onTestFinished } from 'vitest';
+
+import { BIN, requireBuild } from '../e2e/cli.ts';
+import { writeFiles, type Files } from '../project/inspect/project-folder.ts';
+
+export interface LocalProject {
+  readonly folder: string;
+  run(...args: readonly string[]): { readonly code: number | null; readonly output: string };
+}
+
+/** Creates a project that finds the packages of this folder without an installation. */
+export function createLocalProject(files: Files): LocalProject {
+  requireBuild();
+  const parent = join(import.meta.dirname, '.cache');
+  mkdirSync(parent, { recursive: true });
+  const folder = mkdtempSync(join(parent, 'project-'));
+  onTestFinished(() => {
+    rmSync(folder, { recursive: true });
+  });
+  writeFiles(folder, files);
+  return {
+    folder,
+    run(...args) {
+      const { status, stdout, stderr } = spawnSync(process.execPath, [BIN, ...args], {
+        cwd: folder,
+        encoding: 'utf8',
+        env: { ...process.env, NO_COLOR: '1', CI: '' },
+      });
+      return { code: status, output: stdout + stderr };
+    },
+  };
+}
