@@ -51,7 +51,7 @@ const MAX_OTHERS = 3;
 /** The properties that passed are named if there are at most this many. */
 const MAX_NAMED = 6;
 /** These notes warn that a pass may prove too little, which does not matter after a failure. */
-const NOTES_FOR_PASSES = ['unfinished-clients', 'native-add-on'];
+const NOTES_FOR_PASSES = ['unfinished-clients', 'only-pages', 'native-add-on'];
 
 const OUTCOMES: Readonly<
   Record<RunOutcome, { readonly sign: string; readonly color: 'green' | 'red' | 'yellow' }>

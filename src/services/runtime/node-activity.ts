@@ -98,8 +98,10 @@ export class OutboundConnection implements ConnectionObserver {
     const exchange = this.exchanges.findLast(({ status }) => status === null);
     const { method, path } = exchange ?? this.exchanges.at(-1) ?? {};
     if (!this.isWaiting || path === undefined) return null;
-    const part = exchange === undefined ? 'the end of the response' : 'the response';
-    return `${part} to ${method!} ${maskIdentifiers(path.split('?', 1)[0]!)} from ${name}`;
+    const type = this.exchanges.at(-1)?.response?.headers['content-type'] ?? '';
+    const rest = type.startsWith('text/event-stream') ? 'event stream' : 'response to';
+    const part = exchange === undefined ? `the end of the ${rest}` : 'the response to';
+    return `${part} ${method!} ${maskIdentifiers(path.split('?', 1)[0]!)} from ${name}`;
   }
 
   /** The client has given up: a response that arrives later is not a success. */

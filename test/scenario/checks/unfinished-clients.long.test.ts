@@ -40,3 +40,16 @@ test('names the query that a stuck client waits for', async () => {
     expect.stringMatching(/^client1 .*BLPOP.* from cache/),
   ]);
 });
+
+test('does not advise a longer run to a client that waits for the end of an event stream', async () => {
+  const { notes } = await runServices({
+    ...createShop(),
+    clients: 1,
+    async client({ wait }: ServiceClient) {
+      await wait('100ms');
+      await (await fetch('http://api/feed')).text();
+    },
+  });
+  expect(notes.map(({ message }) => message)).toEqual([matchMessage('client1', 'GET /feed')]);
+  expect(notes[0]!.message).not.toContain('duration');
+});

@@ -1,7 +1,9 @@
 import type { NodeActivity, ProcessExitRecord } from '../../../services/runtime/index.ts';
+import { readText } from '../../../services/wire/index.ts';
 import type { RunNote, Simulation } from '../../../sim/index.ts';
+import { isPreparation, isRead } from '../../checks/request-kinds.ts';
 import type { RunResult } from '../../run/run-result.ts';
-import { ServiceActivity, type NodeExit } from './service-activity.ts';
+import { ServiceActivity, type NodeExit, type Request } from './service-activity.ts';
 import type { World } from '../../run/world.ts';
 
 const MAX_LOG_LINE_LENGTH = 200;
@@ -22,6 +24,7 @@ export function listServiceNotes(
     ...listExitNotes(activity, reports),
     ...[...activity.services.values()].flatMap((node) => listLocalhostNotes(activity, node)),
     ...listUnknownHostNotes(activity),
+    ...listPageNotes(activity),
     ...(isComplete ? listUnfinishedNotes(activity) : []),
   ];
 }
@@ -113,6 +116,27 @@ function listUnknownHostNotes({ clients }: ServiceActivity): RunNote[] {
   );
 }
 
+/** A documentation page or a front end responds even if the whole API is broken. */
+function listPageNotes(activity: ServiceActivity): RunNote[] {
+  const { requests, unsent, otherConnections } = activity.collectServiceTraffic();
+  const tests = [...requests, ...unsent].filter((request) => !isPreparation(request));
+  const answered = tests.filter(({ status }) => status !== null);
+  const isPage = ({ response }: Request): boolean =>
+    response?.headers['content-type']?.startsWith('text/html') === true;
+  // Express sends any string as HTML, so the type alone does not make a page.
+  const hasMarkup = ({ response }: Request): boolean => /^\s*</.test(readText(response!));
+  if (
+    otherConnections > 0 ||
+    !tests.every(isRead) ||
+    !answered.every(isPage) ||
+    !answered.some(hasMarkup)
+  )
+    return [];
+  const message =
+    'The clients sent no write and fetched only HTML pages, so this run tested almost nothing. Add requests to the API to `client`.';
+  return [{ kind: 'only-pages', message }];
+}
+
 /**
  * Returns a run's notes with one note for each unfinished client, because their set differs by
  * seed.
@@ -152,9 +176,13 @@ function listWaits(activity: ServiceActivity): Map<string, string | null> {
 }
 
 function createNote(clients: string, request: string | null): RunNote {
+  const advice =
+    request?.startsWith('the end of the event stream') === true
+      ? 'An event stream has no end: read the events that you need with `fetch`, and then close it.'
+      : 'Set a timeout on that request, or increase `duration` if it is only slow.';
   const message =
     request === null
       ? `${clients} did not finish. If a check was still to come, increase \`duration\`.`
-      : `${clients} did not finish, and waited for ${request}. Set a timeout on that request, or increase \`duration\` if it is only slow.`;
+      : `${clients} did not finish, and waited for ${request}. ${advice}`;
   return { kind: UNFINISHED_CLIENTS, message };
 }

@@ -28,6 +28,8 @@ createServer(({ method, url }, response) => {
   } else if (url === '/refunds') response.writeHead(422).end('{"error":"too late"}');
   else if (url === '/reviews') response.end('[]');
   else if (url.startsWith('/events/')) response.write('data: 1\n\n');
+  else if (url === '/feed') response.setHeader('content-type', 'text/event-stream').write(':\n\n');
+  else if (url === '/docs') response.setHeader('content-type', 'text/html').end('<h1>API</h1>');
   else if (url === '/silent') return;
   else if (method === 'POST') {
     const id = (lastId += 1);
