@@ -148,7 +148,7 @@ it.each([
     const { NestFactory } = require('@nestjs/core');
     class Users {
       find() { throw new Error('no such table'); }
-      list() { throw new BadRequestException(['page must be a number', 'size is too large']); }
+      list() { throw new BadRequestException(['unknown colour', 'size is too large']); }
       create() {}
     }
     const { prototype } = Users;
@@ -166,7 +166,7 @@ it.each([
     routes: ['get /api/v2/users/{id}', 'get /api/v2/users', 'post /api/v2/users'],
     responses: [
       [500, 'no such table'],
-      [400, 'page must be a number', 'size is too large'],
+      [400, 'unknown colour', 'size is too large'],
     ],
   });
 });

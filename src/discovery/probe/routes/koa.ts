@@ -21,7 +21,7 @@ interface Middleware {
 export function watchKoa({ reportError }: FrameworkHost): Framework {
   /** The request listeners of each application. */
   const apps = new Map<Middleware, unknown[]>();
-  /** What each result of `mount()` or `compose()` calls. */
+  /** The middleware inside each result of `mount()` or `compose()`. */
   const wrappers = new WeakMap<object, { readonly prefix: string; readonly inner: unknown }>();
 
   function listRoutes(value: unknown, prefix: string): LiveRoute[] {
