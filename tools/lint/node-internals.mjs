@@ -29,7 +29,12 @@ const NOT_PRIVATE = new Set([
   '_writev',
   // Used by zod and by MongoDB documents.
   '_zod',
+  '_def',
   '_id',
+  // Used by express-validator and @nestjs/swagger.
+  '_validationContexts',
+  '_validationErrors',
+  '_OPENAPI_METADATA_FACTORY',
 ]);
 /**
  * splitbrain's own CommonJS loader has the same private members as Node's, because packages use

@@ -11,6 +11,7 @@ import {
 } from '../../services/runtime/index.ts';
 import type { Simulation } from '../../sim/index.ts';
 import { toError } from '../../util/index.ts';
+import { FieldProbe } from './fields/field-probe.ts';
 import type { LiveRoute, Observations } from './observations.ts';
 import { ProcessRoutes, type ServedRoutes } from './routes/process-routes.ts';
 
@@ -22,6 +23,7 @@ export class ServiceProbe {
   readonly #processes: { readonly process: ObservedProcess; readonly routes: ProcessRoutes }[] = [];
   readonly #crashes: string[] = [];
   readonly #errors = new Set<string>();
+  readonly #fields = new FieldProbe();
   #survivesCrashes = false;
 
   /** Call it in `RunOptions.prepare`. */
@@ -56,15 +58,16 @@ export class ServiceProbe {
 
   /** Returns what the services did since the last call. Send one request at a time. */
   takeObservations(): Observations {
-    const errors = [...this.#errors];
+    const fields = this.#fields.takeObservations();
+    const errors = [...new Set([...fields.errors, ...this.#errors])];
     this.#errors.clear();
-    return { reads: [], schemas: [], models: [], errors };
+    return { ...fields, errors };
   }
 
   #observe(process: ObservedProcess): ProcessObserver {
     const routes = new ProcessRoutes(process, (message) => this.#errors.add(message));
     this.#processes.push({ process, routes });
-    const watchers: ModuleWatcher[] = [routes];
+    const watchers: ModuleWatcher[] = [routes, { onModule: this.#fields.watch(process) }];
     return {
       onModule: (file, exports, replace) => {
         for (const watcher of watchers)

@@ -297,7 +297,11 @@ export class ServiceProcess implements NodeProgram {
 
   #startObserver(): void {
     const { host } = this.#context;
-    this.#observer = findObserverFactory(host.simulation)?.({
+    const observe = findObserverFactory(host.simulation);
+    if (observe === undefined) return;
+    // Otherwise the observer's patches of shared objects would count as the host's, and stay.
+    this.#isolation.beforeLoad();
+    this.#observer = observe({
       node: host.name,
       globals: this.#globals as typeof globalThis,
       loadBuiltIn: (name) => this.#builtIns.load(name),
