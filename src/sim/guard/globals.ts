@@ -63,7 +63,10 @@ export function createGlobalGuards(
     );
   return [
     ...each(FUNCTIONS, guardFunction),
-    ...each([['', CLASSES]], guardClass),
+    // Node.js 20 has no `WebSocket`, but a simulated process does, and so a `client` can use it.
+    ...each([['', CLASSES]], guardClass).map((property) =>
+      Object.assign(property, { isAlwaysDefined: property.label === 'WebSocket' }),
+    ),
     ...each(VALUES, guardValue),
   ];
 }
@@ -98,7 +101,8 @@ function guardClass(
       : (Reflect.construct(type as () => void, args) as object);
   };
   // Read the original lazily, because Node.js loads some of these classes on first access.
-  const get = (_: unknown, key: string): unknown => Reflect.get(property.original as object, key);
+  const get = (_: unknown, key: string): unknown =>
+    Reflect.get(property.original ?? findOverride(property.path) ?? {}, key);
   const anyClass = function (): void {
     // The proxy needs a constructible target.
   };
