@@ -70,6 +70,10 @@ export class RequestTracker {
     this.#reads.set(JSON.stringify([place, path]), { place, path });
   }
 
+  hasReads(place: Place): boolean {
+    return [...this.#reads.values()].some((read) => read.place === place);
+  }
+
   /** Also ends the request: a body that the service has stored records nothing from now on. */
   takeReads(): FieldRead[] {
     const reads = [...this.#reads.values()];

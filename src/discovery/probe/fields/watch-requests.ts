@@ -61,9 +61,9 @@ function watchNodeRequests(recorder: FieldRecorder, process: ObservedProcess): v
   mapResults(globals.JSON, 'parse', (value: unknown, _json, text: unknown) => {
     const isText = typeof text === 'string' || Buffer.isBuffer(text);
     if (unparsedBody === null || !isText || text.toString() !== unparsedBody) return value;
-    // A later `{}` is more likely the service's own data.
+    // Once the service has its body, a `{}` is more likely its own data.
     unparsedBody = null;
-    return tracker.track(value, 'body');
+    return tracker.hasReads('body') ? value : tracker.track(value, 'body');
   });
   for (const method of ['get', 'getAll', 'has'])
     observeCalls(
