@@ -139,6 +139,21 @@ it.each(['fastify4', 'fastify'])('reads the routes, schemas and errors of %s', a
   expect(responses).toEqual([[500, 'no such table'], [200]]);
 });
 
+it('observes the Zod schema of a Fastify route when the route validates a request', async () => {
+  const server = `const app = require('fastify')();
+    const { z } = require('zod');
+    app.setValidatorCompiler(({ schema }) => (data) => ({ error: schema.safeParse(data).error }));
+    app.post('/users', { schema: { body: z.object({ name: z.string() }) } }, async () => ({}));
+    app.listen({ port: 3000, host: '0.0.0.0' });`;
+  const entry = writeService({ 'server.cjs': server });
+  const { routes, schemas } = await runWithProbe(entry, async ({ http, probe }) => {
+    await http.post('api:3000', '/users', {});
+    return { routes: probe.listRoutes('api'), ...probe.takeObservations() };
+  });
+  expect(routes).toEqual([{ method: 'post', path: '/users' }]);
+  expect(schemas).toMatchObject([{ place: 'body', path: [], schema: { required: ['name'] } }]);
+});
+
 it.each([
   ['@nestjs/platform-express', 'ExpressAdapter'],
   ['@nestjs/platform-fastify', 'FastifyAdapter'],

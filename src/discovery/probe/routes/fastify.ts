@@ -1,8 +1,8 @@
 import { isRecord } from '../../../util/index.ts';
+import { attempt } from '../fields/patch.ts';
 import type { JsonSchema, LiveRoute, Place } from '../observations.ts';
 import type { App, Framework, FrameworkHost } from './framework.ts';
 import { inlineReferences } from './inline-references.ts';
-import { attempt } from './intercept.ts';
 import { toRoutes } from './route-paths.ts';
 
 interface RouteOptions {

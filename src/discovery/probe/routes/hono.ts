@@ -1,7 +1,8 @@
 import type { Server } from 'node:http';
 
+import { attempt } from '../fields/patch.ts';
 import type { Framework, FrameworkHost } from './framework.ts';
-import { attempt, findPrototype, watchCalls, watchMethod } from './intercept.ts';
+import { findPrototype, watchCalls, watchMethod } from './intercept.ts';
 import { toRoutes } from './route-paths.ts';
 
 type Routes = readonly { readonly method: string; readonly path: string }[];

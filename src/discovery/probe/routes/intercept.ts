@@ -1,11 +1,4 @@
-/** Runs code that depends on the internals of a package, which an unknown version may not have. */
-export function attempt<Result>(action: () => Result): Result | undefined {
-  try {
-    return action();
-  } catch {
-    return undefined;
-  }
-}
+import { attempt } from '../fields/patch.ts';
 
 export type AnyFunction = (...args: unknown[]) => unknown;
 

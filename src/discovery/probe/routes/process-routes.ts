@@ -1,13 +1,14 @@
 import type { Server } from 'node:http';
 
 import type { ObservedProcess } from '../../../services/runtime/index.ts';
+import { attempt } from '../fields/patch.ts';
 import type { LiveRoute } from '../observations.ts';
 import { watchExpress } from './express.ts';
 import { watchFastify } from './fastify.ts';
 import type { Framework, FrameworkHost, HttpServer } from './framework.ts';
 import { watchHapi } from './hapi.ts';
 import { watchHono } from './hono.ts';
-import { attempt, findPrototype, watchMethod } from './intercept.ts';
+import { findPrototype, watchMethod } from './intercept.ts';
 import { watchKoa } from './koa.ts';
 import { watchNest } from './nest.ts';
 
