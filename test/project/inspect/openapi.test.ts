@@ -142,7 +142,7 @@ test('reads an API key from .env when the simulation runs, and does not copy it'
 test.each<[object, string]>([
   [{ type: 'string', format: 'uuid' }, "'00000000-0000-4000-8000-000000000001'"],
   [{ type: ['null', 'boolean'] }, 'true'],
-  [{ type: 'string', minLength: 8 }, '`valuexx${n}`'],
+  [{ type: 'string', minLength: 8 }, '`value${n}`'],
   [{ type: 'string', maxLength: 2 }, "'va'"],
   [{ type: 'integer', exclusiveMinimum: 10, multipleOf: 5 }, '15'],
   [{ type: 'number', exclusiveMinimum: 0, exclusiveMaximum: 1 }, '0.5'],

@@ -11,13 +11,14 @@ import {
   type Path,
 } from '../../../util/index.ts';
 import { ProjectError, readText } from '../../files/index.ts';
+import { tryParseJson } from './parse-json.ts';
 
 const MAX_REFERENCE_HOPS = 32;
 
 interface SourceFile {
   readonly file: string;
   /** Null for a value that was not read from a file. */
-  readonly source: YamlSource | null;
+  readonly getSource: (() => YamlSource) | null;
   readonly root: unknown;
   /** All files of the description that have been read so far. */
   readonly files: Map<string, SourceFile>;
@@ -26,10 +27,19 @@ interface SourceFile {
 /** A value in a YAML or JSON file. It follows `$ref`, and knows its position for error messages. */
 export class DocumentNode {
   readonly value: unknown;
+  /** The values whose `$ref` led here. In a schema, their other keys apply too. */
+  readonly referrers: readonly DocumentNode[];
   readonly #origin: SourceFile;
   readonly #path: Path;
+  #id: string | undefined;
 
-  private constructor(value: unknown, origin: SourceFile, path: Path) {
+  private constructor(
+    value: unknown,
+    origin: SourceFile,
+    path: Path,
+    referrers: readonly DocumentNode[] = [],
+  ) {
+    this.referrers = referrers;
     this.value = isMapping(value) && '<<' in value ? mergeKeys(value) : value;
     this.#origin = origin;
     this.#path = path;
@@ -38,8 +48,10 @@ export class DocumentNode {
   /** @throws ScenarioError or ProjectError if the file is not valid YAML or JSON. */
   static read(file: string, files: SourceFile['files'] = new Map()): DocumentNode {
     if (!files.has(file)) {
-      const source = new YamlSource(readText(file), file);
-      files.set(file, { file, source, root: source.value, files });
+      const text = readText(file);
+      const getSource = (): YamlSource => new YamlSource(text, file);
+      // The YAML parser takes seconds for a large file, so JSON needs it only for an error.
+      files.set(file, { file, getSource, root: tryParseJson(text) ?? getSource().value, files });
     }
     const origin = files.get(file)!;
     return new DocumentNode(origin.root, origin, []);
@@ -47,12 +59,18 @@ export class DocumentNode {
 
   /** Wraps a parsed value. Its references to files and URLs are not followed. */
   static wrap(root: unknown, name: string): DocumentNode {
-    return new DocumentNode(root, { file: name, source: null, root, files: new Map() }, []);
+    return new DocumentNode(root, { file: name, getSource: null, root, files: new Map() }, []);
   }
 
   /** Identifies the value across files, to detect recursive schemas. */
   get id(): string {
-    return JSON.stringify([this.#origin.file, ...this.#path]);
+    return (this.#id ??= JSON.stringify([this.#origin.file, ...this.#path]));
+  }
+
+  /** The name under which a schema is defined, if it has one. */
+  get schemaName(): string | undefined {
+    const isNamed = /^(?:schemas|definitions|\$defs)$/.test(String(this.#path.at(-2)));
+    return isNamed ? String(this.#path.at(-1)) : undefined;
   }
 
   get exists(): boolean {
@@ -65,13 +83,35 @@ export class DocumentNode {
 
   /** Returns the child, whose value is undefined if it is missing. */
   get(key: string | number): DocumentNode {
-    let node = this.#getChild(key);
-    for (let hops = 0; node.#getChild('$ref').text !== undefined; hops += 1) {
-      if (hops === MAX_REFERENCE_HOPS)
-        node.fail('the reference leads back to itself', 'point $ref at a definition');
-      node = node.#getChild('$ref').#follow();
+    return this.#getChild(key).resolve();
+  }
+
+  /** Follows `$ref`, if this value has one. */
+  resolve(referrers: readonly DocumentNode[] = []): DocumentNode {
+    if (!isMapping(this.value) || typeof this.value['$ref'] !== 'string')
+      return referrers.length === 0
+        ? this
+        : new DocumentNode(this.value, this.#origin, this.#path, referrers);
+    if (referrers.length < MAX_REFERENCE_HOPS)
+      return this.#getChild('$ref')
+        .#follow(this.value['$ref'])
+        .resolve([...referrers, this]);
+    if (this.#origin.getSource === null) return new DocumentNode({}, this.#origin, this.#path);
+    return this.fail('the reference leads back to itself', 'point $ref at a definition');
+  }
+
+  /** Returns the schema that this text names or refers to, as in the mapping of a discriminator. */
+  findSchema(): DocumentNode | null {
+    const { text = '' } = this;
+    try {
+      const schema = this.#follow(
+        /[#/]|\.(?:ya?ml|json)$/.test(text) ? text : `#/components/schemas/${text}`,
+      ).resolve();
+      return schema.keys().length > 0 ? schema : null;
+    } catch {
+      // Validators ignore a mapping, so many are out of date.
+      return null;
     }
-    return node;
   }
 
   /** The keys of a mapping, without `x-` extensions. */
@@ -89,11 +129,11 @@ export class DocumentNode {
 
   /** @throws ScenarioError */
   fail(message: string, fix: string): never {
-    const { file, source } = this.#origin;
+    const { file, getSource } = this.#origin;
     const path = visible(formatPath(this.#path));
-    if (source === null) throw new ProjectError(`${file}: ${path}: ${visible(message)}`, fix);
+    if (getSource === null) throw new ProjectError(`${file}: ${path}: ${visible(message)}`, fix);
     throw new ScenarioError(file, [
-      { ...source.locate(this.#path), path, message: visible(message), fix },
+      { ...getSource().locate(this.#path), path, message: visible(message), fix },
     ]);
   }
 
@@ -108,11 +148,10 @@ export class DocumentNode {
     return new DocumentNode(child, this.#origin, [...this.#path, key]);
   }
 
-  /** Returns the target of this `$ref` value. */
-  #follow(): DocumentNode {
-    const reference = this.text!;
+  /** Returns the target of a reference that is written here. */
+  #follow(reference: string): DocumentNode {
     const origin = this.#origin;
-    const isInMemory = origin.source === null;
+    const isInMemory = origin.getSource === null;
     // A remote definition is never downloaded, so nothing is known about it.
     const unknown = new DocumentNode({}, origin, this.#path);
     if (isInMemory ? !reference.startsWith('#') : /^https?:/.test(reference)) return unknown;

@@ -1,6 +1,6 @@
 import { join, posix } from 'node:path';
 
-import { readTextFile } from '../../../util/index.ts';
+import { isMapping, readTextFile } from '../../../util/index.ts';
 import { DocumentNode } from './document.ts';
 import {
   FORM_TYPE,
@@ -14,7 +14,10 @@ import {
   type Parameter,
   type RequestBody,
 } from './operation.ts';
-import { findExample, sampleSchema } from './sample-values.ts';
+import { tryParseJson } from './parse-json.ts';
+import { sampleSchema } from './samples/sampler.ts';
+import { listExamples } from './samples/schema.ts';
+import { isLoginPath } from './unique-fields.ts';
 
 const USUAL_NAME = /^(openapi|swagger)\.(ya?ml|json)$/i;
 const POSSIBLE_NAME = /(api|swagger|spec|oas|doc).*\.(ya?ml|json)$/i;
@@ -91,18 +94,18 @@ function readOperation(
   const success = codes.find((code) => code.startsWith('2')) ?? 'default';
   const statuses = codes.flatMap((code) => readStatuses(responses, code));
   const requirements = listRequirements(root, operation);
+  const getResponse = once(() => readResponse(responses.get(success)));
   return {
     method,
     path: readBasePath(root, item, operation) + path,
     parameters: readParameters(declared),
-    body: readBody(root, operation, declared),
+    body: readBody(root, operation, declared, isLoginPath(path)),
     statuses: statuses.some((status) => status < 400)
       ? statuses
       : [...SUCCESS_STATUSES, ...statuses],
     allowsOtherErrors: codes.some((code) => /^(4XX|default)$/i.test(code)),
-    // Few operations need this sample, which can be large.
     get response() {
-      return readResponse(responses.get(success));
+      return getResponse();
     },
     isSecured: requirements.length > 0 && requirements.every((one) => one.keys().length > 0),
   };
@@ -143,8 +146,20 @@ function readParameters(declared: readonly DocumentNode[]): Parameter[] {
     if (!PLACES.includes(place) || !isRequired) continue;
     // Swagger 2 writes the schema into the parameter itself.
     const schema = parameter.get('schema').exists ? parameter.get('schema') : parameter;
-    const value = findExample(parameter) ?? sampleSchema(schema, name, 'request');
-    parameters.set(`${place} ${name}`, { name, place: place as Parameter['place'], value });
+    const getValue = once(() =>
+      sampleSchema(schema, name, {
+        fields: 'required',
+        keepsExamples: true,
+        examples: listExamples(parameter),
+      }),
+    );
+    parameters.set(`${place} ${name}`, {
+      name,
+      place: place as Parameter['place'],
+      get value() {
+        return getValue();
+      },
+    });
   }
   return [...parameters.values()];
 }
@@ -153,55 +168,69 @@ function readBody(
   root: DocumentNode,
   operation: DocumentNode,
   declared: readonly DocumentNode[],
+  isLogin: boolean,
 ): Operation['body'] {
   const content = operation.get('requestBody').get('content');
   const types = content.keys();
   if (types.length > 0) {
     const type = types.find(isJson) ?? types.find((one) => one.startsWith(FORM_TYPE));
     if (type === undefined) return 'unknown';
-    return sampleBody(content.get(type), type.includes('*') ? JSON_TYPE : type);
+    return sampleBody(content.get(type), type.includes('*') ? JSON_TYPE : type, isLogin);
   }
   const body = declared.find((parameter) => parameter.get('in').text === 'body');
-  if (body !== undefined) return sampleBody(body, JSON_TYPE);
+  if (body !== undefined) return sampleBody(body, JSON_TYPE, isLogin);
   const fields = declared.filter((parameter) => parameter.get('in').text === 'formData');
   if (fields.length === 0) return null;
   const consumes = (operation.get('consumes').exists ? operation : root).get('consumes').items();
   const isMultipart = consumes.length > 0 && consumes.every(({ text }) => text !== FORM_TYPE);
   if (isMultipart || fields.some((field) => field.get('type').text === 'file')) return 'unknown';
-  const entries = fields.map((field) => {
-    const name = String(field.get('name').value);
-    return [name, sampleSchema(field, name, 'request')] as const;
-  });
-  const isExample = fields.every((field) => findExample(field) !== undefined);
-  return { value: Object.fromEntries(entries), type: FORM_TYPE, isExample };
+  const properties = Object.fromEntries(
+    fields.map((field) => [String(field.get('name').value), field.value]),
+  );
+  const media = DocumentNode.wrap(
+    { schema: { properties, required: Object.keys(properties) } },
+    'form',
+  );
+  return sampleBody(media, FORM_TYPE, isLogin);
 }
 
 const isJson = (type: string): boolean => /\bjson\b|^\*\/\*$/.test(type);
 
-function sampleBody(media: DocumentNode, type: string): RequestBody {
+function sampleBody(media: DocumentNode, type: string, isLogin: boolean): RequestBody {
   const schema = media.get('schema');
-  const example = findExample(media) ?? findExample(schema);
-  if (example !== undefined) return { value: parseExample(example), type, isExample: true };
-  const properties = schema.get('properties');
-  const keys = properties.keys();
+  const examples = [media, ...schema.referrers, schema].flatMap(listExamples).map(parseExample);
+  const sample = (fields: 'required' | 'all'): unknown =>
+    schema.exists || examples.length > 0
+      ? (sampleSchema(schema, 'text', { fields, examples, keepsExamples: isLogin }) ?? {})
+      : {};
+  const [getValue, getFullValue] = [once(() => sample('required')), once(() => sample('all'))];
   return {
-    value: schema.exists ? sampleSchema(schema, 'text', 'request') : {},
+    get value() {
+      return getValue();
+    },
     get fullValue() {
-      return schema.exists ? sampleSchema(schema, 'text', 'full-request') : {};
+      return getFullValue();
     },
     type,
-    isExample:
-      keys.length > 0 && keys.every((key) => findExample(properties.get(key)) !== undefined),
+    get isExample() {
+      const properties = schema.get('properties');
+      const keys = isMapping(properties.value) ? properties.keys() : [];
+      const hasExample = (key: string): boolean => listExamples(properties.get(key)).length > 0;
+      return examples.length > 0 || (keys.length > 0 && keys.every(hasExample));
+    },
   };
+}
+
+/** Samples are made on first use, because a description may have thousands of operations. */
+function once(make: () => unknown): () => unknown {
+  let made: readonly [unknown] | undefined;
+  return () => (made ??= [make()])[0];
 }
 
 /** Examples of JSON bodies are often written as strings. */
 function parseExample(example: unknown): unknown {
-  try {
-    return typeof example === 'string' && /^\s*[[{]/.test(example) ? JSON.parse(example) : example;
-  } catch {
-    return example;
-  }
+  const isText = typeof example === 'string' && /^\s*[[{]/.test(example);
+  return (isText ? tryParseJson(example) : undefined) ?? example;
 }
 
 function readResponse(response: DocumentNode): unknown {
@@ -209,9 +238,9 @@ function readResponse(response: DocumentNode): unknown {
   const type = content.keys().find(isJson);
   const media = type === undefined ? response : content.get(type);
   const example =
-    type === undefined ? media.get('examples').get(JSON_TYPE).value : findExample(media);
+    type === undefined ? media.get('examples').get(JSON_TYPE).value : listExamples(media)[0];
   if (example !== undefined || !media.get('schema').exists) return parseExample(example);
-  return sampleSchema(media.get('schema'), 'text', 'response');
+  return sampleSchema(media.get('schema'), 'text', { fields: 'response' });
 }
 
 function listRequirements(root: DocumentNode, operation: DocumentNode): DocumentNode[] {

@@ -1,28 +1,13 @@
 import { groupBy } from '../../../../util/index.ts';
 import { ProjectError } from '../../../files/index.ts';
 import { FORM_TYPE, JSON_TYPE } from '../operation.ts';
+import { tryParseJson } from '../parse-json.ts';
 import type { Pair, RecordedBody, RecordedRequest } from './recording.ts';
 import type { Variables } from './variables.ts';
 
-const MAX_JSON_DEPTH = 64;
 /** A string, a comment, a word with a marker, or a trailing comma. */
 const JSON_PART =
   /"(?:[^"\\\n]|\\.)*"?|\/\/.*|\/\*[^]*?(?:\*\/|$)|[\w.\ufdd0\ufdd1-]+|,(?=\s*[}\]])/g;
-
-/** Returns undefined for text that is not JSON, or that is nested too deeply to walk. */
-export function tryParseJson(text: string): unknown {
-  try {
-    const value: unknown = JSON.parse(text.replace(/^\ufeff/, ''));
-    let level = [value];
-    for (let depth = 0; depth < MAX_JSON_DEPTH && level.length > 0; depth += 1)
-      level = level.flatMap((one): unknown[] =>
-        typeof one === 'object' && one !== null ? Object.values(one) : [],
-      );
-    return level.length === 0 ? value : undefined;
-  } catch {
-    return undefined;
-  }
-}
 
 /**
  * Parses a body whose variables have been expanded. JSON may have comments.

@@ -3,7 +3,8 @@
 import { Buffer } from 'node:buffer';
 
 import { FORM_TYPE } from '../operation.ts';
-import { parseBody, toFormBody, tryParseJson } from './bodies.ts';
+import { tryParseJson } from '../parse-json.ts';
+import { parseBody, toFormBody } from './bodies.ts';
 import type { JsonNode } from './json-node.ts';
 import { findHeader, type Pair, type RecordedRequest, type Recording } from './recording.ts';
 import { Variables } from './variables.ts';

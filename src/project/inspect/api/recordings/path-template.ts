@@ -23,7 +23,7 @@ export function readPathTemplate(
     const base = wanted.replaceAll(/\W/g, '') || 'id';
     let name = base;
     for (let count = 2; parameters.some((one) => one.name === name); count += 1)
-      name = base + count;
+      name = `${base}${count}`;
     parameters.push({ name, place: 'path', value });
     return `{${name}}`;
   };

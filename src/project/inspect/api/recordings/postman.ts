@@ -4,8 +4,10 @@
 import { readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
+import { compareText } from '../../../../util/index.ts';
 import { JSON_TYPE } from '../operation.ts';
-import { createBodyError, parseBody, toFormBody, toGraphqlBody, tryParseJson } from './bodies.ts';
+import { tryParseJson } from '../parse-json.ts';
+import { createBodyError, parseBody, toFormBody, toGraphqlBody } from './bodies.ts';
 import { JsonNode } from './json-node.ts';
 import { chooseEnvironment, readRecordingText } from './recording-file.ts';
 import { findHeader, type Pair, type RecordedRequest, type Recording } from './recording.ts';
@@ -65,7 +67,7 @@ function readEnvironment(folder: string): JsonNode | null {
   const name = chooseEnvironment(
     readdirSync(folder)
       .filter((one) => ENVIRONMENT_FILE.test(one))
-      .sort(),
+      .sort(compareText),
   );
   if (name === undefined) return null;
   const file = join(folder, name);

@@ -1,6 +1,8 @@
 import { getOrCreate, type Path } from '../../../../util/index.ts';
+import { splitWords } from '../samples/formats.ts';
+import { toSingular } from '../samples/guess-value.ts';
 import type { Source } from './recording.ts';
-import { isGenerated, isIdName, isSecretName, toSnakeCase } from './secret-values.ts';
+import { isGenerated, isIdName, isSecretName } from './secret-values.ts';
 import type { ApiRequest } from './select-requests.ts';
 
 interface Candidate extends Source {
@@ -72,9 +74,8 @@ function isDistinct(text: string): boolean {
 
 /** Lists the singular nouns of a name, without those that fit any resource. */
 function listWords(name: string): string[] {
-  return toSnakeCase(name)
-    .split('_')
-    .map((word) => word.replace(/ies$/, 'y').replace(/(?<=ss|x|ch|sh)es$|(?<!s)s$/, ''))
+  return splitWords(name)
+    .map(toSingular)
     .filter((word) => !/^(?:|id|uuid|guid|slug|data|result|row|record)$/.test(word));
 }
 

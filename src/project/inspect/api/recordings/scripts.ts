@@ -93,7 +93,7 @@ class ScriptReader {
     if (node.type === 'TemplateLiteral') {
       const values = node.expressions.map((expression) => this.#toText(expression));
       return limitLength(
-        node.quasis.map(({ value }, at) => value.cooked + (values[at] ?? '')).join(''),
+        node.quasis.map(({ value }, at) => (value.cooked ?? '') + (values[at] ?? '')).join(''),
       );
     }
     if (node.type !== 'MemberExpression') return undefined;

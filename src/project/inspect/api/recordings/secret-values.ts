@@ -1,6 +1,7 @@
 // Decides which values of a recording are secret. It extends the rules for environment variables.
 
 import { findSecrets } from '../../../../util/index.ts';
+import { splitWords } from '../samples/formats.ts';
 
 const OTHER_SECRET_NAME =
   /(?:^|_)(?:otp|totp|cvv|cvc|ssn|iban|[cx]srf|sid|session|session_id|passcode|card_number|(?:verification|recovery|reset|security|mfa)_code)$/;
@@ -17,11 +18,8 @@ const TIMESTAMP = /^\d{4}-\d\d-\d\dT[\d:.+Z-]+$/;
 /** Only the start of a longer text is searched, so all of it counts as secret. */
 const MAX_SEARCHED_LENGTH = 16_384;
 
-export function toSnakeCase(name: string): string {
-  return name
-    .replaceAll(/(?<=[a-z\d])(?=[A-Z])|[^A-Za-z\d]+/g, '_')
-    .toLowerCase()
-    .replace(/_$/, '');
+function toSnakeCase(name: string): string {
+  return splitWords(name).join('_');
 }
 
 export function isSecretName(name: string): boolean {

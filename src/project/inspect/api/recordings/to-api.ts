@@ -39,7 +39,7 @@ export function toApi(recording: Recording, file: string): Api {
       .map(([, { index }]) => converter.operations.get(index)),
   );
   if (authentication !== null && 'source' in authentication)
-    secured.delete(authentication.source?.operation);
+    secured.delete(authentication.source.operation);
   return {
     file,
     operations: [...operations.values()].map((one) => ({

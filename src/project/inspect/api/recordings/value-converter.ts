@@ -1,6 +1,7 @@
 import { isMapping } from '../../../../util/index.ts';
-import { guessValue } from '../sample-values.ts';
 import { Reference, Secret, UniqueText } from '../placeholders.ts';
+import { SAMPLE_UUID } from '../samples/formats.ts';
+import { guessValue } from '../samples/guess-value.ts';
 import { isLoginPath, isUsuallyUnique, toUniqueText } from '../unique-fields.ts';
 import type { Recording, Source } from './recording.ts';
 import { ACCOUNT_NAME, isEmail, Redactor } from './redactor.ts';
@@ -89,7 +90,7 @@ export class ValueConverter {
 
 /** Makes up a value for a variable that is generated, or that is defined somewhere else. */
 function guessUnknown(field: string, { name, isBare }: Binding): unknown {
-  if (GENERATED_UUID.test(name)) return '00000000-0000-4000-8000-000000000001';
+  if (GENERATED_UUID.test(name)) return SAMPLE_UUID;
   if (/^\$(?:timestamp|random\.?(?:int|integer|float|price))$/i.test(name))
     return isBare === true ? 1 : new UniqueText('');
   const hint = /^\$.*(?:email|password|url)$/i.test(name) || field === '' ? name : field;
