@@ -153,6 +153,12 @@ it('observes Ajv, and inlines references to other schemas', async () => {
   );
 });
 
+it('reports the keys of a Valibot schema as reads', async () => {
+  const service = createExpressService(`import * as v from 'valibot';
+    ${route('v.parse(v.object({ name: v.string() }), req.body)')}`);
+  expect(await observeRequests(service, [['/']])).toMatchObject([{ reads: ['body.name'] }]);
+});
+
 it("observes TypeBox's compiler", async () => {
   const service = createExpressService(`import { Type } from '@sinclair/typebox';
     import { TypeCompiler } from '@sinclair/typebox/compiler';

@@ -45,11 +45,15 @@ export const watchZod4: PackageWatcher = (recorder) => (file, exports) => {
   // functions run once the schema is complete.
   core.$ZodType.prototype['observed'] = {
     bind(schema: Schema): void {
-      attempt(() =>
-        (schema._zod.deferred ??= []).push(() => {
-          watch(schema);
-        }),
-      );
+      attempt(() => {
+        const deferred = (schema._zod.deferred ??= []);
+        // Early releases defer another assignment of `run` after this call, so the patch goes last.
+        deferred.push(() =>
+          deferred.push(() => {
+            watch(schema);
+          }),
+        );
+      });
     },
   };
 };
