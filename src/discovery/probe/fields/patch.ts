@@ -4,7 +4,7 @@
 type Method = (this: unknown, ...args: unknown[]) => unknown;
 
 /** Receives the result or the error of a call. A promise is awaited first. */
-export type OnOutcome = (outcome: unknown) => void;
+type OnOutcome = (outcome: unknown) => void;
 
 /** Several files of a package may export the same class. */
 const wrappers = new WeakSet<Method>();

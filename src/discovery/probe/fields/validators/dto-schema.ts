@@ -7,7 +7,7 @@ import { buildObject, type Field, listEnumValues, MAX_DEPTH } from '../json-sche
 import { attempt, readPath } from '../patch.ts';
 import { convertRule } from './validator-rules.ts';
 
-export interface Class {
+interface Class {
   readonly name: string;
   readonly prototype: object;
   /** Added by the compiler plugin of @nestjs/swagger. */
