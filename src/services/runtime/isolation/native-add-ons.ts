@@ -71,6 +71,8 @@ export class NativeAddOns implements AddOnLoader {
   }
 
   substitute(request: string, parentFile: string): unknown {
+    // Older versions of knex list the flags of V8 with `node --v8-options`, only to pass them on.
+    if (request === 'v8flags') return listNoFlags;
     return this.#sqlite.substitute(request, parentFile);
   }
 
@@ -95,6 +97,10 @@ export class NativeAddOns implements AddOnLoader {
     });
     return Object.fromEntries(entries) as object;
   }
+}
+
+function listNoFlags(callback: (error: null, flags: string[]) => void): void {
+  callback(null, []);
 }
 
 function loadOnHost(file: string): unknown {

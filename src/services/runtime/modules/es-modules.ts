@@ -85,8 +85,8 @@ export class EsModules implements EsModuleSide {
   }
 
   /** Implements `import()`. It never evaluates a module synchronously. */
-  async import(specifier: string, from: string, options?: unknown): Promise<unknown> {
-    const name = specifier;
+  async import(specifier: string | URL, from: string, options?: unknown): Promise<unknown> {
+    const name = String(specifier);
     const type = (options as { with?: { type?: unknown } } | undefined)?.with?.type;
     await Promise.resolve();
     const url = this.#deps.resolver.import(name, from);
