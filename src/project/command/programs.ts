@@ -37,6 +37,11 @@ const REJECTED: readonly (readonly [command: RegExp, problem: string, fix: strin
     'Define one service for each program, with the command of that program.',
   ],
   [
+    /^babel-node(?= |$)/,
+    'compiles in a second process, which cannot be simulated',
+    'Build the project with Babel, and start the output with node.',
+  ],
+  [
     /^prisma (?:migrate|db push)(?= |$)/,
     'needs a native program, which cannot be simulated',
     'Remove this step, and pass the SQL of the migrations to the server: postgres({ schema }).',

@@ -54,6 +54,17 @@ describe('one package per folder', () => {
     expect(installs).toEqual([]);
   });
 
+  test('leaves out a front end of the Compose file that is not installed', () => {
+    const { services, installs } = inspect({
+      ...service('backend'),
+      ...frontEnd('vite', 'react'),
+      'compose.yaml': 'services: { ui: { build: frontend, command: npm start } }',
+      'frontend/Dockerfile': 'FROM node:22\nWORKDIR /app\nCOPY . .',
+    });
+    expect(services).toMatchObject({ ui: null, backend: { command: 'npm start' } });
+    expect(installs).toEqual([]);
+  });
+
   test('guesses no restart policy, and lets the clients wait for the start', () => {
     expect(inspect(MINIMAL).services['api']).toEqual({
       command: 'npm start',
@@ -115,6 +126,15 @@ describe('a service that was never built', () => {
   test.each<[string, Files]>([
     ['Babel', unbuilt('dist/boot.js', 'babel src -d dist', { 'api/src/boot.js': '' })],
     [
+      'babel-node',
+      {
+        'api/package.json': {
+          scripts: { start: 'nodemon --exec babel-node src/boot.js', build: 'babel src -d dist' },
+        },
+        'api/src/boot.js': '',
+      },
+    ],
+    [
       'an entry that imports the build',
       unbuilt('bin/www', 'tsc', { 'api/bin/www': "require('../dist/app')" }),
     ],
@@ -168,6 +188,11 @@ describe('servers', () => {
       [],
     ],
     [
+      'a dialect in YAML',
+      project('knex pg sqlite3', '', { 'config/default.yml': 'db:\n  client: sqlite3\n' }),
+      [],
+    ],
+    [
       'a dialect for each environment',
       project('knex pg sqlite3', '', {
         'knexfile.js': knexfile,
@@ -177,6 +202,13 @@ describe('servers', () => {
     ],
   ])('adds only what is used, with %s', (_, files, kinds) => {
     expect(inspect(files).servers).toEqual(kinds);
+  });
+
+  test('creates the MySQL database that a configuration file names', () => {
+    const files = { 'ormconfig.json': { type: 'mysql', database: 'blog' } };
+    expect(inspect(project('typeorm mysql', '', files)).services['mysql']).toMatchObject({
+      args: [{ database: 'blog' }],
+    });
   });
 });
 
@@ -210,6 +242,20 @@ describe('migrations and seed scripts', () => {
       seed: { command: seed, dependsOn: ['migrate'] },
       api: { dependsOn: ['seed'] },
     });
+  });
+
+  test("removes what MariaDB rejects from drizzle-kit's SQL", () => {
+    const { declarations } = inspect(
+      project(
+        {},
+        {
+          '.env': 'DB=mysql://localhost/a',
+          'sql/meta/_journal.json': {},
+          'sql/0.sql': '`id` serial AUTO_INCREMENT',
+        },
+      ),
+    );
+    expect(declarations).toMatch(/readdirSync\('sql'[^]*replaceAll.*AUTO_INCREMENT/);
   });
 
   test('runs the migrations of each package', () => {
@@ -247,6 +293,7 @@ describe('migrations and seed scripts', () => {
 
   test.each<[string, Files]>([
     ['the service applies them', { 'server.js': `${SERVER}readFileSync('schema.sql')` }],
+    ['the database is in memory', { 'db.js': "new (require('better-sqlite3'))(':memory:')" }],
     ['the database exists', { 'data/app.db': 'SQLite format 3' }],
   ])('does not apply SQL files if %s', (_, files) => {
     const { services } = inspect(project({}, { ...sqlite, 'schema.sql': '', ...files }));

@@ -14,10 +14,13 @@ const NAMES: Readonly<Record<Dialect, string>> = {
 };
 const DIALECT_VARIABLE =
   /(?:^|_)(?:DB|DATABASE|TYPEORM|SQL)_(?:TYPE|CLIENT|CONNECTION|DRIVER|ENGINE|PROVIDER|VENDOR)$|DIALECT$/;
-/** Such as `dialect: 'mysql'` and `client: process.env.CLIENT || 'pg'`. */
+/** Such as `dialect: 'mysql'`, `client: pg` in YAML, and `client: process.env.CLIENT || 'pg'`. */
 const DIALECT_SETTING = new RegExp(
-  `\\b(?:dialect|client|type|provider)["']?\\s*[:=]\\s*(?:[\\w.]+\\s*(?:\\|\\||\\?\\?)\\s*)?["'](${Object.values(NAMES).join('|')})["']`,
+  `\\b(?:dialect|client|type|provider)["']?\\s*[:=]\\s*(?:[\\w.]+\\s*(?:\\|\\||\\?\\?)\\s*)?["']?(${Object.values(NAMES).join('|')})(?:["']|$)`,
+  'm',
 );
+const DATABASE_SETTING =
+  /\bdatabase["']?\s*:\s*(?:[\w.]+\s*(?:\|\||\?\?)\s*)?["']([\w-]+)["']|mysql:\/\/[^/\s]+\/([\w-]+)|new Sequelize\(\s*["']([\w-]+)["']/;
 const SQLITE_DRIVERS = ['better-sqlite3', 'sqlite3', 'libsql', '@libsql/client', 'node:sqlite'];
 const SQLITE_FILE = /^(?:(?:file|sqlite):(?:\/\/)?)?([\w./-]+\.(?:db|sqlite3?))(?:\?.*)?$/;
 /** A file name, with the call that may join it to a folder. */
@@ -62,9 +65,20 @@ export function listDialects({ sources }: Deployment, program: Program): Dialect
   const selected = listSelectedDialects(program);
   if (selected.length > 0) return selected;
   return sources.search(DIALECT_SETTING, program.folder).flatMap(({ text }) => {
-    const settings = selectSection(text, program.env).matchAll(new RegExp(DIALECT_SETTING, 'g'));
+    const settings = selectSection(text, program.env).matchAll(new RegExp(DIALECT_SETTING, 'gm'));
     return [...settings].flatMap(([, name]) => toDialect(name!));
   });
+}
+
+/** Returns the name of the database that a program's code or configuration files state. */
+export function findConfiguredDatabase(
+  { sources }: Deployment,
+  { folder, env }: Program,
+): string | undefined {
+  return sources
+    .search(DATABASE_SETTING, folder)
+    .map(({ text }) => DATABASE_SETTING.exec(selectSection(text, env))?.slice(1).join(''))
+    .find((name) => name !== undefined);
 }
 
 export function usesSqlite(deployment: Deployment, program: Program): boolean {
@@ -76,6 +90,19 @@ export function usesSqlite(deployment: Deployment, program: Program): boolean {
     sources.importsPackage(SQLITE_DRIVERS) ||
     (deployment.findDependency(SQLITE_DRIVERS) !== undefined &&
       findSqliteFile(deployment, program) !== undefined)
+  );
+}
+
+/** Whether a program's SQLite database is in its memory, where no job can reach it. */
+export function isInMemory(deployment: Deployment, program: Program): boolean {
+  const { env, folder } = program;
+  const setting = /["']:memory:["']/;
+  return (
+    findSqliteFile(deployment, program) === undefined &&
+    (Object.values(env).includes(':memory:') ||
+      deployment.sources
+        .search(setting, folder)
+        .some(({ text }) => setting.test(selectSection(text, env))))
   );
 }
 

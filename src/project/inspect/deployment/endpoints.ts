@@ -1,7 +1,7 @@
 import { isIP } from 'node:net';
 
 import type { Deployment, Program } from './deployment.ts';
-import { isExample } from './environment.ts';
+import { isFromExample } from './environment.ts';
 import { escapePattern } from './source-index.ts';
 
 /** An address that a program finds in its environment. */
@@ -34,9 +34,8 @@ export function listEndpoints({ programs }: Deployment): Endpoint[] {
 /** Whether the program may read the variable. An example file often lists some that nothing reads. */
 export function isRead(deployment: Deployment, { program, variable }: Endpoint): boolean {
   const { sources } = deployment;
-  const { envFile, composeEnv } = program;
-  if (envFile === null || variable in (composeEnv ?? {}) || !isExample(deployment, envFile))
-    return true;
+  const { envFile } = program;
+  if (envFile === null || !isFromExample(deployment, envFile, variable)) return true;
   const hasHiddenSource =
     !sources.has(/\S/, program.folder) ||
     program.processes.some((line) => /(?:^|\/)node_modules\//.test(line) && !program.isJob);

@@ -7,6 +7,7 @@ import { findComposeFile } from '../../compose/select-files.ts';
 import { compareText } from '../../../util/index.ts';
 import { readText } from '../../files/index.ts';
 import type { Deployment, Variables } from './deployment.ts';
+import { escapePattern } from './source-index.ts';
 
 const NAMES = ['.env', '.env.development', '.env.local'];
 const EXAMPLE =
@@ -50,11 +51,11 @@ export function findEnvExample(folder: string): string | undefined {
   return existsSync(join(folder, '.env')) ? undefined : listExamples(folder)[0];
 }
 
-/** Whether an environment file is an example, or an unchanged copy of one. */
-export function isExample({ folder }: Deployment, file: string): boolean {
+/** Whether a variable of an environment file comes from the example beside it. */
+export function isFromExample({ folder }: Deployment, file: string, variable: string): boolean {
   const parent = join(folder, posix.dirname(file));
-  const text = readText(join(folder, file));
-  return listExamples(parent).some((name) => readText(join(parent, name)) === text);
+  const assignment = new RegExp(`^(?:export )?${escapePattern(variable)} *=`, 'm');
+  return listExamples(parent).some((name) => assignment.test(readText(join(parent, name))));
 }
 
 /** Reads the environment file of a package, or else that of the project. */

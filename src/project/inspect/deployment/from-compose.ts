@@ -11,14 +11,14 @@ import { Call } from '../code.ts';
 import { toProjectPath } from './build-sources.ts';
 import type { Deployment, Variables } from './deployment.ts';
 import { PLACEHOLDER, readEnvironment, reportEnvironment } from './environment.ts';
-import { listServerFiles } from './package-kinds.ts';
+import { isFrontEnd, listServerFiles, mayBeService } from './package-kinds.ts';
 import { findOwner } from './package-state.ts';
 import { reportBuild } from './prerequisites.ts';
 import {
   chooseStart,
   deferStart,
   findSourceCommand,
-  listLastSteps,
+  listReplacements,
   listStartCommands,
   tryStart,
   type Start,
@@ -245,8 +245,11 @@ function findStart(
   cwd: string,
   { message, missingPath }: ComposeProblem,
 ): Start | undefined {
-  const { folder, programs } = deployment;
-  if (!isNode) return undefined;
+  const { folder, packages, programs } = deployment;
+  const pack = findOwner(deployment, cwd);
+  const isUi = pack !== undefined && isFrontEnd(folder, pack);
+  const hasBackEnd = packages.some((one) => mayBeService(folder, one) && !isFrontEnd(folder, one));
+  if (!isNode || (isUi && hasBackEnd)) return undefined;
   const choose = (commands: readonly string[]): Start[] => {
     const start = chooseStart(deployment, cwd, commands);
     return start === null || typeof start === 'string' ? [] : [start];
@@ -260,10 +263,9 @@ function findStart(
     problem: message,
     missingPath,
   });
-  const pack = findOwner(deployment, cwd);
   if (service.job === true || pack?.folder !== cwd) return own;
   const files = listServerFiles(folder, pack).map((file) => `node ${quoteWord(file)}`);
-  const others = [listStartCommands(pack), listLastSteps(pack), files]
+  const others = [listStartCommands(pack), listReplacements(pack), files]
     .flatMap(choose)
     .filter((start) =>
       programs.every(({ processes }) => processes.at(-1) !== start.processes.at(-1)),

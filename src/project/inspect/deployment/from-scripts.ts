@@ -15,7 +15,7 @@ import {
 import { reportBuild } from './prerequisites.ts';
 import {
   chooseStart,
-  listLastSteps,
+  listReplacements,
   listStartCommands,
   toScriptCommand,
   type Start,
@@ -31,7 +31,7 @@ export function addPrograms(deployment: Deployment): void {
   const services = packages.filter((pack) => mayBeService(folder, pack));
   const hasBackEnd = services.some((pack) => !isFrontEnd(folder, pack));
   const listFallbacks = (pack: Package): string[] => [
-    ...listLastSteps(pack),
+    ...listReplacements(pack),
     ...listServerFiles(folder, pack).map((file) => `node ${quoteWord(file)}`),
   ];
   for (const pack of packages.filter((other) => other !== root)) {

@@ -30,6 +30,7 @@ const OTHER_PURPOSE = /test|e2e|prod|ci\b|undo|rollback|revert|reset|fresh|drop|
 /** Commands that write a new migration or seed file, or that only print their usage. */
 const DOES_NOT_APPLY =
   /\b(?:migrate:make|seed:make|migration:(?:generate|create)|seed:(?:generate|create))\b|^(?:node-pg-migrate|db-migrate|migrate-mongo)$/;
+const FILLS_DATABASE = /\bsynchronize:\s*true|\bsequelize\.sync\(|\.seed\.run\(/;
 
 /** Lists the commands that may do a job, the most likely first. */
 export function listJobCommands(deployment: Deployment, pack: Package, kind: JobKind): string[] {
@@ -60,7 +61,8 @@ function listToolCommands({ files, sources }: Deployment, pack: Package, kind: J
     const seed = own.find((file) => /(?:^|\/)prisma\/seed(?:\/index)?\.[cm]?[jt]s$/.test(file));
     if (seed !== undefined) commands.push(`node ${toLocal(seed)}`);
   }
-  if (!hasFiles) return commands;
+  // Without a script, the files of a project that fills its own database are often out of date.
+  if (!hasFiles || sources.has(FILLS_DATABASE, pack.folder)) return commands;
   if (knexfile !== undefined && hasPackage(pack, 'knex')) {
     const option =
       posix.dirname(knexfile) === pack.folder ? '' : ` --knexfile ${toLocal(knexfile)}`;
@@ -69,8 +71,7 @@ function listToolCommands({ files, sources }: Deployment, pack: Package, kind: J
   if (hasPackage(pack, 'sequelize-cli'))
     commands.push(`npx sequelize-cli ${isMigration ? 'db:migrate' : 'db:seed:all'}`);
   if (!isMigration) return commands;
-  const isSynchronized = sources.has(/\bsynchronize:\s*true/, pack.folder);
-  if (hasPackage(pack, 'typeorm') && dataSource !== undefined && !isSynchronized)
+  if (hasPackage(pack, 'typeorm') && dataSource !== undefined)
     commands.push(`npx typeorm migration:run -d ${toLocal(dataSource.file)}`);
   for (const tool of ['node-pg-migrate', 'db-migrate', 'migrate-mongo'])
     if (hasPackage(pack, tool)) commands.push(`npx ${tool} up`);

@@ -2,7 +2,7 @@ import { statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 
 import type { Package } from '../packages.ts';
-import { findSqliteFile, usesSqlite } from './databases.ts';
+import { findSqliteFile, isInMemory, usesSqlite } from './databases.ts';
 import type { Deployment, Program, Variables } from './deployment.ts';
 import { readEnvironment, type Environment } from './environment.ts';
 import { createOptions } from './from-scripts.ts';
@@ -47,6 +47,7 @@ export function addJobs(deployment: Deployment): SqlFiles[] {
     if (own.length === 0 && pack.folder !== '.' && !isLibraryOf(deployment, pack)) continue;
     const owner = { pack, model: own.find(({ hasPort }) => hasPort) ?? own[0] ?? main };
     const isSqlite = usesSqlite(deployment, owner.model);
+    if (isSqlite && isInMemory(deployment, owner.model)) continue;
     const file = isSqlite ? findSqliteFile(deployment, owner.model) : undefined;
     const existing = file === undefined ? undefined : posix.join(owner.model.folder, file);
     if (existing !== undefined && hasContent(join(deployment.folder, existing))) {

@@ -7,7 +7,7 @@ import {
   type ServerClients,
 } from '../../../services/servers/index.ts';
 import { Call, Code } from '../code.ts';
-import { listDialects, listSelectedDialects } from './databases.ts';
+import { findConfiguredDatabase, listDialects, listSelectedDialects } from './databases.ts';
 import type { Deployment, Program } from './deployment.ts';
 import {
   findService,
@@ -54,7 +54,11 @@ export function addServers(deployment: Deployment): void {
     )
       continue;
     const name = deployment.chooseName(kind.name);
-    createServer(deployment, name, kind, {}, `For the ${client} package.`);
+    const database =
+      kind.name === 'mysql'
+        ? programs.map((program) => findConfiguredDatabase(deployment, program)).find(Boolean)
+        : undefined;
+    createServer(deployment, name, kind, { database }, `For the ${client} package.`);
     deployment.hosts.set(`localhost:${kind.port}`, name);
     findings.guessed.push(`${client} connects to a ${kind.name} server at localhost:${kind.port}.`);
   }
@@ -134,7 +138,9 @@ function connect(
       ...(host !== 'localhost' &&
         port !== kind.port &&
         (url === null || !needsOverride) && { port }),
-      ...(kind.name === 'mysql' && { database: findDatabaseName(endpoint) }),
+      ...(kind.name === 'mysql' && {
+        database: findDatabaseName(endpoint) ?? findConfiguredDatabase(deployment, program),
+      }),
       ...(kind.name === 'redis' &&
         !needsOverride && { password: findPassword(deployment, endpoint) }),
     };

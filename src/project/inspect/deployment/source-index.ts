@@ -6,7 +6,7 @@ import { readText } from '../../files/index.ts';
 const SOURCE =
   /\.(?:[cm]?[jt]sx?|prisma)$|(?:^|\/)(?:bin\/[^./]+|\.sequelizerc|ormconfig\.\w+|config\.json|configs?\/.*\.(?:json5?|ya?ml|toml))$/;
 const NOT_RUN = /\.(?:d|test|spec|e2e-spec|min)\.\w+$/;
-const COMMENT_LINE = /^[ \t]*(?:\/\/|\/?\*).*/gm;
+const COMMENT_LINE = /^[ \t]*(?:\/\/.*|# .*|\/\*[^]*?(?:\*\/|(?![^])))/gm;
 const MAX_FILE_BYTES = 500_000;
 
 /** Whether a path of the project is in a folder, which may be `.`. */

@@ -16,6 +16,8 @@ const SCHEMA_FILE = /(?:^|\/)(?:schema|init|structure|tables|database|db|setup)\
 const SEED_FILE = /(?:^|\/)seeds?\.sql$/;
 /** Starts the part of a migration that reverts it. */
 const DOWN_MARKER = /^-- *(?:migrate:|\+\w+ )?down\b/im;
+/** What drizzle-kit writes, and MariaDB rejects. `serial` implies `AUTO_INCREMENT`. */
+const DRIZZLE_SYNTAX = /--> statement-breakpoint|(?<=serial) AUTO_INCREMENT/;
 const RUNS_MIGRATOR = /\/migrator['"]|migrate deploy|\.migrate(?:\.latest)?\(/;
 const CREATES_TABLES =
   /\.sql['"`]|\bsynchronize["']?:\s*true|(?:sequelize|db)\.sync\(|\bcreate table\b/i;
@@ -78,12 +80,18 @@ export function reportMissingSql({ sources, findings }: Deployment, pack: Packag
 }
 
 /** Declares a constant that reads the SQL, and returns its name. */
-export function declareSql(deployment: Deployment, { path, files, seed }: SqlFiles): Code {
+export function declareSql(
+  deployment: Deployment,
+  { path, files, seed }: SqlFiles,
+  isMysql = false,
+): Code {
   const { declarations } = deployment;
   const count = declarations.filter((text) => text.startsWith('const schema')).length;
   const name = count === 0 ? 'schema' : `schema${count + 1}`;
   const read = (file: string): string => `readFileSync(${file}, 'utf8')`;
-  const hasDown = files.some((file) => DOWN_MARKER.test(readText(join(deployment.folder, file))));
+  const texts = files.map((file) => readText(join(deployment.folder, file)));
+  const hasDown = texts.some((text) => DOWN_MARKER.test(text));
+  const hasDrizzleSyntax = isMysql && texts.some((text) => DRIZZLE_SYNTAX.test(text));
   const isFolder = !files.includes(path);
   const inFolderPath = (joinText(posix.join(path, '/'), new Code('file')) as Code).text;
   const schema = isFolder
@@ -95,7 +103,8 @@ export function declareSql(deployment: Deployment, { path, files, seed }: SqlFil
     : read(quote(path));
   deployment.addImports('node:fs', ...(isFolder ? ['readdirSync'] : []), 'readFileSync');
   const data = seed === undefined ? '' : `\n  .concat('\\n', ${read(quote(seed))})`;
-  declarations.push(`const ${name} = ${schema}${data};`);
+  const cleanUp = hasDrizzleSyntax ? `\n  .replaceAll(${String(DRIZZLE_SYNTAX)}g, '')` : '';
+  declarations.push(`const ${name} = ${schema}${data}${cleanUp};`);
   return new Code(name);
 }
 
@@ -109,7 +118,7 @@ export function addSchemas(deployment: Deployment, schemas: readonly SqlFiles[])
     { readonly schema?: string } | undefined;
   // The init scripts of a Compose file have created the tables.
   if (/\bcreate table\b/i.test(inherited?.schema ?? '')) return;
-  const names = schemas.map((sql) => declareSql(deployment, sql).text);
+  const names = schemas.map((sql) => declareSql(deployment, sql, kind === 'mysql').text);
   const schema = new Code(names.length === 1 ? names[0]! : `[${names.join(', ')}].join('\\n')`);
   const value = new Call(kind!, { ...inherited, password: undefined, schema });
   deployment.services.set(name, { value, comment: 'Starts with the migrations applied.' });

@@ -155,11 +155,20 @@ export function listStartCommands({ manifest }: Package): string[] {
   );
 }
 
-/** Lists the last steps of scripts such as `prisma migrate deploy && node server.js`. */
-export function listLastSteps({ manifest }: Package): string[] {
-  return START_SCRIPTS.flatMap(
-    (name) => /^.*(?:&&|;) *(.+)$/.exec(manifest.scripts[name] ?? '')?.[1] ?? [],
-  );
+/** Lists the commands that do the work of start scripts that cannot be simulated. */
+export function listReplacements({ manifest: { scripts } }: Package): string[] {
+  const texts = START_SCRIPTS.map((name) => scripts[name] ?? '');
+  const [, root, outDir] =
+    /\bbabel ([\w./]\S*) .*?(?:-d|--out-dir) (\S+)/.exec(Object.values(scripts).join('\n')) ?? [];
+  const toOutput = (source: string): string[] =>
+    root === undefined ? [] : [`node ${posix.join(outDir!, posix.relative(root, source))}`];
+  return [
+    // The last step of a script such as `prisma migrate deploy && node server.js`.
+    ...texts.flatMap((text) => /^.*(?:&&|;) *(.+)$/.exec(text)?.[1] ?? []),
+    ...texts
+      .flatMap((text) => /babel-node.* ([\w./][\w./-]*)["']?$/.exec(text)?.[1] ?? [])
+      .flatMap(toOutput),
+  ];
 }
 
 /** Lists the files that may start a package whose scripts do not. */
