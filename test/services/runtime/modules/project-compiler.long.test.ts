@@ -76,6 +76,18 @@ describe.each([
   });
 });
 
+it('TypeScript 3.8 passes descriptors to decorators, and extends built-in classes', () => {
+  const root = createProject({
+    'node_modules/typescript': linkTo(packagePath('test/packages/node_modules/typescript-3')),
+    'tsconfig.json': { compilerOptions: { target: 'ES2017', experimentalDecorators: true } },
+    'main.ts': `export const result: unknown[] = [];
+      const Get = (_: unknown, __: string, { value }: PropertyDescriptor) => void result.push(value());
+      class Routes extends Map { @Get list() { return 'listed'; } }
+      result.push(new Routes().size);`,
+  });
+  expect(loadResult(root)).toEqual(['listed', 0]);
+});
+
 it('a changed config or a damaged cache compiles again, even if the cache cannot be written', () => {
   const root = createProject({ ...WITH_TYPESCRIPT, ...METADATA });
   const configure = (options: object): void => {

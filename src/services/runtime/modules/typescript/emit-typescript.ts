@@ -27,6 +27,9 @@ const FIXED_OPTIONS = {
   types: [],
 };
 
+/** TypeScript added ES2022 in 4.6, and ES2021 in 4.3. */
+const TARGETS = ['ES2022', 'ES2021', 'ES2020'];
+
 /** The projects of a repository import the same packages, whose declarations are slow to parse. */
 const declarations = new Map<string, TypeScript.SourceFile | undefined>();
 
@@ -38,6 +41,8 @@ export function emitWithApi(project: Project, sources: ReadonlyMap<string, strin
     module: project.isEsModulePackage ? 'esnext' : 'commonjs',
     moduleResolution: 'Bundler' in ts.ModuleResolutionKind ? 'bundler' : 'node',
   };
+  // A compiler ignores a target that it does not know, and its default of ES3 breaks decorators.
+  const target = TARGETS.find((name) => name in ts.ScriptTarget);
   // Only decorator metadata and ambient enums depend on other files, which are slow to read.
   const isIsolated =
     !project.options.emitDecoratorMetadata &&
@@ -46,6 +51,8 @@ export function emitWithApi(project: Project, sources: ReadonlyMap<string, strin
     {
       ...project.options,
       ...FIXED_OPTIONS,
+      target,
+      lib: [target],
       ...('Preserve' in ts.ModuleKind ? {} : older),
       ...(isIsolated ? { isolatedModules: true, noResolve: true, noLib: true } : {}),
     },
