@@ -17,6 +17,13 @@ import { builtinName, type Resolver } from './resolver.ts';
 import { linkTypeScriptModule } from './typed-commonjs.ts';
 import { isTypeScript } from './typescript/source-files.ts';
 
+/**
+ * Modules that only install a TypeScript compiler, such as `ts-node/register`. This loader compiles
+ * TypeScript itself, whereas they would check types or spawn esbuild at every start of a process.
+ */
+const TYPESCRIPT_REGISTRATION =
+  /\/node_modules\/(?:ts-node\/register\/[\w-]+\.js|tsx\/dist\/cjs\/index\.cjs)$/;
+
 type Handler = (module: CommonJsModule & Compiling, filename: string) => void;
 interface Compiling {
   _compile(content: string, filename: string): unknown;
@@ -190,8 +197,10 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
     load(filename: string): void {
       this.filename = filename;
       this.paths = Module._nodeModulePaths(dirname(filename));
-      const extension = extname(filename);
-      (Module._extensions[extension] ?? Module._extensions['.js']!)(this, filename);
+      const loadScript = Module._extensions['.js']!;
+      if (TYPESCRIPT_REGISTRATION.test(filename.replaceAll('\\', '/')))
+        for (const extension of ['.ts', '.tsx']) Module._extensions[extension] = loadScript;
+      else (Module._extensions[extname(filename)] ?? loadScript)(this, filename);
       this.loaded = true;
     }
 

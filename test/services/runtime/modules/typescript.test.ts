@@ -197,3 +197,18 @@ it.each([
 ])('in %j, the compiler is needed for: %s', (source, name) => {
   expect(findFeature(source, false)?.name).toBe(name);
 });
+
+it.each([
+  ['ts-node/register', 'ts-node/register/index.js'],
+  ['ts-node/register/transpile-only', 'ts-node/register/transpile-only.js'],
+  ['tsx/cjs', 'tsx/dist/cjs/index.cjs'],
+])('compiles TypeScript itself after require(%j)', (specifier, file) => {
+  const files = {
+    'node_modules/tsx/package.json': { exports: { './cjs': './dist/cjs/index.cjs' } },
+    [`node_modules/${file}`]: "throw new Error('the real compiler was loaded');",
+    'src/main.ts': exporting('compiled'),
+    'index.js': `require('${specifier}');
+      exports.result = [require('./src/main').result, '.ts' in require.extensions];`,
+  };
+  expect(run(files, 'index.js')).toEqual(['compiled', true]);
+});
