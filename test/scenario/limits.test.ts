@@ -14,6 +14,7 @@ import type { NodeEnv } from '../../src/sim/engine/env.ts';
 import { IncarnationEnv } from '../../src/sim/engine/node-env.ts';
 import type { Recorder } from '../../src/protocols/kit/protocol.ts';
 import { matchMessage } from '../message.ts';
+import { createProject } from '../services/runtime/modules/temporary-project.ts';
 import { runServices } from './run-services.ts';
 
 const entry = join(import.meta.dirname, 'programs', 'limits.cjs');
@@ -99,6 +100,17 @@ describe('a program that the service probes for at startup', () => {
     const result = await run('probe');
     expect(getOutcome(result.properties)).toBe('passed');
     expect(summarize(result)).toContain('Note: api uses child_process.execSync (git)');
+  });
+
+  test('leaves no note if detect-libc probes for it', async () => {
+    const root = createProject({
+      'node_modules/detect-libc/index.js': "require('child_process').spawnSync('getconf');",
+      'main.cjs': "require('detect-libc'); setInterval(() => {}, 60_000);",
+    });
+    const services = { api: { entry: join(root, 'main.cjs') } };
+    const result = await runServices({ services, duration: '1s' });
+    expect(getOutcome(result.properties)).toBe('passed');
+    expect(summarize(result)).not.toContain('getconf');
   });
 
   test('does not hide a later bug', async () => {

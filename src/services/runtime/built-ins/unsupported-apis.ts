@@ -69,6 +69,8 @@ export class UnsupportedApis {
    * installed.
    */
   reportProgram(api: string, program: string, error: Error): void {
+    // The loaders of native add-ons use it to try `getconf` and `ldd`, and work without them.
+    if (findCaller().packageName === 'detect-libc') return;
     const feature = `child_process.${api}`;
     const advice =
       'The call failed with ENOENT. Run the program as a separate service, or skip the call in simulations.';
