@@ -16,7 +16,9 @@ const NAME_SERVER = ['127.0.0.53', 53];
  */
 export function createDnsBinding(loop: EventLoop): object {
   const completeLater = (request: DnsRequest, getResult: () => readonly unknown[]): number => {
+    loop.pendingLookups += 1;
     loop.scheduleCallback('lookup', () => {
+      loop.pendingLookups -= 1;
       request.oncomplete(...(getResult() as [unknown, ...unknown[]]));
     });
     return 0;

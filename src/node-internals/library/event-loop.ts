@@ -27,6 +27,8 @@ export class EventLoop {
    * are ignored.
    */
   reuseCount = 0;
+  /** The number of DNS requests that have not completed. */
+  pendingLookups = 0;
 
   constructor(context: BindingContext, scope: () => Scope) {
     this.#context = context;
@@ -34,6 +36,7 @@ export class EventLoop {
     this.phases = new LoopPhases(context);
     context.onReuse(() => {
       this.#alive = 0;
+      this.pendingLookups = 0;
       this.reuseCount += 1;
     });
   }

@@ -78,6 +78,11 @@ export class OutboundConnection implements ConnectionObserver {
     this.#reader = readsRequests ? new ConnectionReader(onRequest) : null;
   }
 
+  /** Whether the peer has sent data since the process last did. */
+  get hasReply(): boolean {
+    return this.#hasReply;
+  }
+
   /** Whether an HTTP response is outstanding. */
   get isWaiting(): boolean {
     return this.#reader?.isWaiting ?? false;
@@ -152,6 +157,8 @@ export class NodeActivity {
   readonly stopRequests: StopRequest[] = [];
   /** Lists the timers of the latest process's main thread. */
   listTimers: () => readonly PendingTimer[] = () => [];
+  /** Whether the latest process's main thread is resolving a host name. */
+  hasPendingLookup: () => boolean = () => false;
   /** The client's function has returned or thrown. */
   hasFinished = false;
   /** The client may send no further requests, because the run is about to end. */

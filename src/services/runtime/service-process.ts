@@ -221,7 +221,10 @@ export class ServiceProcess implements NodeProgram {
     const { loop, timers } = this.#builtIns;
     const activity = getActivity(this.#context.tcp);
     activity.recordStart();
-    if (this.#thread === undefined) activity.listTimers = () => timers.listTimers();
+    if (this.#thread === undefined) {
+      activity.listTimers = () => timers.listTimers();
+      activity.hasPendingLookup = () => loop.pendingLookups > 0;
+    }
     const lifecycle: ProcessLifecycle = new ProcessLifecycle({
       host,
       process: this.process,

@@ -1,8 +1,10 @@
+import type { NodeActivity } from '../../../services/runtime/index.ts';
 import type { NodeHost, Simulation } from '../../../sim/index.ts';
 import { ServiceActivity } from '../checks/service-activity.ts';
 import { getKernel } from '../../subject/service-runtime.ts';
 import { parseDurationUs } from '../../spec/units.ts';
 import { listDependencies } from './check-lifecycle.ts';
+import { DatabaseSetup } from './database-setup.ts';
 import type { DependencyCondition } from '../../../project/index.ts';
 import type { PlannedService } from './plan.ts';
 import { Readiness, type Attempt } from './readiness.ts';
@@ -21,6 +23,8 @@ interface Member {
   deadlineUs: number;
   /** Null while the process is down. */
   readiness: Readiness | null;
+  /** Exists once a process without a health check listens. */
+  databaseSetup?: DatabaseSetup | undefined;
   lastEnd: ProcessEnd | null;
 }
 
@@ -90,6 +94,7 @@ export class StartUp {
     const { service, host, state } = member;
     member.readiness?.cancel();
     member.readiness = null;
+    member.databaseSetup = undefined;
     member.lastEnd = end;
     // A script that is not marked as a job may also finish, unless a health check waits for it.
     if (end.code === 0 && (state === 'ready' || !hasHealthCheck(service)))
@@ -110,16 +115,25 @@ export class StartUp {
     this.#simulation.start(member.host.id);
   }
 
+  #isSettingUpDatabase(member: Member, activity: NodeActivity | undefined): boolean {
+    const isListening = activity !== undefined && activity.machine.ports.length > 0;
+    if (!isListening || hasHealthCheck(member.service)) return false;
+    member.databaseSetup ??= new DatabaseSetup(activity);
+    // The wait must not turn a short `ready.timeout` into a failure.
+    return this.#simulation.nowUs < member.deadlineUs && member.databaseSetup.isRunning();
+  }
+
   #poll(member: Member): void {
     const { service, host } = member;
     if (service.job !== true && host.env !== null) {
+      const activity = ServiceActivity.find(this.#simulation)?.services.get(host.id);
       member.readiness ??= new Readiness(
         service,
         getKernel(host.env),
-        ServiceActivity.find(this.#simulation)?.services.get(host.id),
+        activity,
         this.#options.createCommandProbe(service, host),
       );
-      if (member.readiness.poll()) {
+      if (member.readiness.poll() && !this.#isSettingUpDatabase(member, activity)) {
         member.state = 'ready';
         return;
       }
