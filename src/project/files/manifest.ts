@@ -59,6 +59,8 @@ function findSyntaxError(text: string): number {
       );
     }
   };
+  // A file that was cut off is often large, and needs no search.
+  if (canContinue(text)) return text.length;
   let [valid, invalid] = [0, text.length + 1];
   while (invalid - valid > 1) {
     const middle = (valid + invalid) >> 1;

@@ -4,6 +4,8 @@ import { dirname, join } from 'node:path';
 import {
   describeValue,
   formatPath,
+  getOrCreate,
+  getValueAt,
   isMapping,
   ScenarioError,
   visible,
@@ -20,6 +22,7 @@ interface SourceFile {
   /** Null for a value that was not read from a file. */
   readonly getSource: (() => YamlSource) | null;
   readonly root: unknown;
+  rootNode?: DocumentNode;
   /** All files of the description that have been read so far. */
   readonly files: Map<string, SourceFile>;
 }
@@ -32,6 +35,9 @@ export class DocumentNode {
   readonly #origin: SourceFile;
   readonly #path: Path;
   #id: string | undefined;
+  /** Sampling visits the same values many times. All nodes for one value share this map. */
+  #children = new Map<string | number, DocumentNode>();
+  #resolved: DocumentNode | undefined;
 
   private constructor(
     value: unknown,
@@ -53,8 +59,7 @@ export class DocumentNode {
       // The YAML parser takes seconds for a large file, so JSON needs it only for an error.
       files.set(file, { file, getSource, root: tryParseJson(text) ?? getSource().value, files });
     }
-    const origin = files.get(file)!;
-    return new DocumentNode(origin.root, origin, []);
+    return DocumentNode.#getRoot(files.get(file)!);
   }
 
   /** Wraps a parsed value. Its references to files and URLs are not followed. */
@@ -83,15 +88,18 @@ export class DocumentNode {
 
   /** Returns the child, whose value is undefined if it is missing. */
   get(key: string | number): DocumentNode {
-    return this.#getChild(key).resolve();
+    const child = this.#getChild(key);
+    return (child.#resolved ??= child.resolve());
   }
 
   /** Follows `$ref`, if this value has one. */
   resolve(referrers: readonly DocumentNode[] = []): DocumentNode {
-    if (!isMapping(this.value) || typeof this.value['$ref'] !== 'string')
-      return referrers.length === 0
-        ? this
-        : new DocumentNode(this.value, this.#origin, this.#path, referrers);
+    if (!isMapping(this.value) || typeof this.value['$ref'] !== 'string') {
+      if (referrers.length === 0) return this;
+      const target = new DocumentNode(this.value, this.#origin, this.#path, referrers);
+      target.#children = this.#children;
+      return target;
+    }
     if (referrers.length < MAX_REFERENCE_HOPS)
       return this.#getChild('$ref')
         .#follow(this.value['$ref'])
@@ -142,10 +150,15 @@ export class DocumentNode {
   }
 
   #getChild(key: string | number): DocumentNode {
-    const { value } = this;
-    const has = typeof value === 'object' && value !== null && Object.hasOwn(value, key);
-    const child: unknown = has ? Reflect.get(value, key) : undefined;
-    return new DocumentNode(child, this.#origin, [...this.#path, key]);
+    return getOrCreate(
+      this.#children,
+      key,
+      () => new DocumentNode(getValueAt(this.value, [key]), this.#origin, [...this.#path, key]),
+    );
+  }
+
+  static #getRoot(origin: SourceFile): DocumentNode {
+    return (origin.rootNode ??= new DocumentNode(origin.root, origin, []));
   }
 
   /** Returns the target of a reference that is written here. */
@@ -164,9 +177,7 @@ export class DocumentNode {
       .slice(1)
       .reduce(
         (node, key) => node.#getChild(key.replaceAll('~1', '/').replaceAll('~0', '~')),
-        name === ''
-          ? new DocumentNode(origin.root, origin, [])
-          : DocumentNode.read(file, origin.files),
+        name === '' ? DocumentNode.#getRoot(origin) : DocumentNode.read(file, origin.files),
       );
     if (target.value === undefined && isInMemory) return unknown;
     if (target.value === undefined)

@@ -4,13 +4,13 @@ const MAX_JSON_DEPTH = 64;
 export function tryParseJson(text: string): unknown {
   try {
     const value: unknown = JSON.parse(text.replace(/^\ufeff/, ''));
-    let level = [value];
-    for (let depth = 0; depth < MAX_JSON_DEPTH && level.length > 0; depth += 1)
-      level = level.flatMap((one): unknown[] =>
-        typeof one === 'object' && one !== null ? Object.values(one) : [],
-      );
-    return level.length === 0 ? value : undefined;
+    return isShallow(value, MAX_JSON_DEPTH) ? value : undefined;
   } catch {
     return undefined;
   }
+}
+
+function isShallow(value: unknown, depth: number): boolean {
+  if (typeof value !== 'object' || value === null) return true;
+  return depth > 0 && Object.values(value).every((item) => isShallow(item, depth - 1));
 }

@@ -25,6 +25,7 @@ test.each([
     ':2',
   ],
   ['a.json', `${'{"item": ['.repeat(60)}${']}'.repeat(60)}`, ':1'],
+  ['a.json', '{"item": [{"request":\n{"method": "leak."}}]}', ':2'],
   ['a.http', '\nleak', ':2'],
   ['a.http', 'POST /a\n{"token": "leak"}', ':2'],
   ['a.http', 'GET /a\n\nGET /leak', ':3'],

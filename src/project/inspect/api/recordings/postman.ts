@@ -84,9 +84,8 @@ function defineVariables(list: JsonNode, variables: Variables): void {
 }
 
 function readScript(scope: JsonNode, phase: 'test' | 'prerequest'): string {
-  return scope
-    .get('event')
-    .items()
+  const events = scope.get('event');
+  return (events.keys().length > 0 ? [events] : events.items())
     .filter((event) => event.get('listen').text === phase && event.get('disabled').value !== true)
     .map((event) => joinParts(event.get('script', 'exec'), '\n'))
     .join('\n');
@@ -104,6 +103,9 @@ function joinParts(node: JsonNode, separator: string): string {
 function readRequest(scopes: Scopes, variables: Variables): RecordedRequest {
   const item = scopes.at(-1)!;
   const request = item.get('request');
+  const method = variables.expand(request.get('method').text).trim() || 'GET';
+  if (!/^[\w-]+$/.test(method))
+    request.get('method').fail('expected an HTTP method', 'Write a method such as GET or POST.');
   const credentials = readAuth([...scopes, request]);
   const headers = expandPairs(
     [...readHeaders(request.get('header')), ...credentials.headers],
@@ -116,7 +118,7 @@ function readRequest(scopes: Scopes, variables: Variables): RecordedRequest {
     .items()
     .find((response) => /^2\d\d$/.test(response.get('code').text));
   return {
-    method: request.get('method').text || 'GET',
+    method,
     url: readUrl(url, credentials.query, variables),
     headers,
     // A test of the service's validation may send invalid JSON on purpose.

@@ -12,6 +12,12 @@ interface Candidate extends Source {
   readonly isCreated: boolean;
 }
 
+interface Field {
+  readonly isId: boolean;
+  readonly isHandle: boolean;
+  readonly words: readonly string[];
+}
+
 const HANDLE_NAME = /^(?:user_?name|handle|code|key|cursor|next_?cursor)$/i;
 /** Small numbers identify a row of every table, so an equal value alone proves nothing. */
 const MIN_DISTINCT_LENGTH = 4;
@@ -29,18 +35,16 @@ export class ResponseIndex {
       if (typeof body === 'object')
         for (const [, text] of listLeaves(body?.value)) if (isDistinct(text)) sent.add(text);
       const resource = request.path.split('/').findLast((part) => /^[a-z_-]+$/i.test(part)) ?? '';
+      const fields = new Map<string, Field>();
       for (const [path, text] of listLeaves(response)) {
         const keys = path.filter((key) => typeof key === 'string');
         const key = keys.at(-1) ?? 'id';
+        const field = getOrCreate(fields, `${keys.at(-2) ?? ''}/${key}`, () =>
+          describeField(key, keys.at(-2) ?? '', resource),
+        );
         // A response that repeats a password or a name is not where that value came from.
-        const isEcho = sent.has(text) && !isIdName(key);
-        if (
-          isEcho ||
-          !(isIdName(key) || isSecretName(key) || HANDLE_NAME.test(key) || isGenerated(text))
-        )
-          continue;
-        const [own, parent] = [listWords(key), listWords(keys.at(-2) ?? '')];
-        const words = [own, parent, listWords(resource)].find((list) => list.length > 0) ?? [];
+        if (!field.isId && (sent.has(text) || !(field.isHandle || isGenerated(text)))) continue;
+        const { words } = field;
         const candidates = getOrCreate(this.#candidates, text, () => []);
         if (candidates.length < MAX_CANDIDATES)
           candidates.push({ index, path, key, words, isCreated: method === 'post' });
@@ -66,6 +70,14 @@ export class ResponseIndex {
       ?.filter((one) => one.index < before && isPlausible(one))
       .sort((one, other) => score(other) - score(one))[0];
   }
+}
+
+function describeField(key: string, parent: string, resource: string): Field {
+  return {
+    isId: isIdName(key),
+    isHandle: isSecretName(key) || HANDLE_NAME.test(key),
+    words: [key, parent, resource].map(listWords).find((words) => words.length > 0) ?? [],
+  };
 }
 
 function isDistinct(text: string): boolean {

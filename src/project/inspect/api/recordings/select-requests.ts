@@ -60,6 +60,8 @@ function parseRequest(request: RecordedRequest, index: number): ApiRequest[] {
       path: `/${path!.replace(/^\/+/, '')}`,
       // jQuery adds `_` to defeat caches.
       query: parsePairs(query).filter(([name]) => name !== '_' && name !== ''),
+      // Postman keeps the body of a request whose method was changed to GET, but does not send it.
+      body: method === 'get' ? null : request.body,
       headers: user === undefined ? headers : [...headers, ['Authorization', 'Basic -']],
     },
   ];
