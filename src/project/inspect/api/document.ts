@@ -117,7 +117,7 @@ export class DocumentNode {
       ).resolve();
       return schema.keys().length > 0 ? schema : null;
     } catch {
-      // Validators ignore a mapping, so many are out of date.
+      // Validators ignore a mapping, so it is often out of date.
       return null;
     }
   }

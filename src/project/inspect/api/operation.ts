@@ -1,5 +1,5 @@
 // Overview: Describes a project's HTTP API as a list of operations with sample values. `openapi.ts`
-// reads them from an OpenAPI file, and `source-routes.ts` guesses them from the source code.
+// reads them from an OpenAPI file, and `recordings/` from recorded requests.
 
 import type { Reference, Secret } from './placeholders.ts';
 

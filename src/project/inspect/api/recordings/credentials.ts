@@ -21,7 +21,7 @@ const SESSION_COOKIE =
 /** A browser sends cookies with every request, so any other credential is more telling. */
 const PRECEDENCE: readonly Credential['kind'][] = ['token', 'basic', 'key', 'cookie'];
 
-export function listCredentials({ headers, query }: ApiRequest): Credential[] {
+function listCredentials({ headers, query }: ApiRequest): Credential[] {
   const credentials: Credential[] = [];
   const authorization = findHeader(headers, 'authorization')?.trim() ?? '';
   const [, scheme = '', text = ''] = /^(?:([A-Za-z][A-Za-z-]{0,19})(?: +|$))?([^]*)/.exec(

@@ -8,9 +8,9 @@ import { MARKER } from './variables.ts';
 
 const SECRET_PARENT =
   /token|secret|password|reset|verif|confirm|invit|activat|keys?$|hooks?$|session|magic/i;
-/** What follows these segments is a route, even if a user has the same name. */
+/** The segment after one of these is a route, even if a user has the same name. */
 const PREFIX = /^(?:|api|v\d+)$/i;
-/** A UUID is the only usual id with so many characters. */
+/** The usual ids are shorter than this, except for a UUID. */
 const MIN_TOKEN_LENGTH = 32;
 
 /** Replaces each segment that identifies something with a `{parameter}`. */

@@ -38,7 +38,7 @@ export interface SampleOptions {
 interface Slot {
   readonly schemas: readonly DocumentNode[];
   readonly name: string;
-  /** What the examples of the enclosing values have in this place. */
+  /** The parts of the enclosing examples that belong to this value. */
   readonly examples: readonly unknown[];
   /** The shapes of the enclosing values, to detect recursion. */
   readonly parents: readonly string[];
