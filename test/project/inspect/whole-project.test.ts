@@ -101,7 +101,7 @@ describe('a service that was never built', () => {
   });
 
   test.each<[string, string, string, Files]>([
-    ['dist/api/src/app.js', 'src/app.ts', 'tsc', config({ rootDir: '..' })],
+    ['dist/api/src/app.js', 'src/app.mts', 'tsc', config({ rootDir: '..' })],
     ['dist/src/main', 'src/main.ts', 'nest build', {}],
     ['dist/apps/shop/main', 'apps/shop/src/main.ts', 'nest build shop', {}],
     [
@@ -110,9 +110,9 @@ describe('a service that was never built', () => {
       'tsc',
       config({ rootDir: 'code', outDir: './target/js' }),
     ],
-    ['dist', 'src/index.ts', 'tsc', {}],
-    ['dist/http.cjs', 'src/infra/http.ts', 'tsup src/infra/http.ts', {}],
-    ['out/all.js', 'src/boot.ts', 'esbuild src/boot.ts --bundle --outfile=out/all.js', {}],
+    ['dist', 'src/index.mts', 'tsc', {}],
+    ['dist/http.cjs', 'src/infra/http.mts', 'tsup src/infra/http.mts', {}],
+    ['out/all.js', 'src/boot.mts', 'esbuild src/boot.mts --bundle --outfile=out/all.js', {}],
     ['dist/up.js', 'app/up.ts', 'tsup', { 'api/tsup.config.ts': "({ entry: ['app/up.ts'] })" }],
     ['js/boot.js', 'server/boot.ts', 'swc server -d js', {}],
   ])('starts %s from %s', (output, source, build, files) => {

@@ -21,7 +21,7 @@ const SCRIPT_NAMES: Readonly<Record<JobKind, RegExp>> = {
     `^${TOOL_PREFIX}seed(?:s|ers?)?(?:[:-](?:run|all|db|dev|up))?(?::relational)?$|^data:import$`,
   ),
 };
-/** What a script with any other name has to contain. */
+/** A script with any other name has to contain one of these commands. */
 const SCRIPT_TEXTS: Readonly<Record<JobKind, RegExp>> = {
   migrate: /\b(?:migrate:latest|db:migrate|migration:(?:run|up))(?![:\w])/,
   seed: /\b(?:seed:run|db:seed:all|seeder:run)(?![:\w])/,

@@ -16,7 +16,7 @@ const SCHEMA_FILE = /(?:^|\/)(?:schema|init|structure|tables|database|db|setup)\
 const SEED_FILE = /(?:^|\/)seeds?\.sql$/;
 /** Starts the part of a migration that reverts it. */
 const DOWN_MARKER = /^-- *(?:migrate:|\+\w+ )?down\b/im;
-/** What drizzle-kit writes, and MariaDB rejects. `serial` implies `AUTO_INCREMENT`. */
+/** MariaDB rejects this output of drizzle-kit. `serial` implies `AUTO_INCREMENT`. */
 const DRIZZLE_SYNTAX = /--> statement-breakpoint|(?<=serial) AUTO_INCREMENT/;
 const RUNS_MIGRATOR = /\/migrator['"]|migrate deploy|\.migrate(?:\.latest)?\(/;
 const CREATES_TABLES =
