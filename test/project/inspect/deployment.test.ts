@@ -49,6 +49,7 @@ test.each<[string, ...string[]]>([
     "'smtp.example.com': 'smtp'",
   ],
   ['MAIL_URL=smtp://ann:hunter2@localhost:2525', 'smtp()', "'localhost:2525': 'smtp:1025'"],
+  ['MAIL_HOST=localhost\nMAIL_USER=', "MAIL_USER: 'a-placeholder"],
   ['TAX_URL=http://localhost:4010', "'localhost:4010': 'tax:80'"],
   ['TAX_URL=http://192.0.2.1:81/v1', "TAX_URL: 'http://tax:81/v1'", 'port: 81'],
   ['HOOK_URL=http://192.0.2.1/hooks/hunter22', "HOOK_URL: 'http://hook/hooks/***'"],

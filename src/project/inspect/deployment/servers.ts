@@ -17,6 +17,7 @@ import {
   nameService,
   type Endpoint,
 } from './endpoints.ts';
+import { PLACEHOLDER } from './environment.ts';
 
 type ServerKind = ServerClients & { readonly name: string; readonly port: number };
 
@@ -120,6 +121,7 @@ function connect(
 ): void {
   const { program, variable, url, host, port = kind.port } = endpoint;
   const { findings, servers } = deployment;
+  if (kind.name === 'smtp') fillMailLogin(deployment, endpoint);
   const known = findService(deployment, host, port);
   if (known !== undefined) return;
   const source = program.envFile ?? 'package.json';
@@ -159,6 +161,26 @@ function connect(
   } else if (host === 'localhost')
     deployment.hosts.set(address, port === kind.port ? name : `${name}:${kind.port}`);
   else if (host !== name) deployment.hosts.set(host, name);
+}
+
+/** The mail server offers a login, and nodemailer then refuses to go on with an empty user. */
+function fillMailLogin(deployment: Deployment, { variable, program }: Endpoint): void {
+  const prefix = variable.replace(/[A-Z]+$/, '');
+  const empty = ['USER', 'USERNAME', 'PASS', 'PASSWORD']
+    .map((end) => prefix + end)
+    .filter((name) => program.env[name] === '');
+  // A Compose service may require a login of its own.
+  const hasLogin = [...deployment.composeServers].some(
+    ([name, options]) =>
+      deployment.servers.get(name) === 'smtp' && Reflect.get(options, 'user') !== undefined,
+  );
+  if (empty.length === 0 || hasLogin || program.isJob) return;
+  deployment.configure(program.name, {
+    env: Object.fromEntries(empty.map((name) => [name, PLACEHOLDER])),
+  });
+  deployment.findings.guessed.push(
+    `A placeholder for ${empty.join(', ')}. The mail server accepts any login.`,
+  );
 }
 
 function findDatabaseName({ url, variable, program: { env } }: Endpoint): string | undefined {
