@@ -23,6 +23,7 @@ export default {
     // Tests run these by path, as programs or as simulated services.
     'test/**/{clients,programs,services,life,visits}/*.{js,mjs}',
     'test/packages/*.sim.js',
+    'test/discovery/projects/*/*.mjs',
     'test/packages/correct/**/*.js',
     'test/scenario/programs/verdicts/*.mjs',
     'test/project/compose/project/*/*.mjs',

@@ -1,4 +1,18 @@
 // Learns how to call a project's API by running it in the simulator.
 
-export type { LiveRoute, Observations } from './probe/observations.ts';
-export { ServiceProbe } from './probe/service-probe.ts';
+export { type ClientPlan, type Step } from './client-plan.ts';
+export { discoverClient, type Discovery } from './discover.ts';
+export { HOOK_EXPORT, MAX_OPERATIONS } from './explore.ts';
+export { getResource, splitWords, toCamelCase } from './learn/names.ts';
+export { OWN_ACCOUNT, SECOND } from './learn/links.ts';
+export { toText } from './learn/sender.ts';
+export {
+  Fresh,
+  listReferences,
+  mapLeaves,
+  Prefixed,
+  Variable,
+  type Key,
+  type Template,
+} from './learn/template.ts';
+export type { OperationResult } from './operation-results.ts';

@@ -16,28 +16,15 @@ export {
 } from './compose/options.ts';
 export { findCommandError } from './compose/program.ts';
 export { readCompose, type ComposeInput, type ComposeProject } from './compose/read-compose.ts';
-export { parseOpenApi } from './inspect/api/openapi.ts';
+export { parseOpenApi, readOpenApi } from './inspect/api/openapi.ts';
 export { JSON_TYPE } from './inspect/api/operation.ts';
-export type {
-  Api,
-  Authentication,
-  Method,
-  Operation,
-  Parameter,
-  RequestBody,
-} from './inspect/api/operation.ts';
+export type { Api, Authentication, Method, Operation } from './inspect/api/operation.ts';
 export { METHODS } from './inspect/api/operation.ts';
-export { isPlaceholder, Reference, Secret, UniqueText } from './inspect/api/placeholders.ts';
+export { Reference, Secret, UniqueText } from './inspect/api/placeholders.ts';
 export { findRecordingFiles } from './inspect/api/recordings/find-recordings.ts';
 export { readRecordedRequests } from './inspect/api/recordings/read-requests.ts';
-export {
-  findField,
-  guessValue,
-  isRecord,
-  replaceUniqueText,
-  sampleJsonSchema,
-} from './inspect/api/sample-values.ts';
-export { findSeedUser, type SeedUser } from './inspect/api/seed-user.ts';
+export { guessValue, replaceUniqueText, sampleJsonSchema } from './inspect/api/sample-values.ts';
+export { findSeedUsers, type SeedUser } from './inspect/api/seed-user.ts';
 export {
   Call,
   Code,
@@ -48,12 +35,11 @@ export {
   joinText,
   quote,
 } from './inspect/code.ts';
-export type { Deployment, Findings } from './inspect/deployment/deployment.ts';
+export { Deployment, type Findings, type Program } from './inspect/deployment/deployment.ts';
 export {
   findSources,
   inspectProject,
   type ChosenFiles,
-  type InspectedProject,
   type ProjectSources,
 } from './inspect/inspect-project.ts';
 export { readCheckedManifest, type CheckedManifest } from './inspect/packages.ts';

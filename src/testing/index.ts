@@ -6,7 +6,7 @@ export {
   type MatcherOptions,
   type MatcherResult,
 } from './matchers/history-matchers.ts';
-export { ModuleError } from './modules/import-file.ts';
+export { importFile, ModuleError } from './modules/import-file.ts';
 export { loadProtocolFile, withProtocolFile } from './modules/protocol-file.ts';
 export { loadUserModule } from './modules/user-modules.ts';
 export {

@@ -43,20 +43,20 @@ it('reports an invalid package.json and writes nothing', async () => {
   expect(stderr).toEqual(matchMessage('package.json', 'package.scripts'));
 });
 
-it('writes a scenario for a service without starting it, and `fuzz` finds the scenario', async () => {
+it('writes a scenario for a single service, and `fuzz` finds the scenario', async () => {
   shop.write('package.json', '{ "type": "module" }');
   shop.write(
     'shop.js',
     `import { createServer } from 'node:http';
-const app = { get: (path, answer) => createServer((request, response) => response.end(answer)).listen(3000) };
-app.get('/orders/:id', 'here');
+createServer((request, response) => response.end('{ "id": 7 }')).listen(3000);
 `,
   );
-  const { code, stdout } = await shop.cli(['init', './shop.js']);
+  shop.write('shop.http', 'POST http://shop/orders\n\n###\nGET http://shop/orders/1\n');
+  const { code, stdout } = await shop.cli(['init', './shop.js', '--requests', 'shop.http']);
   expect(code).toBe(0);
   expect(stdout).toContain('wrote   scenarios/shop.yaml');
   expect(readFileSync(shop.path('scenarios/shop.client.js'), 'utf8')).toContain(
-    "http.get('shop', '/orders/1')",
+    "http.get('shop', `/orders/${order.id}`)",
   );
   const fuzzed = shop.spawned(['fuzz', '--seeds', '2', '--workers', '0']);
   expect(fuzzed.stdout).toContain('2 passed, 0 failed');

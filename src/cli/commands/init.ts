@@ -2,15 +2,20 @@ import { existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 
 import { quoteShellArgument } from '../../report/index.ts';
-import { ProjectError } from '../../project/files/index.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { describeFileError } from '../io/file-error.ts';
 import { readText } from '../inputs/find-scenarios.ts';
 import { readProject, type Project, type Runner } from '../init/project.ts';
-import { generateServiceFiles } from '../init/service-files.ts';
+import { learnClient } from '../init/learn-client.ts';
+import { chooseServiceName, generateServiceFiles } from '../init/service-files.ts';
 import { generateExampleFiles } from '../init/example-files.ts';
 import {
+  Deployment,
+  findRecordingFiles,
   findSources,
+  readOpenApi,
+  readRecordedRequests,
+  type Api,
   inspectProject,
   type ChosenFiles,
   type Findings,
@@ -20,14 +25,17 @@ import { formatFindings } from '../init/findings.ts';
 import { EXAMPLE_FOLDER, PROJECT_SIMULATIONS } from '../inputs/default-scenarios.ts';
 import { getStdoutStyle, print, printLines } from '../io/output.ts';
 import { PROJECT_SCENARIOS } from '../runs/service-files.ts';
-import { formatTable } from '../../util/index.ts';
+import { formatTable, visible } from '../../util/index.ts';
 import { generateSimulation } from '../init/generate/simulation-file.ts';
 
 export interface InitOptions extends ChosenFiles {
   readonly example?: boolean;
+  /** Files with recorded requests. */
+  readonly requests?: readonly string[];
 }
 
 const INSTALLED = join('node_modules', 'splitbrain');
+const MAX_OFFERED_RECORDINGS = 5;
 const MANIFEST = { private: true, type: 'module', scripts: { test: 'vitest run' } };
 
 const RUN_TEST: Readonly<Record<Runner, string>> = {
@@ -41,15 +49,24 @@ const RUN_TEST: Readonly<Record<Runner, string>> = {
  * Implements `splitbrain init ./server.js`, which creates a scenario and a client for the service.
  * It overwrites nothing.
  */
-export function initService(entry: string): void {
+export async function initService(entry: string, options: InitOptions): Promise<void> {
+  readText(entry);
   const { modules } = readProject(findUp('package.json', dirname(entry)) ?? dirname(entry));
-  const files = generateServiceFiles({
-    entry,
-    source: readText(entry),
-    folder: PROJECT_SCENARIOS,
-    packageFolder: join(findUp(INSTALLED) ?? '.', INSTALLED),
-    modules,
-  });
+  const packageFolder = join(findUp(INSTALLED) ?? '.', INSTALLED);
+  const project = { entry, folder: PROJECT_SCENARIOS, packageFolder, modules };
+  const name = chooseServiceName(entry);
+  const deployment = new Deployment(resolve(), [], [], { found: [], guessed: [], skipped: [] });
+  deployment.configure(name, { entry });
+  const discovery = await learnClient(
+    { name, deployment, envFile: null },
+    {
+      file: join(PROJECT_SCENARIOS, `${name}.yaml`),
+      target: { name, env: {} },
+      description: options.openapi === undefined ? null : readOpenApi(options.openapi),
+      recordings: (options.requests ?? []).map(readRecordedRequests),
+    },
+  );
+  const files = generateServiceFiles(project, discovery);
   for (const [name, text] of files) write(join(PROJECT_SCENARIOS, name), text);
   const [file, client] = [...files.keys()].map((name) => join(PROJECT_SCENARIOS, name));
   printNextSteps([
@@ -71,30 +88,29 @@ function findUp(path: string, from = '.'): string | null {
  * Implements `splitbrain init`, which writes a simulation of the project's services, or else an
  * example. It overwrites nothing.
  */
-export function init(folder: string, options: InitOptions): void {
+export async function init(folder: string, options: InitOptions): Promise<void> {
   if (existsSync(folder) && !statSync(folder).isDirectory())
     throw new CommandError(
       `${folder} is neither a folder nor a source file. Pass a Compose file with --compose, and an API description with --openapi.`,
     );
-  try {
-    const sources = options.example === true ? null : findSources(folder, options);
-    if (sources === null) initExample(folder);
-    else initProject(sources);
-  } catch (error) {
-    if (!(error instanceof ProjectError)) throw error;
-    throw new CommandError(`${error.problem}. ${error.fix}`);
-  }
+  const recordings = (options.requests ?? []).map(readRecordedRequests);
+  const sources = options.example === true ? null : findSources(folder, options);
+  if (sources !== null) await initProject(sources, recordings);
+  else if (recordings.length === 0) initExample(folder);
+  else
+    throw new CommandError(
+      `${resolve(folder)} has no service to send the requests to. Pass the project's folder, or the entry file of a service.`,
+    );
 }
 
-function initProject(sources: ProjectSources): void {
+async function initProject(sources: ProjectSources, recordings: readonly Api[]): Promise<void> {
   const { folder, envExample } = sources;
   // Commands that load .env cannot even be inspected without it.
   if (envExample !== null)
     write(join(folder, '.env'), readText(join(folder, envExample)), ` (a copy of ${envExample})`);
   const findings: Findings = { found: [], guessed: [], skipped: [] };
+  if (sources.api !== null) findings.found.push([sources.api.file!, `describes the API`]);
   const inspected = inspectProject(sources, findings);
-  // Generating the client adds to the findings.
-  const text = inspected === null ? '' : generateSimulation(inspected);
   printLines(formatFindings(findings, getStdoutStyle({}).width));
   if (inspected === null)
     throw new CommandError(
@@ -103,13 +119,23 @@ function initProject(sources: ProjectSources): void {
   const { modules, packages: dependencies } = readProject(folder);
   const existing = PROJECT_SIMULATIONS.find((name) => existsSync(join(folder, name)));
   const file = existing ?? `splitbrain.sim.${modules && dependencies !== null ? 'js' : 'mjs'}`;
-  write(join(folder, file), text);
+  const { name, deployment, target } = inspected;
+  const project = { name, deployment, envFile: target.envFile };
+  if (existing === undefined) {
+    const clientSources = { file, target, description: sources.api, recordings };
+    const { plan, exploration } = await learnClient(project, clientSources);
+    write(join(folder, file), generateSimulation(project, plan, exploration.target));
+  } else
+    print(
+      `kept    ${relative('.', join(folder, file))} (already exists: delete it to write a new one)`,
+    );
   const needsInstall =
     dependencies?.includes('splitbrain') !== true && findUp(INSTALLED, folder) === null;
   const installs = [
     ...(needsInstall ? ['npm install --save-dev splitbrain'] : []),
     ...inspected.deployment.installs,
   ];
+  if (recordings.length === 0) offerRecordings(sources, file);
   printNextSteps([
     ...listFolderChange(folder),
     ...installs.map((command) => [command, 'the simulation needs it'] as const),
@@ -117,6 +143,16 @@ function initProject(sources: ProjectSources): void {
     ['npx splitbrain fuzz', 'run 100 seeds, each with different faults'],
     [`edit ${file}`, 'check the guesses, and add invariants for your business rules'],
   ]);
+}
+
+function offerRecordings({ folder, files }: ProjectSources, simulation: string): void {
+  const found = findRecordingFiles(folder, files).slice(0, MAX_OFFERED_RECORDINGS);
+  if (found.length === 0) return;
+  print(
+    `\nThe project has recorded requests. To build the client from them, delete ${simulation} and run:`,
+  );
+  for (const file of found)
+    print(`  npx splitbrain init --requests ${visible(quoteShellArgument(file))}`);
 }
 
 function listFolderChange(folder: string): [command: string, meaning: string][] {

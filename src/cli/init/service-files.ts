@@ -1,10 +1,8 @@
 import { basename, extname, relative, sep } from 'node:path';
 
+import type { Discovery } from '../../discovery/index.ts';
 import { slugify } from '../../util/index.ts';
-
-/** Matches route declarations in Express, Fastify, Hono, Koa's router and similar frameworks. */
-const ROUTE = /\.(get|post|put|patch|delete)\(\s*['"`](\/[^'"`]*)['"`]/g;
-const MAX_ROUTES = 6;
+import { ClientPrinter, type FunctionCode } from './generate/client.ts';
 
 /** File names that are too generic to serve as the service's name. */
 const GENERIC_NAMES = ['index', 'main', 'app'];
@@ -12,7 +10,6 @@ const GENERIC_NAMES = ['index', 'main', 'app'];
 export interface ServiceProject {
   /** The file that `node` runs to start the service. */
   readonly entry: string;
-  readonly source: string;
   /** The folder for the scenario file. */
   readonly folder: string;
   /** The folder where `splitbrain` is installed. */
@@ -21,16 +18,26 @@ export interface ServiceProject {
   readonly modules: boolean;
 }
 
-/** Generates a scenario and a client for a service. Returns the contents by file name. */
-export function generateServiceFiles(project: ServiceProject): ReadonlyMap<string, string> {
-  const { entry, folder, packageFolder, modules } = project;
+export function chooseServiceName(entry: string): string {
   const file = basename(entry, extname(entry));
-  const name = slugify(GENERIC_NAMES.includes(file) ? 'api' : file) || 'api';
-  const client = `${name}.client${modules ? '.js' : '.mjs'}`;
+  return slugify(GENERIC_NAMES.includes(file) ? 'api' : file) || 'api';
+}
+
+function getClientFile({ entry, modules }: ServiceProject): string {
+  return `${chooseServiceName(entry)}.client${modules ? '.js' : '.mjs'}`;
+}
+
+/** Generates a scenario and a client for a service. Returns the contents by file name. */
+export function generateServiceFiles(
+  project: ServiceProject,
+  discovery: Discovery,
+): ReadonlyMap<string, string> {
+  const { entry, folder, packageFolder } = project;
+  const [name, client] = [chooseServiceName(entry), getClientFile(project)];
   const schema = toRelativePath(folder, `${packageFolder}/scenarios/scenario.schema.json`);
   return new Map([
     [`${name}.yaml`, generateScenario(name, toRelativePath(folder, entry), client, schema)],
-    [client, generateClient(name, findRoutes(project.source))],
+    [client, generateClient(discovery)],
   ]);
 }
 
@@ -53,41 +60,28 @@ duration: 8s
 `;
 }
 
-type Route = readonly [method: string, path: string];
-
-/** Finds the routes in a service's source, and replaces each path parameter with `1`. */
-function findRoutes(source: string): Route[] {
-  const found = [...source.matchAll(ROUTE)].map(([, method, path]): Route => [
-    method!,
-    path!.replaceAll(/:\w+[?*]?|\*/g, '1'),
-  ]);
-  const all = new Map(found.map((route) => [route.join(' '), route]));
-  return all.size === 0 ? [['get', '/']] : [...all.values()].slice(0, MAX_ROUTES);
-}
-
-function generateClient(name: string, routes: readonly Route[]): string {
-  const calls = routes.map(([method, path]) => {
-    const body = ['get', 'delete'].includes(method) ? '' : ', { id: `${id}-${round}` }';
-    return `    await tryRequest(() => http.${method}('${name}', '${path}'${body}));`;
+function generateClient({ plan, exploration: { target } }: Discovery): string {
+  const printer = new ClientPrinter(plan, {
+    target,
+    readVariable: (name) => {
+      throw new RangeError(`a single service has no environment file that could define ${name}`);
+    },
+    indent: '  ',
+    maxRounds: 5,
+    maxPauseMs: 400,
   });
-  return `// A client of the service, which runs in simulated time. Send the requests that your real clients
-// send, and record the responses so that splitbrain can check them for consistency.
-// See node_modules/splitbrain/docs/guides/single-service.md.
-export async function client({ id, http, wait }) {
-  for (let round = 1; round <= 5; round += 1) {
-    await wait('200ms');
-${calls.join('\n')}
-  }
-}
-
-/** Returns the response, or null if the request failed. Some failures are normal under faults. */
-async function tryRequest(request) {
-  try {
-    const response = await request();
-    return response.status < 400 ? response : null;
-  } catch {
-    return null;
-  }
-}
-`;
+  const formatFunction = (name: string, code: FunctionCode | null): string[] =>
+    code === null
+      ? []
+      : [`export async function ${name}(${code.parameter}) {`, ...code.lines, '}', ''];
+  return [
+    '// A client of the service, which runs in simulated time. Send the requests that your real clients',
+    '// send, and record the responses so that splitbrain can check them for consistency.',
+    '// See node_modules/splitbrain/docs/guides/single-service.md.',
+    "import assert from 'node:assert';",
+    '',
+    ...formatFunction('setup', printer.printSetup()),
+    ...formatFunction('client', printer.printClient()),
+    `${printer.printHelpers().join('\n\n')}\n`,
+  ].join('\n');
 }

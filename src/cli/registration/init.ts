@@ -1,6 +1,7 @@
 import { Option, type Command } from 'commander';
 
 import type { InitOptions } from '../commands/init.ts';
+import { ProjectError } from '../../project/files/index.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { resolveCodeFile } from '../inputs/module-argument.ts';
 
@@ -10,15 +11,21 @@ export function addInit(program: Command): void {
   program
     .command('init')
     .description(
-      'Write a simulation of your project from its Compose file, package.json, .env and OpenAPI description. A project without services gets an example with a test for its test runner.',
+      'Write a simulation of your project. It starts the services in the simulator, and learns a client from their API. A project without services gets an example with a test for its test runner.',
     )
     .argument('[where]', "the project's folder, or the entry file of a single service", '.')
     .option('--compose <file>', 'the Compose file (default: the one that docker compose reads)')
     .option('--openapi <file>', 'the OpenAPI or Swagger file (default: found in the project)')
+    .option(
+      '--requests <file>',
+      'a HAR file, Postman collection or .http file with requests to use (repeatable)',
+      (file: string, files: readonly string[] = []) => [...files, file],
+    )
     .addOption(
       new Option('--example', 'write the example, even if the project has services').conflicts([
         'compose',
         'openapi',
+        'requests',
       ]),
     )
     .addHelpText(
@@ -29,21 +36,27 @@ The example supports vitest, jest, node --test and bun, in TypeScript or JavaScr
 Examples:
   $ splitbrain init                            # write splitbrain.sim.js for this project
   $ splitbrain init --openapi docs/api.yaml    # take the client's requests from this file
+  $ splitbrain init --requests session.har     # or from requests that you recorded
   $ splitbrain init ./server.js                # write a YAML scenario for a single service
   $ splitbrain init --example packages/orders  # an example simulation and its test`,
     )
     .action(async (target: string, options: InitOptions) => {
       const { init, initService } = await import('../commands/init.ts');
-      const [flag] = Object.keys(options);
+      const flag = ['compose', 'example'].find((name) => name in options);
       if (SOURCE_FILE.test(target) && flag !== undefined)
         throw new CommandError(
           `--${flag} applies to a project: pass its folder, and not ${target}`,
         );
-      if (resolveCodeFile(target) !== null) initService(target);
-      else if (SOURCE_FILE.test(target))
+      const isEntry = resolveCodeFile(target) !== null;
+      if (!isEntry && SOURCE_FILE.test(target))
         throw new CommandError(
           `${target} does not exist: pass the file that you start with \`node\``,
         );
-      else init(target, options);
+      try {
+        await (isEntry ? initService : init)(target, options);
+      } catch (error) {
+        if (!(error instanceof ProjectError)) throw error;
+        throw new CommandError(`${error.problem}. ${error.fix}`);
+      }
     });
 }

@@ -34,17 +34,19 @@ function escapeText(text: string, special: RegExp): string {
 /** Joins text and expressions into a template literal, or into a string if there is only text. */
 export function joinText(...parts: readonly (string | Code)[]): string | Code {
   if (parts.every((part) => typeof part === 'string')) return parts.join('');
-  const escaped = parts.map((part) =>
-    part instanceof Code ? `\${${part.text}}` : escapeText(part, /[\\`$]/g),
-  );
+  const escaped = parts.map((part) => {
+    if (typeof part === 'string') return escapeText(part, /[\\`$]/g);
+    return part.text.startsWith('`') ? part.text.slice(1, -1) : `\${${part.text}}`;
+  });
   return new Code(`\`${escaped.join('')}\``);
 }
 
 /** Returns the expression that reads `path` from `object`. */
-export function formatAccess(object: string, path: readonly string[], dot = '.'): string {
-  const steps = path.map((key) =>
-    IDENTIFIER.test(key) ? `${dot}${key}` : `${dot === '.' ? '' : dot}[${quote(key)}]`,
-  );
+export function formatAccess(object: string, path: readonly (string | number)[]): string {
+  const steps = path.map((key) => {
+    if (typeof key === 'number') return `[${key}]`;
+    return IDENTIFIER.test(key) ? `.${key}` : `[${quote(key)}]`;
+  });
   return object + steps.join('');
 }
 
@@ -71,6 +73,18 @@ export function formatValue(value: unknown, indent: string, before = '', after =
   const line = `${indent}${before}${formatInline(value)}${after}`;
   const group = toGroup(value);
   if (line.length <= MAX_WIDTH || group === null || group.items.length === 0) return [line];
+  const last = value instanceof Call ? value.args.at(-1) : undefined;
+  const others = group.items.slice(0, -1).map(([, item]) => item);
+  // A call's only object or call opens on the line of the call.
+  if (
+    toGroup(last) !== null &&
+    !Array.isArray(last) &&
+    others.every((one) => toGroup(one) === null)
+  ) {
+    const start = before + group.open + others.map((one) => `${formatInline(one)}, `).join('');
+    const lines = formatValue(last, indent, start, group.close + after);
+    if (lines[0]!.length <= MAX_WIDTH && lines[0]!.endsWith('{')) return lines;
+  }
   return [
     `${indent}${before}${group.open}`,
     ...group.items.flatMap(([key, item]) => formatValue(item, `${indent}  `, key, ',')),
@@ -103,7 +117,10 @@ function toGroup(value: unknown): Group | null {
   const entries = Object.entries(value).filter(([, item]) => item !== undefined);
   return {
     open: '{',
-    items: entries.map(([key, item]) => [`${formatKey(key)}: `, item]),
+    items: entries.map(([key, item]) => [
+      item instanceof Code && item.text === key ? '' : `${formatKey(key)}: `,
+      item,
+    ]),
     close: '}',
   };
 }

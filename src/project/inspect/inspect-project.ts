@@ -4,7 +4,6 @@ import { findComposeFile } from '../compose/select-files.ts';
 import { slugify } from '../../util/index.ts';
 import { findOpenApiFiles, readOpenApi } from './api/openapi.ts';
 import type { Api } from './api/operation.ts';
-import { guessApi } from './api/source-routes.ts';
 import { Deployment, type Program, type Findings } from './deployment/deployment.ts';
 import { findEnvExample } from './deployment/environment.ts';
 import { addCompose, API_NAME } from './deployment/from-compose.ts';
@@ -38,13 +37,12 @@ export interface ProjectSources {
   readonly envExample: string | null;
 }
 
-/** Describes what a project runs, and the requests that it accepts. */
+/** Describes what a project runs. */
 export interface InspectedProject {
   readonly name: string;
   readonly deployment: Deployment;
   /** The program that the clients call. */
   readonly target: Program;
-  readonly api: Api;
 }
 
 const OTHER_COMPOSE_FILE =
@@ -106,14 +104,7 @@ export function inspectProject(
   orderPrograms(deployment, dependencies);
   checkEngines(deployment);
   const target = chooseTarget(deployment, api);
-  const sourceFolder = findPackageFolder(target, packages);
-  const operations =
-    api ??
-    guessApi(
-      folder,
-      files.filter((file) => sourceFolder === '.' || file.startsWith(`${sourceFolder}/`)),
-    );
-  return { name: chooseName(folder, packages), deployment, target, api: operations };
+  return { name: chooseName(folder, packages), deployment, target };
 }
 
 /** Returns the folder of the workspace that contains a program's entry file. */

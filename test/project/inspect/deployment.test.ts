@@ -122,7 +122,7 @@ test('starts the services among the workspaces, and connects them to each other'
     [`apps/${name}/server.js`]: SERVER,
     [`apps/${name}/.env`]: env,
   });
-  const { code } = generate({
+  const { text, code } = generate({
     'package.json': { workspaces: ['apps/*'], scripts: { start: 'turbo start' } },
     'apps/ui/package.json': { scripts: { dev: 'vite' } },
     ...service('api', 'STOCK_URL=http://localhost:4000'),
@@ -130,7 +130,7 @@ test('starts the services among the workspaces, and connects them to each other'
   });
   expect(code.match(/cwd: '[^']*'/g)).toEqual(["cwd: 'apps/api'", "cwd: 'apps/stock'"]);
   expect(code).toContain("hosts: { 'localhost:4000': 'stock' }");
-  expect(code).toContain("http.get('api', '/')");
+  expect(text).toContain("http.get('api', '/items')");
 });
 
 test('adds the program to a Compose file that has only servers', () => {

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { stringify } from 'yaml';
 
 import { readOpenApi } from '../../../src/project/inspect/api/openapi.ts';
-import { createProject, generate, MINIMAL, type Files } from './project-folder.ts';
+import { createProject, generateDescribed, MINIMAL, type Files } from './project-folder.ts';
 import type { Operation } from '../../../src/project/inspect/api/operation.ts';
 
 const json = (schema: object, rest: object = {}) => ({
@@ -19,7 +19,11 @@ const object = (properties: object) => ({
 const TEXT = { type: 'string' };
 const OK = { responses: { 200: {} } };
 const withApi = (api: object, files: Files = {}) =>
-  generate({ ...MINIMAL, 'openapi.yaml': stringify({ openapi: '3.1.0', ...api }), ...files });
+  generateDescribed({
+    ...MINIMAL,
+    'openapi.yaml': stringify({ openapi: '3.1.0', ...api }),
+    ...files,
+  });
 
 const NOTES = {
   openapi: '3.0.3',
@@ -74,8 +78,8 @@ const NOTES = {
   },
 };
 
-test('writes a client that registers, logs in, and follows the items that it creates', () => {
-  expect(withApi(NOTES).text).toMatchSnapshot();
+test('writes a client that registers, logs in, and follows the items that it creates', async () => {
+  expect((await withApi(NOTES)).text).toMatchSnapshot();
 });
 
 test.each<[string, string, string | Uint8Array]>([
@@ -83,17 +87,19 @@ test.each<[string, string, string | Uint8Array]>([
   ['minified JSON', 'swagger.json', JSON.stringify(NOTES)],
   ['a BOM and CRLF', 'api/OpenAPI.yml', `\ufeff${stringify(NOTES).replaceAll('\n', '\r\n')}`],
   ['UTF-16', 'api.yaml', Buffer.from(`\ufeff${stringify(NOTES)}`, 'utf16le')],
-])('reads %s', (_, name, content) => {
-  expect(generate({ ...MINIMAL, [name]: content }).text).toBe(withApi(NOTES).text);
+])('reads %s', async (_, name, content) => {
+  expect((await generateDescribed({ ...MINIMAL, [name]: content })).text).toBe(
+    (await withApi(NOTES)).text,
+  );
 });
 
-test('reads Swagger 2, with a reference to another file', () => {
+test('reads Swagger 2, with a reference to another file', async () => {
   const form = ['username', 'password'].map((name) => ({
     name,
     in: 'formData',
     'x-example': 'ada',
   }));
-  const { code } = generate({
+  const { code } = await generateDescribed({
     ...MINIMAL,
     'docs/models.yaml':
       "Pet: { properties: { kind: { $ref: '#/Kind' } } }\nKind: { enum: [cat, dog] }",
@@ -124,17 +130,17 @@ test('reads Swagger 2, with a reference to another file', () => {
   expect(code).toContain(
     "{ username: 'ada', password: 'ada' }, { headers: { 'content-type': 'application/x-www-form",
   );
-  expect(code).toContain("{ 'X-Session': login.body.token }");
+  expect(code).toContain("{ 'x-session': login.token }");
   expect(code).toContain("post('api', '/api/pets', { kind: 'cat' })");
   expect(code).toContain("'/api/pets?limit=20'");
 });
 
-test('reads an API key from .env when the simulation runs, and does not copy it', () => {
+test('reads an API key from .env when the simulation runs, and does not copy it', async () => {
   const components = {
     securitySchemes: { key: { type: 'apiKey', in: 'header', name: 'x-api-key' } },
   };
   const api = { components, security: [{ key: [] }], paths: { '/items': { get: OK } } };
-  const { code } = withApi(api, { '.env': 'API_KEY=top-secret' });
+  const { code } = await withApi(api, { '.env': 'API_KEY=top-secret' });
   expect(code).toContain("{ 'x-api-key': env.API_KEY }");
   expect(code).not.toContain('top-secret');
 });
@@ -142,22 +148,22 @@ test('reads an API key from .env when the simulation runs, and does not copy it'
 test.each<[object, string]>([
   [{ type: 'string', format: 'uuid' }, "'00000000-0000-4000-8000-000000000001'"],
   [{ type: ['null', 'boolean'] }, 'true'],
-  [{ type: 'string', minLength: 8 }, '`value${n}`'],
+  [{ type: 'string', minLength: 8 }, '`value${++n}`'],
   [{ type: 'string', maxLength: 2 }, "'va'"],
   [{ type: 'integer', exclusiveMinimum: 10, multipleOf: 5 }, '15'],
   [{ type: 'number', exclusiveMinimum: 0, exclusiveMaximum: 1 }, '0.5'],
   [{ type: 'array', minItems: 2, items: { const: 0 } }, '[0, 0]'],
   [{ oneOf: [{ type: 'null' }, { type: 'integer', maximum: -1 }] }, '-1'],
   [{ type: 'string', examples: ['given'] }, "'given'"],
-])('makes a value for %j', (value, expected) => {
+])('makes a value for %j', async (value, expected) => {
   const paths = { '/items': { post: { requestBody: json(object({ value })), ...OK } } };
-  expect(withApi({ paths }).code).toContain(`{ value: ${expected} }`);
+  expect((await withApi({ paths })).code).toContain(`{ value: ${expected} }`);
 });
 
-test('text from the project never becomes code', () => {
+test('text from the project never becomes code', async () => {
   const text = "'`\\${injected}*/\n injected()\u2028injected()//";
   const example = { [text]: text, ['__proto__']: 1 };
-  const { text: generated } = withApi(
+  const { text: generated } = await withApi(
     {
       paths: {
         [`/a${text.replace(/[{}]/g, '')}`]: {

@@ -4,6 +4,8 @@ import { dirname, join } from 'node:path';
 import { parse } from 'acorn';
 import { onTestFinished } from 'vitest';
 
+import type { ClientPlan } from '../../../src/discovery/client-plan.ts';
+import { describeClient } from '../../../src/discovery/discover.ts';
 import type { Findings } from '../../../src/project/inspect/deployment/deployment.ts';
 import { findSources, inspectProject } from '../../../src/project/inspect/inspect-project.ts';
 import { generateSimulation } from '../../../src/cli/init/generate/simulation-file.ts';
@@ -35,14 +37,36 @@ export function createProject(files: Files): string {
   return folder;
 }
 
-/** Generates a project's simulation. `code` is its text without comments, on one line. */
-export function generate(
-  files: Files,
-): Findings & { readonly text: string; readonly code: string } {
+const NO_CLIENT = {
+  login: new Map(),
+  credentials: { headers: {}, cookiesFrom: null },
+  shared: new Map(),
+  sources: new Map(),
+  steps: [],
+};
+
+/** Generates a project's simulation without requests. `code` is its text without comments, on one line. */
+export function generate(files: Files) {
+  return print(inspect(files), NO_CLIENT);
+}
+
+/** Like {@link generate}, with the client that `init` writes if the project does not start. */
+export async function generateDescribed(files: Files) {
+  const inspected = inspect(files);
+  const { api, target } = inspected;
+  const settings = { service: target.name, apis: [api!], checked: api, seedUsers: [] };
+  const { plan } = await describeClient({ ...settings, variables: target.env });
+  return print(inspected, plan);
+}
+
+function inspect(files: Files) {
   const findings: Findings = { found: [], guessed: [], skipped: [] };
-  const text = generateSimulation(
-    inspectProject(findSources(createProject(files), {})!, findings)!,
-  );
+  const sources = findSources(createProject(files), {})!;
+  return { ...inspectProject(sources, findings)!, api: sources.api, findings };
+}
+
+function print({ findings, target, ...project }: ReturnType<typeof inspect>, plan: ClientPlan) {
+  const text = generateSimulation({ ...project, envFile: target.envFile }, plan, target.name);
   parse(text, { ecmaVersion: 'latest', sourceType: 'module' });
   const code = text
     .replace(/^ *\/\/.*\n/gm, '')

@@ -202,13 +202,12 @@ test(
     const property = fc.property(listSchemas(3), fc.constantFrom(...NAMES), (generated, name) => {
       const schema = { ...generated, $defs };
       const validate = ajv.compile(schema);
-      for (const fields of ['required', 'all'] as const) {
-        const sample = sampleJsonSchema(schema, name, fields);
-        for (const number of [101, 4_207]) {
-          const value = replaceUniqueText(sample, ({ prefix, suffix }) => prefix + number + suffix);
-          validate(value);
-          expect(validate.errors, JSON.stringify({ generated, name, value })).toBeNull();
-        }
+
+      const sample = sampleJsonSchema(schema, name);
+      for (const number of [101, 4_207]) {
+        const value = replaceUniqueText(sample, ({ prefix, suffix }) => prefix + number + suffix);
+        validate(value);
+        expect(validate.errors, JSON.stringify({ generated, name, value })).toBeNull();
       }
     });
     fc.assert(property, { seed: 55, numRuns: 2_000 });

@@ -17,7 +17,7 @@ const object = (properties: object) => ({
   required: Object.keys(properties),
   properties,
 });
-const sample = (schema: object, name = 'value') => show(sampleJsonSchema(schema, name, 'required'));
+const sample = (schema: object, name = 'value') => show(sampleJsonSchema(schema, name));
 
 const SCHEMAS = {
   Cat: object({ kind: TEXT }),
@@ -159,19 +159,15 @@ test('examples of unique fields become unique, except in a login or a reference 
   const media = { schema: { properties: { slug: { maxLength: 4 } } }, example };
   expect(show(readBody(media).value)).toEqual({ ...example, email: 'ada#@example.com' });
   expect(readBody(media, '/auth/login').value).toEqual(example);
-  expect(sampleJsonSchema({ example }, 'body', 'required', '/sessions')).toEqual(example);
+  expect(sampleJsonSchema({ example }, 'body', '/sessions')).toEqual(example);
 });
 
-test('the full value has every writable property', () => {
+test('a request has only the required properties that are writable', () => {
   const schema = {
     properties: { id: { ...INTEGER, readOnly: true }, a: INTEGER, b: INTEGER },
     required: ['id', 'a'],
   };
-  expect(readBody({ schema })).toMatchObject({ value: { a: 1 }, fullValue: { a: 1, b: 1 } });
-  expect([sample(schema), sampleJsonSchema(schema, 'body', 'all')]).toEqual([
-    { a: 1 },
-    { a: 1, b: 1 },
-  ]);
+  expect(sample(schema)).toEqual({ a: 1 });
 });
 
 describe('a strange schema gives a value', () => {

@@ -1,226 +1,355 @@
 import {
-  Call,
-  Code,
-  findField,
-  formatAccess,
-  formatComment,
-  formatValue,
-  replaceUniqueText,
-  type Api,
-  type Findings,
-  type Operation,
-} from '../../../project/index.ts';
-import { createRequest } from './requests.ts';
+  listReferences,
+  SECOND,
+  type ClientPlan,
+  type Key,
+  type Step,
+  type Template,
+} from '../../../discovery/index.ts';
+import { Call, Code, formatAccess, formatValue, type Reference } from '../../../project/index.ts';
+import { createRequest, toExpressions, type Scope } from './requests.ts';
+import { VariableNames } from './variable-names.ts';
 
-/** More requests would make the file long, and leave few of each kind in a run. */
-const MAX_REQUESTS = 12;
-const MAX_COMMENTED_REQUESTS = 3;
-const INDENT = '      ';
-const ACCOUNT =
-  /(^|[/_-])(auth|oauth2?|log-?(in|out)|sign-?(in|out|up)|register|sessions?|tokens?|password|refresh|verify)([/_-]|$)/i;
-/** Monitoring, documentation, and requests that need a file or a signature. */
-const OPERATIONS =
-  /(^|\/)(health\w*(-check)?|ready\w?|live\w*|ping|metrics|docs?|api-docs|swagger[^/]*|openapi[^/]*|webhooks?|uploads?|downloads?)(\/|$)/i;
-/** Changing or deleting the user who is logged in would fail all later requests. */
-const OWN_USER = /\/(me|user|account|profile)\/?$/;
-const ROOT: Operation = {
-  method: 'get',
-  path: '/',
-  parameters: [],
-  body: null,
-  statuses: [],
-  allowsOtherErrors: true,
-  response: undefined,
-  isSecured: false,
-};
+/** Fewer rounds for more requests keep the length of a run about the same. */
+const REQUESTS_PER_CLIENT = 72;
+const MIN_ROUNDS = 3;
+/** Above the numbers of the account, and below those of the clients. */
+const FIRST_SETUP_NUMBER = 900;
+const MAX_INLINE_BODY_LENGTH = 50;
 
-export interface ClientCode {
-  /** The requests of one round. */
+const CHECK = `/** Returns the body of a successful response, or null. Faults and races can fail any request. */
+async function check(request, statuses) {
+  const response = await request.catch(() => null);
+  // splitbrain reports a route that never succeeds, or never does again after a fault.
+  if (response === null || response.status >= 400) return null;
+  const { method, path, status, body } = response;
+  assert(statuses?.includes(status) ?? true, \`\${method} \${path} responded \${status}, not \${statuses}\`);
+  return body;
+}`;
+
+const SUCCEED = `/** Returns the response, and fails the set-up unless it is a success. */
+async function succeed(request) {
+  const response = await request;
+  const { method, path, status, body } = response;
+  assert(status < 400, \`\${method} \${path} responded \${status}: \${JSON.stringify(body)}\`);
+  return response;
+}`;
+
+export interface ClientStyle {
+  readonly target: string;
+  readonly readVariable: Scope['readVariable'];
+  /** The indentation of the statements of a function. */
+  readonly indent: string;
+  readonly maxRounds: number;
+  readonly maxPauseMs: number;
+}
+
+/** The parameter and the statements of a generated function. */
+export interface FunctionCode {
+  readonly parameter: string;
   readonly lines: readonly string[];
-  /** Whether the requests use `n`, a number that differs in each round. */
-  readonly usesNumber: boolean;
-  readonly usesRejected: boolean;
-  /** Whether the statuses of a request are not documented. */
-  readonly usesUsual: boolean;
-  /** A read that must work after the faults, if the API has one. */
-  readonly probe: Operation | null;
 }
 
-interface Step {
-  readonly operation: Operation;
-  /** The operations on the item that this one creates. */
-  readonly followers: readonly Operation[];
-}
+/** Prints a plan as the functions `setup` and `client`. */
+export class ClientPrinter {
+  readonly #plan: ClientPlan;
+  readonly #style: ClientStyle;
+  readonly #names: VariableNames;
+  /** The name of the HTTP client that has the credentials. */
+  readonly #http: string;
+  readonly #bodyFunctions = new Map<string, string>();
+  /** The shared variables that the current function reads, and whether it reads `n`. */
+  #used = new Set<string>();
 
-export function generateClient(
-  api: Api,
-  service: string,
-  client: string,
-  findings: Findings,
-): ClientCode {
-  const relevant = api.operations.filter(isRelevant);
-  const unknown = relevant.filter(({ body }) => body === 'unknown');
-  const steps = planSteps(relevant.filter(({ body }) => body !== 'unknown'));
-  if (steps.length === 0) {
-    const read = api.operations.find(({ method, path }) => method === 'get' && !path.includes('{'));
-    steps.push({ operation: read ?? ROOT, followers: [] });
+  constructor(plan: ClientPlan, style: ClientStyle) {
+    this.#plan = plan;
+    this.#style = style;
+    this.#names = new VariableNames(plan);
+    const { headers, cookiesFrom } = plan.credentials;
+    this.#http = Object.keys(headers).length > 0 || cookiesFrom !== null ? 'session' : 'http';
   }
-  const sent = steps.flatMap(({ operation, followers }) => [operation, ...followers]);
-  report(api, sent, unknown, findings);
-  const names = new Set<string>();
-  const formatCheck = (
-    operation: Operation,
-    indent: string,
-    before: string,
-    id?: Code,
-  ): string[] => {
-    const call = new Call(
-      'check',
-      createRequest(client, service, operation, id),
-      listStatuses(operation),
+
+  /** Returns null if the clients need nothing. */
+  printSetup(): FunctionCode | null {
+    const { login, shared, credentials, steps, sources, waitsFirst } = this.#plan;
+    const { indent } = this.#style;
+    if (this.#http === 'http' && shared.size === 0) return null;
+    const needed = [
+      ...steps.flatMap(({ template, ownItem }) => [
+        template,
+        ...(ownItem === null ? [] : [sources.get(ownItem)!.template]),
+      ]),
+      ...[...shared.values()].map(({ template }) => template),
+    ]
+      .flatMap(listReferences)
+      .map(({ operation }) => operation);
+    const isRead = (name: string): boolean =>
+      needed.includes(name) || name === [...login.keys()].at(-1);
+    const scope = this.#createScope(() => FIRST_SETUP_NUMBER);
+    const lines = [...login].flatMap(([name, { template }]) =>
+      this.#printSource(
+        name,
+        createRequest('http', this.#style.target, template, scope),
+        isRead(name),
+      ),
     );
-    return formatValue(call, indent, `${before}await `, ';');
-  };
-  const lines = steps.flatMap(({ operation, followers }) => {
-    if (followers.length === 0) return formatCheck(operation, INDENT, '');
-    const name = chooseName(operation.path, names);
-    const path = findIdField(operation, followers[0]!);
-    const id = new Code(formatAccess(name, path));
-    return [
-      ...formatCheck(operation, INDENT, `const ${name} = `),
-      `${INDENT}if (${formatAccess(name, path, '?.')} !== undefined) {`,
-      ...followers.flatMap((follower) => formatCheck(follower, `${INDENT}  `, '', id)),
-      `${INDENT}}`,
+    if (waitsFirst === true)
+      lines.unshift(`${indent}await wait('1s'); // The service listens before it is ready.`);
+    if (this.#http !== 'http') {
+      const { headers, cookiesFrom } = credentials;
+      const auth = {
+        headers: Object.keys(headers).length === 0 ? undefined : toExpressions(headers, scope),
+        cookies: cookiesFrom === null ? undefined : new Code('cookies'),
+      };
+      lines.push(...formatValue(auth, indent, 'const auth = ', ';'));
+    }
+    if (shared.size > 0 && this.#http !== 'http')
+      lines.push(`${indent}const session = http.with(auth);`);
+    if (shared.size > 0)
+      lines.push(`${indent}// All clients use these items, so that their requests can race.`);
+    for (const [index, [name, { template }]] of [...shared].entries()) {
+      const request = this.#createRequest(
+        name,
+        template,
+        this.#createScope(() => FIRST_SETUP_NUMBER + index),
+      );
+      lines.push(...this.#printSource(name, request, isRead(name)));
+    }
+    const results = [...login.keys(), ...shared.keys()]
+      .filter((name) => needed.includes(name))
+      .map((name) => this.#names.getShared(name));
+    lines.push(
+      `${indent}return { ${[...(this.#http === 'http' ? [] : ['auth']), ...results].join(', ')} };`,
+    );
+    const parameter = waitsFirst === true ? '{ http, wait }' : '{ http }';
+    return { parameter: login.size + shared.size > 0 ? parameter : '', lines };
+  }
+
+  printClient(): FunctionCode {
+    const { steps } = this.#plan;
+    const { indent, maxRounds, maxPauseMs } = this.#style;
+    this.#used = new Set();
+    const repeated = steps.filter(({ isSentOnce }) => !isSentOnce);
+    const rounds = Math.min(
+      Math.max(Math.floor(REQUESTS_PER_CLIENT / repeated.length), MIN_ROUNDS),
+      maxRounds,
+    );
+    const lines = [
+      `${indent}for (let round = 1; round <= ${rounds}; round += 1) {`,
+      `${indent}  await wait(Math.random() * ${maxPauseMs});`,
+      ...(steps.length === 0
+        ? [`${indent}  // await check(http.get('${this.#style.target}', '/items'));`]
+        : []),
+      ...this.#printSteps(repeated, `${indent}  `),
+      `${indent}}`,
+      ...this.#printSteps(
+        steps.filter(({ isSentOnce }) => isSentOnce),
+        indent,
+      ),
     ];
-  });
-  const missing = unknown.slice(0, MAX_COMMENTED_REQUESTS).map(describe).join(', ');
-  if (missing !== '')
-    lines.push(...formatComment(`Add the requests whose body is unknown: ${missing}`, INDENT));
-  const reads = steps.map(({ operation }) => operation).filter(({ method }) => method === 'get');
-  return {
-    lines,
-    usesNumber: sent.some(hasUniqueText),
-    usesRejected: sent.some((one) => one.statuses.length > 0 && mayBeRejected(one)),
-    usesUsual: sent.some(({ statuses }) => statuses.length === 0),
-    probe:
-      reads.find(({ path }) => !path.includes('{') && !/^(\/api)?(\/v\d+)?\/?$/.test(path)) ??
-      reads[0] ??
-      null,
-  };
-}
-
-const describe = ({ method, path }: Operation): string => `${method.toUpperCase()} ${path}`;
-
-function isRelevant({ method, path }: Operation): boolean {
-  return (
-    !ACCOUNT.test(path) && !OPERATIONS.test(path) && (method === 'get' || !OWN_USER.test(path))
-  );
-}
-
-/** Attaches the operations on `/items/{id}` to `POST /items`. Only such new items are deleted. */
-function planSteps(operations: readonly Operation[]): Step[] {
-  const getCollection = ({ path }: Operation): string => path.split('{')[0]!.replace(/\/$/, '');
-  const creators = operations.filter(
-    ({ method, path }) => method === 'post' && !path.includes('{'),
-  );
-  const findCreator = (operation: Operation): Operation | undefined =>
-    operation.path.includes('{')
-      ? creators.find((creator) => getCollection(creator) === getCollection(operation))
-      : undefined;
-  const isDelete = ({ method }: Operation): number => Number(method === 'delete');
-  const steps = operations
-    .filter((operation) => operation.method !== 'delete' && findCreator(operation) === undefined)
-    .map((operation) => ({
-      operation,
-      followers: operations
-        .filter((other) => findCreator(other) === operation)
-        .sort((one, other) => isDelete(one) - isDelete(other)),
-    }));
-  // Writes that create something test the most, so they are the last to be left out.
-  const rank = ({ operation }: Step): number =>
-    creators.includes(operation) ? 0 : operation.path.includes('{') ? 2 : 1;
-  const kept = new Map<Operation, Step>();
-  let room = MAX_REQUESTS;
-  const keep = (step: Step): void => {
-    if (room <= 0 || kept.has(step.operation)) return;
-    const followers = step.followers.slice(0, Math.min(room - 1, MAX_REQUESTS / 3));
-    kept.set(step.operation, { ...step, followers });
-    room -= 1 + followers.length;
-  };
-  for (const step of steps.toSorted((one, other) => rank(one) - rank(other))) {
-    keep(step);
-    const list = steps.find(
-      ({ operation }) => operation.method === 'get' && operation.path === step.operation.path,
-    );
-    if (list !== undefined) keep(list);
+    const usesNumber = this.#used.delete('n');
+    const start = this.#printStart(indent);
+    if (usesNumber) start.push(`${indent}let n = (id + 1) * 1000; // makes values unique`);
+    const parameters = [
+      usesNumber && 'id',
+      'http',
+      start.length > Number(usesNumber) && 'data',
+      'wait',
+    ];
+    return {
+      parameter: `{ ${parameters.filter(Boolean).join(', ')} }`,
+      lines: [...start, ...lines],
+    };
   }
-  return steps.flatMap(({ operation }) => kept.get(operation) ?? []);
-}
 
-function report(
-  api: Api,
-  sent: readonly Operation[],
-  unknown: readonly Operation[],
-  findings: Findings,
-): void {
-  const count = `${api.operations.length} operation${api.operations.length === 1 ? '' : 's'}`;
-  if (api.file !== null)
-    findings.found.push([
-      api.file,
-      `${count}, of which the client sends ${sent.filter((one) => one !== ROOT).length}`,
-    ]);
-  else {
-    const source =
-      api.operations.length === 0 ? 'no route was recognized' : 'found in the source code';
-    findings.guessed.push(
-      `The client sends ${sent.map(describe).join(', ')} (${source}). If you have an OpenAPI file, pass it with --openapi.`,
+  /** Returns a read that must work after the faults, and the statements that it needs first. */
+  printProbe(
+    indent: string,
+  ): { readonly route: string; readonly start: string[]; readonly request: Call } | null {
+    const reads = this.#plan.steps.filter(
+      ({ template, hasSucceeded }) => template.method === 'get' && hasSucceeded,
+    );
+    const isList = ({ template: { route } }: Step): boolean =>
+      !route.includes('{') && !/^(\/api)?(\/v\d+)?\/?$/.test(route);
+    const getDepth = ({ template }: Step): number => template.route.split('/').length;
+    const step =
+      reads.filter(isList).sort((one, other) => getDepth(one) - getDepth(other))[0] ?? reads[0];
+    if (step === undefined) return null;
+    this.#used = new Set();
+    const request = this.#createRequest(
+      step.name,
+      step.template,
+      this.#createScope(() => FIRST_SETUP_NUMBER),
+    );
+    return {
+      route: `GET ${step.template.route.replaceAll(/[^/]*\{[^/]*/g, '*')}`,
+      start: this.#printStart(indent),
+      request,
+    };
+  }
+
+  /** Returns the functions that the printed code calls. */
+  printHelpers(): string[] {
+    const { login, shared } = this.#plan;
+    return [
+      ...this.#bodyFunctions.values(),
+      ...(login.size + shared.size > 0 ? [SUCCEED] : []),
+      CHECK,
+    ];
+  }
+
+  #printStart(indent: string): string[] {
+    return [
+      ...(this.#used.size === 0
+        ? []
+        : [`${indent}const { ${[...this.#used].join(', ')} } = data;`]),
+      ...(this.#http === 'http' ? [] : [`${indent}const session = http.with(data.auth);`]),
+    ];
+  }
+
+  #printSource(name: string, request: Call, isRead: boolean): string[] {
+    const call = new Call('succeed', request);
+    const { indent } = this.#style;
+    const hasCookies = this.#plan.credentials.cookiesFrom === name;
+    const hasBody = isRead && this.#listPaths(name).length > 0;
+    if (!hasBody && !hasCookies) return formatValue(call, indent, 'await ', ';');
+    const variable = this.#names.getShared(name);
+    const pattern = this.#findWrapper(name).reduceRight<string>(
+      (inner, key) =>
+        typeof key === 'number' ? `[${inner}]` : `{ ${key === inner ? key : `${key}: ${inner}`} }`,
+      variable,
+    );
+    const parts = [hasBody && `body: ${pattern}`, hasCookies && 'cookies'].filter(Boolean);
+    return formatValue(call, indent, `const { ${parts.join(', ')} } = await `, ';');
+  }
+
+  #printSteps(steps: readonly Step[], indent: string): string[] {
+    const print = (
+      { name, template, statuses }: Pick<Step, 'name' | 'template' | 'statuses'>,
+      at: string,
+      before = '',
+      own?: readonly [string, string],
+    ): string[] => {
+      let isFirst = true;
+      const getNumber = (): Code => {
+        this.#used.add('n');
+        const number = new Code(isFirst ? '++n' : 'n');
+        isFirst = false;
+        return number;
+      };
+      const request = this.#createRequest(name, template, this.#createScope(getNumber, own));
+      return formatValue(
+        new Call('check', request, ...(statuses === null ? [] : [statuses])),
+        at,
+        `${before}await `,
+        ';',
+      );
+    };
+    // The last request that uses up an item gets the one that the round creates anyway.
+    const findConsumer = ({ name }: Step): Step | undefined =>
+      steps.findLast(({ ownItem }) => ownItem === name);
+    return steps.flatMap((step) => {
+      const consumer = findConsumer(step);
+      if (consumer !== undefined)
+        return print(step, indent, `const ${this.#names.getOwn(step.name, consumer.name)} = `);
+      const { ownItem: source } = step;
+      if (source === null) return print(step, indent);
+      const variable = this.#names.getOwn(source, step.name);
+      const isCreated = steps.some(
+        (other) => other.name === source && findConsumer(other) === step,
+      );
+      const creation = {
+        name: source,
+        template: this.#plan.sources.get(source)!.template,
+        statuses: null,
+      };
+      return [
+        ...(isCreated ? [] : print(creation, indent, `const ${variable} = `)),
+        `${indent}if (${variable})`,
+        ...print(step, `${indent}  `, '', [source, variable]),
+      ];
+    });
+  }
+
+  /** A long body that several requests send becomes a function. */
+  #createRequest(name: string, template: Template, scope: Scope): Call {
+    const { target } = this.#style;
+    const source = name.endsWith(SECOND) ? name.slice(0, -SECOND.length) : name;
+    const { shared, steps } = this.#plan;
+    const uses =
+      [
+        shared.has(source),
+        shared.has(source + SECOND),
+        ...steps.map((step) => step.name === source),
+      ].filter(Boolean).length +
+      Math.max(steps.filter(({ ownItem }) => ownItem === source).length - 1, 0);
+    const parameters = new Set<string>();
+    const record = (variable: string): string => (parameters.add(variable), variable);
+    const body = toExpressions(template.body, {
+      ...scope,
+      getNumber: () => new Code(record('n')),
+      readReference: (reference) => {
+        record(this.#names.getShared(reference.operation));
+        return this.#readShared(reference);
+      },
+    });
+    if (uses < 2 || formatValue(body, '').join('').length <= MAX_INLINE_BODY_LENGTH)
+      return createRequest(this.#http, target, template, scope);
+    const functionName = this.#names.getBodyFunction(source);
+    const text = [
+      `function ${functionName}(${[...parameters].join(', ')}) {`,
+      ...formatValue(body, '  ', 'return ', ';'),
+      '}',
+    ];
+    this.#bodyFunctions.set(source, text.join('\n'));
+    const args = [...parameters].map((one) =>
+      one === 'n' ? scope.getNumber() : new Code((this.#used.add(one), one)),
+    );
+    return createRequest(this.#http, target, template, scope, new Call(functionName, ...args));
+  }
+
+  /** @param own A source, and the variable that holds the whole body of a new item of it. */
+  #createScope(getNumber: Scope['getNumber'], own?: readonly [string, string]): Scope {
+    const readReference = (reference: Reference): Code => {
+      if (reference.operation === own?.[0]) return new Code(formatAccess(own[1], reference.path));
+      this.#used.add(this.#names.getShared(reference.operation));
+      return this.#readShared(reference);
+    };
+    return { getNumber, readReference, readVariable: this.#style.readVariable };
+  }
+
+  #readShared({ operation, path }: Reference): Code {
+    return new Code(
+      formatAccess(
+        this.#names.getShared(operation),
+        path.slice(this.#findWrapper(operation).length),
+      ),
     );
   }
-  const madeUp = sent.filter(({ body }) => typeof body === 'object' && body?.isExample === false);
-  if (madeUp.length > 0)
-    findings.guessed.push(`The values in the body of ${madeUp.map(describe).join(', ')}.`);
-  if (unknown.length > 0) {
-    const more = unknown.length - MAX_COMMENTED_REQUESTS;
-    const some = unknown.slice(0, MAX_COMMENTED_REQUESTS).map(describe).join(', ');
-    findings.skipped.push(
-      `${some}${more > 0 ? ` and ${more} more` : ''}: the body is unknown. Add what you need to \`client\`.`,
-    );
+
+  #listPaths(source: string): (readonly Key[])[] {
+    const { steps, shared, sources, credentials } = this.#plan;
+    const templates = [
+      ...steps,
+      ...shared.values(),
+      ...steps.flatMap(({ ownItem }) => sources.get(ownItem ?? '') ?? []),
+    ].map(({ template }) => template);
+    return [
+      ...templates.flatMap(listReferences),
+      ...listReferences({ header: credentials.headers }),
+    ]
+      .filter(({ operation }) => operation === source)
+      .map(({ path }) => path);
   }
-}
 
-/** Values that are made up, or an example that is sent repeatedly, may be refused. */
-function mayBeRejected({ method, path, parameters, allowsOtherErrors }: Operation): boolean {
-  return allowsOtherErrors || method !== 'get' || parameters.length > 0 || path.includes('{');
-}
-
-function listStatuses(operation: Operation): unknown {
-  if (operation.statuses.length === 0) return new Code('USUAL');
-  return [...operation.statuses, ...(mayBeRejected(operation) ? [new Code('...REJECTED')] : [])];
-}
-
-function hasUniqueText({ body }: Operation): boolean {
-  let isFound = false;
-  replaceUniqueText(typeof body === 'object' ? body?.value : null, () => (isFound = true));
-  return isFound;
-}
-
-function findIdField(creator: Operation, follower: Operation): string[] {
-  const parameter = /\{([^}]*)\}/.exec(follower.path)?.[1];
-  return (
-    findField(creator.response, (key) => key === parameter) ??
-    findField(creator.response, (key) => /^(_?id|uuid)$/.test(key)) ?? ['id']
-  );
-}
-
-/** Returns a variable name such as `newOrder` for what `POST /orders` creates. */
-function chooseName(path: string, taken: Set<string>): string {
-  const words = path
-    .split('/')
-    .findLast((segment) => segment !== '')
-    ?.match(/[A-Za-z\d]+/g) ?? ['item'];
-  const plural = words.map((word) => word[0]!.toUpperCase() + word.slice(1)).join('');
-  let name = `new${plural.replace(/ies$/, 'y').replace(/(?<![su])s$/, '')}`;
-  if (taken.has(name)) name += String(taken.size + 1);
-  taken.add(name);
-  return name;
+  /** Returns the keys that lead from a response to its item, as in `{ data: [item] }`. */
+  #findWrapper(source: string): Key[] {
+    const parents = this.#listPaths(source).map((path) => path.slice(0, -1));
+    const [first = []] = parents;
+    const end = first.findIndex(
+      (key, at) =>
+        !/^(0|[A-Za-z_]\w*)$/.test(String(key)) || parents.some((other) => other[at] !== key),
+    );
+    return end < 0 ? first : first.slice(0, end);
+  }
 }

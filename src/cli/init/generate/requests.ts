@@ -1,80 +1,74 @@
 import {
-  Call,
-  Code,
-  joinText,
-  JSON_TYPE,
-  replaceUniqueText,
-  type Operation,
-  type Parameter,
-  type SeedUser,
-} from '../../../project/index.ts';
+  Fresh,
+  mapLeaves,
+  Prefixed,
+  toText,
+  Variable,
+  type Template,
+} from '../../../discovery/index.ts';
+import { Call, Code, joinText, Reference, UniqueText } from '../../../project/index.ts';
 
-/** The service that the generated client calls. */
-export interface Target {
-  readonly service: string;
-  readonly seedUser: SeedUser | null;
-  /** The variables of the project's environment file. */
-  readonly variables: Readonly<Record<string, string>>;
-  /** Returns the expression that reads one of them, so that no secret is copied. */
+/** The expressions for the computed values of one request. */
+export interface Scope {
+  readonly readReference: (reference: Reference) => Code;
+  /** Reads a variable of the environment file, so that no secret is copied. */
   readonly readVariable: (name: string) => Code;
+  /** Returns the number for the next unique value. */
+  readonly getNumber: () => Code | number;
+}
+
+/** Replaces the computed values in a part of a template with expressions. */
+export function toExpressions(value: unknown, scope: Scope): unknown {
+  return mapLeaves(value, (leaf) => {
+    if (leaf instanceof UniqueText)
+      return joinText(leaf.prefix, toPart(scope.getNumber()), leaf.suffix);
+    if (leaf instanceof Reference) return scope.readReference(leaf);
+    if (leaf instanceof Variable) return scope.readVariable(leaf.name);
+    if (leaf instanceof Prefixed)
+      return joinText(leaf.prefix, toPart(toExpressions(leaf.value, scope)));
+    if (!(leaf instanceof Fresh)) return leaf;
+    return leaf.kind === 'number' ? scope.getNumber() : new Code('crypto.randomUUID()');
+  });
 }
 
 /**
- * Returns the call of the HTTP client that performs an operation.
- * @param id The expression for the first parameter of the path.
+ * Returns the call that sends a request.
+ * @param body An expression that replaces the template's body.
  */
 export function createRequest(
   client: string,
-  service: string,
-  operation: Operation,
-  id?: Code,
+  target: string,
+  template: Template,
+  scope: Scope,
+  body?: Call,
 ): Call {
-  const { method, body } = operation;
-  const known = typeof body === 'object' ? body : null;
-  const collect = (place: Parameter['place']): [string, string][] =>
-    operation.parameters
-      .filter((one) => one.place === place)
-      .map(({ name, value }) => [name, toText(value)]);
-  const headers = collect('header').filter(([name]) => name.toLowerCase() !== 'authorization');
-  if (known !== null && known.type !== JSON_TYPE) headers.push(['content-type', known.type]);
-  const cookies = collect('cookie');
-  const options = {
-    ...(headers.length > 0 && { headers: Object.fromEntries(headers) }),
-    ...(cookies.length > 0 && { cookies: Object.fromEntries(cookies) }),
+  const path = createPath(template, scope);
+  const value = body ?? toExpressions(template.body, scope);
+  const headers = Object.entries(template.header).map(
+    ([name, one]) => [name, toPart(toExpressions(one, scope))] as const,
+  );
+  const options = headers.length === 0 ? [] : [{ headers: Object.fromEntries(headers) }];
+  const mayOmitBody = options.length === 0 || ['get', 'delete'].includes(template.method);
+  const rest = value === undefined && mayOmitBody ? options : [value, ...options];
+  return new Call(`${client}.${template.method}`, target, path, ...rest);
+}
+
+function createPath({ route, path, query }: Template, scope: Scope): string | Code {
+  const encode = (value: unknown): string | Code => {
+    const part = toPart(toExpressions(Array.isArray(value) ? value[0] : value, scope));
+    return part instanceof Code ? part : encodeURIComponent(part);
   };
-  const value = replaceUniqueText(known?.value, ({ prefix, suffix }) =>
-    joinText(prefix, new Code('n'), suffix),
-  );
-  const rest = [
-    ...(method === 'get' ? [] : [value]),
-    ...(Object.keys(options).length > 0 ? [options] : []),
-  ];
-  if (rest.length === 1 && rest[0] === undefined) rest.pop();
-  return new Call(
-    `${client}.${method}`,
-    service,
-    createPath(operation, collect('query'), id),
-    ...rest,
-  );
-}
-
-function createPath(
-  { path, parameters }: Operation,
-  query: [string, string][],
-  id: Code | undefined,
-): string | Code {
   // The names of the parameters are at the odd positions.
-  const parts = path.split(/\{([^}]*)\}/).map((part, index) => {
-    if (index % 2 === 0) return part;
-    if (index === 1 && id !== undefined) return id;
-    const parameter = parameters.find(({ name, place }) => name === part && place === 'path');
-    return encodeURIComponent(Buffer.from(toText(parameter?.value ?? 1)).toString());
-  });
-  return joinText(...parts, query.length === 0 ? '' : `?${String(new URLSearchParams(query))}`);
+  const parts = route
+    .split(/\{([^}]*)\}/)
+    .map((part, index) => (index % 2 === 0 ? part : encode(path[part])));
+  const search = Object.entries(query).flatMap(([name, value], index) => [
+    `${index === 0 ? '?' : '&'}${encodeURIComponent(name)}=`,
+    encode(value),
+  ]);
+  return joinText(...parts, ...search);
 }
 
-function toText(value: unknown): string {
-  const plain = replaceUniqueText(value, ({ prefix, suffix }) => `${prefix}1${suffix}`);
-  if (Array.isArray(plain)) return plain.map(toText).join(',');
-  return typeof plain === 'string' ? plain : JSON.stringify(plain ?? 1);
+function toPart(value: unknown): string | Code {
+  return value instanceof Code ? value : toText(value);
 }

@@ -199,18 +199,17 @@ const isJson = (type: string): boolean => /\bjson\b|^\*\/\*$/.test(type);
 function sampleBody(media: DocumentNode, type: string, isLogin: boolean): RequestBody {
   const schema = media.get('schema');
   const examples = [media, ...schema.referrers, schema].flatMap(listExamples).map(parseExample);
-  const sample = (fields: 'required' | 'all'): unknown =>
+  const sample = (): unknown =>
     schema.exists || examples.length > 0
-      ? (sampleSchema(schema, 'text', { fields, examples, keepsExamples: isLogin }) ?? {})
+      ? (sampleSchema(schema, 'text', { fields: 'required', examples, keepsExamples: isLogin }) ??
+        {})
       : {};
-  const [getValue, getFullValue] = [once(() => sample('required')), once(() => sample('all'))];
+  const getValue = once(sample);
   return {
     get value() {
       return getValue();
     },
-    get fullValue() {
-      return getFullValue();
-    },
+
     type,
     get isExample() {
       const properties = schema.get('properties');

@@ -18,8 +18,7 @@ export interface Parameter {
 
 export interface RequestBody {
   readonly value: unknown;
-  /** The value with all writable properties of its schema. It is computed on first use. */
-  readonly fullValue?: unknown;
+
   readonly type: string;
   /** False if the value was made from a schema. */
   readonly isExample: boolean;

@@ -7,20 +7,18 @@ import { isLoginPath } from './unique-fields.ts';
 
 export { guessValue };
 
-const MAX_DEPTH = 5;
-
 /**
- * Makes a request value from a JSON Schema. If no property is required, `required` gives all.
+ * Makes a request value from a JSON Schema. It has the required properties, or all if none is.
  * @param path The path of the operation. The examples of a login are not made unique.
  */
 export function sampleJsonSchema(
   schema: object,
   name: string,
-  fields: 'required' | 'all',
+
   path = '',
 ): unknown {
   try {
-    const options = { fields, keepsExamples: isLoginPath(path) };
+    const options = { fields: 'required', keepsExamples: isLoginPath(path) } as const;
     const sample = sampleSchema(DocumentNode.wrap(schema, name).resolve(), name, options);
     return sample === undefined ? guessValue(name) : sample;
   } catch {
@@ -39,21 +37,6 @@ export function replaceUniqueText(value: unknown, replace: (text: UniqueText) =>
   );
 }
 
-/** Returns the shortest path to a text or number in a sample whose key matches, or null. */
-export function findField(sample: unknown, matches: (key: string) => boolean): string[] | null {
-  let level: (readonly [path: string[], value: unknown])[] = [[[], sample]];
-  for (let depth = 0; depth < MAX_DEPTH; depth += 1) {
-    level = level.flatMap(([path, value]) =>
-      isRecord(value)
-        ? Object.entries(value).map(([key, item]) => [[...path, key], item] as [string[], unknown])
-        : [],
-    );
-    const found = level.find(([path, value]) => !isRecord(value) && matches(path.at(-1)!));
-    if (found !== undefined) return found[0];
-  }
-  return null;
-}
-
-export function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
+function isRecord(value: unknown): value is Readonly<Record<string, unknown>> {
   return isMapping(value) && !isPlaceholder(value);
 }

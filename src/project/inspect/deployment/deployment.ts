@@ -120,6 +120,22 @@ export class Deployment {
       this.services.set(name, { value, comment: comment ?? old?.comment });
   }
 
+  /** Removes a job that comes from package.json. Returns false if there is no such job. */
+  removeJob(name: string): boolean {
+    const getOptions = (service: string): { job?: boolean; dependsOn?: readonly string[] } =>
+      this.services.get(service)?.value ?? {};
+    const { job, dependsOn: inherited = [] } = getOptions(name);
+    if (job !== true) return false;
+    this.services.delete(name);
+    for (const other of this.services.keys()) {
+      const { dependsOn = [] } = getOptions(other);
+      if (!dependsOn.includes(name)) continue;
+      const rest = [...new Set(dependsOn.flatMap((one) => (one === name ? inherited : [one])))];
+      this.configure(other, { dependsOn: rest.length === 0 ? undefined : rest });
+    }
+    return true;
+  }
+
   addImports(module: string, ...names: readonly string[]): void {
     this.imports.set(module, new Set([...(this.imports.get(module) ?? []), ...names]));
   }

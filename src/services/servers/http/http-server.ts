@@ -176,7 +176,9 @@ export class HttpServer implements NodeProgram {
       body: parseBody(headers['content-type'] ?? '', Buffer.concat(chunks).toString()),
     };
     const { errorRate, lostAnswerRate, safeToRepeat } = this.#settings;
-    const scale = this.#tcp.simulation.hasReliableMocks ? 0 : 1_000_000;
+    const { hasReliableMocks, originUs } = this.#tcp.simulation;
+    // A random failure of the set-up would end the whole campaign.
+    const scale = hasReliableMocks || originUs === Infinity ? 0 : 1_000_000;
     // Both random values are always sampled, so that changing one rate does not affect the other's
     // outcomes.
     const fails = this.#random.chance(Math.round(errorRate * scale));

@@ -56,7 +56,10 @@ const RULES: Readonly<Record<string, JsonSchema>> = {
 };
 
 export const watchJoi: PackageWatcher = (recorder) => {
+  /** Joi validates preferences with schemas of its own. */
+  const ownSchemas = new Set<unknown>();
   const onValidate = (schema: Schema, value: unknown, preferences?: Preferences | null) => {
+    if (ownSchemas.has(schema)) return () => undefined;
     const describe = (): JsonSchema => convert(schema.describe(), preferences?.presence);
     const { addIssues } = recorder.addValidation(value, describe);
     return (outcome: Failure) => {
@@ -67,7 +70,9 @@ export const watchJoi: PackageWatcher = (recorder) => {
     };
   };
   return (file, exports) => {
-    if (file.endsWith('/joi/lib/validator.js'))
+    if (file.endsWith('/joi/lib/schemas.js'))
+      for (const schema of Object.values(exports as object)) ownSchemas.add(schema);
+    else if (file.endsWith('/joi/lib/validator.js'))
       for (const name of ['entry', 'entryAsync'])
         observeCalls(exports, name, (_module, value, schema, preferences) =>
           onValidate(schema, value, preferences),

@@ -7,10 +7,10 @@ import { listExamples, listVariants, type MergedSchema } from './schema.ts';
 import { getPropertySchemas, listDependents, satisfies } from './validate.ts';
 
 /**
- * `required` also gives the properties with examples, or all if none is required. `all` gives the
- * writable properties, and `response` the readable ones.
+ * `required` also gives the properties with examples, or all if none is required. `response`
+ * gives the readable properties.
  */
-export type Fields = 'required' | 'all' | 'response';
+export type Fields = 'required' | 'response';
 
 const MAX_ADDED_KEYS = 100;
 

@@ -1,0 +1,123 @@
+// Overview: Learns how to call a project's API, for `init`. `explore.ts` starts the project without
+// faults, `probe/` reads its routes and watches its handlers, and `learn/` finds a request that
+// succeeds for each operation. `client-plan.ts` selects the client's requests, and `prove.ts` replays
+// them on a fresh system. No other command uses this folder.
+
+import { reportPhase } from '../util/index.ts';
+import { planClient, type ClientPlan } from './client-plan.ts';
+import type { Situation } from './diagnose.ts';
+import {
+  exploreDescriptions,
+  exploreService,
+  type Exploration,
+  type ExploreSettings,
+} from './explore.ts';
+import type { Lesson } from './learn/learner.ts';
+import { concernsUser } from './learn/names.ts';
+import { isSuccess } from './learn/solve.ts';
+import { listResults, type OperationResult } from './operation-results.ts';
+import { proveClient, type Proof } from './prove.ts';
+
+const MAX_PROOFS = 3;
+
+export interface DiscoverySettings extends ExploreSettings {
+  /** The name of the simulation file, for messages. */
+  readonly file: string;
+  /** The operations of the OpenAPI file, whose statuses the client checks. */
+  readonly checked: ExploreSettings['apis'][number] | null;
+  /** The names of all variables of the service. */
+  readonly variableNames: readonly string[];
+  /** Returns a simulation whose only client calls the hook of discovery. */
+  readonly generateDraft: () => string;
+  readonly generate: (plan: ClientPlan, target: string) => string;
+}
+
+export interface Discovery {
+  readonly exploration: Exploration;
+  readonly plan: ClientPlan;
+  /** Empty if the project did not start. */
+  readonly results: readonly OperationResult[];
+  /** Why the project did not start, or why the client's set-up failed. */
+  readonly problem: string | null;
+}
+
+/** The working directory must be the project's folder. */
+export async function discoverClient(settings: DiscoverySettings): Promise<Discovery> {
+  const { file, generate } = settings;
+  const exploration = await exploreService(file, settings.generateDraft(), settings);
+  if (typeof exploration === 'string')
+    return { ...(await describeClient(settings)), problem: exploration };
+  const excluded = new Set<string>();
+  let waitsFirst = false;
+  const createPlan = (): ClientPlan => ({
+    ...planClient(exploration, (lesson) => listStatuses(lesson, settings), excluded),
+    waitsFirst,
+  });
+  let proof: Proof;
+  for (let count = 1; ; count += 1) {
+    const plan = createPlan();
+    reportPhase('replaying the client');
+    proof = await proveClient(file, generate(plan, exploration.target), plan);
+    if (proof.setupError !== null && !waitsFirst) {
+      waitsFirst = true;
+      continue;
+    }
+    const culprits = listCulprits(plan, proof);
+    if (culprits.length === 0 || count >= MAX_PROOFS) break;
+    for (const name of culprits) excluded.add(name);
+  }
+  // A request that never succeeds would fail every run, and only hide the others' results.
+  const hasCrash = exploration.lessons.some(
+    ({ attempt, danger }) => danger === null && attempt?.outcome.crash != null,
+  );
+  for (const { endpoint, attempt } of exploration.lessons)
+    if (
+      proof.setupError === null &&
+      !hasCrash &&
+      proof.counts.get(endpoint.name)?.succeeded === 0 &&
+      attempt !== null &&
+      isSuccess(attempt)
+    )
+      excluded.add(endpoint.name);
+  const plan = createPlan();
+  const situation: Situation = {
+    isLoggedIn: exploration.login !== null,
+    variables: settings.variableNames,
+  };
+  return {
+    exploration,
+    plan,
+    results: listResults(exploration, plan, proof, excluded, situation),
+    problem: proof.setupError,
+  };
+}
+
+/** Plans a client from the descriptions alone. */
+export async function describeClient(
+  settings: ExploreSettings & Pick<DiscoverySettings, 'checked'>,
+): Promise<Discovery> {
+  const exploration = await exploreDescriptions(settings);
+  const plan = planClient(exploration, (lesson) => listStatuses(lesson, settings));
+  return { exploration, plan, results: [], problem: null };
+}
+
+/** Lists the operations that broke the set-up, or that may have ended the shared session. */
+function listCulprits({ shared, steps }: ClientPlan, { counts, setupError }: Proof): string[] {
+  if (setupError !== null)
+    return [...shared.keys()].filter((name) => (counts.get(name)?.failures.length ?? 0) > 0);
+  if (![...counts.values()].some(({ failures }) => failures.includes(401))) return [];
+  return steps
+    .filter(({ template }) => template.method !== 'get' && concernsUser(template))
+    .map(({ name }) => name);
+}
+
+/** A status that the service uses although it is not documented would fail every run. */
+function listStatuses(
+  { endpoint, attempt }: Lesson,
+  { checked }: Pick<DiscoverySettings, 'checked'>,
+): number[] | null {
+  const { description } = endpoint;
+  if (description === null || checked?.operations.includes(description) !== true) return null;
+  const seen = isSuccess(attempt!) ? [attempt!.outcome.status!] : [];
+  return [...new Set([...description.statuses.filter((status) => status < 400), ...seen])];
+}

@@ -1,0 +1,159 @@
+import type { Api, SeedUser } from '../project/index.ts';
+import { ServiceActivity, type RunResult, type ServiceClient } from '../scenario/index.ts';
+import { CallLog, type Simulation } from '../sim/index.ts';
+import { reportPhase } from '../util/index.ts';
+import { listEndpoints, type Endpoint } from './endpoints.ts';
+import { runGenerated } from './generated-run.ts';
+import { Learner, type Learned } from './learn/learner.ts';
+import { isInfrastructure, isLogin, isRegistration } from './learn/names.ts';
+import { ServiceProbe } from './probe/service-probe.ts';
+import { fetchDescription } from './served-description.ts';
+import { createDescribedSession } from './sessions/described-session.ts';
+import { LiveSession } from './sessions/live-session.ts';
+import type { Session } from './sessions/session.ts';
+
+export const MAX_OPERATIONS = 120;
+/** The simulated time that a service may take to listen after its set-up. */
+const MAX_START_S = 60;
+const PROGRESS_STEP = 20;
+
+export interface ExploreSettings {
+  /** The service that the clients call, if it listens. */
+  readonly service: string;
+  /** Recorded requests come before descriptions. */
+  readonly apis: readonly Api[];
+  readonly seedUsers: readonly SeedUser[];
+  /** The variables of the environment file, which the client can read. */
+  readonly variables: Readonly<Record<string, string>>;
+}
+
+export interface Exploration extends Learned {
+  /** The service that was called, with a port if it has several. */
+  readonly target: string;
+  /** The number of operations, without health checks and documentation. */
+  readonly operationCount: number;
+  readonly routeCount: number;
+  /** The description that the service serves, or the mistake in it. */
+  readonly served: Api | string | null;
+}
+
+/** The simulation's client calls `client` of its export with this name. */
+export const HOOK_EXPORT = 'discovery';
+
+/** Starts the project and learns its API. Returns the reason if the project does not start. */
+export async function exploreService(
+  file: string,
+  text: string,
+  settings: ExploreSettings,
+): Promise<Exploration | string> {
+  const found: { exploration?: Exploration | string } = {};
+  const run = await runGenerated({
+    file,
+    text,
+    prepare({ simulation }, exported) {
+      CallLog.of(simulation);
+      const probe = new ServiceProbe(simulation);
+      const client = async (context: ServiceClient): Promise<void> => {
+        found.exploration = await explore(simulation, probe, context, settings);
+        simulation.stop();
+      };
+      Object.assign(exported[HOOK_EXPORT] as object, { client });
+    },
+  });
+  return found.exploration ?? (typeof run === 'string' ? run : describeInterruption(run));
+}
+
+/** Learns from the descriptions alone, as if every request succeeded. */
+export async function exploreDescriptions(settings: ExploreSettings): Promise<Exploration> {
+  const endpoints = listEndpoints([], settings.apis);
+  const session = createDescribedSession(endpoints.map(({ description }) => description!));
+  const learned = await learn(session, endpoints, settings);
+  return { ...learned, target: settings.service, routeCount: 0, served: null };
+}
+
+function describeInterruption({ unsupported, failures }: RunResult): string {
+  return (
+    unsupported[0]?.message ??
+    failures[0]?.error.message ??
+    'the run ended before the service responded'
+  );
+}
+
+async function explore(
+  simulation: Simulation,
+  probe: ServiceProbe,
+  client: ServiceClient,
+  settings: ExploreSettings,
+): Promise<Exploration | string> {
+  const activity = ServiceActivity.find(simulation)!;
+  const nodes = [...activity.services].map(([id, node]) => ({
+    name: simulation.nameOf(id),
+    service: activity.getServiceName(id),
+    node,
+  }));
+  const preferred = nodes.find(({ service }) => service === settings.service) ?? nodes[0]!;
+  for (
+    let second = 0;
+    second < MAX_START_S &&
+    preferred.node.machine.ports.length === 0 &&
+    preferred.node.exits.length === 0;
+    second += 1
+  )
+    await client.wait('1s');
+  // Services often connect to their database, or create their tables, after they begin to listen.
+  await client.wait('1s');
+  const listening = nodes.filter(({ node }) => node.machine.ports.length > 0);
+  const countRoutes = ({ name }: { readonly name: string }): number =>
+    probe.listRoutes(name).length;
+  const chosen =
+    listening.includes(preferred) &&
+    (countRoutes(preferred) > 0 || settings.apis.length > 0 || !listening.some(countRoutes))
+      ? preferred
+      : listening.sort((one, other) => countRoutes(other) - countRoutes(one))[0];
+  if (chosen === undefined || preferred.node.machine.host.isDown) {
+    const { exits, lastLogLine } = preferred.node;
+    const state =
+      exits.length > 0
+        ? `exited with code ${exits.at(-1)!.code}`
+        : `did not listen on a port within ${MAX_START_S} s`;
+    return `${preferred.name} ${state}.${lastLogLine === null ? '' : ` Last log line: ${lastLogLine}`}`;
+  }
+  probe.surviveCrashes();
+  const [port] = probe.listPorts(chosen.name);
+  const suffix = port === undefined || port === chosen.node.machine.ports[0] ? '' : `:${port}`;
+  const session = new LiveSession(simulation, probe, client, chosen.name + suffix);
+  const routes = probe.listRoutes(chosen.name);
+  const served = await fetchDescription(session, routes);
+  const apis = [
+    ...settings.apis,
+    ...(typeof served === 'object' && served !== null ? [served] : []),
+  ];
+  const learned = await learn(session, listEndpoints(routes, apis), { ...settings, apis });
+  return { ...learned, target: chosen.service + suffix, routeCount: routes.length, served };
+}
+
+async function learn(
+  session: Session,
+  all: readonly Endpoint[],
+  { apis, seedUsers, variables }: ExploreSettings,
+): Promise<Learned & Pick<Exploration, 'operationCount'>> {
+  const relevant = all.filter((one) => !isInfrastructure(one));
+  const isEntrance = (one: Endpoint): boolean => isLogin(one) || isRegistration(one);
+  const ordered =
+    relevant.length > MAX_OPERATIONS
+      ? [...relevant.filter(isEntrance).slice(0, 4), ...relevant]
+      : relevant;
+  const selected = [...new Set(ordered)].slice(0, MAX_OPERATIONS);
+  const fallback =
+    all.length > 0 ? all.slice(0, 1) : listEndpoints([{ method: 'get', path: '/' }], []);
+  const learner = new Learner(session, selected.length > 0 ? selected : fallback, {
+    seedUsers,
+    variables,
+    authentication:
+      apis.find(({ authentication }) => authentication !== null)?.authentication ?? null,
+    onProgress(done, total) {
+      if (done % PROGRESS_STEP === 1) reportPhase(`trying operation ${done} of ${total}`);
+    },
+  });
+  return { ...(await learner.learn()), operationCount: relevant.length };
+}

@@ -1,0 +1,140 @@
+// Adds the fields that a service's schemas, reads and models reveal.
+
+import { guessValue, Reference, sampleJsonSchema } from '../../project/index.ts';
+import type { FieldRead, JsonSchema, SchemaUse } from '../probe/observations.ts';
+import { toKey, type Draft } from './draft.ts';
+import { findPropertyOfMissing, listMessages } from './messages.ts';
+import { CREDENTIAL_HEADER, getResource, splitWords, toSingular, UNIQUE_HEADER } from './names.ts';
+import type { Attempt } from './sender.ts';
+import { getAt, getName, isEmpty, isPlainObject, listChildren, type Address } from './template.ts';
+
+const WRAPPER = /^(user|data|payload|input|attributes)$/;
+/** Fields that an update reads only to refuse or to overwrite them. */
+const GENERATED = /^(_?id|__v|(created|updated|deleted)_?(at|on))$/i;
+const ARRAY_METHOD = /^(map|forEach|filter|reduce|join|some|every|length)$/;
+const TEXT_METHOD = /^(trim|to(Lower|Upper)Case|split|replace|startsWith|includes|toString)$/;
+const LIST_OF_OBJECTS = /^(\w*[iI]tems|\w*[lL]ines|products)$/;
+
+export const toAddress = ({ place, path }: FieldRead): Address => [place, ...path];
+
+/** Applies what one attempt showed, whether or not it succeeded. */
+export function addObservedFields(draft: Draft, attempt: Attempt): void {
+  const { schemas, models } = attempt.outcome;
+  const reads = attempt.outcome.reads.map(toAddress);
+  for (const use of schemas) applySchema(draft, use);
+  for (const model of models) draft.rememberSchema(model, null);
+  addReadFields(
+    draft,
+    attempt,
+    reads.filter((one) => !draft.isValidated(one)),
+  );
+  fillEmptyObjects(draft, attempt, reads, models[0]);
+  addHeaders(draft, reads, (name) => UNIQUE_HEADER.test(name));
+  copyTypes(draft, attempt);
+}
+
+/** Adds the required fields of a schema, and replaces guesses. Examples stay. */
+export function applySchema(draft: Draft, use: SchemaUse): void {
+  const { schema, place } = use;
+  const root = toAddress(use);
+  const isUnsent = place === 'body' && draft.template.method === 'get';
+  if (draft.appliedSchemas.has(toKey(use)) || isUnsent) return;
+  draft.appliedSchemas.add(toKey(use));
+  draft.rememberSchema(schema, root);
+  const merge = (address: Address, sample: unknown): void => {
+    const old = draft.get(address);
+    const isGuess = draft.guessed.delete(toKey(address));
+    if (isPlainObject(sample) && isPlainObject(old))
+      for (const [key, child] of listChildren(sample)) merge([...address, key], child);
+    else if (isGuess || isEmpty(old) || (place === 'path' && !(old instanceof Reference))) {
+      draft.set(address, sample);
+      draft.chosen.delete(toKey(address));
+    }
+  };
+  const sample = sampleJsonSchema(schema, getName(root), draft.template.route);
+  // A schema with no properties says nothing about the fields.
+  if (place === 'body' && !isEmpty(sample)) draft.validated.push(root);
+  if (sample === undefined) return;
+  if (place === 'body' || root.length > 1) merge(root, sample);
+  else
+    for (const [key, child] of listChildren(sample))
+      if ([schema['required']].flat().includes(key) && !CREDENTIAL_HEADER.test(String(key)))
+        merge([place, key], child);
+}
+
+export function addReadFields(draft: Draft, { outcome }: Attempt, reads: readonly Address[]): void {
+  const { route, method } = draft.template;
+  const missing = reads.filter(
+    (address) =>
+      address[0] === 'body' &&
+      address.length > 1 &&
+      method !== 'get' &&
+      typeof address.at(-1) === 'string' &&
+      draft.get(address) === undefined &&
+      !(route.includes('{') && GENERATED.test(getName(address))),
+  );
+  const property = findPropertyOfMissing(listMessages(outcome));
+  for (const address of missing) {
+    const name = getName(address);
+    const used = address === missing.at(-1) ? property : undefined;
+    const isWrapper =
+      missing.length === 1 &&
+      (WRAPPER.test(name) || splitWords(route).map(toSingular).includes(name));
+    if (LIST_OF_OBJECTS.test(name) || ARRAY_METHOD.test(used ?? '')) draft.addGuess(address, [{}]);
+    else if (isWrapper || (used !== undefined && !TEXT_METHOD.test(used)))
+      draft.addGuess(address, {});
+    else draft.addGuess(address, guessValue(name));
+  }
+}
+
+export function addHeaders(
+  draft: Draft,
+  reads: readonly Address[],
+  isWanted: (name: string) => boolean,
+): void {
+  for (const address of reads)
+    if (address[0] === 'header' && address.length === 2 && isWanted(getName(address)))
+      draft.addGuess(address, guessValue(getName(address), 'string'));
+}
+
+/** Decides what belongs in an object that was sent empty, and from which the service read no field. */
+function fillEmptyObjects(
+  draft: Draft,
+  { template }: Attempt,
+  reads: readonly Address[],
+  model: JsonSchema | undefined,
+): void {
+  const empty = [['body'] as const, ...draft.fields.map(({ address }) => address)].filter(
+    (address) =>
+      [draft.get(address), getAt(template, address)].every((one) => toKey(one) === '{}') &&
+      !draft.isValidated(address),
+  );
+  for (const address of empty) {
+    const name = getName(address);
+    const isItem =
+      address.length === 1 || WRAPPER.test(name) || name === getResource(template.route);
+    const isReadWhole = isItem && reads.some((one) => toKey(one) === toKey(address));
+    const similar = getAt({ body: draft.context.findSimilarBody?.() }, address);
+    if (isReadWhole && isPlainObject(similar) && !isEmpty(similar))
+      draft.tryNext(address, [similar]);
+    else if (isReadWhole && model !== undefined) draft.resample(address, model);
+    else if (address.length > 1)
+      draft.tryNext(address, [
+        guessValue(typeof address.at(-1) === 'number' ? toSingular(name) : name),
+      ]);
+  }
+}
+
+/** Replaces guesses with values of the type that a model or the response has for the field. */
+function copyTypes(draft: Draft, { template, outcome }: Attempt): void {
+  for (const field of [...draft.guessed.values()]) {
+    const { address, name } = field;
+    const value = draft.get(address);
+    const schema = draft.getSchema(field);
+    if (isEmpty(value) || isPlainObject(value) || value instanceof Reference) continue;
+    const isDefault = outcome.isAccepted && getAt(template, address) === undefined;
+    const type = typeof (isDefault ? getAt(outcome.body, [name]) : undefined);
+    if (schema?.['type'] !== undefined) draft.resample(address, schema);
+    else if (type === 'boolean' || type === 'number') draft.set(address, guessValue(name, type));
+  }
+}

@@ -1,0 +1,326 @@
+// Overview: Finds a request that succeeds for each operation. `account.ts` logs in, `solve.ts` and
+// `draft.ts` improve one request until it succeeds, and `links.ts` takes ids from earlier responses.
+// This file chooses the order, and finds out which requests the clients can repeat on shared items.
+
+import { Reference } from '../../project/index.ts';
+import type { Endpoint } from '../endpoints.ts';
+import type { Session } from '../sessions/session.ts';
+import { Account, type AccountSettings } from './account.ts';
+import { Links, OWN_ACCOUNT, SECOND } from './links.ts';
+import {
+  affectsSession,
+  concernsUser,
+  endsWithParameter,
+  getResource,
+  IDENTITY,
+  isDeletion,
+  isDestructive,
+  isLogin,
+  PASSWORD,
+} from './names.ts';
+import { Sender, type Attempt, type Credentials, type Source } from './sender.ts';
+import { isSuccess, repeat, solve } from './solve.ts';
+import { listFields, listReferences, type Field, type Template } from './template.ts';
+
+/** Credentials that fail on this many operations are not the reason. */
+const MAX_CREDENTIAL_SEARCHES = 4;
+
+/** What is known about one operation. */
+export interface Lesson {
+  readonly endpoint: Endpoint;
+  /** Null if it was not tried. */
+  readonly attempt: Attempt | null;
+  /** The source of which the request needs a new item each time, because it uses the item up. */
+  readonly ownItem: string | null;
+  /** Why the clients must not send it, even if it succeeded. */
+  readonly danger: 'session' | 'data' | null;
+}
+
+export interface Learned {
+  /** In an order in which each request can succeed. */
+  readonly lessons: readonly Lesson[];
+  /** In the order of their creation. */
+  readonly sources: ReadonlyMap<string, Source>;
+  readonly credentials: Credentials;
+  readonly login: string | null;
+  readonly sentCount: number;
+}
+
+export interface LearnerSettings extends AccountSettings {
+  readonly variables: Readonly<Record<string, string>>;
+  readonly onProgress: (done: number, total: number) => void;
+}
+
+export class Learner {
+  readonly #endpoints: readonly Endpoint[];
+  readonly #settings: LearnerSettings;
+  readonly #sender: Sender;
+  readonly #links: Links;
+  readonly #account: Account;
+  readonly #started = new Set<Endpoint>();
+  readonly #lessons = new Map<Endpoint, Lesson>();
+  #credentialSearches = 0;
+
+  constructor(session: Session, endpoints: readonly Endpoint[], settings: LearnerSettings) {
+    this.#endpoints = endpoints;
+    this.#settings = settings;
+    this.#sender = new Sender(session, settings.variables);
+    this.#links = new Links(this.#sender, {
+      templates: endpoints
+        .map(({ template }) => template)
+        .filter((one) => !affectsSession(one) && !isDestructive(one)),
+      provide: (name) => this.#provide(name),
+    });
+    this.#account = new Account(this.#sender, this.#links, endpoints, settings);
+  }
+
+  async learn(): Promise<Learned> {
+    await this.#logIn();
+    const ordered = this.#endpoints.toSorted(
+      (one, other) => rank(one.template) - rank(other.template),
+    );
+    const safe = ordered.filter(({ template }) => !affectsSession(template));
+    for (const endpoint of safe.filter(({ template }) => !isDeletion(template)))
+      await this.#learn(endpoint);
+    await this.#retryFailures();
+    for (const endpoint of safe) await this.#learn(endpoint);
+    const { credentials } = this.#sender;
+    const known = {
+      sources: new Map(this.#sender.sources),
+      credentials,
+      login: this.#account.summary,
+    };
+    for (const endpoint of ordered) await this.#learn(endpoint);
+    return { ...known, lessons: [...this.#lessons.values()], sentCount: this.#sender.sentCount };
+  }
+
+  /** What is learned without a login may be wrong with one. */
+  async #logIn(): Promise<void> {
+    await this.#account.logIn();
+    for (const endpoint of [...this.#started])
+      if (!this.#hasSucceeded(endpoint)) {
+        this.#started.delete(endpoint);
+        this.#lessons.delete(endpoint);
+      }
+    for (const [endpoint, attempt] of this.#account.attempts)
+      if (
+        isLogin(endpoint.template) &&
+        affectsSession(endpoint.template) &&
+        (isSuccess(attempt) || this.#account.summary === null)
+      ) {
+        this.#started.add(endpoint);
+        this.#lessons.set(endpoint, { endpoint, attempt, ownItem: null, danger: 'session' });
+      }
+  }
+
+  #hasSucceeded(endpoint: Endpoint): boolean {
+    const attempt = this.#lessons.get(endpoint)?.attempt;
+    return attempt != null && isSuccess(attempt);
+  }
+
+  /** A checkout fails until something is in the cart. */
+  async #retryFailures(): Promise<void> {
+    for (const { endpoint, attempt } of [...this.#lessons.values()]) {
+      const status = attempt?.outcome.status ?? 0;
+      if (![400, 404, 409, 422, 500].includes(status) || affectsSession(endpoint.template))
+        continue;
+      if (isDeletion(endpoint)) continue;
+      const retried = await this.#sender.send(attempt!.template);
+      if (retried.outcome.status === status) continue;
+      this.#lessons.delete(endpoint);
+      const lesson = await this.#study(endpoint, isSuccess(retried) ? retried : undefined);
+      this.#lessons.set(endpoint, lesson);
+    }
+  }
+
+  async #provide(name: string): Promise<void> {
+    const { sources } = this.#sender;
+    const first = name.endsWith(SECOND) ? sources.get(name.slice(0, -SECOND.length)) : undefined;
+    if (first?.template.method === 'post' && !sources.has(name)) {
+      const second = await this.#createAnother(first);
+      if (second !== null) sources.set(name, second);
+    }
+    const endpoint = this.#endpoints.find((one) => one.name === name);
+    if (endpoint !== undefined && !affectsSession(endpoint.template)) await this.#learn(endpoint);
+  }
+
+  async #createAnother(source: Source): Promise<Source | null> {
+    const attempt = await this.#sender.send(source.template);
+    return isSuccess(attempt) ? { ...source, outcome: attempt.outcome } : null;
+  }
+
+  async #learn(endpoint: Endpoint): Promise<void> {
+    if (this.#started.has(endpoint)) return;
+    this.#started.add(endpoint);
+    const isSkipped =
+      isDestructive(endpoint.template) ||
+      endpoint.description?.body === 'unknown' ||
+      this.#sender.isExhausted;
+    const lesson = isSkipped
+      ? {
+          endpoint,
+          attempt: null,
+          ownItem: null,
+          danger: isDestructive(endpoint.template) ? ('data' as const) : null,
+        }
+      : await this.#study(endpoint);
+    this.#lessons.set(endpoint, lesson);
+    this.#settings.onProgress(this.#lessons.size, this.#endpoints.length);
+    if (lesson.danger === 'session' && this.#hasSucceeded(endpoint))
+      await this.#account.logInAgain();
+  }
+
+  async #study(endpoint: Endpoint, known?: Attempt): Promise<Lesson> {
+    const own = new Map<string, Source>();
+    const attempt = known ?? (await this.#solve(endpoint, own));
+    const { template, outcome } = attempt;
+    const lesson = { endpoint, attempt, ownItem: null, danger: null };
+    if (affectsSession(template)) return { ...lesson, danger: 'session' };
+    if (!isSuccess(attempt)) return lesson;
+    const target = this.#findTarget(template);
+    const ownItem = target !== null && own.has(target) ? target : null;
+    if (isDeletion(template))
+      return ownItem !== null || this.#isToggle(template)
+        ? { ...lesson, ownItem }
+        : { ...lesson, danger: 'data' };
+    if (template.method === 'get') {
+      this.#sender.sources.set(endpoint.name, {
+        template,
+        outcome,
+        after: this.#findCreators(template),
+      });
+      return lesson;
+    }
+    const repeated = await repeat(attempt, { sender: this.#sender, links: this.#links }, (next) =>
+      this.#sender.send(next, own),
+    );
+    if (repeated.outcome.status === 401) return { ...lesson, danger: 'session' };
+    if (ownItem !== null)
+      return {
+        ...lesson,
+        attempt: isSuccess(repeated) ? repeated : attempt,
+        ownItem: isSuccess(repeated) ? null : ownItem,
+      };
+    const best = isSuccess(repeated) && !this.#isToggle(template) ? repeated : attempt;
+    // A request that works only once probably used up what an earlier write made.
+    const after = isSuccess(repeated) ? [] : this.#listLinkedWrites();
+    if (template.method === 'post') {
+      this.#sender.sources.set(endpoint.name, {
+        template: best.template,
+        outcome: best.outcome,
+        after,
+      });
+    }
+    return { ...lesson, attempt: best };
+  }
+
+  #solve(endpoint: Endpoint, own: Map<string, Source>): Promise<Attempt> {
+    const { template: first } = endpoint;
+    const changesUser =
+      ['put', 'patch'].includes(first.method) && concernsUser(first) && !affectsSession(first);
+    const isCredential = ({ address, name }: Field): boolean =>
+      address[0] === 'body' &&
+      (PASSWORD.test(name) || IDENTITY.test(name) || /^roles?$/.test(name));
+    const context = {
+      sender: this.#sender,
+      links: this.#links,
+      pin: changesUser || affectsSession(first) ? this.#account.pin : () => undefined,
+      avoids: (field: Field) => changesUser && isCredential(field),
+      findSimilarBody: () => {
+        const [creator] = first.method === 'post' ? [] : this.#findCreators(first);
+        return creator === undefined ? undefined : this.#sender.sources.get(creator)!.template.body;
+      },
+    };
+    return solve(endpoint, context, async (template) => {
+      // Each attempt gets a new item, so that none changes or deletes a shared one.
+      const target = this.#findTarget(template);
+      const item =
+        target === null ? null : await this.#createAnother(this.#sender.sources.get(target)!);
+      own.clear();
+      if (item !== null) own.set(target!, item);
+      return this.#sendAuthenticated(template, own);
+    });
+  }
+
+  async #sendAuthenticated(template: Template, own: ReadonlyMap<string, Source>): Promise<Attempt> {
+    const isRefused = ({ outcome }: Attempt): boolean =>
+      outcome.status === 401 || outcome.status === 403;
+    const attempt = await this.#sender.send(template, own);
+    if (!isRefused(attempt) || this.#credentialSearches >= MAX_CREDENTIAL_SEARCHES) return attempt;
+    this.#credentialSearches += 1;
+    const { credentials } = this.#sender;
+    for (const variant of this.#account.listVariants(attempt.outcome)) {
+      this.#sender.credentials = variant;
+      const other = await this.#sender.send(template, own);
+      if (
+        !isRefused(other) &&
+        (other.outcome.status ?? 500) <
+          500 + Number(other.outcome.reads.length > attempt.outcome.reads.length)
+      )
+        return other;
+    }
+    this.#sender.credentials = credentials;
+    return attempt;
+  }
+
+  /** Returns the source of the item that a write changes, if more such items can be created. */
+  #findTarget(template: Template): string | null {
+    const { method, route } = template;
+    const hasChildren = this.#endpoints.some(({ template: other }) =>
+      other.route.startsWith(`${route}/{`),
+    );
+    const isCreation =
+      method === 'post' && !isDeletion(template) && (hasChildren || /[^s]s\/?$/.test(route));
+    if (method === 'get' || isCreation || this.#isToggle(template)) return null;
+    const inPath = listFields(template).findLast(({ address }) => address[0] === 'path')?.value;
+    const reference = inPath ?? (isDeletion(template) ? listReferences(template)[0] : undefined);
+    if (!(reference instanceof Reference) || reference.operation === OWN_ACCOUNT) return null;
+    const source = this.#sender.sources.get(reference.operation)?.template;
+    return source?.method === 'post' && !affectsSession(source) ? reference.operation : null;
+  }
+
+  /** `POST` and `DELETE` of `/articles/{slug}/favorite` undo each other, so both use a shared item. */
+  #isToggle({ method, route }: Template): boolean {
+    const opposites = method === 'delete' ? ['post', 'put'] : ['delete'];
+    return (
+      route.includes('{') &&
+      !endsWithParameter(route) &&
+      this.#endpoints.some(
+        ({ template }) => template.route === route && opposites.includes(template.method),
+      )
+    );
+  }
+
+  #listLinkedWrites(): string[] {
+    return [...this.#sender.sources]
+      .filter(
+        ([, { template }]) => template.method === 'post' && listReferences(template).length > 0,
+      )
+      .map(([name]) => name);
+  }
+
+  #findCreators({ route }: Template): string[] {
+    return [...this.#sender.sources]
+      .filter(
+        ([name, { template }]) =>
+          name.startsWith('POST ') &&
+          !name.endsWith(SECOND) &&
+          getResource(template.route) === getResource(route),
+      )
+      .map(([name]) => name)
+      .slice(0, 1);
+  }
+}
+
+/** Creates before reading, and changes users and deletes last, children before their parents. */
+function rank(template: Template): number {
+  const { method, route } = template;
+  const depth = route.split('{').length;
+  if (affectsSession(template))
+    return isDeletion(template) ? 400 : 300 + Number(/out\b/.test(route));
+  if (isDeletion(template))
+    return 200 - depth - Number(!endsWithParameter(route)) / 2 + (depth === 1 ? 50 : 0);
+  if (method === 'post') return depth;
+  if (method === 'get') return 20 + depth;
+  return concernsUser(template) ? 100 : 40 + depth;
+}

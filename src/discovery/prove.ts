@@ -1,0 +1,53 @@
+import { isSuccessfulRequest, ServiceActivity, type World } from '../scenario/index.ts';
+import type { ClientPlan } from './client-plan.ts';
+import { runGenerated } from './generated-run.ts';
+import type { Template } from './learn/template.ts';
+
+/** What happened to one operation when several clients replayed the plan on a fresh system. */
+export interface ReplayCount {
+  succeeded: number;
+  /** Null stands for a request without a response. */
+  readonly failures: (number | null)[];
+}
+
+export interface Proof {
+  /** By operation. It has the requests of the set-up only if that failed. */
+  readonly counts: ReadonlyMap<string, ReplayCount>;
+  /** The error that ended the set-up. */
+  readonly setupError: string | null;
+}
+
+/** Runs the generated simulation without faults. */
+export async function proveClient(file: string, text: string, plan: ClientPlan): Promise<Proof> {
+  const worlds: World[] = [];
+  const run = await runGenerated({ file, text, prepare: (world) => worlds.push(world) });
+  const activity = worlds[0] === undefined ? null : ServiceActivity.find(worlds[0].simulation);
+  const setupError = typeof run === 'string' ? run : null;
+  const counts = new Map<string, ReplayCount>();
+  if (activity === null) return { counts, setupError };
+  const templates = [...plan.steps, ...plan.sources.values()].map(({ template }) => template);
+  // Of `/users/me` and `/users/{id}`, the first is the better match.
+  templates.sort((one, other) => one.route.split('{').length - other.route.split('{').length);
+  for (const request of activity.collectServiceTraffic().requests) {
+    const template = templates.find((one) => matches(one, request.method, request.path));
+    if (template === undefined) continue;
+    const name = `${request.method} ${template.route}`;
+    const count = counts.get(name) ?? { succeeded: 0, failures: [] };
+    counts.set(name, count);
+    if (isSuccessfulRequest(request, [])) count.succeeded += 1;
+    else count.failures.push(request.status);
+  }
+  return { counts, setupError };
+}
+
+function matches(template: Template, method: string, path: string): boolean {
+  const [wanted, actual] = [template.route, path.split('?')[0]!].map((one) => one.split('/'));
+  return (
+    template.method.toUpperCase() === method &&
+    wanted!.length === actual!.length &&
+    wanted!.every(
+      (segment, at) =>
+        segment.includes('{') || [segment, encodeURI(segment)].includes(actual![at]!),
+    )
+  );
+}

@@ -1,0 +1,173 @@
+import { cpSync, existsSync, readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+
+import { Workshop } from '../e2e/cli.ts';
+import { writeFiles } from '../project/inspect/project-folder.ts';
+
+let shop;
+
+beforeEach(() => {
+  shop = new Workshop();
+  symlinkSync(join(import.meta.dirname, '../packages/node_modules'), shop.path('node_modules'));
+});
+afterEach(() => {
+  shop.remove();
+});
+
+/** Runs `init`. `report` is what it printed about the operations. */
+function init(...args) {
+  const { code, stdout, stderr } = shop.spawned(['init', ...args]);
+  expect(code, stderr).toBe(0);
+  return {
+    stdout,
+    report: /^Operations of[^]*?(?=\nwrote)/m.exec(stdout)?.[0],
+    text: readFileSync(shop.path('splitbrain.sim.mjs'), 'utf8'),
+  };
+}
+
+function copy(name) {
+  cpSync(join(import.meta.dirname, 'projects', name), shop.folder, { recursive: true });
+}
+
+function writeExpress(routes, files = {}) {
+  writeFiles(shop.folder, {
+    'package.json': { scripts: { start: 'node server.js' }, dependencies: { express: '5' } },
+    'server.js': `const express = require('express');\nconst app = express().use(express.json());\n${routes}\napp.listen(3000);`,
+    ...files,
+  });
+}
+
+const runWithoutFaults = () => shop.spawned(['run', '--set', 'faults=none']);
+
+describe.each(['blog', 'wallets', 'inventory', 'forum', 'tasks'])('the project %s', (name) => {
+  it('gets a client whose requests succeed without edits', () => {
+    copy(name);
+    const { report, text } = init();
+    expect(report).toMatchSnapshot('report');
+    expect(
+      /^ {2}(?:async setup|clients)[^]*?(?=\n {2}\/\/ Checked)/m.exec(text)[0],
+    ).toMatchSnapshot('client');
+    expect(text).not.toContain('wallet-key-12345');
+    expect(existsSync(shop.path('.splitbrain'))).toBe(false);
+    const { code, stdout } = runWithoutFaults();
+    expect(code, stdout).toBe(0);
+    if (name !== 'inventory') expect(stdout).toMatch(/(\d+) responses \(2xx: \1\)/);
+  });
+});
+
+it('keeps a request that crashes the service, so that the first run finds the crash', () => {
+  writeExpress(`app.post('/notes', (request, response) => response.json({}));
+    app.post('/transfers', (request, response) => {
+      setImmediate(() => { throw new TypeError('planted'); });
+      response.json({});
+    });`);
+  expect(init().report).toContain('The service crashed: TypeError: planted (server.js:5)');
+  expect(runWithoutFaults().stdout).toContain('api crashed: TypeError: planted');
+});
+
+it('writes a client that cannot pass if every write fails', () => {
+  writeExpress(`app.get('/docs', (request, response) => response.send('<h1>API</h1>'));
+    app.get('/tasks', (request, response) => response.json([]));
+    app.post('/tasks', () => { throw new Error('completely broken'); });`);
+  const { report } = init();
+  expect(report).toContain('completely broken');
+  expect(report).toContain('No write succeeded');
+  expect(runWithoutFaults().code).not.toBe(0);
+});
+
+it('learns the body of an ORM model, and of a Joi schema with preferences', () => {
+  writeExpress(`const Joi = require('joi');
+    const { DataTypes, Sequelize } = require('sequelize');
+    const db = new Sequelize('sqlite::memory:', { logging: false });
+    const Book = db.define('Book', { pages: { type: DataTypes.INTEGER, allowNull: false } });
+    const schema = Joi.object({ body: Joi.object({ size: Joi.string().valid('S').required() }) });
+    app.post('/books', async ({ body }, response) => response.json(await (await Book.sync()).create(body)));
+    app.post('/shirts', ({ body }, response) => {
+      const parts = { body };
+      response.sendStatus(schema.prefs({ abortEarly: false }).validate(parts).error ? 400 : 201);
+    });`);
+  const { text } = init();
+  expect(text).toContain("'/books', { pages: 1 }");
+  expect(text).toContain("'/shirts', { size: 'S' }");
+});
+
+it('uses recorded requests, offers them otherwise, and copies no secret', () => {
+  writeExpress(
+    `const ids = new Set();
+    app.post('/login', (request, response) => response.json({ ticket: 'fresh-ticket' }));
+    app.use((request, response, next) => request.get('authorization') === 'Ticket fresh-ticket' ? next() : response.sendStatus(401));
+    app.post('/boxes', (request, response) => response.json({ label: [...ids.add('box' + ids.size)].at(-1) }));
+    app.post('/moves', ({ body }, response) => response.sendStatus(ids.has(body.what) && body.mode === 'by air' ? 201 : 400));`,
+    {
+      'api.http': `# @name login
+POST http://localhost:3000/login
+Content-Type: application/json
+
+{ "email": "ada@corp.test", "password": "real-password-99" }
+
+###
+# @name box
+POST http://localhost:3000/boxes
+Authorization: Ticket {{login.response.body.$.ticket}}
+
+###
+POST http://localhost:3000/moves
+Authorization: Ticket {{login.response.body.$.ticket}}
+Content-Type: application/json
+
+{ "what": "{{box.response.body.$.label}}", "mode": "by air" }
+`,
+    },
+  );
+  const { stdout, report, text } = init('--requests', 'api.http');
+  expect(report).toContain('3 of 3 operations succeeded');
+  expect(text).toContain("{ what: box.label, mode: 'by air' }");
+  expect(stdout + text).not.toContain('real-password-99');
+  expect(init().stdout).toContain('npx splitbrain init --requests api.http');
+});
+
+it('reports a malformed recording before it starts anything', () => {
+  writeExpress('', { 'session.har': '{\n"log": [' });
+  const { code, stdout, stderr } = shop.spawned(['init', '--requests', 'session.har']);
+  expect([code, stdout]).toEqual([64, '']);
+  expect(stderr).toMatch(/session\.har:2/);
+});
+
+it('leaves out a guessed job that fails, if the service starts without it', () => {
+  writeExpress("app.post('/notes', (request, response) => response.json({}));", {
+    'package.json': { scripts: { start: 'node server.js', seed: 'node seed.js' } },
+    'seed.js': "throw new Error('no tables yet');",
+  });
+  const { stdout, text } = init();
+  expect(stdout).toMatch(/This job failed[^]*no tables yet[^]*1 of 1 operations succeeded/);
+  expect(text).not.toContain('seed');
+});
+
+it.each([
+  ['throws', "throw new Error('DATABASE_URL is not set');", 'DATABASE_URL is not set'],
+  ['never listens', 'setInterval(() => {}, 1000);', 'api'],
+])('says why a service that %s did not start, and writes a simulation', (_, code, reason) => {
+  writeExpress('', { 'server.js': code });
+  const { stdout, text } = init();
+  expect(stdout.split('The project did not start')[1]).toContain(reason);
+  expect(stdout).not.toContain('.splitbrain');
+  expect(text).toContain("command: 'npm start'");
+  expect(runWithoutFaults().code).not.toBe(0);
+});
+
+it('tries only the first operations of a huge API, and says how to choose others', () => {
+  writeExpress(
+    "for (let i = 0; i < 3000; i++) app.post('/r' + i, (request, response) => response.json({}));",
+  );
+  const { report } = init();
+  expect(report).toContain('120 of 120 operations succeeded, and the client sends 30.');
+  expect(report.replaceAll('\n', ' ')).toMatch(/has 3000 operations.*--requests/);
+});
+
+it('names a host outside the simulation that an operation needs', () => {
+  writeExpress(
+    "app.post('/mails', async (request, response) => response.json(await fetch('https://mail.example.test')));",
+  );
+  expect(init().report).toContain('The service calls mail.example.test, which is not simulated.');
+});

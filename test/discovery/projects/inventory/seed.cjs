@@ -1,0 +1,1 @@
+module.exports = { email: 'admin@example.com', password: 'seeded-password' };
