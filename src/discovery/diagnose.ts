@@ -40,7 +40,7 @@ export function explainFailure(attempt: Attempt, situation: Situation): string {
       ? `The service refused the login's credentials${quoted}. Send those that it needs.`
       : `It needs credentials${quoted}. Log in as an existing user in \`setup\`.`;
   if (status === 403)
-    return `It needs a role that the user lacks${quoted}. Log in as such a user in \`setup\`.`;
+    return `It needs a role that the user lacks. Log in as such a user in \`setup\`.`;
   if (findEmptiness(attempt) === 'update' && outcome.isAccepted)
     return 'Only an empty update was accepted. Add the request with the fields to change.';
   if (unknownHosts.length > 0)

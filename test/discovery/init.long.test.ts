@@ -92,6 +92,27 @@ it('learns the body of an ORM model, and of a Joi schema with preferences', () =
   expect(text).toContain("'/shirts', { size: 'S' }");
 });
 
+it('adds the fields that errors name inside a wrapper, and logs in again after deleting its user', () => {
+  writeExpress(`const users = new Set();
+    app.post('/auth/register', ({ body }, response) => {
+      if (!body.email || !body.password) return response.sendStatus(400);
+      const id = [...users.add(users.size + Math.random())].at(-1);
+      response.json({ user: { id }, tokens: { access: { token: 'a' + id }, refresh: { token: 'r' + id } } });
+    });
+    app.post('/auth/refresh', ({ body }, response) => response.sendStatus(users.has(Number(body.refreshToken?.slice(1))) ? 200 : 401));
+    app.delete('/users/:id', (request, response) =>
+      response.sendStatus(request.get('authorization') === 'Bearer a' + request.params.id && users.delete(Number(request.params.id)) ? 204 : 403));
+    app.post('/comments', ({ body }, response) => {
+      if (body.comment === undefined) return response.sendStatus(400);
+      if (!JSON.stringify(body.comment).includes('"text"')) throw new Error('NOT NULL constraint failed: comments.text');
+      response.json({});
+    });`);
+  const { report, text } = init();
+  expect(report).toContain('4 of 4 operations succeeded');
+  expect(text).toContain('{ comment: { text: `text${++n}` } }');
+  expect(text).not.toContain('session.delete');
+});
+
 it('uses recorded requests, offers them otherwise, and copies no secret', () => {
   writeExpress(
     `const ids = new Set();

@@ -3,7 +3,7 @@
 import { guessValue, Reference, sampleJsonSchema } from '../../project/index.ts';
 import type { FieldRead, JsonSchema, SchemaUse } from '../probe/observations.ts';
 import { toKey, type Draft } from './draft.ts';
-import { findPropertyOfMissing, listMessages } from './messages.ts';
+import { findPropertyOfMissing, listMessages, listMissingNames } from './messages.ts';
 import { CREDENTIAL_HEADER, getResource, splitWords, toSingular, UNIQUE_HEADER } from './names.ts';
 import type { Attempt } from './sender.ts';
 import { getAt, getName, isEmpty, isPlainObject, listChildren, type Address } from './template.ts';
@@ -23,12 +23,13 @@ export function addObservedFields(draft: Draft, attempt: Attempt): void {
   const reads = attempt.outcome.reads.map(toAddress);
   for (const use of schemas) applySchema(draft, use);
   for (const model of models) draft.rememberSchema(model, null);
+  fillWholeObjects(draft, reads, models[0]);
   addReadFields(
     draft,
     attempt,
     reads.filter((one) => !draft.isValidated(one)),
   );
-  fillEmptyObjects(draft, attempt, reads, models[0]);
+  replaceUnusedObjects(draft, attempt);
   addHeaders(draft, reads, (name) => UNIQUE_HEADER.test(name));
   copyTypes(draft, attempt);
 }
@@ -97,31 +98,37 @@ export function addHeaders(
       draft.addGuess(address, guessValue(getName(address), 'string'));
 }
 
-/** Decides what belongs in an object that was sent empty, and from which the service read no field. */
-function fillEmptyObjects(
+function listEmptyObjects(draft: Draft): Address[] {
+  return [['body'] as const, ...draft.fields.map(({ address }) => address)].filter(
+    (address) => toKey(draft.get(address)) === '{}' && !draft.isValidated(address),
+  );
+}
+
+/** Fills an object that the service passed on whole, from the request that creates such items or from a model. */
+function fillWholeObjects(
   draft: Draft,
-  { template }: Attempt,
   reads: readonly Address[],
   model: JsonSchema | undefined,
 ): void {
-  const empty = [['body'] as const, ...draft.fields.map(({ address }) => address)].filter(
-    (address) =>
-      [draft.get(address), getAt(template, address)].every((one) => toKey(one) === '{}') &&
-      !draft.isValidated(address),
-  );
-  for (const address of empty) {
+  for (const address of listEmptyObjects(draft)) {
     const name = getName(address);
     const isItem =
-      address.length === 1 || WRAPPER.test(name) || name === getResource(template.route);
-    const isReadWhole = isItem && reads.some((one) => toKey(one) === toKey(address));
+      address.length === 1 || WRAPPER.test(name) || name === getResource(draft.template.route);
+    if (!isItem || !reads.some((one) => toKey(one) === toKey(address))) continue;
     const similar = getAt({ body: draft.context.findSimilarBody?.() }, address);
-    if (isReadWhole && isPlainObject(similar) && !isEmpty(similar))
-      draft.tryNext(address, [similar]);
-    else if (isReadWhole && model !== undefined) draft.resample(address, model);
-    else if (address.length > 1)
-      draft.tryNext(address, [
-        guessValue(typeof address.at(-1) === 'number' ? toSingular(name) : name),
-      ]);
+    if (isPlainObject(similar) && !isEmpty(similar)) draft.tryNext(address, [similar]);
+    else if (model !== undefined) draft.resample(address, model);
+  }
+}
+
+/** A field that was sent as an object, in which the service missed nothing, is not an object. */
+function replaceUnusedObjects(draft: Draft, { template, outcome }: Attempt): void {
+  if (listMissingNames(listMessages(outcome)).length > 0) return;
+  for (const address of listEmptyObjects(draft)) {
+    const name =
+      typeof address.at(-1) === 'number' ? toSingular(getName(address)) : getName(address);
+    if (address.length > 1 && toKey(getAt(template, address)) === '{}')
+      draft.tryNext(address, [guessValue(name)]);
   }
 }
 

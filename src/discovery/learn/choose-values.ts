@@ -67,8 +67,7 @@ async function findValue(draft: Draft, field: Field): Promise<unknown> {
   if (variable !== undefined) return new Variable(variable);
   if (address[0] === 'header' && UNIQUE_HEADER.test(name)) return new Fresh('uuid');
   if (ISSUED.test(name)) return links.listNamed(name)[0];
-  if (/^(user_?)?role$/i.test(name))
-    return [draft.getSchema(field)?.['enum']].flat().find((one) => /^admin$/i.test(String(one)));
+  if (/^(user_?)?role$/i.test(name)) return chooseRole(draft, field);
   if (address[0] !== 'path' && !draft.isId(field)) return undefined;
   if (isOwnId(draft, field)) return isEmpty(value) ? undefined : listUniqueValues(value)[0];
   const named = await links.list(draft.template, field, draft.getModel(field));
@@ -79,6 +78,15 @@ async function findValue(draft: Draft, field: Field): Promise<unknown> {
   if (link === undefined || !isRepeated || address[0] === 'path' || OWN_ID.test(name)) return link;
   // A transfer needs two different accounts.
   return (await links.confirm(new Reference(link.operation + SECOND, link.path))) ?? link;
+}
+
+/** An administrator can use more of the API. */
+function chooseRole(draft: Draft, field: Field): unknown {
+  const roles = draft.getSchema(field)?.['enum'];
+  if (Array.isArray(roles)) return roles.find((one) => /^admin$/i.test(String(one)));
+  return draft.guessed.has(toKey(field.address)) && typeof field.address.at(-1) === 'string'
+    ? 'admin'
+    : undefined;
 }
 
 /** Whether the client chooses the id of the item that it creates. */

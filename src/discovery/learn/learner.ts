@@ -182,7 +182,7 @@ export class Learner {
     if (isDeletion(template))
       return ownItem !== null || this.#isToggle(template)
         ? { ...lesson, ownItem }
-        : { ...lesson, danger: 'data' };
+        : { ...lesson, danger: concernsUser(template) ? 'session' : 'data' };
     if (template.method === 'get') {
       this.#sender.sources.set(endpoint.name, {
         template,
@@ -224,7 +224,10 @@ export class Learner {
     const context = {
       sender: this.#sender,
       links: this.#links,
-      pin: changesUser || affectsSession(first) ? this.#account.pin : () => undefined,
+      pin:
+        (changesUser && !first.route.includes('{')) || affectsSession(first)
+          ? this.#account.pin
+          : () => undefined,
       avoids: (field: Field) => changesUser && isCredential(field),
       findSimilarBody: () => {
         const [creator] = first.method === 'post' ? [] : this.#findCreators(first);
@@ -319,7 +322,12 @@ function rank(template: Template): number {
   if (affectsSession(template))
     return isDeletion(template) ? 400 : 300 + Number(/out\b/.test(route));
   if (isDeletion(template))
-    return 200 - depth - Number(!endsWithParameter(route)) / 2 + (depth === 1 ? 50 : 0);
+    return (
+      200 -
+      depth -
+      Number(!endsWithParameter(route)) / 2 +
+      (depth === 1 || concernsUser(template) ? 50 : 0)
+    );
   if (method === 'post') return depth;
   if (method === 'get') return 20 + depth;
   return concernsUser(template) ? 100 : 40 + depth;

@@ -6,6 +6,7 @@ import {
   getResource,
   getSubject,
   isDeletion,
+  isRegistration,
   normalizeName,
   splitWords,
 } from './names.ts';
@@ -29,7 +30,10 @@ export interface Providers {
 }
 
 /** Returns the shortest path to a text or number whose key matches. It enters the first item of a list. */
-export function findValue(body: unknown, matches: (key: string) => boolean): Key[] | null {
+export function findValue(
+  body: unknown,
+  matches: (key: string, parent: string) => boolean,
+): Key[] | null {
   let level: (readonly [Key[], unknown])[] = [[[], body]];
   for (let depth = 0; depth < MAX_DEPTH; depth += 1) {
     level = level.flatMap(([path, parent]) =>
@@ -41,7 +45,7 @@ export function findValue(body: unknown, matches: (key: string) => boolean): Key
       ([path, value]) =>
         ((typeof value === 'number' && value !== 0) ||
           (typeof value === 'string' && value !== '')) &&
-        matches(String(path.at(-1))),
+        matches(String(path.at(-1)), String(path.at(-2) ?? '')),
     );
     if (found !== undefined) return found[0];
   }
@@ -76,7 +80,14 @@ export class Links {
     const sources = [...this.#sender.sources.keys()];
     if (resources.some((one) => PERSON.test(one) || PERSON.test(toLastWord(one)))) {
       const own = sources.filter((one) => this.#isAboutOwnUser(one));
-      found.push(...own.flatMap((source) => this.#findIds(source, name).slice(0, 1)));
+      // Some operations, such as following, need another user.
+      const others = this.#providers.templates
+        .filter(isRegistration)
+        .map(({ method, route }) => formatOperation(method, route));
+      for (const other of others) await this.#providers.provide(other);
+      found.push(
+        ...[...own, ...others].flatMap((source) => this.#findIds(source, name).slice(0, 1)),
+      );
     }
     if (subject !== '')
       found.push(...sources.flatMap((source) => this.#findNamed(source, name)).slice(0, 1));
@@ -155,7 +166,10 @@ export class Links {
   #findNamed(source: string, name: string): Reference[] {
     const wanted = normalizeName(name).replace(/^x(?=[a-z]{4})/, '');
     const { body } = this.#sender.sources.get(source)!.outcome;
-    const path = findValue(body, (key) => normalizeName(key) === wanted);
+    // `refreshToken` may be `refresh.token`.
+    const path = findValue(body, (key, parent) =>
+      [key, parent + key].map(normalizeName).includes(wanted),
+    );
     return path === null ? [] : [new Reference(source, path)];
   }
 

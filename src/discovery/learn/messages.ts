@@ -7,6 +7,7 @@ import { getAt, isPlainObject, listChildren, type Field, type Template } from '.
 
 const MAX_MESSAGES = 60;
 const MAX_MESSAGE_LENGTH = 400;
+const MAX_STATEMENT_LENGTH = 5_000;
 const MAX_DEPTH = 6;
 const MAX_FIELDS_IN_COMPLAINT = 2;
 const MIN_DISTINCTIVE_LENGTH = 5;
@@ -15,7 +16,7 @@ const STATEMENT =
   /(?:failed query: )?\b(?:insert into|update \S+ set|delete from|select .*? from)\b[^]*?(?: - |$)/i;
 /** The texts that say no more than the status. */
 const GENERIC =
-  /^(?:error: )?(?:internal server error|bad request|unauthorized|forbidden|not found|unprocessable entity|validation (?:failed|error)|error|fail)(?: exception)?\.?$/i;
+  /^(?:internal server error|bad request|unauthorized|forbidden|not found|unprocessable entity|validation (?:failed|error)|error|fail)(?: exception)?\.?$/i;
 const NAME = String.raw`["'\`]?([A-Za-z_][\w.-]*)["'\`]?`.replaceAll('\\`', '`');
 /** Each captures the name of a field that the request lacks. */
 const MISSING = [
@@ -27,7 +28,7 @@ const MISSING = [
   `missing (?:required )?(?:(?:field|header|parameter)s?:? )?${NAME}`,
 ].map((source) => new RegExp(source, 'gi'));
 const NOT_A_FIELD =
-  /^(required|fields?|parameters?|header|body|data|value|this|or|an?|the|authentication|authorization|token|login)$/i;
+  /^(required|fields?|parameters?|header|data|this|or|an?|the|authentication|authorization|token|login)$/i;
 const UNWANTED =
   /should not exist|not allowed|unrecognized key|unknown (argument|field|key|column)|additional propert/i;
 const LOGGED_ERROR = /error|exception|fail|invalid|cannot|required/i;
@@ -40,7 +41,14 @@ export function listMessages({ body, errors, crash, logLines }: Outcome): string
     ...flatten([...errors, body], '', -1),
     ...logged,
   ];
-  const texts = all.map((text) => text.slice(0, MAX_MESSAGE_LENGTH).replace(STATEMENT, '').trim());
+  const texts = all.map((text) =>
+    text
+      .slice(0, MAX_STATEMENT_LENGTH)
+      .replace(STATEMENT, '')
+      .replace(/^(?:error: )+/i, '')
+      .slice(0, MAX_MESSAGE_LENGTH)
+      .trim(),
+  );
   return [...new Set(texts)]
     .filter((text) => text !== '' && !GENERIC.test(text))
     .slice(0, MAX_MESSAGES);

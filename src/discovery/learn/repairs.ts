@@ -3,7 +3,7 @@
 import { guessValue, Reference, UniqueText } from '../../project/index.ts';
 import { addHeaders, addReadFields, toAddress } from './add-fields.ts';
 import { listAlternatives, listUniqueValues } from './alternatives.ts';
-import type { Draft } from './draft.ts';
+import { toKey, type Draft } from './draft.ts';
 import {
   isConflict,
   isUnwanted,
@@ -51,9 +51,9 @@ export const REPAIRS: readonly Repair[] = [
 ];
 
 function restoreAvoided(draft: Draft, { outcome, values }: Attempt): void {
-  const complaints = listComplaints(listMessages(outcome), draft.avoided, values);
-  for (const field of draft.avoided)
-    if (complaints.has(field) || isEmpty(values.body)) draft.set(field.address, field.value);
+  const missing = listMissingNames(listMessages(outcome));
+  for (const { address, name, value } of draft.avoided)
+    if (missing.includes(name) || isEmpty(values.body)) draft.set(address, value);
 }
 
 async function changeBlamedFields(draft: Draft, { outcome, values }: Attempt): Promise<void> {
@@ -71,7 +71,11 @@ async function changeBlamedFields(draft: Draft, { outcome, values }: Attempt): P
     const isOverlooked =
       !isEmpty(value) && complaints.every((one) => listMissingNames([one]).length > 0);
     if (draft.get(address) === undefined || isOverlooked || draft.removeOptional(address)) continue;
-    if (isUnwanted(complaint)) draft.tryNext(address, [undefined]);
+    const own =
+      typeof address.at(-1) === 'number' ? (address.slice(0, -1) as unknown as Address) : address;
+    const isWrongGuess =
+      value instanceof Reference && /foreign key/i.test(complaint) && draft.guessed.has(toKey(own));
+    if (isUnwanted(complaint) || isWrongGuess) draft.tryNext(own, [undefined]);
     else if (!isContainer && !(value instanceof Reference) && pin?.(field) === undefined) {
       const named = await links.list(draft.template, field);
       const ids = ABOUT_AN_ID.test(complaint) ? [...named, ...(await links.listAny())] : [];
@@ -159,5 +163,6 @@ function changeOneGuess(draft: Draft, { outcome }: Attempt): void {
     if (draft.tryNext(address, [true, 1])) return;
     draft.set(address, value);
   }
-  for (const { address } of guesses) draft.tryNext(address, [undefined]);
+  const lists = [...draft.guessed.values()].filter(({ value }) => Array.isArray(value));
+  for (const { address } of [...guesses, ...lists]) draft.tryNext(address, [undefined]);
 }
