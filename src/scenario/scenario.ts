@@ -14,6 +14,7 @@ import type {
   NemesisProfile,
 } from '../sim/index.ts';
 import type { Requirements } from './checks/requirements.ts';
+import type { Experiment } from './services/experiments/experiment.ts';
 import type { CheckName } from './services/resilience/options.ts';
 import type { ScenarioProblem } from '../util/index.ts';
 import type { RunSubject } from './subject/subject.ts';
@@ -153,6 +154,12 @@ export interface Scenario {
   } | null;
   /** The resilience checks that are on. It is missing if there are none. */
   readonly checks?: readonly CheckName[];
+  /** Those of `requests-linearizable` and `requests-atomic` that are on. It is missing if neither is. */
+  readonly experimentChecks?: readonly string[];
+  /** The experiment that every run carries out, whether or not its check is in `experimentChecks`. */
+  readonly experiment?: Experiment;
+  /** The failures of experiments to accept. */
+  readonly acceptedDifferences?: readonly string[];
   readonly requireOkDuringFaults: readonly string[];
   /** The rest of the `require` section. */
   readonly required: Requirements;

@@ -1,24 +1,71 @@
+import { listExperimentChecks } from '../services/experiments/options.ts';
 import { listEnabledChecks } from '../services/resilience/options.ts';
 import type { Scenario } from '../scenario.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
 import type { RunSubject } from '../subject/subject.ts';
 
-/** Compiles the option `checks`. */
+type CompiledChecks = Pick<
+  Scenario,
+  'checks' | 'experimentChecks' | 'experiment' | 'acceptedDifferences'
+>;
+
+/** Lists the built-in checks of services that a run of the scenario can report. */
+export function listCheckNames(file: ScenarioFile): string[] {
+  const own = file.experiment === undefined ? [] : [file.experiment.check];
+  return [...new Set([...listEnabledChecks(file), ...listExperimentChecks(file.checks), ...own])];
+}
+
+/** Compiles the options `checks`, `experiment` and `acceptedDifferences`. */
 export function compileChecks(
   file: ScenarioFile,
   { kind, invariants }: RunSubject,
+  clients: readonly string[],
   problems: Pick<Problems, 'add'>,
-): Pick<Scenario, 'checks'> {
+): CompiledChecks {
+  const { experiment, acceptedDifferences } = file;
   const checks = listEnabledChecks(file);
-  if (checks.length === 0) return {};
-  if (kind !== 'services' && file.checks !== undefined)
-    problems.add(['checks'], 'these checks need a Node.js service', 'remove `checks`');
-  for (const name of checks.filter((check) => invariants.some((own) => own.name === check)))
+  const experimentChecks = listExperimentChecks(file.checks);
+  if (kind === 'services') checkExperiments(file, clients, problems);
+  else {
+    if (file.checks !== undefined && checks.length + experimentChecks.length > 0)
+      problems.add(['checks'], 'these checks need a Node.js service', 'remove `checks`');
+    for (const key of ['experiment', 'acceptedDifferences'] as const)
+      if (file[key] !== undefined)
+        problems.add([key], `\`${key}\` needs a Node.js service`, `remove \`${key}\``);
+  }
+  for (const name of listCheckNames(file))
+    if (invariants.some((own) => own.name === name))
+      problems.add(
+        [],
+        `"${name}" is the name of a built-in check`,
+        `rename your rule or invariant, or set checks: { '${name}': false }`,
+      );
+  return {
+    ...(checks.length > 0 && { checks }),
+    ...(experimentChecks.length > 0 && { experimentChecks }),
+    ...(experiment !== undefined && { experiment }),
+    ...(acceptedDifferences !== undefined && { acceptedDifferences }),
+  };
+}
+
+function checkExperiments(
+  { checks, experiment }: ScenarioFile,
+  clients: readonly string[],
+  problems: Pick<Problems, 'add'>,
+): void {
+  const name = experiment?.check ?? listExperimentChecks(checks)[0];
+  const key = experiment === undefined ? 'checks' : 'experiment';
+  if (name !== undefined && clients.length === 0)
     problems.add(
-      [],
-      `"${name}" is the name of a built-in check`,
-      `rename your rule or invariant, or set checks: { '${name}': false }`,
+      [key],
+      `${name} repeats the requests of a client, but there is no client`,
+      `add a client that sends requests, or remove ${experiment === undefined ? name : '`experiment`'}`,
     );
-  return { checks };
+  if (experiment !== undefined && typeof checks === 'object' && checks[experiment.check] === false)
+    problems.add(
+      [key],
+      `the experiment belongs to ${experiment.check}, which is off`,
+      'turn the check on, or remove `experiment`',
+    );
 }

@@ -11,7 +11,7 @@ import { compileBug } from './bug.ts';
 import { compileCapacity } from './capacity.ts';
 import { compileConfig } from './config.ts';
 import { FaultCompiler } from './faults.ts';
-import { compileChecks } from './checks.ts';
+import { compileChecks, listCheckNames } from './checks.ts';
 import { compileIdle, compileLiveness, compileQuorumCommits } from './liveness.ts';
 import { StartConditionCompiler } from './start-condition.ts';
 import { checkAutoProfile, compileNemesis } from './nemesis.ts';
@@ -31,7 +31,6 @@ import type { Draft } from '../spec/spelling/draft.ts';
 import { displayName, suggest, type Path } from '../../util/index.ts';
 import { PARSE_OPTIONS, type Problems } from '../spec/problems.ts';
 import { DECLARABLE_PROPERTIES, resolvePropertyName } from '../checks/property-names.ts';
-import { listEnabledChecks } from '../services/resilience/options.ts';
 import { computeRecoveryBound, createRecoveryContext } from './recovery-bound.ts';
 import { listMetricDefinitions, listMetricNames } from '../metrics/run-metrics.ts';
 import type { Declared, Scenario, ScriptStep } from '../scenario.ts';
@@ -303,7 +302,7 @@ class Compilation {
         config === null ? [] : (subject.fatal?.(config) ?? []),
         this.#problems,
       ),
-      ...compileChecks(file, subject, this.#problems),
+      ...compileChecks(file, subject, clients, this.#problems),
       requireOkDuringFaults: this.#compileOkDuringFaults(subject),
       required: compileRequire(file.require ?? {}, known, this.#problems, file.liveness !== 'none'),
       declared: this.#compileDeclarations(subject),
@@ -320,7 +319,7 @@ class Compilation {
 
   #compileDeclarations(subject: RunSubject): Scenario['declared'] {
     const invariants = subject.invariants.map((invariant) => invariant.name);
-    const known = [...DECLARABLE_PROPERTIES, ...invariants, ...listEnabledChecks(this.#file)];
+    const known = [...DECLARABLE_PROPERTIES, ...invariants, ...listCheckNames(this.#file)];
     const declared: Record<string, Declared> = {};
     for (const [written, verdict] of Object.entries(this.#file.properties ?? {})) {
       const name = invariants.includes(written) ? written : resolvePropertyName(written);

@@ -4,7 +4,10 @@ import type { World } from './world.ts';
 
 /** The options of `runScenario()`. */
 export interface RunOptions {
-  /** Any string. With services, a name such as `1.p12` selects a run of the systematic plan. */
+  /**
+   * Any string. With services, a name such as `1.p12` selects a run of the systematic plan, and one
+   * such as `1.e12` selects an experiment.
+   */
   readonly seed: string;
   /**
    * How much of the trace to keep. `off` (the default) keeps only the hash; `full` also keeps
@@ -47,4 +50,6 @@ export interface RunOptions {
    * the run.
    */
   readonly prepare?: (world: World) => void;
+  /** Like `prepare`, but for every simulation of an experiment, not only the disturbed one. @internal */
+  readonly prepareAll?: (world: World) => void;
 }

@@ -12,6 +12,7 @@ import type {
 import type { Anomaly, Fact } from '../../checker/index.ts';
 import type { QuorumCore } from './healing.ts';
 import type { Declared, Scenario } from '../scenario.ts';
+import type { ExperimentResult } from '../services/experiments/experiment.ts';
 import type { PlannedRun } from '../services/systematic/planned-run.ts';
 import type { World } from './world.ts';
 import type { OperationCount } from '../metrics/operation-metrics.ts';
@@ -63,10 +64,12 @@ interface RunTimings {
 /** The result of running one scenario with one seed. */
 export interface RunResult {
   readonly scenario: Scenario;
-  /** The seed, or the name of a planned run, such as `1.p12`. */
+  /** The seed, or the name of a planned run (`1.p12`) or of an experiment (`1.e12`). */
   readonly seed: string;
   /** Present if the schedule was taken from the systematic plan. @internal */
   readonly plannedRun?: PlannedRun;
+  /** Present if the run is the disturbed simulation of an experiment. @internal */
+  readonly experiment?: ExperimentResult;
   /** The 64-bit trace hash, as 16 hexadecimal digits. */
   readonly hash: string;
   readonly checkpoints: readonly Checkpoint[];

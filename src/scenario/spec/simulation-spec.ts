@@ -72,11 +72,23 @@ export interface SimulationSpec {
   readonly faults?: WrittenScenario['faults'];
   /**
    * Turns the resilience checks of services on or off, all or by name: `requests-recover`,
-   * `workers-recover`, `no-resource-leaks` and `graceful-shutdown`.
+   * `workers-recover`, `no-resource-leaks` and `graceful-shutdown`. The checks
+   * `requests-linearizable` and `requests-atomic` are on only if they are named.
    * @defaultValue on with the fault profile `auto`, and otherwise off
    * @example `{ 'graceful-shutdown': false }`
    */
   readonly checks?: WrittenScenario['checks'];
+  /**
+   * The failures of `requests-linearizable` and `requests-atomic` to accept. Each failure prints
+   * its entry.
+   * @example `['POST /likes with POST /likes', 'POST /orders after a fault']`
+   */
+  readonly acceptedDifferences?: WrittenScenario['acceptedDifferences'];
+  /**
+   * One experiment of `requests-linearizable` or `requests-atomic`, which every run carries out.
+   * `splitbrain shrink` writes it for a failure.
+   */
+  readonly experiment?: WrittenScenario['experiment'];
   /** @deprecated Write the profile under `faults`. */
   readonly nemesis?: WrittenScenario['nemesis'];
 }

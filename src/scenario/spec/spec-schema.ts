@@ -7,10 +7,12 @@ import {
   NEMESIS_PROFILES,
   type FaultKind,
 } from '../../sim/index.ts';
-import { CHECK_NAMES, CHECK_STATEMENTS, type CheckName } from '../services/resilience/options.ts';
+import { CHECK_STATEMENTS, type CheckName } from '../services/resilience/options.ts';
+import { EXPERIMENT_CHECK_STATEMENTS, type ExperimentCheck } from '../services/experiments/options.ts';
 import { LEFT_STATES } from '../scenario.ts';
 import { displayName, FAULT_ALIASES } from '../../util/index.ts';
 import { capacitySchema } from './capacity-schema.ts';
+import { acceptedDifferencesSchema, experimentSchema } from './experiment-schema.ts';
 import { createFaultKeyShape } from './fault-schema.ts';
 import {
   count,
@@ -227,11 +229,11 @@ const liveness = z.union(
 );
 
 const checkSwitches = Object.fromEntries(
-  CHECK_NAMES.map((name) => [
+  Object.entries({ ...CHECK_STATEMENTS, ...EXPERIMENT_CHECK_STATEMENTS }).map(([name, statement]) => [
     name,
-    z.boolean('expected true or false').describe(CHECK_STATEMENTS[name]).optional(),
+    z.boolean('expected true or false').describe(statement).optional(),
   ]),
-) as Record<CheckName, z.ZodOptional<z.ZodBoolean>>;
+) as Record<CheckName | ExperimentCheck, z.ZodOptional<z.ZodBoolean>>;
 
 /** The schema of each key of a `SimulationSpec`. Both kinds of scenario file include it. */
 export const specShape = {
@@ -312,10 +314,20 @@ export const specShape = {
   checks: z
     .union(
       [z.boolean(), z.strictObject(checkSwitches)],
-      `expected true, false, or a mapping with true or false for some of: ${CHECK_NAMES.join(', ')}`,
+      `expected true, false, or a mapping with true or false for some of: ${Object.keys(checkSwitches).join(', ')}`,
     )
     .describe(
-      'turns the resilience checks of services on or off, all or by name; default: on with the fault profile `auto`',
+      'turns the resilience checks of services on or off, all or by name; default: on with the fault profile `auto`; `requests-linearizable` and `requests-atomic` are on only if named',
+    )
+    .optional(),
+  acceptedDifferences: acceptedDifferencesSchema
+    .describe(
+      'failures of `requests-linearizable` and `requests-atomic` to accept; each failure prints its entry',
+    )
+    .optional(),
+  experiment: experimentSchema
+    .describe(
+      'one experiment of `requests-linearizable` or `requests-atomic`, which every run carries out; `shrink` and `corpus add` write it',
     )
     .optional(),
   nemesis: z

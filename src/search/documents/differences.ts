@@ -20,6 +20,7 @@ export const DESCRIPTIVE_KEYS: readonly string[] = [
   'require',
   'properties',
   'checks',
+  'acceptedDifferences',
   'liveness',
 ];
 

@@ -44,7 +44,9 @@ const KEY_ORDER: readonly string[] = [
   'script',
   'faults',
   'nemesis',
+  'experiment',
   'checks',
+  'acceptedDifferences',
   'require',
   'properties',
 ];

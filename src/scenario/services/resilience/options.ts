@@ -4,6 +4,7 @@
 // compares with a run without faults. This file has the names of the checks and their option.
 
 import { isAutoProfile } from '../../../sim/index.ts';
+import { listExperimentChecks } from '../experiments/options.ts';
 
 export const REQUESTS_RECOVER = 'requests-recover';
 export const WORKERS_RECOVER = 'workers-recover';
@@ -45,8 +46,12 @@ export function listEnabledChecks({ checks, nemesis }: CheckSettings): CheckName
 export function withExplicitChecks<Document extends CheckSettings>(document: Document): Document {
   if (!isAutoProfile(document.nemesis) || typeof document.checks === 'boolean') return document;
   const enabled = listEnabledChecks(document);
+  const named = listExperimentChecks(document.checks);
   const checks =
-    enabled.length === CHECK_NAMES.length ||
-    Object.fromEntries(CHECK_NAMES.map((name) => [name, enabled.includes(name)]));
+    (enabled.length === CHECK_NAMES.length && named.length === 0) ||
+    Object.fromEntries([
+      ...CHECK_NAMES.map((name) => [name, enabled.includes(name)] as const),
+      ...named.map((name) => [name, true] as const),
+    ]);
   return { ...document, checks };
 }

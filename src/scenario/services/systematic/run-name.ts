@@ -5,6 +5,7 @@ import type { RunSubject } from '../../subject/subject.ts';
 export const PLAN_SEED = '1';
 
 const RUN_NAME = /^(\d+)\.p([1-9]\d*)$/;
+const EXPERIMENT_NAME = /^(\d+)\.e([1-9]\d*)$/;
 
 /** The parts of a name such as `1.p12`, which is run 12 of the plan for seed 1. */
 export interface RunName {
@@ -23,11 +24,30 @@ export function parseRunName({ kind }: RunSubject, text: string): RunName | null
 
 /** Like {@link parseRunName}, for a simulation that is known to have services. */
 export function matchRunName(text: string): RunName | null {
-  const match = RUN_NAME.exec(text);
+  return matchName(RUN_NAME, text);
+}
+
+/** Returns a name such as `1.e12`, which is experiment 12 of the plan for seed 1. */
+export function formatExperimentName({ seed, number }: RunName): string {
+  return `${seed}.e${number}`;
+}
+
+/** Returns null for an ordinary seed or a planned run, and for any string without services. */
+export function parseExperimentName({ kind }: RunSubject, text: string): RunName | null {
+  return kind === 'services' ? matchExperimentName(text) : null;
+}
+
+/** Like {@link parseExperimentName}, for a simulation that is known to have services. */
+export function matchExperimentName(text: string): RunName | null {
+  return matchName(EXPERIMENT_NAME, text);
+}
+
+function matchName(pattern: RegExp, text: string): RunName | null {
+  const match = pattern.exec(text);
   return match === null ? null : { seed: match[1]!, number: Number(match[2]) };
 }
 
-/** Returns the seed of the random streams: `1` for `1.p12`, and an ordinary seed unchanged. */
+/** Returns the seed of the random streams: `1` for `1.p12` and `1.e12`, and otherwise `seed`. */
 export function getBaseSeed({ subject }: Scenario, seed: string): string {
-  return parseRunName(subject, seed)?.seed ?? seed;
+  return (parseRunName(subject, seed) ?? parseExperimentName(subject, seed))?.seed ?? seed;
 }

@@ -1,0 +1,65 @@
+import { z } from 'zod';
+
+import {
+  INTERRUPTIONS,
+  REQUESTS_ATOMIC,
+  REQUESTS_LINEARIZABLE,
+  type Experiment,
+} from '../services/experiments/experiment.ts';
+import { count } from './schema-values.ts';
+
+const ROUTE = "expected a method and a path, such as 'POST /orders/*'";
+const ACCEPTANCE =
+  "expected the entry that the failure prints, such as 'POST /orders with POST /orders' or 'POST /orders after a fault'";
+
+const request = z.strictObject({
+  route: z
+    .string(ROUTE)
+    .regex(/^\S+ \S/, ROUTE)
+    .describe('the method and the path, with * in place of an id'),
+  nth: count.describe('the position among the requests of the route in a run without faults'),
+});
+
+const call = z.strictObject({
+  from: z.string().min(1).describe('the service that makes the call'),
+  call: z.string().min(1).describe('the call without its arguments'),
+  nth: count.describe('the position among such calls, from 1'),
+});
+
+const race = z.strictObject({
+  check: z.literal(REQUESTS_LINEARIZABLE).describe('overlaps two requests'),
+  requests: z
+    .tuple([request, request], 'expected a list of two requests: {route, nth}')
+    .readonly()
+    .describe('the two requests'),
+  pauseAt: call
+    .describe('the call at which the first request waits for the second; default: both start together')
+    .optional(),
+  replicas: z
+    .literal([1, 2], 'expected 1 or 2')
+    .describe('2 sends the second request to another replica; default 1')
+    .optional(),
+  atLimit: z
+    .boolean('expected true or false')
+    .describe('repeats the first request beforehand, until it can succeed only once more')
+    .optional(),
+});
+
+const interruption = z.strictObject({
+  check: z.literal(REQUESTS_ATOMIC).describe('interrupts a request with one fault'),
+  request: request.describe('the request to interrupt'),
+  fault: z.enum(INTERRUPTIONS).describe('kill, lose-request or lose-response'),
+  at: call.describe('the call at which the fault occurs'),
+});
+
+export const experimentSchema: z.ZodType<Experiment> = z.discriminatedUnion(
+  'check',
+  [race, interruption],
+  `expected a mapping whose \`check\` is ${REQUESTS_LINEARIZABLE} or ${REQUESTS_ATOMIC}`,
+);
+
+/** The entries that `formatAcceptance()` writes. */
+export const acceptedDifferencesSchema = z.array(
+  z.string(ACCEPTANCE).regex(/^\S+ \S.* (?:with \S+ \S.*|after a fault)$/, ACCEPTANCE),
+  "expected a list, such as ['POST /orders after a fault']",
+);
