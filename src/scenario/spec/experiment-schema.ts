@@ -33,7 +33,9 @@ const race = z.strictObject({
     .readonly()
     .describe('the two requests'),
   pauseAt: call
-    .describe('the call at which the first request waits for the second; default: both start together')
+    .describe(
+      'the call at which the first request waits for the second; default: both start together',
+    )
     .optional(),
   replicas: z
     .literal([1, 2], 'expected 1 or 2')

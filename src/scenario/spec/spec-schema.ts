@@ -8,7 +8,10 @@ import {
   type FaultKind,
 } from '../../sim/index.ts';
 import { CHECK_STATEMENTS, type CheckName } from '../services/resilience/options.ts';
-import { EXPERIMENT_CHECK_STATEMENTS, type ExperimentCheck } from '../services/experiments/options.ts';
+import {
+  EXPERIMENT_CHECK_STATEMENTS,
+  type ExperimentCheck,
+} from '../services/experiments/options.ts';
 import { LEFT_STATES } from '../scenario.ts';
 import { displayName, FAULT_ALIASES } from '../../util/index.ts';
 import { capacitySchema } from './capacity-schema.ts';
@@ -229,10 +232,12 @@ const liveness = z.union(
 );
 
 const checkSwitches = Object.fromEntries(
-  Object.entries({ ...CHECK_STATEMENTS, ...EXPERIMENT_CHECK_STATEMENTS }).map(([name, statement]) => [
-    name,
-    z.boolean('expected true or false').describe(statement).optional(),
-  ]),
+  Object.entries({ ...CHECK_STATEMENTS, ...EXPERIMENT_CHECK_STATEMENTS }).map(
+    ([name, statement]) => [
+      name,
+      z.boolean('expected true or false').describe(statement).optional(),
+    ],
+  ),
 ) as Record<CheckName | ExperimentCheck, z.ZodOptional<z.ZodBoolean>>;
 
 /** The schema of each key of a `SimulationSpec`. Both kinds of scenario file include it. */

@@ -1,7 +1,8 @@
 import { REQUESTS_ATOMIC, REQUESTS_LINEARIZABLE } from './experiment.ts';
 
 export const EXPERIMENT_CHECK_STATEMENTS = {
-  [REQUESTS_LINEARIZABLE]: 'Two overlapping requests have the outcome of one of their serial orders.',
+  [REQUESTS_LINEARIZABLE]:
+    'Two overlapping requests have the outcome of one of their serial orders.',
   [REQUESTS_ATOMIC]: 'A request that a fault interrupts happens completely or not at all.',
 } as const;
 
