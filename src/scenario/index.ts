@@ -173,9 +173,12 @@ export {
   type Plan,
 } from './services/systematic/planned-run.ts';
 export {
+  formatExperimentName,
   formatRunName,
   getBaseSeed,
+  matchExperimentName,
   matchRunName,
+  parseExperimentName,
   parseRunName,
   PLAN_SEED,
 } from './services/systematic/run-name.ts';
