@@ -54,9 +54,14 @@ export const checker: OnDemand<typeof import('../services/invariants/checker.ts'
   () => import('../services/invariants/checker.ts').catch(rejectRuntime),
 );
 
+/** Reads and changes the data in the databases of a run. */
+export const stores: OnDemand<typeof import('../services/experiments/stores/stores.ts')> =
+  new OnDemand(() => import('../services/experiments/stores/stores.ts').catch(rejectRuntime));
+
 export function loadRuntime(): void {
   runtime.startLoading();
   checker.startLoading();
+  stores.startLoading();
 }
 
 /** Await this before running a simulation with services. */

@@ -34,7 +34,7 @@ const TYPES = {
 /** Returns the rows of the last statement that has a result. */
 export async function queryMysql(
   socket: ServerSocket,
-  { database }: DatabaseEndpoint,
+  endpoint: DatabaseEndpoint,
   text: string,
   parameters: readonly unknown[],
 ): Promise<Row[]> {
@@ -43,25 +43,42 @@ export async function queryMysql(
     parameters.length === 0
       ? text
       : `execute immediate ${formatLiteral(text)} using ${parameters.map(formatLiteral).join(', ')}`;
+  await logInToMysql(socket, endpoint);
+  return (await runMysql(socket, statement)).at(-1) ?? [];
+}
+
+export async function logInToMysql(
+  socket: ServerSocket,
+  { database }: DatabaseEndpoint,
+): Promise<void> {
   const capabilities = CAPABILITIES.multiStatements | CAPABILITIES.multiResults;
   await readPacket(socket);
   socket.write(
     buildLoginPacket({ capabilities, charset: CHARSETS.utf8mb4, database: database ?? null }),
   );
   await readPacket(socket);
+}
+
+/** Returns the rows of each statement that has a result. */
+export async function runMysql(socket: ServerSocket, statement: string): Promise<Row[][]> {
   socket.write(packet(0, Buffer.from([COMMANDS.query]), Buffer.from(statement)));
   const reader = new ResponseReader(COMMANDS.query);
   const packets: Buffer[] = [];
   do packets.push(await readPacket(socket));
   while (!reader.isLast(packets.at(-1)!));
   if ((getStatus(packets.at(-1)!) & IN_TRANSACTION) !== 0) throw createOpenTransactionError();
-  const { columns, rows = [] } = parseResults(packets).findLast((one) => one.columns) ?? {};
-  return rows.map((row) =>
-    Object.fromEntries(columns!.map((column) => [column.name, parseValue(column, readSized(row))])),
-  );
+  return parseResults(packets)
+    .filter((one) => one.columns)
+    .map(({ columns, rows }) =>
+      rows.map((row) =>
+        Object.fromEntries(
+          columns!.map((column) => [column.name, parseValue(column, readSized(row))]),
+        ),
+      ),
+    );
 }
 
-function formatLiteral(value: unknown): string {
+export function formatLiteral(value: unknown): string {
   if (typeof value === 'string') return `'${value.replace(/['\\]/g, '$&$&')}'`;
   if (Array.isArray(value))
     throw new TypeError('MySQL has no array parameters: write one `?` for each value');

@@ -46,11 +46,26 @@ const TYPES: readonly (readonly [number, number, Parser])[] = [
 /** Returns the rows of the last statement that has a result. */
 export async function queryPostgres(
   socket: ServerSocket,
-  { password }: DatabaseEndpoint,
+  endpoint: DatabaseEndpoint,
   text: string,
   parameters: readonly unknown[],
 ): Promise<Row[]> {
   const request = parameters.length === 0 ? [message('Q', text)] : encodeBound(text, parameters);
+  await logInToPostgres(socket, endpoint);
+  socket.write(...request);
+  return readResult(socket);
+}
+
+/** Like {@link queryPostgres}, on a connection that has logged in. */
+export function runPostgres(socket: ServerSocket, text: string): Promise<Row[]> {
+  socket.write(message('Q', text));
+  return readResult(socket);
+}
+
+export async function logInToPostgres(
+  socket: ServerSocket,
+  { password }: DatabaseEndpoint,
+): Promise<void> {
   // The startup message has no type byte.
   socket.write(
     message(
@@ -65,8 +80,6 @@ export async function queryPostgres(
   );
   if (password != null) socket.write(message('p', password));
   await readResult(socket);
-  socket.write(...request);
-  return readResult(socket);
 }
 
 function int16(value: number): Buffer {
@@ -124,11 +137,11 @@ function readColumns(body: BytesReader): Column[] {
   // The type follows the name, the table and the column number.
   return Array.from({ length: body.int16() }, () => [
     body.cString(),
-    findParser(body.piece(18).readInt32BE(6)),
+    findPostgresParser(body.piece(18).readInt32BE(6)),
   ]);
 }
 
-function findParser(oid: number): Parser {
+export function findPostgresParser(oid: number): Parser {
   const [, arrayOid, parse = String] =
     TYPES.find(([one, array]) => [one, array].includes(oid)) ?? [];
   return oid === arrayOid ? (text) => parseArray(text, parse) : parse;

@@ -163,7 +163,7 @@ async function connect<Result>(
   const found = findServer(tcp, kinds, target);
   const endpoint = found.endpoint as DatabaseEndpoint;
   const socket = new ServerSocket(
-    (load('net') as typeof nodeNet).connect(endpoint.port, found.host),
+    (load('net') as typeof nodeNet).connect(endpoint.port, found.host).setNoDelay(),
   );
   const timer = timers.setTimeout(() => {
     const message = `no response within ${TIMEOUT_MS / 1_000} s`;

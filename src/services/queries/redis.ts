@@ -34,7 +34,7 @@ export async function queryRedis(
   );
 }
 
-function encodeCommand(command: readonly unknown[]): Buffer {
+export function encodeCommand(command: readonly unknown[]): Buffer {
   const parts = command.flatMap((word) => {
     if (typeof word !== 'string' && typeof word !== 'number' && !types.isUint8Array(word))
       throw new TypeError(`expected strings, numbers or buffers, got ${describeValue(word)}`);

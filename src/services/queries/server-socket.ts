@@ -1,4 +1,10 @@
-import type { Socket } from 'node:net';
+/** The part of a `net.Socket` that a query uses. */
+interface Socket {
+  on(event: 'data', listener: (bytes: Buffer) => void): unknown;
+  on(event: 'error' | 'close', listener: (error: Error) => void): unknown;
+  write(bytes: Buffer): unknown;
+  destroy(): unknown;
+}
 
 /** An error that a server returned. `code` is the server's own, such as a SQLSTATE. */
 export class QueryError extends Error {
@@ -20,7 +26,6 @@ export class ServerSocket {
 
   constructor(socket: Socket) {
     this.#socket = socket;
-    socket.setNoDelay();
     socket.on('data', (bytes: Buffer) => {
       this.#bytes = Buffer.concat([this.#bytes, bytes]);
       this.#wake();

@@ -1,0 +1,25 @@
+// Overview: Reads and changes what the databases of a run contain, so that an experiment can compare
+// outcomes. Call these functions between events, while the clients' nodes are up and their processes
+// have ended. They let a few simulated milliseconds pass, or 3 seconds if a server does not respond.
+
+import type { World } from '../../../run/world.ts';
+import { stores } from '../../../subject/service-runtime.ts';
+import type { Row, StoredData } from './table.ts';
+
+export type { Row, StoredData } from './table.ts';
+
+/** Leaves out migration tables, and whatever is locked or on a node that is down. */
+export function readStoredData({ simulation }: World): StoredData {
+  return stores.loaded.readData(simulation);
+}
+
+/** Sets a numeric field of a row that {@link readStoredData} returned. Returns false if it cannot. */
+export function writeStoredNumber(
+  { simulation }: World,
+  place: string,
+  row: Row,
+  field: string,
+  value: number,
+): boolean {
+  return stores.loaded.writeNumber(simulation, { place, row, field, value });
+}
