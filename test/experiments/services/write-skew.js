@@ -14,7 +14,7 @@ async function leave(client, id) {
       : 'select id, is_on_call from doctors order by id for update',
   );
   if (!rows.some((doctor) => doctor.is_on_call && doctor.id !== id))
-    return [409, { error: 'nobody else is on call' }];
+    return [409, { error: 'no other doctor is on call' }];
   await client.query(SET_ON_CALL, [id, false]);
   return [200, { id, isOnCall: false }];
 }
