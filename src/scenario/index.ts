@@ -75,6 +75,7 @@ export {
   getVerdictLabel,
   isFailure,
   STACK_FRAME,
+  TABLE_ROW,
   type PropertyResult,
   type PropertyVerdict,
   type RunOutcome,
@@ -151,6 +152,7 @@ export type {
 } from './services/invariants/options.ts';
 export { findInvariantRun } from './services/invariants/run-state.ts';
 export { isSometimes, isUserInvariant } from './services/invariants/verdicts.ts';
+export { listExperiments } from './services/experiments/plan-experiments.ts';
 export { registerServer } from './services/lifecycle/server-states.ts';
 export { SetupError } from './services/lifecycle/setup-error.ts';
 export { describeWorker } from './services/resilience/describe-worker.ts';

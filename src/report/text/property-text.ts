@@ -1,6 +1,7 @@
 import {
   listRecordingNodes,
   STACK_FRAME,
+  TABLE_ROW,
   type PropertyResult,
   type RunResult,
 } from '../../scenario/index.ts';
@@ -96,11 +97,13 @@ function formatLabel({ verdict, name: storedName, declared }: PropertyResult): s
 function formatReasons({ reasons, because }: PropertyResult, style: Style): string[] {
   const facts = reasons ?? because.map((line) => fact`${line}`);
   return facts.flatMap((reason) =>
-    reason.kind === STACK_FRAME
-      ? [`    ${shortenFrame(factText(reason))}`]
-      : wrap(formatReason(reason), getTextWidth(style, WIDTH) - 4, '  ').map(
-          (part) => `    ${part}`,
-        ),
+    reason.kind === TABLE_ROW
+      ? [`    ${factText(reason)}`.trimEnd()]
+      : reason.kind === STACK_FRAME
+        ? [`    ${shortenFrame(factText(reason))}`]
+        : wrap(formatReason(reason), getTextWidth(style, WIDTH) - 4, '  ').map(
+            (part) => `    ${part}`,
+          ),
   );
 }
 

@@ -147,7 +147,10 @@ export function formatRunParts(
     tail.push(...table, '');
   } else tail.push(...table);
   const reproduceLines = outcome === 'passed' ? [] : [`  Reproduce   ${reproduce}`];
-  const room = verbose ? Infinity : MAX_LINES - lines.length - tail.length - reproduceLines.length;
+  const room =
+    verbose || result.experiment !== undefined
+      ? Infinity
+      : MAX_LINES - lines.length - tail.length - reproduceLines.length;
   const violation =
     story === null
       ? formatProperty(result, main, style, room)
@@ -350,6 +353,7 @@ function formatPlannedRun(result: RunResult, style: Style): string[] {
   const { faults = [], descriptions = [] } = result.plannedRun ?? {};
   const missed = listMissedFaults(result);
   const rows = [
+    ['    experiment: ', result.experiment?.description],
     ['    injected: ', describeInjection(result)],
     ['    not reached: ', descriptions.find((_, index) => missed.includes(faults[index]!.id))],
   ] as const;

@@ -22,6 +22,9 @@ export type PropertyVerdict = 'holds' | 'violated' | 'inconclusive' | 'vacuous';
 /** The `kind` of a reason that is a stack frame, and is printed without wrapping. */
 export const STACK_FRAME = 'stack frame';
 
+/** The `kind` of a reason that is a line of a table, and is printed as it is. */
+export const TABLE_ROW = 'table row';
+
 /** The verdict on one property of a run, with its explanation. */
 export interface PropertyResult {
   readonly name: string;

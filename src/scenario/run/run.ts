@@ -18,6 +18,8 @@ import type { RunResult } from './run-result.ts';
 import { ActiveRun } from './active-run.ts';
 import type { Scenario } from '../scenario.ts';
 import { findPlannedRun } from '../services/systematic/find-run.ts';
+import { findExperiment, runExperiment } from '../services/experiments/run-experiment.ts';
+
 import type { World } from './world.ts';
 import { toRunSubject } from '../subject/subject.ts';
 import type { RunOptions } from './run-options.ts';
@@ -32,12 +34,25 @@ import type { RunOptions } from './run-options.ts';
  * const { outcome } = evaluate(runScenario(scenario, { seed: '1' }));
  */
 export function runScenario(scenario: Scenario, options: RunOptions): RunResult {
-  const run = startRun(scenario, options);
-  run.advance(Infinity);
-  const steps = checkFinishedRun(run.finish(), options);
+  const steps = startExperiment(scenario, options) ?? runAtOnce(scenario, options);
   let step = steps.next();
   while (step.done !== true) step = steps.next();
   return withEnumerableMetrics(step.value);
+}
+
+function runAtOnce(scenario: Scenario, options: RunOptions): Generator<NextStep, RunResult> {
+  const run = startRun(scenario, options);
+  run.advance(Infinity);
+  return checkFinishedRun(run.finish(), options);
+}
+
+/** Returns null for an ordinary run. */
+function startExperiment(
+  scenario: Scenario,
+  options: RunOptions,
+): Generator<NextStep, RunResult> | null {
+  const found = findExperiment(scenario, options);
+  return found && runExperiment(scenario, options, found.experiment, found.number);
 }
 
 function startRun(written: Scenario, options: RunOptions): ActiveRun {
@@ -142,6 +157,8 @@ export function* runInSteps(
   scenario: Scenario,
   options: RunOptions,
 ): Generator<NextStep, RunResult> {
+  const experiment = startExperiment(scenario, options);
+  if (experiment !== null) return yield* experiment;
   const run = startRun(scenario, options);
   for (let events = STEP_EVENTS; !run.advance(events); events += STEP_EVENTS) yield 'events';
   yield 'verdicts';

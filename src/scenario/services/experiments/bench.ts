@@ -1,0 +1,185 @@
+// Runs the trials of one experiment from the same state, and shares the serial ones between experiments.
+
+import {
+  matchesCall,
+  type Call,
+  type CallStage,
+  type Fault,
+  type Trigger,
+} from '../../../sim/index.ts';
+import { getOrCreate } from '../../../util/index.ts';
+import type { ActiveRun } from '../../run/active-run.ts';
+import type { RunOptions } from '../../run/run-options.ts';
+import type { Scenario } from '../../scenario.ts';
+import { PhaseAborted } from '../resilience/check-phase.ts';
+import type { CallChoice } from './experiment.ts';
+import type { State } from './observe.ts';
+import { getRecording, type Recording } from './recording.ts';
+import { runUntil, startTrial, type TrialOptions } from './start-trial.ts';
+import { Trial, type Response } from './trial.ts';
+
+const MAX_CACHED_TRIALS = 100;
+const MAX_EVENTS = 5_000_000;
+/** A control run starts later, so that every time in it differs. */
+export const CONTROL_SHIFT_US = 1_500_000;
+
+/** What happened in one trial. */
+export interface Outcome extends State {
+  /** The response to each request of the experiment, or null if the trial did not send it. */
+  readonly responses: readonly (Response | null)[];
+  /** The connection on which each request was sent. */
+  readonly connections: readonly (number | null)[];
+  /** When the first request was sent, since the end of set-up. */
+  readonly startUs: number;
+  /** The calls from then until the state was observed. */
+  readonly calls: readonly Call[];
+}
+
+/** An outcome with the description of its trial, such as `first, then second`. */
+export interface Reference extends Outcome {
+  readonly label: string;
+}
+
+/** The run ended before the experiment was decided, or the experiment cannot be carried out. */
+export class NotCovered extends Error {}
+
+/** The trials that an experiment shared were recorded with other state in their packages. */
+export class StaleTrials extends Error {}
+
+interface Shared {
+  readonly prefixHash: string;
+  readonly value: unknown;
+}
+
+const caches = new WeakMap<Recording, Map<string, Shared>>();
+
+/** Each `yield` lets the caller interrupt the experiment between two trials. */
+export type Steps<Result> = Generator<'events', Result>;
+
+export class Bench {
+  readonly scenario: Scenario;
+  readonly recording: Recording;
+  /** The simulation that the result describes. */
+  disturbed: ActiveRun | null = null;
+  readonly #options: RunOptions;
+  readonly #cache: Map<string, Shared>;
+  readonly #prefixHashes = new Set<string>();
+
+  constructor(scenario: Scenario, options: RunOptions) {
+    this.scenario = scenario;
+    this.#options = options;
+    this.recording = getRecording(scenario, options.prepareAll);
+    this.#cache = getOrCreate(caches, this.recording, () => new Map<string, Shared>());
+  }
+
+  /**
+   * Runs a trial whose result other experiments can use.
+   * @param key Identifies everything that `script` does.
+   */
+  *share<Result>(
+    key: unknown,
+    cutUs: number,
+    script: (trial: Trial) => Result,
+    schedule: readonly Fault[] = [],
+  ): Steps<Result> {
+    const text = JSON.stringify([key, cutUs]);
+    let shared = this.#cache.get(text);
+    if (shared === undefined) {
+      const { prepareAll: prepare } = this.#options;
+      const run = startTrial(this.scenario, { schedule, ...(prepare && { prepare }) });
+      const trial = this.#begin(run, cutUs, MAX_EVENTS);
+      shared = { prefixHash: trial.prefixHash, value: whileRunning(() => script(trial)) };
+      if (this.#cache.size >= MAX_CACHED_TRIALS)
+        this.#cache.delete(this.#cache.keys().next().value!);
+      this.#cache.set(text, shared);
+      yield 'events';
+    }
+    this.#prefixHashes.add(shared.prefixHash);
+    return shared.value as Result;
+  }
+
+  /** Runs the trial that the result describes. */
+  disturb<Result>(
+    cutUs: number,
+    faults: readonly Fault[],
+    script: (trial: Trial) => Result,
+  ): Result {
+    const run = this.startDisturbed(faults);
+    const trial = this.#begin(
+      run,
+      cutUs,
+      Math.min(this.#options.untilEvent ?? Infinity, MAX_EVENTS),
+    );
+    if ([...this.#prefixHashes].some((hash) => hash !== trial.prefixHash)) {
+      this.#cache.clear();
+      throw new StaleTrials();
+    }
+    return whileRunning(() => script(trial));
+  }
+
+  startDisturbed(faults: readonly Fault[]): ActiveRun {
+    const { prepare, prepareAll, schedule } = this.#options;
+    const options: TrialOptions = {
+      ...this.#options,
+      seed: '1',
+      schedule: schedule ?? faults,
+      prepare: (world) => {
+        prepareAll?.(world);
+        prepare?.(world);
+      },
+    };
+    return (this.disturbed = startTrial(this.scenario, options));
+  }
+
+  /** Returns the call of an outcome that a choice selects. */
+  findCall({ calls }: Outcome, { from, call: pattern, nth }: CallChoice): Call {
+    const { nodes } = this.recording;
+    const call = calls.filter(
+      (one) => nodes[one.from]!.service === from && matchesCall(pattern, one),
+    )[nth - 1];
+    if (call === undefined) throw new NotCovered(`${from} did not send \`${pattern}\``);
+    return call;
+  }
+
+  /** Returns the trigger for a call of an outcome, in a trial that repeats that one until the call. */
+  aimAt({ calls, startUs }: Outcome, call: Call, on: CallStage): Trigger {
+    const alike = calls.filter(
+      (one) => one.from === call.from && one.to === call.to && matchesCall(call.pattern, one),
+    );
+    const [from, to] = [this.getName(call.from), this.getName(call.to)];
+    return {
+      kind: 'request',
+      request: call.pattern,
+      from,
+      to,
+      on,
+      nth: alike.indexOf(call) + 1,
+      sinceUs: startUs,
+    };
+  }
+
+  getName(node: number): string {
+    return this.recording.nodes[node]!.name;
+  }
+
+  #begin(run: ActiveRun, cutUs: number, maxEvents: number): Trial {
+    if (!runUntil(run, cutUs, 'running an experiment', maxEvents))
+      throw new NotCovered('the run ended before the request');
+    return whileRunning(() => new Trial(run, maxEvents));
+  }
+}
+
+/** Makes a trial the control run with this number. Number 0 is not a control run. */
+export function perturb(trial: Trial, control: number): void {
+  if (control === 0) return;
+  trial.world.simulation.streams.reseed(`control ${control}`);
+  trial.wait(control * CONTROL_SHIFT_US);
+}
+
+function whileRunning<Result>(work: () => Result): Result {
+  try {
+    return work();
+  } catch (error) {
+    throw error instanceof PhaseAborted ? new NotCovered('the run ended early') : error;
+  }
+}

@@ -1,0 +1,216 @@
+// `requests-atomic`: a fault interrupts a write, which must then have happened completely or not at all.
+
+import type { Call, Fault } from '../../../sim/index.ts';
+import { kill, resetConnection } from '../systematic/fault-table.ts';
+import {
+  NotCovered,
+  perturb,
+  type Bench,
+  type Outcome,
+  type Reference,
+  type Steps,
+} from './bench.ts';
+import { Comparison, hasUnusualWrite, VISIBLE } from './compare.ts';
+import type { Interruption } from './experiment.ts';
+import { listClosestDifferences, quoteCall, type Difference, type Finding } from './finding.ts';
+import { chooseReads, observeState, type Read } from './observe.ts';
+import { findSample, type Sample } from './recording.ts';
+import { hasIdempotencyKey } from './request-text.ts';
+import type { Response, Trial } from './trial.ts';
+
+/** The time for recovery. The first exceeds the usual intervals of redelivery, and the second those of sweepers. */
+const RECOVERY_US = [75_000_000, 330_000_000] as const;
+const DOWNTIME_US = 500_000;
+/** A serial trial restarts the service this long after the request. */
+const RESTART_AFTER_US = 10_000_000;
+const RETRY_PAUSES_US = [3_000_000, 10_000_000, 30_000_000];
+
+export function* runInterruption(bench: Bench, interruption: Interruption): Steps<Finding> {
+  const first = yield* check(bench, new WriteTrials(bench, interruption, RECOVERY_US[0]));
+  if (first.difference?.severity !== 'failure') return first;
+  return yield* check(bench, new WriteTrials(bench, interruption, RECOVERY_US[1]));
+}
+
+function* check(bench: Bench, trials: WriteTrials): Steps<Finding> {
+  const [done, omitted] = [yield* trials.runSerial(true), yield* trials.runSerial(false)];
+  if (!done.responses[0]!.isSuccess)
+    throw new NotCovered('the request is refused when it is sent again');
+  const comparison = new Comparison([trials.sample]);
+  comparison.learn(done, yield* trials.runSerial(true, { control: 1 }));
+  const { outcome, call, description } = trials.runInterrupted(done);
+  const isDown = (one: Outcome): number => Object.values(one.reads).filter(isUnavailable).length;
+  if (isDown(outcome) > isDown(done))
+    throw new NotCovered('the service did not recover from the fault');
+  const references = [done, omitted];
+  const judge = (): Difference | null => findDifference(comparison, outcome, references);
+  // What a restart alone changes, such as sessions in memory, is not the fault of the request.
+  const variants = [{ restarted: call.from }, { control: 1 }, { control: 2 }];
+  for (const options of variants)
+    for (const serial of [done, omitted]) {
+      if (judge()?.severity !== 'failure') break;
+      if ('restarted' in options && bench.disturbed!.world.simulation.hosts[call.from]!.boots === 1)
+        continue;
+      const variant = yield* trials.runSerial(serial === done, options);
+      references.push(variant);
+      if ('control' in options) comparison.learn(serial, variant);
+    }
+  return {
+    description,
+    samples: [trials.sample],
+    outcome,
+    references: [done, omitted],
+    comparison,
+    call,
+    difference: judge(),
+  };
+}
+
+function isUnavailable(read: unknown): boolean {
+  const { status } = Object(read) as { status?: unknown };
+  return status === null || (typeof status === 'number' && status >= 500);
+}
+
+class WriteTrials {
+  readonly sample: Sample;
+  readonly #bench: Bench;
+  readonly #interruption: Interruption;
+  readonly #recoveryUs: number;
+  readonly #reads: readonly Read[];
+
+  constructor(bench: Bench, interruption: Interruption, recoveryUs: number) {
+    const { route, nth } = interruption.request;
+    const sample = findSample(bench.recording, interruption.request);
+    if (sample === null) throw new NotCovered(`the clients do not send request ${nth} of ${route}`);
+    this.sample = sample;
+    this.#bench = bench;
+    this.#interruption = interruption;
+    this.#recoveryUs = recoveryUs;
+    this.#reads = chooseReads(bench.recording, [sample], sample.atUs, [sample.call.to]);
+  }
+
+  *runSerial(isSent: boolean, { control = 0, restarted = -1 } = {}): Steps<Reference> {
+    const key = ['write', this.#interruption.request, this.#recoveryUs, isSent, control, restarted];
+    const faults: Fault[] =
+      restarted < 0
+        ? []
+        : [
+            {
+              id: 'restart',
+              start: { atUs: this.sample.atUs + RESTART_AFTER_US },
+              end: { forUs: DOWNTIME_US },
+              action: kill(this.#bench.getName(restarted), DOWNTIME_US).action,
+            },
+          ];
+    const script = (trial: Trial): Outcome => {
+      perturb(trial, control);
+      return this.#run(trial, isSent, false);
+    };
+    const outcome = yield* this.#bench.share(key, this.sample.atUs, script, faults);
+    return { ...outcome, label: isSent ? 'without a fault' : 'never sent' };
+  }
+
+  runInterrupted(
+    done: Outcome,
+  ): Pick<Finding, 'outcome' | 'description'> & { readonly call: Call } {
+    const bench = this.#bench;
+    const { fault: kind, at } = this.#interruption;
+    const planned = bench.findCall(done, at);
+    const [from, to] = [bench.getName(planned.from), bench.getName(planned.to)];
+    const isAnswered = kind !== 'lose-request' && planned.answered !== null;
+    const fault: Fault = {
+      id: 'interruption',
+      start: {
+        when: bench.aimAt(
+          done,
+          planned,
+          isAnswered ? 'answered' : kind === 'lose-request' ? 'sent' : 'delivered',
+        ),
+        delayUs: 0,
+      },
+      end: kind === 'kill' ? { forUs: DOWNTIME_US } : null,
+      action: (kind === 'kill' ? kill(from, DOWNTIME_US) : resetConnection()).action,
+    };
+    const isRetried = hasIdempotencyKey(this.sample);
+    const outcome = bench.disturb(this.sample.atUs, [fault], (trial) =>
+      this.#run(trial, true, isRetried),
+    );
+    const call = bench.findCall(outcome, at);
+    const what = {
+      kill: `killed ${from} after ${to} executed`,
+      'lose-request': `reset the connection before ${to} received`,
+      'lose-response': `reset the connection after ${to} executed`,
+    }[kind];
+    const retry = isRetried ? ', and sent the request again with the same idempotency key' : '';
+    return {
+      outcome,
+      call,
+      description: `sent ${this.sample.route}, ${isRetried ? '' : 'and '}${what} ${quoteCall(call)}${retry}`,
+    };
+  }
+
+  #run(trial: Trial, isSent: boolean, isRetried: boolean): Outcome {
+    const { bytes, port, call } = this.sample;
+    const request = { bytes, port, node: call.to };
+    const startUs = trial.nowUs;
+    const started = isSent ? trial.start(request) : null;
+    let response: Response | null = started?.finish() ?? null;
+    for (const pauseUs of isRetried ? RETRY_PAUSES_US : []) {
+      trial.wait(pauseUs);
+      const retry = trial.send(request);
+      if (!response!.isSuccess) response = retry;
+      if (response!.isSuccess) break;
+    }
+    trial.wait(startUs + this.#recoveryUs - trial.nowUs);
+    const calls = trial.listCalls(startUs);
+    return {
+      ...observeState(trial, this.#reads),
+      responses: [response],
+      connections: [started?.connection() ?? null],
+      startUs,
+      calls,
+    };
+  }
+}
+
+function findDifference(
+  comparison: Comparison,
+  outcome: Outcome,
+  references: readonly Reference[],
+): Difference | null {
+  const { isSuccess, status } = outcome.responses[0]!;
+  const possible = references.filter(({ responses: [serial] }) => !isSuccess || serial !== null);
+  const visible = possible.filter((one) => comparison.matches(outcome, one, VISIBLE));
+  if (visible.some((one) => comparison.matches(outcome, one, ['stored']))) return null;
+  if (visible.length > 0) {
+    const places = listClosestDifferences(comparison, outcome, visible, ['stored']);
+    return {
+      severity: 'note',
+      summary:
+        'left stored data that is neither complete nor unchanged, although no read showed it',
+      places,
+    };
+  }
+  const places = listClosestDifferences(comparison, outcome, references.slice(0, 1), [
+    ...VISIBLE,
+    'stored',
+  ]);
+  const countEffects = ({ effects }: Outcome): number => Object.values(effects).flat().length;
+  const isHandled =
+    comparison.showsCompensation(outcome, references) ||
+    (!isSuccess && hasUnusualWrite(outcome, references));
+  if (isHandled)
+    return {
+      severity: 'note',
+      summary: 'was undone or marked as failed, which left traces',
+      places,
+    };
+  if (countEffects(outcome) > countEffects(references[0]!))
+    return { severity: 'failure', summary: 'took effect twice', places };
+  const isLost = references.some((one) => comparison.matches(outcome, one, VISIBLE));
+  const summary = isLost
+    ? `got ${status!}, but had no effect`
+    : isSuccess
+      ? `got ${status!}, but its effect differs from that without a fault`
+      : 'took effect only in part';
+  return { severity: 'failure', summary, places };
+}

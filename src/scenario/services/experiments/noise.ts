@@ -1,0 +1,89 @@
+// Tells differences that matter from those that any two runs have, such as times and random ids.
+
+import { compareText, getOrCreate, isRecord } from '../../../util/index.ts';
+
+/** Stands for a value that is not compared. */
+export const ANY = '*';
+const ID_KEY = /^(?:_?id|uuid)$|[a-z]Id$|_id$/;
+const OWN_ID = /^(?:_?id|uuid)$/;
+const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi;
+const GENERATED_KEY = /^(?=.*\d)[\w-]{8,}$/;
+
+/**
+ * The fields whose values are not compared. A field is a path in which all items of a list are
+ * alike, such as `reads/GET /orders/[]/createdAt`.
+ */
+export class Noise {
+  readonly #fields = new Set<string>();
+  readonly #knownUuids = new Set<string>();
+
+  /** @param given Text that existed before the trials began, so that its ids are not generated. */
+  constructor(given: string) {
+    for (const uuid of given.match(UUID) ?? []) this.#knownUuids.add(uuid);
+  }
+
+  /** Adds the fields that differ between two runs which differ only in their time and randomness. */
+  learn(one: unknown, control: unknown, isWanted: (field: string) => boolean = () => true): void {
+    const [ours, theirs] = [listValues(one), listValues(control)];
+    for (const field of new Set([...ours.keys(), ...theirs.keys()]))
+      if (isWanted(field) && String(ours.get(field)?.sort()) !== String(theirs.get(field)?.sort()))
+        this.#fields.add(field);
+  }
+
+  /**
+   * Adds the fields that refer to rows which the requests created. A control run does not reveal
+   * them, because a sequence gives the same numbers in it.
+   */
+  learnIds(outcome: unknown, createdIds: readonly unknown[]): void {
+    const created = createdIds.map((id) => JSON.stringify(id));
+    for (const [field, values] of listValues(outcome))
+      if (ID_KEY.test(getKey(field)) && values.some((value) => created.includes(value)))
+        this.#fields.add(field);
+  }
+
+  /** Returns a copy without noise, and with sorted lists, because races may reorder unrelated rows. */
+  remove(value: unknown, field = ''): unknown {
+    const plain = toPlain(value);
+    if (Array.isArray(plain))
+      return plain
+        .map((item) => this.remove(item, `${field}/[]`))
+        .sort((one, other) => compareText(toText(one), toText(other)));
+    if (isRecord(plain))
+      return Object.fromEntries(
+        Object.keys(plain)
+          .sort(compareText)
+          .map((key) => [key, this.remove(plain[key], `${field}/${key}`)]),
+      );
+    // Whether a field is set, as with `deletedAt`, matters even if its value does not.
+    if (plain === null || plain === undefined) return null;
+    if (this.#fields.has(field) || OWN_ID.test(getKey(field))) return ANY;
+    return typeof plain === 'string'
+      ? plain.replaceAll(UUID, (uuid) => (this.#knownUuids.has(uuid) ? uuid : ANY))
+      : plain;
+  }
+}
+
+export const toText = (value: unknown): string => JSON.stringify(value ?? null);
+
+const getKey = (field: string): string => field.slice(field.lastIndexOf('/') + 1);
+
+/** Lists the values of each field as JSON. */
+export function listValues(
+  value: unknown,
+  field = '',
+  found = new Map<string, string[]>(),
+): Map<string, string[]> {
+  const plain = toPlain(value);
+  if (Array.isArray(plain)) for (const item of plain) listValues(item, `${field}/[]`, found);
+  else if (isRecord(plain))
+    for (const [key, item] of Object.entries(plain)) listValues(item, `${field}/${key}`, found);
+  else getOrCreate(found, field, () => []).push(toText(plain));
+  return found;
+}
+
+/** A map whose keys are generated becomes a list, so that its keys can be noise. */
+function toPlain(value: unknown): unknown {
+  const entries = isRecord(value) && !Array.isArray(value) ? Object.entries(value) : [];
+  const isMap = entries.length > 0 && entries.every(([key]) => GENERATED_KEY.test(key));
+  return isMap ? entries.map(([key, item]) => ({ key, value: item })) : value;
+}

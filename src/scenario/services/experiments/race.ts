@@ -1,0 +1,327 @@
+// `requests-linearizable`: two requests overlap, and some serial order must explain the outcome.
+
+import type { Call, Fault } from '../../../sim/index.ts';
+import { isRecord } from '../../../util/index.ts';
+import { selectNode } from '../systematic/fault-table.ts';
+import {
+  NotCovered,
+  perturb,
+  type Bench,
+  type Outcome,
+  type Reference,
+  type Steps,
+} from './bench.ts';
+import { Comparison, VISIBLE, type Part } from './compare.ts';
+import type { Race } from './experiment.ts';
+import { listClosestDifferences, quoteCall, type Difference, type Finding } from './finding.ts';
+import { approachLimit, createRepetitions, findLimit, type Limit } from './limit.ts';
+import { chooseReads, observeState, type Read } from './observe.ts';
+import { findSample, type Sample } from './recording.ts';
+import type { Addressed, Response, Trial } from './trial.ts';
+
+/** The state is observed this long after the start, which is before most caches expire. */
+const OBSERVE_AFTER_US = 4_000_000;
+/** The pause between serial requests, in which background work ends. */
+const SERIAL_GAP_US = 1_000_000;
+const MIN_PAUSE_US = 100_000;
+/** A longer pause would test timeouts and the expiry of locks. */
+const MAX_PAUSE_US = 1_500_000;
+/** Requests that reach a paused process are handled together when it resumes. */
+const GATHER_US = 50_000;
+const AGAIN = 'the first request, sent again';
+
+/** The indexes of the requests that a serial trial sends. */
+type Order = readonly number[];
+
+const LABELS = ['first', 'second'];
+
+export function* runRace(bench: Bench, race: Race): Steps<Finding> {
+  const trials = new RaceTrials(bench, race);
+  if (race.atLimit === true) yield* trials.findLimit();
+  const forward = yield* trials.runSerial([0, 1]);
+  const shown = [forward, yield* trials.runSerial([1, 0])];
+  if (!forward.responses[0]!.isSuccess && !forward.responses[1]!.isSuccess)
+    throw new NotCovered('both requests are refused when they are sent again');
+  const comparison = new Comparison(trials.samples);
+  comparison.learn(forward, yield* trials.runSerial([0, 1], { control: 1 }));
+  const { outcome, call, description } = trials.runOverlapping(forward);
+  const finding = {
+    description,
+    samples: trials.samples,
+    outcome,
+    references: shown,
+    comparison,
+    call,
+  };
+  const judge = (references: readonly Reference[]): Difference | null =>
+    findDifference(comparison, trials.samples, outcome, references);
+  if (judge(shown) === null) return { ...finding, difference: null };
+  // A request that was refused or that failed may have had no effect.
+  const references = [...shown];
+  const succeeded = [0, 1].filter((index) => outcome.responses[index]!.isSuccess);
+  const partial =
+    succeeded.length === 0 ? [[], [0], [1]] : succeeded.length === 1 ? [succeeded] : [];
+  for (const order of partial) references.push(yield* trials.runSerial(order));
+  // Before it fails a run, the outcome is compared with other timings and more control runs.
+  for (const order of [[0, 1], [1, 0], ...partial])
+    for (const options of [{ control: 1 }, { gapUs: 0 }, { control: 2 }]) {
+      if (judge(references)?.severity !== 'failure') break;
+      const variant = yield* trials.runSerial(order, options);
+      references.push(variant);
+      if ('control' in options) comparison.learn(yield* trials.runSerial(order), variant);
+    }
+  return { ...finding, difference: judge(references) };
+}
+
+class RaceTrials {
+  readonly samples: readonly [Sample, Sample];
+  readonly #bench: Bench;
+  readonly #race: Race;
+  readonly #cutUs: number;
+  /** The node that receives each request. */
+  readonly #nodes: readonly [number, number];
+  readonly #reads: readonly Read[];
+  #limit: Limit | null = null;
+
+  constructor(bench: Bench, race: Race) {
+    const { recording } = bench;
+    const [first, second] = race.requests.map((choice) => {
+      const sample = findSample(recording, choice);
+      if (sample === null)
+        throw new NotCovered(`the clients do not send request ${choice.nth} of ${choice.route}`);
+      return sample;
+    }) as [Sample, Sample];
+    this.#bench = bench;
+    this.#race = race;
+    this.samples = [first, second];
+    this.#cutUs = Math.min(first.atUs, second.atUs);
+    const { nodes } = recording;
+    const replicas = [...nodes.keys()].filter(
+      (node) => nodes[node]!.service === nodes[second.call.to]!.service,
+    );
+    const other = replicas.find((node) => node !== first.call.to);
+    if (race.replicas === 2 && other === undefined)
+      throw new NotCovered('the service has only one replica');
+    const same = replicas.includes(first.call.to) ? first.call.to : second.call.to;
+    this.#nodes = [first.call.to, race.replicas === 2 ? other! : same];
+    this.#reads = chooseReads(
+      recording,
+      this.samples,
+      this.#cutUs,
+      race.replicas === 2 ? this.#nodes : [first.call.to],
+    );
+  }
+
+  *findLimit(): Steps<void> {
+    const repetitions = createRepetitions(this.#bench.recording, this.samples[0]);
+    const key = ['limit', this.#race.requests[0]];
+    this.#limit = yield* this.#bench.share(key, this.#cutUs, (trial) =>
+      findLimit(trial, repetitions),
+    );
+    if (this.#limit === null)
+      throw new NotCovered('the request has no limit that repeating it reaches');
+  }
+
+  *runSerial(order: Order, { control = 0, gapUs = SERIAL_GAP_US } = {}): Steps<Reference> {
+    const { requests, atLimit } = this.#race;
+    const key = ['serial', requests, atLimit, this.#nodes, order, control, gapUs];
+    const outcome = yield* this.#bench.share(key, this.#cutUs, (trial) =>
+      this.#run(trial, control, (sent) => {
+        const started = sent.map(() => null) as (Started | null)[];
+        for (const index of order) {
+          if (index !== order[0]) trial.wait(gapUs);
+          started[index] = trial.start(sent[index]!);
+          started[index].finish();
+        }
+        return started;
+      }),
+    );
+    const names = order.map((index) => LABELS[index]!);
+    return {
+      ...outcome,
+      label: names.length === 2 ? names.join(', then ') : `${names[0] ?? 'neither'} alone`,
+    };
+  }
+
+  runOverlapping(forward: Outcome): Pick<Finding, 'outcome' | 'call' | 'description'> {
+    const { pauseAt } = this.#race;
+    const bench = this.#bench;
+    const planned = pauseAt === undefined ? null : bench.findCall(forward, pauseAt);
+    const faults = planned === null ? this.#gather(forward) : [this.#pause(forward, planned)];
+    const outcome = bench.disturb(this.#cutUs, faults, (trial) =>
+      this.#run(trial, 0, ([first, second]) => {
+        const startUs = trial.nowUs;
+        const started = trial.start(first!);
+        if (planned !== null) {
+          const count = forward.calls.filter(({ sent }) => sent.event <= planned.sent.event).length;
+          trial.wait(
+            OBSERVE_AFTER_US,
+            () => trial.listCalls(startUs)[count - 1]?.delivered != null,
+          );
+        }
+        return [started, trial.start(second!)];
+      }),
+    );
+    const call = pauseAt === undefined ? null : bench.findCall(outcome, pauseAt);
+    return { outcome, call, description: this.#describe(call) };
+  }
+
+  #run(
+    trial: Trial,
+    control: number,
+    send: (requests: readonly Addressed[]) => readonly (Started | null)[],
+  ): Outcome {
+    const repetitions = createRepetitions(this.#bench.recording, this.samples[0]);
+    const next = this.#limit === null ? null : approachLimit(trial, repetitions, this.#limit);
+    const requests = this.samples.map(({ bytes, port }, index) => ({
+      ...(next === null ? { bytes, port } : repetitions(next + index)),
+      node: this.#nodes[index]!,
+    }));
+    perturb(trial, control);
+    const startUs = trial.nowUs;
+    const started = send(requests);
+    const responses = started.map((one) => one?.finish() ?? null);
+    trial.wait(Math.max(startUs + OBSERVE_AFTER_US - trial.nowUs, SERIAL_GAP_US));
+    const calls = trial.listCalls(startUs);
+    const state = observeState(trial, this.#reads);
+    // It reveals state that no read shows, such as the next number of a counter.
+    const again = trial.send(requests.find((_, index) => this.samples[index]!.isWrite)!);
+    const reads = { ...state.reads, [AGAIN]: again.isSuccess ? again.body : 'refused' };
+    const connections = started.map((one) => one?.connection() ?? null);
+    return { ...state, reads, responses, connections, startUs, calls };
+  }
+
+  #pause(forward: Outcome, call: Call): Fault {
+    const second = forward.calls.find(({ connection }) => connection === forward.connections[1]);
+    const durationUs = (second?.received?.atUs ?? 0) - (second?.sent.atUs ?? 0);
+    const delayUs = Math.min(
+      Math.max(Math.ceil(durationUs / 5_000) * 10_000, 0) + MIN_PAUSE_US,
+      MAX_PAUSE_US,
+    );
+    return {
+      id: 'overlap',
+      start: { when: this.#bench.aimAt(forward, call, 'sent'), delayUs: 0 },
+      end: { forUs: delayUs },
+      action: { kind: 'slow-responses', delayUs },
+    };
+  }
+
+  #gather({ startUs }: Outcome): Fault[] {
+    return [...new Set(this.#nodes)].map((node, index) => ({
+      id: `overlap${index === 0 ? '' : '-2'}`,
+      start: { atUs: startUs },
+      end: { forUs: GATHER_US },
+      action: { kind: 'pause', target: selectNode(this.#bench.getName(node)) },
+    }));
+  }
+
+  #describe(call: Call | null): string {
+    const [first, second] = this.samples;
+    const requests =
+      first === second && this.#limit === null
+        ? `${first.route} twice`
+        : first.route === second.route
+          ? `two requests ${first.route}`
+          : `${first.route} and ${second.route}`;
+    const where = this.#race.replicas === 2 ? ' to two replicas' : '';
+    const { countdown } = this.#limit ?? {};
+    const shortened =
+      countdown == null
+        ? ''
+        : ` (${countdown.place}.${countdown.field} was lowered to get there sooner)`;
+    const when = this.#limit === null ? '' : ` when only one more could succeed${shortened}`;
+    const how =
+      call === null ? ' at the same moment' : `, and paused the first after ${quoteCall(call)}`;
+    return `sent ${requests}${where}${when}${how}`;
+  }
+}
+
+type Started = ReturnType<Trial['start']>;
+
+function findDifference(
+  comparison: Comparison,
+  samples: readonly Sample[],
+  outcome: Outcome,
+  references: readonly Reference[],
+): Difference | null {
+  const possible = references.filter((one) =>
+    samples.every((_, index) =>
+      allowsResponse(samples, index, outcome.responses[index]!, one.responses[index]!),
+    ),
+  );
+  const describe = (
+    severity: Difference['severity'],
+    summary: string,
+    among: readonly Reference[],
+    parts: readonly Part[],
+  ): Difference => ({
+    severity,
+    summary,
+    places: listClosestDifferences(comparison, outcome, among, parts),
+  });
+  const everything = [...VISIBLE, 'stored'] as const;
+  if (possible.length === 0)
+    return outcome.responses.every((one) => one!.isSuccess)
+      ? describe(
+          'failure',
+          'both succeeded, which they do in no serial order',
+          references,
+          everything,
+        )
+      : describe('failure', 'got responses that no serial order gives', references, everything);
+  const visible = possible.filter((one) => comparison.matches(outcome, one, VISIBLE));
+  if (visible.length === 0) {
+    const isUndone =
+      outcome.responses.some((one) => !one!.isSuccess) &&
+      comparison.showsCompensation(outcome, references);
+    return describe(
+      isUndone ? 'note' : 'failure',
+      'left a state that no serial order explains',
+      possible,
+      everything,
+    );
+  }
+  const hasStored = visible.some((one) => comparison.matches(outcome, one, ['stored']));
+  // A response may show a state between the two requests, so it counts only with the stored data.
+  const hasBodies = possible.some((one) => comparison.matches(outcome, one, ['bodies']));
+  if (hasStored)
+    return hasBodies
+      ? null
+      : describe('note', 'got response bodies that no serial order gives', possible, ['bodies']);
+  const isSeen = !hasBodies && samples.every(({ isWrite }) => isWrite);
+  return isSeen
+    ? describe(
+        'failure',
+        'got responses, and stored data, that no serial order explains',
+        possible,
+        ['bodies', 'stored'],
+      )
+    : describe(
+        'note',
+        'stored data that no serial order explains, although no read showed it',
+        visible,
+        ['stored'],
+      );
+}
+
+/** @param serial Null if the serial trial did not send the request. */
+function allowsResponse(
+  samples: readonly Sample[],
+  index: number,
+  { status, isSuccess, body }: Response,
+  serial: Response | null,
+): boolean {
+  const { method, isWrite } = samples[index]!;
+  // A server error or a timeout leaves the effect open, and a read has none.
+  if (status === null || status >= 500 || !isWrite) return true;
+  if (!isSuccess) return serial?.isSuccess !== true;
+  // Deleting twice leaves the same state, whatever the second response says.
+  if (serial?.isSuccess !== true) return serial !== null && method === 'DELETE';
+  return samples[0]!.route !== samples[1]!.route || listFlags(body) === listFlags(serial.body);
+}
+
+/** Some services refuse with 200 and a field such as `reserved: false`. */
+function listFlags(body: unknown): string {
+  const entries = isRecord(body) && !('id' in body || '_id' in body) ? Object.entries(body) : [];
+  return entries.filter(([, value]) => typeof value === 'boolean').join();
+}

@@ -1,0 +1,142 @@
+// Runs the clients once without faults, and keeps their requests so that experiments can send them.
+
+import { maskIdentifiers } from '../../../services/wire/index.ts';
+import { CallLog, type Call } from '../../../sim/index.ts';
+import { groupBy } from '../../../util/index.ts';
+import type { World } from '../../run/world.ts';
+import type { Scenario } from '../../scenario.ts';
+import { observeBaseline, type BaselineNode } from '../auto/baseline.ts';
+import { RequestRecorder, type RecordedRequest } from '../resilience/request-recorder.ts';
+import { hasSucceeded } from '../resilience/service-state.ts';
+import type { RequestChoice } from './experiment.ts';
+import { listCredentials, parseRequest, type ParsedRequest } from './request-text.ts';
+import { runUntil, startTrial } from './start-trial.ts';
+
+/** A response that takes longer is a stream or a long poll, which cannot be compared. */
+const MAX_RESPONSE_US = 5_000_000;
+
+/** A request of a client. */
+export interface Sample extends RecordedRequest, RequestChoice, ParsedRequest {
+  readonly call: Call;
+  /** When the client opened the connection or sent the request, since the end of set-up. */
+  readonly atUs: number;
+  /** From this time on, the ids and tokens in it exist. */
+  readonly validFromUs: number;
+  readonly isWrite: boolean;
+  readonly isUsable: boolean;
+  /** The calls that services made to handle it. */
+  readonly calls: readonly Call[];
+}
+
+export interface Recording {
+  readonly nodes: readonly BaselineNode[];
+  readonly samples: readonly Sample[];
+  /** The calls of services that belong to no request, such as those of a worker. */
+  readonly backgroundCalls: readonly Call[];
+}
+
+const recordings = new WeakMap<Scenario, Recording>();
+
+export function getRecording(scenario: Scenario, prepare?: (world: World) => void): Recording {
+  if (!recordings.has(scenario)) recordings.set(scenario, record(scenario, prepare));
+  return recordings.get(scenario)!;
+}
+
+export function findSample({ samples }: Recording, { route, nth }: RequestChoice): Sample | null {
+  return samples.find((one) => one.route === route && one.nth === nth) ?? null;
+}
+
+/** Returns the request of a client that a call serves, or the call at which the chain ends. */
+export function findRoot(call: Call): Call {
+  return call.parent === null ? call : findRoot(call.parent);
+}
+
+/** Whether the call carries the application's data. */
+export function isDataCall({ kind, routine }: Call): boolean {
+  return kind === 'request' && routine === null;
+}
+
+function record(scenario: Scenario, prepare?: (world: World) => void): Recording {
+  const run = startTrial(scenario, { schedule: [], ...(prepare && { prepare }) });
+  const { simulation } = run.world;
+  const readBaseline = observeBaseline(run.world);
+  const recorder = new RequestRecorder();
+  const { observer } = simulation;
+  simulation.observer = {
+    ...observer,
+    onSend: (from, to, message) => {
+      if (scenario.clients.includes(simulation.nameOf(from))) recorder.onSend(message);
+      observer?.onSend?.(from, to, message);
+    },
+  };
+  runUntil(run, scenario.durationUs, 'recording the requests of the clients');
+  const { nodes, calls: all, setupCallCount, originUs } = readBaseline();
+  const calls = all.slice(setupCallCount).filter(isDataCall);
+  const own = calls.filter(({ from }) => nodes[from]!.role === 'service');
+  const byRoot = groupBy(own, findRoot);
+  const counts = new Map<string, number>();
+  const requests = calls
+    .filter(
+      ({ protocol, from, to }) =>
+        protocol === 'http' && nodes[from]!.role === 'client' && nodes[to]!.role !== 'mock',
+    )
+    .flatMap((call) => {
+      const request = recorder.find(call);
+      if (request === null) return [];
+      const { pattern: route, sent, received, indexOnConnection } = call;
+      const start = indexOnConnection === 1 ? CallLog.of(simulation).findConnect(call).sent : sent;
+      counts.set(route, (counts.get(route) ?? 0) + 1);
+      return {
+        ...request,
+        ...parseRequest(request.bytes),
+        route,
+        nth: counts.get(route)!,
+        call,
+        atUs: start.atUs - originUs,
+        isWrite: call.effect !== 'read',
+        isUsable: hasSucceeded(call) && received!.atUs - sent.atUs < MAX_RESPONSE_US,
+        calls: byRoot.get(call) ?? [],
+      };
+    });
+  const getValidFromUs = createValidityTest(requests, originUs);
+  return {
+    nodes,
+    samples: requests.map((request) => ({ ...request, validFromUs: getValidFromUs(request) })),
+    backgroundCalls: own.filter((call) => nodes[findRoot(call).from]!.role === 'service'),
+  };
+}
+
+type Request = Omit<Sample, 'validFromUs'>;
+
+/** Lists the parts of a request that may come from an earlier response. */
+export function listTokens(request: ParsedRequest): string[] {
+  const segments = request.path.split('?')[0]!.split('/');
+  const items = segments.flatMap((segment, index) =>
+    maskIdentifiers(segment) === '*' ? segments.slice(index - 1, index + 1).join('/') : [],
+  );
+  const ids = request.body.match(/"\w*(?:Id|_id)":\s*[^,}]+/g) ?? [];
+  return [...items, ...ids];
+}
+
+/** A token that only one client uses may come from that client's last write before its first use. */
+function createValidityTest(
+  requests: readonly Request[],
+  originUs: number,
+): (request: Request) => number {
+  const listAll = (request: Request): string[] => [
+    ...listTokens(request),
+    ...listCredentials(request),
+  ];
+  const sinceUs = new Map<string, { readonly client: number; us: number }>();
+  const lastWriteUs = new Map<number, number>();
+  for (const request of requests) {
+    const { from, received } = request.call;
+    for (const token of listAll(request)) {
+      const known = sinceUs.get(token) ?? { client: from, us: lastWriteUs.get(from) ?? 0 };
+      if (known.client !== from) known.us = 0;
+      sinceUs.set(token, known);
+    }
+    if (request.isWrite && received !== null) lastWriteUs.set(from, received.atUs - originUs);
+  }
+  return (request) => Math.max(0, ...listAll(request).map((token) => sinceUs.get(token)!.us));
+}

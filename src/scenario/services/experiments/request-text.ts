@@ -1,0 +1,50 @@
+// Reads and edits the HTTP/1 requests that `RequestRecorder` writes, whose header names are in lower case.
+
+const IDEMPOTENCY_KEY = /^((?:x-)?idempotency-key: ).*$/m;
+const BODY_KEY = /"idempotency_?key"/i;
+
+export interface ParsedRequest {
+  readonly method: string;
+  readonly path: string;
+  /** The request line and the headers. */
+  readonly head: string;
+  readonly body: string;
+}
+
+export function parseRequest(bytes: Buffer): ParsedRequest {
+  const end = bytes.indexOf('\r\n\r\n');
+  const head = bytes.toString('latin1', 0, end);
+  const [method = '', path = ''] = head.split(' ', 2);
+  return { method, path, head, body: bytes.toString('utf8', end + 4) };
+}
+
+export function listCredentials({ head }: ParsedRequest): string[] {
+  return head.match(/^(?:authorization|cookie|x-[\w-]*(?:token|user|session)[\w-]*): .*$/gm) ?? [];
+}
+
+export function hasIdempotencyKey({ head, body }: ParsedRequest): boolean {
+  return IDEMPOTENCY_KEY.test(head) || BODY_KEY.test(body);
+}
+
+export function withPath(bytes: Buffer, path: string): Buffer {
+  return editHead(bytes, (head) => head.replace(/ \S+/, () => ` ${path}`));
+}
+
+/** Makes a copy count as another request. The key keeps its length and its format. */
+export function withNewKey(bytes: Buffer, number: number): Buffer {
+  const suffix = String(number).padStart(4, '0');
+  return editHead(bytes, (head) =>
+    head.replace(
+      IDEMPOTENCY_KEY,
+      (line, name: string) => name + line.slice(name.length, -suffix.length) + suffix,
+    ),
+  );
+}
+
+function editHead(bytes: Buffer, edit: (head: string) => string): Buffer {
+  const end = bytes.indexOf('\r\n\r\n');
+  return Buffer.concat([
+    Buffer.from(edit(bytes.toString('latin1', 0, end)), 'latin1'),
+    bytes.subarray(end),
+  ]);
+}

@@ -1,0 +1,107 @@
+import { ScenarioError } from '../../../util/index.ts';
+import { createProperty, skip, type CheckResult } from '../../checks/check-result.ts';
+import { FULLY_SIMULATED, NO_EXCEPTIONS } from '../../checks/property-names.ts';
+import type { RunOptions } from '../../run/run-options.ts';
+import type { RunResult } from '../../run/run-result.ts';
+import type { Scenario } from '../../scenario.ts';
+import { parseExperimentName } from '../systematic/run-name.ts';
+import { Bench, NotCovered, StaleTrials, type Steps } from './bench.ts';
+import { formatAcceptance, REQUESTS_ATOMIC, type Experiment } from './experiment.ts';
+import { explainFailure, summarize } from './explain.ts';
+import type { Finding } from './finding.ts';
+import { runInterruption } from './interruption.ts';
+import { listExperiments } from './plan-experiments.ts';
+import { runRace } from './race.ts';
+import { runUntil } from './start-trial.ts';
+
+/** Returns the experiment that a run's name or its scenario selects, or null for an ordinary run. */
+export function findExperiment(
+  scenario: Scenario,
+  { seed, prepareAll }: RunOptions,
+): { readonly experiment: Experiment; readonly number: number | null } | null {
+  const number = parseExperimentName(scenario.subject, seed)?.number ?? null;
+  if (number === null)
+    return scenario.experiment === undefined ? null : { experiment: scenario.experiment, number };
+  const plan = listExperiments(scenario, prepareAll);
+  const experiment = plan[number - 1];
+  if (experiment !== undefined) return { experiment, number };
+  const message = `there is no experiment ${seed}: ${plan.length === 0 ? 'the plan is empty' : `the last one is 1.e${plan.length}`}`;
+  const fix =
+    'turn on `requests-linearizable` or `requests-atomic` under `checks`, and run `splitbrain fuzz` for current names';
+  throw new ScenarioError(scenario.file ?? scenario.name, [
+    { line: 0, column: 0, path: '', message, fix },
+  ]);
+}
+
+/** Carries out an experiment. The result is that of its disturbed simulation. */
+export function* runExperiment(
+  scenario: Scenario,
+  options: RunOptions,
+  experiment: Experiment,
+  number: number | null,
+): Steps<RunResult> {
+  const { bench, finding } = yield* attempt(scenario, options, experiment, true);
+  if (bench.disturbed === null)
+    runUntil(bench.startDisturbed([]), 0, 'running an experiment', options.untilEvent);
+  const { limits } = bench.disturbed!.world.simulation;
+  const finished = bench.disturbed!.finish();
+  const isCovered = !(finding instanceof NotCovered);
+  const isAccepted = scenario.acceptedDifferences?.includes(formatAcceptance(experiment)) === true;
+  const difference = isCovered && !isAccepted ? finding.difference : null;
+  const verdict: CheckResult = !isCovered
+    ? skip(finding.message)
+    : difference?.severity === 'failure'
+      ? explainFailure(bench, experiment, finding)
+      : { verdict: 'holds', procedure: 'experiment' };
+  // A crash after a fault is left to the systematic plan.
+  const kept =
+    experiment.check === REQUESTS_ATOMIC || isAccepted
+      ? [FULLY_SIMULATED]
+      : [FULLY_SIMULATED, NO_EXCEPTIONS];
+  const others = finished.properties.filter(({ name }) => kept.includes(name));
+  const hasCrashed = others.some((one) => one.verdict !== 'holds');
+  const own = createProperty(
+    experiment.check,
+    hasCrashed ? skip('another property failed first') : verdict,
+    scenario.declared[experiment.check],
+  );
+  const notes =
+    difference?.severity === 'note'
+      ? [
+          {
+            kind: 'serial-difference',
+            message: `${summarize(experiment, difference)} (${difference.places.map(([, place]) => place).join(', ')}).`,
+          },
+        ]
+      : [];
+  const description = isCovered ? finding.description : `not carried out: ${finding.message}`;
+  return Object.assign(finished, {
+    scenario,
+    seed: options.seed,
+    properties: [own, ...others],
+    notes,
+    unsupported: limits.unsupported,
+    experiment: { experiment, number, isCovered, description },
+  });
+}
+
+function* attempt(
+  scenario: Scenario,
+  options: RunOptions,
+  experiment: Experiment,
+  mayRetry: boolean,
+): Steps<{ readonly bench: Bench; readonly finding: Finding | NotCovered }> {
+  const bench = new Bench(scenario, options);
+  try {
+    const steps =
+      experiment.check === REQUESTS_ATOMIC
+        ? runInterruption(bench, experiment)
+        : runRace(bench, experiment);
+    return { bench, finding: yield* steps };
+  } catch (error) {
+    if (error instanceof NotCovered) return { bench, finding: error };
+    if (!(error instanceof StaleTrials)) throw error;
+    if (mayRetry) return yield* attempt(scenario, options, experiment, false);
+    return { bench, finding: new NotCovered('its runs differed before the requests were sent') };
+  }
+}

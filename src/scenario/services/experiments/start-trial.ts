@@ -1,0 +1,51 @@
+import { CallLog, type Fault } from '../../../sim/index.ts';
+import { omit } from '../../../util/index.ts';
+import { ActiveRun } from '../../run/active-run.ts';
+import type { RunOptions } from '../../run/run-options.ts';
+import type { Scenario } from '../../scenario.ts';
+import { PLAN_SEED } from '../systematic/run-name.ts';
+
+/** Longer than any trial, so that the scenario's own phases never begin. */
+const DURATION_US = 3_600_000_000;
+
+export interface TrialOptions extends Omit<RunOptions, 'seed' | 'schedule'> {
+  readonly schedule: readonly Fault[];
+  /** The name that the result has. */
+  readonly seed?: string;
+}
+
+/** Creates one simulation of an experiment. All of them are equal until the clients are stopped. */
+export function startTrial(scenario: Scenario, options: TrialOptions): ActiveRun {
+  const own = { ...omit(scenario, 'checks'), durationUs: DURATION_US, livenessUs: null };
+  const run = new ActiveRun(own, { seed: PLAN_SEED, ...options, verdictsOnly: false });
+  const { world } = run;
+  world.ignoreViolations();
+  world.simulation.hasReliableMocks = true;
+  CallLog.of(world.simulation, { sites: true });
+  return run;
+}
+
+/**
+ * Runs the set-up and the clients until this time since the end of set-up. Returns false if the run
+ * ended earlier.
+ */
+export function runUntil(
+  run: ActiveRun,
+  timeUs: number,
+  phase: string,
+  maxEvents = Infinity,
+): boolean {
+  const { simulation } = run.world;
+  const state = { isReached: false };
+  run.world.whenStarted(() => {
+    simulation.control(simulation.nowUs + timeUs, 'stop the clients', () => {
+      state.isReached = true;
+      simulation.stop();
+    });
+  });
+  for (let events = -1; !state.isReached && events < simulation.trace.events;) {
+    ({ events } = simulation.trace);
+    if (simulation.limits.rejectedAt === null) run.advance(maxEvents, phase);
+  }
+  return state.isReached;
+}
