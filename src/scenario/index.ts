@@ -141,6 +141,13 @@ export {
   summarizeServices,
   type RequestCounts,
 } from './services/checks/service-summary.ts';
+export type { Experiment, ExperimentResult } from './services/experiments/experiment.ts';
+export { findExperiment } from './services/experiments/run-experiment.ts';
+export {
+  EXPERIMENT_CHECKS,
+  isExperimentCheck,
+  listExperimentChecks,
+} from './services/experiments/options.ts';
 export type {
   ClientResponse,
   EffectOptions,
@@ -178,6 +185,7 @@ export {
   formatExperimentName,
   formatRunName,
   getBaseSeed,
+  isExperiment,
   matchExperimentName,
   matchRunName,
   parseExperimentName,

@@ -26,12 +26,24 @@ export { isFolder, makeFolder } from './campaign/make-folder.ts';
 export { mergeShards, parseShardResult } from './campaign/merge.ts';
 export { getPercentile, type MetricTally } from './campaign/metric-tally.ts';
 export { listPlanCoverage, type PlanCoverage } from './campaign/plan-tally.ts';
+export {
+  countOrdinaryRuns,
+  listExperimentCoverage,
+  type ExperimentCoverage,
+} from './campaign/experiment-tally.ts';
 export { nameRun, resolveStrategy } from './campaign/planned-runs.ts';
-export { DEFAULT_PLAN, generateDocument, type RunPlan } from './campaign/seed-runner.ts';
+export {
+  SeedRunner,
+  type RunReport,
+  DEFAULT_PLAN,
+  generateDocument,
+  type RunPlan,
+} from './campaign/seed-runner.ts';
 export {
   CampaignError,
   endlessSeeds,
   generatesScenarios,
+  isLimitedToPlan,
   listedSeeds,
   parseSeedLines,
   parseSeeds,
@@ -69,7 +81,7 @@ export {
   type ScenarioDocument,
   type Subject,
 } from './documents/document.ts';
-export { withExplicitFaults } from './documents/explicit.ts';
+export { withExplicitExperiment, withExplicitFaults } from './documents/explicit.ts';
 export { withPlannedFaults } from './documents/planned-faults.ts';
 export {
   BUNDLED,

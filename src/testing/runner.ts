@@ -10,7 +10,8 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 export interface SeedOptions {
   /**
    * The seeds to run: a range (`'17..40'`), a count (`500`) or a list. In CI, only these run.
-   * With `faults: 'auto'`, a range or count alternates random seeds with systematic runs.
+   * A range or count alternates random seeds with systematic runs (with `faults: 'auto'`) and with
+   * experiments (if their checks are on).
    * @defaultValue 20
    */
   readonly seeds?: string | number | readonly string[];

@@ -18,12 +18,13 @@ import {
   type Rules,
   type SimulationSpec,
 } from '../scenario/index.ts';
-import { EndlessEventError, firstDivergence, onNextMacrotask } from '../sim/index.ts';
+import { EndlessEventError, firstDivergence, onNextMacrotask, type RunNote } from '../sim/index.ts';
 import { formatDivergence } from '../search/index.ts';
 import { collectIfActive, type DeclaredTest } from './declared-test.ts';
 import { explainSeed, type ExplainedSeed } from './explain-seed.ts';
 import { NotExercisedError, type SimWorld } from './sim-world.ts';
 import { TestCoverage } from './test-coverage.ts';
+import { TestExperiments, type TestExperiment } from './test-experiments.ts';
 import { nameTestRun, runAttempt, type Attempt } from './test-run.ts';
 import { checkTest } from './test-scenario.ts';
 import { findUserFile } from './user-frames.ts';
@@ -179,18 +180,21 @@ export function createSimTest(
       const packages = new PackageCache();
       const printedNotes = new Set<string>();
       const coverage = new TestCoverage(declaration);
+      const experiments = new TestExperiments(declaration, file, isCi(env));
+      const experimentCount = seeds.isNumbered === true ? await experiments.count() : 0;
+      if (seeds.isNumbered === true && experiments.isPlanned && experimentCount === 0)
+        printNote(name, NO_EXPERIMENTS);
+      const state = { always: isCi(env), reached, packages, printedNotes, coverage };
       let ran = 0;
       for (; ran < seeds.count; ran += 1) {
         if (ran > 0 && performance.now() > untilMs) break;
         const seed =
-          seeds.isNumbered === true ? await nameTestRun(declaration, seeds.at(ran)) : seeds.at(ran);
-        const problem = await runSeed(declaration, seed, file, format, {
-          always: isCi(env),
-          reached,
-          packages,
-          printedNotes,
-          coverage,
-        });
+          seeds.isNumbered === true
+            ? await nameTestRun(declaration, seeds.at(ran), experimentCount)
+            : seeds.at(ran);
+        const problem = experiments.includes(seed)
+          ? await checkExperiment(name, await experiments.run(seed), format, state)
+          : await runSeed(declaration, seed, file, format, state);
         if (problem !== null) throw createTestError(problem.text, declared, problem.thrown);
       }
       const untested = coverage.describeProblem();
@@ -214,18 +218,52 @@ interface Problem {
   readonly thrown: Error | null;
 }
 
+/** What the runs of one test share. */
+interface TestState {
+  readonly always: boolean;
+  readonly reached: Map<string, boolean>;
+  readonly packages: PackageCache;
+  readonly printedNotes: Set<string>;
+  readonly coverage: TestCoverage;
+}
+
+const NO_EXPERIMENTS =
+  'There is no experiment to run. The clients must send HTTP requests that write data and succeed.';
+
+function printNewNotes(name: string, notes: readonly RunNote[], printed: Set<string>): void {
+  for (const { message } of notes) {
+    if (!printed.has(message)) printNote(name, message);
+    printed.add(message);
+  }
+}
+
+async function checkExperiment(
+  name: string,
+  { subject, world, report }: TestExperiment,
+  format: SeedFormatter,
+  { coverage, printedNotes }: TestState,
+): Promise<Problem | null> {
+  const { seed, result: run, divergence, failures } = report;
+  if (divergence !== null) return { text: `! NON-DETERMINISTIC  ${divergence}`, thrown: null };
+  if (failures.length === 0) {
+    printNewNotes(name, run.notes, printedNotes);
+    coverage.addExperiment(run);
+    return null;
+  }
+  const error = new Error(`seed ${seed}: ${failures[0]!.sentence}`);
+  const explained = { subject, run, shrunk: null };
+  return {
+    text: await onNextMacrotask(() => format({ name, world, error, explained })),
+    thrown: null,
+  };
+}
+
 async function runSeed(
   test: DeclaredTest,
   seed: string,
   file: string,
   format: SeedFormatter,
-  verify: {
-    readonly always: boolean;
-    readonly reached: Map<string, boolean>;
-    readonly packages: PackageCache;
-    readonly printedNotes: Set<string>;
-    readonly coverage: TestCoverage;
-  },
+  verify: TestState,
 ): Promise<Problem | null> {
   const { name, options } = test;
   const { packages } = verify;
@@ -254,10 +292,7 @@ async function runSeed(
       divergence = describeDivergence(first, rerun);
     }
   }
-  for (const { message } of verify.coverage.listNotes(first)) {
-    if (!verify.printedNotes.has(message)) printNote(name, message);
-    verify.printedNotes.add(message);
-  }
+  printNewNotes(name, verify.coverage.listNotes(first), verify.printedNotes);
   const { world, error } = first;
   const { result } = world;
   for (const [goal, was] of world.goals)

@@ -234,7 +234,7 @@ interface BodyOptions {
 export class SimWorld implements RunningSimulation {
   /** The seed of the run. It is `1` in a planned run such as `1.p12`. */
   readonly seed: string;
-  /** The seed, or the name of the planned run. @internal */
+  /** The seed, or the name of the planned run or experiment. @internal */
   runName: string;
   /** The result of the run, or null before {@link run} has finished. */
   result: SimulatedRun | null = null;

@@ -21,6 +21,9 @@ import type { DeclaredTest } from './declared-test.ts';
 import type { SimWorld } from './sim-world.ts';
 import type { Attempt } from './test-run.ts';
 
+/** The key under which a test records that some run checked something. */
+const ANY_RUN = 'any run';
+
 /** Decides whether the passing seeds of a `simTest` exercised anything. */
 export class TestCoverage {
   readonly #test: DeclaredTest;
@@ -47,6 +50,7 @@ export class TestCoverage {
 
   add({ world, result, checks = [] }: Attempt): void {
     if (result === null) return;
+    this.#addUse(ANY_RUN, true, () => '');
     const { options } = this.#test;
     const checksItself = options.model === undefined && world.hasReadHistory;
     const properties = result.properties.filter(
@@ -65,6 +69,14 @@ export class TestCoverage {
     const open = [...ends, ...properties].find(({ verdict }) => verdict === 'inconclusive');
     if (open !== undefined)
       this.#undecided ??= `? INCONCLUSIVE  ${this.#test.name}, seed ${result.seed}: ${isUserInvariant(open) ? `${open.name}: ` : ''}${[open.sentence, ...open.because].join(' ')}`;
+  }
+
+  addExperiment({ experiment, properties, seed }: RunResult): void {
+    const open = properties.find(({ verdict }) => verdict === 'inconclusive');
+    if (open !== undefined)
+      this.#undecided ??= `? INCONCLUSIVE  ${this.#test.name}, seed ${seed}: ${open.sentence}`;
+    const own = properties.find(({ name }) => name === experiment!.experiment.check);
+    this.#addUse(ANY_RUN, experiment!.isCovered, () => `seed ${seed}: ${own?.sentence ?? ''}`);
   }
 
   #addFaults({ scenario, faults: reports }: RunResult, world: SimWorld): void {

@@ -85,7 +85,8 @@ function formatFailure(
     reproduce,
     story,
   );
-  const chain = story === null ? formatViolationCauses(scenario, reported.seed, WIDTH) : [];
+  const isExplained = story !== null || reported.experiment !== undefined;
+  const chain = isExplained ? [] : formatViolationCauses(scenario, reported.seed, WIDTH);
   return [
     // A test runner would parse `at` lines in the message as the error's own stack frames.
     ...body.map((line) => line.replace(/^( +)at (?=.*:\d+:\d+\)?$)/, '$1in ')),
@@ -111,8 +112,8 @@ function omitMisleadingVerdicts(run: RunResult, isShrunk: boolean): RunResult {
 }
 
 /** Returns whether shrinking changed nothing and there are no faults to explain. */
-function isUnchanged({ before, after }: ShrinkResult): boolean {
-  return before.faults === 0 && before.events === after.events;
+function isUnchanged({ before, after, experiment }: ShrinkResult): boolean {
+  return experiment !== undefined || (before.faults === 0 && before.events === after.events);
 }
 
 /** Saves the run as `splitbrain run` does, and returns the lines that explain how to inspect it. */

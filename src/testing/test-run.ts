@@ -8,12 +8,14 @@ import {
   describeLines,
   FAULT_FREE,
   FaultFreeCheck,
+  getPlan,
   isCheckName,
   isUserInvariant,
   listExitsAfterRestart,
   listNodeNames,
   matchRunName,
   observeBaseline,
+  PLAN_SEED,
   ResilienceChecks,
   runScenarioAsync,
   setBaseline,
@@ -79,11 +81,20 @@ export async function runAttempt(
   return { ...ran, error: new BrokenRule(late.name, late.sentence, world.result!) };
 }
 
-/** Returns the seed or planned run that a run number stands for, as in a campaign. */
-export async function nameTestRun(test: DeclaredTest, seed: string): Promise<string> {
-  if (findBaselineSeed(test, seed) !== BASELINE_SEED) return seed;
-  const known = await getTestBaseline(test, BASELINE_SEED);
-  return known === null ? seed : nameRun(known.scenario, 'auto', seed)!;
+/**
+ * Returns the seed, planned run or experiment that a run number stands for, as in a campaign.
+ * @param experiments The length of the test's plan of experiments.
+ */
+export async function nameTestRun(
+  test: DeclaredTest,
+  seed: string,
+  experiments: number,
+): Promise<string> {
+  const isPlanned =
+    test.spec.experiment === undefined && findBaselineSeed(test, seed) === BASELINE_SEED;
+  const known = isPlanned ? await getTestBaseline(test, BASELINE_SEED) : null;
+  const plannedRuns = known === null ? 0 : getPlan(known.scenario, PLAN_SEED).runCount;
+  return nameRun({ plannedRuns, experiments }, 'auto', seed)!;
 }
 
 /** Returns the seed of the baseline that the faults of this seed are chosen from, if any. */
@@ -267,9 +278,13 @@ export function createTestSubject(test: DeclaredTest, world: SimWorld, file: str
   return { document: writeTestDocument(test, world), file, protocols: { [test.name]: protocol } };
 }
 
+/** Runs the body up to `sim.run()`, and returns what it plans for seed 1. */
+export function planTestBody(test: DeclaredTest): SimWorld {
+  return new ResumableTestBody(test, '1').world;
+}
+
 /** Converts a test to a simulation, with the faults that its body plans for seed 1. */
 export function createTestSimulation(test: DeclaredTest, file: string): SimulationModule {
-  const { world } = new ResumableTestBody(test, '1');
-  const { document, protocols } = createTestSubject(test, world, file);
+  const { document, protocols } = createTestSubject(test, planTestBody(test), file);
   return { scenario: document, protocol: protocols[test.name]! };
 }

@@ -50,6 +50,13 @@ ${renderTable(
   Object.entries(source.CHECK_STATEMENTS).map((entry) => toRow(...entry)),
 )}
 
+The checks that run [experiments](../guides/search-strategies.md#experiments) are on only if \`checks\` names them:
+
+${renderTable(
+  ['property', 'statement'],
+  Object.entries(source.EXPERIMENT_CHECK_STATEMENTS).map((entry) => toRow(...entry)),
+)}
+
 ${renderProtocolSections(
   ['property', 'statement', 'source'],
   sections.filter(({ rows }) => rows.length > 0),

@@ -105,7 +105,7 @@ export async function explainInBackground(
   background: Background,
   { subject, ...found }: ShrunkRun,
 ): Promise<FailureStory | null> {
-  if (getRunSubject(subject).kind !== 'services') return null;
+  if (getRunSubject(subject).kind !== 'services' || found.experiment !== undefined) return null;
   const input = { subject: toSubjectData(subject), found };
   const end = await background.run('explain', input, { timeMs: null });
   return end.ended === 'done' ? end.value : null;

@@ -6,6 +6,7 @@ import {
   compareCampaigns,
   endlessSeeds,
   evaluateCampaign,
+  isLimitedToPlan,
   listBuckets,
   parseSeedLines,
   parseSeeds,
@@ -136,7 +137,7 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
     onPlanned: (runCounts) => {
       for (const [index, { document }] of subjects.entries())
         printStderr(
-          `note: the plan for ${document.name} has ${formatCount(runCounts[index]!, 'run')}`,
+          `note: the plan for ${document.name} has ${formatCount(runCounts[index]!, options.strategy === 'experiments' ? 'experiment' : 'run')}`,
         );
     },
     onProgress: (state) => {
@@ -290,7 +291,7 @@ async function printConfigurations(result: CampaignResult, background: Backgroun
 
 function resolveSeeds({ seeds, time, strategy }: FuzzOptions): SeedList {
   if (seeds === undefined)
-    return time === undefined && strategy !== 'systematic'
+    return time === undefined && !isLimitedToPlan(strategy)
       ? parseSeeds(DEFAULT_SEEDS)
       : endlessSeeds();
   if (!seeds.startsWith('@')) return parseSeeds(seeds);

@@ -5,6 +5,7 @@ import {
   findViolationRow,
   formatLikelihood,
 } from '../../report/index.ts';
+import { isExperiment } from '../../scenario/index.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { openRun } from '../runs/open-run.ts';
 import { print, printLines, getStdoutStyle, printStderr } from '../io/output.ts';
@@ -52,7 +53,13 @@ export interface LikelihoodCommandOptions {
 export async function likelihood(arg: string, options: LikelihoodCommandOptions): Promise<number> {
   if (options.points < 1 || options.runs < 1)
     throw new CommandError('--points and --runs: expected 1 or more');
-  const { run, verified } = recordVerified(openRun(arg, options.seed));
+  const opened = openRun(arg, options.seed);
+  if (isExperiment(opened.scenario, opened.seed))
+    throw new CommandError(
+      'an experiment forces the timing of its requests, so there is no likelihood to measure',
+      EXIT.nothingSelected,
+    );
+  const { run, verified } = recordVerified(opened);
   if (!verified) return EXIT.nondeterministic;
   const row = findViolationRow(run);
   if (row < 0)

@@ -19,6 +19,7 @@ import {
   quoteShellArgument,
   serializeShrinkResult,
 } from '../../report/index.ts';
+import { isExperiment } from '../../scenario/index.ts';
 import type { Fault } from '../../sim/index.ts';
 import { Background } from '../background/background.ts';
 import { explainInBackground, shrinkInBackground } from '../background/shrink-in-background.ts';
@@ -116,11 +117,14 @@ export function writeShrunk(shrunk: ShrunkRun, out: string | undefined): string 
   return file;
 }
 
-function createShrunkDocument({ document, failure }: ShrunkRun, name: string): ScenarioDocument {
+function createShrunkDocument(
+  { document, failure, experiment }: ShrunkRun,
+  name: string,
+): ScenarioDocument {
   return {
     ...omit(document, 'claim', 'source', 'baseline', 'tags'),
     name,
-    title: `${displayName(failure.property)} violated (shrunk run)`,
+    title: `${displayName(failure.property)} violated (${experiment === undefined ? 'shrunk run' : 'experiment'})`,
   };
 }
 
@@ -138,9 +142,18 @@ export function openFailure(
     if (options.seed !== undefined)
       throw new CommandError('--seed applies only to scenarios: a run folder already has a seed');
     const { record } = readRunFolder(folder);
-    const { seed, schedule } = openRun(arg, undefined, options.set && { set: options.set });
+    const { scenario, seed, schedule, hash } = openRun(
+      arg,
+      undefined,
+      options.set && { set: options.set },
+    );
     const subject = readSubject(record.scenarioText, record.scenarioFile ?? folder);
-    return { subject, seed, schedule };
+    if (!isExperiment(scenario, seed)) return { subject, seed, schedule };
+    if (hash === null)
+      throw new CommandError(
+        'an experiment chooses its own faults, so an edited schedule cannot be kept: restore schedule.json',
+      );
+    return { subject, seed, schedule: null };
   }
   const entries = selectScenarios([arg]);
   if (entries.length > 1)

@@ -31,7 +31,7 @@ export const aliasOption = (flags: string, currentFlag: string): Option =>
 export const seedOption = (): Option =>
   new Option(
     '-s, --seed <seed>',
-    "any string, or a planned run such as 1.p12 (default: the scenario's seed, or 1)",
+    "any string, a planned run such as 1.p12, or an experiment such as 1.e12 (default: the scenario's seed, or 1)",
   );
 
 export const setOption = (description = 'override a scenario key'): Option =>
@@ -50,7 +50,7 @@ export const swarmOption = (): Option =>
 export const campaignStrategyOption = (): Option =>
   new Option(
     '--strategy <name>',
-    'how runs are chosen: random, systematic (each call of a service with each fault), pct or guided; auto alternates random and systematic runs for `faults: auto`, and is random otherwise',
+    'how runs are chosen: random, systematic (each call of a service with each fault), experiments (races and interrupted requests), pct or guided; auto alternates random runs with systematic ones for `faults: auto`, and with experiments if their checks are on',
   )
     .argParser((text) => parseStrategy(text, STRATEGIES))
     .default('auto');
@@ -73,7 +73,7 @@ function parseStrategy(text: string, allowed: readonly Strategy[]): Strategy {
   if (strategy !== undefined) return strategy;
   throw new CommandError(
     STRATEGIES.some((one) => one === text)
-      ? `--strategy ${text} applies only to \`fuzz\`: remove it, and select the run by its name, as in --seed 1.p12`
+      ? `--strategy ${text} applies only to \`fuzz\`: remove it, and select the run by its name, as in --seed ${text === 'experiments' ? '1.e12' : '1.p12'}`
       : `--strategy ${text}: expected ${allowed.join(', ')}`,
   );
 }

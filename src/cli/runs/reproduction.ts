@@ -1,4 +1,9 @@
-import { readSubject, withExplicitFaults, writeScenario } from '../../search/index.ts';
+import {
+  readSubject,
+  withExplicitExperiment,
+  withExplicitFaults,
+  writeScenario,
+} from '../../search/index.ts';
 import { sharedPath, type ExportOptions } from '../../report/index.ts';
 import { getBaseSeed, getProtocolFile, type RunResult } from '../../scenario/index.ts';
 import { readTextFile } from '../../util/index.ts';
@@ -12,12 +17,16 @@ import { readText } from '../inputs/find-scenarios.ts';
  */
 export function describeReproduction(
   { keptOnlyIn, scenarioText, scenario }: OpenedRun,
-  { schedule, seed }: RunResult,
+  { schedule, seed, experiment }: RunResult,
 ): Pick<ExportOptions, 'scenarioText' | 'seed' | 'project'> {
   const code = getProtocolFile(scenario.subject.name);
   if (keptOnlyIn === null && code === null) return { scenarioText };
   const { document } = readSubject(scenarioText, scenario.file ?? scenario.name);
-  const exact = keptOnlyIn === null ? document : withExplicitFaults(document, schedule);
+  const explicit =
+    experiment === undefined
+      ? withExplicitFaults(document, schedule)
+      : withExplicitExperiment(document, experiment.experiment);
+  const exact = keptOnlyIn === null ? document : explicit;
   if (code === null) return { scenarioText: writeScenario(exact) };
   const copy = copyGeneratedServices(code, '.');
   const file = sharedPath(copy?.file ?? code);

@@ -2,6 +2,7 @@ import {
   countOutcomes,
   evaluateCampaign,
   listBuckets,
+  listExperimentCoverage,
   listHandlers,
   listPlanCoverage,
   listRoutes,
@@ -105,6 +106,7 @@ export function serializeCampaign(
         ),
       }),
       ...(tally.plans !== undefined && { systematic: listPlanCoverage(tally, result.selection) }),
+      ...(tally.experiments !== undefined && { experiments: listExperimentCoverage(tally) }),
       ...(tally.errorHandlers !== undefined && {
         errorHandlers: listHandlers(tally.errorHandlers),
       }),

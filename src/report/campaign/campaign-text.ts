@@ -4,10 +4,12 @@
 
 import {
   countMarks,
+  countOrdinaryRuns,
   countOutcomes,
   evaluateCampaign,
   generatesScenarios,
   listBuckets,
+  listExperimentCoverage,
   listPlanCoverage,
   listRoutes,
   type Bucket,
@@ -20,11 +22,14 @@ import {
   COVERAGE,
   formatRequestCounts,
   isCheckName,
+  isExperimentCheck,
+  matchExperimentName,
   NO_EXCEPTIONS,
   SERVICE_INVARIANTS,
 } from '../../scenario/index.ts';
 import { listCampaignCaveats } from './campaign-notes.ts';
 import { describeSelection } from './change-selection.ts';
+import { formatExperimentCoverage } from './experiment-coverage.ts';
 import { formatHandlerCoverage } from './handler-coverage.ts';
 import { formatMetricTable } from './metric-summary.ts';
 import {
@@ -76,7 +81,7 @@ export function formatCampaign(
   if (result.selection === undefined || result.seedsAsked > 0)
     lines.push(...formatTally(result, style));
   lines.push(...formatSelection(result));
-  lines.push(...formatPlans(result));
+  lines.push(...formatPlans(result), ...formatExperiments(result));
   if (comparison !== null) lines.push(...formatComparison(comparison));
   if (outcome.missed.length > 0) {
     lines.push('', `  Coverage goals missed${requireCoverage ? '' : ' (not required)'}`);
@@ -124,16 +129,21 @@ function formatEndReason(result: CampaignResult, hasState: boolean): string {
 
 function formatBucket(result: CampaignResult, bucket: Bucket, style: Style): string[] {
   const head = `${getVerdictSign(style, 'violated')} ${bucket.scenario}: ${formatFailureName(bucket.signature, bucket.sentence)}`;
+  const isExperiment =
+    isExperimentCheck(bucket.property) || matchExperimentName(bucket.seed) !== null;
+  const label = isExperiment ? 'Experiment' : 'Injected  ';
   const facts = `${bucket.count} of ${result.tally.runs} runs   shortest: seed ${bucket.seed}, ${bucket.events} events, trace ${bucket.hash.slice(0, 8)}`;
   return [
     paint(style, 'red', head),
     ...wrapMessage(bucket.sentence, WIDTH - 4).map((line) => `    ${line}`.trimEnd()),
     ...(bucket.injected === undefined
       ? []
-      : wrapAfterLabel('    Injected    ', visible(bucket.injected), WIDTH)),
+      : wrapAfterLabel(`    ${label}  `, visible(bucket.injected), WIDTH)),
     paint(style, 'dim', `    ${facts}`),
     `    Reproduce   ${formatBucketCommand(result, bucket)}`,
-    `    Shrink      ${formatShrinkCommand(result, bucket)}`,
+    isExperiment
+      ? `    Save        npx splitbrain corpus add ${formatRunArguments(result, bucket, projectPath)}`
+      : `    Shrink      ${formatShrinkCommand(result, bucket)}`,
   ];
 }
 
@@ -232,6 +242,15 @@ function formatPlans({ tally, subjects, selection }: CampaignResult): string[] {
   });
 }
 
+function formatExperiments({ tally, subjects }: CampaignResult): string[] {
+  return listExperimentCoverage(tally).flatMap((coverage) => {
+    const subject = subjects.find(({ document }) => document.name === coverage.scenario);
+    const { word, option } = getScenarioArguments(coverage.scenario, subject, projectPath);
+    const scenarioArguments = quoteShellArgument(word) + option;
+    return ['', ...formatExperimentCoverage(coverage, scenarioArguments, subjects.length > 1)];
+  });
+}
+
 function formatTally(result: CampaignResult, style: Style): string[] {
   const { tally, elapsedMs, workers } = result;
   const rate = (result.seedsDone - result.resumed) / (elapsedMs / 1_000);
@@ -295,7 +314,7 @@ function formatTally(result: CampaignResult, style: Style): string[] {
 function formatPropertyCounts({ tally, subjects }: CampaignResult): string[] {
   const rows = Object.entries(tally.verdicts);
   if (rows.length === 0) return [];
-  const never = rows.filter(([, { notJudged = 0 }]) => notJudged === tally.runs);
+  const never = rows.filter(([, { notJudged }]) => notJudged === countOrdinaryRuns(tally));
   const isPlain = ([, verdicts]: (typeof rows)[number]): boolean =>
     Object.keys(verdicts).every((verdict) => verdict === 'holds');
   const listed = rows.filter((row) => !isPlain(row) && !never.includes(row));
@@ -332,7 +351,7 @@ function formatPropertyCounts({ tally, subjects }: CampaignResult): string[] {
 /** Returns whether only the built-in service checks ran, with no user-defined rule or model. */
 function isOnlyServices(properties: readonly string[]): boolean {
   const known = [NO_EXCEPTIONS, COVERAGE, ...SERVICE_INVARIANTS.map(({ name }) => name)];
-  const others = properties.filter((name) => !isCheckName(name));
+  const others = properties.filter((name) => !isCheckName(name) && !isExperimentCheck(name));
   return others.length === known.length && known.every((name) => others.includes(name));
 }
 

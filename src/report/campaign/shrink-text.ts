@@ -9,10 +9,19 @@ import {
 } from '../../search/index.ts';
 import type { Fault } from '../../sim/index.ts';
 import { describeFault } from '../text/describe-fault.ts';
-import { wrapMessage, paint, getVerdictSign, wrap, type Style } from '../text/format.ts';
+import {
+  wrapMessage,
+  paint,
+  getVerdictSign,
+  visible,
+  wrap,
+  wrapAfterLabel,
+  type Style,
+} from '../text/format.ts';
 import { displayName, measureWidest } from '../../util/index.ts';
 import { formatFailureName } from '../text/verdict-text.ts';
 import { formatFaultReport } from '../text/fault-lines.ts';
+import { formatReasons } from '../text/property-text.ts';
 import { formatStory } from '../text/story-lines.ts';
 import type { FailureStory } from '../story/story.ts';
 import { formatShortDuration } from '../text/store-metrics.ts';
@@ -26,7 +35,7 @@ export function formatShrinkResult(
   flagPrefix: '--' | '--shrink-',
   story: FailureStory | null = null,
 ): string[] {
-  const { failure, subject, seed } = shrunk;
+  const { failure, subject, seed, experiment } = shrunk;
   const name = subject.document.name;
   const lines = [
     paint(
@@ -38,8 +47,15 @@ export function formatShrinkResult(
       ? ['', ...wrapMessage(failure.sentence, WIDTH - 2).map((line) => `  ${line}`.trimEnd())]
       : formatStory(story, style)),
     '',
-    ...formatShrunkRun(shrunk),
   ];
+  if (experiment !== undefined)
+    return [
+      ...lines,
+      ...formatReasons(experiment.violation, style),
+      '',
+      ...wrapAfterLabel('  Experiment  ', visible(experiment.description), WIDTH),
+    ];
+  lines.push(...formatShrunkRun(shrunk));
   const unfinished =
     shrunk.minimal && shrunk.explained
       ? ''
@@ -151,7 +167,15 @@ function describeSlack({ of, fromUs, toUs, passesBelowUs, passesAboveUs }: Slack
 
 /** Returns the comments for the shrunk scenario file. */
 export function createShrinkNotes(shrunk: ShrunkRun): ScenarioNotes {
-  const { subject, seed, runName = seed, failure, before, after, twin } = shrunk;
+  const { subject, seed, runName = seed, failure, before, after, twin, experiment } = shrunk;
+  if (experiment !== undefined)
+    return {
+      head: [
+        `An experiment that fails with: ${displayName(failure.signature)}`,
+        ...wrapMessage(failure.sentence, WIDTH),
+        `Written from ${subject.document.name} seed ${runName}.`,
+      ],
+    };
   return {
     head: [
       `The smallest run found that fails with: ${displayName(failure.signature)}`,
@@ -186,6 +210,10 @@ export function serializeShrinkResult(
     property: shrunk.failure.property,
     sentence: shrunk.failure.sentence,
     ...(story === null ? {} : { story }),
+    ...(shrunk.experiment !== undefined && {
+      experiment: shrunk.experiment.experiment,
+      because: shrunk.experiment.violation.because,
+    }),
     hash: shrunk.hash,
     file,
     before: shrunk.before,

@@ -12,6 +12,11 @@ const MAX_NAMED_FAULTS = 4;
 export function addCause(data: RunData, result: RunResult, limits?: Partial<RerunLimits>): RunData {
   const violation = result.properties[data.head.told];
   if (violation?.verdict !== 'violated') return data;
+  if (result.experiment !== undefined) {
+    const faults = result.faults.filter(({ effect }) => effect > 0).map(({ id }) => id);
+    const sentence = `The experiment ${result.experiment.description}.`;
+    return { ...data, head: { ...data.head, cause: { faults, sentence } } };
+  }
   const proof = proveCause(result, violation, limits);
   const cause = { faults: proof?.faults ?? [], sentence: describeProof(proof, data.head.faults) };
   return { ...data, head: { ...data.head, cause } };

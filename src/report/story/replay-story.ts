@@ -40,6 +40,8 @@ export function findStory(result: RunResult, name?: string): FailureStory | null
 
 function findViolation(result: RunResult, name?: string): PropertyResult | undefined {
   const { properties, scenario, world } = result;
+  // An experiment has its own explanation.
+  if (result.experiment !== undefined) return undefined;
   if (scenario.subject.kind !== 'services' || ServiceActivity.find(world.simulation) === null)
     return undefined;
   const reported = selectReportedProperties(properties, getOutcome(properties));

@@ -94,7 +94,7 @@ function formatLabel({ verdict, name: storedName, declared }: PropertyResult): s
 }
 
 /** Formats the reasons as a list. Stack frames are not wrapped. */
-function formatReasons({ reasons, because }: PropertyResult, style: Style): string[] {
+export function formatReasons({ reasons, because }: PropertyResult, style: Style): string[] {
   const facts = reasons ?? because.map((line) => fact`${line}`);
   return facts.flatMap((reason) =>
     reason.kind === TABLE_ROW

@@ -21,7 +21,7 @@ export function compileChecks(
   file: ScenarioFile,
   { kind, invariants }: RunSubject,
   clients: readonly string[],
-  problems: Pick<Problems, 'add'>,
+  problems: Pick<Problems, 'add' | 'warn'>,
 ): CompiledChecks {
   const { experiment, acceptedDifferences } = file;
   const checks = listEnabledChecks(file);
@@ -50,9 +50,9 @@ export function compileChecks(
 }
 
 function checkExperiments(
-  { checks, experiment }: ScenarioFile,
+  { checks, experiment, faults = [], nemesis }: ScenarioFile,
   clients: readonly string[],
-  problems: Pick<Problems, 'add'>,
+  problems: Pick<Problems, 'add' | 'warn'>,
 ): void {
   const name = experiment?.check ?? listExperimentChecks(checks)[0];
   const key = experiment === undefined ? 'checks' : 'experiment';
@@ -68,4 +68,6 @@ function checkExperiments(
       `the experiment belongs to ${experiment.check}, which is off`,
       'turn the check on, or remove `experiment`',
     );
+  if (experiment !== undefined && (faults.length > 0 || nemesis !== undefined))
+    problems.warn([key], 'an experiment injects only its own faults', 'remove `faults`');
 }

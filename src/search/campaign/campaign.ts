@@ -17,7 +17,14 @@ import { requireServices } from './handler-tally.ts';
 import { limitToPlans, requirePlans, resolveStrategy } from './planned-runs.ts';
 import { DEFAULT_PLAN, type RunPlan } from './seed-runner.ts';
 import { CampaignState, type CampaignHeader } from './campaign-state.ts';
-import { CampaignError, parseSeeds, shardSeeds, type SeedList, type Shard } from './seeds.ts';
+import {
+  CampaignError,
+  isLimitedToPlan,
+  parseSeeds,
+  shardSeeds,
+  type SeedList,
+  type Shard,
+} from './seeds.ts';
 import { StateLock } from './state-lock.ts';
 import type { Tally } from './tally.ts';
 
@@ -43,7 +50,7 @@ export interface CampaignOptions {
    * Wraps blocking work in this thread, so that a signal can interrupt it. By default it cannot.
    */
   readonly hold?: BlockingRunner;
-  /** With the systematic strategy, called with each scenario's number of planned runs. */
+  /** With the strategies `systematic` and `experiments`, called with the length of each plan. */
   readonly onPlanned?: (runCounts: readonly number[]) => void;
   /** Converts failed runs in this thread for {@link CampaignResult.failedRuns}. @internal */
   readonly keepRun?: TaskContext['keepRun'];
@@ -165,10 +172,9 @@ async function runOnPool(
   pool: Pool,
   limit: TimeLimit,
 ): Promise<CampaignResult> {
-  const all =
-    plan.strategy === 'systematic'
-      ? await planRuns(options, pool, limit)
-      : { seeds: options.seeds };
+  const all = isLimitedToPlan(plan.strategy)
+    ? await planRuns(options, plan, pool, limit)
+    : { seeds: options.seeds };
   const shard = options.shard ?? null;
   const { seeds: numbered, selection }: PlannedSeeds = all ?? { seeds: options.seeds };
   const seeds = selectSeeds(numbered, selection, shard);
@@ -226,6 +232,7 @@ interface PlannedSeeds {
  */
 async function planRuns(
   options: CampaignOptions,
+  { strategy }: RunPlan,
   pool: Pool,
   limit: TimeLimit,
 ): Promise<PlannedSeeds | null> {
@@ -243,8 +250,8 @@ async function planRuns(
   const { runCounts, selections: plans } = parts[0]!;
   // One run repeats the error of the baseline, and reports it as any campaign does.
   if (runCounts === null) return { seeds: parseSeeds(String(options.shard?.of ?? 1)) };
-  requirePlans(options.subjects, runCounts);
-  const seeds = changes === null ? limitToPlans(options.seeds, runCounts) : options.seeds;
+  requirePlans(options.subjects, runCounts, strategy);
+  const seeds = changes === null ? limitToPlans(options.seeds, runCounts, strategy) : options.seeds;
   options.onPlanned?.(runCounts);
   if (changes === null) return { seeds };
   return { seeds, selection: { revision: changes.revision, commit: changes.commit, plans } };

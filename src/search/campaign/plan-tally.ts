@@ -59,9 +59,9 @@ export function mergePlanProgress(total: PlanTally, { plans = {} }: PlanTally): 
     const sum = (total.plans ??= {})[name] ?? part;
     total.plans[name] = {
       ...part,
-      finished: toSet(sum.finished, part.finished).ranges,
-      covered: toSet(sum.covered, part.covered).ranges,
-      sites: toSet(sum.sites, part.sites).ranges,
+      finished: RangeSet.from(sum.finished, part.finished).ranges,
+      covered: RangeSet.from(sum.covered, part.covered).ranges,
+      sites: RangeSet.from(sum.sites, part.sites).ranges,
     };
   }
 }
@@ -75,31 +75,25 @@ export function listPlanCoverage(
     .sort(compareText)
     .map((scenario) => {
       const progress = plans[scenario]!;
-      const [finished, covered] = [toSet(progress.finished), toSet(progress.covered)];
+      const [finished, covered] = [
+        RangeSet.from(progress.finished),
+        RangeSet.from(progress.covered),
+      ];
       const numbers =
         selection?.plans.find((plan) => plan.scenario === scenario)?.runs ??
         Array.from({ length: progress.runCount }, (_, index) => index + 1);
-      const has = (set: RangeSet, number: number): boolean => set.overlaps(number, number + 1);
-      const remaining = numbers.flatMap((number, index) =>
-        has(finished, number) ? [] : index + 1,
-      );
+      const remaining = numbers.flatMap((number, index) => (finished.has(number) ? [] : index + 1));
       return {
         scenario,
         faultPoints: progress.runCount,
         covered: covered.size,
         notInjected: numbers
-          .filter((number) => has(finished, number) && !has(covered, number))
+          .filter((number) => finished.has(number) && !covered.has(number))
           .map((number) => formatRunName({ seed: PLAN_SEED, number })),
         remaining: remaining.length,
         remainingSeeds: remaining.length === 0 ? null : `${remaining[0]!}..${remaining.at(-1)!}`,
         callSites: progress.siteCount,
-        coveredCallSites: toSet(progress.sites).size,
+        coveredCallSites: RangeSet.from(progress.sites).size,
       };
     });
-}
-
-function toSet(...lists: (readonly Range[])[]): RangeSet {
-  const set = new RangeSet();
-  for (const [from, to] of lists.flat()) set.add(from, to);
-  return set;
 }

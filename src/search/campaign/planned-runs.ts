@@ -1,14 +1,28 @@
-// The strategies `auto` and `systematic` read a range of seeds as run numbers. A number and the
-// length of the plan decide a run's name, so the names do not depend on workers or shards.
+// The strategies `auto`, `systematic` and `experiments` read a range of seeds as run numbers. A
+// number and the lengths of the plans decide a run's name, so the names do not depend on workers or
+// shards.
 
-import { formatRunName, getPlan, PLAN_SEED, type Scenario } from '../../scenario/index.ts';
+import {
+  EXPERIMENT_CHECKS,
+  formatExperimentName,
+  formatRunName,
+  listExperimentChecks,
+  PLAN_SEED,
+  type Scenario,
+} from '../../scenario/index.ts';
 import { isAutoProfile } from '../../sim/index.ts';
 import { getRunSubject, type Subject } from '../documents/document.ts';
-import { CampaignError, parseSeeds, type SeedList, type Strategy } from './seeds.ts';
+import {
+  CampaignError,
+  isLimitedToPlan,
+  parseSeeds,
+  type SeedList,
+  type Strategy,
+} from './seeds.ts';
 
 /**
  * Returns the strategy that a campaign follows. `auto` is `random` unless it has runs to plan.
- * @throws CampaignError if `systematic` cannot be used.
+ * @throws CampaignError if `systematic` or `experiments` cannot be used.
  */
 export function resolveStrategy(
   { strategy = 'auto', swarm = false }: { readonly strategy?: Strategy; readonly swarm?: boolean },
@@ -16,53 +30,107 @@ export function resolveStrategy(
   seeds: SeedList,
 ): Strategy {
   if (strategy === 'auto') {
-    const hasAuto = subjects.some(({ document }) => isAutoProfile(document.nemesis));
-    return hasAuto && seeds.isNumbered === true && !swarm ? 'auto' : 'random';
+    const hasPlan = subjects.some(
+      ({ document }) =>
+        isAutoProfile(document.nemesis) || listExperimentChecks(document.checks).length > 0,
+    );
+    return hasPlan && seeds.isNumbered === true && !swarm ? 'auto' : 'random';
   }
-  if (strategy !== 'systematic') return strategy;
+  if (!isLimitedToPlan(strategy)) return strategy;
+  const [action, planned, runs, example] =
+    strategy === 'systematic'
+      ? ['injects faults at the calls of', 'its faults', 'planned runs', '1.p12']
+      : ['disturbs the requests to', 'its runs', 'experiments', '1.e12'];
   const other = subjects.find((one) => getRunSubject(one).kind !== 'services');
   if (other !== undefined)
     throw new CampaignError(
-      `--strategy systematic injects faults at the calls of Node.js services, but ${other.document.name} has none. Use --strategy random, or \`splitbrain explore\``,
+      `--strategy ${strategy} ${action} Node.js services, but ${other.document.name} has none. Use --strategy random, or \`splitbrain explore\``,
     );
   if (swarm)
     throw new CampaignError(
-      '--strategy systematic plans its faults for one configuration, which --swarm would change. Remove one of them',
+      `--strategy ${strategy} plans ${planned} for one configuration, which --swarm would change. Remove one of them`,
     );
   if (seeds.isNumbered !== true)
     throw new CampaignError(
-      `--strategy systematic takes a count or a range of planned runs, not ${seeds.text}. Remove --strategy: a list can name planned runs, such as 1.p12`,
+      `--strategy ${strategy} takes a count or a range of ${runs}, not ${seeds.text}. Remove --strategy: a list can name ${runs}, such as ${example}`,
     );
+  for (const subject of subjects) requirePlannable(subject, strategy);
   return strategy;
 }
 
+function requirePlannable({ file, document }: Subject, strategy: Strategy): void {
+  if (document.experiment !== undefined)
+    throw new CampaignError(
+      `${file} defines one \`experiment\`, so --strategy ${strategy} has nothing to plan. Remove one of them`,
+    );
+  if (strategy === 'experiments' && listExperimentChecks(document.checks).length === 0)
+    throw new CampaignError(
+      `${file}: --strategy experiments needs ${EXPERIMENT_CHECKS.join(' or ')}. Add checks: { ${EXPERIMENT_CHECKS.map((name) => `'${name}': true`).join(', ')} }, or pass --set checks.${EXPERIMENT_CHECKS[0]!}=true`,
+    );
+}
+
 /** Returns true if a campaign with this strategy includes the scenario's planned runs. */
-export function isPlanned({ nemesis }: Scenario, strategy: Strategy): boolean {
+export function isPlanned({ nemesis, experiment }: Scenario, strategy: Strategy): boolean {
+  if (experiment !== undefined) return false;
   return strategy === 'systematic' || (strategy === 'auto' && nemesis?.isAuto === true);
 }
 
+/** Returns true if a campaign with this strategy includes the scenario's plan of experiments. */
+export function plansExperiments(scenario: Scenario, strategy: Strategy): boolean {
+  if (scenario.experiment !== undefined || scenario.experimentChecks === undefined) return false;
+  return strategy === 'auto' || strategy === 'experiments';
+}
+
+/** The lengths of the plans that a campaign includes. A plan that it leaves out has the length 0. */
+export interface PlanLengths {
+  readonly plannedRuns: number;
+  readonly experiments: number;
+}
+
 /**
- * Returns the name of a campaign's run, or null if the scenario's plan is shorter. With `auto`, the
- * runs 1, 2, 3, 4 are 1, 1.p1, 2, 1.p2, and only random seeds follow the end of the plan.
+ * Returns the name of a campaign's run, or null if the plan is shorter. With `auto`, seeds and plans
+ * take turns (1, 1.p1, 1.e1, 2, 1.p2, ...), and a plan that has ended loses its turn.
  */
-export function nameRun(scenario: Scenario, strategy: Strategy, seed: string): string | null {
-  if (!isPlanned(scenario, strategy) || !/^[1-9]\d*$/.test(seed)) return seed;
-  const run = BigInt(seed);
-  const runCount = BigInt(getPlan(scenario, PLAN_SEED).runCount);
-  const namePlanned = (number: bigint): string =>
-    formatRunName({ seed: PLAN_SEED, number: Number(number) });
-  if (strategy === 'systematic') return run > runCount ? null : namePlanned(run);
-  if (run > 2n * runCount) return String(run - runCount);
-  return run % 2n === 0n ? namePlanned(run / 2n) : String((run + 1n) / 2n);
+export function nameRun(lengths: PlanLengths, strategy: Strategy, seed: string): string | null {
+  if (!/^[1-9]\d*$/.test(seed)) return seed;
+  let plans = [
+    { length: BigInt(lengths.plannedRuns), format: formatRunName },
+    { length: BigInt(lengths.experiments), format: formatExperimentName },
+  ];
+  if (isLimitedToPlan(strategy)) {
+    const { length, format } = plans[strategy === 'systematic' ? 0 : 1]!;
+    return BigInt(seed) > length ? null : format({ seed: PLAN_SEED, number: Number(seed) });
+  }
+  let index = BigInt(seed) - 1n;
+  let pastRounds = 0n;
+  for (;;) {
+    plans = plans.filter(({ length }) => length > pastRounds);
+    if (plans.length === 0) return String(pastRounds + index + 1n);
+    const turns = BigInt(plans.length + 1);
+    const lastRound = BigInt(Math.min(...plans.map(({ length }) => Number(length))));
+    const round = pastRounds + index / turns + 1n;
+    if (round <= lastRound) {
+      const plan = plans[Number(index % turns) - 1];
+      return plan?.format({ seed: PLAN_SEED, number: Number(round) }) ?? String(round);
+    }
+    index -= (lastRound - pastRounds) * turns;
+    pastRounds = lastRound;
+  }
 }
 
 /** @throws CampaignError if a subject's plan is empty. */
-export function requirePlans(subjects: readonly Subject[], runCounts: readonly number[]): void {
+export function requirePlans(
+  subjects: readonly Subject[],
+  runCounts: readonly number[],
+  strategy: Strategy,
+): void {
   const empty = subjects[runCounts.indexOf(0)];
-  if (empty !== undefined)
-    throw new CampaignError(
-      `${empty.file}: --strategy systematic found no call to inject a fault at. Check with \`splitbrain run\` that the clients send requests between the faults' \`from\` and \`until\``,
-    );
+  if (empty === undefined) return;
+  throw new CampaignError(
+    strategy === 'systematic'
+      ? `${empty.file}: --strategy systematic found no call to inject a fault at. Check with \`splitbrain run\` that the clients send requests between the faults' \`from\` and \`until\``
+      : `${empty.file}: --strategy experiments found no request to experiment with. Check with \`splitbrain run\` that the clients send HTTP requests that write data and succeed`,
+  );
 }
 
 /**
@@ -70,10 +138,16 @@ export function requirePlans(subjects: readonly Subject[], runCounts: readonly n
  * @param runCounts The length of each subject's plan.
  * @throws CampaignError if no run is left.
  */
-export function limitToPlans(seeds: SeedList, runCounts: readonly number[]): SeedList {
+export function limitToPlans(
+  seeds: SeedList,
+  runCounts: readonly number[],
+  strategy: Strategy,
+): SeedList {
   const first = Number(seeds.at(0));
   const last = Math.max(...runCounts);
   if (first < 1 || first > last)
-    throw new CampaignError(`--seeds ${seeds.text}: the planned runs are numbered 1..${last}`);
+    throw new CampaignError(
+      `--seeds ${seeds.text}: the ${strategy === 'systematic' ? 'planned runs' : 'experiments'} are numbered 1..${last}`,
+    );
   return parseSeeds(`${first}..${Math.min(last, first + seeds.count - 1)}`);
 }

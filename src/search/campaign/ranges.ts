@@ -8,6 +8,13 @@ export type Range = readonly [from: number, to: number];
 export class RangeSet {
   #ranges: Range[] = [];
 
+  /** Returns the union of lists of ranges. */
+  static from(...lists: (readonly Range[])[]): RangeSet {
+    const set = new RangeSet();
+    for (const [from, to] of lists.flat()) set.add(from, to);
+    return set;
+  }
+
   get ranges(): readonly Range[] {
     return this.#ranges;
   }
@@ -25,6 +32,10 @@ export class RangeSet {
       Math.max(to, ...touching.map(([, end]) => end)),
     ];
     this.#ranges = [...before, merged, ...after];
+  }
+
+  has(position: number): boolean {
+    return this.overlaps(position, position + 1);
   }
 
   /** Returns true if any position in [from, to) is in the set. */

@@ -1,4 +1,6 @@
 import {
+  isExperiment,
+  listExperiments,
   observeBaseline,
   PackageCache,
   PLAN_SEED,
@@ -6,12 +8,13 @@ import {
   runInSteps,
   setBaseline,
   SetupError,
+  type Experiment,
   type RunOptions,
   type RunResult,
   type Scenario,
   type World,
 } from '../../scenario/index.ts';
-import { omit } from '../../util/index.ts';
+import { getOrCreate, omit } from '../../util/index.ts';
 
 /**
  * Speeds up a search by caching the npm packages that services load. Any run that will be reported
@@ -20,9 +23,11 @@ import { omit } from '../../util/index.ts';
 export class SearchRuns {
   readonly #packages = new PackageCache();
   readonly #repeated = new WeakSet<RunResult>();
+  readonly #uncachedScenarios = new WeakMap<Scenario, Scenario>();
   /** The hash of a baseline that has yet to be repeated with the cache. */
   #uncheckedHash: string | null = null;
   #runCount = 0;
+  #hasBaseline = false;
 
   /** True if two runs had this result's hash, which makes a check of determinism redundant. */
   isRepeated(result: RunResult): boolean {
@@ -41,7 +46,14 @@ export class SearchRuns {
       return () => ({ hash: readHash(), baseline: readBaseline() });
     });
     setBaseline(scenario, baseline, PLAN_SEED);
+    this.#hasBaseline = true;
     if (checksCache) this.#uncheckedHash = hash;
+  }
+
+  /** Every worker must get the same plan, so its recording reuses no package of an earlier run. */
+  listExperiments(scenario: Scenario): readonly Experiment[] {
+    const isFirstRun = this.#runCount === 0 && !this.#hasBaseline;
+    return listExperiments(scenario, isFirstRun ? this.#packages.prepare : undefined);
   }
 
   #observeHash(world: World): () => string {
@@ -77,12 +89,13 @@ export class SearchRuns {
     const packages = this.#packages;
     let found: RunResult;
     try {
+      const prepare = (world: World): void => {
+        packages.prepare(world);
+        options.prepare?.(world);
+      };
       found = yield* runInSteps(scenario, {
         ...options,
-        prepare: (world) => {
-          packages.prepare(world);
-          options.prepare?.(world);
-        },
+        ...(isExperiment(scenario, options.seed) ? { prepareAll: packages.prepare } : { prepare }),
       });
     } catch (error) {
       // The state that a package kept from an earlier run can fail the set-up.
@@ -91,12 +104,32 @@ export class SearchRuns {
       return yield* runInSteps(scenario, options);
     }
     if (!packages.isUsed || !(packages.needsComparison || matters(found))) return found;
+    if (found.experiment !== undefined) return yield* this.#repeatExperiment(found, options);
     // The caller's observers have seen the run. Without them, this one is what a replay gives.
     const fresh = yield* runInSteps(scenario, omit(options, 'prepare'));
     packages.recordComparison(fresh.hash === found.hash);
     if (fresh.hash !== found.hash)
       return options.prepare === undefined ? fresh : yield* runInSteps(scenario, options);
     this.#repeated.add(fresh);
+    return fresh;
+  }
+
+  /**
+   * Experiments share their serial runs, which may have used the cache. A failure must not depend on
+   * those, so it is repeated with a copy of the scenario, which has serial runs of its own.
+   */
+  *#repeatExperiment(found: RunResult, options: RunOptions): Generator<unknown, RunResult> {
+    const { scenario } = found;
+    const hasViolation = ({ properties }: RunResult): boolean =>
+      properties.some(({ verdict }) => verdict === 'violated');
+    let fresh = hasViolation(found) ? found : yield* runInSteps(scenario, options);
+    if (hasViolation(fresh)) {
+      const copy = getOrCreate(this.#uncachedScenarios, scenario, () => ({ ...scenario }));
+      fresh = yield* runInSteps(copy, options);
+    }
+    const isSame = fresh.hash === found.hash && hasViolation(fresh) === hasViolation(found);
+    this.#packages.recordComparison(isSame);
+    if (isSame) this.#repeated.add(fresh);
     return fresh;
   }
 }

@@ -2,8 +2,10 @@ import type { Figure } from '../../protocols/index.ts';
 import {
   getOutcome,
   getPlan,
+  isExperiment,
   PLAN_SEED,
   RESPONSES_METRIC,
+  type Experiment,
   type Plan,
   type RunOutcome,
   type RunResult,
@@ -33,8 +35,8 @@ import {
 } from './handler-tally.ts';
 import { SearchRuns } from './search-runs.ts';
 import type { KnownFailure } from './known-failure.ts';
-import { isPlanned, nameRun } from './planned-runs.ts';
-import { generatesScenarios, type Strategy } from './seeds.ts';
+import { isPlanned, nameRun, plansExperiments } from './planned-runs.ts';
+import { generatesScenarios, isLimitedToPlan, type Strategy } from './seeds.ts';
 import { listFailures, type Failure } from './signature.ts';
 import { isStartupFailure } from './startup-failure.ts';
 
@@ -81,6 +83,8 @@ export interface RunReport extends Readonly<HandlerTally> {
   readonly figures?: readonly Figure[];
   /** True if a service throws as soon as it starts, so that further seeds are pointless. */
   readonly failsAtStartup?: boolean;
+  /** The scenario's experiments, if the campaign includes them or this run is one of them. */
+  readonly experiments?: readonly Experiment[];
   readonly result: RunResult;
 }
 
@@ -124,14 +128,19 @@ export class SeedRunner {
       plan.strategy === 'guided' ? new Lineages(subject, plan.swarm, plan.invariants) : null;
   }
 
-  /** Returns the seed or planned run for one of the campaign's seeds, or null if there is none. */
+  /** Returns the name of the run for one of the campaign's seeds, or null if there is none. */
   nameRun(seed: string): string | null {
     const { strategy } = this.#plan;
-    if (strategy !== 'auto' && strategy !== 'systematic') return seed;
+    if (strategy !== 'auto' && !isLimitedToPlan(strategy)) return seed;
     const scenario = this.getScenario(seed);
-    // `nameRun` would run the baseline too, but without keeping its packages loaded.
-    if (isPlanned(scenario, strategy)) this.getPlan();
-    return nameRun(scenario, strategy, seed);
+    const plannedRuns = isPlanned(scenario, strategy) ? this.getPlan().runCount : 0;
+    const experiments = plansExperiments(scenario, strategy) ? this.listExperiments().length : 0;
+    return nameRun({ plannedRuns, experiments }, strategy, seed);
+  }
+
+  /** Returns the plan of experiments. The first call records a run without faults. */
+  listExperiments(): readonly Experiment[] {
+    return this.#runs.listExperiments(this.getScenario(PLAN_SEED));
   }
 
   /**
@@ -160,7 +169,9 @@ export class SeedRunner {
     const scenario = this.getScenario(seed);
     const marks = new Set<string>();
     const coverage: { states?: AbstractStates; handlers?: HandlerCoverage | undefined } = {};
-    const recordsHandlers = this.#plan.errorHandlers ?? recordsHandlersByDefault(scenario);
+    const recordsHandlers =
+      !isExperiment(scenario, seed) &&
+      (this.#plan.errorHandlers ?? recordsHandlersByDefault(scenario));
     const prepare = (world: World): void => {
       if (this.#lineages !== null) coverage.states = new AbstractStates(world);
       if (recordsHandlers) coverage.handlers = recordHandlers(world);
@@ -192,6 +203,9 @@ export class SeedRunner {
     const verified = isSampled || hasFailed;
     const needsRepeat = verified && !this.#runs.isRepeated(result);
     const { handlers } = coverage;
+    const hasExperiments =
+      typeof result.experiment?.number === 'number' ||
+      plansExperiments(scenario, this.#plan.strategy);
     return {
       seed,
       hash: result.hash,
@@ -205,6 +219,7 @@ export class SeedRunner {
       marks,
       ...(handlers !== undefined && { errorHandlers: countHandlers(handlers) }),
       ...(this.#plan.figures === true ? { figures: result.figures } : {}),
+      ...(hasExperiments && { experiments: this.#runs.listExperiments(scenario) }),
       result,
     };
   }

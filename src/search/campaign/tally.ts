@@ -1,12 +1,15 @@
 import {
   describeInjection,
+  getOutcome,
   listMissedFaults,
   listNotesForSum,
+  type PropertyResult,
   type PropertyVerdict,
   type RunResult,
 } from '../../scenario/index.ts';
-import { compareText } from '../../util/index.ts';
+import { compareText, omit } from '../../util/index.ts';
 import { measureCoverage, mergeCoverage, type CoverageTally } from './coverage-tally.ts';
+import { measureExperiments, mergeExperiments, type ExperimentTally } from './experiment-tally.ts';
 import { addMetrics, mergeMetrics, type MetricTallies } from './metric-tally.ts';
 import { mergeHandlers, type HandlerTally } from './handler-tally.ts';
 import { isKnown, type KnownFailure } from './known-failure.ts';
@@ -26,7 +29,7 @@ export interface Bucket {
   events: number;
   hash: string;
   sentence: string;
-  /** The faults that this run injected, if it is a planned run. */
+  /** The faults that this run injected, if it is a planned run, or what it did, if it is an experiment. */
   injected?: string;
 }
 
@@ -66,7 +69,7 @@ export interface RunError {
  * The sum of any number of runs, as serializable data of bounded size. Merging is commutative and
  * associative, so the result does not depend on workers, shards or resuming.
  */
-export interface Tally extends LimitTally, HandlerTally, CoverageTally, PlanTally {
+export interface Tally extends LimitTally, HandlerTally, CoverageTally, PlanTally, ExperimentTally {
   runs: number;
   passed: number;
   failed: number;
@@ -161,30 +164,19 @@ export function addReport(
   report: RunReport,
   known: readonly KnownFailure[] = [],
 ): void {
-  const { result, outcome } = report;
+  const { result } = report;
   tally.runs += 1;
   tally.events += result.events;
   tally.virtualUs += result.virtualUs;
   if (report.verified) tally.verified += 1;
-  for (const [f, counts] of result.operations)
-    addCounts((tally.operations[f] ??= { ok: 0, fail: 0, info: 0, okDuringFaults: 0 }), counts);
-  // The plan's coverage accounts for a planned fault that missed.
-  const missed = listMissedFaults(result);
-  addFaults(
-    tally.faults,
-    result.faults.filter(({ id }) => !missed.includes(id)),
-  );
-  mergePlanProgress(tally, measurePlanProgress(scenario, result));
-  addMarks(tally.marks, report.marks);
+  mergeExperiments(tally, measureExperiments(scenario, report));
+  if (result.experiment === undefined) addCoverage(tally, scenario, report);
   const { unsupported } = result;
   addLimits(tally, scenario, report.seed, { unsupported, notes: listNotesForSum(result) });
-  mergeCoverage(tally, measureCoverage(scenario, result));
-  mergeHandlers(tally, report);
-  addVerdicts(tally.verdicts, scenario, result.properties);
-  if (report.figures !== undefined)
-    addMetrics((tally.figures ??= {}), scenario, report.seed, report.figures);
+  const properties = listCountedProperties(result);
+  addVerdicts(tally.verdicts, scenario, properties);
   // Another seed may exercise what this one did not, so that is decided for the whole campaign.
-  const undecided = result.properties.find(({ verdict }) => verdict === 'inconclusive');
+  const undecided = properties.find(({ verdict }) => verdict === 'inconclusive');
   const violations = report.failures.filter(({ violated }) => violated);
   const isExpected = ({ signature }: Failure): boolean =>
     isKnown(known, result.scenario, signature);
@@ -206,7 +198,7 @@ export function addReport(
     );
   } else {
     tally.passed += 1;
-    if (outcome === 'inconclusive') tally.vacuous += 1;
+    if (getOutcome(properties) === 'inconclusive') tally.vacuous += 1;
   }
   if (report.divergence !== null) {
     tally.divergenceCount += 1;
@@ -214,12 +206,42 @@ export function addReport(
   }
 }
 
+/** Adds what the clients and the faults of a run exercised. An experiment replaces both. */
+function addCoverage(tally: Tally, scenario: string, report: RunReport): void {
+  const { result } = report;
+  for (const [f, counts] of result.operations)
+    addCounts((tally.operations[f] ??= { ok: 0, fail: 0, info: 0, okDuringFaults: 0 }), counts);
+  // The plan's coverage accounts for a planned fault that missed.
+  const missed = listMissedFaults(result);
+  addFaults(
+    tally.faults,
+    result.faults.filter(({ id }) => !missed.includes(id)),
+  );
+  mergePlanProgress(tally, measurePlanProgress(scenario, result));
+  addMarks(tally.marks, report.marks);
+  mergeCoverage(tally, measureCoverage(scenario, result));
+  mergeHandlers(tally, report);
+  if (report.figures !== undefined)
+    addMetrics((tally.figures ??= {}), scenario, report.seed, report.figures);
+}
+
+/** An experiment exercises only its own check, so no other property passes because of it. */
+function listCountedProperties({ properties, experiment }: RunResult): readonly PropertyResult[] {
+  if (experiment === undefined) return properties;
+  return properties.flatMap((property) => {
+    const { name, verdict } = property;
+    if (name !== experiment.experiment.check)
+      return verdict === 'violated' || verdict === 'inconclusive' ? property : [];
+    return experiment.isCovered ? property : { ...omit(property, 'notJudged'), verdict: 'vacuous' };
+  });
+}
+
 function createBucket(
   scenario: string,
   { seed, hash, result }: RunReport,
   { signature, property, sentence }: Failure,
 ): Bucket {
-  const injected = describeInjection(result);
+  const injected = result.experiment?.description ?? describeInjection(result);
   const run = { seed, events: result.events, hash, sentence };
   return {
     scenario,
@@ -262,6 +284,7 @@ export function mergeTally(total: Tally, part: Tally): void {
   mergeCoverage(total, part);
   mergeHandlers(total, part);
   mergePlanProgress(total, part);
+  mergeExperiments(total, part);
   Object.assign(total.pairs, part.pairs);
   if (part.figures !== undefined) mergeMetrics((total.figures ??= {}), part.figures);
   addExamples(total.divergences, part.divergences, (text) => text);

@@ -1,8 +1,14 @@
 import { ANY_NAME } from '../../protocols/index.ts';
-import { FULLY_SIMULATED, resolvePropertyName, toRunSubject } from '../../scenario/index.ts';
+import {
+  FULLY_SIMULATED,
+  isExperimentCheck,
+  resolvePropertyName,
+  toRunSubject,
+} from '../../scenario/index.ts';
 import type { Subject } from '../documents/document.ts';
 import type { CampaignResult } from './campaign.ts';
 import { listCoverageGaps } from './coverage-tally.ts';
+import { countOrdinaryRuns, listExperimentCoverage } from './experiment-tally.ts';
 import { UNANSWERED } from './seed-runner.ts';
 import type { Tally } from './tally.ts';
 import { displayName } from '../../util/index.ts';
@@ -100,11 +106,17 @@ function listMissingViolations({
     const plan = selection?.plans[index];
     return plan === undefined || plan.runs.length === plan.faultPoints;
   });
+  // And so might a kind of run that the strategy leaves out.
+  const isSearched = (scenario: string, property: string): boolean =>
+    isExperimentCheck(property)
+      ? tally.experiments?.[scenario] !== undefined || `${scenario}/${property}` in tally.verdicts
+      : countOrdinaryRuns(tally) > 0;
   return complete.flatMap(({ document: { name, properties } }) =>
     Object.entries(properties ?? {})
       .filter(
         ([property, declared]) =>
           declared === 'violated' &&
+          isSearched(name, property) &&
           // A run that stopped at a simulator limit might have shown the violation.
           tally.verdicts[`${name}/${FULLY_SIMULATED}`] === undefined &&
           (tally.verdicts[`${name}/${resolvePropertyName(property)}`]?.violated ?? 0) === 0,
@@ -146,11 +158,22 @@ export function countOutcomes(
 
 /** Counts the runs of a scenario that had no violation. */
 function countPassedRuns({ verdicts, buckets }: Tally, scenario: string): number {
-  const counts = Object.entries(verdicts).find(([name]) => name.startsWith(`${scenario}/`))?.[1];
-  const { holds = 0, violated = 0, inconclusive = 0, vacuous = 0 } = counts ?? {};
+  const rows = Object.entries(verdicts).filter(([name]) => name.startsWith(`${scenario}/`));
+  const ordinary = rows.find(([name]) => !isExperimentRow(name));
+  const runs = rows
+    .filter((row) => row === ordinary || isExperimentRow(row[0]))
+    .map(
+      ([, { holds = 0, violated = 0, inconclusive = 0, vacuous = 0 }]) =>
+        holds + violated + inconclusive + vacuous,
+    )
+    .reduce((sum, count) => sum + count, 0);
   const failed = Object.values(buckets).filter((bucket) => bucket.scenario === scenario);
-  const runs = holds + violated + inconclusive + vacuous;
   return runs - failed.reduce((sum, { count }) => sum + count, 0);
+}
+
+/** @param name A key of `Tally.verdicts`. */
+function isExperimentRow(name: string): boolean {
+  return isExperimentCheck(name.slice(name.indexOf('/') + 1));
 }
 
 /** Lists the properties that no run exercised, as `scenario/property` with the number of runs. */
@@ -158,8 +181,14 @@ function listUnexercised(tally: Tally): [name: string, runs: number][] {
   const runs = new Map(listCoverageGaps(tally).map((gap) => [gap.name, gap.runs]));
   // Unlike the gaps, the verdicts include the runs that a violation ended early.
   if (tally.failed > 0) return [...runs];
+  // Beside other runs, the experiments of a plan are a coverage goal, as planned faults are.
+  const isGoal = (name: string): boolean =>
+    isExperimentRow(name) &&
+    countOrdinaryRuns(tally) > 0 &&
+    tally.experiments?.[name.slice(0, name.indexOf('/'))] !== undefined;
   for (const [name, { vacuous = 0, holds, violated }] of Object.entries(tally.verdicts))
-    if (vacuous > 0 && holds === undefined && violated === undefined) runs.set(name, vacuous);
+    if (vacuous > 0 && holds === undefined && violated === undefined && !isGoal(name))
+      runs.set(name, vacuous);
   return [...runs];
 }
 
@@ -202,12 +231,16 @@ export function listMissedGoals({
   subjects,
 }: Pick<CampaignResult, 'tally' | 'subjects'>): string[] {
   const goals: string[] = [];
-  if (tally.runs > 0 && tally.marks[UNANSWERED] === tally.runs && tally.unsupported === undefined)
+  if (tally.marks[UNANSWERED] === countOrdinaryRuns(tally) && tally.unsupported === undefined)
     goals.push(
       'no service ever responded to a request: use `splitbrain run` and then `splitbrain show last` to see why',
     );
   for (const [kind, { drawn, bit }] of Object.entries(tally.faults))
     if (bit === 0) goals.push(`no ${displayName(kind)} fault (of ${drawn}) ever had an effect`);
+  for (const { scenario, checks } of listExperimentCoverage(tally))
+    for (const { check, covered } of checks)
+      if (covered === 0 && `${scenario}/${check}` in tally.verdicts)
+        goals.push(`no experiment of ${check} could be carried out`);
   const faulty = Object.keys(tally.faults).length > 0;
   const operations = new Set(
     subjects.flatMap(({ document: { workload, script } }) => [

@@ -155,12 +155,16 @@ export function verifyEntry(subject: Subject, recorded: Expectation): CorpusVerd
       false,
       `${staleReason}, so it proves nothing that ${noViolation}. Find the bug again with fuzz, or remove the entry`,
     );
+  const evidence =
+    result.experiment === undefined
+      ? 'The same faults hit the same nodes'
+      : 'The experiment was carried out';
   return verdict(
     'fixed',
     recorded.expected === 'holds',
     recorded.expected === 'holds'
-      ? `The same faults hit the same nodes, and ${noViolation}`
-      : `The same faults hit the same nodes, and ${noViolation}. If you fixed the bug, set "expected": "holds" in the entry's .expect.json. If it is a planted bug, find out why it was missed`,
+      ? `${evidence}, and ${noViolation}`
+      : `${evidence}, and ${noViolation}. If you fixed the bug, set "expected": "holds" in the entry's .expect.json. If it is a planted bug, find out why it was missed`,
   );
 }
 
@@ -171,6 +175,9 @@ function summarizeFaults(result: RunResult): Expectation['faults'] {
 }
 
 function findStaleReason(recorded: Expectation, result: RunResult): string | null {
+  // The experiment names its requests and calls, so it does not matter which replica it hits.
+  if (result.experiment !== undefined)
+    return result.experiment.isCovered ? null : 'The experiment can no longer be carried out';
   const now = new Map(summarizeFaults(result).map((fault) => [fault.id, fault]));
   for (const { id, targets, bit } of recorded.faults) {
     const fault = now.get(id);

@@ -4,6 +4,7 @@ import {
   toFaultEntry,
   withExplicitChecks,
   writeDuration,
+  type Experiment,
   type FaultEntry,
   type RunResult,
   type StepEntry,
@@ -23,6 +24,14 @@ export function withExplicitFaults(
   if (schedule.length === 0) return rest;
   const faults = schedule.map((fault): FaultEntry => ({ ...toFaultEntry(fault), mayMiss: true }));
   return { ...rest, faults };
+}
+
+/** An experiment brings its own faults, so those of the document are left out. */
+export function withExplicitExperiment(
+  document: ScenarioDocument,
+  experiment: Experiment,
+): ScenarioDocument {
+  return { ...omit(withExplicitChecks(document), 'nemesis', 'faults'), experiment };
 }
 
 /** Writes the randomly chosen quorum core into the document. The run keeps its hash. */

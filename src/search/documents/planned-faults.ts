@@ -1,18 +1,29 @@
-import { findPlannedRun, parseRunName } from '../../scenario/index.ts';
+import {
+  findExperiment,
+  findPlannedRun,
+  parseExperimentName,
+  parseRunName,
+} from '../../scenario/index.ts';
 import type { Fault } from '../../sim/index.ts';
 import { compileDocument, withDocument, getRunSubject, type Subject } from './document.ts';
-import { withExplicitFaults } from './explicit.ts';
+import { withExplicitExperiment, withExplicitFaults } from './explicit.ts';
 
 /**
- * Converts a planned run to a scenario with explicit faults and an ordinary seed, which has the same
- * hash. Unlike the run's name, it keeps its meaning when the code or the scenario changes. Returns
- * null for an ordinary seed.
+ * Converts a planned run to a scenario with explicit faults, or an experiment to one with the key
+ * `experiment`. With an ordinary seed, it has the same hash. Unlike the run's name, it keeps its
+ * meaning when the code or the scenario changes. Returns null for an ordinary seed.
  */
 export function withPlannedFaults(
   subject: Subject,
   seed: string,
   schedule: readonly Fault[] | null,
 ): { readonly subject: Subject; readonly seed: string } | null {
+  const base = parseExperimentName(getRunSubject(subject), seed)?.seed;
+  if (base !== undefined) {
+    const { experiment } = findExperiment(compileDocument(subject), { seed })!;
+    const document = { ...withExplicitExperiment(subject.document, experiment), seed: base };
+    return { subject: withDocument(subject, document), seed: base };
+  }
   const name = parseRunName(getRunSubject(subject), seed);
   if (name === null) return null;
   const faults = schedule ?? findPlannedRun(compileDocument(subject), { seed })!.schedule;

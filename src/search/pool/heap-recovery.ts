@@ -1,4 +1,5 @@
 import { CampaignError } from '../campaign/seeds.ts';
+import { isLimitedToPlan } from '../campaign/seeds.ts';
 import { addOutOfMemory, emptyTally, mergeTally } from '../campaign/tally.ts';
 import { makeAbortedSearch, type BugSearchTask } from '../mutants/bug-search.ts';
 import { describeHeapExhaustion } from './heap-monitor.ts';
@@ -70,7 +71,7 @@ async function performSeed(
         : 'A single seed';
     const message = describeHeapExhaustion(what);
     // Only the worker knew which seed or planned run this number stands for.
-    const isNumber = plan.strategy === 'auto' || plan.strategy === 'systematic';
+    const isNumber = plan.strategy === 'auto' || isLimitedToPlan(plan.strategy);
     const run = isNumber ? `of run ${seed}` : seed;
     addOutOfMemory(tally, { scenario: document.name, seed: run, name: 'out of memory', message });
   }

@@ -33,7 +33,7 @@ export interface SeedsTask {
   readonly selectedRuns?: readonly (readonly number[])[] | undefined;
 }
 
-/** Computes the systematic plan of every scenario, which the worker then keeps. */
+/** Computes the plan of every scenario, which the worker then keeps. */
 interface PlansTask {
   readonly kind: 'plans';
   readonly changes: Changes | null;
@@ -125,7 +125,11 @@ export class TaskPerformer {
     let runCounts: number[] | null = null;
     let selections: PlanSelection[] = [];
     try {
-      runCounts = this.#runners.map((runner) => runner.getPlan(changes !== null).runCount);
+      runCounts = this.#runners.map((runner) =>
+        this.#context.plan.strategy === 'experiments'
+          ? runner.listExperiments().length
+          : runner.getPlan(changes !== null).runCount,
+      );
       if (changes !== null)
         selections = this.#context.subjects.map((subject, index) =>
           selectChangedRuns(subject, this.#runners[index]!.getScenario(PLAN_SEED), changes),

@@ -9,6 +9,8 @@ import {
   parseDurationUs,
   runScenario,
   writeDuration,
+  type ExperimentResult,
+  type PropertyResult,
   type RunResult,
 } from '../../scenario/index.ts';
 import type { Fault } from '../../sim/index.ts';
@@ -140,8 +142,10 @@ interface ShrinkSize {
 /** The result of shrinking, as serializable data. */
 export interface ShrinkFindings {
   readonly seed: string;
-  /** The name of the original run, if it was a planned run such as `1.p12`. */
+  /** The name of the original run, if it was a planned run or an experiment. */
   readonly runName?: string;
+  /** Present if the run is an experiment, which is minimal as it is. @internal */
+  readonly experiment?: ExperimentResult & { readonly violation: PropertyResult };
   readonly failure: Failure;
   readonly document: ScenarioDocument;
   /** The trace hash of the shrunk run. */
@@ -214,10 +218,12 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
     return { ...shrink({ ...options, ...planned, schedule: null, onFound }), runName: seed };
   }
   const scenario = compileDocument(subject);
-  const services = scenario.subject.kind === 'services' ? new ServiceRuns() : null;
+  const isExperiment = scenario.experiment !== undefined;
+  const services = scenario.subject.kind === 'services' && !isExperiment ? new ServiceRuns() : null;
+  const startMs = performance.now();
   const first = runScenario(scenario, {
     seed,
-    schedule: options.schedule ?? null,
+    schedule: isExperiment ? null : (options.schedule ?? null),
     ...(services === null ? {} : { prepare: services.prepareOriginal }),
   });
   const violations = listViolationsByPriority(first);
@@ -236,6 +242,7 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
         ? `${subject.document.name} seed ${seed} has no violation, so there is nothing to shrink`
         : `${subject.document.name} seed ${seed} does not violate ${wanted ?? ''}; it violates ${violations.map(({ signature }) => displayName(signature)).join(', ')}`,
     );
+  if (isExperiment) return keepExperiment(subject, first, failure, performance.now() - startMs);
   const defaults = services === null ? DEFAULT_LIMITS : SERVICE_LIMITS;
   const limits = {
     ...defaults,
@@ -293,6 +300,36 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
     result: last.result,
     runs: trials.runs,
     elapsedMs: trials.elapsedMs(),
+  };
+}
+
+/** An experiment has two requests or one fault, so nothing can be removed. */
+function keepExperiment(
+  subject: Subject,
+  result: RunResult,
+  failure: Failure,
+  elapsedMs: number,
+): ShrinkResult {
+  const { seed, hash } = result;
+  const document = { ...subject.document, seed };
+  const size = measureSize(document, result);
+  const violation = result.properties.find(({ name }) => name === failure.property)!;
+  return {
+    subject,
+    result,
+    seed,
+    hash,
+    failure,
+    document,
+    experiment: { ...result.experiment!, violation },
+    before: size,
+    after: size,
+    runs: 1,
+    elapsedMs,
+    minimal: true,
+    explained: true,
+    necessity: [],
+    twin: null,
   };
 }
 

@@ -18,7 +18,7 @@ import {
   parseSeeds,
 } from '../../../src/search/campaign/seeds.ts';
 import { listBuckets } from '../../../src/search/campaign/tally.ts';
-import { compileDocument, type Subject } from '../../../src/search/documents/document.ts';
+import type { Subject } from '../../../src/search/documents/document.ts';
 import { shrink } from '../../../src/search/shrink/shrink.ts';
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 import { createSimTest } from '../../../src/testing/sim-test.ts';
@@ -48,12 +48,10 @@ beforeAll(async () => {
 });
 
 describe('a campaign with `faults: auto`', () => {
-  it('alternates seeds and planned runs until the plan ends', async () => {
-    const scenario = compileDocument(orders);
+  it('alternates seeds and planned runs until the plan ends', () => {
     const numbers = [1, 2, 3, 4, 2 * runCount, 2 * runCount + 1, 2 * runCount + 2];
-    const names = await onNextMacrotask(() =>
-      numbers.map((number) => nameRun(scenario, 'auto', String(number))),
-    );
+    const lengths = { plannedRuns: runCount, experiments: 0 };
+    const names = numbers.map((number) => nameRun(lengths, 'auto', String(number)));
     expect(names).toEqual([
       '1',
       '1.p1',

@@ -42,6 +42,11 @@ export function matchExperimentName(text: string): RunName | null {
   return matchName(EXPERIMENT_NAME, text);
 }
 
+/** Returns true if a run with this seed carries out an experiment. */
+export function isExperiment({ subject, experiment }: Scenario, seed: string): boolean {
+  return experiment !== undefined || parseExperimentName(subject, seed) !== null;
+}
+
 function matchName(pattern: RegExp, text: string): RunName | null {
   const match = pattern.exec(text);
   return match === null ? null : { seed: match[1]!, number: Number(match[2]) };

@@ -1,0 +1,38 @@
+import type { ExperimentCoverage } from '../../search/index.ts';
+import { formatCount, wrapAfterLabel } from '../text/format.ts';
+
+const MAX_NAMED_EXPERIMENTS = 5;
+const WIDTH = 100;
+
+/**
+ * Describes how many of a scenario's experiments a campaign covered, and how to run the rest.
+ * @param scenarioArguments The command-line arguments that select the scenario.
+ */
+export function formatExperimentCoverage(
+  coverage: ExperimentCoverage,
+  scenarioArguments: string,
+  showsName: boolean,
+): string[] {
+  const { planned, covered, checks, notCarriedOut, remaining, remainingSeeds } = coverage;
+  const label = '  experiments    ';
+  const name = showsName ? `${coverage.scenario}: ` : '';
+  if (planned === 0) {
+    const names = checks.map(({ check }) => check).join(' and ');
+    const text = `none, so nothing was checked for ${names}. The clients must send HTTP requests that write data and succeed.`;
+    return wrapAfterLabel(label, name + text, WIDTH);
+  }
+  const parts = checks.map((one) => `${one.check} ${one.covered} of ${one.planned}`).join(', ');
+  const total = `${covered} of ${formatCount(planned, 'experiment')} covered`;
+  const lines = wrapAfterLabel(label, `${name}${total}: ${parts}`, WIDTH);
+  if (notCarriedOut.length > 0) {
+    const more = notCarriedOut.length > MAX_NAMED_EXPERIMENTS ? ', ...' : '';
+    const names = notCarriedOut.slice(0, MAX_NAMED_EXPERIMENTS).join(', ') + more;
+    const text = `${notCarriedOut.length} could not be carried out (${names}); \`splitbrain run --seed ${notCarriedOut[0]!}\` shows why`;
+    lines.push(...wrapAfterLabel('    ', text, WIDTH));
+  }
+  if (remainingSeeds !== null)
+    lines.push(
+      `    ${remaining} left: npx splitbrain fuzz ${scenarioArguments} --strategy experiments --seeds ${remainingSeeds}`,
+    );
+  return lines;
+}

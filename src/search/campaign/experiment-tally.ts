@@ -1,0 +1,109 @@
+import { formatExperimentName, PLAN_SEED } from '../../scenario/index.ts';
+import { compareText, mapValues } from '../../util/index.ts';
+import { RangeSet, type Range } from './ranges.ts';
+import type { RunReport } from './seed-runner.ts';
+
+/** The progress through the experiments of one check. They are identified by their numbers. */
+interface CheckProgress {
+  readonly planned: number;
+  readonly finished: readonly Range[];
+  readonly covered: readonly Range[];
+}
+
+export interface ExperimentTally {
+  /** By scenario and check. Missing if the campaign had no plan of experiments. */
+  experiments?: Record<string, Record<string, CheckProgress>>;
+  /** The number of runs that were experiments. Missing if there were none. */
+  experimentRuns?: number;
+}
+
+/** The part of one scenario's experiments that a campaign covered. */
+export interface ExperimentCoverage {
+  readonly scenario: string;
+  readonly planned: number;
+  readonly covered: number;
+  readonly checks: readonly {
+    readonly check: string;
+    readonly planned: number;
+    readonly covered: number;
+  }[];
+  /** The names of the experiments that ran, but could not be carried out. */
+  readonly notCarriedOut: readonly string[];
+  readonly remaining: number;
+  /** A value for `--seeds` that includes every remaining experiment, or null if there is none. */
+  readonly remainingSeeds: string | null;
+}
+
+export function measureExperiments(
+  name: string,
+  { experiments, result: { scenario, experiment: ran } }: RunReport,
+): ExperimentTally {
+  const runs = ran === undefined ? {} : { experimentRuns: 1 };
+  if (experiments === undefined) return runs;
+  const measure = (check: string): CheckProgress => {
+    const number = ran?.experiment.check === check ? ran.number : null;
+    const finished: Range[] = number === null ? [] : [[number, number + 1]];
+    return {
+      planned: experiments.filter((one) => one.check === check).length,
+      finished,
+      covered: ran?.isCovered === true ? finished : [],
+    };
+  };
+  const checks = (scenario.experimentChecks ?? []).map((check) => [check, measure(check)] as const);
+  return { ...runs, experiments: { [name]: Object.fromEntries(checks) } };
+}
+
+/** The result does not depend on the order in which parts are merged. */
+export function mergeExperiments(
+  total: ExperimentTally,
+  { experiments = {}, experimentRuns }: ExperimentTally,
+): void {
+  if (experimentRuns !== undefined)
+    total.experimentRuns = (total.experimentRuns ?? 0) + experimentRuns;
+  for (const [name, checks] of Object.entries(experiments)) {
+    const sums = (total.experiments ??= {})[name];
+    total.experiments[name] = mapValues(checks, (part, check) => {
+      const sum = sums?.[check] ?? part;
+      return {
+        planned: part.planned,
+        finished: RangeSet.from(sum.finished, part.finished).ranges,
+        covered: RangeSet.from(sum.covered, part.covered).ranges,
+      };
+    });
+  }
+}
+
+/** Counts the random seeds and the planned runs. Only they contribute to the other tallies. */
+export function countOrdinaryRuns(tally: ExperimentTally & { readonly runs: number }): number {
+  return tally.runs - (tally.experimentRuns ?? 0);
+}
+
+export function listExperimentCoverage({
+  experiments = {},
+}: ExperimentTally): ExperimentCoverage[] {
+  return Object.keys(experiments)
+    .sort(compareText)
+    .map((scenario) => {
+      const checks = Object.entries(experiments[scenario]!);
+      const finished = RangeSet.from(...checks.map(([, progress]) => progress.finished));
+      const covered = RangeSet.from(...checks.map(([, progress]) => progress.covered));
+      const planned = checks.reduce((sum, [, progress]) => sum + progress.planned, 0);
+      const numbers = Array.from({ length: planned }, (_, index) => index + 1);
+      const remaining = numbers.filter((number) => !finished.has(number));
+      return {
+        scenario,
+        planned,
+        covered: covered.size,
+        checks: checks.map(([check, progress]) => ({
+          check,
+          planned: progress.planned,
+          covered: RangeSet.from(progress.covered).size,
+        })),
+        notCarriedOut: numbers
+          .filter((number) => finished.has(number) && !covered.has(number))
+          .map((number) => formatExperimentName({ seed: PLAN_SEED, number })),
+        remaining: remaining.length,
+        remainingSeeds: remaining.length === 0 ? null : `${remaining[0]!}..${remaining.at(-1)!}`,
+      };
+    });
+}

@@ -1,0 +1,64 @@
+import { readFileSync } from 'node:fs';
+import { afterAll, beforeEach, expect, it } from 'vitest';
+
+import { Workshop } from './cli.ts';
+
+const workshop = new Workshop();
+afterAll(() => {
+  workshop.remove();
+});
+
+const read = (name: string): string =>
+  readFileSync(new URL(`../search/campaign/lobby/${name}`, import.meta.url), 'utf8');
+
+beforeEach(() => {
+  workshop.write('server.mjs', read('server.js'));
+  workshop.write('client.mjs', read('client.js'));
+  workshop.write(
+    'lobby.yaml',
+    `name: lobby
+services: { api: { entry: ./server.mjs, env: { BUG: '1' }, restart: always } }
+clients: { entry: ./client.mjs }
+duration: 2s
+faults: auto
+checks: { requests-linearizable: true, requests-atomic: true, graceful-shutdown: false }
+`,
+  );
+});
+
+const run = (line: string) => workshop.spawned(line.split(' '));
+const fuzz = (flags: string): string => run(`fuzz lobby.yaml --json ${flags}`).stdout;
+
+it('has the same result with workers and in shards', () => {
+  const flags = '--seeds 6 --no-shrink --no-files';
+  const whole = JSON.parse(fuzz(`${flags} -j 0`));
+  expect(whole.coverage.experiments).toMatchObject([{ covered: 2, notCarriedOut: [] }]);
+  expect(whole.buckets).toMatchObject([{ property: 'requests-linearizable', seed: '1.e1' }]);
+  for (const index of [1, 2])
+    workshop.write(`${index}.json`, fuzz(`${flags} -j 2 --shard ${index}/2`));
+  const merged = JSON.parse(run('merge 2.json 1.json --json').stdout);
+  expect(merged.tally).toEqual(whole.tally);
+  expect(merged.coverage.experiments).toEqual(whole.coverage.experiments);
+});
+
+it('replays a failure, and keeps its meaning in the corpus', () => {
+  const { buckets, shrunk } = JSON.parse(fuzz('--strategy experiments --seeds 1'));
+  const { hash } = buckets[0];
+  expect(shrunk).toMatchObject([{ hash, runs: 1, experiment: { check: 'requests-linearizable' } }]);
+  for (const target of ['lobby.yaml --seed 1.e1', 'last-failed', shrunk[0].file])
+    expect(run(`replay ${target} --expect ${hash}`).code, target).toBe(1);
+
+  expect(JSON.parse(run('corpus add last-failed --json').stdout)).toMatchObject({
+    hash,
+    seed: '1',
+  });
+  const verify = () => {
+    const { code, stdout } = run('corpus verify --json');
+    return [JSON.parse(stdout).entries[0].status, code];
+  };
+  expect(verify()).toEqual(['still failing', 1]);
+  workshop.write('server.mjs', read('server.js').replace("process.env.BUG !== '1' && ", ''));
+  expect(verify()).toEqual(['fixed', 0]);
+  workshop.write('client.mjs', read('client.js').replaceAll('/members', '/players'));
+  expect(verify()).toEqual(['stale', 2]);
+});
