@@ -31,3 +31,5 @@ export {
   type HttpRequestOptions,
 } from './service-client.ts';
 export type { ServiceProcess } from './service-process.ts';
+export type { Connection as SqliteConnection } from './sqlite/engine/connection.ts';
+export { RunDatabases, type CommitListener } from './sqlite/engine/run-databases.ts';

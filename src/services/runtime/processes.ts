@@ -23,4 +23,5 @@ export { startCommand } from './command/command-runner.ts';
 export { compileFile, listCompiledFiles, precompilePrograms } from './process/process-sources.ts';
 export { listProjectFolders } from './project-folders.ts';
 export { startServiceProcess } from './service-process.ts';
+export { openSqliteFile } from './sqlite/outside-access.ts';
 export { createServiceWatchdog } from './watchdog.ts';

@@ -13,12 +13,13 @@ import type { Definition } from '../service-runs.ts';
 export async function withStores(
   definition: Definition,
   use: (world: World, phase: CheckPhase) => void,
+  prepare: (world: World) => void = () => undefined,
 ): Promise<void> {
   const { protocol, scenario } = simulation({ name: 'test', duration: '2s', ...definition });
   await waitForServices();
   const compiled = compileScenario(stringify(scenario), 'test.yaml', { test: protocol });
   await onNextMacrotask(() => {
-    const { world } = runScenario(compiled, { seed: '1', defersChecks: true });
+    const { world } = runScenario(compiled, { seed: '1', defersChecks: true, prepare });
     world.ignoreViolations();
     const phase = new CheckPhase(world, Infinity);
     phase.wait(1_000);

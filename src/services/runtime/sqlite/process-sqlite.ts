@@ -8,6 +8,7 @@ import { createLibsqlAddOn } from './drivers/libsql.ts';
 import { createNodeSqliteModule } from './drivers/node-sqlite/module.ts';
 import { createShellAddOn } from './drivers/shell.ts';
 import { createSqlite3AddOn } from './drivers/sqlite3/add-on.ts';
+import { RunDatabases } from './engine/run-databases.ts';
 import { Vfs } from './engine/vfs.ts';
 import type { SqliteHost } from './host.ts';
 import type { SqliteDeps } from './deps.ts';
@@ -52,7 +53,10 @@ export class ProcessSqlite {
   #vfs: Vfs | null = null;
 
   constructor(deps: SqliteDeps) {
-    const host: SqliteHost = { ...deps, getVfs: () => (this.#vfs ??= new Vfs(host)) };
+    const host: SqliteHost = {
+      ...deps,
+      getVfs: () => (this.#vfs ??= new Vfs(host, RunDatabases.of(deps.context.host.simulation))),
+    };
     this.#host = host;
     deps.context.onReuse(() => {
       // If a package has kept a connection, the rejection makes the run repeat in a new process.

@@ -1,16 +1,17 @@
 // Overview: Reads and changes what the databases of a run contain, so that an experiment can compare
 // outcomes. Call these functions between events, while the clients' nodes are up and their processes
-// have ended. They let a few simulated milliseconds pass, or 3 seconds if a server does not respond.
+// have ended. They let about 50 simulated ms pass, or 3 seconds if a server does not respond.
 
+import { RunDatabases, type CommitListener } from '../../../../services/runtime/index.ts';
 import type { World } from '../../../run/world.ts';
-import { stores } from '../../../subject/service-runtime.ts';
+import { runtime, stores } from '../../../subject/service-runtime.ts';
 import type { Row, StoredData } from './table.ts';
 
 export type { Row, StoredData } from './table.ts';
 
 /** Leaves out migration tables, and whatever is locked or on a node that is down. */
 export function readStoredData({ simulation }: World): StoredData {
-  return stores.loaded.readData(simulation);
+  return stores.loaded.readData(simulation, runtime.loaded.openSqliteFile);
 }
 
 /** Sets a numeric field of a row that {@link readStoredData} returned. Returns false if it cannot. */
@@ -21,5 +22,20 @@ export function writeStoredNumber(
   field: string,
   value: number,
 ): boolean {
-  return stores.loaded.writeNumber(simulation, { place, row, field, value });
+  return stores.loaded.writeNumber(simulation, runtime.loaded.openSqliteFile, {
+    place,
+    row,
+    field,
+    value,
+  });
+}
+
+/**
+ * Calls `listener` just after each commit to a SQLite file, before the driver returns. It may kill
+ * the node's process. Returns a function that removes it.
+ */
+export function watchSqliteCommits({ simulation }: World, listener: CommitListener): () => void {
+  const { commitListeners } = RunDatabases.of(simulation);
+  commitListeners.add(listener);
+  return () => commitListeners.delete(listener);
 }

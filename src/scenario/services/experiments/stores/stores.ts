@@ -8,6 +8,7 @@ import { readMysql } from './mysql.ts';
 import { readPostgres } from './postgres.ts';
 import { readRedis } from './redis.ts';
 import { visitServers, type DatabaseServer } from './server-visits.ts';
+import { visitSqlite, type OpenFile } from './sqlite.ts';
 import {
   applyChange,
   MAX_ROWS,
@@ -27,7 +28,7 @@ const READERS: Readonly<Record<DatabaseEndpoint['kind'], Reader>> = {
   redis: readRedis,
 };
 
-export function readData(simulation: Simulation): StoredData {
+export function readData(simulation: Simulation, openSqlite: OpenFile): StoredData {
   const servers = listServers(simulation);
   const tables = new Map(servers.map((server) => [server, [] as Table[]]));
   visitServers(simulation, servers, async (socket, server) => {
@@ -43,10 +44,13 @@ export function readData(simulation: Simulation): StoredData {
         0,
         MAX_ROWS,
       );
+  visitSqlite(simulation, openSqlite, (place, { rows }) => {
+    data[place] = rows.map(toJsonRow);
+  });
   return data;
 }
 
-export function writeNumber(simulation: Simulation, change: Change): boolean {
+export function writeNumber(simulation: Simulation, openSqlite: OpenFile, change: Change): boolean {
   const servers = listServers(simulation).filter(({ name }) => change.place.startsWith(name));
   let isWritten = false;
   visitServers(simulation, servers, async (socket, { name, endpoint }) => {
@@ -55,6 +59,9 @@ export function writeNumber(simulation: Simulation, change: Change): boolean {
       if ((await applyChange(table, change)) === true) isWritten = true;
       return;
     }
+  });
+  visitSqlite(simulation, openSqlite, (place, table) => {
+    if (place === change.place) isWritten ||= applyChange(table, change) === true;
   });
   return isWritten;
 }

@@ -10,7 +10,7 @@ export type StoredData = Readonly<Record<string, readonly Row[]>>;
 
 /** A table, a collection or a Redis database, with the values that its driver would return. */
 export interface Table<Written = Promise<boolean>> {
-  /** What follows the name of the server in the place, such as `.orders`. */
+  /** The part of the place after the server's name, such as `.orders`. */
   readonly suffix: string;
   /** The fields that identify a row. If there are none, all fields do. */
   readonly keyFields: readonly string[];

@@ -4,7 +4,7 @@ import { OPEN } from '../engine/c-api.ts';
 import { Connection, type Driver } from '../engine/connection.ts';
 import type { SqliteHost } from '../host.ts';
 
-const SHELL: Driver = {
+export const SHELL: Driver = {
   name: 'the sqlite3 command',
   foreignKeys: false,
   doubleQuotedStrings: true,

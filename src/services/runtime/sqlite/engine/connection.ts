@@ -1,4 +1,4 @@
-import type { SqliteHost } from '../host.ts';
+import type { SqliteDeps } from '../deps.ts';
 import { DB_CONFIG, OPEN, type CApi } from './c-api.ts';
 import type { Engine } from './engine.ts';
 import { findMissingFeature } from './missing-features.ts';
@@ -19,6 +19,11 @@ export interface Driver extends DriverPragmas {
   readonly createError: (code: number, message: string, codeText?: string) => Error;
 }
 
+interface ConnectionHost {
+  readonly getVfs: () => Vfs;
+  readonly boundary: Pick<SqliteDeps['boundary'], 'reject'>;
+}
+
 const [FREE_ON_CLOSE, RESIZEABLE, READ_ONLY_IMAGE] = [1, 2, 4];
 const SHARED_MEMORY_URI = /^(?=.*[?&]cache=shared\b)file:(:memory:|[^?]*(?=\?(?:.*&)?mode=memory))/;
 
@@ -32,9 +37,9 @@ export class Connection {
   pointer: number;
   /** Closes objects that must not outlive the connection. */
   readonly onClose: Set<() => void> = new Set();
-  readonly #host: SqliteHost;
+  readonly #host: ConnectionHost;
 
-  constructor(host: SqliteHost, driver: Driver, name: string, flags: number) {
+  constructor(host: ConnectionHost, driver: Driver, name: string, flags: number) {
     this.#host = host;
     this.driver = driver;
     this.vfs = host.getVfs();
@@ -54,6 +59,7 @@ export class Connection {
     this.configure('DQS_DML', driver.doubleQuotedStrings);
     this.configure('DQS_DDL', driver.doubleQuotedStrings);
     this.defaults.applyOnOpen();
+    this.vfs.databases.connections.add(this);
   }
 
   /** The C API, ready for a call that may read or write the database. */
@@ -168,6 +174,7 @@ export class Connection {
     for (const close of this.onClose) close();
     this.c.sqlite3_close_v2(this.pointer);
     this.pointer = 0;
+    this.vfs.databases.connections.delete(this);
   }
 
   /** Throws if a C function has failed. */

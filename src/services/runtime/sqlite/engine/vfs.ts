@@ -12,7 +12,15 @@ import { OPEN } from './c-api.ts';
 import { Engine } from './engine.ts';
 import { FileLock, type LockOwner } from './locks.ts';
 import { BUSY, CANTOPEN, FULL, IOERR, NOTFOUND, OK } from './result-codes.ts';
+import type { DatabaseFile, RunDatabases } from './run-databases.ts';
 import { WalIndex } from './wal-index.ts';
+
+interface VfsHost {
+  readonly context: Pick<SqliteDeps['context'], 'env' | 'files'>;
+  readonly boundary: Pick<SqliteDeps['boundary'], 'reject'>;
+  readonly clocks: Pick<SqliteDeps['clocks'], 'nowMs' | 'wait'>;
+  readonly process: () => Pick<NodeJS.Process, 'cwd'>;
+}
 
 interface VfsFile {
   readonly address: number;
@@ -20,12 +28,15 @@ interface VfsFile {
   readonly descriptor: number;
   readonly inode: FileInode;
   readonly lock: FileLock;
+  /** Null for a journal or a temporary file. */
+  readonly database: DatabaseFile | null;
   /** The first sync of a new journal also makes its directory entry durable. */
   needsFolderSync: boolean;
 }
 
 const JOURNALS = OPEN.MAIN_JOURNAL | OPEN.SUPER_JOURNAL | OPEN.WAL;
 const FILE_CONTROL_HAS_MOVED = 20;
+const FILE_CONTROL_COMMIT_PHASETWO = 22;
 const POWERSAFE_OVERWRITE = 0x1000;
 const SECTOR_BYTES = 4_096;
 const MAX_PATH_BYTES = 4_096;
@@ -36,9 +47,10 @@ export class Vfs {
   readonly engine: Engine;
   /** How many times a WAL has been opened. */
   walOpenCount = 0;
-  readonly #host: SqliteDeps;
+  readonly databases: RunDatabases;
+  readonly owner: LockOwner & { readonly id: number };
+  readonly #host: VfsHost;
   readonly #calls: SystemCalls;
-  readonly #owner: LockOwner;
   readonly #files = new Map<number, VfsFile>();
   readonly #walIndexes = new Map<FileInode, WalIndex>();
   /** The locks that stood in the way of the last request for a lock. */
@@ -46,14 +58,16 @@ export class Vfs {
   /** If set, it receives SQLite's sleeps instead of the clock. */
   #onSleep: ((forUs: number) => void) | null = null;
 
-  constructor(host: SqliteDeps) {
+  constructor(host: VfsHost, databases: RunDatabases) {
     const { env, files } = host.context;
     this.#host = host;
+    this.databases = databases;
     this.#calls = new SystemCalls(
       { env, files },
       { cwd: () => host.process().cwd(), umask: 0o022, print: () => undefined },
     );
-    this.#owner = {
+    this.owner = {
+      id: env.id,
       node: env.name,
       get isAlive() {
         return files.isRunning(env);
@@ -186,7 +200,15 @@ export class Vfs {
     const checkReserved = ({ lock }: VfsFile, out: number): void => {
       engine.writeInt(out, Number(lock.isReserved));
     };
-    const control = ({ path, inode }: VfsFile, operation: number, out: number): number => {
+    const control = (
+      { path, inode, database }: VfsFile,
+      operation: number,
+      out: number,
+    ): number => {
+      if (operation === FILE_CONTROL_COMMIT_PHASETWO && database !== null) {
+        for (const listener of this.databases.commitListeners) listener(database);
+        calls.files.assertRunning(calls.env);
+      }
       if (operation !== FILE_CONTROL_HAS_MOVED) return NOTFOUND;
       engine.writeInt(out, Number(calls.findOrNull(path, 'target') !== inode));
       return OK;
@@ -205,7 +227,7 @@ export class Vfs {
       const index = getOrCreate(
         this.#walIndexes,
         file.inode,
-        () => new WalIndex(file.inode, engine, this.#owner, lookAtFiles),
+        () => new WalIndex(file.inode, engine, this.owner, lookAtFiles),
       );
       index.users.add(file);
       engine.writeInt(out, index.map(region, creates !== 0));
@@ -264,8 +286,12 @@ export class Vfs {
     if (flags & OPEN.DELETEONCLOSE) calls.removeFile(path);
     if (flags & OPEN.WAL) this.walOpenCount += 1;
     const needsFolderSync = (flags & OPEN.CREATE) !== 0 && (flags & JOURNALS) !== 0;
-    const lock = new FileLock(inode, this.#owner);
-    this.#files.set(address, { address, path, descriptor, inode, lock, needsFolderSync });
+    const lock = new FileLock(inode, this.owner);
+    const isDatabase = name !== null && (flags & OPEN.MAIN_DB) !== 0;
+    const database = isDatabase
+      ? this.databases.addFile(this.owner.id, path, calls.user.cwd())
+      : null;
+    this.#files.set(address, { address, path, descriptor, inode, lock, database, needsFolderSync });
     return isWritable ? flags : (flags & ~(OPEN.READWRITE | OPEN.CREATE)) | OPEN.READONLY;
   }
 
@@ -309,7 +335,7 @@ export class Vfs {
     this.#conflicts = [];
     if (this.#onSleep !== null) this.#onSleep(forUs);
     // No other process can run during a blocking wait, so the wait would always time out.
-    else if (conflicts.length > 0 && conflicts.every(({ owner }) => owner !== this.#owner))
+    else if (conflicts.length > 0 && conflicts.every(({ owner }) => owner !== this.owner))
       this.#host.boundary.reject(
         `a blocking wait for a SQLite lock that ${conflicts[0]!.owner.node} holds`,
         'Finish each transaction without an await, or let only one service open the database.',
