@@ -57,6 +57,8 @@ clients: { entry: ./${client}, count: 2 }
 # Faults start in the first 2 s and end by 5 s, so that clients can then check the final state.
 faults: { profile: auto, until: 2s }
 duration: 8s
+# Overlaps and interrupts the clients' requests, to find races and partial writes.
+checks: { requests-linearizable: true, requests-atomic: true }
 `;
 }
 

@@ -58,6 +58,8 @@ export function generateSimulation(
     '  // Each run injects other outages, deploys, broken connections, delays or crashes.',
     "  faults: 'auto',",
     "  duration: '30s',",
+    '  // Overlaps and interrupts these requests, to find races and partial writes.',
+    "  checks: { 'requests-linearizable': true, 'requests-atomic': true },",
   ];
   return formatFile(project, body, printer.printHelpers());
 }
