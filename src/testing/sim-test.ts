@@ -218,7 +218,7 @@ interface Problem {
   readonly thrown: Error | null;
 }
 
-/** What the runs of one test share. */
+/** The state that the runs of one test share. */
 interface TestState {
   readonly always: boolean;
   readonly reached: Map<string, boolean>;

@@ -43,4 +43,5 @@ export default simulation({
 
   faults: 'auto',
   duration: '30s',
+  checks: { 'requests-linearizable': true, 'requests-atomic': true },
 });
