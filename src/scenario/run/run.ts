@@ -51,7 +51,7 @@ function startExperiment(
   scenario: Scenario,
   options: RunOptions,
 ): Generator<NextStep, RunResult> | null {
-  const found = findExperiment(scenario, options);
+  const found = findExperiment(scenario, options.seed);
   return found && runExperiment(scenario, options, found.experiment, found.number);
 }
 

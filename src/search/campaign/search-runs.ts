@@ -1,6 +1,5 @@
 import {
   isExperiment,
-  listExperiments,
   observeBaseline,
   PackageCache,
   PLAN_SEED,
@@ -8,7 +7,6 @@ import {
   runInSteps,
   setBaseline,
   SetupError,
-  type Experiment,
   type RunOptions,
   type RunResult,
   type Scenario,
@@ -27,7 +25,6 @@ export class SearchRuns {
   /** The hash of a baseline that has yet to be repeated with the cache. */
   #uncheckedHash: string | null = null;
   #runCount = 0;
-  #hasBaseline = false;
 
   /** True if two runs had this result's hash, which makes a check of determinism redundant. */
   isRepeated(result: RunResult): boolean {
@@ -46,14 +43,8 @@ export class SearchRuns {
       return () => ({ hash: readHash(), baseline: readBaseline() });
     });
     setBaseline(scenario, baseline, PLAN_SEED);
-    this.#hasBaseline = true;
-    if (checksCache) this.#uncheckedHash = hash;
-  }
 
-  /** Every worker must get the same plan, so its recording reuses no package of an earlier run. */
-  listExperiments(scenario: Scenario): readonly Experiment[] {
-    const isFirstRun = this.#runCount === 0 && !this.#hasBaseline;
-    return listExperiments(scenario, isFirstRun ? this.#packages.prepare : undefined);
+    if (checksCache) this.#uncheckedHash = hash;
   }
 
   #observeHash(world: World): () => string {

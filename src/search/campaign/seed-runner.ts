@@ -2,6 +2,7 @@ import type { Figure } from '../../protocols/index.ts';
 import {
   getOutcome,
   getPlan,
+  listExperiments,
   isExperiment,
   PLAN_SEED,
   RESPONSES_METRIC,
@@ -140,7 +141,7 @@ export class SeedRunner {
 
   /** Returns the plan of experiments. The first call records a run without faults. */
   listExperiments(): readonly Experiment[] {
-    return this.#runs.listExperiments(this.getScenario(PLAN_SEED));
+    return listExperiments(this.getScenario(PLAN_SEED));
   }
 
   /**
@@ -219,7 +220,7 @@ export class SeedRunner {
       marks,
       ...(handlers !== undefined && { errorHandlers: countHandlers(handlers) }),
       ...(this.#plan.figures === true ? { figures: result.figures } : {}),
-      ...(hasExperiments && { experiments: this.#runs.listExperiments(scenario) }),
+      ...(hasExperiments && { experiments: listExperiments(scenario) }),
       result,
     };
   }

@@ -20,7 +20,7 @@ export function withPlannedFaults(
 ): { readonly subject: Subject; readonly seed: string } | null {
   const base = parseExperimentName(getRunSubject(subject), seed)?.seed;
   if (base !== undefined) {
-    const { experiment } = findExperiment(compileDocument(subject), { seed })!;
+    const { experiment } = findExperiment(compileDocument(subject), seed)!;
     const document = { ...withExplicitExperiment(subject.document, experiment), seed: base };
     return { subject: withDocument(subject, document), seed: base };
   }

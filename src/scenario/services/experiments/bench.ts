@@ -15,7 +15,7 @@ import { PhaseAborted } from '../resilience/check-phase.ts';
 import type { CallChoice } from './experiment.ts';
 import type { State } from './observe.ts';
 import { getRecording, type Recording } from './recording.ts';
-import { runUntil, startTrial, type TrialOptions } from './start-trial.ts';
+import { collectHashes, runUntil, startTrial, type TrialOptions } from './start-trial.ts';
 import { Trial, type Response } from './trial.ts';
 
 const MAX_CACHED_TRIALS = 100;
@@ -43,15 +43,9 @@ export interface Reference extends Outcome {
 /** The run ended before the experiment was decided, or the experiment cannot be carried out. */
 export class NotCovered extends Error {}
 
-/** The trials that an experiment shared were recorded with other state in their packages. */
-export class StaleTrials extends Error {}
-
-interface Shared {
-  readonly prefixHash: string;
-  readonly value: unknown;
-}
-
-const caches = new WeakMap<Recording, Map<string, Shared>>();
+const caches = new WeakMap<Recording, Map<string, unknown>>();
+/** The recordings whose packages keep state, so that each trial must load them again. */
+const needFreshPackages = new WeakSet<Recording>();
 
 /** Each `yield` lets the caller interrupt the experiment between two trials. */
 export type Steps<Result> = Generator<'events', Result>;
@@ -62,14 +56,13 @@ export class Bench {
   /** The simulation that the result describes. */
   disturbed: ActiveRun | null = null;
   readonly #options: RunOptions;
-  readonly #cache: Map<string, Shared>;
-  readonly #prefixHashes = new Set<string>();
+  readonly #cache: Map<string, unknown>;
 
   constructor(scenario: Scenario, options: RunOptions) {
     this.scenario = scenario;
     this.#options = options;
-    this.recording = getRecording(scenario, options.prepareAll);
-    this.#cache = getOrCreate(caches, this.recording, () => new Map<string, Shared>());
+    this.recording = getRecording(scenario);
+    this.#cache = getOrCreate(caches, this.recording, () => new Map<string, unknown>());
   }
 
   /**
@@ -83,19 +76,15 @@ export class Bench {
     schedule: readonly Fault[] = [],
   ): Steps<Result> {
     const text = JSON.stringify([key, cutUs]);
-    let shared = this.#cache.get(text);
-    if (shared === undefined) {
-      const { prepareAll: prepare } = this.#options;
-      const run = startTrial(this.scenario, { schedule, ...(prepare && { prepare }) });
-      const trial = this.#begin(run, cutUs, MAX_EVENTS);
-      shared = { prefixHash: trial.prefixHash, value: whileRunning(() => script(trial)) };
+    if (!this.#cache.has(text)) {
+      const trial = this.#begin({ schedule }, cutUs);
+      const result = whileRunning(() => script(trial));
       if (this.#cache.size >= MAX_CACHED_TRIALS)
         this.#cache.delete(this.#cache.keys().next().value!);
-      this.#cache.set(text, shared);
+      this.#cache.set(text, result);
       yield 'events';
     }
-    this.#prefixHashes.add(shared.prefixHash);
-    return shared.value as Result;
+    return this.#cache.get(text) as Result;
   }
 
   /** Runs the trial that the result describes. */
@@ -104,31 +93,14 @@ export class Bench {
     faults: readonly Fault[],
     script: (trial: Trial) => Result,
   ): Result {
-    const run = this.startDisturbed(faults);
-    const trial = this.#begin(
-      run,
-      cutUs,
-      Math.min(this.#options.untilEvent ?? Infinity, MAX_EVENTS),
-    );
-    if ([...this.#prefixHashes].some((hash) => hash !== trial.prefixHash)) {
-      this.#cache.clear();
-      throw new StaleTrials();
-    }
+    const options = { ...this.#options, schedule: this.#options.schedule ?? faults };
+    const trial = this.#begin(options, cutUs, (run) => (this.disturbed = run));
     return whileRunning(() => script(trial));
   }
 
-  startDisturbed(faults: readonly Fault[]): ActiveRun {
-    const { prepare, prepareAll, schedule } = this.#options;
-    const options: TrialOptions = {
-      ...this.#options,
-      seed: '1',
-      schedule: schedule ?? faults,
-      prepare: (world) => {
-        prepareAll?.(world);
-        prepare?.(world);
-      },
-    };
-    return (this.disturbed = startTrial(this.scenario, options));
+  /** Creates the simulation for the result of an experiment that was not carried out. */
+  startUndisturbed(): void {
+    this.disturbed = startTrial(this.scenario, { ...this.#options, schedule: [] });
   }
 
   /** Returns the call of an outcome that a choice selects. */
@@ -162,9 +134,26 @@ export class Bench {
     return this.recording.nodes[node]!.name;
   }
 
-  #begin(run: ActiveRun, cutUs: number, maxEvents: number): Trial {
-    if (!runUntil(run, cutUs, 'running an experiment', maxEvents))
-      throw new NotCovered('the run ended before the request');
+  #begin(options: TrialOptions, cutUs: number, onStart?: (run: ActiveRun) => void): Trial {
+    const prepareAll = needFreshPackages.has(this.recording) ? undefined : this.#options.prepareAll;
+    const run = startTrial(this.scenario, {
+      ...options,
+      prepare: (world) => {
+        prepareAll?.(world);
+        options.prepare?.(world);
+      },
+    });
+    onStart?.(run);
+    const hashes = collectHashes(run);
+    const maxEvents = Math.min(options.untilEvent ?? Infinity, MAX_EVENTS);
+    const isReached = runUntil(run, cutUs, 'running an experiment', maxEvents);
+    if (hashes.some((hash, index) => hash !== this.recording.hashes[index])) {
+      if (prepareAll === undefined)
+        throw new NotCovered('the run differed from the recording before the request');
+      needFreshPackages.add(this.recording);
+      return this.#begin(options, cutUs, onStart);
+    }
+    if (!isReached) throw new NotCovered('the run ended before the request');
     return whileRunning(() => new Trial(run, maxEvents));
   }
 }

@@ -24,6 +24,9 @@ export interface CallChoice {
   readonly nth: number;
 }
 
+/** The `call` that stands for the commit of a SQLite transaction, which is not sent anywhere. */
+export const SQLITE_COMMIT = 'SQLite commit';
+
 /** Two requests overlap. */
 export interface Race {
   readonly check: typeof REQUESTS_LINEARIZABLE;
@@ -36,13 +39,13 @@ export interface Race {
   readonly atLimit?: boolean | undefined;
 }
 
-export const INTERRUPTIONS = ['kill', 'lose-request', 'lose-response'] as const;
+export const INTERRUPTIONS = ['kill', 'kill-before', 'lose-request', 'lose-response'] as const;
 
 /** One fault interrupts a write. */
 export interface Interruption {
   readonly check: typeof REQUESTS_ATOMIC;
   readonly request: RequestChoice;
-  /** `kill` kills the sender after the call has been executed. The others reset its connection. */
+  /** `kill` kills the sender after the call is executed, and `kill-before` before it arrives. The others reset its connection. */
   readonly fault: (typeof INTERRUPTIONS)[number];
   readonly at: CallChoice;
 }

@@ -53,7 +53,7 @@ function suggestForWrite({
   const listWrites = (calls: readonly Call[]): Call[] =>
     calls.filter((one) => mayWrite(one) && one.site !== null);
   const count = (calls: readonly Call[]): number =>
-    calls.filter(({ pattern }) => pattern === call!.pattern).length;
+    calls.filter(({ pattern }) => pattern === call?.pattern).length;
   if (outcome.responses[0]!.isSuccess && count(outcome.calls) > count(done!.calls))
     return 'The write was repeated. Store the id of the message or the idempotency key in the same transaction as the write.';
   const servers = new Set(listWrites(done!.calls).map(({ to }) => to));

@@ -11,16 +11,18 @@ import {
   type Steps,
 } from './bench.ts';
 import { Comparison, hasUnusualWrite, VISIBLE } from './compare.ts';
-import type { Interruption } from './experiment.ts';
+import { SQLITE_COMMIT, type Interruption } from './experiment.ts';
 import { listClosestDifferences, quoteCall, type Difference, type Finding } from './finding.ts';
 import { chooseReads, observeState, type Read } from './observe.ts';
 import { findSample, type Sample } from './recording.ts';
 import { hasIdempotencyKey } from './request-text.ts';
+import { watchSqliteCommits } from './stores/stored-data.ts';
 import type { Response, Trial } from './trial.ts';
 
 /** The time for recovery. The first exceeds the usual intervals of redelivery, and the second those of sweepers. */
 const RECOVERY_US = [75_000_000, 330_000_000] as const;
 const DOWNTIME_US = 500_000;
+
 /** A serial trial restarts the service this long after the request. */
 const RESTART_AFTER_US = 10_000_000;
 const RETRY_PAUSES_US = [3_000_000, 10_000_000, 30_000_000];
@@ -44,11 +46,12 @@ function* check(bench: Bench, trials: WriteTrials): Steps<Finding> {
   const references = [done, omitted];
   const judge = (): Difference | null => findDifference(comparison, outcome, references);
   // What a restart alone changes, such as sessions in memory, is not the fault of the request.
-  const variants = [{ restarted: call.from }, { control: 1 }, { control: 2 }];
+  const restarted = call?.from ?? trials.sample.call.to;
+  const variants = [{ restarted }, { control: 1 }, { control: 2 }];
   for (const options of variants)
     for (const serial of [done, omitted]) {
       if (judge()?.severity !== 'failure') break;
-      if ('restarted' in options && bench.disturbed!.world.simulation.hosts[call.from]!.boots === 1)
+      if ('restarted' in options && bench.disturbed!.world.simulation.hosts[restarted]!.boots === 1)
         continue;
       const variant = yield* trials.runSerial(serial === done, options);
       references.push(variant);
@@ -109,43 +112,69 @@ class WriteTrials {
     return { ...outcome, label: isSent ? 'without a fault' : 'never sent' };
   }
 
-  runInterrupted(
-    done: Outcome,
-  ): Pick<Finding, 'outcome' | 'description'> & { readonly call: Call } {
+  runInterrupted(done: Outcome): Pick<Finding, 'outcome' | 'description' | 'call'> {
     const bench = this.#bench;
     const { fault: kind, at } = this.#interruption;
-    const planned = bench.findCall(done, at);
-    const [from, to] = [bench.getName(planned.from), bench.getName(planned.to)];
-    const isAnswered = kind !== 'lose-request' && planned.answered !== null;
-    const fault: Fault = {
-      id: 'interruption',
-      start: {
-        when: bench.aimAt(
-          done,
-          planned,
-          isAnswered ? 'answered' : kind === 'lose-request' ? 'sent' : 'delivered',
-        ),
-        delayUs: 0,
-      },
-      end: kind === 'kill' ? { forUs: DOWNTIME_US } : null,
-      action: (kind === 'kill' ? kill(from, DOWNTIME_US) : resetConnection()).action,
-    };
     const isRetried = hasIdempotencyKey(this.sample);
-    const outcome = bench.disturb(this.sample.atUs, [fault], (trial) =>
+    const describe = (what: string): string =>
+      isRetried
+        ? `sent ${this.sample.route}, ${what}, and sent it again with the same idempotency key`
+        : `sent ${this.sample.route}, and ${what}`;
+    if (at.call === SQLITE_COMMIT) {
+      const outcome = bench.disturb(this.sample.atUs, [], (trial) =>
+        this.#runWithCrash(trial, at.nth, isRetried),
+      );
+      return {
+        outcome,
+        call: null,
+        description: describe(`killed ${at.from} after SQLite commit ${at.nth}`),
+      };
+    }
+    const faults = this.#createFaults(done, bench.findCall(done, at));
+    const outcome = bench.disturb(this.sample.atUs, faults, (trial) =>
       this.#run(trial, true, isRetried),
     );
     const call = bench.findCall(outcome, at);
+    const [from, to] = [bench.getName(call.from), bench.getName(call.to)];
     const what = {
       kill: `killed ${from} after ${to} executed`,
+      'kill-before': `killed ${from} before ${to} received`,
       'lose-request': `reset the connection before ${to} received`,
       'lose-response': `reset the connection after ${to} executed`,
     }[kind];
-    const retry = isRetried ? ', and sent the request again with the same idempotency key' : '';
-    return {
-      outcome,
+    return { outcome, call, description: describe(`${what} ${quoteCall(call)}`) };
+  }
+
+  #createFaults(done: Outcome, call: Call): Fault[] {
+    const { fault: kind } = this.#interruption;
+
+    const executed = call.answered === null ? 'delivered' : 'answered';
+    const when = this.#bench.aimAt(
+      done,
       call,
-      description: `sent ${this.sample.route}, ${isRetried ? '' : 'and '}${what} ${quoteCall(call)}${retry}`,
-    };
+      kind === 'kill' || kind === 'lose-response' ? executed : 'sent',
+    );
+    const start = { when, delayUs: 0 };
+    const reset = { id: 'reset', start, end: null, action: resetConnection().action };
+    const { action } = kill(this.#bench.getName(call.from), DOWNTIME_US);
+    const crash = { id: 'kill', start, end: { forUs: DOWNTIME_US }, action };
+    if (kind === 'kill') return [crash];
+    // Without the reset, the kernel would still deliver what the killed process has written.
+    return kind === 'kill-before' ? [reset, crash] : [reset];
+  }
+
+  #runWithCrash(trial: Trial, nth: number, isRetried: boolean): Outcome {
+    const { simulation } = trial.world;
+    let count = 0;
+    const stop = watchSqliteCommits(trial.world, ({ node }) => {
+      if (node !== this.sample.call.to || (count += 1) !== nth) return;
+      simulation.start(node, simulation.nowUs + DOWNTIME_US);
+      simulation.hosts[node]!.crash('process-kill', 'after a SQLite commit');
+    });
+    const outcome = this.#run(trial, true, isRetried);
+    stop();
+    if (count < nth) throw new NotCovered(`there was no SQLite commit ${nth}`);
+    return outcome;
   }
 
   #run(trial: Trial, isSent: boolean, isRetried: boolean): Outcome {

@@ -2,13 +2,15 @@
 
 import { isWrite, isWriteAccess, type Call, type DataAccess } from '../../../sim/index.ts';
 import { groupBy } from '../../../util/index.ts';
-import type { World } from '../../run/world.ts';
+
 import type { Scenario } from '../../scenario.ts';
+import { getStatus } from '../resilience/service-state.ts';
 import { rankRuns, type Ranked } from '../systematic/ranking.ts';
 import {
   formatAcceptance,
   REQUESTS_ATOMIC,
   REQUESTS_LINEARIZABLE,
+  SQLITE_COMMIT,
   type CallChoice,
   type Experiment,
   type Interruption,
@@ -22,6 +24,8 @@ import { hasIdempotencyKey } from './request-text.ts';
 const MAX_ROUTES = 40;
 const MAX_OCCURRENCES = 12;
 const MAX_CALLS = 16;
+/** Most requests have no limit, which only trying shows. */
+const MAX_AT_LIMIT = 3;
 
 interface Candidate extends Ranked {
   readonly experiment: Experiment;
@@ -30,13 +34,10 @@ interface Candidate extends Ranked {
 const plans = new WeakMap<Recording, readonly Experiment[]>();
 
 /** Returns the plan of a scenario. The first call records the requests of its clients. */
-export function listExperiments(
-  scenario: Scenario,
-  prepareAll?: (world: World) => void,
-): readonly Experiment[] {
+export function listExperiments(scenario: Scenario): readonly Experiment[] {
   const { experimentChecks: checks = [] } = scenario;
   if (checks.length === 0) return [];
-  const recording = getRecording(scenario, prepareAll);
+  const recording = getRecording(scenario);
   if (!plans.has(recording)) {
     const usable = recording.samples.filter(({ isUsable }) => isUsable);
     const routes = [...groupBy(usable, ({ route }) => route).values()]
@@ -92,38 +93,53 @@ function listRaces(recording: Recording, routes: readonly (readonly Sample[])[])
         : [...listPair(one, other, 0.7), ...listPair(other, one, 0.7).filter(isPaused)];
     });
     if (!first.isWrite) return withOthers;
-    const [one, other] = findPair(samples, samples) ?? [];
+    // A request that was refused, because another came first, is its natural rival.
+    const rivals = recording.samples
+      .filter((one) => one.route === first.route && (one.isUsable || isRefused(one)))
+      .slice(0, MAX_OCCURRENCES);
+    const pairs = [true, false].map((isSamePath) =>
+      findPair(samples, rivals, (one, other) => (one.path === other.path) === isSamePath),
+    );
     const isRepeatable = samples.some((next) => next !== first && next.path === first.path);
     // Hashing a password takes too long to do it many times.
     const mayHaveLimit = isRepeatable && first.method === 'POST' && !/password/i.test(first.body);
     return [
       ...listPair(first, first, 1),
-      ...(one === undefined || other === undefined ? [] : listPair(one, other, 0.9)),
-      ...(mayHaveLimit ? listPair(first, first, 0.9, true) : []),
+      ...pairs.flatMap((pair) => (pair === null ? [] : listPair(...pair, 0.9))),
+      ...(mayHaveLimit
+        ? listPair(first, first, 0.9, true)
+            .sort((one, other) => other.weight - one.weight)
+            .slice(0, MAX_AT_LIMIT)
+        : []),
       ...withOthers,
     ];
   });
 }
 
+const isRefused = ({ call }: Sample): boolean =>
+  [400, 403, 409, 410, 422].includes(getStatus(call));
 const isPaused = ({ experiment }: Candidate): boolean => (experiment as Race).pauseAt !== undefined;
 
 /** Returns the earliest two different requests that touch the same data, and can be sent at one time. */
 function findPair(
   ones: readonly Sample[],
   others: readonly Sample[],
+  isWanted: (one: Sample, other: Sample) => boolean = () => true,
 ): readonly [Sample, Sample] | null {
   const pairs = ones.flatMap((one) => others.map((other) => [one, other] as const));
   const getCutUs = ([one, other]: readonly [Sample, Sample]): number =>
     Math.min(one.atUs, other.atUs);
   const possible = pairs.filter(
     (pair) =>
+      isWanted(...pair) &&
       pair.some((one) => one.isWrite) &&
       !pair[0].bytes.equals(pair[1].bytes) &&
       pair.every(({ validFromUs }) => validFromUs <= getCutUs(pair)) &&
       touchSameData(...pair),
   );
   const rate = (pair: readonly [Sample, Sample]): number =>
-    Number(listTokens(pair[0]).some((token) => listTokens(pair[1]).includes(token))) * 2 +
+    listTokens(pair[0]).filter((token) => listTokens(pair[1]).includes(token)).length +
+    Number(isRefused(pair[1])) +
     Number(pair[0].call.from !== pair[1].call.from) / 2;
   return possible.sort((a, b) => rate(b) - rate(a) || getCutUs(a) - getCutUs(b))[0] ?? null;
 }
@@ -160,7 +176,9 @@ function listOverlaps(
 ): Candidate[] {
   const calls = first.calls.slice(0, MAX_CALLS);
   const ratePause = (call: Call, index: number): number => {
-    const isContested = second.calls.some((rival) => conflicts(call, rival));
+    const isContested = [...second.calls, ...(isRefused(second) ? calls : [])].some((rival) =>
+      conflicts(call, rival),
+    );
     if (calls.slice(index + 1).some(mayWrite) && isContested) return mayWrite(call) ? 0.5 : 1;
     // The handler may keep its state in memory, and change it when the call returns.
     if (!first.isWrite || call.effect === 'none' || call.transaction !== null) return 0;
@@ -206,33 +224,52 @@ function listInterruptions(
       (call) => mayWrite(call) && (call.transaction?.end ?? call) === call,
     );
     const isRetried = hasIdempotencyKey(sample);
-    return calls.flatMap((call, index) => {
-      const isEffect = effects.includes(call);
-      const before = effects.filter((one) => calls.indexOf(one) < index);
-      const after = effects.filter((one) => calls.indexOf(one) > index);
-      const isRepeated = isRetried || !sample.calls.includes(call);
-      const isUnawaited =
-        call.sent.event > (sample.call.answered?.event ?? Infinity) && sample.calls.includes(call);
-      const base = isEffect ? 1 : 0.1 * Number(call.effect !== 'none');
-      const weights: Readonly<Record<Interruption['fault'], number>> = {
-        kill:
-          base * (after.length > 0 || isRepeated ? 1 : 0.1) * Number(isEffect || before.length > 0),
-        'lose-request': base * (isUnawaited ? 1 : before.length > 0 ? 0.6 : 0.25),
-        'lose-response': base * (after.length > 0 || isRepeated ? 0.6 : 0.15) * Number(isEffect),
+    const commits = Array.from({ length: Math.min(sample.commitCount, MAX_CALLS) }, (_, index) => {
+      const at = {
+        from: recording.nodes[sample.call.to]!.service,
+        call: SQLITE_COMMIT,
+        nth: index + 1,
       };
-      const at = chooseCall(recording, calls, call);
-      return Object.entries(weights).map(([fault, weight]) =>
-        toCandidate(
-          {
-            check: REQUESTS_ATOMIC,
-            request: choose(sample),
-            fault: fault as Interruption['fault'],
-            at,
-          },
-          weight,
-        ),
+      const isLast = at.nth === sample.commitCount && effects.length === 0;
+      return toCandidate(
+        { check: REQUESTS_ATOMIC, request: choose(sample), fault: 'kill', at },
+        isLast ? Number(isRetried) : 1,
       );
     });
+    return [
+      ...commits,
+      ...calls.flatMap((call, index) => {
+        const isEffect = effects.includes(call);
+        const before = effects.filter((one) => calls.indexOf(one) < index);
+        const after = effects.filter((one) => calls.indexOf(one) > index);
+        const isRepeated = isRetried || !sample.calls.includes(call);
+        const isUnawaited =
+          (call.answered?.event ?? 0) > (sample.call.answered?.event ?? Infinity) &&
+          sample.calls.includes(call);
+        const base = isEffect ? 1 : 0.1 * Number(call.effect !== 'none');
+        const weights: Readonly<Record<Interruption['fault'], number>> = {
+          kill:
+            base *
+            (after.length > 0 || isRepeated ? 1 : 0.1) *
+            Number(isEffect || before.length > 0),
+          'kill-before': base * Number(isUnawaited),
+          'lose-request': base * (isUnawaited ? 1 : before.length > 0 ? 0.6 : 0.25),
+          'lose-response': base * (after.length > 0 || isRepeated ? 0.6 : 0.15) * Number(isEffect),
+        };
+        const at = chooseCall(recording, calls, call);
+        return Object.entries(weights).map(([fault, weight]) =>
+          toCandidate(
+            {
+              check: REQUESTS_ATOMIC,
+              request: choose(sample),
+              fault: fault as Interruption['fault'],
+              at,
+            },
+            weight,
+          ),
+        );
+      }),
+    ];
   });
 }
 

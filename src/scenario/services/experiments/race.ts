@@ -281,13 +281,10 @@ function findDifference(
       everything,
     );
   }
-  const hasStored = visible.some((one) => comparison.matches(outcome, one, ['stored']));
+  if (visible.some((one) => comparison.matches(outcome, one, ['stored']))) return null;
   // A response may show a state between the two requests, so it counts only with the stored data.
   const hasBodies = possible.some((one) => comparison.matches(outcome, one, ['bodies']));
-  if (hasStored)
-    return hasBodies
-      ? null
-      : describe('note', 'got response bodies that no serial order gives', possible, ['bodies']);
+
   const isSeen = !hasBodies && samples.every(({ isWrite }) => isWrite);
   return isSeen
     ? describe(

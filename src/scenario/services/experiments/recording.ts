@@ -3,14 +3,15 @@
 import { maskIdentifiers } from '../../../services/wire/index.ts';
 import { CallLog, type Call } from '../../../sim/index.ts';
 import { groupBy } from '../../../util/index.ts';
-import type { World } from '../../run/world.ts';
+
 import type { Scenario } from '../../scenario.ts';
 import { observeBaseline, type BaselineNode } from '../auto/baseline.ts';
 import { RequestRecorder, type RecordedRequest } from '../resilience/request-recorder.ts';
 import { hasSucceeded } from '../resilience/service-state.ts';
 import type { RequestChoice } from './experiment.ts';
 import { listCredentials, parseRequest, type ParsedRequest } from './request-text.ts';
-import { runUntil, startTrial } from './start-trial.ts';
+import { collectHashes, runUntil, startTrial } from './start-trial.ts';
+import { watchSqliteCommits } from './stores/stored-data.ts';
 
 /** A response that takes longer is a stream or a long poll, which cannot be compared. */
 const MAX_RESPONSE_US = 5_000_000;
@@ -23,7 +24,10 @@ export interface Sample extends RecordedRequest, RequestChoice, ParsedRequest {
   /** From this time on, the ids and tokens in it exist. */
   readonly validFromUs: number;
   readonly isWrite: boolean;
+  /** It succeeded, and not as a stream or a long poll. */
   readonly isUsable: boolean;
+  /** The number of SQLite transactions that its receiver committed meanwhile. */
+  readonly commitCount: number;
   /** The calls that services made to handle it. */
   readonly calls: readonly Call[];
 }
@@ -33,12 +37,14 @@ export interface Recording {
   readonly samples: readonly Sample[];
   /** The calls of services that belong to no request, such as those of a worker. */
   readonly backgroundCalls: readonly Call[];
+  /** See {@link collectHashes}. */
+  readonly hashes: readonly string[];
 }
 
 const recordings = new WeakMap<Scenario, Recording>();
 
-export function getRecording(scenario: Scenario, prepare?: (world: World) => void): Recording {
-  if (!recordings.has(scenario)) recordings.set(scenario, record(scenario, prepare));
+export function getRecording(scenario: Scenario): Recording {
+  if (!recordings.has(scenario)) recordings.set(scenario, record(scenario));
   return recordings.get(scenario)!;
 }
 
@@ -56,8 +62,12 @@ export function isDataCall({ kind, routine }: Call): boolean {
   return kind === 'request' && routine === null;
 }
 
-function record(scenario: Scenario, prepare?: (world: World) => void): Recording {
-  const run = startTrial(scenario, { schedule: [], ...(prepare && { prepare }) });
+/** It loads all packages afresh, so that it is the same in every thread. */
+function record(scenario: Scenario): Recording {
+  const run = startTrial(scenario, { schedule: [] });
+  const hashes = collectHashes(run);
+  const commits: { readonly node: number; readonly event: number }[] = [];
+  watchSqliteCommits(run.world, ({ node }) => commits.push({ node, event: run.trace.events }));
   const { simulation } = run.world;
   const readBaseline = observeBaseline(run.world);
   const recorder = new RequestRecorder();
@@ -96,13 +106,18 @@ function record(scenario: Scenario, prepare?: (world: World) => void): Recording
         isWrite: call.effect !== 'read',
         isUsable: hasSucceeded(call) && received!.atUs - sent.atUs < MAX_RESPONSE_US,
         calls: byRoot.get(call) ?? [],
+        commitCount: commits.filter(
+          ({ node, event }) =>
+            node === call.to && event >= sent.event && event <= (call.answered?.event ?? 0),
+        ).length,
       };
     });
   const getValidFromUs = createValidityTest(requests, originUs);
   return {
     nodes,
+    hashes,
     samples: requests.map((request) => ({ ...request, validFromUs: getValidFromUs(request) })),
-    backgroundCalls: own.filter((call) => nodes[findRoot(call).from]!.role === 'service'),
+    backgroundCalls: own.filter((call) => nodes[findRoot(call).from]!.role !== 'client'),
   };
 }
 

@@ -5,24 +5,23 @@ import type { RunOptions } from '../../run/run-options.ts';
 import type { RunResult } from '../../run/run-result.ts';
 import type { Scenario } from '../../scenario.ts';
 import { parseExperimentName } from '../systematic/run-name.ts';
-import { Bench, NotCovered, StaleTrials, type Steps } from './bench.ts';
+import { Bench, NotCovered, type Steps } from './bench.ts';
 import { formatAcceptance, REQUESTS_ATOMIC, type Experiment } from './experiment.ts';
 import { explainFailure, summarize } from './explain.ts';
 import type { Finding } from './finding.ts';
 import { runInterruption } from './interruption.ts';
 import { listExperiments } from './plan-experiments.ts';
 import { runRace } from './race.ts';
-import { runUntil } from './start-trial.ts';
 
 /** Returns the experiment that a run's name or its scenario selects, or null for an ordinary run. */
 export function findExperiment(
   scenario: Scenario,
-  { seed, prepareAll }: RunOptions,
+  seed: string,
 ): { readonly experiment: Experiment; readonly number: number | null } | null {
   const number = parseExperimentName(scenario.subject, seed)?.number ?? null;
   if (number === null)
     return scenario.experiment === undefined ? null : { experiment: scenario.experiment, number };
-  const plan = listExperiments(scenario, prepareAll);
+  const plan = listExperiments(scenario);
   const experiment = plan[number - 1];
   if (experiment !== undefined) return { experiment, number };
   const message = `there is no experiment ${seed}: ${plan.length === 0 ? 'the plan is empty' : `the last one is 1.e${plan.length}`}`;
@@ -40,9 +39,8 @@ export function* runExperiment(
   experiment: Experiment,
   number: number | null,
 ): Steps<RunResult> {
-  const { bench, finding } = yield* attempt(scenario, options, experiment, true);
-  if (bench.disturbed === null)
-    runUntil(bench.startDisturbed([]), 0, 'running an experiment', options.untilEvent);
+  const bench = new Bench(scenario, options);
+  const finding = yield* attempt(bench, experiment);
   const { limits } = bench.disturbed!.world.simulation;
   const finished = bench.disturbed!.finish();
   const isCovered = !(finding instanceof NotCovered);
@@ -85,23 +83,15 @@ export function* runExperiment(
   });
 }
 
-function* attempt(
-  scenario: Scenario,
-  options: RunOptions,
-  experiment: Experiment,
-  mayRetry: boolean,
-): Steps<{ readonly bench: Bench; readonly finding: Finding | NotCovered }> {
-  const bench = new Bench(scenario, options);
+function* attempt(bench: Bench, experiment: Experiment): Steps<Finding | NotCovered> {
   try {
-    const steps =
-      experiment.check === REQUESTS_ATOMIC
-        ? runInterruption(bench, experiment)
-        : runRace(bench, experiment);
-    return { bench, finding: yield* steps };
+    return yield* experiment.check === REQUESTS_ATOMIC
+      ? runInterruption(bench, experiment)
+      : runRace(bench, experiment);
   } catch (error) {
-    if (error instanceof NotCovered) return { bench, finding: error };
-    if (!(error instanceof StaleTrials)) throw error;
-    if (mayRetry) return yield* attempt(scenario, options, experiment, false);
-    return { bench, finding: new NotCovered('its runs differed before the requests were sent') };
+    if (!(error instanceof NotCovered)) throw error;
+    // The result needs a simulation.
+    if (bench.disturbed === null) bench.startUndisturbed();
+    return error;
   }
 }

@@ -10,19 +10,32 @@ const DURATION_US = 3_600_000_000;
 
 export interface TrialOptions extends Omit<RunOptions, 'seed' | 'schedule'> {
   readonly schedule: readonly Fault[];
-  /** The name that the result has. */
-  readonly seed?: string;
 }
 
 /** Creates one simulation of an experiment. All of them are equal until the clients are stopped. */
 export function startTrial(scenario: Scenario, options: TrialOptions): ActiveRun {
   const own = { ...omit(scenario, 'checks'), durationUs: DURATION_US, livenessUs: null };
-  const run = new ActiveRun(own, { seed: PLAN_SEED, ...options, verdictsOnly: false });
+  const run = new ActiveRun(own, { ...options, seed: PLAN_SEED, verdictsOnly: false });
   const { world } = run;
   world.ignoreViolations();
   world.simulation.hasReliableMocks = true;
   CallLog.of(world.simulation, { sites: true });
   return run;
+}
+
+/**
+ * Collects the hash of a run at the end of its set-up and at each call of a client. A trial whose
+ * hashes are not those of the recording has started from another state.
+ */
+export function collectHashes({ world }: ActiveRun): string[] {
+  const { simulation, scenario } = world;
+  const hashes: string[] = [];
+  world.whenStarted(() => hashes.push(simulation.trace.hash()));
+  CallLog.of(simulation).listen((stage, { from }) => {
+    const isClient = scenario.clients.includes(simulation.nameOf(from));
+    if (stage === 'answered' && isClient) hashes.push(simulation.trace.hash());
+  });
+  return hashes;
 }
 
 /**

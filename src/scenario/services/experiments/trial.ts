@@ -26,8 +26,7 @@ export interface Response {
 /** One simulation of an experiment, after its clients have stopped. Time passes only on request. */
 export class Trial {
   readonly world: World;
-  /** The hash when the clients stopped, which is the same in all trials of an experiment. */
-  readonly prefixHash: string;
+
   readonly #phase: CheckPhase;
   readonly #sent: ProbeSocket[] = [];
   #awaited: () => boolean = () => false;
@@ -35,7 +34,7 @@ export class Trial {
   /** @throws PhaseAborted from every method, if the run reaches `maxEvents`. */
   constructor({ world }: ActiveRun, maxEvents: number) {
     this.world = world;
-    this.prefixHash = world.simulation.trace.hash();
+
     this.#phase = new CheckPhase(world, maxEvents);
     CallLog.of(world.simulation).listen(() => {
       this.#stopIfDone();
