@@ -68,7 +68,8 @@ export function renderScenarioPage(
   { omitOldNames, SYNONYMS },
 ) {
   const examples = collectExamples(join(root, 'scenarios'));
-  const { faults, network } = scenario.properties;
+  const { experiment, faults, network } = scenario.properties;
+  const [race, interruption] = experiment.oneOf;
   const [faultList, , profile] = faults.anyOf;
   const fault = faultList.items.properties;
 
@@ -99,7 +100,7 @@ export function renderScenarioPage(
   const renderKeys = (section, schema) => renderTable(HEAD, listRows(section, listKeys(schema)));
   const sections = ['network', 'disk', 'capacity', 'liveness', 'workload', 'script', 'require'];
   const topLevel = listKeys(scenario).flatMap(([key, schema]) =>
-    [...sections, 'faults'].includes(key)
+    [...sections, 'experiment', 'faults'].includes(key)
       ? [[`[${code(key)}](#${key})`, schema.description, '']]
       : listRows('', [[key, schema]]),
   );
@@ -176,6 +177,16 @@ ${renderTable(
 )}
 
 ${sections.map((key) => `## ${key}\n\n${renderKeys(key, scenario.properties[key])}`).join('\n\n')}
+
+## experiment
+
+An [experiment](../guides/search-strategies.md#experiments) with \`check: requests-linearizable\` has these keys:
+
+${withoutExamples(listRows('experiment', listKeys(race)))}
+
+One with \`check: requests-atomic\` has these:
+
+${withoutExamples(listRows('experiment', listKeys(interruption)))}
 
 ## faults
 

@@ -31,7 +31,7 @@ const race = z.strictObject({
   requests: z
     .tuple([request, request], 'expected a list of two requests: {route, nth}')
     .readonly()
-    .describe('the two requests'),
+    .describe('the two requests, each with `route` and `nth`'),
   pauseAt: call
     .describe(
       'the call at which the first request waits for the second; default: both start together',
