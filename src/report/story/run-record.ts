@@ -4,6 +4,7 @@ import {
   Kind,
   Segment,
   type Call,
+  type FaultBegun,
   type NodeId,
   type Point,
   type Simulation,
@@ -57,10 +58,13 @@ export class RunRecord {
   #indexRows(): void {
     const { trace } = this.result;
     const down = new Set<NodeId>();
+    const faultIds = new Set(this.result.faults.map(({ id }) => id));
     for (let index = 0; index < trace.keptRows(); index += 1) {
       const row = trace.row(index);
       const { kind, node, payload } = row;
-      this.spans.note(index, row);
+      // The resilience checks repeat faults after the run. Those have no report, and explain nothing.
+      if (kind !== Kind.FAULT_START || faultIds.has((payload as FaultBegun).fault.id))
+        this.spans.note(index, row);
       if (kind === Kind.PRINT) this.logs.push({ ...row, index });
       else if (kind === Kind.START && this.isClient(node)) this.#clientStarts.push(row.event);
       else if (kind === Kind.CRASH ? !this.isClient(node) : kind === Kind.START && down.has(node)) {

@@ -1,6 +1,10 @@
 import { expect, test } from 'vitest';
 
 import { postgres, redis } from '../../../../src/api/services.ts';
+import { recordCalls } from '../../../../src/report/story/replay-story.ts';
+import { RunRecord } from '../../../../src/report/story/run-record.ts';
+import { runScenario } from '../../../../src/scenario/index.ts';
+import { onNextMacrotask } from '../../../../src/sim/engine/promise-jobs.ts';
 import type { Definition } from '../../service-runs.ts';
 import { createApi, explain, program, resetAt, run, summarize, type Env } from './support.ts';
 
@@ -75,4 +79,14 @@ test.for<[string, Definition, string, RegExp?]>([
   const result = await run(definition);
   expect(summarize(result, NAME)).toContain(expected);
   expect(explain(result, NAME)).toMatch(text);
+});
+
+test('a story leaves out the faults that this check repeats after the run', async () => {
+  const { scenario } = await run(reconnect({ HEARTBEAT: 'kept' }, '1s', '1500ms', '2s'));
+  const options = { seed: '1', trace: 'full', prepare: recordCalls } as const;
+  const result = await onNextMacrotask(() => runScenario(scenario, options));
+  expect(explain(result, NAME)).toContain('repeated the faults');
+  expect(new RunRecord(result).spans.faults.map(({ fault }) => fault.id)).toEqual(
+    result.faults.map(({ id }) => id),
+  );
 });
