@@ -39,7 +39,8 @@ const UNSUPPORTED_VARIABLES: ReadonlyMap<string, readonly [RegExp, string]> = ne
   ],
   ['LANG', LOCALE],
   ['LC_ALL', LOCALE],
-  ['NODE_PATH', [/^$/, 'Import by relative path, or from node_modules']],
+  // An absolute path is usually one of a container.
+  ['NODE_PATH', [/^(?!(?:.*:)?\/)/, 'Write its folders relative to the working directory']],
   ['NODE_PRESERVE_SYMLINKS', [/^0$/, 'Symbolic links are always resolved']],
   ['NODE_USE_ENV_PROXY', [/^0$/, 'Services always connect directly']],
 ]);

@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { delimiter, join, resolve } from 'node:path';
 
 import { reportMissingPartsTo } from '../../node-internals/index.ts';
 import {
@@ -181,6 +181,10 @@ export class ServiceProcess implements NodeProgram {
       builtin: (name) => this.#builtIns.load(name),
       files: new ProcessSources(context, start),
       conditions: start.conditions,
+      globalPaths: (start.env?.['NODE_PATH'] ?? '')
+        .split(delimiter)
+        .filter(Boolean)
+        .map((path) => resolve(start.cwd ?? '.', path)),
       packages: this.#packages,
       addOns: isolation.addOns,
       moduleFunctions: createModuleFunctions(isolation),

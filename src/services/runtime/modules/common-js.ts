@@ -43,6 +43,7 @@ export interface CommonJsDeps {
   readonly files: ModuleFiles;
   readonly resolver: Resolver;
   readonly globals: readonly unknown[];
+  readonly globalPaths: readonly string[];
   readonly registerSetter: (path: string) => RegisterFile;
   readonly esModules: EsModuleSide;
   readonly packages: PackageLoads | undefined;
@@ -67,7 +68,7 @@ export interface CommonJs extends CommonJsSide {
 
 /** Creates the CommonJS loader of one process. */
 export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
-  const { files, resolver, esModules } = deps;
+  const { files, resolver, esModules, globalPaths } = deps;
   let main: CommonJsModule | undefined;
 
   class Module implements CommonJsModule, Compiling {
@@ -75,7 +76,7 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
     static _cache = Object.create(null) as Record<string, Module | undefined>;
     static _pathCache = Object.create(null) as Record<string, string>;
     static _extensions = Object.create(null) as Record<string, Handler>;
-    static globalPaths: string[] = [];
+    static globalPaths: string[] = [...globalPaths];
     static builtinModules = builtinModules;
     static isBuiltin = hostModule.isBuiltin;
 
@@ -145,13 +146,18 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
       const searchPaths = options?.paths;
       const found =
         searchPaths === undefined
-          ? resolver.require(request, resolve(from), parent?.paths ?? [], extensions)
+          ? resolver.require(
+              request,
+              resolve(from),
+              [...(parent?.paths ?? []), ...globalPaths],
+              extensions,
+            )
           : firstFound(searchPaths, (searchPath) => {
               const inside = join(resolve(searchPath), 'noop.js');
               return resolver.require(
                 request,
                 inside,
-                resolver.packageFolders(resolve(searchPath)),
+                [...resolver.packageFolders(resolve(searchPath)), ...globalPaths],
                 extensions,
               );
             });
@@ -175,7 +181,9 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
 
     static _resolveLookupPaths(request: string, parent?: CommonJsModule): string[] | null {
       if (builtinName(request) !== null) return null;
-      return /^\.{1,2}(?:\/|$)/.test(request) ? [parent?.path ?? '.'] : (parent?.paths ?? []);
+      return /^\.{1,2}(?:\/|$)/.test(request)
+        ? [parent?.path ?? '.']
+        : [...(parent?.paths ?? []), ...globalPaths];
     }
 
     static _findPath(request: string, paths: readonly string[]): string | false {
@@ -192,6 +200,10 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
       module.filename = /[\\/]$/.test(path) ? join(path, 'noop.js') : path;
       module.paths = resolver.packageFolders(dirname(module.filename));
       return makeRequire(module);
+    }
+
+    static _preloadModules(requests: readonly string[] = []): void {
+      for (const request of requests) Module._load(request, main, false);
     }
 
     load(filename: string): void {
@@ -297,6 +309,11 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
       return main;
     },
     start(path) {
+      // Packages such as `config` register ts-node unless they find this handler.
+      if (isTypeScript(path))
+        Module._extensions['.ts'] ??= (module, filename) => {
+          Module._extensions['.js']!(module, filename);
+        };
       Module._load(path, null, true);
       return main!;
     },

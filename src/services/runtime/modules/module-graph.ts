@@ -38,6 +38,8 @@ export interface ModuleEnvironment {
   readonly files?: ModuleFiles;
   /** The export conditions of `node --conditions`. */
   readonly conditions?: readonly string[] | undefined;
+  /** The folders of `NODE_PATH`, which `require` searches after `node_modules`. */
+  readonly globalPaths?: readonly string[];
   readonly packages?: PackageLoads;
   /** If omitted, native add-ons cannot be loaded. */
   readonly addOns?: AddOnLoader;
@@ -111,6 +113,7 @@ export class ModuleGraph {
     this.#commonJs = createCommonJsLoader({
       ...shared,
       esModules: graph,
+      globalPaths: environment.globalPaths ?? [],
       addOns: environment.addOns ?? NO_ADD_ONS,
       builtin: (name) => (name === 'module' ? this.#commonJs.Module : environment.builtin(name)),
       compile: (path, text) => this.#compile(path, text),
