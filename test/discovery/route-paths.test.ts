@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 
-import { inlineReferences } from '../../src/discovery/probe/routes/inline-references.ts';
+import { findById, inlineReferences } from '../../src/discovery/probe/inline-references.ts';
 import { toRoutes } from '../../src/discovery/probe/routes/route-paths.ts';
 
 it.each([
@@ -36,7 +36,9 @@ it('inlines references by id, pointer and anchor, and ends recursion', () => {
     { $id: 'tree', items: { $ref: '#' } },
   ];
   const references = ['address#zip', 'address#/definitions/city', 'tree', 'missing#'];
-  expect(inlineReferences({ anyOf: references.map(($ref) => ({ $ref })) }, shared)).toEqual({
+  expect(
+    inlineReferences({ anyOf: references.map(($ref) => ({ $ref })) }, (id) => findById(shared, id)),
+  ).toEqual({
     anyOf: [{ type: 'integer' }, { type: 'string' }, { items: {} }, {}],
   });
 });

@@ -6,11 +6,12 @@ import { FieldRecorder, type ModuleListener, type PackageWatcher } from './field
 import { watchMongoose } from './models/mongoose.ts';
 import { watchSequelize } from './models/sequelize.ts';
 import { watchTypeOrm } from './models/typeorm.ts';
-import { attempt } from './patch.ts';
+import { attempt } from '../patch.ts';
 import { watchAjv } from './validators/ajv.ts';
 import { watchClassValidator } from './validators/class-validator.ts';
 import { readExpressValidator } from './validators/express-validator.ts';
 import { watchJoi } from './validators/joi.ts';
+import { watchValibot } from './validators/valibot.ts';
 import { watchYup } from './validators/yup.ts';
 import { watchZod3 } from './validators/zod-3.ts';
 import { watchZod4 } from './validators/zod-4.ts';
@@ -23,6 +24,7 @@ const WATCHERS: readonly PackageWatcher[] = [
   watchJoi,
   watchAjv,
   watchYup,
+  watchValibot,
   watchMongoose,
   watchSequelize,
   watchTypeOrm,

@@ -6,7 +6,7 @@ import { isRecord } from '../../../util/index.ts';
 import type { FieldRead, JsonSchema, Observations, SchemaUse } from '../observations.ts';
 import { findOrigins, type Origin } from './find-origins.ts';
 import { omitProperties } from './json-schema.ts';
-import { attempt } from './patch.ts';
+import { attempt } from '../patch.ts';
 import { RequestTracker } from './request-tracker.ts';
 
 /** Patches a package when one of its files has been evaluated. `file` has forward slashes. */
@@ -31,6 +31,7 @@ export class FieldRecorder {
   readonly #schemas = new Map<string, SchemaUse>();
   readonly #models = new Map<string, JsonSchema>();
   readonly #errors = new Set<string>();
+  readonly #deferred: (() => void)[] = [];
   #isDescribing = false;
 
   /**
@@ -80,7 +81,13 @@ export class FieldRecorder {
     for (const key of internalKeys) source.ignoredKeys.add(key);
   }
 
+  /** Calls `add` when the request has ended. */
+  addLater(add: () => void): void {
+    this.#deferred.push(add);
+  }
+
   take(): Observations {
+    for (const add of this.#deferred.splice(0)) attempt(add);
     const observations = {
       reads: this.tracker.takeReads(),
       schemas: [...this.#schemas.values()],

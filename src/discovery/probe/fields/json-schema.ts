@@ -1,6 +1,6 @@
 // Overview: Helpers that build and simplify JSON Schemas.
 
-import { isRecord, mapValues, omit, omitUndefined } from '../../../util/index.ts';
+import { isRecord, omitUndefined } from '../../../util/index.ts';
 import type { JsonSchema } from '../observations.ts';
 
 /** Deeper levels of a schema, which may be recursive, accept any value. */
@@ -69,29 +69,4 @@ export function omitProperties(schema: JsonSchema, names: readonly string[]): Js
     ),
     required: (required as string[] | undefined)?.filter((name) => !names.includes(name)),
   };
-}
-
-/** Replaces each `$ref` with its target. A reference inside its own target is expanded once. */
-export function inlineReferences(
-  schema: JsonSchema,
-  findExternal: (reference: string) => unknown = () => undefined,
-): JsonSchema {
-  const visit = (node: unknown, root: unknown, open: readonly unknown[]): unknown => {
-    if (Array.isArray(node)) return node.map((item) => visit(item, root, open));
-    if (!isRecord(node)) return node;
-    const { $ref, ...own } = omit(node, '$defs', '$schema') as Draft;
-    if (node === root) delete own['definitions'];
-    const rest = mapValues(own, (value) => visit(value, root, open));
-    if (typeof $ref !== 'string') return rest;
-    const isLocal = $ref.startsWith('#');
-    const target = isLocal ? followPointer(root, $ref) : findExternal($ref);
-    if (open.length >= MAX_DEPTH / 2 || open.includes(target)) return rest;
-    return { ...(visit(target, isLocal ? root : target, [...open, target]) as Draft), ...rest };
-  };
-  return visit(schema, schema, []) as JsonSchema;
-}
-
-function followPointer(root: unknown, pointer: string): unknown {
-  const keys = pointer.split('/').slice(1);
-  return keys.reduce((node, key) => (isRecord(node) ? node[key] : undefined), root);
 }

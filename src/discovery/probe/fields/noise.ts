@@ -6,6 +6,7 @@ const LIBRARY_PROPERTIES = new Set([
   ...['_bsontype', '_doc', 'toBSON', 'toObject', 'toHexString', 'instanceOfSchema'],
   ...['toPostgres', 'toSqlString', 'toSQL'],
   ...['dataValues', '_isSequelizeMethod', 'isRawInstance', '_isBuffer', 'pipe', 'subscribe'],
+  '_readableState',
 ]);
 
 const STANDARD_HEADERS = new RegExp(

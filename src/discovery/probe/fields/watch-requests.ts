@@ -8,7 +8,7 @@ import { mapValues } from '../../../util/index.ts';
 import type { Place } from '../observations.ts';
 import type { FieldRecorder, ModuleListener } from './field-recorder.ts';
 import { PLACES } from './find-origins.ts';
-import { mapResults, observeCalls, observeInherited, readPath, wrapMethod } from './patch.ts';
+import { mapResults, observeCalls, observeInherited, readPath, wrapMethod } from '../patch.ts';
 import { isPlainData, type RequestTracker } from './request-tracker.ts';
 
 export function watchRequests(recorder: FieldRecorder, process: ObservedProcess): ModuleListener {

@@ -1,6 +1,6 @@
 import type { LiveRoute } from '../observations.ts';
 import type { Framework, FrameworkHost } from './framework.ts';
-import { findPrototype, watchCalls, watchMethod } from './intercept.ts';
+import { readPath, watchCalls, watchMethod } from '../patch.ts';
 import { joinPaths, toRoutes } from './route-paths.ts';
 
 interface Layer {
@@ -71,12 +71,12 @@ export function watchExpress({ reportError }: FrameworkHost): Framework {
   return {
     onModule(file, exports) {
       if (/\/(?:lib\/router|router\/lib)\/layer\.js$/.test(file))
-        watchLayers(findPrototype(exports));
+        watchLayers(readPath(exports, 'prototype'));
       if (!/\/node_modules\/[^/]+\/lib\/express\.js$/.test(file)) return;
       const { application, Router } = exports as Record<string, unknown>;
       watchMethod<Handler>(application, 'init', { after: (app) => apps.push(app) });
       // The routers of Express 4 inherit from the function itself.
-      for (const owner of [application, Router, findPrototype(Router)])
+      for (const owner of [application, Router, readPath(Router, 'prototype')])
         watchMethod(owner, 'use', { after: recordUse });
     },
     listApps: () =>

@@ -1,8 +1,8 @@
 import { isRecord } from '../../../util/index.ts';
-import { attempt } from '../fields/patch.ts';
+import { attempt, watchCalls } from '../patch.ts';
 import type { JsonSchema, LiveRoute, Place } from '../observations.ts';
 import type { App, Framework, FrameworkHost } from './framework.ts';
-import { inlineReferences } from './inline-references.ts';
+import { findById, inlineReferences } from '../inline-references.ts';
 import { toRoutes } from './route-paths.ts';
 
 interface RouteOptions {
@@ -13,6 +13,8 @@ interface RouteOptions {
 
 interface Fastify {
   readonly server: unknown;
+  /** Since Fastify 3. */
+  readonly version?: string;
   addHook(name: string, hook: (this: Fastify, ...args: never[]) => void): void;
   /** Returns the shared schemas that are visible in this plugin. */
   getSchemas(): Record<string, unknown>;
@@ -25,11 +27,12 @@ const PLACES: Readonly<Record<string, Place>> = {
   headers: 'header',
 };
 
-/** Watches Fastify 4 and 5 through their diagnostics channel. */
+/** Watches Fastify through its diagnostics channel, and older versions through their factory. */
 export function watchFastify({ loadBuiltIn, reportError }: FrameworkHost): Framework {
-  const apps: App[] = [];
+  const apps = new Map<Fastify, App>();
 
   function addApp(fastify: Fastify): void {
+    if (apps.has(fastify)) return;
     const readers: (() => LiveRoute[])[] = [];
     fastify.addHook('onRoute', function (options: RouteOptions) {
       // Fastify reuses the options for the URL with a trailing slash. The schema is read later,
@@ -37,13 +40,15 @@ export function watchFastify({ loadBuiltIn, reportError }: FrameworkHost): Frame
       const [methods, path] = [[options.method].flat(), options.url.replaceAll('::', '\\:')];
       readers.push(() => toRoutes(methods, path, readSchemas(options, this)));
     });
+    apps.set(fastify, {
+      isServedBy: ({ server }) => server === fastify.server,
+      listRoutes: () => readers.flatMap((read) => read()),
+    });
+    // An unknown hook would stop Fastify 1 from starting.
+    if (fastify.version === undefined) return;
     fastify.addHook('onError', (_request, _reply, error, done: () => void) => {
       reportError(error);
       done();
-    });
-    apps.push({
-      isServedBy: ({ server }) => server === fastify.server,
-      listRoutes: () => readers.flatMap((read) => read()),
     });
   }
 
@@ -53,7 +58,16 @@ export function watchFastify({ loadBuiltIn, reportError }: FrameworkHost): Frame
       addApp((message as { fastify: Fastify }).fastify);
     });
   });
-  return { listApps: () => apps };
+  return {
+    onModule(file, exports, replace) {
+      if (!file.endsWith('/node_modules/fastify/fastify.js')) return;
+      const after = (_self: unknown, _args: unknown[], fastify: unknown): void => {
+        addApp(fastify as Fastify);
+      };
+      replace?.(watchCalls(exports, { after }));
+    },
+    listApps: () => [...apps.values()],
+  };
 }
 
 function readSchemas({ schema }: RouteOptions, plugin: Fastify): LiveRoute['schemas'] {
@@ -75,5 +89,5 @@ function toJsonSchema(schema: unknown, plugin: Fastify): JsonSchema | undefined 
   // A custom validator compiler accepts other objects, such as the schemas of Zod.
   if (!isRecord(schema) || Object.getPrototypeOf(schema) !== Object.prototype) return undefined;
   if (Object.values(schema).some((value) => typeof value === 'function')) return undefined;
-  return inlineReferences(schema, Object.values(plugin.getSchemas()));
+  return inlineReferences(schema, (id) => findById(Object.values(plugin.getSchemas()), id));
 }

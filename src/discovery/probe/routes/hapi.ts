@@ -1,6 +1,6 @@
 import { addToGroup } from '../../../util/index.ts';
 import type { Framework, FrameworkHost } from './framework.ts';
-import { findPrototype, watchMethod } from './intercept.ts';
+import { readPath, watchMethod } from '../patch.ts';
 import { toRoutes } from './route-paths.ts';
 
 interface Route {
@@ -15,13 +15,13 @@ export function watchHapi({ reportError }: FrameworkHost): Framework {
   return {
     onModule(file, exports) {
       if (file.endsWith('/@hapi/call/lib/index.js'))
-        watchMethod(findPrototype(exports, 'Router'), 'add', {
+        watchMethod(readPath(exports, 'Router.prototype'), 'add', {
           after: (_, [, route]) => {
             addToGroup(routesByServer, (route as Route)._core.listener, route as Route);
           },
         });
       if (file.endsWith('/@hapi/hapi/lib/request.js'))
-        watchMethod(findPrototype(exports), '_setResponse', {
+        watchMethod(readPath(exports, 'prototype'), '_setResponse', {
           before: (_, [response]) => {
             if (response instanceof Error) reportError(response);
           },

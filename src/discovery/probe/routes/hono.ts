@@ -1,8 +1,7 @@
 import type { Server } from 'node:http';
 
-import { attempt } from '../fields/patch.ts';
+import { attempt, readPath, watchCalls, watchMethod } from '../patch.ts';
 import type { Framework, FrameworkHost } from './framework.ts';
-import { findPrototype, watchCalls, watchMethod } from './intercept.ts';
 import { toRoutes } from './route-paths.ts';
 
 type Routes = readonly { readonly method: string; readonly path: string }[];
@@ -77,7 +76,7 @@ export function watchHono({ reportError }: FrameworkHost): Framework {
       if (/\/hono\/dist\/(?:cjs\/)?(?:hono|preset\/\w+)\.js$/.test(file))
         watchConstructor((exports as { Hono: HonoClass }).Hono);
       if (!/\/hono\/dist\/(?:cjs\/)?hono-base\.js$/.test(file)) return;
-      const prototype = findPrototype(exports, 'HonoBase');
+      const prototype = readPath(exports, 'HonoBase.prototype');
       watchMethod(prototype, 'basePath', {
         after: (_app, _args, view) => {
           watchApp(view as Hono);

@@ -1,6 +1,6 @@
 import type { LiveRoute } from '../observations.ts';
 import type { Framework, FrameworkHost } from './framework.ts';
-import { findPrototype, watchCalls, watchMethod, type AnyFunction } from './intercept.ts';
+import { readPath, watchCalls, watchMethod, type Method } from '../patch.ts';
 import { joinPaths, toRoutes } from './route-paths.ts';
 
 interface Layer {
@@ -41,7 +41,7 @@ export function watchKoa({ reportError }: FrameworkHost): Framework {
   }
 
   /** Most applications catch errors in their first middleware, before Koa sees them. */
-  function watchErrors(middleware: AnyFunction): AnyFunction {
+  function watchErrors(middleware: Method): Method {
     return (...args) => {
       try {
         const result = middleware(...args);
@@ -52,7 +52,7 @@ export function watchKoa({ reportError }: FrameworkHost): Framework {
     };
   }
 
-  function watchCompose(compose: AnyFunction): AnyFunction {
+  function watchCompose(compose: Method): Method {
     return (stack, ...rest) => {
       if (!Array.isArray(stack)) return compose(stack, ...rest);
       // A copy would miss the middleware that is added after `app.listen()`.
@@ -60,7 +60,7 @@ export function watchKoa({ reportError }: FrameworkHost): Framework {
         get(target, key) {
           const value: unknown = Reflect.get(target, key);
           const isMiddleware = typeof value === 'function' && Object.hasOwn(target, key);
-          return isMiddleware ? watchErrors(value as AnyFunction) : value;
+          return isMiddleware ? watchErrors(value as Method) : value;
         },
       });
       const composed = compose(view, ...rest);
@@ -78,11 +78,11 @@ export function watchKoa({ reportError }: FrameworkHost): Framework {
   return {
     onModule(file, exports, replace) {
       if (typeof exports !== 'function') return;
-      if (file.endsWith('/koa-compose/index.js')) replace?.(watchCompose(exports as AnyFunction));
+      if (file.endsWith('/koa-compose/index.js')) replace?.(watchCompose(exports as Method));
       if (file.endsWith('/koa-mount/index.js'))
         replace?.(watchCalls(exports, { after: recordMount }));
       if (file.endsWith('/koa/lib/application.js'))
-        watchMethod<Middleware>(findPrototype(exports), 'callback', {
+        watchMethod<Middleware>(readPath(exports, 'prototype'), 'callback', {
           after: (app, _, listener) => apps.set(app, [...(apps.get(app) ?? []), listener]),
         });
     },

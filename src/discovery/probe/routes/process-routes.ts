@@ -1,14 +1,13 @@
 import type { Server } from 'node:http';
 
 import type { ObservedProcess } from '../../../services/runtime/index.ts';
-import { attempt } from '../fields/patch.ts';
+import { attempt, readPath, watchMethod } from '../patch.ts';
 import type { LiveRoute } from '../observations.ts';
 import { watchExpress } from './express.ts';
 import { watchFastify } from './fastify.ts';
 import type { Framework, FrameworkHost, HttpServer } from './framework.ts';
 import { watchHapi } from './hapi.ts';
 import { watchHono } from './hono.ts';
-import { findPrototype, watchMethod } from './intercept.ts';
 import { watchKoa } from './koa.ts';
 import { watchNest } from './nest.ts';
 
@@ -34,7 +33,7 @@ export class ProcessRoutes {
       },
     };
     this.#frameworks = FRAMEWORKS.map((watch) => watch(host));
-    watchMethod<Server>(findPrototype(process.loadBuiltIn('net'), 'Server'), 'listen', {
+    watchMethod<Server>(readPath(process.loadBuiltIn('net'), 'Server.prototype'), 'listen', {
       before: (server) => {
         this.#watchServer(server);
       },

@@ -4,7 +4,7 @@ import { isRecord } from '../../../../util/index.ts';
 import type { JsonSchema } from '../../observations.ts';
 import type { PackageWatcher } from '../field-recorder.ts';
 import { buildObject, keepLiteral } from '../json-schema.ts';
-import { observeCalls, readPath } from '../patch.ts';
+import { observeCalls, readPath } from '../../patch.ts';
 import { convertRule } from '../validators/validator-rules.ts';
 import { convertColumnType } from './column-types.ts';
 

@@ -3,7 +3,7 @@
 import type { JsonSchema } from '../../observations.ts';
 import type { PackageWatcher } from '../field-recorder.ts';
 import { buildObject, type Field, keepLiteral } from '../json-schema.ts';
-import { observeCalls, readPath } from '../patch.ts';
+import { observeCalls, readPath } from '../../patch.ts';
 import { convertColumnType } from './column-types.ts';
 
 interface Column {

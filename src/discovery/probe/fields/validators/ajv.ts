@@ -2,8 +2,8 @@
 
 import type { JsonSchema } from '../../observations.ts';
 import type { FieldRecorder, PackageWatcher } from '../field-recorder.ts';
-import { inlineReferences } from '../json-schema.ts';
-import { attempt, mapResults, observeCalls, readPath } from '../patch.ts';
+import { inlineReferences } from '../../inline-references.ts';
+import { attempt, mapResults, observeCalls, readPath } from '../../patch.ts';
 
 interface AjvError {
   readonly instancePath?: string;
@@ -59,7 +59,7 @@ export const watchAjv: PackageWatcher = (recorder) => {
 
 function createProxy(recorder: FieldRecorder, validate: Validate, ajv: Ajv): Validate {
   const describe = (): JsonSchema =>
-    inlineReferences(validate.schema, (reference) => ajv.getSchema(reference)?.schema);
+    inlineReferences(validate.schema, (id) => ajv.getSchema(id)?.schema);
   return new Proxy(validate, {
     apply(_target, self, args: unknown[]) {
       const validation = attempt(() => recorder.addValidation(args[0], describe));

@@ -3,7 +3,7 @@
 import { isRecord } from '../../../../util/index.ts';
 import type { Place } from '../../observations.ts';
 import type { FieldRecorder, Issue, PackageWatcher } from '../field-recorder.ts';
-import { attempt, mapResults, observeCalls, readPath } from '../patch.ts';
+import { attempt, mapResults, observeCalls, readPath } from '../../patch.ts';
 import { convertDto, type DtoMetadata } from './dto-schema.ts';
 
 interface Failure {

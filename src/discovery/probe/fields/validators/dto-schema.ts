@@ -4,7 +4,7 @@
 import { groupBy, omitUndefined } from '../../../../util/index.ts';
 import type { JsonSchema } from '../../observations.ts';
 import { buildObject, type Field, listEnumValues, MAX_DEPTH } from '../json-schema.ts';
-import { attempt, readPath } from '../patch.ts';
+import { attempt, readPath } from '../../patch.ts';
 import { convertRule } from './validator-rules.ts';
 
 interface Class {

@@ -7,7 +7,7 @@ import type { JsonSchema, Place } from '../../observations.ts';
 import type { FieldRecorder } from '../field-recorder.ts';
 import { PLACES } from '../find-origins.ts';
 import { buildObject, type Field } from '../json-schema.ts';
-import { readPath } from '../patch.ts';
+import { readPath } from '../../patch.ts';
 import { convertRule } from './validator-rules.ts';
 
 /** A validator, a sanitizer or a condition. */

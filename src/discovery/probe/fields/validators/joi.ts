@@ -4,7 +4,7 @@
 import type { JsonSchema } from '../../observations.ts';
 import type { Issue, PackageWatcher } from '../field-recorder.ts';
 import { buildObject, convertLimit, keepLiteral } from '../json-schema.ts';
-import { observeCalls, readPath } from '../patch.ts';
+import { observeCalls, readPath } from '../../patch.ts';
 
 interface Rule {
   readonly name: string;

@@ -4,7 +4,7 @@
 import { isRecord, omitUndefined } from '../../../../util/index.ts';
 import type { JsonSchema } from '../../observations.ts';
 import { listEnumValues } from '../json-schema.ts';
-import { readPath } from '../patch.ts';
+import { readPath } from '../../patch.ts';
 
 const text = (keywords: JsonSchema = {}): JsonSchema => ({ type: 'string', ...keywords });
 

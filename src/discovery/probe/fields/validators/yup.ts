@@ -3,7 +3,7 @@
 import type { JsonSchema } from '../../observations.ts';
 import type { PackageWatcher } from '../field-recorder.ts';
 import { buildObject, convertLimit, keepLiteral } from '../json-schema.ts';
-import { observeCalls, readPath } from '../patch.ts';
+import { observeCalls, readPath } from '../../patch.ts';
 
 interface Test {
   readonly name?: string;

@@ -10,7 +10,7 @@ import {
   listEnumValues,
   MAX_DEPTH,
 } from '../json-schema.ts';
-import { observeCalls, readPath } from '../patch.ts';
+import { observeCalls, readPath } from '../../patch.ts';
 
 interface Check {
   readonly kind: string;

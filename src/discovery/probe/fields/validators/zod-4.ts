@@ -2,8 +2,9 @@
 
 import type { JsonSchema } from '../../observations.ts';
 import type { Issue, PackageWatcher } from '../field-recorder.ts';
-import { type Draft, inlineReferences } from '../json-schema.ts';
-import { attempt, observeCalls } from '../patch.ts';
+import { inlineReferences } from '../../inline-references.ts';
+import type { Draft } from '../json-schema.ts';
+import { attempt, observeCalls } from '../../patch.ts';
 
 interface Schema {
   readonly _zod: { readonly def: { readonly type: string }; deferred?: (() => void)[] };

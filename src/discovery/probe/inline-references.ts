@@ -1,11 +1,15 @@
-import { isRecord, mapValues } from '../../../util/index.ts';
-import type { JsonSchema } from '../observations.ts';
+import { isRecord, mapValues, omit } from '../../util/index.ts';
+import type { JsonSchema } from './observations.ts';
 
 /**
- * Copies a schema and replaces each `$ref` with its target, which may be in one of the `shared`
- * schemas. A recursive or unknown reference becomes `{}`, which allows any value.
+ * Copies a schema and replaces each `$ref` with its target. A recursive or unknown reference becomes
+ * `{}`, which allows any value.
+ * @param findShared Returns the schema with this `$id`, if it is defined elsewhere.
  */
-export function inlineReferences(root: JsonSchema, shared: readonly unknown[]): JsonSchema {
+export function inlineReferences(
+  root: JsonSchema,
+  findShared: (id: string) => unknown = () => undefined,
+): JsonSchema {
   // Each object is copied once, because densely linked schemas would expand exponentially.
   const copies = new Map<unknown, JsonSchema>();
 
@@ -17,7 +21,7 @@ export function inlineReferences(root: JsonSchema, shared: readonly unknown[]): 
     copies.set(value, {});
     const { $ref, $id } = value;
     const base = typeof $id === 'string' && !$id.startsWith('#') ? value : document;
-    const own = mapValues(value, (child) => copy(child, base));
+    const own = mapValues(omit(value, '$defs', '$schema'), (child) => copy(child, base));
     if (typeof $id === 'string') delete own['$id'];
     if (typeof $ref === 'string') delete own['$ref'];
     const result = { ...(typeof $ref === 'string' && follow($ref, base)), ...own };
@@ -27,7 +31,7 @@ export function inlineReferences(root: JsonSchema, shared: readonly unknown[]): 
 
   function follow(reference: string, base: unknown): JsonSchema | undefined {
     const [id = '', fragment = ''] = reference.split('#');
-    const document = id === '' ? base : findById([...shared, root], id);
+    const document = id === '' ? base : (findShared(id) ?? findById([root], id));
     const target = /^(?:$|\/)/.test(fragment)
       ? followPointer(document, fragment)
       : findById([document], `#${fragment}`);
@@ -47,7 +51,7 @@ function followPointer(document: unknown, pointer: string): unknown {
 }
 
 /** Searches the schemas, and then their descendants. */
-function findById(schemas: readonly unknown[], id: string): unknown {
+export function findById(schemas: readonly unknown[], id: string): unknown {
   const queue = new Set(schemas);
   for (const value of queue) {
     if (typeof value !== 'object' || value === null) continue;

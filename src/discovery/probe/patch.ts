@@ -1,10 +1,16 @@
 // Overview: Wraps the methods of a service's packages. A failure in a listener never reaches the
 // service, and a method that the installed version lacks is skipped.
 
-type Method = (this: unknown, ...args: unknown[]) => unknown;
+export type Method = (this: unknown, ...args: unknown[]) => unknown;
 
 /** Receives the result or the error of a call. A promise is awaited first. */
 type OnOutcome = (outcome: unknown) => void;
+
+interface CallHooks<Self> {
+  /** May change the arguments in place. */
+  readonly before?: (self: Self, args: unknown[]) => void;
+  readonly after?: (self: Self, args: unknown[], result: unknown) => void;
+}
 
 /** Several files of a package may export the same class. */
 const wrappers = new WeakSet<Method>();
@@ -33,6 +39,22 @@ export function wrapMethod(owner: unknown, name: string, wrap: (original: Method
   const wrapper = wrap(original);
   wrappers.add(wrapper);
   Reflect.defineProperty(owner as object, name, { [kind]: wrapper });
+}
+
+/** Returns a function with the same name, length and properties. */
+export function watchCalls<Self>(target: unknown, { before, after }: CallHooks<Self>): Method {
+  return new Proxy(target as Method, {
+    apply(original, self: Self, args: unknown[]) {
+      attempt(() => before?.(self, args));
+      const result = Reflect.apply(original, self, args);
+      attempt(() => after?.(self, args, result));
+      return result;
+    },
+  });
+}
+
+export function watchMethod<Self>(owner: unknown, name: string, hooks: CallHooks<Self>): void {
+  wrapMethod(owner, name, (original) => watchCalls(original, hooks));
 }
 
 /** Calls `listener` before each call of a method. It may return a listener for the outcome. */
