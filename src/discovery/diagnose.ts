@@ -1,15 +1,14 @@
 // Explains why an operation did not succeed, and what the user can do about it.
 
-import { listMessages } from './learn/messages.ts';
+import { findMissingTable, isRefusal, listMessages } from './learn/messages.ts';
 import { isLogin } from './learn/names.ts';
 import type { Attempt } from './learn/sender.ts';
 import { findEmptiness } from './learn/solve.ts';
 import { listReferences } from './learn/template.ts';
 
 const MAX_QUOTE_LENGTH = 120;
-const MISSING_TABLE =
-  /relation "([^"]+)" does not exist|no such table: (?:main\.)?(\w+)|table [`'"]?([\w.]+)[`'"]? does(?:n't| not) exist/i;
 const RATE_VARIABLE = /RATE_?LIMIT|THROTTL|MAX_REQUESTS|REQUESTS_PER/;
+const ROLE = /\b(admin\w*|roles?|permissions?)\b/i;
 const UPLOAD =
   /multipart|upload|\bfiles?\b|\bimage\b|reading '(path|filename|originalname|buffer|mimetype)'/i;
 
@@ -24,9 +23,9 @@ export function explainFailure(attempt: Attempt, situation: Situation): string {
   const { status, crash, isEndless, mocks, unknownHosts } = outcome;
   const messages = listMessages(outcome);
   const quoted = messages.length === 0 ? '' : ` (${shorten(messages[0]!)})`;
-  const table = messages.map((text) => MISSING_TABLE.exec(text)).find((match) => match !== null);
+  const table = findMissingTable(messages);
   if (table !== undefined)
-    return `The table ${table.slice(1).find(Boolean)!} does not exist. Add the migration command to \`services\`, with \`job: true\`.`;
+    return `The table ${table} does not exist. Add the migration command to \`services\`, with \`job: true\`.`;
   if (crash !== null) return `The service crashed: ${shorten(crash)}`;
   if (isEndless)
     return status === null
@@ -35,12 +34,13 @@ export function explainFailure(attempt: Attempt, situation: Situation): string {
   if (status === 429) return explainRateLimit(situation);
   if (isLogin(template) && !situation.isLoggedIn && (status ?? 500) < 500)
     return `No user could log in${quoted}. Log in as a user of your seed data in \`setup\`.`;
-  if (status === 401 || (status === 403 && !situation.isLoggedIn))
+  const isAboutRole = status === 403 || messages.some((text) => ROLE.test(text));
+  if (isRefusal(outcome) && isAboutRole && situation.isLoggedIn)
+    return `It needs a role that the user lacks. Log in as such a user in \`setup\`.`;
+  if (isRefusal(outcome))
     return situation.isLoggedIn
       ? `The service refused the login's credentials${quoted}. Send those that it needs.`
       : `It needs credentials${quoted}. Log in as an existing user in \`setup\`.`;
-  if (status === 403)
-    return `It needs a role that the user lacks. Log in as such a user in \`setup\`.`;
   if (findEmptiness(attempt) === 'update' && outcome.isAccepted)
     return 'Only an empty update was accepted. Add the request with the fields to change.';
   if (unknownHosts.length > 0)

@@ -29,6 +29,8 @@ export interface DiscoverySettings extends ExploreSettings {
   readonly variableNames: readonly string[];
   /** Returns a simulation whose only client calls the hook of discovery. */
   readonly generateDraft: () => string;
+  /** Makes a server start with this database. Returns false if `init` does not configure the server. */
+  readonly setDatabase: (server: string, name: string) => boolean;
   readonly generate: (plan: ClientPlan, target: string) => string;
 }
 
@@ -44,7 +46,7 @@ export interface Discovery {
 /** The working directory must be the project's folder. */
 export async function discoverClient(settings: DiscoverySettings): Promise<Discovery> {
   const { file, generate } = settings;
-  const exploration = await exploreService(file, settings.generateDraft(), settings);
+  const exploration = await exploreWithDatabase(settings);
   if (typeof exploration === 'string')
     return { ...(await describeClient(settings)), problem: exploration };
   const excluded = new Set<string>();
@@ -90,6 +92,14 @@ export async function discoverClient(settings: DiscoverySettings): Promise<Disco
     results: listResults(exploration, plan, proof, excluded, situation),
     problem: proof.setupError,
   };
+}
+
+/** The name of a database may be computed by code, so that only a run shows it. */
+async function exploreWithDatabase(settings: DiscoverySettings): Promise<Exploration | string> {
+  const explore = () => exploreService(settings.file, settings.generateDraft(), settings);
+  const { exploration, missingDatabase: missing } = await explore();
+  if (missing === null || !settings.setDatabase(missing.server, missing.name)) return exploration;
+  return (await explore()).exploration;
 }
 
 /** Plans a client from the descriptions alone. */

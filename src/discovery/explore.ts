@@ -16,6 +16,8 @@ export const MAX_OPERATIONS = 120;
 /** The simulated time that a service may take to listen after its set-up. */
 const MAX_START_S = 60;
 const PROGRESS_STEP = 20;
+/** Only MySQL refuses a name. The other simulated servers accept any. */
+const MISSING_DATABASE = /Unknown database '([^']+)'/;
 
 export interface ExploreSettings {
   /** The service that the clients call, if it listens. */
@@ -40,17 +42,25 @@ export interface Exploration extends Learned {
 /** The simulation's client calls `client` of its export with this name. */
 export const HOOK_EXPORT = 'discovery';
 
-/** Starts the project and learns its API. Returns the reason if the project does not start. */
+interface Trial {
+  /** The reason, if the project did not start. */
+  readonly exploration: Exploration | string;
+  /** The first database that a service asked a server for in vain. */
+  readonly missingDatabase: { readonly server: string; readonly name: string } | null;
+}
+
+/** Starts the project and learns its API. */
 export async function exploreService(
   file: string,
   text: string,
   settings: ExploreSettings,
-): Promise<Exploration | string> {
-  const found: { exploration?: Exploration | string } = {};
+): Promise<Trial> {
+  const found: { exploration?: Exploration | string; simulation?: Simulation } = {};
   const run = await runGenerated({
     file,
     text,
     prepare({ simulation }, exported) {
+      found.simulation = simulation;
       CallLog.of(simulation);
       const probe = new ServiceProbe(simulation);
       const client = async (context: ServiceClient): Promise<void> => {
@@ -60,7 +70,18 @@ export async function exploreService(
       Object.assign(exported[HOOK_EXPORT] as object, { client });
     },
   });
-  return found.exploration ?? (typeof run === 'string' ? run : describeInterruption(run));
+  return {
+    exploration: found.exploration ?? (typeof run === 'string' ? run : describeInterruption(run)),
+    missingDatabase: found.simulation === undefined ? null : findMissingDatabase(found.simulation),
+  };
+}
+
+function findMissingDatabase(simulation: Simulation): Trial['missingDatabase'] {
+  for (const { to, response } of CallLog.of(simulation).calls) {
+    const name = response?.isError === true ? MISSING_DATABASE.exec(response.text)?.[1] : undefined;
+    if (name !== undefined) return { server: simulation.nameOf(to), name };
+  }
+  return null;
 }
 
 /** Learns from the descriptions alone, as if every request succeeded. */

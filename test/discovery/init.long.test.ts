@@ -192,3 +192,122 @@ it('names a host outside the simulation that an operation needs', () => {
   );
   expect(init().report).toContain('The service calls mail.example.test, which is not simulated.');
 });
+
+it('takes ids from an earlier segment, and from the list in the response of a parent', () => {
+  writeExpress(`const posts = new Map();
+    let next = 100;
+    const withPost = (change) => (request, response) => {
+      const post = posts.get(Number(request.params.id));
+      if (post === undefined || change(post, request) === false) return response.sendStatus(400);
+      response.json(post);
+    };
+    const remove = (list, id) => list.some((one, at) => one.id === Number(id) && list.splice(at, 1));
+    app.post('/posts', (request, response) =>
+      response.json(posts.set(++next, { id: next, comments: [], tags: [] }).get(next)));
+    app.put('/posts/like/:id', withPost((post) => !post.isLiked && (post.isLiked = true)));
+    app.put('/posts/unlike/:id', withPost((post) => post.isLiked === true && delete post.isLiked));
+    app.post('/posts/comment/:id', withPost((post, { body }) => post.comments.push({ id: ++next, text: body.text })));
+    app.delete('/posts/comment/:id/:comment_id', withPost((post, { params }) => remove(post.comments, params.comment_id)));
+    app.put('/posts/:id/tags', withPost((post, { body }) => post.tags.unshift({ id: ++next, name: body.name })));
+    app.delete('/posts/:id/tags/:tag', withPost((post, { params }) => remove(post.tags, params.tag)));`);
+  const { report, text } = init();
+  expect(report).toContain('7 of 7 operations succeeded, and the client sends 7');
+  expect(text).toContain('newComment.comments.at(-1).id');
+  expect(text).toContain('newTag.tags[0].id');
+  expect(runWithoutFaults().code).toBe(0);
+});
+
+it.each([
+  ['authorization', 'Bearer '],
+  ['x-auth-token', ''],
+])('finds a token by its shape, and sends it in %s after a refusal with 400', (header, scheme) => {
+  writeExpress(`const token = '${scheme}eyJhbGciOiJub25lIn0.eyJpZCI6MX0.c2lnbmVk';
+    app.post('/login', (request, response) => response.json({ data: token }));
+    app.post('/notes', (request, response) =>
+      request.get('${header}') === token ? response.json({}) : response.status(400).json({ message: 'No token' }));`);
+  expect(init().report).toContain('2 of 2 operations succeeded');
+});
+
+it('sends text if an error asks for it without naming the field', () => {
+  writeExpress(`app.post('/cars', ({ body: { year, price } }, response) => {
+      if (typeof year !== 'string' || typeof price !== 'string') throw new TypeError('Expected a string');
+      response.json({});
+    });`);
+  expect(init().text).toContain("{ year: '2026', price: '1' }");
+});
+
+it('reports a missing table, and not the failure of a later guess', () => {
+  writeExpress(`app.post('/members', ({ body: { email } }) => {
+      throw new Error(typeof email === 'string' ? 'no such table: members, for ' + email : 'bad email');
+    });`);
+  expect(init().report).toContain('The table members does not exist.');
+});
+
+it('learns from the issues of Valibot, although the response hides them', () => {
+  writeExpress(`const v = require('valibot');
+    const schema = v.object({ shirt: v.object({ size: v.picklist(['S', 'M']), worn: v.boolean() }) });
+    app.post('/shirts', ({ body }, response) => response.sendStatus(v.safeParse(schema, body).success ? 201 : 400));`);
+  expect(init().text).toContain("{ shirt: { size: 'S', worn: true } }");
+});
+
+it('creates the MySQL database that the service asks for, in a project that uses NODE_PATH', () => {
+  writeExpress(
+    `const pool = require('mysql2/promise').createPool(require('settings'));
+    app.post('/notes', async (request, response) => response.json(await pool.query('do 1')));`,
+    {
+      'package.json': {
+        scripts: { start: 'NODE_PATH=./config node server.js' },
+        dependencies: { express: '5', mysql2: '3' },
+      },
+      'config/settings.js':
+        "module.exports = { user: 'root', database: ['note', 'book'].join('') };",
+    },
+  );
+  symlinkSync(
+    join(import.meta.dirname, '../conformance/node_modules/mysql2'),
+    shop.path('config/mysql2'),
+  );
+  const { report, text } = init();
+  expect(text).toContain("mysql({ database: 'notebook' })");
+  expect(report).toContain('1 of 1 operations succeeded');
+});
+
+it('orders a listed product as a seeded user, and reviews each new shop once', () => {
+  writeExpress(
+    `const shops = [];
+    app.post('/login', ({ body }, response) =>
+      body.email === 'admin@shop.test' ? response.json({ _id: 'user-1', token: 'a' }) : response.sendStatus(401));
+    app.get('/products', (request, response) => response.json([{ _id: 'product-1' }]));
+    app.post('/orders', ({ body: { orderItems, note } }, response) =>
+      response.json(orderItems.map(({ _id }) => ({ 'product-1': { price: 1 } })[_id].price + note.trim())));
+    app.post('/shops', (request, response) => response.json({ id: shops.push({}) }));
+    app.post('/shops/:id/reviews', ({ params }, response) =>
+      response.sendStatus((shops[params.id - 1].reviews = (shops[params.id - 1].reviews ?? 0) + 1) > 1 ? 400 : 201));`,
+    { 'data/users.json': [{ email: 'admin@shop.test', password: '123456' }] },
+  );
+  const { report, text } = init();
+  expect(report).toContain('5 of 5 operations succeeded');
+  expect(text).toContain('orderItems: [{ _id: product._id }]');
+  expect(runWithoutFaults().stdout).toMatch(/(\d+) responses \(2xx: \1\)/);
+});
+
+it('starts a TypeScript service whose packages would register ts-node', () => {
+  writeFiles(shop.folder, {
+    'package.json': { scripts: { start: 'ts-node server.ts' }, dependencies: { express: '5' } },
+    'settings.ts': 'export const port: number = 3000;',
+    'server.ts': `if (!require.extensions['.ts']) throw new Error('would register ts-node');
+      require('module')._preloadModules(['./settings.ts']);
+      require('express')().post('/notes', (_, response) => response.json({})).listen(require('./settings.ts').port);`,
+  });
+  expect(init().report).toContain('1 of 1 operations succeeded');
+});
+
+it('reads the routes of a Fastify that has no diagnostics channel', () => {
+  writeFiles(shop.folder, {
+    'package.json': { scripts: { start: 'node server.js' }, dependencies: { fastify: '5' } },
+    'server.js': `const { channel } = require('diagnostics_channel');
+      Object.defineProperty(channel('fastify.initialization'), 'hasSubscribers', { value: false });
+      require('fastify')().post('/cars', async () => ({})).listen({ port: 3000, host: '0.0.0.0' });`,
+  });
+  expect(init().report).toMatch(/ok +200 +POST \/cars/);
+});

@@ -37,6 +37,7 @@ export async function learnClient(
         variables: project.envFile === null ? {} : target.env,
         variableNames: Object.keys(target.env),
         generateDraft: () => generateDraft(project),
+        setDatabase: (server, database) => project.deployment.configureServer(server, { database }),
         generate: (plan, service) => generateSimulation(project, plan, service),
       });
     const { discovery, jobProblems } = await discoverWithoutFailingJobs(

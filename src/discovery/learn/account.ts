@@ -4,8 +4,9 @@ import { Reference, type Authentication, type SeedUser } from '../../project/ind
 import type { Endpoint } from '../endpoints.ts';
 import type { Outcome } from '../sessions/session.ts';
 import type { DraftContext } from './draft.ts';
-import { findValue, OWN_ACCOUNT, type Links } from './links.ts';
+import { OWN_ACCOUNT, type Links } from './links.ts';
 import { isLogin, isRegistration, PASSWORD } from './names.ts';
+import { findValue } from './responses.ts';
 import { ANONYMOUS, type Attempt, type Credentials, type Sender } from './sender.ts';
 import { isSuccess, solve } from './solve.ts';
 import { fixUniqueText, getAt, listFields, Prefixed, Variable, type Field } from './template.ts';
@@ -17,6 +18,7 @@ const TOKEN_KEYS = [
   /^(?!refresh|csrf|xsrf).*token$/i,
   /^(access|api_?key)$/i,
 ];
+const JWT = /^(\w+ )?eyJ[\w-]+\.[\w-]+\.[\w-]+$/;
 const NEW_PASSWORD = 'Another-password-2';
 const SCHEMES = ['Bearer ', 'Token ', '', 'JWT '];
 const MAYBE_CREDENTIAL = /token|auth|jwt|key|secret|session/;
@@ -116,7 +118,9 @@ export class Account {
       .map((name) => name.toLowerCase())
       .filter((name) => name !== 'authorization');
     const given = authentication?.kind === 'token' ? authentication.scheme : undefined;
+    const hasScheme = this.#token !== null && String(this.#sender.read(this.#token)).includes(' ');
     const schemes = new Set([
+      ...(hasScheme ? [''] : []),
       ...(given === undefined ? [] : [`${given} `.trimStart()]),
       ...SCHEMES,
     ]);
@@ -206,6 +210,7 @@ export class Account {
     const paths = [
       isBare ? [] : recorded,
       ...TOKEN_KEYS.map((key) => findValue(body, (name) => key.test(name))),
+      findValue(body, (name, _, value) => !/refresh/i.test(name) && JWT.test(String(value))),
     ];
     const path =
       paths.find((one) => one != null && typeof getAt(body, one) === 'string') ?? undefined;

@@ -4,7 +4,14 @@ import { guessValue, Reference, sampleJsonSchema } from '../../project/index.ts'
 import type { FieldRead, JsonSchema, SchemaUse } from '../probe/observations.ts';
 import { toKey, type Draft } from './draft.ts';
 import { findPropertyOfMissing, listMessages, listMissingNames } from './messages.ts';
-import { CREDENTIAL_HEADER, getResource, splitWords, toSingular, UNIQUE_HEADER } from './names.ts';
+import {
+  CREDENTIAL_HEADER,
+  getResource,
+  isIdName,
+  splitWords,
+  toSingular,
+  UNIQUE_HEADER,
+} from './names.ts';
 import type { Attempt } from './sender.ts';
 import { getAt, getName, isEmpty, isPlainObject, listChildren, type Address } from './template.ts';
 
@@ -75,9 +82,13 @@ export function addReadFields(draft: Draft, { outcome }: Attempt, reads: readonl
       !(route.includes('{') && GENERATED.test(getName(address))),
   );
   const property = findPropertyOfMissing(listMessages(outcome));
+  // The error concerns the last field that was read, unless a name fits better.
+  const isList = (address: Address): boolean => Array.isArray(guessValue(getName(address)));
+  const suspects = ARRAY_METHOD.test(property ?? '') ? missing.filter(isList) : [];
+  const suspect = suspects.at(-1) ?? missing.at(-1);
   for (const address of missing) {
     const name = getName(address);
-    const used = address === missing.at(-1) ? property : undefined;
+    const used = address === suspect && !isIdName(name) ? property : undefined;
     const isWrapper =
       missing.length === 1 &&
       (WRAPPER.test(name) || splitWords(route).map(toSingular).includes(name));

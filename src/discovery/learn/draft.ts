@@ -86,9 +86,13 @@ export class Draft {
     this.guessed.set(toKey(address), { address, name: getName(address), value });
   }
 
-  /** Replaces a field with a value of its schema. */
+  /** Replaces a field with a value of its schema. The item of a list keeps the fields that it has. */
   resample(address: Address, schema: JsonSchema): void {
+    const item: Address = [...address, 0];
+    const old = this.get(item);
     this.set(address, sampleJsonSchema(schema, getName(address)));
+    const sample = this.get(item);
+    if (isPlainObject(old) && isPlainObject(sample)) this.set(item, { ...sample, ...old });
     this.guessed.delete(toKey(address));
     this.chosen.delete(toKey(address));
   }

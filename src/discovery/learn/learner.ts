@@ -7,8 +7,10 @@ import type { Endpoint } from '../endpoints.ts';
 import type { Session } from '../sessions/session.ts';
 import { Account, type AccountSettings } from './account.ts';
 import { Links, OWN_ACCOUNT, SECOND } from './links.ts';
+import { isRefusal } from './messages.ts';
 import {
   affectsSession,
+  areOpposites,
   concernsUser,
   endsWithParameter,
   getResource,
@@ -16,8 +18,10 @@ import {
   isDeletion,
   isDestructive,
   isLogin,
+  listResources,
   PASSWORD,
 } from './names.ts';
+import { findCreatedItem } from './responses.ts';
 import { Sender, type Attempt, type Credentials, type Source } from './sender.ts';
 import { isSuccess, repeat, solve } from './solve.ts';
 import { listFields, listReferences, type Field, type Template } from './template.ts';
@@ -187,7 +191,10 @@ export class Learner {
       this.#sender.sources.set(endpoint.name, {
         template,
         outcome,
-        after: this.#findCreators(template),
+        // `/profile/me` has nothing to show before `POST /profile`.
+        after: listResources(template.route)
+          .flatMap((one) => this.#findCreator(one) ?? [])
+          .slice(0, 1),
       });
       return lesson;
     }
@@ -204,14 +211,20 @@ export class Learner {
     const best = isSuccess(repeated) && !this.#isToggle(template) ? repeated : attempt;
     // A request that works only once probably used up what an earlier write made.
     const after = isSuccess(repeated) ? [] : this.#listLinkedWrites();
-    if (template.method === 'post') {
+    const item = findCreatedItem(best);
+    // Some APIs add to a list with `PUT`.
+    if (template.method === 'post' || (item.length > 0 && this.#hasChildren(template))) {
       this.#sender.sources.set(endpoint.name, {
         template: best.template,
         outcome: best.outcome,
+        item,
         after,
       });
     }
-    return { ...lesson, attempt: best };
+    // A user may review a product only once, so each review needs a new product.
+    const isSingle =
+      !isSuccess(repeated) && !this.#isToggle(template) && !this.#hasChildren(template);
+    return { ...lesson, attempt: best, ownItem: isSingle ? this.#findItem(template) : null };
   }
 
   #solve(endpoint: Endpoint, own: Map<string, Source>): Promise<Attempt> {
@@ -230,7 +243,8 @@ export class Learner {
           : () => undefined,
       avoids: (field: Field) => changesUser && isCredential(field),
       findSimilarBody: () => {
-        const [creator] = first.method === 'post' ? [] : this.#findCreators(first);
+        const creator =
+          first.method === 'post' ? undefined : this.#findCreator(getResource(first.route));
         return creator === undefined ? undefined : this.#sender.sources.get(creator)!.template.body;
       },
     };
@@ -246,17 +260,16 @@ export class Learner {
   }
 
   async #sendAuthenticated(template: Template, own: ReadonlyMap<string, Source>): Promise<Attempt> {
-    const isRefused = ({ outcome }: Attempt): boolean =>
-      outcome.status === 401 || outcome.status === 403;
     const attempt = await this.#sender.send(template, own);
-    if (!isRefused(attempt) || this.#credentialSearches >= MAX_CREDENTIAL_SEARCHES) return attempt;
+    if (!isRefusal(attempt.outcome) || this.#credentialSearches >= MAX_CREDENTIAL_SEARCHES)
+      return attempt;
     this.#credentialSearches += 1;
     const { credentials } = this.#sender;
     for (const variant of this.#account.listVariants(attempt.outcome)) {
       this.#sender.credentials = variant;
       const other = await this.#sender.send(template, own);
       if (
-        !isRefused(other) &&
+        !isRefusal(other.outcome) &&
         (other.outcome.status ?? 500) <
           500 + Number(other.outcome.reads.length > attempt.outcome.reads.length)
       )
@@ -266,32 +279,33 @@ export class Learner {
     return attempt;
   }
 
-  /** Returns the source of the item that a write changes, if more such items can be created. */
+  /** Returns the source of the item that a write changes or uses up. */
   #findTarget(template: Template): string | null {
     const { method, route } = template;
-    const hasChildren = this.#endpoints.some(({ template: other }) =>
-      other.route.startsWith(`${route}/{`),
-    );
     const isCreation =
-      method === 'post' && !isDeletion(template) && (hasChildren || /[^s]s\/?$/.test(route));
+      !isDeletion(template) &&
+      (this.#hasChildren(template) || (method === 'post' && /[^s]s\/?$/.test(route)));
     if (method === 'get' || isCreation || this.#isToggle(template)) return null;
+    return this.#findItem(template);
+  }
+
+  /** Returns the source of the item that a request addresses, if more such items can be created. */
+  #findItem(template: Template): string | null {
     const inPath = listFields(template).findLast(({ address }) => address[0] === 'path')?.value;
     const reference = inPath ?? (isDeletion(template) ? listReferences(template)[0] : undefined);
     if (!(reference instanceof Reference) || reference.operation === OWN_ACCOUNT) return null;
     const source = this.#sender.sources.get(reference.operation)?.template;
-    return source?.method === 'post' && !affectsSession(source) ? reference.operation : null;
+    const isCreator = source !== undefined && source.method !== 'get' && !affectsSession(source);
+    return isCreator ? reference.operation : null;
   }
 
-  /** `POST` and `DELETE` of `/articles/{slug}/favorite` undo each other, so both use a shared item. */
-  #isToggle({ method, route }: Template): boolean {
-    const opposites = method === 'delete' ? ['post', 'put'] : ['delete'];
-    return (
-      route.includes('{') &&
-      !endsWithParameter(route) &&
-      this.#endpoints.some(
-        ({ template }) => template.route === route && opposites.includes(template.method),
-      )
-    );
+  /** Operations that undo each other use a shared item. */
+  #isToggle(template: Template): boolean {
+    return this.#endpoints.some((other) => areOpposites(template, other.template));
+  }
+
+  #hasChildren({ route }: Template): boolean {
+    return this.#endpoints.some(({ template }) => template.route.startsWith(`${route}/{`));
   }
 
   #listLinkedWrites(): string[] {
@@ -302,16 +316,13 @@ export class Learner {
       .map(([name]) => name);
   }
 
-  #findCreators({ route }: Template): string[] {
-    return [...this.#sender.sources]
-      .filter(
-        ([name, { template }]) =>
-          name.startsWith('POST ') &&
-          !name.endsWith(SECOND) &&
-          getResource(template.route) === getResource(route),
-      )
-      .map(([name]) => name)
-      .slice(0, 1);
+  #findCreator(resource: string): string | undefined {
+    return [...this.#sender.sources].find(
+      ([name, { template }]) =>
+        name.startsWith('POST ') &&
+        !name.endsWith(SECOND) &&
+        getResource(template.route) === resource,
+    )?.[0];
   }
 }
 

@@ -7,14 +7,15 @@ import {
   getSubject,
   isDeletion,
   isRegistration,
+  listResources,
   normalizeName,
   splitWords,
 } from './names.ts';
+import { findValue } from './responses.ts';
 import type { Sender } from './sender.ts';
-import { formatOperation, listChildren, type Field, type Key, type Template } from './template.ts';
+import { formatOperation, getAt, type Field, type Template } from './template.ts';
 
-const MAX_DEPTH = 4;
-const MAX_UNNAMED_SOURCES = 3;
+const MAX_UNNAMED_SOURCES = 4;
 const PERSON =
   /^(user|author|owner|creator|createdBy|customer|member|buyer|seller|sender|receiver|recipient|assignee|profile|account|username|friend|follower|following)$/;
 /** The name of the source that registered the clients' own account. */
@@ -27,29 +28,6 @@ export interface Providers {
   readonly templates: readonly Template[];
   /** Learns the operation if that has not been tried, so that it becomes a source. */
   readonly provide: (name: string) => Promise<void>;
-}
-
-/** Returns the shortest path to a text or number whose key matches. It enters the first item of a list. */
-export function findValue(
-  body: unknown,
-  matches: (key: string, parent: string) => boolean,
-): Key[] | null {
-  let level: (readonly [Key[], unknown])[] = [[[], body]];
-  for (let depth = 0; depth < MAX_DEPTH; depth += 1) {
-    level = level.flatMap(([path, parent]) =>
-      listChildren(Array.isArray(parent) ? parent.slice(0, 1) : parent).map(
-        ([key, value]) => [[...path, key], value] as [Key[], unknown],
-      ),
-    );
-    const found = level.find(
-      ([path, value]) =>
-        ((typeof value === 'number' && value !== 0) ||
-          (typeof value === 'string' && value !== '')) &&
-        matches(String(path.at(-1)), String(path.at(-2) ?? '')),
-    );
-    if (found !== undefined) return found[0];
-  }
-  return null;
 }
 
 export class Links {
@@ -70,8 +48,10 @@ export class Links {
     const prefix = address[0] === 'path' ? template.route.split(`/{${name}}`)[0]! : null;
     const subject = getSubject(model ?? name);
     const resources = [subject, getResource(prefix ?? (subject === '' ? template.route : ''))];
+    // The id in `/posts/like/{id}` is that of a post.
+    const outer = listResources(prefix?.split('}').at(-1) ?? '');
     const found: Reference[] = [];
-    for (const provider of this.#listProviders(template, prefix, resources)) {
+    for (const provider of this.#listProviders(template, prefix, [...resources, ...outer])) {
       await this.#providers.provide(provider);
       found.push(...this.#findIds(provider, name));
       // Lists are only a fallback, and learning them early would record them while they are empty.
@@ -89,22 +69,32 @@ export class Links {
         ...[...own, ...others].flatMap((source) => this.#findIds(source, name).slice(0, 1)),
       );
     }
-    if (subject !== '')
+    if (getSubject(name) !== '')
       found.push(...sources.flatMap((source) => this.#findNamed(source, name)).slice(0, 1));
     return found;
   }
 
-  /** Lists the ids of the latest items, for a field such as `from` whose name shows no resource. */
+  /**
+   * Lists the ids of the latest items, for a field such as `from` whose name shows no resource.
+   * Lists come last. They have the items that the user may not create, such as products.
+   */
   async listAny(): Promise<Reference[]> {
-    const creators = this.#providers.templates.filter(
-      ({ method, route }) => method === 'post' && /^[^{]*s\/?$/.test(route),
-    );
-    for (const { method, route } of creators)
-      await this.#providers.provide(formatOperation(method, route));
-    const created = [...this.#sender.sources]
-      .filter(([name, { template }]) => template.method === 'post' && !this.#isAboutOwnUser(name))
-      .flatMap(([name]) => this.#findIds(name, 'id').slice(0, 1));
-    return created.reverse().slice(0, MAX_UNNAMED_SOURCES);
+    const collections = this.#providers.templates.filter(({ route }) => /^[^{]*s\/?$/.test(route));
+    const found: Reference[] = [];
+    for (const method of ['post', 'get'] as const) {
+      const isNeeded = ({ route }: Template): boolean =>
+        !found.some(({ operation }) => operation === formatOperation('post', route));
+      for (const { route } of collections.filter((one) => one.method === method && isNeeded(one)))
+        await this.#providers.provide(formatOperation(method, route));
+      const ids = [...this.#sender.sources]
+        .filter(
+          ([name, { template }]) =>
+            template.method === method && isNeeded(template) && !this.#isAboutOwnUser(name),
+        )
+        .flatMap(([name]) => this.#findIds(name, 'id').slice(0, 1));
+      found.push(...ids.reverse());
+    }
+    return found.slice(0, MAX_UNNAMED_SOURCES);
   }
 
   /** Lists the fields of earlier responses that have this name, such as `refreshToken`. */
@@ -120,8 +110,10 @@ export class Links {
 
   /** Creators come before lists, and an operation at the parameter's own path before others. */
   #listProviders(own: Template, prefix: string | null, resources: readonly string[]): string[] {
-    const rank = ({ method, route }: Template): number => {
-      const isParent = route.replace(/\/$/, '') === prefix;
+    const isAtPrefix = ({ route }: Template): boolean => route.replace(/\/$/, '') === prefix;
+    const rank = (template: Template): number => {
+      const { method, route } = template;
+      const isParent = isAtPrefix(template);
       const resource = getResource(route);
       const match = resources.findIndex(
         (one) => one !== '' && (one === resource || toLastWord(one) === resource),
@@ -130,11 +122,15 @@ export class Links {
       // `/users/{postId}/likes` wants a post, although the parameter follows `/users`.
       const distance =
         (match < 0 ? 2 : match) * 4 + Number(!isParent) + route.split('{').length / 10;
-      return distance + (method === 'get' ? 2 : 0);
+      return distance + (method === 'post' ? 0 : method === 'put' ? 1.5 : 2);
     };
     return this.#providers.templates
       .filter(({ method, route }) => method !== own.method || route !== own.route)
-      .filter((one) => ['post', 'get'].includes(one.method) && !isDeletion(one))
+      .filter(({ route }) => prefix === null || !route.startsWith(`${prefix}/{`))
+      .filter(
+        (one) => ['post', 'get'].includes(one.method) || (one.method === 'put' && isAtPrefix(one)),
+      )
+      .filter((one) => !isDeletion(one))
       .filter((one) => !endsWithParameter(one.route) || one.method === 'post')
       .filter((one) => rank(one) < Infinity)
       .sort((one, other) => rank(one) - rank(other))
@@ -154,13 +150,14 @@ export class Links {
       ['id', 'uuid', `${resource}id`, 'insertid', 'insertedid', 'lastid'],
       ['slug', 'code', 'key', 'sku'],
     ];
+    const { item = [] } = known;
     const paths = wanted.map((keys) =>
-      findValue(known.outcome.body, (key) => keys.includes(normalizeName(key))),
+      findValue(getAt(known.outcome.body, item), (key) => keys.includes(normalizeName(key))),
     );
     const distinct = new Map(
       paths.filter((path) => path !== null).map((path) => [path.join(), path]),
     );
-    return [...distinct.values()].map((path) => new Reference(source, path));
+    return [...distinct.values()].map((path) => new Reference(source, [...item, ...path]));
   }
 
   #findNamed(source: string, name: string): Reference[] {

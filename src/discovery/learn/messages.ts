@@ -25,12 +25,17 @@ const MISSING = [
   `(?:Column|Field) ${NAME} (?:cannot be null|doesn't have a default)`,
   `required (?:property|field|parameter):? ${NAME}`,
   `${NAME}(?: (?:field|header|parameter))?:? (?:is required|required$|invalid input: .* received undefined|is missing|should not be empty|must not be empty|can(?:not|'t) be (?:null|blank|empty))`,
+  `invalid key: expected ${NAME} but received undefined`,
   `missing (?:required )?(?:(?:field|header|parameter)s?:? )?${NAME}`,
 ].map((source) => new RegExp(source, 'gi'));
 const NOT_A_FIELD =
   /^(required|fields?|parameters?|header|data|this|or|an?|the|authentication|authorization|token|login)$/i;
 const UNWANTED =
   /should not exist|not allowed|unrecognized key|unknown (argument|field|key|column)|additional propert/i;
+const MISSING_TABLE =
+  /relation "([^"]+)" does not exist|no such table: (?:main\.)?(\w+)|table [`'"]?([\w.]+)[`'"]? does(?:n't| not) exist/i;
+const ABOUT_CREDENTIALS =
+  /authoriz|authenticat|\bjwt\b|\bbearer\b|api[ _-]?key|access denied|\b(no|invalid|missing|access|auth)[ _-]token/i;
 const LOGGED_ERROR = /error|exception|fail|invalid|cannot|required/i;
 
 /** Lists what the service said about a request, the most direct source first. */
@@ -122,6 +127,25 @@ function isMentioned(text: string, { name }: Field, sent: unknown): boolean {
   return text.includes(String(sent).length >= MIN_DISTINCTIVE_LENGTH ? String(sent) : `"${sent}"`);
 }
 
+/** Whether the service did not accept the credentials. Some say so with status 400 or 500. */
+export function isRefusal(outcome: Outcome): boolean {
+  const { status, isAccepted } = outcome;
+  if (status === 401 || status === 403) return true;
+  return !isAccepted && listMessages(outcome).some((text) => ABOUT_CREDENTIALS.test(text));
+}
+
+/** Whether the service needed text in a field that the message does not name. */
+export function asksForText(message: string): boolean {
+  return /expected (a )?string|must be (a|of type) string|illegal arguments: number|\.(trim|split|to(Lower|Upper)Case) is not a/i.test(
+    message,
+  );
+}
+
+export function findMissingTable(messages: readonly string[]): string | undefined {
+  const match = messages.map((text) => MISSING_TABLE.exec(text)).find((found) => found !== null);
+  return match?.slice(1).find(Boolean);
+}
+
 export function isConflict(complaint: string): boolean {
   return /unique|duplicate|already|taken|in use|conflict/i.test(complaint);
 }
@@ -133,7 +157,7 @@ export function isUnwanted(complaint: string): boolean {
 /** Returns the first value of a list such as `must be one of: draft, published`. */
 export function findAllowedValue(complaint: string): string | undefined {
   const list =
-    /(?:one of(?: the following(?: values)?)?|(?:allowed|valid|accepted) (?:values|options)(?: are)?|must be either|enum value\. expected):? *\[?["'`]?([\w-]+)/i;
+    /(?:one of(?: the following(?: values)?)?|(?:allowed|valid|accepted) (?:values|options)(?: are)?|must be either|enum value\. expected|expected(?= \(?"(?!\w+" but received undefined))):? *[[(]?["'`]?([\w-]+)/i;
   return (list.exec(complaint) ?? /must be ["'`]([\w-]+)["'`]/.exec(complaint))?.[1];
 }
 

@@ -18,7 +18,7 @@ const SESSION =
 const AUTH = /(^|\/)(auth|oauth2?|authentication)(\/|$)/i;
 const OWN_USER = /\/(me|user|account|profile|self|current)\/?$/i;
 const INFRASTRUCTURE =
-  /(^|\/)(health\w*(-check)?|ready\w?|readiness|live(z|ness)?|ping|metrics|api-?docs?[^/]*|docs|docs?-(json|yaml)|documentation|swagger[^/]*|openapi[^/]*|favicon\.ico|robots\.txt)(\/|$)/i;
+  /(^|\/)(health\w*(-check)?|ready\w?|readiness|live(z|ness)?|ping|metrics|api-?docs?[^/]*|docs|doc(s|umentation)?[.-](json|yaml)|documentation|swagger[^/]*|openapi[^/]*|favicon\.ico|robots\.txt)(\/|$)/i;
 const DESTRUCTIVE = /(^|[/_-])(reset|purge|truncate|clear|wipe|flush|shutdown|restart)([/_-]|$)/i;
 
 export const PASSWORD = /pass(word|wd|phrase)|^(pass|pwd|client_?secret)$/i;
@@ -51,13 +51,20 @@ export function toCamelCase(words: readonly string[]): string {
     .join('');
 }
 
-/** Returns `orderItem` for `/api/order-items/{id}` and for `/createOrderItem`. */
-export function getResource(route: string): string {
-  const nouns = route
+/** Lists the nouns of a route, the last first. */
+export function listResources(route: string): string[] {
+  return route
     .split('/')
     .filter((segment) => !segment.includes('{'))
-    .map((segment) => splitWords(segment).filter((word) => !VERB.test(word)));
-  return toSingular(toCamelCase(nouns.findLast((words) => words.length > 0) ?? []));
+    .map((segment) => splitWords(segment).filter((word) => !VERB.test(word)))
+    .filter((words) => words.length > 0)
+    .map((words) => toSingular(toCamelCase(words)))
+    .reverse();
+}
+
+/** Returns `orderItem` for `/api/order-items/{id}` and for `/createOrderItem`. */
+export function getResource(route: string): string {
+  return listResources(route)[0] ?? '';
 }
 
 /** Returns `wallet` for `walletId`, `wallet_ids` and `wallets`, and '' for `id`. */
@@ -84,6 +91,16 @@ export function isRegistration({ method, route }: Route): boolean {
 
 export function isDeletion({ method, route }: Route): boolean {
   return method === 'delete' || splitWords(route).some((word) => /^(delete|remove)$/.test(word));
+}
+
+/** Whether two operations undo each other: `POST` and `DELETE` of a favorite, or like and unlike. */
+export function areOpposites(one: Route, other: Route): boolean {
+  if (!one.route.includes('{')) return false;
+  const toPositive = ({ route }: Route): string => route.replace(/\/(un|dis)-?(?=[a-z])/, '/');
+  if (one.route !== other.route) return toPositive(one) === toPositive(other);
+  const methods = [one.method, other.method];
+  const adds = methods.includes('post') || methods.includes('put');
+  return !endsWithParameter(one.route) && methods.includes('delete') && adds;
 }
 
 /** Whether the operation can end the session that the clients share, or lock their account. */

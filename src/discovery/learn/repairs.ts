@@ -5,6 +5,7 @@ import { addHeaders, addReadFields, toAddress } from './add-fields.ts';
 import { listAlternatives, listUniqueValues } from './alternatives.ts';
 import { toKey, type Draft } from './draft.ts';
 import {
+  asksForText,
   isConflict,
   isUnwanted,
   listComplaints,
@@ -37,6 +38,7 @@ export const REPAIRS: readonly Repair[] = [
   restoreAvoided,
   changeBlamedFields,
   addMissingFields,
+  convertToText,
   changeOneId,
   (draft, attempt) => {
     addReadFields(draft, attempt, listReads(attempt));
@@ -110,6 +112,15 @@ function addMissingFields(draft: Draft, attempt: Attempt): void {
     const address: Address =
       read ?? (name.includes('-') ? ['header', name.toLowerCase()] : [...parent, spelled]);
     draft.addGuess(address, guessValue(getName(address)));
+  }
+}
+
+function convertToText(draft: Draft, { outcome }: Attempt): void {
+  if (!listMessages(outcome).some(asksForText)) return;
+  for (const { address, name } of draft.guessed.values()) {
+    const value = draft.get(address);
+    if (address[0] === 'body' && (typeof value === 'number' || typeof value === 'boolean'))
+      draft.tryNext(address, [guessValue(name, 'string')]);
   }
 }
 

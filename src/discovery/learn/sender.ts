@@ -7,6 +7,7 @@ import {
   mapTemplate,
   Prefixed,
   Variable,
+  type Key,
   type Template,
 } from './template.ts';
 
@@ -21,6 +22,8 @@ const FIRST_NUMBER = 100;
 export interface Source {
   readonly template: Template;
   readonly outcome: Outcome;
+  /** The path of the created item in the response, if that is not the whole body. */
+  readonly item?: readonly Key[];
   /** The sources that must exist first, apart from those that the template refers to. */
   readonly after: readonly string[];
 }

@@ -2,6 +2,7 @@ import type { Endpoint } from '../endpoints.ts';
 import { addObservedFields, applySchema } from './add-fields.ts';
 import { chooseValues } from './choose-values.ts';
 import { Draft, toKey, type DraftContext } from './draft.ts';
+import { findMissingTable, listMessages } from './messages.ts';
 import { endsWithParameter } from './names.ts';
 import { makeUnique, REPAIRS } from './repairs.ts';
 import type { Attempt } from './sender.ts';
@@ -53,7 +54,10 @@ export async function repeat(
 /** Changes the draft. Returns false if there is nothing left to try. */
 async function improve(draft: Draft, attempt: Attempt): Promise<boolean> {
   const { status, isEndless } = attempt.outcome;
-  const needsNoRepair = isSuccess(attempt) || status === 401 || status === 429 || isEndless;
+  // No other value would help, and the next failure would hide the cause.
+  const lacksTable = findMissingTable(listMessages(attempt.outcome)) !== undefined;
+  const needsNoRepair =
+    isSuccess(attempt) || status === 401 || status === 429 || isEndless || lacksTable;
   for (const change of [addObservedFields, ...(needsNoRepair ? [] : REPAIRS)]) {
     await change(draft, attempt);
     await chooseValues(draft);

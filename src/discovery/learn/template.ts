@@ -106,14 +106,13 @@ export function listReferences(template: Partial<Template>): Reference[] {
     .filter((value) => value instanceof Reference);
 }
 
+/** A negative index counts from the end of a list. */
 export function getAt(root: unknown, keys: readonly Key[]): unknown {
-  return keys.reduce<unknown>(
-    (parent, key) =>
-      typeof parent === 'object' && parent !== null && Object.hasOwn(parent, key)
-        ? Reflect.get(parent, key)
-        : undefined,
-    root,
-  );
+  return keys.reduce<unknown>((parent, key) => {
+    if (Array.isArray(parent) && typeof key === 'number') return parent.at(key);
+    const has = typeof parent === 'object' && parent !== null && Object.hasOwn(parent, key);
+    return has ? Reflect.get(parent, key) : undefined;
+  }, root);
 }
 
 /** Returns a copy with the field replaced. `undefined` removes it. */

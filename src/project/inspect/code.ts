@@ -44,7 +44,7 @@ export function joinText(...parts: readonly (string | Code)[]): string | Code {
 /** Returns the expression that reads `path` from `object`. */
 export function formatAccess(object: string, path: readonly (string | number)[]): string {
   const steps = path.map((key) => {
-    if (typeof key === 'number') return `[${key}]`;
+    if (typeof key === 'number') return key < 0 ? `.at(${key})` : `[${key}]`;
     return IDENTIFIER.test(key) ? `.${key}` : `[${quote(key)}]`;
   });
   return object + steps.join('');

@@ -208,6 +208,35 @@ test('overrides the parts of a Compose file that cannot be simulated', () => {
     expect(code).toContain(part);
 });
 
+test('starts a project as its developers do', () => {
+  const scripts = { start: 'node server.js', dev: 'STAGE=dev node server.js' };
+  const files = {
+    'server.js': `${SERVER}\nconsole.log(process.env.STAGE, process.env.NODE_ENV);`,
+    '.env.stage.dev': 'GREETING=hello',
+  };
+  const { code } = generate(withManifest({ scripts }, files));
+  for (const part of ["'npm run dev'", "envFile: '.env.stage.dev'", "NODE_ENV: 'development'"])
+    expect(code).toContain(part);
+  expect(generate(withManifest({ scripts })).code).toContain("'npm start'");
+});
+
+test('leaves out a container that runs tests, and keeps the password of a replaced MongoDB', () => {
+  const compose = `services:
+  tester: { build: ., command: node server.js }
+  app: { build: ., command: node server.js, env_file: .env }
+  db: { image: mongo, volumes: ['./init.js:/docker-entrypoint-initdb.d/init.js'] }`;
+  const files = {
+    'compose.yaml': compose,
+    Dockerfile: DOCKERFILE,
+    'server.js': `${SERVER}\nrequire('mongoose').connect(process.env.DB_HOST);`,
+    'init.js': 'db.roles.insert({});',
+    '.env': 'DB_HOST=db\nDB_PORT=27017\nDB_PASSWORD=hunter2',
+  };
+  const { code } = generate(withManifest({ dependencies: { mongoose: '8' } }, files));
+  expect(code).toContain('tester: null');
+  expect(code).toContain('db: mongodb({ password: env.DB_PASSWORD })');
+});
+
 test.each<[Files, string]>([
   [
     { 'package.json': '{\n  "name": "a",\n  "scripts": { "start": },\n  "main": "a"\n}' },

@@ -13,7 +13,7 @@ export class UniqueText {
 export class Reference {
   /** The method and path of that request's operation: `POST /wallets/{id}/cards`. */
   readonly operation: string;
-  /** The position of the value in the response body. */
+  /** The position of the value in the response body. The index -1 is the last item of a list. */
   readonly path: readonly (string | number)[];
 
   constructor(operation: string, path: readonly (string | number)[]) {

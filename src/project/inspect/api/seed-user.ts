@@ -2,7 +2,8 @@ import { join } from 'node:path';
 
 import { readTextFile } from '../../../util/index.ts';
 
-const SEED_FILE = /seed.*\.[cm]?[jt]s$/i;
+/** Seed scripts, and the lists of users that they import. */
+const SEED_FILE = /(?:seed.*|(?:^|\/)_?(?:data|fixtures)\/users?)\.(?:[cm]?[jt]s|json)$/i;
 const EMAIL = /['"]([\w.+-]+@[\w.-]+\.\w+)['"]/g;
 const PASSWORD = /(?:hash\w*\(|password['"]?\s*[:=])\s*['"]([^'"$][^'"]*)['"]/gi;
 const MAX_USERS = 3;

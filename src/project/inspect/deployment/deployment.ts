@@ -9,7 +9,7 @@ import { parseEnv } from 'node:util';
 import { chooseEnvSyntax, readEnvFile } from '../../command/env-files.ts';
 import { readText } from '../../files/index.ts';
 import { slugify } from '../../../util/index.ts';
-import { Code, formatAccess, quote } from '../code.ts';
+import { Call, Code, formatAccess, quote } from '../code.ts';
 import type { Package } from '../packages.ts';
 import { SourceIndex } from './source-index.ts';
 
@@ -133,6 +133,16 @@ export class Deployment {
       const rest = [...new Set(dependsOn.flatMap((one) => (one === name ? inherited : [one])))];
       this.configure(other, { dependsOn: rest.length === 0 ? undefined : rest });
     }
+    return true;
+  }
+
+  /** Adds options to a server. Returns false if only the Compose file defines it. */
+  configureServer(server: string, options: object): boolean {
+    const entry = this.services.get(server);
+    if (!(entry?.value instanceof Call)) return false;
+    const { callee, args } = entry.value;
+    const value = new Call(callee, { ...(args[0] as object | undefined), ...options });
+    this.services.set(server, { ...entry, value });
     return true;
   }
 

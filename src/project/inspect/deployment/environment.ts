@@ -10,6 +10,8 @@ import type { Deployment, Variables } from './deployment.ts';
 import { escapePattern } from './source-index.ts';
 
 const NAMES = ['.env', '.env.development', '.env.local'];
+/** Files that the code has to name, such as `.env.stage.dev`. */
+const OTHER_NAME = /^\.env\.(\w+\.)?dev(elopment)?(\.local)?$|^config\.env$/;
 const EXAMPLE =
   /^\.?env[.-](example|sample|template|dist|defaults?)(-\w+)?$|^\.?(example|sample)\.env$/;
 /** Long enough for the libraries that require 32 characters. */
@@ -30,10 +32,14 @@ export interface Environment {
 const isFile = (path: string): boolean =>
   statSync(path, { throwIfNoEntry: false })?.isFile() === true;
 
+function listFiles(folder: string, pattern: RegExp): string[] {
+  const names = existsSync(folder) ? readdirSync(folder).sort(compareText) : [];
+  return names.filter((name) => pattern.test(name) && isFile(join(folder, name)));
+}
+
 /** Lists the examples. The one that fits the Compose file best comes first. */
 function listExamples(folder: string): string[] {
-  const names = existsSync(folder) ? readdirSync(folder).sort(compareText) : [];
-  const examples = names.filter((name) => EXAMPLE.test(name) && isFile(join(folder, name)));
+  const examples = listFiles(folder, EXAMPLE);
   const compose = examples.length > 1 ? findComposeFile(folder) : null;
   if (compose === null) return examples;
   const used = [...readText(compose).matchAll(/\$\{(\w+)|^ {2}([\w-]+):/gm)].map(
@@ -65,7 +71,11 @@ export function readEnvironment(
 ): Environment {
   const [file, ...others] = [packageFolder, '.']
     .flatMap((parent) =>
-      [...NAMES, ...listExamples(join(folder, parent))].map((name) => posix.join(parent, name)),
+      [
+        ...NAMES,
+        ...listFiles(join(folder, parent), OTHER_NAME),
+        ...listExamples(join(folder, parent)),
+      ].map((name) => posix.join(parent, name)),
     )
     .filter((path) => isFile(join(folder, path)));
   if (file === undefined) return { file: null, variables: {}, needsLoader: false, overrides: {} };

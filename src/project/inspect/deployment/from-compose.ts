@@ -27,6 +27,7 @@ import {
 type ComposeProgram = ComposeService & { readonly kind: 'program' };
 
 export const API_NAME = /(^|[-_])(api|app|server|backend|web|gateway)([-_]|$)/;
+const TEST_NAME = /(^|[-_])(test(s|er|ing)?|e2e|cypress|playwright|lint)([-_]|$)/;
 /** The value that replaces each option of a Compose service if it cannot be simulated. */
 const NEUTRAL: Readonly<Record<string, unknown>> = {
   ready: { timeout: '2m' },
@@ -54,6 +55,14 @@ export function addCompose(deployment: Deployment, file: string): Map<string, ob
   for (const [name, service] of services) {
     const problems = project.unsupported.filter((problem) => problem.service === name);
     if (service.kind === 'server') addServer(deployment, name, service, problems);
+    else if (isTestRunner(name, service, project))
+      override(
+        deployment,
+        name,
+        null,
+        { origin: service.origin, message: 'its name suggests that it runs tests' },
+        'is left out',
+      );
     else if (addProgram(deployment, name, service, problems))
       dependencies.set(name, service.service.dependsOn ?? {});
   }
@@ -105,6 +114,17 @@ function loadProject(deployment: Deployment, file: string): ComposeProject {
   const isPlain = envFile === undefined && unset.length === 0;
   if (!isPlain) deployment.compose = { file, envFile, env: unset.length === 0 ? undefined : env };
   return project;
+}
+
+function isTestRunner(
+  name: string,
+  { ports }: ComposeProgram,
+  { services }: ComposeProject,
+): boolean {
+  const hasOther = Object.entries(services).some(
+    ([other, { kind }]) => kind === 'program' && !TEST_NAME.test(other),
+  );
+  return TEST_NAME.test(name) && ports.length === 0 && hasOther;
 }
 
 function describe(name: string, service: ComposeService): string {

@@ -13,6 +13,7 @@ import {
   ROLE_SCRIPT,
 } from './package-kinds.ts';
 import { reportBuild } from './prerequisites.ts';
+import { escapePattern } from './source-index.ts';
 import {
   chooseStart,
   listReplacements,
@@ -86,7 +87,7 @@ function addProgram(
   const { findings, programs } = deployment;
   const environment = readEnvironment(deployment, pack.folder);
   const variables = { ...environment.variables, ...environment.overrides };
-  const scripted = chooseStart(deployment, pack.folder, commands);
+  const scripted = chooseScript(deployment, pack, commands, variables);
   const isUsable = (one: Start | string | null): one is Start =>
     typeof one === 'object' && one !== null;
   const start = isUsable(scripted)
@@ -123,15 +124,39 @@ function addProgram(
   });
 }
 
+/** A development script wins if it starts the same file, and sets a variable that the code lacks. */
+function chooseScript(
+  deployment: Deployment,
+  { folder }: Package,
+  commands: readonly string[],
+  variables: Variables,
+): Start | string | null {
+  const first = chooseStart(deployment, folder, commands);
+  if (first === null || typeof first === 'string') return first;
+  const other = chooseStart(
+    deployment,
+    folder,
+    commands.filter((command) => command.includes('dev')),
+  );
+  if (other === null || typeof other === 'string') return first;
+  const isLacking = (name: string): boolean =>
+    !/^(?:NODE_|DEBUG|npm_)/.test(name) &&
+    !(name in { ...variables, ...first.env }) &&
+    deployment.sources.has(new RegExp(`\\benv\\.${escapePattern(name)}\\b`), folder);
+  const isSameFile = other.processes.at(-1) === first.processes.at(-1);
+  return isSameFile && Object.keys(other.env).some(isLacking) ? other : first;
+}
+
 function omitReferences(env: Variables): Variables {
   return Object.fromEntries(Object.entries(env).filter(([, value]) => !value.includes('${')));
 }
 
-/** The default, `production`, would select the database of the real deployment. */
+/** The default, `production`, would select the database and the secrets of the real deployment. */
 function chooseMode(deployment: Deployment, pack: Package, { variables }: Environment): Variables {
-  return !('NODE_ENV' in variables) && hasDevelopmentSection(deployment, pack.folder)
-    ? { NODE_ENV: 'development' }
-    : {};
+  const hasModes =
+    hasDevelopmentSection(deployment, pack.folder) ||
+    deployment.sources.has(/\bNODE_ENV\b/, pack.folder);
+  return hasModes && !('NODE_ENV' in variables) ? { NODE_ENV: 'development' } : {};
 }
 
 /** Returns the options of a program that a package starts. */

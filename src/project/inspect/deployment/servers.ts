@@ -123,7 +123,16 @@ function connect(
   const { findings, servers } = deployment;
   if (kind.name === 'smtp') fillMailLogin(deployment, endpoint);
   const known = findService(deployment, host, port);
-  if (known !== undefined) return;
+  if (known !== undefined) {
+    // The replacement of a Compose service has lost its password.
+    if (
+      kind.name === 'mongodb' &&
+      deployment.composeServers.has(known) &&
+      deployment.services.has(known)
+    )
+      deployment.configureServer(known, { password: findPassword(deployment, endpoint) });
+    return;
+  }
   const source = program.envFile ?? 'package.json';
   // A server of the Compose file may be meant, although it does not publish this port.
   const existing = [...servers].find(
@@ -143,7 +152,7 @@ function connect(
       ...(kind.name === 'mysql' && {
         database: findDatabaseName(endpoint) ?? findConfiguredDatabase(deployment, program),
       }),
-      ...(kind.name === 'redis' &&
+      ...(['redis', 'mongodb'].includes(kind.name) &&
         !needsOverride && { password: findPassword(deployment, endpoint) }),
     };
     createServer(deployment, name, kind, options, `For ${variable}.`);
@@ -189,7 +198,7 @@ function findDatabaseName({ url, variable, program: { env } }: Endpoint): string
   return ['DATABASE', 'NAME', 'DB'].map((end) => env[prefix + end]).find(Boolean);
 }
 
-/** Redis refuses a password unless it has one. */
+/** Redis and MongoDB refuse a password unless they have one. */
 function findPassword(
   deployment: Deployment,
   { url, variable, program: { env, envFile } }: Endpoint,
@@ -199,7 +208,12 @@ function findPassword(
     return new Code(
       `decodeURIComponent(new URL(${deployment.readVariable(envFile, variable).text}).password)`,
     );
-  return env['REDIS_PASSWORD'] ? deployment.readVariable(envFile, 'REDIS_PASSWORD') : undefined;
+  const prefix = variable.replace(/[A-Z]+$/, '');
+  const name = ['PASSWORD', 'PASS', 'PWD', 'USER_PASSWORD', 'USER_PWD']
+    .map((end) => prefix + end)
+    .concat(variable.includes('REDIS') || url?.protocol === 'redis:' ? 'REDIS_PASSWORD' : [])
+    .find((one) => env[one]);
+  return name === undefined ? undefined : deployment.readVariable(envFile, name);
 }
 
 function createServer(
