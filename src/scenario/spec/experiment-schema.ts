@@ -50,7 +50,7 @@ const race = z.strictObject({
 const interruption = z.strictObject({
   check: z.literal(REQUESTS_ATOMIC).describe('interrupts a request with one fault'),
   request: request.describe('the request to interrupt'),
-  fault: z.enum(INTERRUPTIONS).describe('kill, lose-request or lose-response'),
+  fault: z.enum(INTERRUPTIONS).describe(INTERRUPTIONS.join(', ')),
   at: call.describe('the call at which the fault occurs'),
 });
 
