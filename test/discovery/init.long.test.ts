@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { Workshop } from '../e2e/cli.ts';
+import { matchMessage } from '../message.ts';
 import { writeFiles } from '../project/inspect/project-folder.ts';
 
 let shop;
@@ -62,7 +63,7 @@ it('keeps a request that crashes the service, so that the first run finds the cr
       setImmediate(() => { throw new TypeError('planted'); });
       response.json({});
     });`);
-  expect(init().report).toContain('The service crashed: TypeError: planted (server.js:5)');
+  expect(init().report).toEqual(matchMessage('TypeError: planted', 'server.js:5'));
   expect(runWithoutFaults().stdout).toContain('api crashed: TypeError: planted');
 });
 
@@ -170,8 +171,9 @@ it.each([
   ['never listens', 'setInterval(() => {}, 1000);', 'api'],
 ])('says why a service that %s did not start, and writes a simulation', (_, code, reason) => {
   writeExpress('', { 'server.js': code });
-  const { stdout, text } = init();
-  expect(stdout.split('The project did not start')[1]).toContain(reason);
+  const { stdout, report, text } = init();
+  expect(report).toBeUndefined();
+  expect(stdout.split('\n\n').slice(1).join()).toContain(reason);
   expect(stdout).not.toContain('.splitbrain');
   expect(text).toContain("command: 'npm start'");
   expect(runWithoutFaults().code).not.toBe(0);
@@ -182,7 +184,7 @@ it('tries only the first operations of a huge API, and says how to choose others
     "for (let i = 0; i < 3000; i++) app.post('/r' + i, (request, response) => response.json({}));",
   );
   const { report } = init();
-  expect(report).toContain('120 of 120 operations succeeded, and the client sends 30.');
+  expect(report).toEqual(matchMessage('120 of 120', 30));
   expect(report.replaceAll('\n', ' ')).toMatch(/has 3000 operations.*--requests/);
 });
 
@@ -190,7 +192,7 @@ it('names a host outside the simulation that an operation needs', () => {
   writeExpress(
     "app.post('/mails', async (request, response) => response.json(await fetch('https://mail.example.test')));",
   );
-  expect(init().report).toContain('The service calls mail.example.test, which is not simulated.');
+  expect(init().report).toEqual(matchMessage('mail.example.test'));
 });
 
 it('takes ids from an earlier segment, and from the list in the response of a parent', () => {
@@ -211,7 +213,7 @@ it('takes ids from an earlier segment, and from the list in the response of a pa
     app.put('/posts/:id/tags', withPost((post, { body }) => post.tags.unshift({ id: ++next, name: body.name })));
     app.delete('/posts/:id/tags/:tag', withPost((post, { params }) => remove(post.tags, params.tag)));`);
   const { report, text } = init();
-  expect(report).toContain('7 of 7 operations succeeded, and the client sends 7');
+  expect(report).toEqual(matchMessage('7 of 7', 'sends 7'));
   expect(text).toContain('newComment.comments.at(-1).id');
   expect(text).toContain('newTag.tags[0].id');
   expect(runWithoutFaults().code).toBe(0);
@@ -240,7 +242,7 @@ it('reports a missing table, and not the failure of a later guess', () => {
   writeExpress(`app.post('/members', ({ body: { email } }) => {
       throw new Error(typeof email === 'string' ? 'no such table: members, for ' + email : 'bad email');
     });`);
-  expect(init().report).toContain('The table members does not exist.');
+  expect(init().report).toEqual(matchMessage('table members'));
 });
 
 it('learns from the issues of Valibot, although the response hides them', () => {

@@ -133,7 +133,7 @@ export class Account {
     };
     const recorded =
       authentication !== null && 'secret' in authentication
-        ? authentication.secret?.findVariable(variables)
+        ? authentication.secret.findVariable(variables)
         : undefined;
     const keys = Object.keys(variables).filter(
       (name) => name === recorded || (KEY_VARIABLE.test(name) && variables[name] !== ''),
@@ -205,7 +205,7 @@ export class Account {
     const { authentication } = this.#settings;
     const recorded =
       authentication !== null && 'source' in authentication
-        ? authentication.source?.path
+        ? authentication.source.path
         : undefined;
     const paths = [
       isBare ? [] : recorded,

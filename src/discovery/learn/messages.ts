@@ -72,7 +72,7 @@ function flatten(value: unknown, key: string, depth: number): string[] {
     const place = value['path'] ?? value['param'] ?? value['field'] ?? value['property'];
     const message = value['message'] ?? value['msg'];
     if (place !== undefined && typeof message === 'string')
-      return [`${[place].flat().join('.')}: ${message}`];
+      return [`${[place].flat().map(String).join('.')}: ${message}`];
   }
   return listChildren(value).flatMap(([name, child]) => {
     if (/^(stack\w*|timestamp|path|url|code|status\w*)$/.test(String(name))) return [];

@@ -1,3 +1,5 @@
+import { format } from 'node:util';
+
 import { Reference, UniqueText } from '../../project/index.ts';
 import { NO_OUTCOME, type Outcome, type SentRequest, type Session } from '../sessions/session.ts';
 import {
@@ -104,7 +106,7 @@ export class Sender {
 
 export function toText(value: unknown): string {
   if (Array.isArray(value)) return value.map(toText).join(',');
-  const text = typeof value === 'object' ? JSON.stringify(value) : String(value as string);
+  const text = typeof value === 'object' ? JSON.stringify(value) : format('%s', value);
   // `encodeURIComponent` throws for half of a surrogate pair.
   return Buffer.from(text).toString();
 }

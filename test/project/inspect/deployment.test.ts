@@ -222,7 +222,7 @@ test('starts a project as its developers do', () => {
 
 test('leaves out a container that runs tests, and keeps the password of a replaced MongoDB', () => {
   const compose = `services:
-  tester: { build: ., command: node server.js }
+  tester: { build: ., command: node server.js, environment: { PORT: 3000 } }
   app: { build: ., command: node server.js, env_file: .env }
   db: { image: mongo, volumes: ['./init.js:/docker-entrypoint-initdb.d/init.js'] }`;
   const files = {

@@ -27,7 +27,7 @@ import {
 type ComposeProgram = ComposeService & { readonly kind: 'program' };
 
 export const API_NAME = /(^|[-_])(api|app|server|backend|web|gateway)([-_]|$)/;
-const TEST_NAME = /(^|[-_])(test(s|er|ing)?|e2e|cypress|playwright|lint)([-_]|$)/;
+const TEST_NAME = /(^|[-_])(tests?|tester|test-?runner|e2e|cypress|playwright|lint)$/;
 /** The value that replaces each option of a Compose service if it cannot be simulated. */
 const NEUTRAL: Readonly<Record<string, unknown>> = {
   ready: { timeout: '2m' },
@@ -55,7 +55,7 @@ export function addCompose(deployment: Deployment, file: string): Map<string, ob
   for (const [name, service] of services) {
     const problems = project.unsupported.filter((problem) => problem.service === name);
     if (service.kind === 'server') addServer(deployment, name, service, problems);
-    else if (isTestRunner(name, service, project))
+    else if (isTestRunner(name, project))
       override(
         deployment,
         name,
@@ -116,15 +116,11 @@ function loadProject(deployment: Deployment, file: string): ComposeProject {
   return project;
 }
 
-function isTestRunner(
-  name: string,
-  { ports }: ComposeProgram,
-  { services }: ComposeProject,
-): boolean {
+function isTestRunner(name: string, { services }: ComposeProject): boolean {
   const hasOther = Object.entries(services).some(
     ([other, { kind }]) => kind === 'program' && !TEST_NAME.test(other),
   );
-  return TEST_NAME.test(name) && ports.length === 0 && hasOther;
+  return TEST_NAME.test(name) && hasOther;
 }
 
 function describe(name: string, service: ComposeService): string {
