@@ -313,3 +313,10 @@ it('reads the routes of a Fastify that has no diagnostics channel', () => {
   });
   expect(init().report).toMatch(/ok +200 +POST \/cars/);
 });
+
+it('sends the current password if an update of the user fails without it', () => {
+  writeExpress(`app.post('/register', ({ body: { email, password } }, response) =>
+      email && password ? response.json({ token: 'a' }) : response.sendStatus(400));
+    app.put('/user', ({ body: { bio, password } }, response) => response.sendStatus(bio && password ? 200 : 500));`);
+  expect(init().report).toMatch(/ok +200 +PUT \/user/);
+});

@@ -48,6 +48,7 @@ export const REPAIRS: readonly Repair[] = [
   },
   addQuery,
   makeUnique,
+  restoreOwnCredentials,
   sendAsForm,
   changeOneGuess,
 ];
@@ -56,6 +57,14 @@ function restoreAvoided(draft: Draft, { outcome, values }: Attempt): void {
   const missing = listMissingNames(listMessages(outcome));
   for (const { address, name, value } of draft.avoided)
     if (missing.includes(name) || isEmpty(values.body)) draft.set(address, value);
+}
+
+/** An update of a user may need the password without saying so. The current one changes nothing. */
+function restoreOwnCredentials(draft: Draft): void {
+  for (const field of draft.avoided) {
+    const current = draft.context.pin?.(field);
+    if (current !== undefined) draft.set(field.address, current);
+  }
 }
 
 async function changeBlamedFields(draft: Draft, { outcome, values }: Attempt): Promise<void> {
