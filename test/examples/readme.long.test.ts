@@ -5,28 +5,29 @@ import { expect, it, onTestFinished } from 'vitest';
 import { Workshop } from '../e2e/cli.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
-const EXAMPLE = join(ROOT, 'examples/orders');
-/** The paragraphs of the failure that the README shows. */
-const SHOWN = /^(?:✗| {2}assertion failed| {2}Smallest| {2}Reproduce)/;
 
-/** Runs the README's test with `node --test` against one version of the server. */
-function runExample(server: string) {
+/** The paragraphs of the failure that the README shows. */
+const SHOWN = /^(?:✗| {2}Two| {4}first| {4}status| {4}- | {2}Reproduce)/;
+
+/** Runs an example's test with `node --test` against one version of the server. */
+function runExample(name: string, server: string) {
+  const example = join(ROOT, 'examples', name);
   const project = new Workshop();
   onTestFinished(() => project.remove());
   mkdirSync(project.path('node_modules'));
   symlinkSync(ROOT, project.path('node_modules/splitbrain'));
   project.write('package.json', '{ "type": "module" }');
-  cpSync(join(EXAMPLE, server), project.path('server.js'));
+  cpSync(join(example, server), project.path('server.js'));
   // The time for shrinking depends on the timeout, which must not matter on a slow machine.
-  const test = readFileSync(join(EXAMPLE, 'orders.test.js'), 'utf8');
-  project.write('orders.test.js', test.replace('seeds:', 'timeoutMs: 500_000, seeds:'));
+  const test = readFileSync(join(example, `${name}.test.js`), 'utf8');
+  project.write(`${name}.test.js`, test.replace('seeds:', 'timeoutMs: 500_000, seeds:'));
   return project.shell(`'${process.execPath}' --test --test-reporter spec`, {
     env: { CI: 'true' },
   });
 }
 
-it('the test in the README finds the lost order', async () => {
-  const { code, stdout } = runExample('server.js');
+it('the test in the README finds the race', async () => {
+  const { code, stdout } = runExample('booking', 'server.js');
   expect(code).toBe(1);
   const [failure] = /✗[^]*?Reproduce.*/.exec(stdout)!;
   const paragraphs = failure.replaceAll(/^ {2}/gm, '').split('\n\n');
@@ -34,7 +35,12 @@ it('the test in the README finds the lost order', async () => {
   await expect(`${shown.join('\n\n')}\n`).toMatchFileSnapshot('readme-failure.txt');
 });
 
-it('the test in the README passes with the fixed server', () => {
-  const { code, stdout } = runExample('fixed.js');
+it('the test of the orders finds the order that a power loss erases', () => {
+  const { code, stdout } = runExample('orders', 'server.js');
+  expect([code, stdout]).toEqual([1, expect.stringContaining('the shop lost an accepted order')]);
+});
+
+it.each(['booking', 'orders'])('the test of %s passes with the fixed server', (name) => {
+  const { code, stdout } = runExample(name, 'fixed.js');
   expect(code, stdout).toBe(0);
 });

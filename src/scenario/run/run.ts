@@ -18,7 +18,7 @@ import type { RunResult } from './run-result.ts';
 import { ActiveRun } from './active-run.ts';
 import type { Scenario } from '../scenario.ts';
 import { findPlannedRun } from '../services/systematic/find-run.ts';
-import { findExperiment, runExperiment } from '../services/experiments/run-experiment.ts';
+import { startExperiment } from '../services/experiments/run-experiment.ts';
 
 import type { World } from './world.ts';
 import { toRunSubject } from '../subject/subject.ts';
@@ -44,15 +44,6 @@ function runAtOnce(scenario: Scenario, options: RunOptions): Generator<NextStep,
   const run = startRun(scenario, options);
   run.advance(Infinity);
   return checkFinishedRun(run.finish(), options);
-}
-
-/** Returns null for an ordinary run. */
-function startExperiment(
-  scenario: Scenario,
-  options: RunOptions,
-): Generator<NextStep, RunResult> | null {
-  const found = findExperiment(scenario, options.seed);
-  return found && runExperiment(scenario, options, found.experiment, found.number);
 }
 
 function startRun(written: Scenario, options: RunOptions): ActiveRun {

@@ -12,7 +12,7 @@ import type { LifecyclePlan } from '../services/lifecycle/plan.ts';
 import { prepareJobs } from '../services/lifecycle/prepared-jobs.ts';
 import { Supervisor } from '../services/lifecycle/supervisor.ts';
 import type { ServiceNodes } from '../spec/services.ts';
-import { createServiceWatchdog, runtime } from './service-runtime.ts';
+import { stores, createServiceWatchdog, runtime } from './service-runtime.ts';
 import { instantiateRules, RuleMonitor, type RuleSet } from './rule-monitor.ts';
 import { PEER_NODES, type ServicesSubject } from './subject.ts';
 import { mapValues } from '../../util/index.ts';
@@ -65,6 +65,11 @@ export function createServicesSubject(
     ...(plan !== undefined && { supervise: createSupervision(plan, definition) }),
     ...(promises !== undefined && { promises: () => promises }),
     watchdog: () => createServiceWatchdog(programs),
+    stores: {
+      read: (simulation) => stores.loaded.readData(simulation, runtime.loaded.openSqliteFile),
+      write: (simulation, change) =>
+        stores.loaded.writeNumber(simulation, runtime.loaded.openSqliteFile, change),
+    },
     createMonitor: (_servers, _config, _nameOf, report, nowUs) =>
       new RuleMonitor(definition, names, report, nowUs, watched, setupNodes),
     onEvent: (monitor) => {

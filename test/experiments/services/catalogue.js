@@ -176,6 +176,12 @@ export const catalogue = [
       await send('GET /accounts');
     },
   }),
+  define('sqlite-transfer', ATOMIC, {
+    async round({ send }) {
+      await send('POST /transfers', { from: 'ada', to: 'bob', cents: 10 });
+      await send('GET /accounts');
+    },
+  }),
   define('dual-write', ATOMIC, {
     createServers: () => ({ warehouse: http({ 'POST /webhooks/orders': { status: 204 } }) }),
     async round({ send, number }) {

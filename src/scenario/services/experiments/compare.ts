@@ -2,14 +2,13 @@
 
 import type { Call } from '../../../sim/index.ts';
 import { isRecord } from '../../../util/index.ts';
-import type { Outcome, Reference } from './bench.ts';
+import type { Outcome, Reference } from './trial-runner.ts';
 import { listValues, Noise, toText } from './noise.ts';
 import type { Places, State } from './observe.ts';
 import { mayWrite } from './plan-experiments.ts';
 import type { Sample } from './recording.ts';
 
-export const PARTS = ['reads', 'effects', 'stored', 'bodies'] as const;
-export type Part = (typeof PARTS)[number];
+export type Part = keyof State | 'bodies';
 /** The parts that a client or a mock can see after the requests. */
 export const VISIBLE: readonly Part[] = ['reads', 'effects'];
 /** The words with which services record that something did not happen. */
@@ -76,13 +75,14 @@ export class Comparison {
   }
 }
 
-/** Whether the user's code wrote at a line that no serial trial reached, as an error handler does. */
+/** Whether the user's code wrote at a line that no serial trial reached, as an error handler does. Queue libraries do so in Redis for their own recovery. */
 export function hasUnusualWrite(outcome: Outcome, references: readonly Reference[]): boolean {
   const getSite = ({ site, pattern }: Call): string => `${site} ${pattern}`;
   const usual = new Set(references.flatMap(({ calls }) => calls.map(getSite)));
   return outcome.calls.some(
     (call) =>
       call.site !== null &&
+      call.protocol !== 'redis' &&
       mayWrite(call) &&
       call.response?.isError === false &&
       !usual.has(getSite(call)),

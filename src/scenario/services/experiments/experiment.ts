@@ -52,7 +52,7 @@ export interface Interruption {
 
 export type Experiment = Race | Interruption;
 
-/** What a run's result says about its experiment. */
+/** The part of a result that describes its experiment. */
 export interface ExperimentResult {
   readonly experiment: Experiment;
   /** The position in the plan, from 1. Null if the scenario defines the experiment. */

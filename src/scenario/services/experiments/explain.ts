@@ -6,12 +6,12 @@ import type { Call } from '../../../sim/index.ts';
 import { alignLeft, maskSecrets, truncateToWidth, visible } from '../../../util/index.ts';
 import type { CheckResult } from '../../checks/check-result.ts';
 import { TABLE_ROW } from '../../run/run-result.ts';
-import type { Bench, Outcome } from './bench.ts';
+import type { TrialRunner, Outcome } from './trial-runner.ts';
 import { describeDifference } from './describe-difference.ts';
 import { formatAcceptance, REQUESTS_ATOMIC, type Experiment } from './experiment.ts';
 import type { Difference, Finding } from './finding.ts';
 import { suggestFix } from './fixes.ts';
-import { mayWrite } from './plan-experiments.ts';
+import { isBookkeeping, mayWrite } from './plan-experiments.ts';
 import { findRoot } from './recording.ts';
 
 const WIDTH = 94;
@@ -28,13 +28,13 @@ export function summarize(experiment: Experiment, { summary }: Difference): stri
 }
 
 export function explainFailure(
-  bench: Bench,
+  runner: TrialRunner,
   experiment: Experiment,
   finding: Finding,
 ): CheckResult {
   const difference = finding.difference!;
   const rows =
-    experiment.check === REQUESTS_ATOMIC ? drawWrite(bench, finding) : drawRace(bench, finding);
+    experiment.check === REQUESTS_ATOMIC ? drawWrite(runner, finding) : drawRace(runner, finding);
   const toRow = (text: string): Fact => because(TABLE_ROW, fact`${text.trimEnd()}`);
   const fix = suggestFix(experiment, finding);
   const reasons = [
@@ -53,7 +53,7 @@ export function explainFailure(
   return {
     verdict: 'violated',
     ...renderViolation(anomaly, reasons),
-    nodes: [bench.getName(call?.from ?? samples[0]!.call.to)],
+    nodes: [runner.getName(call?.from ?? samples[0]!.call.to)],
     procedure: 'experiment',
   };
 }
@@ -79,12 +79,12 @@ function drawCall({ text, response, site, received }: Call, width: number): stri
   return [fit(text, width), `  ${fit(`${place} -> ${result}`.trim(), width - 2)}`];
 }
 
-function drawRace(bench: Bench, { outcome, call: paused }: Finding): string[] {
+function drawRace(runner: TrialRunner, { outcome, call: paused }: Finding): string[] {
   const events = [0, 1].flatMap((column) => {
     const request = getRequest(outcome, column);
     if (request === undefined) return [];
     const own = outcome.calls.filter((call) => call !== request && findRoot(call) === request);
-    const title = `${column === 0 ? 'first' : 'second'}, on ${bench.getName(request.to)}`;
+    const title = `${column === 0 ? 'first' : 'second'}, on ${runner.getName(request.to)}`;
     const { sent, answered, text, body, response } = request;
     return [
       { column, at: sent, lines: [`${title}:`, fit(`${text} ${body ?? ''}`, COLUMN_WIDTH)] },
@@ -124,26 +124,29 @@ function drawRace(bench: Bench, { outcome, call: paused }: Finding): string[] {
 
 /** Shows the calls of the write, and then those that a run without the fault has and this one lacks. */
 function drawWrite(
-  bench: Bench,
+  runner: TrialRunner,
   { outcome, references: [done, omitted], call: struck, samples: [sample] }: Finding,
 ): string[] {
   const getKey = ({ pattern, site }: Call): string => `${pattern} ${site}`;
+  const isMinor = (call: Call, one: Outcome): boolean =>
+    isBookkeeping(call) && findRoot(call) !== getRequest(one, 0);
   const idle = new Set(omitted!.calls.map(getKey));
   const listOwn = (one: Outcome): Call[] =>
     one.calls.filter(
       (call) =>
-        bench.recording.nodes[call.from]!.role === 'service' &&
-        (call === struck || !idle.has(getKey(call))) &&
+        runner.recording.nodes[call.from]!.role === 'service' &&
+        (call === struck || (!idle.has(getKey(call)) && !isMinor(call, one))) &&
         (call === struck ||
           call.site !== null ||
           call.protocol === 'http' ||
           findRoot(call) === getRequest(one, 0)),
     );
   const own = listOwn(outcome);
-  const draw = (call: Call): string[] => {
-    const [text, result] = drawCall(call, WIDTH - LABEL_WIDTH - 2);
+  const draw = (call: Call, isSent = true): string[] => {
+    const [text, outcomeLine] = drawCall(call, WIDTH - LABEL_WIDTH - 2);
+    const result = isSent ? outcomeLine : outcomeLine!.replace(/ ->.*/, '');
     const label = alignLeft(
-      fit(`${bench.getName(call.from)} -> ${bench.getName(call.to)}`, LABEL_WIDTH - 1),
+      fit(`${runner.getName(call.from)} -> ${runner.getName(call.to)}`, LABEL_WIDTH - 1),
       LABEL_WIDTH,
     );
     return [
@@ -157,10 +160,10 @@ function drawWrite(
   );
   return [
     fit(`${sample!.call.text} ${sample!.call.body ?? ''}`, WIDTH),
-    ...selectCalls(own, struck).flatMap(draw),
+    ...selectCalls(own, struck).flatMap((call) => draw(call)),
     ...(missing.length === 0
       ? []
-      : ['Never sent:', ...selectCalls(missing, null).flatMap((call) => draw(call))]),
+      : ['Never sent:', ...selectCalls(missing, null).flatMap((call) => draw(call, false))]),
   ];
 }
 

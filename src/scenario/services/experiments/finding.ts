@@ -1,11 +1,11 @@
 import type { Call } from '../../../sim/index.ts';
-import type { Outcome, Reference } from './bench.ts';
+import type { Outcome, Reference } from './trial-runner.ts';
 import type { Comparison, Part } from './compare.ts';
 import type { Sample } from './recording.ts';
 
-/** What an experiment did and found, which `explain.ts` turns into text. */
+/** The steps and the result of an experiment, which `explain.ts` turns into text. */
 export interface Finding {
-  /** What was done, in the past tense. */
+  /** The steps, in the past tense. */
   readonly description: string;
   readonly samples: readonly Sample[];
   readonly outcome: Outcome;

@@ -5,11 +5,11 @@ import { kill, resetConnection } from '../systematic/fault-table.ts';
 import {
   NotCovered,
   perturb,
-  type Bench,
+  type TrialRunner,
   type Outcome,
   type Reference,
   type Steps,
-} from './bench.ts';
+} from './trial-runner.ts';
 import { Comparison, hasUnusualWrite, VISIBLE } from './compare.ts';
 import { SQLITE_COMMIT, type Interruption } from './experiment.ts';
 import { listClosestDifferences, quoteCall, type Difference, type Finding } from './finding.ts';
@@ -27,13 +27,13 @@ const DOWNTIME_US = 500_000;
 const RESTART_AFTER_US = 10_000_000;
 const RETRY_PAUSES_US = [3_000_000, 10_000_000, 30_000_000];
 
-export function* runInterruption(bench: Bench, interruption: Interruption): Steps<Finding> {
-  const first = yield* check(bench, new WriteTrials(bench, interruption, RECOVERY_US[0]));
+export function* runInterruption(runner: TrialRunner, interruption: Interruption): Steps<Finding> {
+  const first = yield* check(runner, new WriteTrials(runner, interruption, RECOVERY_US[0]));
   if (first.difference?.severity !== 'failure') return first;
-  return yield* check(bench, new WriteTrials(bench, interruption, RECOVERY_US[1]));
+  return yield* check(runner, new WriteTrials(runner, interruption, RECOVERY_US[1]));
 }
 
-function* check(bench: Bench, trials: WriteTrials): Steps<Finding> {
+function* check(runner: TrialRunner, trials: WriteTrials): Steps<Finding> {
   const [done, omitted] = [yield* trials.runSerial(true), yield* trials.runSerial(false)];
   if (!done.responses[0]!.isSuccess)
     throw new NotCovered('the request is refused when it is sent again');
@@ -45,13 +45,16 @@ function* check(bench: Bench, trials: WriteTrials): Steps<Finding> {
     throw new NotCovered('the service did not recover from the fault');
   const references = [done, omitted];
   const judge = (): Difference | null => findDifference(comparison, outcome, references);
-  // What a restart alone changes, such as sessions in memory, is not the fault of the request.
+  // A restart alone changes some state, such as sessions in memory.
   const restarted = call?.from ?? trials.sample.call.to;
   const variants = [{ restarted }, { control: 1 }, { control: 2 }];
   for (const options of variants)
     for (const serial of [done, omitted]) {
       if (judge()?.severity !== 'failure') break;
-      if ('restarted' in options && bench.disturbed!.world.simulation.hosts[restarted]!.boots === 1)
+      if (
+        'restarted' in options &&
+        runner.disturbed!.world.simulation.hosts[restarted]!.boots === 1
+      )
         continue;
       const variant = yield* trials.runSerial(serial === done, options);
       references.push(variant);
@@ -75,20 +78,20 @@ function isUnavailable(read: unknown): boolean {
 
 class WriteTrials {
   readonly sample: Sample;
-  readonly #bench: Bench;
+  readonly #runner: TrialRunner;
   readonly #interruption: Interruption;
   readonly #recoveryUs: number;
   readonly #reads: readonly Read[];
 
-  constructor(bench: Bench, interruption: Interruption, recoveryUs: number) {
+  constructor(runner: TrialRunner, interruption: Interruption, recoveryUs: number) {
     const { route, nth } = interruption.request;
-    const sample = findSample(bench.recording, interruption.request);
+    const sample = findSample(runner.recording, interruption.request);
     if (sample === null) throw new NotCovered(`the clients do not send request ${nth} of ${route}`);
     this.sample = sample;
-    this.#bench = bench;
+    this.#runner = runner;
     this.#interruption = interruption;
     this.#recoveryUs = recoveryUs;
-    this.#reads = chooseReads(bench.recording, [sample], sample.atUs, [sample.call.to]);
+    this.#reads = chooseReads(runner.recording, [sample], sample.atUs, [sample.call.to]);
   }
 
   *runSerial(isSent: boolean, { control = 0, restarted = -1 } = {}): Steps<Reference> {
@@ -101,19 +104,19 @@ class WriteTrials {
               id: 'restart',
               start: { atUs: this.sample.atUs + RESTART_AFTER_US },
               end: { forUs: DOWNTIME_US },
-              action: kill(this.#bench.getName(restarted), DOWNTIME_US).action,
+              action: kill(this.#runner.getName(restarted), DOWNTIME_US).action,
             },
           ];
     const script = (trial: Trial): Outcome => {
       perturb(trial, control);
       return this.#run(trial, isSent, false);
     };
-    const outcome = yield* this.#bench.share(key, this.sample.atUs, script, faults);
+    const outcome = yield* this.#runner.share(key, this.sample.atUs, script, faults);
     return { ...outcome, label: isSent ? 'without a fault' : 'never sent' };
   }
 
   runInterrupted(done: Outcome): Pick<Finding, 'outcome' | 'description' | 'call'> {
-    const bench = this.#bench;
+    const runner = this.#runner;
     const { fault: kind, at } = this.#interruption;
     const isRetried = hasIdempotencyKey(this.sample);
     const describe = (what: string): string =>
@@ -121,7 +124,7 @@ class WriteTrials {
         ? `sent ${this.sample.route}, ${what}, and sent it again with the same idempotency key`
         : `sent ${this.sample.route}, and ${what}`;
     if (at.call === SQLITE_COMMIT) {
-      const outcome = bench.disturb(this.sample.atUs, [], (trial) =>
+      const outcome = runner.disturb(this.sample.atUs, [], (trial) =>
         this.#runWithCrash(trial, at.nth, isRetried),
       );
       return {
@@ -130,12 +133,12 @@ class WriteTrials {
         description: describe(`killed ${at.from} after SQLite commit ${at.nth}`),
       };
     }
-    const faults = this.#createFaults(done, bench.findCall(done, at));
-    const outcome = bench.disturb(this.sample.atUs, faults, (trial) =>
+    const faults = this.#createFaults(done, runner.findCall(done, at));
+    const outcome = runner.disturb(this.sample.atUs, faults, (trial) =>
       this.#run(trial, true, isRetried),
     );
-    const call = bench.findCall(outcome, at);
-    const [from, to] = [bench.getName(call.from), bench.getName(call.to)];
+    const call = runner.findCall(outcome, at);
+    const [from, to] = [runner.getName(call.from), runner.getName(call.to)];
     const what = {
       kill: `killed ${from} after ${to} executed`,
       'kill-before': `killed ${from} before ${to} received`,
@@ -149,14 +152,14 @@ class WriteTrials {
     const { fault: kind } = this.#interruption;
 
     const executed = call.answered === null ? 'delivered' : 'answered';
-    const when = this.#bench.aimAt(
+    const when = this.#runner.aimAt(
       done,
       call,
       kind === 'kill' || kind === 'lose-response' ? executed : 'sent',
     );
     const start = { when, delayUs: 0 };
     const reset = { id: 'reset', start, end: null, action: resetConnection().action };
-    const { action } = kill(this.#bench.getName(call.from), DOWNTIME_US);
+    const { action } = kill(this.#runner.getName(call.from), DOWNTIME_US);
     const crash = { id: 'kill', start, end: { forUs: DOWNTIME_US }, action };
     if (kind === 'kill') return [crash];
     // Without the reset, the kernel would still deliver what the killed process has written.

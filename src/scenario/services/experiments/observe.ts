@@ -28,7 +28,7 @@ export type Places = Readonly<Record<string, unknown>>;
 
 export interface State {
   readonly reads: Places;
-  /** What each mock has executed. */
+  /** The requests that each mock has executed. */
   readonly effects: Places;
   readonly stored: Places;
 }

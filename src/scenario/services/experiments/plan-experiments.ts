@@ -24,6 +24,7 @@ import { hasIdempotencyKey } from './request-text.ts';
 const MAX_ROUTES = 40;
 const MAX_OCCURRENCES = 12;
 const MAX_CALLS = 16;
+const MAX_OWN_KEYS = 3;
 /** Most requests have no limit, which only trying shows. */
 const MAX_AT_LIMIT = 3;
 
@@ -79,6 +80,11 @@ function chooseCall({ nodes }: Recording, calls: readonly Call[], call: Call): C
 /** A call whose effect is unknown, such as a script, may write. */
 export function mayWrite(call: Call): boolean {
   return isWrite(call) || call.effect === 'unknown';
+}
+
+/** Queue libraries take work with blocking calls, and track it with scripts over many keys. */
+export function isBookkeeping({ protocol, data, intake }: Call): boolean {
+  return intake !== null || (protocol === 'redis' && data.length > MAX_OWN_KEYS);
 }
 
 function listRaces(recording: Recording, routes: readonly (readonly Sample[])[]): Candidate[] {
@@ -246,7 +252,13 @@ function listInterruptions(
         const isUnawaited =
           (call.answered?.event ?? 0) > (sample.call.answered?.event ?? Infinity) &&
           sample.calls.includes(call);
-        const base = isEffect ? 1 : 0.1 * Number(call.effect !== 'none');
+        const isMinor = isBookkeeping(call) && !sample.calls.includes(call);
+        const base =
+          isEffect && !isMinor
+            ? call.protocol === 'http'
+              ? 1.5
+              : 1
+            : 0.1 * Number(call.effect !== 'none');
         const weights: Readonly<Record<Interruption['fault'], number>> = {
           kill:
             base *
@@ -282,7 +294,10 @@ function assignBackgroundCalls(
   writes: readonly Sample[],
 ): Map<Sample | undefined, Call[]> {
   const own = backgroundCalls.filter(
-    (call) => mayWrite(call) && (call.site !== null || nodes[call.to]!.role === 'mock'),
+    (call) =>
+      mayWrite(call) &&
+      call.intake === null &&
+      (call.site !== null || nodes[call.to]!.role === 'mock'),
   );
   const sites = [
     ...groupBy(

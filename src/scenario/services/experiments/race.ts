@@ -6,11 +6,11 @@ import { selectNode } from '../systematic/fault-table.ts';
 import {
   NotCovered,
   perturb,
-  type Bench,
+  type TrialRunner,
   type Outcome,
   type Reference,
   type Steps,
-} from './bench.ts';
+} from './trial-runner.ts';
 import { Comparison, VISIBLE, type Part } from './compare.ts';
 import type { Race } from './experiment.ts';
 import { listClosestDifferences, quoteCall, type Difference, type Finding } from './finding.ts';
@@ -35,8 +35,8 @@ type Order = readonly number[];
 
 const LABELS = ['first', 'second'];
 
-export function* runRace(bench: Bench, race: Race): Steps<Finding> {
-  const trials = new RaceTrials(bench, race);
+export function* runRace(runner: TrialRunner, race: Race): Steps<Finding> {
+  const trials = new RaceTrials(runner, race);
   if (race.atLimit === true) yield* trials.findLimit();
   const forward = yield* trials.runSerial([0, 1]);
   const shown = [forward, yield* trials.runSerial([1, 0])];
@@ -75,7 +75,7 @@ export function* runRace(bench: Bench, race: Race): Steps<Finding> {
 
 class RaceTrials {
   readonly samples: readonly [Sample, Sample];
-  readonly #bench: Bench;
+  readonly #runner: TrialRunner;
   readonly #race: Race;
   readonly #cutUs: number;
   /** The node that receives each request. */
@@ -83,15 +83,15 @@ class RaceTrials {
   readonly #reads: readonly Read[];
   #limit: Limit | null = null;
 
-  constructor(bench: Bench, race: Race) {
-    const { recording } = bench;
+  constructor(runner: TrialRunner, race: Race) {
+    const { recording } = runner;
     const [first, second] = race.requests.map((choice) => {
       const sample = findSample(recording, choice);
       if (sample === null)
         throw new NotCovered(`the clients do not send request ${choice.nth} of ${choice.route}`);
       return sample;
     }) as [Sample, Sample];
-    this.#bench = bench;
+    this.#runner = runner;
     this.#race = race;
     this.samples = [first, second];
     this.#cutUs = Math.min(first.atUs, second.atUs);
@@ -113,9 +113,9 @@ class RaceTrials {
   }
 
   *findLimit(): Steps<void> {
-    const repetitions = createRepetitions(this.#bench.recording, this.samples[0]);
+    const repetitions = createRepetitions(this.#runner.recording, this.samples[0]);
     const key = ['limit', this.#race.requests[0]];
-    this.#limit = yield* this.#bench.share(key, this.#cutUs, (trial) =>
+    this.#limit = yield* this.#runner.share(key, this.#cutUs, (trial) =>
       findLimit(trial, repetitions),
     );
     if (this.#limit === null)
@@ -125,7 +125,7 @@ class RaceTrials {
   *runSerial(order: Order, { control = 0, gapUs = SERIAL_GAP_US } = {}): Steps<Reference> {
     const { requests, atLimit } = this.#race;
     const key = ['serial', requests, atLimit, this.#nodes, order, control, gapUs];
-    const outcome = yield* this.#bench.share(key, this.#cutUs, (trial) =>
+    const outcome = yield* this.#runner.share(key, this.#cutUs, (trial) =>
       this.#run(trial, control, (sent) => {
         const started = sent.map(() => null) as (Started | null)[];
         for (const index of order) {
@@ -145,10 +145,10 @@ class RaceTrials {
 
   runOverlapping(forward: Outcome): Pick<Finding, 'outcome' | 'call' | 'description'> {
     const { pauseAt } = this.#race;
-    const bench = this.#bench;
-    const planned = pauseAt === undefined ? null : bench.findCall(forward, pauseAt);
+    const runner = this.#runner;
+    const planned = pauseAt === undefined ? null : runner.findCall(forward, pauseAt);
     const faults = planned === null ? this.#gather(forward) : [this.#pause(forward, planned)];
-    const outcome = bench.disturb(this.#cutUs, faults, (trial) =>
+    const outcome = runner.disturb(this.#cutUs, faults, (trial) =>
       this.#run(trial, 0, ([first, second]) => {
         const startUs = trial.nowUs;
         const started = trial.start(first!);
@@ -162,7 +162,7 @@ class RaceTrials {
         return [started, trial.start(second!)];
       }),
     );
-    const call = pauseAt === undefined ? null : bench.findCall(outcome, pauseAt);
+    const call = pauseAt === undefined ? null : runner.findCall(outcome, pauseAt);
     return { outcome, call, description: this.#describe(call) };
   }
 
@@ -171,7 +171,7 @@ class RaceTrials {
     control: number,
     send: (requests: readonly Addressed[]) => readonly (Started | null)[],
   ): Outcome {
-    const repetitions = createRepetitions(this.#bench.recording, this.samples[0]);
+    const repetitions = createRepetitions(this.#runner.recording, this.samples[0]);
     const next = this.#limit === null ? null : approachLimit(trial, repetitions, this.#limit);
     const requests = this.samples.map(({ bytes, port }, index) => ({
       ...(next === null ? { bytes, port } : repetitions(next + index)),
@@ -200,7 +200,7 @@ class RaceTrials {
     );
     return {
       id: 'overlap',
-      start: { when: this.#bench.aimAt(forward, call, 'sent'), delayUs: 0 },
+      start: { when: this.#runner.aimAt(forward, call, 'sent'), delayUs: 0 },
       end: { forUs: delayUs },
       action: { kind: 'slow-responses', delayUs },
     };
@@ -211,7 +211,7 @@ class RaceTrials {
       id: `overlap${index === 0 ? '' : '-2'}`,
       start: { atUs: startUs },
       end: { forUs: GATHER_US },
-      action: { kind: 'pause', target: selectNode(this.#bench.getName(node)) },
+      action: { kind: 'pause', target: selectNode(this.#runner.getName(node)) },
     }));
   }
 

@@ -5,7 +5,7 @@ import type { RunOptions } from '../../run/run-options.ts';
 import type { RunResult } from '../../run/run-result.ts';
 import type { Scenario } from '../../scenario.ts';
 import { parseExperimentName } from '../systematic/run-name.ts';
-import { Bench, NotCovered, type Steps } from './bench.ts';
+import { TrialRunner, NotCovered, type Steps } from './trial-runner.ts';
 import { formatAcceptance, REQUESTS_ATOMIC, type Experiment } from './experiment.ts';
 import { explainFailure, summarize } from './explain.ts';
 import type { Finding } from './finding.ts';
@@ -32,24 +32,30 @@ export function findExperiment(
   ]);
 }
 
-/** Carries out an experiment. The result is that of its disturbed simulation. */
-export function* runExperiment(
+/** Returns the steps of the run's experiment, or null for an ordinary run. */
+export function startExperiment(scenario: Scenario, options: RunOptions): Steps<RunResult> | null {
+  const found = findExperiment(scenario, options.seed);
+  return found && runExperiment(scenario, options, found.experiment, found.number);
+}
+
+/** The result is that of the disturbed simulation. */
+function* runExperiment(
   scenario: Scenario,
   options: RunOptions,
   experiment: Experiment,
   number: number | null,
 ): Steps<RunResult> {
-  const bench = new Bench(scenario, options);
-  const finding = yield* attempt(bench, experiment);
-  const { limits } = bench.disturbed!.world.simulation;
-  const finished = bench.disturbed!.finish();
+  const runner = new TrialRunner(scenario, options);
+  const finding = yield* attempt(runner, experiment);
+  const { limits } = runner.disturbed!.world.simulation;
+  const finished = runner.disturbed!.finish();
   const isCovered = !(finding instanceof NotCovered);
   const isAccepted = scenario.acceptedDifferences?.includes(formatAcceptance(experiment)) === true;
   const difference = isCovered && !isAccepted ? finding.difference : null;
   const verdict: CheckResult = !isCovered
-    ? skip(finding.message)
+    ? reportNotCovered(finding, number)
     : difference?.severity === 'failure'
-      ? explainFailure(bench, experiment, finding)
+      ? explainFailure(runner, experiment, finding)
       : { verdict: 'holds', procedure: 'experiment' };
   // A crash after a fault is left to the systematic plan.
   const kept =
@@ -83,15 +89,25 @@ export function* runExperiment(
   });
 }
 
-function* attempt(bench: Bench, experiment: Experiment): Steps<Finding | NotCovered> {
+/** The plan only guesses that an experiment is possible, but a scenario that has one depends on it. */
+function reportNotCovered({ message }: NotCovered, number: number | null): CheckResult {
+  if (number !== null) return skip(message);
+  return {
+    verdict: 'vacuous',
+    sentence: `the experiment could not be carried out: ${message}.`,
+    procedure: 'none',
+  };
+}
+
+function* attempt(runner: TrialRunner, experiment: Experiment): Steps<Finding | NotCovered> {
   try {
     return yield* experiment.check === REQUESTS_ATOMIC
-      ? runInterruption(bench, experiment)
-      : runRace(bench, experiment);
+      ? runInterruption(runner, experiment)
+      : runRace(runner, experiment);
   } catch (error) {
     if (!(error instanceof NotCovered)) throw error;
     // The result needs a simulation.
-    if (bench.disturbed === null) bench.startUndisturbed();
+    if (runner.disturbed === null) runner.startUndisturbed();
     return error;
   }
 }

@@ -4,25 +4,25 @@
 
 import { RunDatabases, type CommitListener } from '../../../../services/runtime/index.ts';
 import type { World } from '../../../run/world.ts';
-import { runtime, stores } from '../../../subject/service-runtime.ts';
+
 import type { Row, StoredData } from './table.ts';
 
 export type { Row, StoredData } from './table.ts';
 
 /** Leaves out migration tables, and whatever is locked or on a node that is down. */
-export function readStoredData({ simulation }: World): StoredData {
-  return stores.loaded.readData(simulation, runtime.loaded.openSqliteFile);
+export function readStoredData({ simulation, scenario }: World): StoredData {
+  return scenario.subject.stores!.read(simulation);
 }
 
 /** Sets a numeric field of a row that {@link readStoredData} returned. Returns false if it cannot. */
 export function writeStoredNumber(
-  { simulation }: World,
+  { simulation, scenario }: World,
   place: string,
   row: Row,
   field: string,
   value: number,
 ): boolean {
-  return stores.loaded.writeNumber(simulation, runtime.loaded.openSqliteFile, {
+  return scenario.subject.stores!.write(simulation, {
     place,
     row,
     field,

@@ -18,12 +18,12 @@ import { getRecording, type Recording } from './recording.ts';
 import { collectHashes, runUntil, startTrial, type TrialOptions } from './start-trial.ts';
 import { Trial, type Response } from './trial.ts';
 
-const MAX_CACHED_TRIALS = 100;
+const MAX_CACHED_TRIALS = 60;
 const MAX_EVENTS = 5_000_000;
 /** A control run starts later, so that every time in it differs. */
-export const CONTROL_SHIFT_US = 1_500_000;
+const CONTROL_SHIFT_US = 1_500_000;
 
-/** What happened in one trial. */
+/** The result of one trial. */
 export interface Outcome extends State {
   /** The response to each request of the experiment, or null if the trial did not send it. */
   readonly responses: readonly (Response | null)[];
@@ -50,7 +50,7 @@ const needFreshPackages = new WeakSet<Recording>();
 /** Each `yield` lets the caller interrupt the experiment between two trials. */
 export type Steps<Result> = Generator<'events', Result>;
 
-export class Bench {
+export class TrialRunner {
   readonly scenario: Scenario;
   readonly recording: Recording;
   /** The simulation that the result describes. */
