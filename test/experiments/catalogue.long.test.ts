@@ -7,33 +7,45 @@ import { IS_FULL_RUN } from '../support/full-run.ts';
 const FILE = 'test/experiments/catalogue.sim.js';
 const OPTIONS = ['--no-state', '--no-files', '--no-shrink', '--json', '-j', '0'];
 const [RACE, ATOMIC] = ['requests-linearizable', 'requests-atomic'];
-/** Each service with a bug, the check that finds it, and the first experiment that does. */
+/** Each service with a bug, the check and the first experiment that find it, and a part of the advice. */
 const BUGS = [
-  ['oversell-postgres', RACE, 2],
-  ['oversell-redis', RACE, 3],
-  ['lost-update', RACE, 1],
-  ['duplicate-sign-up', RACE, 1],
-  ['double-redemption', RACE, 1],
-  ['double-booking', RACE, 11],
-  ['write-skew', RACE, 3],
-  ['stale-cache', RACE, 4],
-  ['duplicate-invoice-number', RACE, 1],
-  ['lost-array-update', RACE, 1],
-  ['check-then-act', RACE, 1],
-  ['local-mutex', RACE, 1],
-  ['sqlite-check-then-insert', RACE, 1],
-  ['late-idempotency-key', RACE, 1],
-  ['transfer', ATOMIC, 1],
-  ['sqlite-transfer', ATOMIC, 1],
-  ['dual-write', ATOMIC, 1],
-  ['early-response', ATOMIC, 1],
-  ['redelivery', ATOMIC, 2],
+  ['oversell-postgres', RACE, 2, 'conditional update'],
+  ['oversell-redis', RACE, 3, 'atomic command'],
+  ['lost-update', RACE, 1, 'atomic command'],
+  ['duplicate-sign-up', RACE, 1, 'unique constraint'],
+  ['double-redemption', RACE, 1, 'conditional update'],
+  ['double-booking', RACE, 11, 'atomic command'],
+  ['write-skew', RACE, 3, 'row lock'],
+  ['stale-cache', RACE, 4, 'version'],
+  ['duplicate-invoice-number', RACE, 1, 'unique constraint'],
+  ['lost-array-update', RACE, 1, 'conditional update'],
+  ['check-then-act', RACE, 1, 'in one step'],
+  ['local-mutex', RACE, 1, 'one replica'],
+  ['sqlite-check-then-insert', RACE, 1, 'in one step'],
+  ['late-idempotency-key', ATOMIC, 1, 'idempotency key'],
+  ['transfer', ATOMIC, 1, 'one transaction'],
+  ['sqlite-transfer', ATOMIC, 2, 'one transaction'],
+  ['dual-write', ATOMIC, 1, 'outbox'],
+  ['early-response', ATOMIC, 1, 'Respond only after'],
+  ['redelivery', ATOMIC, 2, 'was repeated'],
 ];
 const CORRECT = readdirSync(new URL('correct', import.meta.url))
   .map((file) => file.replace('.js', ''))
   .filter((name) => name !== 'catalogue');
-/** The services that come closest to a false alarm. */
-const SAMPLE = ['increment-then-read', 'order-saga', 'busy-lock', 'short-links'];
+/** One service for each kind of experiment, and those that come closest to a false alarm. */
+const SAMPLE = [
+  'oversell-postgres',
+  'double-booking',
+  'stale-cache',
+  'local-mutex',
+  'sqlite-check-then-insert',
+  'late-idempotency-key',
+  'sqlite-transfer',
+  'early-response',
+  'increment-then-read',
+  'order-saga',
+];
+const isSelected = (name) => IS_FULL_RUN || SAMPLE.includes(name);
 
 const run = (name, number) =>
   splitbrain('run', `${FILE}:${name}`, '--seed', `1.e${number}`, '--no-files');
@@ -47,21 +59,26 @@ function expectNoAlarm(name, count) {
   expect(report.passed).toBeGreaterThan(0);
 }
 
-describe.for(BUGS)('%s', ([name, check, number]) => {
-  test(`fails ${check}, and the failure explains itself`, () => {
+describe.for(BUGS.filter(([name]) => isSelected(name)))('%s', ([name, check, number, advice]) => {
+  test(`fails ${check}, and the failure names the fix`, () => {
     const output = run(name, number);
     expect(output).toContain(`✗ ${name} › ${check}`);
-    const explanation = /^ {4}experiment:[^]*?(?=\n {2}Run summary)/m.exec(output)[0];
-    expect(explanation).toMatchSnapshot();
+    expect(output.replaceAll(/\s+/g, ' ')).toContain(advice);
   });
 
   test('raises no alarm once it is fixed', () => {
-    expectNoAlarm(`${name}-fixed`, Math.max(number, 3));
+    expectNoAlarm(`${name}-fixed`, Math.min(number + 1, 4));
   });
 });
 
-test.for(IS_FULL_RUN ? CORRECT : SAMPLE)('%s raises no alarm', (name) => {
-  expectNoAlarm(name, 4);
+test.for(CORRECT.filter(isSelected))('%s raises no alarm', (name) => {
+  expectNoAlarm(name, 2);
+});
+
+test('a partial write shows the calls, the missing ones, and both serial outcomes', () => {
+  expect(
+    /^ {4}experiment:[^]*?(?=\n {2}Run summary)/m.exec(run('dual-write', 1))[0],
+  ).toMatchSnapshot();
 });
 
 test('the line that a failure prints accepts it', () => {

@@ -12,7 +12,7 @@ import {
   type Scenario,
   type World,
 } from '../../scenario/index.ts';
-import { getOrCreate, omit } from '../../util/index.ts';
+import { omit } from '../../util/index.ts';
 
 /**
  * Speeds up a search by caching the npm packages that services load. Any run that will be reported
@@ -21,7 +21,7 @@ import { getOrCreate, omit } from '../../util/index.ts';
 export class SearchRuns {
   readonly #packages = new PackageCache();
   readonly #repeated = new WeakSet<RunResult>();
-  readonly #uncachedScenarios = new WeakMap<Scenario, Scenario>();
+
   /** The hash of a baseline that has yet to be repeated with the cache. */
   #uncheckedHash: string | null = null;
   #runCount = 0;
@@ -94,33 +94,16 @@ export class SearchRuns {
       packages.recordComparison(false);
       return yield* runInSteps(scenario, options);
     }
-    if (!packages.isUsed || !(packages.needsComparison || matters(found))) return found;
-    if (found.experiment !== undefined) return yield* this.#repeatExperiment(found, options);
+    // Each simulation of an experiment is already compared with a recording that used no cache.
+    const needsComparison = packages.needsComparison && found.experiment === undefined;
+    if (!packages.isUsed || !(needsComparison || matters(found))) return found;
+
     // The caller's observers have seen the run. Without them, this one is what a replay gives.
     const fresh = yield* runInSteps(scenario, omit(options, 'prepare'));
     packages.recordComparison(fresh.hash === found.hash);
     if (fresh.hash !== found.hash)
       return options.prepare === undefined ? fresh : yield* runInSteps(scenario, options);
     this.#repeated.add(fresh);
-    return fresh;
-  }
-
-  /**
-   * Experiments share their serial runs, which may have used the cache. A failure must not depend on
-   * those, so it is repeated with a copy of the scenario, which has serial runs of its own.
-   */
-  *#repeatExperiment(found: RunResult, options: RunOptions): Generator<unknown, RunResult> {
-    const { scenario } = found;
-    const hasViolation = ({ properties }: RunResult): boolean =>
-      properties.some(({ verdict }) => verdict === 'violated');
-    let fresh = hasViolation(found) ? found : yield* runInSteps(scenario, options);
-    if (hasViolation(fresh)) {
-      const copy = getOrCreate(this.#uncachedScenarios, scenario, () => ({ ...scenario }));
-      fresh = yield* runInSteps(copy, options);
-    }
-    const isSame = fresh.hash === found.hash && hasViolation(fresh) === hasViolation(found);
-    this.#packages.recordComparison(isSame);
-    if (isSame) this.#repeated.add(fresh);
     return fresh;
   }
 }

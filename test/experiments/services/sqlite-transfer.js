@@ -1,8 +1,9 @@
 // Moves money between accounts in SQLite. The bug: each statement commits on its own.
-import Database from 'better-sqlite3';
+import { requirePackage } from './lib/connections.js';
 
 import { IS_BUGGY, serve } from './lib/serve.js';
 
+const Database = requirePackage('better-sqlite3');
 const db = new Database('bank.db');
 db.exec(`create table if not exists accounts (name text primary key, cents integer);
   insert or ignore into accounts values ('ada', 500), ('bob', 500)`);

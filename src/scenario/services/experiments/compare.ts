@@ -16,7 +16,6 @@ const UNDONE = /fail|cancel|declin|reject|expire|error|refund|revers|compensat|a
 
 export class Comparison {
   readonly #noise: Noise;
-  readonly #fields = new Set<string>();
 
   constructor(samples: readonly Sample[]) {
     this.#noise = new Noise(samples.map(({ head, body }) => head + body).join());
@@ -27,7 +26,6 @@ export class Comparison {
     const [ours, theirs] = [toParts(serial), toParts(control)];
     this.#noise.learn(ours, theirs);
     this.#noise.learnIds(ours, listCreatedIds(serial));
-    for (const field of listValues(ours).keys()) this.#fields.add(field);
   }
 
   /** Returns the places of one part without their noise. */

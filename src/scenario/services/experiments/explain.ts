@@ -72,11 +72,17 @@ function selectCalls(calls: readonly Call[], disturbed: Call | null): Call[] {
 }
 
 /** Returns a call with its result, and below that its source line. */
-function drawCall({ text, response, site, received }: Call, width: number): string[] {
+function drawCall(
+  { text, response, site, received, expectsResponse }: Call,
+  width: number,
+): string[] {
   const result =
     response === null || received === null ? 'no response' : shorten(response.text, width / 2);
   const place = site?.replace(/.*\//, '') ?? '';
-  return [fit(text, width), `  ${fit(`${place} -> ${result}`.trim(), width - 2)}`];
+  return [
+    fit(text, width),
+    `  ${fit(expectsResponse ? `${place} -> ${result}`.trim() : place, width - 2)}`,
+  ];
 }
 
 function drawRace(runner: TrialRunner, { outcome, call: paused }: Finding): string[] {

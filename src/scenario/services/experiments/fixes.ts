@@ -44,6 +44,7 @@ function suggestForWrite({
   references: [done],
   call,
   difference,
+  samples: [sample],
 }: Finding): string | null {
   const { summary } = difference!;
   if (summary.includes('twice'))
@@ -57,7 +58,7 @@ function suggestForWrite({
   if (outcome.responses[0]!.isSuccess && count(outcome.calls) > count(done!.calls))
     return 'The write was repeated. Store the id of the message or the idempotency key in the same transaction as the write.';
   const servers = new Set(listWrites(done!.calls).map(({ to }) => to));
-  return servers.size > 1
+  return servers.size + Number(sample!.commitCount > 0) > 1
     ? 'Use an outbox: store the pending work in the same transaction as the first write, and let a worker retry it until it is done.'
     : 'Put the writes into one transaction.';
 }

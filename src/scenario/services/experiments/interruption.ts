@@ -28,26 +28,28 @@ const RESTART_AFTER_US = 10_000_000;
 const RETRY_PAUSES_US = [3_000_000, 10_000_000, 30_000_000];
 
 export function* runInterruption(runner: TrialRunner, interruption: Interruption): Steps<Finding> {
-  const first = yield* check(runner, new WriteTrials(runner, interruption, RECOVERY_US[0]));
+  const first = yield* check(runner, new WriteTrials(runner, interruption, RECOVERY_US[0]), false);
   if (first.difference?.severity !== 'failure') return first;
-  return yield* check(runner, new WriteTrials(runner, interruption, RECOVERY_US[1]));
+  return yield* check(runner, new WriteTrials(runner, interruption, RECOVERY_US[1]), true);
 }
 
-function* check(runner: TrialRunner, trials: WriteTrials): Steps<Finding> {
+/** @param isFinal Whether a failure is reported, and so is first compared with more serial runs. */
+function* check(runner: TrialRunner, trials: WriteTrials, isFinal: boolean): Steps<Finding> {
   const [done, omitted] = [yield* trials.runSerial(true), yield* trials.runSerial(false)];
   if (!done.responses[0]!.isSuccess)
     throw new NotCovered('the request is refused when it is sent again');
   const comparison = new Comparison([trials.sample]);
-  comparison.learn(done, yield* trials.runSerial(true, { control: 1 }));
+
   const { outcome, call, description } = trials.runInterrupted(done);
   const isDown = (one: Outcome): number => Object.values(one.reads).filter(isUnavailable).length;
   if (isDown(outcome) > isDown(done))
     throw new NotCovered('the service did not recover from the fault');
   const references = [done, omitted];
   const judge = (): Difference | null => findDifference(comparison, outcome, references);
+  if (judge() !== null) comparison.learn(done, yield* trials.runSerial(true, { control: 1 }));
   // A restart alone changes some state, such as sessions in memory.
   const restarted = call?.from ?? trials.sample.call.to;
-  const variants = [{ restarted }, { control: 1 }, { control: 2 }];
+  const variants = isFinal ? [{ restarted }, { control: 1 }, { control: 2 }] : [];
   for (const options of variants)
     for (const serial of [done, omitted]) {
       if (judge()?.severity !== 'failure') break;

@@ -1,5 +1,6 @@
 // Tells differences that matter from those that any two runs have, such as times and random ids.
 
+import { EPOCH_MS } from '../../../sim/index.ts';
 import { compareText, getOrCreate, isRecord } from '../../../util/index.ts';
 
 /** Stands for a value that is not compared. */
@@ -7,6 +8,8 @@ export const ANY = '*';
 const ID_KEY = /^(?:_?id|uuid)$|[a-z]Id$|_id$/;
 const OWN_ID = /^(?:_?id|uuid)$/;
 const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi;
+const ISO_TIME = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/;
+const MAX_RUN_MS = 3_600_000;
 const GENERATED_KEY = /^(?=.*\d)[\w-]{8,}$/;
 
 /**
@@ -23,10 +26,10 @@ export class Noise {
   }
 
   /** Adds the fields that differ between two runs which differ only in their time and randomness. */
-  learn(one: unknown, control: unknown, isWanted: (field: string) => boolean = () => true): void {
+  learn(one: unknown, control: unknown): void {
     const [ours, theirs] = [listValues(one), listValues(control)];
     for (const field of new Set([...ours.keys(), ...theirs.keys()]))
-      if (isWanted(field) && String(ours.get(field)?.sort()) !== String(theirs.get(field)?.sort()))
+      if (String(ours.get(field)?.sort()) !== String(theirs.get(field)?.sort()))
         this.#fields.add(field);
   }
 
@@ -56,11 +59,17 @@ export class Noise {
       );
     // Whether a field is set, as with `deletedAt`, matters even if its value does not.
     if (plain === null || plain === undefined) return null;
-    if (this.#fields.has(field) || OWN_ID.test(getKey(field))) return ANY;
+    if (this.#fields.has(field) || OWN_ID.test(getKey(field)) || isTimeOfRun(plain)) return ANY;
     return typeof plain === 'string'
       ? plain.replaceAll(UUID, (uuid) => (this.#knownUuids.has(uuid) ? uuid : ANY))
       : plain;
   }
+}
+
+/** A control run would show these to be noise too, but most experiments then need none. */
+function isTimeOfRun(value: unknown): boolean {
+  const ms = typeof value === 'string' && ISO_TIME.test(value) ? Date.parse(value) : value;
+  return typeof ms === 'number' && ms >= EPOCH_MS && ms < EPOCH_MS + MAX_RUN_MS;
 }
 
 export const toText = (value: unknown): string => JSON.stringify(value ?? null);

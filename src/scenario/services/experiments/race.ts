@@ -39,12 +39,11 @@ export function* runRace(runner: TrialRunner, race: Race): Steps<Finding> {
   const trials = new RaceTrials(runner, race);
   if (race.atLimit === true) yield* trials.findLimit();
   const forward = yield* trials.runSerial([0, 1]);
-  const shown = [forward, yield* trials.runSerial([1, 0])];
   if (!forward.responses[0]!.isSuccess && !forward.responses[1]!.isSuccess)
     throw new NotCovered('both requests are refused when they are sent again');
   const comparison = new Comparison(trials.samples);
-  comparison.learn(forward, yield* trials.runSerial([0, 1], { control: 1 }));
   const { outcome, call, description } = trials.runOverlapping(forward);
+  const shown = [forward, yield* trials.runSerial([1, 0])];
   const finding = {
     description,
     samples: trials.samples,
@@ -55,6 +54,9 @@ export function* runRace(runner: TrialRunner, race: Race): Steps<Finding> {
   };
   const judge = (references: readonly Reference[]): Difference | null =>
     findDifference(comparison, trials.samples, outcome, references);
+  // Learning noise only removes differences, so a match needs no control run.
+  if (judge(shown) !== null)
+    comparison.learn(forward, yield* trials.runSerial([0, 1], { control: 1 }));
   if (judge(shown) === null) return { ...finding, difference: null };
   // A request that was refused or that failed may have had no effect.
   const references = [...shown];
@@ -124,6 +126,12 @@ class RaceTrials {
 
   *runSerial(order: Order, { control = 0, gapUs = SERIAL_GAP_US } = {}): Steps<Reference> {
     const { requests, atLimit } = this.#race;
+    const isSymmetric =
+      this.samples[0] === this.samples[1] && this.#nodes[0] === this.#nodes[1] && atLimit !== true;
+    if (isSymmetric && order.join() === '1,0') {
+      const forward = yield* this.runSerial([0, 1], { control, gapUs });
+      return { ...forward, responses: forward.responses.toReversed(), label: 'second, then first' };
+    }
     const key = ['serial', requests, atLimit, this.#nodes, order, control, gapUs];
     const outcome = yield* this.#runner.share(key, this.#cutUs, (trial) =>
       this.#run(trial, control, (sent) => {
