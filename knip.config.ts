@@ -25,6 +25,7 @@ export default {
     'test/packages/*.sim.js',
     'test/discovery/projects/*/*.mjs',
     'test/packages/correct/**/*.js',
+    'test/experiments/{correct/*.js,*.sim.js}',
     'test/scenario/programs/verdicts/*.mjs',
     'test/project/compose/project/*/*.mjs',
     'test/services/runtime/{http2,net}/run-case.ts',

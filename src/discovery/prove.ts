@@ -3,7 +3,7 @@ import type { ClientPlan } from './client-plan.ts';
 import { runGenerated } from './generated-run.ts';
 import type { Template } from './learn/template.ts';
 
-/** What happened to one operation when several clients replayed the plan on a fresh system. */
+/** The results of one operation when several clients replayed the plan on a fresh system. */
 export interface ReplayCount {
   succeeded: number;
   /** Null stands for a request without a response. */
@@ -26,7 +26,7 @@ export async function proveClient(file: string, text: string, plan: ClientPlan):
   const counts = new Map<string, ReplayCount>();
   if (activity === null) return { counts, setupError };
   const templates = [...plan.steps, ...plan.sources.values()].map(({ template }) => template);
-  // Of `/users/me` and `/users/{id}`, the first is the better match.
+  // `/users/me` is a better match than `/users/{id}`.
   templates.sort((one, other) => one.route.split('{').length - other.route.split('{').length);
   for (const request of activity.collectServiceTraffic().requests) {
     const template = templates.find((one) => matches(one, request.method, request.path));

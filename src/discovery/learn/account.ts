@@ -33,7 +33,7 @@ interface User {
   readonly email?: unknown;
   readonly username?: unknown;
   readonly password?: unknown;
-  /** Where the user comes from, for the report. */
+  /** The source of the user, for the report. */
   readonly origin: string;
 }
 

@@ -29,7 +29,7 @@ import { listFields, listReferences, type Field, type Template } from './templat
 /** Credentials that fail on this many operations are not the reason. */
 const MAX_CREDENTIAL_SEARCHES = 4;
 
-/** What is known about one operation. */
+/** The result of learning one operation. */
 export interface Lesson {
   readonly endpoint: Endpoint;
   /** Null if it was not tried. */
@@ -98,7 +98,7 @@ export class Learner {
     return { ...known, lessons: [...this.#lessons.values()], sentCount: this.#sender.sentCount };
   }
 
-  /** What is learned without a login may be wrong with one. */
+  /** Results from before the login may be wrong after it. */
   async #logIn(): Promise<void> {
     await this.#account.logIn();
     for (const endpoint of [...this.#started])

@@ -1,4 +1,4 @@
-// What the names in an API suggest. Every conclusion is only a first guess, which a request tests.
+// Draws conclusions from the names in an API. Every conclusion is only a first guess, which a request tests.
 
 import type { Method } from '../../project/index.ts';
 

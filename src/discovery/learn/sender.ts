@@ -30,7 +30,7 @@ export interface Source {
   readonly after: readonly string[];
 }
 
-/** What a request needs to be sent as the logged-in user. */
+/** The headers and cookies of the logged-in user. */
 export interface Credentials {
   readonly headers: Readonly<Record<string, unknown>>;
   /** The source whose cookies are sent. */

@@ -26,7 +26,7 @@ export interface SchemaUse extends FieldRead {
   readonly schema: JsonSchema;
 }
 
-/** What a service did with one request. */
+/** The reads and checks that a service made for one request. */
 export interface Observations {
   /** In the order of the first read. Frameworks' own reads, such as `content-type`, are omitted. */
   readonly reads: readonly FieldRead[];

@@ -22,7 +22,7 @@ serve({
     if (page.version !== version) return [409, { error: 'outdated', current: page.version }];
     const changes = { text, version: version + 1, updatedAt: new Date() };
     const { matchedCount } = await pages.updateOne({ _id: params.id, version }, { $set: changes });
-    if (matchedCount === 0) return [409, { error: 'somebody else has just edited this page' }];
+    if (matchedCount === 0) return [409, { error: 'another user else has just edited this page' }];
     return [200, { ...page, ...changes }];
   },
 });

@@ -131,6 +131,7 @@ describe('a route', () => {
       2,
     );
     expect(verdict).toBe('violated');
+    // Not product wording: the two reasons must come in this order.
     expect(reasons.join()).toMatch(/no write succeeded.*POST \/ never succeeded/);
   });
 });
