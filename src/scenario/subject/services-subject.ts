@@ -65,7 +65,7 @@ export function createServicesSubject(
     ...(plan !== undefined && { supervise: createSupervision(plan, definition) }),
     ...(promises !== undefined && { promises: () => promises }),
     watchdog: () => createServiceWatchdog(programs),
-    stores: {
+    storedData: {
       read: (simulation) => stores.loaded.readData(simulation, runtime.loaded.openSqliteFile),
       write: (simulation, change) =>
         stores.loaded.writeNumber(simulation, runtime.loaded.openSqliteFile, change),

@@ -48,7 +48,7 @@ interface SubjectInterface<Monitor> extends Omit<
   listLinkedNodes(topology: Topology): readonly string[];
   createRoles(hosts: readonly NodeHost[]): NodeRoles;
   /** The data in the databases of services. As a property, it keeps their runtime out of the live report. */
-  readonly stores?: {
+  readonly storedData?: {
     read(simulation: Simulation): StoredData;
     write(simulation: Simulation, change: Change): boolean;
   };

@@ -47,7 +47,9 @@ export function explainFailure(
   ];
   const anomaly = {
     ...fact`${summarize(experiment, difference)}.`,
-    kind: formatAcceptance(experiment),
+    kind:
+      formatAcceptance(experiment) +
+      (difference.effect === undefined ? '' : ` (${difference.effect})`),
   };
   const { call, samples } = finding;
   return {

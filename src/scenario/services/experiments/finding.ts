@@ -23,6 +23,8 @@ export interface Difference {
   readonly severity: 'failure' | 'note';
   /** The end of a sentence: "both succeeded, although only one does in each serial order". */
   readonly summary: string;
+  /** Tells apart the failures of one interrupted write, which have different causes. */
+  readonly effect?: 'repeated' | 'lost' | 'partial';
   readonly places: readonly (readonly [Part, string])[];
 }
 

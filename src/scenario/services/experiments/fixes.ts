@@ -46,10 +46,10 @@ function suggestForWrite({
   difference,
   samples: [sample],
 }: Finding): string | null {
-  const { summary } = difference!;
-  if (summary.includes('twice'))
+  const { effect } = difference!;
+  if (effect === 'repeated')
     return 'Send an idempotency key that is the same in each attempt. If the route of the mock has no effect, list it in `safeToRepeat`.';
-  if (summary.includes('no effect'))
+  if (effect === 'lost')
     return 'Respond only after the write has succeeded, and pass its error on.';
   const listWrites = (calls: readonly Call[]): Call[] =>
     calls.filter((one) => mayWrite(one) && one.site !== null);

@@ -239,12 +239,12 @@ function findDifference(
       places,
     };
   if (countEffects(outcome) > countEffects(references[0]!))
-    return { severity: 'failure', summary: 'took effect twice', places };
+    return { severity: 'failure', summary: 'took effect twice', effect: 'repeated', places };
   const isLost = references.some((one) => comparison.matches(outcome, one, VISIBLE));
   const summary = isLost
     ? `got ${status!}, but had no effect`
     : isSuccess
       ? `got ${status!}, but its effect differs from that without a fault`
       : 'took effect only in part';
-  return { severity: 'failure', summary, places };
+  return { severity: 'failure', summary, effect: isLost ? 'lost' : 'partial', places };
 }

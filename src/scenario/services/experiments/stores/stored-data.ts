@@ -11,7 +11,7 @@ export type { Row, StoredData } from './table.ts';
 
 /** Leaves out migration tables, and whatever is locked or on a node that is down. */
 export function readStoredData({ simulation, scenario }: World): StoredData {
-  return scenario.subject.stores!.read(simulation);
+  return scenario.subject.storedData!.read(simulation);
 }
 
 /** Sets a numeric field of a row that {@link readStoredData} returned. Returns false if it cannot. */
@@ -22,7 +22,7 @@ export function writeStoredNumber(
   field: string,
   value: number,
 ): boolean {
-  return scenario.subject.stores!.write(simulation, {
+  return scenario.subject.storedData!.write(simulation, {
     place,
     row,
     field,
