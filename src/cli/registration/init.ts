@@ -19,7 +19,7 @@ export function addInit(program: Command): void {
     .option(
       '--requests <file>',
       'a HAR file, Postman collection or .http file with requests to use (repeatable)',
-      (file: string, files: readonly string[] = []) => [...files, file],
+      (file: string, files: readonly string[] | undefined) => [...(files ?? []), file],
     )
     .addOption(
       new Option('--example', 'write the example, even if the project has services').conflicts([

@@ -3,6 +3,8 @@
 // the clients have sent, and compares the outcome with serial runs from the same state. This file
 // has its definition, which is plain data, so that a scenario can store it.
 
+import { compareText } from '../../../util/index.ts';
+
 export const REQUESTS_LINEARIZABLE = 'requests-linearizable';
 export const REQUESTS_ATOMIC = 'requests-atomic';
 
@@ -68,6 +70,6 @@ export function formatAcceptance(experiment: Experiment): string {
   if (experiment.check === REQUESTS_ATOMIC) return `${experiment.request.route} after a fault`;
   return experiment.requests
     .map(({ route }) => route)
-    .sort()
+    .sort(compareText)
     .join(' with ');
 }
