@@ -24,7 +24,10 @@ function copyShop(...patches: string[]): string {
   cpSync(SHOP, cwd, { recursive: true });
   for (const name of patches) execFileSync('patch', ['-p0', '-i', `guide/${name}.patch`], { cwd });
   const text = readFileSync(join(cwd, 'guide/splitbrain.sim.js'), 'utf8');
-  const counting = text.replace('async setup({ http }) {', '$& runs += 1;');
+  // An experiment takes several runs by design.
+  const counting = text
+    .replace(/^ *checks: .*\n/m, '')
+    .replace('async setup({ http }) {', '$& runs += 1;');
   writeFileSync(join(cwd, 'splitbrain.sim.js'), counting + COUNTER);
   return cwd;
 }
