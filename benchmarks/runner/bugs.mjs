@@ -22,6 +22,7 @@ const manifest = z.strictObject({
   fixed: packages.nullable(),
   before: z.iso.date().default('2026-12-20'),
   match: pattern,
+  decisive: pattern.transform((expression) => new RegExp(expression, 'm')),
   schedule: z.array(z.looseObject({})),
   seed: z.string().default('1'),
   otherFailures: z.array(z.strictObject({ match: pattern, explanation: z.string() })).default([]),

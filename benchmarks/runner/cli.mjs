@@ -13,22 +13,24 @@ import { readCpuSeconds } from './cpu-time.mjs';
 const POLL_MS = 50;
 const BIN = join(BENCHMARKS, '..', 'bin', 'splitbrain.js');
 
-/** Starts a command. `output` resolves to its JSON, or to an error if it printed none. */
-function start(project, faults, args) {
-  // In CI, fuzz would run every seed twice.
-  const env = { ...process.env, FAULTS: faults, CI: '', GITHUB_ACTIONS: '' };
-  const child = spawn(process.execPath, [BIN, ...args, '--json'], {
+/** Starts a command. `output` resolves to its `json` or `text`, or to an error if it has none. */
+function start(project, faults, args, format = 'json') {
+  const isJson = format === 'json';
+  // In CI, fuzz would run every seed twice. COLUMNS would change the length of a diagram.
+  const env = { ...process.env, FAULTS: faults, CI: '', GITHUB_ACTIONS: '', COLUMNS: '' };
+  const child = spawn(process.execPath, [BIN, ...args, isJson ? '--json' : '--no-color'], {
     cwd: project,
     env,
     stdio: ['ignore', 'pipe', 'pipe'],
   });
   const output = Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]).then(
-    ([stdout, stderr, [code]]) =>
-      stdout.startsWith('{')
-        ? JSON.parse(stdout)
-        : new Error(
-            `splitbrain ${args[0]} exited with code ${code} in ${project}:\n${stderr}${stdout}`,
-          ),
+    ([stdout, stderr, [code]]) => {
+      if (isJson && stdout.startsWith('{')) return JSON.parse(stdout);
+      if (!isJson && stdout !== '') return stdout;
+      return new Error(
+        `splitbrain ${args[0]} exited with code ${code} in ${project}:\n${stderr}${stdout}`,
+      );
+    },
   );
   return { child, output };
 }
@@ -127,15 +129,20 @@ async function watchState({ child, output }, stateFile, maxRuns, failures) {
 
 /** Runs `run` or `replay`. `failures` lists the properties that did not pass. */
 async function runOnce(project, faults, args) {
-  const [{ hash, properties }] = (await finish(start(project, faults, args))).runs;
+  const [{ hash, properties, story }] = (await finish(start(project, faults, args))).runs;
   const failures = properties
     .filter(({ verdict }) => verdict === 'violated' || verdict === 'inconclusive')
     .map(({ name, verdict, sentence }) => ({ property: name, verdict, sentence }));
-  return { hash, failures };
+  return { hash, failures, story };
 }
 
 export function run(project, faults, seed) {
   return runOnce(project, faults, ['run', '--seed', seed]);
+}
+
+/** Returns what `run` prints for a reader. */
+export function printRun(project, faults, seed) {
+  return finish(start(project, faults, ['run', '--seed', seed, '--no-files'], 'text'));
 }
 
 /** Repeats a run of the project `from` in the project `to`, with the same seed and schedule. */

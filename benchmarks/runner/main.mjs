@@ -1,12 +1,18 @@
 // `npm run bench:bugs`. See benchmarks/bugs/README.md.
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
 import { Command, InvalidArgumentError, Option } from 'commander';
 
 import { BENCHMARKS, listBugNames, readBug } from './bugs.mjs';
-import { checkSchedule, findBug, fuzzFixed, prepareProjects } from './measure.mjs';
-import { formatResult, formatSummary, summarize } from './report.mjs';
+import {
+  checkSchedule,
+  findBug,
+  fuzzFixed,
+  measureExplanation,
+  prepareProjects,
+} from './measure.mjs';
+import { formatExplanationSummary, formatResult, formatSummary, summarize } from './report.mjs';
 
 const atLeast = (minimum) => (text) => {
   if (!/^\d+$/.test(text) || Number(text) < minimum)
@@ -14,7 +20,8 @@ const atLeast = (minimum) => (text) => {
   return Number(text);
 };
 
-const MEASURING = ['profiles', 'runs', 'fixedRuns', 'json'];
+const SEARCHING = ['profiles', 'runs', 'fixedRuns'];
+const MEASURING = [...SEARCHING, 'json', 'explanations'];
 
 const program = new Command('npm run bench:bugs --')
   .description('Measures how soon `splitbrain fuzz` finds publicly reported bugs.')
@@ -24,6 +31,12 @@ const program = new Command('npm run bench:bugs --')
   .option('--fixed-runs <n>', 'runs of each fixed version; 0 skips them', atLeast(0), 30)
   .option('--jobs <n>', 'bugs to measure at the same time', atLeast(1), availableParallelism())
   .option('--json <file>', 'also write the results to this file')
+  .addOption(
+    new Option(
+      '--explanations <file>',
+      'only repeat the found runs of an earlier --json file, and measure their explanations',
+    ).conflicts(SEARCHING),
+  )
   .addOption(
     new Option('--cache <folder>', 'where packages are installed')
       .env('BENCH_CACHE')
@@ -43,8 +56,7 @@ const program = new Command('npm run bench:bugs --')
   .parse();
 const options = program.opts();
 
-function selectBugs(prefixes) {
-  const names = listBugNames();
+function selectBugs(names, prefixes) {
   const unknown = prefixes.find((prefix) => !names.some((name) => name.startsWith(prefix)));
   if (unknown !== undefined)
     program.error(`error: no bug is named ${unknown}. The bugs are: ${names.join(', ')}`);
@@ -59,10 +71,11 @@ function selectBugs(prefixes) {
 
 /** Calls `action(bug, projects)` for each bug, `--jobs` at a time. An error ends only that bug. */
 async function forEachBug(
+  names,
   action,
   onError = (bug, error) => console.log(`${bug.name}: error: ${error.message}`),
 ) {
-  const queue = selectBugs(program.args);
+  const queue = selectBugs(names, program.args);
   const work = async () => {
     for (let bug; (bug = queue.shift());)
       try {
@@ -81,18 +94,18 @@ async function check(bug, projects) {
   console.log(`${bug.name}: ${problems.join('\n  ') || 'ok'}`);
 }
 
-async function measure() {
-  const { runs, fixedRuns, json } = options;
-  const profiles = options.profiles.split(',');
+/** Prints and saves `measureOne(bug, projects, profile)` for each bug and profile. */
+async function collectResults({ names, profiles, runs, fixedRuns }, measureOne, getFallback) {
   const results = [];
   const add = (result) => {
+    if (result === undefined) return;
     results.push(result);
     console.log(formatResult(result));
-    if (json === undefined) return;
+    if (options.json === undefined) return;
     const sorted = results.toSorted((a, b) => a.bug.localeCompare(b.bug));
     writeFileSync(
-      json,
-      `${JSON.stringify({ runs, summary: summarizeAll(), results: sorted }, null, 2)}\n`,
+      options.json,
+      `${JSON.stringify({ runs, fixedRuns, summary: summarizeAll(), results: sorted }, null, 2)}\n`,
     );
   };
   const summarizeAll = () =>
@@ -103,32 +116,83 @@ async function measure() {
       ),
     );
   await forEachBug(
+    names,
     async (bug, projects) => {
-      for (const profile of profiles)
-        add({
-          bug: bug.name,
-          profile,
-          ...(await findBug(bug, projects, profile, runs)),
-          fixed: await fuzzFixed(bug, projects, profile, fixedRuns),
-        });
+      for (const profile of profiles) add(await measureOne(bug, projects, profile));
     },
-    // A bug that could not be measured counts as not found.
-    ({ name }, error) => {
+    // A bug that could not be measured counts as not found, unless it was found earlier.
+    ({ name }, { message }) => {
       const measured = results.filter(({ bug }) => bug === name).length;
       for (const profile of profiles.slice(measured))
-        add({ bug: name, profile, found: null, error: error.message });
+        add({ bug: name, profile, found: null, ...getFallback?.(name, profile), error: message });
     },
   );
   console.log('');
-  for (const summary of summarizeAll()) console.log(formatSummary(summary, options));
+  for (const summary of summarizeAll()) {
+    console.log(formatSummary(summary, { runs, fixedRuns }));
+    if (summary.found > 0) console.log(formatExplanationSummary(summary));
+  }
+}
+
+function measure() {
+  const { runs, fixedRuns } = options;
+  const profiles = options.profiles.split(',');
+  const settings = { names: listBugNames(), profiles, runs, fixedRuns };
+  return collectResults(settings, async (bug, projects, profile) => {
+    const search = await findBug(bug, projects, profile, runs);
+    return {
+      bug: bug.name,
+      profile,
+      ...search,
+      explanation: await measureExplanation(bug, projects, profile, search.found),
+      fixed: await fuzzFixed(bug, projects, profile, fixedRuns),
+    };
+  });
+}
+
+function readResults(file) {
+  if (options.json !== undefined && resolve(options.json) === resolve(file))
+    program.error('error: --json would overwrite the earlier results. Name another file.');
+  try {
+    const { runs, fixedRuns, results } = JSON.parse(readFileSync(file, 'utf8'));
+    if (!Array.isArray(results)) throw new Error('it was not written by --json');
+    const listDistinct = (key) => [...new Set(results.map((result) => result[key]))];
+    return {
+      names: listDistinct('bug'),
+      profiles: listDistinct('profile'),
+      runs,
+      fixedRuns,
+      results,
+    };
+  } catch (error) {
+    return program.error(`error: cannot read ${file}: ${error.message}`);
+  }
+}
+
+/** Replaces the explanations of earlier results, and keeps everything else. */
+function remeasureExplanations({ results, ...settings }) {
+  const findEarlier = (name, profile) =>
+    results.find((result) => result.bug === name && result.profile === profile);
+  return collectResults(
+    settings,
+    async (bug, projects, profile) => {
+      const earlier = findEarlier(bug.name, profile);
+      if (!earlier?.found) return earlier;
+      const explanation = await measureExplanation(bug, projects, profile, earlier.found);
+      return { ...earlier, explanation, error: undefined };
+    },
+    (name, profile) => ({ ...findEarlier(name, profile), explanation: null }),
+  );
 }
 
 if (!existsSync(join(BENCHMARKS, '..', 'dist')))
   program.error('error: splitbrain is not built. Run `npm run build` first.');
 if (options.prepare)
-  await forEachBug((bug, { buggy, fixed }) =>
+  await forEachBug(listBugNames(), (bug, { buggy, fixed }) =>
     console.log(`${bug.name}\n  buggy: ${buggy}\n  fixed: ${fixed ?? 'none'}`),
   );
-else if (options.check) await forEachBug(check);
+else if (options.check) await forEachBug(listBugNames(), check);
+else if (options.explanations !== undefined)
+  await remeasureExplanations(readResults(options.explanations));
 else if (existsSync('/proc/self/stat')) await measure();
 else program.error('error: measuring CPU time needs /proc. Run the benchmark on Linux.');

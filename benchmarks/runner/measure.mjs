@@ -1,6 +1,7 @@
 // What the benchmark measures and checks for one bug.
 import { matches } from './bugs.mjs';
-import { fuzz, fuzzUntil, replayElsewhere, run } from './cli.mjs';
+import { fuzz, fuzzUntil, printRun, replayElsewhere, run } from './cli.mjs';
+import { extractExplanation, scoreExplanation } from './explanation.mjs';
 import { prepareProject } from './project.mjs';
 
 export async function prepareProjects(bug, cache) {
@@ -24,6 +25,16 @@ export async function findBug(bug, { buggy, fixed }, profile, maxRuns) {
   if (failure === null) return { found: null, rejectedRuns };
   const { runs, cpuSeconds, seed, signature, sentence } = failure;
   return { found: { runs, cpuSeconds, run: seed, signature, sentence }, rejectedRuns };
+}
+
+/** Repeats the run that found a bug. It is stale if it no longer shows the symptom. */
+export async function measureExplanation(bug, { buggy }, profile, found) {
+  if (found === null) return null;
+  const { failures, story } = await run(buggy, profile, found.run);
+  const isStale = !failures.some((one) => matches(bug, one));
+  const output = isStale ? '' : await printRun(buggy, profile, found.run);
+  const explanation = extractExplanation(output, story?.why ?? []);
+  return { isStale, ...scoreExplanation(bug, explanation), ...explanation };
 }
 
 /** Fuzzes the fixed version. The `explanation` of an untraced failure is null. */

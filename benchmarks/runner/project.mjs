@@ -6,6 +6,7 @@ import {
   existsSync,
   mkdirSync,
   mkdtempSync,
+  readFileSync,
   renameSync,
   rmSync,
   symlinkSync,
@@ -20,8 +21,8 @@ const digest = (value) =>
   createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 8);
 
 /** Installs the packages once, with the transitive versions that were current at `before`. */
-async function install(dependencies, before, cache) {
-  const folder = join(cache, digest([dependencies, before]));
+async function install(dependencies, before, schema, cache) {
+  const folder = join(cache, digest([dependencies, before].concat(schema ?? [])));
   if (existsSync(folder)) return folder;
   mkdirSync(cache, { recursive: true });
   const draft = mkdtempSync(`${folder}-`);
@@ -41,6 +42,7 @@ async function install(dependencies, before, cache) {
       `--before=${before}`,
       ...flags,
     ]);
+    if (schema !== null) await generatePrismaClient(schema, draft);
     // Another job may have installed the same packages in the meantime.
     if (!existsSync(folder)) renameSync(draft, folder);
   } finally {
@@ -49,9 +51,20 @@ async function install(dependencies, before, cache) {
   return folder;
 }
 
+/** Generates the Prisma client beside the packages. */
+async function generatePrismaClient(schema, packages) {
+  writeFileSync(join(packages, 'schema.prisma'), schema);
+  const cli = join(packages, 'node_modules', 'prisma', 'build', 'index.js');
+  // `generate` does not use the schema engine, but downloads it unless a path is given.
+  const env = { ...process.env, PRISMA_SCHEMA_ENGINE_BINARY: '/bin/true', CHECKPOINT_DISABLE: '1' };
+  await promisify(execFile)(process.execPath, [cli, 'generate'], { cwd: packages, env });
+}
+
 /** Returns the folder of the project for the `buggy` or `fixed` version of a bug. */
 export async function prepareProject(bug, version, cache) {
-  const packages = await install(bug[version], bug.before, cache);
+  const schemaFile = join(BENCHMARKS, 'bugs', bug.name, 'schema.prisma');
+  const schema = existsSync(schemaFile) ? readFileSync(schemaFile, 'utf8') : null;
+  const packages = await install(bug[version], bug.before, schema, cache);
   // Checkouts share the packages, but each has its own projects.
   const project = join(packages, `${bug.name}-${digest(BENCHMARKS)}`);
   for (const folder of ['common', join('bugs', bug.name)])

@@ -8,7 +8,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 import { BENCHMARKS, readBug } from '../../benchmarks/runner/bugs.mjs';
 import { readCpuSeconds } from '../../benchmarks/runner/cpu-time.mjs';
-import { findBug } from '../../benchmarks/runner/measure.mjs';
+import { findBug, measureExplanation } from '../../benchmarks/runner/measure.mjs';
 import { prepareProject } from '../../benchmarks/runner/project.mjs';
 import { requireBuild } from '../e2e/cli.ts';
 
@@ -49,6 +49,22 @@ describe.skipIf(process.platform !== 'linux')('the bug benchmark', () => {
       expect(found.cpuSeconds).toBeGreaterThan(0);
       expect(fixed.runs).toBe(1);
     }
+
+    expect(results[1].explanation.diagramLines).toBeGreaterThan(1);
+    expect(results[1].explanation.sentences).not.toEqual([]);
+    const again = join(cache, 'again.json');
+    const remeasure = ['ioredis-2193', '--explanations', file, '--cache', cache, '--json', again];
+    expect(spawnSync(process.execPath, [main, ...remeasure]).status).toBe(0);
+    expect(JSON.parse(readFileSync(again, 'utf8')).results).toEqual([results[1]]);
+  });
+
+  it('does not measure the explanation of a run that no longer fails', async () => {
+    const bug = readBug('ioredis-2193');
+    const buggy = await prepareProject(bug, 'buggy', cache);
+    expect(await measureExplanation(bug, { buggy }, 'none', { run: '1' })).toMatchObject({
+      isStale: true,
+      hasDecisiveCall: false,
+    });
   });
 
   it('does not count a failure that the fixed version shows too', async () => {
