@@ -20,6 +20,7 @@ const manifest = z.strictObject({
   symptom: z.string(),
   buggy: packages,
   fixed: packages.nullable(),
+  overrides: packages.optional(),
   before: z.iso.date().default('2026-12-20'),
   match: pattern,
   decisive: pattern.transform((expression) => new RegExp(expression, 'm')),

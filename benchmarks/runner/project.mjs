@@ -21,13 +21,16 @@ const digest = (value) =>
   createHash('sha256').update(JSON.stringify(value)).digest('hex').slice(0, 8);
 
 /** Installs the packages once, with the transitive versions that were current at `before`. */
-async function install(dependencies, before, schema, cache) {
-  const folder = join(cache, digest([dependencies, before].concat(schema ?? [])));
+async function install(dependencies, { before, overrides }, schema, cache) {
+  const folder = join(cache, digest([dependencies, before].concat(schema ?? [], overrides ?? [])));
   if (existsSync(folder)) return folder;
   mkdirSync(cache, { recursive: true });
   const draft = mkdtempSync(`${folder}-`);
   try {
-    writeFileSync(join(draft, 'package.json'), JSON.stringify({ private: true, dependencies }));
+    writeFileSync(
+      join(draft, 'package.json'),
+      JSON.stringify({ private: true, dependencies, overrides }),
+    );
     const flags = [
       '--ignore-scripts',
       '--no-audit',
@@ -64,7 +67,7 @@ async function generatePrismaClient(schema, packages) {
 export async function prepareProject(bug, version, cache) {
   const schemaFile = join(BENCHMARKS, 'bugs', bug.name, 'schema.prisma');
   const schema = existsSync(schemaFile) ? readFileSync(schemaFile, 'utf8') : null;
-  const packages = await install(bug[version], bug.before, schema, cache);
+  const packages = await install(bug[version], bug, schema, cache);
   // Checkouts share the packages, but each has its own projects.
   const project = join(packages, `${bug.name}-${digest(BENCHMARKS)}`);
   for (const folder of ['common', join('bugs', bug.name)])

@@ -5,7 +5,7 @@ module.exports = async function connect(prepare = () => {}) {
   const cluster = createCluster({
     rootNodes: [1, 2, 3].map((n) => ({ url: `redis://redis${n}:6379` })),
   });
-  cluster.on('error', require('../../common/log-error.cjs'));
+  cluster.on('error', require('./log-error.cjs'));
   try {
     await prepare(await cluster.connect());
     return cluster;
