@@ -92,11 +92,17 @@ export function parsePositiveNumber(text: string): number {
   return value;
 }
 
-const UNIT_MS: Readonly<Record<string, number>> = { ms: 1, s: 1_000, m: 60_000, h: 3_600_000 };
+const UNIT_MS: Readonly<Record<string, number>> = {
+  ms: 1,
+  s: 1_000,
+  m: 60_000,
+  h: 3_600_000,
+  d: 86_400_000,
+};
 
 /** Parses a wall-clock duration such as `500ms`, `90s`, `10m` or `2h`. */
 export function parseWallTimeMs(text: string): number {
-  const match = /^(\d+(?:\.\d+)?)(ms|s|m|h)$/.exec(text);
+  const match = /^(\d+(?:\.\d+)?)(ms|s|m|h|d)$/.exec(text);
   if (match === null || Number(match[1]) === 0)
     throw new CommandError(`"${text}": expected a duration with a unit, such as 90s, 10m or 2h`);
   return Number(match[1]) * UNIT_MS[match[2]!]!;

@@ -299,7 +299,7 @@ function suggestDuration(value: unknown, signed: boolean, usualUnit: string): st
     return `write ${typeof value === 'number' ? 'the unit: ' : ''}${sign}${candidates}`;
   if (typeof value === 'number') return 'write a number with its unit, such as 5s';
   if (typeof value === 'string' && /\d/.test(value))
-    return 'use one of the units us, ms, s and m, directly after the number';
+    return 'use one of the units us, ms, s, m, h and d, directly after the number';
   return 'write a duration';
 }
 

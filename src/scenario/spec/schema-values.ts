@@ -8,7 +8,7 @@ import { parseDurationUs, PERCENT_PATTERN, SIGNED_DURATION_PATTERN } from './uni
 
 export const DURATION = 'expected a duration with its unit, such as 500us, 150ms or 2s (0 or more)';
 export const SIGNED_DURATION = 'expected a duration with its unit, such as 150ms or -2s';
-const TOO_LONG = 'expected a duration of at most 500000m, about a year';
+const TOO_LONG = 'expected a duration of at most 366d';
 export const PERCENT = 'expected a percentage, such as 5% or 0.1%';
 export const PLAIN_NAME = 'expected lower case letters, digits and -';
 export const FAULTS =
@@ -28,7 +28,7 @@ export const duration = z
   .string(DURATION)
   .regex(DURATION_PATTERN, DURATION)
   .refine(isWithinMaxDuration, TOO_LONG)
-  .describe('a duration: 500us, 150ms, 2s, 1m');
+  .describe('a duration: 500us, 150ms, 2s, 1m, 1h, 1d');
 export const signedDuration = z
   .string(SIGNED_DURATION)
   .regex(SIGNED_DURATION_PATTERN, SIGNED_DURATION)

@@ -140,7 +140,7 @@ const requiredEvent = z.union(
   ],
   'expected {mark, node?, where?} or {message, from?, to?, on?, where?}, with times, atLeast or atMost',
 );
-const BOUND_PATTERN = /^\d+(\.\d+)?(%|us|ms|s|m)$/;
+const BOUND_PATTERN = /^\d+(\.\d+)?(%|us|ms|s|m|h|d)$/;
 const BOUND = 'expected a number, a percentage or a duration: 7, 99.5%, 150ms';
 const bound = z.union(
   [z.number(BOUND).nonnegative(BOUND), z.string(BOUND).regex(BOUND_PATTERN, BOUND)],

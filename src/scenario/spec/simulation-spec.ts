@@ -4,7 +4,8 @@ import type { WrittenScenario } from './schema.ts';
  * Describes a run: how long it lasts, how the environment behaves and what breaks. Scenario files,
  * services files, `simulation()`, `simulate()` and `simTest()` all accept these keys.
  *
- * Durations have a unit (`'500us'`, `'150ms'`, `'5s'`, `'1m'`), and rates are percentages (`'1%'`).
+ * Durations have a unit (`'500us'`, `'150ms'`, `'5s'`, `'1m'`, `'2h'`, `'1d'`), and rates are
+ * percentages (`'1%'`).
  *
  * @example
  * ```ts

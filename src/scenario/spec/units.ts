@@ -2,7 +2,7 @@ import { UNIT_US } from '../../protocols/index.ts';
 
 export { DURATION_PATTERN } from '../../protocols/index.ts';
 
-export const SIGNED_DURATION_PATTERN: RegExp = /^[+-]?\d+(\.\d+)?(us|ms|s|m)$/;
+export const SIGNED_DURATION_PATTERN: RegExp = /^[+-]?\d+(\.\d+)?(us|ms|s|m|h|d)$/;
 export const PERCENT_PATTERN: RegExp = /^\d+(\.\d+)?%$/;
 
 /** Parses `150ms` to whole µs. The text must match {@link SIGNED_DURATION_PATTERN}. */

@@ -19,7 +19,7 @@ type SyntaxProblem = Pick<YAMLParseError, 'code' | 'message' | 'pos'>;
 
 const TIME_KEYS: readonly string[] = ['at', 'after', 'for', 'until'];
 const TIME_VALUES = new RegExp(
-  `\\b(?:${TIME_KEYS.join('|')}): *\\d+(?:\\.\\d+)?(us|ms|s|m)\\b`,
+  `\\b(?:${TIME_KEYS.join('|')}): *\\d+(?:\\.\\d+)?(us|ms|s|m|h|d)\\b`,
   'g',
 );
 

@@ -1,36 +1,41 @@
-/** Maps common spellings of time units to a scenario unit and a multiplier. */
-const OTHER_UNITS: Readonly<Record<string, readonly [unit: string, times: number]>> = {
-  µs: ['us', 1],
-  μs: ['us', 1],
-  usec: ['us', 1],
-  micros: ['us', 1],
-  microseconds: ['us', 1],
-  msec: ['ms', 1],
-  millis: ['ms', 1],
-  milliseconds: ['ms', 1],
-  sec: ['s', 1],
-  secs: ['s', 1],
-  second: ['s', 1],
-  seconds: ['s', 1],
-  min: ['m', 1],
-  mins: ['m', 1],
-  minute: ['m', 1],
-  minutes: ['m', 1],
-  h: ['m', 60],
-  hour: ['m', 60],
-  hours: ['m', 60],
-  d: ['m', 1440],
-  day: ['m', 1440],
-  days: ['m', 1440],
+/** Maps common spellings of time units to a scenario unit. */
+const OTHER_UNITS: Readonly<Record<string, string>> = {
+  µs: 'us',
+  μs: 'us',
+  usec: 'us',
+  micros: 'us',
+  microseconds: 'us',
+  msec: 'ms',
+  millis: 'ms',
+  milliseconds: 'ms',
+  sec: 's',
+  secs: 's',
+  second: 's',
+  seconds: 's',
+  min: 'm',
+  mins: 'm',
+  minute: 'm',
+  minutes: 'm',
+  hour: 'h',
+  hours: 'h',
+  day: 'd',
+  days: 'd',
 };
 
 const NUMBER = String.raw`\d+(?:[.,]\d+)?|[.,]\d+`;
 const PART: RegExp = new RegExp(String.raw`(${NUMBER})\s*([a-z\u00b5\u03bc]*)\.?\s*`, 'g');
 const PARTS: RegExp = new RegExp(String.raw`^(?:(?:${NUMBER})\s*[a-z\u00b5\u03bc]*\.?\s*)+$`);
-const LONGEST_UNIT_FIRST = ['m', 's', 'ms', 'us'];
+const LONGEST_UNIT_FIRST = ['d', 'h', 'm', 's', 'ms', 'us'];
 /** The number of each unit in the next larger unit. */
-const SMALLER: Readonly<Record<string, number>> = { m: 1, s: 60, ms: 1_000, us: 1_000 };
-const VALID = /^\d+(\.\d+)?(us|ms|s|m)$/;
+const SMALLER: Readonly<Record<string, number>> = {
+  d: 1,
+  h: 24,
+  m: 60,
+  s: 60,
+  ms: 1_000,
+  us: 1_000,
+};
+const VALID = /^\d+(\.\d+)?(us|ms|s|m|h|d)$/;
 
 /**
  * Guesses the intended duration and returns it in scenario notation (`100MS` gives `100ms`, `1h30m`
@@ -78,7 +83,7 @@ function guessPart(written: string, unit: string): Part | null {
   if (LONGEST_UNIT_FIRST.includes(unit)) return { number, unit, bare: false };
   const known = Object.hasOwn(OTHER_UNITS, unit) ? OTHER_UNITS[unit] : undefined;
   if (known === undefined) return null;
-  return { number: formatNumber(Number(number) * known[1]), unit: known[0], bare: false };
+  return { number, unit: known, bare: false };
 }
 
 /** Adds the parts in the smallest unit that occurs: `1m` and `30s` give `90s`. */

@@ -7,13 +7,15 @@ export const UNIT_US: Readonly<Record<string, number>> = {
   ms: 1_000,
   s: 1_000_000,
   m: 60_000_000,
+  h: 3_600_000_000,
+  d: 86_400_000_000,
 };
 
 /** The syntax of a duration. The JSON schema uses it too. */
-export const DURATION_PATTERN: RegExp = /^\d+(\.\d+)?(us|ms|s|m)$/;
+export const DURATION_PATTERN: RegExp = /^\d+(\.\d+)?(us|ms|s|m|h|d)$/;
 
 /** Longer durations are typos, and sums of them could exceed the safe integer range. */
-export const MAX_DURATION_US = 500_000 * UNIT_US['m']!;
+export const MAX_DURATION_US = 366 * UNIT_US['d']!;
 
 /**
  * Parses a scenario duration into µs. `label` names the value in error messages.
@@ -34,7 +36,7 @@ export function durationUs(key: string, value: unknown, label = key): number {
   throw new ConfigError(
     key,
     `${label} is ${formatConfigValue(value)}, which is longer than any run`,
-    'write at most 500000m, about a year',
+    'write at most 366d',
   );
 }
 

@@ -34,7 +34,14 @@ const OPTIONS: KeySet<HttpRequestOptions> = { headers: true, cookies: true, time
 const FORM = 'application/x-www-form-urlencoded';
 /** Bodies that `fetch` accepts and that `JSON.stringify` would turn into `{}`. */
 const NOT_JSON = ['FormData', 'Blob', 'File', 'ArrayBuffer', 'ReadableStream'];
-const UNIT_MS: Readonly<Record<string, number>> = { us: 0.001, ms: 1, s: 1_000, m: 60_000 };
+const UNIT_MS: Readonly<Record<string, number>> = {
+  us: 0.001,
+  ms: 1,
+  s: 1_000,
+  m: 60_000,
+  h: 3_600_000,
+  d: 86_400_000,
+};
 /** The longest delay of `setTimeout`. */
 const MAX_TIMEOUT_MS = 2 ** 31 - 1;
 const TOKEN = /^[\w!#$%&'*+.^`|~-]+$/;
@@ -152,7 +159,7 @@ function checkField(kind: 'header' | 'cookie', name: string, value: unknown): st
 }
 
 function parseTimeoutMs(timeout: unknown): number {
-  const [, amount, unit = ''] = /^(\d+(?:\.\d+)?)(us|ms|s|m)$/.exec(String(timeout)) ?? [];
+  const [, amount, unit = ''] = /^(\d+(?:\.\d+)?)(us|ms|s|m|h|d)$/.exec(String(timeout)) ?? [];
   const ms = typeof timeout === 'number' ? timeout : Number(amount) * (UNIT_MS[unit] ?? NaN);
   if (ms >= 1 && ms <= MAX_TIMEOUT_MS) return ms;
   throw new HttpMisuse(
