@@ -2,6 +2,8 @@
 export type {
   CampaignTest,
   CampaignTestOptions,
+  ConnectionChoice,
+  ConnectionRoute,
   FaultPlan,
   Happening,
   NodeSource,

@@ -22,3 +22,4 @@ export {
   type TlsOptions,
   type TlsSocketClass,
 } from './tls/tls-socket.ts';
+export { TIMERS } from './library/loop-phases.ts';

@@ -121,6 +121,8 @@ export interface Scenario {
    * The processing capacity, by node name. A node without an entry handles every message instantly.
    */
   readonly capacity?: Readonly<Record<string, Capacity>> | undefined;
+  /** In ms since 1970. Missing unless the scenario sets `startDate`. */
+  readonly startDateMs?: number;
   readonly clocks: readonly ClockPlan[];
   readonly ties: 'fifo' | 'shuffled';
   readonly durationUs: number;

@@ -72,7 +72,7 @@ export {
   type UnsupportedFeature,
 } from './engine/limits.ts';
 export { drainMicrotasks, leaveContexts } from './engine/microtasks.ts';
-export { IncarnationEnv, matchesNodeName } from './engine/node-env.ts';
+export { getEpochMs, IncarnationEnv, matchesNodeName, readDateMs } from './engine/node-env.ts';
 export type { BacklogEvent, NodeHost, ProgramLoop, UncaughtOrigin } from './engine/node-host.ts';
 export {
   ProcessExit,
@@ -126,6 +126,8 @@ export {
   type NemesisKind,
   type NemesisProfile,
 } from './faults/nemesis-profile.ts';
+export { getMockErrors, type MockError } from './faults/mock-errors.ts';
+export { hasSlots, SlotMoves, type SlotMove, type SlotOwner } from './faults/slot-moves.ts';
 export { generateSchedule } from './faults/nemesis.ts';
 export { GROUP_ROLES, GROUP_SETS } from './faults/partition-groups.ts';
 export { nameBusiestServer, replaceLeader } from './faults/replace-leader.ts';

@@ -15,7 +15,6 @@ export {
   simTestWith,
   type CampaignTest,
   type CampaignTestOptions,
-  type FaultPlan,
   type Happening,
   type NodeSource,
   type SimTest,
@@ -23,3 +22,4 @@ export {
   type SimWorld,
   type TestRunnerAdapter,
 } from './runner-adapter.ts';
+export type { ConnectionChoice, ConnectionRoute, FaultPlan } from './fault-plan.ts';

@@ -5,9 +5,7 @@ import {
   checkRules,
   findPrograms,
   instantiateRules,
-  parseDurationUs,
   readRequestWindow,
-  SIGNED_DURATION_PATTERN,
   SIMULATION_DEFAULTS,
   type Rule,
   type Rules,
@@ -15,7 +13,8 @@ import {
   type SimulatedRun,
   type UnsupportedFeatureError,
 } from '../scenario/index.ts';
-import type { Fault, FaultAction, Moment, NodeProgram, Trigger } from '../sim/index.ts';
+import type { Fault, Moment, NodeProgram, Trigger } from '../sim/index.ts';
+import { durationUs, FaultPlan } from './fault-plan.ts';
 
 /** The event that `sim.when()` waits for. `nth` selects an occurrence, and defaults to 1. */
 export type Happening =
@@ -82,76 +81,6 @@ function rejectLate(subject: string): never {
   );
 }
 
-/** Schedules faults that start at the same moment. Write durations with a unit, such as `'15s'`. */
-export class FaultPlan {
-  readonly #schedule: (action: FaultAction, forTime: string | null, mayMiss: boolean) => void;
-  #mayMiss = false;
-
-  constructor(schedule: (action: FaultAction, forTime: string | null, mayMiss: boolean) => void) {
-    this.#schedule = schedule;
-  }
-
-  #add(action: FaultAction, forTime: string | null): void {
-    this.#schedule(action, forTime, this.#mayMiss);
-  }
-
-  /**
-   * Allows the faults that follow to have no effect in any seed. Otherwise the test then fails as
-   * not exercised.
-   * @example sim.when({ mark: 'snapshot' }).mayMiss().kill('n1', '1s');
-   */
-  mayMiss(): this {
-    this.#mayMiss = true;
-    return this;
-  }
-
-  pause(node: string, forTime: string): void {
-    this.#add({ kind: 'pause', target: selectNode(node) }, forTime);
-  }
-
-  /**
-   * Kills the process and restarts it after `forTime`. Unsynced writes survive in the page cache.
-   */
-  kill(node: string, forTime: string): void {
-    this.#add({ kind: 'kill', target: selectNode(node) }, forTime);
-  }
-
-  /**
-   * Shuts the node down gracefully (SIGTERM), which calls its `onStop`, and restarts it after
-   * `forTime`.
-   */
-  stop(node: string, forTime: string): void {
-    this.#add({ kind: 'stop', target: selectNode(node) }, forTime);
-  }
-
-  /** Like {@link kill}, but writes that were not fsynced may be lost. */
-  powerLoss(node: string, forTime: string): void {
-    this.#add({ kind: 'power-loss', target: selectNode(node) }, forTime);
-  }
-
-  /** Cuts the node off from the other nodes in both directions. */
-  isolate(node: string, forTime: string): void {
-    this.#add({ kind: 'isolate', target: selectNode(node) }, forTime);
-  }
-
-  partition(groups: readonly (readonly string[])[], forTime: string): void {
-    this.#add({ kind: 'partition', groups }, forTime);
-  }
-
-  /** Moves the node's wall clock forward or back, permanently. */
-  clockStep(node: string, by: string): void {
-    this.#add({ kind: 'clock-step', target: selectNode(node), byUs: durationUs(by) }, null);
-  }
-
-  clockDrift(node: string, ppm: number, forTime: string): void {
-    this.#add({ kind: 'clock-drift', target: selectNode(node), ppm }, forTime);
-  }
-}
-
-function selectNode(node: string): { readonly kind: 'nodes'; readonly names: readonly string[] } {
-  return { kind: 'nodes', names: [node] };
-}
-
 /** The additional keys and the `on` values that each kind of trigger accepts. */
 const TRIGGER_KINDS: Readonly<Record<string, { readonly keys: string[]; readonly on: string[] }>> =
   {
@@ -207,12 +136,6 @@ function toTrigger(trigger: Happening): Trigger {
   }
   const { message, from = null, to = null, on = 'delivered' } = trigger;
   return { kind: 'message', type: message, from, to, on, nth };
-}
-
-function durationUs(text: string): number {
-  if (!SIGNED_DURATION_PATTERN.test(text))
-    throw new RangeError(`"${text}": expected a duration with its unit, such as 150ms or 2s`);
-  return parseDurationUs(text);
 }
 
 /**

@@ -4,8 +4,10 @@ import {
   compileProgram,
   createDocument,
   parseDurationUs,
+  parseSpec,
   Problems,
   takeFaultId,
+  toFaultEntry,
   withProgramDefaults,
   writeDuration,
   writeNumericSpec,
@@ -17,9 +19,11 @@ import { slugify } from '../util/index.ts';
 import type { DeclaredTest } from './declared-test.ts';
 import { SimWorld } from './sim-world.ts';
 import { createTestServices } from './test-services.ts';
+import { getFaultDefinition, type Fault } from '../sim/index.ts';
 
 /** The name is also used for the directory of the test's saved runs. */
 const MAX_NAME_LENGTH = 60;
+const BODY = { name: 'sim.at() or sim.when()', keys: {}, advice: {}, olderKeys: [] };
 
 /**
  * Validates a test when it is declared. If only its body knows the duration, the checks that depend
@@ -64,8 +68,20 @@ function planRun(
   const requiredFaults = planned
     .filter((_, index) => !world.optionalFaults.has(world.faults[index]!))
     .map(({ id }) => id);
-  const faults = [...older, ...planned];
+  const entries = planned
+    .filter(needsCompiler)
+    .map((fault) => ({ ...toFaultEntry(fault), mayMiss: !requiredFaults.includes(fault.id) }));
+  if (entries.length > 0) {
+    parseSpec(BODY, { faults: entries });
+    document.faults = [...(document.faults ?? []), ...entries];
+  }
+  const faults = [...older, ...planned.filter((fault) => !needsCompiler(fault))];
   return { document, numeric: { ...numeric, faults, requiredFaults }, problems };
+}
+
+/** The compiler expands the names of services and clusters, and checks what these faults need. */
+function needsCompiler({ action }: Fault): boolean {
+  return getFaultDefinition(action.kind).on === 'sockets' || action.kind === 'move-slot';
 }
 
 /** Without a liveness phase, the nodes need the last third of the run to recover. */

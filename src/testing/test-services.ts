@@ -34,10 +34,22 @@ export function createTestServices(
   begin: (seed: string) => TestRun,
 ): ServicesSubject<RuleMonitor> {
   const { nodes, watched, plan, model, promises, programs = [], clusters = [] } = options;
+  const { hasCalendar, httpMocks } = options;
   const names = listNodeNames(nodes);
   const runs = new WeakMap<RuleMonitor, TestRun>();
   return {
-    ...createServicesSubject({ name, nodes, model, promises, watched, plan, programs, clusters }),
+    ...createServicesSubject({
+      name,
+      nodes,
+      model,
+      promises,
+      watched,
+      plan,
+      programs,
+      clusters,
+      hasCalendar,
+      httpMocks,
+    }),
     invariants: [
       ...rules.map((rule) => ({ name: rule, statement: rule, source: name })),
       // The service checks run at the end of the run, and are reported like any other rule.

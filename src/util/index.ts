@@ -88,6 +88,7 @@ export {
 export { EncodingError, TextError, TextStream } from './text/text-stream.ts';
 export { visible } from './text/visible.ts';
 export { isError, toError } from './to-error.ts';
+export { TimeZone } from './time-zone.ts';
 export { byteLength, compareBytes, truncateToBytes } from './utf8.ts';
 export { formatProblem, ScenarioError, type ScenarioProblem } from './yaml/scenario-error.ts';
 export {

@@ -39,6 +39,9 @@ const SAMPLES: Readonly<Record<keyof KeyValues, unknown>> = {
   text: 'election',
   connections: 'busy',
   'in flight': undefined,
+  date: undefined,
+  status: undefined,
+  'retry-after format': undefined,
 };
 /** The receiver must differ from the sender, because no node sends to itself. */
 const RECEIVERS: Partial<Record<keyof KeyValues, unknown>> = { target: 'servers', node: 'n2' };
@@ -69,8 +72,10 @@ function sampleOf(keys: FaultKeys): Record<string, unknown> {
   );
 }
 
-// A full disk, a failover and `inFlight` need services: test/sim/faults/deploys.long.test.ts and its neighbors have them.
-describe.each(FAULT_DEFINITIONS.filter(([kind]) => !['full-disk', 'failover'].includes(kind)))(
+/** The tests in test/sim/faults cover these kinds, and `inFlight`. */
+const NEED_SERVICES = ['full-disk', 'failover', 'move-slot', 'error-responses', 'start-date'];
+
+describe.each(FAULT_DEFINITIONS.filter(([kind]) => !NEED_SERVICES.includes(kind)))(
   'a %s fault',
   (kind, definition) => {
     const scenario = withFault({ kind, ...sampleOf(definition.keys) });

@@ -1,6 +1,8 @@
 // Environment variables that Node.js itself reads. A simulated process is not started by `node`, so
 // they have no effect on it.
 
+import { TimeZone } from '../../util/index.ts';
+
 type Variables = Readonly<Record<string, string | number | boolean | undefined>>;
 
 export interface UnsupportedVariable {
@@ -30,13 +32,6 @@ const UNSUPPORTED_VARIABLES: ReadonlyMap<string, readonly [RegExp, string]> = ne
   string,
   readonly [RegExp, string]
 >([
-  [
-    'TZ',
-    [
-      /^:?(?:Etc\/)?(?:UTC|GMT|Universal|Zulu)0?$/i,
-      'Services always run in UTC; pass `timeZone` to Intl in the code',
-    ],
-  ],
   ['LANG', LOCALE],
   ['LC_ALL', LOCALE],
   // An absolute path is usually one of a container.
@@ -51,6 +46,10 @@ const UNSUPPORTED_VARIABLES: ReadonlyMap<string, readonly [RegExp, string]> = ne
  */
 export function findUnsupportedVariables(env: Variables): UnsupportedVariable[] {
   return Object.entries(env).flatMap(([variable, value]) => {
+    if (variable === 'TZ' && TimeZone.find(String(value ?? '')) === null) {
+      const message = `TZ=${JSON.stringify(String(value))} is not the name of a time zone`;
+      return [{ variable, message, fix: 'Use an IANA name, such as Europe/Berlin or UTC.' }];
+    }
     const rule = UNSUPPORTED_VARIABLES.get(variable);
     if (rule === undefined || value === undefined || value === '' || rule[0].test(String(value)))
       return [];

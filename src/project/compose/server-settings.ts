@@ -21,6 +21,7 @@ import type { ComposeMount } from './mounts.ts';
 import { getKind } from '../files/index.ts';
 import { readInput } from './read-input.ts';
 import { getShellScript, splitWords } from './words.ts';
+import { TimeZone } from '../../util/index.ts';
 
 /** A flag, a line of a configuration file or an environment variable of a server. */
 interface Setting {
@@ -31,6 +32,8 @@ interface Setting {
 
 const HARMLESS_VARIABLE =
   /^(TZ|LANG|LANGUAGE|LC_ALL|PATH|BITNAMI_DEBUG|ALLOW_\w+|DEBIAN_FRONTEND)$/;
+/** The only servers whose responses depend on their time zone. */
+const SQL_SERVERS: readonly string[] = ['postgres', 'mysql'];
 const CONFIGURATION_FILE = /\.(conf|cnf|cfg|config|properties)$|definitions\.json$|\/conf\.d$/;
 
 /** @throws UnsupportedSetting if the server would behave differently from the real one. */
@@ -55,6 +58,12 @@ export function readServer(
   const options = Object.entries(image.read(settings)).filter(([, value]) => value !== undefined);
   const role = image.readRole?.(settings) ?? null;
   settings.reportOthers(image);
+  const zone = container.env.get('TZ');
+  if (SQL_SERVERS.includes(kind) && zone !== undefined && TimeZone.find(zone.text) !== TimeZone.UTC)
+    container.findings.note(
+      zone.place,
+      `TZ of ${container.name} is not simulated: its sessions use UTC, unless a client sets their time zone.`,
+    );
   return { options: Object.fromEntries(options), role };
 }
 

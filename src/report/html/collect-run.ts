@@ -95,7 +95,7 @@ export function collectRun(result: RunResult, probe: RunProbe, options: CollectO
     outcome: options.nondeterminism === undefined ? getOutcome(properties) : 'nondeterministic',
     events: result.events,
     virtualUs: result.virtualUs,
-    healUs: result.virtualUs >= scenario.durationUs ? scenario.durationUs : null,
+    healUs: result.virtualUs >= result.world.healUs ? result.world.healUs : null,
     nodes,
     text: [
       ...(options.nondeterminism ?? []),

@@ -1,4 +1,9 @@
-import type { ClusterLayout, FaultAction, TargetSelector } from '../../sim/index.ts';
+import {
+  hasSlots,
+  type ClusterLayout,
+  type FaultAction,
+  type TargetSelector,
+} from '../../sim/index.ts';
 import { suggest, type Path } from '../../util/index.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { FaultEntry } from '../spec/schema.ts';
@@ -48,13 +53,13 @@ export function checkClusterTarget(
     );
 }
 
-/** In a `failover`, the name of a replicated server stands for its primary. */
-export function expandFailoverTarget(
+/** In a `failover` or `move-slot`, the name of a replicated server stands for its primary. */
+export function expandClusterTarget(
   entry: FaultEntry,
   clusters: readonly ClusterLayout[],
 ): FaultEntry {
   const { kind, target } = entry;
-  if (kind !== 'failover' || typeof target !== 'string') return entry;
+  if (!['failover', 'move-slot'].includes(kind) || typeof target !== 'string') return entry;
   const isCluster = clusters.some(({ name }) => name === target.split('/')[0]);
   return isCluster ? { ...entry, target: `primary of ${target}` } : entry;
 }
@@ -79,5 +84,23 @@ export function checkFailover(
       [...path, 'target'],
       `${target.service} has no planned failover, or no replica to promote`,
       `use kind: stop with target: primary of ${target.service}`,
+    );
+}
+
+export function checkSlotMove(
+  action: FaultAction,
+  clusters: readonly ClusterLayout[],
+  problems: Problems,
+  path: Path,
+): void {
+  if (action.kind !== 'move-slot') return;
+  const names = clusters.filter(hasSlots).map(({ name }) => name);
+  if (action.target.kind !== 'primary' || !names.includes(action.target.service))
+    problems.add(
+      [...path, 'target'],
+      'the target of a move-slot fault is the name of a Redis Cluster',
+      names.length === 0
+        ? 'give a Redis server the option `cluster: 3`'
+        : `choose from ${names.join(', ')}`,
     );
 }

@@ -45,6 +45,7 @@ import {
   type Protocols,
 } from '../subject/subject.ts';
 import type { ScenarioSource } from '../spec/scenario-source.ts';
+import { checkStartDate } from './fault-requirements.ts';
 
 const DEFAULT_MAX_EVENTS = 1_000_000;
 /** Matches a simulation module: `queue.sim.js`, or `queue.sim.js:two-workers`. */
@@ -197,6 +198,7 @@ class Compilation {
       clients,
       setupNodes: servers.filter((name) => !targets.includes(name)),
       serviceNodes: subject.serviceNodes,
+      httpMocks: subject.httpMocks,
       clusters: subject.clusters,
       linked: subject.listLinkedNodes({ servers: targets, clients }),
       faultIds: entries.map((fault) => fault.id),
@@ -233,6 +235,7 @@ class Compilation {
         value: step.value ?? null,
       };
     });
+    checkStartDate(file.startDate, faults, subject.hasCalendar, this.#problems);
     reportTriggerCycles(faults, steps, this.#problems);
     this.#checkIds(stepIds, faults);
     this.#checkOperations(subject, config);
@@ -268,6 +271,7 @@ class Compilation {
       ...(file.capacity === undefined
         ? {}
         : { capacity: compileCapacity(file.capacity, known, subject, this.#problems) }),
+      ...(file.startDate !== undefined && { startDateMs: Date.parse(file.startDate) }),
       clocks: Object.entries(file.clocks ?? {}).map(([node, clock]) => {
         this.#checkNode(node, ['clocks', node], [...servers, ...clients]);
         return {

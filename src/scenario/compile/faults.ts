@@ -4,7 +4,7 @@ import {
   type FaultAction,
   type FaultEnd,
 } from '../../sim/index.ts';
-import { expandFailoverTarget } from './cluster-targets.ts';
+import { expandClusterTarget } from './cluster-targets.ts';
 import { checkFaultRequirements } from './fault-requirements.ts';
 import type { StartConditionCompiler } from './start-condition.ts';
 import { readValue } from '../spec/read-values.ts';
@@ -39,10 +39,15 @@ export class FaultCompiler {
       end = { until: { atUs: parseDurationUs(entry.until) } };
     else if (entry.until !== undefined)
       end = { until: this.#moments.compile(entry.until, [...path, 'until'], entry.id) };
-    const action = this.#compileAction(expandFailoverTarget(entry, this.#names.clusters), path);
+    const action = this.#compileAction(expandClusterTarget(entry, this.#names.clusters), path);
     const fault = { id: entry.id, start, end, action };
     this.#checkLength(fault, path);
-    if (!['full-disk', 'failover'].includes(action.kind) || entry.target !== undefined)
+    // A missing target has been reported, and the requirements would read it.
+    if (
+      !Object.entries<unknown>(action).some(
+        ([key, value]) => key === 'target' && value === undefined,
+      )
+    )
       checkFaultRequirements(fault, this.#names, this.#problems, path);
     return fault;
   }

@@ -19,6 +19,7 @@ export interface Names {
   readonly setupNodes: readonly string[];
   /** The nodes that run the user's own Node.js services. */
   readonly serviceNodes: readonly string[];
+  readonly httpMocks: readonly string[];
   readonly clusters: readonly ClusterLayout[];
   /** The nodes that a partition splits: the servers, and clients that are ordinary nodes. */
   readonly linked: readonly string[];

@@ -46,7 +46,9 @@ export class ActiveRun {
         : new LivenessPhase(world, scenario.livenessUs, scenario.idleUs);
     world.whenStarted(() => {
       world.simulation.control(world.simulation.nowUs + scenario.durationUs, 'heal', () => {
-        this.#heal();
+        world.faults.afterExtensions(() => {
+          this.#heal();
+        });
       });
     });
   }

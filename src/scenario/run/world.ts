@@ -35,6 +35,7 @@ import { RequirementMonitor } from '../checks/requirement-monitor.ts';
 import type { Scenario } from '../scenario.ts';
 import { Clients } from './clients.ts';
 import { createFaultWorld } from './fault-targets.ts';
+import { getStartDateMs } from '../spec/dates.ts';
 
 export interface WorldOptions {
   readonly seed: string;
@@ -119,6 +120,7 @@ export class World {
     const simulation = new Simulation({
       seed: options.seed,
       ties: scenario.ties,
+      epochMs: getStartDateMs(scenario, options.schedule ?? scenario.faults),
       guard: subject.isBuiltIn ? 'globals' : true,
       hashContents: options.verdictsOnly !== true,
       trace: options.trace === 'off' && needsTrace ? 'events' : options.trace,
@@ -427,6 +429,11 @@ export class World {
   /** @internal */
   createFaultEngine(schedule: readonly Fault[]): FaultEngine {
     return new FaultEngine(createFaultWorld(this), this.#hub, schedule);
+  }
+
+  /** The end of the fault phase: `duration`, unless a fault has extended it. @internal */
+  get healUs(): number {
+    return this.scenario.durationUs + this.faults.extendedUs;
   }
 
   /** Stops new operations. Pending ones continue. */

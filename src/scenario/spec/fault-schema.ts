@@ -32,6 +32,9 @@ const WRITTEN = {
   count: values.count,
   factor: values.factor,
   text: values.anyText,
+  date: values.date,
+  status: values.status,
+  'retry-after format': values.retryAfterFormat,
   connections: values.connections,
   'in flight': values.inFlight,
 } satisfies Readonly<Record<keyof KeyValues, z.ZodType>>;

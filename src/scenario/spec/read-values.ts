@@ -11,6 +11,7 @@ import type { Problems } from './problems.ts';
 import * as values from './schema-values.ts';
 import * as stored from './stored-values.ts';
 import { DURATION_PATTERN, parseDurationUs, parsePercentPpm } from './units.ts';
+import { MAX_DATE_MS, MIN_DATE_MS } from './dates.ts';
 
 /** The context for reading one fault parameter from a scenario file. */
 export interface ValueContext {
@@ -91,6 +92,9 @@ const READERS: {
   count: { stored: stored.nth, read: (count) => count },
   factor: { stored: z.int().min(2), read: (factor) => factor },
   text: { stored: z.string(), read: (text) => text },
+  date: { stored: z.int().min(MIN_DATE_MS).max(MAX_DATE_MS), read: (text) => Date.parse(text) },
+  status: { stored: values.status, read: (status) => status },
+  'retry-after format': { stored: values.retryAfterFormat, read: (format) => format },
   connections: { stored: values.connections, read: (which) => which },
   'in flight': { stored: values.inFlight, read: (fate) => fate },
 };

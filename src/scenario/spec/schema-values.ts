@@ -2,6 +2,7 @@ import { z } from 'zod';
 
 import { DURATION_PATTERN, MAX_DURATION_US } from '../../protocols/index.ts';
 import { parseDurationUs, PERCENT_PATTERN, SIGNED_DURATION_PATTERN } from './units.ts';
+import { DATE_PATTERN, isValidDate } from './dates.ts';
 
 // The schemas of the basic values in a scenario file. `problems.ts` compares an error with the
 // exported messages to choose its fix.
@@ -37,6 +38,16 @@ export const signedDuration = z
 export const durationRange = z
   .tuple([duration, duration], 'expected a range of two durations: [min, max]')
   .describe('[min, max]');
+const DATE =
+  'expected a string with a date, or with a time and its offset, such as 2026-03-29 or 2026-03-29T01:59:50+01:00';
+export const date = z
+  .string(DATE)
+  .regex(DATE_PATTERN, DATE)
+  .refine(
+    (text) => !DATE_PATTERN.test(text) || isValidDate(text),
+    'expected a date that exists, from 1971 to 2100',
+  )
+  .describe('a date, or a time with its offset: 2026-03-29T01:59:50+01:00');
 export const percent = z
   .string(PERCENT)
   .regex(PERCENT_PATTERN, PERCENT)
@@ -102,6 +113,9 @@ export const target = z
 // Values that only faults use.
 export const connections = z.enum(['any', 'busy', 'idle', 'all']);
 export const inFlight = z.enum(['delivered', 'lost']);
+const STATUS = 'expected an HTTP status from 400 to 599, such as 429 or 503';
+export const status = z.int(STATUS).min(400, STATUS).max(599, STATUS);
+export const retryAfterFormat = z.enum(['seconds', 'date']);
 const FACTOR = 'expected a slowdown factor: a whole number of 2 or more';
 export const factor = z.int(FACTOR).min(2, FACTOR);
 export const groups = z.array(z.array(nodeName).min(1)).min(2);

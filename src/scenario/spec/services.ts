@@ -26,7 +26,7 @@ import {
   createProbeNodes,
   type LifecyclePlan,
 } from '../services/lifecycle/plan.ts';
-import { registerServer } from '../services/lifecycle/server-states.ts';
+import { isHttpMock, registerServer } from '../services/lifecycle/server-states.ts';
 import { getSetupData, isSetupRequested } from '../services/lifecycle/setup-data.ts';
 import {
   findSetupExport,
@@ -50,6 +50,9 @@ export interface ServiceNodes {
   readonly programs?: readonly ProgramSource[];
   /** The invariants, and the clients file that may export more. */
   readonly checkSource?: CheckSource;
+  /** See `RunSubject.hasCalendar`. */
+  readonly hasCalendar?: boolean | undefined;
+  readonly httpMocks?: readonly string[] | undefined;
   /** The replicated servers. */
   readonly clusters?: readonly ClusterLayout[];
 }
@@ -108,7 +111,8 @@ export function createServiceNodes(
   const taken = client === undefined ? undefined : findClientCollision(names, clientCount);
   if (taken !== undefined)
     throw new TypeError(`"${taken}" is reserved for a client: rename the service`);
-  if (Object.keys(services).length > 0 || client !== undefined) loadRuntime();
+  const needsRuntime = Object.keys(services).length > 0 || client !== undefined;
+  if (needsRuntime) loadRuntime();
   const setup = createSetup(options, client !== undefined && !needsNode, notes);
   const programs: ProgramSource[] = clientFile === null ? [] : [{ entry: clientFile }];
   const serviceNodes = mapValues(withSentinels(services), (source, name) => {
@@ -142,6 +146,8 @@ export function createServiceNodes(
     clients: clientNames,
     programs,
     checkSource,
+    hasCalendar: needsRuntime,
+    httpMocks: setup.mocks.filter((name) => isHttpMock(services[name]!)),
     clusters: setup.clusters,
   };
 }

@@ -52,6 +52,13 @@ export interface SimulationSpec {
    */
   readonly capacity?: WrittenScenario['capacity'];
   /**
+   * The date at which the clocks of services and servers start. A time needs its offset. If it is
+   * set, the fault profile `auto` tries no other dates.
+   * @defaultValue `'2026-01-01'`
+   * @example `'2026-03-29T01:59:50+01:00'`
+   */
+  readonly startDate?: string | undefined;
+  /**
    * The initial clock offset and drift, by node.
    * @example `{ n1: { offset: '-2s', driftPpm: 500 } }`
    */

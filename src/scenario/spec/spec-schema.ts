@@ -19,6 +19,7 @@ import { acceptedDifferencesSchema, experimentSchema } from './experiment-schema
 import { createFaultKeyShape } from './fault-schema.ts';
 import {
   count,
+  date,
   duration,
   durationRange,
   FAULTS,
@@ -280,6 +281,11 @@ export const specShape = {
     .describe('disk latency and crash behaviour')
     .optional(),
   capacity: capacitySchema.optional(),
+  startDate: date
+    .describe(
+      'the date at which the clocks of services and servers start, such as 2026-03-29T01:59:50+01:00; default 2026-01-01',
+    )
+    .optional(),
   clocks: z
     .record(
       nodeName,

@@ -15,6 +15,7 @@ import type { LinkEntry, ScenarioFile } from './schema.ts';
 import type { LatencyEntry, TargetEntry } from './schema-values.ts';
 import { writeDuration, writePercent } from './units.ts';
 import { omitUndefined } from '../../util/index.ts';
+import { writeDate } from './dates.ts';
 
 interface ValueWriter<Value, Written> {
   /** Converts the value to the scenario notation. `read-values.ts` has the inverse. */
@@ -57,6 +58,9 @@ const WRITERS: {
   count: { write: identity },
   factor: { write: identity },
   text: { write: identity },
+  date: { write: writeDate },
+  status: { write: identity },
+  'retry-after format': { write: identity },
   connections: { write: identity },
   'in flight': { write: identity },
 };

@@ -60,6 +60,8 @@ export function createServicesSubject(
     needsTrace: watched !== undefined,
     serviceNodes: [...(watched?.programs ?? [])],
     setupNodes,
+    hasCalendar: definition.hasCalendar ?? false,
+    httpMocks: definition.httpMocks ?? [],
     clusters,
     fixedNodes: [...listRequiredNodes(nodes), ...setupNodes],
     ...(plan !== undefined && { supervise: createSupervision(plan, definition) }),
@@ -129,7 +131,7 @@ function createSupervision(
   const builders = createBuilders(Object.fromEntries(fixed));
   const lifecycle = { ...plan, nodes: listNodeNames(nodes), builders };
   return (simulation, disks, options) => {
-    const prepared = prepareJobs(lifecycle);
+    const prepared = prepareJobs({ ...lifecycle, epochMs: simulation.epochMs });
     for (const host of simulation.hosts) prepared.states.get(host.name)?.restore(host, disks);
     if (prepared.volumes !== undefined) runtime.loaded.restoreVolumes(simulation, prepared.volumes);
     for (const note of prepared.notes) simulation.limits.note(note);

@@ -40,6 +40,9 @@ interface SubjectInterface<Monitor> extends Omit<
   readonly serviceNodes: readonly string[];
   /** The nodes that have finished before the first fault, such as jobs. */
   readonly setupNodes: readonly string[];
+  /** True if a service, a server or a client function can read the date. */
+  readonly hasCalendar: boolean;
+  readonly httpMocks: readonly string[];
   /** The replicated servers. */
   readonly clusters: readonly ClusterLayout[];
   /** Lists the nodes that can record operations, in the order of their first process numbers. */
@@ -102,6 +105,8 @@ function convertDefinition(definition: ProtocolDefinition): RunSubject {
     isBuiltIn: isBuiltIn(definition),
     needsTrace,
     serviceNodes: [],
+    hasCalendar: false,
+    httpMocks: [],
     setupNodes: [],
     clusters: [],
   };

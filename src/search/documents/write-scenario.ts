@@ -31,6 +31,7 @@ const KEY_ORDER: readonly string[] = [
   'network',
   'disk',
   'capacity',
+  'startDate',
   'clocks',
   'ties',
   'duration',

@@ -20,7 +20,12 @@ export function findCaller(): Caller {
     if (isInternalFile(path)) continue;
     const file = formatUserFile(path);
     if (file !== null) return { line: `${file}:${place.line}`, packageName };
-    packageName ??= PACKAGE_NAME.exec(path.replaceAll('\\', '/'))?.[1] ?? null;
+    packageName ??= findPackageName(path);
   }
   return { line: null, packageName };
+}
+
+/** Returns null for a file that is not in an installed package. */
+export function findPackageName(path: string): string | null {
+  return PACKAGE_NAME.exec(path.replaceAll('\\', '/'))?.[1] ?? null;
 }

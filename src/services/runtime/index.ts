@@ -1,6 +1,7 @@
 // Simulated processes. The code that runs them is loaded lazily, from processes.ts.
 
 export { captureFrames, formatUserFile } from './call-site-tracker.ts';
+export { ClockUse } from './clock-use.ts';
 export { getDefaultEnv, type CommandPlan, type NodeStart } from './command/command-plan.ts';
 export { getMachines, type Machines } from './machines.ts';
 export { formatMapComment } from './modules/source-maps/source-map.ts';

@@ -1,6 +1,6 @@
 import {
-  EPOCH_MS,
   matchesNodeName,
+  readDateMs,
   type NodeEnv,
   type NodeHost,
   type NodeProgram,
@@ -46,7 +46,7 @@ export function createClientProcess<Api>(
       const abandon = (port: number | undefined): void => {
         abandonRequest(machines, activity, port);
       };
-      const nowMs = (): number => EPOCH_MS + Math.floor(env.wallUs() / 1_000);
+      const nowMs = (): number => readDateMs(env);
       const http = createHttpClient({ load, activity, resolve, advise, abandon, nowMs });
       try {
         await body(createApi(http, load), open);

@@ -1,6 +1,6 @@
 import { delimiter, join, resolve } from 'node:path';
 
-import { reportMissingPartsTo } from '../../node-internals/index.ts';
+import { reportMissingPartsTo, TIMERS } from '../../node-internals/index.ts';
 import {
   AmbientGuard,
   drainMicrotasks,
@@ -35,6 +35,7 @@ import { ProcessContext } from './process-context.ts';
 import { findObserverFactory, type ProcessObserver } from './process-observer.ts';
 import { ThreadGroup } from './worker-threads/thread-group.ts';
 import type { ThreadStart } from './worker-threads/child-program.ts';
+import { ClockUse } from './clock-use.ts';
 
 /** A Node.js program and its start configuration. */
 export interface ServiceStart extends Partial<NodeStart> {
@@ -81,7 +82,7 @@ export class ServiceProcess implements NodeProgram {
     const context = thread?.context ?? new ProcessContext(machines, env);
     this.#thread = thread;
     this.#context = context;
-    const clocks = new Clocks(context);
+    const clocks = new Clocks(context, thread?.group?.clocks);
     const isolation = new ProcessIsolation(context, {
       clocks,
       loop: () => this.#builtIns.loop,
@@ -352,6 +353,7 @@ export class ServiceProcess implements NodeProgram {
   }
 
   onTimer(name: string): void {
+    if (name === TIMERS) ClockUse.find(this.#context.host)?.onTimers();
     this.#run(() => {
       this.#builtIns.timers.fire(name, this.#context.host);
     });

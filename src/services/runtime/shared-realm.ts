@@ -12,6 +12,7 @@ import { keepChangesReversible } from './isolation/reversible-changes.ts';
 import { serviceGlobal } from './isolation/service-global.ts';
 import { SHARED_OBJECTS } from './isolation/shared-objects.ts';
 import { hideProbes } from './modules/error-handlers/handler-coverage.ts';
+import { redirectLocalTime } from './globals/local-time.ts';
 
 /** Switches the shared realm between processes during a run. */
 export class SharedRealm implements Realm {
@@ -32,6 +33,8 @@ export class SharedRealm implements Realm {
     redirectHost(replacements);
     for (const name of this.#assignedNames) redirectAssigned(replacements, name);
     pinDefaultLocale(replacements, serviceGlobal);
+    for (const global of new Set([globalThis, serviceGlobal]))
+      redirectLocalTime(replacements, global);
     hideProbes(replacements);
     keepChangesReversible(replacements, (api) => {
       this.#active.owner.onLock?.(api);

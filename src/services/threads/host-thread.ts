@@ -54,6 +54,7 @@ const BOOTSTRAP = `
 export class HostThread {
   readonly #url: string;
   readonly #port: MessagePort;
+  readonly #worker: Worker;
   readonly #answered = new Int32Array(new SharedArrayBuffer(4));
   /** Null while the thread runs. */
   #exitCause: string | null = null;
@@ -63,15 +64,20 @@ export class HostThread {
   /** The module at `url` must call `serveThread`. */
   constructor(url: URL) {
     this.#url = url.href;
-    this.#port = AmbientGuard.runUnguarded(() => {
+    [this.#port, this.#worker] = AmbientGuard.runUnguarded(() => {
       const { port1, port2 } = new MessageChannel();
       const workerData: WorkerChannel = { url: this.#url, port: port2, answered: this.#answered };
       const worker = new Worker(BOOTSTRAP, { eval: true, workerData, transferList: [port2] });
       // Let the process exit while the thread is idle.
       worker.unref();
       port1.unref();
-      return port1;
+      return [port1, worker] as const;
     });
+  }
+
+  terminate(): void {
+    this.#exitCause = 'it was terminated';
+    void AmbientGuard.runUnguarded(() => this.#worker.terminate());
   }
 
   call<T>(request: object): T {

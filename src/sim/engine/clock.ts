@@ -1,4 +1,4 @@
-/** The calendar date at which simulated time starts: 2026-01-01, in milliseconds since 1970. */
+/** The default start date of a simulation: 2026-01-01, in milliseconds since 1970. */
 export const EPOCH_MS = 1_767_225_600_000;
 
 /** The rate of a clock without drift, in parts per million. */

@@ -143,3 +143,13 @@ export class IncarnationEnv implements NodeEnv {
 export function matchesNodeName(node: string, name: string): boolean {
   return node === name || (node.startsWith(name) && /^\d+$/.test(node.slice(name.length)));
 }
+
+/** Returns the start date of the node's simulation, in ms since 1970. */
+export function getEpochMs(env: NodeEnv): number {
+  return IncarnationEnv.hostOf(env).simulation.epochMs;
+}
+
+/** Returns what `Date.now()` is on the node. */
+export function readDateMs(env: NodeEnv): number {
+  return getEpochMs(env) + Math.floor(env.wallUs() / 1_000);
+}

@@ -32,6 +32,7 @@ import type { RunningTask } from './tasks.ts';
 import type { NamedTimer } from './timers.ts';
 import { Trace, type TraceLevel } from './trace.ts';
 import { isStaleWake, type TimeoutFifo } from './timeout-fifo.ts';
+import { EPOCH_MS } from './clock.ts';
 
 /** The options of a {@link Simulation}. */
 export interface SimulationOptions {
@@ -42,6 +43,8 @@ export interface SimulationOptions {
    * to `fifo`.
    */
   readonly ties?: 'fifo' | 'shuffled';
+  /** The date at which the wall clocks start, in ms since 1970. Defaults to 2026-01-01. */
+  readonly epochMs?: number;
   /** The level of detail at which the run is recorded. Defaults to `off`. */
   readonly trace?: TraceLevel;
   /**
@@ -97,6 +100,8 @@ export class Simulation {
    * is 0 in a simulation without set-up.
    */
   originUs = 0;
+  /** The date at which the wall clocks start, in ms since 1970. */
+  readonly epochMs: number;
   transport: Transport = noTransport;
   disks: DiskProvider = noDisks;
   /** Optional hooks that observe the run. */
@@ -159,6 +164,7 @@ export class Simulation {
       throw new TypeError(
         `seed: expected a string, got ${typeof options.seed} (numbers lose digits beyond 2^53)`,
       );
+    this.epochMs = options.epochMs ?? EPOCH_MS;
     this.digester = options.hashContents === false ? NO_DIGESTS : new Digester();
     this.streams = new RandomStreams(options.seed);
     this.trace = new Trace(options.trace ?? 'off', this.streams.tally);

@@ -28,6 +28,8 @@ export interface FaultContext {
   };
   /** The request that started the fault, if it has a request trigger. */
   readonly request: TriggeringRequest | null;
+  /** Whether the fault has `for` or `until`. */
+  readonly hasEnd: boolean;
   /** Reports that the fault has nothing left to do. It then ends, unless it has an end of its own. */
   readonly complete: () => void;
 }
@@ -35,7 +37,7 @@ export interface FaultContext {
 /** @internal */
 export type TriggeringRequest = Pick<
   Call,
-  'connection' | 'kind' | 'from' | 'to' | 'text' | 'delivered'
+  'connection' | 'kind' | 'from' | 'to' | 'text' | 'delivered' | 'data'
 >;
 
 /** Undoes a fault. */
@@ -55,6 +57,11 @@ export interface ActiveFault extends FaultUndo {
   readonly links?: Cuts;
   /** Called at the scheduled end, to let work in progress finish. The heal does not wait. */
   readonly delayEnd?: (end: () => void) => void;
+  /**
+   * Called whenever the fault is due to end, with the time that it has gained so far. Returns the
+   * time to add, or 0. The fault phase grows by the same amount.
+   */
+  readonly extend?: (extendedUs: number) => number;
 }
 
 /**

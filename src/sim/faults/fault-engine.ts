@@ -30,6 +30,8 @@ interface RunningFault {
   startEvent: number | null;
   endUs: number | null;
   begun: ActiveFault | null;
+  /** The time by which the fault has outlasted its scheduled end. */
+  extendedUs: number;
   awaitedRole?: string;
 }
 
@@ -95,6 +97,26 @@ export class FaultEngine {
     });
   }
 
+  /** The time by which faults have extended the fault phase so far. */
+  get extendedUs(): number {
+    return this.#faults.reduce((us, { extendedUs }) => Math.max(us, extendedUs), 0);
+  }
+
+  /** Calls `action` once no fault extends the fault phase. Call it at the scheduled end of that. */
+  afterExtensions(action: () => void): void {
+    const { simulation } = this.#world;
+    const dueUs = simulation.nowUs;
+    for (const running of this.#faults) if (running.extendedUs === 0) this.#extend(running);
+    const poll = (): void => {
+      // A fault that is due in this very microsecond may still ask for more.
+      const isOpen = this.#faults.some((one) => one.state === 'active' && one.extendedUs > 0);
+      const endUs = dueUs + this.extendedUs + Number(isOpen);
+      if (endUs > simulation.nowUs) simulation.control(endUs, 'heal', poll);
+      else action();
+    };
+    poll();
+  }
+
   /**
    * Ends every fault, restarts the nodes that faults held down, and prevents new faults from
    * starting.
@@ -156,6 +178,7 @@ export class FaultEngine {
     const end: Moment =
       'forUs' in fault.end ? { atUs: elapsedUs + fault.end.forUs } : fault.end.until;
     this.at(end, `end of fault ${fault.id}`, () => {
+      if (running.extendedUs > 0 || this.#extend(running)) return;
       const delayEnd = running.begun?.delayEnd;
       const endNow = (): void => {
         if (!this.healed) this.#end(running);
@@ -163,6 +186,19 @@ export class FaultEngine {
       if (delayEnd === undefined || this.healed) endNow();
       else delayEnd(endNow);
     });
+  }
+
+  /** Keeps a fault that is due to end active for as long as it asks. Returns whether it did. */
+  #extend(running: RunningFault): boolean {
+    if (this.healed || running.state !== 'active') return false;
+    const stepUs = running.begun?.extend?.(running.extendedUs) ?? 0;
+    if (stepUs === 0) return false;
+    running.extendedUs += stepUs;
+    const atUs = this.#world.simulation.elapsedUs + stepUs;
+    this.at({ atUs }, `end of fault ${running.fault.id}`, () => {
+      if (!this.#extend(running) && !this.healed) this.#end(running);
+    });
+    return true;
   }
 
   /** Postpones a fault that targets a role which no client has, and returns whether it did. */
@@ -207,6 +243,7 @@ export class FaultEngine {
       stream: simulation.streams.get(`faults/${fault.id}/target`),
       details: running.details,
       request: request ?? null,
+      hasEnd: fault.end !== null,
       complete: () => {
         this.#complete(running);
       },
@@ -250,6 +287,7 @@ function createPendingFault(fault: Fault): RunningFault {
     startEvent: null,
     endUs: null,
     begun: null,
+    extendedUs: 0,
   };
 }
 

@@ -34,6 +34,11 @@ export interface KeyValues {
   /** A multiplier of at least 2. */
   readonly factor: number;
   readonly text: string;
+  /** Milliseconds since 1970. */
+  readonly date: number;
+  /** An HTTP status from 400 to 599. */
+  readonly status: number;
+  readonly 'retry-after format': 'seconds' | 'date';
   readonly connections: 'any' | 'busy' | 'idle' | 'all';
   readonly 'in flight': 'delivered' | 'lost';
 }

@@ -5,6 +5,7 @@ import { CLUSTERS } from './kinds/clusters.ts';
 import { CONNECTIONS } from './kinds/connections.ts';
 import { DISKS } from './kinds/disks.ts';
 import { MESSAGES } from './kinds/messages.ts';
+import { MOCKS } from './kinds/mocks.ts';
 import { PARTITIONS } from './kinds/partitions.ts';
 import { PROCESSES } from './kinds/processes.ts';
 import { SOCKETS } from './kinds/sockets.ts';
@@ -22,6 +23,7 @@ export const FAULT_KINDS = {
   ...SOCKETS,
   ...CONNECTIONS,
   ...CLUSTERS,
+  ...MOCKS,
 };
 
 type Kinds = typeof FAULT_KINDS;

@@ -113,7 +113,7 @@ export function countShare(servers: number, share: 'minority' | 'majority'): num
 type ClusterSelector = Extract<TargetSelector, { readonly service: string }>;
 
 /** The name of a Kafka topic matches all its partitions: `orders` matches `orders-0`. */
-function listPrimaries(world: FaultWorld, selector: ClusterSelector): FailoverRequest[] {
+export function listPrimaries(world: FaultWorld, selector: ClusterSelector): FailoverRequest[] {
   const { service, shard: wanted } = selector;
   return [...Primaries.of(world.simulation).list(service)]
     .filter(([shard]) => [undefined, shard, shard.replace(/-\d+$/, '')].includes(wanted))

@@ -1,5 +1,4 @@
 import type { NodeEnv } from '../engine/env.ts';
-import { EPOCH_MS } from '../engine/clock.ts';
 import { FILE_CHANGE } from '../engine/event-kind.ts';
 import type { NodeHost } from '../engine/node-host.ts';
 import type { KernelNotification, KernelNotifier } from '../engine/kernel-notification.ts';
@@ -46,7 +45,7 @@ export class MachineFiles {
     // Use whole milliseconds. Linux stamps files with a coarse clock, so a new file is never newer
     // than `Date.now()`.
     const wallUs = (): number =>
-      (EPOCH_MS + Math.floor(host.clock.wallUs(trueUs()) / 1_000)) * 1_000;
+      (host.simulation.epochMs + Math.floor(host.clock.wallUs(trueUs()) / 1_000)) * 1_000;
     this.system = new FileSystem(options, { wallUs, trueUs });
     this.system.isFull = () => world.disks.isFull(host.id);
     world.disks.mount(host.id, {

@@ -43,8 +43,8 @@ const LOCAL: readonly (readonly [owner: string, names: readonly string[]])[] = [
 ];
 
 /**
- * Guards `Date` in simulated code: it cannot read the real clock, and local time is UTC on every
- * machine. Changing the process's time zone costs as much as a short run, so it is deferred until
+ * Guards `Date` in simulated code: it cannot read the real clock, and local time is UTC outside of
+ * services. Changing the process's time zone costs as much as a short run, so it is deferred until
  * local time is first used.
  */
 export class DateGuard {
@@ -63,8 +63,11 @@ export class DateGuard {
         if (override === undefined) violate('new Date()', construct);
         return Reflect.construct(override as DateConstructor, args, target as () => void) as object;
       }
-      if (args.length > 1 || typeof args[0] !== 'number') this.#useUtc();
-      return Reflect.construct(date, args, target as () => void) as object;
+      const isLocal = args.length > 1 || typeof args[0] !== 'number';
+      if (isLocal) this.#useUtc();
+      // A simulated process has a time zone of its own.
+      const override = isLocal ? (findOverride(DATE) as DateConstructor | undefined) : undefined;
+      return Reflect.construct(override ?? date, args, target as () => void) as object;
     };
     const apply = (date: DateConstructor): string => {
       const override = this.#isGuarded ? findOverride(DATE) : date;

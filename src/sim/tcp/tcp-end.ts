@@ -144,6 +144,10 @@ export class TcpEnd implements KernelNotification {
     return this.#state === 'open';
   }
 
+  get hasUnacknowledgedData(): boolean {
+    return this.isOpen && this.#next > this.#oldest;
+  }
+
   /** The stream offset up to which the peer's data has arrived. */
   get receivedOffset(): number {
     return this.#expected;

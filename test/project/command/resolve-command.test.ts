@@ -180,7 +180,7 @@ test.each<[StartOptions['command'], ...string[]]>([
   ['node a.js || cd src; node b.js', 'exit code'],
   ['native', 'neither'],
   ['a.js', 'node a.js'],
-  ['TZ=Asia/Tokyo node a.js', 'TZ='],
+  ['TZ=Asia/Tokio node a.js', 'TZ='],
   [[], 'expected a command'],
 ])('%j is rejected', (command, ...parts) => {
   const problem = getProblem(command);

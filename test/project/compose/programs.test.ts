@@ -258,7 +258,7 @@ services:
     ['', { Dockerfile: 'FROM node' }, 'compose.yaml:2', 'no command'],
     ['network_mode: none', {}, 'compose.yaml:2', 'network mode'],
     ['post_start: [{ command: a }]', {}, 'compose.yaml:2', 'post_start'],
-    ['env_file: env', { env: '\nTZ=Asia/Tokyo' }, 'env:2', 'TZ='],
+    ['env_file: env', { env: '\nTZ=Asia/Tokio' }, 'env:2', 'TZ='],
   ])('name what cannot be simulated: { %s } %j', (keys, files, origin, phrase) => {
     expect(readApi(keys, files).problems).toEqual([
       expect.stringMatching(`^${origin} .*${phrase}`),

@@ -54,7 +54,7 @@ test.each<[string, ...string[]]>([
   ['TAX_URL=http://192.0.2.1:81/v1', "TAX_URL: 'http://tax:81/v1'", 'port: 81'],
   ['HOOK_URL=http://192.0.2.1/hooks/hunter22', "HOOK_URL: 'http://hook/hooks/***'"],
   ['QUEUE=amqp://localhost:${P:-5674}', "'localhost:5674': 'rabbitmq:5672'"],
-  ['JWT_SECRET=\nTZ=Europe/Paris', "JWT_SECRET: 'a-placeholder", "TZ: 'UTC'"],
+  ['JWT_SECRET=\nTZ=CET-1', "JWT_SECRET: 'a-placeholder", "TZ: 'UTC'"],
 ])('provides what %j points to, without copying a password', (env, ...parts) => {
   const { code } = generate({ ...MINIMAL, '.env': env });
   for (const part of parts) expect(code).toContain(part);

@@ -112,7 +112,7 @@ describe('an option that would be ignored is rejected by name', () => {
     ],
     ['flag --expose-gc is not simulated', withEnv({ NODE_OPTIONS: '--no-warnings --expose-gc' })],
     ['flag --unhandled-rejections', withEnv({ NODE_OPTIONS: '--unhandled-rejections=warn' })],
-    ['TZ="Asia/Tokyo" is not simulated', withEnv({ TZ: 'Asia/Tokyo' })],
+    ['TZ="Asia/Tokio"', withEnv({ TZ: 'Asia/Tokio' })],
     ['NODE_PATH="/src" is not simulated', withEnv({ NODE_PATH: '/src' })],
     [
       'simTest(): sometimes: "sometimes" is not supported here',

@@ -97,18 +97,18 @@ test('ECDH keys, UUIDs and file dates follow the seed and the simulated clock', 
   expect(await run(createWorld({ app }))).toEqual(lines);
 });
 
-test('a time zone other than UTC is reported, whether it is set in env or assigned', async () => {
+test('an unknown time zone is reported, whether it is set in env or assigned', async () => {
   const worlds = [
-    createWorld({ app: '' }, { TZ: 'Asia/Tokyo' }),
-    createWorld({ app: `process.env.TZ = 'Europe/Paris';` }),
+    createWorld({ app: '' }, { TZ: 'JST-9' }),
+    createWorld({ app: `process.env.TZ = 'europe/paris';` }),
     createWorld({ app: '' }, { TZ: 'Etc/UTC' }),
   ];
   for (const world of worlds) await run(world);
   expect(
     worlds.map(({ simulation }) => simulation.limits.notes.map(({ message }) => message)),
   ).toEqual([
-    [expect.stringContaining('TZ to "Asia/Tokyo"')],
-    [expect.stringContaining('TZ to "Europe/Paris"')],
+    [expect.stringContaining('TZ to "JST-9"')],
+    [expect.stringContaining('TZ to "europe/paris"')],
     [],
   ]);
 });

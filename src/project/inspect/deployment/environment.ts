@@ -4,7 +4,7 @@ import { join, posix } from 'node:path';
 import { chooseEnvSyntax, readAssignments, type Assignment } from '../../command/env-files.ts';
 import { expandReferences } from '../../command/expand-references.ts';
 import { findComposeFile } from '../../compose/select-files.ts';
-import { compareText } from '../../../util/index.ts';
+import { compareText, TimeZone } from '../../../util/index.ts';
 import { readText } from '../../files/index.ts';
 import type { Deployment, Variables } from './deployment.ts';
 import { escapePattern } from './source-index.ts';
@@ -88,7 +88,7 @@ export function readEnvironment(
   for (const [name, value] of Object.entries(raw)) {
     if (value === '' && /^(?!.*(CLIENT|APP_SECRET|ACCESS_KEY)).*SECRET/.test(name))
       overrides[name] = PLACEHOLDER;
-    else if (name === 'TZ' && value !== 'UTC') overrides[name] = 'UTC';
+    else if (name === 'TZ' && TimeZone.find(variables[name]!) === null) overrides[name] = 'UTC';
     // A package that expands references never sees them in an example, whose values are not secret.
     else if (variables[name] !== value && EXAMPLE.test(posix.basename(file)))
       overrides[name] = variables[name]!;
@@ -130,5 +130,6 @@ export function reportEnvironment(
   const filled = Object.keys(overrides).filter((name) => overrides[name] === PLACEHOLDER);
   if (filled.length > 0)
     findings.guessed.push(`A placeholder for ${filled.join(', ')}, which ${file} leaves empty.`);
-  if ('TZ' in overrides) findings.skipped.push(`TZ in ${file}: simulated machines use UTC.`);
+  if ('TZ' in overrides)
+    findings.skipped.push(`TZ in ${file}: it is not an IANA time zone name, so UTC is used.`);
 }

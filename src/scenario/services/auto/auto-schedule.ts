@@ -1,8 +1,8 @@
 import { RandomStream, type Fault } from '../../../sim/index.ts';
 import type { Scenario } from '../../scenario.ts';
 import { BASELINE_SEED, getBaseline } from './baseline.ts';
-import { ScheduleBuilder, type FaultWindow } from './schedule-builder.ts';
-import { createSystemModel } from './system-model.ts';
+import { ScheduleBuilder } from './schedule-builder.ts';
+import { createSystemModel, type FaultWindow } from './system-model.ts';
 import { drawTheme, THEME_CYCLE } from './themes.ts';
 
 /** A seed that is not a number gets a random place in the cycle of themes. */
@@ -11,7 +11,11 @@ const MAX_RANDOM_INDEX = 1_000_000;
 /** Returns the scenario's scheduled faults, followed by those that `auto` draws for the seed. */
 export function createAutoSchedule(scenario: Scenario, seed: string): readonly Fault[] {
   const window = getFaultWindow(scenario);
-  const system = createSystemModel(getBaseline(scenario, BASELINE_SEED, { sites: false }), window);
+  const system = createSystemModel(
+    scenario,
+    getBaseline(scenario, BASELINE_SEED, { sites: false }),
+    window,
+  );
   // A service that fails during set-up leaves nothing to aim at. The run reports that failure.
   if (system.services.length === 0) return scenario.faults;
   const random = new RandomStream(seed, 'faults/auto/schedule');
@@ -20,7 +24,9 @@ export function createAutoSchedule(scenario: Scenario, seed: string): readonly F
   const theme = themes[index % themes.length]!;
   const taken = scenario.faults.map(({ id }) => id);
   const schedule = new ScheduleBuilder(system, window, random, taken);
-  drawTheme(theme, schedule, Math.floor(index / themes.length));
+  const cycle = Math.floor(index / themes.length);
+  const places = [...themes.keys()].filter((place) => themes[place] === theme);
+  drawTheme(theme, schedule, cycle, cycle * places.length + places.indexOf(index % themes.length));
   return [...scenario.faults, ...schedule.faults];
 }
 

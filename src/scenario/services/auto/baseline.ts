@@ -15,6 +15,7 @@ import { ServiceActivity } from '../checks/service-activity.ts';
 import { ActiveRun } from '../../run/active-run.ts';
 import type { World } from '../../run/world.ts';
 import type { Scenario } from '../../scenario.ts';
+import { ClockUse } from '../../../services/runtime/index.ts';
 
 /** The seed of the baseline that `auto` uses for every other seed. */
 export const BASELINE_SEED = '1';
@@ -36,6 +37,8 @@ export interface BaselineNode {
   readonly isPrimary: boolean;
   /** The times at which the node changed a file after set-up, since the end of set-up. */
   readonly fileChangesUs: readonly number[];
+  readonly isHttpMock: boolean;
+  readonly clockUse: Readonly<Pick<ClockUse, 'readsClock' | 'schedulesWork' | 'zones'>>;
 }
 
 /** The activity of a simulation in its fault phase, without random faults. */
@@ -48,6 +51,10 @@ export interface Baseline {
   readonly setupCallCount: number;
   /** The true time at which set-up ended. Subtract it from a call's times to get fault times. */
   readonly originUs: number;
+  /** The time by which every client had returned, since the end of set-up, or else Infinity. */
+  readonly clientsEndUs: number;
+  /** The number of events up to the end of the fault phase. */
+  readonly events: number;
   /** Whether the calls have their `site` and `parent`. */
   readonly hasSites: boolean;
   /** Whether the calls have their `files`. */
@@ -103,6 +110,7 @@ export function setBaseline(scenario: Scenario, baseline: Baseline, seed = BASEL
 export function observeBaseline(world: World, sites = true, files = false): () => Baseline {
   const { simulation, scenario } = world;
   const { calls } = CallLog.of(simulation, { sites, files });
+  const processes = observeProcesses(world);
   let setup = { callCount: Infinity, rows: Infinity };
   world.whenStarted(() => {
     setup = { callCount: calls.length, rows: simulation.trace.rows };
@@ -120,14 +128,45 @@ export function observeBaseline(world: World, sites = true, files = false): () =
         cluster: clusters.find(({ members }) => members.includes(name)) ?? null,
         isPrimary: tenures.some(({ node }) => node === name),
         fileChangesUs: changes.get(id) ?? [],
+        isHttpMock: scenario.subject.httpMocks.includes(name),
+        clockUse: processes.clockUses[id]!,
       })),
       calls: kept,
       setupCallCount: Math.min(setup.callCount, kept.length),
       originUs,
+      clientsEndUs: processes.clientsEndUs,
+      events: processes.events,
       hasSites: sites,
       hasFiles: files,
     };
   };
+}
+
+interface ProcessFacts {
+  readonly clockUses: readonly ClockUse[];
+  clientsEndUs: number;
+  events: number;
+}
+
+/** It stops at the end of the fault phase, because only some baselines run on from there. */
+function observeProcesses({ simulation, scenario }: World): ProcessFacts {
+  const facts = { clockUses: ClockUse.start(simulation), clientsEndUs: Infinity, events: 0 };
+  const { observer } = simulation;
+  const onEvent = (event: number): void => {
+    observer?.onEvent?.(event);
+    const { elapsedUs } = simulation;
+    const activity = ServiceActivity.find(simulation);
+    if (elapsedUs >= scenario.durationUs) ClockUse.stop(simulation);
+    else if (activity !== null) {
+      facts.events = event;
+      for (const [id, { listTimers }] of activity.services)
+        facts.clockUses[id]!.endEvent(listTimers);
+      const isActive = [...activity.clients.values()].some(({ hasFinished }) => !hasFinished);
+      facts.clientsEndUs = isActive ? Infinity : Math.min(facts.clientsEndUs, elapsedUs);
+    }
+  };
+  simulation.observer = { ...observer, onEvent };
+  return facts;
 }
 
 function listFileChanges(trace: Trace, firstRow: number, endUs: number): Map<number, number[]> {

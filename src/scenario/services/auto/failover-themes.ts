@@ -1,6 +1,11 @@
 // The themes for replicated servers. Their faults last until a replica has taken over.
 
-import type { ClusterLayout, FaultAction, TargetSelector } from '../../../sim/index.ts';
+import {
+  hasSlots,
+  type ClusterLayout,
+  type FaultAction,
+  type TargetSelector,
+} from '../../../sim/index.ts';
 import type { RangeUs, ScheduleBuilder, Start } from './schedule-builder.ts';
 import type { SystemModel } from './system-model.ts';
 import type { Theme } from './themes.ts';
@@ -85,6 +90,22 @@ export const replicationLag: Theme = {
       const cluster = schedule.random.pick(schedule.system.clusters);
       const action = splitFromCluster(cluster, schedule.random.pick(cluster.members));
       schedule.add(schedule.atRandomTime(), action, schedule.drawUs(LAG));
+    });
+  },
+};
+
+/** A Redis Cluster is resharded. Some slots stay half migrated for a while. Nothing fails. */
+export const slotMoves: Theme = {
+  applies: ({ clusters }) => clusters.some(hasSlots),
+  draw(schedule) {
+    schedule.repeat(2, 6, () => {
+      const cluster = schedule.random.pick(schedule.system.clusters.filter(hasSlots));
+      const action = { kind: 'move-slot', target: selectPrimary(cluster) } as const;
+      schedule.add(
+        atCallTo(schedule, cluster),
+        action,
+        schedule.chance(50) ? schedule.drawUs(LAG) : null,
+      );
     });
   },
 };

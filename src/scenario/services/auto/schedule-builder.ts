@@ -8,16 +8,10 @@ import type {
 } from '../../../sim/index.ts';
 import { takeFaultId } from '../../spec/split-faults.ts';
 import type { BaselineNode } from './baseline.ts';
-import type { Occurrence, Period, SystemModel } from './system-model.ts';
+import type { FaultWindow, Occurrence, SystemModel } from './system-model.ts';
 
 /** The inclusive bounds of a random duration. */
 export type RangeUs = readonly [minUs: number, maxUs: number];
-
-/** The limits that a scenario sets for its random faults. */
-export interface FaultWindow extends Period {
-  /** The time by which every fault has ended. Faults start between `fromUs` and `untilUs`. */
-  readonly endUs: number;
-}
 
 /** When a fault starts: at a time, or at the first matching call from that time on. */
 export interface Start {

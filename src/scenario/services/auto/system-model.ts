@@ -1,6 +1,7 @@
 import type { Call, ClusterLayout } from '../../../sim/index.ts';
 import { groupBy } from '../../../util/index.ts';
 import type { Baseline, BaselineNode } from './baseline.ts';
+import type { Scenario } from '../../scenario.ts';
 
 /** One call of the baseline. The time is counted from the end of set-up. */
 export interface Occurrence {
@@ -33,6 +34,12 @@ export interface SystemModel {
   readonly links: readonly Pick<Occurrence, 'from' | 'to'>[];
   /** The period from the end of start-up until the work of the clients is done. */
   readonly busy: Period;
+  /** The length of the set-up, which the clocks show when the fault phase begins. */
+  readonly setupUs: number;
+  /** Whether the scenario sets its own start date. */
+  readonly hasStartDate: boolean;
+  /** The time by which a fault may extend the fault phase. */
+  readonly maxExtensionUs: number;
 }
 
 export interface Period {
@@ -40,11 +47,20 @@ export interface Period {
   readonly untilUs: number;
 }
 
+/** The limits that a scenario sets for its random faults. */
+export interface FaultWindow extends Period {
+  /** The time by which every fault has ended. Faults start between `fromUs` and `untilUs`. */
+  readonly endUs: number;
+}
+
 /** Services usually finish the work that a request has queued within this time. */
 const FOLLOW_UP_US = 500_000;
 
-/** @param allowed The period in which faults may start. */
-export function createSystemModel(baseline: Baseline, allowed: Period): SystemModel {
+export function createSystemModel(
+  scenario: Scenario,
+  baseline: Baseline,
+  allowed: FaultWindow,
+): SystemModel {
   const { nodes, calls, setupCallCount, originUs } = baseline;
   const toOccurrence = ({ from, to, pattern, sent, received }: Call): Occurrence => ({
     from: nodes[from]!,
@@ -84,7 +100,23 @@ export function createSystemModel(baseline: Baseline, allowed: Period): SystemMo
     outgoing: groupCalls(outgoing, busy),
     links,
     busy,
+    setupUs: originUs,
+    hasStartDate:
+      scenario.startDateMs !== undefined ||
+      scenario.faults.some(({ action }) => action.kind === 'start-date'),
+    maxExtensionUs: getMaxExtensionUs(scenario, baseline, allowed),
   };
+}
+
+function getMaxExtensionUs(
+  { durationUs, maxEvents }: Scenario,
+  { clientsEndUs, events }: Baseline,
+  { endUs }: FaultWindow,
+): number {
+  // A client that runs on into the quiet period may check the final state at a fixed time.
+  if (endUs < durationUs && clientsEndUs > endUs) return 0;
+  // Half of the events are left for the recovery and the checks.
+  return Math.max(0, Math.floor(maxEvents / 2 / events) - 1) * durationUs;
 }
 
 function findBusyPeriod(incoming: readonly Occurrence[], allowed: Period): Period {

@@ -3,16 +3,26 @@
 
 import { NEMESIS_GENERATORS, type FaultAction } from '../../../sim/index.ts';
 import type { BaselineNode } from './baseline.ts';
-import { lostPrimary, plannedFailovers, replicationLag, splitBrain } from './failover-themes.ts';
+import {
+  lostPrimary,
+  plannedFailovers,
+  replicationLag,
+  slotMoves,
+  splitBrain,
+} from './failover-themes.ts';
 import { select, type RangeUs, type ScheduleBuilder, type Start } from './schedule-builder.ts';
 import type { CallGroup, Occurrence, SystemModel } from './system-model.ts';
-import { FAULT_ALIASES } from '../../../util/index.ts';
+import { FAULT_ALIASES, groupBy } from '../../../util/index.ts';
+import { listBoundaries } from './calendar.ts';
 
 export interface Theme {
   /** Whether the faults of this theme can affect the system. */
   readonly applies: (system: SystemModel) => boolean;
-  /** @param cycle How often the seeds have gone through all themes. Variants take turns by it. */
-  readonly draw: (schedule: ScheduleBuilder, cycle: number) => void;
+  /**
+   * @param cycle How often the seeds have gone through all themes. Variants take turns by it.
+   * @param turn The number of earlier seeds with this theme, which a cycle may have several times.
+   */
+  readonly draw: (schedule: ScheduleBuilder, cycle: number, turn: number) => void;
 }
 
 const MS = 1000;
@@ -23,12 +33,16 @@ const MEDIUM: RangeUs = [1500 * MS, 6 * SECOND];
 /** Longer than most connect timeouts, retry budgets and leases. */
 const LONG: RangeUs = [6 * SECOND, 16 * SECOND];
 const VERY_LONG: RangeUs = [16 * SECOND, 90 * SECOND];
+/** Three missed heartbeats at 60 s, the longest interval that is common, and a margin. */
+const KEEP_ALIVE_US = 200 * SECOND;
 /** The default of `docker stop`. */
 export const GRACE_US = 10 * SECOND;
 
 const hasLinks = ({ links }: SystemModel): boolean => links.length > 0;
 const hasDependencies = ({ dependencies }: SystemModel): boolean => dependencies.length > 0;
 const hasWriters = ({ writers }: SystemModel): boolean => writers.length > 0;
+const hasSchedules = ({ services }: SystemModel): boolean =>
+  services.some(({ clockUse }) => clockUse.schedulesWork);
 const always = (): boolean => true;
 
 /** Connections are reset or closed, often again while they are reopened. No process restarts. */
@@ -125,7 +139,7 @@ const silence: Theme = {
   applies: hasLinks,
   draw(schedule, cycle) {
     const { random, system } = schedule;
-    const kind = takeTurn(['drop-connection', 'half-open-connection', 'idle'] as const, cycle);
+    const kind = takeTurn(['half-open-connection', 'idle', 'drop-connection'] as const, cycle);
     schedule.repeat(1, 3, () => {
       const link = random.pick(system.links);
       const route = { from: select(link.from), to: select(link.to) };
@@ -139,6 +153,96 @@ const silence: Theme = {
         schedule.add(schedule.atRandomTime(), { kind, ...route, which }, forUs);
       }
     });
+  },
+};
+
+/** Open connections lose every packet until a keep-alive notices it. New connections work. */
+const deadConnections: Theme = {
+  applies: hasLinks,
+  draw(schedule, _cycle, turn) {
+    const { random, system, window } = schedule;
+    const extendByUs = Math.min(KEEP_ALIVE_US, system.maxExtensionUs);
+    const action = { kind: 'drop-connection', ...(extendByUs > 0 && { extendByUs }) } as const;
+    const variant = takeTurn(['all links', 'one call', 'one link'] as const, turn);
+    if (variant === 'one call' && system.outgoing.length > 0) {
+      const start = schedule.duringCall(pickCall(schedule, system.outgoing));
+      const leftUs = window.endUs - start.sinceUs;
+      // The other half is the time in which the trigger can fire.
+      schedule.add(start, action, Math.ceil(leftUs / 2));
+      return;
+    }
+    const start = schedule.atRandomTime();
+    const links = variant === 'all links' ? system.links : [random.pick(system.links)];
+    for (const [from, own] of groupBy(links, (link) => link.from)) {
+      const route = { from: select(from), to: select(...own.map(({ to }) => to)) };
+      schedule.add(start, { ...action, ...route, which: 'all' }, Infinity);
+    }
+  },
+};
+
+/** A third-party API limits the rate or is overloaded, and says when to try again. */
+const refusals: Theme = {
+  applies: ({ outgoing }) => outgoing.some(([call]) => call!.to.isHttpMock),
+  draw(schedule, cycle) {
+    const { random, system } = schedule;
+    const groups = selectCalls(system.outgoing, ({ to }) => to.isHttpMock);
+    const retryAfterFormat = takeTurn(['seconds', 'date', 'seconds'] as const, cycle);
+    const count = random.between(2, 4);
+    for (let index = 0; index < count; index += 1) {
+      const call = pickCall(schedule, groups);
+      const action = {
+        kind: 'error-responses',
+        target: select(call.to),
+        from: select(...system.services),
+        status: takeTurn([429, 503], index),
+        retryAfterUs: random.pick([1, 1, 2, 5]) * SECOND,
+        retryAfterFormat,
+      } as const;
+      const forUs = schedule.drawUs(random.pick([SHORT, SHORT, MEDIUM, LONG]));
+      schedule.add(schedule.atCall(call, 'sent'), action, forUs);
+    }
+  },
+};
+
+/** NTP corrects wall clocks by small steps, and clocks run at slightly different rates. */
+const clocks: Theme = {
+  applies: ({ services }) => services.some(({ clockUse }) => clockUse.readsClock),
+  draw(schedule, cycle) {
+    const { random, system } = schedule;
+    const readers = system.services.filter(({ clockUse }) => clockUse.readsClock);
+    const servers = system.dependencies.filter(({ role }) => role === 'server');
+    // Steps in both directions would cancel each other out.
+    const sign = takeTurn([-1, 1, -1], cycle);
+    for (const node of [...readers, ...servers.filter(() => schedule.chance(25))]) {
+      const target = select(node);
+      schedule.repeat(1, 3, () => {
+        const byUs = sign * schedule.drawUs(random.pick([[MS, 20 * MS], BRIEF, SHORT, SHORT]));
+        const start = schedule.chance(50) ? atWorkOf(schedule, node) : schedule.atRandomTime();
+        schedule.add(start, { kind: 'clock-step', target, byUs }, null);
+      });
+      const ppm = random.pick([-10_000, -500, 500, 10_000]);
+      if (schedule.chance(40)) addThroughout(schedule, { kind: 'clock-drift', target, ppm });
+    }
+  },
+};
+
+/** Midnight, the end of a month or a daylight saving change comes while the system is busy. */
+const calendar: Theme = {
+  applies: (system) => hasSchedules(system) && !system.hasStartDate,
+  draw(schedule, _cycle, turn) {
+    const { services, busy, setupUs } = schedule.system;
+    const zones = services.flatMap(({ clockUse }) =>
+      clockUse.schedulesWork ? [...clockUse.zones] : [],
+    );
+    const { atMs, text } = takeTurn(listBoundaries(zones), turn);
+    // The lead is not random, because jobs run again for each date.
+    const leadS = Math.ceil((setupUs + (2 * busy.fromUs + busy.untilUs) / 3) / SECOND);
+    const reason = `${leadS}s before ${text}`;
+    schedule.add(
+      { sinceUs: 0 },
+      { kind: 'start-date', dateMs: atMs - leadS * 1_000, reason },
+      null,
+    );
   },
 };
 
@@ -278,21 +382,28 @@ const mixed: Theme = {
       interruptedWrites,
     ];
     const possible = themes.filter(({ applies }) => applies(schedule.system));
-    for (const theme of schedule.random.shuffle(possible).slice(0, 2)) theme.draw(schedule, cycle);
+    for (const theme of schedule.random.shuffle(possible).slice(0, 2))
+      theme.draw(schedule, cycle, cycle);
   },
 };
 
 /** Consecutive seeds take these in turn, so that a few seeds already cover every kind of fault. */
 export const THEME_CYCLE: readonly Theme[] = [
   ...[lostPrimary, splitBrain, plannedFailovers, connections, outage, deploys, interleaving],
-  ...[replicationLag, restarts, interruptedWrites, crashes, lostPrimary, silence, connections],
-  ...[splitBrain, slowness, outage, restarts, plannedFailovers, fullDisk, dns, mixed, coldStart],
-  ...[turbulence, turbulence],
+  ...[slotMoves, replicationLag, restarts, interruptedWrites, crashes, lostPrimary],
+  ...[deadConnections, { ...clocks, applies: hasSchedules }, calendar, connections, splitBrain],
+  ...[slowness, refusals, outage, restarts, plannedFailovers, fullDisk, dns, mixed, coldStart],
+  ...[turbulence, turbulence, silence, slotMoves, calendar, clocks, deadConnections],
 ];
 
 /** Draws the faults of a theme. Some seeds also get varied latency, which reorders requests. */
-export function drawTheme(theme: Theme, schedule: ScheduleBuilder, cycle: number): void {
-  theme.draw(schedule, cycle);
+export function drawTheme(
+  theme: Theme,
+  schedule: ScheduleBuilder,
+  cycle: number,
+  turn: number,
+): void {
+  theme.draw(schedule, cycle, turn);
   if (theme !== interleaving && schedule.chance(35))
     varyLatency(schedule, [2 * MS, 10 * MS, 40 * MS]);
 }

@@ -177,8 +177,8 @@ export class HungRequests {
 }
 
 /** Returns the time at which the faults ended, or null if the check does not apply to the run. */
-function findHeal({ scenario, faults, simulation }: World): number | null {
-  if (scenario.livenessUs !== null) return scenario.durationUs;
+function findHeal({ scenario, faults, simulation, healUs }: World): number | null {
+  if (scenario.livenessUs !== null) return healUs;
   const { from } = scenario.subject.invariants.find(({ name }) => name === NO_HUNG_REQUESTS)!;
   return from === undefined ? findEndOfFaults(faults.reports(), simulation.elapsedUs) : null;
 }

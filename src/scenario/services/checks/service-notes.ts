@@ -1,10 +1,11 @@
 import type { NodeActivity, ProcessExitRecord } from '../../../services/runtime/index.ts';
 import { readText } from '../../../services/wire/index.ts';
-import type { RunNote, Simulation } from '../../../sim/index.ts';
+import { EPOCH_MS, type RunNote, type Simulation } from '../../../sim/index.ts';
 import { isPreparation, isRead } from '../../checks/request-kinds.ts';
 import type { RunResult } from '../../run/run-result.ts';
 import { ServiceActivity, type NodeExit, type Request } from './service-activity.ts';
 import type { World } from '../../run/world.ts';
+import { writeDate } from '../../spec/dates.ts';
 
 const MAX_LOG_LINE_LENGTH = 200;
 
@@ -36,7 +37,12 @@ export function listSetupHints(simulation: Simulation): string[] {
     activity === null
       ? []
       : [...activity.services.values()].flatMap((node) => listLocalhostNotes(activity, node));
-  return [...new Set([...simulation.limits.notes, ...local].map(({ message }) => message))];
+  const hints = new Set([...simulation.limits.notes, ...local].map(({ message }) => message));
+  if (simulation.epochMs !== EPOCH_MS)
+    hints.add(
+      `The clocks started at ${writeDate(simulation.epochMs)}. \`startDate\` sets the date of every run.`,
+    );
+  return [...hints];
 }
 
 function listExitNotes(activity: ServiceActivity, reports: readonly string[]): RunNote[] {

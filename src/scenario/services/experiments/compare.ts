@@ -17,8 +17,8 @@ const UNDONE = /fail|cancel|declin|reject|expire|error|refund|revers|compensat|a
 export class Comparison {
   readonly #noise: Noise;
 
-  constructor(samples: readonly Sample[]) {
-    this.#noise = new Noise(samples.map(({ head, body }) => head + body).join());
+  constructor(samples: readonly Sample[], epochMs: number) {
+    this.#noise = new Noise(samples.map(({ head, body }) => head + body).join(), epochMs);
   }
 
   /** Learns the noise from a serial trial and its control run. */

@@ -18,6 +18,7 @@ import { findSample, type Sample } from './recording.ts';
 import { hasIdempotencyKey } from './request-text.ts';
 import { watchSqliteCommits } from './stores/stored-data.ts';
 import type { Response, Trial } from './trial.ts';
+import { getStartDateMs } from '../../spec/dates.ts';
 
 /** The time for recovery. The first exceeds the usual intervals of redelivery, and the second those of sweepers. */
 const RECOVERY_US = [75_000_000, 330_000_000] as const;
@@ -38,7 +39,7 @@ function* check(runner: TrialRunner, trials: WriteTrials, isFinal: boolean): Ste
   const [done, omitted] = [yield* trials.runSerial(true), yield* trials.runSerial(false)];
   if (!done.responses[0]!.isSuccess)
     throw new NotCovered('the request is refused when it is sent again');
-  const comparison = new Comparison([trials.sample]);
+  const comparison = new Comparison([trials.sample], getStartDateMs(runner.scenario));
 
   const { outcome, call, description } = trials.runInterrupted(done);
   const isDown = (one: Outcome): number => Object.values(one.reads).filter(isUnavailable).length;

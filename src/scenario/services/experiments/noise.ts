@@ -1,6 +1,5 @@
 // Tells differences that matter from those that any two runs have, such as times and random ids.
 
-import { EPOCH_MS } from '../../../sim/index.ts';
 import { compareText, getOrCreate, isRecord } from '../../../util/index.ts';
 
 /** Stands for a value that is not compared. */
@@ -17,11 +16,13 @@ const GENERATED_KEY = /^(?=.*\d)[\w-]{8,}$/;
  * alike, such as `reads/GET /orders/[]/createdAt`.
  */
 export class Noise {
+  readonly #epochMs: number;
   readonly #fields = new Set<string>();
   readonly #knownUuids = new Set<string>();
 
   /** @param given Text that existed before the trials began, so that its ids are not generated. */
-  constructor(given: string) {
+  constructor(given: string, epochMs: number) {
+    this.#epochMs = epochMs;
     for (const uuid of given.match(UUID) ?? []) this.#knownUuids.add(uuid);
   }
 
@@ -59,7 +60,8 @@ export class Noise {
       );
     // Whether a field is set, as with `deletedAt`, matters even if its value does not.
     if (plain === null || plain === undefined) return null;
-    if (this.#fields.has(field) || OWN_ID.test(getKey(field)) || isTimeOfRun(plain)) return ANY;
+    if (this.#fields.has(field) || OWN_ID.test(getKey(field)) || isTimeOfRun(plain, this.#epochMs))
+      return ANY;
     return typeof plain === 'string'
       ? plain.replaceAll(UUID, (uuid) => (this.#knownUuids.has(uuid) ? uuid : ANY))
       : plain;
@@ -67,9 +69,9 @@ export class Noise {
 }
 
 /** A control run would show these to be noise too, but most experiments then need none. */
-function isTimeOfRun(value: unknown): boolean {
+function isTimeOfRun(value: unknown, epochMs: number): boolean {
   const ms = typeof value === 'string' && ISO_TIME.test(value) ? Date.parse(value) : value;
-  return typeof ms === 'number' && ms >= EPOCH_MS && ms < EPOCH_MS + MAX_RUN_MS;
+  return typeof ms === 'number' && ms >= epochMs && ms < epochMs + MAX_RUN_MS;
 }
 
 export const toText = (value: unknown): string => JSON.stringify(value ?? null);

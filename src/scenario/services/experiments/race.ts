@@ -18,6 +18,7 @@ import { approachLimit, createRepetitions, findLimit, type Limit } from './limit
 import { chooseReads, observeState, type Read } from './observe.ts';
 import { findSample, type Sample } from './recording.ts';
 import type { Addressed, Response, Trial } from './trial.ts';
+import { getStartDateMs } from '../../spec/dates.ts';
 
 /** The state is observed this long after the start, which is before most caches expire. */
 const OBSERVE_AFTER_US = 4_000_000;
@@ -41,7 +42,7 @@ export function* runRace(runner: TrialRunner, race: Race): Steps<Finding> {
   const forward = yield* trials.runSerial([0, 1]);
   if (!forward.responses[0]!.isSuccess && !forward.responses[1]!.isSuccess)
     throw new NotCovered('both requests are refused when they are sent again');
-  const comparison = new Comparison(trials.samples);
+  const comparison = new Comparison(trials.samples, getStartDateMs(runner.scenario));
   const { outcome, call, description } = trials.runOverlapping(forward);
   const shown = [forward, yield* trials.runSerial([1, 0])];
   const finding = {

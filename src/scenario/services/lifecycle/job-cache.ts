@@ -39,6 +39,7 @@ interface JobSetup {
   readonly nodes: readonly string[];
   readonly builders: Readonly<Record<string, object>>;
   readonly programs: readonly ProgramSource[];
+  readonly epochMs: number;
 }
 
 /** These notes mean that the jobs used something that nothing records. */
@@ -64,7 +65,7 @@ export class JobCache {
   }
 
   /** Returns null if the jobs have to run. */
-  static open({ services, nodes, builders, programs }: JobSetup): JobCache | null {
+  static open({ services, nodes, builders, programs, epochMs }: JobSetup): JobCache | null {
     const { isCoverageEnabled, isInspectorOpen, listProjectFolders } = runtime.loaded;
     // No build identifies the code of splitbrain when it runs from source.
     if (RUNS_FROM_SOURCE || isCoverageEnabled() || isInspectorOpen()) return null;
@@ -82,6 +83,7 @@ export class JobCache {
       [process.versions, process.execArgv, process.env['NODE_OPTIONS'], process.cwd()],
       listProjectFolders(process.cwd(), programs),
       nodes,
+      epochMs,
       services.map((service) => ({ ...service, origin: null })),
       used,
     ];

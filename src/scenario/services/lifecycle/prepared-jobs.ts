@@ -1,5 +1,5 @@
-// Migrations and seed scripts give the same result for every seed. They run once per thread, in a
-// simulation of their own with a fixed seed, and every run starts from the state that they left.
+// Migrations and seed scripts give the same result for every seed. They run once per thread and start
+// date, in a simulation of their own with a fixed seed. Every run starts from the state that they left.
 // A single run does the same, so it has the same hash as in a campaign. `job-cache.ts` keeps
 // the result for later commands.
 
@@ -14,7 +14,7 @@ import {
   type RunNote,
   type SavedVolumes,
 } from '../../../sim/index.ts';
-import { runPhase } from '../../../util/index.ts';
+import { getOrCreate, runPhase } from '../../../util/index.ts';
 import { DEFAULT_DISK, DEFAULT_LINK } from '../../compile/network.ts';
 import type { NodeBuilder } from '../../compile/node-source.ts';
 import { createServiceWatchdog, runtime } from '../../subject/service-runtime.ts';
@@ -39,6 +39,7 @@ const SETTLE_US = 1_000_000;
 /** A plan with all nodes of its simulation. */
 interface Lifecycle extends LifecyclePlan {
   readonly nodes: readonly string[];
+  readonly epochMs: number;
   /** The builders of the nodes that are the same in every run: no planted bug replaces them. */
   readonly builders: Readonly<Record<string, NodeBuilder>>;
 }
@@ -60,16 +61,17 @@ type OnBuilt = (env: NodeEnv, program: NodeProgram) => NodeProgram;
 
 const NO_JOBS: PreparedJobs = { jobs: [], endUs: 0, states: new Map(), notes: [] };
 
-const results = new WeakMap<object, PreparedJobs>();
+const results = new WeakMap<object, Map<number, PreparedJobs>>();
 
 /** Returns {@link NO_JOBS} if the jobs have to be part of each run. */
 export function prepareJobs(lifecycle: Lifecycle): PreparedJobs {
-  const known = results.get(lifecycle.services);
+  const byDate = getOrCreate(results, lifecycle.services, () => new Map<number, PreparedJobs>());
+  const known = byDate.get(lifecycle.epochMs);
   if (known !== undefined && [...known.states.values()].every(({ isAvailable }) => isAvailable))
     return known;
   const jobs = lifecycle.services.filter((service) => isIndependentJob(lifecycle, service));
   const prepared = jobs.length === 0 ? NO_JOBS : restoreOrRunJobs(lifecycle, jobs);
-  results.set(lifecycle.services, prepared);
+  byDate.set(lifecycle.epochMs, prepared);
   return prepared;
 }
 
@@ -84,12 +86,12 @@ function isIndependentJob(lifecycle: Lifecycle, service: PlannedService): boolea
 }
 
 function restoreOrRunJobs(lifecycle: Lifecycle, jobs: readonly PlannedService[]): PreparedJobs {
-  const { nodes, builders, programs = [] } = lifecycle;
+  const { nodes, builders, epochMs, programs = [] } = lifecycle;
   const servers = lifecycle.services.filter((service) =>
     service.nodes.every((node) => isRestorable(builders[node])),
   );
   const services = [...servers, ...jobs];
-  const cache = JobCache.open({ services, nodes, builders, programs });
+  const cache = JobCache.open({ services, nodes, builders, programs, epochMs });
   const names = jobs.map(({ name }) => name);
   const restored =
     cache?.read((stored) =>
@@ -127,10 +129,10 @@ function restoreOrRunJobs(lifecycle: Lifecycle, jobs: readonly PlannedService[])
 }
 
 function createSimulation(
-  { nodes, builders, programs = [] }: Lifecycle,
+  { nodes, builders, epochMs, programs = [] }: Lifecycle,
   onBuilt: OnBuilt,
 ): { readonly simulation: Simulation; readonly disks: DiskArray } {
-  const simulation = new Simulation({ seed: SEED, hashContents: false });
+  const simulation = new Simulation({ seed: SEED, epochMs, hashContents: false });
   for (const name of nodes)
     simulation.addNode(name, (env) => {
       runtime.loaded.declarePrograms(env, programs);

@@ -19,6 +19,7 @@ export interface NodeState {
   restore(host: NodeHost, disks: DiskArray): void;
 }
 
+const serverKinds = new WeakMap<object, string>();
 const restorable = new WeakSet<object>();
 
 /** Records whether a server can start from a saved state, and returns its builder. */
@@ -28,7 +29,12 @@ export function registerServer<Builder extends object>(
   options: object,
 ): Builder {
   if (SERVERS[server]!.isRestorable?.(options as never) === true) restorable.add(builder);
+  serverKinds.set(builder, server);
   return registerDefinition(builder, { settings: [server, options] });
+}
+
+export function isHttpMock(builder: object): boolean {
+  return serverKinds.get(builder) === 'http';
 }
 
 export function isRestorable(builder: object | undefined): boolean {

@@ -6,7 +6,7 @@ import {
   type Trigger,
 } from '../../../sim/index.ts';
 import type { Baseline } from '../auto/baseline.ts';
-import type { FaultWindow } from '../auto/schedule-builder.ts';
+import type { FaultWindow } from '../auto/system-model.ts';
 import { getCallee, getCaller } from './call-roles.ts';
 import { getStageUs, getTriggerStage, type CallSite } from './call-sites.ts';
 import type { Aim, FaultLength, SiteFault } from './fault-table.ts';

@@ -1,6 +1,6 @@
 import type { Call, CallStage, Point } from '../../../sim/index.ts';
 import type { Baseline, BaselineNode } from '../auto/baseline.ts';
-import type { FaultWindow } from '../auto/schedule-builder.ts';
+import type { FaultWindow } from '../auto/system-model.ts';
 import { findCallRoles, getCallee, getCaller, type CallRole } from './call-roles.ts';
 
 /** The calls that have the same caller and callee, pattern and source line. */

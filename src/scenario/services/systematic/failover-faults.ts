@@ -4,6 +4,7 @@ import { selectPrimary, splitFromCluster } from '../auto/failover-themes.ts';
 import { formatDuration } from '../../spec/units.ts';
 import type { CallSite } from './call-sites.ts';
 import type { SiteFault } from './fault-table.ts';
+import { hasSlots } from '../../../sim/index.ts';
 
 function weighDataCall(site: CallSite, weight: number): number {
   const { caller, callee, isHousekeeping } = site;
@@ -20,6 +21,21 @@ export const FAILOVER_FAULTS: readonly SiteFault[] = [
     strike: ({ cluster }) => ({
       action: { kind: 'failover', target: selectPrimary(cluster!) },
       text: `requested a failover of ${cluster!.name}`,
+    }),
+  },
+  {
+    family: 'redirection',
+    scope: 'connection',
+    stage: 'delivered',
+    length: 'short',
+    weigh: (site) => {
+      const { cluster } = site.callee;
+      const hasKey = cluster !== null && hasSlots(cluster) && site.calls[0]!.data.length > 0;
+      return weighDataCall(site, hasKey ? 1 : 0);
+    },
+    strike: ({ cluster }) => ({
+      action: { kind: 'move-slot', target: selectPrimary(cluster!) },
+      text: "began to move the key's slot to another master",
     }),
   },
   {

@@ -38,7 +38,15 @@ export type FaultLength = 'brief' | 'short' | 'long' | 'longest';
 export interface SiteFault {
   /** Faults of one family have similar results at the same site. */
   readonly family:
-    'lost request' | 'lost response' | 'outage' | 'shutdown' | 'delay' | 'recovery' | 'failover';
+    | 'lost request'
+    | 'lost response'
+    | 'outage'
+    | 'shutdown'
+    | 'delay'
+    | 'recovery'
+    | 'failover'
+    | 'redirection'
+    | 'refusal';
   /** The target of the fault. Repeating it on the same node has less value. */
   readonly scope: 'connection' | 'caller' | 'callee';
   readonly stage: CallStage;
@@ -317,6 +325,31 @@ const CALLEE_FAULTS: readonly SiteFault[] = [
   },
 ];
 
+/** The first retry succeeds after a short refusal, and a long one uses up the retries. */
+const REFUSAL_FAULTS: readonly SiteFault[] = (
+  [
+    [429, 'short'],
+    [503, 'long'],
+  ] as const
+).map(([status, length]) => ({
+  family: 'refusal',
+  scope: 'connection',
+  stage: 'sent',
+  length,
+  weigh: (site) => when(site.callee.isHttpMock && isOutgoingData(site) && !isConnect(site), 0.5),
+  strike: ({ caller, callee, forUs }) => ({
+    action: {
+      kind: 'error-responses',
+      target: selectNode(callee),
+      from: selectNode(caller),
+      status,
+      retryAfterUs: 1_000_000,
+      retryAfterFormat: 'seconds',
+    },
+    text: `made ${callee} respond with ${status} for ${formatDuration(forUs)}`,
+  }),
+}));
+
 const CALLER_FAULTS: readonly SiteFault[] = [
   KILL_CALLER,
   {
@@ -382,4 +415,5 @@ export const SITE_FAULTS: readonly SiteFault[] = [
   ...CALLER_FAULTS,
   ...DELAY_FAULTS,
   ...FAILOVER_FAULTS,
+  ...REFUSAL_FAULTS,
 ];

@@ -29,7 +29,7 @@ export class RecordedFaults {
     this.#reports = new Map(result.faults.map((report) => [report.id, report]));
     this.#run = result;
     this.#failureEvent = failure?.event ?? Infinity;
-    this.isFailureDuringFaults = result.world.simulation.elapsedUs < result.scenario.durationUs;
+    this.isFailureDuringFaults = result.world.simulation.elapsedUs < result.world.healUs;
     this.all = faults.map((fault) => {
       const { targets } = this.#getReport(fault);
       const isDynamic = typeof fault.target === 'string' && DYNAMIC_TARGET.test(fault.target);

@@ -1,29 +1,35 @@
-import { EPOCH_MS, ProcessExit } from '../../../sim/index.ts';
+import { ProcessExit } from '../../../sim/index.ts';
 import { HostDate } from '../../../node-internals/host/index.ts';
 import type { ProcessContext } from '../process-context.ts';
+import { TimeZone } from '../../../util/index.ts';
+import { toTimeMs } from './local-time.ts';
+import { ClockUse } from '../clock-use.ts';
 
 /** Code that reads the clock more often than this in one event is assumed to be busy-waiting. */
 const MAX_FREE_READS = 1_000;
 const BUSY_READ_US = 10;
 const MAX_EVENT_US = 600_000_000;
-const UTC_NAMES = /^:?(?:(?:Etc\/)?(?:UTC|GMT|UCT|Universal|Zulu)[+-]?0?)?$/i;
 
 /** The simulated clocks behind `Date`, `performance` and `process.hrtime` in one process. */
 export class Clocks {
   /** The wall-clock time at which the process started. */
   startedAtMs = 0;
   readonly #context: ProcessContext;
+  readonly #mainThread: Clocks | undefined;
+  #zone = TimeZone.UTC;
   #startedUs = 0;
   /** The event in which a clock was last read. `#reads` counts the reads in that event. */
   #event = -1;
   #reads = 0;
 
-  constructor(context: ProcessContext) {
+  /** @param mainThread The clocks of the main thread, if these belong to a worker thread. */
+  constructor(context: ProcessContext, mainThread?: Clocks) {
+    this.#mainThread = mainThread;
     this.#context = context;
     const start = (): void => {
       this.#event = -1;
       this.#startedUs = context.env.monotonicUs();
-      this.startedAtMs = EPOCH_MS + context.env.wallUs() / 1_000;
+      this.startedAtMs = context.host.simulation.epochMs + context.env.wallUs() / 1_000;
     };
     start();
     context.onReuse(start);
@@ -31,7 +37,8 @@ export class Clocks {
 
   readonly nowMs = (): number => {
     this.#countRead();
-    return EPOCH_MS + Math.floor(this.#context.env.wallUs() / 1_000);
+    const { host, env } = this.#context;
+    return host.simulation.epochMs + Math.floor(env.wallUs() / 1_000);
   };
 
   /** Time since the process started. */
@@ -59,11 +66,27 @@ export class Clocks {
     return this.#context.env.monotonicUs();
   }
 
-  /** Called with each value of `TZ`. All simulated machines share the time zone of the thread. */
-  requestTimeZone(zone: string): void {
-    if (UTC_NAMES.test(zone)) return;
+  get zone(): TimeZone {
+    return this.#mainThread?.zone ?? this.#zone;
+  }
+
+  noteZone(name: string): void {
+    ClockUse.find(this.#context.host)?.zones.add(name);
+  }
+
+  /** Called whenever the process creates a date or reads the wall clock through `Date`. */
+  noteDateUse(): void {
+    ClockUse.find(this.#context.host)?.onDateUse(this.zone);
+  }
+
+  /** Called with each value of `TZ`. As in Node.js, it has no effect in a worker thread. */
+  setTimeZone(zone: string): void {
+    if (this.#mainThread !== undefined) return;
+    const found = TimeZone.find(zone);
+    this.#zone = found ?? TimeZone.UTC;
+    if (found !== null) return;
     const { name: node, simulation } = this.#context.host;
-    const message = `${node} sets TZ to ${JSON.stringify(zone)}, which is not simulated: local time is always UTC. Set TZ to UTC, or pass a timeZone to Intl.`;
+    const message = `${node} sets TZ to ${JSON.stringify(zone)}, which is not simulated, so its local time is UTC. Use an IANA time zone name, such as Europe/Berlin.`;
     simulation.limits.tolerate({ node, feature: 'TZ', message });
   }
 
@@ -97,9 +120,16 @@ export class Clocks {
  * Creates a `Date` constructor that reads the simulated clock. Its instances are ordinary host
  * dates.
  */
-export function createDateClass({ nowMs }: Clocks): DateConstructor {
-  const construct = (date: DateConstructor, parts: unknown[], target: unknown): object =>
-    Reflect.construct(date, parts.length === 0 ? [nowMs()] : parts, target as () => void) as object;
+export function createDateClass(clocks: Clocks): DateConstructor {
+  const nowMs = (): number => {
+    clocks.noteDateUse();
+    return clocks.nowMs();
+  };
+  const construct = (date: DateConstructor, parts: unknown[], target: unknown): object => {
+    clocks.noteDateUse();
+    const ms = parts.length === 0 ? clocks.nowMs() : toTimeMs(parts, clocks.zone);
+    return Reflect.construct(date, [ms], target as () => void) as object;
+  };
   const apply = (date: DateConstructor): string => new date(nowMs()).toString();
   // If `Date.now` has any other value, the process has patched it.
   const hostNow: unknown = Reflect.get(HostDate, 'now');

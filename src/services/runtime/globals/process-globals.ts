@@ -11,6 +11,7 @@ import { createWebAssembly } from './web-assembly.ts';
 import { createMath, type ProcessRng } from './random.ts';
 import { SHARED_GLOBALS } from '../isolation/shared-globals.ts';
 import { withOverrides } from '../built-ins/with-overrides.ts';
+import { registerZoneSource } from './local-time.ts';
 
 /** The part of Temporal that is used here; TypeScript has no types for it yet. */
 interface Temporal {
@@ -110,6 +111,7 @@ export function createProcessGlobals(deps: GlobalDeps): Values {
 
   const names = Object.create(Object.prototype) as Values;
   const globalObject = createGlobalObject(names, deps.assign);
+  registerZoneSource(globalObject, clocks);
   const host = globalThis as unknown as Values;
   for (const name of SHARED_GLOBALS)
     if (name in host && !(name in overrides)) define(names, name, host[name]);
@@ -238,13 +240,13 @@ function createNewerGlobals(clocks: Clocks): Record<string, unknown> {
   };
 }
 
-function createTemporal(host: Temporal, { nowMs }: Clocks): Temporal {
-  const instant = () => host.Instant.fromEpochMilliseconds(nowMs());
-  const zonedDateTimeISO = (zone: unknown = 'UTC') => instant().toZonedDateTimeISO(zone);
+function createTemporal(host: Temporal, clocks: Clocks): Temporal {
+  const instant = () => host.Instant.fromEpochMilliseconds(clocks.nowMs());
+  const zonedDateTimeISO = (zone: unknown = clocks.zone.name) => instant().toZonedDateTimeISO(zone);
   const Now = withOverrides(host.Now, {
     instant,
     zonedDateTimeISO,
-    timeZoneId: () => 'UTC',
+    timeZoneId: () => clocks.zone.name,
     plainDateTimeISO: (zone?: unknown) => zonedDateTimeISO(zone).toPlainDateTime(),
     plainDateISO: (zone?: unknown) => zonedDateTimeISO(zone).toPlainDate(),
     plainTimeISO: (zone?: unknown) => zonedDateTimeISO(zone).toPlainTime(),

@@ -8,6 +8,7 @@ import { Replacements } from '../../../util/index.ts';
 import { serviceGlobal } from './service-global.ts';
 import { blockNames, variableNames } from '../modules/syntax/declared-names.ts';
 import { parseProgram } from '../modules/syntax/es-module.ts';
+import { redirectDateClass } from '../globals/local-time.ts';
 
 type Options = (vm.RunningCodeInNewContextOptions & vm.CreateContextOptions) | string | undefined;
 
@@ -24,7 +25,7 @@ const PRELUDE = new vm.Script(
     const SimulatedDate = new Proxy(ContextDate, {
       apply: () => new ContextDate(now()).toString(),
       construct: (_, args, target) =>
-        Reflect.construct(ContextDate, args.length === 0 ? [now()] : args, target),
+        Reflect.construct(ContextDate, [new own.Date(...args).getTime()], target),
     });
     define(ContextDate, 'now', now);
     define(ContextDate.prototype, 'constructor', SimulatedDate);
@@ -74,7 +75,9 @@ export function createVmModule({ boundary, globals, exposesGc, onLoad }: VmDeps)
       hidden.onUndo(() => Reflect.defineProperty(sandbox, name, property));
     }
     const prepare = PRELUDE.runInContext(context) as (own: object) => typeof globalThis;
-    pinDefaultLocale(new Replacements(), prepare(globals()));
+    const global = prepare(globals());
+    pinDefaultLocale(new Replacements(), global);
+    redirectDateClass(new Replacements(), global.Date);
     hidden.undo();
     if (exposesGc()) Reflect.defineProperty(context, 'gc', { value: () => undefined });
     return context;

@@ -92,7 +92,7 @@ export function createProcessObject(start: ProcessStart, deps: ProcessDeps): Pro
   const fs = (): typeof nodeFs => deps.builtIn('fs') as typeof nodeFs;
   const state = { ...first };
   const env: Record<string, string> = { ...start.env };
-  clocks.requestTimeZone(env['TZ'] ?? '');
+  clocks.setTimeZone(env['TZ'] ?? '');
   const hrtime = (from?: readonly [number, number]): [number, number] => {
     const us = clocks.monotonicUs;
     const [seconds, nanos] = [Math.floor(us / 1e6), (us % 1e6) * 1e3];
@@ -148,7 +148,7 @@ export function createProcessObject(start: ProcessStart, deps: ProcessDeps): Pro
     ...capture.api,
     loadEnvFile: (path: nodeFs.PathLike = '.env') => {
       for (const [name, value] of Object.entries(parseEnv(fs().readFileSync(path, 'utf8'))))
-        env[name] ??= value as string;
+        self.env[name] ??= value as string;
     },
     ref: createRefCaller('ref'),
     unref: createRefCaller('unref'),
@@ -183,7 +183,7 @@ export function createProcessObject(start: ProcessStart, deps: ProcessDeps): Pro
     self.argv.splice(0, Infinity, ...start.argv);
     for (const name of Object.keys(env)) Reflect.deleteProperty(env, name);
     Object.assign(env, start.env);
-    clocks.requestTimeZone(env['TZ'] ?? '');
+    clocks.setTimeZone(env['TZ'] ?? '');
     Object.assign(state, first);
     capture.reset();
   };
@@ -202,12 +202,16 @@ function createRefCaller(name: 'ref' | 'unref'): (target?: Record<PropertyKey, u
 /** Creates `process.env`, which converts assigned values to strings, as in Node.js. */
 function createEnv(variables: Record<string, string>, clocks: Clocks): Record<string, string> {
   const set = (target: object, name: string, value: unknown): boolean => {
-    if (name === 'TZ') clocks.requestTimeZone(String(value));
+    if (name === 'TZ') clocks.setTimeZone(String(value));
     return Reflect.set(target, name, String(value));
   };
   return new Proxy<Record<string, string>>(variables, {
     set,
     defineProperty: (target, name: string, { value }) => set(target, name, value),
+    deleteProperty: (target, name) => {
+      if (name === 'TZ') clocks.setTimeZone('');
+      return Reflect.deleteProperty(target, name);
+    },
   });
 }
 

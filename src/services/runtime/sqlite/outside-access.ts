@@ -1,6 +1,6 @@
 // Gives the checks of a run access to the SQLite databases of its processes.
 
-import { EPOCH_MS, type MachineFiles, type NodeEnv } from '../../../sim/index.ts';
+import { type MachineFiles, type NodeEnv } from '../../../sim/index.ts';
 import { getOrCreate } from '../../../util/index.ts';
 import { SHELL } from './drivers/shell.ts';
 import { OPEN } from './engine/c-api.ts';
@@ -28,7 +28,7 @@ export function openSqliteFile(files: MachineFiles, path: string): Connection {
         context: { env, files },
         boundary,
         clocks: {
-          nowMs: () => EPOCH_MS + Math.floor(host.clock.wallUs(host.nowUs) / 1_000),
+          nowMs: () => host.simulation.epochMs + Math.floor(host.clock.wallUs(host.nowUs) / 1_000),
           wait: () => undefined,
         },
         process: () => ({ cwd: () => '/' }),

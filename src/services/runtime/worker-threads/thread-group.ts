@@ -66,13 +66,13 @@ export class ThreadGroup implements ThreadScheduler {
   current: WorkerThread | null = null;
   /** The number of workers that have been started, which is also the last thread ID. */
   startedCount = 0;
-  readonly #clocks: Clocks;
+  readonly clocks: Clocks;
   readonly #rejections = new EarlyRejections();
   #exit: 'no' | 'listening' | 'unfinished' | 'deferred' = 'no';
 
   constructor(main: ProcessContext, clocks: Clocks) {
     this.main = main;
-    this.#clocks = clocks;
+    this.clocks = clocks;
   }
 
   add(onEnd: ConstructorParameters<typeof WorkerThread>[1]): WorkerThread {
@@ -100,7 +100,7 @@ export class ThreadGroup implements ThreadScheduler {
     if (isWoken()) return;
     const hasSockets = [...this.threads].some((thread) => thread.hasSockets);
     if (canDrain && !hasSockets) {
-      this.#clocks.wait(Math.max(0, untilUs - host.nowUs));
+      this.clocks.wait(Math.max(0, untilUs - host.nowUs));
       return;
     }
     const feature = `Atomics.wait for a worker thread that ${canDrain ? 'uses the network' : 'awaits a promise'}`;
@@ -126,7 +126,7 @@ export class ThreadGroup implements ThreadScheduler {
       while (!isDone() && !main.hasEnded) {
         const task = this.#findNextTask();
         if (task === undefined || task.atUs > untilUs) break;
-        this.#clocks.wait(Math.max(0, task.atUs - main.host.nowUs));
+        this.clocks.wait(Math.max(0, task.atUs - main.host.nowUs));
         task.thread.runTask(task);
       }
       return canDrain;

@@ -1,10 +1,14 @@
 // Overview: HTTP stubs for third-party APIs. A stub matches routes, records requests, and can
 // inject latency, errors and lost responses.
 
+import { STATUS_CODES } from 'node:http';
+
 import {
   ANY_ADDRESS,
-  EPOCH_MS,
+  getMockErrors,
   PRINT,
+  readDateMs,
+  type MockError,
   type NodeEnv,
   type NodeProgram,
   type RandomStream,
@@ -85,7 +89,10 @@ export class HttpServer implements NodeProgram {
   readonly #settings: HttpSettings;
   readonly #records: HttpRecord[];
   readonly #random: RandomStream;
-  readonly #inFlight = new Map<string, { readonly client: Client; readonly raw: Exchange }>();
+  readonly #inFlight = new Map<
+    string,
+    { readonly client: Client; readonly raw: Exchange; readonly fault: MockError | undefined }
+  >();
   #count = 0;
 
   constructor(
@@ -132,9 +139,10 @@ export class HttpServer implements NodeProgram {
   }
 
   onTimer(name: string): void {
-    const { client, raw } = this.#inFlight.get(name)!;
+    const { client, raw, fault } = this.#inFlight.get(name)!;
     this.#inFlight.delete(name);
-    this.#serve(client, raw);
+    // A request is refused if a fault was active when it arrived, or is now.
+    this.#serve(client, raw, fault ?? this.#findFault(client));
     client.isBusy = false;
     this.#readNextRequest(client);
   }
@@ -150,7 +158,7 @@ export class HttpServer implements NodeProgram {
       client.isBusy = true;
       this.#count += 1;
       const name = `${TIMER}${this.#count}`;
-      this.#inFlight.set(name, { client, raw: requests.shift()! });
+      this.#inFlight.set(name, { client, raw: requests.shift()!, fault: this.#findFault(client) });
       const [minMs, maxMs] = this.#settings.latencyMs;
       this.#env.setTimer(name, this.#random.between(minMs * 1_000, maxMs * 1_000));
     } else if (reader.invalidLine !== null) {
@@ -163,7 +171,7 @@ export class HttpServer implements NodeProgram {
     }
   }
 
-  #serve({ connection, end }: Client, raw: Exchange): void {
+  #serve({ connection, end }: Client, raw: Exchange, fault: MockError | undefined): void {
     const { headers, chunks } = raw.request!;
     const [path = '', search = ''] = raw.path.split('?');
     const found = matchRoute(Object.keys(this.#routes), raw.method, path);
@@ -183,9 +191,10 @@ export class HttpServer implements NodeProgram {
     // outcomes.
     const fails = this.#random.chance(Math.round(errorRate * scale));
     const isLost = this.#random.chance(Math.round(lostAnswerRate * scale));
-    const response = fails ? UNAVAILABLE : this.#callHandler(request, found?.route ?? null);
-    const outcome = fails ? 'refused' : isLost ? 'answer lost' : 'answered';
-    const atMs = EPOCH_MS + Math.floor(this.#env.wallUs() / 1_000);
+    const refusal = fault !== undefined ? this.#refuse(fault) : fails ? UNAVAILABLE : null;
+    const response = refusal ?? this.#callHandler(request, found?.route ?? null);
+    const outcome = refusal !== null ? 'refused' : isLost ? 'answer lost' : 'answered';
+    const atMs = readDateMs(this.#env);
     const status = response.status ?? 200;
     const { events } = this.#tcp.simulation.trace;
     const record: HttpRecord = {
@@ -205,7 +214,7 @@ export class HttpServer implements NodeProgram {
       isSafeToRepeat: { value: matchRoute(safeToRepeat, raw.method, path) !== null },
     });
     this.#records.push(record);
-    if (isLost && !fails) {
+    if (outcome === 'answer lost') {
       this.#print(`did ${raw.method} ${path}, and its answer gets lost`);
       connection?.reset();
       return;
@@ -213,6 +222,22 @@ export class HttpServer implements NodeProgram {
     const closes = /close/i.test(headers['connection'] ?? '');
     connection?.write(encodeResponse(response, closes, raw.method === 'HEAD'));
     if (closes) connection?.end();
+  }
+
+  #findFault({ end }: Client): MockError | undefined {
+    return [...getMockErrors(this.#tcp.simulation)].findLast(({ scope }) =>
+      scope.includes(end.peer, this.#env.id),
+    );
+  }
+
+  #refuse({ status, retryAfterUs, retryAfterFormat, effect }: MockError): HttpAnswer {
+    effect.count += 1;
+    const waitS = retryAfterUs / 1_000_000;
+    const dateS = Math.ceil(readDateMs(this.#env) / 1_000) + waitS;
+    const retryAfter =
+      retryAfterFormat === 'date' ? new Date(dateS * 1_000).toUTCString() : String(waitS);
+    const error = STATUS_CODES[status]?.toLowerCase() ?? 'error';
+    return { status, headers: { 'retry-after': retryAfter }, body: { error } };
   }
 
   #print(line: string): void {

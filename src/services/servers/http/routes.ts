@@ -77,8 +77,8 @@ export interface HttpRecord extends HttpRequest {
   readonly event: number;
   readonly status: number;
   /**
-   * `refused` means that the stub returned 503 without running the handler. `answer lost` means
-   * that the handler ran but the client received no response.
+   * `refused` means that the stub returned an error without running the handler. `answer lost`
+   * means that the handler ran but the client received no response.
    */
   readonly outcome: 'answered' | 'refused' | 'answer lost';
   /** Returns true if the client has read the response. */

@@ -1,4 +1,4 @@
-import { EPOCH_MS, type NodeEnv, type NodeId, type RandomStream } from '../../../sim/index.ts';
+import { readDateMs, type NodeEnv, type NodeId, type RandomStream } from '../../../sim/index.ts';
 import type { ErrorCode } from './errors.ts';
 import type { Scheduler } from './scheduler.ts';
 
@@ -35,7 +35,7 @@ export const MS = 1_000;
 
 /** Returns the broker's Unix time. */
 export function getNowMs(env: NodeEnv): number {
-  return EPOCH_MS + Math.floor(env.wallUs() / MS);
+  return readDateMs(env);
 }
 
 /** Returns the items in an order from the seed, for lists that Kafka reads from a hash table. */

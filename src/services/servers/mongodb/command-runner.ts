@@ -1,4 +1,4 @@
-import { EPOCH_MS, type NodeEnv } from '../../../sim/index.ts';
+import { readDateMs, type NodeEnv } from '../../../sim/index.ts';
 import { getCommandName, type Attempt, type Call } from './command.ts';
 import { COMMANDS } from './commands.ts';
 import { Cursors } from './cursors.ts';
@@ -32,7 +32,7 @@ export class CommandRunner {
     const command = COMMANDS.get(name)!;
     validateCommand({ name, body, database }, command.options);
     const random = this.#env.random('mongodb');
-    const nowMs = EPOCH_MS + Math.floor(this.#env.wallUs() / 1_000);
+    const nowMs = readDateMs(this.#env);
     const createCall = (): Call => ({
       ...attempt,
       name,

@@ -1,4 +1,4 @@
-import { CHECK_INVARIANTS, EPOCH_MS, invariant } from '../../../sim/index.ts';
+import { CHECK_INVARIANTS, invariant } from '../../../sim/index.ts';
 import { Store, type Effect } from './store.ts';
 import type { Document, Special, Value } from './values.ts';
 
@@ -17,16 +17,6 @@ export interface OplogEntry {
   readonly effects: readonly Effect[];
   readonly transaction: { readonly lsid: Document; readonly txnNumber: Value } | null;
 }
-
-/** The entry with which the replica set was initiated. */
-const START: OplogEntry = {
-  index: 0,
-  term: 0,
-  time: BigInt(EPOCH_MS / 1_000) << 32n,
-  wallMs: EPOCH_MS,
-  effects: [],
-  transaction: null,
-};
 
 export function toTimestamp(time: bigint): Special {
   const bytes = Buffer.alloc(8);
@@ -53,12 +43,18 @@ interface View {
 
 /** A member's oplog, and the data as of its last entry, its majority point or any other entry. */
 export class Oplog {
-  readonly #entries: OplogEntry[] = [START];
+  readonly #entries: OplogEntry[];
   #committedIndex = 0;
   #appliedIndex = 0;
   #latest: View = { store: new Store(), index: 0 };
   #majority: View = { store: new Store(), index: 0 };
   #snapshot: View | null = null;
+
+  /** The first entry is the one with which the replica set was initiated, at `wallMs`. */
+  constructor(wallMs: number) {
+    const time = BigInt(Math.floor(wallMs / 1_000)) << 32n;
+    this.#entries = [{ index: 0, term: 0, time, wallMs, effects: [], transaction: null }];
+  }
 
   get last(): OplogEntry {
     return this.#entries.at(-1)!;

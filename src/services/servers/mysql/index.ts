@@ -30,10 +30,10 @@ const engines = new EnginePool<SimulatedTcp>();
 export function mysql({ schema = '', database = 'test', port = 3306 }: MysqlOptions = {}): Server {
   const programs = findPrograms();
   const sql = readSchema(schema);
-  const start = () => startServer(programs, database, sql);
+  const start = (dateMs: number) => startServer(programs, database, sql, dateMs);
   return rejectSchemaAccess(({ tcp }, env) => {
     noteHostValue(tcp.machineOf(env.id).host, 'mysql', sql);
     registerEndpoint(env, { kind: 'mysql', keepAlive: KEEP_ALIVE_DEFAULTS, port, database });
-    return new MysqlServer(tcp, env, port, engines.acquire(tcp, env, `${database}\n${sql}`, start));
+    return new MysqlServer(tcp, env, port, engines.acquire(tcp, env, database, sql, start));
   });
 }

@@ -48,7 +48,7 @@ export function postgres({
       tcp,
       env,
       { ...settings, schema: sql },
-      engines.acquire(tcp, env, `${kind}\n${sql}`, start),
+      engines.acquire(tcp, env, kind, sql, start),
     );
   });
 }
@@ -62,15 +62,15 @@ function replicated(settings: PostgresSettings, start: ClusterStart): Server {
 
 interface Startable {
   readonly kind: string;
-  readonly start: () => DatabaseEngine;
+  readonly start: (dateMs: number) => DatabaseEngine;
 }
 
 function pglite(sql: string): Startable {
   const found = findPglite();
-  return { kind: 'pglite', start: () => startPglite(found, sql) };
+  return { kind: 'pglite', start: (dateMs) => startPglite(found, sql, dateMs) };
 }
 
 function real(server: string | true, sql: string): Startable {
   const programs = findPrograms(server);
-  return { kind: programs, start: () => startServer(programs, sql) };
+  return { kind: programs, start: (dateMs) => startServer(programs, sql, dateMs) };
 }

@@ -3,7 +3,7 @@
 
 import {
   ANY_ADDRESS,
-  EPOCH_MS,
+  readDateMs,
   type DiskError,
   type NodeEnv,
   type NodeProgram,
@@ -41,7 +41,7 @@ export class RabbitmqServer implements NodeProgram {
     this.#tcp = tcp;
     this.#port = port;
     this.#journal = new Journal(env, () => this.#broker.entries());
-    const nowMs = (): number => EPOCH_MS + Math.floor(env.wallUs() / 1_000);
+    const nowMs = (): number => readDateMs(env);
     this.#broker = new Broker({
       nowMs,
       wakeAt: ({ settings }, timeMs) => {

@@ -3,7 +3,7 @@
 
 import {
   ANY_ADDRESS,
-  EPOCH_MS,
+  readDateMs,
   type DiskError,
   type Message,
   type NodeEnv,
@@ -305,7 +305,7 @@ export class RedisServer implements NodeProgram {
   }
 
   nowMs(): number {
-    return EPOCH_MS + Math.floor(this.env.wallUs() / 1_000);
+    return readDateMs(this.env);
   }
 
   /** Executes a data command on the client's selected database. */

@@ -33,6 +33,8 @@ export interface DatabaseEngine {
   begin(seed: number, nowUs: number, slot?: number): void;
   /** Ends a run and keeps its committed data under this number. */
   save(slot: number, nowUs: number): void;
+  /** Frees the engine for good. Missing if an idle engine takes little memory. */
+  dispose?(): void;
   /** Drops all connections and rolls back uncommitted transactions. */
   crash(nowUs: number): void;
   /** Does what {@link crash} does, and discards what the server loses when it restarts. */

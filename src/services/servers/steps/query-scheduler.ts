@@ -1,4 +1,4 @@
-import { EPOCH_MS, type NodeEnv } from '../../../sim/index.ts';
+import { getEpochMs, type NodeEnv } from '../../../sim/index.ts';
 import type { Connection } from '../connection.ts';
 import type { DatabaseEngine, EngineResponse } from './engine.ts';
 
@@ -75,7 +75,7 @@ export class QueryScheduler {
 
   /** Returns the server's wall-clock time in µs since the Unix epoch. */
   nowUs(): number {
-    return EPOCH_MS * 1_000 + this.#env.wallUs();
+    return getEpochMs(this.#env) * 1_000 + this.#env.wallUs();
   }
 
   submit(client: DatabaseClient, messages: readonly Buffer[]): void {

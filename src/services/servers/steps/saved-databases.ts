@@ -64,3 +64,8 @@ export function canUseEngine(env: NodeEnv, engine: DatabaseEngine): boolean {
   const { hosts } = IncarnationEnv.hostOf(env).simulation;
   return hosts.every((host) => initialStates.get(host)?.engine !== engine);
 }
+
+/** Makes every state that the engine has saved unavailable. */
+export function discardSavedStates(engine: DatabaseEngine): void {
+  saveCounts.set(engine, Infinity);
+}

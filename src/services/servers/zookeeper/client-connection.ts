@@ -58,6 +58,7 @@ export class ClientConnection {
   /** The session ID, or 0 before the handshake. */
   session = 0;
   readonly #backend: Backend;
+  readonly #epochMs: number;
   readonly #requests: FramedConnection;
   /** The latest transaction that the client has seen, on any server. */
   #seenZxid = 0;
@@ -65,6 +66,7 @@ export class ClientConnection {
   constructor(end: TcpEnd, number: number, backend: Backend) {
     this.number = number;
     this.#backend = backend;
+    this.#epochMs = end.host.simulation.epochMs;
     this.#requests = new FramedConnection(end, MAX_REQUEST_BYTES, {
       request: (bytes) => {
         const reader = new JuteReader(bytes);
@@ -120,7 +122,9 @@ export class ClientConnection {
     const password = reader.data();
     const knowsReadOnly = reader.left > 0;
     const sendConnectResponse = (opened: number): void => {
-      const writer = new JuteWriter().int32(0).int32(opened === 0 ? 0 : timeoutUs / 1_000);
+      const writer = new JuteWriter(this.#epochMs)
+        .int32(0)
+        .int32(opened === 0 ? 0 : timeoutUs / 1_000);
       writer.int64(opened).data(getSessionPassword(opened));
       if (knowsReadOnly) writer.bool(false);
       this.#requests.write(writer.frame());
@@ -250,7 +254,7 @@ export class ClientConnection {
   }
 
   #send(xid: number, zxid: number, code: number, body?: Body): void {
-    const writer = new JuteWriter().int32(xid).int64(zxid).int32(code);
+    const writer = new JuteWriter(this.#epochMs).int32(xid).int64(zxid).int32(code);
     body?.(writer);
     this.#requests.write(writer.frame());
   }

@@ -1,4 +1,3 @@
-import { EPOCH_MS } from '../../../sim/index.ts';
 import type { Stat } from '../../../protocols/locks/zookeeper/index.ts';
 import { BytesReader, BytesWriter } from '../../wire/index.ts';
 
@@ -25,6 +24,14 @@ export class JuteReader extends BytesReader {
 }
 
 export class JuteWriter extends BytesWriter {
+  readonly #epochMs: number;
+
+  /** @param epochMs The date from which the times of znodes count. */
+  constructor(epochMs: number) {
+    super();
+    this.#epochMs = epochMs;
+  }
+
   bool(value: boolean): this {
     return this.uint8(value ? 1 : 0);
   }
@@ -44,7 +51,7 @@ export class JuteWriter extends BytesWriter {
    */
   stat(stat: Stat, dataLength: number): this {
     this.int64(stat.czxid).int64(stat.mzxid);
-    this.int64(EPOCH_MS + stat.ctime).int64(EPOCH_MS + stat.mtime);
+    this.int64(this.#epochMs + stat.ctime).int64(this.#epochMs + stat.mtime);
     this.int32(stat.version).int32(stat.cversion).int32(stat.aversion);
     this.int64(stat.ephemeralOwner).int32(dataLength).int32(stat.numChildren);
     return this.int64(stat.pzxid);

@@ -1,7 +1,7 @@
 import type { RandomStream } from '../../engine/random.ts';
 import type { TargetSelector } from '../target-selector.ts';
 import { defineFault, RANDOM_SERVER, RANDOM_CLIENT } from '../fault-definition.ts';
-import { requiredKey } from '../fault-keys.ts';
+import { omittableKey, requiredKey } from '../fault-keys.ts';
 import { NO_OP, applyToTargets, type TargetNode } from '../node-faults.ts';
 
 const TARGET = requiredKey('target', 'target', 'the nodes whose clocks are affected');
@@ -108,7 +108,30 @@ export const CLOCKS = {
       },
     },
   }),
+  'start-date': defineFault({
+    description:
+      'the run starts at another date than `startDate`; `auto` chooses dates in this way, so that shrinking can tell whether they matter',
+    on: 'clock',
+    keys: {
+      date: requiredKey('date', 'dateMs', 'the date at which all clocks start, before the set-up'),
+      reason: omittableKey('text', 'reason', 'what is special about the date, for the report'),
+    },
+    atOnce: true,
+    endsItself: true,
+    // The simulation was created with this date, so it only remains to be reported.
+    begin: (_action, { world, effect, complete }) => {
+      effect.count += world.servers.length;
+      complete();
+      return { targets: world.servers, end: NO_OP, endAmong: NO_OP };
+    },
+    format: (text) => `start ${describeStart(text)}`,
+    describePast: (text) => `started ${describeStart(text)}`,
+  }),
 };
+
+function describeStart({ date, reason }: Readonly<Record<'date' | 'reason', string>>): string {
+  return `the clocks at ${date}${reason === '' ? '' : ` (${reason})`}`;
+}
 
 function setFrozen({ world, host }: TargetNode, frozen: boolean): void {
   host.clock.setFrozen(frozen, world.simulation.nowUs);

@@ -1,4 +1,5 @@
 import type { WriteDelay } from '../../tcp/simulated-tcp.ts';
+import type { TcpEnd } from '../../tcp/tcp-end.ts';
 import {
   breakConnections,
   ConnectionScope,
@@ -27,6 +28,8 @@ const KEYS = {
     'one random connection (`any`), one that waits for a response (`busy`), one that does not (`idle`), or `all`; default: that of the request in `when`, or else `any`',
   ),
 };
+
+const EXTENSION_STEP_US = 5_000_000;
 
 type RouteText = Readonly<Record<'from' | 'to', string>>;
 
@@ -85,15 +88,17 @@ export const CONNECTIONS = {
     description:
       'all packets of one TCP connection are dropped until the fault ends, and then it is half-open; other connections work',
     on: 'sockets',
-    keys: KEYS,
-    begin: (action, context) =>
-      breakConnections(action, context, ({ middlebox }, client) => {
-        middlebox.blackHole(client);
-        return () => {
-          middlebox.forget(client);
-        };
-      }),
-    format: (text, action) => `drop all packets of ${describePlan(text, action)}`,
+    keys: {
+      ...KEYS,
+      extendBy: omittableKey(
+        'period',
+        'extendByUs',
+        'while the client keeps the connection open, the fault and `duration` last up to this much longer, so that keep-alive timeouts can expire',
+      ),
+    },
+    begin: dropConnections,
+    format: (text, action) =>
+      `drop all packets of ${describePlan(text, action)}${text.extendBy === '' ? '' : ` (up to ${text.extendBy} longer while open)`}`,
     describePast: (text, action, outcome) =>
       `dropped all packets of ${describeHit(text, action, outcome)}`,
     effectUnit: () => ['connection', 'dropped'],
@@ -197,6 +202,28 @@ export const CONNECTIONS = {
     effectUnit: () => ['write', 'delayed'],
   }),
 };
+
+function dropConnections(
+  { extendByUs = 0, ...selector }: ConnectionSelector & { readonly extendByUs?: number },
+  context: FaultContext,
+): ActiveFault {
+  const dropped: TcpEnd[] = [];
+  const fault = breakConnections(selector, context, ({ middlebox }, client) => {
+    middlebox.blackHole(client);
+    dropped.push(client);
+    return () => {
+      // The retransmission that would get the reset may be two minutes away by now, and that wait
+      // would count as the service's time to recover.
+      if (extendByUs > 0 && client.hasUnacknowledgedData) middlebox.reset(client);
+      else middlebox.forget(client);
+    };
+  });
+  const extend = (extendedUs: number): number =>
+    dropped.some(({ isOpen, owner }) => isOpen && owner !== null)
+      ? Math.min(EXTENSION_STEP_US, extendByUs - extendedUs)
+      : 0;
+  return Object.assign(fault, { extend });
+}
 
 /** Delays writes until the returned function is called, which also sends those that still wait. */
 function delayWrites({ world, effect }: FaultContext, getDelayUs: WriteDelay): () => void {

@@ -7,6 +7,7 @@ import { readFileSync } from 'node:fs';
 import { AmbientGuard } from '../../../../sim/index.ts';
 import { getOrCreate, sqliteWasmPath } from '../../../../util/index.ts';
 import type { CApi } from './c-api.ts';
+import { getActiveZone } from '../../globals/local-time.ts';
 
 /** The part of the engine that the C runtime works on. */
 interface Heap {
@@ -222,7 +223,7 @@ function compileAdapter(signature: string): object {
 
 /**
  * The functions that SQLite's C runtime needs besides the VFS. The environment is empty, and local
- * time is UTC, as everywhere in the simulation.
+ * time is that of the calling process.
  */
 function createSystemImports(heap: Heap): object {
   return {
@@ -235,7 +236,9 @@ function createSystemImports(heap: Heap): object {
     environ_get: () => 0,
     _tzset_js: () => 0,
     _localtime_js: (timeS: bigint, struct: number) => {
-      for (const [index, field] of splitTime(Number(timeS) * 1_000).entries())
+      for (const [index, field] of splitTime(
+        getActiveZone().toLocalMs(Number(timeS) * 1_000),
+      ).entries())
         heap.writeInt(struct + 4 * index, field);
     },
   };
@@ -248,6 +251,7 @@ function splitTime(timeMs: number): number[] {
   const dayOfYear = Math.floor((timeMs - Date.UTC(year, 0, 1)) / MS_PER_DAY);
   const time = [date.getUTCSeconds(), date.getUTCMinutes(), date.getUTCHours()];
   const day = [date.getUTCDate(), date.getUTCMonth(), year - 1900, date.getUTCDay(), dayOfYear];
+  // SQLite reads neither of these.
   const [isSummerTime, offsetS] = [0, 0];
   return [...time, ...day, isSummerTime, offsetS];
 }

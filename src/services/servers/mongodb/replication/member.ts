@@ -5,8 +5,9 @@
 
 import {
   CHECK_INVARIANTS,
-  EPOCH_MS,
+  getEpochMs,
   invariant,
+  readDateMs,
   type NodeEnv,
   type NodeId,
 } from '../../../../sim/index.ts';
@@ -41,7 +42,7 @@ const RECOVERY_US = 100_000;
 const HEARTBEATS_PER_TIMEOUT = 5;
 
 export class Member {
-  readonly oplog = new Oplog();
+  readonly oplog: Oplog;
   readonly journal: Journal;
   readonly election: Election;
   readonly sync: OplogSync;
@@ -49,7 +50,7 @@ export class Member {
   readonly settings: MemberSettings;
   state: MemberState = 'RECOVERING';
   term = 1;
-  clusterTime = this.oplog.last.time;
+  clusterTime: bigint;
   /** False on a primary that is still catching up, or that is about to step down. */
   isWritable = false;
   isCatchingUp = false;
@@ -71,6 +72,8 @@ export class Member {
     listener: MemberListener,
   ) {
     this.#env = env;
+    this.oplog = new Oplog(getEpochMs(env));
+    this.clusterTime = this.oplog.last.time;
     this.#startedUs = env.monotonicUs();
     this.members = members;
     this.settings = settings;
@@ -81,7 +84,7 @@ export class Member {
   }
 
   get nowMs(): number {
-    return EPOCH_MS + Math.floor(this.#env.wallUs() / 1_000);
+    return readDateMs(this.#env);
   }
 
   get majority(): number {

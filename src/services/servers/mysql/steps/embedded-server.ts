@@ -3,7 +3,6 @@ import { renameSync, rmSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 
-import { EPOCH_MS } from '../../../../sim/index.ts';
 import { createDataDirectory } from '../../steps/cached-directory.ts';
 import { createSchemaAccessError } from '../../steps/host-access.ts';
 import { SupervisedProgram } from '../../steps/supervised-program.ts';
@@ -61,14 +60,14 @@ export class EmbeddedServer {
   }
 
   /** Creates the database that every run starts from, and returns the server's version. */
-  async prepare(database: string, schema: string): Promise<string> {
+  async prepare(database: string, schema: string, dateMs: number): Promise<string> {
     const refused = findHostStatement(schema);
     if (refused !== null) throw createSchemaAccessError(refused);
     const data = join(this.#folder, 'first');
     this.#initialize(data);
     const session = await RealSession.open(await this.#start(data));
     const name = `\`${database.replaceAll('`', '``')}\``;
-    await session.query(`set timestamp = ${EPOCH_MS / 1_000}, rand_seed1 = 1, rand_seed2 = 1`);
+    await session.query(`set timestamp = ${dateMs / 1_000}, rand_seed1 = 1, rand_seed2 = 1`);
     await session.query(`create database ${name}; use ${name}`);
     if (schema.trim() !== '') await loadSchema(session, schema);
     const [[version]] = (await session.rows('select version()')) as [[string]];

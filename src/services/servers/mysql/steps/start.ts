@@ -33,9 +33,10 @@ export function startServer(
   programs: MariadbPrograms,
   database: string,
   schema: string,
+  dateMs: number,
 ): ServerEngine {
   const thread = new HostThread(workerUrl('mysql'));
-  const start: MysqlStart = { call: 'start', programs, database, schema };
+  const start: MysqlStart = { call: 'start', programs, database, schema, dateMs };
   return new ServerEngine(
     new CallRecorder(thread),
     runPhase('initializing MySQL', () => thread.call<string>(start)),

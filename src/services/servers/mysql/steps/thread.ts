@@ -8,14 +8,15 @@ export interface MysqlStart {
   readonly programs: MariadbPrograms;
   readonly database: string;
   readonly schema: string;
+  readonly dateMs: number;
 }
 
 let server: EmbeddedServer | null = null;
 
 serveSteps(
-  ({ programs, database, schema }: MysqlStart) => {
+  ({ programs, database, schema, dateMs }: MysqlStart) => {
     server = new EmbeddedServer(programs);
-    return server.prepare(database, schema);
+    return server.prepare(database, schema, dateMs);
   },
   async (seed, slot) => new MariadbStepper(await server!.restart(slot), seed),
   (slot) => server!.save(slot),

@@ -77,8 +77,10 @@ export class PgliteEngine implements DatabaseEngine {
   onLimit: ((connection: number, feature: string) => void) | null = null;
   /** Called with the SQL of each request that starts outside a transaction. */
   onAutocommit: ((connection: number, sql: string) => void) | null = null;
+  readonly dispose: () => void;
 
   constructor(thread: HostThread, version: string) {
+    this.dispose = thread.terminate.bind(thread);
     this.recorder = new CallRecorder(thread);
     this.version = version;
   }

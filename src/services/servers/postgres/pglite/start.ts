@@ -46,9 +46,13 @@ function resolvePglite(): Pglite | null {
   return null;
 }
 
-export function startPglite({ file, version }: Pglite, schema: string): PgliteEngine {
+export function startPglite(
+  { file, version }: Pglite,
+  schema: string,
+  dateMs: number,
+): PgliteEngine {
   const thread = new HostThread(workerUrl('pglite'));
-  const start: PgliteCall = { call: 'start', package: file, version, schema };
+  const start: PgliteCall = { call: 'start', package: file, version, schema, dateMs };
   return new PgliteEngine(
     thread,
     runPhase('initializing PGlite', () => thread.call<string>(start)),

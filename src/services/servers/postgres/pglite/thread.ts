@@ -20,6 +20,7 @@ export type PgliteCall =
       readonly package: string;
       readonly version: string;
       readonly schema: string;
+      readonly dateMs: number;
     }
   /** Restores the database to its state just after the schema was loaded, or to a saved one. */
   | {
@@ -74,6 +75,7 @@ async function start({
   package: file,
   version,
   schema,
+  dateMs,
 }: PgliteCall & { call: 'start' }): Promise<string> {
   const { PGlite } = (await import(pathToFileURL(file).href)) as { PGlite: PgliteClass };
   // Smaller buffers leave less memory to restore for each run.
@@ -98,7 +100,7 @@ async function start({
   // snapshot is taken.
   await database.exec('do $$ begin perform 1; end $$');
   for (const name of LIBRARIES) await database.exec(`load '${name}'`);
-  globals.startBatch(EPOCH_MS * 1_000);
+  globals.startBatch(dateMs * 1_000);
   database.mod.FS.writeFile(CONTEXT_FILE, '{"pid":0,"backends":[],"locks":[]}');
   await database.exec(PGLITE_FUNCTIONS);
   if (schema !== '') await loadSchema(schema);

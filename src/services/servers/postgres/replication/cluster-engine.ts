@@ -7,9 +7,9 @@ import type { ClusterCall, MemberCall, MemberResult } from './physical/calls.ts'
 export class ClusterEngine extends ServerEngine {
   readonly #thread: HostThread;
 
-  constructor(programs: string, schema: string) {
+  constructor(programs: string, schema: string, dateMs: number) {
     const thread = new HostThread(workerUrl('postgres-cluster'));
-    const start: ClusterCall = { call: 'start', programs, schema };
+    const start: ClusterCall = { call: 'start', programs, schema, dateMs };
     super(
       thread,
       runPhase('initializing PostgreSQL', () => thread.call<string>(start)),

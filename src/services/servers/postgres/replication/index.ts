@@ -1,4 +1,4 @@
-import { EPOCH_MS, type NodeEnv, type SimulatedTcp } from '../../../../sim/index.ts';
+import { getEpochMs, type NodeEnv, type SimulatedTcp } from '../../../../sim/index.ts';
 import { getOrCreate } from '../../../../util/index.ts';
 import { findCluster } from '../../cluster.ts';
 import { EnginePool } from '../../steps/engine-pool.ts';
@@ -28,10 +28,10 @@ export function getControlPlane(
   const planes = getOrCreate(runs, tcp, () => new Map<string, ControlPlane>());
   const known = planes.get(cluster.name);
   if (known !== undefined) return known;
-  const start = (): ClusterEngine => new ClusterEngine(programs, schema);
-  const engine = engines.acquire(tcp, env, `${programs}\n${schema}`, start);
+  const start = (dateMs: number): ClusterEngine => new ClusterEngine(programs, schema, dateMs);
+  const engine = engines.acquire(tcp, env, programs, schema, start);
   const seed = tcp.simulation.streams.get(`postgres/${cluster.name}`).below(0x1_0000_0000);
-  engine.begin(seed, EPOCH_MS * 1_000 + env.wallUs(), findInitialState(env)?.slot);
+  engine.begin(seed, getEpochMs(env) * 1_000 + env.wallUs(), findInitialState(env)?.slot);
   const control = new ControlPlane(tcp, cluster, engine, replication);
   planes.set(cluster.name, control);
   return control;

@@ -1,7 +1,7 @@
 // Overview: The parts of a PostgreSQL session that depend on time or on other sessions: timeouts,
 // deadlock checks, `pg_sleep` and signals. They run in simulated time, in front of either engine.
 
-import { EPOCH_MS, type NodeEnv } from '../../../../sim/index.ts';
+import { getEpochMs, type NodeEnv } from '../../../../sim/index.ts';
 import type { DatabaseEngine, EngineResponse, Login } from '../../steps/engine.ts';
 import { HOST_ACCESS_ADVICE } from '../../steps/host-access.ts';
 import type { ScheduledEngine } from '../../steps/query-scheduler.ts';
@@ -99,7 +99,7 @@ export class Sessions implements ScheduledEngine {
     this.#env = env;
     this.#engine = engine;
     this.#host = host;
-    this.#startedUs = EPOCH_MS * 1_000 + env.wallUs();
+    this.#startedUs = getEpochMs(env) * 1_000 + env.wallUs();
     this.waitReason = engine.waitReason;
     this.maxWaitUs = engine.maxWaitUs;
   }

@@ -23,7 +23,7 @@ import { CHECKPOINT_SQL, getRestartSql } from '../sessions/recovery.ts';
 import { rewriteSql, TIMEOUT_SETTINGS } from '../sessions/rewrite-sql.ts';
 import { serveRewrite } from './dynamic-sql.ts';
 import { RealSession } from './real-session.ts';
-import { HOST_FUNCTIONS } from './simulated-functions.ts';
+import { HOST_FUNCTIONS, SCHEMA_DATE } from './simulated-functions.ts';
 
 /** These settings disable background activity, and leave timeouts and deadlocks to the simulation. */
 const SETTINGS = {
@@ -99,12 +99,12 @@ export class EmbeddedServer {
   }
 
   /** Creates the database that every run starts from, and returns the server's version. */
-  async prepare(schema: string): Promise<string> {
+  async prepare(schema: string, dateMs: number): Promise<string> {
     const data = join(this.folder, 'first');
     this.#initialize(data);
     await this.#start(data);
     const session = await RealSession.open(this.folder);
-    await session.query(HOST_FUNCTIONS);
+    await session.query(HOST_FUNCTIONS.replaceAll(SCHEMA_DATE, new Date(dateMs).toISOString()));
     if (schema !== '') await loadSchema(session, schema);
     const version = await session.value('show server_version');
     await session.query(CHECKPOINT_SQL);

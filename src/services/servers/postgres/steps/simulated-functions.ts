@@ -16,9 +16,12 @@ import { CANCEL_ERROR_FUNCTION } from './cancel-errors.ts';
 const readLine = (line: number, pid = 'host_pg_backend_pid()'): string =>
   `splitbrain_read(${pid}, ${line})`;
 
+/** A placeholder for the time in the session that loads the schema, which has no file. */
+export const SCHEMA_DATE = '<schema date>';
+
 /** Calls the built-in parser directly, because the replaced one may ask for the time. */
 const readTime = (line: number, pid?: string): string =>
-  `timestamptz_in(textout(coalesce(${readLine(line, pid)}, '2026-01-01 00:00+00')), 0, -1)`;
+  `timestamptz_in(textout(coalesce(${readLine(line, pid)}, '${SCHEMA_DATE}')), 0, -1)`;
 
 const TIMES = { now: 1, transaction_timestamp: 1, statement_timestamp: 2 };
 /** The columns of the replaced views that hold a time, with their lines. */

@@ -46,9 +46,9 @@ export function hasPostgres(): boolean {
   }
 }
 
-export function startServer(programs: string, schema: string): ServerEngine {
+export function startServer(programs: string, schema: string, dateMs: number): ServerEngine {
   const thread = new HostThread(workerUrl('postgres'));
-  const start: PostgresStart = { call: 'start', programs, schema };
+  const start: PostgresStart = { call: 'start', programs, schema, dateMs };
   return new ServerEngine(
     new CallRecorder(thread),
     runPhase('initializing PostgreSQL', () => thread.call<string>(start)),

@@ -7,14 +7,15 @@ export interface PostgresStart {
   readonly call: 'start';
   readonly programs: string;
   readonly schema: string;
+  readonly dateMs: number;
 }
 
 let server: EmbeddedServer | null = null;
 
 serveSteps(
-  ({ programs, schema }: PostgresStart) => {
+  ({ programs, schema, dateMs }: PostgresStart) => {
     server = new EmbeddedServer(programs);
-    return server.prepare(schema);
+    return server.prepare(schema, dateMs);
   },
   async (seed, slot) => new PostgresStepper(await server!.restart(slot), seed),
   (slot) => server!.save(slot),

@@ -49,7 +49,7 @@ export class ClusterMode implements ServerMode {
   readonly elections = new Elections(this);
   readonly ownership = new SlotOwnership(this);
   readonly migration = new KeyMigration(this);
-  readonly #resharder: Resharder | null;
+  readonly #resharder: Resharder;
 
   constructor(server: RedisServer, { members, index }: Cluster, options: ClusterOptions) {
     const { env, tcp } = server;
@@ -82,7 +82,7 @@ export class ClusterMode implements ServerMode {
       },
     });
     this.detector = new FailureDetector(this, env.incarnation === 1);
-    this.#resharder = reshardEveryMs === null ? null : new Resharder(this, reshardEveryMs);
+    this.#resharder = new Resharder(this, reshardEveryMs);
   }
 
   /** Failure detection uses the monotonic clock. */
@@ -111,7 +111,7 @@ export class ClusterMode implements ServerMode {
     this.bus.retransmit(this.nodeTimeoutMs);
     this.detector.onRound();
     this.elections.advance();
-    this.#resharder?.onRound();
+    this.#resharder.onRound();
     this.#redirectBlockedClients();
     this.saveIfChanged();
   }
@@ -218,7 +218,7 @@ export class ClusterMode implements ServerMode {
       case 'ClusterOfferSlot':
       case 'ClusterPullSlot':
       case 'ClusterSlotEmpty':
-        this.#resharder?.onStep(sender, message);
+        this.#resharder.onStep(sender, message);
     }
   }
 

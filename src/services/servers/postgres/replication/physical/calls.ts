@@ -30,7 +30,12 @@ export interface MemberResult {
 
 export type ClusterCall =
   /** `programs` is the directory that contains `initdb` and `postgres`. */
-  | { readonly call: 'start'; readonly programs: string; readonly schema: string }
+  | {
+      readonly call: 'start';
+      readonly programs: string;
+      readonly schema: string;
+      readonly dateMs: number;
+    }
   | Extract<ServerCall, { readonly call: 'begin' | 'save' | 'crash' }>
   /** Discards a member's data. Its next call rebuilds it as a standby. */
   | { readonly call: 'discard'; readonly member: number }

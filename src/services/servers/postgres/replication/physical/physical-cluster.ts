@@ -42,8 +42,8 @@ export class PhysicalCluster {
     this.#members.set(0, new PhysicalMember(this.#first));
   }
 
-  prepare(schema: string): Promise<string> {
-    return this.#first.prepare(`${STATUS_FUNCTIONS}\n${schema}`);
+  prepare(schema: string, dateMs: number): Promise<string> {
+    return this.#first.prepare(`${STATUS_FUNCTIONS}\n${schema}`, dateMs);
   }
 
   async begin(request: BeginCall): Promise<void> {

@@ -8,7 +8,7 @@ serveThread((request: ClusterCall): Promise<unknown> => {
   switch (request.call) {
     case 'start':
       cluster = new PhysicalCluster(request.programs);
-      return cluster.prepare(request.schema);
+      return cluster.prepare(request.schema, request.dateMs);
     case 'begin':
       return cluster!.begin(request);
     case 'crash':
