@@ -1,6 +1,6 @@
 import type { PendingTimer } from '../../node-internals/index.ts';
 import type { NodeHost, Simulation } from '../../sim/index.ts';
-import { isInternalFile, type TimeZone } from '../../util/index.ts';
+import type { TimeZone } from '../../util/index.ts';
 import { captureFrames } from './call-site-tracker.ts';
 import { findPackageName } from './caller.ts';
 import { isServiceScript } from './modules/service-script.ts';
@@ -57,9 +57,9 @@ export class ClockUse {
     if (this.schedulesWork || this.#samples > MAX_SAMPLES) return;
     const files = captureFrames()
       .map((frame) => frame.getFileName() ?? '')
-      .filter((file) => file !== '' && !isInternalFile(file));
+      .filter((file) => isServiceScript(file) || file.startsWith('node:'));
     const caller = files.find((file) => !DATE_LIBRARY.test(findPackageName(file) ?? ''));
-    if (caller === undefined || caller.startsWith('node:') || !isServiceScript(caller)) return;
+    if (caller === undefined || caller.startsWith('node:')) return;
     this.readsClock = true;
     const name = findPackageName(caller);
     if (name === null) this.#hasOwnUse = true;

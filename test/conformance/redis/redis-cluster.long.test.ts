@@ -11,9 +11,12 @@ import { findFreePorts } from '../free-ports.ts';
 import { until } from '../replication/until.ts';
 import { RealRedis } from './real-redis.ts';
 import { generateCommands } from './redis-wire-commands.ts';
+import { redis } from '../../../src/api/services.ts';
+import { runFaults } from '../../sim/faults/service-faults.ts';
 
 const project = join(import.meta.dirname, '..');
 const entry = join(project, 'programs/redis-cluster.cjs');
+const slotProgram = join(project, 'programs/redis-slot-move.cjs');
 const RANDOM_COMMANDS = 1_500;
 /** These would change the state of the connection, or how the client reads replies. */
 const STATEFUL = /^(?:MULTI|EXEC|DISCARD|SELECT|HELLO|RESET|QUIT|[PS]?(?:UN)?SUBSCRIBE)$/i;
@@ -99,5 +102,57 @@ test(
     const simulated = await runOnSimulatedCluster();
     expect(simulated).toEqual(await runOnRealCluster());
     expect(simulated.at(-1)).toBe('done');
+  },
+);
+
+/** Takes the steps of `redis-cli --cluster reshard`. */
+async function moveRealSlot(): Promise<readonly string[]> {
+  const [source, target] = (await startRealCluster()) as [RealRedis, RealRedis];
+  const setSlot = async (node: RealRedis, state: string, other: RealRedis) =>
+    node.send([
+      'CLUSTER',
+      'SETSLOT',
+      '3300',
+      state,
+      (await other.send(['CLUSTER', 'MYID'])) as string,
+    ]);
+  const migrate = (key: string) =>
+    source.send(['MIGRATE', '127.0.0.1', String(target.port), key, '0', '60000']);
+  const child = spawn(process.execPath, [slotProgram], {
+    env: { NODES: `127.0.0.1:${source.port}` },
+    stdio: ['ignore', 'pipe', 'inherit'],
+    timeout: 60_000,
+  });
+  const lines: string[] = [];
+  for await (const line of createInterface(child.stdout)) {
+    lines.push(line);
+    if (line === 'ready') {
+      await setSlot(target, 'IMPORTING', source);
+      await setSlot(source, 'MIGRATING', target);
+      await migrate('{b}1');
+    } else if (line === 'split') {
+      await migrate('{b}2');
+      for (const node of [target, source]) await setSlot(node, 'NODE', target);
+    }
+  }
+  return lines;
+}
+
+test(
+  'a move-slot fault looks like a real resharding',
+  { ...REAL_SERVER_WITH_EXPIRY, timeout: 120_000 },
+  async () => {
+    const { log } = await runFaults(
+      [{ kind: 'move-slot', target: 'cache', at: '500ms', for: '1500ms' }],
+      {
+        services: {
+          cache: redis({ cluster: 3 }),
+          app: { entry: slotProgram, env: { NODES: '10.0.0.1:6379' } },
+        },
+        duration: '5s',
+      },
+    );
+    expect(log('app')).toEqual(await moveRealSlot());
+    expect(log('app').join()).toMatch(/ASK.*TRYAGAIN.*sunsubscribe.*MOVED/);
   },
 );

@@ -92,6 +92,18 @@ describe('the faults that auto draws', () => {
     expect(kinds).not.toContain('failing-names');
   });
 
+  it('extend silent drops, unless a client may rely on the quiet period', async () => {
+    const countExtended = async (until: string): Promise<number> => {
+      const seeds = await drawSeeds(
+        { ...WITH_REDIS, faults: { profile: 'auto', until }, duration: '5s' },
+        50,
+      );
+      return seeds.filter((faults) => faults.some(({ action }) => 'extendByUs' in action)).length;
+    };
+    expect(await countExtended('4s')).toBeGreaterThanOrEqual(5);
+    expect(await countExtended('1s')).toBe(0);
+  });
+
   it('leave the service running in at least half of the seeds', async () => {
     const seeds = await drawSeeds(WITH_REDIS);
     const restartsApi = ({ action }: Fault) =>

@@ -8,7 +8,7 @@ import { define } from '../../scenario/lifecycle/support.ts';
 import type { Definition } from '../../scenario/service-runs.ts';
 
 export function program(
-  name: 'api' | 'caller' | 'subscriber',
+  name: 'api' | 'caller' | 'scheduler' | 'subscriber',
   env: Record<string, string> = {},
 ): Service {
   return { entry: new URL(`programs/${name}.cjs`, import.meta.url), env };
@@ -29,7 +29,9 @@ export async function runFaults(faults: object[], definition: Definition = {}, s
   return {
     result,
     report,
-    text: describeOutcome(result.schedule[0]!.action, report),
+    get text() {
+      return describeOutcome(result.schedule[0]!.action, report);
+    },
     log: (node: string) => listLines(result, node).map(({ text }) => text),
     timeMs: (node: string, line: string) =>
       listLines(result, node).find(({ text }) => text === line)!.timeUs / 1_000,

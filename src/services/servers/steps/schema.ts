@@ -18,11 +18,11 @@ const RUNS_QUERIES = /\b(?:into|insert|copy|select|call|do)\b/i;
 
 /**
  * Returns the date at which the schema is loaded. Each date needs an engine of its own, so a schema
- * that cannot store the time always gets the default.
+ * that cannot store the time gets the default.
  */
 export function getSchemaDateMs(env: NodeEnv, sql: string): number {
   const epochMs = getEpochMs(env);
-  return epochMs !== EPOCH_MS && READS_CLOCK.test(sql) && RUNS_QUERIES.test(sql)
-    ? epochMs
-    : EPOCH_MS;
+  // PGlite's timers overflow if its clock goes back by weeks.
+  if (epochMs <= EPOCH_MS) return epochMs;
+  return READS_CLOCK.test(sql) && RUNS_QUERIES.test(sql) ? epochMs : EPOCH_MS;
 }

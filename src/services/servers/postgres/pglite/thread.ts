@@ -88,7 +88,7 @@ async function start({
   }
   // An initialisation has used the clock and the generator, which must not affect the schema.
   globals.seed(1);
-  globals.startBatch(EPOCH_MS * 1_000);
+  globals.startBatch(dateMs * 1_000);
   const extensions = loadExtensions(file);
   // Always load from the archive, because a freshly initialised database has a different state.
   const loadDataDir = new Blob([archive]);
