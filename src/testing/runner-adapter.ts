@@ -78,6 +78,5 @@ export function formatRerunCommand(command: readonly string[], name: string, fil
 
 export type { CampaignTestOptions } from './campaign-test.ts';
 export type { SimTestOptions } from './sim-test.ts';
-export type { FaultPlan } from './fault-plan.ts';
 export type { Happening, SimWorld } from './sim-world.ts';
 export type { NodeSource } from '../scenario/index.ts';

@@ -51,7 +51,7 @@ const sections = Object.values(PROTOCOLS).map(({ name, configTable }) => ({
 const text = `# Configuration keys
 
 The keys of a scenario's \`config\` section, by protocol. All are optional. Durations are written \`500us\`, \`150ms\`, \`2s\`
-or \`1m\`. A value has the type of its default. A key that several protocols share is described once.
+or \`1m\`, and also take \`h\` and \`d\`. A value has the type of its default. A key that several protocols share is described once.
 \`splitbrain list --protocols raft\` prints all keys of one protocol.
 
 ${renderProtocolSections(

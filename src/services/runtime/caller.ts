@@ -1,5 +1,6 @@
 import { isInternalFile } from '../../util/index.ts';
 import { captureFrames, findPlace, formatUserFile } from './call-site-tracker.ts';
+import { isServiceScript } from './modules/service-script.ts';
 
 export interface Caller {
   /** The innermost line of the user's own code, such as `src/jobs.js:12`. */
@@ -25,7 +26,14 @@ export function findCaller(): Caller {
   return { line: null, packageName };
 }
 
+/** Lists the package of each frame up to the first one of Node.js. Null is the user's own code. */
+export function listCallingPackages(): (string | null)[] {
+  const files = captureFrames().map((frame) => frame.getFileName() ?? '');
+  const end = files.findIndex((file) => file.startsWith('node:'));
+  return (end < 0 ? files : files.slice(0, end)).filter(isServiceScript).map(findPackageName);
+}
+
 /** Returns null for a file that is not in an installed package. */
-export function findPackageName(path: string): string | null {
+function findPackageName(path: string): string | null {
   return PACKAGE_NAME.exec(path.replaceAll('\\', '/'))?.[1] ?? null;
 }

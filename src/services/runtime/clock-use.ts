@@ -1,15 +1,12 @@
 import type { PendingTimer } from '../../node-internals/index.ts';
 import type { NodeHost, Simulation } from '../../sim/index.ts';
 import type { TimeZone } from '../../util/index.ts';
-import { captureFrames } from './call-site-tracker.ts';
-import { findPackageName } from './caller.ts';
-import { isServiceScript } from './modules/service-script.ts';
 
 /** Job queues such as BullMQ and pg-boss compute their schedules with one of these, too. */
 const SCHEDULER = /(?:^|[/-])cron|schedule|^(?:agenda|bree|rrule)$|later$/;
 /** These read the clock for their caller. */
 const DATE_LIBRARY = /^(?:@?date-fns|dayjs|luxon|moment|@js-joda)|temporal/;
-/** Longer than the timers of Node's own HTTP server, and than most timeouts. */
+/** Longer than the timers of `node:http`, and than most timeouts. */
 const LONG_TIMER_MS = 30_000;
 /** Each costs a stack trace. */
 const MAX_SAMPLES = 5_000;
@@ -51,17 +48,14 @@ export class ClockUse {
     this.#isInTimers = true;
   }
 
-  onDateUse(zone: TimeZone): void {
+  /** @param listCallers `listCallingPackages`, which the live report could not import. */
+  onDateUse(zone: TimeZone, listCallers: () => readonly (string | null)[]): void {
     this.zones.add(zone.name);
     this.#samples += 1;
     if (this.schedulesWork || this.#samples > MAX_SAMPLES) return;
-    const files = captureFrames()
-      .map((frame) => frame.getFileName() ?? '')
-      .filter((file) => isServiceScript(file) || file.startsWith('node:'));
-    const caller = files.find((file) => !DATE_LIBRARY.test(findPackageName(file) ?? ''));
-    if (caller === undefined || caller.startsWith('node:')) return;
+    const name = listCallers().find((caller) => !DATE_LIBRARY.test(caller ?? ''));
+    if (name === undefined) return;
     this.readsClock = true;
-    const name = findPackageName(caller);
     if (name === null) this.#hasOwnUse = true;
     else this.schedulesWork = SCHEDULER.test(name);
   }

@@ -3,7 +3,7 @@ import type { NodeId } from '../engine/env.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { ClusterLayout } from '../primaries/primaries.ts';
 
-/** What a `move-slot` fault needs to know about a node of a Redis Cluster. */
+/** A node of a Redis Cluster, as a `move-slot` fault sees it. */
 export interface SlotOwner {
   /** Returns the slot of a key or sharded channel, or null if the node does not own it. */
   findSlot(key: string): number | null;

@@ -236,7 +236,7 @@ const VALUES: readonly BadScenario[] = [
   {
     mistake: 'a duration above the maximum',
     yaml: 'duration: @@99999999999999999999s',
-    expected: [matchMessage('duration:', '500000m', '"99999999999999999999s"')],
+    expected: [matchMessage('duration:', '366d', '"99999999999999999999s"')],
   },
   {
     mistake: 'a duration without its unit',

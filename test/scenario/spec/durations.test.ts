@@ -78,7 +78,7 @@ describe('a malformed duration', () => {
       null,
       null,
       '3720.5s',
-      '1560m',
+      '26h',
       null,
       '5400s',
       null,
@@ -100,13 +100,13 @@ describe('a malformed duration', () => {
   });
 
   it('that may be negative keeps its sign', () => {
-    const fixes = ['-5', '-1h', '"-2 sec"'].map(
+    const fixes = ['-5', '-1hour', '"-2 sec"'].map(
       (by) =>
         findProblems(
           scenarioText(`faults: [{ id: f, at: 1s, kind: clock-step, target: n1, by: ${by} }]`),
         ).texts[0]!.split(' / ')[1],
     );
-    expect(fixes).toEqual(['write the unit: -5ms', 'write -60m', 'write -2s']);
+    expect(fixes).toEqual(['write the unit: -5ms', 'write -1h', 'write -2s']);
   });
 
   it('of zero length is reported at the `duration` key', () => {

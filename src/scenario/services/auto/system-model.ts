@@ -42,7 +42,7 @@ export interface SystemModel {
   readonly maxExtensionUs: number;
 }
 
-export interface Period {
+interface Period {
   readonly fromUs: number;
   readonly untilUs: number;
 }

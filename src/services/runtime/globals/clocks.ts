@@ -4,6 +4,7 @@ import type { ProcessContext } from '../process-context.ts';
 import { TimeZone } from '../../../util/index.ts';
 import { toTimeMs } from './local-time.ts';
 import { ClockUse } from '../clock-use.ts';
+import { listCallingPackages } from '../caller.ts';
 
 /** Code that reads the clock more often than this in one event is assumed to be busy-waiting. */
 const MAX_FREE_READS = 1_000;
@@ -76,7 +77,7 @@ export class Clocks {
 
   /** Called whenever the process creates a date or reads the wall clock through `Date`. */
   noteDateUse(): void {
-    ClockUse.find(this.#context.host)?.onDateUse(this.zone);
+    ClockUse.find(this.#context.host)?.onDateUse(this.zone, listCallingPackages);
   }
 
   /** Called with each value of `TZ`. As in Node.js, it has no effect in a worker thread. */

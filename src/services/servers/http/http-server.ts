@@ -234,8 +234,9 @@ export class HttpServer implements NodeProgram {
     effect.count += 1;
     const waitS = retryAfterUs / 1_000_000;
     const dateS = Math.ceil(readDateMs(this.#env) / 1_000) + waitS;
-    const retryAfter =
-      retryAfterFormat === 'date' ? new Date(dateS * 1_000).toUTCString() : String(waitS);
+    // eslint-disable-next-line determinism/no-ambient-clock, no-restricted-globals -- it only formats
+    const date = new Date(dateS * 1_000).toUTCString();
+    const retryAfter = retryAfterFormat === 'date' ? date : String(waitS);
     const error = STATUS_CODES[status]?.toLowerCase() ?? 'error';
     return { status, headers: { 'retry-after': retryAfter }, body: { error } };
   }
