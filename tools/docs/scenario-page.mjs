@@ -136,7 +136,7 @@ ${renderTable(HEAD, topLevel)}
 
 | format | examples |
 | --- | --- |
-| duration | \`500us\`, \`150ms\`, \`2s\`, \`1m\` |
+| duration | \`500us\`, \`150ms\`, \`2s\`, \`1m\`, \`2h\`, \`1d\` |
 | percentage | \`5%\`, \`0.1%\` |
 | latency | \`5ms\`, \`[1ms, 10ms]\` (uniform), \`{ exponential: { min: 1ms, mean: 5ms } }\`, \`{ lognormal: { median: 5ms, sigma: 0.5 } }\`, \`{ bimodal: { fast: 1ms, slow: 50ms, slowShare: 1% } }\` |
 | target | a node, a list of nodes, \`leader\`, \`follower\`, \`candidate\`, \`followers\`, \`servers\`, \`clients\`, \`minority\`, \`majority\`, \`all\`, \`random N\`, \`random N clients\`, or a [role](#roles) |
