@@ -171,6 +171,10 @@ export {
   WORKERS_RECOVER,
   WORKS_WITHOUT_FAULTS,
 } from './services/resilience/options.ts';
+export { recordCallSites } from './services/resilience/observations.ts';
+export type { CheckRead } from './services/invariants/run-state.ts';
+export { isInForeignTransaction } from './services/resilience/leaked-transactions.ts';
+export { getServerName, isSqlStatement } from './services/resilience/service-state.ts';
 export { ResilienceChecks } from './services/resilience/verdicts.ts';
 export { listWorkSources } from './services/resilience/work-sources.ts';
 export { attributeFiles } from './services/systematic/changed-sites.ts';
@@ -178,6 +182,7 @@ export { findPlannedRun } from './services/systematic/find-run.ts';
 export { getPlan } from './services/systematic/plan.ts';
 export {
   describeInjection,
+  type PlannedRun,
   listMissedFaults,
   type Plan,
 } from './services/systematic/planned-run.ts';

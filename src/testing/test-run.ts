@@ -16,6 +16,7 @@ import {
   matchRunName,
   observeBaseline,
   PLAN_SEED,
+  recordCallSites,
   ResilienceChecks,
   runScenarioAsync,
   setBaseline,
@@ -52,6 +53,8 @@ export interface Attempt {
 /** Returns the options of the run, once the body has planned it. */
 type ChooseOptions = (scenario: Scenario) => Pick<RunOptions, 'prepare' | 'schedule'>;
 
+type RepeatRun = (prepare: RunOptions['prepare']) => Promise<Attempt>;
+
 interface TestBaseline {
   readonly scenario: Scenario;
   readonly baseline: Baseline;
@@ -67,15 +70,18 @@ export async function runAttempt(
 ): Promise<Attempt> {
   const baselineSeed = findBaselineSeed(test, seed);
   const known = baselineSeed === null ? null : await getTestBaseline(test, baselineSeed);
-  const ran = await runBody(test, seed, (scenario) => {
-    if (known !== null) setBaseline(scenario, known.baseline, baselineSeed!);
-    return prepare === undefined ? {} : { prepare };
-  });
+  const runWith: RepeatRun = (observe) =>
+    runBody(test, seed, (scenario) => {
+      if (known !== null) setBaseline(scenario, known.baseline, baselineSeed!);
+      return observe === undefined ? {} : { prepare: observe };
+    });
+  const ran = await runWith(prepare);
   const { world, error, result } = ran;
   if (error !== null || result === null) return ran;
   // These checks depend on what the body did after the run.
   const inconsistency = world.hasReadHistory ? null : findConsistencyViolation(result);
-  const checks = inconsistency === null ? await checkFinishedRun(test, result) : [inconsistency];
+  const checks =
+    inconsistency === null ? await checkFinishedRun(test, result, runWith) : [inconsistency];
   const late = checks.find(({ verdict }) => verdict === 'violated');
   if (late === undefined) return { ...ran, checks };
   return { ...ran, error: new BrokenRule(late.name, late.sentence, world.result!) };
@@ -154,7 +160,11 @@ async function runBody(test: DeclaredTest, seed: string, options: ChooseOptions)
  * Runs the checks that continue the run, or that compare it with a fault-free one. That run calls
  * the body again, because the body's variables belong to one run.
  */
-async function checkFinishedRun(test: DeclaredTest, run: RunResult): Promise<PropertyResult[]> {
+async function checkFinishedRun(
+  test: DeclaredTest,
+  run: RunResult,
+  repeat: RepeatRun,
+): Promise<PropertyResult[]> {
   const exits = listExitsAfterRestart(run);
   const baseline = new FaultFreeCheck(run, test);
   const checks = run.scenario.checks && (await onNextMacrotask(() => ResilienceChecks.run(run)));
@@ -164,6 +174,10 @@ async function checkFinishedRun(test: DeclaredTest, run: RunResult): Promise<Pro
     const violation = checkExitsAfterRestart(exits, result.world);
     if (violation !== null) return [violation];
     await onNextMacrotask(() => checks?.compareWith(result.world));
+  }
+  if (checks?.needsCallSites === true) {
+    const { result } = await repeat(recordCallSites);
+    if (result !== null) checks.attributeCalls(result.world);
   }
   for (let seed = baseline.nextSeed; seed !== null; seed = baseline.nextSeed)
     baseline.add(seed, (await runBody(test, seed, () => FAULT_FREE)).result?.world);

@@ -62,7 +62,7 @@ import { findStartupFailure } from '../runs/startup-failure.ts';
 import { EventStream } from '../io/event-stream.ts';
 import { catchSignals } from '../io/signals.ts';
 import { formatShrunkArguments } from './shrink.ts';
-import { shrinkBuckets, type ShrunkBucket } from './shrink-buckets.ts';
+import { omitUnprovenFaults, shrinkBuckets, type ShrunkBucket } from './shrink-buckets.ts';
 import { displayName } from '../../util/index.ts';
 
 export interface FuzzOptions {
@@ -160,11 +160,13 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
   events?.end(result, evaluateCampaign(result, requireCoverage).verdict);
   const comparison = previous === null ? null : compareCampaigns(previous, result);
   const isText = options.json !== true;
+  const isExplained =
+    options.shrink && result.ended !== 'interrupted' && result.tally.divergenceCount === 0;
   // Print the results first, because shrinking is slow and may be interrupted.
   if (isText)
     printLines(
       formatCampaign(
-        result,
+        isExplained ? omitUnprovenFaults(result) : result,
         getStdoutStyle(options),
         requireCoverage,
         comparison,
@@ -181,8 +183,6 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
   }
   if (isText && result.plan.swarm) await printConfigurations(result, background);
   const shrunk: ShrunkBucket[] = [];
-  const isExplained =
-    options.shrink && result.ended !== 'interrupted' && result.tally.divergenceCount === 0;
   if (isExplained && !isStdoutClosed())
     for await (const one of shrinkBuckets(
       result,

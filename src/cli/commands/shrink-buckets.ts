@@ -5,6 +5,7 @@ import {
   type ShrunkRun,
 } from '../../search/index.ts';
 import { serializeShrinkResult, type FailureStory } from '../../report/index.ts';
+import { matchRunName } from '../../scenario/index.ts';
 import type { Background } from '../background/background.ts';
 import {
   explainInBackground,
@@ -14,7 +15,7 @@ import {
 import { printStderr } from '../io/output.ts';
 import type { ProgressPrinter } from '../io/progress.ts';
 import { writeShrunk } from './shrink.ts';
-import { displayName } from '../../util/index.ts';
+import { displayName, omit } from '../../util/index.ts';
 
 /**
  * The number of buckets and the work for each are limited, so that a campaign finishes promptly.
@@ -27,6 +28,20 @@ export interface ShrunkBucket {
   readonly file: string;
   readonly story: FailureStory | null;
   readonly json: Record<string, unknown>;
+}
+
+/**
+ * Removes the planned faults from the buckets that will be shrunk. A failure may not need them, and
+ * the shrunk run names those that it does need.
+ */
+export function omitUnprovenFaults(result: CampaignResult): CampaignResult {
+  const pending = listBuckets(result.tally)
+    .slice(0, MAX_BUCKETS)
+    .filter(({ seed }) => matchRunName(seed) !== null);
+  const buckets = Object.entries(result.tally.buckets).map(
+    ([key, bucket]) => [key, pending.includes(bucket) ? omit(bucket, 'injected') : bucket] as const,
+  );
+  return { ...result, tally: { ...result.tally, buckets: Object.fromEntries(buckets) } };
 }
 
 /** Shrinks the shortest failure in each of the largest buckets, until a signal arrives. */

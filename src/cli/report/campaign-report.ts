@@ -6,7 +6,10 @@ import {
 } from '../../search/index.ts';
 import {
   addCause,
+  formatProtocolOption,
   listCampaignNotes,
+  quoteShellArgument,
+  sharedPath,
   type CampaignData,
   type RunData,
 } from '../../report/index.ts';
@@ -19,6 +22,7 @@ import {
 import { CommandError } from '../io/exit-codes.ts';
 import { readText } from '../inputs/find-scenarios.ts';
 import { compileScenario, PROTOCOLS } from '../../scenario/index.ts';
+import { omit } from '../../util/index.ts';
 import { traceRun, type ReportParts } from './run-report.ts';
 
 /** Maximum number of failures that are embedded as full runs. The others are only listed. */
@@ -26,6 +30,18 @@ const MAX_EMBEDDED_RUNS = 12;
 /** Time limit for finding the cause of each failure. */
 const MAX_RERUN_MS = 5_000;
 const FORMAT = 'splitbrain-fuzz/1';
+
+interface ShrunkEntry {
+  readonly scenario: string;
+  readonly signature: string;
+  readonly seed: string;
+  readonly hash: string;
+  readonly sentence: string;
+  readonly injected?: string;
+  readonly file: string;
+  /** Earlier releases wrote only the file. */
+  readonly document?: ScenarioDocument;
+}
 
 /** The fields of the `splitbrain fuzz --json` output that the report uses. */
 interface FuzzFile {
@@ -50,6 +66,7 @@ interface FuzzFile {
     readonly hash: string;
     readonly reproduce: string;
   }[];
+  readonly shrunk?: readonly ShrunkEntry[];
   readonly coverage: {
     readonly operations: Tally['operations'];
     readonly faults: Tally['faults'];
@@ -60,7 +77,7 @@ interface FuzzFile {
   readonly tally: Tally;
 }
 
-/** Builds the report of a campaign, with the shortest run of each failure. */
+/** Builds the report of a campaign, with the smallest known run of each failure. */
 export function buildCampaignReport(file: string): ReportParts {
   const fuzz = readFuzz(file);
   const missing = fuzz.subjects.filter(
@@ -70,8 +87,15 @@ export function buildCampaignReport(file: string): ReportParts {
     throw new CommandError(describeMissingCode(file, 'campaign', missing.map(getSubjectCodeFile)));
   const runs: RunData[] = [];
   const buckets = fuzz.buckets.map((bucket): CampaignData['buckets'][number] => {
-    const { signature, scenario, seed, count, sentence, injected, reproduce } = bucket;
-    const traced = runs.length < MAX_EMBEDDED_RUNS ? traceBucket(fuzz, bucket) : null;
+    const { signature, scenario, seed, count, reproduce } = bucket;
+    const shrunk = fuzz.shrunk?.find(
+      (one) =>
+        one.scenario === scenario && one.signature === signature && one.document !== undefined,
+    );
+    // An experiment is not changed by shrinking, and has its description in place of faults.
+    const { sentence, injected } =
+      shrunk?.document?.experiment === undefined ? (shrunk ?? bucket) : bucket;
+    const traced = runs.length < MAX_EMBEDDED_RUNS ? traceBucket(fuzz, bucket, shrunk) : null;
     if (traced?.data !== undefined) runs.push(traced.data);
     return {
       signature,
@@ -81,6 +105,7 @@ export function buildCampaignReport(file: string): ReportParts {
       sentence,
       ...(injected === undefined ? {} : { injected }),
       reproduce,
+      ...(shrunk !== undefined && { shrunkFile: shrunk.file }),
       run: traced?.data === undefined ? null : runs.length - 1,
       note: traced?.note ?? `only the first ${MAX_EMBEDDED_RUNS} failures are embedded as runs`,
     };
@@ -173,18 +198,31 @@ function openSubject(
 
 function traceBucket(
   fuzz: FuzzFile,
-  { scenario, seed, hash, property }: FuzzFile['buckets'][number],
+  bucket: FuzzFile['buckets'][number],
+  shrunk: ShrunkEntry | undefined,
 ): { readonly data?: RunData; readonly note: string } {
-  if (fuzz.swarm === true || generatesScenarios(fuzz.strategy))
+  const { scenario, seed, hash } = shrunk ?? bucket;
+  if (shrunk === undefined && (fuzz.swarm === true || generatesScenarios(fuzz.strategy)))
     return {
       note: 'this seed generated its own scenario: use the replay command, which writes it to a file',
     };
   const subject = fuzz.subjects.find(({ document }) => document.name === scenario);
   if (subject === undefined) return { note: 'its scenario is not in the file' };
-  const { data, result } = traceRun(openSubject(subject, seed), { property });
+  // The claim describes a run that passes.
+  const document = omit(shrunk?.document ?? subject.document, 'claim');
+  const opened = openSubject({ ...subject, document }, seed);
+  const { data, result } = traceRun(opened, {
+    property: bucket.property,
+    ...(shrunk !== undefined && { reproduce: formatShrunkCommand(shrunk), shrinkCommand: '' }),
+  });
   if (result.hash !== hash)
     return {
       note: `the code has changed: the trace is now ${result.hash.slice(0, 8)}, but was ${hash.slice(0, 8)}`,
     };
   return { data: addCause(data, result, { maxMs: MAX_RERUN_MS }), note: '' };
+}
+
+function formatShrunkCommand({ file, document, hash }: ShrunkEntry): string {
+  const protocol = formatProtocolOption(document!.protocol, file, sharedPath);
+  return `npx splitbrain replay ${quoteShellArgument(sharedPath(file))}${protocol} --expect ${hash.slice(0, 8)}`;
 }

@@ -10,7 +10,6 @@ import {
   formatProtocolOption,
   formatSharedScenarioArgument,
   quoteShellArgument,
-  recordCalls,
   RunProbe,
   sharedPath,
   sharedReproduceCommand,
@@ -20,7 +19,13 @@ import {
   type RowLocations,
   type RunData,
 } from '../../report/index.ts';
-import { getOutcome, runScenario, type RunResult, type World } from '../../scenario/index.ts';
+import {
+  getOutcome,
+  recordCallSites,
+  runScenario,
+  type RunResult,
+  type World,
+} from '../../scenario/index.ts';
 import { firstDivergence } from '../../sim/index.ts';
 import { Background } from '../background/background.ts';
 import { describeHashMismatch } from '../runs/hash-mismatch.ts';
@@ -56,6 +61,8 @@ export function traceRun(opened: OpenedRun, extra: ExtraDetails = {}): TracedRun
 interface ExtraDetails {
   /** The violated property that the story is about, if not the one that is reported first. */
   readonly property?: string;
+  readonly reproduce?: string;
+  readonly shrinkCommand?: string;
   readonly nondeterminism?: readonly string[];
 }
 
@@ -73,7 +80,7 @@ function probeRun(opened: OpenedRun, prepare: (world: World) => void = () => und
     trace: 'full',
     prepare: (world) => {
       probe.attach(world);
-      recordCalls(world);
+      recordCallSites(world);
       prepare(world);
     },
   });

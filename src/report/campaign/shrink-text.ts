@@ -55,6 +55,8 @@ export function formatShrinkResult(
       '',
       ...wrapAfterLabel('  Experiment  ', visible(experiment.description), WIDTH),
     ];
+  if (shrunk.injected !== undefined)
+    lines.push(...wrapAfterLabel('  Injected    ', visible(shrunk.injected), WIDTH), '');
   lines.push(...formatShrunkRun(shrunk));
   const unfinished =
     shrunk.minimal && shrunk.explained
@@ -214,8 +216,10 @@ export function serializeShrinkResult(
       experiment: shrunk.experiment.experiment,
       because: shrunk.experiment.violation.because,
     }),
+    ...(shrunk.injected !== undefined && { injected: shrunk.injected }),
     hash: shrunk.hash,
     file,
+    document: shrunk.document,
     before: shrunk.before,
     after: shrunk.after,
     minimal: shrunk.minimal,

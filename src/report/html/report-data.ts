@@ -356,6 +356,8 @@ export interface CampaignData {
     readonly sentence: string;
     /** The faults that a planned run injected. */
     readonly injected?: string;
+    /** The scenario file of the shrunk run, which is then the embedded one. */
+    readonly shrunkFile?: string;
     readonly reproduce: string;
     /** Index into {@link ReportData.runs}, or null if the run is not included in the file. */
     readonly run: number | null;

@@ -1,15 +1,14 @@
 import {
   getOutcome,
+  recordCallSites,
   runScenario,
   ServiceActivity,
   type PropertyResult,
   type RunOptions,
   type RunResult,
   type Scenario,
-  type World,
 } from '../../scenario/index.ts';
 import { compileDocument, withDocument, type ShrunkRun } from '../../search/index.ts';
-import { CallLog } from '../../sim/index.ts';
 import { selectReportedProperties } from '../text/run-text.ts';
 import { buildStory } from './build-story.ts';
 import type { FailureStory } from './story.ts';
@@ -27,12 +26,7 @@ interface FailedRun {
   readonly property: string;
 }
 
-/** Pass it as `prepare`, with a full trace, to a run whose story may be needed. */
-export function recordCalls({ simulation, scenario }: World): void {
-  if (scenario.subject.kind === 'services') CallLog.of(simulation, { sites: true });
-}
-
-/** Returns the story of a run that used {@link recordCalls}, or null if it has none. */
+/** Returns the story of a run with a full trace and {@link recordCallSites}, or null if it has none. */
 export function findStory(result: RunResult, name?: string): FailureStory | null {
   const property = findViolation(result, name);
   return property === undefined ? null : buildStory(result, property);
@@ -73,7 +67,7 @@ function canReplay({ scenario, events }: FailedRun): boolean {
 }
 
 function withRecording(options: RunOptions): RunOptions {
-  return { ...options, trace: 'full', prepare: recordCalls };
+  return { ...options, trace: 'full', prepare: recordCallSites };
 }
 
 function readReplay({ hash, property }: FailedRun, replay: RunResult): FailureStory | null {

@@ -6,6 +6,7 @@
 import { onNextMacrotask } from '../../sim/index.ts';
 import { createAutoSchedule } from '../services/auto/auto-schedule.ts';
 import { ControlRuns } from '../checks/control-runs.ts';
+import { recordCallSites } from '../services/resilience/observations.ts';
 import { ResilienceChecks } from '../services/resilience/verdicts.ts';
 import { FAULT_FREE, FaultFreeCheck } from '../services/checks/fault-free-check.ts';
 import {
@@ -103,6 +104,10 @@ function* checkFinishedRun(
     const faultFree = yield* runToEnd(scenario, { seed: options.seed, schedule: [] });
     result = checkRestarts(finished, exits, faultFree);
     checks?.compareWith(faultFree);
+  }
+  if (checks?.needsCallSites === true) {
+    const again = { ...options, trace: 'off', prepare: recordCallSites } as const;
+    checks.attributeCalls(yield* runToEnd(scenario, withChosenFaults(scenario, again)));
   }
   result = checks?.addTo(result) ?? result;
   if (baseline !== null) {

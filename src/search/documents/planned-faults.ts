@@ -3,6 +3,7 @@ import {
   findPlannedRun,
   parseExperimentName,
   parseRunName,
+  type PlannedRun,
 } from '../../scenario/index.ts';
 import type { Fault } from '../../sim/index.ts';
 import { compileDocument, withDocument, getRunSubject, type Subject } from './document.ts';
@@ -17,7 +18,7 @@ export function withPlannedFaults(
   subject: Subject,
   seed: string,
   schedule: readonly Fault[] | null,
-): { readonly subject: Subject; readonly seed: string } | null {
+): { readonly subject: Subject; readonly seed: string; readonly plannedRun?: PlannedRun } | null {
   const base = parseExperimentName(getRunSubject(subject), seed)?.seed;
   if (base !== undefined) {
     const { experiment } = findExperiment(compileDocument(subject), seed)!;
@@ -26,7 +27,12 @@ export function withPlannedFaults(
   }
   const name = parseRunName(getRunSubject(subject), seed);
   if (name === null) return null;
-  const faults = schedule ?? findPlannedRun(compileDocument(subject), { seed })!.schedule;
+  const planned = schedule === null ? findPlannedRun(compileDocument(subject), { seed }) : null;
+  const faults = schedule ?? planned!.schedule;
   const document = { ...withExplicitFaults(subject.document, faults), seed: name.seed };
-  return { subject: withDocument(subject, document), seed: name.seed };
+  return {
+    subject: withDocument(subject, document),
+    seed: name.seed,
+    ...(planned && { plannedRun: planned.plannedRun }),
+  };
 }

@@ -7,6 +7,7 @@
 import {
   expandNames,
   parseDurationUs,
+  describeInjection,
   runScenario,
   writeDuration,
   type ExperimentResult,
@@ -144,6 +145,8 @@ export interface ShrinkFindings {
   readonly seed: string;
   /** The name of the original run, if it was a planned run or an experiment. */
   readonly runName?: string;
+  /** Describes the faults of a planned run that shrinking has kept, if it has kept any. */
+  readonly injected?: string;
   /** Present if the run is an experiment, which is minimal as it is. @internal */
   readonly experiment?: ExperimentResult & { readonly violation: PropertyResult };
   readonly failure: Failure;
@@ -214,8 +217,13 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
   const { subject, seed } = options;
   const planned = withPlannedFaults(subject, seed, options.schedule ?? null);
   if (planned !== null) {
-    const onFound = (found: ShrinkFindings): void => options.onFound?.({ ...found, runName: seed });
-    return { ...shrink({ ...options, ...planned, schedule: null, onFound }), runName: seed };
+    const withOrigin = <Found extends ShrinkFindings>(found: Found): Found => {
+      const kept = (found.document.faults ?? []).map(({ id = '' }) => ({ id, effect: 1 }));
+      const injected = describeInjection({ ...planned, faults: found.reports ?? kept });
+      return { ...found, runName: seed, ...(injected !== null && { injected }) };
+    };
+    const onFound = (found: ShrinkFindings): void => options.onFound?.(withOrigin(found));
+    return withOrigin(shrink({ ...options, ...planned, schedule: null, onFound }));
   }
   const scenario = compileDocument(subject);
   const isExperiment = scenario.experiment !== undefined;

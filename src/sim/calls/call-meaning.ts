@@ -34,8 +34,8 @@ export interface Intake {
   readonly step: 'request' | 'subscribe' | 'unsubscribe' | 'open' | 'continue';
   /** The way of taking work, which is the same in every run: `BRPOP`, `cursor`, `polling`. */
   readonly source: string;
-  /** Set when the server ends a subscription, but keeps the connection. */
-  isCancelled?: true;
+  /** The push or the failed call with which the server ended a subscription on a live connection. */
+  cancelledBy?: Call;
 }
 
 export const POLLING = 'polling';
@@ -46,6 +46,8 @@ export type Boundary = 'begin' | 'commit' | 'rollback';
 export interface Transaction {
   /** The first one begins the transaction. */
   readonly calls: Call[];
+  /** The first call that began a transaction although this one was still open. */
+  nestedBegin?: Call;
   /** The call that commits or rolls back. Null if none has been sent. */
   end: Call | null;
   /** Also true if the server refused the commit. */
@@ -88,6 +90,9 @@ export class TransactionTracker {
     const last = this.#transactions.get(key);
     // A client may repeat the commit of a transaction that has an ID.
     let open = last !== undefined && (last.end === null || id !== undefined) ? join(last) : null;
+    // `COMMIT AND CHAIN` and scripts are writes, and end the open transaction on purpose.
+    const isBegin = boundaries.at(-1) === 'begin' && boundaries[0] !== 'rollback';
+    if (open !== null && isBegin && call.effect === 'none') open.nestedBegin ??= call;
     for (const boundary of boundaries)
       if (boundary === 'begin') open ??= join({ calls: [], end: null, isRolledBack: false });
       else if (open !== null) {

@@ -142,7 +142,7 @@ test('a delivery that is held past the consumer timeout closes the channel', asy
   const { calls } = CallLog.of(world.simulation);
   await world.simulation.runAsync({ untilUs: 130 * SECOND_US });
   expect(linesOf(world)).toEqual([expect.stringContaining('70000 ms'), 'redelivered true']);
-  expect(calls.find(({ intake }) => intake !== null)?.intake?.isCancelled).toBe(true);
+  expect(calls.find(({ intake }) => intake !== null)?.intake?.cancelledBy).toBeDefined();
 });
 
 test('every confirmed job is processed despite kills and power loss', async () => {

@@ -116,6 +116,8 @@ function renderBucket(
       run !== null && renderOpenButton(store, run, 'Show this failure'),
     ),
     h('p', {}, ...renderQuoted(reasons.map((reason) => clip(reason, MAX_TEXT_LENGTH)).join(' '))),
+    bucket.shrunkFile !== undefined &&
+      h('p', {}, ...renderQuoted(`The smallest failing run is in \`${bucket.shrunkFile}\`.`)),
     injected !== undefined &&
       story === undefined &&
       h('p', {}, ...renderQuoted(`Injected: ${injected}`)),

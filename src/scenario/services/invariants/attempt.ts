@@ -7,7 +7,7 @@ import { analyzeCheck } from './check-syntax.ts';
 import { Examination } from './examination.ts';
 import type { ClientResponse, InvariantContext } from './options.ts';
 import type { Check } from './parse-checks.ts';
-import type { Attempt } from './run-state.ts';
+import type { Attempt, CheckRead } from './run-state.ts';
 
 /** The process that evaluates the checks. */
 export interface Checker {
@@ -18,19 +18,16 @@ export interface Checker {
   readonly createContext: (onMissing: (message: string) => void) => InvariantContext;
 }
 
-/** A call of a function of the context. */
-interface Call {
-  readonly name: string;
-  readonly args: readonly unknown[];
+interface Call extends CheckRead {
   readonly stack?: string;
   isPending: boolean;
   /** Whether another call finished while this one was pending. */
   isOvertaken?: boolean;
-  result?: unknown;
 }
 
 /** The calls and reads of an attempt so far. */
 interface Activity {
+  readonly simulation: Simulation;
   readonly calls: Call[];
   readonly examination: Examination;
 }
@@ -50,9 +47,9 @@ export async function attemptCheck(check: Check, checker: Checker): Promise<Atte
   const syntax = analyzeCheck(check.run);
   // Its callbacks would go on after the attempt, and a failure in one would crash the checker.
   if (syntax.unawaitedMethod !== null)
-    return { details: [], frames: [], ...rejectAsyncCallback(syntax.unawaitedMethod) };
+    return { details: [], frames: [], reads: [], ...rejectAsyncCallback(syntax.unawaitedMethod) };
   const examination = new Examination(syntax);
-  const activity: Activity = { calls: [], examination };
+  const activity: Activity = { simulation: checker.simulation, calls: [], examination };
   const missing: string[] = [];
   const context = checker.createContext((message) => missing.push(message));
   const trackHttp = (http: InvariantContext['http']): InvariantContext['http'] => ({
@@ -67,13 +64,15 @@ export async function attemptCheck(check: Check, checker: Checker): Promise<Atte
     },
   };
   const verdict = await evaluate(check, tracked, activity, checker);
-  const last = activity.calls.findLast(({ name }) => name !== 'wait');
+  const reads = activity.calls.filter(({ name }) => name !== 'wait');
+  const last = reads.at(-1);
   const hasPassed = verdict.result === 'passed';
   const emptiness = hasPassed ? (missing[0] ?? examination.explainEmptyPass()) : null;
   const hints = hasPassed ? [] : missing.map((message) => `Note that ${message}.`);
   return {
     frames: listUserFrames(last ?? {}),
     ...verdict,
+    reads: hasPassed ? [] : reads,
     details: [...(verdict.details ?? describeLastCall(last)), ...new Set(hints)],
     ...(emptiness !== null && { result: 'empty', message: `had nothing to check: ${emptiness}` }),
   };
@@ -226,10 +225,10 @@ function trackCalls<Target extends object>(
   target: Target,
   names: readonly string[],
   prefix: string,
-  { calls, examination }: Activity,
+  { simulation: { trace }, calls, examination }: Activity,
 ): Target {
   const finish = (call: Call, result: unknown): unknown => {
-    Object.assign(call, { isPending: false, result });
+    Object.assign(call, { isPending: false, endEvent: trace.events, result });
     if (call.name === 'wait') return result;
     return call.name === 'responses'
       ? examination.watchResponses(result as ClientResponse[], formatCall(call))
@@ -247,7 +246,7 @@ function trackCalls<Target extends object>(
         for (const other of calls) other.isOvertaken ||= call.name !== 'wait';
         return finish(call, value);
       });
-      watched.catch(() => (call.isPending = false));
+      watched.catch(() => Object.assign(call, { isPending: false, endEvent: trace.events }));
       return watched;
     };
   return { ...target, ...Object.fromEntries(names.map((name) => [name, track(name)])) };

@@ -41,12 +41,17 @@ async function repeatUntilPassed(check: Check, checker: Checker): Promise<Outcom
   const firstUs = simulation.elapsedUs;
   let pauseUs = check.kind === 'sometimes' ? check.withinUs : FIRST_RETRY_US;
   let isLast = check.withinUs === 0;
+  const failures: string[] = [];
   for (let attempts = 1; ; attempts += 1) {
     const lastUs = simulation.elapsedUs;
     const attempt = await attemptCheck(check, checker);
     const leftUs = firstUs + check.withinUs - simulation.elapsedUs;
-    if (hasPassed(attempt) || isLast || leftUs <= 0)
-      return { ...attempt, attempts, firstUs, lastUs, event: simulation.trace.events };
+    failures.push([attempt.message, ...attempt.details].join('\n'));
+    if (hasPassed(attempt) || isLast || leftUs <= 0) {
+      // The last pause can be too short for any change, so the one before it counts too.
+      const wasChanging = new Set(failures.slice(-3)).size > 1;
+      return { ...attempt, attempts, wasChanging, firstUs, lastUs, event: simulation.trace.events };
+    }
     isLast = pauseUs >= leftUs;
     await checker.sleep(Math.min(pauseUs, leftUs));
     pauseUs *= 2;

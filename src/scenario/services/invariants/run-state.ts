@@ -1,6 +1,15 @@
 import type { Simulation } from '../../../sim/index.ts';
 import type { Check } from './parse-checks.ts';
 
+/** A call of a function of the context, such as `sql` or `http.get`. */
+export interface CheckRead {
+  readonly name: string;
+  readonly args: readonly unknown[];
+  /** The event in which the call returned or failed. */
+  endEvent?: number;
+  result?: unknown;
+}
+
 /** The result of evaluating a check once. */
 export interface Attempt {
   /**
@@ -13,6 +22,7 @@ export interface Attempt {
   readonly details: readonly string[];
   /** The stack frames of the user's code. */
   readonly frames: readonly string[];
+  readonly reads: readonly CheckRead[];
   /** Tells the assertions of one check apart, such as ` at line 14`. */
   readonly site?: string;
 }
@@ -20,6 +30,8 @@ export interface Attempt {
 /** The last attempt of a check. */
 export interface Outcome extends Attempt {
   readonly attempts: number;
+  /** Whether the last attempts failed with different values. */
+  readonly wasChanging: boolean;
   readonly firstUs: number;
   readonly lastUs: number;
   readonly event: number;

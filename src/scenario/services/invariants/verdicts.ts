@@ -66,6 +66,9 @@ function toResult({ name, kind, withinUs }: Check, outcome: Outcome): CheckResul
       sentence: `${place}the invariant ${message}.`,
     };
   const [first, last] = [formatDuration(outcome.firstUs), formatDuration(outcome.lastUs)];
+  const advice = outcome.wasChanging
+    ? ' The result was still changing: if the system needs longer, increase `within`.'
+    : '';
   const reasons = [
     ...(frames.length > 1 ? frames : []).map((frame) => because(STACK_FRAME, fact`${frame}`)),
     ...details.map((detail) => because('values', fact`${detail}`)),
@@ -73,7 +76,7 @@ function toResult({ name, kind, withinUs }: Check, outcome: Outcome): CheckResul
       'attempts',
       withinUs === 0
         ? fact`It was checked once, ${last} into the run.`
-        : fact`It failed ${outcome.attempts} times from ${first} to ${last}, after the faults and the clients had stopped. If the system needs longer, increase \`within\`.`,
+        : fact`It failed ${outcome.attempts} times from ${first} to ${last}, after the faults and the clients had stopped.${advice}`,
     ),
   ];
   return {

@@ -69,6 +69,14 @@ function describeCalls(
     ];
   }
 
+  const subscription = source?.calls.at(-1);
+  const cancellation = subscription?.intake?.cancelledBy;
+  if (cancellation !== undefined)
+    return [
+      'stopped',
+      `did not subscribe again after ${peer(subscription!)} ended its subscription with ${(cancellation.response ?? cancellation).text} at ${since(cancellation)}`,
+    ];
+
   const server = source?.server ?? calls.at(-1)?.to;
   const toServer = calls.filter(({ to }) => to === server);
   const idle = service.listTimers().length === 0 ? ', and has no timer' : '';

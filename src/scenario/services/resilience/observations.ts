@@ -39,3 +39,8 @@ export function observeForChecks({ simulation, scenario: { checks } }: World): v
 export function findObservations(simulation: Simulation): Observations | undefined {
   return observed.get(simulation);
 }
+
+/** Makes a run find the source line and the request of each call. It never changes the run. */
+export function recordCallSites({ simulation, scenario }: World): void {
+  if (scenario.subject.kind === 'services') CallLog.of(simulation, { sites: true });
+}

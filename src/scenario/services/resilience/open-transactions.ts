@@ -10,6 +10,7 @@ import {
   getServiceName,
   hasSucceeded,
   isPending,
+  isSqlStatement,
   listConnections,
 } from './service-state.ts';
 
@@ -35,10 +36,7 @@ export function findIdleTransactions(phase: CheckPhase): Finding[] {
 }
 
 function listOpenTransactions({ calls, activity, services }: CheckPhase): Transaction[] {
-  const statements = calls.filter(
-    ({ protocol, kind }) => kind === 'request' && (protocol === 'postgres' || protocol === 'mysql'),
-  );
-  const byConnection = groupBy(statements, ({ connection }) => connection);
+  const byConnection = groupBy(calls.filter(isSqlStatement), ({ connection }) => connection);
   return services.flatMap((owner) =>
     [...listConnections(activity, owner)].flatMap(([connection, isAlive]) => {
       const last = isAlive ? byConnection.get(connection)?.at(-1) : undefined;

@@ -51,6 +51,10 @@ export function isWork({ kind, routine }: Call): boolean {
   return kind === 'request' && routine !== 'heartbeat' && routine !== 'optional';
 }
 
+export function isSqlStatement({ protocol, kind }: Call): boolean {
+  return kind === 'request' && (protocol === 'postgres' || protocol === 'mysql');
+}
+
 /** Returns NaN if the call has no HTTP response. */
 export function getStatus({ response }: Call): number {
   return Number.parseInt(response?.text ?? '', 10);

@@ -9,6 +9,7 @@ import { applyLimits } from '../../checks/simulator-limits.ts';
 import { CheckPhase, PhaseAborted } from './check-phase.ts';
 import type { CheckOutcome, Comparison, Finding } from './finding.ts';
 import { checkShutdowns } from './graceful-shutdown.ts';
+import { findLeakedTransactions, mayHaveLeakedTransaction } from './leaked-transactions.ts';
 import { findObservations } from './observations.ts';
 import {
   GRACEFUL_SHUTDOWN,
@@ -47,6 +48,10 @@ export class ResilienceChecks {
   readonly #outcomes = new Map<CheckName, CheckOutcome>();
   readonly #measured: Map<string, number>;
   readonly #keyPrefix: string;
+  /** The length of the run without the checks. */
+  readonly #events: number;
+  /** Whether {@link attributeCalls} has to be called before {@link addTo}. */
+  readonly needsCallSites: boolean;
 
   /** Returns null if the run has no checks. */
   static run(result: RunResult, untilEvent: number = Infinity): ResilienceChecks | null {
@@ -72,6 +77,12 @@ export class ResilienceChecks {
     ]);
     const obstacle = findObstacle(result, untilEvent);
     const phase = ServiceActivity.find(world.simulation) && createPhase(world, untilEvent);
+    this.#events = result.events;
+    this.needsCallSites =
+      phase !== null &&
+      obstacle === null &&
+      scenario.checks!.includes(NO_RESOURCE_LEAKS) &&
+      mayHaveLeakedTransaction(world.simulation);
     whileNotAborted(() => {
       for (const [name, check] of CHECKS) {
         if (!scenario.checks!.includes(name)) continue;
@@ -101,6 +112,14 @@ export class ResilienceChecks {
         if (!this.#measured.has(key)) this.#measured.set(key, comparison.measure(phase));
       }
     });
+  }
+
+  /** @param repeated The same run with {@link recordCallSites}, at its end. */
+  attributeCalls({ simulation }: World): void {
+    // The findings of a run that went differently would not be about this one.
+    const leaks =
+      simulation.trace.events === this.#events ? findLeakedTransactions(simulation) : [];
+    if (leaks.length > 0) this.#outcomes.set(NO_RESOURCE_LEAKS, leaks);
   }
 
   /** Returns the run's result with the checks as further properties. */

@@ -122,7 +122,7 @@ function countConsumers(
   const connections = listConnections(phase.activity, worker);
   const earliestUs = Math.max(since(source), worker.startedUs);
   const active = source.calls.filter((call) => {
-    if (call.response?.isError === true || call.intake?.isCancelled === true) return false;
+    if (call.response?.isError === true || call.intake?.cancelledBy !== undefined) return false;
     if (isSubscription(call) || isPending(call)) return connections.get(call.connection) === true;
     return (call.received?.atUs ?? -1) >= earliestUs;
   });

@@ -21,7 +21,7 @@ export interface Plan {
 
 interface FinishedRun {
   readonly plannedRun?: PlannedRun;
-  readonly faults: readonly FaultReport[];
+  readonly faults: readonly Pick<FaultReport, 'id' | 'effect'>[];
 }
 
 /** Returns the ids of the planned faults that did not start, or that had no effect. */

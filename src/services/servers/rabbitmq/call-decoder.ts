@@ -23,7 +23,7 @@ const FRAME_HEADER_BYTES = 7;
 const HAS_CONTENT = /^basic\.(?:publish|return|deliver|getOk)$/;
 const NO_RESPONSE = /^basic\.(?:publish|ack|nack|reject|recoverAsync)$|(?<!start)Ok$/;
 const SETUP = /^(?:connection|channel|confirm)\.|^basic\.qos$/;
-const PUSH = /^basic\.(?:deliver|return|cancel)$/;
+const PUSH = /^basic\.(?:deliver|return)$/;
 
 /** The fields of a method that say what it is about. */
 interface Fields {
@@ -131,8 +131,13 @@ export class AmqpDecoder implements CallDecoder {
       const description = describeCommand(command);
       if (name === 'basic.ack' || name === 'basic.nack') this.#confirm(channel, name, fields);
       else if (name === 'channel.close') {
-        for (const intake of channel.subscriptions) intake.isCancelled = true;
-        this.#fail([channel], description);
+        const closing = this.#fail([channel], description);
+        for (const intake of channel.subscriptions) intake.cancelledBy ??= closing;
+      } else if (name === 'basic.cancel') {
+        const push = this.#sink.add({ ...description, kind: 'push', effect: 'none' });
+        // The decoder does not follow consumer tags, so it cannot choose among several consumers.
+        const [only, other] = channel.subscriptions.filter((one) => one.cancelledBy === undefined);
+        if (only !== undefined && other === undefined) only.cancelledBy = push;
       } else if (name === 'connection.close') this.#fail([...this.#channels.values()], description);
       else if (PUSH.test(name)) this.#sink.add({ ...description, kind: 'push' });
       else if (channel.pending.length > 0)
@@ -153,14 +158,14 @@ export class AmqpDecoder implements CallDecoder {
   }
 
   /** The broker reports an error by closing the channel or the connection. */
-  #fail(channels: readonly Channel[], closing: CallDescription): void {
+  #fail(channels: readonly Channel[], closing: CallDescription): Call {
     const calls = channels.flatMap(({ pending, unconfirmed }) => [
       ...pending.splice(0),
       ...unconfirmed.values(),
     ]);
     for (const { unconfirmed } of channels) unconfirmed.clear();
     for (const call of calls) this.#sink.answer(call, closing.text, true);
-    if (calls.length === 0) this.#sink.add({ ...closing, kind: 'push' });
+    return calls[0] ?? this.#sink.add({ ...closing, kind: 'push', effect: 'none' });
   }
 
   #getChannel(number: number): Channel {

@@ -166,7 +166,13 @@ class PostgresDecoder implements CallDecoder {
     const text = shorten(`${severity} ${readField(message, 'C')}: ${readField(message, 'M')}`, 200);
     const [next] = this.#pending;
     if (next === undefined)
-      this.#sink.add({ protocol: 'postgres', kind: 'push', text, pattern: `${severity} *` });
+      this.#sink.add({
+        protocol: 'postgres',
+        kind: 'push',
+        text,
+        pattern: `${severity} *`,
+        effect: 'none',
+      });
     else if (next.until === 'ready' && severity === 'ERROR') this.#error = text;
     else this.#finish(text, true);
   }

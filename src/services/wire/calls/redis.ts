@@ -34,6 +34,8 @@ class RedisDecoder implements CallDecoder {
   readonly #replies = new MessageBuffer(measureValue);
   /** A command that changes subscriptions gets one reply for each channel. */
   readonly #pending: { readonly call: Call; readonly name: string; replies: number }[] = [];
+  /** The `SSUBSCRIBE` of each sharded channel, which the server ends when it gives up the slot. */
+  readonly #shardSubscriptions = new Map<string, Call>();
   #isSubscribed = false;
 
   constructor(sink: CallSink) {
@@ -44,6 +46,8 @@ class RedisDecoder implements CallDecoder {
     for (const message of this.#commands.push(bytes)) {
       const args = listItems(parseValue(message)).map(({ content }) => content as Buffer);
       const name = String(args[0]).toLowerCase();
+      // Without arguments, the number of replies is unknown, and none of them is a cancellation.
+      if (name === 'sunsubscribe' && args.length === 1) this.#shardSubscriptions.clear();
       const replies = SUBSCRIPTION.test(name) ? Math.max(1, args.length - 1) : 1;
       this.#pending.push({ call: this.#sink.add(describeCommand(args)), name, replies });
     }
@@ -62,6 +66,10 @@ class RedisDecoder implements CallDecoder {
     const mayBePush = reply.type === '>' || this.#isSubscribed;
     if (SUBSCRIPTION.test(word) && (mayBePush || word === next?.name)) {
       this.#isSubscribed = items[2] !== undefined && formatValue(items[2]) !== '0';
+      const channel = items[1] === undefined ? '' : formatValue(items[1]);
+      if (word === 'ssubscribe' && word === next?.name)
+        this.#shardSubscriptions.set(channel, next.call);
+      else if (word === 'sunsubscribe' && word !== next?.name) this.#cancelSubscription(channel);
       if (word !== next?.name || --next.replies > 0) return;
     } else if (reply.type === '>' || (mayBePush && MESSAGE.test(word))) {
       const words = items.map(formatValue);
@@ -76,6 +84,18 @@ class RedisDecoder implements CallDecoder {
     if (next.name === 'exec' && (reply.content === null || isError(reply)))
       recordRollback(next.call);
     this.#sink.answer(next.call, formatValue(reply), isError(reply) || items.some(isError));
+  }
+
+  #cancelSubscription(channel: string): void {
+    const intake = this.#shardSubscriptions.get(channel)?.intake;
+    if (intake == null) return;
+    intake.cancelledBy = this.#sink.add({
+      protocol: 'redis',
+      kind: 'push',
+      text: `sunsubscribe ${channel}`,
+      pattern: 'sunsubscribe *',
+      effect: 'none',
+    });
   }
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 
 import { postgres, redis } from '../../../../src/api/services.ts';
-import { recordCalls } from '../../../../src/report/story/replay-story.ts';
+import { recordCallSites } from '../../../../src/scenario/index.ts';
 import { RunRecord } from '../../../../src/report/story/run-record.ts';
 import { runScenario } from '../../../../src/scenario/index.ts';
 import { onNextMacrotask } from '../../../../src/sim/engine/promise-jobs.ts';
@@ -83,7 +83,7 @@ test.for<[string, Definition, string, RegExp?]>([
 
 test('a story leaves out the faults that this check repeats after the run', async () => {
   const { scenario } = await run(reconnect({ HEARTBEAT: 'kept' }, '1s', '1500ms', '2s'));
-  const options = { seed: '1', trace: 'full', prepare: recordCalls } as const;
+  const options = { seed: '1', trace: 'full', prepare: recordCallSites } as const;
   const result = await onNextMacrotask(() => runScenario(scenario, options));
   expect(explain(result, NAME)).toContain('repeated the faults');
   expect(new RunRecord(result).spans.faults.map(({ fault }) => fault.id)).toEqual(
