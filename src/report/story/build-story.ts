@@ -1,12 +1,15 @@
 import { findInvariantRun, type PropertyResult, type RunResult } from '../../scenario/index.ts';
 import { readTextFile } from '../../util/index.ts';
 import { shortenFrame } from '../text/property-text.ts';
-import { explain } from './explanation.ts';
+import { countDiagramLines, MAX_DIAGRAM_LINES } from '../text/story-lines.ts';
+import { explain, type Explanation } from './causes/explain.ts';
+import { explainFailover } from './failovers.ts';
 import { describeViolation } from './headline.ts';
 import { findLead } from './lead.ts';
 import { RunRecord } from './run-record.ts';
 import { selectCalls } from './select-calls.ts';
-import { selectEvents } from './select-events.ts';
+import { selectEvents, type StoryEvents } from './select-events.ts';
+import { findSlice, type Slice } from './slice.ts';
 import { createSteps } from './steps.ts';
 import type { FailureStory, SourceLine, StoryStep } from './story.ts';
 
@@ -19,14 +22,11 @@ const MAX_SOURCE_LENGTH = 200;
 export function buildStory(result: RunResult, property: PropertyResult): FailureStory | null {
   const run = new RunRecord(result);
   const lead = findLead(run, property);
-  const selection = selectCalls(run, lead);
-  const events = selectEvents(run, lead, selection);
-  const isAboutProcess =
-    events.faults.length > 0 &&
-    events.processRows.length > 0 &&
-    (lead.deadNode ?? lead.nodes[0]) !== undefined;
-  if (selection.calls.length === 0 && !isAboutProcess) return null;
-  const { participants, steps } = createSteps(run, lead, selection, events);
+  const slice = findSlice(run, lead);
+  const explanation = explain(slice);
+  const { participants, steps, events } = drawDiagram(slice, explanation);
+  if (steps.every(({ kind }) => kind === 'process' || kind === 'log' || kind === 'file'))
+    return null;
   const { headline, error, evidence } = describeViolation(property);
   const opened = lead.connection === undefined ? null : run.getConnect(lead.connection)?.site;
   const frames = findInvariantRun(run.simulation)?.outcomes.get(property.name)?.frames ?? [];
@@ -37,13 +37,40 @@ export function buildStory(result: RunResult, property: PropertyResult): Failure
     property: property.name,
     headline,
     error,
-    why: explain(run, lead, selection, events),
-    values: selection.clues.filter(({ label }) => label === undefined).map(({ value }) => value),
+    why: [...explanation.sentences, ...explainFailover(run, events.failovers)],
+    values: listValues(slice),
     participants,
     steps,
     sources: readSources(steps, [opened, thrown]),
     evidence,
   };
+}
+
+function listValues({ clues }: Slice): string[] {
+  return clues.filter(({ label }) => label === undefined).map(({ value }) => value);
+}
+
+/** Drops the calls that are farthest from the cause until the diagram fits on one screen. */
+function drawDiagram(
+  slice: Slice,
+  explanation: Explanation,
+): Pick<FailureStory, 'participants' | 'steps'> & { readonly events: StoryEvents } {
+  const { calls: all, repeats, required } = selectCalls(slice, explanation);
+  for (let count = Math.min(all.length, MAX_DIAGRAM_LINES); ; count -= 1) {
+    // A request is in the list only for the sake of the call that follows it.
+    if (count > required && all[count]?.parent === all[count - 1]) continue;
+    const calls = all.slice(0, count);
+    const events = selectEvents(slice, explanation.causes, calls);
+    const diagram = createSteps(slice.run, slice.lead, { calls, repeats }, events);
+    const story = {
+      ...diagram,
+      values: listValues(slice),
+      sources: readSources(diagram.steps, []),
+    };
+    // A whole query is worth more than a call that no sentence mentions.
+    if (count <= 1 || countDiagramLines(story, count > required) <= MAX_DIAGRAM_LINES)
+      return { ...diagram, events };
+  }
 }
 
 function isUserSite(site: string | undefined): boolean {

@@ -1,4 +1,4 @@
-import { getFaultDefinition, type Call, type FaultReport } from '../../sim/index.ts';
+import { getFaultDefinition, type Call, type FaultReport, type NodeId } from '../../sim/index.ts';
 import { findDroppingFaults, type FaultSpan } from '../trace/fault-spans.ts';
 import { getEndEvent, hasFailed, type IndexedRow, type RunRecord } from './run-record.ts';
 
@@ -38,6 +38,19 @@ export function listFaultsOfCall(run: RunRecord, call: Call): FaultSpan[] {
       return (row && findFaultOfExit(run, row)) ?? [];
     });
   return [...new Set([...breaking.slice(0, 1), ...exits, ...dropping])];
+}
+
+/** Returns the faults that broke the connection of a call, even after the call had succeeded. */
+export function listFaultsOfConnection(run: RunRecord, call: Call): FaultSpan[] {
+  return listFaultsOfCall(run, { ...call, received: null });
+}
+
+/** Returns the faults that act inside a node: on its clock, its disk, its lookups or its signals. */
+export function listLocalFaults(run: RunRecord, node: NodeId): FaultSpan[] {
+  return listEffectiveFaults(run).filter(
+    ({ fault, targets }) =>
+      /clock|disk|dns|^stop|deploy/.test(fault.action.kind) && targets.includes(run.nameOf(node)),
+  );
 }
 
 /** Returns the faults that were active on either end while a call took long. */

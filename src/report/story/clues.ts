@@ -11,6 +11,8 @@ const QUOTED = /(?<!\w)(["'])((?:(?!\1)[^\\\n]){1,80})\1(?!\w|\s*:)/g;
 const NUMBER = /^-?\d+(?:\.\d+)?$/;
 /** Words that precede a number in the text of an assertion, and not in the user's data. */
 const NOT_LABELS = /^(?:actual|expected|got|but|and|not|was|status|responded|line|equal|than)$/i;
+const MAX_CANDIDATES = 50;
+const MAX_FOLLOWED = 6;
 const MIN_UNLABELLED_DIGITS = 4;
 /** A value of this length is too long to be part of an unrelated one. */
 const UNIQUE_LENGTH = 12;
@@ -30,6 +32,15 @@ export function extractClues(text: string): Clue[] {
   }
   const sorted = clues.sort((a, b) => a.index - b.index);
   return [...new Map(sorted.map((clue) => [clue.value, clue])).values()];
+}
+
+/** Drops the clues that no call mentions. An id is followed alone, and other values together. */
+export function selectClues(calls: readonly Call[], clues: readonly Clue[]): Clue[] {
+  const known = clues
+    .slice(0, MAX_CANDIDATES)
+    .filter((clue) => calls.some((call) => call.routine === null && mentions(call, clue)));
+  const id = known.find(isIdentifier);
+  return id === undefined ? known.slice(0, MAX_FOLLOWED) : [id];
 }
 
 export function isDistinctive(value: string): boolean {

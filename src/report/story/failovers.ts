@@ -1,5 +1,4 @@
 import { Primaries, type Call, type LostWrites, type Tenure } from '../../sim/index.ts';
-import { describeLoss } from '../text/primary-lines.ts';
 import { getShardName } from '../trace/primary-timeline.ts';
 import { formatSeconds } from '../text/format.ts';
 import type { RunRecord } from './run-record.ts';
@@ -47,16 +46,14 @@ export function describePromotion(tenure: Tenure): string {
   return `${tenure.node} became the primary of ${getShardName(tenure)}`;
 }
 
-/** Sums up the first failover and the first loss, or returns null if there was neither. */
-export function explainFailover(run: RunRecord, { promotions, losses }: Failovers): string | null {
+/** Describes the first failover, if there was one. */
+export function explainFailover(run: RunRecord, { promotions }: Failovers): string[] {
   const toUs = (us: number): number => run.simulation.toElapsedUs(us);
-  const sentences = promotions.slice(0, 1).map(({ tenure, previous }) => {
+  return promotions.slice(0, 1).map(({ tenure, previous }) => {
     const { node, endUs } = previous;
     const fact = `${describePromotion(tenure)} at ${formatSeconds(toUs(tenure.startUs))}`;
     if (endUs !== null && endUs <= tenure.startUs) return `${fact}, in place of ${node}.`;
     const until = endUs === null ? '' : ` until ${formatSeconds(toUs(endUs))}`;
     return `${fact}, while ${node} still acted as the primary${until}.`;
   });
-  for (const loss of losses.slice(0, 1)) sentences.push(`${describeLoss(loss, toUs(loss.atUs))}.`);
-  return sentences.length === 0 ? null : sentences.join(' ');
 }

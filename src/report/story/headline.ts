@@ -10,7 +10,15 @@ import { shortenFrame } from '../text/property-text.ts';
 import type { FailureStory } from './story.ts';
 
 /** Reasons that only say what the diagram shows. */
-const REPLACED_REASONS = ['thrown at', 'what it did last', 'asked once', 'waits, too', 'seen at'];
+const REPLACED_REASONS = [
+  'thrown at',
+  'what it did last',
+  'asked once',
+  'waits, too',
+  'seen at',
+  'opened',
+  'inherited',
+];
 const ERROR_REASONS = ['caused by', STACK_FRAME];
 
 /** Splits a violation into its headline, the details of its error, and the remaining evidence. */

@@ -1,6 +1,5 @@
 import {
   formatDuration,
-  isUserInvariant,
   NO_DUPLICATE_SIDE_EFFECTS,
   NO_EXCEPTIONS,
   NO_HUNG_REQUESTS,
@@ -8,7 +7,6 @@ import {
   WORKERS_RECOVER,
   type PropertyResult,
 } from '../../scenario/index.ts';
-import { findSqlMeaning } from '../../services/wire/index.ts';
 import { SOCKET, type Call, type NodeId } from '../../sim/index.ts';
 import { findOperationRows } from '../trace/operation-rows.ts';
 import {
@@ -18,26 +16,28 @@ import {
   isIdentifier,
   mentions,
   mentionsInRequest,
+  selectClues,
   type Clue,
 } from './clues.ts';
+import { findInvariantLead } from './invariant-lead.ts';
 import { getEndEvent, hasFailed, isMessage, isUnanswered, type RunRecord } from './run-record.ts';
 
 /** The starting point of a story: what the violation itself points to. */
 export interface Lead {
   /** The calls that show the violation. */
   readonly calls: readonly Call[];
-  /** The clues of one group describe one thing, such as the columns of a row. */
-  readonly clues: readonly (readonly Clue[])[];
+  /** They describe one thing: an id, or the columns of a row. */
+  readonly clues: readonly Clue[];
   /** The services that misbehaved. Their last calls and log lines belong to the story. */
   readonly nodes: readonly NodeId[];
   /** Later events cannot be a cause. */
   readonly endEvent: number;
-  /** The table, collection or key that a failed invariant read. */
-  readonly table?: string;
   /** The history operations of the violation, each with the calls that carried it out. */
   readonly operations?: ReadonlyMap<number, readonly Call[]>;
   /** The calls that returned a wrong value, which some earlier call wrote. */
-  readonly wrongReads?: readonly Call[];
+  readonly reads: readonly Call[];
+  /** The writes that the check examined directly, such as the requests to a mock. */
+  readonly effects?: readonly Call[];
   /** A request that should have given the workers something to do. */
   readonly order?: Call;
   /** A service that was down for good when a wrong result was found. */
@@ -50,8 +50,6 @@ export interface Lead {
 
 const MAX_OPERATIONS = 4;
 const MAX_LEAD_CALLS = 2;
-const MAX_CLUES = 50;
-const MAX_ROW_CLUES = 6;
 /** A check that quotes a call keeps at least this much of it. */
 const QUOTED_LENGTH = 20;
 const SOCKET_CALLS = ['read', 'write', 'connect', 'shutdown'];
@@ -93,7 +91,7 @@ function findOwnLead(run: RunRecord, property: PropertyResult): Lead {
   if (property.name === NO_DUPLICATE_SIDE_EFFECTS) return leadFromDuplicate(run, property);
   const services = nodes.filter((node) => run.isService(node));
   if (services.length > 0) return leadFromServices(run, property, services, endEvent);
-  return leadFromMessage(run, property, endEvent);
+  return findInvariantLead(run, property, endEvent);
 }
 
 function leadFromOperations(run: RunRecord, { operations, sentence }: PropertyResult): Lead {
@@ -133,11 +131,11 @@ function leadFromOperations(run: RunRecord, { operations, sentence }: PropertyRe
   const clues = followed.filter(isDistinctive).map((value) => ({ value }));
   return {
     calls: [...callsByOperation.values()].flat(),
-    clues: groupClues(run, clues.slice(0, 1)),
+    clues: selectClues(run.calls, clues.slice(0, 1)),
     nodes: [],
     endEvent,
     operations: callsByOperation,
-    wrongReads: wrongReads.slice(-1),
+    reads: wrongReads.slice(-1),
   };
 }
 
@@ -150,8 +148,15 @@ function leadFromException(run: RunRecord): Lead {
   const before = run.calls.filter(({ sent }) => sent.event <= event);
   if (run.isClient(node)) {
     const calls = listLastRequests(before.filter((call) => call.from === node && isMessage(call)));
-    const clues = groupClues(run, extractClues(error.message).filter(isIdentifier));
-    return { calls, clues, nodes: [], endEvent: event, wrongReads: calls.slice(-1) };
+    const clues = selectClues(run.calls, extractClues(error.message).filter(isIdentifier));
+    const last = calls.slice(-1);
+    return {
+      calls: clues.length > 0 || last.some(hasFailed) ? last : calls,
+      clues,
+      nodes: [],
+      endEvent: event,
+      reads: last.filter((call) => !isUnanswered(call)),
+    };
   }
   const connection = findFailedConnection(run, node, event, error);
   const own = before.filter(({ from }) => from === node);
@@ -175,6 +180,7 @@ function leadFromException(run: RunRecord): Lead {
   return {
     calls: [...direct.slice(0, MAX_LEAD_CALLS), ...others.slice(-MAX_LEAD_CALLS)],
     clues: findOwnClues(run, others.at(-1)),
+    reads: [],
     nodes: [node],
     endEvent: event,
     ...(connection !== undefined && { connection }),
@@ -220,19 +226,20 @@ function leadFromHang(run: RunRecord, nodes: readonly NodeId[], endEvent: number
   return {
     calls: hung === undefined ? [] : [hung],
     clues: findOwnClues(run, hung),
+    reads: [],
     nodes: blamed.filter((node) => run.isService(node)),
     endEvent,
   };
 }
 
 /** A library may send a call long after the request, so that only the request's id links them. */
-function findOwnClues(run: RunRecord, request: Call | undefined): Clue[][] {
+function findOwnClues(run: RunRecord, request: Call | undefined): Clue[] {
   if (request === undefined) return [];
   const requests = run.calls.filter(({ from, kind }) => run.isClient(from) && kind === 'request');
   const isUnique = (clue: Clue): boolean =>
     requests.every((other) => other === request || !mentionsInRequest(other, clue));
-  return groupClues(
-    run,
+  return selectClues(
+    run.calls,
     extractClues(getRequestText(request)).filter(isIdentifier).filter(isUnique),
   );
 }
@@ -256,7 +263,7 @@ function leadFromDuplicate(run: RunRecord, { reasons = [] }: PropertyResult): Le
   const calls = [first, second].filter((call) => call !== undefined);
   const clues = extractClues(first?.body ?? '').filter(isIdentifier);
   const endEvent = second?.received?.event ?? run.result.events;
-  return { calls, clues: groupClues(run, clues), nodes: [], endEvent };
+  return { calls, clues: selectClues(run.calls, clues), reads: [], nodes: [], endEvent };
 }
 
 function leadFromServices(
@@ -280,81 +287,12 @@ function leadFromServices(
   ];
   const isAboutWorkers = name === WORKERS_RECOVER;
   const calls = named.length > 0 || isAboutWorkers ? named : failed.slice(-1);
-  return { calls: calls.slice(0, MAX_LEAD_CALLS), clues: [], nodes, endEvent, isAboutWorkers };
-}
-
-/** An invariant, a rule or a test's assertion is known only by its message and what it read. */
-function leadFromMessage(run: RunRecord, property: PropertyResult, endEvent: number): Lead {
-  const read = property.because.find((line) => /^[\w.]+\(.*\) returned /.test(line)) ?? '';
-  const [, query = '', rows = ''] = /^(.*?\)) returned (.*)/.exec(read) ?? [];
-  const message = property.sentence.replace(/^\S+:\d+: /, '');
-  const clues = groupClues(run, extractClues(findDifference(message)));
-  const rowClues = rows.endsWith('...') ? [] : extractClues(rows);
-  if (clues.length === 0 && rowClues.length <= MAX_ROW_CLUES && !query.startsWith('responses'))
-    clues.push(...groupClues(run, rowClues));
-  const own = isUserInvariant(property) ? run.invariantCalls.filter(isMessage) : [];
-  const probes = own.filter(({ from, to }) => run.isClient(from) && run.isService(to));
-  const lastRequest = probes.at(-1);
-  const table = findTable(own, query, clues.flat(), endEvent);
-  const lead = { calls: [], clues, nodes: [], endEvent, ...(table !== undefined && { table }) };
-  if (clues.length > 0 || table !== undefined) return lead;
-  // If the invariant calls the service itself, that response is what it objects to.
-  if (lastRequest && (query.startsWith('http.') || (query === '' && hasFailed(lastRequest)))) {
-    const toReplicas = probes.filter(({ text }) => text === lastRequest.text);
-    return { ...lead, calls: listLastRequests(toReplicas), nodes: [lastRequest.to] };
-  }
-  const route = /^(?:responses|requests|effects)\(.*?'([A-Z]+ [^':*]*)/.exec(query)?.[1] ?? '';
-  const requests = run.calls.filter(
-    (call) =>
-      call.kind === 'request' &&
-      call.sent.event <= endEvent &&
-      call.text.startsWith(route) &&
-      (route !== '' || run.isClient(call.from)),
-  );
-  if (!isUserInvariant(property)) return { ...lead, calls: requests.slice(-1) };
-  const failed = requests.filter(hasFailed).slice(0, MAX_LEAD_CALLS);
-  // An invariant that sends a request and then reads a mock waits for the work that it ordered.
-  if (lastRequest !== undefined && /^(?:requests|effects)\(/.test(query) && failed.length === 0)
-    return { ...lead, calls: [lastRequest], order: lastRequest };
-  return { ...lead, calls: failed };
-}
-
-/** Returns the table, collection or key that an invariant read when it failed. */
-function findTable(
-  calls: readonly Call[],
-  query: string,
-  clues: readonly Clue[],
-  endEvent: number,
-): string | undefined {
-  const sql = /['"`](select\b.*)/i.exec(query)?.[1];
-  if (sql !== undefined) return findSqlMeaning('postgres', sql).data?.[0]?.table ?? undefined;
-  // Invariants run side by side, and each one is decided when its last response arrives.
-  const queries = calls.filter(({ protocol, parent }) => protocol !== 'http' && parent === null);
-  const last =
-    queries.findLast((call) => clues.some((clue) => mentions(call, clue))) ??
-    queries.findLast(({ received }) => received?.event === endEvent);
-  return last?.data[0]?.table ?? last?.data[0]?.key ?? undefined;
-}
-
-/** Reduces the message of a failed comparison to the lines that the two values do not share. */
-function findDifference(message: string): string {
-  const lines = message.split('\n').map((line) => line.trim().replace(/,$/, ''));
-  if (lines.length === 1) return message;
-  const marked = lines.filter(
-    (line) => /^[+-] /.test(line) && !/^\+ actual|^[+-] [A-Z]/.test(line),
-  );
-  const unique = lines.filter((line) => lines.indexOf(line) === lines.lastIndexOf(line));
-  return (marked.length > 0 ? [lines[0], ...marked.map((line) => line.slice(1))] : unique).join(
-    '\n',
-  );
-}
-
-/** Drops the clues that no call mentions. An id is followed alone, and other values together. */
-function groupClues(run: RunRecord, clues: readonly Clue[]): Clue[][] {
-  const known = clues
-    .slice(0, MAX_CLUES)
-    .filter((clue) => run.calls.some((call) => isMessage(call) && mentions(call, clue)));
-  const id = known.find(isIdentifier);
-  if (id !== undefined) return [[id]];
-  return known.length === 0 ? [] : [known.slice(0, MAX_ROW_CLUES)];
+  return {
+    calls: calls.slice(0, MAX_LEAD_CALLS),
+    clues: [],
+    reads: [],
+    nodes,
+    endEvent,
+    isAboutWorkers,
+  };
 }

@@ -1,4 +1,9 @@
-import { findInvariantRun, ServiceActivity, type RunResult } from '../../scenario/index.ts';
+import {
+  findInvariantRun,
+  getServerName,
+  ServiceActivity,
+  type RunResult,
+} from '../../scenario/index.ts';
 import {
   CallLog,
   Kind,
@@ -10,6 +15,7 @@ import {
   type Simulation,
   type TraceRow,
 } from '../../sim/index.ts';
+import { isRedirection } from '../../services/wire/index.ts';
 import { SpanLog } from '../trace/fault-spans.ts';
 import { containsValue } from './clues.ts';
 
@@ -26,6 +32,7 @@ export class RunRecord {
   readonly invariantCalls: readonly Call[];
   readonly spans = new SpanLog();
   readonly logs: IndexedRow[] = [];
+  readonly fileChanges: IndexedRow[] = [];
   /** The exits and restarts of services and servers. */
   readonly processRows: IndexedRow[] = [];
   readonly #clientStarts: number[] = [];
@@ -66,6 +73,7 @@ export class RunRecord {
       if (kind !== Kind.FAULT_START || faultIds.has((payload as FaultBegun).fault.id))
         this.spans.note(index, row);
       if (kind === Kind.PRINT) this.logs.push({ ...row, index });
+      else if (kind === Kind.FILE_CHANGE) this.fileChanges.push({ ...row, index });
       else if (kind === Kind.START && this.isClient(node)) this.#clientStarts.push(row.event);
       else if (kind === Kind.CRASH ? !this.isClient(node) : kind === Kind.START && down.has(node)) {
         down.add(node);
@@ -113,11 +121,28 @@ export class RunRecord {
     return this.#children.get(call) ?? [];
   }
 
-  /** Returns the call's first ancestor and all its descendants, in the order of sending. */
+  /** Returns all calls of the call's request, or else of its transaction, in the order of sending. */
   getFlow(call: Call): Call[] {
+    if (call.parent === null && call.transaction !== null) return [...call.transaction.calls];
     const flow = [getRoot(call)];
     for (const one of flow) flow.push(...this.getChildren(one));
     return flow.sort((a, b) => a.sent.event - b.sent.event);
+  }
+
+  isSameServer(a: Call, b: Call): boolean {
+    return getServerName(this.simulation, a.to) === getServerName(this.simulation, b.to);
+  }
+
+  /** Whether a call failed, apart from errors that are part of the protocol and that its sender handled. */
+  isRealFailure(call: Call): boolean {
+    if (!hasFailed(call) || call.received === null) return hasFailed(call);
+    const isHandled = call.parent === null || !hasFailed(call.parent);
+    return call.routine !== 'optional' && !(isRedirection(call) && isHandled);
+  }
+
+  /** Whether the call ended because its sender went down. */
+  isEndedByExit({ from, endedAt }: Call): boolean {
+    return this.processRows.some(({ node, event }) => node === from && event === endedAt?.event);
   }
 
   getConnect(connection: number): Call | undefined {
@@ -186,12 +211,6 @@ export function isUnanswered(call: Call): boolean {
 
 export function hasFailed(call: Call): boolean {
   return isUnanswered(call) || call.response?.isError === true;
-}
-
-/** Whether an error is part of the protocol, as when Redis asks for the text of a script. */
-export function isRoutineError({ routine, response, received }: Call): boolean {
-  if (received === null || response?.isError !== true) return false;
-  return response.text.startsWith('NOSCRIPT') || routine === 'optional';
 }
 
 /** Whether the call carries the application's data, and does not just open a connection. */

@@ -1,4 +1,4 @@
-import { CRASH, isWrite, type NodeId } from '../../sim/index.ts';
+import { CRASH, type Call, type NodeId } from '../../sim/index.ts';
 import { groupBy } from '../../util/index.ts';
 import type { FaultSpan } from '../trace/fault-spans.ts';
 import {
@@ -7,60 +7,60 @@ import {
   listFaultsOfCall,
   listSlowingFaults,
 } from './call-faults.ts';
+import type { Cause } from './causes/cause.ts';
 import { containsValue } from './clues.ts';
 import { selectFailovers, type Failovers } from './failovers.ts';
-import type { Lead } from './lead.ts';
 import { listLogEntries, type LogEntry } from './log-text.ts';
-import {
-  getEndEvent,
-  hasFailed,
-  isUnanswered,
-  type IndexedRow,
-  type RunRecord,
-} from './run-record.ts';
-import type { Selection } from './select-calls.ts';
+import { getEndEvent, hasFailed, type IndexedRow, type RunRecord } from './run-record.ts';
+import { findOnset, listFinalExits } from './service-history.ts';
+import type { Slice } from './slice.ts';
 
 /** The faults, exits and log lines around the calls of a story. */
 export interface StoryEvents {
   readonly faults: readonly FaultSpan[];
   /** The exits and restarts. */
   readonly processRows: readonly IndexedRow[];
+  readonly fileChanges: readonly IndexedRow[];
   readonly failovers: Failovers;
   /** Each group holds equal lines. */
   readonly logs: readonly (readonly LogEntry[])[];
 }
 
-/** A run with so few faults, such as a shrunk one, shows them all. */
+/** A run with so few faults, such as a shrunk one, shows all that hit a node of the diagram. */
 const FEW_FAULTS = 3;
 const MAX_FAULTS = 4;
 const MAX_EXITS = 3;
-const MAX_LOG_LINES = 4;
+const MAX_LOG_LINES = 2;
+const MAX_FILE_CHANGES = 6;
 /** How long after a failed call an error in the log still counts as its echo. */
 const ECHO_US = 5_000;
-const START_UP_US = 2_000_000;
+const LAST_WORDS_US = 2_000_000;
 
-export function selectEvents(run: RunRecord, lead: Lead, selection: Selection): StoryEvents {
-  const { calls, workers } = selection;
-  const suspects = [
-    ...lead.nodes,
-    ...(lead.deadNode === undefined ? [] : [lead.deadNode]),
-    ...workers.filter(({ hasStopped }) => hasStopped).map(({ node }) => node),
-  ];
+export function selectEvents(
+  slice: Slice,
+  causes: readonly Cause[],
+  calls: readonly Call[],
+): StoryEvents {
+  const { run, lead, suspects } = slice;
   const earlier = listEffectiveFaults(run).filter(({ startEvent }) => startEvent <= lead.endEvent);
   // Attempts to reconnect run into further faults, which matter less than the first.
   const lost = calls.filter((call) => call.kind !== 'connect' && hasFailed(call));
   const direct = lost.length > 0 ? calls.filter(({ kind }) => kind !== 'connect') : calls;
   const hitting = direct.flatMap((call) => listFaultsOfCall(run, call));
-  const exits = selectExits(run, lead, selection, suspects);
+  const exits = [...causes.flatMap((cause) => cause.exits ?? []), ...selectExits(slice, calls)];
   const nodes = new Set([...suspects, ...calls.flatMap(({ from, to }) => [from, to])]);
   const names = [...nodes].map((node) => run.nameOf(node));
   const few = earlier.length <= FEW_FAULTS ? earlier : [];
   const near = few.filter(({ targets }) => targets.some((name) => names.includes(name)));
   const faults = new Set([
-    ...(near.length > 0 || hitting.length > 0 ? near : few),
+    ...causes.flatMap((cause) => [
+      ...(cause.faults ?? []),
+      ...cause.calls.slice(0, 1).flatMap((call) => listFaultsOfCall(run, call).slice(0, 1)),
+    ]),
     ...hitting,
     ...exits.flatMap((exit) => findFaultOfExit(run, exit) ?? []),
     ...direct.flatMap((call) => listSlowingFaults(run, call)),
+    ...near,
   ]);
   const shownFaults = [...faults].slice(0, MAX_FAULTS);
   const exitsOfFaults = run.processRows.filter(
@@ -81,26 +81,18 @@ export function selectEvents(run: RunRecord, lead: Lead, selection: Selection): 
     faults: shownFaults,
     processRows: [...allExits, ...restarts],
     failovers: selectFailovers(run, calls, lead.endEvent),
-    logs: selectLogs(run, lead, selection, suspects, allExits),
+    fileChanges: selectFileChanges(slice, calls, allExits),
+    logs: selectLogs(slice, calls, shownFaults, allExits),
   };
 }
 
-/** Returns the exits that interrupted a call, followed a write, or ended a suspect for good. */
+/** Returns the exits that interrupted a call, or ended a suspect for good. */
 function selectExits(
-  run: RunRecord,
-  { endEvent, clues, nodes, wrongReads = [] }: Lead,
-  { calls, race }: Selection,
-  suspects: readonly NodeId[],
+  { run, lead: { endEvent }, suspects }: Slice,
+  calls: readonly Call[],
 ): IndexedRow[] {
   const exits = run.processRows.filter(({ kind, event }) => kind === CRASH && event <= endEvent);
-  const last = suspects.flatMap((suspect) => {
-    const rows = run.processRows.filter(({ node, event }) => node === suspect && event <= endEvent);
-    const [previous, start, exit] = [rows.at(-3), rows.at(-2), rows.at(-1)];
-    if (exit?.kind !== CRASH) return [];
-    // A process that fails as it starts may stumble over what the previous one left.
-    const isAtStart = previous !== undefined && exit.timeUs - start!.timeUs <= START_UP_US;
-    return isAtStart ? [exit, previous] : [exit];
-  });
+  const last = suspects.flatMap((node) => listFinalExits(run, node, endEvent));
   const interrupting = calls
     .filter(hasFailed)
     .flatMap(
@@ -112,28 +104,47 @@ function selectExits(
             event <= getEndEvent(call),
         ) ?? [],
     );
-  // A node that goes down may forget what it has acknowledged.
-  const isAboutData =
-    race === null && nodes.length === 0 && (clues.length > 0 || wrongReads.length > 0);
-  const forgetting = calls
-    .filter((call) => isAboutData && isWrite(call) && !hasFailed(call))
-    .filter((call) => !run.getChildren(call).some(isWrite))
-    .flatMap(
-      (call) => exits.find(({ node, event }) => node === call.to && event >= call.sent.event) ?? [],
-    );
-  return [...new Set([...last, ...interrupting, ...forgetting.slice(0, 1)])].slice(0, MAX_EXITS);
+  return [...new Set([...last, ...interrupting])].slice(0, MAX_EXITS);
+}
+
+/** A suspect's files are its stored data. Returns their last changes before each response or exit. */
+function selectFileChanges(
+  { run, suspects }: Slice,
+  calls: readonly Call[],
+  exits: readonly IndexedRow[],
+): IndexedRow[] {
+  const list = (node: NodeId, first: number, last: number): IndexedRow[] =>
+    suspects.includes(node)
+      ? run.fileChanges.filter(
+          (row) => row.node === node && row.event >= first && row.event <= last,
+        )
+      : [];
+  const rows = [
+    ...calls.flatMap(({ to, read, answered }) =>
+      read === null || answered === null
+        ? []
+        : list(to, read.event, answered.event).slice(0, MAX_FILE_CHANGES / 2),
+    ),
+    ...exits.flatMap(({ node, event }) => list(node, 0, event).slice(-MAX_FILE_CHANGES / 2)),
+  ];
+  return [...new Set(rows)].slice(0, MAX_FILE_CHANGES);
 }
 
 function selectLogs(
-  run: RunRecord,
-  { endEvent, calls: leadCalls }: Lead,
-  { calls, clues }: Selection,
-  suspects: readonly NodeId[],
+  slice: Slice,
+  calls: readonly Call[],
+  faults: readonly FaultSpan[],
   exits: readonly IndexedRow[],
 ): LogEntry[][] {
+  const {
+    run,
+    lead: { endEvent },
+    clues,
+    suspects,
+  } = slice;
   const entries = listLogEntries(run.logs.filter(({ event }) => event <= endEvent));
-  const findLast = (node: NodeId, until: number, count = 1): LogEntry[] =>
-    entries.filter(({ row }) => row.node === node && row.event <= until).slice(-count);
+  const findLast = (node: NodeId, until: number): LogEntry[] =>
+    entries.filter(({ row }) => row.node === node && row.event <= until).slice(-1);
   const values = clues.filter(({ label }) => label === undefined);
   const mentioning = entries.filter(({ text }) =>
     values.some(({ value }) => containsValue(text, value)),
@@ -149,26 +160,18 @@ function selectLogs(
         : node === call.to && event === call.answered?.event;
     return entries.filter(({ row, isProblem }) => isProblem && isNear(row)).slice(0, 1);
   });
-  const firstEvent = Math.min(
-    ...calls.map(({ sent }) => sent.event),
-    ...exits.map(({ event }) => event),
-  );
-  const isRecent = ({ row }: LogEntry): boolean => row.event >= firstEvent;
+  const firstEvent = Math.min(...faults.map(({ startEvent }) => startEvent));
   const lastWords = [
-    ...exits.flatMap(({ node, event, payload }) =>
-      /exit|exception/.test(String(payload)) ? findLast(node, event) : [],
+    ...exits.flatMap(({ node, event, timeUs, payload }) =>
+      /exit|exception/.test(String(payload))
+        ? findLast(node, event).filter(({ row }) => timeUs - row.timeUs <= LAST_WORDS_US)
+        : [],
     ),
     ...suspects
-      .filter((node) => leadCalls.every(({ to }) => to !== node))
-      .flatMap((node) => findLast(node, endEvent).filter(({ isProblem }) => isProblem)),
-  ].filter(isRecent);
-  // A service that responds without any call of its own responds from its memory.
-  const fromMemory = leadCalls
-    .filter(
-      (call) => run.isService(call.to) && run.getChildren(call).length === 0 && !isUnanswered(call),
-    )
-    .flatMap((call) => findLast(call.to, call.answered?.event ?? call.sent.event, 2));
-  const chosen = [...new Set([...lastWords, ...mentioning, ...echoes, ...fromMemory])];
+      .flatMap((node) => findLast(node, findOnset(slice, node).event))
+      .filter(({ row, isProblem }) => isProblem && row.event >= firstEvent),
+  ];
+  const chosen = [...new Set([...lastWords, ...mentioning, ...echoes])];
   return [...groupBy(chosen, ({ row, text }) => `${row.node} ${text}`).values()]
     .slice(0, MAX_LOG_LINES)
     .map((group) => group.sort((a, b) => a.row.index - b.row.index));

@@ -1,3 +1,4 @@
+import { isSqlStatement } from '../../scenario/index.ts';
 import type { Call } from '../../sim/index.ts';
 import { getRequestText } from './clues.ts';
 import type { IndexedRow, RunRecord } from './run-record.ts';
@@ -7,20 +8,19 @@ const SQL_TABLE = /^(?:\w+(?: ignore)? into|update|delete from|select\b.*?\bfrom
 const ENDINGS = { reset: 'was reset', closed: 'was closed', timeout: 'timed out' } as const;
 
 export function describeRequest(call: Call): string {
-  const isSql = call.protocol === 'postgres' || call.protocol === 'mysql';
-  return isSql && call.kind === 'request' ? simplifySql(call.text) : getRequestText(call);
+  return isSqlStatement(call) ? simplifySql(call.text) : getRequestText(call);
+}
+
+/** Whether the end of the call's text matters as much as its start. */
+export function isQuery(call: Call): boolean {
+  return isSqlStatement(call) || (call.protocol === 'mongodb' && call.data.length > 0);
 }
 
 /** Describes how a call's connection ended: `the connection was reset`. */
-export function describeEnding(
-  run: RunRecord,
-  { ended, isAbandoned, from, endedAt }: Call,
-): string {
+export function describeEnding(run: RunRecord, call: Call): string {
+  const { ended, isAbandoned, from } = call;
   if (!isAbandoned) return `the connection ${ENDINGS[ended!]}`;
-  const isGone = run.processRows.some(
-    ({ node, event }) => node === from && event === endedAt!.event,
-  );
-  if (isGone) return `${run.nameOf(from)} went down`;
+  if (run.isEndedByExit(call)) return `${run.nameOf(from)} went down`;
   return ended === 'closed' ? `${run.nameOf(from)} gave up` : `the connection ${ENDINGS[ended!]}`;
 }
 
@@ -72,8 +72,8 @@ export function simplifySql(text: string): string {
       isComplete &&= parameter !== undefined;
       return parameter ?? match;
     })
-    .replace(/^(select) [^()']{24,}? (from) /i, '$1 ... $2 ')
-    .replace(/^(insert into [\w.]+) \([^()]{24,}\)/i, '$1 (...)')
+    .replace(/^(select) [^()']{60,}? (from) /i, '$1 ... $2 ')
+    .replace(/^(insert into [\w.]+) \([^()]{60,}\)/i, '$1 (...)')
     .replace(/ returning [^()']{24,}$/i, '');
   const table = / join /i.test(simple) ? undefined : SQL_TABLE.exec(simple)?.[1];
   const short =

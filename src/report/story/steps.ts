@@ -8,10 +8,17 @@ import { formatSeconds } from '../text/format.ts';
 import { findFaultOfExit, getReport } from './call-faults.ts';
 import { describePromotion, type Failovers } from './failovers.ts';
 import type { Lead } from './lead.ts';
-import { isUnanswered, type IndexedRow, type RunRecord } from './run-record.ts';
+import {
+  getEndEvent,
+  getRoot,
+  isUnanswered,
+  type IndexedRow,
+  type RunRecord,
+} from './run-record.ts';
 import type { Selection } from './select-calls.ts';
 import type { StoryEvents } from './select-events.ts';
-import { describeExit, describeRequest, describeResult } from './step-text.ts';
+import { inOrder } from './slice.ts';
+import { describeExit, describeRequest, describeResult, isQuery } from './step-text.ts';
 import type { StoryStep } from './story.ts';
 
 /** A step before its time and the state of the nodes are filled in from its row. */
@@ -24,6 +31,7 @@ const LONG_CALL_US = 50_000;
 /** A fault on more nodes than this does not add them to the diagram. */
 const MAX_NEW_TARGETS = 2;
 const MAX_VALUE_LENGTH = 120;
+const LETTERS = 'ABCDEFGHIJKLM';
 const ERROR = { problem: 'error' } as const;
 const LOST = { problem: 'lost' } as const;
 const UNANSWERED = { problem: 'unanswered' } as const;
@@ -33,12 +41,18 @@ export function createSteps(
   run: RunRecord,
   lead: Lead,
   selection: Selection,
-  { faults, processRows, failovers, logs }: StoryEvents,
+  { faults, processRows, fileChanges, failovers, logs }: StoryEvents,
 ): { readonly participants: string[]; readonly steps: StoryStep[] } {
   const { trace } = run.result;
   const events: Draft[] = [
     ...faults.map((span) => draftFault(run, span)),
     ...processRows.flatMap((row) => draftProcess(run, row, faults)),
+    ...fileChanges.map(({ index, node, payload }): Draft => ({
+      kind: 'file',
+      row: index,
+      nodes: [node],
+      text: `${run.nameOf(node)} file: ${String(payload)}`,
+    })),
     ...draftFailovers(run, failovers),
     ...logs.map(([first, ...rest]): Draft => ({
       kind: 'log',
@@ -51,10 +65,12 @@ export function createSteps(
     })),
     ...draftOperations(run, lead),
   ];
-  const inOrder = selection.calls.toSorted(
-    (a, b) => a.sent.event - b.sent.event || a.indexOnConnection - b.indexOnConnection,
-  );
-  const calls = inOrder.flatMap((call) => draftCall(run, call, lead, selection, events));
+  const labelled = listOverlappingRequests(selection.calls);
+  const calls = inOrder(selection.calls).flatMap((call) => {
+    const letter = LETTERS[labelled.indexOf(getRoot(call))];
+    const drafts = draftCall(run, call, lead, selection, events);
+    return letter === undefined ? drafts : drafts.map((draft) => ({ ...draft, request: letter }));
+  });
   const drafts = [...calls, ...events].sort((a, b) => a.row - b.row);
   const appearing = [...calls.toSorted((a, b) => a.row - b.row), ...events].flatMap(
     ({ kind, nodes }) => (kind === 'fault' && nodes.length > MAX_NEW_TARGETS ? [] : nodes),
@@ -78,6 +94,16 @@ export function createSteps(
     return { ...draft, timeUs, event, nodes: names, down: toNames(down.map(({ node }) => node)) };
   });
   return { participants: toNames(nodes), steps };
+}
+
+/** Returns the requests whose calls leave the same lifeline at the same time. */
+function listOverlappingRequests(calls: readonly Call[]): Call[] {
+  const requests = inOrder(
+    calls.filter(({ parent }) => parent !== null && calls.includes(parent)).map(getRoot),
+  );
+  const overlap = (a: Call, b: Call): boolean =>
+    a !== b && a.to === b.to && a.sent.event < getEndEvent(b) && b.sent.event < getEndEvent(a);
+  return requests.filter((one) => requests.some((other) => overlap(one, other)));
 }
 
 /** Data flows from left to right: from clients through services and servers to workers and mocks. */
@@ -108,6 +134,7 @@ function draftCall(
   const request = {
     nodes: [from, to],
     text: describeRequest(call),
+    ...(isQuery(call) && { isQuery: true }),
     ...(operation !== undefined && { operation }),
     ...(site !== null && { site }),
     ...(group !== undefined && {

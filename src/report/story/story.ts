@@ -1,7 +1,8 @@
 // Overview: Explains the failure of a run with services as a bug report. `replay-story.ts` repeats
-// the run with its calls and source lines. `lead.ts` finds the calls and values that the violation
-// is about, `select-calls.ts` and `select-events.ts` add what is connected to them, `steps.ts` puts
-// that in order, and `explanation.ts` sums it up. The story states only what the run recorded.
+// the run with its calls and source lines. `lead.ts` finds what the failed check read, and
+// `slice.ts` walks backwards from there. `causes/` looks for the decisive event in that slice,
+// `select-calls.ts` and `select-events.ts` choose the rows around it, and `steps.ts` puts them in
+// order. The story states only what the run recorded.
 
 /** A failure of a run with services, as plain data for the terminal, the HTML report and JSON. */
 export interface FailureStory {
@@ -11,7 +12,7 @@ export interface FailureStory {
   readonly headline: string;
   /** The `error.cause` chain and the stack frames of an uncaught exception. */
   readonly error: readonly string[];
-  /** The events that led to the failure, in a few sentences. Calls are quoted in backticks. */
+  /** The decisive event, or that none was identified, and related facts. Calls are quoted in backticks. */
   readonly why: readonly string[];
   /** The ids and values that were followed through the calls. */
   readonly values: readonly string[];
@@ -28,7 +29,8 @@ export interface FailureStory {
  * A `call` is a request together with its result. If other steps happen while it is open, it is
  * split into a `request` and a `response`. A `process` step is an exit or a restart.
  */
-type StepKind = 'call' | 'request' | 'response' | 'fault' | 'process' | 'log' | 'operation';
+type StepKind =
+  'call' | 'request' | 'response' | 'fault' | 'process' | 'log' | 'file' | 'operation';
 
 /** One row of the sequence diagram. */
 export interface StoryStep {
@@ -40,12 +42,16 @@ export interface StoryStep {
   /** The sender and the receiver of a message, or else the nodes concerned. */
   readonly nodes: readonly string[];
   readonly text: string;
+  /** The text is a database query, which is shown in full if there is room. */
+  readonly isQuery?: boolean;
   /** The response of a `call`, or what happened in its place. */
   readonly result?: string;
   /** A `lost` message did not arrive. An `unanswered` call arrived, but its response did not. */
   readonly problem?: 'error' | 'lost' | 'unanswered';
   /** The index of the history operation that the step belongs to. */
   readonly operation?: number;
+  /** A letter for the request that the step belongs to, if requests overlap on one service. */
+  readonly request?: string;
   /** The user's source line, such as `orders.ts:41`. */
   readonly site?: string;
   /** Set if the step stands for several equal ones. */

@@ -1,6 +1,8 @@
 import { listWorkSources } from '../../scenario/index.ts';
 import type { Call, NodeId } from '../../sim/index.ts';
 import type { Clue } from './clues.ts';
+import type { Lead } from './lead.ts';
+import { listSubscriptions } from './service-history.ts';
 import { getEndEvent, hasFailed, isMessage, isUnanswered, type RunRecord } from './run-record.ts';
 
 /** A service that takes jobs or messages from a server. */
@@ -15,12 +17,18 @@ const MAX_WORKERS = 2;
 const MOVED_ON_US = 1_000_000;
 const MAX_CALLS_AFTER_LOSS = 5;
 
+/** Returns the workers on which the violation depends. */
+export function findWorkers(run: RunRecord, lead: Lead, trail: readonly Call[]): Worker[] {
+  const { order, nodes, clues, isAboutWorkers = false } = lead;
+  if (isAboutWorkers) return nodes.map((node) => ({ node, hasStopped: true }));
+  if (order !== undefined) return findHandlers(run, [order], []).filter((one) => one.hasStopped);
+  // An error message or a name is not a job.
+  const isJob = clues.some(({ value, label }) => label === undefined && !value.includes(' '));
+  return isJob && nodes.length === 0 ? findHandlers(run, trail, clues) : [];
+}
+
 /** Returns the workers that never saw the value of `trail`, or stopped before they finished it. */
-export function findWorkers(
-  run: RunRecord,
-  trail: readonly Call[],
-  clues: readonly Clue[],
-): Worker[] {
+function findHandlers(run: RunRecord, trail: readonly Call[], clues: readonly Clue[]): Worker[] {
   const last = trail.findLast((call) => !run.isClient(call.from)) ?? trail.at(-1);
   if (last === undefined) return [];
   const workers = listConsumers(run).map((node) => ({
@@ -69,8 +77,13 @@ function worksAfter(run: RunRecord, node: NodeId, atUs: number): boolean {
 export function listLastCalls(run: RunRecord, node: NodeId, endEvent: number): Call[] {
   const own = run.calls.filter(({ from, sent }) => from === node && sent.event <= endEvent);
   const isLost = (call: Call): boolean => isUnanswered(call) && getEndEvent(call) < Infinity;
-  const poll = listPolls(run, node)
-    .filter(({ sent }) => sent.event <= endEvent)
+  const polls = listPolls(run, node);
+  const poll = (polls.length > 0 ? polls : listSubscriptions(run, node))
+    // A subscription that the server refused does not replace the one before it.
+    .filter(
+      (call) =>
+        call.sent.event <= endEvent && (call.intake?.step !== 'subscribe' || !hasFailed(call)),
+    )
     .sort((a, b) => a.sent.event - b.sent.event)
     .at(-1);
   const first = poll ?? own.findLast((call) => isMessage(call) && isLost(call));
@@ -79,7 +92,9 @@ export function listLastCalls(run: RunRecord, node: NodeId, endEvent: number): C
     (call) =>
       call !== first &&
       getEndEvent(call) >= first.sent.event &&
-      (call.kind === 'connect' ? call.to === first.to : isLost(call)),
+      (call.kind === 'connect'
+        ? call.to === first.to && call.connection !== first.connection
+        : run.isRealFailure(call) && getEndEvent(call) < Infinity),
   );
   // The failed attempts to connect are folded into one row.
   const attempts = later.filter((call) => call.kind === 'connect' && hasFailed(call));

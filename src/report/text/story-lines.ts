@@ -1,7 +1,16 @@
 import { alignLeft, measureWidest, measureWidth } from '../../util/index.ts';
 import type { FailureStory, StoryStep } from '../story/story.ts';
 import { excerpt, shortenIds } from './excerpt.ts';
-import { clip, getTextWidth, paint, visible, wrap, wrapMessage, type Style } from './format.ts';
+import {
+  clip,
+  getTextWidth,
+  paint,
+  PLAIN,
+  visible,
+  wrap,
+  wrapMessage,
+  type Style,
+} from './format.ts';
 
 const WIDTH = 100;
 /** The lifelines may take this many columns, which leaves the rest for the text. */
@@ -10,6 +19,8 @@ const MIN_LANE_WIDTH = 3;
 const MAX_LANE_WIDTH = 9;
 const MIN_TEXT_WIDTH = 20;
 const MIN_RESULT_WIDTH = 18;
+export const MAX_DIAGRAM_LINES = 25;
+const MAX_QUERY_LINES = 4;
 const MAX_EVIDENCE_LINES = 6;
 
 const UNICODE = {
@@ -68,7 +79,7 @@ export function formatStory(
     indent(story.headline, '  ').map((line) => paint(style, 'bold', line)),
     story.error.flatMap((text) => indent(text, '    ')),
     story.why.flatMap((text) => indent(text, '  ')),
-    formatDiagram(story, style, width),
+    formatDiagram(story, style, width, verbose ? Infinity : MAX_DIAGRAM_LINES),
     formatSources(story, style, width),
     [
       ...operations,
@@ -96,7 +107,15 @@ function formatSources({ sources }: FailureStory, style: Style, width: number): 
   });
 }
 
-function formatDiagram(story: FailureStory, style: Style, width: number): string[] {
+type Diagram = Pick<FailureStory, 'participants' | 'steps' | 'values' | 'sources'>;
+
+/** Returns the height of a diagram at the default width. */
+export function countDiagramLines(story: Diagram, hasWholeQueries: boolean): number {
+  return formatDiagram(story, PLAIN, WIDTH, hasWholeQueries ? Infinity : 0).length;
+}
+
+/** A long query continues on further lines for as long as the diagram stays within `maxLines`. */
+function formatDiagram(story: Diagram, style: Style, width: number, maxLines: number): string[] {
   const { participants, steps } = story;
   const symbols = style.ascii ? ASCII : UNICODE;
   const fitting = Math.floor(MAX_DIAGRAM_WIDTH / Math.max(1, participants.length - 1));
@@ -107,17 +126,23 @@ function formatDiagram(story: FailureStory, style: Style, width: number): string
   const margin = ' '.repeat(timeWidth + 4);
   const diagramWidth = (participants.length - 1) * laneWidth + 1;
   const room = Math.max(MIN_TEXT_WIDTH, width - margin.length - diagramWidth - 2);
+  const names = formatNames(participants, laneWidth, symbols).map((line) => margin + line);
+  const texts = steps.map((step) => formatStepText(story, step, room, symbols, false));
+  for (const [index, step] of steps.entries()) {
+    const whole = formatStepText(story, step, room, symbols, step.isQuery === true);
+    if (names.length + texts.with(index, whole).flat().length <= maxLines) texts[index] = whole;
+  }
   const rows = steps.flatMap((step, index) => {
     const lifelines = drawLifelines(participants, step.down, laneWidth, symbols);
     const marked = drawStep([...lifelines], step, participants, laneWidth, symbols);
     const time = paint(style, 'dim', times[index]!.padStart(timeWidth));
     const color = step.kind === 'fault' ? 'yellow' : step.problem === undefined ? null : 'red';
-    return formatStepText(story, step, room, symbols).map((text, line) => {
+    return texts[index]!.map((text, line) => {
       const start = line === 0 ? `  ${time}  ${marked.join('')}` : margin + lifelines.join('');
       return `${start}  ${color === null ? text : paint(style, color, text)}`;
     });
   });
-  return [...formatNames(participants, laneWidth, symbols).map((line) => margin + line), ...rows];
+  return [...names, ...rows];
 }
 
 /** Writes each name above its lifeline, on as many lines as the names need to stay apart. */
@@ -176,26 +201,37 @@ function drawStep(
 
 /** Puts a call and its result on one line, or on two if both are long. */
 function formatStepText(
-  { values, sources }: FailureStory,
-  { kind, nodes, text, result, problem, operation, site, repeats }: StoryStep,
+  { values, sources }: Diagram,
+  { kind, nodes, text, result, problem, operation, request: letter, site, repeats }: StoryStep,
   room: number,
   symbols: Symbols,
+  isWhole: boolean,
 ): string[] {
   const source = sources.findIndex((one) => one.site === site) + 1;
   const count = repeats === undefined ? '' : ` (${symbols.times}${repeats.count})`;
   const suffix = count + (source === 0 ? '' : ` [${source}]`);
   const prefix =
     kind === 'log' ? `${nodes[0]!} logs: ` : operation === undefined ? '' : `#${operation} `;
-  const request = prefix + shortenIds(visible(text));
+  const request = (letter === undefined ? '' : `${letter}: `) + prefix + shortenIds(visible(text));
   const left = room - suffix.length;
   const fit = (part: string, width: number): string => excerpt(part, width, values);
+  const response = result === undefined ? '' : ` ${symbols.result} ${shortenIds(visible(result))}`;
+  if (isWhole && measureWidth(request + response) > left) {
+    const lines = wrap(fit(request, MAX_QUERY_LINES * (left - 10)), left, '  ').map((line) =>
+      fit(line, left),
+    );
+    const last = lines.pop()!;
+    const unused = left - measureWidth(last);
+    return unused >= Math.min(measureWidth(response), left / 2)
+      ? [...lines, last + fit(response, unused) + suffix]
+      : [...lines, last + suffix, ` ${fit(response, room - 1)}`];
+  }
   if (result === undefined) {
     const isProse = kind === 'fault' || kind === 'process' || kind === 'log';
     const [first = '', ...rest] = isProse ? wrap(request, room, '') : [request];
     if (rest.length === 0) return [fit(first, left) + suffix];
     return [fit(first, room), `  ${fit(rest.join(' '), left - 2)}${suffix}`];
   }
-  const response = ` ${symbols.result} ${shortenIds(visible(result))}`;
   const rest = left - measureWidth(response);
   if (measureWidth(request) <= rest || rest >= left * 0.7)
     return [fit(request, rest) + response + suffix];

@@ -69,3 +69,4 @@ export type { Message } from './protobuf.ts';
 export { findCommandKeys } from './redis-keys.ts';
 export { isError, listItems, measureValue, parseValue, type Value } from './resp.ts';
 export { mapString, readName, tokenizeStatements, type Token } from './sql-tokens.ts';
+export { hasChangedNothing, isRedirection } from './calls/response-meaning.ts';

@@ -113,6 +113,7 @@ function renderStep(store: Store, story: FailureStory, step: StoryStep): HTMLEle
       { class: 'text' },
       isMessage && h('span', { class: 'visually-hidden' }, `${nodes.join(' to ')}: `),
       kind === 'log' && h('span', { class: 'tag' }, `${nodes[0]!} logs`),
+      step.request !== undefined && h('span', { class: 'tag' }, `${step.request}:`),
       operation !== undefined && h('span', { class: 'tag' }, `#${operation}`),
       h('bdi', {}, ...shorten(text, getTextLength(step))),
       result !== undefined &&
@@ -134,8 +135,9 @@ function renderStep(store: Store, story: FailureStory, step: StoryStep): HTMLEle
   );
 }
 
-/** A message gets one line, which is longer without a source line beside it. */
-function getTextLength({ kind, site }: StoryStep): number {
+/** A query wraps. Another message gets one line, which is longer without a source line beside it. */
+function getTextLength({ kind, site, isQuery }: StoryStep): number {
+  if (isQuery === true) return Infinity;
   if (kind === 'fault' || kind === 'process' || kind === 'log') return 2 * MAX_WIDE_LENGTH;
   return site === undefined ? MAX_WIDE_LENGTH : MAX_REQUEST_LENGTH;
 }

@@ -111,7 +111,7 @@ class GrpcStream {
       const text = (this.#firstResponse ??= joinWords('OK', body));
       if (isFirst && request?.isComplete === true) this.#sink.beginAnswer(this.call, text);
       else if (!this.#isAnswered) this.finish(text, false);
-      if (!isFirst) this.#addMessage('push', body);
+      if (!isFirst) this.#addMessage('push', body, { routine: this.call.routine });
     }
     if (response?.isComplete !== true) return false;
     const status = getGrpcStatusName(grpcStatus);

@@ -1,0 +1,115 @@
+// Causes that lie inside one process: its last input, its previous exit, its clock or its disk.
+
+import { CRASH } from '../../../sim/index.ts';
+import { describeOutcome } from '../../text/describe-fault.ts';
+import { formatSeconds } from '../../text/format.ts';
+import { getReport, listLocalFaults } from '../call-faults.ts';
+import { getEndEvent, isMessage } from '../run-record.ts';
+import { findOnset, listFinalExits } from '../service-history.ts';
+import type { CauseFinder } from './cause.ts';
+
+/** Finds what a service had just received when it crashed, or that it had just restarted. */
+export const findCrashTrigger: CauseFinder = ({ run, lead, earlier }, say) => {
+  const node = lead.nodes[0] ?? lead.deadNode;
+  const [crash, previous] = node === undefined ? [] : listFinalExits(run, node, lead.endEvent);
+  if (crash === undefined || run.result.failures.every(({ event }) => event !== crash.event))
+    return null;
+  const start = `${say.name(crash.node)} crashed just after it had received`;
+  const answered = earlier.find(
+    ({ from, received, routine, response }) =>
+      from === node && received?.event === crash.event && (routine === null || response!.isError),
+  );
+  if (answered !== undefined)
+    return {
+      sentence: `${start} ${say.text(answered.response!.text)} from ${say.name(answered.to)}, in response to ${say.callAt(answered)}.`,
+      calls: [answered],
+    };
+  const request = earlier.find(({ to, read }) => to === node && read?.event === crash.event);
+  if (request !== undefined)
+    return {
+      sentence: `${start} ${say.call(request)} from ${say.name(request.from)}.`,
+      calls: [request],
+    };
+  return previous === undefined
+    ? null
+    : { sentence: `${say.exit(previous)}, and crashed after its restart.`, calls: [] };
+};
+
+/** A request hangs although none of its calls failed. */
+export const findSilence: CauseFinder = ({ run, lead }, say) => {
+  const [call] = lead.calls;
+  if (
+    call?.read == null ||
+    call.answered !== null ||
+    getEndEvent(call) < lead.endEvent ||
+    run.isDown(call.to)
+  )
+    return null;
+  const last = run.getChildren(call).findLast(isMessage);
+  const name = say.name(call.to);
+  if (last?.received == null)
+    return {
+      sentence: `${name} read the request at ${say.time(call.read)}, and no call of ${name} is known to belong to it.`,
+      calls: [],
+    };
+  return {
+    sentence: `${name} got the response to its last call, ${say.callAt(last)}, at ${say.time(last.received)}, and then did not respond.`,
+    calls: [last],
+  };
+};
+
+/** A fault acted inside a service, where no call shows its effect. */
+export const findLocalFault: CauseFinder = (slice) => {
+  const { run, lead, suspects, writes, earlier } = slice;
+  const nodes = [
+    ...suspects,
+    ...writes.map(({ from }) => from).filter((node) => run.isService(node)),
+  ];
+  for (const node of new Set(nodes)) {
+    const restart = run.processRows.findLast(
+      (row) => row.node === node && row.kind !== CRASH && row.event <= lead.endEvent,
+    );
+    const span = listLocalFaults(run, node).findLast(
+      ({ startEvent, endEvent, fault }) =>
+        startEvent <= lead.endEvent &&
+        (fault.action.kind.startsWith('clock') || (endEvent ?? Infinity) > (restart?.event ?? 0)),
+    );
+    if (span === undefined) continue;
+    const open = earlier.filter(
+      (call) =>
+        call.from === node &&
+        call.routine === null &&
+        call.sent.event <= span.startEvent &&
+        getEndEvent(call) > span.startEvent,
+    );
+    const next = writes.filter(({ from, sent }) => from === node && sent.event > span.startEvent);
+    return {
+      sentence: `At ${formatSeconds(span.startUs)}, a fault ${describeOutcome(span.fault.action, getReport(run, span))}.`,
+      calls: [...open.slice(-2), ...next.slice(0, 2)],
+      faults: [span],
+    };
+  }
+  return null;
+};
+
+/** A service's responses changed for good, and the only message that it got in between was a push. */
+export const findPushBeforeOnset: CauseFinder = (slice, say) => {
+  for (const node of slice.suspects) {
+    const { before, first } = findOnset(slice, node);
+    if (before === undefined || first === undefined) continue;
+    const [push, other] = slice.earlier.filter(
+      (call) =>
+        call.kind === 'push' &&
+        call.to === node &&
+        call.routine === null &&
+        call.sent.event > before.sent.event &&
+        call.sent.event < getEndEvent(first),
+    );
+    if (push !== undefined && other === undefined)
+      return {
+        sentence: `${say.name(push.from)} pushed ${say.call(push)} to ${say.name(node)} at ${say.time(push.sent)}. From then on, ${say.name(node)} responded to ${say.call(first)} with ${say.text(first.response?.text ?? 'nothing')}.`,
+        calls: [push, first, before],
+      };
+  }
+  return null;
+};

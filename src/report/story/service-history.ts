@@ -1,0 +1,75 @@
+// What happened to one service: its exits, its subscriptions, and when its behavior changed.
+
+import { CallLog, CRASH, type Call, type NodeId } from '../../sim/index.ts';
+import {
+  getEndEvent,
+  hasFailed,
+  isMessage,
+  isUnanswered,
+  type IndexedRow,
+  type RunRecord,
+} from './run-record.ts';
+import type { Slice } from './slice.ts';
+
+/** The point from which a service responded as it did in the evidence. */
+interface Onset {
+  /** The last request with a different outcome, and the first with the same one. */
+  readonly before?: Call | undefined;
+  readonly first?: Call | undefined;
+  /** The change happened no later than this. */
+  readonly event: number;
+}
+
+const START_UP_US = 2_000_000;
+
+export function findOnset({ lead, earlier }: Slice, node: NodeId): Onset {
+  const evidence = [...lead.calls, ...lead.reads].findLast(({ to }) => to === node);
+  if (evidence === undefined) return { event: lead.endEvent };
+  const isSame = (call: Call): boolean =>
+    hasFailed(evidence) ? hasFailed(call) : call.response?.text === evidence.response?.text;
+  const similar = earlier.filter(
+    ({ to, pattern, sent, read }) =>
+      to === node &&
+      pattern === evidence.pattern &&
+      read !== null &&
+      sent.event < evidence.sent.event,
+  );
+  const index = similar.findLastIndex((call) => !isSame(call));
+  const first = similar[index + 1] ?? evidence;
+  return { before: similar[index], first, event: Math.min(getEndEvent(first), lead.endEvent) };
+}
+
+/** Returns the exit after which a node is down, and the one before it if it failed to start. */
+export function listFinalExits(run: RunRecord, node: NodeId, endEvent: number): IndexedRow[] {
+  const rows = run.processRows.filter((row) => row.node === node && row.event <= endEvent);
+  const [previous, start, exit] = [rows.at(-3), rows.at(-2), rows.at(-1)];
+  if (exit?.kind !== CRASH) return [];
+  // A process that fails as it starts may stumble over what the previous one left.
+  return previous !== undefined && exit.timeUs - start!.timeUs <= START_UP_US
+    ? [exit, previous]
+    : [exit];
+}
+
+/** Returns a node's successful subscriptions and unfinished streams, including those of the set-up. */
+export function listSubscriptions({ simulation }: RunRecord, node: NodeId): Call[] {
+  const isStream = ({ protocol, parent, received }: Call): boolean =>
+    (protocol === 'http' || protocol === 'grpc') && parent === null && received === null;
+  return CallLog.of(simulation).calls.filter(
+    (call) =>
+      call.from === node &&
+      call.response?.isError === false &&
+      (call.intake?.step === 'subscribe' || (isStream(call) && call.effect !== 'write')),
+  );
+}
+
+/** Returns a failed call, the first that its connection lost, and the attempts to reconnect. */
+export function listOutage({ earlier }: Slice, failed: Call): Call[] {
+  if (isMessage(failed) && !isUnanswered(failed)) return [failed];
+  const own = earlier.filter(({ from, to }) => from === failed.from && to === failed.to);
+  const first = own.find((call) => call.connection === failed.connection && isUnanswered(call));
+  const connects = own.filter(
+    ({ kind, sent }) => kind === 'connect' && sent.event >= getEndEvent(failed),
+  );
+  const success = connects.findIndex((call) => !hasFailed(call));
+  return [failed, first ?? failed, ...(success < 0 ? connects : connects.slice(0, success + 1))];
+}
