@@ -50,7 +50,11 @@ export function selectCalls(
         (!isDecisive || write.data[0]!.key !== null) &&
         workers.every(({ hasStopped }) => !hasStopped),
     )
-    .flatMap((write) => sortByLikeness(write, data.listOverlapping(write)));
+    .flatMap((write) => {
+      const others = sortByLikeness(write, data.listOverlapping(write));
+      // Writes that only share a table are shown by example.
+      return write.data[0]!.key === null ? others.slice(0, MAX_SIMILAR_CALLS) : others;
+    });
   const steps = takeFew(inOrder(core.flatMap((call) => run.getFlow(call)))).filter(
     ({ sent }) => sent.event <= lead.endEvent,
   );

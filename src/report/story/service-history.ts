@@ -52,9 +52,12 @@ export function listFinalExits(run: RunRecord, node: NodeId, endEvent: number): 
 
 /** Returns a node's successful subscriptions and unfinished streams, including those of the set-up. */
 export function listSubscriptions({ simulation }: RunRecord, node: NodeId): Call[] {
-  const isStream = ({ protocol, parent, received }: Call): boolean =>
-    (protocol === 'http' || protocol === 'grpc') && parent === null && received === null;
-  return CallLog.of(simulation).calls.filter(
+  const { calls } = CallLog.of(simulation);
+  const pushes = calls.filter(({ kind, to }) => kind === 'push' && to === node);
+  const pushing = new Set(pushes.map(({ connection }) => connection));
+  const isStream = ({ protocol, parent, received, connection, effect, routine }: Call): boolean =>
+    (protocol === 'http' || (protocol === 'grpc' && effect === 'unknown')) && parent === null && routine === null && (received === null || pushing.has(connection));
+  return calls.filter(
     (call) =>
       call.from === node &&
       call.response?.isError === false &&

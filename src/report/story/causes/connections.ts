@@ -8,7 +8,7 @@ import { getRequestText } from '../clues.ts';
 import { getEndEvent, getRoot, hasFailed, isMessage, isUnanswered } from '../run-record.ts';
 import { findOnset, listOutage, listSubscriptions } from '../service-history.ts';
 import type { Slice } from '../slice.ts';
-import { describeEnding, describeRequest } from '../step-text.ts';
+import { describeRequest } from '../step-text.ts';
 import { listLastCalls } from '../workers.ts';
 import type { Cause, CauseFinder } from './cause.ts';
 import type { Phrases } from './phrases.ts';
@@ -91,7 +91,7 @@ export const findStoppedWorker: CauseFinder = (slice, say) => {
     const again =
       next === undefined
         ? ''
-        : ` During ${say.call(next)} on a new connection, ${describeEnding(run, next)} too${say.blame(next)}.`;
+        : ` It lost a new connection too, during ${say.call(next)}${say.blame(next)}.`;
     const rest =
       lost.ended === null || run.isDown(node) ? '' : describeReconnection(slice, say, lost, next);
     return { sentence: `${say.failure(lost)}${again} ${rest}`, calls };

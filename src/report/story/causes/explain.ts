@@ -13,7 +13,7 @@ import {
 } from './connections.ts';
 import { Phrases } from './phrases.ts';
 import { findCrashTrigger, findLocalFault, findPushBeforeOnset, findSilence } from './processes.ts';
-import { findOutdatedCopy, findRace, findReplicaRead } from './races.ts';
+import { findOutdatedCopy, findOverwrite, findRace, findReplicaRead } from './races.ts';
 import {
   findDiscardedWrite,
   findDuplicate,
@@ -32,7 +32,7 @@ export interface Explanation {
 const NO_DECISIVE_EVENT = 'No decisive event was identified.';
 const MAX_OBSERVATIONS = 2;
 
-/** The first that applies is the decisive event. Each leaves more room for chance than the last. */
+/** The first that applies is the decisive event. The most specific kinds come first. */
 const DECISIVE: readonly CauseFinder[] = [
   findSocketError,
   findOpenTransaction,
@@ -43,6 +43,7 @@ const DECISIVE: readonly CauseFinder[] = [
   findDuplicate,
   findRace,
   findFailedCall,
+  findOverwrite,
   findOutdatedCopy,
   findDiscardedWrite,
   findUnrecoveredOutage,

@@ -39,7 +39,9 @@ export class Phrases {
 
   /** Returns the call with its source line, if that is known. */
   callAt(call: Call): string {
-    const isKnown = call.site !== null && !this.#run.isClient(call.from);
+    // A call that a library makes on its own only has the last line that led to it.
+    const isOwn = call.routine === null && call.intake === null && (call.parent !== null || call.protocol === 'http' || isQuery(call));
+    const isKnown = call.site !== null && isOwn && !this.#run.isClient(call.from);
     return this.call(call) + (isKnown ? ` (${call.site!})` : '');
   }
 

@@ -8,6 +8,9 @@ import { getEndEvent, isMessage } from '../run-record.ts';
 import { findOnset, listFinalExits } from '../service-history.ts';
 import type { CauseFinder } from './cause.ts';
 
+/** Pushes that follow each other this closely are one event. */
+const BURST_US = 100_000;
+
 /** Finds what a service had just received when it crashed, or that it had just restarted. */
 export const findCrashTrigger: CauseFinder = ({ run, lead, earlier }, say) => {
   const node = lead.nodes[0] ?? lead.deadNode;
@@ -21,7 +24,7 @@ export const findCrashTrigger: CauseFinder = ({ run, lead, earlier }, say) => {
   );
   if (answered !== undefined)
     return {
-      sentence: `${start} ${say.text(answered.response!.text)} from ${say.name(answered.to)}, in response to ${say.callAt(answered)}.`,
+      sentence: answered.kind === 'connect' ? `${say.failure(answered)} It crashed in that moment.` : `${start} ${say.text(answered.response!.text)} from ${say.name(answered.to)}, in response to ${say.callAt(answered)}.`,
       calls: [answered],
     };
   const request = earlier.find(({ to, read }) => to === node && read?.event === crash.event);
@@ -92,12 +95,12 @@ export const findLocalFault: CauseFinder = (slice) => {
   return null;
 };
 
-/** A service's responses changed for good, and the only message that it got in between was a push. */
+/** A service's responses changed for good, just after a push. */
 export const findPushBeforeOnset: CauseFinder = (slice, say) => {
   for (const node of slice.suspects) {
     const { before, first } = findOnset(slice, node);
     if (before === undefined || first === undefined) continue;
-    const [push, other] = slice.earlier.filter(
+    const [push, ...others] = slice.earlier.filter(
       (call) =>
         call.kind === 'push' &&
         call.to === node &&
@@ -105,7 +108,7 @@ export const findPushBeforeOnset: CauseFinder = (slice, say) => {
         call.sent.event > before.sent.event &&
         call.sent.event < getEndEvent(first),
     );
-    if (push !== undefined && other === undefined)
+    if (push !== undefined && others.every(({ sent }) => sent.atUs - push.sent.atUs < BURST_US))
       return {
         sentence: `${say.name(push.from)} pushed ${say.call(push)} to ${say.name(node)} at ${say.time(push.sent)}. From then on, ${say.name(node)} responded to ${say.call(first)} with ${say.text(first.response?.text ?? 'nothing')}.`,
         calls: [push, first, before],

@@ -4,7 +4,8 @@ import type { Call } from '../../../sim/index.ts';
 import { isIdentifier } from '../clues.ts';
 import { findSharedData, getEffectEvent, hasTakenEffect } from '../data-flow.ts';
 import type { Slice } from '../slice.ts';
-import type { CauseFinder } from './cause.ts';
+import type { Cause, CauseFinder } from './cause.ts';
+import type { Phrases } from './phrases.ts';
 
 /** A request read some data, a rival changed it, and then the first one wrote. */
 interface Race {
@@ -13,8 +14,33 @@ interface Race {
   readonly write: Call;
 }
 
+/** Most overlaps are harmless. This finds one in which both sides have a path to the violation. */
 export const findRace: CauseFinder = (slice, say) => {
-  const race = findRelevantRace(slice);
+  const related = new Set(slice.calls);
+  const races = slice.writes
+    .flatMap((write) => listRaces(slice, write))
+    .filter(({ rival, write }) => related.has(rival) || (!slice.clues.some(isIdentifier) && isChecked(slice, write)));
+  return describeRace(slice, say, races.findLast(isOnOneItem) ?? races.at(-1));
+};
+
+/** The write that erases a value, or that a request overwrites, need not mention what the check names. */
+export const findOverwrite: CauseFinder = (slice, say) => {
+  const { data, writes, focus, trail, lead } = slice;
+  const races = writes
+    .filter((own) => focus.includes(own) && (lead.operations !== undefined || trail.includes(own) || isChecked(slice, own)))
+    .flatMap((own) => [own, ...data.listOverlapping(own)].flatMap((write) => listRaces(slice, write, write === own ? undefined : own)));
+  return describeRace(slice, say, races.find(isOnOneItem));
+};
+
+function isChecked({ reads }: Slice, write: Call): boolean {
+  return reads.some((read) => findSharedData(read, write) !== undefined);
+}
+
+function isOnOneItem({ read, write }: Race): boolean {
+  return findSharedData(read, write)?.key != null;
+}
+
+function describeRace(slice: Slice, say: Phrases, race: Race | undefined): Cause | null {
   if (race === undefined) return null;
   const { read, rival, write } = race;
   const first = say.name(read.from);
@@ -28,34 +54,9 @@ export const findRace: CauseFinder = (slice, say) => {
       `but ${second} changed that data in between with ${say.callAt(rival)}.`,
     calls: [write, rival, read, ...rivalReads.slice(-1)],
   };
-};
-
-/** Most overlaps are harmless. One counts only if both sides have a path to the violation. */
-function findRelevantRace(slice: Slice): Race | undefined {
-  const { data, writes, trail, reads, clues, lead } = slice;
-  const related = new Set(slice.calls);
-  const effective = writes.filter(hasTakenEffect);
-  const isSameData = ({ read, write }: Race): boolean => findSharedData(read, write) !== undefined;
-  // The write that erased a value does not mention it.
-  const overwrites = effective
-    .filter((lost) => lead.operations !== undefined || trail.includes(lost))
-    .flatMap((lost) =>
-      data
-        .listOverlapping(lost)
-        .filter((one) => !related.has(one))
-        .flatMap((write) => listRaces(slice, write))
-        .filter(({ rival }) => rival === lost),
-    )
-    .filter((race) => isSameData(race) && findSharedData(race.read, race.rival)!.key !== null);
-  const isRead = ({ write }: Race): boolean =>
-    reads.some((read) => findSharedData(read, write) !== undefined);
-  const races = effective
-    .flatMap((write) => listRaces(slice, write))
-    .filter((race) => related.has(race.rival) || (!clues.some(isIdentifier) && isRead(race)));
-  return races.findLast(isSameData) ?? races.at(-1) ?? overwrites[0];
 }
 
-function listRaces({ run, data }: Slice, write: Call): Race[] {
+function listRaces({ run, data }: Slice, write: Call, onlyRival?: Call): Race[] {
   if (!hasTakenEffect(write)) return [];
   const flow = run.getFlow(write);
   // Without a request or a transaction, a different statement may be a step of the same job.
@@ -79,7 +80,7 @@ function listRaces({ run, data }: Slice, write: Call): Race[] {
       .listWrites(read)
       .findLast(
         (other) =>
-          isUnseen(other) && getEffectEvent(other) < getEffectEvent(write) && !isOwn(other),
+          other === (onlyRival ?? other) && isUnseen(other) && getEffectEvent(other) < getEffectEvent(write) && !isOwn(other),
       );
     return rival === undefined ? [] : [{ read, rival, write }];
   });
