@@ -25,7 +25,7 @@ export function extractExplanation(output, why) {
 function listRows(diagram) {
   const rows = [];
   for (const line of diagram)
-    if (ROW_START.test(line)) rows.push(line.replace(ROW_START, ''));
+    if (ROW_START.test(line)) rows.push(line.replace(ROW_START, '').replace(/^[A-Z]: /, ''));
     else if (rows.length > 0) rows.push(rows.pop() + line.replace(CONTINUATION_START, ' '));
   return rows;
 }

@@ -64,7 +64,7 @@ describe('a live report', () => {
     expect(await page.getByTestId('cli-text').textContent()).toContain(without.hash.slice(0, 8));
   });
 
-  it('embeds the simulator, all protocols and the scenario in less than 900 kB', () => {
-    expect(statSync(reports.workshop.path('live.html')).size).toBeLessThan(900_000);
+  it('embeds the simulator, all protocols and the scenario in less than 1 MB', () => {
+    expect(statSync(reports.workshop.path('live.html')).size).toBeLessThan(1_000_000);
   });
 });

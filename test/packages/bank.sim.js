@@ -12,7 +12,7 @@ function bank(name, steps, { check, env = {}, ...options }) {
     services: {
       db: postgres({ schema, server: true }),
       cache: redis(),
-      api: { entry: './bank/server.js', dependsOn: ['db'], env },
+      api: { entry: new URL('bank/server.js', import.meta.url), dependsOn: ['db'], env },
     },
     async client({ http, wait }) {
       for (const step of steps) {

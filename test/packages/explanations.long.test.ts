@@ -29,7 +29,7 @@ test.for<[string, RegExp, RegExp]>([
   ['write-skew', /raced.*'w-(\d)'.*'w-(?!\1)\d'/, /(select sum.*){2}(update.*){2}/s],
   ['half-transfer', /killed.*POST \/transfer.*-10/, /-10.*killed/s],
   ['stale-cache', /update wallets.*'w-1'.*`w-1`/, /SET w-1 100.*update.*GET w-1/s],
-  ['uncommitted', /insert.*POST \/leak.*`BEGIN` \(\S+server\.js:\d+\)/, /BEGIN.*insert/s],
+  ['uncommitted', /insert.*POST \/leak.*`BEGIN` \(server\.js:\d+\)/, /BEGIN.*insert/s],
   ['hidden-leak', /insert.*'a'.*POST \/leak/, /BEGIN.*insert.*commit/s],
   ['wrong-sum', /^No decisive/, /update wallets/],
 ])('the story of %s starts with its cause, and shows its calls', ([name, cause, calls]) => {

@@ -1,9 +1,11 @@
 import { getFaultDefinition, type Call, type FaultReport, type NodeId } from '../../sim/index.ts';
+import { displayName } from '../../util/index.ts';
 import { findDroppingFaults, type FaultSpan } from '../trace/fault-spans.ts';
 import { getEndEvent, hasFailed, type IndexedRow, type RunRecord } from './run-record.ts';
 
 /** A call that takes longer than this was held up by something. */
 const SLOW_US = 100_000;
+const LOCAL_KINDS = ['dns-failure', 'stop', 'rolling-deploy', 'drop-connection'];
 
 export function getReport({ result }: RunRecord, { fault }: FaultSpan): FaultReport {
   return result.faults.find(({ id }) => id === fault.id)!;
@@ -22,8 +24,14 @@ export function listFaultsOfCall(run: RunRecord, call: Call): FaultSpan[] {
   const opened = run.getConnect(call.connection)?.sent.event ?? call.sent.event;
   const isLost = call.received === null || call.kind === 'connect';
   const breaking = listEffectiveFaults(run).filter((span) => {
-    if (!isLost || span.startEvent > endEvent) return false;
+    if (span.startEvent > endEvent) return false;
     const { kind, targets, connections } = getReport(run, span);
+    if (!isLost)
+      return (
+        kind === 'error-responses' &&
+        targets.includes(run.nameOf(call.to)) &&
+        (span.endEvent ?? Infinity) >= call.answered!.event
+      );
     if (connections !== undefined)
       return connections.some(({ connection }) => connection === call.connection);
     const isOnEnd = ends.some((node) => targets.includes(run.nameOf(node)));
@@ -45,11 +53,13 @@ export function listFaultsOfConnection(run: RunRecord, call: Call): FaultSpan[] 
   return listFaultsOfCall(run, { ...call, received: null });
 }
 
-/** Returns the faults that act inside a node: on its clock, its disk, its lookups or its signals. */
+/** Returns the faults that can affect a node without failing a call, such as a step of its clock. */
 export function listLocalFaults(run: RunRecord, node: NodeId): FaultSpan[] {
+  const isLocal = (kind: FaultReport['kind']): boolean =>
+    ['clock', 'disk'].includes(getFaultDefinition(kind).on) ||
+    LOCAL_KINDS.includes(displayName(kind));
   return listEffectiveFaults(run).filter(
-    ({ fault, targets }) =>
-      /clock|disk|dns|^stop|deploy/.test(fault.action.kind) && targets.includes(run.nameOf(node)),
+    ({ fault, targets }) => isLocal(fault.action.kind) && targets.includes(run.nameOf(node)),
   );
 }
 

@@ -76,7 +76,12 @@ export function findSlice(run: RunRecord, lead: Lead): Slice {
       ? all
       : narrow(all);
   });
-  const own = lead.operations === undefined ? trail : toFlows(lead.calls);
+  const own = [
+    ...trail,
+    ...toFlows(
+      lead.calls.filter((call) => lead.operations !== undefined || lead.reads.includes(call)),
+    ),
+  ];
   const isStore = (call: Call): boolean => changesData(call) && run.getChildren(call).length === 0;
   const writes = inOrder([...stored, ...narrow(lead.effects ?? []), ...own.filter(isStore)]).slice(
     -MAX_WRITES,

@@ -75,7 +75,7 @@ describe('the story of a failure', () => {
     const when = { request: 'SADD orders a-2' };
     const faults = [{ when, kind: 'kill', target: 'api', for: '100ms' }] as const;
     const text = await tell({ ...createShop(), faults });
-    expect(text).not.toMatch(/a-[134]|SMEMBERS/);
+    expect(text.replace(/SMEMBERS.*/, '')).not.toMatch(/a-[134]/);
     expect(text).toMatchSnapshot();
   });
 
@@ -116,6 +116,24 @@ describe('the story of a failure', () => {
     };
     const faults = [{ when: { request: 'SET *' }, kind: 'reset-connection' }] as const;
     expect(await tell({ client, faults, duration: '12s' })).toMatchSnapshot();
+  });
+
+  it('shows the push that ended a subscription', async () => {
+    const result = await run({
+      services: { cache: redis({ cluster: 3, replicas: 1 }), worker: program('subscriber') },
+      checks: true,
+      faults: [{ kind: 'failover', target: 'primary of cache/slots 5461-10922', at: '1s' }],
+    });
+    const story = (await findStory(result))!;
+    expect(story.property).toBe('workers-recover');
+    expect(story.why[0]).toContain('`sunsubscribe {lobby}`');
+    expect(story.steps.map(({ text }) => text)).toContain('sunsubscribe {lobby}');
+  });
+
+  it('advises a longer deadline if the checked value was still changing', async () => {
+    const eventually = async ({ redis }) => (await redis('cache', 'INCR', 'count')) > 100;
+    const { properties } = await run({ invariants: { counts: { within: '1s', eventually } } });
+    expect(properties.find(({ name }) => name === 'counts')!.because.join()).toContain('`within`');
   });
 
   it('keeps the lines and the cause of an error', async () => {

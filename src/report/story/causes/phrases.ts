@@ -29,7 +29,7 @@ export class Phrases {
   }
 
   text(text: string, maxLength: number = MAX_QUOTE_LENGTH): string {
-    return `\`${excerpt(shortenIds(text).replaceAll('`', "'"), maxLength, this.#values)}\``;
+    return `\`${excerpt(shortenIds(text.trim()).replaceAll('`', "'"), maxLength, this.#values)}\``;
   }
 
   call(call: Call): string {
@@ -40,9 +40,12 @@ export class Phrases {
   /** Returns the call with its source line, if that is known. */
   callAt(call: Call): string {
     // A call that a library makes on its own only has the last line that led to it.
-    const isOwn = call.routine === null && call.intake === null && (call.parent !== null || call.protocol === 'http' || isQuery(call));
+    const isOwn =
+      call.routine === null &&
+      call.intake === null &&
+      (call.parent !== null || call.protocol === 'http' || isQuery(call));
     const isKnown = call.site !== null && isOwn && !this.#run.isClient(call.from);
-    return this.call(call) + (isKnown ? ` (${call.site!})` : '');
+    return this.call(call) + (isKnown ? ` (${call.site!.replace(/.*\//, '')})` : '');
   }
 
   data({ table, key, column }: DataAccess): string {

@@ -1,6 +1,5 @@
 // Causes that lie inside one process: its last input, its previous exit, its clock or its disk.
 
-import { CRASH } from '../../../sim/index.ts';
 import { describeOutcome } from '../../text/describe-fault.ts';
 import { formatSeconds } from '../../text/format.ts';
 import { getReport, listLocalFaults } from '../call-faults.ts';
@@ -24,7 +23,10 @@ export const findCrashTrigger: CauseFinder = ({ run, lead, earlier }, say) => {
   );
   if (answered !== undefined)
     return {
-      sentence: answered.kind === 'connect' ? `${say.failure(answered)} It crashed in that moment.` : `${start} ${say.text(answered.response!.text)} from ${say.name(answered.to)}, in response to ${say.callAt(answered)}.`,
+      sentence:
+        answered.kind === 'connect'
+          ? `${say.failure(answered)} It crashed in that moment.`
+          : `${start} ${say.text(answered.response!.text)} from ${say.name(answered.to)}, in response to ${say.callAt(answered)}.`,
       calls: [answered],
     };
   const request = earlier.find(({ to, read }) => to === node && read?.event === crash.event);
@@ -68,14 +70,10 @@ export const findLocalFault: CauseFinder = (slice) => {
     ...suspects,
     ...writes.map(({ from }) => from).filter((node) => run.isService(node)),
   ];
-  for (const node of new Set(nodes)) {
-    const restart = run.processRows.findLast(
-      (row) => row.node === node && row.kind !== CRASH && row.event <= lead.endEvent,
-    );
+  // Scheduled work that never ran has left no call that leads to its service.
+  for (const node of nodes.length > 0 ? new Set(nodes) : run.activity.services.keys()) {
     const span = listLocalFaults(run, node).findLast(
-      ({ startEvent, endEvent, fault }) =>
-        startEvent <= lead.endEvent &&
-        (fault.action.kind.startsWith('clock') || (endEvent ?? Infinity) > (restart?.event ?? 0)),
+      ({ startEvent }) => startEvent <= lead.endEvent,
     );
     if (span === undefined) continue;
     const open = earlier.filter(

@@ -19,16 +19,31 @@ export const findRace: CauseFinder = (slice, say) => {
   const related = new Set(slice.calls);
   const races = slice.writes
     .flatMap((write) => listRaces(slice, write))
-    .filter(({ rival, write }) => related.has(rival) || (!slice.clues.some(isIdentifier) && isChecked(slice, write)));
-  return describeRace(slice, say, races.findLast(isOnOneItem) ?? races.at(-1));
+    .filter(
+      ({ rival, write }) =>
+        related.has(rival) || (!slice.clues.some(isIdentifier) && isChecked(slice, write)),
+    );
+  // A stale copy also races with its own invalidation, but the change of its source explains it.
+  const copy = races.findLast(
+    (race) => race.write.data[0]!.mode === 'replace' && !isOnOneItem(race),
+  );
+  return describeRace(slice, say, copy ?? races.findLast(isOnOneItem) ?? races.at(-1));
 };
 
 /** The write that erases a value, or that a request overwrites, need not mention what the check names. */
 export const findOverwrite: CauseFinder = (slice, say) => {
   const { data, writes, focus, trail, lead } = slice;
   const races = writes
-    .filter((own) => focus.includes(own) && (lead.operations !== undefined || trail.includes(own) || isChecked(slice, own)))
-    .flatMap((own) => [own, ...data.listOverlapping(own)].flatMap((write) => listRaces(slice, write, write === own ? undefined : own)));
+    .filter(
+      (own) =>
+        focus.includes(own) &&
+        (lead.operations !== undefined || trail.includes(own) || isChecked(slice, own)),
+    )
+    .flatMap((own) =>
+      [own, ...data.listOverlapping(own)].flatMap((write) =>
+        listRaces(slice, write, write === own ? undefined : own),
+      ),
+    );
   return describeRace(slice, say, races.find(isOnOneItem));
 };
 
@@ -80,7 +95,10 @@ function listRaces({ run, data }: Slice, write: Call, onlyRival?: Call): Race[] 
       .listWrites(read)
       .findLast(
         (other) =>
-          other === (onlyRival ?? other) && isUnseen(other) && getEffectEvent(other) < getEffectEvent(write) && !isOwn(other),
+          other === (onlyRival ?? other) &&
+          isUnseen(other) &&
+          getEffectEvent(other) < getEffectEvent(write) &&
+          !isOwn(other),
       );
     return rival === undefined ? [] : [{ read, rival, write }];
   });

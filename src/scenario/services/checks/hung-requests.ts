@@ -136,6 +136,14 @@ export class HungRequests {
     const last = findEndOfChain(hung);
     const { from, end, text, sinceUs } = last;
     const message = fact`${nameOf(end.peer)} never responded to ${text}, which ${nameOf(from)} sent at ${formatDuration(sinceUs)}`;
+    // A service whose calls stopped in the first half of the wait is not about to finish.
+    const lastCallUs = simulation.toElapsedUs(
+      this.#machines.get(end.peer)?.lastRequest?.atUs ?? Infinity,
+    );
+    const isStalled = lastCallUs < (sinceUs + simulation.elapsedUs) / 2;
+    const advice = isStalled
+      ? ''
+      : ' If it may take longer, increase `liveness` or give the request a timeout.';
     const reasons = [
       because('what it did last', this.#describeLastAction(simulation, end.peer)),
       ...hung
@@ -148,7 +156,7 @@ export class HungRequests {
         ),
       because(
         'waited',
-        fact`The run waited ${formatDuration(simulation.elapsedUs - sinceUs)} for it. If it may take longer, increase \`liveness\` or give the request a timeout.`,
+        fact`The run waited ${formatDuration(simulation.elapsedUs - sinceUs)} for it.${advice}`,
       ),
     ];
     this.#report({
