@@ -23,7 +23,7 @@ test.for<[string, RegExp, RegExp]>([
   [
     'lost-update',
     /raced.*balance = 104.*balance = 104/,
-    /(select balance.*){2}(balance = 104.*){2}/s,
+    /(select balance.*){2}commit.*balance = 104/s,
   ],
   ['double-insert', /raced.*'cid'.*'cid'/, /(name = 'cid'.*){2}(values \('cid'.*){2}/s],
   ['write-skew', /raced.*'w-(\d)'.*'w-(?!\1)\d'/, /(select sum.*){2}(update.*){2}/s],
