@@ -14,7 +14,7 @@ config: { reads: leaderLocal, heartbeat: 30ms, electionTimeout: [150ms, 300ms] }
 network: { latency: [1ms, 8ms] }
 duration: 3s
 script:
-  - { id: w1, at: 600ms, client: c1, do: write, key: x, value: 1 }
+  - { id: w1, at: 600ms, client: c1, do: write, key: x, value: 10 }
   - { id: r1, when: { operation: w1, is: completed }, after: 20ms, client: c2, do: read, key: x }
   - {
       id: w2,
@@ -23,7 +23,7 @@ script:
       client: c1,
       do: write,
       key: x,
-      value: 2,
+      value: 20,
     }
   - { id: r2, when: { operation: w2, is: completed }, after: 20ms, client: c2, do: read, key: x }
 faults:
@@ -34,14 +34,5 @@ faults:
       kind: isolate,
       target: leader,
       for: 1800ms,
-    }
-  - {
-      id: c1-moves-on,
-      when: { fault: cut, is: started },
-      kind: one-way,
-      from: leader,
-      to: [c1],
-      for: 1800ms,
-      mayMiss: true,
     }
 properties: { linearizable: violated }

@@ -23,19 +23,19 @@ it('overrides existing keys and adds missing ones', () => {
   expect(withChanges(entries, [])).toBe(entries);
 });
 
-it.each(['faults.cut.for=2s', 'faults[0].for=2s'])(
+it.each(['faults.cut.for=2s', 'faults[1].for=2s'])(
   'overrides one fault in a list: %s',
   (override) => {
-    const [changed] = withChanges(selectScenarios(['showcase']), [override]);
-    const [cut, moves] = loadScenario(changed!.file).faults;
+    const [changed] = withChanges(selectScenarios(['leader-read-local']), [override]);
+    const [, cut, next] = loadScenario(changed!.file).faults;
     expect(cut).toMatchObject({ id: 'cut', end: { forUs: 2_000_000 } });
-    expect(moves!.id).toBe('c1-moves-on');
+    expect(next!.id).toBe('e-leads');
   },
 );
 
 it('lists the available IDs if a list item does not exist', () => {
-  expect(() => withChanges(selectScenarios(['showcase']), ['faults.cot.for=2s'])).toThrow(
-    matchMessage('cot', 'cut, c1-moves-on'),
+  expect(() => withChanges(selectScenarios(['leader-read-local']), ['faults.cot.for=2s'])).toThrow(
+    matchMessage('cot', 'b-leads, cut, e-leads'),
   );
 });
 

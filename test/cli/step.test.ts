@@ -10,7 +10,7 @@ import { recorded } from '../report/trace/recorded.ts';
 
 const run = recorded('raft/showcase');
 const { events, trace } = run.result;
-const [cut, movesOn] = collectSpans(run).faults;
+const [cut] = collectSpans(run).faults;
 /** Operation #3 is the stale read. */
 const staleRead = findOperationRows(trace)[3]!;
 const invoked = trace.row(staleRead.invokeRow).event;
@@ -59,7 +59,6 @@ describe('replay --step', () => {
 
   it('stops at the next fault, role change, node event, operation event or violation', () => {
     expect(eventAfter('fault')).toBe(cut!.startEvent);
-    expect(eventAfter('fault')).toBe(movesOn!.startEvent);
     expect(runCommands('state')).toContain('⇒ n2: candidate t2');
     expect(runCommands('state n1')).toContain('⇒ n1: follower t2');
     expect(runCommands('goto cut', 'node n3')).toMatch(/n3 /);
@@ -92,7 +91,7 @@ describe('replay --step', () => {
       matchMessage('cut', cut!.startEvent, cut!.endEvent!, '[n1]'),
     );
     expect(runCommands('ops')).toEqual(
-      matchMessage('#3', invoked, completed, 'c2', 'read x ok -> 1'),
+      matchMessage('#3', invoked, completed, 'c2', 'read x ok -> 10'),
     );
   });
 
@@ -120,8 +119,8 @@ describe('replay --step', () => {
     ['node n9', ['n9', 'n1, n2, n3, n4, n5, c1, c2']],
     ['op 77', ['"77"', '#0', '#5']],
     ['goto 99999', [99999, 1, events]],
-    ['what-if', ['cut, c1-moves-on']],
-    ['what-if f9', ['f9', 'cut, c1-moves-on']],
+    ['what-if', ['cut']],
+    ['what-if f9', ['f9', 'cut']],
   ])('rejects %s without moving', (line, details) => {
     runCommands('goto 50');
     expect(() => runCommands(line)).toThrow(matchMessage(...details));

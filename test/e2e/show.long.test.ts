@@ -60,7 +60,7 @@ describe('splitbrain show', () => {
     for (const expected of [
       'n2 is leader term=2',
       '⇒ n1: follower t2',
-      'c2 completes: read x ok -> 1',
+      'c2 completes: read x ok -> 10',
       'fault ends: cut',
       'all faults are healed',
     ])
@@ -72,7 +72,7 @@ describe('splitbrain show', () => {
   it('--why leads back to the nearest fault or client operation', async () => {
     const violation = (await show('showcase', '--why', 'violation')).stdout;
     expect(violation).toMatch(
-      /^linearizable: Stale read: .*\n +\d+ +[\d.]+ s {2}c2 completes: read x ok -> 1\n/,
+      /^linearizable: Stale read: .*\n +\d+ +[\d.]+ s {2}c2 completes: read x ok -> 10\n/,
     );
     expect(violation).toContain('[leader t1 log 1..5 commit 3]');
     expect(violation).toEqual(matchMessage(/chain/i, 'client'));
@@ -88,7 +88,7 @@ describe('splitbrain show', () => {
   it('--op shows the events of one operation', async () => {
     const { stdout } = await show('showcase', '--op', '3');
     expect(stdout).toContain('c2 invokes: read x');
-    expect(stdout).toContain('c2 completes: read x ok -> 1');
+    expect(stdout).toContain('c2 completes: read x ok -> 10');
     expect(stdout).not.toContain('AppendEntries');
   });
 

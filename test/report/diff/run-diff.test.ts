@@ -30,8 +30,8 @@ describe('the diff of two runs', () => {
     expect(diff.verdicts).toContainEqual({ property: 'linearizable', a: 'violated', b: 'holds' });
     expect(diff.operations[0]).toEqual({
       operation: 2,
-      a: 'c1 write x 2: ok',
-      b: 'c1 read x: ok -> 1',
+      a: 'c1 write x 20: ok',
+      b: 'c1 read x: ok -> 10',
     });
   });
 

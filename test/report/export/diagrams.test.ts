@@ -17,7 +17,7 @@ describe('the Mermaid diagram', () => {
     expect(participants).toEqual(['n1', 'n2', 'n3', 'n4', 'n5', 'c1', 'c2']);
     expect(rects).toBe(1);
     expect(messages.filter(({ lost }) => lost).length).toBeGreaterThan(0);
-    expect(shown.some(({ text: note }) => note.includes('c2 completes: read x ok -> 1'))).toBe(
+    expect(shown.some(({ text: note }) => note.includes('c2 completes: read x ok -> 10'))).toBe(
       true,
     );
     expect(notes[0]).toMatch(/^mermaid: shown: \d+ of 978 messages/);
@@ -89,7 +89,7 @@ describe('the DOT graph', () => {
     }
     expect(subgraphs).toContain('cluster_n1');
     expect(nodes.size).toBe(201);
-    expect(notes[0]).toEqual(matchMessage('dot:', 200, 593));
+    expect(notes[0]).toEqual(matchMessage('dot:', 200, 592));
   });
 
   it('of a small run contains the whole causal past and no note about omissions', () => {

@@ -108,7 +108,7 @@ describe('the ShiViz log', () => {
     const [label, events] = [...parseShiviz(text)][0]!;
     expectClocks(events);
     expect(events.length).toBeLessThanOrEqual(100);
-    expect(events.some(({ event }) => event.includes('c2 completes: read x ok -> 1'))).toBe(true);
+    expect(events.some(({ event }) => event.includes('c2 completes: read x ok -> 10'))).toBe(true);
     expect(label).toMatch(/^run showcase seed 1, rows [\d,]+ to [\d,]+ of [\d,]+$/);
     expect(notes[0]).toMatch(/^shiviz: exported rows /);
   });

@@ -92,7 +92,6 @@ describe('CSV', () => {
     );
     expect(tableOf(run, 'faults').map(({ fault, targets }) => [fault, targets])).toEqual([
       ['cut', 'n1'],
-      ['c1-moves-on', 'n1'],
     ]);
   });
 });
@@ -150,9 +149,9 @@ describe('ITF', () => {
     const { text, notes } = exportRun(run, 'itf', { max: 20 });
     const { states } = ITF.parse(JSON.parse(text));
     expect(states).toHaveLength(20);
-    expect(JSON.stringify(states.at(-1)!['event'])).toBe('{"#bigint":"593"}');
+    expect(JSON.stringify(states.at(-1)!['event'])).toBe('{"#bigint":"592"}');
     expect(JSON.stringify(states.at(-1)!['state'])).toContain('["currentTerm",{"#bigint":"2"}]');
-    expect(notes).toEqual([matchMessage('itf:', 574, 593, 887, '--max')]);
+    expect(notes).toEqual([matchMessage('itf:', 573, 592, 885, '--max')]);
   });
 });
 

@@ -14,7 +14,7 @@ describe('the headline', () => {
     expect(buildHeadline(head)).toMatchObject({
       status: 'shown',
       sign: '✗',
-      summary: matchMessage('Stale read', 'c2', 'x = 1', 'c1', 'x := 2'),
+      summary: matchMessage('Stale read', 'c2', 'x = 10', 'c1', 'x := 20'),
     } satisfies ExpectedHeadline);
   });
 

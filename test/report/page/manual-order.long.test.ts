@@ -23,14 +23,14 @@ describe('a manual order of a failing history', () => {
     expect(order!.complete).toBe(false);
     const verdict = checkOrder(problem, order!.order);
     expect(verdict.kind).toBe('incomplete');
-    expect(verdict.message).toContain('#3 (read x ok -> 1)');
+    expect(verdict.message).toContain('#3 (read x ok -> 10)');
   });
 
   it('is invalid at the stale read, and the message has the actual value', () => {
     expect(checkOrder(problem, [0, 1, 2, 3])).toMatchObject({
       kind: 'breaks',
       operation: 3,
-      message: matchMessage('#3', 'x', '-> 1', 2, 1),
+      message: matchMessage('#3', 'x', '-> 10', 20, 10),
     } satisfies Partial<OrderVerdict>);
   });
 
@@ -38,7 +38,7 @@ describe('a manual order of a failing history', () => {
     expect(checkOrder(problem, [0, 1, 3, 2])).toMatchObject({
       kind: 'breaks',
       operation: 3,
-      message: matchMessage('#3', 'x', '-> 1', '#2', 2),
+      message: matchMessage('#3', 'x', '-> 10', '#2', 20),
     } satisfies Partial<OrderVerdict>);
   });
 

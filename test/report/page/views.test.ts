@@ -53,15 +53,15 @@ describe('the initial view', () => {
   it('has the cursor on the response of the violating operation', () => {
     const { head } = model.data;
     expect(head.culprit).toBe(3);
-    expect(model.describe(head.violationRow)).toBe('c2 completes: read x ok -> 1');
+    expect(model.describe(head.violationRow)).toBe('c2 completes: read x ok -> 10');
     expect(findViolationRows(showcase.open)).toEqual([head.violationRow]);
     expect(nextViolation(showcase.open, -1, 1)).toBe(head.violationRow);
   });
 
   it('has the invocation and completion rows of the witness operations', () => {
     const [write] = model.data.head.operations.filter(({ index }) => index === 2);
-    expect(model.describe(write!.invokeRow)).toBe('c1 invokes: write x 2');
-    expect(model.describe(write!.completeRow)).toBe('c1 completes: write x 2 ok');
+    expect(model.describe(write!.invokeRow)).toBe('c1 invokes: write x 20');
+    expect(model.describe(write!.completeRow)).toBe('c1 completes: write x 20 ok');
   });
 });
 
