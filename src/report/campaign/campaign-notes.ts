@@ -1,4 +1,5 @@
 import type { CampaignResult } from '../../search/index.ts';
+import { toRunSubject } from '../../scenario/index.ts';
 
 /** Returns the caveats that concern the campaign itself, as opposed to its runs. */
 export function listCampaignCaveats({
@@ -21,4 +22,16 @@ export function describeReplacedWorkers(count: number): string {
       ? '1 worker was replaced because it'
       : `${count} workers were replaced because they`;
   return `${replaced} ran out of heap memory. The results so far were kept.`;
+}
+
+/** Returns a hint for a campaign that passed, if `--swarm` would widen its search of a protocol. */
+export function suggestSwarm({ plan, subjects, tally }: CampaignResult): string[] {
+  const hasProtocol = subjects.some(({ document, protocols }) => {
+    const protocol = protocols[document.protocol];
+    return protocol !== undefined && toRunSubject(protocol).kind === 'protocol';
+  });
+  if (plan.swarm || !hasProtocol || tally.runs === 0) return [];
+  return [
+    'Every run used the settings of its scenario. Add --swarm to vary the topology, network, load and features too: some bugs need idle clients or a bare majority.',
+  ];
 }

@@ -27,7 +27,7 @@ import {
   NO_EXCEPTIONS,
   SERVICE_INVARIANTS,
 } from '../../scenario/index.ts';
-import { listCampaignCaveats } from './campaign-notes.ts';
+import { listCampaignCaveats, suggestSwarm } from './campaign-notes.ts';
 import { describeSelection } from './change-selection.ts';
 import { formatExperimentCoverage } from './experiment-coverage.ts';
 import { formatHandlerCoverage } from './handler-coverage.ts';
@@ -90,6 +90,7 @@ export function formatCampaign(
   lines.push(...formatHandlerCoverage(tally));
   lines.push(...formatKnownFailures(result));
   const notes = [...listCampaignNotes(tally), ...listCampaignCaveats(result)];
+  if (outcome.verdict === 'passed') notes.push(...suggestSwarm(result));
   if (notes.length > 0) lines.push('', ...formatNotes(notes, style));
   if (outcome.reasons.length > 0) {
     lines.push('');

@@ -10,7 +10,6 @@ import {
   type LatencyEntry,
 } from '../../scenario/index.ts';
 import type { ProtocolDefinition } from '../../protocols/index.ts';
-import type { RandomStream } from '../../sim/index.ts';
 import { omit } from '../../util/index.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
 
@@ -26,21 +25,20 @@ export function getPortableLiveness({
 }
 
 /**
- * In half of the runs, heals only a quorum core. This is skipped if the configuration would exempt
+ * Heals only a quorum core. This is skipped if the configuration would exempt
  * the protocol from that check.
  */
-export function swarmLiveness(
+export function healQuorumCore(
   { liveness, topology }: ScenarioDocument,
   config: Readonly<Record<string, unknown>>,
   protocol: ProtocolDefinition | undefined,
-  stream: RandomStream,
 ): Pick<ScenarioDocument, 'liveness'> {
   const unchanged = getPortableLiveness({ liveness });
   if (protocol?.core === undefined || liveness === 'none' || typeof liveness === 'object')
     return unchanged;
   const servers = expandNames(topology.servers, 'n').length;
   const exemption = protocol.core.excuse?.(protocol.parseConfig(config, servers)) ?? null;
-  if (exemption !== null || stream.chance(500_000)) return unchanged;
+  if (exemption !== null) return unchanged;
   return {
     liveness: { ...(liveness === undefined ? {} : { within: liveness }), heal: 'quorum-core' },
   };

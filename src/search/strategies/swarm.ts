@@ -27,12 +27,18 @@ import {
 } from '../../sim/index.ts';
 import type { ScenarioDocument, Subject } from '../documents/document.ts';
 import { withPortableRequire } from './portable-require.ts';
-import { adjustLivenessBound, swarmLiveness } from './swarm-liveness.ts';
+import { adjustLivenessBound, getPortableLiveness, healQuorumCore } from './swarm-liveness.ts';
+import { drawDoubleFailover, drawEarlyElections } from './swarm-elections.ts';
+import { omit } from '../../util/index.ts';
 
 type Weights = Partial<Record<NemesisKind, number>>;
 
 /** The share of runs with the fewest servers that the protocol accepts, where quorums degenerate. */
 const SMALLEST_TOPOLOGY_PPM = 150_000;
+/** The share of runs that test elections, if the protocol has them. */
+const ELECTION_PPM = 250_000;
+/** The share of the other runs whose clients may pause for longer than a usual election timeout. */
+const IDLE_PPM = 100_000;
 
 /**
  * Swarm testing (Groce et al. 2012; TigerBeetle's VOPR). Randomizes the topology, links, disks,
@@ -55,7 +61,7 @@ export function swarmDocument({ document, protocols }: Subject, seed: string): S
   const edges = streams('edges');
   const isSmallest = edges.chance(SMALLEST_TOPOLOGY_PPM);
   const hasSlowDisks = edges.chance(isSmallest ? 500_000 : 50_000);
-  const topology = swarmTopology(document, config, protocol, shape, isSmallest);
+  const topology = swarmTopology(document, config, protocol, shape, isSmallest ? 1 : null);
   const omitted = [...untolerated, ...listImpossibleKinds(topology, config, protocol)];
   const nemesis = swarmNemesis(document, omitted, streams('nemesis'), focus?.kinds ?? null);
   const network = swarmNetwork(document, shape);
@@ -64,7 +70,9 @@ export function swarmDocument({ document, protocols }: Subject, seed: string): S
     ...withPortableRequire(document),
     topology,
     config,
-    ...swarmLiveness({ ...document, topology }, config, protocol, streams('liveness')),
+    ...(streams('liveness').chance(500_000)
+      ? getPortableLiveness(document)
+      : healQuorumCore({ ...document, topology }, config, protocol)),
     network,
     disk: {
       ...document.disk,
@@ -93,7 +101,40 @@ export function swarmDocument({ document, protocols }: Subject, seed: string): S
 
 /** Returns the swarm configuration for a seed, or the unchanged scenario if `swarm` is false. */
 export function applySwarm(subject: Subject, seed: string, swarm: boolean): ScenarioDocument {
-  return swarm ? swarmDocument(subject, seed) : subject.document;
+  if (!swarm) return subject.document;
+  return drawElectionRun(subject, seed) ?? swarmDocument(subject, seed);
+}
+
+/**
+ * Replaces the random faults with an election pattern, on fast links and disks. Returns null for
+ * most seeds, and for a scenario that selects its own faults.
+ */
+function drawElectionRun({ document, protocols }: Subject, seed: string): ScenarioDocument | null {
+  const protocol = protocols[document.protocol];
+  const hints = protocol?.campaign?.elections;
+  const { workload, nemesis, faults = [] } = document;
+  if (hints === undefined || workload === undefined || nemesis === undefined) return null;
+  if (faults.length > 0 || (typeof nemesis === 'object' && nemesis.weights)) return null;
+  const stream = new RandomStream(seed, 'campaign/swarm/elections');
+  if (!stream.chance(ELECTION_PPM)) return null;
+  const config = { ...document.config, ...hints.config };
+  const topology = swarmTopology(document, config, protocol, stream, 3);
+  if (expandNames(topology.servers, 'n').length < 3) return null;
+  const pattern = stream.chance(500_000)
+    ? drawDoubleFailover(hints, stream)
+    : drawEarlyElections(hints, document, stream);
+  const generated: ScenarioDocument = {
+    // No operation can succeed during a double failover, so `okDuringFaults` does not apply.
+    ...omit(document, 'nemesis', 'require'),
+    topology,
+    config,
+    ...healQuorumCore({ ...document, topology }, config, protocol),
+    network: { ...document.network, latency: ['500us', '2ms'] },
+    disk: { ...document.disk, sync: '500us' },
+    workload: { ...workload, think: pattern.think },
+    faults: pattern.faults,
+  };
+  return { ...generated, ...adjustLivenessBound(generated, protocol) };
 }
 
 function pickFocus(
@@ -119,7 +160,7 @@ function swarmTopology(
   config: ConfigInput,
   protocol: ProtocolDefinition | undefined,
   stream: RandomStream,
-  isSmallest: boolean,
+  minServers: number | null,
 ): ScenarioDocument['topology'] {
   const { servers, clients } = document.topology;
   const usualServers = stream.pick([3, 3, 4, 5, 5]);
@@ -137,7 +178,7 @@ function swarmTopology(
   return {
     servers:
       free && typeof servers === 'number'
-        ? (findAcceptedSize(protocol, config, isSmallest ? 1 : usualServers) ?? servers)
+        ? (findAcceptedSize(protocol, config, minServers ?? usualServers) ?? servers)
         : servers,
     ...(clients === undefined
       ? {}
@@ -202,6 +243,7 @@ function swarmWorkload(
       ['1ms', '5ms'],
       ['20ms', '200ms'],
     ] as [string, string][]),
+    ...(stream.chance(IDLE_PPM) && { think: ['1ms', '600ms'] }),
   };
 }
 

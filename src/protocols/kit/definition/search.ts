@@ -56,6 +56,15 @@ export interface CampaignHints {
     readonly config: Readonly<Record<string, unknown>>;
     readonly kinds: readonly string[];
   }[];
+  /** Lets a swarm campaign devote some runs to failovers and early elections. */
+  readonly elections?: {
+    /** The mark that a new leader emits. */
+    readonly mark: string;
+    /** The timer that makes a follower start an election. */
+    readonly timer: string;
+    /** A `config:` fragment under which that timer may safely fire early, so without leases. */
+    readonly config: Readonly<Record<string, unknown>>;
+  };
   /**
    * The longest time that one lost message may block other nodes. A campaign with random links
    * derives its liveness bound from this, unless the protocol defines `liveness.recovery`.
