@@ -4,7 +4,8 @@ title: '2PC blocking: the coordinator is down for 2 s after the votes, and reads
 claim: >
   All three participants are prepared, and none has the decision, so none may commit or abort. Three
   clients read the rows that the order has locked, and wait until the coordinator restarts, finds no
-  decision in its log and presumes abort. A read of another row (y) is served at once.
+  decision in its log and presumes abort. A read of another row (y) is served at once. The client
+  then retries its order, which commits as a new transaction.
 source: 'Gray 1978'
 tags: [two-phase-commit, blocking, single-point-of-failure]
 protocol: commit
@@ -24,11 +25,14 @@ faults:
   - { id: crash, when: { message: Vote, on: sent, nth: 3 }, kind: power-loss, target: n1, for: 2s }
 require:
   outcomes:
+    order: ok
     read-x: { ok: 100 }
     read-merchant: { ok: 100 }
     read-stock: { ok: 100 }
     read-y: { ok: 100 }
   events:
+    - { message: Begin, from: c1, times: 2, print: each }
+    - { mark: decided, where: { outcome: commit }, times: 1 }
     - { mark: prepared, where: { gid: n1.1.1 }, times: 3, print: each }
     - { mark: blocked, times: 3, print: each }
     - { mark: resolved, where: { outcome: abort }, times: 3, print: each }

@@ -19,3 +19,4 @@ require:
   metrics:
     grants-per-second: { atLeast: 62, atMost: 88 }
     wait-median: { atLeast: 140ms, atMost: 270ms }
+    utilization-max: { atLeast: 90 }

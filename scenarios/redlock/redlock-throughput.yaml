@@ -19,3 +19,4 @@ require:
   metrics:
     grants-per-second: { atLeast: 320, atMost: 420 }
     wait-median: { atLeast: 2ms, atMost: 12ms }
+    utilization-max: { atLeast: 90 }

@@ -2,8 +2,8 @@
 name: saga-slow-action
 title: 'Saga: a delayed action is retried, not compensated'
 claim: >
-  No step is compensated until the outcome of every action is known. With the bug
-  silence-is-refusal, the delayed action would be compensated first and executed later.
+  Without a global timeout, the coordinator retries an action until it knows the outcome. With the
+  bug silence-is-refusal, the saga would be rolled back and the delayed action executed later.
 protocol: saga
 topology: { servers: 4, clients: 2 }
 network: { latency: 5ms }

@@ -21,3 +21,4 @@ require:
   metrics:
     grants-per-second: { atLeast: 50, atMost: 72 }
     wait-median: { atLeast: 130ms, atMost: 270ms }
+    utilization-max: { atLeast: 90 }

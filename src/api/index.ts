@@ -91,6 +91,7 @@ export {
   type FigureSeries as MetricSeries,
   type InvariantDefinition,
   type InvariantViolation,
+  type MarkTexts,
   type MetricDefinition,
   type MonitorContext,
   type OpenOperation,
@@ -131,6 +132,22 @@ export type {
   HttpClient,
   HttpRequestOptions,
 } from '../services/runtime/index.ts';
+
+// Variants of the built-in protocols.
+export {
+  extendProtocol,
+  type ProtocolExtension,
+  type CommitRules,
+  type CoordinatedTransaction,
+  type EtcdRules,
+  type ProtocolRules,
+  type RaftRules,
+  type RedlockRules,
+  type SagaRules,
+  type TccRules,
+  type ThreePhaseRules,
+  type ZookeeperRules,
+} from '../scenario/index.ts';
 
 // Verdicts.
 export {

@@ -4,7 +4,12 @@ export { configOption } from './kit/config/config-option.ts';
 export { describeRow, type ConfigRow, type ConfigTable } from './kit/config/config-table.ts';
 export { guessDuration } from './kit/config/duration-hint.ts';
 export { DURATION_PATTERN, MAX_DURATION_US, UNIT_US } from './kit/config/durations.ts';
-export { defineProtocol, fillDefaults, type SmallProtocol } from './kit/define-protocol.ts';
+export {
+  defineProtocol,
+  fillDefaults,
+  getProtocolOptions,
+  type SmallProtocol,
+} from './kit/define-protocol.ts';
 export { keyName } from './kit/key-value.ts';
 export {
   COMMIT_FIELD,
@@ -39,6 +44,7 @@ export {
   type FigureSeries,
   type InvariantDefinition,
   type InvariantViolation,
+  type MarkTexts,
   type MetricDefinition,
   type MonitorContext,
   type OpenOperation,

@@ -261,3 +261,16 @@ export {
   type RunSubject,
   type ServicesSubject,
 } from './subject/subject.ts';
+export { extendProtocol, type ProtocolExtension } from './extend/extend-protocol.ts';
+export type {
+  CommitRules,
+  CoordinatedTransaction,
+  EtcdRules,
+  ProtocolRules,
+  RaftRules,
+  RedlockRules,
+  SagaRules,
+  TccRules,
+  ThreePhaseRules,
+  ZookeeperRules,
+} from './extend/rules.ts';

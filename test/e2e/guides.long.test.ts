@@ -93,3 +93,11 @@ it('the history guide checks a correct and a faulty recording', () => {
   expect(codeOf('check late.jsonl')).toBe(1);
   expect(steps.map(({ text }) => text).join('\n')).toContain('no valid order');
 });
+
+it('the guide for changing a rule finds, shrinks and reports a public Raft bug', () => {
+  const [, fuzz, , report, run] = follow('change-a-rule.md');
+  expect(fuzz!.text).toContain('vote-denied: liveness');
+  expect(readFileSync(join(folder, 'deadlock.yaml'), 'utf8')).toContain('raft-vote-denied.mjs');
+  expect(report!.text).toContain('.html');
+  expect(run!.code).toBe(0);
+});

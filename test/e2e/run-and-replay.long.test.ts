@@ -80,7 +80,7 @@ describe('splitbrain run', () => {
     const { stdout } = await shop.cli(['run', 'faulty.yaml', '-v', '--no-files']);
     expect(stdout).toMatch(/^faulty: for a test\n/);
     expect(stdout).toEqual(matchMessage('planned', 'f1', '300ms', 'kill', 'leader', '100ms'));
-    expect(stdout).toMatch(/ is leader term=\d/);
+    expect(stdout).toMatch(/ becomes leader in term \d/);
     expect(stdout).toMatch(/ c1 invokes: (read|write) x/);
     expect(stdout).toContain('--- all faults are healed ---');
     expect(stdout).toMatch(/✓ linearizable +passed/);

@@ -58,7 +58,7 @@ describe('splitbrain show', () => {
   it('--timeline shows faults, roles and client operations, and counts the rest', async () => {
     const { stdout } = await show('showcase', '--timeline');
     for (const expected of [
-      'n2 is leader term=2',
+      'n2 becomes leader in term 2',
       '⇒ n1: follower t2',
       'c2 completes: read x ok -> 10',
       'fault ends: cut',
@@ -77,7 +77,7 @@ describe('splitbrain show', () => {
     expect(violation).toContain('[leader t1 log 1..5 commit 3]');
     expect(violation).toEqual(matchMessage(/chain/i, 'client'));
     expect(violation).toMatch(/events \d+ to \d+ {2}cut /);
-    const [, election] = / (\d+) .* n2 is candidate/.exec(
+    const [, election] = / (\d+) .* n2 starts an election/.exec(
       (await show('showcase', '--timeline')).stdout,
     )!;
     const elected = (await show('showcase', '--why', election!)).stdout;

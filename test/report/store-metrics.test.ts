@@ -1,12 +1,20 @@
 import { describe, expect, it } from 'vitest';
 
+import { HistoryBuilder } from '../../src/history/index.ts';
 import { formatStoreMetrics } from '../../src/report/text/store-metrics.ts';
 import type { RunResult } from '../../src/scenario/run/run-result.ts';
 import { matchMessage } from '../message.ts';
 
 function lines(values: Readonly<Record<string, number>>): string[] {
   const figures = Object.entries(values).map(([name, value]) => ({ name, unit: 'us', value }));
-  return formatStoreMetrics({ figures } as unknown as RunResult, true);
+  return formatStoreMetrics(
+    {
+      figures,
+      history: new HistoryBuilder().build(),
+      scenario: { durationUs: 0 },
+    } as unknown as RunResult,
+    true,
+  );
 }
 
 const BUSY = {

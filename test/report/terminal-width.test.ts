@@ -83,7 +83,7 @@ describe('show --timeline on a terminal', () => {
     const options = { style: terminal(80), width: 80, whole: false };
     const lines = [...formatListing(recordRun(scenario, { seed: '1' }), filter, options)];
     expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80);
-    expect(lines.join('\n')).toContain('c1 has acquired key="x" token=null');
+    expect(lines.join('\n')).toContain('c1: acquired lock x');
     expect(lines.join('\n')).not.toContain('…');
   });
 });

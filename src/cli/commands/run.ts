@@ -191,7 +191,7 @@ export function printRun(
   if (options.verbose === true) {
     const { scenario } = result;
     const style = getStdoutStyle(options);
-    const width = style.width === undefined ? Infinity : getTextWidth(style, 0);
+    const width = getTextWidth(style);
     // The title defaults to the name, which should not be printed twice.
     const heading = [...new Set([scenario.name, scenario.title])].join(': ');
     printLines(wrap(heading, width, '  '));

@@ -16,6 +16,9 @@ export type { SmallProtocol };
 
 type FlatOptions = SmallProtocol<unknown, unknown>;
 
+// eslint-disable-next-line determinism/no-module-state -- it holds definitions, which no run changes
+const groupedOptions = new WeakMap<ProtocolDefinition, AnyProtocolOptions>();
+
 /**
  * Defines a protocol that scenarios can run. Validates the definition and fills in the defaults.
  *
@@ -47,7 +50,14 @@ export function defineProtocol(definition: AnyProtocolOptions | FlatOptions): Pr
     return fillDefaults(definition);
   }
   validateOptions(definition);
-  return fillDefaults(flatten(definition));
+  const protocol = fillDefaults(flatten(definition));
+  groupedOptions.set(protocol, definition);
+  return protocol;
+}
+
+/** Returns the grouped options that a protocol was defined with, which include its classes. */
+export function getProtocolOptions(protocol: ProtocolDefinition): AnyProtocolOptions | undefined {
+  return groupedOptions.get(protocol);
 }
 
 function isFlat(definition: unknown): definition is FlatOptions {

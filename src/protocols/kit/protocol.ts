@@ -42,7 +42,7 @@ export type {
   ServerContext,
 } from './definition/nodes.ts';
 export type { ProtocolOptions } from './definition/options.ts';
-export type { ProtocolReport, ServerView } from './definition/report.ts';
+export type { MarkTexts, ProtocolReport, ServerView } from './definition/report.ts';
 export type { CampaignHints, ProtocolSearch, StateSpec } from './definition/search.ts';
 export type {
   OpenOperation,

@@ -26,6 +26,7 @@ import { quorumMessageTypes } from './quorum/messages.ts';
 import { regionMessageTypes } from './regions/messages.ts';
 import { getConsistency } from './consistency.ts';
 import { lane, view } from './view.ts';
+import { markTexts } from './mark-texts.ts';
 
 /** A replicated key-value store that can be configured to behave like many real systems. */
 export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = defineProtocol({
@@ -83,6 +84,7 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
     },
     view,
     createLaneReader: lane,
+    markTexts,
   },
   search: { monitorState: { ignored: ['config', '#config', '#windows'] } },
 });

@@ -60,7 +60,12 @@ export function describeRow(
     case Kind.CONTROL:
       return row.payload === 'heal' ? 'all faults are healed' : String(row.payload);
     case Kind.MARK: {
-      const { name, detail } = row.payload as { name: string; detail: Record<string, unknown> };
+      const { name, detail, text } = row.payload as {
+        name: string;
+        detail: Record<string, unknown>;
+        text?: string;
+      };
+      if (text !== undefined && !whole) return `  ${text}`;
       // A summary only repeats the other fields.
       const fields = Object.fromEntries(
         Object.entries(detail).filter(([key]) => key !== 'summary'),

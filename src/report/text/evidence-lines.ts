@@ -43,7 +43,7 @@ function collectEvidence(result: RunResult, found: readonly string[]): string[] 
  * Formats {@link listEvidence} for a terminal. Required events and states are left out, because the
  * key events list them.
  */
-export function formatEvidence(result: RunResult, style: Style, verbose: boolean): string[] {
+export function formatEvidence(result: RunResult, style: Style): string[] {
   const [work = '', ...rest] = collectEvidence(result, []);
   const width = getTextWidth(style, WIDTH);
   const lines: string[] = [];
@@ -56,13 +56,7 @@ export function formatEvidence(result: RunResult, style: Style, verbose: boolean
   lines.push(line);
   return lines
     .filter((text) => text !== '')
-    .flatMap((text) =>
-      wrapAfterLabel(
-        '    ',
-        visible(text),
-        verbose && style.width === undefined ? Infinity : width,
-      ),
-    );
+    .flatMap((text) => wrapAfterLabel('    ', visible(text), width));
 }
 
 /** Returns, for example, `41 of 43 operations succeeded (20 read, 21 write), 12 during faults`. */

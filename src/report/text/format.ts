@@ -15,13 +15,14 @@ export interface Style {
   readonly width?: number;
 }
 
+const DEFAULT_WIDTH = 100;
 /** Longer lines are hard to read, however wide the terminal is. */
 const MAX_WIDTH = 140;
 /** Narrower text would wrap every few words. */
 const MIN_WIDTH = 40;
 
 /** Returns the terminal width clamped to a readable range, or `fallback` without a terminal. */
-export function getTextWidth({ width }: Style, fallback: number): number {
+export function getTextWidth({ width }: Style, fallback: number = DEFAULT_WIDTH): number {
   return width === undefined ? fallback : Math.min(MAX_WIDTH, Math.max(MIN_WIDTH, width));
 }
 
@@ -98,10 +99,16 @@ export function wrap(text: string, width: number, indent: string): string[] {
   const lines: string[] = [];
   let line = '';
   for (const word of maskSecrets(text).split(' ')) {
-    if (line !== '' && measureWidth(line) + 1 + measureWidth(word) > width) {
-      lines.push(line);
-      line = indent + word;
-    } else line = line === '' ? word : `${line} ${word}`;
+    // JSON has no spaces, so a value that is longer than a line breaks after its commas.
+    const parts =
+      /^[[{]/.test(word) && measureWidth(indent + word) > width ? word.split(/(?<=,)/) : [word];
+    for (const [index, part] of parts.entries()) {
+      const separator = line === '' || index > 0 ? '' : ' ';
+      if (line !== '' && measureWidth(line) + separator.length + measureWidth(part) > width) {
+        lines.push(line);
+        line = indent + part;
+      } else line += separator + part;
+    }
   }
   lines.push(line);
   return lines;

@@ -27,7 +27,7 @@ export function formatKeyEvents(
   const rows = [
     ...shown.map(({ timeUs, text }) => [formatSeconds(timeUs), text] as const),
     ...(left === 0 ? [] : [['', `(and ${left} more: -v lists them)`] as const]),
-    ...absentEvents.map((text) => ['never', text] as const),
+    ...absentEvents.map((text) => ['overall', text] as const),
     ...groupByState(states).map((text) => [formatSeconds(scenario.durationUs), text] as const),
   ];
   const width = Math.max(0, ...rows.map(([time]) => time.length));

@@ -39,7 +39,7 @@ export function drawLockTimeline(result: RunResult, style: Style): string[] {
 }
 
 function formatLegend(style: Style): string[] {
-  const width = style.width === undefined ? Infinity : getTextWidth(style, 0) - 2;
+  const width = getTextWidth(style) - 2;
   const entries = LEGEND.map((text) => text.replace('.', '·'));
   return wrapEntries(entries, width).map((line) => `  ${line}`);
 }

@@ -28,7 +28,9 @@ export function formatProperty(
   const message = wrapPropertyMessage(result, property, style).map((line) =>
     paint(style, 'bold', line),
   );
-  const witness = formatWitness(result, property, maxLines === Infinity);
+  const witness = formatWitness(result, property, maxLines === Infinity).flatMap((row) =>
+    wrapMessage(row, getTextWidth(style), '    '),
+  );
   const lines = ['', ...message, ...(witness.length > 0 ? ['', ...witness] : [])];
   const reasons = formatReasons(property, style);
   if (reasons.length === 0) return lines;

@@ -10,6 +10,7 @@ import {
   getOutcome,
   getVerdictLabel,
   isFailure,
+  listMetricDefinitions,
   listMissedFaults,
   type PropertyResult,
   type RunOutcome,
@@ -47,6 +48,7 @@ import { formatFailureName, formatUnchecked, formatVerdict } from './verdict-tex
 const WIDTH = 100;
 /** The line budget for a failure without `-v`. The violation message itself is never truncated. */
 const MAX_LINES = 40;
+const MIN_MEANING_WIDTH = 30;
 const MAX_OTHERS = 3;
 /** The properties that passed are named if there are at most this many. */
 const MAX_NAMED = 6;
@@ -91,16 +93,16 @@ export function formatRunParts(
   const { properties } = result;
   const outcome = getOutcome(properties);
   const lines = [
-    ...formatHeadline(result, outcome, style),
+    ...formatHeadline(result, outcome, style, verbose),
     ...(outcome === 'passed' && !verbose ? formatTitle(result, style) : []),
     ...formatPlannedRun(result, style),
   ];
   const passed = properties.filter((one) => getVerdictLabel(one) === 'holds' && !isFailure(one));
   const measured = formatStoreMetrics(result, outcome === 'passed');
-  const figures = formatMetrics(result, verbose);
+  const metrics = formatMetrics(result, style, verbose);
   const context = [
     ...(outcome === 'passed'
-      ? [...formatEvidence(result, style, verbose), ...formatKeyEvents(result, style, verbose)]
+      ? [...formatEvidence(result, style), ...formatKeyEvents(result, style, verbose)]
       : formatResponseLines(result, style)),
     ...formatRunRoutes(result, style, verbose),
     ...formatPrimaries(getPrimaryTimeline(result), style),
@@ -112,7 +114,7 @@ export function formatRunParts(
       style,
     ),
     ...measured,
-    ...(verbose ? [] : figures),
+    ...(verbose ? [] : metrics),
     ...formatCharts(result, style),
   ];
   if (outcome === 'passed')
@@ -122,7 +124,7 @@ export function formatRunParts(
   // The full tables come last, because a reader first wants to know what went wrong.
   const table = verbose
     ? [
-        ...(figures.length > 0 ? ['', ...figures] : []),
+        ...(metrics.length > 0 ? ['', ...metrics] : []),
         '',
         ...formatPropertyTable(properties, style),
       ]
@@ -189,9 +191,14 @@ export function selectReportedProperties(
 }
 
 /**
- * Formats the headline as one line that tools can match, unless the terminal is too narrow for it.
+ * Formats the headline as one line that tools can match. It wraps on a terminal, and with `-v`.
  */
-function formatHeadline(result: RunResult, outcome: RunOutcome, style: Style): string[] {
+function formatHeadline(
+  result: RunResult,
+  outcome: RunOutcome,
+  style: Style,
+  verbose: boolean,
+): string[] {
   const width = getTextWidth(style, WIDTH);
   const isExpectedFailure =
     outcome === 'passed' && result.properties.some(({ verdict }) => verdict === 'violated');
@@ -203,7 +210,7 @@ function formatHeadline(result: RunResult, outcome: RunOutcome, style: Style): s
   const line = (all: readonly string[]): string => [title, ...all].join('   ');
   const long = [...facts, `${result.events} ${result.events === 1 ? 'event' : 'events'}`, trace];
   const chosen = line(long).length <= width ? long : [...facts, trace];
-  if (style.width === undefined || line(chosen).length <= width)
+  if ((style.width === undefined && !verbose) || line(chosen).length <= width)
     return [`${paint(style, color, title)}   ${paint(style, 'dim', chosen.join('   '))}`];
   return [
     ...wrap(title, width, '    ').map((part) => paint(style, color, part)),
@@ -294,12 +301,22 @@ function findCutoff({ history }: RunResult, reported: readonly PropertyResult[])
   };
 }
 
-/** Formats the metrics that the scenario requires, or every metric if `all` is set. */
-function formatMetrics({ figures, scenario }: RunResult, all: boolean): string[] {
+/** Formats the metrics that the scenario requires, with their meaning, and the others if `all` is set. */
+function formatMetrics({ figures, scenario }: RunResult, style: Style, all: boolean): string[] {
   const required = Object.keys(scenario.required.figures);
   const shown = figures.filter(({ name }) => all || required.includes(name));
   const rows = shown.map((metric) => [displayName(metric.name), formatMetric(metric)]);
-  return formatTable(rows, { indent: 4 });
+  const lines = formatTable(rows, { indent: 4 });
+  const { subject, servers, workload } = scenario;
+  const definitions = listMetricDefinitions(subject, servers, workload?.keyNames).filter(
+    ({ name }) => required.includes(name),
+  );
+  const [labelWidth, width] = [measureWidest(lines) + 2, getTextWidth(style, WIDTH)];
+  if (width - labelWidth < MIN_MEANING_WIDTH) return lines;
+  return shown.flatMap(({ name }, index) => {
+    const meaning = definitions.find((one) => one.name === name)?.sentence ?? '';
+    return wrapAfterLabel(alignLeft(lines[index]!, labelWidth), visible(meaning), width);
+  });
 }
 
 /**
@@ -307,7 +324,7 @@ function formatMetrics({ figures, scenario }: RunResult, all: boolean): string[]
  * columns.
  */
 function formatPropertyTable(properties: readonly PropertyResult[], style: Style): string[] {
-  const width = style.width === undefined ? Infinity : getTextWidth(style, 0);
+  const width = getTextWidth(style);
   const nameWidth = measureWidest(properties.map(({ name }) => displayName(name)));
   const cells: string[] = [];
   const detailed: string[] = [];
@@ -320,8 +337,7 @@ function formatPropertyTable(properties: readonly PropertyResult[], style: Style
     const head = `    ${sign} ${alignLeft(displayName(name), nameWidth)}  ${label}`;
     const text = notJudged ?? (verdict === 'holds' ? sentence : '');
     const note = declared !== 'violated' ? '' : isExpected ? ' (expected)' : ' (expected to fail)';
-    if (style.width === undefined) detailed.push(`${head}${note}${text === '' ? '' : `: ${text}`}`);
-    else if (text === '' && status === 'holds') cells.push(head);
+    if (style.width !== undefined && text === '' && status === 'holds') cells.push(head);
     else
       detailed.push(
         ...wrapAfterLabel(`${head}${note}${text === '' ? '' : ': '}`, text, width).map((line) =>

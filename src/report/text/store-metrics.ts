@@ -1,4 +1,4 @@
-import type { RunResult, StoreMetricName } from '../../scenario/index.ts';
+import { countInvocations, type RunResult, type StoreMetricName } from '../../scenario/index.ts';
 import { alignLeft, measureWidest } from '../../util/index.ts';
 import { formatDuration, formatNumber, wrap } from './format.ts';
 
@@ -16,11 +16,16 @@ type Values = Readonly<Partial<Record<StoreMetricName, number>>>;
  * Formats the notable metrics of a data store, one per line. `latencies` adds the response times,
  * which are omitted for failures because they do not explain them.
  */
-export function formatStoreMetrics({ figures }: RunResult, latencies: boolean): string[] {
+export function formatStoreMetrics(
+  { figures, history, scenario }: RunResult,
+  latencies: boolean,
+): string[] {
+  const counts = [...countInvocations(history, scenario.durationUs).values()];
+  const invoked = counts.reduce((sum, count) => sum + count.invoked, 0);
   const values: Values = Object.fromEntries(figures.map(({ name, value }) => [name, value]));
   const rows = [
     ['stale reads', formatStaleReads(values)],
-    ['requests served', formatAvailability(values)],
+    ['requests served', formatAvailability(values, invoked)],
     ['  partition: larger side', formatSideAvailability(values, 'larger')],
     ['  partition: smaller side', formatSideAvailability(values, 'smaller')],
     ['read latency', latencies ? formatLatency(values, 'read') : ''],
@@ -47,11 +52,14 @@ function formatStaleReads(values: Values): string {
 }
 
 /** Returns, for example, `412 of 430; longest outage 1.2 s`. */
-function formatAvailability(values: Values): string {
+function formatAvailability(values: Values, invoked: number): string {
   const { requests = 0, answered = 0, 'outage-max': outageUs = 0 } = values;
   const isDivided = SIDES.some((side) => values[`${side}-side-requests`] !== undefined);
   if (answered === requests && !isOutage(outageUs, values) && !isDivided) return '';
-  return formatServed(answered, requests, outageUs, values);
+  const served = formatServed(answered, requests, outageUs, values);
+  // The end of the run or a crash of the client cut these requests short.
+  const unfinished = invoked - requests;
+  return unfinished > 0 ? `${served}; not counted: ${formatNumber(unfinished)} unfinished` : served;
 }
 
 /** Formats the availability of one side of a partition. */

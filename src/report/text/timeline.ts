@@ -33,7 +33,7 @@ export function* formatTimeline(
   maxConsecutive = MAX_CONSECUTIVE,
 ): Generator<string> {
   const names = [...result.scenario.servers, ...result.scenario.clients];
-  const width = style.width === undefined ? Infinity : getTextWidth(style, 0);
+  const width = getTextWidth(style);
   const healed =
     result.core === null
       ? 'all faults are healed'

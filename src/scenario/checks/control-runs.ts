@@ -4,6 +4,8 @@ import { MeasuredRun } from '../metrics/run-metrics.ts';
 import type { PropertyResult, RunResult } from '../run/run-result.ts';
 import type { RunOptions } from '../run/run-options.ts';
 import { ActiveRun } from '../run/active-run.ts';
+import type { Scenario } from '../scenario.ts';
+import { displayConfigKeys } from '../../util/index.ts';
 
 /** The number of events between two comparisons of the runs' checkpoints. */
 const BATCH_EVENTS = 8 * CHECKPOINT_EVENTS;
@@ -60,12 +62,7 @@ export class ControlRuns {
         untriggered.length === 0
           ? ''
           : `the planted ${untriggered.length === 1 ? 'bug' : 'bugs'} ${untriggered.join(', ')} ${untriggered.length === 1 ? 'was' : 'were'} never triggered: the correct code produces an identical run.`,
-      because:
-        untriggered.length === 0
-          ? []
-          : [
-              'Add the faults or operations that trigger the bug (`splitbrain mutants` lists them), or remove `bug:`.',
-            ],
+      because: untriggered.map((id) => suggestTrigger(id, scenario)),
       operations: [],
       event: null,
       procedure: 'run without the bug',
@@ -110,4 +107,16 @@ function needsControlRun({ scenario, properties }: RunResult, options: RunOption
     options.untilEvent === undefined &&
     properties.every(({ verdict }) => verdict !== 'violated' && verdict !== 'inconclusive')
   );
+}
+
+function suggestTrigger(id: string, { subject, config }: Scenario): string {
+  const obstacle = subject.findBugObstacle?.(id, config) ?? null;
+  if (obstacle !== null)
+    return `No fault can trigger ${id}: ${obstacle}. Change \`config:\`, or remove \`bug:\`.`;
+  const settings = Object.entries(subject.bugs.find((bug) => bug.id === id)?.setup?.config ?? {})
+    .map(([key, value]) => `${key}: ${JSON.stringify(value)}`)
+    .join(', ');
+  const advice = `Add the faults or operations that trigger ${id} (\`splitbrain mutants\` lists them), or remove \`bug:\`.`;
+  if (settings === '') return advice;
+  return `${advice} It may also need config: { ${subject.isBuiltIn ? displayConfigKeys(settings) : settings} }.`;
 }

@@ -79,6 +79,7 @@ function allowExpectedFailure(world: World, result: CheckResult): CheckResult {
   const isExpected =
     script.length > 0 ||
     subject.isBuiltIn ||
+    subject.basedOn !== undefined ||
     world.required.definesCoverage ||
     world.endedAtViolation ||
     world.simulation.failures.length > 0 ||

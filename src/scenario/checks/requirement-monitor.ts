@@ -1,8 +1,14 @@
 import { canonicalJson } from '../../history/index.ts';
-import type { Figure, FigureDefinition, Outcome } from '../../protocols/index.ts';
+import type { Figure, FigureDefinition, MarkTexts, Outcome } from '../../protocols/index.ts';
 import type { Message } from '../../sim/index.ts';
 import { formatMetric } from '../metrics/format-metric.ts';
-import { formatMark, formatMessage, KeyEventLog, type KeyEvent } from '../run/key-events.ts';
+import {
+  formatAbsence,
+  formatMark,
+  formatMessage,
+  KeyEventLog,
+  type KeyEvent,
+} from '../run/key-events.ts';
 import { displayName } from '../../util/index.ts';
 import type {
   RequiredEvent,
@@ -23,14 +29,16 @@ interface Now {
  */
 export class RequirementMonitor {
   readonly #required: Requirements;
+  readonly #markTexts: MarkTexts;
   readonly #counts: number[];
   readonly #outcomes = new Map<string, Outcome>();
   readonly #states = new Map<string, string>();
   readonly #log = new KeyEventLog();
   readonly #now: () => Now;
 
-  constructor(required: Requirements, now: () => Now) {
+  constructor(required: Requirements, markTexts: MarkTexts, now: () => Now) {
     this.#required = required;
+    this.#markTexts = markTexts;
     this.#now = now;
     this.#counts = required.events.map(() => 0);
   }
@@ -62,7 +70,7 @@ export class RequirementMonitor {
         event.name === name &&
         (event.node === null || event.node === node) &&
         hasFields(detail, event.where),
-      (where) => formatMark(node, name, detail, where),
+      (where) => formatMark(node, name, detail, where, this.#markTexts),
     );
   }
 
@@ -110,7 +118,9 @@ export class RequirementMonitor {
 
   /** The descriptions of the events in `require` that did not occur. */
   get absentEvents(): readonly string[] {
-    return this.#required.events.filter((_, at) => this.#counts[at] === 0).map(({ text }) => text);
+    return this.#required.events
+      .filter((_, at) => this.#counts[at] === 0)
+      .map((event) => formatAbsence(event, this.#markTexts));
   }
 
   /** The state of each server in `require.states`, at the end of the fault phase. */

@@ -63,7 +63,7 @@ function parseSection(
     const words = `${message} ${fix}`.split(/\W+/);
     const isOwnError = isWritten && !removed.some((one) => words.includes(one));
     const isUnknown = !Object.hasOwn(subject.configKeys, key);
-    const display = subject.isBuiltIn ? displayConfigKeys : String;
+    const display = subject.isBuiltIn || subject.basedOn !== undefined ? displayConfigKeys : String;
     if (removed.length === 0 || isOwnError || (isWritten && isUnknown))
       problems.add(['config'], display(message), display(fix), isWritten ? key : undefined);
     if (!isWritten) return null;

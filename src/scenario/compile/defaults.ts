@@ -10,7 +10,7 @@ import { toStoredNames } from '../spec/stored-names.ts';
 import { DURATION_PATTERN, parseDurationUs, writeDuration } from '../spec/units.ts';
 import { expandNames } from './node-names.ts';
 import { listProtocolRoles } from './protocol-roles.ts';
-import type { RunSubject } from '../subject/subject.ts';
+import { getBaseName, type RunSubject } from '../subject/subject.ts';
 
 const DEFAULT_CLIENTS = 3;
 const DEFAULT_KEYS = 2;
@@ -62,7 +62,7 @@ export function addName(draft: Draft, file: string): void {
 /** ZooKeeper needs a session timeout of 2 to 20 ticks, so the tick follows a timeout outside that. */
 export function addTick(draft: Draft, subject: RunSubject): void {
   const timeoutUs = readDurationUs(draft, ['config', 'sessionTimeout']);
-  if (subject.name !== 'zookeeper' || timeoutUs === undefined) return;
+  if (getBaseName(subject) !== 'zookeeper' || timeoutUs === undefined) return;
   if (timeoutUs < 2 * DEFAULT_TICK_US || timeoutUs > 20 * DEFAULT_TICK_US)
     draft.setDefault(['config', 'tick'], writeDuration(Math.round(timeoutUs / 5_000) * 1_000));
 }
@@ -77,8 +77,8 @@ function readDurationUs(draft: Draft, path: Path): number | undefined {
 export function addServers(draft: Draft, subject: RunSubject): void {
   addCoordinator(draft, subject);
   const fits = (count: number): boolean => tryParseConfig(draft, subject, count) !== null;
-  const usual = SERVER_COUNTS[subject.name] ?? 3;
-  const isLock = LOCKS.includes(subject.name);
+  const usual = SERVER_COUNTS[getBaseName(subject)] ?? 3;
+  const isLock = LOCKS.includes(getBaseName(subject));
   if (draft.isFree(SERVERS)) {
     const counts = [usual, ...Array.from({ length: MAX_DEFAULT_SERVERS }, (_, index) => index + 1)];
     draft.set(SERVERS, isLock && fits(usual + 1) ? usual : (counts.find(fits) ?? usual));
@@ -122,7 +122,7 @@ export function addLoad(draft: Draft, subject: RunSubject, wasComplete: boolean)
   if (draft.has(['workload', 'mix'])) return;
   draft.set(['workload', 'mix'], chooseMix(draft, subject));
   // Clients must compete for one lock, while a transaction needs two accounts.
-  if (!LOCKS.includes(subject.name) && !draft.has(['workload', 'keyNames']))
+  if (!LOCKS.includes(getBaseName(subject)) && !draft.has(['workload', 'keyNames']))
     draft.setDefault(['workload', 'keys'], DEFAULT_KEYS);
 }
 
@@ -147,7 +147,7 @@ function chooseDuration(draft: Draft, subject: RunSubject): string {
       readUs(...path, 'until') ?? 0,
     ),
   );
-  const leaseUs = LOCKS.includes(subject.name)
+  const leaseUs = LOCKS.includes(getBaseName(subject))
     ? (readUs('config', 'ttl') ?? readUs('config', 'sessionTimeout') ?? DEFAULT_LEASE_US)
     : 0;
   const fromUs = readUs('workload', 'from') ?? 0;

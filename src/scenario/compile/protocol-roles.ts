@@ -6,7 +6,7 @@ import type { MessagingConfig } from '../../protocols/messaging/queue/config.ts'
 import type { NotificationConfig } from '../../protocols/messaging/notification/config.ts';
 import type { StoreConfig } from '../../protocols/replication/config.ts';
 import type { TiersConfig } from '../../protocols/tiers/config.ts';
-import type { RunSubject } from '../subject/subject.ts';
+import { getBaseName, type RunSubject } from '../subject/subject.ts';
 
 export interface ProtocolRoles {
   /** The servers that have each role for the whole run. */
@@ -73,10 +73,10 @@ export function listProtocolRoles(
   config: unknown,
   servers: readonly string[],
 ): ProtocolRoles {
-  const { kind, name } = subject;
+  const name = getBaseName(subject);
   // A simulation of the user's own nodes can have any name.
   const own =
-    kind === 'protocol' && Object.hasOwn(ROLES, name)
+    subject.kind === 'protocol' && Object.hasOwn(ROLES, name)
       ? ROLES[name]!((config ?? {}) as never, servers)
       : {};
   const { fixed = {}, central = 'leader' } = own;

@@ -91,6 +91,7 @@ export function createStoreRun(world: World, history: History): StoreRun {
     .filter(({ effect, kind }) => effect > 0 && getFaultDefinition(kind).harmless !== true);
   return {
     history,
+    workloadStartUs: scenario.workload?.fromUs ?? 0,
     workloadEndUs,
     endUs,
     firstFaultUs: Math.min(...harmed.map(({ startUs }) => startUs ?? Infinity)),

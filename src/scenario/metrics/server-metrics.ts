@@ -1,7 +1,7 @@
 import type { Figure, FigureDefinition } from '../../protocols/index.ts';
 import type { World } from '../run/world.ts';
 
-// The load on the servers that have a `capacity`, during the fault phase.
+// The load on the servers that have a `capacity`, while the workload runs.
 
 const UTILIZATION_MAX: FigureDefinition = {
   name: 'utilization-max',

@@ -57,14 +57,16 @@ const SECOND_US = 1_000_000;
 /** Responses after the workload do not count, or a long queue would exceed the capacity. */
 function measureThroughput(
   workloadRequests: readonly ClientRequest[],
-  { isUnderLoad, workloadEndUs }: StoreRun,
+  { isUnderLoad, workloadStartUs, workloadEndUs }: StoreRun,
 ): Values {
-  if (!isUnderLoad || workloadEndUs === 0) return {};
+  const periodUs = workloadEndUs - workloadStartUs;
+  if (!isUnderLoad || periodUs <= 0) return {};
   const successes = workloadRequests.filter(
-    ({ outcome, endedUs }) => outcome === 'answered' && endedUs <= workloadEndUs,
+    ({ outcome, endedUs }) =>
+      outcome === 'answered' && endedUs >= workloadStartUs && endedUs <= workloadEndUs,
   );
   const reads = successes.filter(({ isRead }) => isRead).length;
-  const perSecond = (count: number): number => Math.round((count * SECOND_US) / workloadEndUs);
+  const perSecond = (count: number): number => Math.round((count * SECOND_US) / periodUs);
   return {
     throughput: perSecond(successes.length),
     'read-throughput': perSecond(reads),

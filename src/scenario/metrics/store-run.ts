@@ -4,6 +4,7 @@ import type { PartitionPeriod } from '../../sim/index.ts';
 /** The inputs of the store metrics. */
 export interface StoreRun {
   readonly history: History;
+  readonly workloadStartUs: number;
   /** The end of the workload: the end of the fault phase, or of the run if that came first. */
   readonly workloadEndUs: number;
   readonly endUs: number;

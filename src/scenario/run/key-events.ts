@@ -1,6 +1,7 @@
 import { formatOutcome, formatRequest } from '../../history/index.ts';
-import type { OperationRequest, Outcome } from '../../protocols/index.ts';
+import type { MarkTexts, OperationRequest, Outcome } from '../../protocols/index.ts';
 import type { Message } from '../../sim/index.ts';
+import type { RequiredEvent } from '../checks/requirements.ts';
 
 /** An occurrence of an event or outcome that the scenario requires. */
 export interface KeyEvent {
@@ -74,25 +75,60 @@ export function formatCompletion(
   return `${client} ${formatRequest(operation, MAX_VALUE_LENGTH)}: ${formatOutcome(operation, MAX_VALUE_LENGTH)}`;
 }
 
-/** Formats a mark as `NODE: summary`, as `NODE text`, or else with its fields: `n1 leader term 2`. */
-export function formatMark(node: string, name: string, detail: Fields, where: Fields): string {
+/** Formats a mark as `NODE: summary`, as a sentence, or else with its fields: `n1 ready (term=2)`. */
+export function formatMark(
+  node: string,
+  name: string,
+  detail: Fields,
+  where: Fields,
+  texts: MarkTexts,
+): string {
   const { summary, text } = detail;
   if (typeof summary === 'string') return `${node}: ${summary}`;
-  return `${node} ${typeof text === 'string' ? text : formatFields(name, detail, where)}`;
+  if (typeof text === 'string') return `${node} ${text}`;
+  if (!Object.hasOwn(texts, name)) return `${node} ${formatFields(name, detail, where)}`;
+  const [general, template = general] = texts[name]!;
+  return `${node} ${fillTemplate(template, detail)}`;
 }
 
-/** Formats a message: `TryReply ok false`. With `where`, only those fields are shown. */
+function fillTemplate(template: string, detail: Fields): string {
+  return template
+    .replaceAll(/\[([^\]]*\{(\w+)\}[^\]]*)\]/g, (_, part: string, field: string) =>
+      (detail[field] ?? null) === null ? '' : part,
+    )
+    .replaceAll(/\{(\w+)\}/g, (_, field: string) => String(detail[field]));
+}
+
+/** States that an event did not occur: `no node becomes leader`, `n2 never sends Ack`. */
+export function formatAbsence(
+  { kind, name, node, to, where }: RequiredEvent,
+  texts: MarkTexts,
+): string {
+  const never = (who: string | null): string => (who === null ? 'no node' : `${who} never`);
+  if (kind === 'mark') {
+    const action = Object.hasOwn(texts, name) ? texts[name]![0] : `emits the mark ${name}`;
+    return `${never(node)} ${formatFields(action, where, where)}`;
+  }
+  const message = formatFields(name, where, where);
+  return kind === 'sent'
+    ? `${never(node)} sends ${message}${to === null ? '' : ` to ${to}`}`
+    : `${never(to)} receives ${message}${node === null ? '' : ` from ${node}`}`;
+}
+
+/** Formats a message: `TryReply (ok=false)`. With `where`, only those fields are shown. */
 export function formatMessage({ type, ...fields }: Message, where: Fields): string {
   return formatFields(type, Object.keys(where).length > 0 ? where : fields, where);
 }
 
 /** Includes the booleans, the fields in `where`, and the other scalar fields that fit. */
 function formatFields(name: string, fields: Fields, where: Fields): string {
-  return Object.entries(fields)
-    .filter(([, value]) => ['string', 'number', 'boolean'].includes(typeof value))
-    .reduce((text, [field, value]) => {
-      const longer = `${text} ${field} ${String(value)}`;
-      const isEssential = typeof value === 'boolean' || Object.hasOwn(where, field);
-      return isEssential || longer.length <= MAX_VALUE_LENGTH ? longer : text;
-    }, name);
+  const shown: string[] = [];
+  for (const [field, value] of Object.entries(fields)) {
+    if (!['string', 'number', 'boolean'].includes(typeof value)) continue;
+    const text = `${field}=${String(value)}`;
+    const isEssential = typeof value === 'boolean' || Object.hasOwn(where, field);
+    if (isEssential || [name, ...shown, text].join(' ').length <= MAX_VALUE_LENGTH)
+      shown.push(text);
+  }
+  return shown.length === 0 ? name : `${name} (${shown.join(', ')})`;
 }

@@ -36,6 +36,7 @@ import type { Scenario } from '../scenario.ts';
 import { Clients } from './clients.ts';
 import { createFaultWorld } from './fault-targets.ts';
 import { getStartDateMs } from '../spec/dates.ts';
+import { formatMark } from './key-events.ts';
 
 export interface WorldOptions {
   readonly seed: string;
@@ -112,7 +113,7 @@ export class World {
   constructor(scenario: Scenario, options: WorldOptions) {
     this.scenario = scenario;
     const { subject } = scenario;
-    this.required = new RequirementMonitor(scenario.required, () => ({
+    this.required = new RequirementMonitor(scenario.required, subject.markTexts ?? {}, () => ({
       event: this.simulation.trace.events,
       timeUs: this.simulation.elapsedUs,
     }));
@@ -155,6 +156,8 @@ export class World {
         Object.entries(scenario.capacity ?? {}).map(([name, one]) => [this.#findNodeId(name), one]),
       ),
     );
+    for (const station of this.stations.values())
+      station.measureFrom(scenario.workload?.fromUs ?? 0);
     this.quorumWatch = this.#createQuorumMonitor();
     this.supervisor = this.#createSupervisor();
     this.#observe();
@@ -379,7 +382,12 @@ export class World {
     const hasEventHook = monitor !== null && subject.onEvent !== undefined;
     const hasRequiredEvents = this.scenario.required.events.length > 0;
     const nameOf = (node: NodeId): string => simulation.nameOf(node);
+    const { markTexts = {} } = this.scenario.subject;
     simulation.observer = {
+      describeMark: (node, name, detail) =>
+        Object.hasOwn(markTexts, name)
+          ? formatMark(nameOf(node), name, detail, {}, markTexts)
+          : undefined,
       onMark: (node, name, detail) => {
         roles.onMark?.(node, name);
         if (node >= this.servers.length) this.markingClient = node;

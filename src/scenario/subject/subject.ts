@@ -124,3 +124,8 @@ function convertDefinition(definition: ProtocolDefinition): RunSubject {
 export function omitSetupNodes({ setupNodes }: RunSubject, nodes: readonly string[]): string[] {
   return nodes.filter((node) => !setupNodes.includes(node));
 }
+
+/** Returns the name that selects a protocol's defaults and roles. A variant has its original's. */
+export function getBaseName({ basedOn, name }: RunSubject): string {
+  return basedOn ?? name;
+}

@@ -45,7 +45,7 @@ export interface StationCount {
   lost: number;
 }
 
-/** The load on a station since the start of the run. */
+/** The load on a station during the measurement. */
 export interface StationLoad {
   readonly arrived: number;
   /** The average fraction of the slots that were in use: `0 <= utilization <= 1`. */
@@ -76,6 +76,8 @@ export class Station implements Intake {
   /** The time that slots were in use until `#accountedUs`. Unlike `busyUs`, it has partial jobs. */
   #occupiedUs = 0;
   #accountedUs = 0;
+  #startUs = 0;
+  #earlyArrivals = 0;
   #finalLoad: StationLoad | null = null;
 
   constructor(host: NodeHost, capacity: Capacity) {
@@ -102,9 +104,15 @@ export class Station implements Intake {
   get load(): StationLoad {
     if (this.#finalLoad !== null) return this.#finalLoad;
     this.#account();
-    const availableUs = this.#options.slots * this.#accountedUs;
+    const availableUs = this.#options.slots * (this.#accountedUs - this.#startUs);
     const utilization = availableUs === 0 ? 0 : this.#occupiedUs / availableUs;
-    return { arrived: this.count.arrived, utilization };
+    return { arrived: this.count.arrived - this.#earlyArrivals, utilization };
+  }
+
+  /** Leaves the time before `startUs` out of {@link load}. Call it before the run starts. */
+  measureFrom(startUs: number): void {
+    this.#startUs = startUs;
+    this.#accountedUs = startUs;
   }
 
   /** Freezes {@link load}, so that the idle time after the workload does not lower it. */
@@ -115,6 +123,7 @@ export class Station implements Intake {
   /** Must be called before the number of busy slots changes. */
   #account(): void {
     const { elapsedUs } = this.#host.simulation;
+    if (elapsedUs < this.#startUs) return;
     this.#occupiedUs += this.#queue.busy * (elapsedUs - this.#accountedUs);
     this.#accountedUs = elapsedUs;
   }
@@ -137,6 +146,7 @@ export class Station implements Intake {
       cause: simulation.trace.lastCause,
     };
     this.count.arrived += 1;
+    if (simulation.elapsedUs < this.#startUs) this.#earlyArrivals += 1;
     this.#account();
     const admission = this.#queue.arrive(job);
     if (admission === 'begins') this.#begin(job);

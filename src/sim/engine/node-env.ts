@@ -128,7 +128,18 @@ export class IncarnationEnv implements NodeEnv {
     if (host.env !== this) return;
     const { simulation } = host;
     const digest = simulation.digester.of(detail) ^ simulation.digester.ofString(name);
-    simulation.record(MARK, host.id, -1, 0, digest, { name, detail });
+    const text =
+      simulation.trace.level === 'off'
+        ? undefined
+        : simulation.observer?.describeMark?.(host.id, name, detail);
+    simulation.record(
+      MARK,
+      host.id,
+      -1,
+      0,
+      digest,
+      text === undefined ? { name, detail } : { name, detail, text },
+    );
     simulation.observer?.onMark?.(host.id, name, detail);
   }
 

@@ -113,6 +113,12 @@ export interface Watchdog {
 export interface SimulationObserver {
   /** Called when a node calls `env.mark()`. */
   onMark?(node: NodeId, name: string, detail: Readonly<Record<string, unknown>>): void;
+  /** Returns the sentence that the trace keeps for a mark. It is not part of the hash. */
+  describeMark?(
+    node: NodeId,
+    name: string,
+    detail: Readonly<Record<string, unknown>>,
+  ): string | undefined;
   /** Called when a message is sent, even if it is later dropped. */
   onSend?(from: NodeId, to: NodeId, message: Message): void;
   /** Called just before a message is passed to its receiver. */

@@ -22,6 +22,7 @@ import { PaxosMonitor } from './ghost/monitor.ts';
 import { invariants } from './invariants.ts';
 import { messageTypes } from './messages.ts';
 import { asServer, findLeader, lane, view } from './view.ts';
+import { markTexts } from './mark-texts.ts';
 
 /**
  * Number of round trips that a new leader gets to decide its open slots. Each includes an fsync,
@@ -65,6 +66,7 @@ const CRASHES = ['kill-leader', 'kill-one', 'power-loss-one', 'power-loss-majori
 const campaign: CampaignHints = {
   small: { sessions: false },
   nearMisses,
+  elections: { mark: 'leader', timer: 'election', config: {} },
   variants: [
     [{}, {}, { reads: 'log' }],
     [{}, { requests: 'forward' }],
@@ -138,7 +140,7 @@ export const multiPaxos: ProtocolDefinition<PaxosConfig, PaxosMonitor> = defineP
   },
   metrics: { definitions: CONSENSUS_METRICS, measure: (monitor) => monitor.statistics.measure() },
   bugs: { planted: bugs },
-  report: { view, createLaneReader: lane },
+  report: { view, createLaneReader: lane, markTexts },
   search: {
     campaign,
     monitorState: {

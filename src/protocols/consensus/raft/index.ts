@@ -23,6 +23,7 @@ import { CORRECT, RaftNode, initialMembership } from './node.ts';
 import { resolveConfig } from './parse-config.ts';
 import { STEP_MARKS } from './step-marks.ts';
 import { lane, asRaft, view } from './view.ts';
+import { markTexts } from './mark-texts.ts';
 
 /**
  * Number of round trips that a new leader gets to bring a quorum up to date. Each includes an
@@ -131,7 +132,7 @@ export const raft: ProtocolDefinition<RaftConfig, RaftMonitor> = defineProtocol(
     },
   },
   bugs: { planted: bugs, findConflict, combine },
-  report: { view, createLaneReader: lane },
+  report: { view, createLaneReader: lane, markTexts },
   search: {
     campaign,
     states: {

@@ -24,6 +24,8 @@ export interface ProtocolBugs<Classes = unknown> {
    * @defaultValue A scenario may select only one bug.
    */
   findConflict?(bugs: readonly PlantedBug<Classes>[]): string | null;
+  /** Returns why no fault can trigger a bug under this configuration, or null. */
+  findObstacle?(bug: PlantedBug<Classes>, config: never): string | null;
   /**
    * Returns the classes that contain all of these bugs.
    * @defaultValue The replacements are applied in order.

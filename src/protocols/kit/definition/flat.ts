@@ -58,6 +58,7 @@ export const FLAT_NAMES = {
   report: {
     view: 'view',
     createLaneReader: 'lane',
+    markTexts: 'markTexts',
     lockTimeline: 'lockTimeline',
   },
   search: {
@@ -136,6 +137,10 @@ export interface ProtocolDefinition<Config = unknown, Monitor = unknown>
   readonly bugs: readonly BugDefinition[];
   /** `bugs.findConflict` by id. */
   bugConflict?(ids: readonly string[]): string | null;
+  /** `bugs.findObstacle` by id. */
+  findBugObstacle?(id: string, config: Config): string | null;
+  /** The name of the built-in protocol, if this is a result of `extendProtocol`. */
+  readonly basedOn?: string;
 }
 
 type RequiredMember = 'name' | 'createServer' | 'createClient' | 'operations';

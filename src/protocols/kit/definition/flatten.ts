@@ -91,8 +91,16 @@ function flattenBugs(bugs: ProtocolBugs<object>): Members {
     delete definition.classes;
     return definition;
   });
-  if (bugs.findConflict === undefined) return { bugs: definitions };
-  return { bugs: definitions, bugConflict: (ids) => bugs.findConflict!(findBugs(bugs, ids)) };
+  return {
+    bugs: definitions,
+    ...(bugs.findConflict && { bugConflict: (ids) => bugs.findConflict!(findBugs(bugs, ids)) }),
+    ...(bugs.findObstacle && {
+      findBugObstacle: (id, config) => {
+        const [bug] = findBugs(bugs, [id]);
+        return bug === undefined ? null : bugs.findObstacle!(bug, config as never);
+      },
+    }),
+  };
 }
 
 function assertKnownBugs(protocol: string, { planted }: ProtocolBugs<object>, bug: string): void {

@@ -20,9 +20,21 @@ export interface ProtocolReport<Monitor = unknown> {
   readonly view?: ServerView;
   /** Creates the reader that draws a node's timeline. Called once per run, so it may keep state. */
   readonly createLaneReader?: () => LaneReader;
+  /** The wording of marks in timelines. Other marks are printed with their fields. */
+  readonly markTexts?: MarkTexts;
   /** For lock services: returns the grants and the writes that the lock diagram shows. */
   lockTimeline?(monitor: Monitor): LockTimeline;
 }
+
+/**
+ * For each mark, the words after the node's name: in general, and optionally for one occurrence,
+ * where `{field}` stands for a field of the mark. A part in square brackets is left out if its
+ * field is null. A mark's own `text` or `summary` field comes first.
+ *
+ * @example
+ * { leader: ['becomes leader', 'becomes leader in term {term}'] }
+ */
+export type MarkTexts = Readonly<Record<string, readonly [general: string, template?: string]>>;
 
 /** Reads a running server for reports, fault targets and liveness checks. */
 export interface ServerView {

@@ -63,11 +63,17 @@ const GROUPS: { readonly [Name in GroupName]: Shape<NonNullable<AnyProtocolOptio
   },
   liveness: { recovery: 'function?', listPending: 'function?', quorumCore: 'object?' },
   metrics: { definitions: 'object', measure: 'function', series: 'function?' },
-  bugs: { planted: 'array', findConflict: 'function?', combine: 'function?' },
+  bugs: {
+    planted: 'array',
+    findConflict: 'function?',
+    findObstacle: 'function?',
+    combine: 'function?',
+  },
   report: {
     product: 'object?',
     view: 'object?',
     createLaneReader: 'function?',
+    markTexts: 'object?',
     lockTimeline: 'function?',
   },
   search: {
@@ -135,6 +141,7 @@ const DERIVED = {
   product: ['object?', 'report.product'],
   bugs: ['array?', 'bugs.planted'],
   bugConflict: ['function?', 'bugs.findConflict'],
+  findBugObstacle: ['function?', 'bugs.findObstacle'],
 } as const;
 
 /** Every flat member with its type and its path in the grouped form. */
@@ -173,6 +180,15 @@ export function validateOptions(options: AnyProtocolOptions): void {
     if (!units.includes(metric.unit))
       fail(`${path}.unit is "${metric.unit}": ${suggest(metric.unit, units)}`);
   }
+  for (const [mark, texts] of Object.entries<unknown>(options.report?.markTexts ?? {}))
+    if (
+      !Array.isArray(texts) ||
+      texts.length === 0 ||
+      texts.some((text) => typeof text !== 'string')
+    )
+      fail(
+        `report.markTexts.${mark} must be a list of strings: write ['votes', 'votes in {term}']`,
+      );
   const classNames = Object.keys(nodes.classes ?? {});
   for (const [index, bug] of (bugs?.planted ?? []).entries()) {
     const path = `bugs.planted[${index}]`;

@@ -28,3 +28,4 @@ export {
 export { DEFAULT_POLL_US, LockWorker } from './worker.ts';
 export type { HeldLock, LockService } from './worker.ts';
 export { resourceView, workerLane } from './view.ts';
+export { lockMarkTexts } from './mark-texts.ts';

@@ -37,6 +37,7 @@ import { invariants } from './invariants.ts';
 import { etcdMessageTypes } from './messages.ts';
 import { EtcdMonitor } from './monitor.ts';
 import { lane, view } from './view.ts';
+import { markTexts } from './mark-texts.ts';
 
 /** A write needs three round trips, as well as two fsyncs. */
 const WRITE_HOPS = 6;
@@ -96,6 +97,7 @@ export const etcd: ProtocolDefinition<EtcdConfig, EtcdMonitor> = defineProtocol(
     },
     view,
     createLaneReader: lane,
+    markTexts,
     lockTimeline: getLockTimeline,
   },
   search: {

@@ -10,6 +10,7 @@ import { setBugs } from './bugs/sets.ts';
 import { waitingBugs } from './bugs/waiting.ts';
 import { voteBugs } from './bugs/votes.ts';
 import type { RedlockClasses } from './classes.ts';
+import type { RedlockConfig } from './config.ts';
 
 /** Each bug overrides one rule of the correct code. */
 export const bugs: readonly PlantedBug<RedlockClasses>[] = [
@@ -24,3 +25,12 @@ export const bugs: readonly PlantedBug<RedlockClasses>[] = [
   ...waitingBugs,
   ...setBugs,
 ];
+
+/** The fair lock is a class of its own, so a bug in the other lock never runs. */
+export function findObstacle(
+  { classes = {} }: PlantedBug<RedlockClasses>,
+  { fair }: RedlockConfig,
+): string | null {
+  const unused = fair ? classes.lock : classes.fairLock;
+  return unused === undefined ? null : `it needs fair: ${String(!fair)}`;
+}

@@ -19,7 +19,7 @@ import {
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition, RecoveryContext, Wait } from '../../kit/protocol.ts';
 import { redisMessageTypes } from '../../../redis/index.ts';
-import { bugs } from './bugs.ts';
+import { bugs, findObstacle } from './bugs.ts';
 import { RedlockClient } from './client/client.ts';
 import { configTable, type RedlockConfig } from './config.ts';
 import { findExemption, invariants } from './invariants.ts';
@@ -27,6 +27,7 @@ import { RedlockMonitor } from './monitor.ts';
 import { resolveConfig, validateLockKey } from './parse-config.ts';
 import { lane, view } from './view.ts';
 import { CORRECT } from './classes.ts';
+import { markTexts } from './mark-texts.ts';
 
 /** Concurrent attempts may split the votes. The clients then retry after different delays. */
 const ATTEMPTS = 3;
@@ -125,7 +126,7 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
       'dead-waiter-max': monitor.fairOrder.maxDeadWaiterUs(),
     }),
   },
-  bugs: { planted: bugs },
+  bugs: { planted: bugs, findObstacle },
   report: {
     product: {
       description:
@@ -134,6 +135,7 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
     },
     view,
     createLaneReader: lane,
+    markTexts,
     lockTimeline: getLockTimeline,
   },
   search: {

@@ -27,6 +27,7 @@ import { ZookeeperMonitor } from './monitor.ts';
 import { resolveConfig, validateOperation, validateLockKey } from './parse-config.ts';
 import { lane, view } from './view.ts';
 import { CORRECT } from './classes.ts';
+import { markTexts } from './mark-texts.ts';
 
 /** A write goes to a server, to the leader and to the quorum, and back. */
 const WRITE_HOPS = 6;
@@ -103,6 +104,7 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
     },
     view,
     createLaneReader: lane,
+    markTexts,
     lockTimeline: (monitor) => ({
       ...getLockTimeline(monitor),
       releases: monitor.releaseLog.releases,

@@ -16,6 +16,7 @@ import { messageTypes } from './messages.ts';
 import { METRICS, NotificationMonitor } from './monitor.ts';
 import { CORRECT, createServer } from './node.ts';
 import { lane, view } from './view.ts';
+import { markTexts } from './mark-texts.ts';
 
 /** @public Higher layers reach this through the loader in catalogue.ts. */
 export { assignRoles } from './roles.ts';
@@ -52,7 +53,7 @@ export const notification: ProtocolDefinition<NotificationConfig, NotificationMo
     liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
     metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
     bugs: { planted: bugs },
-    report: { view, createLaneReader: lane },
+    report: { view, createLaneReader: lane, markTexts },
     search: {
       campaign: {
         variants: [

@@ -19,6 +19,7 @@ import { messageTypes } from './messages.ts';
 import { METRICS, MessagingMonitor } from './monitor/monitor.ts';
 import { CORRECT, createServer } from './node.ts';
 import { lane, view } from './view.ts';
+import { markTexts } from './mark-texts.ts';
 
 /** @public Higher layers reach this through the loader in catalogue.ts. */
 export { assignRoles } from './roles.ts';
@@ -69,7 +70,7 @@ export const messaging: ProtocolDefinition<MessagingConfig, MessagingMonitor> = 
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },
-  report: { view, createLaneReader: lane },
+  report: { view, createLaneReader: lane, markTexts },
   search: {
     campaign: {
       variants: [

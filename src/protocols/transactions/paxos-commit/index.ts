@@ -20,6 +20,7 @@ import { messageTypes } from './messages.ts';
 import { PaxosMonitor } from './monitor.ts';
 import { CORRECT, createServer } from './node.ts';
 import { lane, view } from './view.ts';
+import { markTexts } from './mark-texts.ts';
 
 /** Bank client for Paxos Commit, where the rows are on the servers that follow the commit group. */
 class PaxosClient extends CommitClient {
@@ -56,7 +57,7 @@ export const paxosCommit: ProtocolDefinition<PaxosConfig, PaxosMonitor> = define
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },
-  report: { view, createLaneReader: lane },
+  report: { view, createLaneReader: lane, markTexts },
   search,
 });
 

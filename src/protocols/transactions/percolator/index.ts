@@ -15,6 +15,7 @@ import { messageTypes } from './messages.ts';
 import { METRICS, PercolatorMonitor } from './monitor.ts';
 import { CORRECT, createServer } from './node.ts';
 import { lane, view } from './view.ts';
+import { markTexts } from './mark-texts.ts';
 
 export const percolator: ProtocolDefinition<PercolatorConfig, PercolatorMonitor> = defineProtocol({
   name: 'percolator',
@@ -39,7 +40,7 @@ export const percolator: ProtocolDefinition<PercolatorConfig, PercolatorMonitor>
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },
-  report: { view, createLaneReader: lane },
+  report: { view, createLaneReader: lane, markTexts },
   search: {
     hasIndependentServers: () => true,
     monitorState: { ignored: ['#config', '#counts', '#locked', '#lockers'] },

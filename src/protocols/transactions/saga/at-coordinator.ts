@@ -71,6 +71,11 @@ export class AtCoordinator extends SagaCoordinator {
     return false;
   }
 
+  /** The global locks keep other transactions from spending a credit, so any step can be undone. */
+  protected override isCompensatable(): boolean {
+    return true;
+  }
+
   protected override relock(saga: Saga, step: number): void {
     for (const { account } of saga.steps[step]!.changes) this.#locks.set(account, saga.gid);
     this.#forced.set(stepKey(saga.gid, step), saga.gid);

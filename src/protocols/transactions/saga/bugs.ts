@@ -7,14 +7,37 @@ import type { Step } from './records.ts';
 import { SagaService } from './service.ts';
 import { StepStore } from './step-store.ts';
 import { PROPERTY_ALIASES } from '../../../util/index.ts';
+import type { SagaConfig } from './config.ts';
 
-class TimeoutIsFailure extends SagaCoordinator {
-  protected override onStepTimeout(saga: Saga): void {
-    if (saga.failed === null) {
-      // Bug: the unacknowledged step is compensated too, although it may still be running.
-      saga.current += 1;
-      this.fail(saga);
-    } else super.onStepTimeout(saga);
+/** Plants a bug in the coordinators of both modes. */
+function inBothModes(
+  subclass: (base: typeof SagaCoordinator) => typeof SagaCoordinator,
+): Partial<ServerClasses> {
+  return { coordinator: subclass(SagaCoordinator), atCoordinator: subclass(AtCoordinator) };
+}
+
+const timeoutIsFailure = inBothModes(
+  (base) =>
+    class extends base {
+      protected override onStepTimeout(saga: Saga): void {
+        if (saga.failed === null) this.fail(saga);
+        else super.onStepTimeout(saga);
+      }
+    },
+);
+
+const skipsPendingStep = inBothModes(
+  (base) =>
+    class extends base {
+      protected override countStepsToUndo({ current }: Saga): number {
+        return current;
+      }
+    },
+);
+
+class ForgetsEmptyRollback extends SagaService {
+  protected override fenceLateAction(): void {
+    // Bug: there is no undo log, so the rollback reports success and writes nothing.
   }
 }
 
@@ -27,18 +50,24 @@ class CreditsFirst extends SagaCoordinator {
   }
 }
 
-class ActsBeforeLog extends SagaCoordinator {
-  protected override afterBegin(then: () => void): void {
-    then();
-    super.afterBegin(() => undefined);
-  }
-}
+const actsBeforeLog = inBothModes(
+  (base) =>
+    class extends base {
+      protected override afterBegin(then: () => void): void {
+        then();
+        super.afterBegin(() => undefined);
+      }
+    },
+);
 
-class GivesUp extends SagaCoordinator {
-  protected override onStepTimeout(saga: Saga): void {
-    if (saga.attempts < 1) super.onStepTimeout(saga);
-  }
-}
+const givesUp = inBothModes(
+  (base) =>
+    class extends base {
+      protected override onStepTimeout(saga: Saga): void {
+        if (saga.attempts < 1) super.onStepTimeout(saga);
+      }
+    },
+);
 
 class Unfenced extends StepStore {
   protected override fencesRepeats(): boolean {
@@ -80,12 +109,33 @@ class UndoesBySeconds extends AtCoordinator {
 export const bugs: readonly PlantedBug<ServerClasses>[] = [
   {
     id: 'silence-is-refusal',
-    mutation: 'An action that times out is compensated while it may still be running.',
+    mutation: 'An action without a response counts as rejected, although it may still run.',
     source: 'compensation overlaps the action',
-    caughtBy: ['compensation-order'],
+    caughtBy: ['compensation-order', 'one-outcome'],
     needs: ['a slow or lost action'],
     rarity: 'easy',
-    classes: { coordinator: TimeoutIsFailure },
+    classes: timeoutIsFailure,
+  },
+  {
+    id: 'late-branch',
+    mutation:
+      'A rollback that finds nothing to undo leaves no fence row, so the delayed action still commits.',
+    source: 'apache/incubator-seata#152',
+    caughtBy: ['no-late-action', 'no-dirty-write'],
+    needs: ['a global timeout; an action that arrives after its compensation'],
+    rarity: 'medium',
+    classes: { service: ForgetsEmptyRollback },
+    setup: { config: { timeout: '40ms' } },
+  },
+  {
+    id: 'timeout-skips-branch',
+    mutation: 'After the global timeout, the step that has not responded is not compensated.',
+    source: 'dtm-labs/dtm#272',
+    caughtBy: ['compensation-order', 'one-outcome'],
+    needs: ['a global timeout; a slow or lost action'],
+    rarity: 'easy',
+    classes: skipsPendingStep,
+    setup: { config: { timeout: '150ms' } },
   },
   {
     id: 'credits-first',
@@ -104,7 +154,7 @@ export const bugs: readonly PlantedBug<ServerClasses>[] = [
     caughtBy: ['began-first'],
     needs: ['nothing; a crash exposes it'],
     rarity: 'easy',
-    classes: { coordinator: ActsBeforeLog },
+    classes: actsBeforeLog,
   },
   {
     id: 'gives-up',
@@ -113,7 +163,7 @@ export const bugs: readonly PlantedBug<ServerClasses>[] = [
     caughtBy: ['every-saga-ends'],
     needs: ['a long outage'],
     rarity: 'easy',
-    classes: { coordinator: GivesUp },
+    classes: givesUp,
   },
   {
     id: 'no-fence',
@@ -156,3 +206,13 @@ export const bugs: readonly PlantedBug<ServerClasses>[] = [
     setup: { config: { undo: 'image', fee: 1, stock: 3 } },
   },
 ];
+
+/** Each mode has its own coordinator, so a bug in the other one never runs. */
+export function findObstacle(
+  { classes = {} }: PlantedBug<ServerClasses>,
+  { undo }: SagaConfig,
+): string | null {
+  const coordinator = undo === 'image' ? classes.atCoordinator : classes.coordinator;
+  if (coordinator !== undefined || classes.service !== undefined) return null;
+  return `it needs undo: ${undo === 'image' ? 'compensation' : 'image'}`;
+}

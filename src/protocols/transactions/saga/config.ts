@@ -1,4 +1,11 @@
-import { choice, count, delay, flag, computedDefault } from '../../kit/config/config-rows.ts';
+import {
+  choice,
+  count,
+  delay,
+  flag,
+  computedDefault,
+  orKeyword,
+} from '../../kit/config/config-rows.ts';
 import type { ConfigOf } from '../../kit/config/config-table.ts';
 import { ConfigError, type ConfigContext } from '../../kit/protocol.ts';
 import { validateServiceConfig, retryOptions } from '../common/service-config.ts';
@@ -19,6 +26,14 @@ export const configTable = {
   fee: count(
     0,
     'Fee that the payer pays to the merchant in a separate statement; requires undo: image.',
+  ),
+  timeout: orKeyword(
+    'never',
+    null,
+    delay(
+      '500ms',
+      'Global timeout, after which an unfinished saga is rolled back; with undo: compensation, only until its debits have succeeded.',
+    ),
   ),
   ...retryOptions,
   ...clientOptions,

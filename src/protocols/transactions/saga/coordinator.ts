@@ -17,8 +17,12 @@ export interface Saga {
    * compensated.
    */
   current: number;
-  /** Index of the step that failed, or null while the saga moves forward. */
+  /** Index of the first step that needs no compensation, or null while the saga moves forward. */
   failed: number | null;
+  /** Number of steps whose action may have been sent. */
+  sent: number;
+  /** The state of the global timeout. */
+  deadline: 'none' | 'pending' | 'expired';
   /** True once the record for the current direction is durable. */
   settled: boolean;
   attempts: number;
@@ -29,8 +33,7 @@ export interface Saga {
 /**
  * Saga coordinator (Garcia-Molina & Salem 1987). It runs local transactions one after another, and
  * each is visible immediately. If one fails, the earlier ones are compensated in reverse order.
- * Each step is retried until it gets a response, so compensation never starts while an action's
- * outcome is unknown.
+ * Each step is retried until it gets a response, or until the global timeout rolls the saga back.
  */
 export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
   protected readonly config: SagaConfig;
@@ -63,7 +66,9 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
         this.#requests.reopen(record.request);
       } else if (saga === undefined) continue;
       else if (kind === 'locked') this.relock(saga, record.step);
+      else if (kind === 'pivoted') saga.deadline = 'none';
       else if (kind === 'failed') {
+        saga.deadline = record.timedOut === true ? 'expired' : 'none';
         saga.failed = record.failed;
         saga.current = record.failed - 1;
       } else {
@@ -72,7 +77,11 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
         this.released(gid);
       }
     }
-    for (const saga of this.sagas.values()) saga.settled = true;
+    for (const saga of this.sagas.values()) {
+      saga.settled = true;
+      // Progress is not logged, so any action may be in flight.
+      saga.sent = saga.steps.length;
+    }
   }
 
   #saga(gid: string, request: string, steps: readonly Step[]): Saga {
@@ -82,6 +91,8 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
       steps,
       current: 0,
       failed: null,
+      sent: 0,
+      deadline: this.config.timeoutUs === null ? 'none' : 'pending',
       settled: false,
       attempts: 0,
       retryUs: this.config.retryUs,
@@ -91,7 +102,14 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
 
   /** Progress is not logged, so the steps are repeated after a restart. They are idempotent. */
   protected override resume(): void {
-    for (const saga of [...this.sagas.values()]) this.proceed(saga);
+    for (const saga of [...this.sagas.values()]) this.#start(saga);
+  }
+
+  /** A monotonic clock does not survive a restart, so a recovered saga gets a full timeout. */
+  #start(saga: Saga): void {
+    if (saga.deadline === 'pending')
+      this.env.setTimer(`deadline:${saga.gid}`, this.config.timeoutUs!);
+    this.proceed(saga);
   }
 
   protected override receive(from: NodeId, received: Message, replyTo: number): void {
@@ -111,7 +129,9 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
 
   protected override timeout(purpose: string, gid: string): void {
     const saga = this.sagas.get(gid);
-    if (purpose === 'retry' && saga?.settled === true) this.onStepTimeout(saga);
+    if (saga?.settled !== true) return;
+    if (purpose === 'retry') this.onStepTimeout(saga);
+    else if (purpose === 'deadline' && saga.deadline === 'pending') this.#timeOut(saga);
   }
 
   #begin(from: NodeId, { request, changes }: Begin, replyTo: number): void {
@@ -125,7 +145,7 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
     this.afterBegin(() => {
       saga.settled = true;
       this.env.mark('acting', { gid });
-      this.proceed(saga);
+      this.#start(saga);
     });
   }
 
@@ -158,12 +178,18 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
       return;
     }
     if (failed !== null && current < 0) {
-      this.#end(saga, 'compensated', `step ${failed + 1} failed`);
+      const reason = saga.deadline === 'expired' ? 'timed out' : `step ${failed + 1} failed`;
+      this.#end(saga, 'compensated', reason);
+      return;
+    }
+    if (saga.deadline === 'pending' && !this.isCompensatable(steps[current]!)) {
+      this.#pivot(saga);
       return;
     }
     if (failed === null && !this.mayAct(saga)) return;
     const step = this.stepAt(saga);
     const { node, changes } = steps[step]!;
+    saga.sent = Math.max(saga.sent, step + 1);
     if (failed === null) this.transmit(node, { type: 'Action', gid, step, changes });
     else this.transmit(node, { type: 'Compensate', gid, step });
     this.env.setTimer(saga.retryTimer, saga.retryUs);
@@ -192,8 +218,8 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
   }
 
   /**
-   * A timeout does not reveal the step's outcome, so the step is retried with backoff and never
-   * treated as failed.
+   * A missing response does not reveal the step's outcome, so the step is retried with backoff and
+   * never treated as rejected.
    */
   protected onStepTimeout(saga: Saga): void {
     saga.attempts += 1;
@@ -201,6 +227,39 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
     if (saga.attempts === this.config.alertAfter)
       this.env.mark('alert', { gid: saga.gid, reason: 'no response to a step' });
     this.proceed(saga);
+  }
+
+  #timeOut(saga: Saga): void {
+    saga.deadline = 'expired';
+    this.env.mark('timed-out', { gid: saga.gid });
+    saga.current = this.countStepsToUndo(saga);
+    this.fail(saga);
+  }
+
+  /**
+   * After the global timeout, a step without a response is compensated too, because it may have run
+   * or may still run (dtm-labs/dtm#272).
+   */
+  protected countStepsToUndo({ sent }: Saga): number {
+    return sent;
+  }
+
+  /** A credit can be spent at once, so taking it back could overdraw the account. */
+  protected isCompensatable({ changes }: Step): boolean {
+    return changes.every(({ delta }) => delta < 0);
+  }
+
+  /** Ends the global timeout durably, so that a restarted coordinator does not roll back either. */
+  #pivot(saga: Saga): void {
+    this.#cancelTimers(saga);
+    this.#logAndProceed(saga, { kind: 'pivoted', gid: saga.gid });
+  }
+
+  #cancelTimers(saga: Saga): void {
+    this.env.cancelTimer(saga.retryTimer);
+    if (saga.deadline !== 'pending') return;
+    saga.deadline = 'none';
+    this.env.cancelTimer(`deadline:${saga.gid}`);
   }
 
   #onActionReply({ gid, step, ok }: ActionReply): void {
@@ -221,10 +280,15 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
     const { gid, current } = saga;
     saga.failed = current;
     saga.current = current - 1;
-    saga.settled = false;
-    this.env.cancelTimer(saga.retryTimer);
+    this.#cancelTimers(saga);
     this.env.mark('compensating', { gid, failed: current });
-    this.log.append({ kind: 'failed', gid, failed: current });
+    const record = { kind: 'failed', gid, failed: current } as const;
+    this.#logAndProceed(saga, saga.deadline === 'expired' ? { ...record, timedOut: true } : record);
+  }
+
+  #logAndProceed(saga: Saga, record: CoordinatorRecord): void {
+    saga.settled = false;
+    this.log.append(record);
     this.log.force(() => {
       saga.settled = true;
       this.proceed(saga);
@@ -241,7 +305,7 @@ export class SagaCoordinator extends LoggedNode<CoordinatorRecord> {
   #end(saga: Saga, outcome: SagaOutcome, reason: string): void {
     const { gid, request } = saga;
     saga.settled = false;
-    this.env.cancelTimer(saga.retryTimer);
+    this.#cancelTimers(saga);
     this.log.append({ kind: outcome, gid });
     this.log.force(() => {
       this.sagas.delete(gid);

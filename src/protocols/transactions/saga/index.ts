@@ -7,13 +7,14 @@ import { BankClient } from '../common/bank-client.ts';
 import { bankWorkload } from '../common/bank-workload.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition, RecoveryContext, Wait } from '../../kit/protocol.ts';
-import { bugs } from './bugs.ts';
+import { bugs, findObstacle } from './bugs.ts';
 import { configTable, resolveConfig, type SagaConfig } from './config.ts';
 import { invariants } from './invariants.ts';
 import { messageTypes } from './messages.ts';
 import { METRICS, SagaMonitor } from './monitor.ts';
 import { CORRECT, createServer } from './node.ts';
 import { lane, view } from './view.ts';
+import { markTexts } from './mark-texts.ts';
 
 /** Number of actions in a transfer or an order, each of which may need compensation. */
 const STEPS = 3;
@@ -27,14 +28,14 @@ export const saga: ProtocolDefinition<SagaConfig, SagaMonitor> = defineProtocol(
     createServer,
     createClient: (context) => new BankClient(context, 'committed'),
     messageTypes,
-    marks: ['acting', 'compensating', 'ended', 'alert'],
+    marks: ['acting', 'compensating', 'timed-out', 'empty-rollback', 'ended', 'alert'],
   },
   workload: { ...bankWorkload, readOnlyOperations: ['read', 'audit'] },
   checks: { invariants },
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
-  bugs: { planted: bugs },
-  report: { view, createLaneReader: lane },
+  bugs: { planted: bugs, findObstacle },
+  report: { view, createLaneReader: lane, markTexts },
   search: { monitorState: { ignored: ['#config', '#messages'] } },
 });
 

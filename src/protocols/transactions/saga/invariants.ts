@@ -25,8 +25,13 @@ export const invariants: readonly InvariantDefinition[] = [
   {
     name: 'compensation-order',
     statement:
-      'Actions are compensated in reverse order, and only after their outcome and that of all later actions is known.',
+      'Actions are compensated in reverse order, and a rollback skips no action whose outcome is unknown.',
     source: 'Garcia-Molina & Salem 1987, §2',
+  },
+  {
+    name: 'no-late-action',
+    statement: 'No action takes effect after its compensation was acknowledged.',
+    source: 'apache/incubator-seata#152',
   },
   {
     name: 'no-dirty-write',

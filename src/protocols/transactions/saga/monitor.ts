@@ -25,6 +25,9 @@ interface StepGhost extends Step {
   readonly moves: Readonly<Sums>;
   /** State in the service's fence table, or null if the step has not run. */
   state: StepState | null;
+  isSent: boolean;
+  /** True once the service has acknowledged the compensation. */
+  isRolledBack: boolean;
 }
 
 interface Ghost {
@@ -117,6 +120,12 @@ export class SagaMonitor implements SagaObserver {
             [node],
             fact`${this.#reporter.name(node)} recorded step ${key} as ${kind} a second time.`,
           );
+        else if (kind === 'acted' && this.#steps.get(key)?.isRolledBack === true)
+          this.#reporter.violated(
+            'no-late-action',
+            [node],
+            fact`Late action: ${this.#reporter.name(node)} executed step ${key} after it had acknowledged the step's compensation, so the change is never undone.`,
+          );
         written[kind].add(key);
       },
       onRecovered: (records) => {
@@ -156,7 +165,14 @@ export class SagaMonitor implements SagaObserver {
   began(gid: string, _request: string, steps: readonly Step[]): void {
     const ghosts: StepGhost[] = [];
     for (const { node, changes } of steps) {
-      const step: StepGhost = { node, changes, moves: sumChanges(changes), state: null };
+      const step: StepGhost = {
+        node,
+        changes,
+        moves: sumChanges(changes),
+        state: null,
+        isSent: false,
+        isRolledBack: false,
+      };
       this.#steps.set(stepKey(gid, ghosts.length), step);
       ghosts.push(step);
       this.#audits.touches(changes);
@@ -177,6 +193,7 @@ export class SagaMonitor implements SagaObserver {
       );
     ghost.outcome = outcome;
     this.#open.delete(gid);
+    if (outcome === 'compensated') this.#checkNoneSkipped(ghost, 0);
     const expected = outcome === 'committed' ? 'acted' : 'compensated';
     const wrong = ghost.steps.findIndex(
       ({ state }) => state !== expected && (outcome === 'committed' || state === 'acted'),
@@ -193,8 +210,11 @@ export class SagaMonitor implements SagaObserver {
   sending(from: NodeId, _to: NodeId, message: SagaMessage): void {
     this.#messages += 1;
     const { type } = message;
-    if (type === 'Action') this.#checkDurable(from, message, ['began'], message.gid, 'began-first');
-    else if (type === 'Compensate') {
+    if (type === 'Action') {
+      this.#checkDurable(from, message, ['began'], message.gid, 'began-first');
+      const step = this.#ghosts.get(message.gid)?.steps[message.step];
+      if (step !== undefined) step.isSent = true;
+    } else if (type === 'Compensate') {
       this.#checkDurable(
         from,
         message,
@@ -205,6 +225,12 @@ export class SagaMonitor implements SagaObserver {
       this.#checkCompensationOrder(message.gid, message.step);
     } else if (type === 'ActionReply' || type === 'CompensateReply') {
       const key = stepKey(message.gid, message.step);
+      const step = this.#steps.get(key);
+      if (type === 'CompensateReply' && step !== undefined) {
+        step.isRolledBack = true;
+        // The service wrote nothing that it could sync. `no-late-action` checks the consequence.
+        if (step.state === null) return;
+      }
       this.#checkDurable(
         from,
         message,
@@ -231,22 +257,31 @@ export class SagaMonitor implements SagaObserver {
       );
   }
 
-  /**
-   * Checks that a step is compensated only after its outcome is known and all later steps are
-   * compensated.
-   */
+  /** Checks that a step is compensated only after all later steps. */
   #checkCompensationOrder(gid: string, step: number): void {
     const ghost = this.#ghosts.get(gid);
     if (ghost === undefined) return;
     const later = ghost.steps.findIndex(({ state }, index) => index > step && state === 'acted');
-    const open = ghost.steps[step]!.state === null;
-    if (later >= 0 || open)
+    if (later < 0) this.#checkNoneSkipped(ghost, step + 1);
+    else
       this.#reporter.violated(
         'compensation-order',
-        [this.#coordinator, ghost.steps[open ? step : later]!.node],
-        open
-          ? fact`Step ${step + 1} of ${gid} is being compensated while its outcome is still unknown.`
-          : fact`Step ${step + 1} of ${gid} is being compensated before the later step ${later + 1}.`,
+        [this.#coordinator, ghost.steps[later]!.node],
+        fact`Step ${step + 1} of ${gid} is being compensated before the later step ${later + 1}.`,
+      );
+  }
+
+  /** Checks that no action from step `first` on is still in flight without a compensation. */
+  #checkNoneSkipped({ gid, steps }: Ghost, first: number): void {
+    const skipped = steps.findIndex(
+      ({ state, isSent, isRolledBack }, index) =>
+        index >= first && isSent && state === null && !isRolledBack,
+    );
+    if (skipped >= 0)
+      this.#reporter.violated(
+        'compensation-order',
+        [this.#coordinator, steps[skipped]!.node],
+        fact`The rollback of ${gid} skipped step ${skipped + 1}, whose action was sent and may still take effect.`,
       );
   }
 

@@ -8,7 +8,7 @@ import { SagaService } from './service.ts';
 export interface ServerClasses {
   readonly coordinator: typeof SagaCoordinator;
   /** Used with `undo: image`. */
-  readonly atCoordinator: typeof AtCoordinator;
+  readonly atCoordinator: typeof SagaCoordinator;
   readonly service: typeof SagaService;
 }
 

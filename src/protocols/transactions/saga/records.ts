@@ -17,8 +17,15 @@ export type CoordinatorRecord =
       readonly request: string;
       readonly steps: readonly Step[];
     }
-  /** Step `failed` was rejected, so the steps before it must be compensated. */
-  | { readonly kind: 'failed'; readonly gid: string; readonly failed: number }
+  /** Step `failed` and all later ones have no effect. The earlier ones must be compensated. */
+  | {
+      readonly kind: 'failed';
+      readonly gid: string;
+      readonly failed: number;
+      readonly timedOut?: true;
+    }
+  /** All debits have succeeded, so the global timeout no longer applies. */
+  | { readonly kind: 'pivoted'; readonly gid: string }
   /** In AT mode, the rows of a step hold global locks. */
   | { readonly kind: 'locked'; readonly gid: string; readonly step: number }
   | { readonly kind: SagaOutcome; readonly gid: string };

@@ -119,10 +119,20 @@ export class SagaService extends LoggedNode<ServiceRecord> {
     }
     const kind = store.compensate(key);
     const { changes, images } = store.fence.get(key) ?? { changes: [], images: [] };
-    if (kind !== null) this.#write({ kind, key, changes, images });
+    if (kind === 'refused') this.fenceLateAction(gid, step);
+    else if (kind !== null) this.#write({ kind, key, changes, images });
     this.beforeReply(() => {
       this.transmit(from, { type: 'CompensateReply', gid, step });
     });
+  }
+
+  /**
+   * A compensation that finds nothing to undo leaves a fence row, which rejects the action if it
+   * arrives later (apache/incubator-seata#152).
+   */
+  protected fenceLateAction(gid: string, step: number): void {
+    this.#write({ kind: 'refused', key: stepKey(gid, step), changes: [], images: [] });
+    this.env.mark('empty-rollback', { gid, step });
   }
 
   protected override timeout(purpose: string): void {

@@ -16,6 +16,7 @@ import { METRICS, TccMonitor } from './monitor.ts';
 import { CORRECT, createServer } from './node.ts';
 import { SERVICE_MARKS } from './service.ts';
 import { lane, view } from './view.ts';
+import { markTexts } from './mark-texts.ts';
 
 /** Probabilities below this value are ignored. */
 const MIN_PROBABILITY = 1e-6;
@@ -36,7 +37,7 @@ export const tcc: ProtocolDefinition<TccConfig, TccMonitor> = defineProtocol({
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },
-  report: { view, createLaneReader: lane },
+  report: { view, createLaneReader: lane, markTexts },
   search: { monitorState: { ignored: ['#config', 'messages', '#reserved'] } },
 });
 

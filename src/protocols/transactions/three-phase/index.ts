@@ -15,6 +15,7 @@ import { messageTypes } from './messages.ts';
 import { ThreePhaseMonitor } from './monitor.ts';
 import { CORRECT, createServer } from './node.ts';
 import { lane, view } from './view.ts';
+import { markTexts } from './mark-texts.ts';
 
 export const threePhase: ProtocolDefinition<ThreePhaseConfig, ThreePhaseMonitor> = defineProtocol({
   name: 'three-phase',
@@ -51,7 +52,7 @@ export const threePhase: ProtocolDefinition<ThreePhaseConfig, ThreePhaseMonitor>
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },
-  report: { view, createLaneReader: lane },
+  report: { view, createLaneReader: lane, markTexts },
   search,
 });
 

@@ -21,6 +21,7 @@ import { messageTypes } from './messages.ts';
 import { CommitMonitor } from './monitor.ts';
 import { CORRECT, createServer } from './node.ts';
 import { lane, view } from './view.ts';
+import { markTexts } from './mark-texts.ts';
 
 /**
  * State-search settings, shared with three-phase commit and Paxos Commit, which extend the monitor.
@@ -50,7 +51,7 @@ export const commit: ProtocolDefinition<CommitConfig, CommitMonitor> = definePro
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },
-  report: { view, createLaneReader: lane },
+  report: { view, createLaneReader: lane, markTexts },
   search,
 });
 

@@ -9,7 +9,7 @@ import type { ZookeeperClasses } from '../classes.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class ExpiredHolderContinues extends LockRecipe {
-  protected override endsBelief(): boolean {
+  protected override losesLock(): boolean {
     return false;
   }
 }
@@ -21,8 +21,8 @@ class UncheckedTokens extends ResourceNode {
 }
 
 class RetryHidesExpiry extends ConnectionStates {
-  override endsBelief(state: ConnectionState): boolean {
-    return state !== 'lost' && super.endsBelief(state);
+  override losesLock(state: ConnectionState): boolean {
+    return state !== 'lost' && super.losesLock(state);
   }
 }
 

@@ -36,7 +36,7 @@ export class ConnectionStates {
   }
 
   /** Returns whether a holder must assume that it has lost its lock in this state. */
-  endsBelief(state: ConnectionState): boolean {
+  losesLock(state: ConnectionState): boolean {
     return state === 'lost' || (state === 'suspended' && this.#policy === 'assume-lost');
   }
 

@@ -115,8 +115,8 @@ export abstract class Recipe implements LockService<Contender> {
   }
 
   /** Returns whether a holder must assume that it has lost its lock in this state. */
-  protected endsBelief(state: ConnectionState): boolean {
-    return this.states.endsBelief(state);
+  protected losesLock(state: ConnectionState): boolean {
+    return this.states.losesLock(state);
   }
 
   /**
@@ -340,7 +340,7 @@ export abstract class Recipe implements LockService<Contender> {
 
   #stateChanged(state: ConnectionState): void {
     for (const contender of [...this.contenders]) {
-      if (contender.phase === 'holding' && this.endsBelief(state)) {
+      if (contender.phase === 'holding' && this.losesLock(state)) {
         this.env.mark('lost', { key: contender.key });
         this.endBelief(contender);
       }
