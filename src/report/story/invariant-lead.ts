@@ -58,7 +58,8 @@ export function findInvariantLead(
   const failed = responses.filter(hasFailed);
   const disturbed = matching.filter((call) => run.getFlow(call).some(hasFailed));
   // A value that many responses have does not say which of them is wrong.
-  const suspicious = matching.length > MAX_LEAD_CALLS && disturbed.length > 0 ? disturbed : matching;
+  const suspicious =
+    matching.length > MAX_LEAD_CALLS && disturbed.length > 0 ? disturbed : matching;
   const calls = (clues.length > 0 ? suspicious : failed).slice(0, MAX_LEAD_CALLS);
   const made =
     clues.length > 0

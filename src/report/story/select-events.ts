@@ -11,7 +11,7 @@ import type { Cause } from './causes/cause.ts';
 import { containsValue } from './clues.ts';
 import { selectFailovers, type Failovers } from './failovers.ts';
 import { listLogEntries, type LogEntry } from './log-text.ts';
-import { getEndEvent, hasFailed, type IndexedRow, type RunRecord } from './run-record.ts';
+import { getEndEvent, hasFailed, type IndexedRow } from './run-record.ts';
 import { findOnset, listFinalExits } from './service-history.ts';
 import type { Slice } from './slice.ts';
 

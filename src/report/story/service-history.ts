@@ -56,7 +56,10 @@ export function listSubscriptions({ simulation }: RunRecord, node: NodeId): Call
   const pushes = calls.filter(({ kind, to }) => kind === 'push' && to === node);
   const pushing = new Set(pushes.map(({ connection }) => connection));
   const isStream = ({ protocol, parent, received, connection, effect, routine }: Call): boolean =>
-    (protocol === 'http' || (protocol === 'grpc' && effect === 'unknown')) && parent === null && routine === null && (received === null || pushing.has(connection));
+    (protocol === 'http' || (protocol === 'grpc' && effect === 'unknown')) &&
+    parent === null &&
+    routine === null &&
+    (received === null || pushing.has(connection));
   return calls.filter(
     (call) =>
       call.from === node &&

@@ -114,7 +114,7 @@ export const findOutdatedCopy: CauseFinder = ({ reads, data }, say) => {
       const change = data.listWrites(source).findLast(isEarlier);
       if (change === undefined || getEffectEvent(change) < getEffectEvent(copy)) continue;
       return {
-        sentence: `${say.name(change.from)} ran ${say.callAt(change)} at ${say.time(change.sent)}, but ${say.data(copy.data[0]!)} kept the value that was copied from that data at ${say.time(copy.sent)}.`,
+        sentence: `${say.name(change.from)} ran ${say.callAt(change)} at ${say.time(change.sent)}, but ${say.data(copy.data[0])} kept the value that was copied from that data at ${say.time(copy.sent)}.`,
         calls: [change, copy, source, read],
       };
     }

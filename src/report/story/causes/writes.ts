@@ -27,8 +27,12 @@ export const findOpenTransaction: CauseFinder = ({ run, lead, writes }, say) => 
         isAcknowledged(one) &&
         isUnnoticed(one) &&
         !isRetried(one),
-    ) ?? lead.calls.find(isInForeignTransaction) ??
- writes.filter((one) => hasTakenEffect(one) && hasFailed(getRoot(one))).flatMap(({ transaction }) => transaction?.calls ?? []).find(isInForeignTransaction);
+    ) ??
+    lead.calls.find(isInForeignTransaction) ??
+    writes
+      .filter((one) => hasTakenEffect(one) && hasFailed(getRoot(one)))
+      .flatMap(({ transaction }) => transaction?.calls ?? [])
+      .find(isInForeignTransaction);
   if (statement === undefined) return null;
   const { calls, end, isRolledBack } = statement.transaction!;
   const begin = calls[0]!;
@@ -45,7 +49,9 @@ export const findOpenTransaction: CauseFinder = ({ run, lead, writes }, say) => 
   const error = calls.find(hasFailed);
   return {
     sentence: `${say.name(statement.from)} ran ${say.callAt(statement)} inside a transaction that ${opener} had opened with ${say.callAt(begin)} at ${say.time(begin.sent)}, and that ${fate}.`,
-    calls: [statement, begin, end, error, calls.find((one) => writes.includes(one))].filter((call) => call != null),
+    calls: [statement, begin, end, error, calls.find((one) => writes.includes(one))].filter(
+      (call) => call != null,
+    ),
   };
 };
 
