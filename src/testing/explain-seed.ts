@@ -27,7 +27,8 @@ export function explainSeed(
   try {
     const subject = createTestSubject(test, world, file);
     const run = runScenario(compileDocument(subject), { seed });
-    if (run.hash !== result.hash || getOutcome(run.properties) !== 'failed')
+    // The resilience checks continue the trace after the body has seen its hash.
+    if (run.hash !== result.trace.hash() || getOutcome(run.properties) !== 'failed')
       return 'the test body awaits something other than the simulation';
     const limits = { maxMs: maxMs * 0.6, explainMs: maxMs * 0.4 };
     return { subject, run, shrunk: maxMs === 0 ? null : shrink({ subject, seed, limits }) };

@@ -14,7 +14,7 @@ async function runSimTest(env: Env): Promise<void> {
   const tests: (() => Promise<void>)[] = [];
   const simTest = createSimTest(
     (_, body) => tests.push(body),
-    ({ error }) => error.message,
+    ({ error, explained }) => (typeof explained === 'string' ? explained : error.message),
     {},
   );
   const payments = http({ 'POST /charges': { status: 201 } });
@@ -38,7 +38,7 @@ test('the body of a simTest does not see the replayed requests', async () => {
   await runSimTest({});
 });
 
-test('a check fails a simTest', async () => {
+test('a check fails a simTest, whose run can be repeated for the report', async () => {
   await expect(runSimTest({ STUCK: 'api' })).rejects.toThrow('GET /count with 500');
 });
 
