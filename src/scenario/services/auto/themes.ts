@@ -216,7 +216,7 @@ const clocks: Theme = {
     for (const node of [...readers, ...servers.filter(() => schedule.chance(25))]) {
       const target = select(node);
       schedule.repeat(1, 3, () => {
-        const byUs = sign * schedule.drawUs(random.pick([[MS, 20 * MS], BRIEF, SHORT, SHORT]));
+        const byUs = sign * schedule.drawUs(random.pick([[MS, 20 * MS], BRIEF, SHORT, MEDIUM]));
         const start = schedule.chance(50) ? atWorkOf(schedule, node) : schedule.atRandomTime();
         schedule.add(start, { kind: 'clock-step', target, byUs }, null);
       });
@@ -249,10 +249,18 @@ const calendar: Theme = {
 /** Responses arrive after the timeouts of their callers, or a process stalls. */
 const slowness: Theme = {
   applies: always,
-  draw(schedule) {
+  draw(schedule, cycle) {
     const { random, system } = schedule;
+    const drawDelayUs = (): number => schedule.drawUs(random.pick([SHORT, MEDIUM, MEDIUM, LONG]));
+    // If only single calls time out, healthy requests inherit the connections that they leave.
+    if (cycle % 2 === 1 && system.outgoing.length > 0) {
+      schedule.repeat(4, 12, () => {
+        delayOneResponse(schedule, drawDelayUs);
+      });
+      return;
+    }
     schedule.repeat(1, 3, () => {
-      const delayUs = schedule.drawUs(random.pick([SHORT, MEDIUM, MEDIUM, LONG]));
+      const delayUs = drawDelayUs();
       if (system.links.length === 0 || schedule.chance(25)) {
         const target = random.pick(system.services);
         schedule.add(
@@ -278,9 +286,7 @@ const interleaving: Theme = {
     if (system.outgoing.length === 0) return;
     // One request stalls between two of its calls, while others run to completion.
     schedule.repeat(0, 8, () => {
-      const start = schedule.atCall(pickCall(schedule, system.outgoing), 'sent');
-      const delayUs = schedule.drawUs(BRIEF);
-      schedule.add(start, { kind: 'slow-responses', delayUs }, delayUs);
+      delayOneResponse(schedule, () => schedule.drawUs(BRIEF));
     });
   },
 };
@@ -410,6 +416,12 @@ export function drawTheme(
 
 function varyLatency(schedule: ScheduleBuilder, delaysUs: readonly number[]): void {
   addThroughout(schedule, { kind: 'jitter', delayUs: schedule.random.pick(delaysUs) });
+}
+
+function delayOneResponse(schedule: ScheduleBuilder, drawDelayUs: () => number): void {
+  const start = schedule.atCall(pickCall(schedule, schedule.system.outgoing), 'sent');
+  const delayUs = drawDelayUs();
+  schedule.add(start, { kind: 'slow-responses', delayUs }, delayUs);
 }
 
 /** Keeps work in progress for longer, but stays below any reasonable timeout. */
