@@ -1,12 +1,16 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 
+import { omitUnprovenFaults } from '../../../src/cli/commands/shrink-buckets.ts';
+import { buildCampaignReport } from '../../../src/cli/report/campaign-report.ts';
 import { serializeCampaign } from '../../../src/report/campaign/campaign-json.ts';
 import { formatCampaign } from '../../../src/report/campaign/campaign-text.ts';
+import { serializeShrinkResult } from '../../../src/report/campaign/shrink-text.ts';
 import { PLAIN } from '../../../src/report/text/format.ts';
 import { formatRun } from '../../../src/report/text/run-text.ts';
+import { PROTOCOLS } from '../../../src/scenario/index.ts';
 import { runCampaign, type CampaignOptions } from '../../../src/search/campaign/campaign.ts';
 import { mergeShards, parseShardResult } from '../../../src/search/campaign/merge.ts';
 import { listPlanCoverage } from '../../../src/search/campaign/plan-tally.ts';
@@ -150,7 +154,32 @@ describe('the systematic strategy', () => {
       runName: '1.p1',
       before: { faults: 1 },
       after: { faults: 1 },
+      injected: expect.stringContaining('POST /orders/*'),
     });
+  });
+
+  it('does not report a fault that shrinking removed as injected', async () => {
+    const subject = await defineOrders({ invariants: { never: () => false } });
+    const result = await campaign(subject, '1', SYSTEMATIC);
+    expect(listBuckets(result.tally)[0]).toHaveProperty('injected');
+    const shrunk = await onNextMacrotask(() =>
+      shrink({ subject, seed: '1.p1', limits: { maxRuns: 3, explainMs: 0 } }),
+    );
+    expect(shrunk).not.toHaveProperty('injected');
+    expect(formatCampaign(omitUnprovenFaults(result), PLAIN, false).join()).not.toContain(
+      'Injected',
+    );
+    const file = join(folder, 'campaign.json');
+    const json = {
+      ...serializeCampaign(result, false),
+      shrunk: [serializeShrinkResult(shrunk, 'shrunk.yaml')],
+    };
+    writeFileSync(file, JSON.stringify(json));
+    Object.assign(PROTOCOLS, subject.protocols);
+    onTestFinished(() => void Reflect.deleteProperty(PROTOCOLS, 'test'));
+    const report = await onNextMacrotask(() => buildCampaignReport(file));
+    expect(report.data.campaign!.buckets[0]).toMatchObject({ run: 0, shrunkFile: 'shrunk.yaml' });
+    expect(report.data.campaign!.buckets[0]).not.toHaveProperty('injected');
   });
 
   it('reports non-determinism in the run without faults', async () => {
