@@ -76,6 +76,11 @@ export function listSlowingFaults(run: RunRecord, call: Call): FaultSpan[] {
   );
 }
 
+/** Whether the fault sends SIGTERM, so that the process ends later and on its own terms. */
+export function isShutdown(span: FaultSpan): boolean {
+  return ['stop', 'rolling-deploy'].includes(span.fault.action.kind);
+}
+
 /** Returns the fault that killed or stopped a process, or undefined if it ended by itself. */
 export function findFaultOfExit(run: RunRecord, exit: IndexedRow): FaultSpan | undefined {
   const isOwnExit = run.activity.services

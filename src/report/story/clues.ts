@@ -7,7 +7,7 @@ export interface Clue {
   readonly label?: string;
 }
 
-const QUOTED = /(?<!\w)(["'])((?:(?!\1)[^\\\n]){1,80})\1(?!\w|\s*:)/g;
+const QUOTED = /(?<!\w)(["'])((?:(?!\1)[^\\\n]|\\.){1,80})\1(?!\w|\s*:)/g;
 const NUMBER = /^-?\d+(?:\.\d+)?$/;
 /** Words that precede a number in the text of an assertion, and not in the user's data. */
 const NOT_LABELS = /^(?:actual|expected|got|but|and|not|was|status|responded|line|equal|than)$/i;

@@ -6,6 +6,8 @@ import type { Lead } from './lead.ts';
 import { getEndEvent, hasFailed, isMessage, type RunRecord } from './run-record.ts';
 
 const MAX_LEAD_CALLS = 2;
+/** If no more responses have the value, all are shown, because any of them may be the wrong one. */
+const MAX_CANDIDATES = 4;
 /** A result with more values is a list to search, and not the row that is wrong. */
 const MAX_ROW_CLUES = 6;
 const MOCK_READERS = ['requests', 'effects', 'messages'];
@@ -60,7 +62,10 @@ export function findInvariantLead(
   // A value that many responses have does not say which of them is wrong.
   const suspicious =
     matching.length > MAX_LEAD_CALLS && disturbed.length > 0 ? disturbed : matching;
-  const calls = (clues.length > 0 ? suspicious : failed).slice(0, MAX_LEAD_CALLS);
+  const calls =
+    clues.length > 0 && suspicious.length <= MAX_CANDIDATES
+      ? suspicious
+      : (clues.length > 0 ? suspicious : failed).slice(0, MAX_LEAD_CALLS);
   const made =
     clues.length > 0
       ? []

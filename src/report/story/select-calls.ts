@@ -4,7 +4,7 @@ import { listSlowingFaults } from './call-faults.ts';
 import type { Explanation } from './causes/explain.ts';
 import { getRequestText } from './clues.ts';
 import { changesData, hasTakenEffect } from './data-flow.ts';
-import { getRoot, hasFailed } from './run-record.ts';
+import { getRoot, hasFailed, isMessage } from './run-record.ts';
 import { listSubscriptions } from './service-history.ts';
 import { inOrder, type Slice } from './slice.ts';
 import { listLastCalls } from './workers.ts';
@@ -55,9 +55,9 @@ export function selectCalls(
       // Writes that only share a table are shown by example.
       return write.data[0]!.key === null ? others.slice(0, MAX_SIMILAR_CALLS) : others;
     });
-  const steps = takeFew(inOrder(core.flatMap((call) => run.getFlow(call)))).filter(
-    ({ sent }) => sent.event <= lead.endEvent,
-  );
+  const steps = takeFew(
+    inOrder(core.filter(isMessage).flatMap((call) => run.getFlow(call))),
+  ).filter(({ sent }) => sent.event <= lead.endEvent);
   const isDisturbed = (call: Call): boolean =>
     run.isRealFailure(call) || listSlowingFaults(run, call).length > 0;
   const isRelatedWrite = (call: Call): boolean =>

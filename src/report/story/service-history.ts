@@ -1,6 +1,9 @@
 // What happened to one service: its exits, its subscriptions, and when its behavior changed.
 
 import { CallLog, CRASH, type Call, type NodeId } from '../../sim/index.ts';
+import { groupBy } from '../../util/index.ts';
+import type { FaultSpan } from '../trace/fault-spans.ts';
+import { isShutdown, listEffectiveFaults } from './call-faults.ts';
 import {
   getEndEvent,
   hasFailed,
@@ -26,7 +29,9 @@ export function findOnset({ lead, earlier }: Slice, node: NodeId): Onset {
   const evidence = [...lead.calls, ...lead.reads].findLast(({ to }) => to === node);
   if (evidence === undefined) return { event: lead.endEvent };
   const isSame = (call: Call): boolean =>
-    hasFailed(evidence) ? hasFailed(call) : call.response?.text === evidence.response?.text;
+    hasFailed(evidence)
+      ? hasFailed(call) && isUnanswered(call) === isUnanswered(evidence)
+      : call.response?.text === evidence.response?.text;
   const similar = earlier.filter(
     ({ to, pattern, sent, read }) =>
       to === node &&
@@ -45,9 +50,36 @@ export function listFinalExits(run: RunRecord, node: NodeId, endEvent: number): 
   const [previous, start, exit] = [rows.at(-3), rows.at(-2), rows.at(-1)];
   if (exit?.kind !== CRASH) return [];
   // A process that fails as it starts may stumble over what the previous one left.
-  return previous !== undefined && exit.timeUs - start!.timeUs <= START_UP_US
-    ? [exit, previous]
-    : [exit];
+  const isStarting = previous !== undefined && exit.timeUs - start!.timeUs <= START_UP_US;
+  return isStarting && findShutdown(run, exit) === undefined ? [exit, previous] : [exit];
+}
+
+/** Returns the fault that had sent SIGTERM to a process before it ended. */
+export function findShutdown(run: RunRecord, exit: IndexedRow): FaultSpan | undefined {
+  const start = run.processRows.findLast(
+    ({ node, index }) => node === exit.node && index < exit.index,
+  );
+  return listEffectiveFaults(run).findLast(
+    (span) =>
+      isShutdown(span) &&
+      span.targets.includes(run.nameOf(exit.node)) &&
+      span.startRow > (start?.index ?? -1) &&
+      span.startRow <= exit.index,
+  );
+}
+
+/** Returns the last call to each peer before SIGTERM, and the first after it. */
+export function listShutdownCalls(run: RunRecord, exit: IndexedRow): Call[] {
+  const signal = findShutdown(run, exit);
+  if (signal === undefined) return [];
+  const own = run.calls.filter(
+    ({ from, kind, routine, sent }) =>
+      from === exit.node && kind === 'request' && routine === null && sent.event <= exit.event,
+  );
+  return [...groupBy(own, ({ to }) => to).values()].flatMap((calls) => {
+    const before = calls.filter(({ sent }) => sent.event < signal.startEvent).length;
+    return calls.slice(Math.max(0, before - 1), before + 1);
+  });
 }
 
 /** Returns a node's successful subscriptions and unfinished streams, including those of the set-up. */

@@ -159,7 +159,12 @@ function findGeneratedId(
     .filter(isWrite)
     .map((call) => `${getRequestText(call)} ${getResponseText(call)}`);
   const id = extractUniqueIds(texts.join('\n')).find((one) => {
-    const found = messages.filter((call) => mentions(call, one));
+    // A delayed call can return an id that was created after the call had been sent.
+    const getMentionEvent = (call: Call): number =>
+      (mentionsInRequest(call, one) ? call.sent : (call.answered ?? call.sent)).event;
+    const found = messages
+      .filter((call) => mentions(call, one))
+      .sort((a, b) => getMentionEvent(a) - getMentionEvent(b));
     const isNew = one.value !== clue.value && trail.includes(found[0]!);
     // A session token or a worker's id also occurs in the calls for other values.
     const others = found.filter((call) => !trail.includes(call));

@@ -5,7 +5,7 @@ import { describeLoss } from '../text/primary-lines.ts';
 import type { FaultSpan } from '../trace/fault-spans.ts';
 import { findOperationRows } from '../trace/operation-rows.ts';
 import { formatSeconds } from '../text/format.ts';
-import { findFaultOfExit, getReport } from './call-faults.ts';
+import { findFaultOfExit, getReport, isShutdown } from './call-faults.ts';
 import { describePromotion, type Failovers } from './failovers.ts';
 import type { Lead } from './lead.ts';
 import {
@@ -164,7 +164,10 @@ function draftCall(
     // Calls that overlap are listed in the order in which the server executed them.
     const executed = received === null || isLong ? null : answered;
     const lostRow = isLong || delivered === null ? sentRow : run.findRow(delivered);
-    const row = executed === null ? lostRow : run.findRow(executed, call.connection);
+    // A server pushes a published message before it responds to the publisher.
+    const isPushed = calls.some((one) => one.kind === 'push' && one.sent.event === executed?.event);
+    const row =
+      executed === null ? lostRow : run.findRow(executed, isPushed ? undefined : call.connection);
     const outcome = problem === LOST && delivered !== null ? UNANSWERED : problem;
     const wait =
       received !== null && isLong ? ` (after ${formatSeconds(received.atUs - sent.atUs)})` : '';
@@ -220,11 +223,6 @@ function findRowAtTime({ result: { trace } }: RunRecord, firstRow: number, timeU
   let row = firstRow;
   while (row + 1 < trace.keptRows() && trace.row(row).timeUs < timeUs) row += 1;
   return row;
-}
-
-/** Whether the fault sends SIGTERM, so that the process ends later and on its own terms. */
-function isShutdown(span: FaultSpan): boolean {
-  return ['stop', 'rolling-deploy'].includes(span.fault.action.kind);
 }
 
 function draftProcess(run: RunRecord, row: IndexedRow, faults: readonly FaultSpan[]): Draft[] {

@@ -65,6 +65,11 @@ function createShop(env: Record<string, string> = {}): Partial<Definition> {
   };
 }
 
+function createListener(): Partial<Definition> {
+  const mail = http({ 'POST /mails': { status: 202 } });
+  return { services: { cache: redis(), worker: program('listener'), mail } };
+}
+
 describe('the story of a failure', () => {
   it.each(['idle', 'exit'])('says what became of a worker that chose to %s', async (choice) => {
     const faults = [{ at: '800ms', kind: 'reset-connections', target: 'worker' }] as const;
@@ -128,6 +133,23 @@ describe('the story of a failure', () => {
     expect(story.property).toBe('workers-recover');
     expect(story.why[0]).toContain('`sunsubscribe {lobby}`');
     expect(story.steps.map(({ text }) => text)).toContain('sunsubscribe {lobby}');
+  });
+
+  it('traces a duplicate to the subscriptions that delivered it', async () => {
+    const eventually = ({ effects }) => {
+      assert.ok(effects('mail', 'POST /mails').length === 1, 'order a-1');
+    };
+    const invariants = { once: { within: '1s', eventually } };
+    expect(await tell({ ...createListener(), invariants })).toMatchSnapshot();
+  });
+
+  it('blames a crash on SIGTERM, and not on the restart before it', async () => {
+    const faults = [
+      { at: '100ms', kind: 'kill', target: 'worker', for: '100ms' },
+      { at: '400ms', kind: 'stop', target: 'worker' },
+    ] as const;
+    const story = (await findStory(await run({ ...createListener(), faults })))!;
+    expect(story.why[0]).toMatch(/SIGTERM.*f2/);
   });
 
   it('advises a longer deadline if the checked value was still changing', async () => {

@@ -3,7 +3,8 @@
 import { describeWorker } from '../../../scenario/index.ts';
 import { CRASH, type Call, type NodeId } from '../../../sim/index.ts';
 import { excerpt } from '../../text/excerpt.ts';
-import { listFaultsOfConnection } from '../call-faults.ts';
+import { formatSeconds } from '../../text/format.ts';
+import { listFaultsOfCall, listFaultsOfConnection, listSlowingFaults } from '../call-faults.ts';
 import { getRequestText } from '../clues.ts';
 import { getEndEvent, getRoot, hasFailed, isMessage, isUnanswered } from '../run-record.ts';
 import { findOnset, listOutage, listSubscriptions } from '../service-history.ts';
@@ -15,6 +16,7 @@ import type { Phrases } from './phrases.ts';
 import { findMissingWrite } from './writes.ts';
 
 const MAX_FATE_LENGTH = 280;
+const MIN_SLOW_CALL_US = 1_000_000;
 
 /** An error of a socket ended the process. */
 export const findSocketError: CauseFinder = ({ run, lead }, say) => {
@@ -81,20 +83,10 @@ export const findStoppedWorker: CauseFinder = (slice, say) => {
         faults: [fault],
       };
     if (lost === undefined) continue;
-    const next = others.findLast(
-      (call) =>
-        call.ended !== null &&
-        call.connection > lost.connection &&
-        call.sent.event > getEndEvent(lost) &&
-        call.to === lost.to,
-    );
-    const again =
-      next === undefined
-        ? ''
-        : ` It lost a new connection too, during ${say.call(next)}${say.blame(next)}.`;
+    const next = others.findLast((call) => isLostLater(call, lost));
     const rest =
       lost.ended === null || run.isDown(node) ? '' : describeReconnection(slice, say, lost, next);
-    return { sentence: `${say.failure(lost)}${again} ${rest}`, calls };
+    return { sentence: `${say.failure(lost)}${describeNextLoss(say, next)} ${rest}`, calls };
   }
   return null;
 };
@@ -129,9 +121,20 @@ export const findFailedCall: CauseFinder = (slice, say) => {
     (call) => run.isService(call.from) && run.isRealFailure(call) && !isCutByCrash(call),
   );
   const call =
+    failed.find((one) => lead.calls.includes(one)) ??
     failed.find((one) => focus.includes(one)) ??
     failed.find(({ parent }) => parent !== null && findMissingWrite(slice, parent) !== undefined);
   if (call === undefined) return null;
+  // An invariant's own request only repeats an error that began earlier.
+  const first = earlier.find(
+    ({ from, pattern, response }) =>
+      from === call.from && pattern === call.pattern && response?.text === call.response?.text,
+  );
+  if (first?.received != null && run.invariantCalls.includes(call))
+    return {
+      sentence: `${say.failure(first)} It got the same error at ${say.time(call.sent)}.`,
+      calls: [first, call],
+    };
   const flow = run.getFlow(call);
   const retries = earlier.filter(
     (other) =>
@@ -151,7 +154,9 @@ export const findFailedCall: CauseFinder = (slice, say) => {
       ? `It sent it again at ${say.time(retry.sent)}.`
       : isStuck
         ? describeReconnection(slice, say, call)
-        : '';
+        : call.parent?.response?.isError === false
+          ? `Its response to ${say.call(call.parent)} was ${say.text(call.parent.response.text)}.`
+          : '';
   const calls = [call, retry, call.transaction?.end].filter((one) => one != null);
   return {
     sentence: `${say.failure(call)} ${rest}`,
@@ -194,14 +199,33 @@ export const findUnrecoveredOutage: CauseFinder = (slice, say) => {
         slice.run.isSameServer(call, lost) &&
         !hasFailed(call),
     );
-    if (!hasRecovered)
-      return {
-        sentence: `${say.failure(lost)} No later request of ${say.name(node)} to that server succeeded.`,
-        calls: listOutage(slice, lost),
-      };
+    if (hasRecovered) continue;
+    // The client may have survived the first loss, and not the next one.
+    const next = slice.earlier.find((call) => isLostLater(call, lost));
+    return {
+      sentence: `${say.failure(lost)}${describeNextLoss(say, next)} No later request of ${say.name(node)} to that server succeeded.`,
+      calls: [...listOutage(slice, lost), ...(next === undefined ? [] : [next])],
+    };
   }
   return null;
 };
+
+function isLostLater(call: Call, lost: Call): boolean {
+  return (
+    isMessage(call) &&
+    call.ended !== null &&
+    call.connection > lost.connection &&
+    call.sent.event > getEndEvent(lost) &&
+    call.from === lost.from &&
+    call.to === lost.to
+  );
+}
+
+function describeNextLoss(say: Phrases, next: Call | undefined): string {
+  return next === undefined
+    ? ''
+    : ` It lost a new connection too, during ${say.call(next)}${say.blame(next)}.`;
+}
 
 /** A suspect had a failed call, but nothing shows that the violation follows from it. */
 export const findEarlierFailure: CauseFinder = (slice, say) => {
@@ -209,6 +233,21 @@ export const findEarlierFailure: CauseFinder = (slice, say) => {
   return lost === undefined
     ? null
     : { sentence: `Earlier, ${say.failure(lost)}`, calls: listOutage(slice, lost) };
+};
+
+/** A fault held up a call of a request that the violation singles out. */
+export const findSlowCall: CauseFinder = ({ run, focus }, say) => {
+  for (const call of focus.filter(({ from }) => run.isService(from))) {
+    const waitedUs = (call.received ?? call.sent).atUs - call.sent.atUs;
+    if (waitedUs < MIN_SLOW_CALL_US || call.intake !== null) continue;
+    const [fault] = [...listFaultsOfCall(run, call), ...listSlowingFaults(run, call)];
+    if (fault !== undefined)
+      return {
+        sentence: `${say.name(call.from)} waited ${formatSeconds(waitedUs)} for the response of ${say.name(call.to)} to ${say.callAt(call)}${say.fault(fault)}.`,
+        calls: [call],
+      };
+  }
+  return null;
 };
 
 function describeReconnection({ run }: Slice, say: Phrases, lost: Call, lastLost = lost): string {

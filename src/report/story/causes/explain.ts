@@ -7,6 +7,7 @@ import {
   findCancelledSubscription,
   findEarlierFailure,
   findFailedCall,
+  findSlowCall,
   findSocketError,
   findStoppedWorker,
   findUnrecoveredOutage,
@@ -54,6 +55,7 @@ const DECISIVE: readonly CauseFinder[] = [
 /** Facts that are close to the violation, but that the run does not tie to it. */
 const OBSERVATIONS: readonly CauseFinder[] = [
   findLocalFault,
+  findSlowCall,
   findEarlierFailure,
   findReplicaRead,
   findSilence,

@@ -4,13 +4,13 @@ import { describeOutcome } from '../../text/describe-fault.ts';
 import { formatSeconds } from '../../text/format.ts';
 import { getReport, listLocalFaults } from '../call-faults.ts';
 import { getEndEvent, isMessage } from '../run-record.ts';
-import { findOnset, listFinalExits } from '../service-history.ts';
+import { findOnset, findShutdown, listFinalExits, listShutdownCalls } from '../service-history.ts';
 import type { CauseFinder } from './cause.ts';
 
 /** Pushes that follow each other this closely are one event. */
 const BURST_US = 100_000;
 
-/** Finds what a service had just received when it crashed, or that it had just restarted. */
+/** Finds what a service had just received when it crashed, or that it was starting or stopping. */
 export const findCrashTrigger: CauseFinder = ({ run, lead, earlier }, say) => {
   const node = lead.nodes[0] ?? lead.deadNode;
   const [crash, previous] = node === undefined ? [] : listFinalExits(run, node, lead.endEvent);
@@ -34,6 +34,13 @@ export const findCrashTrigger: CauseFinder = ({ run, lead, earlier }, say) => {
     return {
       sentence: `${start} ${say.call(request)} from ${say.name(request.from)}.`,
       calls: [request],
+    };
+  const shutdown = findShutdown(run, crash);
+  if (shutdown !== undefined)
+    return {
+      sentence: `${say.name(crash.node)} crashed while it was shutting down after SIGTERM${say.fault(shutdown)}.`,
+      calls: listShutdownCalls(run, crash),
+      faults: [shutdown],
     };
   return previous === undefined
     ? null

@@ -71,7 +71,7 @@ function describeRace(slice: Slice, say: Phrases, race: Race | undefined): Cause
   };
 }
 
-function listRaces({ run, data }: Slice, write: Call, onlyRival?: Call): Race[] {
+function listRaces({ run, data, focus }: Slice, write: Call, onlyRival?: Call): Race[] {
   if (!hasTakenEffect(write)) return [];
   const flow = run.getFlow(write);
   // Without a request or a transaction, a different statement may be a step of the same job.
@@ -91,15 +91,16 @@ function listRaces({ run, data }: Slice, write: Call, onlyRival?: Call): Race[] 
     const isUnseen = (other: Call): boolean =>
       ((other.transaction?.end ?? other).answered?.event ?? getEffectEvent(other)) >
       (read.read?.event ?? Infinity);
-    const rival = data
+    const rivals = data
       .listWrites(read)
-      .findLast(
+      .filter(
         (other) =>
           other === (onlyRival ?? other) &&
           isUnseen(other) &&
           getEffectEvent(other) < getEffectEvent(write) &&
           !isOwn(other),
       );
+    const rival = rivals.find((one) => focus.includes(one)) ?? rivals.at(-1);
     return rival === undefined ? [] : [{ read, rival, write }];
   });
 }

@@ -7,8 +7,10 @@ import { describeLoss } from '../../text/primary-lines.ts';
 import { getRequestText, isIdentifier, mentions } from '../clues.ts';
 import { getEffectEvent, getExecutionEvent, hasTakenEffect } from '../data-flow.ts';
 import { getEndEvent, getRoot, hasFailed, isUnanswered } from '../run-record.ts';
+import { listShutdownCalls, listSubscriptions } from '../service-history.ts';
 import type { Slice } from '../slice.ts';
-import type { CauseFinder } from './cause.ts';
+import type { Cause, CauseFinder } from './cause.ts';
+import type { Phrases } from './phrases.ts';
 
 /** A statement ran in another request's transaction, or was acknowledged without a commit. */
 export const findOpenTransaction: CauseFinder = ({ run, lead, writes }, say) => {
@@ -63,7 +65,7 @@ export const findDuplicate: CauseFinder = (slice, say) => {
   const again = `sent it again at ${say.time(second.sent)}`;
   const sender = say.name(second.from);
   const calls = [first, second];
-  if (isUnanswered(first))
+  if (isUnanswered(first) && !slice.run.isEndedByExit(first))
     return {
       sentence: `${fact} ${say.name(first.from)} got no response the first time${say.blame(first)}, and ${second.from === first.from ? '' : `${sender} `}${again}.`,
       calls,
@@ -74,19 +76,48 @@ export const findDuplicate: CauseFinder = (slice, say) => {
   if (exit !== undefined)
     return {
       sentence: `${fact} After the first time, ${say.exit(exit)}, and ${sender} ${again}.`,
-      calls,
+      calls: [
+        ...calls,
+        ...listShutdownCalls(slice.run, exit).filter(({ sent }) => isBetween(sent)),
+      ],
       exits: [exit],
     };
   const failed = [...slice.run.getFlow(first), ...slice.focus].find(
     (one) => hasFailed(one) && (isBetween(one.sent) || one === getRoot(first)),
   );
   if (failed === undefined)
-    return { sentence: `${fact} The first one succeeded, and ${sender} ${again}.`, calls };
+    return (
+      describeRepeatedPush(slice, say, first, second) ?? {
+        sentence: `${fact} The first one succeeded, and ${sender} ${again}.`,
+        calls,
+      }
+    );
   return {
     sentence: `${fact} After the first time, ${say.call(failed)} failed${say.blame(failed)}, and ${sender} ${again}.`,
     calls: [...calls, failed],
   };
 };
+
+/** Both writes handled the same message, so its delivery is the cause and not a retry. */
+function describeRepeatedPush(
+  { run }: Slice,
+  say: Phrases,
+  first: Call,
+  second: Call,
+): Cause | null {
+  const [one, two] = [getRoot(first), getRoot(second)];
+  if (one === two || one.kind !== 'push' || getRequestText(one) !== getRequestText(two))
+    return null;
+  const receivers = [...new Set([one.to, two.to])].map((node) => say.name(node)).join(' and ');
+  const subscriptions = [one, two].flatMap(
+    ({ to, connection }) =>
+      listSubscriptions(run, to).findLast((call) => call.connection === connection) ?? [],
+  );
+  return {
+    sentence: `${say.name(one.from)} pushed ${say.call(one)} to ${receivers} ${one.connection === two.connection ? 'twice' : 'on two connections'}, and each push led to ${say.callAt(first)}.`,
+    calls: [first, second, ...subscriptions],
+  };
+}
 
 function findRepeatedWrite({
   run,
