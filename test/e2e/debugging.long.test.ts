@@ -80,7 +80,7 @@ describe('splitbrain replay --step', () => {
       `printf '${script}' | $SPLITBRAIN replay showcase --step`,
     );
     expect([code, stderr]).toEqual([0, '']);
-    expect(stdout.split('\n')[0]).toEqual(matchMessage(0, 887, '0.000000 s', 'help'));
+    expect(stdout.split('\n')[0]).toEqual(matchMessage(0, 885, '0.000000 s', 'help'));
     expect(stdout).toContain('(step) goto cut\n');
     expect(stdout).toContain('+ raft.currentTerm: 2');
     expect(stdout).toEqual(matchMessage('cut', 230));

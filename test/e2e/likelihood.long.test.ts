@@ -30,7 +30,7 @@ describe('splitbrain likelihood', () => {
       readonly points: readonly { readonly event: number; failed: number; runs: number }[];
     };
     expect([scenario, property]).toEqual(['showcase', 'linearizable']);
-    expect(points.at(-1)).toEqual({ event: 593, failed: 4, runs: 4 });
+    expect(points.at(-1)).toEqual({ event: 592, failed: 4, runs: 4 });
     expect(points.map(({ event }) => event)).toEqual(
       points.map(({ event }) => event).sort((a, b) => a - b),
     );

@@ -44,7 +44,7 @@ describe('splitbrain show', () => {
     expect(lines.length).toBeGreaterThan(5);
     expect(stdout).toMatch(
       new RegExp(
-        `\nshown: 0 of 2,186 rows, ${lines.length} of \\d+ states \\(node n1; kind state\\)\n$`,
+        `\nshown: 0 of 2,182 rows, ${lines.length} of \\d+ states \\(node n1; kind state\\)\n$`,
       ),
     );
   });

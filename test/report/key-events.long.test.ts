@@ -14,9 +14,9 @@ const run = (name: string) => runScenario(bundled(name), { seed: '1' });
 it('a run lists the key events of its scenario', () => {
   expect(formatKeyEvents(run('tcc/tcc-suspension'), PLAIN, false)).toEqual([
     matchMessage('0.312 s', 'c1 transfer x {"amount":30,"to":"y"}', 'failed'),
-    '    0.312 s  n2 receives Cancel gid n1.1.1 from n1',
-    '    2.111 s  n2 receives Try gid n1.1.1 from n1',
-    '    2.111 s  n2 sends TryReply gid n1.1.1 ok false to n1',
+    '    0.312 s  n2 receives Cancel (gid=n1.1.1) from n1',
+    '    2.111 s  n2 receives Try (gid=n1.1.1) from n1',
+    '    2.111 s  n2 sends TryReply (gid=n1.1.1, ok=false) to n1',
   ]);
 });
 

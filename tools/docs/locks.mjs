@@ -15,7 +15,9 @@ function picture(name) {
   const file = join(root, 'scenarios', `${name}.yaml`);
   const scenario = compileScenario(readFileSync(file, 'utf8'), file, PROTOCOLS);
   const result = runScenario(scenario, { seed: scenario.defaultSeed, trace: 'full' });
-  const lines = drawLockTimeline(result, { color: false, ascii: false }).slice(0, -2);
+  const picture = drawLockTimeline(result, { color: false, ascii: false });
+  // The last paragraph is the legend, which the page explains once.
+  const lines = picture.slice(0, picture.lastIndexOf('', -2));
   return `\`\`\`\n${lines.join('\n').trimEnd()}\n\`\`\``;
 }
 

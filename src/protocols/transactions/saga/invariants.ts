@@ -30,7 +30,7 @@ export const invariants: readonly InvariantDefinition[] = [
   },
   {
     name: 'no-late-action',
-    statement: 'No action takes effect after its compensation was acknowledged.',
+    statement: 'No action takes effect after its compensation.',
     source: 'apache/incubator-seata#152',
   },
   {

@@ -121,11 +121,7 @@ export class SagaMonitor implements SagaObserver {
             fact`${this.#reporter.name(node)} recorded step ${key} as ${kind} a second time.`,
           );
         else if (kind === 'acted' && this.#steps.get(key)?.isRolledBack === true)
-          this.#reporter.violated(
-            'no-late-action',
-            [node],
-            fact`Late action: ${this.#reporter.name(node)} executed step ${key} after it had acknowledged the step's compensation, so the change is never undone.`,
-          );
+          this.#reportLateAction(node, key);
         written[kind].add(key);
       },
       onRecovered: (records) => {
@@ -228,8 +224,9 @@ export class SagaMonitor implements SagaObserver {
       const step = this.#steps.get(key);
       if (type === 'CompensateReply' && step !== undefined) {
         step.isRolledBack = true;
-        // The service wrote nothing that it could sync. `no-late-action` checks the consequence.
-        if (step.state === null) return;
+        if (step.state === 'acted') this.#reportLateAction(from, key);
+        // Without a fence row, the service has nothing that it could have synced.
+        if (step.state === null || step.state === 'acted') return;
       }
       this.#checkDurable(
         from,
@@ -239,6 +236,14 @@ export class SagaMonitor implements SagaObserver {
         PROPERTY_ALIASES['persist-before-send'],
       );
     }
+  }
+
+  #reportLateAction(node: NodeId, key: string): void {
+    this.#reporter.violated(
+      'no-late-action',
+      [node],
+      fact`Late action: ${this.#reporter.name(node)} executed step ${key} after its compensation, so the change is never undone.`,
+    );
   }
 
   #checkDurable(
