@@ -4,7 +4,7 @@ import { listSlowingFaults } from './call-faults.ts';
 import type { Explanation } from './causes/explain.ts';
 import { getRequestText } from './clues.ts';
 import { changesData, hasTakenEffect } from './data-flow.ts';
-import { getRoot, hasFailed, isMessage } from './run-record.ts';
+import { getEndEvent, getRoot, hasFailed, isMessage } from './run-record.ts';
 import { listSubscriptions } from './service-history.ts';
 import { inOrder, type Slice } from './slice.ts';
 import { listLastCalls } from './workers.ts';
@@ -47,6 +47,8 @@ export function selectCalls(
     .filter(
       (write) =>
         hasTakenEffect(write) &&
+        // A request that hangs overlaps all later ones.
+        getEndEvent(getRoot(write)) < Infinity &&
         (!isDecisive || write.data[0]!.key !== null) &&
         workers.every(({ hasStopped }) => !hasStopped),
     )

@@ -149,17 +149,25 @@ export const findFailedCall: CauseFinder = (slice, say) => {
   const retry =
     retries.find((one) => !hasFailed(one) && one.transaction?.isRolledBack !== true) ?? retries[0];
   const isStuck = call.ended !== null && !run.isDown(call.from) && isUnanswered(getRoot(call));
+  const following = earlier.find(
+    (other) =>
+      isMessage(other) &&
+      other.from === call.from &&
+      other.to === call.to &&
+      other.sent.event > getEndEvent(call),
+  );
+  const next = isStuck && following && isLostLater(following, call) ? following : undefined;
   const rest =
     retry !== undefined
       ? `It sent it again at ${say.time(retry.sent)}.`
       : isStuck
-        ? describeReconnection(slice, say, call)
+        ? describeReconnection(slice, say, call, next)
         : call.parent?.response?.isError === false
           ? `Its response to ${say.call(call.parent)} was ${say.text(call.parent.response.text)}.`
           : '';
-  const calls = [call, retry, call.transaction?.end].filter((one) => one != null);
+  const calls = [call, retry, next, call.transaction?.end].filter((one) => one != null);
   return {
-    sentence: `${say.failure(call)} ${rest}`,
+    sentence: `${say.failure(call)}${describeNextLoss(say, next)} ${rest}`,
     calls: [...calls, ...listOutage(slice, call)],
   };
 };
