@@ -28,7 +28,7 @@ export function selectCalls(
   const { run, lead, data, writes, trail, reads, focus, suspects, workers } = slice;
   const stated = causes.flatMap(({ calls }) => calls);
   const evidence = [...lead.calls, ...reads.slice(-2)];
-  // Once a cause names its writes, the others to the same data are only its surroundings.
+  // Once a cause names its writes, other writes to the same data add nothing.
   const isAboutWrites = isDecisive && stated.some((call) => writes.includes(call));
   const lastWrites = isAboutWrites ? [] : writes.slice(-MAX_LAST_WRITES).toReversed();
   const carriers = takeFew(trail.filter((call) => focus.includes(call)));
@@ -87,7 +87,7 @@ function withAncestors(call: Call): Call[] {
     : [...withAncestors(call.parent), call];
 }
 
-/** Of the calls that one request repeats, as in a loop of retries, keeps the first and the last. */
+/** Keeps the first and the last of the calls that one request repeats, as in a retry loop. */
 function takeFew(calls: readonly Call[]): Call[] {
   const groups = groupBy(
     calls,

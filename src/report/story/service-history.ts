@@ -1,4 +1,4 @@
-// What happened to one service: its exits, its subscriptions, and when its behavior changed.
+// The history of one service: its exits, its subscriptions, and when its behavior changed.
 
 import { CallLog, CRASH, type Call, type NodeId } from '../../sim/index.ts';
 import { groupBy } from '../../util/index.ts';

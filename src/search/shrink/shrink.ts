@@ -218,7 +218,7 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
   const planned = withPlannedFaults(subject, seed, options.schedule ?? null);
   if (planned !== null) {
     const withOrigin = <Found extends ShrinkFindings>(found: Found): Found => {
-      const kept = (found.document.faults ?? []).map(({ id = '' }) => ({ id, effect: 1 }));
+      const kept = (found.document.faults ?? []).map(({ id }) => ({ id, effect: 1 }));
       const injected = describeInjection({ ...planned, faults: found.reports ?? kept });
       return { ...found, runName: seed, ...(injected !== null && { injected }) };
     };

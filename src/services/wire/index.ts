@@ -14,7 +14,6 @@ export {
   toOneLine,
 } from './calls/call-text.ts';
 export { ConnectionDecoder } from './calls/connection-decoder.ts';
-export { findSqlMeaning } from './calls/sql-meaning.ts';
 export {
   describePreparation,
   describeStatement,

@@ -1,4 +1,4 @@
-// What a response means, in the form in which the decoders write it.
+// Interprets responses, in the form in which the decoders write them.
 
 import type { Call } from '../../../sim/index.ts';
 
