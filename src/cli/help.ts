@@ -10,6 +10,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     fuzz: 'run scenarios with many seeds and shrink the failures',
     replay: 'reproduce a run exactly from its seed or saved files',
     report: 'write a self-contained HTML report of a run',
+    ui: 'play with the built-in protocols in a browser',
     list: 'list scenarios, protocols, properties, metrics or faults',
   },
   'Debugging a failure:': {
@@ -40,7 +41,7 @@ const GROUPS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
 };
 
 /** The commands that `splitbrain --help` lists. */
-const EVERYDAY_COMMANDS = 'init run fuzz replay report shrink show corpus check list'.split(' ');
+const EVERYDAY_COMMANDS = 'init run fuzz replay report ui shrink show corpus check list'.split(' ');
 
 const HELP_FOOTER = `
 Examples:

@@ -32,7 +32,7 @@ import {
 } from './registration/options.ts';
 import { addInit } from './registration/init.ts';
 import { addReplay } from './registration/replay.ts';
-import { addReport } from './registration/report.ts';
+import { addReport, addUi } from './registration/report.ts';
 import { addInspectionCommands } from './registration/inspection.ts';
 import { packageVersion } from '../report/index.ts';
 import { formatTable } from '../util/index.ts';
@@ -79,8 +79,8 @@ export function createProgram(setExit: SetExit): Command {
       const progress = new ProgressPrinter(quiet === true ? 'none' : mode, json === true);
       // `init` receives the entry file of a service, which must not be loaded here.
       if (command.name() === 'init') return;
-      // `merge` and `help` run nothing, so they need none of the user's code.
-      if (['merge', 'help'].includes(command.name())) return;
+      // These commands run nothing in this process, so they need none of the user's code.
+      if (['merge', 'help', 'ui'].includes(command.name())) return;
       const runsCorpus = ['verify', 'prune'].includes(command.name());
       const usesDefault = ['run', 'fuzz'].includes(command.name()) && command.args.length === 0;
       const named = usesDefault ? listDefaultScenarios() : command.args;
@@ -114,6 +114,7 @@ export function createProgram(setExit: SetExit): Command {
   addCheck(program, setExit);
   addInspectionCommands(program, setExit);
   addReport(program, setExit);
+  addUi(program, setExit);
   addList(program);
   addScenario(program, setExit);
   addDoctor(program, setExit);

@@ -78,3 +78,4 @@ export {
 export { SERIES } from './kit/series-names.ts';
 export { TimeSeries } from './kit/time-series.ts';
 export { createViolation } from './kit/violations.ts';
+export { initialAmount } from './transactions/common/bank.ts';

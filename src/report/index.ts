@@ -31,7 +31,7 @@ export { serializeRun } from './export/run-json.ts';
 export { addCause } from './html/cause-data.ts';
 export { collectHistory, type HistoryVerdict } from './html/collect-history.ts';
 export { collectRun } from './html/collect-run.ts';
-export { PageMissingError, renderReport } from './html/render-report.ts';
+export { PageMissingError, renderPlayground, renderReport } from './html/render-report.ts';
 export {
   REPORT_FORMAT,
   type CampaignData,
@@ -106,3 +106,4 @@ export { findPositionRow } from './trace/position.ts';
 export { recordRun, type RecordedRun } from './trace/recorded-run.ts';
 export { StreamingRun } from './trace/streaming-run.ts';
 export { findMainViolation, findViolationRow } from './trace/violation-row.ts';
+export type { GuideTopic, PlaygroundData, PlaygroundScenario } from './html/playground-data.ts';

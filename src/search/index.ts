@@ -142,3 +142,5 @@ export {
   type ShrunkRun,
 } from './shrink/shrink.ts';
 export { MAX_RUNS, type TrialLimits } from './shrink/trials.ts';
+export { ScenarioSearch, type Searchable } from './keywords/search-scenarios.ts';
+export { findFailure, shrinkFoundFailure } from './mutants/find-failure.ts';

@@ -4,10 +4,10 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 
-import { FAMILY_KEYWORDS } from '../../src/cli/search/family-keywords.ts';
+import { FAMILY_KEYWORDS } from '../../src/search/keywords/family-keywords.ts';
 import { formatScreenful } from '../../src/cli/search/list-scenarios.ts';
-import { ScenarioSearch, type Searchable } from '../../src/cli/search/search-scenarios.ts';
-import { SEARCH_TERMS } from '../../src/cli/search/search-terms.ts';
+import { ScenarioSearch, type Searchable } from '../../src/search/keywords/search-scenarios.ts';
+import { SEARCH_TERMS } from '../../src/search/keywords/search-terms.ts';
 import { matchMessage } from '../message.ts';
 
 const FOLDER = fileURLToPath(new URL('../../scenarios', import.meta.url));

@@ -1,5 +1,5 @@
 // Builds the HTML report from src/report/page: self-contained files with placeholders for the data
-// and the title. The live report's script contains the simulator, so it is compressed.
+// and the title. A script that contains the simulator is compressed.
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { deflateRawSync } from 'node:zlib';
@@ -12,10 +12,21 @@ const PAGE = 'report.html';
 const ENTRIES = [
   ['report.html', './main.ts', null],
   ['live.html', './live-main.ts', './live-boot.ts'],
+  ['playground.html', './playground-main.ts', './live-boot.ts'],
 ];
 const SCRIPT = /<script type="module"[^>]*>([\s\S]*?)<\/script>/;
+const BUNDLER_OPTIONS = { ...SKIP_LAYER_INDEXES, checks: { bundlerTimings: false } };
+/** A page has no files: see src/util/package-paths.ts. Vite's `define` does not apply to a worker. */
+const WITHOUT_MODULE_URL = {
+  name: 'without-module-url',
+  enforce: 'pre',
+  transform: {
+    filter: { code: 'import.meta.url' },
+    handler: (code) => code.replaceAll('import.meta.url', 'undefined'),
+  },
+};
 
-/** Writes dist/page/report.html and dist/page/live.html. Returns the ids of the bundled modules. */
+/** Writes the pages to dist/page. Returns the ids of the bundled modules. */
 export async function buildPages(root) {
   // An installed package lacks these build tools, but ships the built pages.
   const { build } = await import('vite');
@@ -29,20 +40,23 @@ export async function buildPages(root) {
       configFile: false,
       root: join(root, 'src', 'report', 'page'),
       logLevel: 'warn',
-      // A classic script has no `import.meta`. See src/util/package-paths.ts.
-      define: { 'import.meta.url': 'undefined' },
       plugins: [
+        WITHOUT_MODULE_URL,
         startingWith(entry),
         recordModules(moduleIds),
         viteSingleFile({ removeViteModuleLoader: true }),
       ],
+      worker: {
+        plugins: () => [WITHOUT_MODULE_URL, recordModules(moduleIds)],
+        rolldownOptions: BUNDLER_OPTIONS,
+      },
       build: {
         outDir: work,
         emptyOutDir: true,
         target: 'es2022',
         modulePreload: false,
         rolldownOptions: {
-          ...SKIP_LAYER_INDEXES,
+          ...BUNDLER_OPTIONS,
           input: join(root, 'src', 'report', 'page', PAGE),
         },
       },

@@ -1,6 +1,5 @@
-import { spawn } from 'node:child_process';
 import { existsSync, readdirSync, statSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 import {
@@ -16,12 +15,10 @@ import { buildHistoryReport } from '../report/history-report.ts';
 import { buildRunReport, type ReportParts, type ReportOptions } from '../report/run-report.ts';
 import { resolveCodeFile } from '../inputs/module-argument.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
-import { describeFileError } from '../io/file-error.ts';
 import { print, printStderr } from '../io/output.ts';
-import { catchSignals } from '../io/signals.ts';
 import { rejectResultFile, detectResultKind } from '../inputs/result-file.ts';
 import { resolveRunFolder } from '../runs/run-folder.ts';
-import { makeFolder, writeAtomically } from '../../search/index.ts';
+import { openInBrowser, writePage } from '../report/page-files.ts';
 
 /**
  * Implements `splitbrain report`, which writes one HTML file for a run, two runs, a campaign or a
@@ -39,10 +36,10 @@ export async function report(args: readonly string[], options: ReportOptions): P
   };
   const file = options.out ?? parts.file;
   const html = render(data);
-  writeReport(file, html);
+  writePage(file, html, 'report', '-o');
   print(`Report  ${file}  (${formatSize(html.length)})`);
   print(`        ${pathToFileURL(resolve(file)).href}`);
-  if (options.open === true) openInBrowser(file);
+  if (options.open === true) openInBrowser(resolve(file));
   for (const line of parts.warnings) printStderr(line);
   return parts.nondeterministic ? EXIT.nondeterministic : EXIT.ok;
 }
@@ -113,39 +110,8 @@ function render(data: ReportData): string {
   }
 }
 
-function writeReport(file: string, html: string): void {
-  // A signal must not end the process while the temporary file exists.
-  const signals = catchSignals();
-  try {
-    makeFolder(dirname(resolve(file)));
-    writeAtomically(file, html);
-  } catch (error) {
-    throw new CommandError(
-      `cannot write the report to ${file}: ${describeFileError(file, error)}. Choose another path with -o.`,
-      EXIT.internal,
-    );
-  } finally {
-    signals.release();
-  }
-}
-
 function formatSize(bytes: number): string {
   return bytes < 1_000_000
     ? `${Math.ceil(bytes / 1_000)} kB`
     : `${(bytes / 1_000_000).toFixed(1)} MB`;
-}
-
-/** Starts the operating system's opener without waiting for the browser. */
-function openInBrowser(file: string): void {
-  const [command, ...args] =
-    process.platform === 'darwin'
-      ? ['open']
-      : process.platform === 'win32'
-        ? ['cmd', '/c', 'start', '']
-        : ['xdg-open'];
-  const child = spawn(command, [...args, resolve(file)], { detached: true, stdio: 'ignore' });
-  child.on('error', () => {
-    printStderr(`could not start ${command}: open the file in a browser manually`);
-  });
-  child.unref();
 }

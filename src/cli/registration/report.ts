@@ -1,8 +1,9 @@
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 
+import type { UiOptions } from '../commands/ui.ts';
 import type { ReportOptions } from '../report/run-report.ts';
 import { onNextMacrotask } from '../../sim/index.ts';
-import { seedOption, setOption, type SetExit } from './options.ts';
+import { parseWholeNumber, seedOption, setOption, type SetExit } from './options.ts';
 
 export function addReport(program: Command, setExit: SetExit): void {
   program
@@ -35,5 +36,31 @@ Examples:
     .action(async (runs: string[], options: ReportOptions) => {
       const { report } = await import('../commands/report.ts');
       setExit(await onNextMacrotask(() => report(runs, options)));
+    });
+}
+
+export function addUi(program: Command, setExit: SetExit): void {
+  program
+    .command('ui')
+    .description('Open a playground in which you watch the built-in protocols and inject faults.')
+    .argument('[files...]', 'scenario files or folders to list, in addition to those in scenarios/')
+    .option('--port <n>', 'port on 127.0.0.1 (default: 7480, or a free one)', parseWholeNumber)
+    .option('--no-open', 'do not open a browser')
+    .addOption(
+      new Option('--export <dir>', 'write the playground as a static site').conflicts([
+        'port',
+        'open',
+      ]),
+    )
+    .addHelpText(
+      'after',
+      `
+Examples:
+  $ splitbrain ui
+  $ splitbrain ui --export site`,
+    )
+    .action(async (files: string[], options: UiOptions) => {
+      const { ui } = await import('../commands/ui.ts');
+      setExit(await ui(files, options));
     });
 }

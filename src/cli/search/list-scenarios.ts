@@ -10,7 +10,7 @@ import {
 } from '../inputs/find-scenarios.ts';
 import { print, printLines, getStdoutWidth } from '../io/output.ts';
 import { ScenarioIndex, type ScenarioDescription } from './scenario-index.ts';
-import { ScenarioSearch } from './search-scenarios.ts';
+import { ScenarioSearch } from '../../search/index.ts';
 
 interface ListedScenario extends ScenarioDescription {
   readonly file: string;

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 
 import { packagePath } from '../../util/index.ts';
-import type { Searchable } from './search-scenarios.ts';
+import type { Searchable } from '../../search/index.ts';
 
 /** The fields of a scenario that `list` prints. */
 export interface ScenarioDescription extends Searchable {

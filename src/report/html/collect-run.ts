@@ -138,11 +138,21 @@ export function collectRun(result: RunResult, probe: RunProbe, options: CollectO
     })),
     overruns: findLockOverruns(result),
     locks: collectLocks(result),
+    bank: findBank(result),
     figures: collectMetrics(result),
     series: result.world.series(),
     load: collectLoad(result, probe.stations),
   };
   return { head, rows, payloads, states: probe.states() };
+}
+
+function findBank({ scenario: { config, subject } }: RunResult): RunHead['bank'] {
+  const { balance, stock } = Object(config) as Readonly<Record<string, unknown>>;
+  const isBank =
+    subject.operations.includes('transfer') &&
+    typeof balance === 'number' &&
+    typeof stock === 'number';
+  return isBank ? { balance, stock } : undefined;
 }
 
 function collectLocks({ world, trace }: RunResult): LockData | undefined {

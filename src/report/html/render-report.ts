@@ -8,6 +8,7 @@ import { deflateRawSync } from 'node:zlib';
 
 import { maskSecrets, packagePath } from '../../util/index.ts';
 import { packReport } from './container.ts';
+import type { PlaygroundData } from './playground-data.ts';
 import type { ReportData } from './report-data.ts';
 
 /** Placeholders for the data and the title. Each occurs once in a template. */
@@ -27,9 +28,22 @@ export class PageMissingError extends Error {
  * template.
  */
 export function renderReport(report: ReportData): string {
-  const template = readTemplate(report.live === null ? 'report.html' : 'live.html');
-  const data = deflateRawSync(packReport(report), { level: 6, memLevel: 9 }).toString('base64');
-  const title = escapeHtml(maskSecrets(report.title));
+  return fillTemplate(
+    report.live === null ? 'report.html' : 'live.html',
+    packReport(report),
+    report.title,
+  );
+}
+
+/** Renders the playground as one self-contained HTML file. */
+export function renderPlayground(data: PlaygroundData): string {
+  return fillTemplate('playground.html', JSON.stringify(data), 'splitbrain playground');
+}
+
+function fillTemplate(name: string, content: Uint8Array | string, pageTitle: string): string {
+  const template = readTemplate(name);
+  const data = deflateRawSync(content, { level: 6, memLevel: 9 }).toString('base64');
+  const title = escapeHtml(maskSecrets(pageTitle));
   // Neither base64 nor escaped text can close its HTML element. The replacer functions keep `$` in
   // the title from being read as a replacement pattern.
   return template.replace(DATA_PLACEHOLDER, () => data).replace(TITLE_PLACEHOLDER, () => title);

@@ -320,6 +320,8 @@ export interface RunHead {
   readonly overruns?: readonly OverrunData[];
   /** Present for lock protocols. */
   readonly locks?: LockData | undefined;
+  /** The initial amounts of the bank workload. Present for transaction and messaging protocols. */
+  readonly bank?: { readonly balance: number; readonly stock: number } | undefined;
   /** The metrics of the run, each with its description. */
   readonly figures?: readonly MetricData[];
   /** Per-node time series that the protocol recorded. */

@@ -1,4 +1,10 @@
-import type { RunOptions, RunResult, RunSubject, Scenario } from '../../scenario/index.ts';
+import {
+  runInSteps,
+  type RunOptions,
+  type RunResult,
+  type RunSubject,
+  type Scenario,
+} from '../../scenario/index.ts';
 import { ScenarioError } from '../../util/index.ts';
 import {
   compileDocument,
@@ -7,7 +13,7 @@ import {
   type ScenarioDocument,
   type Subject,
 } from '../documents/document.ts';
-import { SearchRuns } from '../campaign/search-runs.ts';
+import type { SearchRuns } from '../campaign/search-runs.ts';
 import { listViolations, type Failure } from '../campaign/signature.ts';
 import { classifyRerun, type RerunOutcome } from './rerun-outcome.ts';
 
@@ -62,7 +68,7 @@ export class Trials {
     first: Trial & { readonly failure: Failure },
     limits: TrialLimits,
     onBest: (trials: Trials) => void = () => undefined,
-    serviceRuns: Pick<SearchRuns, 'run'> | null = null,
+    runs: Pick<SearchRuns, 'run'> = { run: runInSteps },
   ) {
     this.#subject = subject;
     this.seed = seed;
@@ -72,9 +78,10 @@ export class Trials {
     this.#limits = limits;
     this.#deadlineMs = this.#startMs + limits.maxMs;
     this.#onBest = onBest;
-    this.#runs = serviceRuns ?? new SearchRuns();
+    this.#runs = runs;
     // A crash can end a run of services early, so its length says little about a passing run.
-    this.#maxEvents = serviceRuns === null ? 2 * first.result.events + 20_000 : Infinity;
+    this.#maxEvents =
+      this.runSubject.kind !== 'services' ? 2 * first.result.events + 20_000 : Infinity;
   }
 
   get exhausted(): boolean {

@@ -32,11 +32,14 @@ export const { view, lane } = combineViews([
   defineView(Source, {
     role: 'source',
     line: ({ facts }) => `source with ${[...facts.values()].map(nameOf).join(', ') || 'nothing'}`,
-    lane: ({ facts }) => ({
+    lane: ({ facts, drift }) => ({
       tone: 'rest',
       role: 'source',
       label: [...facts.values()].map(nameOf).join(' '),
-      fields: Object.fromEntries([...facts.values()].map((fact) => [nameOf(fact), fact.key])),
+      fields: {
+        ...Object.fromEntries([...facts.values()].map((fact) => [nameOf(fact), fact.key])),
+        drift: Object.fromEntries(drift),
+      },
     }),
   }),
   defineView(Receiver, {
@@ -46,7 +49,10 @@ export const { view, lane } = combineViews([
       tone: 'rest',
       role: 'receiver',
       label: listApplied(receiver).join(' '),
-      fields: Object.fromEntries(receiver.versions),
+      fields: {
+        ...Object.fromEntries(receiver.versions),
+        credited: Object.fromEntries(receiver.drift),
+      },
     }),
   }),
 ]);

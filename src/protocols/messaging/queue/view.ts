@@ -18,7 +18,7 @@ export const { view, lane } = combineViews([
     lane: ({ rows, drift }) => ({
       tone: 'rest',
       role: 'producer',
-      label: `${rows.size} rows`,
+      label: formatRows(rows.size),
       fields: {
         rows: Object.fromEntries([...rows].map(([key, { state }]) => [key, state])),
         drift: Object.fromEntries(drift),
@@ -70,14 +70,18 @@ export const { view, lane } = combineViews([
   defineView(Consumer, {
     role: 'consumer',
     line: ({ inbox }) => `consumer with ${inbox.size} inbox rows`,
-    lane: ({ inbox }) => ({
+    lane: ({ inbox, drift }) => ({
       tone: 'rest',
       role: 'consumer',
-      label: `${inbox.size} rows`,
-      fields: { inbox: Object.fromEntries(inbox) },
+      label: formatRows(inbox.size),
+      fields: { inbox: Object.fromEntries(inbox), credited: Object.fromEntries(drift) },
     }),
   }),
 ]);
+
+function formatRows(count: number): string {
+  return count === 0 ? '' : `with ${count} ${count === 1 ? 'row' : 'rows'}`;
+}
 
 function lengths({ queues }: BrokerState): string {
   return queues.map(({ length }) => length).join(' + ');

@@ -13,7 +13,7 @@ export const { view, lane } = combineViews([
       return {
         tone: decided ? 'lead' : open.length > 0 ? 'bid' : 'rest',
         role: decided ? 'confirming or cancelling' : open.length > 0 ? 'trying' : 'coordinator',
-        label: open.map(({ gid, status }) => `${gid} ${status}`).join(', '),
+        label: open.map(({ gid, status }) => (decided ? `${gid} ${status}` : gid)).join(', '),
         fields: Object.fromEntries(
           open.map(({ gid, status, settled, tried, pending }) => [
             gid,

@@ -33,7 +33,9 @@ function coordinatorLane(
     tone,
     role:
       tone === 'lead' ? 'sending a decision' : tone === 'bid' ? 'collecting votes' : 'coordinator',
-    label: open.map(({ gid, state }) => `${gid} ${state}`).join(', '),
+    label: open
+      .map(({ gid, state }) => (tone === 'bid' && state === 'voting' ? gid : `${gid} ${state}`))
+      .join(', '),
     fields: Object.fromEntries(
       open.map(({ gid, state, votes, unacked, logged }) => [
         gid,
@@ -55,7 +57,9 @@ function participantLane({ manager }: Participant): LaneState {
   return {
     tone: prepared ? 'bound' : branches.length > 0 ? 'bid' : 'rest',
     role: prepared ? 'prepared, in doubt' : branches.length > 0 ? 'working' : 'participant',
-    label: formatBranches(manager),
+    label: branches
+      .map(({ gid, state }) => (prepared && state !== 'prepared' ? `${gid} ${state}` : gid))
+      .join(', '),
     fields: {
       branches: Object.fromEntries(
         branches.map(({ gid, state, rows }) => [gid, { state, locked: [...rows] }]),

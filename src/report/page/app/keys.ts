@@ -241,7 +241,9 @@ export function cycleAxis(store: Store): void {
 /** Handles keyboard shortcuts, except while the user types in a form field. */
 export function listenToKeys(store: Store, actions: KeyActions): void {
   document.addEventListener('keydown', (event) => {
-    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    if (event.ctrlKey || event.metaKey || event.altKey || event.defaultPrevented) return;
+    // The playground hides the report while it shows its guide.
+    if (document.getElementById('page')!.hidden === true) return;
     const target = event.target as HTMLElement;
     const isTyping = target.matches('input, select, textarea, [contenteditable]');
     if (isTyping && event.key !== 'Escape') return;

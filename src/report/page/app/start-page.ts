@@ -4,7 +4,7 @@
 // computes cursor moves.
 
 import { PRINT } from '../../../sim/index.ts';
-import type { ReportData, RunData } from '../../html/report-data.ts';
+import type { ReportData } from '../../html/report-data.ts';
 import { mountPicture } from '../opening/mount-picture.ts';
 import { mountCampaign } from '../view/campaign-panel.ts';
 import { mountCompare } from '../view/compare-panel.ts';
@@ -35,11 +35,20 @@ import { Theme } from './theme.ts';
 
 const FLASH_MS = 4_000;
 
-/** Mounts all views for a report. The returned `replaceRun` swaps in another run. */
-export function startPage(report: ReportData): { readonly replaceRun: (data: RunData) => void } {
+/** Shows a report, and keeps its view state in the URL. */
+export function startPage(report: ReportData): Store {
   document.title = report.title;
   const store = new Store(report.runs, location.hash);
-  const theme = new Theme();
+  syncWithHash(store);
+  if (report.divergence !== null && !location.hash.includes('v=')) store.set({ tab: 'compare' });
+  if (report.campaign !== null && !location.hash.includes('v=')) store.set({ tab: 'campaign' });
+  mountViews(report, store, new Theme());
+  byId('loading').remove();
+  return store;
+}
+
+/** Mounts all views of a report. */
+export function mountViews(report: ReportData, store: Store, theme: Theme): void {
   const copy = (text: string): void => {
     void copyText(text);
   };
@@ -79,19 +88,10 @@ export function startPage(report: ReportData): { readonly replaceRun: (data: Run
   new LogsPanel(store);
   mountLiveRegion(store);
   listenToKeys(store, actions);
-  syncWithHash(store);
-  if (report.divergence !== null && !location.hash.includes('v=')) store.set({ tab: 'compare' });
-  if (report.campaign !== null && !location.hash.includes('v=')) store.set({ tab: 'campaign' });
   store.flush();
-  byId('loading').remove();
   byId('page').hidden = false;
   store.flush();
   new TestHooks(store, diagram, metrics).open();
-  return {
-    replaceRun: (data) => {
-      store.replace(store.state.run, data);
-    },
-  };
 }
 
 /** Returns the tabs to hide because the report has no data for them. */
@@ -133,7 +133,7 @@ function syncWithHash(store: Store): void {
  * Copies text to the clipboard. A page opened from a file may lack permission, and then shows the
  * text instead.
  */
-async function copyText(text: string): Promise<void> {
+export async function copyText(text: string): Promise<void> {
   const status = byId('live');
   try {
     await navigator.clipboard.writeText(text);

@@ -4,7 +4,7 @@
 import { unpackReport } from '../../html/container.ts';
 import type { ReportData } from '../../html/report-data.ts';
 
-function decodeBase64(base64: string): Uint8Array<ArrayBuffer> {
+export function decodeBase64(base64: string): Uint8Array<ArrayBuffer> {
   let text: string;
   try {
     text = atob(base64);

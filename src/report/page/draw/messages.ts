@@ -1,4 +1,5 @@
 import { Kind } from '../../../sim/index.ts';
+import { describeDrop } from '../model/related-faults.ts';
 import { addToGroup } from '../../../util/index.ts';
 import { FUTURE, PAST } from '../model/causality.ts';
 import type { LabelLayer } from './labels.ts';
@@ -185,7 +186,7 @@ function labelDrops(scene: Scene, labels: LabelLayer, arrows: readonly Arrow[]):
   const labeled: { x: number; y: number; text: string }[] = [];
   for (const { x2: x, y2: y, send } of lost) {
     labels.avoid(x, y, CROSS);
-    const text = Kind.DROP_REASONS[model.data.rows.a[model.outcomeRow[send]!]!] ?? '';
+    const text = describeDrop(model, model.outcomeRow[send]!);
     const isShared = labeled.some(
       (one) =>
         one.text === text &&

@@ -1,14 +1,11 @@
-import type { ReportData, RunData } from '../../html/report-data.ts';
+import type { ReportData } from '../../html/report-data.ts';
 import { describeFault } from '../../text/describe-fault.ts';
+import type { Store } from '../app/store.ts';
 import { byId, h, replace, escapeControls } from '../view/dom.ts';
 import { LiveRunner } from './run-again.ts';
 
-interface Page {
-  readonly replaceRun: (data: RunData) => void;
-}
-
 /** Mounts the controls of a live report: a seed field, a checkbox per fault, and a run button. */
-export function mountLive({ live }: ReportData, page: Page): void {
+export function mountLive({ live }: ReportData, store: Store): void {
   if (live === null) return;
   const runner = new LiveRunner(live);
   (window as unknown as { __live: LiveRunner }).__live = runner;
@@ -53,7 +50,7 @@ export function mountLive({ live }: ReportData, page: Page): void {
         try {
           const started = performance.now();
           const data = runner.run(seed.value, without);
-          page.replaceRun(data);
+          store.replace(store.state.run, data);
           status.textContent = `${data.head.outcome === 'passed' ? '✓' : '✗'} ${data.head.events} events in ${Math.round(performance.now() - started)} ms, trace ${data.head.hash}`;
         } catch (error) {
           status.textContent = `✗ ${(error as Error).message}`;

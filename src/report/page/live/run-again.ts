@@ -10,9 +10,12 @@ import { RunProbe } from '../../html/run-probe.ts';
 import { formatReplayCommand } from '../../replay-command.ts';
 import {
   compileScenario,
+  EXPECTATIONS_MET,
+  FAULTS_TOOK_EFFECT,
   parseSchedule,
   PROTOCOLS,
   runScenario,
+  type RunResult,
   type Scenario,
 } from '../../../scenario/index.ts';
 import type { Fault } from '../../../sim/index.ts';
@@ -24,9 +27,11 @@ const MAX_RERUN_MS = 2_000;
 export class LiveRunner {
   readonly scenario: Scenario;
   readonly #scenarioArgument: string;
+  readonly #seed: string;
   readonly #schedule: readonly Fault[] | null;
 
-  constructor({ scenarioText, scenarioFile, scenarioWord, scheduleText }: LiveData) {
+  constructor({ scenarioText, scenarioFile, scenarioWord, seed, scheduleText }: LiveData) {
+    this.#seed = seed;
     this.scenario = compileScenario(scenarioText, scenarioFile, PROTOCOLS);
     this.#scenarioArgument = scenarioWord;
     this.#schedule =
@@ -61,6 +66,19 @@ export class LiveRunner {
       prepare: probe.attach,
     });
     const reproduce = formatReplayCommand(this.#scenarioArgument, seed, without, result.hash);
-    return addCause(collectRun(result, probe, { reproduce }), result, { maxMs: MAX_RERUN_MS });
+    const change = without.length > 0 ? `Without ${without.join(' and ')}` : `With seed ${seed}`;
+    const shown =
+      without.length === 0 && seed === this.#seed ? result : withoutExpectations(result, change);
+    return addCause(collectRun(shown, probe, { reproduce }), shown, { maxMs: MAX_RERUN_MS });
   }
+}
+
+/** The claim and the expected results describe the original run, and not the reader's experiment. */
+function withoutExpectations(result: RunResult, change: string): RunResult {
+  const properties = result.properties
+    .filter(({ name }) => name !== EXPECTATIONS_MET && name !== FAULTS_TOOK_EFFECT)
+    .map((one) => (one.verdict === 'violated' ? one : { ...one, declared: 'holds' as const }));
+  const isViolated = properties.some(({ verdict }) => verdict === 'violated');
+  const title = `${change}, there is ${isViolated ? 'a' : 'no'} violation.`;
+  return { ...result, properties, scenario: { ...result.scenario, title, claim: '' } };
 }

@@ -104,6 +104,12 @@ export function findDroppingFault(model: RunModel, row: number): FaultData | nul
   return active.at(-1) ?? null;
 }
 
+/** Says why a message was dropped. The trace's own word for a fault on messages is `rule`. */
+export function describeDrop(model: RunModel, row: number): string {
+  const reason = Kind.DROP_REASONS[model.data.rows.a[row]!] ?? '';
+  return reason === 'rule' ? `fault ${findDroppingFault(model, row)?.id ?? ''}`.trim() : reason;
+}
+
 function couldDrop(
   model: RunModel,
   { kind, targets, links, startRow }: FaultData,

@@ -28,6 +28,8 @@ export class RunModel {
   readonly isSignal: Uint8Array;
   /** The 99th percentile of message latency. Slower messages are drawn thick. */
   readonly slowUs: number;
+  /** The lower quartile of message latency, which faults hardly change. It is at least 100 µs. */
+  readonly typicalLatencyUs: number;
   /** The end of the time axis: the end of the run or the latest timestamp, whichever is later. */
   readonly endUs: number;
 
@@ -51,7 +53,10 @@ export class RunModel {
         ? 1
         : 0,
     );
-    this.slowUs = this.#slowUs();
+    const latencies = this.#sampleLatenciesUs();
+    this.slowUs =
+      latencies.length < 20 ? Infinity : latencies[Math.floor(latencies.length * 0.99)]!;
+    this.typicalLatencyUs = Math.max(100, latencies[latencies.length >> 2] ?? 1_000);
     this.endUs = this.#endOfRun();
   }
 
@@ -79,16 +84,14 @@ export class RunModel {
     return this.data.rows.kind[this.outcomeRow[send]!] !== Kind.DROP;
   }
 
-  #slowUs(): number {
+  #sampleLatenciesUs(): number[] {
     const { kind, cause, timeUs } = this.data.rows;
     const delays: number[] = [];
     const step = Math.max(1, Math.floor(this.count / 20_000));
     for (let row = 0; row < this.count; row += step)
       if (kind[row] === Kind.DELIVER && cause[row]! >= 0)
         delays.push(timeUs[row]! - timeUs[cause[row]!]!);
-    if (delays.length < 20) return Infinity;
-    delays.sort((a, b) => a - b);
-    return delays[Math.floor(delays.length * 0.99)]!;
+    return delays.sort((a, b) => a - b);
   }
 
   /**

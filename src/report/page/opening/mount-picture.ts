@@ -5,9 +5,15 @@ import { createLoadPicture } from './load/load-picture.ts';
 import { createLockPicture } from './locks/lock-picture.ts';
 import { createLogPicture } from './logs/log-picture.ts';
 import type { CreatePicture, Picture } from './picture.ts';
+import { createTransactionPicture } from './transactions/transaction-picture.ts';
 
 /** The first picture that applies to a run is shown. */
-const PICTURES: readonly CreatePicture[] = [createLockPicture, createLoadPicture, createLogPicture];
+const PICTURES: readonly CreatePicture[] = [
+  createLockPicture,
+  createLoadPicture,
+  createLogPicture,
+  createTransactionPicture,
+];
 
 /** Mounts the opening picture. A comparison has none, because its headline describes two runs. */
 export function mountPicture(store: Store, isComparison: boolean): void {

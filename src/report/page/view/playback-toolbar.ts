@@ -185,7 +185,7 @@ const NO_ACTIONS = {
 };
 
 /** Creates a decorative icon. The button that contains it must provide an accessible label. */
-function createIcon(name: IconName): SVGSVGElement {
+export function createIcon(name: IconName): SVGSVGElement {
   const svg = document.createElementNS(SVG, 'svg');
   svg.setAttribute('viewBox', '0 0 16 16');
   svg.setAttribute('class', 'icon');

@@ -129,7 +129,11 @@ function renderLogs(logs: readonly NodeLog[], names: readonly string[]): HTMLEle
   );
 }
 
-function renderLogCell(log: NodeLog, index: number, conflicts: readonly number[]): HTMLElement {
+export function renderLogCell(
+  log: NodeLog,
+  index: number,
+  conflicts: readonly number[],
+): HTMLElement {
   const entry = entryAt(log, index);
   if (entry === undefined)
     return h(

@@ -1,0 +1,79 @@
+import { once } from 'node:events';
+import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+
+import { renderPlayground } from '../../report/index.ts';
+import { isBundled, selectScenarios } from '../inputs/find-scenarios.ts';
+import { CommandError, EXIT } from '../io/exit-codes.ts';
+import { print } from '../io/output.ts';
+import { catchSignals } from '../io/signals.ts';
+import { openInBrowser, writePage } from '../report/page-files.ts';
+import { collectPlayground } from '../report/playground-data.ts';
+
+export interface UiOptions {
+  readonly export?: string;
+  readonly port?: number;
+  readonly open: boolean;
+}
+
+const HOST = '127.0.0.1';
+/** A link to the playground keeps working for as long as the port stays the same. */
+const DEFAULT_PORT = 7480;
+const MAX_PORT = 65_535;
+
+/** Implements `splitbrain ui`, which serves or exports the playground. Returns the exit code. */
+export async function ui(paths: readonly string[], options: UiOptions): Promise<number> {
+  const named = selectScenarios(paths);
+  const bundled = named.find(({ file }) => isBundled(file));
+  if (bundled !== undefined)
+    throw new CommandError(
+      `${bundled.name} is always in the playground: run \`splitbrain ui\` and search for it`,
+    );
+  const render = (): string => renderPlayground(collectPlayground(named));
+  if (options.export !== undefined) {
+    const file = join(options.export, 'index.html');
+    writePage(file, render(), 'playground', '--export');
+    print(`Playground  ${file}  (open it in a browser, or copy it to any static host)`);
+    return EXIT.ok;
+  }
+  const server = createServer((request, response) => {
+    respond(request, response, render);
+  });
+  const url = `http://${HOST}:${await listen(server, options.port)}/`;
+  const signals = catchSignals();
+  print(`Playground  ${url}  (press Ctrl-C to stop)`);
+  if (options.open) openInBrowser(url);
+  await once(signals.signal, 'abort');
+  signals.release();
+  server.close().closeAllConnections();
+  return EXIT.ok;
+}
+
+/** Returns the port. If the default one is taken, the system chooses another. */
+async function listen(server: Server, port: number | undefined): Promise<number> {
+  if (port !== undefined && port > MAX_PORT)
+    throw new CommandError(`--port ${port}: expected a port from 0 to ${MAX_PORT}`);
+  try {
+    await once(server.listen(port ?? DEFAULT_PORT, HOST), 'listening');
+    return (server.address() as AddressInfo).port;
+  } catch (error) {
+    if (port === undefined) return listen(server, 0);
+    throw new CommandError(
+      `cannot use port ${port} (${(error as Error).message}): choose another with --port`,
+    );
+  }
+}
+
+/** Renders the page for each request, so that a reload shows the current scenario files. */
+function respond(
+  { url = '', headers }: IncomingMessage,
+  response: ServerResponse,
+  render: () => string,
+): void {
+  // A web site could otherwise read the project's scenarios through DNS rebinding.
+  if (!/^(?:127\.0\.0\.1|localhost)(?::\d+)?$/.test(headers.host ?? ''))
+    response.writeHead(403).end(`Open the playground at ${HOST} or localhost.`);
+  else if (url.split('?')[0] !== '/') response.writeHead(404).end('The playground is at /.');
+  else response.writeHead(200, { 'content-type': 'text/html; charset=utf-8' }).end(render());
+}

@@ -1,0 +1,24 @@
+import type { Searchable } from '../../search/index.ts';
+
+/** The data that `splitbrain ui` embeds in the playground's page. */
+export interface PlaygroundData {
+  readonly scenarios: readonly PlaygroundScenario[];
+  readonly guides: Readonly<Record<Language, readonly GuideTopic[]>>;
+}
+
+export type Language = 'en' | 'zh';
+
+export interface PlaygroundScenario extends Searchable {
+  /** The content of its file. */
+  readonly text: string;
+  /** Whether it comes from the user's project, and not from the package. */
+  readonly isOwn: boolean;
+}
+
+/** A heading of the scenario index, with the claims directly below it. */
+export interface GuideTopic {
+  readonly title: string;
+  readonly isSubtopic: boolean;
+  /** The scenarios of one claim are shown side by side. Their names have no family. */
+  readonly claims: { readonly text: string; readonly scenarios: readonly string[] }[];
+}

@@ -1,0 +1,174 @@
+// The work that the playground does in a web worker. Inputs and results are plain data.
+
+import { CONSISTENCIES } from '../../../../checker/index.ts';
+import type { BugDefinition, OperationRequest } from '../../../../protocols/index.ts';
+import {
+  compileSource,
+  PROTOCOLS,
+  runScenario,
+  type Scenario,
+} from '../../../../scenario/index.ts';
+import {
+  findFailure,
+  readSubject,
+  shrinkFoundFailure,
+  withExplicitFaults,
+  writeScenario,
+  type ScenarioDocument,
+} from '../../../../search/index.ts';
+import { RandomStream } from '../../../../sim/index.ts';
+import { omit } from '../../../../util/index.ts';
+import { collectRun } from '../../../html/collect-run.ts';
+import type { RunData, StateColumns } from '../../../html/report-data.ts';
+import { RunProbe } from '../../../html/run-probe.ts';
+import type { ValueList } from '../../../html/value-list.ts';
+import { formatReplayCommand } from '../../../replay-command.ts';
+import { formatCount, formatNumber } from '../../../text/format.ts';
+
+/** The text of a listed scenario with its name, or a scenario that the reader has changed. */
+export type Source =
+  { readonly name: string; readonly text: string } | { readonly document: ScenarioDocument };
+
+/** What the page knows about a scenario, besides its run. */
+export interface Setup {
+  readonly document: ScenarioDocument;
+  /** The same run as a basis for actions: it has explicit faults, and expects nothing. */
+  readonly editable: ScenarioDocument;
+  readonly durationUs: number;
+  /** An example of each operation that the clients can perform. */
+  readonly requests: readonly OperationRequest[];
+  readonly bugs: readonly Pick<BugDefinition, 'id' | 'mutation' | 'needs'>[];
+}
+
+/** A run with its lists as JSON, which crosses to the page faster than the objects do. */
+interface PackedRun extends Pick<RunData, 'head' | 'rows'> {
+  readonly states: Omit<StateColumns, 'deltas'>;
+  readonly payloads: string;
+  readonly deltas: string;
+}
+
+/** A full trace takes about 1 kB of memory for each event. */
+const MAX_EVENTS = 200_000;
+const MAX_SEARCH_RUNS = 2_000;
+const MAX_SEARCH_MS = 40_000;
+const MAX_SHRINK_MS = 10_000;
+const EXAMPLE_VALUES: Readonly<Record<string, unknown>> = {
+  write: 2,
+  cas: [1, 2],
+  add: 1,
+  append: 'a',
+};
+
+export const JOBS = {
+  run(source: Source): { readonly setup: Setup; readonly run: PackedRun; readonly runMs: number } {
+    const startMs = performance.now();
+    // The command line compiles the saved file in the same way, which gives the same hash.
+    const { document, scenario } =
+      'text' in source
+        ? compileSource(source.text, source.name, PROTOCOLS)
+        : compileSource(source.document, 'scenario', PROTOCOLS);
+    const probe = new RunProbe();
+    const seed = scenario.defaultSeed;
+    const result = runScenario(scenario, {
+      seed,
+      trace: 'full',
+      prepare: probe.attach,
+      ...(scenario.maxEvents > MAX_EVENTS && { untilEvent: MAX_EVENTS }),
+    });
+    if (result.events >= MAX_EVENTS)
+      throw new RangeError(
+        `This run exceeds the playground's limit of ${formatNumber(MAX_EVENTS)} events. Shorten it, or use \`splitbrain report\`.`,
+      );
+    const file = 'text' in source ? source.name : `${document.name}.yaml`;
+    const { head, rows, payloads, states } = collectRun(result, probe, {
+      reproduce: formatReplayCommand(file, seed, [], result.hash),
+    });
+    const runMs = performance.now() - startMs;
+    return {
+      setup: {
+        document,
+        editable: withoutExpectations(withExplicitFaults(document, result.schedule)),
+        durationUs: scenario.durationUs,
+        requests: listRequests(scenario),
+        bugs: scenario.subject.bugs.map(({ id, mutation, needs }) => ({ id, mutation, needs })),
+      },
+      run: {
+        head,
+        rows,
+        states: omit(states, 'deltas'),
+        payloads: toJson(payloads),
+        deltas: toJson(states.deltas),
+      },
+      runMs,
+    };
+  },
+
+  format: (document: ScenarioDocument): string => writeScenario(document),
+
+  /** Returns a shrunk failure, or no document if every run passed. */
+  search(
+    input: { readonly document: ScenarioDocument; readonly campaigns: readonly string[] },
+    report: (progress: string) => void,
+  ): { readonly document?: ScenarioDocument; readonly summary: string } {
+    const campaigns = input.campaigns.map((text) => readSubject(text, 'campaign'));
+    const search = findFailure(
+      readSubject(withoutExpectations(input.document), 'scenario'),
+      campaigns,
+    );
+    const deadlineMs = performance.now() + MAX_SEARCH_MS;
+    for (let runs = 1; ; runs += 1) {
+      const found = search.next().value;
+      if (found !== null) {
+        report(`Run ${runs} failed. Shrinking it…`);
+        const document = withoutExpectations(shrinkFoundFailure(found, MAX_SHRINK_MS));
+        const size =
+          document.nemesis === undefined
+            ? `, and was shrunk to ${formatCount(document.faults?.length ?? 0, 'fault')}`
+            : '';
+        return { document, summary: `Run ${runs} failed${size}.` };
+      }
+      if (runs >= MAX_SEARCH_RUNS || performance.now() > deadlineMs)
+        return { summary: `No failure was found in ${formatCount(runs, 'run')}.` };
+      report(`Searching: ${formatCount(runs, 'run')} without a failure…`);
+    }
+  },
+};
+
+/** The title, the claim and the expected results describe the scenario only as it was written. */
+function withoutExpectations(document: ScenarioDocument): ScenarioDocument {
+  // A consistency level is checked only if it is declared.
+  const levels = CONSISTENCIES.filter((name) => document.properties?.[name] !== undefined);
+  const name = document.name.replace(/-edited$/, '');
+  return {
+    ...omit(document, 'claim', 'source', 'baseline', 'tags', 'require', 'properties'),
+    name: `${name}-edited`,
+    title: `${name}, edited`,
+    // These claims are instructions, which the reader still needs after the first action.
+    ...(document.tags?.includes('playground') === true && {
+      title: document.title,
+      claim: document.claim,
+      tags: document.tags,
+    }),
+    ...(levels.length > 0 && {
+      properties: Object.fromEntries(levels.map((level) => [level, 'holds'] as const)),
+    }),
+  };
+}
+
+function listRequests({ subject, config, script, workload }: Scenario): OperationRequest[] {
+  const stream = new RandomStream('1', 'playground/requests/examples');
+  return subject.operations
+    .filter((f) => (subject.unfit?.(config, f) ?? null) === null)
+    .map((f) => {
+      const key = script.find((step) => step.f === f)?.key ?? workload?.keyNames?.[0] ?? 'x';
+      return {
+        f,
+        key,
+        value: subject.valueFor?.(f, key, [key, 'y'], stream) ?? EXAMPLE_VALUES[f] ?? null,
+      };
+    });
+}
+
+function toJson({ count, at }: ValueList): string {
+  return JSON.stringify(Array.from({ length: count }, (_, index) => at(index)));
+}

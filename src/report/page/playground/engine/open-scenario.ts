@@ -1,0 +1,26 @@
+import { createValueList, type ValueList } from '../../../html/value-list.ts';
+import { OpenRun } from '../../app/open-run.ts';
+import type { JOBS, Setup, Source } from './jobs.ts';
+
+/** A scenario and its run. */
+export interface OpenScenario extends Setup {
+  readonly source: Source;
+  readonly run: OpenRun;
+  /** The time that the worker needed for the run. */
+  readonly runMs: number;
+}
+
+export function openScenario(
+  source: Source,
+  { setup, run, runMs }: ReturnType<typeof JOBS.run>,
+): OpenScenario {
+  const { head, rows, payloads, states, deltas } = run;
+  const parse = (json: string): ValueList => createValueList(JSON.parse(json) as unknown[]);
+  const data = {
+    head,
+    rows,
+    payloads: parse(payloads),
+    states: { ...states, deltas: parse(deltas) },
+  };
+  return { ...setup, source, run: new OpenRun(data), runMs };
+}

@@ -1,0 +1,86 @@
+// A link names listed scenarios (`#run=a&run=b`), or holds them as compressed JSON (`#data=...`).
+// It is only ever validated as a scenario of a built-in protocol, and can refer to no code.
+
+import type { ScenarioDocument } from '../../../search/index.ts';
+import { isMapping } from '../../../util/index.ts';
+import type { PlaygroundScenario } from '../../html/playground-data.ts';
+import { decodeBase64, inflate } from '../data/unpack-text.ts';
+import type { Source } from './engine/jobs.ts';
+
+const MAX_LINK_LENGTH = 16_000;
+const MAX_JSON_BYTES = 200_000;
+const MAX_SCENARIOS = 4;
+const TOO_LARGE = `A link can have up to ${MAX_LINK_LENGTH} characters and ${MAX_JSON_BYTES / 1_000} kB of scenarios, and this one has more. Share the saved file instead.`;
+
+export function formatRunLink(names: readonly string[]): string {
+  return `#${names.map((name) => `run=${encodeURIComponent(name).replaceAll('%2F', '/')}`).join('&')}`;
+}
+
+/** @throws RangeError if the link would be too large to open. */
+export async function formatDataLink(
+  documents: readonly ScenarioDocument[],
+  atUs: number,
+): Promise<string> {
+  const json = new Blob([JSON.stringify(documents)]);
+  const packed = await new Response(
+    json.stream().pipeThrough(new CompressionStream('deflate-raw')),
+  ).arrayBuffer();
+  const base64 = btoa(
+    Array.from(new Uint8Array(packed), (byte) => String.fromCharCode(byte)).join(''),
+  );
+  const hash = `#data=${base64.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '')}&at=${Math.floor(atUs)}`;
+  if (hash.length > MAX_LINK_LENGTH || json.size > MAX_JSON_BYTES) throw new RangeError(TOO_LARGE);
+  return hash;
+}
+
+/**
+ * Returns the scenarios of a link, and the moment at which to show them. The guide has none.
+ * @throws Error with a message for the reader.
+ */
+export async function parseLink(
+  hash: string,
+  listed: readonly PlaygroundScenario[],
+): Promise<{ readonly sources: readonly Source[]; readonly atUs: number | null }> {
+  if (hash.length > MAX_LINK_LENGTH) throw new RangeError(TOO_LARGE);
+  const parts = new URLSearchParams(hash.slice(1));
+  const [data, at] = [parts.get('data'), parts.get('at')];
+  if (
+    [...parts.keys()].some((key) => !['run', 'data', 'at', 'lang'].includes(key)) ||
+    !/^\d{1,15}$/.test(at ?? '0')
+  )
+    throw new Error('This is not a link to a scenario. Check that all of it was copied.');
+  const sources =
+    data === null
+      ? parts.getAll('run').map((name) => findScenario(name, listed))
+      : await decode(data);
+  if (sources.length > MAX_SCENARIOS)
+    throw new RangeError(
+      `This link has ${sources.length} scenarios, and up to ${MAX_SCENARIOS} can be shown together.`,
+    );
+  return { sources, atUs: at === null ? null : Number(at) };
+}
+
+function findScenario(name: string, listed: readonly PlaygroundScenario[]): PlaygroundScenario {
+  const found =
+    listed.find((one) => one.name === name) ?? listed.find((one) => one.name.endsWith(`/${name}`));
+  if (found === undefined)
+    throw new Error(`This playground has no scenario "${name}". Search for it below.`);
+  return found;
+}
+
+async function decode(data: string): Promise<Source[]> {
+  let documents: unknown;
+  try {
+    const bytes = await inflate(decodeBase64(data.replaceAll('-', '+').replaceAll('_', '/')));
+    if (bytes.length > MAX_JSON_BYTES) throw new RangeError(TOO_LARGE);
+    documents = JSON.parse(new TextDecoder().decode(bytes));
+  } catch (error) {
+    if (error instanceof RangeError) throw error;
+  }
+  if (!Array.isArray(documents) || documents.length === 0 || !documents.every(isMapping))
+    throw new Error('This link is damaged. Check that all of it was copied.');
+  // The reader may save the scenario, and the command line would load the file that it names.
+  if (documents.some((one) => Object.keys(one).some((key) => /file|service|compose/i.test(key))))
+    throw new Error('This link refers to code. The playground runs only built-in protocols.');
+  return documents.map((document) => ({ document: document as ScenarioDocument }));
+}

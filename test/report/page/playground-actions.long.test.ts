@@ -1,0 +1,111 @@
+import { readFileSync } from 'node:fs';
+
+import { expect, test } from 'vitest';
+
+import { Edit } from '../../../src/report/page/playground/actions.ts';
+import { JOBS } from '../../../src/report/page/playground/engine/jobs.ts';
+import { openScenario } from '../../../src/report/page/playground/engine/open-scenario.ts';
+import {
+  findRowAt,
+  listCuts,
+  listFlights,
+  listHolds,
+} from '../../../src/report/page/playground/moment.ts';
+import { compileScenario, PROTOCOLS, runScenario } from '../../../src/scenario/index.ts';
+import { listScenarioFiles } from '../../../src/search/index.ts';
+import { Kind, RandomStream } from '../../../src/sim/index.ts';
+import { IS_FULL_RUN } from '../../support/full-run.ts';
+
+const FILES = listScenarioFiles();
+const SAMPLE = FILES.filter(
+  ({ name }, index) => !name.includes('throughput') && (IS_FULL_RUN || index % 25 === 0),
+);
+
+const open = (source) => openScenario(source, JOBS.run(source));
+const readText = (name: string): string =>
+  readFileSync(FILES.find((one) => one.name === name)!.file, 'utf8');
+const openBundled = (name: string) => open({ name, text: readText(name) });
+
+function listMessagesBefore({ run: { model } }, timeUs: number): string[] {
+  const { kind } = model.data.rows;
+  return [...kind.keys()]
+    .filter((row) => kind[row] === Kind.DELIVER && model.timeUs(row) < timeUs)
+    .map((row) => `${model.timeUs(row)} ${model.messageType(row)}`);
+}
+
+test.for(SAMPLE)(
+  'random actions on $name keep the past, and replay from the saved file',
+  ({ name, file }) => {
+    const random = new RandomStream(name, 'test/playground/actions');
+    let scenario = open({ name, text: readFileSync(file, 'utf8') });
+    for (let count = 0; count < 4; count += 1) {
+      const { model } = scenario.run;
+      const timeUs = model.timeUs(random.below(model.count));
+      const [node, ...peers] = random.shuffle([...model.names.keys()]);
+      const [flight] = listFlights(model, timeUs).filter(({ isLost }) => !isLost);
+      const { f, key, value } = random.pick(scenario.requests);
+      const client = model.data.head.nodes.find(({ kind }) => kind === 'client')?.name ?? 'c1';
+      const edit = new Edit(scenario, timeUs);
+      random.pick([
+        () => edit.hold(random.pick(['kill', 'pause']), node),
+        () => edit.release(node),
+        () => peers.length > 0 && edit.cut(node, peers.slice(0, 2)),
+        () => edit.heal(node, peers.slice(0, 2)),
+        () => flight && edit.intercept(flight, random.pick([null, 100_000])),
+        () => edit.request({ client, do: f, key, ...(value !== null && { value }) }),
+      ])();
+      const next = open({ document: edit.document });
+      const pastUs = Math.min(flight?.startUs ?? timeUs, scenario.durationUs);
+      expect(listMessagesBefore(next, pastUs)).toEqual(listMessagesBefore(scenario, pastUs));
+      scenario = next;
+    }
+    const saved = compileScenario(JOBS.format(scenario.document), 'saved.yaml', PROTOCOLS);
+    expect(runScenario(saved, { seed: saved.defaultSeed }).hash).toBe(
+      scenario.run.model.data.head.hash,
+    );
+  },
+);
+
+function act(scenario, timeUs: number, change: (edit: Edit) => Edit) {
+  return open({ document: change(new Edit(scenario, timeUs)).document });
+}
+
+test('healing one link of a partition leaves the others cut', () => {
+  const cut = act(openBundled('playground-raft'), 1_000_000, (edit) => edit.cut(0, [1, 2]));
+  const { model } = act(cut, 2_000_000, (edit) => edit.heal(0, [1])).run;
+  expect(
+    listCuts(model, 2_500_000)
+      .flatMap(({ links }) => links)
+      .map(String)
+      .sort(),
+  ).toEqual(['0,2', '2,0']);
+});
+
+test('restarting one node of a fault leaves the others down', () => {
+  const faults = [{ id: 'both', at: '1s', kind: 'kill', target: ['n1', 'n2'], for: '2s' }];
+  const killed = open({ document: { ...openBundled('playground-raft').editable, faults } });
+  const { model, states } = act(killed, 2_000_000, (edit) => edit.release(0)).run;
+  const isDown = (timeUs: number): boolean[] =>
+    [0, 1].map((node) => states.at(node, findRowAt(model, timeUs)).look.tone === 'down');
+  expect([isDown(2_000_002), isDown(3_000_000)]).toEqual([
+    [false, true],
+    [false, false],
+  ]);
+});
+
+test('an action after the fault phase takes effect, and does not revive a healed fault', () => {
+  const paused = act(openBundled('playground-raft'), 1_000_000, (edit) => edit.hold('pause', 0));
+  const { endUs } = paused.run.model;
+  const { model } = act(paused, endUs, (edit) => edit.hold('kill', 1)).run;
+  expect([0, 1].map((node) => listHolds(model, endUs + 2, node).length)).toEqual([0, 1]);
+});
+
+test('a message can be delayed, and then dropped', () => {
+  const findVote = ({ run }) => listFlights(run.model, 95_000).find(({ from }) => from === 1)!;
+  const original = openBundled('playground-2pc');
+  const delayed = act(original, 95_000, (edit) => edit.intercept(findVote(original), 100_000));
+  expect(findVote(delayed).endUs).toBe(findVote(original).endUs + 100_000);
+  expect(
+    findVote(act(delayed, 95_000, (edit) => edit.intercept(findVote(delayed), null))).isLost,
+  ).toBe(true);
+});
