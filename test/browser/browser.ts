@@ -77,7 +77,8 @@ export class Browser {
     if (options.init !== undefined) await page.addInitScript(options.init);
     await page.goto(`${url}${options.hash ?? ''}`);
     await page.waitForFunction(
-      () => '__r' in window || document.querySelector('.failure') !== null,
+      () =>
+        '__r' in window || '__playground' in window || document.querySelector('.failure') !== null,
     );
     return { page, errors, requests };
   }

@@ -64,6 +64,15 @@ describe('a live report', () => {
     expect(await page.getByTestId('cli-text').textContent()).toContain(without.hash.slice(0, 8));
   });
 
+  it('passes once the cause of an expected failure is switched off', async () => {
+    const { page } = await browser.open(await reports.write('showcase', ['showcase', '--live']));
+    await page.locator('input[data-fault="cut"]').uncheck();
+    await page.locator('#live-run').click();
+    await page.locator('.badge.holds').waitFor();
+    expect(await page.getByTestId('headline').textContent()).toContain('Without cut');
+    expect(await page.locator('#claim').isVisible()).toBe(false);
+  });
+
   it('embeds the simulator, all protocols and the scenario in less than 1 MB', () => {
     expect(statSync(reports.workshop.path('live.html')).size).toBeLessThan(1_000_000);
   });

@@ -121,3 +121,41 @@ describe('the lock picture', () => {
     expect(await page.locator('#opening > svg .fault').count()).toBeGreaterThan(3);
   });
 });
+
+describe('the picture of a transaction', () => {
+  it.for<[string, RegExp]>([
+    [
+      '2pc-coordinator-crash-in-window',
+      /Prepare.*Vote yes.*crash.*Decision abort.*retries.*x 100 → 93/s,
+    ],
+    [
+      'tcc-seed-cancel-only-succeeded',
+      /x 100.*Try.*TryReply.*lost \(fault.*Cancel.*reserved x -30/s,
+    ],
+    ['mq-reliable-delivery', /SendHalf.*x 100 → 70.*EndTx commit.*x 0 → 30.*duplicate/s],
+    ['saga-out-of-stock', /Action 1.*refused.*Compensate/s],
+  ])('shows the messages, faults and balances of %s', async ([scenario, content]) => {
+    const page = await openPicture(scenario);
+    expect(await page.getByTestId('opening').textContent()).toMatch(content);
+  });
+
+  it('opens a failure of a campaign on its shrunk run, without the claim', async () => {
+    const args = 'fuzz tcc-defaults --set bug=empty-rollback-refused --seeds 1 --json'.split(' ');
+    const { stdout } = await reports.cli(args);
+    const [{ hash, file }] = JSON.parse(stdout).shrunk;
+    const { page } = await browser.open(
+      await reports.write('shrunk', [reports.workshop.write('fuzz.json', stdout)]),
+    );
+    expect(await page.locator('.bucket').innerText()).toContain(file);
+    await page.getByRole('button', { name: 'Show this failure' }).click();
+    expect(await callHook(page, 'facts().hash')).toBe(hash);
+    await expect
+      .poll(() => page.getByTestId('opening').textContent())
+      .toContain('CancelReply refused');
+    expect(await page.locator('#claim').isVisible()).toBe(false);
+    const [command] = /(?<=npx splitbrain )replay.*/.exec(
+      (await page.getByTestId('cli-text').textContent())!,
+    )!;
+    expect(await reports.cli(command.split(' '))).toMatchObject({ code: 1, stderr: '' });
+  });
+});

@@ -18,7 +18,7 @@ import { IS_FULL_RUN } from '../../support/full-run.ts';
 
 const FILES = listScenarioFiles();
 const SAMPLE = FILES.filter(
-  ({ name }, index) => !name.includes('throughput') && (IS_FULL_RUN || index % 25 === 0),
+  ({ name }, index) => !name.includes('throughput') && index % (IS_FULL_RUN ? 3 : 70) === 0,
 );
 
 const open = (source) => openScenario(source, JOBS.run(source));

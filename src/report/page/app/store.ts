@@ -10,7 +10,7 @@ type Listener = (state: ViewState, before: ViewState) => void;
 export class Store {
   #state: ViewState;
   readonly #runs: (OpenRun | undefined)[] = [];
-  #data: readonly RunData[];
+  readonly #data: readonly RunData[];
   readonly #listeners: Listener[] = [];
   #drawn: ViewState;
   #scheduled = false;
@@ -54,10 +54,9 @@ export class Store {
     return (this.#runs[run] ??= new OpenRun(this.#data[run]!));
   }
 
-  /** Replaces a run after a live report has rerun the scenario. */
-  replace(run: number, data: RunData): void {
-    this.#data = this.#data.map((old, index) => (index === run ? data : old));
-    this.#runs[run] = undefined;
+  /** Replaces a run after the page has rerun the scenario. */
+  replace(run: number, opened: OpenRun): void {
+    this.#runs[run] = opened;
     const { tab, axis } = this.#state;
     this.#state = { ...this.#initial(run), tab, axis: axis === 'rank' ? 'time' : axis };
     this.#schedule();

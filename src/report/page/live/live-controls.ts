@@ -1,5 +1,6 @@
 import type { ReportData } from '../../html/report-data.ts';
 import { describeFault } from '../../text/describe-fault.ts';
+import { OpenRun } from '../app/open-run.ts';
 import type { Store } from '../app/store.ts';
 import { byId, h, replace, escapeControls } from '../view/dom.ts';
 import { LiveRunner } from './run-again.ts';
@@ -50,7 +51,7 @@ export function mountLive({ live }: ReportData, store: Store): void {
         try {
           const started = performance.now();
           const data = runner.run(seed.value, without);
-          store.replace(store.state.run, data);
+          store.replace(store.state.run, new OpenRun(data));
           status.textContent = `${data.head.outcome === 'passed' ? '✓' : '✗'} ${data.head.events} events in ${Math.round(performance.now() - started)} ms, trace ${data.head.hash}`;
         } catch (error) {
           status.textContent = `✗ ${(error as Error).message}`;

@@ -3,7 +3,7 @@
 
 import { writeDuration, type FaultEntry } from '../../../scenario/index.ts';
 import type { ScenarioDocument } from '../../../search/index.ts';
-import { getFaultDefinition, Kind } from '../../../sim/index.ts';
+import { Kind } from '../../../sim/index.ts';
 import { groupBy, omit } from '../../../util/index.ts';
 import type { FaultData } from '../../html/report-data.ts';
 import type { RunModel } from '../model/run-model.ts';
@@ -184,9 +184,7 @@ export class Edit {
 
   #end(id: string, atUs: number): void {
     this.#faults = this.#faults.map((fault) =>
-      fault.id === id && getFaultDefinition(fault.kind).atOnce !== true
-        ? { ...omit(fault, 'for'), until: writeDuration(atUs) }
-        : fault,
+      fault.id === id ? { ...omit(fault, 'for'), until: writeDuration(atUs) } : fault,
     );
   }
 

@@ -43,7 +43,7 @@ export function embedReport(bench: Workbench, theme: Theme): void {
     const { model } = scenario.run;
     isUpdating = true;
     byId('page').hidden = false;
-    if (scenario !== shown) store?.replace(0, model.data);
+    if (scenario !== shown) store?.replace(0, scenario.run);
     store ??= mount(scenario);
     const row = findRowAt(model, player.timeUs);
     // Several events can share a time, and the reader may have selected any of them.

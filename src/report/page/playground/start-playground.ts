@@ -43,8 +43,10 @@ export function startPlayground(data: PlaygroundData): void {
   bench.listen(() => {
     const isOpen = bench.scenarios.length > 0;
     desk.classList.toggle('compared', bench.scenarios.length > 1);
+    desk.inert = !isOpen;
     desk.setAttribute('aria-busy', String(bench.task !== null));
-    if (isOpen === guide.hidden) return;
+    // The guide does not flash up between two scenarios.
+    if (isOpen === guide.hidden || (!isOpen && bench.task !== null)) return;
     if (isOpen) guideScrollPx = scrollY;
     guide.hidden = translation.hidden = isOpen;
     desk.hidden = !isOpen;

@@ -122,14 +122,14 @@ export class Stage {
   }
 
   #createLabel(flight: Flight): HTMLElement {
-    const { model, repeated } = this.#run;
+    const { model } = this.#run;
     const { row, from, to, isLost } = flight;
     const text = escapeControls(labelMessage(model, row));
     const select = (): void => {
       this.#select(from, flight);
     };
     const attributes = {
-      class: `flight ${isLost ? 'lost' : repeated[row] === 1 ? 'repeated' : ''}`,
+      class: isLost ? 'flight lost' : 'flight',
       'aria-label': `${text} from ${model.names[from]!} to ${model.names[to]!}${isLost ? ', lost' : ''}`,
       // A moving label may have left the pointer by the end of a click.
       onpointerdown: select,
