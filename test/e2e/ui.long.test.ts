@@ -46,3 +46,9 @@ test('ui --export names the files that it leaves out, and rejects options of the
     '--port',
   );
 });
+
+test('report --live warns that the page cannot run a custom protocol', () => {
+  const file = join(import.meta.dirname, '../../examples/raft-vote-denied.mjs');
+  const { code, stderr } = workshop.spawned(['report', file, '--live', '-o', 'own.html']);
+  expect([code, stderr]).toEqual([0, expect.stringContaining('--live')]);
+});

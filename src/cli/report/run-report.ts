@@ -21,6 +21,9 @@ import {
 } from '../../report/index.ts';
 import {
   getOutcome,
+  getProtocolFile,
+  hasServices,
+  PROTOCOLS,
   recordCallSites,
   runScenario,
   type RunResult,
@@ -34,6 +37,8 @@ import { shrinkSchedule } from './shrunk-schedule.ts';
 
 /** Simulated duration from which a second thread is worth its startup time. */
 const MIN_THREADED_DURATION_US = 100_000_000;
+const NOT_LIVE =
+  'warning: --live embeds only the built-in protocols, so this report cannot rerun your code.';
 
 /** The contents of a report, before rendering. */
 export interface ReportParts {
@@ -145,12 +150,13 @@ export async function buildRunReport(arg: string, options: ReportOptions): Promi
   const { head } = difference === null ? addCause(reported.data, reported.result) : reported.data;
   const data = { ...reported.data, head: { ...head, schedule: { ...head.schedule, shrunk } } };
   const { scenario, seed } = opened;
+  const isLive = options.live === true && runsInBrowser(opened);
   return {
     data: {
       title: `${scenario.name}, seed ${seed} - splitbrain`,
       runs: [data, ...(difference?.others ?? [])],
       divergence: difference?.divergence ?? null,
-      live: options.live === true ? createLiveData(opened) : null,
+      live: isLive ? createLiveData(opened) : null,
     },
     file:
       opened.folder === null
@@ -161,7 +167,10 @@ export async function buildRunReport(arg: string, options: ReportOptions): Promi
           )
         : join(opened.folder, 'report.html'),
     nondeterministic: difference !== null,
-    warnings: difference?.text ?? [],
+    warnings: [
+      ...(difference?.text ?? []),
+      ...(options.live === true && !isLive ? [NOT_LIVE] : []),
+    ],
   };
 }
 
@@ -235,6 +244,14 @@ function shrinkCommand({ folder, scenario, seed }: OpenedRun): string {
         formatProtocolOption(scenario.subject.name, scenario.file, sharedPath)
       : quoteShellArgument(sharedPath(folder));
   return `npx splitbrain report ${what} --shrink`;
+}
+
+function runsInBrowser({ scenario, scenarioText }: OpenedRun): boolean {
+  return (
+    !hasServices(scenarioText) &&
+    Object.hasOwn(PROTOCOLS, scenario.subject.name) &&
+    getProtocolFile(scenario.subject.name) === null
+  );
 }
 
 function createLiveData({ scenario, scenarioText, seed, schedule }: OpenedRun): LiveData {

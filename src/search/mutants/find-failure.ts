@@ -11,6 +11,7 @@ import {
 import { shrinkProtocol } from '../shrink/shrink-protocol.ts';
 import { MAX_RUNS, Trials } from '../shrink/trials.ts';
 import { directedDocument } from '../strategies/directed.ts';
+import { selectBaseScenarios } from './base-scenarios.ts';
 
 interface FoundFailure {
   readonly subject: Subject;
@@ -21,11 +22,11 @@ interface FoundFailure {
 /**
  * Runs a scenario with one seed after another, and yields null for each run that passes. The runs
  * take turns: as written, with random faults and requests, and in the setup of its planted bug.
- * @param campaigns The scenarios of this protocol in which `mutants` searches for planted bugs.
+ * @param bundled The bundled scenarios, of which some are suited to a search for planted bugs.
  */
 export function* findFailure(
   subject: Subject,
-  campaigns: readonly Subject[],
+  bundled: readonly Subject[],
 ): Generator<FoundFailure | null, never> {
   const written = omit(subject.document, 'require');
   const { bug } = written;
@@ -33,11 +34,13 @@ export function* findFailure(
   const generators = [
     () => written,
     ...listRandomized(withDocument(subject, written)).map((document) => () => document),
-    ...(bug === undefined ? [] : campaigns).map((base) => (seed: string) => ({
-      ...directedDocument(base, setup, seed),
-      name: written.name,
-      bug,
-    })),
+    ...(bug === undefined ? [] : selectBaseScenarios(bundled, getRunSubject(subject).name)).map(
+      (base) => (seed: string) => ({
+        ...directedDocument(base, setup, seed),
+        name: written.name,
+        bug,
+      }),
+    ),
   ];
   for (let run = 0; ; run += 1) {
     const seed = run === 0 ? (written.seed ?? '1') : String(run + 1);

@@ -12,6 +12,7 @@ import { DEFAULT_PLAN } from '../campaign/seed-runner.ts';
 import { CampaignError } from '../campaign/seeds.ts';
 import { listViolations } from '../campaign/signature.ts';
 import { StateLock } from '../campaign/state-lock.ts';
+import { isCampaign, selectBaseScenarios } from './base-scenarios.ts';
 import type { BugSearchResult, SearchStrategy, BugSearchTask } from './bug-search.ts';
 import { SearchCheckpoint } from './search-checkpoint.ts';
 
@@ -93,7 +94,7 @@ export async function runMutationTests(options: MutationTestOptions): Promise<Mu
   const startMs = performance.now();
   const targets = selectBugs(options);
   const names = [...new Set(targets.map(({ protocol }) => protocol))];
-  const bases = names.flatMap((name) => selectBaseScenarios(name, options));
+  const bases = names.flatMap((name) => requireBaseScenarios(name, options));
   const tasks = plan(options, targets, bases);
   const stateFile = options.stateFile ?? null;
   const lock = stateFile === null ? null : StateLock.take(stateFile);
@@ -142,34 +143,19 @@ export async function runMutationTests(options: MutationTestOptions): Promise<Mu
 }
 
 /**
- * Selects the scenarios to search with: those without a planted bug or an expected violation,
- * narrowed to the tag `campaign` if any has it. If there are none, only the bugs' scripted
- * scenarios run.
- * @throws CampaignError if there are none and the protocol was requested by name.
+ * Without a scenario to search with, only the bugs' scripted scenarios run.
+ * @throws CampaignError if there is none and the protocol was requested by name.
  */
-function selectBaseScenarios(
+function requireBaseScenarios(
   protocol: string,
   { subjects, names }: MutationTestOptions,
 ): Subject[] {
-  const matching = subjects.filter(
-    ({ document: { protocol: name, bug, properties, tags = [] } }) =>
-      name === protocol &&
-      bug === undefined &&
-      // These scenarios only show that the defaults pass. Bugs need scenarios with more features
-      // enabled.
-      !tags.includes('defaults') &&
-      !Object.values(properties ?? {}).includes('violated'),
-  );
+  const matching = selectBaseScenarios(subjects, protocol);
   if (matching.length === 0 && names.includes(protocol))
     throw new CampaignError(
       `${protocol} has no scenario to search with: write one without a planted bug, and tag it "campaign"`,
     );
-  const tagged = matching.filter(isTagged);
-  return tagged.length > 0 ? tagged : matching;
-}
-
-function isTagged({ document }: Subject): boolean {
-  return (document.tags ?? []).includes('campaign');
+  return matching;
 }
 
 interface Target {
@@ -208,7 +194,7 @@ function plan(
 ): BugSearchTask[] {
   const tasks: BugSearchTask[] = [];
   const names = new Set(bases.map(({ document }) => document.protocol));
-  const swarmed = new Set(bases.filter(isTagged).map(({ document }) => document.protocol));
+  const swarmed = new Set(bases.filter(isCampaign).map(({ document }) => document.protocol));
   const getSharedOptions = (
     protocol: string,
   ): Pick<BugSearchTask, 'kind' | 'protocol' | 'budget' | 'swarm' | 'setups'> => ({

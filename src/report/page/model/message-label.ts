@@ -2,16 +2,25 @@ import type { RunModel } from './run-model.ts';
 
 /** The fields that say which way a message decides. */
 const DECISIONS = ['vote', 'outcome', 'verdict', 'standing', 'status'];
+const MAX_REPLY_LENGTH = 10;
 
 /** Names a message by its type, its step and its decision, such as `Vote yes` or `Action 2`. */
 export function labelMessage(model: RunModel, row: number): string {
   const fields = Object(model.payload(row)) as Readonly<Record<string, unknown>>;
-  const { type, step, ok, granted, success } = fields;
+  const { type, step, ok, granted, success, reply } = fields;
+  if (type === 'RedisReply') return `Reply ${labelRedisReply(reply)}`;
   const decision = DECISIONS.map((name) => fields[name]).find(
     (one) => typeof one === 'string' && one !== 'ok',
   );
   const refusal = [ok, granted, success].includes(false) ? 'refused' : undefined;
   return [type, typeof step === 'number' ? step + 1 : undefined, decision ?? refusal]
     .filter((word) => word !== undefined)
+    .map(String)
     .join(' ');
+}
+
+function labelRedisReply(reply: unknown): string {
+  if (reply === null) return 'nil';
+  const [first]: unknown[] = typeof reply === 'object' ? Object.values(reply) : [reply];
+  return String(first).split(' ')[0]!.slice(0, MAX_REPLY_LENGTH);
 }

@@ -5,6 +5,8 @@ import { findKeyRows, findRowAt, listFlights } from './moment.ts';
 const FLIGHT_MS = 500;
 /** The longest pause between two events. A lease lasts as long as thousands of messages. */
 const IDLE_MS = 120;
+/** The animation waits after a key event, so that the reader can read its caption and react. */
+const CAPTION_MS = 600;
 const HEARTBEAT_SPEEDUP = 4;
 /** A frame takes longer than this only if the page was hidden or busy. */
 const MAX_FRAME_MS = 100;
@@ -19,6 +21,7 @@ export class Player {
   runs: readonly OpenRun[] = [];
   speed = 1;
   #timeUs = 0;
+  #waitMs = 0;
   #frame: number | null = null;
   readonly #onChange: () => void;
 
@@ -42,6 +45,7 @@ export class Player {
   seek(timeUs: number): void {
     if (this.#frame !== null) cancelAnimationFrame(this.#frame);
     this.#frame = null;
+    this.#waitMs = 0;
     this.#timeUs = Math.floor(Math.min(Math.max(0, timeUs), this.endUs));
     this.#onChange();
   }
@@ -75,15 +79,22 @@ export class Player {
 
   /** Moves to the previous or the next mark, fault, request or result. */
   skip(direction: 1 | -1): void {
+    this.seek(this.#findKeyEventUs(direction));
+  }
+
+  #findKeyEventUs(direction: 1 | -1): number {
     const times = this.runs.flatMap(({ model }) => {
       const { last, next } = findKeyRows(model, this.#timeUs - Number(direction < 0), 1);
       const row = direction > 0 ? next : last[0];
       return row === undefined ? [] : [model.timeUs(row)];
     });
-    this.seek(direction > 0 ? Math.min(...times) : Math.max(...times));
+    return direction > 0 ? Math.min(...times) : Math.max(...times);
   }
 
   #advance(elapsedMs: number): void {
+    this.#waitMs -= elapsedMs;
+    if (this.#waitMs > 0) return;
+    const keyEventUs = this.#findKeyEventUs(1);
     for (
       let leftMs = elapsedMs, events = 0;
       events < MAX_EVENTS_PER_FRAME && this.#timeUs < this.endUs;
@@ -94,7 +105,8 @@ export class Player {
       const neededMs = (nextUs - this.#timeUs) / usPerMs;
       this.#timeUs = Math.min(nextUs, this.#timeUs + leftMs * usPerMs);
       leftMs -= neededMs;
-      if (leftMs <= 0) return;
+      if (this.#timeUs >= keyEventUs) this.#waitMs = CAPTION_MS;
+      if (leftMs <= 0 || this.#waitMs > 0) return;
     }
   }
 

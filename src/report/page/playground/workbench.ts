@@ -119,13 +119,13 @@ export class Workbench {
         active,
         scenario: { document },
       } = this;
-      const campaigns = this.#listed
+      const bundled = this.#listed
         .filter(
-          ({ protocol, tags, isOwn }) =>
-            protocol === document.protocol && tags.includes('campaign') && !isOwn,
+          ({ protocol, isOwn }) =>
+            protocol === document.protocol && document.bug !== undefined && !isOwn,
         )
         .map(({ text }) => text);
-      const found = await this.#engine.call('search', { document, campaigns }, (progress) => {
+      const found = await this.#engine.call('search', { document, bundled }, (progress) => {
         this.status = progress;
         this.#notify();
       });

@@ -107,13 +107,13 @@ export const JOBS = {
 
   /** Returns a shrunk failure, or no document if every run passed. */
   search(
-    input: { readonly document: ScenarioDocument; readonly campaigns: readonly string[] },
+    input: { readonly document: ScenarioDocument; readonly bundled: readonly string[] },
     report: (progress: string) => void,
   ): { readonly document?: ScenarioDocument; readonly summary: string } {
-    const campaigns = input.campaigns.map((text) => readSubject(text, 'campaign'));
+    const bundled = input.bundled.map((text) => readSubject(text, 'bundled'));
     const search = findFailure(
       readSubject(withoutExpectations(input.document), 'scenario'),
-      campaigns,
+      bundled,
     );
     const deadlineMs = performance.now() + MAX_SEARCH_MS;
     for (let runs = 1; ; runs += 1) {

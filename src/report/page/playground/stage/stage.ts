@@ -146,7 +146,7 @@ export class Stage {
       listCuts(this.#run.model, timeUs)
         .flatMap(({ links }) => links)
         .slice(0, MAX_CUTS)
-        .map((link) => [link.toSorted().join(), route(...link)]),
+        .map((link) => [link.toSorted((a, b) => a - b).join(), route(...link)]),
     );
     // All measurements come before the first change, so that the browser lays the page out once.
     const messages = [...this.#labels].map(([flight, label]) => ({
