@@ -147,7 +147,7 @@ describe('accessibility', () => {
       rows.push((await callHook<{ cursor: number }>(page, 'state()')).cursor);
     }
     expect(rows).toEqual([...rows].sort((a, b) => b - a));
-    expect(await page.locator('#live').textContent()).toMatch(/^event \d+ of 887, /);
+    expect(await page.locator('#live').textContent()).toMatch(/^event \d+ of 885, /);
     await page.keyboard.press('?');
     expect(await page.locator('dialog#help').isVisible()).toBe(true);
     await page.keyboard.press('Escape');

@@ -234,7 +234,7 @@ describe('causes', () => {
     await showcase.mouse.click(box.x + x - 2, box.y + lane.barTop + 5);
     await waitForRedraw(showcase);
     expect(await showcase.getByTestId('inspected').textContent()).toContain(
-      'c1 completes: write x 1 ok',
+      'c1 completes: write x 10 ok',
     );
     expect(await showcase.getByTestId('why').locator('li').count()).toBeGreaterThan(1);
   });

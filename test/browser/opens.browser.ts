@@ -80,7 +80,7 @@ describe('a report opened from a file', () => {
     const { page } = await browser.open(showcase);
     const headline = (await page.getByTestId('headline').boundingBox())!;
     expect(await page.getByTestId('headline').textContent()).toEqual(
-      matchMessage('Stale read', 'c2', 'x = 1', 'c1', 'x := 2'),
+      matchMessage('Stale read', 'c2', 'x = 10', 'c1', 'x := 20'),
     );
     expect(await page.getByTestId('badge').textContent()).toBe('✗ expected failure');
     expect(headline.y + headline.height).toBeLessThan(800);

@@ -141,7 +141,8 @@ describe('the picture of a transaction', () => {
 
   it('opens a failure of a campaign on its shrunk run, without the claim', async () => {
     const args = 'fuzz tcc-defaults --set bug=empty-rollback-refused --seeds 1 --json'.split(' ');
-    const { stdout } = await reports.cli(args);
+    const { stdout, stderr, code } = reports.workshop.spawned(args);
+    expect(code, stderr).toBe(1);
     const [{ hash, file }] = JSON.parse(stdout).shrunk;
     const { page } = await browser.open(
       await reports.write('shrunk', [reports.workshop.write('fuzz.json', stdout)]),

@@ -98,7 +98,7 @@ describe('a reader of the playground', () => {
   it('blocks 2PC by killing its coordinator, and frees it with a restart', async () => {
     await open();
     await reader.choose('Block two-phase commit');
-    await reader.goTo(0.095);
+    await reader.goTo(0.295);
     await reader.nodes('collecting votes').click();
     await reader.press('Kill');
     await reader.send('c2', 'read');
@@ -109,7 +109,7 @@ describe('a reader of the playground', () => {
     expect([await countActions(), await saveAndReplay()]).toEqual([2, []]);
     await reader.press('Restart');
     await reader.goTo(1.5);
-    expect(await reader.nodes('read x').innerText()).toContain('100');
+    expect(await reader.nodes('read x').innerText()).toContain('93');
   });
 
   it('drops a message, shares the result as a link, and undoes it, with the keyboard', async () => {
@@ -145,6 +145,7 @@ describe('a reader of the playground', () => {
     await reader.page
       .getByTestId('opening')
       .getByRole('button', { name: /^Prepare,/ })
+      .first()
       .click();
     await expect.poll(() => reader.readTime()).toBe(0.08);
   });

@@ -21,10 +21,12 @@ describe('the manual order editor', () => {
     for (const index of [0, 1, 2, 3])
       await page.locator(`.chip[data-operation="${index}"]`).click();
     expect(await page.getByTestId('own-verdict').textContent()).toEqual(
-      matchMessage('#3', 'x', '-> 1', 2, 1),
+      matchMessage('#3', 'x', '-> 10', 20, 10),
     );
     await page.getByRole('button', { name: 'Remove #2' }).click();
-    expect(await page.getByTestId('own-verdict').textContent()).toEqual(matchMessage('#2', 'x', 2));
+    expect(await page.getByTestId('own-verdict').textContent()).toEqual(
+      matchMessage('#2', 'x', 20),
+    );
   });
 
   it('accepts a valid linearization of a passing history', async () => {
