@@ -38,6 +38,19 @@ describe('an open-loop workload', () => {
     ]);
   });
 
+  it('adds one event for each request that waits for a paused client', () => {
+    const run = (perSecond: number) =>
+      runToy([
+        'topology: { servers: 1, clients: 1 }',
+        `workload: { mix: { write: 1 }, arrivals: { perSecond: ${perSecond} } }`,
+        'faults: [{ at: 1ms, kind: pause, target: [c1] }]',
+      ]);
+    const [few, many] = [run(100), run(2_000)];
+    const added = many.history.operations().length - few.history.operations().length;
+    expect(added).toBeGreaterThan(100);
+    expect((many.events - few.events) / added).toBeLessThan(2);
+  });
+
   it('records an operation that was never sent as failed', () => {
     const { history } = runToy([
       'topology: { servers: 1, clients: 1 }',

@@ -71,6 +71,8 @@ export class ClientDriver {
     this.#next();
   };
   #token = 0;
+  /** The calls of `#next` that wait for the client. They share one timer, however many arrive. */
+  #deferredCount = 0;
 
   /**
    * @param process The client's first process number. Later ones are `processStep` apart.
@@ -204,10 +206,24 @@ export class ClientDriver {
     this.#simulation.control(this.#simulation.nowUs + delayUs, this.#label, this.#onTimer);
   }
 
+  #defer(count: number): void {
+    if (this.#queue.length === 0 && this.#source === null) return;
+    if (this.#deferredCount === 0)
+      this.#simulation.control(this.#simulation.nowUs + RETRY_US, this.#label, this.#onRetry);
+    this.#deferredCount += count;
+  }
+
+  readonly #onRetry = (): void => {
+    const count = this.#deferredCount;
+    this.#deferredCount = 0;
+    if (this.host.status !== 'up') this.#defer(count);
+    else for (let call = 0; call < count; call += 1) this.#next();
+  };
+
   #next(): void {
     if (this.#pending.size >= this.#maxConcurrency) return;
     if (this.host.status !== 'up') {
-      if (this.#queue.length > 0 || this.#source !== null) this.#scheduleNext(RETRY_US);
+      this.#defer(1);
       return;
     }
     const job = this.#queue.shift() ?? this.#generate();

@@ -9,7 +9,7 @@ import { formatDataLink, formatRunLink, parseLink } from './link.ts';
 import type { Flight } from './moment.ts';
 import { Player, prefersReducedMotion } from './player.ts';
 
-/** What it takes to undo one action. A run is repeated, because keeping it would cost memory. */
+/** The state before one action. A run is repeated, because keeping it would cost memory. */
 interface Undo {
   readonly label: string;
   readonly index: number;

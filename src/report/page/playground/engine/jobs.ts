@@ -29,7 +29,7 @@ import { formatCount, formatNumber } from '../../../text/format.ts';
 export type Source =
   { readonly name: string; readonly text: string } | { readonly document: ScenarioDocument };
 
-/** What the page knows about a scenario, besides its run. */
+/** The facts about a scenario that the page needs besides its run. */
 export interface Setup {
   readonly document: ScenarioDocument;
   /** The same run as a basis for actions: it has explicit faults, and expects nothing. */
