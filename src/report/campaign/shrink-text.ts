@@ -10,6 +10,7 @@ import {
 import type { Fault } from '../../sim/index.ts';
 import { describeFault } from '../text/describe-fault.ts';
 import {
+  formatCount,
   wrapMessage,
   paint,
   getVerdictSign,
@@ -66,7 +67,7 @@ export function formatShrinkResult(
         : `, stopped at the limit of ${shrunk.reachedMaxRuns} runs (raise it with ${flagPrefix}runs)`;
   lines.push(
     '',
-    `  ${shrunk.runs} runs in ${(shrunk.elapsedMs / 1_000).toFixed(1)} s${unfinished}`,
+    `  ${formatCount(shrunk.runs, 'run')} in ${(shrunk.elapsedMs / 1_000).toFixed(1)} s${unfinished}`,
   );
   return lines;
 }

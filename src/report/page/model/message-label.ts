@@ -22,6 +22,6 @@ export function labelMessage(model: RunModel, row: number): string {
 function labelRedisReply(reply: unknown): string {
   if (reply === null) return 'nil';
   if (Array.isArray(reply)) return 'array';
-  const [first]: unknown[] = typeof reply === 'object' ? Object.values(reply) : [reply];
+  const first: unknown = typeof reply === 'object' ? Object.values(reply)[0] : reply;
   return String(first).split(' ')[0]!.slice(0, MAX_REPLY_LENGTH);
 }

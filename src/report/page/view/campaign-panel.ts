@@ -45,7 +45,7 @@ export function mountCampaign(
     h(
       'p',
       { class: 'totals', 'data-testid': 'totals' },
-      `${seeds} runs: ${passed} passed, ${failed} failed, ${inconclusive} inconclusive`,
+      `${formatCount(seeds, 'run')}: ${passed} passed, ${failed} failed, ${inconclusive} inconclusive`,
     ),
     ...campaign.divergences.map((line) => h('p', { class: 'bad' }, escapeControls(line))),
     buckets.length > 0 &&
