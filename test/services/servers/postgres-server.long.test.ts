@@ -15,13 +15,19 @@ interface RunOutput {
 }
 
 /** Runs a program against the installed PostgreSQL server. */
-async function run(program: string): Promise<RunOutput> {
-  const { simulation, log } = serviceWorld({
+async function run(program: string, restartUs?: number): Promise<RunOutput> {
+  const { simulation, hosts, log } = serviceWorld({
     project,
     guard: false,
     servers: { db: postgres({ schema, server: true }) },
     services: { app: { entry: join(project, program) } },
   });
+  if (restartUs !== undefined) {
+    simulation.control(restartUs, 'kill', () => {
+      hosts[0]!.crash('process-kill');
+    });
+    simulation.start(0, restartUs + 1_000);
+  }
   await simulation.runAsync({ untilUs: 5_000_000 });
   expect(simulation.failures).toEqual([]);
   return {
@@ -30,9 +36,9 @@ async function run(program: string): Promise<RunOutput> {
   };
 }
 
-async function twice(program: string): Promise<readonly string[]> {
-  const first = await run(program);
-  expect(await run(program)).toEqual(first);
+async function twice(program: string, restartUs?: number): Promise<readonly string[]> {
+  const first = await run(program, restartUs);
+  expect(await run(program, restartUs)).toEqual(first);
   return first.lines;
 }
 
@@ -40,6 +46,11 @@ test("a real server uses the run's clock and seed", async () => {
   const [now, , ...others] = await twice('postgres-facts.cjs');
   expect(now).toMatch(/^2026-01-01 00:00:00/);
   expect(others.slice(0, 2)).toEqual(['1|7', '22012']);
+});
+
+test('the random UUIDs of extensions follow the seed, and do not repeat after a restart', async () => {
+  const uuids = (await twice('postgres-uuids.cjs', 1_000_000)).join().match(/[\da-f-]{36}/g);
+  expect(new Set(uuids).size).toBe(4);
 });
 
 test('concurrent transactions on a real server can lose updates', async () => {

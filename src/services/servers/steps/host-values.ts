@@ -3,7 +3,7 @@ import type { NodeHost } from '../../../sim/index.ts';
 /** Functions and columns of the installed servers that read the host's clock or randomness. */
 const HOST_VALUES = {
   postgres:
-    /\b(?:uuid_generate_v[14]\w*|uuidv[47]|gen_random_bytes|gen_salt|pg_xact_commit_timestamp|pg_last_committed_xact|pg_stat_get_activity|last_(?:auto)?(?:vacuum|analyze)|stats_reset)\b/i,
+    /\b(?:uuid_generate_v1\w*|uuidv[47]|gen_random_bytes|gen_salt|pg_xact_commit_timestamp|pg_last_committed_xact|pg_stat_get_activity|last_(?:auto)?(?:vacuum|analyze)|stats_reset)\b/i,
   mysql: /\b(?:uuid|uuid_short|sys_guid)(?=\s*\(\s*\))|(?<=\bstatus\s+like\s+')uptime/i,
 };
 

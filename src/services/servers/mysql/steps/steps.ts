@@ -6,6 +6,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { CHECK_INVARIANTS, invariant } from '../../../../sim/index.ts';
 import { Pauses } from '../../steps/pauses.ts';
 import type { ServerSteps, Step, StepResponse } from '../../steps/serve-steps.ts';
+import { getSessionSeed } from '../../steps/session-seed.ts';
 import { buildLoginPacket, readLogin } from '../login.ts';
 import { CAPABILITIES, errorPacket, PacketReader } from '../packets.ts';
 import { isError } from '../response-reader.ts';
@@ -138,7 +139,7 @@ export class MariadbStepper implements ServerSteps {
       const allowsScripts = (login.capabilities & CAPABILITIES.multiStatements) !== 0;
       const pauses = new Pauses(this.#seed + this.#crashes, connection);
       this.#clients.set(connection, new Client(session, pauses, allowsScripts));
-      const seed = (this.#seed + connection) % 0x3fff_ffff;
+      const seed = getSessionSeed(this.#seed, connection, nowUs);
       await session.query(
         `set pseudo_thread_id = ${connection}, rand_seed1 = ${seed}, rand_seed2 = ${connection}, timestamp = ${(nowUs / 1_000_000).toFixed(6)}`,
       );

@@ -105,6 +105,7 @@ export class EmbeddedServer {
     await this.#start(data);
     const session = await RealSession.open(this.folder);
     await session.query(HOST_FUNCTIONS.replaceAll(SCHEMA_DATE, new Date(dateMs).toISOString()));
+    await session.query('select setseed(-0.5)');
     if (schema !== '') await loadSchema(session, schema);
     const version = await session.value('show server_version');
     await session.query(CHECKPOINT_SQL);

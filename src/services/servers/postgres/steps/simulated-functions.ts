@@ -95,6 +95,18 @@ const defineView = (name: string): string => `
     from pg_attribute where attrelid = 'host_${name}'::regclass and attnum > 0); end $$;
   grant select on pg_catalog.${name} to public;`;
 
+/** Replaces `uuid_generate_v4()`, TypeORM's default for ids, when its extension is created. */
+const UUID_TRIGGER = `
+  create function pg_catalog.splitbrain_seed_uuids() returns event_trigger language plpgsql
+  security definer set search_path = pg_catalog as $$ begin
+    update pg_proc set prolang = (select oid from pg_language where lanname = 'sql'), probin = null,
+      prosrc = 'select pg_catalog.gen_random_uuid()'
+    where probin is not null and prosrc in ('uuid_generate_v4', 'pg_random_uuid');
+  end $$;
+  create event trigger splitbrain_seed_uuids on ddl_command_end when tag in ('CREATE EXTENSION')
+  execute function splitbrain_seed_uuids();
+  alter event trigger splitbrain_seed_uuids enable always;`;
+
 /**
  * SQL that replaces the server's time, process and UUID functions with deterministic ones.
  * `random()` is seeded with `setseed`.
@@ -147,6 +159,7 @@ export const HOST_FUNCTIONS = `
     `() returns uuid language sql volatile as
     $$ select overlay(overlay(md5(random()::text || random()::text) placing '4' from 13) placing '8' from 17)::uuid $$`,
   )}
+  ${UUID_TRIGGER}
   ${CANCEL_ERROR_FUNCTION}
   ${LIBRARY_GUARDS}
   reset allow_system_table_mods;`;

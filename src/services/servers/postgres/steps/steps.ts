@@ -8,6 +8,7 @@ import { CHECK_INVARIANTS, invariant } from '../../../../sim/index.ts';
 import type { Login } from '../../steps/engine.ts';
 import { Pauses } from '../../steps/pauses.ts';
 import type { CancelError, ServerSteps, Step, StepResponse } from '../../steps/serve-steps.ts';
+import { getSessionSeed, SESSION_SEED_LIMIT } from '../../steps/session-seed.ts';
 import {
   getMessageType,
   getSql,
@@ -123,7 +124,8 @@ export class PostgresStepper implements ServerSteps {
     this.#connections.set(session.pid, connection);
     this.#nowUs = nowUs;
     this.#writeTime(client);
-    await session.query(`select setseed(${((this.#seed + connection) % 1_000_003) / 1_000_003})`);
+    const seed = getSessionSeed(this.#seed, connection, nowUs);
+    await session.query(`select setseed(${seed / SESSION_SEED_LIMIT})`);
     return Buffer.concat(session.greeting.filter((one) => getMessageType(one) === 'S'));
   }
 
