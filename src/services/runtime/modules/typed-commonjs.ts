@@ -68,9 +68,18 @@ function createImportView(loaded: () => unknown): object {
       if (value === undefined) return undefined;
       const isModule = value['__esModule'] === true;
       if (name === 'default') return isModule ? value['default'] : value;
-      if (name === '*')
-        return isModule || typeof value === 'function' ? value : { ...value, default: value };
+      if (name === '*') return isModule ? value : toNamespace(value);
       return value[name as string];
     },
   });
+}
+
+/** Projects without `esModuleInterop` call a namespace, or the methods that it inherits. */
+function toNamespace(value: Values): unknown {
+  if (typeof value === 'function') return value;
+  const prototype = Reflect.getPrototypeOf(Object(value) as object);
+  const isInstance =
+    typeof value === 'object' && prototype !== null && Reflect.getPrototypeOf(prototype) !== null;
+  if (!isInstance) return { ...value, default: value };
+  return new Proxy(value, { get: (_, key) => (key === 'default' ? value : value[key as string]) });
 }

@@ -88,6 +88,26 @@ it('TypeScript 3.8 passes descriptors to decorators, and extends built-in classe
   expect(loadResult(root)).toEqual(['listed', 0]);
 });
 
+it.each([
+  ['with TypeScript 3.8', '@Service'],
+  ['without a compiler', ''],
+])('every form of import works for a CommonJS function or instance %s', (_, decorator) => {
+  const root = createProject({
+    'node_modules/typescript': linkTo(packagePath('test/packages/node_modules/typescript-3')),
+    'tsconfig.json': { compilerOptions: { target: 'ES2017', experimentalDecorators: true } },
+    'double.js': 'module.exports = (n) => 2 * n; module.exports.three = 3;',
+    'counter.js': 'module.exports = new (class { n = 0; next() { return ++this.n; } })();',
+    'main.ts': `import * as counter from './counter';
+      import * as callable from './double';
+      import * as wrapped from './double';
+      import double, { three } from './double';
+      const Service = (_: unknown) => undefined;
+      ${decorator} class App {}
+      export const result = [callable(1), wrapped.default(2), double(three), counter.next(), counter.next()];`,
+  });
+  expect(loadResult(root)).toEqual([2, 4, 6, 1, 2]);
+});
+
 it('a changed config or a damaged cache compiles again, even if the cache cannot be written', () => {
   const root = createProject({ ...WITH_TYPESCRIPT, ...METADATA });
   const configure = (options: object): void => {

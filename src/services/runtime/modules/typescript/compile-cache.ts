@@ -7,7 +7,7 @@ import type { CompileJob, Output, Project } from './compile-job.ts';
 import { isInstalled, isTypeScript, listPackageFolders } from './source-files.ts';
 
 /** Increase this when a change to the compiler process changes its output. */
-const CACHE_VERSION = 3;
+const CACHE_VERSION = 4;
 
 /** The compiled files of a project, as the compiler process returns and stores them. */
 export interface Compilation {

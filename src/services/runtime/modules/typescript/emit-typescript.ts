@@ -87,9 +87,20 @@ export function emitWithApi(project: Project, sources: ReadonlyMap<string, strin
     program.emit(file, (name, text) => {
       output[name.endsWith('.map') ? 'map' : 'code'] = text;
     });
-    return output;
+    return { ...output, code: unwrapNamespaces(file.text, output.code) };
   };
   return { outputs: emitEach(sources, emit), inputs };
+}
+
+/**
+ * Without `esModuleInterop`, `import * as express` is callable, and `import * as mongoose` has
+ * inherited methods. The copy that an older compiler makes in its CommonJS output has neither.
+ */
+function unwrapNamespaces(source: string, code: string): string {
+  const names = Array.from(source.matchAll(/\bimport\s*\*\s*as\s+([\w$]+)/g), ([, name]) => name);
+  return code.replaceAll(/^const ([\w$]+) = __importStar\(/gm, (text, name: string) =>
+    names.includes(name) && !source.includes(`${name}.default`) ? `const ${name} = (` : text,
+  );
 }
 
 /** Compiles with the `tsc` command, because TypeScript 7 has no stable API. */
