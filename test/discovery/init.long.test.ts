@@ -93,6 +93,15 @@ it('learns the body of an ORM model, and of a Joi schema with preferences', () =
   expect(text).toContain("'/shirts', { size: 'S' }");
 });
 
+it('adds a field named body that an error asks for', () => {
+  writeExpress(`app.post('/posts', (request, response) => {
+      const sent = Object.keys(request.body);
+      const missing = ['title', 'body'].find((name) => !sent.includes(name));
+      response.status(missing ? 422 : 201).json({ error: missing && missing + ' should not be empty' });
+    });`);
+  expect(init().report).toContain('1 of 1');
+});
+
 it('adds the fields that errors name inside a wrapper, and logs in again after deleting its user', () => {
   writeExpress(`const users = new Set();
     app.post('/auth/register', ({ body }, response) => {

@@ -115,7 +115,7 @@ function addMissingFields(draft: Draft, attempt: Attempt): void {
   for (const name of listMissingNames(listMessages(attempt.outcome))) {
     if (present.includes(normalizeName(name))) continue;
     const read = listReads(attempt).find(
-      (one) => normalizeName(getName(one)) === normalizeName(name),
+      (one) => one.length > 1 && normalizeName(getName(one)) === normalizeName(name),
     );
     const spelled = /^[A-Z]/.test(name) ? toCamelCase(splitWords(name)) : name;
     const address: Address =
