@@ -18,6 +18,9 @@ import {
 /** Time for which a client waits on a dead connection before its first TCP keep-alive probe. */
 const PROBE_DELAY_US = 1_000_000;
 const MAX_TAIL_LINES = 15;
+/** A whole stack trace would push its error message out of the last log lines. */
+const MAX_TAIL_FRAMES = 5;
+const STACK_FRAME = /^\s+at /;
 /** A busy client is always in the middle of some request, but not of such an old one. */
 const LONG_WAIT_US = 500_000;
 
@@ -169,6 +172,7 @@ export class NodeActivity {
   lastLogLine: string | null = null;
   /** The last lines of output, across restarts. */
   readonly logTail: string[] = [];
+  #consecutiveFrames = 0;
   /** The text that the service's health check waits for. */
   awaitedText: string | undefined;
   hasLoggedAwaitedText = false;
@@ -232,7 +236,9 @@ export class NodeActivity {
    * informative than the first line.
    */
   recordLogLine(line: string): void {
-    if (line.trim() !== '' && this.logTail.push(line) > MAX_TAIL_LINES) this.logTail.shift();
+    this.#consecutiveFrames = STACK_FRAME.test(line) ? this.#consecutiveFrames + 1 : 0;
+    const isKept = line.trim() !== '' && this.#consecutiveFrames <= MAX_TAIL_FRAMES;
+    if (isKept && this.logTail.push(line) > MAX_TAIL_LINES) this.logTail.shift();
     if (this.awaitedText !== undefined)
       this.hasLoggedAwaitedText ||= stripVTControlCharacters(line).includes(this.awaitedText);
     const isContinuation = /^\s/.test(line) || !/[\p{L}\p{N}]/u.test(line);

@@ -60,6 +60,11 @@ describe('the message', () => {
     expect((await fail(services)).replaceAll(/\n.*node:.*/g, '')).toMatchSnapshot();
   });
 
+  it('includes a logged error that has a long stack trace', async () => {
+    const message = await fail('migrate: { entry: long-stack.cjs, job: true }');
+    expect(message).toContain('Error: unknown dialect');
+  });
+
   it('for a fault on a job', async () => {
     const faults = 'faults: [{ at: 0s, kind: kill, target: migrate }]';
     expect(
