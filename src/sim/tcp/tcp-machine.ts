@@ -102,6 +102,12 @@ export class TcpMachine implements SocketFaults {
     return serverEnd !== undefined && serverEnd.owner !== null;
   }
 
+  /** Whether this outgoing connection is open here, although its server no longer has it. */
+  isHalfOpen(end: TcpEnd): boolean {
+    const server = this.#dependencies.machineOf(end.peer).findServerEnd(end.route);
+    return end.isOpen && !end.isConnecting && server === null;
+  }
+
   /**
    * Whether the process has read from this connection, but has neither written to it nor closed it.
    */

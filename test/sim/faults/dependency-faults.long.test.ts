@@ -80,6 +80,19 @@ describe('drop-connection with extendBy', () => {
   });
 });
 
+it('a request that hangs on a half-open connection names that cause', async () => {
+  const when = { request: 'GET /1', to: 'api', on: 'answered' };
+  const { result } = await runFaults([{ kind: 'drop-connection', when, for: '1s' }], {
+    services: { api: program('api'), proxy: program('proxy') },
+    liveness: '10s',
+    async client({ http, wait }) {
+      await wait('500ms');
+      await http.get('proxy', '/1').catch(() => null);
+    },
+  });
+  expect(JSON.stringify(result.properties)).toContain('proxy is waiting on a half-open connection');
+});
+
 describe('sim.when()', () => {
   async function inject(add: (plan: FaultPlan) => void): Promise<FaultReport> {
     const tests: (() => Promise<void>)[] = [];

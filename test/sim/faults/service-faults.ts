@@ -8,7 +8,7 @@ import { define } from '../../scenario/lifecycle/support.ts';
 import type { Definition } from '../../scenario/service-runs.ts';
 
 export function program(
-  name: 'api' | 'caller' | 'scheduler' | 'subscriber',
+  name: 'api' | 'caller' | 'proxy' | 'scheduler' | 'subscriber',
   env: Record<string, string> = {},
 ): Service {
   return { entry: new URL(`programs/${name}.cjs`, import.meta.url), env };

@@ -154,6 +154,7 @@ export class HungRequests {
             fact`${nameOf(one.from)} is also waiting for ${nameOf(one.end.peer)}: ${one.text}, sent at ${formatDuration(one.sinceUs)}.`,
           ),
         ),
+      ...this.#describeHalfOpen(simulation, last).map((one) => because('half-open', one)),
       because(
         'waited',
         fact`The run waited ${formatDuration(simulation.elapsedUs - sinceUs)} for it.${advice}`,
@@ -167,6 +168,21 @@ export class HungRequests {
       anomaly: { ...message, kind: NO_HUNG_REQUESTS },
       reasons,
     });
+  }
+
+  /** Describes a half-open connection that carries the request, or a later call of its service. */
+  #describeHalfOpen(simulation: Simulation, { end, sinceUs }: PendingRequest): Fact[] {
+    const calls = this.#machines.get(end.peer)?.outgoingConnections ?? [];
+    const dead = [end, ...calls].find(
+      (one) =>
+        one.pendingRequest !== null &&
+        simulation.toElapsedUs(one.pendingRequest.sinceUs) >= sinceUs &&
+        this.#machines.get(one.host.id)!.isHalfOpen(one),
+    );
+    if (dead === undefined) return [];
+    return [
+      fact`${dead.host.name} is waiting on a half-open connection, which ${simulation.nameOf(dead.peer)} no longer has. Set a timeout for the call, or enable TCP keep-alive with a short delay.`,
+    ];
   }
 
   /** Describes the node's last outgoing request or file system call, whichever came later. */
