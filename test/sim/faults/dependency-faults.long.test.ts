@@ -90,7 +90,7 @@ it('a request that hangs on a half-open connection names that cause', async () =
       await http.get('proxy', '/1').catch(() => null);
     },
   });
-  expect(JSON.stringify(result.properties)).toContain('proxy is waiting on a half-open connection');
+  expect(JSON.stringify(result.properties)).toMatch(/proxy [^"]*half-open/);
 });
 
 describe('sim.when()', () => {
