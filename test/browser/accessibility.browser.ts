@@ -44,19 +44,19 @@ function writeFixture(name: string, text: string): string {
 }
 
 async function campaign(): Promise<string> {
-  return (
-    await reports.cli([
-      'fuzz',
-      'leader-read-local',
-      '--set',
-      'properties.linearizable=holds',
-      '--seeds',
-      '1..3',
-      '--workers',
-      '1',
-      '--json',
-    ])
-  ).stdout;
+  const { code, stdout, stderr } = await reports.cli([
+    'fuzz',
+    'leader-read-local',
+    '--set',
+    'properties.linearizable=holds',
+    '--seeds',
+    '1..3',
+    '--workers',
+    '1',
+    '--json',
+  ]);
+  expect(code, stderr).toBe(1);
+  return stdout;
 }
 
 const toJsonLines = (...events: readonly object[]): string =>
