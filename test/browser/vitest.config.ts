@@ -11,8 +11,8 @@ export default defineConfig({
     // A missing or obsolete snapshot fails. `npm run test:update` regenerates them.
     update: 'none',
     maxWorkers: 2,
-    // Test files share imported modules, including the command line that generates their reports.
-    isolate: false,
+    // The command line remembers the services that it loaded, whose folder each test file deletes.
+    isolate: true,
     testTimeout: 120_000,
     hookTimeout: 120_000,
   },
