@@ -26,7 +26,7 @@ export { findModel, MODELS, selectVariant } from './models/catalogue.ts';
 export { appendStore } from './models/kv-store.ts';
 export type { Call, Model } from './models/model.ts';
 export { isRegisterModel } from './models/register.ts';
-export { findShapeProblem, SPECIFICATION_SHAPE } from './models/specification.ts';
+export { findShapeProblem, SPECIFICATION_SHAPE, trustModel } from './models/specification.ts';
 export { chooseModel } from './recognition/choose-model.ts';
 export { READS } from './recognition/independent-keys.ts';
 export { readValues } from './recognition/read-values.ts';
@@ -48,4 +48,5 @@ export {
 export type { Untested, VacuousCause } from './verdict/untested.ts';
 export type { Verdict } from './verdict/verdict.ts';
 export { scaleBudgets } from './work-budgets.ts';
+export { checkBalances, type BalanceChange, type BalanceRead } from './workloads/balances.ts';
 export { findWorkload, WORKLOADS } from './workloads/catalogue.ts';

@@ -15,6 +15,7 @@ import { counter, queue, stack } from '../models/containers.ts';
 import { lock, mutex } from '../models/locks.ts';
 import { prepareModel } from '../models/prepare-model.ts';
 import { isRegisterModel } from '../models/register.ts';
+import { Specification } from '../models/specification.ts';
 import { checkContainer, type OrderCheck } from './monitors/container-monitor.ts';
 import { checkCounter } from './monitors/counter-monitor.ts';
 import { findFifoViolation } from './monitors/queue-monitor.ts';
@@ -44,7 +45,9 @@ export function checkLinearizable(
   options: CheckOptions,
 ): Verdict {
   const { history, model, searched } = prepareModel(recorded, requested);
-  const verdict = checkWithModel(history, searched, options);
+  const run = (chosen: Model): Verdict => checkWithModel(history, chosen, options);
+  const verdict =
+    searched instanceof Specification ? searched.checkWithSymmetry(run) : run(searched);
   if (verdict.verdict === 'holds') return { ...verdict, ...findUntested(history, model) };
   if (requested !== mutex || verdict.verdict !== 'violated' || verdict.core.length <= 2)
     return verdict;

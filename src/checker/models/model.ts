@@ -97,8 +97,9 @@ export interface Model<S = unknown> {
    */
   complaint?(call: Call): string | undefined;
   /**
-   * Whether `step` depends on `process`, as for a lock's owner. Defaults to false, which makes
-   * equal calls from different processes interchangeable.
+   * Whether `step` depends on `process`, as for a lock's owner. By default the checker detects it.
+   * False makes equal calls from different processes interchangeable, so if it is wrong, the
+   * verdicts are.
    */
   readonly byProcess?: boolean;
   /**

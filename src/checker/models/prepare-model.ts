@@ -39,14 +39,14 @@ export function prepareModel(recorded: History, requested: Model): PreparedModel
   const { initial } = history.dialect;
   if (base.name in INSERTS && Array.isArray(initial) && initial.length > 0) {
     const model = preload(base, initial);
-    return { history, model, searched: Specification.of(model) };
+    return { history, model, searched: Specification.trust(model) };
   }
   if (base !== counter || hasSmallIntegers(history))
     return { history, model: base, searched: base };
   return {
     history,
     model: base,
-    searched: Specification.of({ ...counter, describeState: String }),
+    searched: Specification.trust({ ...counter, describeState: String }),
   };
 }
 

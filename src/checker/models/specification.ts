@@ -12,6 +12,13 @@ const MAX_STATE_LENGTH = 160;
 /** The required members of a specification, for error messages. */
 export const SPECIFICATION_SHAPE = '{ name, functions: [...], init(initial), step(state, call) }';
 
+interface Mode {
+  /** Skips the validation of `step`, which costs more than the step. */
+  readonly isTrusted?: boolean;
+  /** If set, calls are assumed to be interchangeable between processes until this is called. */
+  readonly onProcessRead?: () => void;
+}
+
 /**
  * Wraps a user-defined sequential specification and validates it as it runs. It throws a
  * descriptive CheckError if a function is missing or throws, or if `step` is nondeterministic or
@@ -24,12 +31,14 @@ export class Specification implements Model {
   readonly usesInitial: boolean;
   readonly partition?: ((call: Call) => unknown) | null;
   readonly #model: Model;
+  readonly #mode: Mode;
 
-  private constructor(model: Model) {
+  private constructor(model: Model, mode: Mode) {
     this.#model = model;
+    this.#mode = mode;
     this.name = model.name;
     this.functions = model.functions;
-    this.byProcess = model.byProcess ?? false;
+    this.byProcess = model.byProcess ?? mode.onProcessRead === undefined;
     this.usesInitial = model.usesInitial ?? false;
     const { partition } = model;
     const partitionOf = (call: Call): unknown =>
@@ -46,7 +55,32 @@ export class Specification implements Model {
     const problem = findShapeProblem(model);
     if (problem !== undefined)
       throwInvalidSpecification(getName(model), problem, SPECIFICATION_SHAPE);
-    return new Specification(model);
+    return new Specification(model, {});
+  }
+
+  /** Wraps one of splitbrain's own models, which is explained like a user-defined one. */
+  static trust(model: Model): Model {
+    return new Specification({ byProcess: false, ...model }, { isTrusted: true });
+  }
+
+  /**
+   * Runs a check, first treating equal calls of different processes as one, which is much faster.
+   * That result stands only if the model never read `process`. Otherwise the check is repeated.
+   */
+  checkWithSymmetry<Result>(run: (model: Specification) => Result): Result {
+    if (this.#model.byProcess !== undefined) return run(this);
+    const seen = { process: false };
+    const onProcessRead = (): void => {
+      seen.process = true;
+      throw new RangeError('the model reads the process');
+    };
+    try {
+      const result = run(new Specification(this.#model, { onProcessRead }));
+      if (!seen.process) return result;
+    } catch (error) {
+      if (!seen.process) throw error;
+    }
+    return run(this);
   }
 
   init(initial: unknown): unknown {
@@ -61,7 +95,9 @@ export class Specification implements Model {
     return state;
   }
 
-  step(state: unknown, call: Call): unknown {
+  step(state: unknown, recorded: Call): unknown {
+    if (this.#mode.isTrusted === true) return this.#model.step(state, recorded);
+    const call = this.#watch(recorded);
     const before = this.#serializeArguments(state, call);
     const after = this.#invoke('step', () => this.#model.step(state, call), call, state);
     const name = after === undefined ? undefined : this.identity(after, call);
@@ -130,19 +166,19 @@ export class Specification implements Model {
   }
 
   isPure(call: Call): boolean {
-    return this.#invoke('isPure', () => this.#model.isPure?.(call) ?? false, call);
+    return this.#invoke('isPure', () => this.#model.isPure?.(this.#watch(call)) ?? false, call);
   }
 
   isTotal(call: Call): boolean {
-    return this.#invoke('isTotal', () => this.#model.isTotal?.(call) ?? false, call);
+    return this.#invoke('isTotal', () => this.#model.isTotal?.(this.#watch(call)) ?? false, call);
   }
 
   isBlind(call: Call): boolean {
-    return this.#invoke('isBlind', () => this.#model.isBlind?.(call) ?? false, call);
+    return this.#invoke('isBlind', () => this.#model.isBlind?.(this.#watch(call)) ?? false, call);
   }
 
   commutes(call: Call): boolean {
-    return this.#invoke('commutes', () => this.#model.commutes?.(call) ?? false, call);
+    return this.#invoke('commutes', () => this.#model.commutes?.(this.#watch(call)) ?? false, call);
   }
 
   observes(call: Call): boolean {
@@ -163,12 +199,20 @@ export class Specification implements Model {
 
   telling(calls: readonly Call[]): Model | undefined {
     const telling = this.#invoke('telling', () => this.#model.telling?.(calls));
-    return telling === undefined ? undefined : Specification.of(telling);
+    if (telling === undefined) return undefined;
+    const checked = Specification.of(telling);
+    return checked instanceof Specification
+      ? new Specification(checked.#model, this.#mode)
+      : checked;
   }
 
   /** Describes a client's call and its result, using `describeCall` if the specification has it. */
   formatClientCall(client: string, call: Call): string {
-    const description = this.#invoke('describeCall', () => this.#model.describeCall?.(call), call);
+    const description = this.#invoke(
+      'describeCall',
+      () => this.#model.describeCall?.(this.#watch(call)),
+      call,
+    );
     if (description !== undefined) return `${client} ${visible(description)}`;
     const result =
       call.output === undefined ? '' : ` -> ${visible(truncate(canonicalJson(call.output)))}`;
@@ -178,6 +222,23 @@ export class Specification implements Model {
   formatState(state: unknown): string {
     const description = this.#invoke('describeState', () => this.#model.describeState?.(state));
     return visible(description ?? truncate(stringifyState(state)));
+  }
+
+  #watch(call: Call): Call {
+    const { onProcessRead } = this.#mode;
+    if (onProcessRead === undefined) return call;
+    const { f, key, input, output, outcome } = call;
+    return {
+      f,
+      get process() {
+        onProcessRead();
+        return call.process;
+      },
+      key,
+      input,
+      output,
+      outcome,
+    };
   }
 
   /** Serializes the arguments of `step`, so that a mutation can be detected. */
@@ -204,6 +265,9 @@ export class Specification implements Model {
     }
   }
 }
+
+/** See {@link Specification.trust}. */
+export const trustModel = <State>(model: Model<State>): Model => Specification.trust(model);
 
 const BUILT_IN_MODELS: readonly Model[] = [...MODELS, appendStore, setByElement];
 

@@ -126,6 +126,10 @@ export class VerdictBuilder {
   ): Verdict {
     const count = this.#findCounterCore(object.task, failed);
     if (count !== undefined) return this.#explain(object, count, undefined);
+    if (typeof this.#kind !== 'string' && isLongSum(object.task)) {
+      const states = findPossibleStates(object.task, failed);
+      return this.#buildViolation(object, createSingleCore(object.task, failed), zone, states);
+    }
     const { f, functions } = this.#history.columns;
     const isRemovedFirst = (i: number): boolean =>
       typeof this.#kind === 'string' && REMOVED_FIRST.includes(functions[f[object.task.op[i]!]!]!);
@@ -268,6 +272,14 @@ export class VerdictBuilder {
       parts.push(`${name} for ${formatObjectCount(count)}${because}`);
     return parts.join('; ');
   }
+}
+
+/** Whether the state is a sum of many updates, so that a counterexample would need all of them. */
+function isLongSum({ machine, action }: SearchTask): boolean {
+  return (
+    action.length > MAX_SMALL_COUNTER_OPERATIONS &&
+    action.every((one) => machine.isPure(one) || machine.commutes?.(one) === true)
+  );
 }
 
 /**

@@ -1,4 +1,5 @@
 import { IncrementalChecker, type Model } from '../../checker/index.ts';
+import type { Dialect } from '../../history/index.ts';
 import type { OperationRequest, Outcome } from '../../protocols/index.ts';
 
 /**
@@ -9,8 +10,8 @@ export class HistoryFollower {
   readonly #checker: IncrementalChecker;
 
   /** @param model The name of a built-in model, or a user-defined one. */
-  constructor(model: string | Model) {
-    this.#checker = new IncrementalChecker(model);
+  constructor(model: string | Model, dialect: Partial<Dialect> = {}) {
+    this.#checker = new IncrementalChecker(model, dialect);
   }
 
   /** The number of events and search configurations that the checker holds in memory. */

@@ -93,7 +93,17 @@ export class LivenessPhase {
     this.servedAfterUs = simulation.nowUs - this.#begunUs;
     this.#whenFinished(() => {
       if (this.#mustConverge) this.#readUntilConverged(POLL_INTERVAL_US);
+      else if (this.#world.scenario.subject.readsAfterPending === true) this.#readSettled();
       else this.#beginIdle();
+    });
+  }
+
+  #readSettled(): void {
+    this.#world.settledAfter = this.#world.history.events;
+    this.#readAll(() => {
+      this.#whenFinished(() => {
+        this.#beginIdle();
+      });
     });
   }
 
@@ -184,9 +194,10 @@ function listKeys({ workload, script }: Scenario): readonly string[] {
 }
 
 /** Returns true if the last reads agree on each key's value, or if that cannot be determined. */
-function hasConverged({ scenario, history, quietAfter }: World): boolean {
+function hasConverged(world: World): boolean {
+  const { scenario, quietAfter } = world;
   const model = getModel(scenario.subject);
   if (model === null) return true;
   const question = { model, levels: [CONVERGENCE], quietAfter } as const;
-  return checkLevels(history.build(), question).get(CONVERGENCE)?.verdict !== 'violated';
+  return checkLevels(world.buildHistory(), question).get(CONVERGENCE)?.verdict !== 'violated';
 }

@@ -1,4 +1,4 @@
-import { HistoryBuilder, ValueTable } from '../../history/index.ts';
+import { HistoryBuilder, ValueTable, type Dialect } from '../../history/index.ts';
 import { getModel, type OperationRequest, type Outcome } from '../../protocols/index.ts';
 import { Arrivals } from '../../resilience/index.ts';
 import type { FaultEngine, NodeHost, NodeId, Simulation, TriggerHub } from '../../sim/index.ts';
@@ -28,6 +28,7 @@ interface ClientsContext {
 export class Clients implements DriverListener {
   readonly history: HistoryBuilder;
   readonly values: HistoryValues;
+  readonly dialect: Partial<Dialect>;
   /** The drivers of the client nodes. */
   readonly drivers: ClientDriver[] = [];
   readonly operations = new Map<string, OperationCount>();
@@ -50,7 +51,8 @@ export class Clients implements DriverListener {
   ) {
     this.#world = world;
     this.#hub = hub;
-    const { subject, workload } = world.scenario;
+    const { subject, workload, config } = world.scenario;
+    this.dialect = { initial: subject.initialState?.(config) ?? null };
     const model = getModel(subject);
     const keepsValues = model !== null || options.verdictsOnly !== true;
     this.history = new HistoryBuilder(undefined, new ValueTable(keepsValues));
@@ -62,7 +64,7 @@ export class Clients implements DriverListener {
     // Stopping early would hide a later violation of another level.
     const levels = listCheckedLevels(world.scenario);
     const follows = options.stopAtViolation && levels.length === 1 && levels[0] === LINEARIZABLE;
-    this.follower = follows && model !== null ? new HistoryFollower(model) : null;
+    this.follower = follows && model !== null ? new HistoryFollower(model, this.dialect) : null;
   }
 
   /** Creates the driver of a node. Returns null if the node cannot record operations. */

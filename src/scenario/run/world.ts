@@ -7,7 +7,7 @@ import type {
   RunPhase,
   WitnessVerdict,
 } from '../../protocols/index.ts';
-import type { HistoryBuilder } from '../../history/index.ts';
+import type { History, HistoryBuilder } from '../../history/index.ts';
 import {
   buildStations,
   DiskArray,
@@ -89,6 +89,8 @@ export class World {
    * complete.
    */
   quietAfter: number | null = null;
+  /** The number of history events when no work was pending any more. @internal */
+  settledAfter: number | null = null;
   /**
    * The incremental checker. It is set with `stopAtViolation` if linearizability is the only level
    * to check.
@@ -288,19 +290,25 @@ export class World {
 
   /** Returns the data of the finished run. */
   ended(): EndedRun {
-    const { simulation, history, faults } = this;
+    const { simulation, settledAfter, faults } = this;
     const { trace, elapsedUs, failures } = simulation;
     return {
       hash: trace.hash(),
       events: trace.events,
       virtualUs: elapsedUs,
-      history: history.build(),
+      history: this.buildHistory(),
+      ...(settledAfter !== null && { settledAfter }),
       failures,
       faults: faults.reports(),
       trace,
       unsupported: simulation.limits.unsupported,
       notes: simulation.limits.notes,
     };
+  }
+
+  /** Returns the history so far, with the model's initial state. @internal */
+  buildHistory(): History {
+    return this.history.build().withDialect(this.#clients.dialect);
   }
 
   /** Reports the pending work as violations, when the liveness bound has expired. */

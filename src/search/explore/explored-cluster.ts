@@ -184,7 +184,7 @@ export class ExploredCluster {
     // A user-defined model is not simulated code, so it may need the host's globals.
     this.suspend();
     const checkOptions = { model, levels: listCheckedLevels(scenario), quietAfter: null };
-    for (const [property, result] of checkLevels(this.world.history.build(), checkOptions))
+    for (const [property, result] of checkLevels(this.world.buildHistory(), checkOptions))
       if (result.verdict === 'violated') return { property, sentence: result.sentence ?? '' };
     return null;
   }

@@ -54,9 +54,9 @@ export class ModelMachine implements Machine {
    * number.
    */
   action(call: Call): number {
-    const process = this.#model.byProcess === true ? `${typeof call.process}${call.process}` : '';
-    const output = call.output === undefined ? '' : canonicalJson(call.output);
-    const name = `${call.f} ${call.outcome} ${process} ${canonicalJson(call.input)} ${output}`;
+    const { f, outcome, key, input, output } = call;
+    const process = this.#model.byProcess === true ? call.process : undefined;
+    const name = `${encode(f)} ${outcome} ${encode(process)} ${encode(key)} ${encode(input)} ${encode(output)}`;
     let number = this.#callNumbers.get(name);
     if (number === undefined) {
       number = this.#calls.length;
@@ -121,4 +121,9 @@ export class ModelMachine implements Machine {
   stateValue(state: number): unknown {
     return this.#states[state];
   }
+}
+
+/** Unlike canonical JSON alone, this tells a missing field from null. */
+function encode(field: unknown): string {
+  return field === undefined ? '' : canonicalJson(field);
 }

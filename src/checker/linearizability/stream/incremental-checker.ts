@@ -12,7 +12,7 @@ import { getOrCreate } from '../../../util/index.ts';
 import { CheckError } from '../../check-error.ts';
 import { appendStore } from '../../models/kv-store.ts';
 import { findModel } from '../../models/catalogue.ts';
-import type { Model } from '../../models/model.ts';
+import type { Call, Model } from '../../models/model.ts';
 import { Specification } from '../../models/specification.ts';
 import { plainStoreDefinition } from '../../models/register.ts';
 import type { RunningCall } from './call-compiler.ts';
@@ -39,6 +39,7 @@ export class IncrementalChecker {
   readonly #dialect: Dialect;
   readonly #objects = new Map<string, ObjectStream>();
   readonly #open = new Map<number | string, { call: RunningCall; operation: number }>();
+  #isPartitionedByResult = false;
   #events = 0;
   #operations = 0;
   #violation: StreamViolation | undefined;
@@ -63,11 +64,11 @@ export class IncrementalChecker {
   }
 
   /**
-   * Whether the checker gave up on an object with too many configurations. Violations of that
-   * object are not reported.
+   * Whether the checker gave up on an object with too many configurations, or on a model whose
+   * `partition` reads results. Violations of such an object are not reported.
    */
   get undecided(): boolean {
-    return [...this.#objects.values()].some(({ gaveUp }) => gaveUp);
+    return this.#isPartitionedByResult || [...this.#objects.values()].some(({ gaveUp }) => gaveUp);
   }
 
   /**
@@ -109,7 +110,8 @@ export class IncrementalChecker {
       error: null,
     };
     this.#open.set(process, { call, operation: this.#operations++ });
-    this.#getStream(call).invoke(call, this.#events++);
+    const event = this.#events++;
+    this.#getStream(call)?.invoke(call, event);
   }
 
   /**
@@ -136,15 +138,33 @@ export class IncrementalChecker {
     call.error = error;
     call.status = status;
     const event = this.#events++;
-    if (this.#violation === undefined && !this.#getStream(call).complete(call, event))
+    if (this.#violation === undefined && this.#getStream(call)?.complete(call, event) === false)
       this.#violation = { event, operation, process, key: call.key };
     return this.#violation;
   }
 
-  #getStream(call: RunningCall): ObjectStream {
+  /** Returns null if a result selects the object, because it is unknown at the invocation. */
+  #getStream({ f, process, key, input }: RunningCall): ObjectStream | null {
     const { partition } = this.#model;
-    const whole = { ...call, outcome: 'unknown' as const };
-    const name = partition === null ? '' : canonicalJson(partition?.(whole) ?? call.key ?? null);
+    const onResultRead = (): void => {
+      this.#isPartitionedByResult = true;
+    };
+    const call: Call = {
+      f,
+      process,
+      key,
+      input,
+      get output() {
+        onResultRead();
+        return undefined;
+      },
+      get outcome() {
+        onResultRead();
+        return 'unknown' as const;
+      },
+    };
+    const name = partition === null ? '' : canonicalJson(partition?.(call) ?? key ?? null);
+    if (this.#isPartitionedByResult) return null;
     return getOrCreate(this.#objects, name, () => new ObjectStream(this.#model, this.#dialect));
   }
 }

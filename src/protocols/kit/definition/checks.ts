@@ -28,6 +28,11 @@ export interface ProtocolChecks<Config = unknown, Monitor = unknown> {
    */
   readonly model?: ModelName | Model | null;
   /**
+   * The state of the model before the first operation.
+   * @defaultValue null
+   */
+  initial?(config: Config): unknown;
+  /**
    * The consistency levels that this configuration guarantees. A scenario may override them.
    * @defaultValue `['linearizable']`
    */
@@ -108,6 +113,8 @@ export interface EndedRun {
   readonly events: number;
   readonly virtualUs: number;
   readonly history: History;
+  /** The number of history events before the reads of `liveness.readsAfterPending`, if they began. */
+  readonly settledAfter?: number;
   /** Exceptions thrown by node code. */
   readonly failures: readonly NodeFailure[];
   readonly faults: readonly FaultReport[];

@@ -45,6 +45,7 @@ export const FLAT_NAMES = {
     validateValue: 'unfitValue',
   },
   checks: {
+    initial: 'initialState',
     consistency: 'promises',
     withoutModel: 'withoutModel',
     invariants: 'invariants',
@@ -53,7 +54,12 @@ export const FLAT_NAMES = {
     findExemption: 'excuse',
     listSkipped: 'unasked',
   },
-  liveness: { recovery: 'recovery', listPending: 'unfinished', quorumCore: 'core' },
+  liveness: {
+    recovery: 'recovery',
+    listPending: 'unfinished',
+    readsAfterPending: 'readsAfterPending',
+    quorumCore: 'core',
+  },
   metrics: { series: 'series' },
   report: {
     view: 'view',

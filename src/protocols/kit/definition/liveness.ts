@@ -23,6 +23,12 @@ export interface ProtocolLiveness<Config = unknown, Monitor = unknown> {
    */
   listPending?(monitor: Monitor): readonly InvariantViolation[];
   /**
+   * Whether the clients read every key once more when no work is pending. Set it if an operation
+   * completes before all of its effects are visible.
+   * @defaultValue false
+   */
+  readonly readsAfterPending?: boolean;
+  /**
    * Defines the sets of servers that can serve clients on their own.
    * @defaultValue All servers are needed, and a scenario cannot request a quorum core.
    */

@@ -53,6 +53,7 @@ const GROUPS: { readonly [Name in GroupName]: Shape<NonNullable<AnyProtocolOptio
   },
   checks: {
     model: 'string or object?',
+    initial: 'function?',
     consistency: 'function?',
     withoutModel: 'function?',
     invariants: 'array?',
@@ -61,7 +62,12 @@ const GROUPS: { readonly [Name in GroupName]: Shape<NonNullable<AnyProtocolOptio
     findExemption: 'function?',
     listSkipped: 'function?',
   },
-  liveness: { recovery: 'function?', listPending: 'function?', quorumCore: 'object?' },
+  liveness: {
+    recovery: 'function?',
+    listPending: 'function?',
+    readsAfterPending: 'boolean?',
+    quorumCore: 'object?',
+  },
   metrics: { definitions: 'object', measure: 'function', series: 'function?' },
   bugs: {
     planted: 'array',

@@ -8,10 +8,7 @@ import {
 import type { ProtocolWorkload } from '../../kit/protocol.ts';
 import { generateBankValue, MERCHANT } from './bank.ts';
 
-/**
- * The bank operations. They are checked by the protocol's invariants, not against a sequential
- * model.
- */
+/** The bank operations. bank-model.ts says what they mean. */
 export const bankWorkload: ProtocolWorkload = {
   operations: ['transfer', 'order', 'audit', 'read'],
   generateValue: generateBankValue,

@@ -109,6 +109,13 @@ export function toRowChanges(
   return null;
 }
 
+/** Adds the changes with which the payer pays a fee to the merchant. */
+export function withFee(changes: readonly Change[], fee: number): readonly Change[] {
+  const payer = changes.find(({ delta }) => delta < 0)?.account;
+  if (fee === 0 || payer === undefined || payer === MERCHANT) return changes;
+  return [...changes, { account: payer, delta: -fee }, { account: MERCHANT, delta: fee }];
+}
+
 function isAmount(value: unknown): value is number {
   return typeof value === 'number' && Number.isSafeInteger(value) && value > 0;
 }

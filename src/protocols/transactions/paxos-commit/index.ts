@@ -4,6 +4,7 @@
 
 import type { NodeId } from '../../../sim/index.ts';
 import { wait } from '../../kit/waits.ts';
+import { bankChecks } from '../common/bank-checks.ts';
 import { bankWorkload } from '../common/bank-workload.ts';
 import { CommitClient, decisionWaits, METRICS, search } from '../two-phase/index.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
@@ -53,7 +54,7 @@ export const paxosCommit: ProtocolDefinition<PaxosConfig, PaxosMonitor> = define
     marks: ['voting', 'prepared', 'takeover', 'decided', 'resolved', 'blocked', 'alert'],
   },
   workload: { ...bankWorkload, readOnlyOperations: ['read'] },
-  checks: { invariants, listSkipped: (_config, monitor) => monitor.listUnchecked() },
+  checks: { ...bankChecks, invariants, listSkipped: (_config, monitor) => monitor.listUnchecked() },
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },

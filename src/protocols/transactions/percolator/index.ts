@@ -4,6 +4,7 @@
 // clients consult to clean up after a crashed client.
 
 import { countLeaseExpirations, wait } from '../../kit/waits.ts';
+import { bankChecks } from '../common/bank-checks.ts';
 import { bankWorkload } from '../common/bank-workload.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition, RecoveryContext, Wait } from '../../kit/protocol.ts';
@@ -36,7 +37,8 @@ export const percolator: ProtocolDefinition<PercolatorConfig, PercolatorMonitor>
     ],
   },
   workload: { ...bankWorkload, readOnlyOperations: ['read', 'audit'] },
-  checks: { invariants },
+  // A transaction writes every row that it reads, or none, so snapshot isolation is serializable.
+  checks: { ...bankChecks, invariants },
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },

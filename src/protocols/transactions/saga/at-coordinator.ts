@@ -1,4 +1,4 @@
-import { type Change, MERCHANT } from '../common/bank.ts';
+import { type Change, withFee } from '../common/bank.ts';
 import { type Saga, SagaCoordinator } from './coordinator.ts';
 import { type CoordinatorRecord, type Step, stepKey } from './records.ts';
 
@@ -25,16 +25,7 @@ export class AtCoordinator extends SagaCoordinator {
 
   /** Creates one branch per statement. The fee is a separate statement on the payer's row. */
   protected override order(changes: readonly Change[]): readonly Step[] {
-    const { fee } = this.config;
-    const payer = changes.find(({ delta }) => delta < 0)?.account;
-    const fees: readonly Change[] =
-      fee === 0 || payer === undefined || payer === MERCHANT
-        ? []
-        : [
-            { account: payer, delta: -fee },
-            { account: MERCHANT, delta: fee },
-          ];
-    return super.order([...changes, ...fees]);
+    return super.order(withFee(changes, this.config.fee));
   }
 
   protected override toSteps(changes: readonly Change[]): readonly Step[] {

@@ -3,10 +3,17 @@
 // idempotently. at-coordinator.ts adds Seata's AT mode, which uses undo images and global locks.
 
 import { countAttempts, wait } from '../../kit/waits.ts';
+import { bankChecks, checkBankHistory } from '../common/bank-checks.ts';
 import { BankClient } from '../common/bank-client.ts';
 import { bankWorkload } from '../common/bank-workload.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
-import type { ProtocolDefinition, RecoveryContext, Wait } from '../../kit/protocol.ts';
+import type {
+  EndedRun,
+  InvariantViolation,
+  ProtocolDefinition,
+  RecoveryContext,
+  Wait,
+} from '../../kit/protocol.ts';
 import { bugs, findObstacle } from './bugs.ts';
 import { configTable, resolveConfig, type SagaConfig } from './config.ts';
 import { invariants } from './invariants.ts';
@@ -31,13 +38,23 @@ export const saga: ProtocolDefinition<SagaConfig, SagaMonitor> = defineProtocol(
     marks: ['acting', 'compensating', 'timed-out', 'empty-rollback', 'ended', 'alert'],
   },
   workload: { ...bankWorkload, readOnlyOperations: ['read', 'audit'] },
-  checks: { invariants },
+  checks: {
+    ...bankChecks,
+    consistency: () => [],
+    invariants,
+    checkRun: (_monitor, run) => checkHistory(run),
+  },
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs, findObstacle },
   report: { view, createLaneReader: lane, markTexts },
   search: { monitorState: { ignored: ['#config', '#messages'] } },
 });
+
+/** The client gets its response after the last action or compensation. */
+function checkHistory({ history }: EndedRun): InvariantViolation[] {
+  return checkBankHistory(history, ({ complete }) => complete);
+}
 
 /** Each step is retried in turn until it gets a response, first forward and then backward. */
 function recovery(config: SagaConfig, context: RecoveryContext): readonly Wait[] {

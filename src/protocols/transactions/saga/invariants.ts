@@ -1,8 +1,9 @@
 import type { InvariantDefinition } from '../../kit/protocol.ts';
+import { balancesExplained } from '../common/bank-checks.ts';
 import { PROPERTY_ALIASES } from '../../../util/index.ts';
 
 /**
- * Invariants that `monitor.ts` checks after every event. The last is checked at the end of the
+ * Invariants that `monitor.ts` checks after every event. The last two are checked at the end of the
  * recovery period.
  */
 export const invariants: readonly InvariantDefinition[] = [
@@ -61,4 +62,5 @@ export const invariants: readonly InvariantDefinition[] = [
     statement: 'After the faults are healed, every saga is committed or compensated.',
     source: 'Garcia-Molina & Salem 1987, §2',
   },
+  balancesExplained,
 ];

@@ -4,10 +4,17 @@
 // fence table handles duplicates, empty rollbacks and late Try calls.
 
 import { countAttempts, wait } from '../../kit/waits.ts';
+import { bankChecks, checkBankHistory } from '../common/bank-checks.ts';
 import { BankClient } from '../common/bank-client.ts';
 import { bankWorkload } from '../common/bank-workload.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
-import type { ProtocolDefinition, RecoveryContext, Wait } from '../../kit/protocol.ts';
+import type {
+  EndedRun,
+  InvariantViolation,
+  ProtocolDefinition,
+  RecoveryContext,
+  Wait,
+} from '../../kit/protocol.ts';
 import { bugs } from './bugs.ts';
 import { configTable, resolveConfig, type TccConfig } from './config.ts';
 import { invariants } from './invariants.ts';
@@ -33,13 +40,30 @@ export const tcc: ProtocolDefinition<TccConfig, TccMonitor> = defineProtocol({
     marks: ['trying', 'decided', 'alert', ...SERVICE_MARKS],
   },
   workload: { ...bankWorkload, readOnlyOperations: ['read', 'audit'] },
-  checks: { invariants },
-  liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
+  checks: {
+    ...bankChecks,
+    consistency: () => [],
+    invariants,
+    checkRun: (_monitor, run) => checkHistory(run),
+  },
+  liveness: { recovery, listPending: (monitor) => monitor.unfinished(), readsAfterPending: true },
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },
   report: { view, createLaneReader: lane, markTexts },
   search: { monitorState: { ignored: ['#config', 'messages', '#reserved'] } },
 });
+
+/**
+ * The client gets its response before the second phase. By then only the debits of a confirmed
+ * transaction are final, and the credits of a cancelled one never appear.
+ */
+function checkHistory({ history, settledAfter = Infinity }: EndedRun): InvariantViolation[] {
+  return checkBankHistory(history, ({ status, complete }, { delta }) => {
+    if (status === 'ok' && delta < 0) return complete;
+    if (status === 'fail' && delta > 0) return null;
+    return complete < settledAfter ? settledAfter : Infinity;
+  });
+}
 
 /**
  * Interrupted transactions are cancelled, and the second phase is retried until every service has

@@ -4,6 +4,7 @@
 // when a partition looks like a crash.
 
 import { wait } from '../../kit/waits.ts';
+import { bankChecks } from '../common/bank-checks.ts';
 import { bankWorkload } from '../common/bank-workload.ts';
 import { CommitClient, decisionWaits, METRICS, search } from '../two-phase/index.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
@@ -45,6 +46,7 @@ export const threePhase: ProtocolDefinition<ThreePhaseConfig, ThreePhaseMonitor>
   },
   workload: { ...bankWorkload, readOnlyOperations: ['read'] },
   checks: {
+    ...bankChecks,
     invariants,
     findExemption: (_monitor, property, faults) => findExemption(property, faults),
     listSkipped: (_config, monitor) => monitor.listUnchecked(),

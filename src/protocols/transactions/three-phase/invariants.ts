@@ -26,7 +26,7 @@ export const invariants: readonly InvariantDefinition[] = commitInvariants.filte
  * Properties that are violated when two sides of a partition presume each other crashed and decide
  * differently.
  */
-const SPLIT_BRAIN_PROPERTIES = ['agreement', 'conservation'];
+const SPLIT_BRAIN_PROPERTIES = ['agreement', 'conservation', 'linearizable'];
 
 /**
  * The protocol treats every timeout as a crash (Skeen 1981), so it is exempt under faults that

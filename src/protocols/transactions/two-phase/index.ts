@@ -12,6 +12,7 @@ import type {
   Wait,
 } from '../../kit/protocol.ts';
 import { countFinalReads, wait } from '../../kit/waits.ts';
+import { bankChecks } from '../common/bank-checks.ts';
 import { bankWorkload } from '../common/bank-workload.ts';
 import { bugs } from './bugs.ts';
 import { type CommitConfig, configTable, resolveConfig } from './config.ts';
@@ -47,7 +48,13 @@ export const commit: ProtocolDefinition<CommitConfig, CommitMonitor> = definePro
     marks: ['voting', 'prepared', 'decided', 'resolved', 'blocked', 'alert'],
   },
   workload: { ...bankWorkload, readOnlyOperations: ['read'] },
-  checks: { invariants, listSkipped: (_config, monitor) => monitor.listUnchecked() },
+  checks: {
+    ...bankChecks,
+    // A heuristic decision may apply only one side of a transfer.
+    consistency: ({ heuristic }) => (heuristic === 'none' ? ['linearizable'] : []),
+    invariants,
+    listSkipped: (_config, monitor) => monitor.listUnchecked(),
+  },
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },

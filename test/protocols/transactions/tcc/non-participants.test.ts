@@ -52,9 +52,9 @@ describe('messages from a non-participant during a transfer', () => {
     ]);
     expect(withVerdict(result, 'violated')).toEqual([]);
     expect(transfer.status).toBe('ok');
-    // Three services reply to each forged call twice, during and after the run. Two more replies
+    // Three services reply to each forged call three times, once for each read. Two more replies
     // confirm the transfer.
-    expect(monitor.messages.get('ConfirmReply')).toBe(2 + 2 * 3);
-    expect(monitor.messages.get('CancelReply')).toBe(2 * 3);
+    expect(monitor.messages.get('ConfirmReply')).toBe(2 + 3 * 3);
+    expect(monitor.messages.get('CancelReply')).toBe(3 * 3);
   });
 });
