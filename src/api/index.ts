@@ -141,6 +141,8 @@ export {
   type CoordinatedTransaction,
   type EtcdRules,
   type ProtocolRules,
+  type RaftMessage,
+  type RaftMessageFields,
   type RaftRules,
   type RedlockRules,
   type SagaRules,

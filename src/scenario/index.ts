@@ -268,10 +268,10 @@ export type {
   CoordinatedTransaction,
   EtcdRules,
   ProtocolRules,
-  RaftRules,
   RedlockRules,
   SagaRules,
   TccRules,
   ThreePhaseRules,
   ZookeeperRules,
 } from './extend/rules.ts';
+export type { RaftMessage, RaftMessageFields, RaftRules } from './extend/raft-rules.ts';

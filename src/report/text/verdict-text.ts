@@ -22,5 +22,6 @@ export function formatFailureName(signature: string, message: string): string {
 
 /** `skipped` means that the property does not apply, `not checked` that this run was exempt. */
 export function formatUnchecked({ procedure }: Pick<PropertyResult, 'procedure'>): string {
+  if (procedure === 'mechanism') return 'differs';
   return procedure === 'none' ? 'not checked' : 'skipped';
 }

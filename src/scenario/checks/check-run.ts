@@ -123,7 +123,11 @@ export function requireChecked(result: CheckResult, declared: boolean): CheckRes
 function checkInvariant(world: World, name: string): CheckResult {
   const violation = world.violations.find((candidate) => candidate.invariant === name);
   if (violation === undefined)
-    return reportExempt(world, name) ?? skipIfInapplicable(world, name) ?? { verdict: 'holds' };
+    return (
+      reportDifference(world, name) ??
+      reportExempt(world, name) ??
+      skipIfInapplicable(world, name) ?? { verdict: 'holds' }
+    );
   const { event, timeUs } = violation;
   const {
     anomaly = { kind: name, ...fact`${violation.sentence}` },
@@ -139,6 +143,17 @@ function checkInvariant(world: World, name: string): CheckResult {
     nodes: violation.nodes.map((node) => world.simulation.nameOf(node)),
     event,
   };
+}
+
+/** A mechanism check that differs neither passes nor fails. The note shows it in a campaign too. */
+function reportDifference({ exemptions, simulation }: World, name: string): CheckResult | null {
+  const difference = exemptions.differences.get(name);
+  if (difference === undefined) return null;
+  simulation.limits.note({
+    kind: 'mechanism-differs',
+    message: `${displayName(name)} differs: it checks the built-in mechanism, so the safety checks decide. To enforce it, set \`properties: { ${displayName(name)}: holds }\``,
+  });
+  return { verdict: 'holds', notJudged: difference, procedure: 'mechanism' };
 }
 
 function skipIfInapplicable(world: World, invariant: string): CheckResult | null {

@@ -1,3 +1,4 @@
+import type { InvariantViolation } from '../../protocols/index.ts';
 import type { FaultEngine } from '../../sim/index.ts';
 import type { Scenario } from '../scenario.ts';
 
@@ -17,6 +18,8 @@ interface ExemptionContext {
 export class Exemptions {
   /** The reason for each exemption, by property name. */
   readonly reasons = new Map<string, string>();
+  /** The first violation of each mechanism check that a changed rule caused, by property name. */
+  readonly differences = new Map<string, string>();
   readonly #world: ExemptionContext;
 
   constructor(world: ExemptionContext) {
@@ -39,6 +42,19 @@ export class Exemptions {
     const reason = scenario.subject.excuse?.(monitor, property, [...kinds]) ?? null;
     if (reason !== null) this.reasons.set(property, reason);
     return reason !== null;
+  }
+
+  /**
+   * Returns true, and records the violation, if it only shows that a changed rule differs from the
+   * built-in mechanism. A declared property and a run with a planted bug keep the check.
+   */
+  tryAllowDifference(violation: InvariantViolation): boolean {
+    const { subject, declared, bug } = this.#world.scenario;
+    const { invariant } = violation;
+    if (subject.mechanismChecks?.includes(invariant) !== true) return false;
+    if (declared[invariant] !== undefined || bug !== null) return false;
+    if (!this.differences.has(invariant)) this.differences.set(invariant, violation.sentence);
+    return true;
   }
 
   /**

@@ -1,5 +1,6 @@
 // Overview: `extendProtocol` derives a protocol from a built-in one by subclassing, as planted bugs
-// do. `rules.ts` lists the methods that users may override, and `subclass.ts` rejects all others.
+// do. `extension-points.ts` lists the methods that users may override, `rules.ts` and
+// `raft-rules.ts` have their types, and `subclass.ts` rejects all others.
 
 import {
   defineProtocol,
@@ -9,7 +10,8 @@ import {
 } from '../../protocols/index.ts';
 import { isMapping, omit, suggest } from '../../util/index.ts';
 import { PROTOCOLS } from '../registry.ts';
-import { EXTENSION_POINTS, type ProtocolRules } from './rules.ts';
+import { EXTENSION_POINTS } from './extension-points.ts';
+import type { ProtocolRules } from './rules.ts';
 import { createSubclass, listMethods, type Class, type Fail } from './subclass.ts';
 
 type Classes = Readonly<Record<string, Class>>;
@@ -24,7 +26,8 @@ export interface ProtocolExtension<Rules> {
 
 /**
  * Derives a protocol from a built-in one by overriding some of its rules. The result keeps the
- * configuration, checks, fault targets and reports of the original.
+ * configuration, checks, fault targets and reports of the original. A check of the built-in
+ * mechanism is reported as differing, and does not fail a run.
  *
  * @throws TypeError if the subclass has a method that is not one of the protocol's rules
  * @example
@@ -48,9 +51,9 @@ export function extendProtocol<Name extends keyof ProtocolRules>(
     );
   };
   checkArguments(protocol, extension, fail);
-  const { classes: keys, rules } = EXTENSION_POINTS[protocol];
+  const { classes: keys, rules, mechanismChecks } = EXTENSION_POINTS[protocol];
   const options = getProtocolOptions(PROTOCOLS[protocol]!)!;
-  const { nodes, bugs, search = {} } = options;
+  const { nodes, monitor, bugs, search = {} } = options;
 
   const subclass = extension.subclass as (base: Class) => unknown;
   const cache = new Map<object, Classes>();
@@ -79,11 +82,19 @@ export function extendProtocol<Name extends keyof ProtocolRules>(
       createServer: (context, classes) => nodes.createServer(context, extend(classes)),
       createClient: (context, classes) => nodes.createClient(context, extend(classes)),
     },
+    monitor: {
+      ...monitor,
+      create: (context) => {
+        const created = monitor!.create(context) as { expectChangedRules?(): void };
+        created.expectChangedRules?.();
+        return created;
+      },
+    },
     bugs: { ...bugs, planted: bugs!.planted.filter(isVisible) },
     // `explore` cannot read the private fields of a subclass, so it would merge different states.
     search: omit(search, 'states'),
   });
-  return { ...definition, basedOn: protocol };
+  return { ...definition, basedOn: protocol, mechanismChecks };
 }
 
 function checkArguments(protocol: unknown, extension: unknown, fail: Fail): void {

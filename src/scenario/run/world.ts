@@ -214,6 +214,7 @@ export class World {
   #reportViolation(violation: InvariantViolation): void {
     if (this.#ignoresViolations) return;
     if (this.exemptions.tryExempt(violation.invariant)) return;
+    if (this.exemptions.tryAllowDifference(violation)) return;
     if (this.violations.some(({ invariant }) => invariant === violation.invariant)) return;
     const { simulation } = this;
     this.violations.push({

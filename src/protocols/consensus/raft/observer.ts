@@ -13,6 +13,8 @@ export interface RaftView {
   readonly role: string;
   readonly currentTerm: number;
   readonly votedFor: NodeId | null;
+  /** The servers whose votes it counted in its last election. */
+  readonly votes: readonly NodeId[];
   readonly commitIndex: number;
   readonly lastApplied: number;
   readonly log: RaftLog;

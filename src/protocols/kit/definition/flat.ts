@@ -147,6 +147,8 @@ export interface ProtocolDefinition<Config = unknown, Monitor = unknown>
   findBugObstacle?(id: string, config: Config): string | null;
   /** The name of the built-in protocol, if this is a result of `extendProtocol`. */
   readonly basedOn?: string;
+  /** In a result of `extendProtocol`, the invariants that a safe change may violate. @internal */
+  readonly mechanismChecks?: readonly string[];
 }
 
 type RequiredMember = 'name' | 'createServer' | 'createClient' | 'operations';

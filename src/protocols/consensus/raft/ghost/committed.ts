@@ -1,4 +1,4 @@
-import { INNER_STATE } from '../../../../sim/index.ts';
+import { INNER_STATE, type NodeId } from '../../../../sim/index.ts';
 import { fact } from '../../../../checker/index.ts';
 import { sameEntry, type Entry } from '../entry.ts';
 import type { RaftView } from '../observer.ts';
@@ -8,6 +8,8 @@ import type { ShadowDisk } from './shadow-disk.ts';
 
 /** Tracks the committed entries and checks that they are never lost or changed (Raft Figure 3). */
 export class Committed {
+  /** True if a broken commit rule may not end the run, so its consequences need a check. */
+  checksRivals = false;
   readonly #reporter: ViolationReporter;
   readonly #disks: readonly ShadowDisk[];
   readonly #elections: Elections;
@@ -117,7 +119,13 @@ export class Committed {
     const index = node.commitIndex;
     const entry = node.log.at(index);
     if (entry === undefined) return;
-    if (entry.term !== node.currentTerm) {
+    const held = (id: number): boolean => {
+      const disk = this.#disks[id];
+      return disk === undefined || disk.lost || disk.holdsEntry(entry);
+    };
+    const isOwn = entry.term === node.currentTerm;
+    const isOnQuorum = quorum(node.membership, held);
+    if (!isOwn)
       this.#reporter.violated(
         'own-term-commit',
         [node.id],
@@ -126,13 +134,7 @@ export class Committed {
           fact`an entry from an earlier term can be overwritten even if a majority has it (Raft §5.4.2, Figure 8)`,
         ],
       );
-      return;
-    }
-    const held = (id: number): boolean => {
-      const disk = this.#disks[id];
-      return disk === undefined || disk.lost || disk.holdsEntry(entry);
-    };
-    if (!quorum(node.membership, held)) {
+    if (!isOnQuorum) {
       const { voters } = node.membership;
       const holders = voters.filter(held);
       const where =
@@ -146,7 +148,41 @@ export class Committed {
         [fact`the other servers could elect a leader that lacks the entry`],
       );
     }
+    if (this.checksRivals && !(isOwn && isOnQuorum))
+      for (const id of node.membership.voters) if (!held(id)) this.#checkRival(node, entry, id);
     this.#checkLaterLeaders(node, entry);
+  }
+
+  /**
+   * The purpose of the commit rules: a server without the entry must be unable to win an election
+   * (Raft §5.4.1), even after all servers lose power. It needs as many votes as this leader did.
+   */
+  #checkRival(node: RaftView, entry: Entry, rival: NodeId): void {
+    const end = this.#getDurableEnd(rival);
+    const wouldVote = (id: NodeId): boolean => {
+      const own = this.#getDurableEnd(id);
+      const isBehind = own.term < end.term || (own.term === end.term && own.index <= end.index);
+      return isBehind && !this.#disks[id]!.lost;
+    };
+    const { voters, outgoing } = node.membership;
+    const supporters = [...new Set([...voters, ...(outgoing ?? [])])].filter(wouldVote);
+    if (!quorum(node.membership, wouldVote) || supporters.length < node.votes.length) return;
+    const name = this.#reporter.name(rival);
+    this.#reporter.violated(
+      'leader-completeness',
+      [node.id, rival],
+      fact`${this.#reporter.name(node.id)} committed index ${entry.index} (term ${entry.term}), but ${name} can still become leader without that entry.`,
+      [
+        fact`the durable log of ${name} ends at index ${end.index} in term ${end.term}`,
+        fact`${this.#reporter.names(supporters)} would vote for it, because their durable logs are no more up to date`,
+      ],
+    );
+  }
+
+  #getDurableEnd(id: NodeId): { readonly index: number; readonly term: number } {
+    const disk = this.#disks[id]!;
+    // A snapshot ends at a committed entry.
+    return disk.lastEntry() ?? this.#entries[disk.lastIndex] ?? { index: 0, term: 0 };
   }
 
   /**

@@ -145,6 +145,11 @@ export class RaftMonitor implements RaftObserver {
     this.#recovery = new Recovery(this.#reporter, config, nowUs);
   }
 
+  /** Adds the safety checks that replace the mechanism checks when a user changes the rules. */
+  expectChangedRules(): void {
+    this.#committed.checksRivals = true;
+  }
+
   /** Returns the conditions that have not converged since the faults were healed. */
   unfinished(): readonly InvariantViolation[] {
     return this.#recovery.unfinished();

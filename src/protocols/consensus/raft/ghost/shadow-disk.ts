@@ -80,6 +80,11 @@ export class ShadowDisk {
     return index <= this.lastIndex && this.#entries[index]?.term === log.termAt(index);
   }
 
+  /** Returns the last durable entry, or undefined if there is none after the snapshot. */
+  lastEntry(): Entry | undefined {
+    return this.lastIndex > this.covered ? this.#entries[this.lastIndex] : undefined;
+  }
+
   /** Returns true if this entry is durable. */
   holdsEntry(entry: Entry): boolean {
     if (entry.index <= this.covered) return true;

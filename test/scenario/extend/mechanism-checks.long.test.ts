@@ -1,0 +1,282 @@
+import { describe, expect, it } from 'vitest';
+
+import { EXTENSION_POINTS } from '../../../src/scenario/extend/extension-points.ts';
+import { getOutcome } from '../../../src/scenario/run/run-result.ts';
+import { violatedOf } from '../../protocols/run-text.ts';
+import { extend, run } from './variants.ts';
+
+const MAX_SEEDS = 200;
+/** A safe change passes at least this many seeds. */
+const MIN_SEEDS = 8;
+const FAULTS = 'faults: default\n';
+const ONE_BY_ONE = `${FAULTS}topology: { servers: 3 }\nconfig: { entriesPerAppend: 1 }`;
+const LEASE = 'config: { reads: lease, checkQuorum: true, stickyLeader: true, preVote: true }\n';
+const EXTENDING = 'ttl: 600ms, hold: 1500ms, extend: auto, extendThreshold: 200ms';
+
+const listDiffering = ({ properties }): string[] =>
+  properties.filter(({ procedure }) => procedure === 'mechanism').map(({ name }) => name);
+
+const storedEverywhere = (Raft) =>
+  class extends Raft {
+    mayCommitByCounting(index) {
+      return (
+        super.mayCommitByCounting(index) ||
+        this.progress.every((server) => server.matchIndex >= index)
+      );
+    }
+  };
+
+const SAFE = [
+  ['raft', ['own-term-commit'], ONE_BY_ONE, storedEverywhere],
+  [
+    'raft',
+    ['committed-on-durable-quorum'],
+    `${FAULTS}topology: { servers: 5 }`,
+    (Raft) =>
+      class extends Raft {
+        majority() {
+          return this.role === 'leader' ? 2 : 4;
+        }
+      },
+  ],
+  [
+    'raft',
+    ['progress-is-sound'],
+    FAULTS,
+    (Raft) =>
+      class extends Raft {
+        nextAfterRejection(progress, reply) {
+          return Math.max(1, super.nextAfterRejection(progress, reply) - 1);
+        }
+      },
+  ],
+  [
+    'raft',
+    ['lease-is-exclusive'],
+    `${LEASE}workload: { mix: { read: 9, write: 1 } }\nfaults: [{ at: 700ms, kind: partition, groups: [[leader], [followers]] }]`,
+    (Raft) =>
+      class extends Raft {
+        #electedUs = 0;
+        leaseLengthUs() {
+          return 400_000;
+        }
+        proposeNoop() {
+          this.#electedUs = this.port.monotonicUs();
+          super.proposeNoop();
+        }
+        mayCommitByCounting(index) {
+          return (
+            this.port.monotonicUs() > this.#electedUs + 500_000 && super.mayCommitByCounting(index)
+          );
+        }
+      },
+  ],
+  [
+    'raft',
+    ['membership-change-rules'],
+    'topology: { servers: 4 }\nconfig: { voters: 3, learners: 1, reconfigure: [{ at: 1s, add: n4 }] }\nfaults: [{ at: 1ms, for: 1500ms, kind: kill, target: n4 }]',
+    (Raft) =>
+      class extends Raft {
+        newVotersCaughtUp() {
+          return true;
+        }
+      },
+  ],
+  [
+    'raft',
+    ['resources-are-bounded'],
+    `${FAULTS}config: { snapshotEvery: 5 }`,
+    (Raft) =>
+      class extends Raft {
+        snapshotDue() {
+          return this.lastApplied - this.log.compactedIndex > 50 && super.snapshotDue();
+        }
+      },
+  ],
+  [
+    'redlock',
+    ['majority-suffices'],
+    FAULTS,
+    (RedLock) =>
+      class extends RedLock {
+        quorum() {
+          return super.quorum() + 1;
+        }
+      },
+  ],
+  [
+    'redlock',
+    ['no-forgotten-orphan'],
+    `${FAULTS}config: { ttl: 600ms }`,
+    (RedLock) =>
+      class extends RedLock {
+        releasesOnFailure() {
+          return false;
+        }
+      },
+  ],
+  [
+    'redlock',
+    ['bounded-extension'],
+    `config: { ${EXTENDING}, maxExtensions: 1 }`,
+    (RedLock) =>
+      class extends RedLock {
+        keepsAlive(lock) {
+          return this.isHeld(lock);
+        }
+      },
+  ],
+  [
+    'zookeeper',
+    ['watch-chain', 'no-herd'],
+    FAULTS,
+    (Recipe) =>
+      class extends Recipe {
+        watchesAll() {
+          return true;
+        }
+      },
+  ],
+  [
+    'commit',
+    ['forget-safely'],
+    `${FAULTS}config: { presume: nothing }`,
+    (Coordinator) =>
+      class extends Coordinator {
+        mayForget(transaction) {
+          return transaction.state === 'abort' || super.mayForget(transaction);
+        }
+      },
+  ],
+];
+
+describe('a safe change', () => {
+  it.each(SAFE)('of %s passes, and differs in %j', (name, checks, lines, subclass) => {
+    const variant = extend(name, subclass);
+    const differing = new Set();
+    const isDone = () => checks.every((check) => differing.has(check));
+    for (let seed = 1; seed <= MIN_SEEDS || (seed <= MAX_SEEDS && !isDone()); seed += 1) {
+      const result = run(variant, lines, seed);
+      expect(violatedOf(result), `seed ${seed}`).toEqual([]);
+      for (const check of listDiffering(result)) differing.add(check);
+    }
+    expect([...differing]).toEqual(expect.arrayContaining(checks));
+  });
+
+  it('is tested for every mechanism check', () => {
+    expect(SAFE.flatMap(([, checks]) => checks)).toEqual(
+      Object.values(EXTENSION_POINTS).flatMap(({ mechanismChecks }) => mechanismChecks),
+    );
+  });
+
+  it('is named in the report, and fails if the scenario declares the check', () => {
+    const variant = extend('raft', storedEverywhere);
+    // The two servers that lack the second entry get it before the new leader's no-op.
+    const lines = `topology: { servers: 3 }
+config: { entriesPerAppend: 1, pipeline: false, logs: [[1, 1], [1], [1]] }
+network: { latency: 2ms }
+faults: [{ at: 1ms, kind: fire-timer, target: n1, timer: election }]`;
+    const result = run(variant, lines);
+    expect(getOutcome(result.properties)).toBe('passed');
+    expect(result.notes).toEqual([
+      { kind: 'mechanism-differs', message: expect.stringContaining('own-term-commit') },
+    ]);
+    expect(violatedOf(run(variant, `${lines}\nproperties: { own-term-commit: holds }`))).toEqual([
+      'own-term-commit',
+    ]);
+  });
+});
+
+it.each([
+  [
+    'a commit of any older entry',
+    'raft',
+    'leader-completeness',
+    'topology: { servers: 3 }\nconfig: { entriesPerAppend: 1, logs: [[1, 2], [1], [1, 3]] }\nfaults: [{ at: 0ms, kind: isolate, target: n3 }]',
+    (Raft) =>
+      class extends Raft {
+        mayCommitByCounting() {
+          return true;
+        }
+      },
+  ],
+  [
+    'a commit on a minority',
+    'raft',
+    'leader-completeness',
+    'topology: { servers: 5 }',
+    (Raft) =>
+      class extends Raft {
+        majority() {
+          return this.role === 'leader' ? 2 : 3;
+        }
+      },
+  ],
+  [
+    'sofastack/sofa-jraft#34',
+    'raft',
+    'reads-are-fresh',
+    LEASE + FAULTS,
+    (Raft) =>
+      class extends Raft {
+        leaseHolds() {
+          return true;
+        }
+      },
+  ],
+  [
+    'a snapshot that keeps a conflicting entry',
+    'raft',
+    'state-machine-safety',
+    `${FAULTS}config: { snapshotEvery: 3 }`,
+    (Raft) =>
+      class extends Raft {
+        install(snapshot) {
+          if (this.log.lastIndex < snapshot.lastIncludedIndex) this.replaceLog(snapshot);
+          else this.advanceCommit(snapshot.lastIncludedIndex, false);
+        }
+      },
+  ],
+  [
+    'go-redsync/redsync#71',
+    'redlock',
+    'belief-within-grant',
+    `config: { ${EXTENDING}, maxExtensions: 1 }\nnetwork: { latency: 10ms }`,
+    (RedLock) =>
+      class extends RedLock {
+        extendedUntilUs() {
+          return this.clockUs() + this.ttlUs();
+        }
+      },
+  ],
+  [
+    'a running transaction as an orphan',
+    'commit',
+    'abort-validity',
+    `${FAULTS}config: { recoveryPeriod: 20ms, orphanSafety: 20ms }`,
+    (Coordinator) =>
+      class extends Coordinator {
+        isOrphan(gid) {
+          return super.isOrphan(gid) || this.transactions.get(gid).state === 'voting';
+        }
+      },
+  ],
+  [
+    'a forgotten commit',
+    'commit',
+    'presumption-true',
+    FAULTS,
+    (Coordinator) =>
+      class extends Coordinator {
+        mayForget() {
+          return true;
+        }
+      },
+  ],
+])('%s in %s violates %s', (_, name, property, lines, subclass) => {
+  const variant = extend(name, subclass);
+  let violated = [];
+  for (let seed = 1; seed <= MAX_SEEDS && !violated.includes(property); seed += 1)
+    violated = violatedOf(run(variant, lines, seed));
+  expect(violated).toContain(property);
+});
