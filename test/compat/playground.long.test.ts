@@ -1,0 +1,37 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+
+import { JOBS } from '../../src/report/page/playground/engine/jobs.ts';
+import { parseLink } from '../../src/report/page/playground/link.ts';
+import { listScenarioFiles } from '../../src/search/index.ts';
+import { readRecorded, RELEASES } from './release.ts';
+
+const LISTED = listScenarioFiles().map(({ qualifiedName, file }) => ({
+  name: qualifiedName,
+  text: readFileSync(file, 'utf8'),
+}));
+
+const WITH_PLAYGROUND = RELEASES.filter((release) =>
+  existsSync(join(import.meta.dirname, release, 'playground.json')),
+);
+
+// Each entry is a bundled scenario after five actions, as the release saved and shared it.
+describe.each(WITH_PLAYGROUND)('the playground of %s', (release) => {
+  describe.each(readRecorded(release, 'playground.json'))('$name', (saved) => {
+    it('opens the link to the bundled scenario', async () => {
+      const { sources } = await parseLink(saved.runLink, LISTED);
+      expect(JOBS.run(sources[0]).setup.document.name).toBe(saved.name);
+    });
+
+    it('opens the shared link and the saved file as the same run', async () => {
+      const { sources, atUs } = await parseLink(saved.dataLink, LISTED);
+      const linked = JOBS.run(sources[0]);
+      expect(atUs).toBe(700_000);
+      expect(linked.setup.document.faults.map(({ id }) => id)).toEqual(saved.faults);
+      expect(JOBS.run({ name: 'saved.yaml', text: saved.file }).run.head.hash).toBe(
+        linked.run.head.hash,
+      );
+    });
+  });
+});
