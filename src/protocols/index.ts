@@ -38,6 +38,8 @@ export {
   type ConfigContext,
   type ConfigInput,
   type CoreRule,
+  type CoverageGoal,
+  type DelayBound,
   type EndedRun,
   type Figure,
   type FigureDefinition,

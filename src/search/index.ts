@@ -144,3 +144,4 @@ export {
 export { MAX_RUNS, type TrialLimits } from './shrink/trials.ts';
 export { ScenarioSearch, type Searchable } from './keywords/search-scenarios.ts';
 export { findFailure, shrinkFoundFailure } from './mutants/find-failure.ts';
+export { isSuite, withoutSuiteTag } from './documents/suite.ts';

@@ -115,14 +115,17 @@ export type {
   RequestWindow,
   Trigger,
 } from './faults/fault.ts';
+export { generateLongFaults, type SystemTimes } from './faults/long-faults.ts';
 export { mayHaveDropped, type LostMessage } from './faults/lost-message.ts';
 export {
   affectsClients,
   AUTO_PROFILE,
   isAutoProfile,
+  LONG_KINDS,
   NEMESIS_GENERATORS,
   NEMESIS_KINDS,
   NEMESIS_PROFILES,
+  SHORT_KINDS,
   type NemesisKind,
   type NemesisProfile,
 } from './faults/nemesis-profile.ts';

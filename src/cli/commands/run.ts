@@ -20,12 +20,14 @@ import {
   type BlockingRunner,
   type RunResult,
 } from '../../scenario/index.ts';
+import { isSuite } from '../../search/index.ts';
 import { withChanges } from '../inputs/changed-scenarios.ts';
 import { CommandError, exitFor, formatSummary } from '../io/exit-codes.ts';
 import { isBundled, loadScenario, readText, selectScenarios } from '../inputs/find-scenarios.ts';
 import { print, printLines, getStdoutStyle, printStderr } from '../io/output.ts';
 import { ProgressPrinter } from '../io/progress.ts';
 import { withDefaultScenarios } from '../inputs/default-scenarios.ts';
+import { openGenerated } from '../runs/open-run.ts';
 import { printComparison } from '../runs/print-comparison.ts';
 import { readEach } from '../inputs/read-each.ts';
 import { writeRunFolder } from '../runs/run-folder.ts';
@@ -50,7 +52,10 @@ export async function run(names: readonly string[], options: RunCommandOptions):
   // Read every file first, so that mistakes are reported immediately.
   const { read: scenarios, codes } = readEach(
     withChanges(selectScenarios(withDefaultScenarios(names)), options.set),
-    ({ file }) => loadScenario(file),
+    ({ file }) => {
+      const scenario = loadScenario(file);
+      return isSuite(scenario) ? openGenerated(file, options.seed).scenario : scenario;
+    },
   );
   if (scenarios.length === 0) return Math.max(...codes);
   for (const { file, warnings = [] } of scenarios)

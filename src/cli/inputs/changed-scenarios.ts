@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { dirname, join } from 'node:path';
 import { parse } from 'yaml';
 
-import type { ScenarioDocument } from '../../search/index.ts';
+import { isSuite, withoutSuiteTag, type ScenarioDocument } from '../../search/index.ts';
 import {
   compileServicesFile,
   findStandardWord,
@@ -17,6 +17,7 @@ import {
 import { isMapping, readTextFile } from '../../util/index.ts';
 import { recordOrigin } from '../../report/index.ts';
 import { CommandError } from '../io/exit-codes.ts';
+import { printStderr } from '../io/output.ts';
 import { loadScenario, readSource, type ScenarioEntry } from './find-scenarios.ts';
 import { writeScenarioFile } from '../runs/scenario-files.ts';
 import { RESOLVED_FOLDER, listServiceFiles } from '../runs/service-files.ts';
@@ -93,10 +94,33 @@ export function writeChanged(file: string, written: readonly string[]): string {
     applyChange(document, { ...change, path: prepareChange(document, change.path, change.value) });
   const digest = createHash('sha256').update(written.join('\n')).digest('hex').slice(0, 8);
   const changed = join(RESOLVED_FOLDER, `${document.name}-${digest}.yaml`);
-  const runnable = hasServicesKey ? withServices(document, changes, file) : document;
+  const runnable = hasServicesKey
+    ? withServices(document, changes, file)
+    : fixSuite(document, changes);
   writeScenarioFile(changed, runnable, { head: [`${file} with ${written.join(', ')}`] });
   recordOrigin(changed, { file, overrides: written });
   return changed;
+}
+
+/** The keys of a suite that no seed replaces. */
+const KEPT_BY_SUITES: readonly string[] = [
+  'protocol',
+  'bug',
+  'config',
+  'duration',
+  'properties',
+  'maxEvents',
+  'seed',
+];
+
+/** A suite would replace a changed topology, network or load, so it then runs as it is written. */
+function fixSuite(document: ScenarioDocument, changes: readonly Change[]): ScenarioDocument {
+  const varied = changes.find(({ path }) => !KEPT_BY_SUITES.includes(path[0]!));
+  if (varied === undefined || !isSuite(document)) return document;
+  printStderr(
+    `note: with --set ${varied.text}, every run of ${document.name} has the same settings, topology and links`,
+  );
+  return withoutSuiteTag(document);
 }
 
 /**

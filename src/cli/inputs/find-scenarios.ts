@@ -83,7 +83,8 @@ export function matchScenarios(arg: string, known: readonly ScenarioEntry[]): Sc
   if (existsSync(arg)) {
     rejectResultFile(arg);
     const files = statSync(arg).isDirectory() ? listYamlFiles(arg) : [arg];
-    return files.map((file) => ({ file, name: file, qualifiedName: file }));
+    // A project may have a source folder with the name of a suite, such as `core`.
+    if (files.length > 0) return files.map((file) => ({ file, name: file, qualifiedName: file }));
   }
   return matchName(arg, known);
 }

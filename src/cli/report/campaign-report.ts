@@ -1,5 +1,6 @@
 import {
   generatesScenarios,
+  isSuite,
   writeScenario,
   type ScenarioDocument,
   type Tally,
@@ -202,11 +203,12 @@ function traceBucket(
   shrunk: ShrunkEntry | undefined,
 ): { readonly data?: RunData; readonly note: string } {
   const { scenario, seed, hash } = shrunk ?? bucket;
-  if (shrunk === undefined && (fuzz.swarm === true || generatesScenarios(fuzz.strategy)))
+  const subject = fuzz.subjects.find(({ document }) => document.name === scenario);
+  const isSwarm = fuzz.swarm === true || isSuite(subject?.document ?? {});
+  if (shrunk === undefined && (isSwarm || generatesScenarios(fuzz.strategy)))
     return {
       note: 'this seed generated its own scenario: use the replay command, which writes it to a file',
     };
-  const subject = fuzz.subjects.find(({ document }) => document.name === scenario);
   if (subject === undefined) return { note: 'its scenario is not in the file' };
   // The claim describes a run that passes.
   const document = omit(shrunk?.document ?? subject.document, 'claim');

@@ -1,7 +1,13 @@
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { DEFAULT_PLAN, generateDocument, readSubject, type RunPlan } from '../../search/index.ts';
+import {
+  DEFAULT_PLAN,
+  generateDocument,
+  isSuite,
+  readSubject,
+  type RunPlan,
+} from '../../search/index.ts';
 import { compileScenario, parseSchedule, PROTOCOLS, type Scenario } from '../../scenario/index.ts';
 import type { Checkpoint, Fault } from '../../sim/index.ts';
 import { withChanges } from '../inputs/changed-scenarios.ts';
@@ -52,10 +58,10 @@ const UNRECORDED = {
  * Generates the scenario for a seed and writes it to a file, so that the reproduction command can
  * refer to it.
  */
-function openGenerated(
+export function openGenerated(
   file: string,
   seed: string | undefined,
-  plan: Pick<RunPlan, 'swarm' | 'strategy'>,
+  plan: Partial<Pick<RunPlan, 'swarm' | 'strategy'>> = {},
 ): OpenedRun {
   const subject = readSubject(readSource(file), file);
   const effectiveSeed = seed ?? subject.document.seed ?? '1';
@@ -103,8 +109,8 @@ export function openRun(
     throw new CommandError(`"${arg}" matches ${entries.length} scenarios; name one of them`);
   const { file } = withChanges(entries, set)[0]!;
   const plan = { ...DEFAULT_PLAN, swarm: swarm ?? false, strategy: strategy ?? 'random' };
-  if (isGenerated) return openGenerated(file, seed, plan);
   const scenario = loadScenario(file);
+  if (isGenerated || isSuite(scenario)) return openGenerated(file, seed, plan);
   return {
     ...UNRECORDED,
     scenario,

@@ -1,5 +1,6 @@
 import {
   generatesScenarios,
+  isSuite,
   listBuckets,
   readSubject,
   type Bucket,
@@ -36,9 +37,10 @@ export async function saveFailure(
   if (bucket === undefined) return null;
   const { scenario, seed } = bucket;
   const { plan, subjects } = result;
-  let { file } = subjects.find(({ document }) => document.name === scenario)!;
+  const subject = subjects.find(({ document }) => document.name === scenario)!;
+  let { file } = subject;
   // The run folder must contain the scenario that the seed generated, not the file it was based on.
-  const isGenerated = plan.swarm || generatesScenarios(plan.strategy);
+  const isGenerated = plan.swarm || isSuite(subject.document) || generatesScenarios(plan.strategy);
   if (isGenerated) {
     const document = await generateBucketScenario(result, bucket, background);
     if (document === null) return null;

@@ -2,6 +2,7 @@
 // group has its own file there.
 export type { BugDefinition, BugSetup, PlantedBug, ProtocolBugs } from './definition/bugs.ts';
 export type {
+  DelayBound,
   EndedRun,
   InvariantDefinition,
   InvariantViolation,
@@ -43,7 +44,12 @@ export type {
 } from './definition/nodes.ts';
 export type { ProtocolOptions } from './definition/options.ts';
 export type { MarkTexts, ProtocolReport, ServerView } from './definition/report.ts';
-export type { CampaignHints, ProtocolSearch, StateSpec } from './definition/search.ts';
+export type {
+  CampaignHints,
+  CoverageGoal,
+  ProtocolSearch,
+  StateSpec,
+} from './definition/search.ts';
 export type {
   OpenOperation,
   OperationRequest,

@@ -77,7 +77,7 @@ export function checkRun(
     ...(scenario.bug === null ? [[BUG_ACTS, null] as const] : []),
   ];
   const properties = toProperties(scenario, [
-    ...findings,
+    ...nameBrokenAssumptions(world, findings),
     [COVERAGE, checkCoverage(world, history, hasViolation(findings))],
     [EXPECTATIONS_MET, checkRequirements(world, history)],
   ]);
@@ -89,6 +89,17 @@ export function checkRun(
 function checkInvariants(world: World): Findings {
   const invariants = world.scenario.subject.invariants.filter(({ isAsync }) => isAsync !== true);
   return invariants.map(({ name }) => [name, checkInvariant(world, name)] as const);
+}
+
+/** Adds to each violation the bounds on delay that the protocol assumes and the run exceeded. */
+function nameBrokenAssumptions({ delays }: World, findings: Findings): Findings {
+  const broken = delays?.listBroken() ?? [];
+  if (broken.length === 0) return findings;
+  return findings.map(([name, result]) => {
+    if (result?.anomaly === undefined) return [name, result];
+    const reasons = [...broken, ...(result.reasons ?? [])];
+    return [name, { ...result, ...renderViolation(result.anomaly, reasons) }];
+  });
 }
 
 function hasViolation(findings: Findings): boolean {

@@ -3,6 +3,7 @@ import {
   isAutoProfile,
   NEMESIS_KINDS,
   NEMESIS_PROFILES,
+  SHORT_KINDS,
   type NemesisProfile,
 } from '../../sim/index.ts';
 import type { Problems } from '../spec/problems.ts';
@@ -59,13 +60,22 @@ export function compileNemesis(
       'all weights are 0',
       'give at least one fault kind a positive weight',
     );
-  const clientKind = NEMESIS_KINDS.find((kind) => affectsClients(kind) && weights[kind]);
+  // The long faults of a named profile leave out the clients if there are none.
+  const required = entry.weights === undefined ? SHORT_KINDS : NEMESIS_KINDS;
+  const clientKind = required.find((kind) => affectsClients(kind) && weights[kind]);
   if (clients.length === 0 && clientKind !== undefined)
     problems.add(
       ['nemesis'],
       `the profile includes ${clientKind}, but there are no clients`,
       `use only fault kinds that target servers, or ${adviseAdding('clients')}`,
     );
+  for (const key of ['gap', 'for'] as const)
+    if (entry[key] !== undefined && SHORT_KINDS.every((kind) => !weights[kind]))
+      problems.add(
+        ['nemesis', key],
+        `\`${key}\` applies only to short faults, and none has a weight`,
+        `remove \`${key}\`: long faults are scaled to the timeouts under \`config\``,
+      );
   const fromUs = entry.from === undefined ? 0 : parseDurationUs(entry.from);
   if (durationUs > 0 && fromUs >= durationUs)
     problems.add(

@@ -1,7 +1,10 @@
 import {
+  affectsClients,
   countShare,
   findMissingTopology,
+  generateLongFaults,
   generateSchedule,
+  NEMESIS_GENERATORS,
   NEMESIS_KINDS,
   RANDOM_SERVER,
   RandomStream,
@@ -13,6 +16,7 @@ import {
 } from '../../sim/index.ts';
 import type { Scenario } from '../scenario.ts';
 import { listProtocolRoles, type ProtocolRoles } from './protocol-roles.ts';
+import { getSystemTimes } from './system-times.ts';
 import { displayName } from '../../util/index.ts';
 import { omitSetupNodes } from '../subject/subject.ts';
 
@@ -22,20 +26,19 @@ import { omitSetupNodes } from '../subject/subject.ts';
 export function createFaultSchedule(scenario: Scenario, simulation: Simulation): readonly Fault[] {
   const { faults: scheduled, nemesis, durationUs } = scenario;
   if (nemesis === null) return scheduled;
-  // This stream is separate from the run's streams, so replaying the generated schedule gives the
-  // same trace hash.
-  const stream = new RandomStream(simulation.streams.seed, 'faults/nemesis/schedule');
-  const { profile, fromUs, untilUs = Infinity } = nemesis;
+  // These streams are separate from the run's streams, so replaying the generated schedule gives
+  // the same trace hash.
+  const createStream = (name: string): RandomStream =>
+    new RandomStream(simulation.streams.seed, `faults/nemesis/${name}`);
+  const { profile, fromUs } = nemesis;
+  const untilUs = Math.min(nemesis.untilUs ?? Infinity, durationUs);
   const omitted = omitImpossibleKinds(scenario, nemesis, simulation);
   const { subject, config, servers } = scenario;
   const roles = listProtocolRoles(subject, config, servers);
-  const generated = generateSchedule(
-    profile,
-    fromUs,
-    Math.min(untilUs, durationUs),
-    stream,
-    omitted,
-  )
+  const times = getSystemTimes(scenario);
+  const short = generateSchedule(profile, fromUs, untilUs, createStream('schedule'), omitted);
+  const long = generateLongFaults(profile, fromUs, untilUs, times, createStream('long'), omitted);
+  const generated = [...short, ...long.map((fault) => aimAtHolder(fault, roles))]
     .map((fault) => ({ ...fault, action: replaceLeader(fault.action, selectCentral(roles)) }))
     .map((fault) => (roles.quorum.length < servers.length ? widenShare(fault, servers) : fault));
   if (scheduled.length === 0) return generated;
@@ -46,6 +49,15 @@ export function createFaultSchedule(scenario: Scenario, simulation: Simulation):
       taken.has(fault.id) ? { ...fault, id: `drawn-${fault.id}` } : fault,
     ),
   ];
+}
+
+/** An outage of a client matters most while it holds a lock. */
+function aimAtHolder(fault: Fault, { moving }: ProtocolRoles): Fault {
+  const { action } = fault;
+  const isForClient = 'target' in action && action.target.kind === 'random-clients';
+  if (!isForClient || !moving.includes('holder')) return fault;
+  const target = { kind: 'role', role: 'holder' } as const;
+  return { ...fault, action: { ...action, target } as Fault['action'] };
 }
 
 function selectCentral({ central, fixed }: ProtocolRoles): TargetSelector {
@@ -73,7 +85,7 @@ function widenShare(fault: Fault, servers: readonly string[]): Fault {
  * user will miss.
  */
 function omitImpossibleKinds(
-  { servers: allServers, clients, subject, config }: Scenario,
+  { servers: allServers, clients, subject, config, network }: Scenario,
   { profile, hasOwnWeights }: NonNullable<Scenario['nemesis']>,
   { limits }: Simulation,
 ): readonly NemesisKind[] {
@@ -82,12 +94,16 @@ function omitImpossibleKinds(
   const isIndependent = subject.hasIndependentServers?.(config) ?? false;
   const size = { servers: servers.length, linked, isIndependent };
   const kinds = NEMESIS_KINDS.filter((kind) => (profile.weights[kind] ?? 0) > 0);
-  const impossible = kinds.filter((kind) => findMissingTopology(kind, size) !== null);
+  const findMissing = (kind: NemesisKind): string | null => {
+    if (affectsClients(kind) && clients.length === 0) return 'clients';
+    const isLate = NEMESIS_GENERATORS.get(kind)!.faultKind === 'late';
+    if (isLate && network.fifo === true) return 'links that may reorder messages';
+    return findMissingTopology(kind, size);
+  };
+  const impossible = kinds.filter((kind) => findMissing(kind) !== null);
   const hasNoOther = impossible.length === kinds.length;
   if (impossible.length > 0 && (hasNoOther || hasOwnWeights === true)) {
-    const needs = impossible.map(
-      (kind) => `${displayName(kind)} needs ${findMissingTopology(kind, size)!}`,
-    );
+    const needs = impossible.map((kind) => `${displayName(kind)} needs ${findMissing(kind)!}`);
     limits.note({
       kind: 'fault-cannot-act',
       message: `${hasNoOther ? 'None of the random faults can act on this topology' : 'Random faults that cannot act on this topology were skipped'}: ${needs.join(', ')}.`,

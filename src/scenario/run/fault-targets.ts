@@ -33,6 +33,7 @@ export function createFaultWorld(world: TargetContext): FaultWorld {
     clients: toIds(clients),
     linked: toIds(subject.listLinkedNodes({ servers, clients })),
     clientRole: createClientRole(world, moving),
+    healUs: scenario.durationUs,
     roleOf: (node) => roles.roleOf(node),
     rankOf: (node) => roles.rankOf(node),
     hasNoRoles: () => subject.kind === 'services' && !roles.areDeclared,

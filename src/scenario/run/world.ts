@@ -23,6 +23,7 @@ import {
 } from '../../sim/index.ts';
 import type { ClientDriver } from './client-driver.ts';
 import { createFaultSchedule } from '../compile/random-faults.ts';
+import { DelayMonitor } from '../checks/delay-monitor.ts';
 import { Exemptions } from '../checks/exemptions.ts';
 import type { HistoryFollower } from '../checks/history-follower.ts';
 import { selectQuorumCore, healCore, type QuorumCore } from './healing.ts';
@@ -100,6 +101,8 @@ export class World {
   readonly monitor: unknown;
   /** Checks that an undisturbed quorum makes progress. Null without `liveness.duringFaults`. */
   readonly quorumWatch: QuorumMonitor | null;
+  /** Null unless the protocol assumes a bound on delay. @internal */
+  readonly delays: DelayMonitor | null;
   /** Tracks which server handled each request. Null unless the store metrics need it. */
   readonly partners?: RequestPeers | null;
   /** Starts and restarts services. Null if the simulation has no lifecycle options. */
@@ -161,6 +164,9 @@ export class World {
     for (const station of this.stations.values())
       station.measureFrom(scenario.workload?.fromUs ?? 0);
     this.quorumWatch = this.#createQuorumMonitor();
+    const bounds = subject.listDelayBounds?.(scenario.config) ?? [];
+    this.delays =
+      bounds.length === 0 ? null : new DelayMonitor(bounds, simulation, this.servers.length);
     this.supervisor = this.#createSupervisor();
     this.#observe();
     this.#setClocks();
@@ -387,6 +393,7 @@ export class World {
   #observe(): void {
     const hub = this.#hub;
     const { simulation, roles, required, quorumWatch, monitor, partners, supervisor } = this;
+    const { delays } = this;
     const { subject } = this.scenario;
     const hasEventHook = monitor !== null && subject.onEvent !== undefined;
     const hasRequiredEvents = this.scenario.required.events.length > 0;
@@ -406,6 +413,7 @@ export class World {
       onSend: (from, to, message) => {
         hub.onSend(from, to, message);
         supervisor?.onSend(from);
+        delays?.onSend(message);
         partners?.onMessage(from, to);
         if (hasRequiredEvents)
           required.onMessage('sent', nameOf(from), nameOf(to), message.type, message);
@@ -413,6 +421,7 @@ export class World {
       onDeliver: (from, to, message) => {
         roles.onDeliver?.(to);
         hub.onDeliver(from, to, message);
+        delays?.onDeliver(from, to, message);
         partners?.onMessage(to, from);
         if (hasRequiredEvents)
           required.onMessage('delivered', nameOf(from), nameOf(to), message.type, message);
@@ -425,6 +434,7 @@ export class World {
       },
       onNodeChange: (node, change) => {
         if (monitor !== null) subject.onNodeChange?.(monitor, node, change);
+        delays?.onNodeChange(node, change);
         if (change !== 'crash') return;
         this.#clients.onCrash(node);
         supervisor?.onCrash(node);

@@ -20,6 +20,7 @@ import {
   type RunResult,
 } from '../../scenario/index.ts';
 import { compareText } from '../../util/index.ts';
+import { measureGoals, mergeGoals, type GoalTally } from './goal-tally.ts';
 
 // One run may miss what another one tests, so coverage is checked over all seeds. Its aspects are
 // counted separately: a seed that never attempts a write must not hide that every write fails.
@@ -42,8 +43,8 @@ interface RouteTally {
   readonly counts: readonly RouteCount[];
 }
 
-/** The coverage of runs with user-defined services or nodes. */
-export interface CoverageTally {
+/** The coverage of runs: the goals of a protocol, or the aspects of services and nodes. */
+export interface CoverageTally extends GoalTally {
   /** Counts keyed by `scenario/property` and `scenario/property/aspect`. */
   aspects?: Record<string, AspectCount>;
   requests?: RequestCounts;
@@ -68,7 +69,7 @@ export function measureCoverage(
   result: RunResult,
   properties: readonly PropertyResult[] = result.properties,
 ): CoverageTally {
-  if (result.scenario.subject.kind === 'protocol') return {};
+  if (result.scenario.subject.kind === 'protocol') return measureGoals(scenario, result);
   const aspects: Record<string, AspectCount> = {};
   const count = (name: string, reasons: readonly string[] | null): void => {
     // A violation ends a run early, so it was not expected to test the rest.
@@ -125,10 +126,9 @@ function hasReads({ notes }: RunResult): boolean {
 }
 
 /** The result does not depend on the order in which parts are merged. */
-export function mergeCoverage(
-  total: CoverageTally,
-  { aspects, requests, routes }: CoverageTally,
-): void {
+export function mergeCoverage(total: CoverageTally, other: CoverageTally): void {
+  const { aspects, requests, routes } = other;
+  mergeGoals(total, other);
   for (const [scenario, part] of Object.entries(routes ?? {})) {
     const { runs, counts } = (total.routes ??= {})[scenario] ?? { runs: 0, counts: [] };
     total.routes[scenario] = {

@@ -27,6 +27,7 @@ import {
   type ScenarioDocument,
   type Subject,
 } from '../documents/document.ts';
+import { isSuite } from '../documents/suite.ts';
 import { findDivergence } from './divergence.ts';
 import {
   countHandlers,
@@ -242,7 +243,7 @@ export class SeedRunner {
    */
   getScenario(seed: string): Scenario {
     const { swarm, strategy } = this.#plan;
-    if (!swarm && !generatesScenarios(strategy))
+    if (!swarm && !isSuite(this.#subject.document) && !generatesScenarios(strategy))
       return (this.#scenario ??= compileDocument(this.#subject));
     const document =
       this.#lineages?.getDocument(seed) ?? generateDocument(this.#subject, seed, this.#plan);

@@ -6,9 +6,11 @@ import {
   toRunSubject,
 } from '../../scenario/index.ts';
 import type { Subject } from '../documents/document.ts';
+import { isSuite } from '../documents/suite.ts';
 import type { CampaignResult } from './campaign.ts';
 import { listCoverageGaps } from './coverage-tally.ts';
 import { countOrdinaryRuns, listExperimentCoverage } from './experiment-tally.ts';
+import { listGoals } from './goal-tally.ts';
 import { UNANSWERED } from './seed-runner.ts';
 import type { Tally } from './tally.ts';
 import { displayName } from '../../util/index.ts';
@@ -209,6 +211,8 @@ function describeUnexercised({
         : `${describe(name, gap.runs)}. Seed ${gap.seed}: ${gap.reason}`,
     );
   });
+  // A violation ends a run early, so it was not expected to reach the goals.
+  if (tally.failed === 0) reasons.push(...listUnreachedGoals({ tally, subjects }, true));
   const silent =
     tally.failed === 0 &&
     tally.unsupported === undefined &&
@@ -222,6 +226,21 @@ function describeUnexercised({
   return reasons;
 }
 
+/** Lists the protocols' goals that no run reached, in suites or else in the other scenarios. */
+function listUnreachedGoals(
+  { tally, subjects }: Pick<CampaignResult, 'tally' | 'subjects'>,
+  inSuites: boolean,
+): string[] {
+  const suites = subjects.flatMap(({ document }) => (isSuite(document) ? [document.name] : []));
+  return listGoals(tally)
+    .filter(({ scenario, runs }) => runs === 0 && suites.includes(scenario) === inSuites)
+    .map(({ scenario, goal }) =>
+      inSuites
+        ? `${scenario} was not exercised: there was no ${goal} in any run. Run more seeds, or make \`duration\` longer than the timeouts under \`config\``
+        : `no ${goal} in any run of ${scenario}`,
+    );
+}
+
 /**
  * Lists the missed coverage goals. Each fault kind should have an effect in some run, and each
  * operation should succeed, also while a fault is active.
@@ -230,7 +249,7 @@ export function listMissedGoals({
   tally,
   subjects,
 }: Pick<CampaignResult, 'tally' | 'subjects'>): string[] {
-  const goals: string[] = [];
+  const goals = listUnreachedGoals({ tally, subjects }, false);
   if (tally.marks[UNANSWERED] === countOrdinaryRuns(tally) && tally.unsupported === undefined)
     goals.push(
       'no service ever responded to a request: use `splitbrain run` and then `splitbrain show last` to see why',

@@ -39,11 +39,16 @@ export function listScenarioFiles(): ScenarioEntry[] {
   return [...entries.values()];
 }
 
+/** The family of the standard suites. */
+const CORE = 'core';
+
 /**
  * Returns the scenarios that match a name (`showcase`, `raft/showcase`) or a pattern (`raft/*`).
+ * `core` selects the standard suites, unless a scenario has that name.
  */
 export function matchName(arg: string, known: readonly ScenarioEntry[]): ScenarioEntry[] {
-  const matches = compileNamePattern(arg);
+  const isCore = arg === CORE && known.every(({ name }) => name !== CORE);
+  const matches = compileNamePattern(isCore ? `${CORE}/*` : arg);
   return known.filter(({ name, qualifiedName }) => matches(name) || matches(qualifiedName));
 }
 

@@ -1,4 +1,5 @@
 import type { Subject } from '../documents/document.ts';
+import { isSuite } from '../documents/suite.ts';
 
 /**
  * Selects the scenarios in which to search for planted bugs: those without a planted bug or an
@@ -7,6 +8,7 @@ import type { Subject } from '../documents/document.ts';
 export function selectBaseScenarios(subjects: readonly Subject[], protocol: string): Subject[] {
   const matching = subjects.filter(
     ({ document: { protocol: name, bug, properties, tags = [] } }) =>
+      !isSuite({ tags }) &&
       name === protocol &&
       bug === undefined &&
       // These scenarios only show that the defaults pass. Bugs need scenarios with more features

@@ -20,12 +20,15 @@ import {
 import {
   findMissingTopology,
   isAutoProfile,
+  LONG_KINDS,
   NEMESIS_KINDS,
   NEMESIS_PROFILES,
   RandomStream,
+  SHORT_KINDS,
   type NemesisKind,
 } from '../../sim/index.ts';
 import type { ScenarioDocument, Subject } from '../documents/document.ts';
+import { isSuite, withoutSuiteTag } from '../documents/suite.ts';
 import { withPortableRequire } from './portable-require.ts';
 import { adjustLivenessBound, getPortableLiveness, healQuorumCore } from './swarm-liveness.ts';
 import { drawDoubleFailover, drawEarlyElections } from './swarm-elections.ts';
@@ -53,17 +56,21 @@ export function swarmDocument({ document, protocols }: Subject, seed: string): S
   const shape = streams('shape');
   const focus = pickFocus(protocol?.campaign, streams('focus'));
   const untolerated = listUntoleratedKinds(document, protocol);
-  const config = {
-    ...document.config,
-    ...pickVariants(protocol?.campaign, streams('config')),
-    ...focus?.config,
-  };
+  const { variants = [], suiteVariants = [] } = protocol?.campaign ?? {};
+  const configStream = streams('config');
+  const fragments = [
+    ...[...variants, ...(isSuite(document) ? suiteVariants : [])].map((group) =>
+      configStream.pick(group),
+    ),
+    focus?.config ?? {},
+  ];
+  const config = applyFragments(document, fragments, protocol);
   const edges = streams('edges');
   const isSmallest = edges.chance(SMALLEST_TOPOLOGY_PPM);
   const hasSlowDisks = edges.chance(isSmallest ? 500_000 : 50_000);
   const topology = swarmTopology(document, config, protocol, shape, isSmallest ? 1 : null);
   const omitted = [...untolerated, ...listImpossibleKinds(topology, config, protocol)];
-  const nemesis = swarmNemesis(document, omitted, streams('nemesis'), focus?.kinds ?? null);
+  const nemesis = swarmNemesis(document, omitted, streams, focus?.kinds ?? null);
   const network = swarmNetwork(document, shape);
   const sync = shape.pick(['500us', '2ms', '10ms']);
   const generated: ScenarioDocument = {
@@ -99,10 +106,10 @@ export function swarmDocument({ document, protocols }: Subject, seed: string): S
   return { ...generated, ...adjustLivenessBound(generated, protocol) };
 }
 
-/** Returns the swarm configuration for a seed, or the unchanged scenario if `swarm` is false. */
+/** Returns the swarm configuration for a seed. Without `swarm`, only a suite is changed. */
 export function applySwarm(subject: Subject, seed: string, swarm: boolean): ScenarioDocument {
-  if (!swarm) return subject.document;
-  return drawElectionRun(subject, seed) ?? swarmDocument(subject, seed);
+  if (!swarm && !isSuite(subject.document)) return subject.document;
+  return withoutSuiteTag(drawElectionRun(subject, seed) ?? swarmDocument(subject, seed));
 }
 
 /**
@@ -117,7 +124,8 @@ function drawElectionRun({ document, protocols }: Subject, seed: string): Scenar
   if (faults.length > 0 || (typeof nemesis === 'object' && nemesis.weights)) return null;
   const stream = new RandomStream(seed, 'campaign/swarm/elections');
   if (!stream.chance(ELECTION_PPM)) return null;
-  const config = { ...document.config, ...hints.config };
+  const config = applyFragments(document, [hints.config], protocol);
+  if (Object.entries(hints.config).some(([key, value]) => config[key] !== value)) return null;
   const topology = swarmTopology(document, config, protocol, stream, 3);
   if (expandNames(topology.servers, 'n').length < 3) return null;
   const pattern = stream.chance(500_000)
@@ -145,13 +153,21 @@ function pickFocus(
   return stream.pick(hints.focuses);
 }
 
-function pickVariants(
-  hints: CampaignHints | undefined,
-  stream: RandomStream,
-): Record<string, unknown> {
-  const config: Record<string, unknown> = {};
-  for (const group of hints?.variants ?? []) Object.assign(config, stream.pick(group));
-  return config;
+/** Later fragments override earlier ones. A suite keeps its own settings, such as those of `--set`. */
+function applyFragments(
+  document: ScenarioDocument,
+  fragments: readonly ConfigInput[],
+  protocol: ProtocolDefinition | undefined,
+): ConfigInput {
+  const own = document.config ?? {};
+  return fragments.reduce((config, fragment) => {
+    const changed = { ...config, ...fragment };
+    if (!isSuite(document)) return changed;
+    const fits =
+      Object.keys(fragment).every((key) => !Object.hasOwn(own, key)) &&
+      findAcceptedSize(protocol, changed, 1) !== undefined;
+    return fits ? changed : config;
+  }, own);
 }
 
 /** Randomizes the number of nodes, unless another part of the scenario refers to nodes by name. */
@@ -280,7 +296,7 @@ function isUntolerated({ kind }: FaultEntry, untolerated: readonly string[]): bo
 function swarmNemesis(
   document: ScenarioDocument,
   omitted: readonly string[],
-  stream: RandomStream,
+  streams: (purpose: string) => RandomStream,
   focus: readonly string[] | null,
 ): Exclude<ScenarioDocument['nemesis'], string> | null {
   const { nemesis } = document;
@@ -289,20 +305,37 @@ function swarmNemesis(
   if (isAutoProfile(settings)) return settings;
   const profile = NEMESIS_PROFILES[settings.profile ?? 'default']!;
   const base: Weights = settings.weights ?? omitUntolerated(profile.weights, omitted);
-  const allowed = NEMESIS_KINDS.filter((kind) => (base[kind] ?? 0) > 0);
+  const stream = streams('nemesis');
+  const short = drawWeights(base, SHORT_KINDS, focus, stream);
+  const hasLongFocus = LONG_KINDS.some((kind) => focus?.includes(kind));
+  const long = drawWeights(base, LONG_KINDS, hasLongFocus ? focus : null, streams('long'));
+  const gapMs = stream.pick([60, 150, 400]);
+  const forMs = stream.pick([60, 200, 600]);
+  return {
+    ...settings,
+    weights: { ...short, ...long },
+    ...(Object.keys(short).length > 0 && {
+      gap: [`${gapMs}ms`, `${gapMs * 4}ms`],
+      for: [`${forMs}ms`, `${forMs * 4}ms`],
+    }),
+  };
+}
+
+/** Gives new weights to the kinds in focus, or else to a random half. If none remains, all do. */
+function drawWeights(
+  base: Weights,
+  kinds: readonly NemesisKind[],
+  focus: readonly string[] | null,
+  stream: RandomStream,
+): Weights {
+  const allowed = kinds.filter((kind) => (base[kind] ?? 0) > 0);
   const weights: Weights = {};
   for (const kind of allowed) {
     const [on, weight] = [stream.chance(500_000), stream.between(1, 8)];
     if (focus === null ? on : focus.includes(kind)) weights[kind] = weight;
   }
-  const gapMs = stream.pick([60, 150, 400]);
-  const forMs = stream.pick([60, 200, 600]);
-  return {
-    ...settings,
-    weights: Object.keys(weights).length === 0 ? base : weights,
-    gap: [`${gapMs}ms`, `${gapMs * 4}ms`],
-    for: [`${forMs}ms`, `${forMs * 4}ms`],
-  };
+  if (Object.keys(weights).length > 0) return weights;
+  return Object.fromEntries(allowed.map((kind) => [kind, base[kind]]));
 }
 
 /** Generates up to three short faults that are triggered by protocol events. */

@@ -71,7 +71,9 @@ export interface ActiveFault extends FaultUndo {
 export interface NemesisEntry<Fields> {
   /** The description that `splitbrain list --nemesis` prints. */
   readonly description: string;
-  readonly draw: (stream: RandomStream) => Fields;
+  /** The fault outlasts one of the system's timeouts. `draw` receives such a time as `longUs`. */
+  readonly isLong?: true;
+  readonly draw: (stream: RandomStream, longUs: number) => Fields;
 }
 
 /** The targets and effects of a started fault. */

@@ -4,6 +4,7 @@ import { CLOCKS } from './kinds/clocks.ts';
 import { CLUSTERS } from './kinds/clusters.ts';
 import { CONNECTIONS } from './kinds/connections.ts';
 import { DISKS } from './kinds/disks.ts';
+import { LATE_MESSAGES } from './kinds/late-messages.ts';
 import { MESSAGES } from './kinds/messages.ts';
 import { MOCKS } from './kinds/mocks.ts';
 import { PARTITIONS } from './kinds/partitions.ts';
@@ -17,6 +18,7 @@ import { SOCKETS } from './kinds/sockets.ts';
 export const FAULT_KINDS = {
   ...PARTITIONS,
   ...MESSAGES,
+  ...LATE_MESSAGES,
   ...PROCESSES,
   ...DISKS,
   ...CLOCKS,

@@ -25,6 +25,8 @@ export interface FaultWorld {
   /** The servers that `majority` and `minority` count. Defaults to all servers. */
   readonly quorum?: readonly NodeId[];
   readonly clientRole?: ClientRole | undefined;
+  /** The planned end of the fault phase, counted from its start. */
+  readonly healUs?: number;
   /** Returns the role that a server claims, or '' if it is not running. */
   roleOf(node: NodeId): string;
   /** Breaks ties between servers that claim the same role: the highest rank is selected. */

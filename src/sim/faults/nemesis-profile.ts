@@ -20,17 +20,20 @@ export function affectsClients(kind: NemesisKind): boolean {
 interface NemesisGenerator {
   readonly faultKind: FaultKind;
   readonly description: string;
-  readonly draw: (stream: RandomStream) => FaultAction;
+  readonly isLong: boolean;
+  /** @param longUs A time that exceeds one of the system's timeouts. Only long faults need it. */
+  readonly draw: (stream: RandomStream, longUs?: number) => FaultAction;
 }
 
 const ALL_GENERATORS = FAULT_DEFINITIONS.flatMap(([kind, { nemesisEntries = {} }]) =>
   Object.entries(nemesisEntries).map(
-    ([name, { description: description, draw }]): [NemesisKind, NemesisGenerator] => [
+    ([name, { description, isLong = false, draw }]): [NemesisKind, NemesisGenerator] => [
       name as NemesisKind,
       {
         faultKind: kind,
-        description: description,
-        draw: (stream) => ({ kind, ...draw(stream) }) as FaultAction,
+        description,
+        isLong,
+        draw: (stream, longUs = 0) => ({ kind, ...draw(stream, longUs) }) as FaultAction,
       },
     ],
   ),
@@ -45,6 +48,15 @@ export const NEMESIS_GENERATORS: ReadonlyMap<NemesisKind, NemesisGenerator> = ne
   ...ALL_GENERATORS.filter(([name]) => affectsClients(name)),
 ]);
 export const NEMESIS_KINDS = [...NEMESIS_GENERATORS.keys()] as [NemesisKind, ...NemesisKind[]];
+
+/** The entries that outlast a timeout of the system. `gap` and `for` do not apply to them. */
+export const LONG_KINDS = NEMESIS_KINDS.filter((kind) => NEMESIS_GENERATORS.get(kind)!.isLong);
+export const SHORT_KINDS = NEMESIS_KINDS.filter((kind) => !LONG_KINDS.includes(kind));
+
+/** Returns each of `kinds` as many times as its weight, for a weighted draw. */
+export function fillBag({ weights }: NemesisProfile, kinds: readonly NemesisKind[]): NemesisKind[] {
+  return kinds.flatMap((kind) => new Array<NemesisKind>(weights[kind] ?? 0).fill(kind));
+}
 
 /** The parameters for generating a random fault schedule. Times are in virtual microseconds. */
 export interface NemesisProfile {
@@ -95,6 +107,17 @@ const NODES = {
   'clock-jump': 2,
 };
 
+const LONG = {
+  late: 2,
+  'late-copy': 4,
+  'late-clients': 2,
+  'late-copy-clients': 2,
+  'long-kill-leader': 1,
+  'long-isolate-client': 2,
+  'long-kill-client': 1,
+  'long-pause-client': 2,
+};
+
 /** The profile that chooses faults from what the services do. It has no weights. */
 export const AUTO_PROFILE = 'auto';
 
@@ -134,10 +157,11 @@ export const NEMESIS_PROFILES: Readonly<Record<string, NemesisProfile>> = {
       'stalled-disk': 1,
       'clock-drift': 1,
       'clock-step': 1,
+      ...LONG,
     },
     ...DEFAULT_TIMES,
   },
-  nodes: { weights: NODES, ...DEFAULT_TIMES },
+  nodes: { weights: { ...NODES, ...LONG }, ...DEFAULT_TIMES },
   // The window between two file changes is so short that randomly timed faults rarely hit it.
   services: {
     weights: {

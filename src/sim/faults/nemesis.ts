@@ -1,14 +1,15 @@
 import type { RandomStream } from '../engine/random.ts';
 import type { Fault } from './fault.ts';
 import {
+  fillBag,
   NEMESIS_GENERATORS,
-  NEMESIS_KINDS,
+  SHORT_KINDS,
   type NemesisKind,
   type NemesisProfile,
 } from './nemesis-profile.ts';
 
 /**
- * Generates a random schedule from `fromUs` to `untilUs`, with the ids `f1`, `f2` and so on. A
+ * Generates the short faults from `fromUs` to `untilUs`, with the ids `f1`, `f2` and so on. A
  * fault of an `omitted` kind still consumes its id and its random numbers, so omitting a kind does
  * not change the other faults of a seed.
  */
@@ -19,9 +20,8 @@ export function generateSchedule(
   stream: RandomStream,
   omitted: readonly NemesisKind[] = [],
 ): Fault[] {
-  const bag: NemesisKind[] = [];
-  for (const kind of NEMESIS_KINDS)
-    for (let left = profile.weights[kind] ?? 0; left > 0; left -= 1) bag.push(kind);
+  const bag = fillBag(profile, SHORT_KINDS);
+  if (bag.length === 0) return [];
   const faults: Fault[] = [];
   let atUs = fromUs + stream.between(profile.gapMinUs, profile.gapMaxUs);
   for (let number = 1; atUs < untilUs; number += 1) {

@@ -12,7 +12,7 @@ export interface TopologySize {
 }
 
 /** These entries never affect client connections, even where other link faults do. */
-const BETWEEN_SERVERS_ONLY: readonly NemesisKind[] = ['duplicate', 'reorder'];
+const BETWEEN_SERVERS_ONLY: readonly NemesisKind[] = ['duplicate', 'reorder', 'late', 'late-copy'];
 
 /**
  * Returns what the topology lacks for this kind of fault to have an effect (`at least 4 servers`),

@@ -76,6 +76,21 @@ export interface LinkRule {
   readonly effect: EffectCounter;
 }
 
+/**
+ * Makes messages, or copies of them, arrive late.
+ * @internal
+ */
+export interface LateRule {
+  readonly matches: (type: string) => boolean;
+  readonly reorderPpm: number;
+  readonly duplicatePpm: number;
+  readonly delay: LatencySampler;
+  /** No message is delayed beyond this time. */
+  readonly lastArrivalUs: number;
+  readonly stream: RandomStream;
+  readonly effect: EffectCounter;
+}
+
 /** A scripted outcome for one future message: the `left`-th message of `type` from now. */
 export interface ScriptedDelivery {
   readonly type: string;
@@ -102,6 +117,7 @@ export class Link {
   /** The counters of the clogs that currently hold back this link's messages. */
   readonly clogs: EffectCounter[] = [];
   readonly rules: LinkRule[] = [];
+  readonly lateRules: LateRule[] = [];
   readonly scriptedDeliveries: ScriptedDelivery[] = [];
   /** The messages that a clog holds back, oldest first. It drains after the clog ends. */
   readonly clogged: CloggedMessage[] = [];
@@ -163,6 +179,7 @@ export class Link {
       this.clogs.length > 0 ||
       this.clogged.length > 0 ||
       this.rules.length > 0 ||
+      this.lateRules.length > 0 ||
       this.scriptedDeliveries.length > 0;
     this.simple = this.#plainProfile && !this.#hasFault;
   }

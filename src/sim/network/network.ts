@@ -21,6 +21,7 @@ import {
   Link,
   type EffectCounter,
   type InFlightMessage,
+  type LateRule,
   type ScriptedDelivery,
   type LinkProfile,
   type LinkRule,
@@ -187,7 +188,21 @@ export class Network implements Transport {
         delayUs += rule.delay(link.chaosStream);
       }
     }
+    for (const rule of link.lateRules) {
+      if (!rule.matches(message.type)) continue;
+      if (rule.stream.chance(rule.duplicatePpm)) {
+        this.#simulation.record(DUPLICATE, from, to, 0, digest, message);
+        this.#scheduleArrival(link, inFlight, this.#drawLatenessUs(rule));
+      }
+      if (rule.stream.chance(rule.reorderPpm))
+        delayUs = Math.max(delayUs, this.#drawLatenessUs(rule));
+    }
     this.#sendByProfile(link, inFlight, copies, delayUs);
+  }
+
+  #drawLatenessUs({ delay, stream, lastArrivalUs, effect }: LateRule): number {
+    effect.count += 1;
+    return Math.min(delay(stream), Math.max(0, lastArrivalUs - this.#simulation.nowUs));
   }
 
   /**
@@ -373,6 +388,18 @@ export class Network implements Transport {
   removeRule(from: NodeId, to: NodeId, rule: LinkRule): void {
     this.#change(from, to, (link) => {
       removeItem(link.rules, rule);
+    });
+  }
+
+  /** @internal */
+  addLateRule(from: NodeId, to: NodeId, rule: LateRule): void {
+    this.#change(from, to, (link) => link.lateRules.push(rule));
+  }
+
+  /** Messages that the rule has delayed stay in flight. @internal */
+  removeLateRule(from: NodeId, to: NodeId, rule: LateRule): void {
+    this.#change(from, to, (link) => {
+      removeItem(link.lateRules, rule);
     });
   }
 

@@ -135,6 +135,12 @@ export const raft: ProtocolDefinition<RaftConfig, RaftMonitor> = defineProtocol(
   report: { view, createLaneReader: lane, markTexts },
   search: {
     campaign,
+    goals: [
+      {
+        name: 'leader change',
+        isReached: ({ statistics }) => statistics.measure()['leaders-elected']! > 1,
+      },
+    ],
     states: {
       server: asRaft,
       monitor: (monitor) => monitor,

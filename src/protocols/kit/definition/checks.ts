@@ -56,6 +56,26 @@ export interface ProtocolChecks<Config = unknown, Monitor = unknown> {
   findExemption?(monitor: Monitor, property: string, faults: readonly string[]): string | null;
   /** Lists the invariants that were not checked under this configuration. */
   listSkipped?(config: Config, monitor: Monitor): readonly SkippedCheck[];
+  /**
+   * The bounds on delay that this configuration assumes. Random late messages stay within them, and
+   * a violation names each bound that its run exceeded.
+   * @defaultValue The protocol is safe under any delay.
+   */
+  listDelayBounds?(config: Config): readonly DelayBound[];
+}
+
+/** A bound on delay without which a protocol is not safe. */
+export interface DelayBound {
+  /** The assumption, in one sentence. */
+  readonly statement: string;
+  /** The `config:` key that sets the bound. */
+  readonly setting: string;
+  readonly maxUs: number;
+  /**
+   * The message types whose time in transit is bounded.
+   * @defaultValue The bound applies to the pauses of clients.
+   */
+  readonly types?: readonly string[];
 }
 
 /** A property of the servers' internal state that the protocol checks during a run. */

@@ -53,6 +53,7 @@ export const FLAT_NAMES = {
     witness: 'witness',
     findExemption: 'excuse',
     listSkipped: 'unasked',
+    listDelayBounds: 'listDelayBounds',
   },
   liveness: {
     recovery: 'recovery',
@@ -69,6 +70,7 @@ export const FLAT_NAMES = {
   },
   search: {
     campaign: 'campaign',
+    goals: 'goals',
     fatalFaults: 'fatal',
     hasIndependentServers: 'hasIndependentServers',
     requiredNodes: 'fixedNodes',

@@ -13,6 +13,12 @@ export interface ProtocolSearch<Config = unknown, Monitor = unknown> {
   /** The settings that a swarm campaign may vary beyond the scenario. */
   readonly campaign?: CampaignHints;
   /**
+   * The situations that the protocol exists for. A campaign with random faults names those that no
+   * run reached.
+   * @defaultValue `[]`
+   */
+  readonly goals?: readonly CoverageGoal<Monitor>[];
+  /**
    * The kinds of nemesis fault that this configuration is not designed to survive. Named profiles
    * leave them out, but explicit weights do not.
    * @defaultValue `[]`
@@ -46,10 +52,23 @@ export interface ProtocolSearch<Config = unknown, Monitor = unknown> {
   };
 }
 
+/** A situation that a campaign must reach to have tested a protocol. */
+export interface CoverageGoal<Monitor = unknown> {
+  /** A noun phrase, such as `leader change`. */
+  readonly name: string;
+  /** Called when a run has ended. */
+  isReached(monitor: Monitor): boolean;
+}
+
 /** The settings that a campaign may vary beyond the scenario. */
 export interface CampaignHints {
   /** Groups of `config:` fragments. A run takes one from each, so all combinations must compile. */
   readonly variants: readonly (readonly Readonly<Record<string, unknown>>[])[];
+  /**
+   * Further groups that only a suite varies. A fragment is left out if it sets a key of the suite's
+   * own `config:`, or does not compile with it.
+   */
+  readonly suiteVariants?: CampaignHints['variants'];
   /** Combinations of features and nemesis faults that are likely to expose bugs. */
   readonly focuses: readonly {
     readonly name: string;

@@ -61,6 +61,7 @@ const GROUPS: { readonly [Name in GroupName]: Shape<NonNullable<AnyProtocolOptio
     witness: 'function?',
     findExemption: 'function?',
     listSkipped: 'function?',
+    listDelayBounds: 'function?',
   },
   liveness: {
     recovery: 'function?',
@@ -84,6 +85,7 @@ const GROUPS: { readonly [Name in GroupName]: Shape<NonNullable<AnyProtocolOptio
   },
   search: {
     campaign: 'object?',
+    goals: 'array?',
     fatalFaults: 'function?',
     hasIndependentServers: 'function?',
     requiredNodes: 'array?',

@@ -10,6 +10,8 @@ import {
   endLocks,
   enterLockPhase,
   getLockTimeline,
+  listFatalPauses,
+  listLockDelayBounds,
   listSkipped,
   LOCK_METRICS,
   lockWorkload,
@@ -82,7 +84,13 @@ export const etcd: ProtocolDefinition<EtcdConfig, EtcdMonitor> = defineProtocol(
     ],
   },
   workload: { ...lockWorkload, validateKey: validateLockName },
-  checks: { model: 'counter', invariants, listSkipped },
+  checks: {
+    model: 'counter',
+    invariants,
+    listSkipped,
+    listDelayBounds: (config) =>
+      listLockDelayBounds(config, { setting: 'ttl', maxUs: config.ttlUs }),
+  },
   liveness: { recovery },
   metrics: {
     definitions: METRICS,
@@ -110,6 +118,7 @@ export const etcd: ProtocolDefinition<EtcdConfig, EtcdMonitor> = defineProtocol(
       // two fsyncs.
       answersWithinUs: ({ requestTimeoutUs }: EtcdConfig) => Math.floor(requestTimeoutUs / 3),
     },
+    fatalFaults: listFatalPauses,
     monitorState: { ignored: ['#config', 'usage'] },
   },
 });

@@ -9,6 +9,8 @@ import {
   endLocks,
   enterLockPhase,
   getLockTimeline,
+  listFatalPauses,
+  listLockDelayBounds,
   listSkipped,
   LOCK_METRICS,
   lockWorkload,
@@ -21,6 +23,7 @@ import type { ProtocolDefinition, RecoveryContext, Wait } from '../../kit/protoc
 import { redisMessageTypes } from '../../../redis/index.ts';
 import { bugs, findObstacle } from './bugs.ts';
 import { RedlockClient } from './client/client.ts';
+import { campaign } from './campaign.ts';
 import { configTable, type RedlockConfig } from './config.ts';
 import { findExemption, invariants } from './invariants.ts';
 import { RedlockMonitor } from './monitor.ts';
@@ -114,6 +117,8 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
     invariants,
     findExemption: (_monitor, property, faults) => findExemption(property, faults),
     listSkipped,
+    listDelayBounds: (config) =>
+      listLockDelayBounds(config, { setting: 'ttl', maxUs: config.ttlUs }),
   },
   liveness: { recovery },
   metrics: {
@@ -139,15 +144,12 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
     lockTimeline: getLockTimeline,
   },
   search: {
-    campaign: {
-      variants: [],
-      focuses: [],
-      // A lost release blocks all contenders until the lock expires.
-      stallUs: ({ ttlUs, redis, retryDelayUs }: RedlockConfig) =>
-        ttlUs + redis.activeExpiryUs + retryDelayUs,
-      answersWithinUs: ({ nodeTimeoutUs }: RedlockConfig) => nodeTimeoutUs,
-    },
-    fatalFaults: (config) => (config.persistenceChosen ? [] : RESTARTS),
+    campaign,
+    goals: [{ name: 'expired lock', isReached: (monitor) => monitor.hasExpiredLock }],
+    fatalFaults: (config) => [
+      ...(config.persistenceChosen ? [] : RESTARTS),
+      ...listFatalPauses(config),
+    ],
     hasIndependentServers: (config) => !config.failover,
   },
 });

@@ -59,6 +59,8 @@ export class RedlockMonitor implements RedisObserver {
   /** Null unless `wait: notify` is set. */
   readonly subscriptionOrder: SubscriptionOrder | null;
   readonly expiryWindow: ExpiryWindow;
+  /** True once a server has expired a lock that its holder had not released. */
+  hasExpiredLock = false;
   readonly #nowUs: () => number;
   readonly #nameOf: (id: NodeId) => string;
   readonly #report: ReportViolation;
@@ -315,6 +317,7 @@ export class RedlockMonitor implements RedisObserver {
       else if (by !== null) this.#reportForeign(node, key, attempt.client, by);
       return;
     }
+    this.hasExpiredLock ||= this.#grants.some((grant) => grant.value === value);
     const since = this.#goneUs(value);
     if (since !== null) this.#orphans.expired(since);
     this.expiryWindow.expired(node, key, overdueMs);

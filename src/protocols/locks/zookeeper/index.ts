@@ -8,6 +8,8 @@ import {
   endLocks,
   enterLockPhase,
   getLockTimeline,
+  listFatalPauses,
+  listLockDelayBounds,
   listSkipped,
   LOCK_METRICS,
   lockWorkload,
@@ -20,6 +22,7 @@ import type { ProtocolDefinition, RecoveryContext, Wait } from '../../kit/protoc
 import { electionWait, raft } from '../../consensus/raft/index.ts';
 import { bugs } from './bugs.ts';
 import { ZookeeperClient } from './client/client.ts';
+import { campaign } from './campaign.ts';
 import { configTable, type ZookeeperConfig } from './config.ts';
 import { invariants } from './invariants.ts';
 import { zkMessageTypes } from './messages.ts';
@@ -84,7 +87,13 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
     ],
   },
   workload: { ...lockWorkload, validateOperation, validateKey: validateLockKey },
-  checks: { model: 'counter', invariants, listSkipped },
+  checks: {
+    model: 'counter',
+    invariants,
+    listSkipped,
+    listDelayBounds: (config) =>
+      listLockDelayBounds(config, { setting: 'sessionTimeout', maxUs: config.sessionTimeoutUs }),
+  },
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
   metrics: {
     definitions: METRICS,
@@ -111,16 +120,9 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
     }),
   },
   search: {
-    campaign: {
-      variants: [],
-      focuses: [],
-      // Opening a session takes two round trips (client to server, server to server) within the
-      // connect timeout. Acquiring takes those two for the create and one for the list, within the
-      // acquire timeout.
-      answersWithinUs: ({ sessionTimeoutUs, acquireTimeoutUs }: ZookeeperConfig, servers) =>
-        Math.min(sessionTimeoutUs / (servers - 1) / 2, acquireTimeoutUs / 3),
-      stallUs: ({ sessionTimeoutUs, tickUs }: ZookeeperConfig) => sessionTimeoutUs + tickUs,
-    },
+    campaign,
+    goals: [{ name: 'expired lock', isReached: (monitor) => monitor.hasExpiredLock }],
+    fatalFaults: listFatalPauses,
     monitorState: {
       ignored: [
         '#config',
@@ -131,6 +133,7 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
         'maxWakeups',
         'leakedWatches',
         'releaseLog',
+        'hasExpiredLock',
       ],
     },
   },

@@ -34,6 +34,10 @@ class ReleaseLog {
     this.#keys.set(grantId, key);
   }
 
+  isHeld(grantId: string): boolean {
+    return this.#keys.has(grantId);
+  }
+
   /** The deletion of a znode is a release only if its owner had acquired the lock. */
   deleted(grantId: string, zxid: number, atUs: number): void {
     const key = this.#keys.get(grantId);
@@ -61,6 +65,8 @@ export class ZookeeperMonitor {
   readonly herds: HerdChecker;
   readonly underWay = new InFlightEvents();
   readonly releaseLog = new ReleaseLog();
+  /** True once the end of a session has deleted the znode of a holder. */
+  hasExpiredLock = false;
   readonly #nowUs: () => number;
   readonly #report: ReportViolation;
   readonly #tree: ZnodeTree;
@@ -125,6 +131,7 @@ export class ZookeeperMonitor {
           this.#czxids.delete(path);
           const grantId = createGrantId(path, czxid);
           this.#goneUs.set(grantId, this.#nowUs());
+          this.hasExpiredLock ||= txn.op === 'closeSession' && this.releaseLog.isHeld(grantId);
           this.releaseLog.deleted(grantId, zxidOf(entry), this.#nowUs());
         }
       }

@@ -9,6 +9,7 @@ import { BankClient } from '../common/bank-client.ts';
 import { bankWorkload } from '../common/bank-workload.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type {
+  DelayBound,
   EndedRun,
   InvariantViolation,
   ProtocolDefinition,
@@ -16,6 +17,7 @@ import type {
   Wait,
 } from '../../kit/protocol.ts';
 import { bugs } from './bugs.ts';
+import { campaign, listFatalFaults } from './campaign.ts';
 import { configTable, resolveConfig, type TccConfig } from './config.ts';
 import { invariants } from './invariants.ts';
 import { messageTypes } from './messages.ts';
@@ -44,14 +46,25 @@ export const tcc: ProtocolDefinition<TccConfig, TccMonitor> = defineProtocol({
     ...bankChecks,
     consistency: () => [],
     invariants,
+    listDelayBounds,
     checkRun: (_monitor, run) => checkHistory(run),
   },
   liveness: { recovery, listPending: (monitor) => monitor.unfinished(), readsAfterPending: true },
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },
   report: { view, createLaneReader: lane, markTexts },
-  search: { monitorState: { ignored: ['#config', 'messages', '#reserved'] } },
+  search: {
+    campaign,
+    goals: [{ name: 'transaction in doubt', isReached: (monitor) => monitor.hasMissedDecision() }],
+    fatalFaults: listFatalFaults,
+    monitorState: { ignored: ['#config', 'messages', '#reserved'] },
+  },
 });
+
+function listDelayBounds({ messageLifetimeUs }: TccConfig): readonly DelayBound[] {
+  const statement = 'A Try arrives while the fence row that would reject it still exists.';
+  return [{ statement, setting: 'messageLifetime', maxUs: messageLifetimeUs, types: ['Try'] }];
+}
 
 /**
  * The client gets its response before the second phase. By then only the debits of a confirmed

@@ -77,6 +77,7 @@ export class TccMonitor implements TccObserver {
   readonly #coordinator: NodeId;
   readonly #reporter: ViolationReporter;
   readonly #nowUs: () => number;
+  readonly #config: TccConfig;
   readonly #audits: AuditChecker;
   /** Spans from a branch's reservation until it is confirmed or released. */
   readonly #reserved = new Spans();
@@ -91,6 +92,7 @@ export class TccMonitor implements TccObserver {
     this.#coordinator = servers[0]!;
     this.#reporter = new ViolationReporter(report, nameOf);
     this.#nowUs = nowUs;
+    this.#config = config;
     this.#audits = new AuditChecker(config.balance, config.stock);
   }
 
@@ -308,6 +310,11 @@ export class TccMonitor implements TccObserver {
 
   #isReserved(node: NodeId, gid: string): boolean {
     return this.#services.find((entry) => entry.node === node)?.store.frozen.has(gid) === true;
+  }
+
+  /** Returns true if a reservation had to wait for the decision for longer than usual. */
+  hasMissedDecision(): boolean {
+    return this.#reserved.maxUs > this.#config.tryTimeoutUs + this.#config.retryUs;
   }
 
   measure(): MetricValues<typeof METRICS> {

@@ -15,6 +15,7 @@ import { countFinalReads, wait } from '../../kit/waits.ts';
 import { bankChecks } from '../common/bank-checks.ts';
 import { bankWorkload } from '../common/bank-workload.ts';
 import { bugs } from './bugs.ts';
+import { campaign, goals } from './campaign.ts';
 import { type CommitConfig, configTable, resolveConfig } from './config.ts';
 import { METRICS } from './cost-meter.ts';
 import { invariants } from './invariants.ts';
@@ -59,7 +60,7 @@ export const commit: ProtocolDefinition<CommitConfig, CommitMonitor> = definePro
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },
   report: { view, createLaneReader: lane, markTexts },
-  search,
+  search: { ...search, campaign, goals },
 });
 
 /** Exports that three-phase commit and Paxos Commit build on. */

@@ -377,6 +377,11 @@ export class CommitMonitor implements CommitObserver {
       : [{ property: 'isolation', reason: 'no audit read several accounts' }];
   }
 
+  /** Returns true if a prepared branch had to wait for the decision for longer than usual. */
+  hasMissedDecision(): boolean {
+    return this.metrics.doubt.measure(this.#nowUs()).maxUs > this.config.inquiryTimeoutUs;
+  }
+
   measure(): MetricValues {
     const forces = [...this.logs.values()].reduce((sum, log) => sum + log.forces, 0);
     return this.metrics.measure(forces, this.#ledger.tornAudits, this.#nowUs());

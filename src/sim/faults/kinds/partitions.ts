@@ -84,6 +84,11 @@ export const PARTITIONS = {
         description: 'one client is cut off from all servers',
         draw: () => ({ target: RANDOM_CLIENT }),
       },
+      'long-isolate-client': {
+        description: 'one client is cut off for longer than a lease or a timeout',
+        isLong: true,
+        draw: () => ({ target: RANDOM_CLIENT }),
+      },
     },
   }),
   halves: defineFault({

@@ -67,6 +67,16 @@ export const PROCESSES = {
         description: 'one client is killed',
         draw: () => ({ target: RANDOM_CLIENT }),
       },
+      'long-kill-leader': {
+        description: 'the leader is killed, and stays down for longer than a timeout',
+        isLong: true,
+        draw: () => ({ target: LEADER }),
+      },
+      'long-kill-client': {
+        description: 'one client is killed, and stays down for longer than a lease or a timeout',
+        isLong: true,
+        draw: () => ({ target: RANDOM_CLIENT }),
+      },
     },
   }),
   stop: defineFault({
@@ -233,6 +243,11 @@ export const PROCESSES = {
       },
       'pause-client': {
         description: 'one client is suspended',
+        draw: () => ({ target: RANDOM_CLIENT }),
+      },
+      'long-pause-client': {
+        description: 'one client is suspended for longer than a lease or a timeout',
+        isLong: true,
         draw: () => ({ target: RANDOM_CLIENT }),
       },
     },

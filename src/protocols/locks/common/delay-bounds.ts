@@ -1,0 +1,38 @@
+import type { DelayBound } from '../../kit/protocol.ts';
+import type { WorkerConfig } from './worker.ts';
+
+interface LockConfig extends Pick<WorkerConfig, 'resourceTimeoutUs'> {
+  readonly resourceChecks: boolean;
+  readonly judgeBelief: boolean;
+}
+
+/** Only fencing protects the resource from a paused holder, and nothing protects its belief. */
+function assumesShortPauses({ resourceChecks, judgeBelief }: LockConfig): boolean {
+  return !resourceChecks || judgeBelief;
+}
+
+/**
+ * Lists what a lock assumes about delays (Kleppmann 2016).
+ * @param lease The `config:` key and the length of the lease.
+ */
+export function listLockDelayBounds(
+  config: LockConfig,
+  lease: Pick<DelayBound, 'setting' | 'maxUs'>,
+): DelayBound[] {
+  const pause = { statement: 'A holder is never paused for longer than its lease.', ...lease };
+  const write = {
+    statement: 'Without fencing, a write reaches the resource before its client gives up on it.',
+    setting: 'resourceTimeout',
+    maxUs: config.resourceTimeoutUs,
+    types: ['ResourceWrite'],
+  };
+  return [
+    ...(assumesShortPauses(config) ? [pause] : []),
+    ...(config.resourceChecks ? [] : [write]),
+  ];
+}
+
+/** Lists the random faults that would exceed those bounds. */
+export function listFatalPauses(config: LockConfig): readonly string[] {
+  return assumesShortPauses(config) ? ['long-pause-client'] : [];
+}

@@ -1,0 +1,33 @@
+import type { CampaignHints } from '../../kit/protocol.ts';
+import type { ZookeeperConfig } from './config.ts';
+
+/** Sessions that expire during a run, with fencing for the writes of their former holders. */
+const SHORT_SESSION = { tick: '200ms', sessionTimeout: '1500ms', fence: 'czxid' };
+const LONG_SECTIONS = { hold: ['5ms', '3s'] };
+
+export const campaign: CampaignHints = {
+  variants: [],
+  suiteVariants: [
+    [
+      {},
+      { lock: 'read-write' },
+      SHORT_SESSION,
+      { ...SHORT_SESSION, ...LONG_SECTIONS },
+      { ...SHORT_SESSION, ...LONG_SECTIONS },
+      // Only fencing protects the resource, so holders are also paused beyond their sessions.
+      { ...SHORT_SESSION, judgeBelief: false },
+      { ...SHORT_SESSION, ...LONG_SECTIONS, judgeBelief: false, onSuspended: 'keep' },
+    ],
+    [{}, { electionTimeout: ['200ms', '400ms'], heartbeat: '60ms' }],
+    [{}, { snapshotEvery: 10 }],
+    [{}, {}, { cleanParent: true }, { reenter: true }],
+    [{}, {}, { retryWhenGone: true }],
+  ],
+  focuses: [],
+  // Opening a session takes two round trips (client to server, server to server) within the
+  // connect timeout. Acquiring takes those two for the create and one for the list, within the
+  // acquire timeout.
+  answersWithinUs: ({ sessionTimeoutUs, acquireTimeoutUs }: ZookeeperConfig, servers) =>
+    Math.min(sessionTimeoutUs / (servers - 1) / 2, acquireTimeoutUs / 3),
+  stallUs: ({ sessionTimeoutUs, tickUs }: ZookeeperConfig) => sessionTimeoutUs + tickUs,
+};

@@ -1,0 +1,22 @@
+import type { CampaignHints } from '../../kit/protocol.ts';
+import type { TccConfig } from './config.ts';
+
+export const campaign: CampaignHints = {
+  variants: [],
+  suiteVariants: [
+    // With the short retention, fence rows are deleted during a run.
+    [{}, { fenceRetention: '1800ms', messageLifetime: '1500ms' }],
+    [{}, { tryTimeout: '40ms' }],
+    [{}, {}, { statementErrorPercent: 10 }],
+    [{}, { attemptTimeout: '150ms', operationTimeout: '1s' }],
+  ],
+  focuses: [],
+};
+
+/** Clogs and pauses that follow each other can hold a message back for almost this long. */
+const MAX_HOLD_US = 10_000_000;
+
+/** Lists the random faults that could keep a Try in transit for longer than `messageLifetime`. */
+export function listFatalFaults({ messageLifetimeUs }: TccConfig): readonly string[] {
+  return messageLifetimeUs < MAX_HOLD_US ? ['clog', 'pause-leader', 'pause-one'] : [];
+}

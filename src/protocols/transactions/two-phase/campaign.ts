@@ -1,0 +1,23 @@
+import type { CampaignHints, CoverageGoal } from '../../kit/protocol.ts';
+import type { CommitMonitor } from './monitor.ts';
+
+export const campaign: CampaignHints = {
+  variants: [],
+  suiteVariants: [
+    [{}, { presume: 'commit' }, { presume: 'nothing' }],
+    [{}, {}, { readOnlyVote: false }],
+    [{}, {}, { onePhase: false }, { lastResource: true }],
+    [{}, {}, { termination: 'cooperative' }],
+    [{}, {}, { coordinators: 2 }],
+    [{}, {}, { groupCommit: '5ms' }],
+    // A long wait for locks lets a transaction outlive the restart of one of its participants.
+    [{}, { lockTimeout: '800ms', voteTimeout: '800ms' }],
+    [{}, { attemptTimeout: '150ms', operationTimeout: '1s' }],
+    [{}, { recoveryPeriod: '300ms', orphanSafety: '400ms' }],
+  ],
+  focuses: [],
+};
+
+export const goals: readonly CoverageGoal<CommitMonitor>[] = [
+  { name: 'transaction in doubt', isReached: (monitor) => monitor.hasMissedDecision() },
+];

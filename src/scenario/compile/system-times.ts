@@ -1,0 +1,24 @@
+import type { SystemTimes } from '../../sim/index.ts';
+import { isMapping } from '../../util/index.ts';
+import type { Scenario } from '../scenario.ts';
+
+/** Returns the times that the long random faults of a scenario are scaled to. */
+export function getSystemTimes({ subject, config }: Scenario): SystemTimes {
+  const bounds = subject.listDelayBounds?.(config) ?? [];
+  return {
+    timeoutsUs: [...new Set(listDurationsUs(config, 2))],
+    boundedDelays: bounds.flatMap(({ types, maxUs }) =>
+      types === undefined ? [] : [{ types, maxUs }],
+    ),
+  };
+}
+
+/** A parsed configuration has its durations, and ranges of them, in fields that end in `Us`. */
+function listDurationsUs(config: unknown, depth: number): number[] {
+  if (depth === 0 || !isMapping(config)) return [];
+  return Object.entries(config).flatMap(([key, value]) =>
+    key.endsWith('Us')
+      ? [value].flat().filter((us) => typeof us === 'number')
+      : listDurationsUs(value, depth - 1),
+  );
+}

@@ -1,0 +1,19 @@
+import { omit } from '../../util/index.ts';
+import type { ScenarioDocument } from './document.ts';
+
+const SUITE_TAG = 'swarm-suite';
+
+/**
+ * A suite is a scenario from which each seed generates its own settings, as with `--swarm`. It is
+ * not exercised unless its runs reach the goals of its protocol.
+ */
+export function isSuite({ tags }: { readonly tags?: readonly string[] | undefined }): boolean {
+  return tags?.includes(SUITE_TAG) === true;
+}
+
+/** Returns the scenario that runs as it is written. */
+export function withoutSuiteTag(document: ScenarioDocument): ScenarioDocument {
+  if (!isSuite(document)) return document;
+  const tags = document.tags!.filter((tag) => tag !== SUITE_TAG);
+  return { ...omit(document, 'tags'), ...(tags.length > 0 && { tags }) };
+}

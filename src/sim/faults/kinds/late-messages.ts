@@ -1,0 +1,134 @@
+import type { RandomStream } from '../../engine/random.ts';
+import { createLatencySampler } from '../../network/latency.ts';
+import type { LateRule } from '../../network/link.ts';
+import {
+  CLIENTS,
+  defineFault,
+  pickDirection,
+  SERVERS,
+  type NemesisEntry,
+} from '../fault-definition.ts';
+import { optionalKey, requiredKey, type FieldsOf } from '../fault-keys.ts';
+import { resolveTarget } from '../fault-world.ts';
+import { createLinkUndo, forEachLink, listLinksBetween, listSenders } from '../link-faults.ts';
+
+const KEYS = {
+  from: optionalKey('target', 'from', 'the senders; defaults to all servers', SERVERS),
+  to: optionalKey('target', 'to', 'the receivers; defaults to all servers', SERVERS),
+  types: optionalKey(
+    'message types',
+    'types',
+    'the message types to affect; defaults to all types',
+    null,
+  ),
+  except: optionalKey('message types', 'except', 'the message types to leave alone', null),
+  reorder: optionalKey('chance', 'reorderPpm', 'the fraction of messages that arrive late', 0),
+  duplicate: optionalKey(
+    'chance',
+    'duplicatePpm',
+    'the fraction of messages of which a copy arrives late',
+    0,
+  ),
+  delay: requiredKey('latency', 'delay', 'how late each of them arrives'),
+} as const;
+
+type LateFields = FieldsOf<typeof KEYS>;
+
+export const LATE_MESSAGES = {
+  late: defineFault({
+    description:
+      'messages, or copies of them, arrive long after later ones, but no later than the end of the fault phase',
+    on: 'messages',
+    keys: KEYS,
+    oneOf: ['reorder', 'duplicate'],
+    begin: (action, { world, effect, stream }) => {
+      const { types, except, reorderPpm, duplicatePpm, delay } = action;
+      const links = listLinksBetween(world, action.from, action.to, stream, resolveTarget);
+      const rule: LateRule = {
+        matches: (type) => (types?.includes(type) ?? true) && except?.includes(type) !== true,
+        reorderPpm,
+        duplicatePpm,
+        delay: createLatencySampler(delay!),
+        // The liveness checks assume that no fault acts after the heal.
+        lastArrivalUs: world.simulation.originUs + (world.healUs ?? Infinity),
+        stream,
+        effect,
+      };
+      forEachLink(links, (from, to) => {
+        world.network.addLateRule(from, to, rule);
+      });
+      return {
+        targets: listSenders(links),
+        links,
+        ...createLinkUndo(links, (from, to) => {
+          world.network.removeLateRule(from, to, rule);
+        }),
+      };
+    },
+    format: (text, action) => `deliver ${describeMessages(text, action)}`,
+    describePast: (text, action) => `delivered ${describeMessages(text, action)}`,
+    effectUnit: () => ['message', 'delivered late'],
+    nemesisEntries: {
+      late: defineEntry('1% to 10% of the messages between servers arrive late', (stream) => ({
+        reorderPpm: drawPercent(stream, 1, 10),
+      })),
+      'late-copy': defineEntry(
+        'copies of 10% to 100% of the messages between servers arrive late',
+        (stream) => ({ duplicatePpm: drawPercent(stream, 10, 100) }),
+      ),
+      'late-clients': defineEntry(
+        '2% to 20% of either the requests or the responses arrive late',
+        (stream) => ({
+          ...pickDirection(CLIENTS, SERVERS, stream),
+          reorderPpm: drawPercent(stream, 2, 20),
+        }),
+      ),
+      'late-copy-clients': defineEntry(
+        'copies of 10% to 100% of either the requests or the responses arrive late',
+        (stream) => ({
+          ...pickDirection(CLIENTS, SERVERS, stream),
+          duplicatePpm: drawPercent(stream, 10, 100),
+        }),
+      ),
+    },
+  }),
+};
+
+function drawPercent(stream: RandomStream, min: number, max: number): number {
+  return stream.between(min, max) * 10_000;
+}
+
+function defineEntry(
+  description: string,
+  draw: (stream: RandomStream) => Partial<LateFields>,
+): NemesisEntry<LateFields> {
+  return {
+    description: `${description}, by up to a timeout and more`,
+    isLong: true,
+    draw: (stream, longUs) => ({
+      from: SERVERS,
+      to: SERVERS,
+      types: null,
+      except: null,
+      reorderPpm: 0,
+      duplicatePpm: 0,
+      delay: { kind: 'uniform', minUs: 0, maxUs: longUs },
+      ...draw(stream),
+    }),
+  };
+}
+
+/** For example, `copies of 40% of messages from clients to servers up to 2 s late`. */
+function describeMessages(
+  text: Readonly<Record<keyof typeof KEYS, string>>,
+  { reorderPpm, duplicatePpm, types, except, delay }: LateFields,
+): string {
+  const shares = [
+    ...(reorderPpm > 0 ? [text.reorder] : []),
+    ...(duplicatePpm > 0 ? [`copies of ${text.duplicate}`] : []),
+  ];
+  const messages = types === null ? 'messages' : `${text.types} messages`;
+  const exceptions = except === null ? '' : ` (except ${text.except})`;
+  const length = delay?.kind === 'constant' ? `${text.delay} late` : `late by ${text.delay}`;
+  return `${shares.join(' and ')} of ${messages}${exceptions} from ${text.from} to ${text.to} ${length}`;
+}

@@ -1,0 +1,89 @@
+// Long faults outlast a timeout: late messages, and outages that are longer than a lease. They are
+// drawn apart from the short faults and overlap them, so that a message can outlive a restart.
+
+import type { RandomStream } from '../engine/random.ts';
+import type { Fault, FaultAction } from './fault.ts';
+import {
+  fillBag,
+  LONG_KINDS,
+  NEMESIS_GENERATORS,
+  SHORT_KINDS,
+  type NemesisKind,
+  type NemesisProfile,
+} from './nemesis-profile.ts';
+
+/** The times of a system that long faults are scaled to. */
+export interface SystemTimes {
+  /** Timeouts, leases and retention periods, in any order. */
+  readonly timeoutsUs: readonly number[];
+  /** Message types whose delay the system assumes to be bounded. */
+  readonly boundedDelays: readonly { readonly types: readonly string[]; readonly maxUs: number }[];
+}
+
+/** The number of long faults in a run. Runs without any test the short faults at full pace. */
+const COUNTS = [0, 0, 1, 2, 3, 4];
+
+/**
+ * Generates the long faults from `fromUs` to `untilUs`, with the ids `long1`, `long2` and so on.
+ * Omitting a kind does not change the other faults of a seed.
+ */
+export function generateLongFaults(
+  profile: NemesisProfile,
+  fromUs: number,
+  untilUs: number,
+  times: SystemTimes,
+  stream: RandomStream,
+  omitted: readonly NemesisKind[],
+): Fault[] {
+  const bag = fillBag(profile, LONG_KINDS);
+  if (bag.length === 0) return [];
+  const minCount = fillBag(profile, SHORT_KINDS).length === 0 ? 1 : 0;
+  const count = Math.max(minCount, stream.pick(COUNTS));
+  const spanUs = untilUs - fromUs;
+  const faults: Fault[] = [];
+  for (let number = 1; number <= count; number += 1) {
+    const kind = stream.pick(bag);
+    const longUs = drawLongUs(profile, spanUs, times, stream);
+    const action = NEMESIS_GENERATORS.get(kind)!.draw(stream, longUs);
+    const forUs = action.kind === 'late' ? drawMillisUs(stream, spanUs / 3, spanUs) : longUs;
+    const atUs = fromUs + drawMillisUs(stream, 0, Math.max(0, spanUs - forUs));
+    if (!omitted.includes(kind))
+      faults.push({
+        id: `long${number}`,
+        start: { atUs },
+        end: { forUs },
+        action: exceptBounded(action, longUs + 2 * profile.forMaxUs, times),
+      });
+  }
+  return faults;
+}
+
+/**
+ * Returns a time that exceeds one of the timeouts that fit into the run. The longest is preferred,
+ * because it is usually the lease. A third of the run stands for timeouts that are not configurable.
+ */
+function drawLongUs(
+  { forMinUs }: NemesisProfile,
+  spanUs: number,
+  { timeoutsUs }: SystemTimes,
+  stream: RandomStream,
+): number {
+  const fitting = timeoutsUs.filter((us) => us >= forMinUs && us <= (spanUs * 2) / 3);
+  const candidates = [...fitting, spanUs / 3];
+  const timeoutUs = stream.chance(500_000) ? Math.max(...candidates) : stream.pick(candidates);
+  return drawMillisUs(stream, timeoutUs * 1.2, timeoutUs * 2);
+}
+
+/** Draws a whole number of milliseconds, which reads better in a report, and returns it in µs. */
+function drawMillisUs(stream: RandomStream, minUs: number, maxUs: number): number {
+  return 1_000 * stream.between(Math.ceil(minUs / 1_000), Math.ceil(maxUs / 1_000));
+}
+
+/**
+ * Keeps a late fault within the bounds that the system assumes.
+ * @param totalUs The fault's delay, plus what short faults may add by holding the message again.
+ */
+function exceptBounded(action: FaultAction, totalUs: number, times: SystemTimes): FaultAction {
+  const except = times.boundedDelays.flatMap(({ types, maxUs }) => (totalUs > maxUs ? types : []));
+  return action.kind === 'late' && except.length > 0 ? { ...action, except } : action;
+}
