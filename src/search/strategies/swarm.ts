@@ -12,6 +12,7 @@ import {
 import {
   expandNames,
   omitUntolerated,
+  parseDurationUs,
   toRunSubject,
   writeDuration,
   type FaultEntry,
@@ -31,7 +32,7 @@ import type { ScenarioDocument, Subject } from '../documents/document.ts';
 import { isSuite, withoutSuiteTag } from '../documents/suite.ts';
 import { withPortableRequire } from './portable-require.ts';
 import { adjustLivenessBound, getPortableLiveness, healQuorumCore } from './swarm-liveness.ts';
-import { drawDoubleFailover, drawEarlyElections } from './swarm-elections.ts';
+import { drawDoubleFailover, drawEarlyElections, drawReelection } from './swarm-elections.ts';
 import { omit } from '../../util/index.ts';
 
 type Weights = Partial<Record<NemesisKind, number>>;
@@ -40,6 +41,9 @@ type Weights = Partial<Record<NemesisKind, number>>;
 const SMALLEST_TOPOLOGY_PPM = 150_000;
 /** The share of runs that test elections, if the protocol has them. */
 const ELECTION_PPM = 250_000;
+/** The share of the other runs in which a leader is elected again, if they are long enough. */
+const REELECTION_PPM = 100_000;
+const MIN_REELECTION_US = 1_000_000;
 /** The share of the other runs whose clients may pause for longer than a usual election timeout. */
 const IDLE_PPM = 100_000;
 
@@ -123,12 +127,16 @@ function drawElectionRun({ document, protocols }: Subject, seed: string): Scenar
   if (hints === undefined || workload === undefined || nemesis === undefined) return null;
   if (faults.length > 0 || (typeof nemesis === 'object' && nemesis.weights)) return null;
   const stream = new RandomStream(seed, 'campaign/swarm/elections');
-  if (!stream.chance(ELECTION_PPM)) return null;
+  const isReelection = !stream.chance(ELECTION_PPM);
+  const isLong = parseDurationUs(document.duration) >= MIN_REELECTION_US;
+  if (isReelection && !(isLong && stream.chance(REELECTION_PPM))) return null;
   const config = applyFragments(document, [hints.config], protocol);
   if (Object.entries(hints.config).some(([key, value]) => config[key] !== value)) return null;
   const topology = swarmTopology(document, config, protocol, stream, 3);
   if (expandNames(topology.servers, 'n').length < 3) return null;
-  const pattern = stream.chance(500_000)
+  const pattern = isReelection
+    ? drawReelection(hints, { ...document, topology }, stream)
+    : stream.chance(500_000)
     ? drawDoubleFailover(hints, stream)
     : drawEarlyElections(hints, document, stream);
   const generated: ScenarioDocument = {

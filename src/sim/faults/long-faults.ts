@@ -22,6 +22,8 @@ export interface SystemTimes {
 
 /** The number of long faults in a run. Runs without any test the short faults at full pace. */
 const COUNTS = [0, 0, 1, 2, 3, 4];
+const MIN_SPAN_US = 10_000;
+const RESTART_COUNTS = [0, 0, 2, 4, 8];
 
 /**
  * Generates the long faults from `fromUs` to `untilUs`, with the ids `long1`, `long2` and so on.
@@ -40,6 +42,7 @@ export function generateLongFaults(
   const minCount = fillBag(profile, SHORT_KINDS).length === 0 ? 1 : 0;
   const count = Math.max(minCount, stream.pick(COUNTS));
   const spanUs = untilUs - fromUs;
+  if (spanUs < MIN_SPAN_US) return [];
   const faults: Fault[] = [];
   for (let number = 1; number <= count; number += 1) {
     const kind = stream.pick(bag);
@@ -47,15 +50,34 @@ export function generateLongFaults(
     const action = NEMESIS_GENERATORS.get(kind)!.draw(stream, longUs);
     const forUs = action.kind === 'late' ? drawMillisUs(stream, spanUs / 3, spanUs) : longUs;
     const atUs = fromUs + drawMillisUs(stream, 0, Math.max(0, spanUs - forUs));
-    if (!omitted.includes(kind))
-      faults.push({
-        id: `long${number}`,
-        start: { atUs },
-        end: { forUs },
-        action: exceptBounded(action, longUs + 2 * profile.forMaxUs, times),
-      });
+    const id = `long${number}`;
+    const restarts = action.kind === 'late' ? drawRestarts(profile, id, atUs, forUs, stream) : [];
+    if (omitted.includes(kind)) continue;
+    const bounded = exceptBounded(action, longUs + 2 * profile.forMaxUs, times);
+    faults.push({ id, start: { atUs }, end: { forUs }, action: bounded }, ...restarts);
   }
   return faults;
+}
+
+/**
+ * Draws restarts for the time in which messages are late, if the profile kills servers. They are
+ * quicker than any timeout, so that the other nodes carry on as if nothing had been forgotten.
+ */
+function drawRestarts(
+  profile: NemesisProfile,
+  lateId: string,
+  fromUs: number,
+  spanUs: number,
+  stream: RandomStream,
+): Fault[] {
+  const bag = fillBag(profile, ['kill-leader', 'kill-one']);
+  const count = bag.length === 0 ? 0 : stream.pick(RESTART_COUNTS);
+  return Array.from({ length: count }, (_, index) => ({
+    id: `${lateId}-restart${index + 1}`,
+    start: { atUs: fromUs + drawMillisUs(stream, 0, spanUs * 0.9) },
+    end: { forUs: drawMillisUs(stream, 1_000, 20_000) },
+    action: NEMESIS_GENERATORS.get(stream.pick(bag))!.draw(stream),
+  }));
 }
 
 /**
