@@ -83,6 +83,12 @@ export const invariants: readonly InvariantDefinition[] = [
     source: 'Eswaran, Gray, Lorie & Traiger 1976 (two-phase locking)',
   },
   {
+    name: 'two-phase-locking',
+    statement:
+      'A branch that votes to commit acquired its locks before the coordinator asked for any vote.',
+    source: 'Eswaran, Gray, Lorie & Traiger 1976 (two-phase locking)',
+  },
+  {
     name: 'once-per-request',
     statement: 'A request that a client retries is committed at most once.',
     source: 'end-to-end argument: Saltzer, Reed & Clark 1984',

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../../sim/index.ts';
 import { fact } from '../../../checker/index.ts';
 import type { ViolationReporter } from '../../kit/violations.ts';
+import type { BranchGhost } from './ghost.ts';
 import type { ParticipantRecord } from './records.ts';
 import type { ResourceManager } from './resource-manager.ts';
 
@@ -66,6 +67,17 @@ export class LockInvariants {
             [node],
             fact`${this.#reporter.name(node)} restarted without restoring the lock on row ${row} for the prepared branch ${gid}.`,
           );
+  }
+
+  /** Checks a branch that votes to commit. */
+  checkLockedInTime(gid: string, { node, lockedLate }: BranchGhost): void {
+    if (lockedLate)
+      this.#reporter.violated(
+        'two-phase-locking',
+        [node],
+        fact`${this.#reporter.name(node)} voted to commit ${gid}, but took its locks only after the coordinator had asked for votes.`,
+        [fact`Other transactions may have changed the rows since ${gid} first read them.`],
+      );
   }
 
   /** Checks that a newly granted row is not locked by another prepared branch. */

@@ -227,6 +227,10 @@ export class CommitMonitor implements CommitObserver {
   locked(node: NodeId, row: string, owner: string): void {
     this.metrics.granted(node, row, owner, this.#nowUs());
     this.#locks.granted(node, row, owner);
+    const ghost = this.ghosts.get(owner);
+    // A prepared branch takes its locks again after a restart, before anyone else can.
+    if (ghost?.votesRequested === true && !this.#locks.isPrepared(node, owner))
+      ghost.getBranch(node).lockedLate = true;
   }
 
   sending(from: NodeId, to: NodeId, message: Message): void {
@@ -247,7 +251,9 @@ export class CommitMonitor implements CommitObserver {
     if (this.config.presume === 'commit')
       this.messageInvariants.mustBeDurable(from, type, gid, ['collecting']);
     const ghost = this.ghosts.get(gid);
-    if (ghost !== undefined) this.messageInvariants.checkPrepareNotLate(from, to, ghost);
+    if (ghost === undefined) return;
+    ghost.votesRequested = true;
+    this.messageInvariants.checkPrepareNotLate(from, to, ghost);
   }
 
   /**
@@ -274,7 +280,8 @@ export class CommitMonitor implements CommitObserver {
     const ghost = this.ghosts.get(gid);
     if (ghost === undefined) return;
     const part = ghost.getBranch(from);
-    // Duplicate work reopened a branch that had been rolled back before it prepared, so forget that
+    if (vote !== 'no') this.#locks.checkLockedInTime(gid, part);
+    // The work was sent again after a restart, which had rolled the branch back, so forget that
     // earlier end.
     if (vote === 'yes' && part.end !== null && !part.promised) {
       part.end = null;
