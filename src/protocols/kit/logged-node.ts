@@ -1,6 +1,11 @@
 import type { DiskError, Message, NodeEnv, NodeId, NodeProgram } from '../../sim/index.ts';
 import { StableLog, type LogObserver } from './stable-log.ts';
 
+const GENERATIONS_PER_INCARNATION = 1_000_000;
+
+/** The {@link LoggedNode.generation} of a server that has never lost its memory. */
+export const FIRST_GENERATION = 1;
+
 /**
  * A server whose state comes from a write-ahead log. It starts serving once the log has been read
  * and is durable. After a failed fsync it recovers from the disk, as it does after a crash.
@@ -10,10 +15,16 @@ export abstract class LoggedNode<R> implements NodeProgram {
   protected readonly log: StableLog<R>;
   /** False during recovery, when the node ignores messages and timers. */
   protected ready = false;
+  /**
+   * Increases whenever the volatile state is lost. A request that names an earlier generation may
+   * have been handled and forgotten, like one on a connection that a restart has closed.
+   */
+  protected generation: number;
 
   constructor(env: NodeEnv, observer: LogObserver<R> | null) {
     this.env = env;
     this.log = new StableLog(env.disk, 'log', observer);
+    this.generation = (env.incarnation - 1) * GENERATIONS_PER_INCARNATION;
   }
 
   onStart(): void {
@@ -52,6 +63,7 @@ export abstract class LoggedNode<R> implements NodeProgram {
   #restart(): void {
     this.ready = false;
     this.log.recover(this.firstRecords(), (records) => {
+      this.generation += 1;
       this.replay(records);
       this.ready = true;
       this.resume();

@@ -2,7 +2,12 @@
 // candidate that was cut off is always behind, and a leader soon repairs logs that have diverged.
 
 import type { CampaignHints } from '../../protocols/index.ts';
-import { expandNames, parseDurationUs, writeDuration, type FaultEntry } from '../../scenario/index.ts';
+import {
+  expandNames,
+  parseDurationUs,
+  writeDuration,
+  type FaultEntry,
+} from '../../scenario/index.ts';
 import type { RandomStream } from '../../sim/index.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
 

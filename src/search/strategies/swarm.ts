@@ -137,8 +137,8 @@ function drawElectionRun({ document, protocols }: Subject, seed: string): Scenar
   const pattern = isReelection
     ? drawReelection(hints, { ...document, topology }, stream)
     : stream.chance(500_000)
-    ? drawDoubleFailover(hints, stream)
-    : drawEarlyElections(hints, document, stream);
+      ? drawDoubleFailover(hints, stream)
+      : drawEarlyElections(hints, document, stream);
   const generated: ScenarioDocument = {
     // No operation can succeed during a double failover, so `okDuringFaults` does not apply.
     ...omit(document, 'nemesis', 'require'),

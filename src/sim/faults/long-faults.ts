@@ -22,8 +22,9 @@ export interface SystemTimes {
 
 /** The number of long faults in a run. Runs without any test the short faults at full pace. */
 const COUNTS = [0, 0, 1, 2, 3, 4];
-const MIN_SPAN_US = 10_000;
-const RESTART_COUNTS = [0, 0, 2, 4, 8];
+const RESTART_COUNTS = [0, 0, 2, 6, 12];
+/** The short faults already outlast anything shorter. */
+const MIN_TIMEOUT_US = 100_000;
 
 /**
  * Generates the long faults from `fromUs` to `untilUs`, with the ids `long1`, `long2` and so on.
@@ -42,16 +43,25 @@ export function generateLongFaults(
   const minCount = fillBag(profile, SHORT_KINDS).length === 0 ? 1 : 0;
   const count = Math.max(minCount, stream.pick(COUNTS));
   const spanUs = untilUs - fromUs;
-  if (spanUs < MIN_SPAN_US) return [];
+  // A third of the run stands for the timeouts that are not configurable.
+  const timeoutsUs = [
+    ...times.timeoutsUs.filter((us) => us >= MIN_TIMEOUT_US && us <= (spanUs * 2) / 3),
+    spanUs / 3,
+  ];
   const faults: Fault[] = [];
   for (let number = 1; number <= count; number += 1) {
     const kind = stream.pick(bag);
-    const longUs = drawLongUs(profile, spanUs, times, stream);
-    const action = NEMESIS_GENERATORS.get(kind)!.draw(stream, longUs);
-    const forUs = action.kind === 'late' ? drawMillisUs(stream, spanUs / 3, spanUs) : longUs;
+    const { faultKind, draw } = NEMESIS_GENERATORS.get(kind)!;
+    const isLate = faultKind === 'late';
+    // An outage prefers the longest timeout, which is usually the lease.
+    const isLongest = !isLate && stream.chance(500_000);
+    const timeoutUs = isLongest ? Math.max(...timeoutsUs) : stream.pick(timeoutsUs);
+    const longUs = drawMillisUs(stream, timeoutUs * 1.2, timeoutUs * 2);
+    const action = draw(stream, longUs);
+    const forUs = isLate ? drawMillisUs(stream, spanUs / 3, spanUs) : longUs;
     const atUs = fromUs + drawMillisUs(stream, 0, Math.max(0, spanUs - forUs));
     const id = `long${number}`;
-    const restarts = action.kind === 'late' ? drawRestarts(profile, id, atUs, forUs, stream) : [];
+    const restarts = isLate ? drawRestarts(profile, id, atUs, forUs, stream) : [];
     if (omitted.includes(kind)) continue;
     const bounded = exceptBounded(action, longUs + 2 * profile.forMaxUs, times);
     faults.push({ id, start: { atUs }, end: { forUs }, action: bounded }, ...restarts);
@@ -80,25 +90,10 @@ function drawRestarts(
   }));
 }
 
-/**
- * Returns a time that exceeds one of the timeouts that fit into the run. The longest is preferred,
- * because it is usually the lease. A third of the run stands for timeouts that are not configurable.
- */
-function drawLongUs(
-  { forMinUs }: NemesisProfile,
-  spanUs: number,
-  { timeoutsUs }: SystemTimes,
-  stream: RandomStream,
-): number {
-  const fitting = timeoutsUs.filter((us) => us >= forMinUs && us <= (spanUs * 2) / 3);
-  const candidates = [...fitting, spanUs / 3];
-  const timeoutUs = stream.chance(500_000) ? Math.max(...candidates) : stream.pick(candidates);
-  return drawMillisUs(stream, timeoutUs * 1.2, timeoutUs * 2);
-}
-
 /** Draws a whole number of milliseconds, which reads better in a report, and returns it in µs. */
 function drawMillisUs(stream: RandomStream, minUs: number, maxUs: number): number {
-  return 1_000 * stream.between(Math.ceil(minUs / 1_000), Math.ceil(maxUs / 1_000));
+  const minMs = Math.ceil(minUs / 1_000);
+  return 1_000 * stream.between(minMs, Math.max(minMs, Math.floor(maxUs / 1_000)));
 }
 
 /**

@@ -58,3 +58,8 @@ export function validateClientConfig({
       'set it to at most operationTimeout',
     );
 }
+
+/** Without sessions, a copy of a request is executed again. */
+export function listFatalCopies({ sessions }: ClientConfig): readonly string[] {
+  return sessions ? [] : ['late-copy-clients'];
+}

@@ -28,7 +28,7 @@ export class StoreClient implements ClientProgram {
   /** Round-robin index into the server list, used while no leader is known. */
   #next: number;
   readonly #witness: Witness | null;
-  /** True if any attempt of the current operation may have reached a log. */
+  /** True if any attempt of the current operation may have reached a log, or may yet. */
   protected mayHaveHappened = false;
 
   constructor(context: Context) {
@@ -129,9 +129,15 @@ export class StoreClient implements ClientProgram {
         return !this.mayRepeat(request);
       case 'notLeader':
       case 'busy':
+        this.mayHaveHappened ||= this.mayAcceptCopy();
         this.#leader = leader === server ? null : leader;
         return false;
     }
+  }
+
+  /** A server does not remember what it rejected, so as a leader it would accept a late copy. */
+  protected mayAcceptCopy(): boolean {
+    return true;
   }
 
   /** Reads and registrations are safe to retry, as is a command that its session deduplicates. */

@@ -15,7 +15,7 @@ import type {
   Wait,
 } from '../../kit/protocol.ts';
 import { wait } from '../../kit/waits.ts';
-import { CONSENSUS_METRICS, STALE_READS_SKIPPED } from '../key-value/index.ts';
+import { CONSENSUS_METRICS, listFatalCopies, STALE_READS_SKIPPED } from '../key-value/index.ts';
 import { bugs, CORRECT } from './bugs.ts';
 import { configTable, resolveConfig, type PaxosConfig } from './config.ts';
 import { PaxosMonitor } from './ghost/monitor.ts';
@@ -143,6 +143,7 @@ export const multiPaxos: ProtocolDefinition<PaxosConfig, PaxosMonitor> = defineP
   report: { view, createLaneReader: lane, markTexts },
   search: {
     campaign,
+    fatalFaults: listFatalCopies,
     monitorState: {
       ignored: ['#config', '#recovery', 'statistics'],
       learned: (monitor) => monitor.acknowledgedSlot(),

@@ -10,7 +10,7 @@ import { validateStoreValue } from '../../kit/operation-values.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { CommitRule, ProtocolDefinition, RecoveryContext, Wait } from '../../kit/protocol.ts';
 import { wait } from '../../kit/waits.ts';
-import { CONSENSUS_METRICS, STALE_READS_SKIPPED } from '../key-value/index.ts';
+import { CONSENSUS_METRICS, listFatalCopies, STALE_READS_SKIPPED } from '../key-value/index.ts';
 import { bugs } from './bugs.ts';
 import { combine, findConflict } from './bugs/combine.ts';
 import { campaign } from './campaign.ts';
@@ -135,6 +135,7 @@ export const raft: ProtocolDefinition<RaftConfig, RaftMonitor> = defineProtocol(
   report: { view, createLaneReader: lane, markTexts },
   search: {
     campaign,
+    fatalFaults: listFatalCopies,
     goals: [
       {
         name: 'leader change',

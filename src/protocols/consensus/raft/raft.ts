@@ -40,6 +40,11 @@ interface IncomingSnapshot {
   readonly records: unknown[];
 }
 
+/** The fields of a request that its reply repeats. */
+export type Echo = Pick<AppendEntries, 'round' | 'session'>;
+
+/** Rounds and sessions start at 1. */
+const NO_ECHO: Echo = { round: 0, session: 0 };
 const NO_ENTRIES: readonly Entry[] = [];
 /**
  * Maximum number of pipelined resends to one member between two heartbeats. On a link that reorders
@@ -420,9 +425,16 @@ export abstract class Raft implements RaftView, WithInnerState {
       rejectedIndex: request.prevLogIndex,
       conflictTerm,
       conflictIndex,
-      round: request.round,
-      session: request.session,
+      ...this.echo(request),
     });
+  }
+
+  /**
+   * Rounds and sessions have a meaning only within their term. The reply to an older request has the
+   * current term, in which its sender may lead again, so it must confirm neither.
+   */
+  protected echo({ term, round, session }: AppendEntries | InstallSnapshot): Echo {
+    return term === this.currentTerm ? { round, session } : NO_ECHO;
   }
 
   // --- RequestVote, receiver implementation (Figure 2, §5.2, §5.4.1) ---
@@ -1398,8 +1410,7 @@ export abstract class Raft implements RaftView, WithInnerState {
       lastIncludedIndex: request.lastIncludedIndex,
       received,
       installed,
-      round: request.round,
-      session: request.session,
+      ...this.echo(request),
     });
   }
 

@@ -131,21 +131,25 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
   protected work(from: NodeId, work: Work): void {
     const { gid, request } = work;
     const { manager } = this;
+    if (this.isStale(work)) {
+      this.transmit(from, { type: 'Restarted', gid, generation: this.generation });
+      return;
+    }
     // A duplicate that arrives after the read-only vote would reopen the branch and hold its locks
     // until it times out.
     if (this.readOnlyBranches.has(gid)) return;
     if (manager.requests.has(request)) {
-      this.#replyWork(from, gid, 'done', XA.OK, {});
+      this.#replyWork(from, work, 'done', XA.OK, {});
       return;
     }
     if (this.#inDoubt(gid, request)) {
-      this.#replyWork(from, gid, 'pending', XA.OK, {});
+      this.#replyWork(from, work, 'pending', XA.OK, {});
       return;
     }
     const code = manager.start(gid, request);
     if (code === XA.DUPID && manager.branches.has(gid)) return;
     if (code !== XA.OK) {
-      this.#replyWork(from, gid, 'failed', code, {});
+      this.#replyWork(from, work, 'failed', code, {});
       return;
     }
     const branch = manager.branches.get(gid)!;
@@ -158,6 +162,14 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
       wait.missing -= 1;
       if (wait.missing === 0 && removeItem(this.#waits, wait)) this.#execute(from, work);
     });
+  }
+
+  /**
+   * A restart forgets the unprepared branches and releases their locks. A late copy of their work
+   * would open them again, and they would vote for rows that have changed since they were read.
+   */
+  protected isStale({ generation }: Work): boolean {
+    return generation !== this.generation;
   }
 
   /**
@@ -212,12 +224,13 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
     return null;
   }
 
-  #execute(from: NodeId, { gid, request, changes, reads }: Work): void {
+  #execute(from: NodeId, work: Work): void {
+    const { gid, request, changes, reads } = work;
     const { manager } = this;
     if (manager.requests.has(request)) {
       // An earlier attempt committed in one phase while this one was waiting for its locks.
       this.dropUnprepared(manager.branches.get(gid)!);
-      this.#replyWork(from, gid, 'done', XA.OK, {});
+      this.#replyWork(from, work, 'done', XA.OK, {});
       return;
     }
     this.getTimers(gid).cancelLock();
@@ -225,11 +238,11 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
     const code = this.perform(gid, changes);
     if (code !== XA.OK) {
       this.dropUnprepared(manager.branches.get(gid)!);
-      this.#replyWork(from, gid, 'failed', code, {});
+      this.#replyWork(from, work, 'failed', code, {});
       return;
     }
     manager.end(gid);
-    this.#replyWork(from, gid, 'ok', XA.OK, amounts);
+    this.#replyWork(from, work, 'ok', XA.OK, amounts);
   }
 
   #readAmounts(accounts: readonly string[]): Readonly<Record<string, number>> {
@@ -242,12 +255,12 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
 
   #replyWork(
     to: NodeId,
-    gid: string,
+    { gid, generation }: Work,
     status: WorkReply['status'],
     code: XaCode,
     amounts: Readonly<Record<string, number>>,
   ): void {
-    this.transmit(to, { type: 'WorkReply', gid, status, code, amounts });
+    this.transmit(to, { type: 'WorkReply', gid, generation, status, code, amounts });
   }
 
   /** Before it votes, a branch may be rolled back for any reason. */
@@ -261,7 +274,7 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
     const wait = this.#endWait(gid);
     if (wait === null) return;
     this.dropUnprepared(branch);
-    this.#replyWork(wait.from, gid, 'failed', XA.RBTIMEOUT, {});
+    this.#replyWork(wait.from, wait.work, 'failed', XA.RBTIMEOUT, {});
   }
 
   protected resolve(gid: string, outcome: Outcome, heuristic: boolean): void {

@@ -1,5 +1,6 @@
 import type { PlantedBug } from '../../kit/protocol.ts';
 import { coordinatorBugs } from './bugs/coordinator-bugs.ts';
+import { lateMessageBugs } from './bugs/late-message-bugs.ts';
 import { participantBugs } from './bugs/participant-bugs.ts';
 import { CommitClient } from './client.ts';
 import { Coordinator } from './coordinator.ts';
@@ -30,6 +31,7 @@ class NoTimeoutParticipant extends Participant {
 export const bugs: readonly PlantedBug<CommitClasses>[] = [
   ...coordinatorBugs,
   ...participantBugs,
+  ...lateMessageBugs,
   {
     id: 'new-request-each-time',
     mutation: 'A client uses a new request id for each retry.',

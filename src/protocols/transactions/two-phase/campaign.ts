@@ -15,7 +15,14 @@ export const campaign: CampaignHints = {
     [{}, { attemptTimeout: '150ms', operationTimeout: '1s' }],
     [{}, { recoveryPeriod: '300ms', orphanSafety: '400ms' }],
   ],
-  focuses: [],
+  focuses: [
+    { name: 'copies x restart', config: {}, kinds: ['late-copy', 'kill-one', 'power-loss-one'] },
+    {
+      name: 'late requests x coordinator',
+      config: {},
+      kinds: ['late-clients', 'late-copy-clients', 'late', 'kill-leader', 'drop', 'one-way'],
+    },
+  ],
 };
 
 export const goals: readonly CoverageGoal<CommitMonitor>[] = [

@@ -1,5 +1,6 @@
 import type { NodeId, Task } from '../../../sim/index.ts';
 import { callWithRetry, NO_RESPONSE } from '../../kit/call-with-retry.ts';
+import { FIRST_GENERATION } from '../../kit/logged-node.ts';
 import type {
   ClientContext,
   ClientProgram,
@@ -8,7 +9,9 @@ import type {
 } from '../../kit/protocol.ts';
 import { auditedAccounts, toRowChanges, findOwner } from '../common/bank.ts';
 import type { CommitConfig } from './config.ts';
-import type { Begin, BeginReply, Read, ReadReply } from './messages.ts';
+import type { Begin, BeginReply, Read, ReadReply, Restarted } from './messages.ts';
+
+type Response = BeginReply | Restarted;
 
 /**
  * Bank client. `transfer` and `order` go to the coordinator and are retried with the same request
@@ -18,6 +21,8 @@ import type { Begin, BeginReply, Read, ReadReply } from './messages.ts';
 export class CommitClient implements ClientProgram {
   protected readonly context: ClientContext<CommitConfig>;
   #coordinator: NodeId | null = null;
+  /** The latest known generation of the coordinator. */
+  #generation = FIRST_GENERATION;
 
   constructor(context: ClientContext<CommitConfig>) {
     this.context = context;
@@ -50,13 +55,26 @@ export class CommitClient implements ClientProgram {
     }
     const coordinator = (this.#coordinator ??= this.coordinator());
     const giveUpUs = env.monotonicUs() + config.operationTimeoutUs;
+    const firstGeneration = this.#generation;
     let reply: BeginReply | null = null;
     while (reply === null && env.monotonicUs() < giveUpUs) {
-      const begin: Begin = { type: 'Begin', request: this.requestId(token), changes, reads };
-      const result = yield* env.call<BeginReply>(coordinator, begin, config.attemptTimeoutUs);
-      if (result.ok) reply = result.message;
+      const [request, generation] = [this.requestId(token), this.#generation];
+      const begin: Begin = { type: 'Begin', request, generation, changes, reads };
+      const result = yield* env.call<Response>(coordinator, begin, config.attemptTimeoutUs);
+      if (!result.ok) continue;
+      if (result.message.type === 'Restarted') this.#generation = result.message.generation;
+      else reply = result.message;
     }
-    this.context.complete(token, toOutcome(reply, f, value));
+    const isFinal = changes.length === 0 || this.isAbortFinal(firstGeneration);
+    this.context.complete(token, toOutcome(reply, isFinal, f, value));
+  }
+
+  /**
+   * A coordinator that has restarted does not know all earlier attempts of a request. One of them
+   * may have committed in one phase, which only its resource manager records.
+   */
+  protected isAbortFinal(firstGeneration: number): boolean {
+    return firstGeneration === this.#generation;
   }
 
   /**
@@ -79,8 +97,15 @@ export class CommitClient implements ClientProgram {
   }
 }
 
-function toOutcome(reply: BeginReply | null, f: string, value: unknown): Outcome {
+function toOutcome(
+  reply: BeginReply | null,
+  isAbortFinal: boolean,
+  f: string,
+  value: unknown,
+): Outcome {
   if (reply === null) return NO_RESPONSE;
+  if (reply.outcome === 'abort' && !isAbortFinal)
+    return { type: 'info', error: 'aborted after a restart of the coordinator' };
   if (reply.outcome === 'abort') return { type: 'fail', error: reply.reason || 'aborted' };
   return { type: 'ok', value: f === 'audit' ? reply.amounts : value };
 }

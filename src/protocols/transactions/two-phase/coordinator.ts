@@ -1,10 +1,12 @@
 import type { Message, NodeId } from '../../../sim/index.ts';
 import { addUnique } from '../../../util/index.ts';
+import { FIRST_GENERATION } from '../../kit/logged-node.ts';
 import { Decisions } from './decisions.ts';
 import {
   isCreatedBy,
   createTransactionId,
   type Begin,
+  type Restarted,
   type ToCoordinator,
   type Vote,
   type WorkReply,
@@ -20,6 +22,8 @@ import { splitWork } from './work.ts';
 export class Coordinator extends Decisions {
   /** Unknown branches that the recovery scan has found, with the time when each was first seen. */
   readonly #unknownBranches = new Map<string, number>();
+  /** The latest known generation of each resource manager that has restarted. */
+  readonly #generations = new Map<NodeId, number>();
   #sequence = 0;
 
   protected override resume(): void {
@@ -37,6 +41,9 @@ export class Coordinator extends Decisions {
         break;
       case 'WorkReply':
         this.#onWorkReply(from, message);
+        break;
+      case 'Restarted':
+        this.#onRestarted(from, message);
         break;
       case 'Vote':
         this.voted(from, message);
@@ -85,6 +92,16 @@ export class Coordinator extends Decisions {
     return null;
   }
 
+  /** An abort is final for its request: the client may have reported the failure. */
+  protected findAbort(request: string): { gid: string; reason: string } | undefined {
+    return this.aborted.get(request);
+  }
+
+  /** A request for an earlier generation may have been aborted before the restart. */
+  protected isStale({ generation }: Begin): boolean {
+    return generation !== this.generation;
+  }
+
   protected begin(from: NodeId, message: Begin, replyTo: number): void {
     const known = this.knownRequest(message.request);
     if (known !== null) {
@@ -94,6 +111,15 @@ export class Coordinator extends Decisions {
       else this.replyToClient({ from, replyTo }, known, outcome, '', {});
       return;
     }
+    const abort = this.findAbort(message.request);
+    if (abort !== undefined)
+      this.replyToClient({ from, replyTo }, abort.gid, 'abort', abort.reason, {});
+    else if (this.isStale(message))
+      this.respond({ from, replyTo }, { type: 'Restarted', gid: '', generation: this.generation });
+    else this.#start(from, message, replyTo);
+  }
+
+  #start(from: NodeId, message: Begin, replyTo: number): void {
     const { request } = message;
     const gid = this.newGid();
     const { participants, work } = splitWork(message, this.managers);
@@ -101,21 +127,40 @@ export class Coordinator extends Decisions {
     transaction.callers = [{ from, replyTo }];
     this.transactions.set(gid, transaction);
     this.observer?.began(gid, request, work);
-    for (let i = 0; i < work.length; i += 1) {
-      const { node, changes, reads } = work[i]!;
-      transaction.work.set(node, work[i]!);
-      this.transmit(node, { type: 'Work', gid, request, changes, reads });
+    for (const share of work) {
+      transaction.work.set(share.node, share);
+      this.#sendWork(transaction, share.node);
     }
     this.env.setTimer(`work:${gid}`, this.config.txTimeoutUs);
   }
 
-  #onWorkReply(from: NodeId, { gid, status, code, amounts }: WorkReply): void {
+  #sendWork({ gid, request, work, generations }: Transaction, to: NodeId): void {
+    const { changes, reads } = work.get(to)!;
+    const generation = this.#getGeneration(to);
+    generations.set(to, generation);
+    this.transmit(to, { type: 'Work', gid, request, generation, changes, reads });
+  }
+
+  #getGeneration(manager: NodeId): number {
+    return this.#generations.get(manager) ?? FIRST_GENERATION;
+  }
+
+  /** Work that was done before the restart has lost its locks. It is not repeated, and votes no. */
+  #onRestarted(from: NodeId, { gid, generation }: Restarted): void {
+    this.#generations.set(from, Math.max(generation, this.#getGeneration(from)));
+    const transaction = this.transactions.get(gid);
+    if (transaction?.state !== 'working' || transaction.worked.includes(from)) return;
+    if ((transaction.generations.get(from) ?? Infinity) < generation)
+      this.#sendWork(transaction, from);
+  }
+
+  #onWorkReply(from: NodeId, { gid, generation, status, code, amounts }: WorkReply): void {
     const transaction = this.transactions.get(gid);
     if (transaction === undefined || isDecided(transaction)) {
       this.workedLate(from, gid);
       return;
     }
-    if (transaction.state !== 'working' || !transaction.participants.includes(from)) return;
+    if (transaction.state !== 'working' || transaction.generations.get(from) !== generation) return;
     if (status === 'done') {
       this.replyToClients(transaction, 'commit', '');
       this.transactions.delete(gid);
@@ -125,6 +170,7 @@ export class Coordinator extends Decisions {
       // The earlier attempt may still commit, so the client must not be told that the request
       // aborted.
       transaction.callers.length = 0;
+      transaction.endsRequest = false;
       this.decide(transaction, 'abort', 'an earlier attempt is in doubt');
       return;
     }

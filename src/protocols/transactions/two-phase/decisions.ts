@@ -19,6 +19,11 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
   readonly transactions = new Map<string, Transaction>();
   /** Maps each committed request to its transaction, so that a retry gets the same outcome. */
   protected readonly committed = new Map<string, string>();
+  /**
+   * The requests that were aborted in this generation, so that a late copy cannot commit one that
+   * its client has seen fail. An abort is not logged, so older requests are rejected as a whole.
+   */
+  protected readonly aborted = new Map<string, { readonly gid: string; readonly reason: string }>();
 
   /** Callbacks that are waiting for the next group commit. */
   readonly #group: (() => void)[] = [];
@@ -38,6 +43,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
   protected override replay(records: readonly CoordinatorRecord[]): void {
     this.transactions.clear();
     this.committed.clear();
+    this.aborted.clear();
     this.#group.length = 0;
     for (const record of records) {
       if (record.kind === 'end') {
@@ -286,20 +292,24 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
   }
 
   protected replyToClients(transaction: Transaction, outcome: Outcome, reason: string): void {
-    const { callers, gid, amounts } = transaction;
+    const { callers, gid, request, amounts, endsRequest } = transaction;
+    if (outcome === 'abort' && endsRequest) this.aborted.set(request, { gid, reason });
     transaction.callers = [];
     for (let i = 0; i < callers.length; i += 1)
       this.replyToClient(callers[i]!, gid, outcome, reason, amounts);
   }
 
   protected replyToClient(
-    { from, replyTo }: Caller,
+    caller: Caller,
     gid: string,
     outcome: Outcome,
     reason: string,
     amounts: Readonly<Record<string, number>>,
   ): void {
-    const reply: CommitMessage = { type: 'BeginReply', gid, outcome, reason, amounts };
+    this.respond(caller, { type: 'BeginReply', gid, outcome, reason, amounts });
+  }
+
+  protected respond({ from, replyTo }: Caller, reply: CommitMessage): void {
     this.observer?.sending(this.env.id, from, reply);
     this.env.reply(from, replyTo, reply);
   }

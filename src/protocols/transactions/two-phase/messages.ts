@@ -9,6 +9,8 @@ import type { Outcome, XaCode } from './xa.ts';
 export interface Begin extends Message {
   readonly type: 'Begin';
   readonly request: string;
+  /** The generation of the coordinator, as far as the client knows. */
+  readonly generation: number;
   readonly changes: readonly Change[];
   /** Accounts to read in the same transaction. */
   readonly reads: readonly string[];
@@ -21,6 +23,16 @@ export interface BeginReply extends Message {
   readonly reason: string;
   /** The amounts that were read, by account. It is empty in the response to a duplicate request. */
   readonly amounts: Readonly<Record<string, number>>;
+}
+/**
+ * Rejects a `Begin` or a `Work` for an earlier generation of the receiver, which no longer knows
+ * whether it has seen that request. Only a sender that still wants it sends it again.
+ */
+export interface Restarted extends Message {
+  readonly type: 'Restarted';
+  /** Empty in the response to `Begin`. */
+  readonly gid: string;
+  readonly generation: number;
 }
 /** Reads a single row directly from its owner, waiting for the row's lock. */
 export interface Read extends Message {
@@ -38,11 +50,15 @@ interface BranchMessage extends Message {
 export interface Work extends BranchMessage {
   readonly type: 'Work';
   readonly request: string;
+  /** The generation of the resource manager, as far as the coordinator knows. */
+  readonly generation: number;
   readonly changes: readonly Change[];
   readonly reads: readonly string[];
 }
 export interface WorkReply extends BranchMessage {
   readonly type: 'WorkReply';
+  /** The generation that the work named. */
+  readonly generation: number;
   /**
    * `done` means that the request was already committed here. `pending` means that an earlier
    * attempt is in doubt here.
@@ -98,6 +114,7 @@ interface RecoverReply extends Message {
 export type CommitMessage =
   | Begin
   | BeginReply
+  | Restarted
   | Read
   | ReadReply
   | Work
@@ -113,7 +130,7 @@ export type CommitMessage =
   | RecoverReply;
 
 /** Messages that a coordinator receives. */
-export type ToCoordinator = Begin | WorkReply | Vote | Ack | Inquiry | RecoverReply;
+export type ToCoordinator = Begin | WorkReply | Restarted | Vote | Ack | Inquiry | RecoverReply;
 /** Messages that a resource manager receives. */
 export type ToParticipant =
   Read | Work | Prepare | OnePhase | Decision | Inquiry | Forget | Recover;
@@ -134,6 +151,7 @@ export const messageTypes: readonly CommitMessage['type'][] = [
   'Forget',
   'Recover',
   'RecoverReply',
+  'Restarted',
 ];
 
 /**

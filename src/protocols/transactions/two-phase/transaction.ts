@@ -26,8 +26,12 @@ export class Transaction {
   readonly request: string;
   callers: Caller[] = [];
   readonly participants: readonly NodeId[];
-  /** Kept only for inspection, such as exports. It is lost in a crash. */
+  /** The work of each participant. It is lost in a crash. */
   readonly work = new Map<NodeId, BranchWork>();
+  /** The generation of each participant to which its work was last sent. */
+  readonly generations = new Map<NodeId, number>();
+  /** False if an abort ends only this attempt, and the request may run again. */
+  endsRequest = true;
   state: TransactionState = 'working';
   /** Participants that have completed their work. */
   readonly worked: NodeId[] = [];

@@ -53,6 +53,12 @@ class ReplyByIndexOnly extends KeyValueReplica {
   }
 }
 
+class RejectionIsFinal extends StoreClient {
+  protected override mayAcceptCopy(): boolean {
+    return false;
+  }
+}
+
 class TransferNeverTimesOut extends KeyValueReplica {
   protected override transferTimedOut(): void {
     // Bug: the leader waits forever for the target to take over.
@@ -172,6 +178,16 @@ export const clientBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['client timeouts'],
     rarity: 'easy',
     classes: { client: TimeoutIsFailure },
+  },
+  {
+    id: 'rejection-is-failure',
+    mutation:
+      'A client reports a write as failed when every server rejected it, although a copy can still arrive.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['failures-have-no-effect', 'linearizable'],
+    needs: ['no leader for a whole operation', 'a late copy of the request'],
+    rarity: 'hard',
+    classes: { client: RejectionIsFinal },
   },
   {
     id: 'history-tells-otherwise',

@@ -1,6 +1,7 @@
 import type { Caller } from '../../key-value/index.ts';
 import { KeyValueReplica } from '../key-value-replica.ts';
 import type { RaftClasses } from '../node.ts';
+import type { Echo } from '../raft.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
 
 class LocalLeaderRead extends KeyValueReplica {
@@ -18,6 +19,12 @@ class ReadBeforeOwnTermCommit extends KeyValueReplica {
 class ReadBeforeQuorum extends KeyValueReplica {
   protected override confirmedRound(): number {
     return this.round;
+  }
+}
+
+class StaleRoundEchoed extends KeyValueReplica {
+  protected override echo({ round, session }: Echo): Echo {
+    return { round, session };
   }
 }
 
@@ -188,6 +195,16 @@ export const readBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['reads: lease', 'one-way partition'],
     rarity: 'medium',
     classes: { core: LeaseWithoutStickiness },
+  },
+  {
+    id: 'stale-round-echoed',
+    mutation:
+      'The rejection of a request from an earlier term echoes its round, which confirms later reads.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['reads-are-fresh', 'linearizable', 'lease-is-exclusive'],
+    needs: ['a late heartbeat', 'a leader that restarts and wins again', 'a partition'],
+    rarity: 'hard',
+    classes: { core: StaleRoundEchoed },
   },
   {
     id: 'read-cache-without-key',

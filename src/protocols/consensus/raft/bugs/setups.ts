@@ -94,6 +94,13 @@ export const setups: Readonly<Record<string, BugSetup>> = {
   },
   // Healing every server hides this bug, so its scenario heals only a quorum core.
   'commit-needs-everyone': { byScript: true },
+  'rejection-is-failure': {
+    config: { operationTimeout: '100ms' },
+    faults: [
+      { id: 'copies', at: '0s', kind: 'late', from: 'clients', duplicate: '100%', delay: '200ms' },
+    ],
+  },
+  'stale-round-echoed': { byScript: true },
   'learner-counted': { config: { learners: 2 } },
   'removed-leader-counts-itself': { config: { reconfigureEvery: '60ms' } },
   'median-off-by-one': { servers: 4 },

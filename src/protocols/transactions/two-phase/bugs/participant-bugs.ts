@@ -216,7 +216,7 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
     id: 'late-prepare-revives',
     mutation: 'A prepare that arrives after the rollback revives the branch.',
     source: 'tikv/tikv#7364',
-    caughtBy: ['no-orphan'],
+    caughtBy: ['no-orphan', 'two-phase-locking'],
     needs: ['presume: nothing; a prepare slower than the abort'],
     rarity: 'medium',
     classes: { participant: LatePrepareRevives },
