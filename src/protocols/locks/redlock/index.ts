@@ -145,7 +145,9 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
   },
   search: {
     campaign,
-    goals: [{ name: 'expired lock', isReached: (monitor) => monitor.hasExpiredLock }],
+    goals: [
+      { name: 'expired lock of a live holder', isReached: (monitor) => monitor.hasExpiredLock },
+    ],
     fatalFaults: (config) => [
       ...(config.persistenceChosen ? [] : RESTARTS),
       ...listFatalPauses(config),

@@ -59,7 +59,7 @@ export class RedlockMonitor implements RedisObserver {
   /** Null unless `wait: notify` is set. */
   readonly subscriptionOrder: SubscriptionOrder | null;
   readonly expiryWindow: ExpiryWindow;
-  /** True once a server has expired a lock that its holder had not released. */
+  /** True once a server has expired a lock whose holder had neither released it nor crashed. */
   hasExpiredLock = false;
   readonly #nowUs: () => number;
   readonly #nameOf: (id: NodeId) => string;
@@ -317,7 +317,8 @@ export class RedlockMonitor implements RedisObserver {
       else if (by !== null) this.#reportForeign(node, key, attempt.client, by);
       return;
     }
-    this.hasExpiredLock ||= this.#grants.some((grant) => grant.value === value);
+    this.hasExpiredLock ||=
+      attempt.died === null && this.#grants.some((grant) => grant.value === value);
     const since = this.#goneUs(value);
     if (since !== null) this.#orphans.expired(since);
     this.expiryWindow.expired(node, key, overdueMs);

@@ -121,7 +121,9 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
   },
   search: {
     campaign,
-    goals: [{ name: 'expired lock', isReached: (monitor) => monitor.hasExpiredLock }],
+    goals: [
+      { name: 'expired lock of a live holder', isReached: (monitor) => monitor.hasExpiredLock },
+    ],
     fatalFaults: listFatalPauses,
     monitorState: {
       ignored: [
@@ -134,6 +136,7 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
         'leakedWatches',
         'releaseLog',
         'hasExpiredLock',
+        '#holders',
       ],
     },
   },

@@ -34,10 +34,6 @@ class ReleaseLog {
     this.#keys.set(grantId, key);
   }
 
-  isHeld(grantId: string): boolean {
-    return this.#keys.has(grantId);
-  }
-
   /** The deletion of a znode is a release only if its owner had acquired the lock. */
   deleted(grantId: string, zxid: number, atUs: number): void {
     const key = this.#keys.get(grantId);
@@ -65,12 +61,14 @@ export class ZookeeperMonitor {
   readonly herds: HerdChecker;
   readonly underWay = new InFlightEvents();
   readonly releaseLog = new ReleaseLog();
-  /** True once the end of a session has deleted the znode of a holder. */
+  /** True once the end of a session has deleted the znode of a holder that had not crashed. */
   hasExpiredLock = false;
   readonly #nowUs: () => number;
   readonly #report: ReportViolation;
   readonly #tree: ZnodeTree;
   #applied = 0;
+  /** The running client of each grant whose znode exists. */
+  readonly #holders = new Map<string, NodeId>();
   /** The time at which each grant's znode was deleted. */
   readonly #goneUs = new Map<string, number>();
   /** The zxid that created the current znode at each path. */
@@ -131,7 +129,8 @@ export class ZookeeperMonitor {
           this.#czxids.delete(path);
           const grantId = createGrantId(path, czxid);
           this.#goneUs.set(grantId, this.#nowUs());
-          this.hasExpiredLock ||= txn.op === 'closeSession' && this.releaseLog.isHeld(grantId);
+          const wasHeld = this.#holders.delete(grantId);
+          this.hasExpiredLock ||= wasHeld && txn.op === 'closeSession';
           this.releaseLog.deleted(grantId, zxidOf(entry), this.#nowUs());
         }
       }
@@ -163,6 +162,7 @@ export class ZookeeperMonitor {
     if (isValid) this.queues.granted(grant);
     this.checker.granted(grant, isValid);
     this.releaseLog.granted(grant.id, grant.key);
+    this.#holders.set(grant.id, grant.client);
   }
 
   eventReceived(client: NodeId, event: WatchEvent, lastZxid: number): void {
@@ -171,6 +171,7 @@ export class ZookeeperMonitor {
   }
 
   crashed(node: NodeId): void {
+    for (const [id, client] of this.#holders) if (client === node) this.#holders.delete(id);
     this.checker.crashed(node);
     this.sessions.crashed(node);
     this.queues.crashed(node);
