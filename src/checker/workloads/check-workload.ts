@@ -54,11 +54,15 @@ export function checkWorkload(
     result.notes.map((note) => prefixWithKey(object, note)),
   );
   const decided = checked.filter(({ result }) => result.undecided === undefined);
-  const undecided = decided.length === 0 ? checked[0]!.result.undecided : undefined;
+  const [doubt] = checked.flatMap(({ object, result }) =>
+    result.doubt === undefined ? [] : [prefixWithKey(object, result.doubt)],
+  );
+  const undecided = decided.length === 0 ? checked[0]!.result.undecided : doubt;
   const skipped = checked.filter(
     ({ result }) => (result.undecided ?? result.untested) !== undefined,
   );
-  const isVacuous = findings.length === 0 && skipped.length === checked.length;
+  const isVacuous =
+    findings.length === 0 && doubt === undefined && skipped.length === checked.length;
   const [example] = skipped.filter(({ result }) => result.findings.length === 0);
   if (example !== undefined && skipped.length < checked.length)
     notes.push(

@@ -15,6 +15,7 @@ import { noWriteSucceeded, type Untested } from '../verdict/untested.ts';
 import { countLeading } from '../../util/index.ts';
 import { createFinding, listIndices } from './finding.ts';
 import { groupByValue, toIdentity } from './identity.ts';
+import { describeDoubt, findLastReads } from './last-reads.ts';
 import { formatCount, formatId, formatList, toParameter } from './format.ts';
 import {
   isFailed,
@@ -155,49 +156,58 @@ export const eventualCounter: Workload = {
   ...COUNTER,
   check(operations, options): WorkloadResult {
     const { start, reads, changes, untested } = parseCounter(operations, options);
-    const ended = changes.filter(isOk).reduce((last, op) => Math.max(last, op.complete), -1);
     const marked = operations.some((op) => op.final === true);
-    const lastReads = marked
-      ? reads.filter((op) => op.final === true)
-      : listLastReads(reads.filter((op) => op.invoke > ended));
-    const findings: Finding[] = [];
+    const { final: lastReads, early } = findLastReads(operations, reads, changes.filter(isOk));
     const notes = new Set(describeStart(start));
-    // Final reads usually follow the same updates, so the possible sums are computed once per
-    // group.
-    const ends = changes.map(({ complete }) => complete).sort(compareNumerics);
-    const groups = groupByValue(lastReads, (read) => [
-      countLeading(ends, (end) => end < read.invoke),
-      countLeading(changes, ({ invoke }) => invoke < read.complete),
-    ]);
-    for (const group of groups.values()) {
-      const first = group[0]!;
-      const acknowledged = changes.filter((op) => precedes(op, first));
-      const open = changes.filter((op) => !precedes(op, first) && !precedes(first, op));
-      const acknowledgedTotal = addNumerics(start, sumNumerics(acknowledged.map(getDelta)));
-      const sums = listSums(acknowledgedTotal, open);
-      if (sums === undefined)
-        notes.add(
-          `${formatCount(open.length, 'update')} with an unknown outcome allow too many sums to list, so only the lowest and the highest were checked.`,
-        );
-      for (const read of group)
-        if (
-          !(sums === undefined
-            ? isWithinBounds(read, acknowledgedTotal, open)
-            : isAmong(read, sums))
-        )
-          findings.push(reportWrongFinalValue(read, acknowledgedTotal, acknowledged, open));
-    }
+    const findings = checkTotals(lastReads, start, changes, notes);
+    const [stale] = checkTotals(early, start, changes, new Set());
+    const staleRead = early.find(({ index }) => stale?.operations.includes(index));
     return {
       procedure: marked
         ? `comparing ${formatCount(lastReads.length, 'final read')}`
         : `comparing the last reads of ${formatCount(lastReads.length, 'client')}`,
       findings,
       notes: [...notes],
+      doubt: staleRead && describeDoubt(staleRead, 'does not match the updates before it'),
       undecided: lastReads.length === 0 ? describeMissingRead(marked) : undefined,
       untested,
     };
   },
 };
+
+/** Checks that each read includes all acknowledged updates, and adds caveats to `notes`. */
+function checkTotals(
+  reads: readonly Operation[],
+  start: Numeric,
+  changes: readonly Operation[],
+  notes: Set<string>,
+): Finding[] {
+  const findings: Finding[] = [];
+  // The reads usually follow the same updates, so the possible sums are computed once per
+  // group.
+  const ends = changes.map(({ complete }) => complete).sort(compareNumerics);
+  const groups = groupByValue(reads, (read) => [
+    countLeading(ends, (end) => end < read.invoke),
+    countLeading(changes, ({ invoke }) => invoke < read.complete),
+  ]);
+  for (const group of groups.values()) {
+    const first = group[0]!;
+    const acknowledged = changes.filter((op) => precedes(op, first));
+    const open = changes.filter((op) => !precedes(op, first) && !precedes(first, op));
+    const acknowledgedTotal = addNumerics(start, sumNumerics(acknowledged.map(getDelta)));
+    const sums = listSums(acknowledgedTotal, open);
+    if (sums === undefined)
+      notes.add(
+        `${formatCount(open.length, 'update')} with an unknown outcome allow too many sums to list, so only the lowest and the highest were checked.`,
+      );
+    for (const read of group)
+      if (
+        !(sums === undefined ? isWithinBounds(read, acknowledgedTotal, open) : isAmong(read, sums))
+      )
+        findings.push(reportWrongFinalValue(read, acknowledgedTotal, acknowledged, open));
+  }
+  return findings;
+}
 
 function reportWrongFinalValue(
   read: Operation,
@@ -220,10 +230,6 @@ function reportWrongFinalValue(
           ]),
     ],
   );
-}
-
-function listLastReads(reads: readonly Operation[]): Operation[] {
-  return [...new Map(reads.map((op) => [op.process, op])).values()];
 }
 
 const describeMissingRead = (marked: boolean): string =>

@@ -2,13 +2,14 @@ import type { Operation } from '../../history/index.ts';
 import { getOrCreate } from '../../util/index.ts';
 import { fact } from '../verdict/fact.ts';
 import { noWriteSucceeded } from '../verdict/untested.ts';
-import { createFinding } from './finding.ts';
+import { createFinding, listIndices } from './finding.ts';
 import { toIdentity } from './identity.ts';
 import {
   INITIAL_ELEMENTS,
   reportLostInitialElement,
   listInitialElements,
 } from './initial-elements.ts';
+import { describeDoubt, findLastReads } from './last-reads.ts';
 import { formatCount, formatId, formatList, formatValue } from './format.ts';
 import {
   isFailed,
@@ -51,8 +52,8 @@ interface Nouns {
 /**
  * Jepsen's set-full workload: a grow-only set in which an element may become visible late, but must
  * then remain. An element is lost if it was acknowledged or read, and is then missing from a later
- * read and all reads after that. An element that is missing only temporarily is stale, which is
- * reported as a note.
+ * read and all reads after that. Unlike in Jepsen, it must also be in the final read of every
+ * process. An element that is missing only temporarily is stale, which is reported as a note.
  */
 export const setFull: Workload = {
   name: 'set-full',
@@ -111,6 +112,10 @@ function checkSet(
   const recovered: Element[] = [];
   let stable = 0;
   const latestFirst = reads.toSorted((a, b) => b.op.invoke - a.op.invoke);
+  const attempts = operations.filter(({ f }) => f === add);
+  const sets = new Map(reads.map(({ op, elements: seen }) => [op, seen]));
+  const lastReads = findLastReads(operations, [...sets.keys()], attempts.filter(isOk));
+  let doubt: string | undefined;
   for (const [id, element] of elements) {
     const added = element.adds.filter((op) => !isFailed(op));
     const { firstSeen, isInitial } = element;
@@ -126,13 +131,18 @@ function checkSet(
     )?.op;
     const absent = missing !== undefined && missing.invoke > known ? missing : undefined;
     const lastSeen = element.lastSeen?.invoke ?? -1;
+    const isStale = (read: Operation): boolean => read.invoke > known && !sets.get(read)!.has(id);
+    const diverged = lastReads.final.find(isStale);
     if (absent === undefined) {
       if (element.lastSeen === undefined) unread.push(element);
       else if (!isInitial || added.length > 0) stable++;
     } else if (absent.invoke > lastSeen) findings.push(reportLost(element, absent, nouns));
+    else if (diverged !== undefined) findings.push(reportDiverged(element, diverged, nouns));
     else {
       stable++;
-      stale.push({ element, read: absent });
+      const early = lastReads.early.find(isStale);
+      if (early === undefined) stale.push({ element, read: absent });
+      else doubt ??= describeDoubt(early, `lacks ${formatValue(element.value)}`);
     }
   }
   const repeated = [...elements.values()].filter((element) => element.repeated > 0);
@@ -156,11 +166,11 @@ function checkSet(
     notes.push(
       `No read started after ${formatList(unread.map(({ value }) => value))} ${unread.length === 1 ? 'was' : 'were'} ${nouns.added}, so ${unread.length === 1 ? 'it was' : 'they were'} not checked.`,
     );
-  const attempts = operations.filter(({ f }) => f === add);
   return {
     procedure: `tracking ${formatCount(elements.size, nouns.element)} across ${formatCount(reads.length, 'read')}`,
     findings,
     notes,
+    doubt,
     undecided: findInconclusiveReason(reads, elements, stable),
     untested:
       attempts.some(isOk) || recovered.length > 0
@@ -244,6 +254,19 @@ function reportUnexpected({ value, adds, firstSeen }: Element, nouns: Nouns): Fi
     failed === undefined
       ? fact`${formatId(read)} contains ${formatValue(value)}, which was never ${nouns.added}.`
       : fact`${formatId(read)} contains ${formatValue(value)}, but its ${nouns.add} (${formatId(failed)}) had failed.`,
+  );
+}
+
+function reportDiverged(
+  { value, adds, lastSeen }: Element,
+  read: Operation,
+  nouns: Nouns,
+): Finding {
+  return createFinding(
+    'not converged',
+    listIndices([adds.find(isOk), read, lastSeen]),
+    fact`The ${nouns.element} ${formatValue(value)} is missing from ${formatId(read)}, the final read of process ${read.process}.`,
+    [fact`It existed before that read started, and ${formatId(lastSeen!)} contains it.`],
   );
 }
 

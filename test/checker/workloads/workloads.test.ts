@@ -491,6 +491,34 @@ describe('incomplete information', () => {
     expect(check(sequence([0, 'generate', 'nil', 'nil', 'info'])).verdict).toBe('inconclusive');
   });
 
+  describe.each([
+    { model: 'broadcast', f: 'broadcast', stale: '[]', fresh: '[7]' },
+    { model: 'set-full', f: 'add', stale: '[]', fresh: '[7]' },
+    { model: 'eventual-counter', f: 'add', stale: '0', fresh: '7' },
+  ])('a process whose last read is stale, in $model', ({ model, f, stale, fresh }) => {
+    const update = [0, f, '7'] as const;
+    const staleRead = [1, 'read', 'nil', stale] as const;
+    const freshRead = [0, 'read', 'nil', fresh] as const;
+
+    it('is a violation if the updates had ended, whoever reads last', () => {
+      expect(check(sequence(update, staleRead, freshRead), { model }).verdict).toBe('violated');
+      expect(check(sequence(update, freshRead, staleRead), { model }).verdict).toBe('violated');
+    });
+
+    it('is inconclusive if it stopped reading before the updates ended', () => {
+      const later = [0, f, model === 'eventual-counter' ? '0' : '7'] as const;
+      const { verdict, summary } = check(sequence(update, staleRead, later, freshRead), { model });
+      expect(verdict).toBe('inconclusive');
+      expect(summary).toContain('process 1 (#1)');
+    });
+
+    it('passes only if another process took its place after a timeout', () => {
+      const steps = [update, staleRead, [1, 'read', 'nil', 'nil', 'info'], freshRead] as const;
+      expect(check(sequence(...steps), { model }).verdict).toBe('violated');
+      expect(check(sequence(...steps, [2, 'read', 'nil', fresh]), { model }).verdict).toBe('holds');
+    });
+  });
+
   it('a stale set read is a note, or a violation if linearizability is requested', () => {
     const history = sequence(
       [0, 'add', '1'],

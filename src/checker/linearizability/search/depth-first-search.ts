@@ -1,14 +1,23 @@
 import type { Budget } from './budget.ts';
 import { ConfigTable } from './config-table.ts';
+import { CrashUse } from './dominance.ts';
+import { Postponed } from './postponed.ts';
 import type { SearchResult } from './search-result.ts';
-import { STATE } from './open-operations.ts';
+import { CRASH, STATE } from './open-operations.ts';
 import type { SearchTask } from './search-task.ts';
 import { Timeline } from './timeline.ts';
 import { buildLinearization } from './witness-order.ts';
 
+/** The limits of an extension that has not been postponed yet. */
+const FIRST_ATTEMPT = { allowance: 64, maxCrashed: 0 };
+/** A resumed extension starts again, with an allowance that is larger by this factor. */
+const GROWTH = 2;
+
 /**
  * A backtracking search with a cache of visited configurations (Wing and Gong 1993, Lowe 2017). It
- * finds a linearization quickly if most first choices are right.
+ * finds a linearization quickly if most first choices are right. Crashed operations give one
+ * configuration exponentially many extensions, so the search first tries those that use none, and
+ * postpones the others.
  */
 export function depthFirstSearch(task: SearchTask, budget: Budget, witness = false): SearchResult {
   const timeline = new Timeline(task, witness);
@@ -31,14 +40,19 @@ export function depthFirstSearch(task: SearchTask, budget: Budget, witness = fal
     stack.push(start);
   }
   let deepest = 0;
-  const bytes = (): number => engine.bytes + visited.bytes + stack.length * 8;
+  const hasCrashed = engine.crashActions.length > 0;
+  const crashUse = hasCrashed ? new CrashUse(stride + 1, engine.crash) : undefined;
+  const bytes = (): number =>
+    engine.bytes + visited.bytes + (crashUse?.bytes ?? 0) + stack.length * 8;
   const isSpent = (): boolean => engine.work > budget.configurations || bytes() > budget.bytes;
   /** The configuration being extended. `r` is the number of completions that it has processed. */
   let number = 0;
   let r = 0;
+  const postponed = new Postponed();
   const accept = (config: Int32Array, ops: readonly number[]): void => {
     for (let i = 0; i < stride; i++) record[i] = config[i]!;
     record[stride] = r + 1;
+    if (crashUse?.add(record) === false) return;
     const next = visited.add(record, 0);
     if (next < 0) return;
     stack.push(next);
@@ -47,8 +61,11 @@ export function depthFirstSearch(task: SearchTask, budget: Budget, witness = fal
       used[next] = ops;
     }
   };
-  while (stack.length > 0) {
-    number = stack.pop()!;
+  let workLimit = Infinity;
+  const shouldStop = (): boolean => engine.work > workLimit || isSpent();
+  while (stack.length > 0 || postponed.size > 0) {
+    const resumed = stack.length > 0 ? undefined : postponed.take(deepest);
+    number = resumed?.configuration ?? stack.pop()!;
     const base = number * (stride + 1);
     r = visited.data[base + stride]!;
     if (r > deepest) deepest = r;
@@ -62,7 +79,17 @@ export function depthFirstSearch(task: SearchTask, budget: Budget, witness = fal
       return { outcome: 'linearizable', work: engine.work, order };
     }
     const first = stack.length;
-    timeline.extend(visited.data, base, r, accept, isSpent);
+    const { allowance, maxCrashed } = resumed ?? FIRST_ATTEMPT;
+    if (hasCrashed) workLimit = engine.work + allowance;
+    engine.crashLimit = engine.crash.total(visited.data[base + CRASH]!) + maxCrashed;
+    timeline.extend(visited.data, base, r, accept, shouldStop);
+    if (engine.work > workLimit || engine.wasLimited)
+      postponed.add({
+        configuration: number,
+        completions: r,
+        allowance: GROWTH * allowance,
+        maxCrashed: engine.work > workLimit ? maxCrashed : maxCrashed + 1,
+      });
     // Reverse the new entries, so that the shortest extension, which was found first, is visited
     // first.
     for (let i = first, j = stack.length - 1; i < j; i++, j--) {
@@ -78,7 +105,7 @@ export function depthFirstSearch(task: SearchTask, budget: Budget, witness = fal
         provenReturns: deepest,
         open: engine.openCount,
         crashed: engine.crashAvailable.reduce((sum, count) => sum + count, 0),
-        configurations: visited.count,
+        configurations: visited.count + engine.partial,
       };
   }
   const statesBefore = new Set<number>();

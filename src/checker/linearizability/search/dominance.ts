@@ -1,5 +1,5 @@
 import { bitCount } from './bit-count.ts';
-import type { ConfigTable } from './config-table.ts';
+import { ConfigTable } from './config-table.ts';
 import type { CrashTable } from './crash-table.ts';
 import { CRASH, STATE, USED } from './open-operations.ts';
 
@@ -8,6 +8,7 @@ import { CRASH, STATE, USED } from './open-operations.ts';
  * the verdict.
  */
 const MAX_COMPARISONS = 128;
+const BYTES_PER_GROUP = 64;
 
 /**
  * Copies the configurations that no other one dominates. `a` dominates `b` if they have the same
@@ -75,4 +76,37 @@ function dominates(
       return false;
   }
   return crash.atMost(a[aBase + CRASH]!, b[bBase + CRASH]!);
+}
+
+/**
+ * Dominance for a search that finds configurations one at a time. It compares those that differ
+ * only in the crashed operations that they have used.
+ */
+export class CrashUse {
+  readonly #crash: CrashTable;
+  /** The records without their crash vectors, which `#vectors` lists under the same number. */
+  readonly #groups: ConfigTable;
+  readonly #vectors: number[][] = [];
+
+  constructor(stride: number, crash: CrashTable) {
+    this.#crash = crash;
+    this.#groups = new ConfigTable(stride);
+  }
+
+  get bytes(): number {
+    return this.#groups.bytes + BYTES_PER_GROUP * this.#vectors.length;
+  }
+
+  /** Returns false if an earlier record dominates this one. */
+  add(record: Int32Array): boolean {
+    const vector = record[CRASH]!;
+    record[CRASH] = 0;
+    const isNew = this.#groups.add(record, 0) >= 0;
+    const known = isNew ? undefined : this.#vectors[this.#groups.find(record, 0)]!;
+    record[CRASH] = vector;
+    if (known === undefined) this.#vectors.push([vector]);
+    else if (known.some((other) => this.#crash.atMost(other, vector))) return false;
+    else if (known.length < MAX_COMPARISONS) known.push(vector);
+    return true;
+  }
 }

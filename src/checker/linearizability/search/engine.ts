@@ -17,6 +17,7 @@ import { RegisterGoals } from './register-goals.ts';
 export type Found = (config: Int32Array, used: readonly number[]) => void;
 
 const UNTRACED: readonly number[] = [];
+const NONE = -1;
 
 /**
  * Just-in-time linearization (Lowe 2017), the transition step of all searches.
@@ -40,6 +41,10 @@ export class JitEngine implements OpenOperations {
   readonly crash = new CrashTable();
   /** The number of configurations generated so far, which the budget limits. */
   work = 0;
+  /** The maximum number of crashed operations that a configuration may have used. */
+  crashLimit = Infinity;
+  /** Whether `crashLimit` left the latest extension incomplete. */
+  wasLimited = false;
   readonly pending: Int32Array;
   readonly slotOp: number[] = [];
   readonly slotAction: number[] = [];
@@ -61,6 +66,11 @@ export class JitEngine implements OpenOperations {
   readonly #goals: RegisterGoals | undefined;
   readonly #open: ConfigTable;
   readonly #scratch: Int32Array;
+  /**
+   * For each configuration in `#open`, the action of the crashed operation that led to it without
+   * sparing anything by its state, or `NONE`.
+   */
+  readonly #unobserved: number[] = [];
   /** With tracing, the parent of each configuration in `#open` and the operation that led to it. */
   #traceParent: number[] = [];
   #traceOp: number[] = [];
@@ -81,6 +91,11 @@ export class JitEngine implements OpenOperations {
 
   get bytes(): number {
     return this.#open.bytes + this.crash.bytes + (this.machine.bytes ?? 0);
+  }
+
+  /** The number of intermediate configurations in the latest extension. */
+  get partial(): number {
+    return this.#open.count;
   }
 
   /** The number of open operations. */
@@ -139,6 +154,7 @@ export class JitEngine implements OpenOperations {
   ): void {
     const { words } = this;
     const config = this.#scratch;
+    this.wasLimited = false;
     for (let i = 0; i < this.stride; i++) config[i] = source[offset + i]!;
     const state = config[STATE]!;
     for (let at = 0; at < fresh.length; at++) {
@@ -159,6 +175,7 @@ export class JitEngine implements OpenOperations {
     if (!isDone) {
       this.#open.clear();
       this.#open.add(config, 0);
+      this.#unobserved[0] = NONE;
     }
     if (wasUsed || wasSpared) {
       config[word]! &= ~bit;
@@ -192,6 +209,7 @@ export class JitEngine implements OpenOperations {
         const slot = lowestSlot(word, left);
         const action = this.slotAction[slot]!;
         const spared = (data[base + USED + words + word]! & (1 << slot)) !== 0;
+        if (this.#wastesCrashed(id, action, true)) continue;
         if (goals !== undefined && slot !== goal && !goals.admits(action, !spared)) continue;
         const after = machine.step(state, action);
         if (after === IMPOSSIBLE || (after === state && !machine.isBlind(action))) continue;
@@ -204,12 +222,29 @@ export class JitEngine implements OpenOperations {
       const taken = kind < counts.length ? counts[kind]! : 0;
       if (taken >= this.crashAvailable[kind]!) continue;
       const action = this.crashActions[kind]!;
-      if (machine.isPure(action)) continue;
+      if (machine.isPure(action) || this.#wastesCrashed(id, action, false)) continue;
       if (goals !== undefined && !goals.admits(action, false)) continue;
       const after = machine.step(state, action);
       if (after === IMPOSSIBLE || (after === state && !machine.isBlind(action))) continue;
+      if (this.crash.total(data[base + CRASH]!) >= this.crashLimit) {
+        this.wasLimited = true;
+        return;
+      }
       this.#move(id, -1, action, after, kind, goal, found);
     }
+  }
+
+  /**
+   * Whether the action would follow a crashed operation that nothing has observed, although it can
+   * go first. That is never worse, because the crashed operation stays available. A blind write
+   * would erase its effect, and an open operation that commutes with it need not wait.
+   */
+  #wastesCrashed(id: number, action: number, isOpen: boolean): boolean {
+    const { machine } = this;
+    const crashed = this.#unobserved[id]!;
+    if (crashed === NONE) return false;
+    if (machine.isBlind(action)) return true;
+    return isOpen && machine.commutes?.(crashed) === true && machine.commutes(action);
   }
 
   /**
@@ -268,11 +303,14 @@ export class JitEngine implements OpenOperations {
     if (machine.isBlind(action))
       for (let w = 0; w < words; w++)
         config[USED + words + w]! |= this.#totalMask[w]! & ~config[USED + w]!;
+    let isObserved = slot >= 0;
     for (let w = 0; w < words; w++) {
       const settled = config[USED + w]! | config[USED + words + w]!;
       for (let left = this.pending[w]! & ~settled; left !== 0; left &= left - 1)
-        if (machine.step(after, this.slotAction[lowestSlot(w, left)]!) === after)
+        if (machine.step(after, this.slotAction[lowestSlot(w, left)]!) === after) {
           config[USED + words + w]! |= left & -left;
+          isObserved = true;
+        }
     }
     this.work++;
     const word = USED + (goal >> 5);
@@ -283,6 +321,7 @@ export class JitEngine implements OpenOperations {
       // A goal that is only spared may still be used after other operations, so this configuration
       // is expanded further.
       const added = this.#open.add(config, 0);
+      if (added >= 0) this.#unobserved[added] = isObserved ? NONE : action;
       if (this.#tracing && added >= 0) {
         this.#traceParent[added] = id;
         this.#traceOp[added] = this.#getOperation(slot, kind, data[base + CRASH]!);

@@ -1,3 +1,4 @@
+import { NEVER } from '../../../history/index.ts';
 import type { Budget } from './budget.ts';
 import { depthFirstSearch } from './depth-first-search.ts';
 import { frontierSearch } from './frontier-search.ts';
@@ -22,10 +23,11 @@ export function portfolioSearch(
   witness = false,
 ): PortfolioResult {
   const { bytes } = budget;
-  const tryFirst = Math.min(
-    budget.configurations,
-    Math.max(MIN_FIRST_TRY, FIRST_TRY * task.op.length),
-  );
+  const crashed = task.complete.reduce((count, end) => (end === NEVER ? count + 1 : count), 0);
+  const base = Math.max(MIN_FIRST_TRY, FIRST_TRY * task.op.length);
+  // Crashed operations slow the frontier search down much more than the depth-first search.
+  const extra = Math.min(Math.floor(budget.configurations / 4), base * crashed ** 2);
+  const tryFirst = Math.min(budget.configurations, base + extra);
   const first = depthFirstSearch(task, { configurations: tryFirst, bytes }, witness);
   if (first.outcome !== 'exhausted') return { ...first, by: 'depth-first' };
   let work = first.work;

@@ -3,6 +3,7 @@ import {
   corrupt,
   endsBefore,
   hasExecution,
+  isFinalRead,
   isOk,
   listNumbers,
   listOutcomes,
@@ -38,7 +39,7 @@ const wasAdded = (done: readonly Operation[], f: string, value: number): boolean
 
 /**
  * The oracle for a grow-only set. Any read may come from a stale replica, except the one that
- * starts last. Each element replicates independently.
+ * starts last and the final ones. Each element replicates independently.
  */
 function growingSet(model: string, add: string): Oracle {
   return {
@@ -52,7 +53,8 @@ function growingSet(model: string, add: string): Oracle {
           (next, done) => {
             if (next.f === add) return true;
             const isStored = listNumbers(initial).includes(value) || wasAdded(done, add, value);
-            return shows(next, value) ? isStored : !isStored || next !== reads.at(-1);
+            const isFresh = next === reads.at(-1) || isFinalRead(operations, next, add);
+            return shows(next, value) ? isStored : !isStored || !isFresh;
           },
         ),
       );

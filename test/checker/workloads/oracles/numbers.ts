@@ -3,6 +3,7 @@ import {
   endsBefore,
   hasExecution,
   hasOrder,
+  isFinalRead,
   isOk,
   listOutcomes,
   listSubsets,
@@ -86,13 +87,8 @@ const eventualCounter: Oracle = {
   start: (draw) => startCounter(draw, draw(2) === 0),
   explains(operations, { initial }) {
     const reads = select(operations, 'read').filter(isOk);
-    const isFinal = (read: Operation): boolean =>
-      operations.some(({ final }) => final === true)
-        ? read.final === true
-        : read === reads.findLast(({ process }) => process === read.process) &&
-          select(operations, 'add').every((op) => !isOk(op) || endsBefore(op, read));
     return reads
-      .filter(isFinal)
+      .filter((read) => isFinalRead(operations, read, 'add'))
       .every((read) => listCounts(operations, read, initial).includes(parseCents(read.output)));
   },
 };

@@ -70,6 +70,24 @@ export function recordHistory({ request }: System, draw: Draw): History {
   return builder.build();
 }
 
+/** Whether a read is marked as final, or is the last of a client that was not replaced. */
+export function isFinalRead(
+  operations: readonly Operation[],
+  read: Operation,
+  update: string,
+): boolean {
+  if (operations.some(({ final }) => final === true)) return read.final === true;
+  const reads = select(operations, 'read').filter(isOk);
+  const last = operations.findLast(({ process }) => process === read.process)!;
+  const isNewer = ({ process }: Operation): boolean =>
+    operations.every((op) => op.process !== process || op.invoke > last.invoke);
+  return (
+    read === reads.findLast(({ process }) => process === read.process) &&
+    !(last.complete === Infinity && reads.some(isNewer)) &&
+    select(operations, update).every((op) => !isOk(op) || endsBefore(op, read))
+  );
+}
+
 export const isOk = (op: Operation): boolean => op.status === 'ok';
 export const endsBefore = (a: Operation, b: Operation): boolean => a.complete < b.invoke;
 export const range = (length: number): number[] => Array.from({ length }, (_, at) => at);
