@@ -111,13 +111,12 @@ describe('the search budget', () => {
   });
 
   it('also stops the search within a single completion', () => {
-    // Each returned count may follow any subset of the pending increments, so the number of
-    // configurations explodes.
-    const lines = Array.from({ length: 80 }, (_, process) =>
-      JSON.stringify({ process, type: 'invoke', f: 'increment', value: null }),
+    // Each subset of the pending adds has its own even sum, so all must be tried for an odd result.
+    const lines = Array.from({ length: 40 }, (_, process) =>
+      JSON.stringify({ process, type: 'invoke', f: 'add', value: 2 ** (process + 1) }),
     );
-    for (let value = 60; value >= 1; value -= 1)
-      lines.push(JSON.stringify({ process: value, type: 'ok', f: 'increment', value }));
+    lines.push(JSON.stringify({ process: 40, type: 'invoke', f: 'read' }));
+    lines.push(JSON.stringify({ process: 40, type: 'ok', f: 'read', value: 1_001 }));
     const many = parseHistory(lines.join('\n')).history;
     const { verdict, inconclusive } = check(many, {
       model: 'counter',
@@ -125,6 +124,7 @@ describe('the search budget', () => {
     });
     expect(verdict).toBe('inconclusive');
     expect(inconclusive).toMatchObject({ resource: 'configurations' });
+    expect(inconclusive!.configurations).toBeGreaterThan(100);
   });
 });
 
