@@ -1,7 +1,7 @@
 import { addToGroup } from '../../util/index.ts';
 import { fact, anomaly, type Fact } from '../verdict/fact.ts';
 import type { Operation } from '../../history/index.ts';
-import { createFinding, listIndices } from './finding.ts';
+import { createFinding } from './finding.ts';
 import { formatId, formatList } from './format.ts';
 import { isFailed, isOk, type Finding } from './workload.ts';
 
@@ -24,13 +24,15 @@ export interface BalanceRead {
   readonly balance: number;
 }
 
+const MAX_SUSPECTS = 3;
+
 /** The number of changes that a read may or may not include, by delta. */
 type OpenDeltas = Map<number, number>;
 
 /**
  * Checks accounts that have atomicity without isolation. Each read must return the initial balance,
- * plus the settled changes that succeeded, plus some of the changes that are not settled. It must
- * not be negative. Both lists are in invocation order. Returns the first wrong read, if any.
+ * plus the settled changes that succeeded, plus some of the changes that are not settled.
+ * Both lists are in invocation order. Returns the first wrong read, if any.
  */
 export function checkBalances(
   changes: readonly BalanceChange[],
@@ -70,8 +72,6 @@ class Account {
   check(read: BalanceRead): Finding | undefined {
     const { operation, account, balance } = read;
     const subject = fact`${formatId(operation)} read ${account} = ${balance}`;
-    if (balance < 0)
-      return toFinding('negative balance', [operation], fact`${subject}, which is an overdraft.`);
     this.#advanceTo(operation.invoke);
     const open = new Map(this.#open);
     for (let i = this.#startedCount; this.#startsBefore(i, operation.complete); i += 1)
@@ -87,12 +87,9 @@ class Account {
     const suspects = this.#bySettling
       .slice(0, this.#settledCount)
       .filter((change) => change.delta === (isOk(change.operation) ? -surplus : surplus));
-    return toFinding(
-      'unexplained balance',
-      [operation],
-      message,
-      suspects.slice(-3).map(describeSuspect),
-    );
+    const kind = 'unexplained balance';
+    const reasons = suspects.slice(-MAX_SUSPECTS).map(describeSuspect);
+    return createFinding(kind, [operation.index], anomaly(kind, message), reasons);
   }
 
   #advanceTo(position: number): void {
@@ -108,15 +105,6 @@ class Account {
   #startsBefore(index: number, position: number): boolean {
     return (this.#changes[index]?.operation.invoke ?? Infinity) < position;
   }
-}
-
-function toFinding(
-  kind: string,
-  operations: readonly Operation[],
-  message: Fact,
-  reasons: readonly Fact[] = [],
-): Finding {
-  return createFinding(kind, listIndices(operations), anomaly(kind, message), reasons);
 }
 
 function describeSuspect({ operation, delta }: BalanceChange): Fact {

@@ -54,7 +54,8 @@ export class Clients implements DriverListener {
     const { subject, workload, config } = world.scenario;
     this.dialect = { initial: subject.initialState?.(config) ?? null };
     const model = getModel(subject);
-    const keepsValues = model !== null || options.verdictsOnly !== true;
+    const isChecked = model !== null || subject.initialState !== undefined;
+    const keepsValues = isChecked || options.verdictsOnly !== true;
     this.history = new HistoryBuilder(undefined, new ValueTable(keepsValues));
     this.values = new HistoryValues(subject);
     // With concurrent requests from one client, a message cannot be attributed to a request.

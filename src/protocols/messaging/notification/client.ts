@@ -4,8 +4,8 @@ import {
   auditedAccounts,
   type Change as BankChange,
   toRowChanges,
-  kindOf,
 } from '../../transactions/common/bank.ts';
+import { isAtB } from '../../transactions/common/two-ledgers.ts';
 import type {
   ClientContext,
   ClientProgram,
@@ -68,8 +68,7 @@ export class NotificationClient implements ClientProgram {
       this.#context.complete(token, { type: 'fail', error });
       return;
     }
-    const atB = (change: BankChange): boolean =>
-      f === 'transfer' ? change.delta > 0 : kindOf(change.account) === 'goods';
+    const atB = (change: BankChange): boolean => isAtB(f, change);
     const debit = changes.filter((change) => !atB(change));
     const key = `${f} ${this.#context.env.name}/${token}`;
     yield* this.#change(key, token, debit, changes.filter(atB));

@@ -11,6 +11,7 @@ import type { ProtocolDefinition, RecoveryContext, Wait } from '../../kit/protoc
 import { bugs } from './bugs.ts';
 import { NotificationClient } from './client.ts';
 import { configTable, resolveConfig, type NotificationConfig } from './config.ts';
+import { historyChecks } from './history-checks.ts';
 import { invariants } from './invariants.ts';
 import { messageTypes } from './messages.ts';
 import { METRICS, NotificationMonitor } from './monitor.ts';
@@ -49,7 +50,7 @@ export const notification: ProtocolDefinition<NotificationConfig, NotificationMo
         f === 'change' || f === 'read' ? null : generateBankValue(f, key, keys, stream),
       validateValue: validateTwoLedgerValue,
     },
-    checks: { invariants },
+    checks: { invariants, ...historyChecks },
     liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
     metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
     bugs: { planted: bugs },

@@ -1,5 +1,6 @@
 import type { InvariantDefinition } from '../../kit/protocol.ts';
 import { PROPERTY_ALIASES } from '../../../util/index.ts';
+import { balancesExplained } from '../../transactions/common/bank-checks.ts';
 
 /**
  * The invariants that `monitor.ts` checks at every event. `converges` is checked at the liveness
@@ -66,4 +67,5 @@ export const invariants: readonly InvariantDefinition[] = [
       'After the faults end, B learns every fact or an alert is raised; with reconciliation, B always learns it.',
     source: 'WeChat Pay and Alipay: order query and daily bill',
   },
+  balancesExplained,
 ];

@@ -1,11 +1,7 @@
 import type { CallResult, NodeId, Task } from '../../../sim/index.ts';
 import { callWithRetry, NO_RESPONSE } from '../../kit/call-with-retry.ts';
-import {
-  auditedAccounts,
-  type Change,
-  toRowChanges,
-  kindOf,
-} from '../../transactions/common/bank.ts';
+import { auditedAccounts, type Change, toRowChanges } from '../../transactions/common/bank.ts';
+import { isAtB } from '../../transactions/common/two-ledgers.ts';
 import type {
   ClientContext,
   ClientProgram,
@@ -106,9 +102,6 @@ export class MessagingClient implements ClientProgram {
 function createTransfer(f: string, key: string, changes: readonly Change[]): Transfer {
   const debit: Change[] = [];
   const credit: Change[] = [];
-  for (const change of changes) {
-    const isAtB = f === 'transfer' ? change.delta > 0 : kindOf(change.account) === 'goods';
-    (isAtB ? credit : debit).push(change);
-  }
+  for (const change of changes) (isAtB(f, change) ? credit : debit).push(change);
   return { type: 'Transfer', key, debit, credit };
 }

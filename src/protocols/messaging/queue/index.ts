@@ -14,6 +14,7 @@ import { bugs } from './bugs.ts';
 import { MessagingClient } from './client.ts';
 import { configTable, resolveConfig, type MessagingConfig } from './config.ts';
 import { CLOSED_ACCOUNT } from './consumer.ts';
+import { historyChecks } from './history-checks.ts';
 import { invariants } from './invariants.ts';
 import { messageTypes } from './messages.ts';
 import { METRICS, MessagingMonitor } from './monitor/monitor.ts';
@@ -66,7 +67,7 @@ export const messaging: ProtocolDefinition<MessagingConfig, MessagingMonitor> = 
     generateValue,
     validateValue: validateTwoLedgerValue,
   },
-  checks: { invariants },
+  checks: { invariants, ...historyChecks },
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },

@@ -1,5 +1,6 @@
 import type { InvariantDefinition } from '../../kit/protocol.ts';
 import { PROPERTY_ALIASES } from '../../../util/index.ts';
+import { balancesExplained } from '../../transactions/common/bank-checks.ts';
 
 /**
  * The invariants that `monitor.ts` checks at every event. The last three are checked at the
@@ -99,4 +100,5 @@ export const invariants: readonly InvariantDefinition[] = [
       'After the faults end, every message has taken effect, been reversed or raised an alert.',
     source: 'RocketMQ consumers: at least once',
   },
+  balancesExplained,
 ];

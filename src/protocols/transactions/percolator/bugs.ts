@@ -45,6 +45,12 @@ class ReadsThroughLocks extends Store {
   }
 }
 
+class ReadsUnsyncedOutcome extends Store {
+  protected override mustSyncBeforeRead(): boolean {
+    return false;
+  }
+}
+
 class NoConflicts extends Store {
   protected override conflicts(): boolean {
     return false;
@@ -71,6 +77,8 @@ class RollsBackWithoutThePrimary extends Transaction {
     return yield* super.resolveLock({ ...lock, primary: lock.row });
   }
 }
+
+const FIRST_COMMIT = { message: 'Commit', from: 'c1', on: 'sent' };
 
 /** Each bug overrides one rule of the correct implementation. */
 export const bugs: readonly PlantedBug<Parts>[] = [
@@ -167,5 +175,32 @@ export const bugs: readonly PlantedBug<Parts>[] = [
     rarity: 'medium',
     classes: { transaction: RollsBackWithoutThePrimary },
     setup: { config: { ttl: '60ms', attemptTimeout: '40ms' } },
+  },
+  {
+    id: 'reads-unsynced-commit',
+    mutation: 'A read sees the commit of a primary row before it is synced to disk.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['linearizable'],
+    needs: [
+      'a read during the sync of a commit',
+      'a power loss',
+      'a crash of the committing client',
+    ],
+    rarity: 'medium',
+    classes: { store: ReadsUnsyncedOutcome },
+    setup: {
+      faults: [
+        { id: 'stall', when: FIRST_COMMIT, kind: 'stalled-disk', target: 'servers', for: '200ms' },
+        { id: 'dies', when: FIRST_COMMIT, kind: 'kill', target: 'c1', for: '500ms' },
+        {
+          id: 'off',
+          when: FIRST_COMMIT,
+          after: '150ms',
+          kind: 'power-loss',
+          target: 'servers',
+          for: '100ms',
+        },
+      ],
+    },
   },
 ];

@@ -32,6 +32,8 @@ export class Store extends LoggedNode<StoreRecord> {
   rows = new Rows();
   /** Monotonic time in microseconds at which each row was locked. A restart resets it. */
   readonly #lockedAtUs = new Map<string, number>();
+  /** For each row, the record that ended a primary lock, until it is durable. */
+  readonly #unsyncedOutcomes = new Map<string, StoreRecord>();
 
   constructor(
     env: NodeEnv,
@@ -49,6 +51,7 @@ export class Store extends LoggedNode<StoreRecord> {
     this.rows = new Rows();
     for (const record of records) this.rows.apply(record);
     this.#lockedAtUs.clear();
+    this.#unsyncedOutcomes.clear();
     for (const [row, { lock }] of this.rows.byName)
       if (lock !== null) this.#lockedAtUs.set(row, this.env.monotonicUs());
   }
@@ -64,24 +67,37 @@ export class Store extends LoggedNode<StoreRecord> {
   }
 
   protected write(record: StoreRecord): void {
+    const { kind, row, startTs } = record;
+    const { lock } = this.rows.row(row);
+    if (lock?.startTs === startTs && lock.primary === row) this.#unsyncedOutcomes.set(row, record);
     this.rows.apply(record);
     this.log.append(record);
-    const { kind, row, startTs } = record;
     if (kind === 'lock') this.#lockedAtUs.set(row, this.env.monotonicUs());
     else if (kind === 'rollback') this.env.mark('rolled-back', { row, startTs });
   }
 
   protected override receive(from: NodeId, received: Message, replyTo: number): void {
     const message = received as ToStore;
-    if (message.type === 'Get') {
-      this.#reply(from, replyTo, this.get(message));
+    const response = message.type === 'Get' ? this.get(message) : this.#change(message);
+    if (response === null) return;
+    if (message.type === 'Get' && !this.mustSyncBeforeRead(message.row)) {
+      this.#reply(from, replyTo, response);
       return;
     }
-    const response = this.#change(message);
-    if (response !== null)
-      this.log.force(() => {
-        this.#reply(from, replyTo, response);
-      });
+    const outcomes = [...this.#unsyncedOutcomes];
+    this.log.force(() => {
+      for (const [row, record] of outcomes)
+        if (this.#unsyncedOutcomes.get(row) === record) this.#unsyncedOutcomes.delete(row);
+      this.#reply(from, replyTo, response);
+    });
+  }
+
+  /**
+   * A commit or rollback at the primary decides a transaction only once it is durable. Until then a
+   * power loss can bring the lock back, and the transaction can end the other way.
+   */
+  protected mustSyncBeforeRead(row: string): boolean {
+    return this.#unsyncedOutcomes.has(row);
   }
 
   /**
