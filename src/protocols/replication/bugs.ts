@@ -1,5 +1,6 @@
 import type { PlantedBug } from '../kit/protocol.ts';
 import { agreementBugs } from './bugs/agreement-bugs.ts';
+import { lateMessageBugs } from './bugs/late-message-bugs.ts';
 import { primaryBugs } from './bugs/primary-bugs.ts';
 import { quorumBugs } from './bugs/quorum-bugs.ts';
 import { regionBugs } from './bugs/region-bugs.ts';
@@ -11,4 +12,5 @@ export const bugs: readonly PlantedBug<StoreClasses>[] = [
   ...quorumBugs,
   ...agreementBugs,
   ...regionBugs,
+  ...lateMessageBugs,
 ];

@@ -6,7 +6,7 @@
 
 import { defineProtocol } from '../kit/define-protocol.ts';
 import { validateStoreValue } from '../kit/operation-values.ts';
-import type { ProtocolDefinition, RecoveryContext, Wait } from '../kit/protocol.ts';
+import type { DelayBound, ProtocolDefinition, RecoveryContext, Wait } from '../kit/protocol.ts';
 import { countAttempts, wait } from '../kit/waits.ts';
 import { bugs } from './bugs.ts';
 import {
@@ -60,6 +60,7 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
     model: 'kv',
     consistency: getConsistency,
     invariants,
+    listDelayBounds,
     findExemption: (monitor, property) => monitor.findExemption(property),
     listSkipped: ({ writes, antiEntropyUs }) =>
       writes === 'quorum' && antiEntropyUs === 0
@@ -88,6 +89,13 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
   },
   search: { monitorState: { ignored: ['config', '#config', '#windows'] } },
 });
+
+function listDelayBounds({ deletedKeptUs }: StoreConfig): readonly DelayBound[] {
+  if (deletedKeptUs === 0) return [];
+  const statement = 'A write reaches a replica while the tombstone of a later delete still exists.';
+  const types = ['Store', 'Differences'];
+  return [{ statement, setting: 'deletedKept', maxUs: deletedKeptUs, types }];
+}
 
 /**
  * Recovery takes a failover, the replicas' catch-up, and the time for clients to find the right

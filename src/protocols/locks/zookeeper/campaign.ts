@@ -23,7 +23,18 @@ export const campaign: CampaignHints = {
     [{}, {}, { cleanParent: true }, { reenter: true }],
     [{}, {}, { retryWhenGone: true }],
   ],
-  focuses: [],
+  focuses: [
+    {
+      name: 'late requests x restart',
+      config: {},
+      kinds: ['late-clients', 'late-copy-clients', 'kill-one', 'kill-leader', 'isolate-one'],
+    },
+    {
+      name: 'lost holders',
+      config: {},
+      kinds: ['long-isolate-client', 'long-pause-client', 'isolate-leader', 'pause-one', 'drop'],
+    },
+  ],
   // Opening a session takes two round trips (client to server, server to server) within the
   // connect timeout. Acquiring takes those two for the create and one for the list, within the
   // acquire timeout.

@@ -19,6 +19,8 @@ interface OnConnection {
   readonly session: number;
   /** The highest number up to which the client has received all messages on this connection. */
   readonly received: number;
+  /** The socket that the response to `Connect` named. A request that came over TCP needs none. */
+  readonly socket?: string | undefined;
 }
 
 export interface Write extends OnConnection {
@@ -59,6 +61,8 @@ export interface ZkReply {
   readonly zxid: number;
   /** The message number on the connection, starting at 1. An unordered message has 0. */
   readonly number: number;
+  /** In a response to `Connect`: the server's end of the connection. */
+  readonly socket?: string;
 }
 
 export interface WatchEvent {

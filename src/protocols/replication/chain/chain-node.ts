@@ -142,6 +142,14 @@ export class ChainNode extends StoreServer<StoreRecord, ChainMessage> {
     return this.chain.at(-1) === this.env.id || this.done.length === this.writes.length;
   }
 
+  /**
+   * A server that rejoined its former chain after a restart would accept a late `Rest` again, and
+   * cut off writes that have committed since.
+   */
+  protected isForThisLife(life: number): boolean {
+    return life === this.generation;
+  }
+
   // Client requests.
 
   protected override read(from: NodeId, { key }: Request, replyTo: number): void {
@@ -255,15 +263,15 @@ export class ChainNode extends StoreServer<StoreRecord, ChainMessage> {
   #renew(): void {
     this.env.send<Renew>(this.#master, {
       type: 'Renew',
-      life: this.env.incarnation,
+      life: this.generation,
       joined: this.#joined,
       sentUs: this.env.monotonicUs(),
     });
     this.env.setTimer('renew', this.config.heartbeatUs);
   }
 
-  #onChain({ number, members, sentUs }: Chain): void {
-    if (number < this.number) return;
+  #onChain({ number, members, life, sentUs }: Chain): void {
+    if (number < this.number || !this.isForThisLife(life)) return;
     this.#leaseStartUs = Math.max(this.#leaseStartUs, sentUs);
     if (number === this.number) return;
     const wasHead = this.chain[0] === this.env.id;

@@ -6,7 +6,7 @@ import type { Chain, ChainMessage, Renew } from './messages.ts';
 
 interface Member {
   readonly id: NodeId;
-  /** Incarnation of the member's process. A restarted process must join again. */
+  /** Generation of the member's process. A restarted process must join again. */
   readonly life: number;
   /** True if the member has every acknowledged write. */
   readonly isComplete: boolean;
@@ -64,6 +64,7 @@ export class Master extends StoreServer<ChainRecord, ChainMessage> {
         type: 'Chain',
         number,
         members: members.map(({ id }) => id),
+        life: message.life,
         sentUs: message.sentUs,
       });
     });
@@ -87,7 +88,7 @@ export class Master extends StoreServer<ChainRecord, ChainMessage> {
     const member = members.find(({ id }) => id === from);
     const others = members.filter(({ id }) => id !== from);
     if (member === undefined) this.#change([...others, { id: from, life, isComplete: false }]);
-    else if (member.life !== life) {
+    else if (member.life < life) {
       // The last up-to-date member stays in the chain after a restart, because its disk has every
       // write.
       const isNeeded = member.isComplete && !this.mayRemove(member);

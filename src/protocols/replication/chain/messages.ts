@@ -5,7 +5,7 @@ import type { EpochStart } from '../primary/write-log.ts';
 /** Lease renewal (heartbeat) from a chain server to the master. */
 export interface Renew {
   readonly type: 'Renew';
-  /** Incarnation of the sender's process. */
+  /** The sender's generation, which changes whenever it loses its memory. */
   readonly life: number;
   /** Number of the latest chain in which the sender has caught up with its predecessor. */
   readonly joined: number;
@@ -17,6 +17,8 @@ export interface Chain {
   readonly type: 'Chain';
   readonly number: number;
   readonly members: readonly NodeId[];
+  /** These two fields repeat those of the renewal. */
+  readonly life: number;
   readonly sentUs: number;
 }
 

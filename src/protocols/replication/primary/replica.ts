@@ -34,6 +34,8 @@ interface Waiter {
   readonly sinceUs: number;
 }
 
+const TICKETS_PER_INCARNATION = 1_000_000;
+
 /** Interval of the background fsync for each `flush` mode, or 0 if there is none. */
 const FLUSH_EVERY_US = { always: 0, everySecond: 1_000_000, never: 0, buffered: 200_000 };
 
@@ -70,7 +72,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
   #waiters: Waiter[] = [];
   /** Ticket of the pending catch-up request, or 0 if there is none. */
   #catchUpTicket = 0;
-  #ticket = 0;
+  #tickets = 0;
   /** Latest epoch in which this server was primary. */
   #led = 0;
   /** Time when this primary first saw a later epoch, or null if it has not. */
@@ -181,6 +183,11 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
   protected mayBegin(): boolean {
     const isNew = this.env.incarnation === 1 && this.epoch === 0;
     return isNew || this.config.failover === 'none';
+  }
+
+  /** Tickets are unique across restarts: a late `Copy` would cut the log back to where it once was. */
+  protected toTicket(count: number): number {
+    return (this.env.incarnation - 1) * TICKETS_PER_INCARNATION + count;
   }
 
   /** Returns true if there is a gap before these writes. A replica must then catch up first. */
@@ -420,7 +427,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
       this.#failover.heard();
       if (this.#catchUpTicket === 0 && this.hasMissed(ship)) this.#requestCatchUp();
     }
-    this.#sentUs = ship.sentUs;
+    if (ship.epoch === this.epoch) this.#lastShip = { epoch: ship.epoch, sentUs: ship.sentUs };
     // A replica acknowledges nothing until it knows its common prefix with the primary.
     if (ship.epoch < this.epoch || this.#catchUpTicket !== 0) {
       this.#sendAck(from, 0);
@@ -434,13 +441,14 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
 
   /**
    * Send time of the last message from the primary. It is echoed so that the primary can extend its
-   * lease.
+   * lease. It means nothing to the primary of another epoch, which may have another clock.
    */
-  #sentUs = 0;
+  #lastShip: Pick<Ship, 'epoch' | 'sentUs'> = { epoch: 0, sentUs: 0 };
 
   #sendAck(to: NodeId, length: number): void {
     const { epoch } = this;
-    this.env.send<Have>(to, { type: 'Have', epoch, length, sentUs: this.#sentUs });
+    const sentUs = this.#lastShip.epoch === epoch ? this.#lastShip.sentUs : 0;
+    this.env.send<Have>(to, { type: 'Have', epoch, length, sentUs });
   }
 
   #follow(primary: NodeId, epoch: number): void {
@@ -454,12 +462,12 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
   /** Requests the missing writes, and retries until a response arrives. */
   #requestCatchUp(): void {
     if (this.primary === null) return;
-    this.#ticket += 1;
-    this.#catchUpTicket = this.#ticket;
+    this.#tickets += 1;
+    this.#catchUpTicket = this.toTicket(this.#tickets);
     this.env.send<Follow>(this.primary, {
       type: 'Follow',
       epoch: this.epoch,
-      ticket: this.#ticket,
+      ticket: this.#catchUpTicket,
       length: this.writes.length,
       starts: [...this.writes.starts],
     });

@@ -1,3 +1,4 @@
+import type { Txn } from '../server/txn.ts';
 import { Replica } from '../server/replica.ts';
 import { ZookeeperServer } from '../server/server.ts';
 import { ZkSession } from '../client/session.ts';
@@ -24,7 +25,19 @@ class ServesClientsAhead extends ZookeeperServer {
   }
 }
 
-class SessionMovedIgnored extends ZookeeperServer {
+class UnfencedWrites extends ZookeeperServer {
+  protected override fenceWrite(txn: Txn): Txn {
+    return txn;
+  }
+}
+
+class ConnectionReopened extends ZookeeperServer {
+  protected override isSameSocket(): boolean {
+    return true;
+  }
+}
+
+class SessionMovedIgnored extends UnfencedWrites {
   protected override hasMoved(): boolean {
     return false;
   }
@@ -99,6 +112,9 @@ class DuplicatedForward extends ZookeeperServer {
     return true;
   }
 }
+
+const SHORT_SESSION = { tick: '200ms', sessionTimeout: '2s', fence: 'czxid' };
+const LATE_REQUESTS = { id: 'late', at: '0s', kind: 'late', from: 'clients', mayMiss: true };
 
 export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   {
@@ -200,5 +216,51 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     rarity: 'easy',
     classes: { server: DuplicatedForward },
     setup: { nemesis: 'default', config: FENCED_MUTEX },
+  },
+  {
+    id: 'write-of-old-connection',
+    mutation:
+      'A write that arrives after its client has reconnected is applied, if the leader does not know of the move.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['no-orphan', 'liveness'],
+    needs: ['a late create', 'a reconnection', 'an election, or a late copy of Connect'],
+    rarity: 'hard',
+    classes: { server: UnfencedWrites },
+    setup: {
+      config: SHORT_SESSION,
+      faults: [
+        { ...LATE_REQUESTS, types: ['Write'], reorder: '30%', delay: ['1s', '3s'] },
+        {
+          ...LATE_REQUESTS,
+          id: 'copies',
+          types: ['Connect'],
+          duplicate: '100%',
+          delay: ['1s', '3s'],
+        },
+      ],
+    },
+  },
+  {
+    id: 'connection-reopened',
+    mutation:
+      'After a restart, a late copy of Connect reopens a connection that has lost its state.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['no-orphan', 'no-lost-wakeup', 'liveness'],
+    needs: ['a restart of a server', 'late copies of the requests'],
+    rarity: 'hard',
+    classes: { server: ConnectionReopened },
+    setup: {
+      config: SHORT_SESSION,
+      faults: [
+        { ...LATE_REQUESTS, duplicate: '100%', delay: ['0s', '2s'] },
+        ...['1500ms', '2500ms', '3500ms'].map((at) => ({
+          id: `restart-${at}`,
+          at,
+          kind: 'kill',
+          target: 'random 2',
+          for: '10ms',
+        })),
+      ],
+    },
   },
 ];

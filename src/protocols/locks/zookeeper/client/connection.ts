@@ -11,6 +11,8 @@ export class Connection {
   readonly session: number;
   readonly client: NodeId;
   readonly number: number;
+  /** Unique across restarts, unlike `number`, which a late copy of `Connect` brings back. */
+  readonly socket: string;
   /**
    * The id of the call that opened the connection. Earlier calls belong to an earlier connection.
    */
@@ -19,10 +21,11 @@ export class Connection {
   #sent = 0;
   #unacknowledged: { readonly number: number; readonly send: () => void }[] = [];
 
-  constructor(session: number, client: NodeId, number: number, openedBy: number) {
+  constructor(session: number, client: NodeId, number: number, openedBy: number, socket: string) {
     this.session = session;
     this.client = client;
     this.number = number;
+    this.socket = socket;
     this.#openedBy = openedBy;
   }
 

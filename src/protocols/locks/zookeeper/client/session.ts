@@ -64,6 +64,8 @@ export class ZkSession {
    * before a restart, are ignored.
    */
   #connection: number;
+  /** The server's end of the current connection. */
+  #socket: string | undefined;
   /** The highest number up to which all messages on this connection have been processed. */
   #received = 0;
   /** The connection whose SetWatches request is unacknowledged, or 0 if there is none. */
@@ -196,6 +198,7 @@ export class ZkSession {
       return false;
     }
     this.id = value as number;
+    this.#socket = result.message.socket;
     this.state = 'connected';
     this.#acknowledged(sentUs);
     // This must precede other requests, whose responses could show a change before its watch event.
@@ -244,7 +247,12 @@ export class ZkSession {
 
   /** A ping has no separate timeout. Its response counts as long as the connection is open. */
   *#sendPing(connection: number): Task {
-    const ping: Ping = { type: 'Ping', session: this.id, received: this.#received };
+    const ping: Ping = {
+      type: 'Ping',
+      session: this.id,
+      received: this.#received,
+      socket: this.#socket,
+    };
     const sentUs = this.env.monotonicUs();
     const { readTimeoutUs } = this.#loop;
     const result = yield* this.env.call<ZkReply>(this.#address(), ping, readTimeoutUs);
@@ -272,7 +280,7 @@ export class ZkSession {
     this.#loop.sent();
     this.#runLoop();
     if (connection !== this.#connection) return CONNECTION_LOSS;
-    const message = Object.assign({}, request, { received: this.#received });
+    const message = Object.assign({}, request, { received: this.#received, socket: this.#socket });
     const result = yield* this.env.call<ZkReply>(
       this.#address(),
       message satisfies Read | SetWatches | Write,

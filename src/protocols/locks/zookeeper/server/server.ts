@@ -64,6 +64,7 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
   /** The open client connections, keyed by session. */
   readonly #connections = new Map<number, Connection>();
   #tickets = 0;
+  #sockets = 0;
   /** The forwarded writes that this leader has received in the current term. */
   #forwarded = { term: 0, tickets: new Set<string>() };
 
@@ -182,6 +183,22 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
     return owner !== from;
   }
 
+  /**
+   * A client that has reconnected checks what became of its last write, which must not take effect
+   * afterwards. The leader forgets the moves in an election, so the log orders the connections too.
+   */
+  protected fenceWrite(txn: Txn, { number }: Connection): Txn {
+    return { ...txn, connection: number };
+  }
+
+  /**
+   * After a restart, a late copy of `Connect` opens its connection again, without the watches and
+   * the record of handled requests. The client is not talking to that socket.
+   */
+  protected isSameSocket(connection: Connection, socket: string | undefined): boolean {
+    return socket === undefined || socket === connection.socket;
+  }
+
   /** TCP would not deliver a duplicate, or a request from an earlier connection. */
   protected isNew(connection: Connection, call: number): boolean {
     return connection.accept(call);
@@ -236,16 +253,22 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
     // This is a duplicate of a request that has already been handled.
     if (open?.client === from && open.number >= number) return;
     this.watches.forget(session);
-    this.#connections.set(session, new Connection(session, from, number, replyTo));
+    this.#sockets += 1;
+    const socket = `${this.env.incarnation}.${this.#sockets}`;
+    this.#connections.set(session, new Connection(session, from, number, replyTo, socket));
   }
 
   /**
    * Handles a request. It is rejected if the server has no leader or no connection for the session.
    */
   #serve(caller: Caller, request: Ping | Read | SetWatches | Write): void {
-    const { session, received } = request;
+    const { session, received, socket } = request;
     const connection = this.#connections.get(session);
-    if (this.replica.leaderId === null || connection === undefined) {
+    if (
+      this.replica.leaderId === null ||
+      connection === undefined ||
+      !this.isSameSocket(connection, socket)
+    ) {
       this.#respond(caller, 'refused');
       return;
     }
@@ -253,7 +276,11 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
     connection.received(received);
     this.#touch(session);
     const on: Caller = { from: caller.from, replyTo: caller.replyTo, opens: null, on: connection };
-    if (request.type === 'Write') this.#write(on, request.txn);
+    if (request.type === 'Write')
+      this.#write(
+        on,
+        socket === undefined ? request.txn : this.fenceWrite(request.txn, connection),
+      );
     else if (request.type === 'SetWatches') this.#setWatches(on, request);
     else if (request.type !== 'Ping') this.#read(on, request);
     else {
@@ -407,8 +434,19 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
     stat: ZkReply['stat'] = null,
   ): void {
     const { zxid } = this.replica;
+    // The successful response to `Connect` has the session as its value.
+    const opened =
+      on === null && status === 'ok' ? this.#connections.get(value as number) : undefined;
     const send = (number: number): void => {
-      const reply: ZkReply = { type: 'ZkReply', status, value, stat, zxid, number };
+      const reply: ZkReply = {
+        type: 'ZkReply',
+        status,
+        value,
+        stat,
+        zxid,
+        number,
+        ...(opened && { socket: opened.socket }),
+      };
       this.sendReply(from, replyTo, reply);
     };
     if (on === null) send(0);

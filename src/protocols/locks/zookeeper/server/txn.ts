@@ -21,7 +21,12 @@ export type Operation =
   | { readonly op: 'check'; readonly path: string; readonly version: number };
 
 /** A transaction in the log. `session` sent the request and must be alive when it is applied. */
-export type Txn =
+export type Txn = TxnBody & {
+  /** The client's connection number. Once a later connection has written, this one cannot. */
+  readonly connection?: number;
+};
+
+type TxnBody =
   | { readonly op: 'createSession'; readonly timeoutUs: number }
   | { readonly op: 'closeSession'; readonly session: number }
   /**

@@ -9,6 +9,8 @@ export function zxidOf(entry: Pick<Entry, 'term' | 'index'>): number {
   return entry.term * 0x1_0000_0000 + entry.index;
 }
 
+type SavedRecord = readonly [kind: string, key: unknown, value: unknown, connection?: number];
+
 /** The undo log of a multi. Null for a single operation, which never needs a rollback. */
 type Undo = (() => void)[] | null;
 
@@ -21,6 +23,8 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
   /** The initial value of each sequence counter. */
   readonly #firstSequence: number;
   readonly #nodes = new Map<string, Znode>();
+  /** The latest connection on which each session has written. */
+  readonly #connections = new Map<number, number>();
   readonly #ephemerals = new Map<number, Set<string>>();
 
   constructor(firstSequence = 0) {
@@ -33,6 +37,11 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
   }
 
   applyAt(txn: Txn, stamp: Stamp): TxnOutcome {
+    if (txn.op !== 'createSession' && txn.connection !== undefined) {
+      if (txn.connection < (this.#connections.get(txn.session) ?? 0))
+        return rejectTxn('SessionExpired');
+      if (this.sessions.has(txn.session)) this.#connections.set(txn.session, txn.connection);
+    }
     switch (txn.op) {
       case 'createSession':
         this.sessions.set(stamp.zxid, txn.timeoutUs);
@@ -88,17 +97,25 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
 
   save(): unknown[] {
     const nodes = [...this.#nodes].map(([path, node]) => ['node', path, node.fields]);
-    return [...[...this.sessions].map((session) => ['session', ...session]), ...nodes];
+    const sessions = [...this.sessions].map(([id, us]) => [
+      'session',
+      id,
+      us,
+      this.#connections.get(id) ?? 0,
+    ]);
+    return [...sessions, ...nodes];
   }
 
   restore(records: readonly unknown[]): void {
     this.sessions.clear();
+    this.#connections.clear();
     this.#nodes.clear();
     this.#ephemerals.clear();
     this.hash = 0;
-    for (const [kind, key, value] of records as readonly [string, unknown, unknown][]) {
+    for (const [kind, key, value, connection = 0] of records as readonly SavedRecord[]) {
       if (kind === 'session') {
         this.sessions.set(key as number, value as number);
+        this.#connections.set(key as number, connection);
         this.#mix(sessionHash(key as number));
         continue;
       }
@@ -117,6 +134,7 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
 
   #closeSession(session: number, stamp: Stamp): TxnOutcome {
     if (!this.sessions.delete(session)) return rejectTxn('SessionExpired');
+    this.#connections.delete(session);
     this.#mix(-sessionHash(session));
     const owned = this.ephemeralsOf(session);
     for (const path of owned) this.#remove(this.#nodes.get(path)!, stamp, null);
