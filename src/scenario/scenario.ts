@@ -114,6 +114,8 @@ export interface Scenario {
     readonly to: string;
     readonly profile: LinkProfile;
   }[];
+  /** True if the claim and the expected results were written for another run. */
+  readonly isEdited?: boolean;
   /** True if a link can drop messages without an injected fault. */
   readonly mayLose?: boolean;
   readonly disk: DiskOptions;

@@ -12,6 +12,7 @@ import {
   reportExempt,
   checkExceptions,
   createProperty,
+  skip,
   type Findings,
   type CheckResult,
 } from './check-result.ts';
@@ -76,10 +77,12 @@ export function checkRun(
     // With a planted bug, `bug-acts` is added later, after the control run.
     ...(scenario.bug === null ? [[BUG_ACTS, null] as const] : []),
   ];
-  const properties = toProperties(scenario, [
+  const requirements = checkRequirements(world, history);
+  const hasRequirements = requirements?.notJudged === undefined;
+  const properties = toProperties(world, [
     ...nameBrokenAssumptions(world, findings),
-    [COVERAGE, checkCoverage(world, history, hasViolation(findings))],
-    [EXPECTATIONS_MET, checkRequirements(world, history)],
+    [COVERAGE, checkCoverage(world, history, hasViolation(findings), hasRequirements)],
+    [EXPECTATIONS_MET, requirements],
   ]);
   const reports = properties.map(({ sentence }) => sentence);
   for (const note of listServiceNotes(world, reports)) world.simulation.limits.note(note);
@@ -106,16 +109,23 @@ function hasViolation(findings: Findings): boolean {
   return findings.some((finding) => finding[1]?.verdict === 'violated');
 }
 
-function toProperties(scenario: Scenario, findings: Findings): PropertyResult[] {
+function toProperties({ scenario, exemptions }: World, findings: Findings): PropertyResult[] {
   const properties: PropertyResult[] = [];
   for (const [name, result] of findings) {
     const declared = scenario.declared[name];
     // A property that does not apply to this run is omitted, unless the scenario declares it.
     if (result === null && declared === undefined) continue;
     const checked = requireChecked(result ?? NOT_APPLICABLE, declared !== undefined);
-    properties.push(createProperty(name, checked, declared));
+    const explained = withExemption(checked, exemptions.withheld.get(name));
+    properties.push(createProperty(name, explained, declared));
   }
   return properties;
+}
+
+/** Adds the reason why correct code can have this violation too. */
+function withExemption(result: CheckResult, reason: string | undefined): CheckResult {
+  if (reason === undefined || result.verdict !== 'violated') return result;
+  return { ...result, sentence: `${result.sentence!} Correct code can do this: ${reason}.` };
 }
 
 /**
@@ -202,7 +212,7 @@ function checkLiveness(
     return scenario.declared[LINEARIZABLE] === 'violated'
       ? null
       : { verdict: 'inconclusive', sentence: 'the run stopped at the violation above.' };
-  if (world.violations.some(({ invariant }) => scenario.declared[invariant] !== 'violated'))
+  if (world.isStoppedByViolation)
     return { verdict: 'inconclusive', sentence: 'the run stopped at the violation above.' };
   if (world.exemptions.tryExempt(LIVENESS)) return reportExempt(world, LIVENESS);
   return {
@@ -298,8 +308,7 @@ function describeWait(role: string | undefined): string {
  */
 function checkRequirements(world: World, history: History): CheckResult | null {
   if (world.required.idle) return null;
-  const { declared } = world.scenario;
-  if (world.violations.some(({ invariant }) => declared[invariant] !== 'violated'))
+  if (world.isStoppedByViolation)
     return { verdict: 'holds', sentence: 'the run ended at a violation' };
   const { required, subject, servers, workload } = world.scenario;
   const isMeasured = Object.keys(required.figures).length > 0;
@@ -313,6 +322,8 @@ function checkRequirements(world: World, history: History): CheckResult | null {
     ),
   ];
   if (first === undefined) return { verdict: 'holds' };
+  if (world.scenario.isEdited === true)
+    return skip(`the edited run differs from the original: ${first.replace(/\.$/, '')}`);
   const [wrong, ...others] = [first, ...rest].map((line) => fact`${line}`);
   return { verdict: 'violated', ...renderViolation({ kind: EXPECTATIONS_MET, ...wrong! }, others) };
 }

@@ -1,4 +1,4 @@
-import { OK, type History } from '../../history/index.ts';
+import { FAIL, OK, type History } from '../../history/index.ts';
 import type { FaultReport } from '../../sim/index.ts';
 import { countInvocations, type InvocationCount } from './operation-counts.ts';
 import type { CheckResult } from './check-result.ts';
@@ -15,19 +15,21 @@ const INSPECT_ADVICE = 'Otherwise, inspect the responses with `splitbrain run -v
  * operations in `require.okDuringFaults`. Returns null if there were no requests and nothing is
  * required.
  * @param hasViolation Whether another property is violated.
+ * @param hasRequirements False if `require` no longer describes an edited run.
  */
 export function checkCoverage(
   world: World,
   history: History,
   hasViolation: boolean,
+  hasRequirements: boolean,
 ): CheckResult | null {
   const checks = hasViolation || world.endedAtViolation ? null : checkServiceCoverage(world);
-  if (checks === null) return checkOperations(world, history, hasViolation);
+  if (checks === null) return checkOperations(world, history, hasViolation, hasRequirements);
   const gap = checks.find((check) => check.gap !== null)?.gap ?? null;
   return (
     checkClientExits(world) ??
     (gap === null
-      ? (checkOperations(world, history, hasViolation) ?? { verdict: 'holds' })
+      ? (checkOperations(world, history, hasViolation, hasRequirements) ?? { verdict: 'holds' })
       : { verdict: 'vacuous', sentence: gap.reason, because: gap.advice })
   );
 }
@@ -36,6 +38,7 @@ function checkOperations(
   world: World,
   history: History,
   hasViolation: boolean,
+  hasRequirements: boolean,
 ): CheckResult | null {
   const { requireOkDuringFaults } = world.scenario;
   // A shrunk run often has no clients left, but its violation shows that it tested something.
@@ -56,7 +59,7 @@ function checkOperations(
       verdict: 'vacuous',
       sentence: `no ${missing.join(', no ')} succeeded while a fault was active, which require.okDuringFaults requires.`,
     };
-  if (world.required.definesCoverage) return { verdict: 'holds' };
+  if (hasRequirements && world.required.definesCoverage) return { verdict: 'holds' };
   const relevant = selectRelevantOperations(world, invoked);
   return (
     checkAnySuccess(world, history, relevant) ??
@@ -86,6 +89,13 @@ function checkAnySuccess(
   // afterwards.
   const allCrashed = counts.every(({ invoked, crashed: crashed }) => invoked === crashed);
   if (allCrashed && hasSuccessAfter(history, scenario.durationUs)) return null;
+  // A reader who makes a transaction abort tests that it has no effect. Either the client is told
+  // so, or the reads after the heal show it.
+  if (
+    scenario.isEdited === true &&
+    (history.columns.status.includes(FAIL) || hasSuccessAfter(history, scenario.durationUs))
+  )
+    return null;
   const invoked = counts.reduce((sum, one) => sum + one.invoked, 0);
   const step = scenario.script.find(({ f }) => relevant.has(f));
   return {

@@ -12,12 +12,14 @@ interface ExemptionContext {
 /**
  * Tracks the violations that correct code is allowed to have under this protocol, configuration and
  * faults. An exempt property is reported as not checked: it neither fails the run nor passes. A
- * property that the scenario declares `violated` is never exempt.
+ * property that the scenario declares `violated` is never exempt, nor is one of an edited scenario.
  * @internal
  */
 export class Exemptions {
   /** The reason for each exemption, by property name. */
   readonly reasons = new Map<string, string>();
+  /** The same for the properties that were not exempted, because the scenario is edited. */
+  readonly withheld = new Map<string, string>();
   /** The first violation of each mechanism check that a changed rule caused, by property name. */
   readonly differences = new Map<string, string>();
   readonly #world: ExemptionContext;
@@ -40,8 +42,7 @@ export class Exemptions {
     );
     if (scenario.mayLose === true) kinds.add('messages');
     const reason = scenario.subject.excuse?.(monitor, property, [...kinds]) ?? null;
-    if (reason !== null) this.reasons.set(property, reason);
-    return reason !== null;
+    return reason !== null && this.#grant(property, reason);
   }
 
   /**
@@ -68,10 +69,15 @@ export class Exemptions {
       .reports()
       .find(({ kind, effect }) => kind === 'disk-restore' && effect > 0);
     if (restored === undefined) return false;
-    this.reasons.set(
+    return this.#grant(
       property,
       `the disk of ${restored.targets.join(', ')} was restored from a backup (${restored.id}), which lost acknowledged writes`,
     );
-    return true;
+  }
+
+  #grant(property: string, reason: string): boolean {
+    const isGranted = this.#world.scenario.isEdited !== true;
+    (isGranted ? this.reasons : this.withheld).set(property, reason);
+    return isGranted;
   }
 }

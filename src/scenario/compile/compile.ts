@@ -257,6 +257,7 @@ class Compilation {
       source: file.source?.trim() ?? '',
       tags: file.tags ?? [],
       baseline: file.baseline,
+      ...(file.edited === true && { isEdited: true }),
       file: null,
       defaultSeed: file.seed ?? '1',
       protocol: subject.definition ?? subject,
@@ -340,7 +341,8 @@ class Compilation {
           : null;
       if (problem !== null)
         this.#problems.add(['properties'], problem.message, problem.fix, written);
-      declared[name] = verdict;
+      // An edited run expects no violation, but a declaration also switches its check on.
+      declared[name] = this.#file.edited === true ? 'holds' : verdict;
     }
     return declared;
   }

@@ -219,9 +219,9 @@ export class World {
 
   #reportViolation(violation: InvariantViolation): void {
     if (this.#ignoresViolations) return;
+    if (this.violations.some(({ invariant }) => invariant === violation.invariant)) return;
     if (this.exemptions.tryExempt(violation.invariant)) return;
     if (this.exemptions.tryAllowDifference(violation)) return;
-    if (this.violations.some(({ invariant }) => invariant === violation.invariant)) return;
     const { simulation } = this;
     this.violations.push({
       ...violation,
@@ -230,9 +230,20 @@ export class World {
       event: simulation.trace.events,
       timeUs: simulation.elapsedUs,
     });
-    // An expected violation does not stop the run, because the scenario demonstrates its
-    // consequences.
-    if (this.scenario.declared[violation.invariant] !== 'violated') simulation.stop();
+    if (this.isStoppedByViolation) simulation.stop();
+  }
+
+  /**
+   * True if an invariant's violation has stopped the run. An expected one does not, because the
+   * scenario demonstrates its consequences, and neither does any in an edited scenario.
+   * @internal
+   */
+  get isStoppedByViolation(): boolean {
+    const { declared, isEdited } = this.scenario;
+    return (
+      isEdited !== true &&
+      this.violations.some(({ invariant }) => declared[invariant] !== 'violated')
+    );
   }
 
   /** Returns the subject's pending work as violations. It is empty without a monitor. */

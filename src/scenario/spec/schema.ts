@@ -219,6 +219,12 @@ export const scenarioSchema = z
       )
       .optional(),
     tags: z.array(z.string()).describe('keywords for `splitbrain list`').optional(),
+    edited: z
+      .boolean()
+      .describe(
+        'set by the playground: every violation fails the run, even a declared or exempt one, and none ends it; an unmet `require` is only reported',
+      )
+      .optional(),
     protocol: z.string().describe('the protocol to run; see `splitbrain list --protocols`'),
     protocolFile: z
       .string()

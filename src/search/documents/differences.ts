@@ -17,6 +17,7 @@ export const DESCRIPTIVE_KEYS: readonly string[] = [
   'source',
   'baseline',
   'tags',
+  'edited',
   'require',
   'properties',
   'checks',

@@ -43,16 +43,7 @@ export class Edit {
   }
 
   get document(): ScenarioDocument {
-    // An unexpected violation ends a run, and the reader has chosen to go on after these.
-    const past = this.#model.data.head.properties
-      .filter(
-        ({ verdict, event }) =>
-          verdict === 'violated' &&
-          event !== null &&
-          this.#model.timeUs(this.#model.rowOfEvent(event)) < this.#atUs,
-      )
-      .map(({ name }) => [name, 'violated'] as const);
-    const { topology, properties } = this.#base;
+    const { topology } = this.#base;
     const needsClient =
       this.#script.length > 0 && this.#model.data.head.nodes.every(({ kind }) => kind === 'server');
     return {
@@ -61,7 +52,6 @@ export class Edit {
       duration: writeDuration(this.#durationUs),
       ...(this.#script.length > 0 && { script: this.#script }),
       ...(this.#faults.length > 0 && { faults: this.#faults }),
-      ...(past.length > 0 && { properties: { ...properties, ...Object.fromEntries(past) } }),
     };
   }
 

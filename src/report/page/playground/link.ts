@@ -82,5 +82,11 @@ async function decode(data: string): Promise<Source[]> {
   // The reader may save the scenario, and the command line would load the file that it names.
   if (documents.some((one) => Object.keys(one).some((key) => /file|service|compose/i.test(key))))
     throw new Error('This link refers to code. The playground runs only built-in protocols.');
-  return documents.map((document) => ({ document: document as ScenarioDocument }));
+  // Earlier releases marked an edited scenario only by its name.
+  return documents.map((one) => ({
+    document: {
+      ...(String(one['name']).endsWith('-edited') && { edited: true }),
+      ...one,
+    } as ScenarioDocument,
+  }));
 }

@@ -1,6 +1,5 @@
 // The work that the playground does in a web worker. Inputs and results are plain data.
 
-import { CONSISTENCIES } from '../../../../checker/index.ts';
 import type { BugDefinition, OperationRequest } from '../../../../protocols/index.ts';
 import {
   compileSource,
@@ -32,7 +31,7 @@ export type Source =
 /** The facts about a scenario that the page needs besides its run. */
 export interface Setup {
   readonly document: ScenarioDocument;
-  /** The same run as a basis for actions: it has explicit faults, and expects nothing. */
+  /** The same run as a basis for actions: it has explicit faults, and is marked as edited. */
   readonly editable: ScenarioDocument;
   readonly durationUs: number;
   /** An example of each operation that the clients can perform. */
@@ -87,7 +86,7 @@ export const JOBS = {
     return {
       setup: {
         document,
-        editable: withoutExpectations(withExplicitFaults(document, result.schedule)),
+        editable: markEdited(withExplicitFaults(document, result.schedule)),
         durationUs: scenario.durationUs,
         requests: listRequests(scenario),
         bugs: scenario.subject.bugs.map(({ id, mutation, needs }) => ({ id, mutation, needs })),
@@ -112,7 +111,7 @@ export const JOBS = {
   ): { readonly document?: ScenarioDocument; readonly summary: string } {
     const bundled = input.bundled.map((text) => readSubject(text, 'bundled'));
     const search = findFailure(
-      readSubject(withoutExpectations(input.document), 'scenario'),
+      readSubject(markEdited(input.document), 'scenario'),
       bundled,
     );
     const deadlineMs = performance.now() + MAX_SEARCH_MS;
@@ -120,7 +119,7 @@ export const JOBS = {
       const found = search.next().value;
       if (found !== null) {
         report(`Run ${runs} failed. Shrinking it…`);
-        const document = withoutExpectations(shrinkFoundFailure(found, MAX_SHRINK_MS));
+        const document = markEdited(shrinkFoundFailure(found, MAX_SHRINK_MS));
         const size =
           document.nemesis === undefined
             ? `, and was shrunk to ${formatCount(document.faults?.length ?? 0, 'fault')}`
@@ -134,25 +133,10 @@ export const JOBS = {
   },
 };
 
-/** The title, the claim and the expected results describe the scenario only as it was written. */
-function withoutExpectations(document: ScenarioDocument): ScenarioDocument {
-  // A consistency level is checked only if it is declared.
-  const levels = CONSISTENCIES.filter((name) => document.properties?.[name] !== undefined);
-  const name = document.name.replace(/-edited$/, '');
-  return {
-    ...omit(document, 'claim', 'source', 'baseline', 'tags', 'require', 'properties'),
-    name: `${name}-edited`,
-    title: `${name}, edited`,
-    // These claims are instructions, which the reader still needs after the first action.
-    ...(document.tags?.includes('playground') === true && {
-      title: document.title,
-      claim: document.claim,
-      tags: document.tags,
-    }),
-    ...(levels.length > 0 && {
-      properties: Object.fromEntries(levels.map((level) => [level, 'holds'] as const)),
-    }),
-  };
+/** Keeps every check and the claim. The baseline now differs in more than one setting. */
+function markEdited(document: ScenarioDocument): ScenarioDocument {
+  const name = `${document.name.replace(/-edited$/, '')}-edited`;
+  return { ...omit(document, 'baseline'), name, edited: true };
 }
 
 function listRequests({ subject, config, script, workload }: Scenario): OperationRequest[] {

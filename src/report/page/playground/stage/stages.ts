@@ -1,4 +1,5 @@
-import { displayName } from '../../../../util/index.ts';
+import { EXPECTATIONS_MET } from '../../../../scenario/index.ts';
+import { capitalizeUnlessName, displayName } from '../../../../util/index.ts';
 import { formatCount, formatSeconds } from '../../../text/format.ts';
 import { buildHeadline } from '../../model/headline.ts';
 import { escapeControls, h, replace } from '../../view/dom.ts';
@@ -56,6 +57,7 @@ function renderVerdicts(
   const metrics = (head.figures ?? []).filter(({ name }) =>
     required.some((one) => one.name === name),
   );
+  const difference = head.properties.find(({ name }) => name === EXPECTATIONS_MET)?.notJudged;
   const violationUs = model.timeUs(head.violationRow);
   return h(
     'header',
@@ -79,5 +81,7 @@ function renderVerdicts(
       ),
     ),
     status !== 'holds' && h('p', {}, escapeControls(summary)),
+    difference !== undefined &&
+      h('p', { class: 'count' }, `${escapeControls(capitalizeUnlessName(difference, []))}.`),
   );
 }

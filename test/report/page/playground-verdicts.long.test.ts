@@ -1,0 +1,107 @@
+import { readFileSync } from 'node:fs';
+
+import { expect, test } from 'vitest';
+
+import { buildHeadline } from '../../../src/report/page/model/headline.ts';
+import { Edit } from '../../../src/report/page/playground/actions.ts';
+import { JOBS } from '../../../src/report/page/playground/engine/jobs.ts';
+import { openScenario } from '../../../src/report/page/playground/engine/open-scenario.ts';
+import { formatDataLink, parseLink } from '../../../src/report/page/playground/link.ts';
+import {
+  compileScenario,
+  EXPECTATIONS_MET,
+  getOutcome,
+  PROTOCOLS,
+  runScenario,
+} from '../../../src/scenario/index.ts';
+import { listScenarioFiles } from '../../../src/search/index.ts';
+import { IS_FULL_RUN } from '../../support/full-run.ts';
+
+const SOURCES = listScenarioFiles().map(({ name, file }) => ({
+  name,
+  text: readFileSync(file, 'utf8'),
+}));
+/** These depend on their declarations, for a check or for the rest of the run. */
+const ALWAYS = [
+  '3pc-partition',
+  'causal-answer-first',
+  'failover-loses-writes',
+  'kleppmann-gc-pause',
+  'zk-herd',
+];
+const VIOLATING = SOURCES.filter(({ text }) => /^[^#\n]*: violated\b/m.test(text)).filter(
+  ({ name }, index) => IS_FULL_RUN || index % 40 === 0 || ALWAYS.includes(name),
+);
+
+const open = (source) => openScenario(source, JOBS.run(source));
+const openBundled = (name: string) => open(SOURCES.find((one) => one.name === name));
+const getHead = ({ run }) => run.model.data.head;
+const act = (scenario, timeUs: number, change: (edit: Edit) => Edit) =>
+  open({ document: change(new Edit(scenario, timeUs)).document });
+const listVerdicts = (scenario): string[] =>
+  getHead(scenario).properties.flatMap(({ name, verdict, notJudged }) =>
+    notJudged === undefined ? `${name} ${verdict}` : [],
+  );
+
+test.for(VIOLATING)('an action keeps the checks, the length and the claim of $name', (source) => {
+  const before = open(source);
+  const unchanged = act(before, 0, (edit) => edit);
+  const { title, claim } = getHead(before);
+  expect(getHead(unchanged)).toMatchObject({ title, claim, outcome: 'failed' });
+  expect(unchanged.run.model.endUs).toBeGreaterThanOrEqual(before.run.model.endUs);
+  const violations = listVerdicts(before).filter((one) => one.endsWith(' violated'));
+  expect(listVerdicts(unchanged)).toEqual(expect.arrayContaining(violations));
+  const listChecked = (scenario): string[] => listVerdicts(scenario).map((one) => one.split(' ')[0]!);
+  const checked = listChecked(before).filter((name) => name !== 'faults-bite');
+  expect(listChecked(unchanged)).toEqual(expect.arrayContaining(checked));
+});
+
+test.for(ALWAYS)('%s still fails when it runs longer, and so does the saved file', (name) => {
+  const before = openBundled(name);
+  const after = act(before, 0, (edit) => edit.extend(5_000_000));
+  expect(buildHeadline(getHead(after)).badge).toBe('violated');
+  expect(after.run.model.endUs).toBeGreaterThan(before.run.model.endUs);
+  const saved = compileScenario(JOBS.format(after.document), 'saved.yaml', PROTOCOLS);
+  const { hash, properties } = runScenario(saved, { seed: saved.defaultSeed });
+  expect([hash, getOutcome(properties)]).toEqual([getHead(after).hash, 'failed']);
+});
+
+const findAgreement = (scenario) =>
+  getHead(scenario).properties.find(({ name }) => name === 'agreement');
+
+test('a violation under faults that the protocol does not tolerate comes with that reason', () => {
+  const edited = act(openBundled('3pc-partition'), 0, (edit) => edit);
+  expect(findAgreement(edited)).toMatchObject({
+    verdict: 'violated',
+    sentence: expect.stringContaining('Skeen 1981'),
+  });
+});
+
+test('a run whose fault is removed passes, and says that it differs from the original', () => {
+  const { editable } = openBundled('3pc-partition');
+  const { outcome, properties } = getHead(open({ document: { ...editable, faults: [] } }));
+  expect(outcome).toBe('passed');
+  expect(properties.find(({ name }) => name === EXPECTATIONS_MET).notJudged).toBeDefined();
+});
+
+test('an abort passes, whether the scenario or the reader causes it', () => {
+  const written = act(openBundled('tcc-empty-rollback'), 0, (edit) => edit.extend(5_000_000));
+  expect(getHead(written).outcome).toBe('passed');
+  for (const node of [0, 1]) {
+    const caused = act(openBundled('playground-2pc'), 70_000, (edit) => edit.hold('kill', node));
+    expect(getHead(caused).outcome).toBe('passed');
+  }
+});
+
+test('a run in which nobody is ever answered is not exercised', () => {
+  const document = { ...openBundled('playground-2pc').editable, liveness: 'none' };
+  const silent = act(open({ document }), 0, (edit) => edit.hold('kill', 0));
+  expect(buildHeadline(getHead(silent)).badge).toBe('not exercised');
+});
+
+test('the link of an earlier release, which has no `edited` key, shows its violation', async () => {
+  const { editable } = openBundled('3pc-partition');
+  const earlier = { ...editable, edited: undefined, properties: undefined, require: undefined };
+  const { sources } = await parseLink(await formatDataLink([earlier], 0), []);
+  expect(findAgreement(open(sources[0])).verdict).toBe('violated');
+});
