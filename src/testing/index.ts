@@ -7,7 +7,8 @@ export {
   type MatcherResult,
 } from './matchers/history-matchers.ts';
 export { importFile, ModuleError } from './modules/import-file.ts';
-export { loadProtocolFile, withProtocolFile } from './modules/protocol-file.ts';
+export { loadProtocolFile } from './modules/protocol-file.ts';
+export { withProtocolFile } from './modules/protocol-path.ts';
 export { loadUserModule } from './modules/user-modules.ts';
 export {
   campaignWith,

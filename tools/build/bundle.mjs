@@ -45,6 +45,8 @@ export async function bundle(root, entries, folder, { plugins = [], ...output } 
     // Errors and reports show names, which must not depend on the modules that share a chunk.
     keepNames: true,
     comments: { jsdoc: false },
+    // One other character would make V8 store a whole file with two bytes for each.
+    charset: 'ascii',
     ...output,
   });
   await build.close();

@@ -22,14 +22,20 @@ const CHUNKS = [
   ['sucrase', /node_modules[\\/]sucrase[\\/]/],
   ['typescript', /modules[\\/].*[\\/](?:transpiler|source-map)\.ts$/],
   ['cli-start', /src[\\/](?:cli[\\/]io[\\/](?:output|exit-codes)|report[\\/]package-version)\.ts$/],
+  // What the options share with the simulator, so that a worker does not load the command line.
+  [
+    'shared',
+    /src[\\/](?!cli[\\/]).*[\\/](?:model-table|lattice[\\/]consistency|promise-jobs|has-services|seeds|make-folder|loaded-modules|yaml-files|safe-file-name)\.ts$/,
+  ],
   ['cli-options', /src[\\/]cli[\\/]program\.ts$/],
-  ['checker', /src[\\/](?:checker|history|cli[\\/]commands[\\/]check)\b/],
-  ['engine', /src[\\/]sim[\\/]/],
+  ['checker', /src[\\/]checker[\\/]/],
+  ['engine', /src[\\/]sim[\\/](?!tcp|files)/],
   ['catalogue', /src[\\/]protocols[\\/]catalogue\.ts$/],
   ['kit', /src[\\/]protocols[\\/]kit[\\/]/],
   ['scenarios', /src[\\/](?:scenario[\\/](?:compile|run)|report[\\/]text)[\\/]/],
+  ['documents', /src[\\/]search[\\/](?:documents[\\/]document|campaign[\\/]atomic-write)\.ts$/],
   ['campaigns', /src[\\/]search[\\/](?:campaign|shrink)[\\/]/],
-  ['wire', /src[\\/]services[\\/]wire[\\/]/],
+  ['wire', /src[\\/]services[\\/]wire[\\/](?!calls[\\/]response-meaning)/],
   ['services', /src[\\/]services[\\/]runtime[\\/]processes\.ts$/],
 ];
 

@@ -338,13 +338,16 @@ export class World {
     const { scenario, simulation, servers, monitor } = this;
     const { subject, config, bug } = scenario;
     const common = { config, servers, monitor, bug };
+    // The schedule is drawn after the nodes are added, but before they start.
+    let needsMarks: boolean | undefined;
+    const isNamed = (mark: string): boolean => isMarkNamed(mark, scenario, this.schedule);
     for (const name of scenario.servers) {
       const host: NodeHost = simulation.addNode(name, (env) =>
         subject.createServer({
           env,
           ...common,
           keyNames: scenario.workload?.keyNames,
-          ...(subject.onDemandMarks?.some((mark) => isMarkNamed(mark, scenario, this.schedule)) && {
+          ...((needsMarks ??= subject.onDemandMarks?.some(isNamed)) && {
             markOnDemand: (mark, detail = {}) => {
               if (host.env === env) simulation.observer?.onMark?.(host.id, mark, detail);
             },

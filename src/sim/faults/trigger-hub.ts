@@ -16,7 +16,7 @@ interface PendingTrigger {
  * for it.
  */
 export class TriggerHub implements SimulationObserver {
-  readonly #nameOf: (node: NodeId) => string;
+  readonly #simulation: Simulation;
   readonly #marks: PendingTrigger[] = [];
   readonly #sends: PendingTrigger[] = [];
   readonly #deliveries: PendingTrigger[] = [];
@@ -26,7 +26,7 @@ export class TriggerHub implements SimulationObserver {
   readonly #operations: PendingTrigger[] = [];
 
   constructor(simulation: Simulation) {
-    this.#nameOf = (node) => simulation.nameOf(node);
+    this.#simulation = simulation;
     this.#requests = new RequestTriggers(simulation);
   }
 
@@ -68,7 +68,7 @@ export class TriggerHub implements SimulationObserver {
     if (this.#marks.length === 0) return;
     this.#notify(this.#marks, (trigger) => {
       if (trigger.kind !== 'mark' || trigger.mark !== name) return false;
-      if (trigger.node !== null && trigger.node !== this.#nameOf(node)) return false;
+      if (trigger.node !== null && trigger.node !== this.#simulation.nameOf(node)) return false;
       return Object.entries(trigger.where).every(([field, value]) => detail[field] === value);
     });
   }
@@ -87,8 +87,8 @@ export class TriggerHub implements SimulationObserver {
       (trigger) =>
         trigger.kind === 'message' &&
         trigger.type === message.type &&
-        (trigger.from === null || trigger.from === this.#nameOf(from)) &&
-        (trigger.to === null || trigger.to === this.#nameOf(to)),
+        (trigger.from === null || trigger.from === this.#simulation.nameOf(from)) &&
+        (trigger.to === null || trigger.to === this.#simulation.nameOf(to)),
     );
   }
 
