@@ -3,6 +3,7 @@
 export { serializeCampaign } from './campaign/campaign-json.ts';
 export { describeReplacedWorkers } from './campaign/campaign-notes.ts';
 export { formatProgressDisplay, formatProgressLine } from './campaign/campaign-progress.ts';
+export { formatBucket, formatShrinkCommand } from './campaign/bucket-text.ts';
 export { formatCampaign, formatCampaignSummary } from './campaign/campaign-text.ts';
 export {
   createViolationNotes,
@@ -15,6 +16,7 @@ export {
   createShrinkNotes,
   describeNecessity,
   formatShrinkResult,
+  formatShrunkFailure,
   formatShrunkRun,
   serializeShrinkResult,
 } from './campaign/shrink-text.ts';

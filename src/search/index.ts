@@ -18,6 +18,7 @@ export {
   mergeCoverage,
   type CoverageTally,
 } from './campaign/coverage-tally.ts';
+export { listExemptions } from './campaign/exemption-tally.ts';
 export { formatDivergence } from './campaign/divergence.ts';
 export { listHandlers, type HandlerRuns, type HandlerTally } from './campaign/handler-tally.ts';
 export type { KnownFailure } from './campaign/known-failure.ts';
@@ -59,6 +60,7 @@ export { listBuckets, type Bucket, type Tally, type VerdictCounts } from './camp
 export {
   countMarks,
   countOutcomes,
+  countRuns,
   evaluateCampaign,
   listMissedGoals,
   type CampaignVerdict,

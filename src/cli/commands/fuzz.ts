@@ -15,14 +15,15 @@ import {
   readTally,
   resolveStrategy,
   runCampaign,
+  type Bucket,
   type CampaignResult,
   type SeedList,
   type Strategy,
   type Subject,
 } from '../../search/index.ts';
-import { getProtocolFile, type BlockingRunner } from '../../scenario/index.ts';
+import type { BlockingRunner } from '../../scenario/index.ts';
 import {
-  formatCampaign,
+  formatBucket,
   formatCampaignSummary,
   formatCount,
   formatGithubAnnotations,
@@ -30,7 +31,8 @@ import {
   formatJunitXml,
   formatProgressDisplay,
   formatProgressLine,
-  formatShrinkResult,
+  formatShrinkCommand,
+  formatShrunkFailure,
   formatSwarmConfiguration,
   packageVersion,
   quoteShellArgument,
@@ -62,7 +64,7 @@ import { findStartupFailure } from '../runs/startup-failure.ts';
 import { EventStream } from '../io/event-stream.ts';
 import { catchSignals } from '../io/signals.ts';
 import { formatShrunkArguments } from './shrink.ts';
-import { omitUnprovenFaults, shrinkBuckets, type ShrunkBucket } from './shrink-buckets.ts';
+import { omitUnprovenFaults, shrinkBucket, type ShrunkBucket } from './shrink-buckets.ts';
 import { displayName } from '../../util/index.ts';
 
 export interface FuzzOptions {
@@ -84,12 +86,14 @@ export interface FuzzOptions {
   readonly known?: string;
   readonly state?: string | false;
   readonly resume?: boolean;
+  readonly bail?: boolean;
   readonly shrink: boolean;
   readonly shrinkTime?: number;
   readonly shrinkRuns?: number;
   readonly files: boolean;
   readonly junit?: string;
   readonly jsonl?: string;
+  readonly verbose?: boolean;
   readonly json?: boolean;
   readonly progress: 'auto' | 'line' | 'none';
   readonly color?: boolean;
@@ -129,6 +133,7 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
     changes,
     stateFile: file,
     resume: options.resume ?? false,
+    bail: options.bail ?? false,
     version: packageVersion(),
     signal: signals.signal,
     hold: signals.hold,
@@ -158,41 +163,16 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
   if (result === null) return EXIT.violated;
   progress.clear();
   events?.end(result, evaluateCampaign(result, requireCoverage).verdict);
-  const comparison = previous === null ? null : compareCampaigns(previous, result);
-  const isText = options.json !== true;
-  const isExplained =
-    options.shrink && result.ended !== 'interrupted' && result.tally.divergenceCount === 0;
-  // Print the results first, because shrinking is slow and may be interrupted.
-  if (isText)
-    printLines(
-      formatCampaign(
-        isExplained ? omitUnprovenFaults(result) : result,
-        getStdoutStyle(options),
-        requireCoverage,
-        comparison,
-        options.state !== false,
-      ),
-    );
+  // After --bail, a failure that is missing may only have been left for a later seed.
+  const comparison =
+    previous === null || result.ended === 'bail' ? null : compareCampaigns(previous, result);
   reportToCi(result, options, requireCoverage);
   const background = new Background(signals.signal);
   const saved = options.files ? await trySaveFailure(result, background, signals.hold) : null;
   const isSaved = saved !== null && !(saved instanceof CommandError);
-  if (isText && isSaved) {
-    print('');
-    print(`  last-failed is now ${saved.scenario} seed ${saved.seed}   ${saved.folder}`);
-  }
-  if (isText && result.plan.swarm) await printConfigurations(result, background);
-  const shrunk: ShrunkBucket[] = [];
-  if (isExplained && !isStdoutClosed())
-    for await (const one of shrinkBuckets(
-      result,
-      background,
-      { timeMs: options.shrinkTime, runs: options.shrinkRuns },
-      progress,
-    )) {
-      shrunk.push(one);
-      if (isText) printShrunk(one, options);
-    }
+  const shrunk = await reportFailures(result, options, background, progress);
+  if (isSaved && options.json !== true)
+    printLines([`  last-failed is now ${saved.scenario} seed ${saved.seed}   ${saved.folder}`, '']);
   await background.close();
   signals.release();
   if (options.json === true)
@@ -207,10 +187,15 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
         2,
       ),
     );
-  else if (isSaved || shrunk.length > 0) {
-    print('');
-    print(formatCampaignSummary(result));
-  }
+  else
+    printLines(
+      formatCampaignSummary(result, getStdoutStyle(options), {
+        requireCoverage,
+        isVerbose: options.verbose === true,
+        comparison,
+        hasState: options.state !== false,
+      }),
+    );
   const writeError = events?.error ?? (saved instanceof CommandError ? saved.message : null);
   if (writeError !== null) printStderr(`error: ${writeError}`);
   if (signals.signal.aborted) {
@@ -251,12 +236,44 @@ async function trySaveFailure(
   }
 }
 
-function printShrunk({ shrunk, file, story }: ShrunkBucket, options: FuzzOptions): void {
-  print('');
-  printLines(formatShrinkResult(shrunk, getStdoutStyle(options), '--shrink-', story));
-  print(`  Written to  ${file}`);
-  if (getProtocolFile(shrunk.document.protocol) !== null)
-    print(`  Reproduce   npx splitbrain replay ${formatShrunkArguments(shrunk, file)}`);
+/** Prints each failure before it shrinks it, because shrinking is slow and may be interrupted. */
+async function reportFailures(
+  campaign: CampaignResult,
+  options: FuzzOptions,
+  background: Background,
+  progress: ProgressPrinter,
+): Promise<ShrunkBucket[]> {
+  const show = (lines: readonly string[]): void => {
+    if (options.json !== true) printLines(lines);
+  };
+  const shrinks =
+    options.shrink && campaign.ended !== 'interrupted' && campaign.tally.divergenceCount === 0;
+  const result = shrinks ? omitUnprovenFaults(campaign) : campaign;
+  const limits = { timeMs: options.shrinkTime, runs: options.shrinkRuns };
+  const all: ShrunkBucket[] = [];
+  for (const [index, bucket] of listBuckets(result.tally).entries()) {
+    show(formatBucket(result, bucket, getStdoutStyle(options)));
+    if (options.verbose === true && result.plan.swarm && index < MAX_PRINTED_CONFIGURATIONS)
+      show(await describeConfiguration(result, bucket, background));
+    const shrunk =
+      shrinks && !background.interrupted && !isStdoutClosed()
+        ? await shrinkBucket(result, bucket, background, limits, progress)
+        : null;
+    if (shrunk !== null) all.push(shrunk);
+    show([
+      ...(shrunk === null ? formatShrinkCommand(result, bucket) : formatShrunk(shrunk, options)),
+      '',
+    ]);
+  }
+  return all;
+}
+
+function formatShrunk({ shrunk, file, story }: ShrunkBucket, options: FuzzOptions): string[] {
+  return [
+    ...formatShrunkFailure(shrunk, getStdoutStyle(options), story, options.verbose === true),
+    `  Written to  ${file}`,
+    `  Reproduce   npx splitbrain replay ${formatShrunkArguments(shrunk, file)}`,
+  ];
 }
 
 function reportToCi(result: CampaignResult, options: FuzzOptions, requireCoverage: boolean): void {
@@ -275,18 +292,18 @@ function reportToCi(result: CampaignResult, options: FuzzOptions, requireCoverag
  */
 const MAX_PRINTED_CONFIGURATIONS = 3;
 
-/** Prints the configuration that each failing seed generated, and writes it as a scenario file. */
-async function printConfigurations(result: CampaignResult, background: Background): Promise<void> {
-  for (const bucket of listBuckets(result.tally).slice(0, MAX_PRINTED_CONFIGURATIONS)) {
-    const document = await generateBucketScenario(result, bucket, background);
-    if (document === null) return;
-    const { seed, signature } = bucket;
-    print('');
-    print(
-      `  Configuration generated by seed ${seed} (${displayName(signature)})   ${writeResolved(document)}`,
-    );
-    for (const line of formatSwarmConfiguration(document)) print(`    ${line}`);
-  }
+/** Describes the configuration that a failing seed generated, and writes it as a scenario file. */
+async function describeConfiguration(
+  result: CampaignResult,
+  bucket: Bucket,
+  background: Background,
+): Promise<string[]> {
+  const document = await generateBucketScenario(result, bucket, background);
+  if (document === null) return [];
+  return [
+    `  Configuration generated by seed ${bucket.seed} (${displayName(bucket.signature)})   ${writeResolved(document)}`,
+    ...formatSwarmConfiguration(document).map((line) => `    ${line}`),
+  ];
 }
 
 function resolveSeeds({ seeds, time, strategy }: FuzzOptions): SeedList {

@@ -10,6 +10,7 @@ import { writeOutputFile } from '../runs/scenario-files.ts';
 export interface MergeOptions {
   readonly requireCoverage?: boolean;
   readonly junit?: string;
+  readonly verbose?: boolean;
   readonly json?: boolean;
   readonly color?: boolean;
   readonly ascii?: boolean;
@@ -35,7 +36,14 @@ export function merge(files: readonly string[], options: MergeOptions): number {
         2,
       ),
     );
-  else printLines(formatCampaign(result, getStdoutStyle(options), requireCoverage));
+  else
+    printLines(
+      formatCampaign(result, getStdoutStyle(options), {
+        requireCoverage,
+        isVerbose: options.verbose === true,
+        hasState: false,
+      }),
+    );
   if (options.junit !== undefined)
     writeOutputFile(options.junit, formatJunitXml(result, requireCoverage));
   if (missing.length > 0) printStderr(`incomplete: shards ${missing.join(', ')} are missing`);

@@ -44,27 +44,28 @@ export function omitUnprovenFaults(result: CampaignResult): CampaignResult {
   return { ...result, tally: { ...result.tally, buckets: Object.fromEntries(buckets) } };
 }
 
-/** Shrinks the shortest failure in each of the largest buckets, until a signal arrives. */
-export async function* shrinkBuckets(
+/**
+ * Shrinks the shortest failure of a bucket, and writes it as a scenario file. Returns null if it is
+ * not one of the largest buckets, or if shrinking failed.
+ */
+export async function shrinkBucket(
   result: CampaignResult,
+  bucket: Bucket,
   background: Background,
   limits: Pick<ShrinkBudget, 'timeMs' | 'runs'>,
   progress: ProgressPrinter,
-): AsyncGenerator<ShrunkBucket> {
+): Promise<ShrunkBucket | null> {
+  if (listBuckets(result.tally).indexOf(bucket) >= MAX_BUCKETS) return null;
   const budget = { ...limits, defaultTimeMs: SHRINK_TIME_MS };
-  for (const bucket of listBuckets(result.tally).slice(0, MAX_BUCKETS)) {
-    const shrunk = await shrinkBucket(result, bucket, background, budget, progress);
-    progress.clear();
-    if (shrunk !== null) {
-      const file = writeShrunk(shrunk, undefined);
-      const story = await explainInBackground(background, shrunk);
-      yield { shrunk, file, story, json: serializeShrinkResult(shrunk, file, story) };
-    }
-    if (background.interrupted) return;
-  }
+  const shrunk = await tryShrink(result, bucket, background, budget, progress);
+  progress.clear();
+  if (shrunk === null) return null;
+  const file = writeShrunk(shrunk, undefined);
+  const story = await explainInBackground(background, shrunk);
+  return { shrunk, file, story, json: serializeShrinkResult(shrunk, file, story) };
 }
 
-async function shrinkBucket(
+async function tryShrink(
   { subjects, plan }: CampaignResult,
   { scenario, seed, signature }: Bucket,
   background: Background,

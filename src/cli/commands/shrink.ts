@@ -92,7 +92,7 @@ export async function shrinkCommand(arg: string, options: ShrinkCommandOptions):
   if (options.json === true)
     print(JSON.stringify(serializeShrinkResult(shrunk, file, story), null, 2));
   else {
-    printLines(formatShrinkResult(shrunk, getStdoutStyle(options), '--', story));
+    printLines(formatShrinkResult(shrunk, getStdoutStyle(options), story));
     print('');
     print(`  Written to  ${file}`);
     const args = formatShrunkArguments(shrunk, file);

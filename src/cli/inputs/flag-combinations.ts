@@ -8,7 +8,8 @@ const OVERRIDES: Readonly<Record<string, Readonly<Record<string, readonly string
   show: {
     '--why': ['--timeline', '--event', '--around', '--op', '--from', '--to', '--node', '--kind'],
   },
-  fuzz: { '--no-shrink': ['--shrink-runs'], '--no-state': ['--resume'] },
+  fuzz: { '--no-shrink': ['--shrink-runs'], '--no-state': ['--resume'], '--json': ['--verbose'] },
+  merge: { '--json': ['--verbose'] },
   mutants: { '--compare': ['--strategy'] },
   list: {
     '--protocols': ['--bugs', '--properties', '--metrics', '--nemesis', '--presets'],

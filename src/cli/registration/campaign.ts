@@ -96,6 +96,7 @@ function addFuzz(program: Command, setExit: SetExit): void {
     .option('--state <file>', 'state file for --resume (default: in .splitbrain/campaigns/)')
     .option('--no-state', 'do not write a state file')
     .option('--resume', 'continue from the state file')
+    .option('--bail', 'stop after the first seed that fails')
     .option('--no-shrink', 'do not shrink failures')
     .option(
       '--shrink-time <duration>',
@@ -114,6 +115,10 @@ function addFuzz(program: Command, setExit: SetExit): void {
       new Option('--progress <how>', 'how to show progress on stderr')
         .choices(['auto', 'line', 'none'])
         .default('auto'),
+    )
+    .option(
+      '-v, --verbose',
+      'also print the tables of properties, operations and faults, and the details of each failure',
     )
     .addOption(jsonOption())
     .option('--no-color', 'disable colours')
@@ -351,6 +356,7 @@ function addMerge(program: Command, setExit: SetExit): void {
       'exit with code 2 if a fault type never had an effect or an operation never succeeded',
     )
     .option('--junit <file>', 'write JUnit XML')
+    .option('-v, --verbose', 'also print the tables of properties, operations and faults')
     .addOption(jsonOption())
     .option('--no-color', 'disable colours')
     .option('--ascii', 'print only ASCII characters')

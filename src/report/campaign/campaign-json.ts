@@ -2,6 +2,7 @@ import {
   countOutcomes,
   evaluateCampaign,
   listBuckets,
+  listExemptions,
   listExperimentCoverage,
   listHandlers,
   listPlanCoverage,
@@ -15,7 +16,7 @@ import {
 import { getProtocolFile, serializeRoute, toRunSubject } from '../../scenario/index.ts';
 import { summarizeMetrics } from './metric-summary.ts';
 import { ANY_NAME } from '../../protocols/index.ts';
-import { formatBucketCommand } from './campaign-text.ts';
+import { formatBucketCommand } from './bucket-text.ts';
 import { findOrigin, isInFile, projectPath, formatScenarioArgument } from '../reproduce.ts';
 
 /**
@@ -70,6 +71,7 @@ export function serializeCampaign(
     reasons,
     unsupported: tally.unsupported ?? [],
     notes: tally.notes ?? [],
+    exemptions: listExemptions(tally),
     ended: result.ended,
     seeds: tally.runs,
     ...countOutcomes(result),
@@ -84,6 +86,7 @@ export function serializeCampaign(
       count: bucket.count,
       scenario: bucket.scenario,
       sentence: bucket.sentence,
+      ...(bucket.states !== undefined && { states: bucket.states }),
       ...(bucket.injected !== undefined && { injected: bucket.injected }),
       hash: bucket.hash,
       events: bucket.events,

@@ -8,6 +8,7 @@ import {
   type Slack,
 } from '../../search/index.ts';
 import type { Fault } from '../../sim/index.ts';
+import { formatFailureText } from './bucket-text.ts';
 import { describeFault } from '../text/describe-fault.ts';
 import {
   formatCount,
@@ -29,47 +30,73 @@ import { formatShortDuration } from '../text/store-metrics.ts';
 
 const WIDTH = 100;
 
-/** Formats the result of shrinking. The flags that raise its limits start with `flagPrefix`. */
+/** Formats the result of `splitbrain shrink`. */
 export function formatShrinkResult(
   shrunk: ShrunkRun,
   style: Style,
-  flagPrefix: '--' | '--shrink-',
-  story: FailureStory | null = null,
+  story: FailureStory | null,
 ): string[] {
-  const { failure, subject, seed, experiment } = shrunk;
-  const name = subject.document.name;
-  const lines = [
-    paint(
-      style,
-      'red',
-      `${getVerdictSign(style, 'violated')} ${name}: ${formatFailureName(failure.signature, failure.sentence)}`,
-    ) + paint(style, 'dim', `   seed ${seed}   trace ${shrunk.hash.slice(0, 8)}`),
-    ...(story === null
-      ? ['', ...wrapMessage(failure.sentence, WIDTH - 2).map((line) => `  ${line}`.trimEnd())]
-      : formatStory(story, style)),
+  const { failure, subject, seed } = shrunk;
+  const head = `${getVerdictSign(style, 'violated')} ${subject.document.name}: ${formatFailureName(failure.signature, failure.sentence)}`;
+  return [
+    paint(style, 'red', head) +
+      paint(style, 'dim', `   seed ${seed}   trace ${shrunk.hash.slice(0, 8)}`),
+    ...(story === null ? ['', ...formatFailureText(failure)] : formatStory(story, style)),
     '',
+    ...formatCause(shrunk, style),
+    ...formatEffort(shrunk, '--'),
   ];
+}
+
+/**
+ * Formats the shrunk form of a failure that `fuzz` has just printed. Only with `isVerbose` does it
+ * have the faults' time ranges and the nearest passing run.
+ */
+export function formatShrunkFailure(
+  shrunk: ShrunkRun,
+  style: Style,
+  story: FailureStory | null,
+  isVerbose: boolean,
+): string[] {
+  const necessity = shrunk.necessity.map((fault) => ({ ...fault, slack: [] }));
+  const isFinished = shrunk.minimal && shrunk.explained;
+  return [
+    ...(story === null ? [] : formatStory(story, style)),
+    '',
+    ...formatCause(isVerbose ? shrunk : { ...shrunk, necessity, twin: null }, style),
+    ...(isVerbose || !isFinished ? formatEffort(shrunk, '--shrink-') : []),
+  ];
+}
+
+function formatCause(shrunk: ShrunkRun, style: Style): string[] {
+  const { experiment, injected } = shrunk;
   if (experiment !== undefined)
     return [
-      ...lines,
       ...formatReasons(experiment.violation, style),
       '',
       ...wrapAfterLabel('  Experiment  ', visible(experiment.description), WIDTH),
     ];
-  if (shrunk.injected !== undefined)
-    lines.push(...wrapAfterLabel('  Injected    ', visible(shrunk.injected), WIDTH), '');
-  lines.push(...formatShrunkRun(shrunk));
+  return [
+    ...(injected === undefined
+      ? []
+      : [...wrapAfterLabel('  Injected    ', visible(injected), WIDTH), '']),
+    ...formatShrunkRun(shrunk),
+  ];
+}
+
+/** The flags that raise the limits of shrinking start with `flagPrefix`. */
+function formatEffort(shrunk: ShrunkRun, flagPrefix: '--' | '--shrink-'): string[] {
+  if (shrunk.experiment !== undefined) return [];
   const unfinished =
     shrunk.minimal && shrunk.explained
       ? ''
       : shrunk.reachedMaxRuns === undefined
         ? `, stopped at the time limit (raise it with ${flagPrefix}time)`
         : `, stopped at the limit of ${shrunk.reachedMaxRuns} runs (raise it with ${flagPrefix}runs)`;
-  lines.push(
+  return [
     '',
     `  ${formatCount(shrunk.runs, 'run')} in ${(shrunk.elapsedMs / 1_000).toFixed(1)} s${unfinished}`,
-  );
-  return lines;
+  ];
 }
 
 /**

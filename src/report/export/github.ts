@@ -1,5 +1,6 @@
 import { evaluateCampaign, listBuckets, type CampaignResult } from '../../search/index.ts';
-import { formatCampaignSummary, formatBucketCommand } from '../campaign/campaign-text.ts';
+import { formatBucketCommand } from '../campaign/bucket-text.ts';
+import { formatOutcomeCounts } from '../campaign/campaign-text.ts';
 import { describeSelection } from '../campaign/change-selection.ts';
 import { listCampaignNotes } from '../text/note-lines.ts';
 import { sharedPath } from '../reproduce.ts';
@@ -64,7 +65,7 @@ export function formatGithubSummary(result: CampaignResult, requireCoverage: boo
       `| ${escapeMarkdown(formatFailureName(bucket.signature, bucket.sentence))} | ${escapeMarkdown(bucket.scenario)} | ${bucket.count} | ${escapeMarkdown(bucket.seed)} | ${formatMarkdownCode(formatBucketCommand(result, bucket, sharedPath))} |`,
   );
   return [
-    `### splitbrain fuzz: ${formatCampaignSummary(result)}`,
+    `### splitbrain fuzz: ${formatOutcomeCounts(result)}`,
     '',
     `Seeds ${escapeMarkdown(header.seeds)}${header.shard === null ? '' : `, shard ${header.shard}`}; determinism check: ${tally.verified} runs repeated, ${tally.divergenceCount} diverged.`,
     '',

@@ -5,7 +5,7 @@ import {
   type CampaignResult,
   type VerdictCounts,
 } from '../../search/index.ts';
-import { formatBucketCommand } from '../campaign/campaign-text.ts';
+import { formatBucketCommand } from '../campaign/bucket-text.ts';
 import { listCampaignNotes } from '../text/note-lines.ts';
 import { sharedPath } from '../reproduce.ts';
 import { displayName } from '../../util/index.ts';

@@ -31,6 +31,7 @@ import {
 } from './property-names.ts';
 import { checkUserInvariants } from '../services/invariants/verdicts.ts';
 import { listUnmeasured } from './requirement-monitor.ts';
+import { withServerStates } from './server-states.ts';
 import { measureRun, listMetricDefinitions } from '../metrics/run-metrics.ts';
 import type { PropertyResult } from '../run/run-result.ts';
 import type { Scenario } from '../scenario.ts';
@@ -109,14 +110,18 @@ function hasViolation(findings: Findings): boolean {
   return findings.some((finding) => finding[1]?.verdict === 'violated');
 }
 
-function toProperties({ scenario, exemptions }: World, findings: Findings): PropertyResult[] {
+function toProperties(world: World, findings: Findings): PropertyResult[] {
+  const { scenario, exemptions } = world;
   const properties: PropertyResult[] = [];
   for (const [name, result] of findings) {
     const declared = scenario.declared[name];
     // A property that does not apply to this run is omitted, unless the scenario declares it.
     if (result === null && declared === undefined) continue;
     const checked = requireChecked(result ?? NOT_APPLICABLE, declared !== undefined);
-    const explained = withExemption(checked, exemptions.withheld.get(name));
+    const explained = withExemption(
+      withServerStates(world, name, checked),
+      exemptions.withheld.get(name),
+    );
     properties.push(createProperty(name, explained, declared));
   }
   return properties;
@@ -217,10 +222,10 @@ function checkLiveness(
   if (world.exemptions.tryExempt(LIVENESS)) return reportExempt(world, LIVENESS);
   return {
     verdict: 'violated',
-    ...renderViolation({ kind: LIVENESS, ...fact`${liveness.describe()}` }, [
-      ...world.servers.map((node) => describeServer(world, node)),
-      ...explainBound(liveness.boundUs, scenario),
-    ]),
+    ...renderViolation(
+      { kind: LIVENESS, ...fact`${liveness.describe()}` },
+      explainBound(liveness.boundUs, scenario),
+    ),
     procedure: 'bound after heal',
   };
 }
@@ -259,13 +264,6 @@ function explainStop({ simulation, scenario }: World): string {
   const reached = `the run reached its event limit at event ${events}, ${formatDuration(simulation.elapsedUs)} into its ${formatDuration(scenario.durationUs)}.`;
   const perSecond = Math.round(events / Math.max(simulation.nowUs / 1_000_000, 1e-6));
   return `${reached} Either a node never becomes idle (${perSecond} events per virtual second: look for a zero-length timer or a message loop), or maxEvents is too low for this scenario.`;
-}
-
-function describeServer(world: World, node: number): Fact {
-  return because(
-    'state at the end',
-    fact`Final state of ${world.simulation.nameOf(node)}: ${world.describe(node)}.`,
-  );
 }
 
 /**

@@ -58,6 +58,8 @@ export interface WorldOptions {
 export interface LocatedViolation extends InvariantViolation {
   readonly event: number;
   readonly timeUs: number;
+  /** True for pending work that outlasted the liveness bound. @internal */
+  readonly isOverdue?: true;
 }
 
 /**
@@ -217,7 +219,7 @@ export class World {
     );
   }
 
-  #reportViolation(violation: InvariantViolation): void {
+  #reportViolation(violation: InvariantViolation, isOverdue = false): void {
     if (this.#ignoresViolations) return;
     if (this.violations.some(({ invariant }) => invariant === violation.invariant)) return;
     if (this.exemptions.tryExempt(violation.invariant)) return;
@@ -229,6 +231,7 @@ export class World {
       because: violation.because,
       event: simulation.trace.events,
       timeUs: simulation.elapsedUs,
+      ...(isOverdue && { isOverdue }),
     });
     if (this.isStoppedByViolation) simulation.stop();
   }
@@ -331,7 +334,7 @@ export class World {
 
   /** Reports the pending work as violations, when the liveness bound has expired. */
   reportUnfinished(): void {
-    for (const violation of this.unfinished()) this.#reportViolation(violation);
+    for (const violation of this.unfinished()) this.#reportViolation(violation, true);
   }
 
   #addNodes(): void {

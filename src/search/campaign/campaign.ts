@@ -26,7 +26,7 @@ import {
   type Shard,
 } from './seeds.ts';
 import { StateLock } from './state-lock.ts';
-import type { Tally } from './tally.ts';
+import { hasFailure, type Tally } from './tally.ts';
 
 export interface CampaignOptions {
   readonly subjects: readonly Subject[];
@@ -43,6 +43,8 @@ export interface CampaignOptions {
   readonly stateFile?: string | null;
   /** Continues from the state file. */
   readonly resume?: boolean;
+  /** Stops after the first seed that fails, in the order of `seeds`. */
+  readonly bail?: boolean;
   readonly version?: string;
   /** Aborting it stops the campaign and keeps the finished results. */
   readonly signal?: AbortSignal;
@@ -84,7 +86,7 @@ export interface CampaignResult {
   readonly selection?: ChangeSelection | undefined;
   readonly seedsDone: number;
   readonly seedsAsked: number;
-  readonly ended: 'complete' | 'time' | 'interrupted' | 'state-file';
+  readonly ended: 'complete' | 'time' | 'interrupted' | 'state-file' | 'bail';
   readonly elapsedMs: number;
   readonly workers: number;
   /** Number of seeds that were already finished when the campaign resumed. */
@@ -301,6 +303,8 @@ class Dispatcher {
   failedRuns: readonly KeptRun[] = [];
   failsAtStartup = false;
   selectedRuns: SeedsTask['selectedRuns'];
+  /** With `bail`, the parts that wait for those of earlier seeds, by their first position. */
+  readonly #waiting = new Map<number, SeedsPart>();
   #next = 0;
   #millisecondsPerSeed = TASK_MS;
   #progressAtMs = 0;
@@ -356,8 +360,11 @@ class Dispatcher {
       this.#write(() => {
         this.#state.open();
       });
+      this.#bailIfFailed();
       const workerLoops = Array.from({ length: this.#pool.size }, () => this.#feedWorker());
       await Promise.race([Promise.all(workerLoops), stopped]);
+      // A failure must not be lost because the earlier seeds had no time to finish.
+      if (this.ended !== 'bail') for (const part of this.#waiting.values()) this.#add(part);
       this.#write(() => {
         this.#state.flush();
       });
@@ -371,13 +378,14 @@ class Dispatcher {
   /** Feeds one worker with tasks until none is left. */
   async #feedWorker(): Promise<void> {
     for (;;) {
-      const range = this.ended === 'complete' ? this.#takeRange() : null;
+      const isFailing = [...this.#waiting.values()].some(({ tally }) => hasFailure(tally));
+      const range = this.ended === 'complete' && !isFailing ? this.#takeRange() : null;
       if (range === null) return;
       const [from, to] = range;
       const seeds = Array.from({ length: to - from }, (_, offset) => this.#seeds.at(from + offset));
       const startMs = performance.now();
       await this.#pool.perform(
-        { kind: 'seeds', from, seeds, selectedRuns: this.selectedRuns },
+        { kind: 'seeds', from, seeds, selectedRuns: this.selectedRuns, bail: this.#options.bail },
         (part) => {
           this.#onPart(part as SeedsPart);
         },
@@ -412,14 +420,41 @@ class Dispatcher {
     return countRemainingInLineage(this.#seeds.at(this.#next));
   }
 
-  #onPart({ from, to, tally, inputs, failedRuns = [], failsAtStartup }: SeedsPart): void {
+  #onPart(part: SeedsPart): void {
     if (this.ended !== 'complete') return;
-    if (failsAtStartup === true && this.#options.stopsAtStartupFailure === true) {
+    if (part.failsAtStartup === true && this.#options.stopsAtStartupFailure === true) {
       this.failsAtStartup = true;
       this.ended = 'interrupted';
       this.#stop();
       return;
     }
+    if (this.#options.bail === true) this.#addInOrder(part);
+    else this.#add(part);
+    this.#reportProgress();
+  }
+
+  /** Counts the seeds in order, so that the first failure does not depend on the workers. */
+  #addInOrder(part: SeedsPart): void {
+    this.#waiting.set(part.from, part);
+    while (this.ended === 'complete') {
+      const [first = -1] = this.#state.done.findGap(0, 1, this.#seeds.count) ?? [];
+      const next = this.#waiting.get(first);
+      if (next === undefined) return;
+      this.#waiting.delete(first);
+      this.#add(next);
+      this.#bailIfFailed();
+    }
+  }
+
+  #bailIfFailed(): void {
+    const { tally, done } = this.#state;
+    if (this.#options.bail !== true || this.ended !== 'complete') return;
+    if (!hasFailure(tally) || done.size === this.#seeds.count) return;
+    this.ended = 'bail';
+    this.#stop();
+  }
+
+  #add({ from, to, tally, inputs, failedRuns = [] }: SeedsPart): void {
     const { pairs } = this.#state.tally;
     if (Object.keys(tally.pairs).some((pair) => pairs[pair] === undefined))
       this.#newAtMs = performance.now();
@@ -430,7 +465,6 @@ class Dispatcher {
     this.failedRuns = [...this.failedRuns, ...failedRuns].filter((run) =>
       buckets.some(({ scenario, seed }) => scenario === run.scenarioName && seed === run.seed),
     );
-    this.#reportProgress();
   }
 
   /** A timer also calls this, so that progress is reported during a long run. */

@@ -123,7 +123,7 @@ export function mergeShards(shards: readonly ShardFile[]): MergedShards {
     result: buildMergedResult(results, tally),
     missing: listMissingShards(results),
     unfinished: shards
-      .filter(({ result }) => result.ended === 'interrupted' || result.ended === 'state-file')
+      .filter(({ result }) => ['interrupted', 'state-file', 'bail'].includes(result.ended))
       .map(({ file }) => file),
   };
 }
@@ -179,7 +179,7 @@ function buildMergedResult(results: readonly ShardResult[], tally: Tally): Campa
     seedsDone: seeds,
     seedsAsked: first.changed === undefined ? seeds : countSelectedRuns(first.changed),
     ...(first.changed !== undefined && { selection: first.changed }),
-    ended: 'complete',
+    ended: results.some(({ ended }) => ended === 'bail') ? 'bail' : 'complete',
     elapsedMs: Math.max(...results.map(({ elapsedMs }) => elapsedMs)),
     workers: results.reduce((sum, { workers }) => sum + workers, 0),
     resumed: 0,

@@ -1,3 +1,5 @@
+import { compareText } from '../../util/index.ts';
+
 /** The strategies that turn a seed into a fault schedule. */
 export const SEED_STRATEGIES = ['random', 'pct', 'guided'] as const;
 /** The strategies of a campaign. `auto`, `systematic` and `experiments` also choose its runs. */
@@ -128,4 +130,9 @@ export function shardSeeds(seeds: SeedList, { index, of }: Shard): SeedList {
     at: (position) => seeds.at(from + position),
     text: `${seeds.at(from)}..${seeds.at(to - 1)}`,
   };
+}
+
+/** Sorts shorter seeds first, so that 9 comes before 10. */
+export function compareSeeds(a: string, b: string): number {
+  return a.length - b.length || compareText(a, b);
 }

@@ -1,4 +1,4 @@
-import { CONSISTENCIES } from '../../checker/index.ts';
+import { CONSISTENCIES, factText } from '../../checker/index.ts';
 import {
   ASSERTION_SITE,
   CHECK_NAMES,
@@ -6,6 +6,7 @@ import {
   isFailure,
   isUserInvariant,
   LIVENESS,
+  SERVER_STATE,
   WORKS_WITHOUT_FAULTS,
   type PropertyResult,
   type RunResult,
@@ -24,6 +25,8 @@ export interface Failure {
    */
   readonly signature: string;
   readonly sentence: string;
+  /** For a liveness failure, one sentence on the state of each server. */
+  readonly states?: readonly string[];
   /** The event at which it was detected, or null if it was detected after the run. */
   readonly event: number | null;
   /** False if the failure is that an expected violation did not occur. */
@@ -55,10 +58,16 @@ function toFailures(result: RunResult, properties: RunResult['properties']): Fai
       property: property.name,
       signature: maskSecrets(buildSignature(result, property)),
       sentence: property.sentence,
+      ...findStates(property),
       event: property.event,
       violated: property.verdict === 'violated',
     }))
     .sort((a, b) => rank(a) - rank(b));
+}
+
+function findStates({ reasons = [] }: PropertyResult): Pick<Failure, 'states'> {
+  const states = reasons.filter(({ kind }) => kind === SERVER_STATE).map(factText);
+  return states.length === 0 ? {} : { states };
 }
 
 /**

@@ -9,6 +9,7 @@ import {
 } from '../../scenario/index.ts';
 import { compareText, omit } from '../../util/index.ts';
 import { measureCoverage, mergeCoverage, type CoverageTally } from './coverage-tally.ts';
+import { addExemptions, mergeExemptions, type ExemptionTally } from './exemption-tally.ts';
 import { measureExperiments, mergeExperiments, type ExperimentTally } from './experiment-tally.ts';
 import { addMetrics, mergeMetrics, type MetricTallies } from './metric-tally.ts';
 import { mergeHandlers, type HandlerTally } from './handler-tally.ts';
@@ -16,6 +17,7 @@ import { isKnown, type KnownFailure } from './known-failure.ts';
 import { addLimits, mergeLimits, type LimitTally } from './limit-tally.ts';
 import { measurePlanProgress, mergePlanProgress, type PlanTally } from './plan-tally.ts';
 import type { RunReport } from './seed-runner.ts';
+import { compareSeeds } from './seeds.ts';
 import { isIndependent, type Failure } from './signature.ts';
 
 /** The failures of one scenario that share a signature. */
@@ -29,6 +31,8 @@ export interface Bucket {
   events: number;
   hash: string;
   sentence: string;
+  /** For a liveness failure, one sentence on the state of each server in this run. */
+  states?: readonly string[];
   /** The faults that this run injected, if it is a planned run, or what it did, if it is an experiment. */
   injected?: string;
 }
@@ -69,7 +73,8 @@ export interface RunError {
  * The sum of any number of runs, as serializable data of bounded size. Merging is commutative and
  * associative, so the result does not depend on workers, shards or resuming.
  */
-export interface Tally extends LimitTally, HandlerTally, CoverageTally, PlanTally, ExperimentTally {
+export interface Tally
+  extends LimitTally, HandlerTally, CoverageTally, PlanTally, ExperimentTally, ExemptionTally {
   runs: number;
   passed: number;
   failed: number;
@@ -132,6 +137,11 @@ export function emptyTally(): Tally {
   };
 }
 
+/** Returns true if a run violated a property, diverged or could not be checked. */
+export function hasFailure({ failed, divergenceCount, errorCount }: Tally): boolean {
+  return failed + divergenceCount + errorCount > 0;
+}
+
 export function addError(tally: Tally, error: RunError): void {
   tally.runs += 1;
   tally.errorCount += 1;
@@ -173,6 +183,7 @@ export function addReport(
   if (result.experiment === undefined) addCoverage(tally, scenario, report);
   const { unsupported } = result;
   addLimits(tally, scenario, report.seed, { unsupported, notes: listNotesForSum(result) });
+  addExemptions(tally, scenario, report.seed, result);
   const properties = listCountedProperties(result);
   addVerdicts(tally.verdicts, scenario, properties);
   // Another seed may exercise what this one did not, so that is decided for the whole campaign.
@@ -239,7 +250,7 @@ function listCountedProperties({ properties, experiment }: RunResult): readonly 
 function createBucket(
   scenario: string,
   { seed, hash, result }: RunReport,
-  { signature, property, sentence }: Failure,
+  { signature, property, sentence, states }: Failure,
 ): Bucket {
   const injected = result.experiment?.description ?? describeInjection(result);
   const run = { seed, events: result.events, hash, sentence };
@@ -249,6 +260,7 @@ function createBucket(
     property,
     count: 1,
     ...run,
+    ...(states !== undefined && { states }),
     ...(injected !== null && { injected }),
   };
 }
@@ -283,6 +295,7 @@ export function mergeTally(total: Tally, part: Tally): void {
   mergeLimits(total, part);
   mergeCoverage(total, part);
   mergeHandlers(total, part);
+  mergeExemptions(total, part);
   mergePlanProgress(total, part);
   mergeExperiments(total, part);
   Object.assign(total.pairs, part.pairs);
@@ -365,9 +378,4 @@ function addExamples<T>(list: T[], added: readonly T[], name: (item: T) => strin
   list.push(...added);
   list.sort((a, b) => compareText(name(a), name(b)));
   list.length = Math.min(list.length, MAX_EXAMPLES);
-}
-
-/** Sorts shorter seeds first, so that 9 comes before 10. */
-function compareSeeds(a: string, b: string): number {
-  return a.length - b.length || compareText(a, b);
 }

@@ -16,7 +16,7 @@ import type { Tally } from './tally.ts';
 import { displayName } from '../../util/index.ts';
 
 type Evaluated = Pick<CampaignResult, 'tally' | 'subjects'> &
-  Partial<Pick<CampaignResult, 'selection' | 'seedsAsked'>>;
+  Partial<Pick<CampaignResult, 'selection' | 'seedsAsked' | 'ended'>>;
 
 /** The possible results of a campaign, worst first. */
 export type CampaignVerdict = 'nondeterministic' | 'violated' | 'error' | 'inconclusive' | 'passed';
@@ -100,9 +100,12 @@ function listMissingViolations({
   tally,
   subjects,
   selection,
+  ended,
 }: Evaluated): { scenario: string; property: string }[] {
   // A run that ran out of memory might have shown the violation.
   if (tally.runs === 0 || tally.outOfMemory !== undefined) return [];
+  // So might a seed after the first failure.
+  if (ended === 'bail') return [];
   // So might a run that the changes did not select.
   const complete = subjects.filter((_, index) => {
     const plan = selection?.plans[index];
@@ -159,18 +162,22 @@ export function countOutcomes(
 }
 
 /** Counts the runs of a scenario that had no violation. */
-function countPassedRuns({ verdicts, buckets }: Tally, scenario: string): number {
+function countPassedRuns(tally: Tally, scenario: string): number {
+  const failed = Object.values(tally.buckets).filter((bucket) => bucket.scenario === scenario);
+  return countRuns(tally, scenario) - failed.reduce((sum, { count }) => sum + count, 0);
+}
+
+/** Counts the runs of a scenario that have verdicts. */
+export function countRuns({ verdicts }: Tally, scenario: string): number {
   const rows = Object.entries(verdicts).filter(([name]) => name.startsWith(`${scenario}/`));
   const ordinary = rows.find(([name]) => !isExperimentRow(name));
-  const runs = rows
+  return rows
     .filter((row) => row === ordinary || isExperimentRow(row[0]))
     .map(
       ([, { holds = 0, violated = 0, inconclusive = 0, vacuous = 0 }]) =>
         holds + violated + inconclusive + vacuous,
     )
     .reduce((sum, count) => sum + count, 0);
-  const failed = Object.values(buckets).filter((bucket) => bucket.scenario === scenario);
-  return runs - failed.reduce((sum, { count }) => sum + count, 0);
 }
 
 /** @param name A key of `Tally.verdicts`. */

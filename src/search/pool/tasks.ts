@@ -18,7 +18,14 @@ import {
 } from '../campaign/changed-runs.ts';
 import { SeedRunner, type RunPlan, type RunReport } from '../campaign/seed-runner.ts';
 import { PairCoverage } from '../campaign/pair-coverage.ts';
-import { addError, addReport, addUndecided, emptyTally, type Tally } from '../campaign/tally.ts';
+import {
+  addError,
+  addReport,
+  addUndecided,
+  emptyTally,
+  hasFailure,
+  type Tally,
+} from '../campaign/tally.ts';
 import { HeapMonitor } from './heap-monitor.ts';
 
 /** A batch of seeds. Every scenario runs with each seed, in order. */
@@ -31,6 +38,8 @@ export interface SeedsTask {
   readonly subject?: number;
   /** For each scenario, the planned runs that the seeds 1, 2, 3, ... stand for. Defaults to all. */
   readonly selectedRuns?: readonly (readonly number[])[] | undefined;
+  /** If true, a seed that fails is the last one of its part. */
+  readonly bail?: boolean | undefined;
 }
 
 /** Computes the plan of every scenario, which the worker then keeps. */
@@ -150,6 +159,7 @@ export class TaskPerformer {
       do {
         yield* this.#runSeed(seeds[to - from]!, tally, task);
         to += 1;
+        if (task.bail === true && hasFailure(tally)) break;
       } while (!this.heap.isHigh() && to < end && performance.now() < untilMs);
       const [inputs, failedRuns] = [this.#takeNewInputs(), this.#failedRuns.splice(0)];
       const failsAtStartup = this.#failsAtStartup;

@@ -1,0 +1,167 @@
+// The lines of a campaign's summary that say what it exercised, and what it did not.
+
+import {
+  COVERAGE,
+  isCheckName,
+  isExperimentCheck,
+  listUnsuccessful,
+  NO_EXCEPTIONS,
+  SERVICE_INVARIANTS,
+} from '../../scenario/index.ts';
+import {
+  countRuns,
+  listExemptions,
+  listRoutes,
+  type CampaignResult,
+  type VerdictCounts,
+} from '../../search/index.ts';
+import { displayName, groupBy } from '../../util/index.ts';
+import { formatCount, visible, wrapAfterLabel } from '../text/format.ts';
+
+const WIDTH = 100;
+const LABEL_WIDTH = 15;
+const MAX_NAMED_SCENARIOS = 20;
+
+/** The verdicts on one property of one scenario. */
+interface Row {
+  readonly scenario: string;
+  readonly property: string;
+  readonly counts: VerdictCounts;
+}
+
+export function formatCampaignCoverage(result: CampaignResult): string[] {
+  const { tally } = result;
+  const rows = Object.entries(tally.verdicts).map(([key, counts]): Row => {
+    const slash = key.indexOf('/');
+    return { scenario: key.slice(0, slash), property: key.slice(slash + 1), counts };
+  });
+  // An exemption has a line of its own, with the reason.
+  const unexplained = rows.filter(
+    ({ scenario, property }) => tally.exemptions?.[`${scenario}/${property}`] === undefined,
+  );
+  const never = unexplained.filter(({ counts }) => isNeverChecked(counts));
+  const partly = unexplained.filter(({ counts }) =>
+    isPartlyChecked(counts, tally.inconclusive > 0),
+  );
+  const hasOnlyServiceChecks =
+    Object.keys(tally.operations).length === 0 &&
+    isOnlyServices([...new Set(rows.map(({ property }) => property))]);
+  const lines: readonly (readonly [label: string, texts: readonly string[]])[] = [
+    ['scenarios', nameScenarios(result)],
+    ['exercised', [describeExercised(result, rows)]],
+    [
+      'partly checked',
+      describeRows(result, partly, 'skipped or undecided in some runs (-v counts them)'),
+    ],
+    [
+      'skipped',
+      describeRows(result, never, 'not checked in any run (`splitbrain run -v` shows why)'),
+    ],
+    ['not checked', hasOnlyServiceChecks ? ['responses: the clients do not call `record()`'] : []],
+    ['not exercised', describeFailingRoutes(result)],
+    ['excused', describeExemptions(result)],
+  ];
+  return lines.flatMap(([label, texts]) =>
+    texts.flatMap((text) => wrapAfterLabel(`  ${label.padEnd(LABEL_WIDTH)}`, visible(text), WIDTH)),
+  );
+}
+
+/** Returns true if the property was skipped or exempt in every run. */
+export function isNeverChecked({ notJudged, holds, ...others }: VerdictCounts): boolean {
+  return notJudged === holds && Object.keys(others).length === 0;
+}
+
+function countChecked({ holds = 0, notJudged = 0, violated = 0 }: VerdictCounts): number {
+  return holds - notJudged + violated;
+}
+
+/**
+ * @param hasInconclusiveRuns Without such runs, a property is inconclusive only because another
+ * violation ended the run.
+ */
+function isPartlyChecked(counts: VerdictCounts, hasInconclusiveRuns: boolean): boolean {
+  const { notJudged = 0, vacuous = 0, inconclusive = 0 } = counts;
+  return (
+    (notJudged > 0 && !isNeverChecked(counts)) ||
+    (vacuous > 0 && countChecked(counts) > 0) ||
+    (inconclusive > 0 && hasInconclusiveRuns)
+  );
+}
+
+function nameScenarios({ subjects }: CampaignResult): string[] {
+  if (subjects.length === 1) return [];
+  const names = subjects.slice(0, MAX_NAMED_SCENARIOS).map(({ document }) => document.name);
+  const more = subjects.length - names.length;
+  return [names.join(', ') + (more === 0 ? '' : ` and ${more} more`)];
+}
+
+/** `1,000 runs in 12.5 s: 43 properties, 176,609 successful operations, 7,596 faults of 15 kinds`. */
+function describeExercised({ tally, elapsedMs }: CampaignResult, rows: readonly Row[]): string {
+  const checked = new Set(
+    rows.filter(({ counts }) => countChecked(counts) > 0).map(({ property }) => property),
+  );
+  const operations = sum(Object.values(tally.operations).map(({ ok }) => ok));
+  const requests = sum(
+    listRoutes(tally).flatMap(([, { counts }]) => counts.map(({ succeeded }) => succeeded)),
+  );
+  const faults = Object.values(tally.faults).flatMap(({ bit }) => (bit > 0 ? bit : []));
+  const parts = [
+    formatCount(checked.size, 'property', 'properties'),
+    requests > 0
+      ? formatCount(requests, 'successful request')
+      : formatCount(operations, 'successful operation'),
+    faults.length === 0
+      ? 'no fault with an effect'
+      : `${formatCount(sum(faults), 'fault')} of ${formatCount(faults.length, 'kind')}`,
+  ];
+  const seconds = (elapsedMs / 1_000).toFixed(1);
+  return `${formatCount(tally.runs, 'run')} in ${seconds} s: ${parts.join(', ')}`;
+}
+
+/** Names the properties once for all the scenarios that share them: `a, b in raft, etcd; c in tcc`. */
+function describeRows(
+  { subjects }: CampaignResult,
+  rows: readonly Row[],
+  ending: string,
+): string[] {
+  if (rows.length === 0) return [];
+  const places = [...groupBy(rows, ({ property }) => property)].map(([property, own]) => ({
+    property: displayName(property),
+    place:
+      own.length === subjects.length ? '' : ` in ${own.map(({ scenario }) => scenario).join(', ')}`,
+  }));
+  const groups = [...groupBy(places, ({ place }) => place)].map(
+    ([place, own]) => own.map(({ property }) => property).join(', ') + place,
+  );
+  return [`${groups.join('; ')}: ${ending}`];
+}
+
+function describeFailingRoutes({ tally, subjects }: CampaignResult): string[] {
+  return listRoutes(tally).flatMap(([scenario, { counts }]) => {
+    const routes = listUnsuccessful(counts).map(({ service, route }) => `${service} ${route}`);
+    const place = subjects.length === 1 ? '' : ` in ${scenario}`;
+    return routes.length === 0 ? [] : `${routes.join(', ')}${place}: never succeeded`;
+  });
+}
+
+function describeExemptions({ tally, subjects }: CampaignResult): string[] {
+  const groups = groupBy(listExemptions(tally), ({ scenario, reason }) => `${scenario} ${reason}`);
+  return [...groups.values()].map((own) => {
+    const { scenario, seed, reason } = own[0]!;
+    const runs = formatCount(countRuns(tally, scenario), 'run');
+    const properties = own.map((one) => `${displayName(one.property)} (${one.runs} of ${runs})`);
+    const place = subjects.length === 1 ? '' : ` in ${scenario}`;
+    return `${properties.join(', ')}${place}: violated under a broken assumption. Seed ${seed}: ${reason}`;
+  });
+}
+
+/** Returns whether only the built-in service checks ran, with no user-defined rule or model. */
+function isOnlyServices(properties: readonly string[]): boolean {
+  const known = [NO_EXCEPTIONS, COVERAGE, ...SERVICE_INVARIANTS.map(({ name }) => name)];
+  const others = properties.filter((name) => !isCheckName(name) && !isExperimentCheck(name));
+  return others.length === known.length && known.every((name) => others.includes(name));
+}
+
+function sum(numbers: readonly number[]): number {
+  return numbers.reduce((total, one) => total + one, 0);
+}

@@ -1,0 +1,33 @@
+// A liveness failure is the absence of an event, so its evidence is the state of each server.
+
+import { because, fact, renderViolation } from '../../checker/index.ts';
+import { CONVERGENCE } from '../compile/consistency-levels.ts';
+import type { World } from '../run/world.ts';
+import type { CheckResult } from './check-result.ts';
+import { LIVENESS, QUORUM_COMMITS } from './property-names.ts';
+
+/** The `kind` of a reason that describes one server. */
+export const SERVER_STATE = 'state at the end';
+
+/** Adds the servers' states to the reasons, if the result is a violation of a liveness property. */
+export function withServerStates(world: World, name: string, result: CheckResult): CheckResult {
+  const { anomaly, reasons = [] } = result;
+  if (anomaly === undefined || !isLivenessProperty(world, name)) return result;
+  const states = world.servers.map((node) =>
+    because(
+      SERVER_STATE,
+      fact`Final state of ${world.simulation.nameOf(node)}: ${world.describe(node)}.`,
+    ),
+  );
+  return { ...result, ...renderViolation(anomaly, [...states, ...reasons]) };
+}
+
+function isLivenessProperty({ scenario: { subject }, violations }: World, name: string): boolean {
+  // A service has no state that splitbrain can read. Its failures come with a story instead.
+  if (subject.kind === 'services') return false;
+  return (
+    [LIVENESS, QUORUM_COMMITS, CONVERGENCE].includes(name) ||
+    subject.invariants.some((one) => one.name === name && one.from !== undefined) ||
+    violations.some(({ invariant, isOverdue }) => invariant === name && isOverdue === true)
+  );
+}
