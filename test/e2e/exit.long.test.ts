@@ -56,13 +56,13 @@ async function interrupt(
 }
 
 describe('a signal', () => {
-  it('interrupts fuzz during shrinking, after the summary was printed', async () => {
+  it('interrupts fuzz during shrinking, and the summary is still printed', async () => {
     const child = start('fuzz', 'buggy.yaml', '--seeds', '8', '--shrink-time', '1h');
     let seen = '';
     child.stdout.on('data', (data: Buffer) => (seen += data.toString()));
     const { code, stdout, stderr } = await interrupt(
       child,
-      () => seen.includes('last-failed is now'),
+      () => seen.includes('Reproduce'),
       'SIGINT',
     );
     expect(code).toBe(130);

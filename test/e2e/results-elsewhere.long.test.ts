@@ -61,7 +61,7 @@ describe('CI artifacts without the project', () => {
     expect(there).toEqual(here);
     expect(there.code).toBe(1);
     expect(there.stderr).toBe('');
-    expect(there.stdout).toContain(`    Reproduce   ${LINE}`);
+    expect(there.stdout).toContain(`  Reproduce   ${LINE}`);
     expect(readFileSync(elsewhere.path('j.xml'), 'utf8')).toContain(`Reproduce   ${LINE}`);
     const again = project.shell(
       /Reproduce {3}(npx .*)/.exec(there.stdout)![1]!.replace('npx splitbrain', '$SPLITBRAIN'),

@@ -41,7 +41,7 @@ describe('a property that was not checked', () => {
     const protocol = { ...toy, invariants: [...toy.invariants, healed] };
     const subject = toySubject(['liveness: none'], { toy: protocol });
     const campaign = await runCampaign({ subjects: [subject], seeds: parseSeeds('3') });
-    const text = formatCampaign(campaign, PLAIN, false).join('\n');
+    const text = formatCampaign(campaign, PLAIN).join('\n');
     expect(text).toEqual(matchMessage(name));
     expect(formatJunitXml(campaign, false)).toMatch(
       new RegExp(`name="${name}"[^>]*>\\s*<skipped message="[^"]+"/>`),

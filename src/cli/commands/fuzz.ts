@@ -166,7 +166,8 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
   // After --bail, a failure that is missing may only have been left for a later seed.
   const comparison =
     previous === null || result.ended === 'bail' ? null : compareCampaigns(previous, result);
-  reportToCi(result, options, requireCoverage);
+  // These files come first, because shrinking is slow and the job may be killed.
+  const ciError = tryReportToCi(result, options, requireCoverage);
   const background = new Background(signals.signal);
   const saved = options.files ? await trySaveFailure(result, background, signals.hold) : null;
   const isSaved = saved !== null && !(saved instanceof CommandError);
@@ -196,6 +197,7 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
         hasState: options.state !== false,
       }),
     );
+  if (ciError !== null) throw ciError;
   const writeError = events?.error ?? (saved instanceof CommandError ? saved.message : null);
   if (writeError !== null) printStderr(`error: ${writeError}`);
   if (signals.signal.aborted) {
@@ -274,6 +276,21 @@ function formatShrunk({ shrunk, file, story }: ShrunkBucket, options: FuzzOption
     `  Written to  ${file}`,
     `  Reproduce   npx splitbrain replay ${formatShrunkArguments(shrunk, file)}`,
   ];
+}
+
+/** A write error is returned instead of thrown, so that the campaign's results are still printed. */
+function tryReportToCi(
+  result: CampaignResult,
+  options: FuzzOptions,
+  requireCoverage: boolean,
+): CommandError | null {
+  try {
+    reportToCi(result, options, requireCoverage);
+    return null;
+  } catch (error) {
+    if (error instanceof CommandError) return error;
+    throw error;
+  }
 }
 
 function reportToCi(result: CampaignResult, options: FuzzOptions, requireCoverage: boolean): void {

@@ -76,7 +76,7 @@ describe('a campaign with experiments', () => {
     expect(mixed.tally.verdicts).toEqual({ ...verdicts, [`test/${CHECK}`]: { holds: 1 } });
     const [{ planned, covered }] = listExperimentCoverage(mixed.tally);
     expect(covered).toBe(1);
-    expect(formatCampaign(mixed, PLAIN, false).join('\n')).toContain(
+    expect(formatCampaign(mixed, PLAIN).join('\n')).toContain(
       `--strategy experiments --seeds 2..${planned}`,
     );
   });
@@ -89,7 +89,7 @@ describe('a campaign with experiments', () => {
       client: async ({ http }) => void (await http.get('api', '/members')),
     });
     await expect(campaign(reader, '1', EXPERIMENTS)).rejects.toThrow(/requests that write data/);
-    const lines = formatCampaign(await campaign(reader, '1'), PLAIN, false);
+    const lines = formatCampaign(await campaign(reader, '1'), PLAIN);
     expect(lines.join('\n')).toMatch(/experiments +none/);
   });
 

@@ -69,7 +69,7 @@ describe('the error handlers of a campaign', () => {
     ]);
     expect(handlers[2]!.runs).toBeGreaterThan(0);
     expect(handlers[2]!.runs).toBeLessThan(4);
-    expect(formatCampaign(result, PLAIN, false).join('\n')).toMatch(
+    expect(formatCampaign(result, PLAIN).join('\n')).toMatch(
       /never ran \(3 of 4 ran\)\n +api\.ts:14 +error listener\n\n/,
     );
     expect(serializeCampaign(result, false)).toMatchObject({

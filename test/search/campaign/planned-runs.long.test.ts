@@ -141,7 +141,7 @@ describe('the systematic strategy', () => {
     const run = await runSeed(orders, bucket!.seed);
     expect(run.hash).toBe(bucket!.hash);
     expect(formatRun(run, PLAIN, false)[1]).toMatch(/^ +injected: \w+/);
-    const text = formatCampaign(result, PLAIN, false).join('\n');
+    const text = formatCampaign(result, PLAIN).join('\n');
     expect(text).toContain('--seed 1.p1 --expect');
     expect(text).toMatch(/Injected +\w+/);
     expect(text).toContain(`1 of ${runCount} fault points`);
@@ -166,9 +166,7 @@ describe('the systematic strategy', () => {
       shrink({ subject, seed: '1.p1', limits: { maxRuns: 3, explainMs: 0 } }),
     );
     expect(shrunk).not.toHaveProperty('injected');
-    expect(formatCampaign(omitUnprovenFaults(result), PLAIN, false).join()).not.toContain(
-      'Injected',
-    );
+    expect(formatCampaign(omitUnprovenFaults(result), PLAIN).join()).not.toContain('Injected');
     const file = join(folder, 'campaign.json');
     const json = {
       ...serializeCampaign(result, false),

@@ -106,7 +106,7 @@ describe('a route', () => {
     const declared = { ...responding([404]), expectedFailures: ['POST /orders/:id'] };
     const { verdict, result } = await runSeeds(declared, 2);
     expect(verdict).toBe('passed');
-    expect(formatCampaign(result, PLAIN, false).join('\n')).toMatch(
+    expect(formatCampaign(result, PLAIN, { isVerbose: true }).join('\n')).toMatch(
       /POST \/carts +2 +200: 2\n +POST \/orders\/\* +0 +404: 4 +<- never succeeded/,
     );
   });

@@ -110,10 +110,7 @@ export const JOBS = {
     report: (progress: string) => void,
   ): { readonly document?: ScenarioDocument; readonly summary: string } {
     const bundled = input.bundled.map((text) => readSubject(text, 'bundled'));
-    const search = findFailure(
-      readSubject(markEdited(input.document), 'scenario'),
-      bundled,
-    );
+    const search = findFailure(readSubject(markEdited(input.document), 'scenario'), bundled);
     const deadlineMs = performance.now() + MAX_SEARCH_MS;
     for (let runs = 1; ; runs += 1) {
       const found = search.next().value;

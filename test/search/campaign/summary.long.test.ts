@@ -1,0 +1,124 @@
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+
+import { Workshop } from '../../e2e/cli.ts';
+
+/** The kill makes the bug show, but only in some seeds. */
+const RARE = `
+name: rare
+protocol: raft
+bug: no-up-to-date-check
+topology: { servers: 3, clients: 2 }
+duration: 1s
+liveness: none
+workload: { mix: { read: 1, write: 2 }, keys: 1, think: [5ms, 20ms] }
+faults:
+  - { id: lag, at: 350ms, for: 120ms, kind: isolate, target: n2, mayMiss: true }
+  - { id: kill, at: 470ms, for: 200ms, kind: kill, target: n1, mayMiss: true }
+`;
+
+/** The cancel decision is abandoned while n2 is cut off. */
+const STUCK = `
+name: stuck
+protocol: tcc
+bug: gives-up
+topology: { servers: 3, clients: 1 }
+duration: 8s
+script: [{ id: t, at: 100ms, client: c1, do: transfer, key: x, value: { to: y, amount: 30 } }]
+faults: [{ id: cut, at: 1ms, for: 7s, kind: isolate, target: n2 }]
+`;
+
+let shop: Workshop;
+beforeAll(() => {
+  shop = new Workshop();
+  shop.write('rare.yaml', RARE);
+  shop.write('stuck.yaml', STUCK);
+});
+afterAll(() => {
+  shop.remove();
+});
+
+const cli = (line: string) => shop.cli(line.split(' '));
+const readJson = async (line: string) => JSON.parse((await cli(`${line} --json`)).stdout);
+const TABLE = /^ {2}(properties|operations|faults|marks) /gm;
+
+describe('the summary of fuzz', () => {
+  it('has the tables only with -v, and always names what was not checked', async () => {
+    const line = 'fuzz default-faults --seeds 2 -j 0 --no-state';
+    const [short, long] = [(await cli(line)).stdout, (await cli(`${line} -v`)).stdout];
+    expect(short.match(TABLE)).toBeNull();
+    expect(long.match(TABLE)).toHaveLength(4);
+    expect(short).toMatch(/^ {2}exercised +2 runs /m);
+    expect(short).toContain('terms-settle');
+  });
+
+  it('follows each failure with its shrunk form, whose command fails too', async () => {
+    const { stdout } = await cli('fuzz stuck.yaml --seeds 1 -j 0 --no-state --shrink-runs 5');
+    expect(stdout.match(/✗ stuck/g)).toHaveLength(1);
+    const commands = [...stdout.matchAll(/Reproduce +npx splitbrain (.*)/g)].map(([, one]) => one!);
+    expect(commands).toEqual([
+      expect.stringContaining('--seed'),
+      expect.stringContaining('shrunk'),
+    ]);
+    for (const command of commands) expect((await cli(command)).code).toBe(1);
+  });
+
+  it.each(['run stuck.yaml', 'fuzz stuck.yaml --seeds 1 -j 0 --no-state --no-shrink'])(
+    "shows the servers' states for work that never ends: %s",
+    async (line) => {
+      expect((await cli(line)).stdout.match(/Final state of n\d/g)).toHaveLength(3);
+    },
+  );
+
+  it('names an assumption that a run broke, and counts the runs of each scenario', async () => {
+    const line = 'fuzz 3pc-partition showcase --seeds 2 -j 0 --no-state --no-shrink';
+    const exempt = `${line} --set properties={} --set require={}`;
+    const { exemptions } = await readJson(exempt);
+    expect(exemptions).toContainEqual(
+      expect.objectContaining({ scenario: '3pc-partition', property: 'agreement', runs: 2 }),
+    );
+    const { stdout } = await cli(exempt);
+    expect(stdout.replaceAll(/\s+/g, ' ')).toContain(exemptions[0].reason);
+    expect(stdout).toMatch(/^ {2}\d of 2 runs/m);
+  });
+
+  it('rejects -v with --json', async () => {
+    expect((await cli('fuzz showcase -v --json')).code).toBe(64);
+  });
+});
+
+describe('fuzz --bail', () => {
+  const FUZZ = 'fuzz rare.yaml --no-shrink --no-files';
+
+  it('stops at the first failing seed, with any number of workers', async () => {
+    const first = await readJson(`${FUZZ} --seeds 200 --no-state --bail -j 0`);
+    expect(first).toMatchObject({ ended: 'bail', failed: 1, verdict: 'violated' });
+    expect(first.seeds).toBeGreaterThan(1);
+    expect(first.buckets[0].seed).toBe(String(first.seeds));
+    const parallel = await readJson(`${FUZZ} --seeds 200 --no-state --bail -j 3`);
+    expect(parallel.tally).toEqual(first.tally);
+  });
+
+  it('stays stopped when resumed, and continues without the flag', async () => {
+    const line = `${FUZZ} --seeds 30 -j 0 --state bail.jsonl`;
+    const { seeds } = await readJson(`${line} --bail`);
+    expect(await readJson(`${line} --bail --resume`)).toMatchObject({ ended: 'bail', seeds });
+    const rest = await readJson(`${line} --resume`);
+    expect(rest).toMatchObject({ ended: 'complete', resumedSeeds: seeds });
+    expect(rest.tally).toEqual((await readJson(line)).tally);
+  });
+
+  it('stops a shard, which merge reports as unfinished', async () => {
+    const { stdout } = await cli(`${FUZZ} --seeds 400 -j 0 --no-state --bail --shard 1/2 --json`);
+    shop.write('shard.json', stdout);
+    expect(await readJson('merge shard.json')).toMatchObject({
+      verdict: 'violated',
+      unfinished: ['shard.json'],
+    });
+  });
+
+  it('does not report an expected violation as missing, because a later seed may have it', async () => {
+    const line = 'fuzz stuck.yaml --seeds 3 -j 0 --no-state --no-shrink --bail';
+    const { reasons } = await readJson(`${line} --set properties.conservation=violated`);
+    expect(reasons.join()).not.toContain('conservation');
+  });
+});
