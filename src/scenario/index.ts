@@ -22,6 +22,7 @@ export {
   NO_EXCEPTIONS,
   resolvePropertyName,
 } from './checks/property-names.ts';
+export { BROKEN_ASSUMPTION } from './checks/delay-monitor.ts';
 export { SERVER_STATE } from './checks/server-states.ts';
 export { RequirementMonitor } from './checks/requirement-monitor.ts';
 export { SERVICE_OPTION_KEYS } from './compile/check-services.ts';

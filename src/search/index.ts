@@ -18,6 +18,7 @@ export {
   mergeCoverage,
   type CoverageTally,
 } from './campaign/coverage-tally.ts';
+export { listGoals } from './campaign/goal-tally.ts';
 export { listExemptions } from './campaign/exemption-tally.ts';
 export { formatDivergence } from './campaign/divergence.ts';
 export { listHandlers, type HandlerRuns, type HandlerTally } from './campaign/handler-tally.ts';

@@ -7,6 +7,7 @@ import {
   endlessSeeds,
   evaluateCampaign,
   isLimitedToPlan,
+  isSuite,
   listBuckets,
   parseSeedLines,
   parseSeeds,
@@ -255,7 +256,11 @@ async function reportFailures(
   const all: ShrunkBucket[] = [];
   for (const [index, bucket] of listBuckets(result.tally).entries()) {
     show(formatBucket(result, bucket, getStdoutStyle(options)));
-    if (options.verbose === true && result.plan.swarm && index < MAX_PRINTED_CONFIGURATIONS)
+    if (
+      options.verbose === true &&
+      isGenerated(result, bucket) &&
+      index < MAX_PRINTED_CONFIGURATIONS
+    )
       show(await describeConfiguration(result, bucket, background));
     const shrunk =
       shrinks && !background.interrupted && !isStdoutClosed()
@@ -268,6 +273,12 @@ async function reportFailures(
     ]);
   }
   return all;
+}
+
+function isGenerated({ plan, subjects }: CampaignResult, { scenario }: Bucket): boolean {
+  return (
+    plan.swarm || subjects.some(({ document }) => document.name === scenario && isSuite(document))
+  );
 }
 
 function formatShrunk({ shrunk, file, story }: ShrunkBucket, options: FuzzOptions): string[] {

@@ -52,14 +52,17 @@ export function formatBucket(result: CampaignResult, bucket: Bucket, style: Styl
   ];
 }
 
-/** Formats the message of a failure, and the servers' states if it has them. */
+/** Formats the message of a failure, the assumptions that its run broke, and the servers' states. */
 export function formatFailureText({
   sentence,
+  assumptions = [],
   states = [],
-}: Pick<Bucket, 'sentence' | 'states'>): string[] {
+}: Pick<Bucket, 'sentence' | 'assumptions' | 'states'>): string[] {
   return [
     ...wrapMessage(sentence, WIDTH - 2).map((line) => `  ${line}`.trimEnd()),
-    ...states.flatMap((state) => wrapAfterLabel('    - ', visible(state), WIDTH)),
+    ...[...assumptions, ...states].flatMap((text) =>
+      wrapAfterLabel('    - ', visible(text), WIDTH),
+    ),
   ];
 }
 

@@ -11,6 +11,7 @@ import {
 import {
   countRuns,
   listExemptions,
+  listGoals,
   listRoutes,
   type CampaignResult,
   type VerdictCounts,
@@ -114,6 +115,9 @@ function describeExercised({ tally, elapsedMs }: CampaignResult, rows: readonly 
       ? 'no fault with an effect'
       : `${formatCount(sum(faults), 'fault')} of ${formatCount(faults.length, 'kind')}`,
   ];
+  const goals = listGoals(tally).filter(({ runs }) => runs > 0);
+  for (const [goal, counts] of groupBy(goals, (count) => count.goal))
+    parts.push(`${goal} in ${formatCount(sum(counts.map(({ runs }) => runs)), 'run')}`);
   const seconds = (elapsedMs / 1_000).toFixed(1);
   return `${formatCount(tally.runs, 'run')} in ${seconds} s: ${parts.join(', ')}`;
 }

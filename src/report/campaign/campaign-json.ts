@@ -87,6 +87,7 @@ export function serializeCampaign(
       scenario: bucket.scenario,
       sentence: bucket.sentence,
       ...(bucket.states !== undefined && { states: bucket.states }),
+      ...(bucket.assumptions !== undefined && { assumptions: bucket.assumptions }),
       ...(bucket.injected !== undefined && { injected: bucket.injected }),
       hash: bucket.hash,
       events: bucket.events,

@@ -1,4 +1,4 @@
-import type { CampaignResult } from '../../search/index.ts';
+import { isSuite, type CampaignResult } from '../../search/index.ts';
 import { toRunSubject } from '../../scenario/index.ts';
 
 /** Returns the caveats that concern the campaign itself, as opposed to its runs. */
@@ -28,7 +28,9 @@ export function describeReplacedWorkers(count: number): string {
 export function suggestSwarm({ plan, subjects, tally }: CampaignResult): string[] {
   const hasProtocol = subjects.some(({ document, protocols }) => {
     const protocol = protocols[document.protocol];
-    return protocol !== undefined && toRunSubject(protocol).kind === 'protocol';
+    return (
+      !isSuite(document) && protocol !== undefined && toRunSubject(protocol).kind === 'protocol'
+    );
   });
   if (plan.swarm || !hasProtocol || tally.runs === 0) return [];
   return [

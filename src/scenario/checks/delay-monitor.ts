@@ -3,6 +3,9 @@ import type { DelayBound } from '../../protocols/index.ts';
 import type { Message, NodeChange, NodeId, Simulation } from '../../sim/index.ts';
 import { formatDuration } from '../spec/units.ts';
 
+/** The `kind` of a reason that names a bound which the run exceeded. */
+export const BROKEN_ASSUMPTION = 'assumption broken';
+
 /**
  * Finds the bounds on delay that a protocol assumes and a run exceeds.
  * @internal
@@ -52,7 +55,7 @@ export class DelayMonitor {
     for (const node of this.#pausedUs.keys()) this.#checkPause(node);
     return [...this.#broken].map(([{ statement, setting, maxUs }, excess]) =>
       because(
-        'assumption broken',
+        BROKEN_ASSUMPTION,
         fact`Broken assumption: ${statement} Here ${excess}, and ${setting} is ${formatDuration(maxUs)}.`,
       ),
     );

@@ -1,6 +1,7 @@
 import { CONSISTENCIES, factText } from '../../checker/index.ts';
 import {
   ASSERTION_SITE,
+  BROKEN_ASSUMPTION,
   CHECK_NAMES,
   isCheckName,
   isFailure,
@@ -27,6 +28,8 @@ export interface Failure {
   readonly sentence: string;
   /** For a liveness failure, one sentence on the state of each server. */
   readonly states?: readonly string[];
+  /** One sentence on each assumption of the protocol that the run broke. */
+  readonly assumptions?: readonly string[];
   /** The event at which it was detected, or null if it was detected after the run. */
   readonly event: number | null;
   /** False if the failure is that an expected violation did not occur. */
@@ -58,16 +61,18 @@ function toFailures(result: RunResult, properties: RunResult['properties']): Fai
       property: property.name,
       signature: maskSecrets(buildSignature(result, property)),
       sentence: property.sentence,
-      ...findStates(property),
+      ...findContext(property),
       event: property.event,
       violated: property.verdict === 'violated',
     }))
     .sort((a, b) => rank(a) - rank(b));
 }
 
-function findStates({ reasons = [] }: PropertyResult): Pick<Failure, 'states'> {
-  const states = reasons.filter(({ kind }) => kind === SERVER_STATE).map(factText);
-  return states.length === 0 ? {} : { states };
+function findContext({ reasons = [] }: PropertyResult): Pick<Failure, 'states' | 'assumptions'> {
+  const list = (wanted: string): string[] =>
+    reasons.filter(({ kind }) => kind === wanted).map(factText);
+  const [states, assumptions] = [list(SERVER_STATE), list(BROKEN_ASSUMPTION)];
+  return { ...(states.length > 0 && { states }), ...(assumptions.length > 0 && { assumptions }) };
 }
 
 /**

@@ -33,6 +33,8 @@ export interface Bucket {
   sentence: string;
   /** For a liveness failure, one sentence on the state of each server in this run. */
   states?: readonly string[];
+  /** One sentence on each assumption of the protocol that this run broke. */
+  assumptions?: readonly string[];
   /** The faults that this run injected, if it is a planned run, or what it did, if it is an experiment. */
   injected?: string;
 }
@@ -250,7 +252,7 @@ function listCountedProperties({ properties, experiment }: RunResult): readonly 
 function createBucket(
   scenario: string,
   { seed, hash, result }: RunReport,
-  { signature, property, sentence, states }: Failure,
+  { signature, property, sentence, states, assumptions }: Failure,
 ): Bucket {
   const injected = result.experiment?.description ?? describeInjection(result);
   const run = { seed, events: result.events, hash, sentence };
@@ -261,6 +263,7 @@ function createBucket(
     count: 1,
     ...run,
     ...(states !== undefined && { states }),
+    ...(assumptions !== undefined && { assumptions }),
     ...(injected !== null && { injected }),
   };
 }

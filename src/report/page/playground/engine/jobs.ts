@@ -12,6 +12,7 @@ import {
   readSubject,
   shrinkFoundFailure,
   withExplicitFaults,
+  withoutSuiteTag,
   writeScenario,
   type ScenarioDocument,
 } from '../../../../search/index.ts';
@@ -133,7 +134,7 @@ export const JOBS = {
 /** Keeps every check and the claim. The baseline now differs in more than one setting. */
 function markEdited(document: ScenarioDocument): ScenarioDocument {
   const name = `${document.name.replace(/-edited$/, '')}-edited`;
-  return { ...omit(document, 'baseline'), name, edited: true };
+  return { ...omit(withoutSuiteTag(document), 'baseline'), name, edited: true };
 }
 
 function listRequests({ subject, config, script, workload }: Scenario): OperationRequest[] {
