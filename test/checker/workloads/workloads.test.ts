@@ -500,7 +500,7 @@ describe('incomplete information', () => {
     const staleRead = [1, 'read', 'nil', stale] as const;
     const freshRead = [0, 'read', 'nil', fresh] as const;
 
-    it('is a violation if the updates had ended, whoever reads last', () => {
+    it('is a violation if the updates had ended, even if another process reads later', () => {
       expect(check(sequence(update, staleRead, freshRead), { model }).verdict).toBe('violated');
       expect(check(sequence(update, freshRead, staleRead), { model }).verdict).toBe('violated');
     });

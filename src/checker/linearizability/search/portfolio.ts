@@ -26,7 +26,7 @@ export function portfolioSearch(
   const crashed = task.complete.reduce((count, end) => (end === NEVER ? count + 1 : count), 0);
   const base = Math.max(MIN_FIRST_TRY, FIRST_TRY * task.op.length);
   // Crashed operations slow the frontier search down much more than the depth-first search.
-  const extra = Math.min(Math.floor(budget.configurations / 4), base * crashed ** 2);
+  const extra = Math.min(Math.floor(budget.configurations / 4), base * crashed * crashed);
   const tryFirst = Math.min(budget.configurations, base + extra);
   const first = depthFirstSearch(task, { configurations: tryFirst, bytes }, witness);
   if (first.outcome !== 'exhausted') return { ...first, by: 'depth-first' };

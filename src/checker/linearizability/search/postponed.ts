@@ -34,8 +34,10 @@ export class Postponed {
   }
 
   #selectDue(deepest: number): void {
-    const cost = ({ completions, allowance }: Extension): number =>
-      allowance * (deepest - completions + 1) ** 2;
+    const cost = ({ completions, allowance }: Extension): number => {
+      const distance = deepest - completions + 1;
+      return allowance * distance * distance;
+    };
     const all = this.#waiting.concat(this.#due);
     const limit = 2 * all.reduce((least, one) => Math.min(least, cost(one)), Infinity);
     this.#deepest = deepest;

@@ -13,7 +13,7 @@ import {
 /** The members of `checks` that compare the client history with the bank model. */
 export const bankChecks = { model: bankModel, initial: selectBankSettings } as const;
 
-/** What the clients of a protocol without isolation may rely on. */
+/** The guarantee that a protocol without isolation gives its clients. */
 export const balancesExplained: InvariantDefinition = {
   name: 'balances-explained',
   from: 'healed',

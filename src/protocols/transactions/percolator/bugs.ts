@@ -180,7 +180,7 @@ export const bugs: readonly PlantedBug<Parts>[] = [
     id: 'reads-unsynced-commit',
     mutation: 'A read sees the commit of a primary row before it is synced to disk.',
     source: 'a bug that this implementation had',
-    caughtBy: ['linearizable'],
+    caughtBy: ['linearizable', 'conservation', 'audits-add-up'],
     needs: [
       'a read during the sync of a commit',
       'a power loss',
