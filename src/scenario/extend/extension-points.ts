@@ -12,7 +12,7 @@ interface ExtensionPoint<Rules> {
   readonly mechanismChecks: readonly string[];
 }
 
-/** What `extendProtocol` may change in each protocol. */
+/** The parts of each protocol that `extendProtocol` may change. */
 export const EXTENSION_POINTS: {
   readonly [Name in keyof ProtocolRules]: ExtensionPoint<ProtocolRules[Name]>;
 } = {

@@ -13,7 +13,7 @@ interface RaftSnapshot {
   readonly lastIncludedTerm: number;
 }
 
-/** What a leader knows about a member. */
+/** A leader's replication state for one member. */
 interface RaftProgress {
   readonly matchIndex: number;
   readonly nextIndex: number;

@@ -1,0 +1,94 @@
+import { checkSpecification } from './check-specification.ts';
+import { recordRaft } from './record-raft.ts';
+
+const WORKLOAD = 'workload: { mix: { write: 1, read: 1 }, think: [50ms, 200ms] }';
+const createScenario = (lines: string, servers = 3): string =>
+  `topology: { servers: ${servers}, clients: 2 }\nduration: 2s\n${WORKLOAD}\n${lines}`;
+
+const FUZZED = createScenario('faults: default');
+const CLOSE_ELECTIONS = createScenario('config: { electionTimeout: [150ms, 151ms] }');
+const REORDERED = createScenario('network: { reorder: 30%, reorderBy: 200ms, duplicate: 30% }');
+const SLOW_LEADER = createScenario('faults: [{ at: 500ms, kind: stalled-disk, target: leader }]');
+
+/** A heartbeat of term 1 arrives after its sender has restarted and won term 2. */
+const LATE_HEARTBEAT = `
+topology: { servers: [a, b, c], clients: [c1, c2] }
+network: { latency: 2ms }
+duration: 3s
+faults:
+  - { at: 1ms, kind: fire-timer, target: a, timer: election }
+  - { at: 1500ms, kind: message, from: a, to: b, type: AppendEntries, nth: 1, arrives: [1800ms] }
+  - { at: 1600ms, for: 20ms, kind: kill, target: a }
+  - { at: 1630ms, kind: fire-timer, target: a, timer: election }
+  - { at: 1850ms, kind: partition, groups: [[a, c1], [b, c, c2]] }
+script:
+  - { at: 100ms, client: c1, do: write, key: x, value: 1 }
+  - { at: 200ms, client: c2, do: read, key: x }
+  - { at: 2600ms, client: c1, do: read, key: x }`;
+
+checkSpecification({
+  file: 'raft.qnt',
+  invariants: [
+    'electionSafety',
+    'logMatching',
+    'leaderCompleteness',
+    'stateMachineSafety',
+    'readsAreFresh',
+  ],
+  witnesses: ['committedInTwoTerms', 'servedRead'],
+  walks: 10,
+  walkLength: 250,
+  weakenings: [
+    [
+      'two votes in a term',
+      'electionSafety',
+      ['Set(NO_VOTE, candidate).contains(s.memory.votedFor)', 'true'],
+    ],
+    ['a vote for any log', 'leaderCompleteness', ['term > lastTerm(log) or', 'true or']],
+    [
+      'no check of the previous term',
+      'logMatching',
+      ['termAt(log, index) == term\n', 'index <= log.length()\n'],
+    ],
+    ['a commit without a quorum', 'stateMachineSafety', ['isQuorum(holders)', 'true']],
+  ],
+  record: recordRaft,
+  runs: [
+    ...[1, 2, 3, 4, 5].map((seed) => ({ scenario: FUZZED, seed })),
+    { scenario: createScenario('faults: default', 5), seed: 6 },
+    // The scenarios of the planted bugs must be accepted without them.
+    ...[CLOSE_ELECTIONS, REORDERED, SLOW_LEADER].map((scenario) => ({ scenario, seed: 1 })),
+  ],
+  exercised: [
+    ['becomeLeader', 0],
+    ['becomeLeader', 1],
+    ['commitUpTo'],
+    ['serveRead'],
+    ['hasCommitted'],
+  ],
+  bugs: [
+    ['double-vote', 'hasState', CLOSE_ELECTIONS],
+    ['no-up-to-date-check', 'hasState', FUZZED],
+    ['half-is-enough', 'becomeLeader', FUZZED],
+    ['vote-before-sync', 'wasSent', FUZZED],
+    ['leader-resumes-after-restart', 'becomeLeader', FUZZED],
+    ['stale-leader-accepted', 'hasState', FUZZED],
+    ['unconditional-truncation', 'hasState', REORDERED],
+    ['acknowledges-whole-log', 'wasSent', REORDERED],
+    ['commit-regresses', 'hasState', REORDERED],
+    ['ack-before-sync', 'wasSent', FUZZED],
+    ['match-set-at-send', 'commitUpTo', FUZZED],
+    ['leader-counts-unsynced', 'commitUpTo', SLOW_LEADER],
+    ['reply-at-append', 'hasCommitted', FUZZED],
+    ['local-leader-read', 'serveRead', FUZZED],
+    ['read-before-quorum', 'serveRead', FUZZED],
+  ],
+  incident: {
+    bug: 'stale-round-echoed',
+    scenario: LATE_HEARTBEAT,
+    seed: 1,
+    step: 'wasSent',
+    weakening: ['if (isStale) 0 else round', 'round'],
+    invariant: 'readsAreFresh',
+  },
+});
