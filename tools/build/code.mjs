@@ -22,7 +22,7 @@ const CHUNKS = [
   ['sucrase', /node_modules[\\/]sucrase[\\/]/],
   ['typescript', /modules[\\/].*[\\/](?:transpiler|source-map)\.ts$/],
   ['cli-start', /src[\\/](?:cli[\\/]io[\\/](?:output|exit-codes)|report[\\/]package-version)\.ts$/],
-  // What the options share with the simulator, so that a worker does not load the command line.
+  // Modules that the options share with the simulator, so that a worker does not load the command line.
   [
     'shared',
     /src[\\/](?!cli[\\/]).*[\\/](?:model-table|lattice[\\/]consistency|promise-jobs|has-services|seeds|make-folder|loaded-modules|yaml-files|safe-file-name)\.ts$/,

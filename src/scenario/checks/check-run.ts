@@ -320,7 +320,8 @@ function checkRequirements(world: World, history: History): CheckResult | null {
     ),
   ];
   if (first === undefined) return { verdict: 'holds' };
-  if (world.scenario.isEdited === true)
+  // If it is declared, `require` states correct behaviour instead of describing the original run.
+  if (world.scenario.isEdited === true && world.scenario.declared[EXPECTATIONS_MET] === undefined)
     return skip(`the edited run differs from the original: ${first.replace(/\.$/, '')}`);
   const [wrong, ...others] = [first, ...rest].map((line) => fact`${line}`);
   return { verdict: 'violated', ...renderViolation({ kind: EXPECTATIONS_MET, ...wrong! }, others) };

@@ -89,8 +89,8 @@ function checkAnySuccess(
   // afterwards.
   const allCrashed = counts.every(({ invoked, crashed: crashed }) => invoked === crashed);
   if (allCrashed && hasSuccessAfter(history, scenario.durationUs)) return null;
-  // A reader who makes a transaction abort tests that it has no effect. Either the client is told
-  // so, or the reads after the heal show it.
+  // A reader who makes a transaction abort tests that it has no effect. The response shows the
+  // abort, or else the reads after the heal do.
   if (
     scenario.isEdited === true &&
     (history.columns.status.includes(FAIL) || hasSuccessAfter(history, scenario.durationUs))

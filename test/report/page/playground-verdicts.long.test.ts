@@ -26,6 +26,7 @@ const SOURCES = listScenarioFiles().map(({ name, file }) => ({
 const ALWAYS = [
   '3pc-partition',
   'causal-answer-first',
+  'etcd-prefix-collision',
   'failover-loses-writes',
   'kleppmann-gc-pause',
   'zk-herd',
@@ -96,7 +97,7 @@ test('an abort passes, whether the scenario or the reader causes it', () => {
   }
 });
 
-test('a run in which nobody is ever answered is not exercised', () => {
+test('a run in which no client gets a response is not exercised', () => {
   const document = { ...openBundled('playground-2pc').editable, liveness: 'none' };
   const silent = act(open({ document }), 0, (edit) => edit.hold('kill', 0));
   expect(buildHeadline(getHead(silent)).badge).toBe('not exercised');

@@ -90,11 +90,18 @@ describe('fuzz --bail', () => {
   const FUZZ = 'fuzz rare.yaml --no-shrink --no-files';
 
   it('stops at the first failing seed, with any number of workers', async () => {
-    const first = await readJson(`${FUZZ} --seeds 200 --no-state --bail -j 0`);
+    const bail = (from: number, workers: number) =>
+      readJson(`${FUZZ} --seeds ${from}..200 --no-state --bail -j ${workers}`);
+    // Look for a range that starts with passing seeds, so that the workers race.
+    let from = 1;
+    let first = await bail(from, 0);
+    while (first.seeds < 3) {
+      from += first.seeds;
+      first = await bail(from, 0);
+    }
     expect(first).toMatchObject({ ended: 'bail', failed: 1, verdict: 'violated' });
-    expect(first.seeds).toBeGreaterThan(1);
-    expect(first.buckets[0].seed).toBe(String(first.seeds));
-    const parallel = await readJson(`${FUZZ} --seeds 200 --no-state --bail -j 3`);
+    expect(first.buckets[0].seed).toBe(String(from + first.seeds - 1));
+    const parallel = await bail(from, 3);
     expect(parallel.tally).toEqual(first.tally);
   });
 
