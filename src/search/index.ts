@@ -28,11 +28,7 @@ export { isFolder, makeFolder } from './campaign/make-folder.ts';
 export { mergeShards, parseShardResult } from './campaign/merge.ts';
 export { getPercentile, type MetricTally } from './campaign/metric-tally.ts';
 export { listPlanCoverage, type PlanCoverage } from './campaign/plan-tally.ts';
-export {
-  countOrdinaryRuns,
-  listExperimentCoverage,
-  type ExperimentCoverage,
-} from './campaign/experiment-tally.ts';
+export { listExperimentCoverage, type ExperimentCoverage } from './campaign/experiment-tally.ts';
 export { nameRun, resolveStrategy } from './campaign/planned-runs.ts';
 export {
   SeedRunner,

@@ -116,6 +116,8 @@ export class World {
   readonly #clients: Clients;
   readonly #onStart: (() => void)[] = [];
   #ignoresViolations = false;
+  /** Set when the first server starts, because the schedule is drawn after the nodes are added. */
+  #needsOnDemandMarks: boolean | undefined;
 
   constructor(scenario: Scenario, options: WorldOptions) {
     this.scenario = scenario;
@@ -341,8 +343,6 @@ export class World {
     const { scenario, simulation, servers, monitor } = this;
     const { subject, config, bug } = scenario;
     const common = { config, servers, monitor, bug };
-    // The schedule is drawn after the nodes are added, but before they start.
-    let needsMarks: boolean | undefined;
     const isNamed = (mark: string): boolean => isMarkNamed(mark, scenario, this.schedule);
     for (const name of scenario.servers) {
       const host: NodeHost = simulation.addNode(name, (env) =>
@@ -350,7 +350,7 @@ export class World {
           env,
           ...common,
           keyNames: scenario.workload?.keyNames,
-          ...((needsMarks ??= subject.onDemandMarks?.some(isNamed)) && {
+          ...((this.#needsOnDemandMarks ??= subject.onDemandMarks?.some(isNamed)) && {
             markOnDemand: (mark, detail = {}) => {
               if (host.env === env) simulation.observer?.onMark?.(host.id, mark, detail);
             },

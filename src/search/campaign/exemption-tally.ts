@@ -1,4 +1,5 @@
 import type { RunResult } from '../../scenario/index.ts';
+import { compareText } from '../../util/index.ts';
 import { compareSeeds } from './seeds.ts';
 
 /** A property that was violated, but not checked, because the run broke one of its assumptions. */
@@ -33,7 +34,7 @@ export function mergeExemptions(total: ExemptionTally, part: ExemptionTally): vo
 /** Lists the exemptions by scenario and property. */
 export function listExemptions({ exemptions = {} }: ExemptionTally): ExemptionCount[] {
   return Object.keys(exemptions)
-    .sort()
+    .sort(compareText)
     .map((key) => exemptions[key]!);
 }
 

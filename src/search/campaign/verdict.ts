@@ -154,11 +154,23 @@ export function countOutcomes(
     const scenario = name.slice(0, name.indexOf('/'));
     untested.set(scenario, Math.max(runs, untested.get(scenario) ?? 0));
   }
+  const suites = failed === 0 ? listUnexercisedSuites(result) : [];
+  for (const suite of suites) untested.set(suite, countRuns(tally, suite));
   const all = [...untested.values()].reduce((sum, runs) => sum + runs, 0);
   // Faults can explain a route's failures in each single run, but not in all of them.
   const hasFailingRoutes = listCoverageGaps(tally).some(({ isForRoutes }) => isForRoutes);
-  const moved = Math.min(hasFailingRoutes ? passed : vacuous, all);
+  const moved = Math.min(hasFailingRoutes || suites.length > 0 ? passed : vacuous, all);
   return { passed: passed - moved, failed, inconclusive: inconclusive + moved };
+}
+
+/** Lists the suites with a goal that no run reached. */
+function listUnexercisedSuites({ tally, subjects }: Evaluated): string[] {
+  const unreached = listGoals(tally).filter(({ runs }) => runs === 0);
+  return subjects.flatMap(({ document }) =>
+    isSuite(document) && unreached.some(({ scenario }) => scenario === document.name)
+      ? [document.name]
+      : [],
+  );
 }
 
 /** Counts the runs of a scenario that had no violation. */

@@ -1,0 +1,17 @@
+import { expect, test } from 'vitest';
+
+import { countOutcomes, parseSeeds, readSubject, runCampaign } from '../../../src/search/index.ts';
+
+test('the runs of a suite that never reached a goal count as inconclusive', async () => {
+  const text = 'name: short\nprotocol: raft\ntags: [swarm-suite]\nduration: 1s\nfaults: default\n';
+  const result = await runCampaign({
+    subjects: [readSubject(text, 'short.yaml')],
+    seeds: parseSeeds('2'),
+  });
+  const count = (runs: number) =>
+    countOutcomes({ ...result, tally: { ...result.tally, goals: { short: { goal: runs } } } });
+  expect([count(0), count(1)]).toEqual([
+    { passed: 0, failed: 0, inconclusive: 2 },
+    { passed: 2, failed: 0, inconclusive: 0 },
+  ]);
+});
