@@ -24,6 +24,7 @@ export default {
     // Tests run these by path, as programs or as simulated services.
     'test/**/{clients,programs,services,life,visits}/*.{js,mjs}',
     'test/packages/*.sim.js',
+    'test/compat/*/files/*.mjs',
     'test/discovery/projects/*/*.mjs',
     'test/packages/correct/**/*.js',
     'test/experiments/{correct/*.js,*.sim.js}',

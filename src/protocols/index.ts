@@ -38,7 +38,6 @@ export {
   type ConfigContext,
   type ConfigInput,
   type CoreRule,
-  type CoverageGoal,
   type DelayBound,
   type EndedRun,
   type Figure,

@@ -59,8 +59,8 @@ describe('selecting scenarios', () => {
       matchMessage('"herd"'),
       '  zookeeper/zk-herd',
     ]);
-    expect(catchCommandError(() => names('raft')).message).toEqual(
-      matchMessage(/\d+/, 'splitbrain list "raft"'),
+    expect(catchCommandError(() => names('etcd')).message).toEqual(
+      matchMessage(/\d+/, 'splitbrain list "etcd"'),
     );
   });
 

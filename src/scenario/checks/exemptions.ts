@@ -41,7 +41,9 @@ export class Exemptions {
       faults.reports().flatMap(({ kind, effect }) => (effect > 0 ? [kind as string] : [])),
     );
     if (scenario.mayLose === true) kinds.add('messages');
-    const reason = scenario.subject.excuse?.(monitor, property, [...kinds]) ?? null;
+    const { duplicatePpm = 0, reorderPpm = 0 } = scenario.network;
+    const isUnreliable = scenario.mayLose === true || duplicatePpm > 0 || reorderPpm > 0;
+    const reason = scenario.subject.excuse?.(monitor, property, [...kinds], isUnreliable) ?? null;
     return reason !== null && this.#grant(property, reason);
   }
 

@@ -1,6 +1,7 @@
 /** Extra search keywords for each folder of scenarios. */
 export const FAMILY_KEYWORDS: Readonly<Record<string, string>> = {
   commit: 'two-phase commit 2pc xa atomic distributed transaction coordinator participant',
+  core: 'standard suite swarm ci',
   defaults: 'defaults nemesis',
   etcd: 'distributed lock lease',
   load: 'high concurrency overload traffic cache database tiers',

@@ -107,12 +107,10 @@ const NODES = {
   'clock-jump': 2,
 };
 
-const LONG = {
-  late: 2,
-  'late-copy': 4,
+const LONG_ON_SERVERS = { late: 2, 'late-copy': 4, 'long-kill-leader': 1 };
+const LONG_ON_CLIENTS = {
   'late-clients': 2,
   'late-copy-clients': 2,
-  'long-kill-leader': 1,
   'long-isolate-client': 2,
   'long-kill-client': 1,
   'long-pause-client': 2,
@@ -157,11 +155,13 @@ export const NEMESIS_PROFILES: Readonly<Record<string, NemesisProfile>> = {
       'stalled-disk': 1,
       'clock-drift': 1,
       'clock-step': 1,
-      ...LONG,
+      ...LONG_ON_SERVERS,
+      ...LONG_ON_CLIENTS,
     },
     ...DEFAULT_TIMES,
   },
-  nodes: { weights: { ...NODES, ...LONG }, ...DEFAULT_TIMES },
+  // The clients of plain nodes are the test's own code, which random faults spare.
+  nodes: { weights: { ...NODES, ...LONG_ON_SERVERS }, ...DEFAULT_TIMES },
   // The window between two file changes is so short that randomly timed faults rarely hit it.
   services: {
     weights: {

@@ -52,8 +52,14 @@ export interface ProtocolChecks<Config = unknown, Monitor = unknown> {
    * Called when a property is violated. Returns why correct code may violate it in this run, or
    * null to report the violation. `faults` lists the kinds of fault that have taken effect, and
    * includes `messages` if the links are lossy.
+   * @param isUnreliable Whether the links lose, duplicate or reorder messages even after the faults.
    */
-  findExemption?(monitor: Monitor, property: string, faults: readonly string[]): string | null;
+  findExemption?(
+    monitor: Monitor,
+    property: string,
+    faults: readonly string[],
+    isUnreliable?: boolean,
+  ): string | null;
   /** Lists the invariants that were not checked under this configuration. */
   listSkipped?(config: Config, monitor: Monitor): readonly SkippedCheck[];
   /**

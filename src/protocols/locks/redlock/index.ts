@@ -115,7 +115,8 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
   checks: {
     model: 'counter',
     invariants,
-    findExemption: (_monitor, property, faults) => findExemption(property, faults),
+    findExemption: (_monitor, property, faults, isUnreliable) =>
+      findExemption(property, faults, isUnreliable),
     listSkipped,
     listDelayBounds: (config) =>
       listLockDelayBounds(config, { setting: 'ttl', maxUs: config.ttlUs }),

@@ -69,9 +69,15 @@ export const invariants: readonly InvariantDefinition[] = [
 
 /**
  * The validity calculation assumes that clocks stay within the drift margin, so clock faults exempt
- * it. Mutual exclusion is still checked.
+ * it. Mutual exclusion is still checked. Liveness assumes that releases arrive, once and in order.
  */
-export function findExemption(property: string, faults: readonly string[]): string | null {
+export function findExemption(
+  property: string,
+  faults: readonly string[],
+  isUnreliable = false,
+): string | null {
+  if (property === 'liveness' && isUnreliable)
+    return 'RedLock has no bound on recovery while links lose, duplicate or reorder messages: each key that misses its release blocks a server for the ttl, and the retries leave more such keys';
   const clockFaults = faults.filter((kind) => getFaultDefinition(kind as FaultKind).on === 'clock');
   if (clockFaults.length === 0 || property !== 'validity-at-return') return null;
   return `RedLock assumes that clocks stay within its drift margin, and in this run they did not (${clockFaults.join(', ')}; Redis documentation, Distributed Locks with Redis: safety argument)`;

@@ -32,7 +32,7 @@ export const bankModel: Model = trustModel<BankState>({
     const isRight = listBalances(call).every(
       ([account, balance]) => balance >= 0 && balance === getBalance(state, account),
     );
-    return isRight ? state : undefined;
+    return isRight && isComplete(call) ? state : undefined;
   },
   identity: ({ deltas }) => JSON.stringify(deltas),
   isPure: isQuery,
@@ -62,6 +62,13 @@ export function listBalances(call: BankCall): (readonly [account: string, balanc
   if (!isQuery(call) || output === undefined || output === null) return [];
   if (f === 'read') return [[getAccount(call), output as number]];
   return Object.entries(output as Readonly<Record<string, number>>);
+}
+
+/** An audit that returns at all returns every account that it names. */
+function isComplete(call: BankCall): boolean {
+  const { f, input, output } = call;
+  if (f !== 'audit' || output === undefined || output === null) return true;
+  return auditedAccounts(getAccount(call), input).every((name) => Object.hasOwn(output, name));
 }
 
 function getAccount({ key }: BankCall): string {

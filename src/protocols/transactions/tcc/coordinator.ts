@@ -4,7 +4,7 @@ import { type OwnerChanges, groupByOwner } from '../common/bank.ts';
 import { LoggedNode } from '../../kit/logged-node.ts';
 import { RequestDeduplicator } from '../common/request-deduplicator.ts';
 import type { TccConfig } from './config.ts';
-import type { Begin, TccMessage, ToCoordinator, TryReply } from './messages.ts';
+import type { Begin, SecondPhaseReply, TccMessage, ToCoordinator, TryReply } from './messages.ts';
 import type { TccObserver } from './observer.ts';
 import type { CoordinatorRecord, TccOutcome } from './records.ts';
 
@@ -117,7 +117,7 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
         break;
       case 'ConfirmReply':
       case 'CancelReply':
-        if (message.ok) this.#onSecondPhaseReply(from, message.gid, message.type);
+        if (this.isBranchDone(message)) this.#onSecondPhaseReply(from, message.gid, message.type);
         break;
     }
   }
@@ -225,6 +225,14 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
   /** The second phase is retried indefinitely. */
   protected shouldRetry({ attempts }: GlobalTransaction): boolean {
     return attempts < Infinity;
+  }
+
+  /**
+   * Retries have no time limit, so they can outlast the fence row. Confirm follows a successful Try,
+   * and only the rows of completed branches are deleted: a missing row means an earlier success.
+   */
+  protected isBranchDone({ ok, hasNoRow }: SecondPhaseReply): boolean {
+    return ok || hasNoRow === true;
   }
 
   #onSecondPhaseReply(from: NodeId, gid: string, type: 'ConfirmReply' | 'CancelReply'): void {

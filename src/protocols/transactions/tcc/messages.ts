@@ -28,6 +28,8 @@ export interface SecondPhaseReply extends Message {
   readonly type: 'ConfirmReply' | 'CancelReply';
   readonly gid: string;
   readonly ok: boolean;
+  /** Set if the call was rejected because the branch has no fence row. */
+  readonly hasNoRow?: true;
 }
 
 export type ToCoordinator = Begin | TryReply | SecondPhaseReply;

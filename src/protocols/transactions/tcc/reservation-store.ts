@@ -70,7 +70,6 @@ export class ReservationStore {
 
   confirm(gid: string, changes: readonly Change[]): Step {
     const state = this.fence.get(gid);
-    if (state === undefined) return this.confirmWithoutRow();
     if (state === 'confirmed' && this.fencesRepeats()) return DONE;
     if (state !== 'tried' && state !== 'confirmed') return REJECTED;
     this.fence.set(gid, 'confirmed');
@@ -86,14 +85,6 @@ export class ReservationStore {
     this.fence.set(gid, 'cancelled');
     this.release(gid, this.releasable(gid));
     return { ok: true, write: 'cancelled' };
-  }
-
-  /**
-   * Confirm follows a successful Try, and only the rows of completed branches are deleted. So this is
-   * a repetition after the cleanup, for which the coordinator's retries have no time limit.
-   */
-  protected confirmWithoutRow(): Step {
-    return DONE;
   }
 
   /** A Cancel without a Try succeeds without effect and blocks any later Try. */

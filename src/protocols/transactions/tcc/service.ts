@@ -152,11 +152,12 @@ export class Service extends LoggedNode<ServiceRecord> {
       this.env.mark(MARKS[write], { gid });
       this.write({ kind: write, gid, changes });
     }
+    const hasNoRow = call === 'Confirm' && !this.store.fence.has(gid);
     const sendReply = (): void => {
-      this.transmit(from, { type, gid, ok });
+      this.transmit(from, { type, gid, ok, ...(hasNoRow && { hasNoRow }) });
     };
     // A duplicate also waits for the fsync, because the original record may not be durable yet.
-    if (ok) this.beforeReply(sendReply);
+    if (ok || hasNoRow) this.beforeReply(sendReply);
     else sendReply();
   }
 

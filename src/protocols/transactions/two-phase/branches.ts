@@ -169,7 +169,7 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
    * would open them again, and they would vote for rows that have changed since they were read.
    */
   protected isStale({ generation }: Work): boolean {
-    return generation !== this.generation;
+    return generation < this.generation;
   }
 
   /**

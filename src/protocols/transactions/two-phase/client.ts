@@ -1,4 +1,4 @@
-import type { NodeId, Task } from '../../../sim/index.ts';
+import type { CallResult, NodeId, Task } from '../../../sim/index.ts';
 import { callWithRetry, NO_RESPONSE } from '../../kit/call-with-retry.ts';
 import { FIRST_GENERATION } from '../../kit/logged-node.ts';
 import type {
@@ -57,16 +57,29 @@ export class CommitClient implements ClientProgram {
     const giveUpUs = env.monotonicUs() + config.operationTimeoutUs;
     const firstGeneration = this.#generation;
     let reply: BeginReply | null = null;
+    let type: Begin['type'] = 'Begin';
+    let suffix = '';
     while (reply === null && env.monotonicUs() < giveUpUs) {
-      const [request, generation] = [this.requestId(token), this.#generation];
-      const begin: Begin = { type: 'Begin', request, generation, changes, reads };
-      const result = yield* env.call<Response>(coordinator, begin, config.attemptTimeoutUs);
+      const [request, generation] = [this.requestId(token) + suffix, this.#generation];
+      const begin: Begin = { type, request, generation, changes, reads };
+      const result: CallResult<Response> = yield* env.call<Response>(
+        coordinator,
+        begin,
+        config.attemptTimeoutUs,
+      );
+      type = result.ok ? 'Resume' : 'Begin';
       if (!result.ok) continue;
       if (result.message.type === 'Restarted') this.#generation = result.message.generation;
+      else if (reads.length > 0 && this.mustReadAgain(result.message)) suffix += '+';
       else reply = result.message;
     }
     const isFinal = changes.length === 0 || this.isAbortFinal(firstGeneration);
     this.context.complete(token, toOutcome(reply, isFinal, f, value));
+  }
+
+  /** The coordinator remembers that an audit committed, but not what it read. */
+  protected mustReadAgain({ outcome, amounts }: BeginReply): boolean {
+    return outcome === 'commit' && Object.keys(amounts).length === 0;
   }
 
   /**

@@ -37,6 +37,7 @@ export class Coordinator extends Decisions {
     const message = received as ToCoordinator;
     switch (message.type) {
       case 'Begin':
+      case 'Resume':
         this.begin(from, message, replyTo);
         break;
       case 'WorkReply':
@@ -99,7 +100,7 @@ export class Coordinator extends Decisions {
 
   /** A request for an earlier generation may have been aborted before the restart. */
   protected isStale({ generation }: Begin): boolean {
-    return generation !== this.generation;
+    return generation < this.generation;
   }
 
   protected begin(from: NodeId, message: Begin, replyTo: number): void {
@@ -160,7 +161,9 @@ export class Coordinator extends Decisions {
       this.workedLate(from, gid);
       return;
     }
-    if (transaction.state !== 'working' || transaction.generations.get(from) !== generation) return;
+    if (transaction.state !== 'working' || !transaction.participants.includes(from)) return;
+    // The work was sent again after a restart, so this reply is for a branch that no longer exists.
+    if (generation < transaction.generations.get(from)!) return;
     if (status === 'done') {
       this.replyToClients(transaction, 'commit', '');
       this.transactions.delete(gid);

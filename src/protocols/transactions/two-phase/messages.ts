@@ -7,7 +7,8 @@ import type { Outcome, XaCode } from './xa.ts';
  * across retries.
  */
 export interface Begin extends Message {
-  readonly type: 'Begin';
+  /** `Resume` answers `Restarted`, so that each `Begin` is one attempt of the client. */
+  readonly type: 'Begin' | 'Resume';
   readonly request: string;
   /** The generation of the coordinator, as far as the client knows. */
   readonly generation: number;
@@ -152,6 +153,7 @@ export const messageTypes: readonly CommitMessage['type'][] = [
   'Recover',
   'RecoverReply',
   'Restarted',
+  'Resume',
 ];
 
 /**

@@ -235,28 +235,31 @@ export class Participant extends Branches {
     } else if (branch?.state === 'prepared') {
       // The commit record is being synced, and the reply will follow.
       return;
-    } else if (branch?.state === 'ended' && this.config.lastResource) {
-      this.#commitAsLast(from, branch);
+    } else if (branch?.state === 'ended') {
+      this.#commitInOnePhase(from, branch);
       return;
     } else if (branch !== undefined) {
-      const { request, changes, rows } = branch;
-      outcome = branch.state === 'ended' ? 'commit' : 'abort';
-      code = outcome === 'commit' ? XA.OK : XA.RBROLLBACK;
-      if (outcome === 'commit')
-        this.log.append({ kind: 'onePhase', gid, request, changes, rows, peers: [] });
-      else this.log.append({ kind: 'abort', gid });
+      outcome = 'abort';
+      code = XA.RBROLLBACK;
+      this.log.append({ kind: 'abort', gid });
       this.resolve(gid, outcome, false);
     }
     this.#acknowledge(from, gid, outcome, code);
   }
 
-  /** This record decides the whole transaction, so nothing is applied before it is durable. */
-  #commitAsLast(from: NodeId, { gid, request, changes, rows }: Branch): void {
+  #commitInOnePhase(from: NodeId, { gid, request, changes, rows }: Branch): void {
     this.manager.prepare(gid, false);
     this.log.append({ kind: 'onePhase', gid, request, changes, rows, peers: [] });
+    this.applyWhenDurable(gid, () => {
+      this.transmit(from, { type: 'Ack', gid, outcome: 'commit', code: XA.OK });
+    });
+  }
+
+  /** The record of a one-phase commit is the decision, so nobody may see its effect any earlier. */
+  protected applyWhenDurable(gid: string, then: () => void): void {
     this.log.force(() => {
       this.resolve(gid, 'commit', false);
-      this.transmit(from, { type: 'Ack', gid, outcome: 'commit', code: XA.OK });
+      then();
     });
   }
 

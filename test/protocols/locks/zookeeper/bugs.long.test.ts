@@ -48,7 +48,8 @@ const WHERE: Readonly<Record<string, readonly [string, number]>> = {
   'sessions-not-taken-over': ['zk-faults', 100],
 };
 
-it.each(zookeeper.bugs.map(({ id }) => id))(
+// `late-messages.test.ts` has the scripts of the others.
+it.each(zookeeper.bugs.filter(({ setup }) => !setup?.byScript).map(({ id }) => id))(
   '%s is caught by one of its caughtBy properties',
   (bug) => {
     const [file, seeds] = WHERE[bug] ?? [undefined, 1];

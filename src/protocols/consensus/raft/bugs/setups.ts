@@ -95,9 +95,21 @@ export const setups: Readonly<Record<string, BugSetup>> = {
   // Healing every server hides this bug, so its scenario heals only a quorum core.
   'commit-needs-everyone': { byScript: true },
   'rejection-is-failure': {
-    config: { operationTimeout: '100ms' },
+    byScript: true,
+    servers: 3,
+    config: { operationTimeout: '200ms', attemptTimeout: '100ms', checkQuorum: true },
     faults: [
-      { id: 'copies', at: '0s', kind: 'late', from: 'clients', duplicate: '100%', delay: '200ms' },
+      { id: 'no-leader', at: '500ms', for: '800ms', kind: 'messages', drop: '100%' },
+      {
+        id: 'copies',
+        at: '1100ms',
+        for: '200ms',
+        kind: 'late',
+        from: 'clients',
+        duplicate: '100%',
+        delay: ['200ms', '600ms'],
+      },
+      { id: 'idle', at: '1300ms', for: '600ms', kind: 'pause', target: 'clients' },
     ],
   },
   'stale-round-echoed': { byScript: true },

@@ -113,9 +113,6 @@ class DuplicatedForward extends ZookeeperServer {
   }
 }
 
-const SHORT_SESSION = { tick: '200ms', sessionTimeout: '2s', fence: 'czxid' };
-const LATE_REQUESTS = { id: 'late', at: '0s', kind: 'late', from: 'clients', mayMiss: true };
-
 export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
   {
     id: 'watches-not-restored',
@@ -226,19 +223,7 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     needs: ['a late create', 'a reconnection', 'an election, or a late copy of Connect'],
     rarity: 'hard',
     classes: { server: UnfencedWrites },
-    setup: {
-      config: SHORT_SESSION,
-      faults: [
-        { ...LATE_REQUESTS, types: ['Write'], reorder: '30%', delay: ['1s', '3s'] },
-        {
-          ...LATE_REQUESTS,
-          id: 'copies',
-          types: ['Connect'],
-          duplicate: '100%',
-          delay: ['1s', '3s'],
-        },
-      ],
-    },
+    setup: { byScript: true },
   },
   {
     id: 'connection-reopened',
@@ -249,18 +234,6 @@ export const serviceBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     needs: ['a restart of a server', 'late copies of the requests'],
     rarity: 'hard',
     classes: { server: ConnectionReopened },
-    setup: {
-      config: SHORT_SESSION,
-      faults: [
-        { ...LATE_REQUESTS, duplicate: '100%', delay: ['0s', '2s'] },
-        ...['1500ms', '2500ms', '3500ms'].map((at) => ({
-          id: `restart-${at}`,
-          at,
-          kind: 'kill',
-          target: 'random 2',
-          for: '10ms',
-        })),
-      ],
-    },
+    setup: { byScript: true },
   },
 ];

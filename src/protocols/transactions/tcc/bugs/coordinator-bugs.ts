@@ -3,6 +3,7 @@
 
 import type { NodeId } from '../../../../sim/index.ts';
 import { type GlobalTransaction, TccCoordinator } from '../coordinator.ts';
+import type { SecondPhaseReply } from '../messages.ts';
 import type { ServerClasses } from '../node.ts';
 import type { TccOutcome } from '../records.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
@@ -50,6 +51,12 @@ class TriesBeforeRegistration extends TccCoordinator {
   protected override afterRegistration(then: () => void): void {
     then();
     super.afterRegistration(() => undefined);
+  }
+}
+
+class ConfirmNeedsRow extends TccCoordinator {
+  protected override isBranchDone({ ok }: SecondPhaseReply): boolean {
+    return ok;
   }
 }
 
@@ -108,5 +115,15 @@ export const coordinatorBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['nothing; a crash exposes it'],
     rarity: 'easy',
     classes: { coordinator: TriesBeforeRegistration },
+  },
+  {
+    id: 'confirm-needs-fence-row',
+    mutation: 'A Confirm is retried for ever once the service has deleted its fence row.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['every-transaction-ends'],
+    needs: ['a lost reply to Confirm', 'an outage that is longer than fenceRetention'],
+    rarity: 'medium',
+    classes: { coordinator: ConfirmNeedsRow },
+    setup: { config: { tryTimeout: '40ms', fenceRetention: '500ms', messageLifetime: '400ms' } },
   },
 ];

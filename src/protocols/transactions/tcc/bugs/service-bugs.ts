@@ -15,12 +15,6 @@ class ForgetfulFence extends Service {
   }
 }
 
-class ConfirmNeedsRow extends ReservationStore {
-  protected override confirmWithoutRow(): Step {
-    return { ok: false, write: null };
-  }
-}
-
 class ReservationExpires extends Service {
   protected override write(record: ServiceRecord): void {
     super.write(record);
@@ -114,16 +108,6 @@ export const serviceBugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a Try or a duplicate that arrives after the cleanup'],
     rarity: 'hard',
     classes: { service: ForgetfulFence },
-  },
-  {
-    id: 'confirm-needs-fence-row',
-    mutation: 'A repeated Confirm is rejected once its fence row has been deleted.',
-    source: 'a bug that this implementation had',
-    caughtBy: ['every-transaction-ends'],
-    needs: ['a lost reply to Confirm', 'an outage that is longer than fenceRetention'],
-    rarity: 'medium',
-    classes: { service: withStore(ConfirmNeedsRow) },
-    setup: { config: { tryTimeout: '40ms', fenceRetention: '500ms', messageLifetime: '400ms' } },
   },
   {
     id: 'reservation-expires',

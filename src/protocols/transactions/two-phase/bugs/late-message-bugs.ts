@@ -28,9 +28,25 @@ class EveryAbortIsFinal extends CommitClient {
   }
 }
 
+class EmptyAuditAccepted extends CommitClient {
+  protected override mustReadAgain(): boolean {
+    return false;
+  }
+}
+
+class AppliesBeforeSync extends Participant {
+  protected override applyWhenDurable(gid: string, then: () => void): void {
+    this.resolve(gid, 'commit', false);
+    this.log.force(then);
+  }
+}
+
+const COPIES = { id: 'copies', at: '0s', kind: 'late', duplicate: '100%' };
+const LATE_BEGIN = { ...COPIES, from: 'clients', types: ['Begin'], delay: '500ms' };
+const RESTART = { kind: 'kill', for: '5ms', mayMiss: true };
 const SOURCE = 'a bug that this implementation had';
 
-/** Bugs in which a node has forgotten a request while a copy of it can still arrive. */
+/** Bugs in which a node has forgotten a request while a copy of it can still arrive, or a result. */
 export const lateMessageBugs: readonly PlantedBug<CommitClasses>[] = [
   {
     id: 'abort-forgotten',
@@ -40,6 +56,7 @@ export const lateMessageBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['a request that arrives after its retry or its copy was aborted'],
     rarity: 'medium',
     classes: { coordinator: AbortForgotten },
+    setup: { faults: [LATE_BEGIN] },
   },
   {
     id: 'request-outlives-restart',
@@ -49,6 +66,17 @@ export const lateMessageBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['an abort', 'a restart of the coordinator', 'a late copy of the request'],
     rarity: 'hard',
     classes: { coordinator: RequestOutlivesRestart },
+    setup: {
+      faults: [
+        LATE_BEGIN,
+        ...['1s', '2s', '3s'].map((at) => ({
+          id: `restart-${at}`,
+          at,
+          target: 'coordinator',
+          ...RESTART,
+        })),
+      ],
+    },
   },
   {
     id: 'work-outlives-restart',
@@ -58,6 +86,17 @@ export const lateMessageBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['a restart of a participant before it votes', 'a late copy of the work'],
     rarity: 'hard',
     classes: { participant: WorkOutlivesRestart },
+    setup: {
+      faults: [
+        { ...COPIES, types: ['Work', 'Prepare'], delay: ['0s', '50ms'] },
+        ...[1, 9, 17].map((nth) => ({
+          id: `restart-${nth}`,
+          when: { message: 'Prepare', on: 'sent', nth },
+          target: 'participants',
+          ...RESTART,
+        })),
+      ],
+    },
   },
   {
     id: 'every-abort-is-final',
@@ -68,6 +107,63 @@ export const lateMessageBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['a one-phase commit', 'a restart of the coordinator', 'a retry that aborts'],
     rarity: 'hard',
     classes: { client: EveryAbortIsFinal },
-    setup: { servers: 2, config: { txTimeout: '200ms' } },
+    setup: {
+      serverNames: ['tm', 'rm'],
+      config: { txTimeout: '200ms' },
+      faults: [
+        {
+          id: 'restart',
+          when: { message: 'OnePhase', on: 'delivered', nth: 3 },
+          target: 'tm',
+          ...RESTART,
+        },
+        {
+          id: 'cut',
+          when: { fault: 'restart', is: 'started' },
+          kind: 'isolate',
+          target: 'rm',
+          for: '1s',
+          mayMiss: true,
+        },
+      ],
+    },
+  },
+  {
+    id: 'empty-audit-accepted',
+    mutation: 'A client accepts the response to a repeated audit, which has no balances.',
+    source: SOURCE,
+    caughtBy: ['linearizable'],
+    needs: ['a lost response to an audit'],
+    rarity: 'easy',
+    classes: { client: EmptyAuditAccepted },
+    setup: {
+      faults: [
+        {
+          id: 'lost',
+          at: '0s',
+          kind: 'messages',
+          to: 'clients',
+          types: ['BeginReply'],
+          drop: '30%',
+        },
+      ],
+    },
+  },
+  {
+    id: 'one-phase-visible-early',
+    mutation: 'A one-phase commit releases its locks before its record is durable.',
+    source: SOURCE,
+    caughtBy: ['linearizable'],
+    needs: ['a read just after a one-phase commit', 'a power loss'],
+    rarity: 'hard',
+    classes: { participant: AppliesBeforeSync },
+    setup: {
+      serverNames: ['tm', 'rm'],
+      config: { operationTimeout: '500ms' },
+      faults: [
+        { id: 'stall', at: '500ms', for: '100ms', kind: 'stalled-disk', target: 'rm' },
+        { id: 'off', at: '590ms', for: '1s', kind: 'power-loss', target: 'rm' },
+      ],
+    },
   },
 ];

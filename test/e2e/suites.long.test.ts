@@ -1,0 +1,77 @@
+import { mkdirSync, readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+
+import { Workshop } from './cli.ts';
+
+const workshop = new Workshop();
+afterAll(() => {
+  workshop.remove();
+});
+
+const QUIET = '--no-shrink --no-state --no-files -j 0 --json';
+
+async function runJson(line: string) {
+  const { code, stdout } = await workshop.cli(line.split(' '));
+  return { code, ...JSON.parse(stdout) };
+}
+
+it('`core` runs the five suites, also beside a source folder of that name', async () => {
+  mkdirSync(join(workshop.folder, 'core'));
+  const { code, tally } = await runJson(`fuzz core --seeds 20 ${QUIET}`);
+  expect(code).toBe(0);
+  expect(Object.keys(tally.goals).sort()).toEqual(['2pc', 'raft', 'redlock', 'tcc', 'zookeeper']);
+  for (const suite of ['2pc', 'raft', 'redlock', 'zookeeper'])
+    for (const level of ['linearizable', 'sequential', 'causal'])
+      expect(tally.verdicts[`${suite}/${level}`].holds).toBeGreaterThan(0);
+});
+
+it.each([
+  ['raft', 'stale-round-echoed'],
+  ['2pc', 'abort-forgotten'],
+  ['2pc', 'work-outlives-restart'],
+  ['tcc', 'confirm-needs-fence-row'],
+])('`fuzz %s` finds %s, and `run` and `replay` repeat that seed', async (suite, bug) => {
+  const target = `${suite} --set bug=${bug}`;
+  const { code, buckets } = await runJson(`fuzz ${target} --seeds 1000 --bail ${QUIET}`);
+  expect(code).toBe(1);
+  for (const command of ['run --no-files', 'replay']) {
+    const { runs } = await runJson(`${command} ${target} --seed ${buckets[0].seed} --json`);
+    expect(runs[0].hash).toBe(buckets[0].hash);
+  }
+});
+
+it('`fuzz zookeeper` finds a client that ignores the loss of its session', () => {
+  workshop.write(
+    'never-loses.mjs',
+    `import { extendProtocol } from 'splitbrain';
+export const neverLoses = extendProtocol('zookeeper', {
+  name: 'never-loses',
+  subclass: (Lock) => class extends Lock { losesLock() { return false; } },
+});`,
+  );
+  const line = `fuzz zookeeper --protocol never-loses.mjs --set protocol=never-loses --seeds 200 --bail ${QUIET}`;
+  const { buckets } = JSON.parse(workshop.spawned(line.split(' ')).stdout);
+  expect(buckets[0].property).toMatch(/belief/);
+});
+
+it('a suite in which no lock expires is not exercised, and another scenario misses a goal', async () => {
+  const suite = await runJson(`fuzz redlock --set config.ttl=1m --seeds 5 ${QUIET}`);
+  expect([suite.code, suite.tally.failed]).toEqual([2, 0]);
+  expect(suite.reasons).toEqual([expect.stringContaining('expired lock')]);
+  const other = await runJson(`fuzz zookeeper-defaults --seeds 5 ${QUIET}`);
+  expect(other.code).toBe(0);
+  expect(JSON.stringify(other.coverage)).toContain('expired lock');
+});
+
+it.each([
+  ['config.presume=nothing', /presume: nothing/],
+  ['topology.servers=6', /servers: 6/],
+])('a suite keeps --set %s in every run', async (change, pattern) => {
+  for (const seed of [1, 2, 3, 4]) {
+    await workshop.cli(`run 2pc --set ${change} --seed ${seed}`.split(' '));
+    const runs = join(workshop.folder, '.splitbrain', 'runs');
+    const folder = resolve(runs, readFileSync(join(runs, 'last'), 'utf8').trim());
+    expect(JSON.parse(readFileSync(join(folder, 'run.json'), 'utf8')).scenarioText).toMatch(pattern);
+  }
+});

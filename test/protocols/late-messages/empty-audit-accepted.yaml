@@ -1,0 +1,8 @@
+name: empty-audit
+protocol: commit
+topology: { servers: [tm, rm1, rm2], clients: [c1] }
+duration: 3s
+script:
+  - { id: look, at: 200ms, client: c1, do: audit, key: x, value: [x, y] }
+faults:
+  - { id: lost, at: 0s, kind: message, from: tm, to: c1, type: BeginReply, nth: 1, arrives: [] }
