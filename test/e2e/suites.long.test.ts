@@ -1,5 +1,4 @@
 import { mkdirSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 
 import { Workshop } from './cli.ts';
@@ -17,7 +16,7 @@ async function runJson(line: string) {
 }
 
 it('`core` runs the five suites, also beside a source folder of that name', async () => {
-  mkdirSync(join(workshop.folder, 'core'));
+  mkdirSync(workshop.path('core'));
   const { code, tally } = await runJson(`fuzz core --seeds 20 ${QUIET}`);
   expect(code).toBe(0);
   expect(Object.keys(tally.goals).sort()).toEqual(['2pc', 'raft', 'redlock', 'tcc', 'zookeeper']);
@@ -70,8 +69,8 @@ it.each([
 ])('a suite keeps --set %s in every run', async (change, pattern) => {
   for (const seed of [1, 2, 3, 4]) {
     await workshop.cli(`run 2pc --set ${change} --seed ${seed}`.split(' '));
-    const runs = join(workshop.folder, '.splitbrain', 'runs');
-    const folder = resolve(runs, readFileSync(join(runs, 'last'), 'utf8').trim());
-    expect(JSON.parse(readFileSync(join(folder, 'run.json'), 'utf8')).scenarioText).toMatch(pattern);
+    const folder = readFileSync(workshop.path('.splitbrain', 'runs', 'last'), 'utf8').trim();
+    const record = JSON.parse(readFileSync(workshop.path(folder, 'run.json'), 'utf8'));
+    expect(record.scenarioText).toMatch(pattern);
   }
 });

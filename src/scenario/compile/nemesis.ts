@@ -20,8 +20,18 @@ export function omitUntolerated(
   weights: NemesisProfile['weights'],
   untolerated: readonly string[],
 ): NemesisProfile['weights'] {
-  const rest = Object.entries(weights).filter(([kind]) => !untolerated.includes(kind));
+  const rest = Object.entries(weights).filter(
+    ([kind]) => ![kind, toShortKind(kind)].some((name) => untolerated.includes(name)),
+  );
   return rest.length === 0 ? weights : Object.fromEntries(rest);
+}
+
+/** A protocol that does not tolerate `duplicate` or `kill-leader` does not tolerate the long form. */
+function toShortKind(kind: string): string {
+  return kind
+    .replace(/^long-/, '')
+    .replace(/^late-copy/, 'duplicate')
+    .replace(/^late/, 'reorder');
 }
 
 /** Compiles the profile of random faults: a name, or a mapping that changes one. */

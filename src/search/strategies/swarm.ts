@@ -59,7 +59,6 @@ export function swarmDocument({ document, protocols }: Subject, seed: string): S
   const protocol = protocols[document.protocol];
   const shape = streams('shape');
   const focus = pickFocus(protocol?.campaign, streams('focus'));
-  const untolerated = listUntoleratedKinds(document, protocol);
   const { variants = [], suiteVariants = [] } = protocol?.campaign ?? {};
   const configStream = streams('config');
   const fragments = [
@@ -73,6 +72,7 @@ export function swarmDocument({ document, protocols }: Subject, seed: string): S
   const isSmallest = edges.chance(SMALLEST_TOPOLOGY_PPM);
   const hasSlowDisks = edges.chance(isSmallest ? 500_000 : 50_000);
   const topology = swarmTopology(document, config, protocol, shape, isSmallest ? 1 : null);
+  const untolerated = listUntoleratedKinds({ ...document, config, topology }, protocol);
   const omitted = [...untolerated, ...listImpossibleKinds(topology, config, protocol)];
   const nemesis = swarmNemesis(document, omitted, streams, focus?.kinds ?? null);
   const network = swarmNetwork(document, shape);

@@ -115,8 +115,7 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
   checks: {
     model: 'counter',
     invariants,
-    findExemption: (_monitor, property, faults, isUnreliable) =>
-      findExemption(property, faults, isUnreliable),
+    findExemption,
     listSkipped,
     listDelayBounds: (config) =>
       listLockDelayBounds(config, { setting: 'ttl', maxUs: config.ttlUs }),

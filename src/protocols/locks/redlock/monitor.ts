@@ -61,6 +61,8 @@ export class RedlockMonitor implements RedisObserver {
   readonly expiryWindow: ExpiryWindow;
   /** True once a server has expired a lock whose holder had neither released it nor crashed. */
   hasExpiredLock = false;
+  /** True if the latest grant that ended too early was that of a crashed client. */
+  hasReplacedDeadHolder = false;
   readonly #nowUs: () => number;
   readonly #nameOf: (id: NodeId) => string;
   readonly #report: ReportViolation;
@@ -402,6 +404,7 @@ export class RedlockMonitor implements RedisObserver {
 
   #reportOverlap(other: GrantRecord, grant: Grant): void {
     const leftUs = this.#validUntilUs(other) - this.#nowUs();
+    this.hasReplacedDeadHolder = this.#attempts.get(other.value)!.died !== null;
     this.#report(
       createViolation(
         'mutual-exclusion-grant',

@@ -63,6 +63,9 @@ export class ZookeeperMonitor {
   readonly releaseLog = new ReleaseLog();
   /** True once the end of a session has deleted the znode of a holder that had not crashed. */
   hasExpiredLock = false;
+  /** True if such a holder could not know, because a server had just confirmed its session. */
+  hasSurprisedHolder = false;
+  readonly clientSessions = new Map<NodeId, { isConfirmed(session: number): boolean }>();
   readonly #nowUs: () => number;
   readonly #report: ReportViolation;
   readonly #tree: ZnodeTree;
@@ -129,13 +132,20 @@ export class ZookeeperMonitor {
           this.#czxids.delete(path);
           const grantId = createGrantId(path, czxid);
           this.#goneUs.set(grantId, this.#nowUs());
-          const wasHeld = this.#holders.delete(grantId);
-          this.hasExpiredLock ||= wasHeld && txn.op === 'closeSession';
+          this.#endGrant(grantId, txn);
           this.releaseLog.deleted(grantId, zxidOf(entry), this.#nowUs());
         }
       }
     }
     if (txn.op === 'closeSession') this.#checkClosed(txn.session, tree);
+  }
+
+  #endGrant(grantId: string, txn: Txn): void {
+    const holder = this.#holders.get(grantId);
+    this.#holders.delete(grantId);
+    if (holder === undefined || txn.op !== 'closeSession') return;
+    this.hasExpiredLock = true;
+    this.hasSurprisedHolder ||= this.clientSessions.get(holder)!.isConfirmed(txn.session);
   }
 
   #checkClosed(session: number, tree: ZnodeTree): void {
