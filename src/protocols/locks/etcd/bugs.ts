@@ -1,6 +1,7 @@
 import type { BugSetup, PlantedBug } from '../../kit/protocol.ts';
 import { LeaseLock } from './lock.ts';
 import { EtcdServer } from './server.ts';
+import type { Compare } from './store.ts';
 import { PROPERTY_ALIASES } from '../../../util/index.ts';
 
 /** The classes that planted bugs may replace. */
@@ -32,6 +33,18 @@ class KeepAliveOutlivesWorker extends LeaseLock {
 class ReleaseDeletesBlindly extends LeaseLock {
   protected override deleteWhen(): [] {
     return [];
+  }
+}
+
+class EnqueueNotFenced extends LeaseLock {
+  protected override enqueueWhen(path: string): readonly Compare[] {
+    return [{ key: path, createRevision: 0 }];
+  }
+}
+
+class GivesUpWithoutWithdrawing extends LeaseLock {
+  protected override withdrawsOnGiveUp(): boolean {
+    return false;
   }
 }
 
@@ -157,5 +170,51 @@ export const bugs: readonly PlantedBug<EtcdClasses>[] = [
     rarity: 'easy',
     classes: { server: HolderMayReturn },
     setup: slowHolder,
+  },
+  {
+    id: 'enqueue-not-fenced',
+    mutation: 'lets a late request to join the queue recreate a released key',
+    source: 'a bug that this implementation had',
+    caughtBy: ['no-abandoned-key'],
+    needs: ['a request that is retried, and arrives after the release'],
+    rarity: 'medium',
+    classes: { lock: EnqueueNotFenced },
+    setup: {
+      config: { ttl: '6s' },
+      faults: [
+        {
+          id: 'late',
+          at: '1s',
+          kind: 'late',
+          from: 'clients',
+          types: ['Propose'],
+          reorder: '10%',
+          delay: '1s',
+        },
+      ],
+    },
+  },
+  {
+    id: 'gives-up-without-withdrawing',
+    mutation: 'gives up after a request to join the queue has timed out, and leaves its key behind',
+    source: 'a bug that this implementation had',
+    caughtBy: ['no-abandoned-key'],
+    needs: ['a request that arrives after the acquire timeout'],
+    rarity: 'medium',
+    classes: { lock: GivesUpWithoutWithdrawing },
+    setup: {
+      config: { ttl: '6s', acquireTimeout: '500ms' },
+      faults: [
+        {
+          id: 'late',
+          at: '1s',
+          kind: 'late',
+          from: 'clients',
+          types: ['Propose'],
+          reorder: '30%',
+          delay: '1s',
+        },
+      ],
+    },
   },
 ];

@@ -15,6 +15,11 @@ export const invariants: readonly InvariantDefinition[] = [
     source: 'etcd-io/etcd#11456; Jepsen, etcd 3.4.3',
   },
   {
+    name: 'no-abandoned-key',
+    statement: 'The key of a client that has left the queue is not created until it joins again.',
+    source: 'derived: a key without a contender blocks the lock while its lease is renewed',
+  },
+  {
     name: 'lock-delay',
     statement:
       "After a holder's lease expires, no other client acquires the lock until the holder releases it or the lock-delay has passed on a server's clock.",

@@ -4,7 +4,7 @@ import type { EtcdConfig } from './config.ts';
 import { createLeaseDeadline, type LeaseDeadline } from './lease-deadline.ts';
 import type { EtcdMessage, EtcdReply } from './messages.ts';
 import type { EtcdMonitor } from './monitor.ts';
-import type { Change, Compare, KeyValue, Operation, Outcome } from './store.ts';
+import type { Change, Compare, FieldCompare, KeyValue, Operation, Outcome } from './store.ts';
 
 /** The pause before a retry, in µs. */
 const RETRY_US = 20_000;
@@ -15,6 +15,8 @@ class Requests {
   readonly #servers: readonly NodeId[];
   readonly #timeoutUs: number;
   #server: number;
+  /** The highest store revision in any response. */
+  revision = 0;
 
   constructor(env: NodeEnv, servers: readonly NodeId[], timeoutUs: number) {
     this.#env = env;
@@ -29,6 +31,7 @@ class Requests {
   *propose(change: Change): Task<Outcome | null> {
     const reply = this.#takeReply(yield* this.#send({ type: 'Propose', change }, this.#timeoutUs));
     if (reply === null) yield* this.#env.sleep(RETRY_US);
+    this.revision = Math.max(this.revision, reply?.outcome?.revision ?? 0);
     return reply?.outcome ?? null;
   }
 
@@ -79,6 +82,8 @@ export class LeaseLock implements LockService<EtcdLock> {
   readonly #requests: Requests;
   readonly #leaseDeadline: LeaseDeadline;
   readonly #monitor: EtcdMonitor | null;
+  /** The key that this client writes whenever it leaves a queue. */
+  readonly #fence: string;
   readonly #locks = new Set<EtcdLock>();
   /** The id of the current lease, or 0 if there is none. */
   #lease = 0;
@@ -96,6 +101,7 @@ export class LeaseLock implements LockService<EtcdLock> {
     this.#requests = new Requests(env, servers.slice(0, -1), config.requestTimeoutUs);
     this.#leaseDeadline = createLeaseDeadline(config.leaseCounted, config.ttlUs);
     this.#monitor = monitor;
+    this.#fence = `fence/${env.name}`;
   }
 
   start(): void {
@@ -158,6 +164,19 @@ export class LeaseLock implements LockService<EtcdLock> {
     return true;
   }
 
+  /**
+   * A request to join the queue has no effect once the client has left a queue since sending it.
+   * Its key would block the lock for as long as the lease is renewed. (clientv3 has no such fence.)
+   */
+  protected enqueueWhen(path: string): readonly (Compare | FieldCompare)[] {
+    return [{ key: path, createRevision: 0 }, this.#compareFence()];
+  }
+
+  /** A request that timed out may have created the key, or may still do so. */
+  protected withdrawsOnGiveUp(): boolean {
+    return true;
+  }
+
   // --- Session ---
 
   *#session(): Task {
@@ -213,12 +232,16 @@ export class LeaseLock implements LockService<EtcdLock> {
   *#acquire(key: string, then: (lock: EtcdLock | null) => void): Task {
     const deadlineUs = this.env.monotonicUs() + this.config.acquireTimeoutUs;
     const prefix = this.prefix(key);
+    /** The lease of the last request to join the queue, or 0 if none was sent. */
+    let enqueuedLease: number;
     // Runs at least once, however short the timeout, so `then` is never called synchronously.
     do {
       const lease = this.#lease;
-      const path = `${prefix}${lease.toString(16)}`;
+      const path = getPath(prefix, lease);
+      enqueuedLease = lease;
+      this.#monitor?.joining(path);
       const outcome =
-        lease === 0 ? null : yield* this.#requests.propose(enqueue(prefix, path, lease));
+        lease === 0 ? null : yield* this.#requests.propose(this.#enqueue(prefix, lease));
       const queue = outcome?.status === 'ok' ? outcome.results.at(-1)! : [];
       const ownKey = queue.find((one) => one.key === path && one.lapsed !== true);
       // Retry: there is no lease, it has expired, or the response was lost.
@@ -234,9 +257,49 @@ export class LeaseLock implements LockService<EtcdLock> {
       }
       lock.phase = 'over';
       yield* this.#delete(lock, () => undefined);
-      break;
+      then(null);
+      return;
     } while (this.env.monotonicUs() < deadlineUs);
+    if (enqueuedLease !== 0 && this.withdrawsOnGiveUp())
+      yield* this.#withdraw(prefix, enqueuedLease);
+    this.#reportLeft(getPath(prefix, enqueuedLease), enqueuedLease);
     then(null);
+  }
+
+  /** Returns a transaction that creates the contender's key if it is absent and reads the queue. */
+  #enqueue(prefix: string, lease: number): Change {
+    const path = getPath(prefix, lease);
+    const range: Operation = { op: 'range', prefix };
+    return {
+      op: 'txn',
+      compare: this.enqueueWhen(path),
+      success: [{ op: 'put', key: path, value: '', lease }, range],
+      failure: [range],
+    };
+  }
+
+  /** Leaves the queue without knowing whether the contender's key exists. */
+  *#withdraw(prefix: string, lease: number): Task {
+    while (this.#lease === lease) {
+      const change = this.#leave(getPath(prefix, lease), [this.#compareFence()]);
+      const outcome = yield* this.#requests.propose(change);
+      if (outcome?.succeeded === true) return;
+    }
+  }
+
+  /** Returns a transaction that deletes the contender's key and fences off earlier requests. */
+  #leave(path: string, compare: readonly (Compare | FieldCompare)[]): Change {
+    const success: readonly Operation[] = [
+      { op: 'delete', key: path },
+      { op: 'put', key: this.#fence, value: '', lease: 0 },
+    ];
+    return { op: 'txn', compare, success, failure: [] };
+  }
+
+  /** Returns a comparison that is true until the fence key is written again. */
+  #compareFence(): FieldCompare {
+    const than = this.#requests.revision + 1;
+    return { key: this.#fence, end: null, field: 'modRevision', relation: '<', than };
   }
 
   #createLock(
@@ -302,30 +365,24 @@ export class LeaseLock implements LockService<EtcdLock> {
 
   *#delete(lock: EtcdLock, then: () => void): Task {
     this.#locks.delete(lock);
-    const change: Change = {
-      op: 'txn',
-      compare: this.deleteWhen(lock),
-      success: [{ op: 'delete', key: lock.path }],
-      failure: [],
-    };
+    const change = this.#leave(lock.path, this.deleteWhen(lock));
     // The key is deleted with its lease, so stop retrying once the lease has expired.
     while (this.#lease === lock.lease) {
       const done = yield* this.#requests.propose(change);
       if (done !== null || !this.retriesRelease()) break;
     }
+    this.#reportLeft(lock.path, lock.lease);
     then();
+  }
+
+  /** A key under a lost lease is harmless, because it expires. */
+  #reportLeft(path: string, lease: number): void {
+    if (this.#lease === lease) this.#monitor?.left(path);
   }
 }
 
-/** Returns a transaction that creates the contender's key if it is absent and reads the queue. */
-function enqueue(prefix: string, path: string, lease: number): Change {
-  const range: Operation = { op: 'range', prefix };
-  return {
-    op: 'txn',
-    compare: [{ key: path, createRevision: 0 }],
-    success: [{ op: 'put', key: path, value: '', lease }, range],
-    failure: [range],
-  };
+function getPath(prefix: string, lease: number): string {
+  return `${prefix}${lease.toString(16)}`;
 }
 
 function read(prefix: string): Change {

@@ -32,6 +32,8 @@ export class EtcdMonitor {
   readonly #owners = new Map<number, NodeId>();
   /** The key and the create revision of each grant. */
   readonly #grants = new Map<string, { readonly path: string; readonly revision: number }>();
+  /** The keys whose client has left the queue and still renews its lease. */
+  readonly #left = new Set<string>();
 
   constructor({ servers, config, nameOf, report, nowUs }: MonitorContext<EtcdConfig>) {
     const members = servers.slice(0, -1);
@@ -53,8 +55,10 @@ export class EtcdMonitor {
     const store = this.#store;
     const keys = this.#endedBy(change);
     const holders = keys.filter((key) => store.isFirst(key));
+    const before = store.revision;
     const { revision } = store.apply(change, entry);
     const released = change.op === 'txn';
+    if (released && revision > before) this.#checkCreatedKeys(change.success, revision);
     for (let index = 0; index < keys.length; index += 1) {
       const key = keys[index]!;
       if (store.get(key.key) === key) continue;
@@ -65,6 +69,31 @@ export class EtcdMonitor {
       else if (!released) continue;
       if (holders.includes(key)) this.handovers.ended({ key, atUs, revision, released });
     }
+  }
+
+  #checkCreatedKeys(operations: readonly Operation[], revision: number): void {
+    for (const operation of operations) {
+      if (operation.op !== 'put' || !this.#left.has(operation.key)) continue;
+      const { key, lease } = operation;
+      const client = this.#owners.get(lease);
+      if (client === undefined || this.#store.get(key)?.createRevision !== revision) continue;
+      this.#report(
+        createViolation(
+          'no-abandoned-key',
+          [client],
+          fact`${key} was created after ${this.#nameOf(client)} had left the queue.`,
+          [fact`It blocks the lock for as long as its lease is renewed.`],
+        ),
+      );
+    }
+  }
+
+  joining(path: string): void {
+    this.#left.delete(path);
+  }
+
+  left(path: string): void {
+    this.#left.add(path);
   }
 
   leased(lease: number, client: NodeId): void {
