@@ -5,7 +5,20 @@ import { ClaimingNotifier } from './claiming-notifier.ts';
 import type { ServerClasses } from './node.ts';
 import { Notifier, type Notification } from './notifier.ts';
 import { Receiver } from './receiver.ts';
+import { Source } from './source.ts';
 import { PROPERTY_ALIASES } from '../../../util/index.ts';
+
+class ForgetsRejection extends Source {
+  protected override recordRejection(): void {
+    // The rejection is sent but not recorded.
+  }
+}
+
+class ReconcilesUnsynced extends Source {
+  protected override listFactsToReconcile(): readonly Fact[] {
+    return [...this.facts.values()];
+  }
+}
 
 class AcksBeforePersist extends Notifier {
   protected override accept(publish: Publish): void {
@@ -227,6 +240,16 @@ export const localTableBugs: readonly PlantedBug<ServerClasses>[] = [
     rarity: 'easy',
     classes: { receiver: AcksBeforeCommit },
   },
+  {
+    id: 'reconciles-unsynced',
+    mutation: 'A includes facts that are not durable yet in a reconciliation.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['committed-facts-only'],
+    needs: ['a reconciliation during an fsync; a power loss exposes it'],
+    rarity: 'easy',
+    classes: { source: ReconcilesUnsynced },
+    setup: { config: { reconcileEvery: '100ms' } },
+  },
 ];
 
 /** Bugs that need several notifiers with a shared database. */
@@ -261,9 +284,27 @@ export const sharedTableBugs: readonly PlantedBug<ServerClasses>[] = [
   },
 ];
 
+/** Bugs that need a workload of transfers. */
+export const transferBugs: readonly PlantedBug<ServerClasses>[] = [
+  {
+    id: 'forgets-rejection',
+    mutation: 'A does not record a rejected request, so a late copy of it can succeed.',
+    source: 'a bug that this implementation had',
+    caughtBy: [PROPERTY_ALIASES['persist-before-send'], 'balances-explained'],
+    needs: ['insufficient funds; a late copy exposes it'],
+    rarity: 'easy',
+    classes: { source: ForgetsRejection },
+    setup: { config: { balance: 5 } },
+  },
+];
+
 /**
  * Each bug overrides one rule of the correct code. Two more bugs are configuration choices:
  * `publish: afterCommit` (scenario notify-dual-write-gap) and `storage: memory`
  * (notify-memory-queue-loses).
  */
-export const bugs: readonly PlantedBug<ServerClasses>[] = [...localTableBugs, ...sharedTableBugs];
+export const bugs: readonly PlantedBug<ServerClasses>[] = [
+  ...localTableBugs,
+  ...sharedTableBugs,
+  ...transferBugs,
+];

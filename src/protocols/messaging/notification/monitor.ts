@@ -178,12 +178,9 @@ export class NotificationMonitor implements NotificationObserver {
   sending(from: NodeId, message: NotificationMessage): void {
     this.#messages += 1;
     const { type } = message;
-    if (type === 'Publish')
-      this.#requireDurable(
-        this.#source.isDurable('fact', nameOf(message)),
-        message,
-        'committed-facts-only',
-      );
+    if (type === 'Publish') this.#requireCommitted(message);
+    else if (type === 'ReconcileReply')
+      for (const fact of message.facts) this.#requireCommitted({ ...fact, type });
     else if (type === 'PublishAck' && this.#config.storage !== 'memory')
       this.#requireDurable(
         this.#table.isDurable('pending', nameOf(message)),
@@ -199,6 +196,11 @@ export class NotificationMonitor implements NotificationObserver {
       );
     } else if (type === 'Call') this.#callChecker.called(from, message, this.#nowUs());
     else if (type === 'Settled' && !message.written) this.#rejectedResults += 1;
+  }
+
+  #requireCommitted(message: Fact & { readonly type: string }): void {
+    const isDurable = this.#source.isDurable('fact', nameOf(message));
+    this.#requireDurable(isDurable, message, 'committed-facts-only');
   }
 
   /** Returns whether this version or a later one is durable at the receiver. */
@@ -223,6 +225,14 @@ export class NotificationMonitor implements NotificationObserver {
       this.#violated(
         invariant,
         say`${message.type} for ${nameOf(message)} was sent before its sender had made it durable.`,
+      );
+  }
+
+  rejected(request: string): void {
+    if (!this.#source.isDurable('rejected', request))
+      this.#violated(
+        PROPERTY_ALIASES['persist-before-send'],
+        say`A reported ${request} as failed before it had made the rejection durable.`,
       );
   }
 
@@ -274,6 +284,7 @@ export class NotificationMonitor implements NotificationObserver {
 
 /** Only these kinds of record are ever looked up. */
 function getRecordName(record: SourceRecord | TableRecord | ReceiverRecord): RecordName | null {
+  if (record.kind === 'rejected') return [record.kind, record.request];
   const { kind } = record;
   const isQueried =
     kind === 'fact' || kind === 'pending' || kind === 'success' || kind === 'applied';

@@ -10,6 +10,7 @@ import { Receiver } from './receiver.ts';
 import { Source } from './source.ts';
 
 export interface ServerClasses {
+  readonly source: typeof Source;
   readonly notifier: typeof Notifier;
   readonly claimingNotifier: typeof ClaimingNotifier;
   readonly database: typeof Database;
@@ -17,6 +18,7 @@ export interface ServerClasses {
 }
 
 export const CORRECT: ServerClasses = {
+  source: Source,
   notifier: Notifier,
   claimingNotifier: ClaimingNotifier,
   database: Database,
@@ -30,7 +32,7 @@ export function createServer(
 ): NodeProgram {
   const roles = assignRoles(config, servers);
   const { source, database, notifiers } = roles;
-  if (env.id === source) return new Source(env, config, roles, monitor);
+  if (env.id === source) return new classes.source(env, config, roles, monitor);
   if (env.id === database) return new classes.database(env, config, monitor);
   if (!notifiers.includes(env.id)) return new classes.receiver(env, config, source, monitor);
   return database === null

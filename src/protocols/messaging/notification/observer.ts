@@ -24,6 +24,8 @@ export interface NotificationObserver {
    * ` at B`.
    */
   audited(amounts: Readonly<Record<string, number>>): void;
+  /** A is about to report a request as failed. */
+  rejected(request: string): void;
   /** A notification is recorded as delivered. */
   succeeded(fact: Fact): void;
   alarmed(fact: Fact): void;

@@ -1,9 +1,12 @@
 import type { Change } from '../../transactions/common/bank.ts';
 import type { Fact } from './messages.ts';
 
-/** A record in A's database: a fact, or the confirmation that a notifier has received it. */
+/**
+ * A record in A's database: a fact, the confirmation that a notifier has received it, or a rejected
+ * request.
+ */
 export interface SourceRecord extends Fact {
-  readonly kind: 'fact' | 'published';
+  readonly kind: 'fact' | 'published' | 'rejected';
   readonly request: string;
   readonly debit: readonly Change[];
 }

@@ -8,6 +8,9 @@ import type { NotificationObserver } from './observer.ts';
 import { findReceiver, type Roles } from './roles.ts';
 import type { SourceRecord } from './records.ts';
 
+/** The version in the response to a rejected request. */
+const REJECTED = 0;
+
 /** Service A. It commits changes and publishes them for delivery to the receivers. */
 export class Source extends LoggedNode<SourceRecord> {
   protected readonly config: NotificationConfig;
@@ -15,6 +18,7 @@ export class Source extends LoggedNode<SourceRecord> {
   protected readonly observer: NotificationObserver | null;
   /** The latest fact of each key. */
   readonly facts = new Map<string, Fact>();
+  readonly #durableFacts = new Map<string, Fact>();
   readonly drift = new Map<string, number>();
   readonly #requests = new Map<string, number>();
   /** Durable facts that no notifier has acknowledged yet. */
@@ -35,11 +39,14 @@ export class Source extends LoggedNode<SourceRecord> {
 
   protected override replay(records: readonly SourceRecord[]): void {
     for (const state of [this.facts, this.drift, this.#requests, this.#unpublished]) state.clear();
+    this.#durableFacts.clear();
     for (const { kind, key, version, effect, request, debit } of records) {
       const fact = { key, version, effect };
       if (kind === 'published') this.#unpublished.delete(nameOf(fact));
+      else if (kind === 'rejected') this.#requests.set(request, REJECTED);
       else {
         this.facts.set(key, fact);
+        this.#durableFacts.set(key, fact);
         this.#move(debit);
         this.#requests.set(request, version);
         this.#unpublished.set(nameOf(fact), fact);
@@ -56,8 +63,7 @@ export class Source extends LoggedNode<SourceRecord> {
     if (message.type === 'Change') this.#change(from, message as Change, replyTo);
     else if (message.type === 'PublishAck') this.#published(message as PublishAck);
     else if (message.type === 'Reconcile') {
-      const facts = [...this.facts.values()];
-      const receiverFacts = facts.filter(
+      const receiverFacts = this.listFactsToReconcile().filter(
         (fact) => findReceiver(fact, this.roles.receivers) === from,
       );
       this.transmit(from, { type: 'ReconcileReply', facts: receiverFacts });
@@ -65,6 +71,11 @@ export class Source extends LoggedNode<SourceRecord> {
       const amount = this.#amount((message as Balance).account);
       this.env.reply(from, replyTo, { type: 'BalanceReply', amount });
     }
+  }
+
+  /** After a power loss, A would assign the version of an unsynced fact to another change. */
+  protected listFactsToReconcile(): readonly Fact[] {
+    return [...this.#durableFacts.values()];
   }
 
   protected override timeout(purpose: string): void {
@@ -87,8 +98,12 @@ export class Source extends LoggedNode<SourceRecord> {
     const covered = debit.every(
       ({ account, delta }) => delta >= 0 || this.#amount(account) + delta >= 0,
     );
-    if (known === undefined && !covered) {
-      this.env.reply(from, replyTo, { type: 'ChangeReply', version: 0 });
+    if (known === REJECTED || (known === undefined && !covered)) {
+      if (known === undefined) this.recordRejection(change);
+      this.log.force(() => {
+        this.observer?.rejected(request);
+        this.env.reply(from, replyTo, { type: 'ChangeReply', version: REJECTED });
+      });
       return;
     }
     const version = known ?? (this.facts.get(key)?.version ?? 0) + 1;
@@ -107,7 +122,14 @@ export class Source extends LoggedNode<SourceRecord> {
     });
   }
 
+  /** A copy of the request may arrive when the account has enough funds again. */
+  protected recordRejection({ key, request }: Change): void {
+    this.#requests.set(request, REJECTED);
+    this.log.append({ kind: 'rejected', key, version: REJECTED, effect: [], request, debit: [] });
+  }
+
   #publish(fact: Fact): void {
+    this.#durableFacts.set(fact.key, fact);
     this.#unpublished.set(nameOf(fact), fact);
     this.#offer(fact);
   }

@@ -9,7 +9,7 @@ import { validateTwoLedgerValue } from '../../transactions/common/bank-workload.
 import type { RandomStream } from '../../../sim/index.ts';
 import { generateBankValue } from '../../transactions/common/bank.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
-import type { ProtocolDefinition, RecoveryContext, Wait } from '../../kit/protocol.ts';
+import type { DelayBound, ProtocolDefinition, RecoveryContext, Wait } from '../../kit/protocol.ts';
 import { bugs } from './bugs.ts';
 import { MessagingClient } from './client.ts';
 import { configTable, resolveConfig, type MessagingConfig } from './config.ts';
@@ -67,7 +67,7 @@ export const messaging: ProtocolDefinition<MessagingConfig, MessagingMonitor> = 
     generateValue,
     validateValue: validateTwoLedgerValue,
   },
-  checks: { invariants, ...historyChecks },
+  checks: { invariants, listDelayBounds, ...historyChecks },
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },
@@ -86,6 +86,13 @@ export const messaging: ProtocolDefinition<MessagingConfig, MessagingMonitor> = 
     monitorState: { ignored: ['#config', '#messages', '#cachedViolations'] },
   },
 });
+
+/** A late message of any of these types can deliver a message to B once more. */
+function listDelayBounds({ messageLifetimeUs }: MessagingConfig): readonly DelayBound[] {
+  const statement = 'A duplicate reaches B while its inbox row still exists.';
+  const types = ['Transfer', 'SendHalf', 'EndTx', 'PullReply', 'Apply', 'SendBack'];
+  return [{ statement, setting: 'messageLifetime', maxUs: messageLifetimeUs, types }];
+}
 
 /**
  * Recovery waits for the check-back of unresolved half messages, for rebalancing, and for a

@@ -21,6 +21,7 @@ export interface ServerClasses {
   readonly outbox: typeof Outbox;
   readonly relay: typeof Relay;
   readonly broker: typeof Broker;
+  readonly replica: typeof Replica;
   readonly consumer: typeof Consumer;
   readonly puller: typeof Puller;
 }
@@ -31,6 +32,7 @@ export const CORRECT: ServerClasses = {
   outbox: Outbox,
   relay: Relay,
   broker: Broker,
+  replica: Replica,
   consumer: Consumer,
   puller: Puller,
 };
@@ -53,7 +55,7 @@ export function createServer(
   if (instances.includes(env.id))
     return new Instance(env, config, producers[0]!, broker, flowOf, monitor);
   if (env.id === broker) return new classes.broker(env, config, roles, monitor);
-  if (env.id === replica) return new Replica(env, config, roles, monitor);
+  if (env.id === replica) return new classes.replica(env, config, roles, monitor);
   if (workers.includes(env.id)) return new Worker(env, config, consumers[0]!, pullerOf, monitor);
   const pulls = env.id !== consumers[0] || workers.length === 0;
   return new classes.consumer(env, config, pulls ? pullerOf : null, monitor);

@@ -66,13 +66,19 @@ export class TransactionFlow {
       outboxId: 0,
       committing: false,
     };
-    const known = this.host.known(key);
-    if (known !== undefined) {
-      this.#respond(running, known === 'barred' ? BARRED : '');
+    if (this.host.known(key) !== undefined) {
+      this.readOutcome(key, (committed) => {
+        this.#respond(running, committed ? '' : BARRED);
+      });
       return;
     }
     this.running.set(key, running);
     this.start(running);
+  }
+
+  /** Waits until the outcome is durable, because a check may have only just written the barrier. */
+  protected readOutcome(key: string, then: (committed: boolean) => void): void {
+    this.host.bar(key, then);
   }
 
   /** Handles the timer `purpose:key`. Returns false if it is not one of this flow's timers. */

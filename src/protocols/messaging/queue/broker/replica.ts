@@ -74,7 +74,7 @@ export class Replica extends LoggedNode<Entry> {
    * Appends entries, unless that would leave a gap or the replica is not aligned with this epoch.
    */
   #replicate(from: NodeId, { epoch, from: start, entries, first }: Replicate): void {
-    if (epoch < this.#epoch || this.#rewriting) return;
+    if (epoch < Math.max(this.#epoch, this.getLoggedEpoch()) || this.#rewriting) return;
     if (first && epoch > this.#epoch) {
       this.#follow(from, epoch, start, entries);
       return;
@@ -92,6 +92,14 @@ export class Replica extends LoggedNode<Entry> {
     const confirm = this.#confirmation(from);
     if (this.config.flush === 'sync') this.log.force(confirm);
     else confirm();
+  }
+
+  /**
+   * A restart forgets the followed epoch, but not the log's. Following an earlier epoch would drop
+   * confirmed entries.
+   */
+  protected getLoggedEpoch(): number {
+    return this.#entries.at(-1)?.epoch ?? 0;
   }
 
   /**

@@ -1,4 +1,5 @@
 import { Broker } from '../broker/broker.ts';
+import { Replica } from '../broker/replica.ts';
 import type { Delivery } from '../messages.ts';
 import type { ServerClasses } from '../node.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
@@ -32,6 +33,12 @@ class ResumesAfterLastDelivery extends Broker {
   }
   protected override startOffset(group: number, queue: number): number {
     return this.#delivered.get(`${group}/${queue}`) ?? super.startOffset(group, queue);
+  }
+}
+
+class ReplicaForgetsEpoch extends Replica {
+  protected override getLoggedEpoch(): number {
+    return 0;
   }
 }
 
@@ -79,6 +86,38 @@ export const brokerBugs: readonly PlantedBug<ServerClasses>[] = [
     setup: {
       serverNames: ['a', 'mq', 'b', 'w1', 'w2'],
       config: { workers: 2, ordered: true, memberTimeout: '1100ms', retryTable: ['20ms', '50ms'] },
+    },
+  },
+  {
+    id: 'replica-forgets-epoch',
+    mutation:
+      'A restarted replica follows a late message of an earlier broker epoch, and drops confirmed entries.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['no-loss', 'consumed-in-the-end', PERSIST_BEFORE_SEND],
+    needs: [
+      'a message that outlives restarts of the broker and the replica',
+      'a power loss of the broker',
+    ],
+    rarity: 'medium',
+    classes: { replica: ReplicaForgetsEpoch },
+    setup: {
+      serverNames: ['a', 'mq', 'mq2', 'b'],
+      config: { replicas: 1, replication: 'sync', flush: 'async', flushEvery: '3s' },
+      faults: [
+        {
+          id: 'copies',
+          at: '0s',
+          kind: 'late',
+          types: ['Replicate'],
+          duplicate: '100%',
+          delay: '2s',
+          for: '300ms',
+        },
+        { id: 'new-epoch', at: '400ms', kind: 'kill', target: 'mq', for: '10ms' },
+        { id: 'away', at: '1s', kind: 'kill', target: 'b', for: '2s' },
+        { id: 'power', at: '1800ms', kind: 'power-loss', target: 'mq', for: '1s' },
+        { id: 'restart', at: '1850ms', kind: 'kill', target: 'mq2', for: '10ms' },
+      ],
     },
   },
 ];

@@ -21,6 +21,12 @@ class PlainSend extends TransactionFlow {
   }
 }
 
+class ReportsUnsyncedBarrier extends TransactionFlow {
+  protected override readOutcome(key: string, then: (committed: boolean) => void): void {
+    then(this.host.known(key) !== 'barred');
+  }
+}
+
 class EndsBeforeCommit extends TransactionFlow {
   protected override localTransaction(running: Running): void {
     this.endTx(running.transfer.key, running.half, 'commit');
@@ -159,6 +165,32 @@ export const producerBugs: readonly PlantedBug<ServerClasses>[] = [
     setup: {
       serverNames: ['a', 'a1', 'a2', 'mq', 'b'],
       config: { instances: 2, attemptTimeout: '60ms', sendTimeout: '12ms', sendRetries: 0 },
+    },
+  },
+  {
+    id: 'reports-unsynced-barrier',
+    mutation: 'A reports a transfer as rolled back before its barrier is durable.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['no-means-no'],
+    needs: ['a retry during the fsync of a barrier', 'a power loss', 'a late copy of the request'],
+    rarity: 'medium',
+    classes: { flow: ReportsUnsyncedBarrier },
+    setup: {
+      config: { immunity: '50ms', checkInterval: '100ms' },
+      faults: [
+        {
+          id: 'copies',
+          at: '0s',
+          kind: 'late',
+          from: 'clients',
+          duplicate: '100%',
+          delay: '2500ms',
+          for: '600ms',
+        },
+        { id: 'crash', at: '500ms', kind: 'kill', target: 'a', for: '10ms' },
+        { id: 'stall', at: '540ms', kind: 'stalled-disk', target: 'a', for: '1500ms' },
+        { id: 'power', at: '2s', kind: 'power-loss', target: 'a', for: '100ms' },
+      ],
     },
   },
 ];
