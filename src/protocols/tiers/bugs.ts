@@ -59,7 +59,25 @@ class ShedsEverything extends Service {
   }
 }
 
-class ExecutesDuplicates extends Service {
+class ServiceForgetsRejections extends Service {
+  protected override admit(): boolean {
+    return true;
+  }
+}
+
+class DatabaseForgetsRejections extends Database {
+  protected override admit(): boolean {
+    return true;
+  }
+}
+
+class ReusesLeaseNumbers extends CacheServer {
+  protected override getLeaseOffset(): number {
+    return 0;
+  }
+}
+
+class ExecutesDuplicates extends ServiceForgetsRejections {
   protected override isNew(): boolean {
     return true;
   }
@@ -182,5 +200,81 @@ export const bugs: readonly PlantedBug<TierClasses>[] = [
     needs: ['duplicated messages'],
     rarity: 'easy',
     classes: { service: ExecutesDuplicates },
+  },
+  {
+    id: 'service-forgets-rejections',
+    mutation: 'A restarted service executes a late copy of a write that it had rejected.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['linearizable'],
+    needs: ['a rejected write', 'a copy of it that arrives after a restart'],
+    rarity: 'easy',
+    setup: {
+      serverNames: ['shop', 'db'],
+      config: { tiers: { shop: { asks: { db: {} }, threads: 1, queue: 0 } } },
+      faults: [
+        {
+          id: 'copies',
+          at: '0s',
+          kind: 'late',
+          from: 'clients',
+          duplicate: '30%',
+          delay: '1s',
+          for: '1s',
+        },
+        { id: 'restart', at: '1s', kind: 'kill', target: 'shop', for: '10ms' },
+      ],
+    },
+    classes: { service: ServiceForgetsRejections },
+  },
+  {
+    id: 'database-forgets-rejections',
+    mutation: 'A database executes a late copy of a write that it had rejected.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['linearizable'],
+    needs: ['a write that is rejected during recovery', 'a late copy of it'],
+    rarity: 'easy',
+    setup: {
+      serverNames: ['shop', 'db'],
+      config: { tiers: { shop: { asks: { db: { timeout: '50ms' } } } } },
+      faults: [
+        { id: 'copies', at: '0s', kind: 'late', types: ['Write'], duplicate: '100%', delay: '1s' },
+        { id: 'slow', at: '900ms', kind: 'stalled-disk', target: 'db', for: '500ms' },
+        { id: 'restart', at: '1s', kind: 'kill', target: 'db', for: '10ms' },
+      ],
+    },
+    classes: { database: DatabaseForgetsRejections },
+  },
+  {
+    id: 'reuses-lease-numbers',
+    mutation:
+      'A restarted cache numbers its leases from 1 again, so it accepts a late, stale fill.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['linearizable'],
+    needs: ['a fill that arrives after a restart of the cache, during a lease with its number'],
+    rarity: 'medium',
+    setup: {
+      serverNames: ['shop', 'redis', 'db'],
+      config: {
+        tiers: { shop: { asks: { db: {} }, cache: { at: 'redis', ttl: '1s', lease: true } } },
+      },
+      faults: [
+        {
+          id: 'copies',
+          at: '0s',
+          kind: 'late',
+          types: ['Set'],
+          duplicate: '100%',
+          delay: ['300ms', '400ms'],
+        },
+        ...[1, 2, 3, 4, 5, 6, 7, 8].map((nth) => ({
+          id: `restart${nth}`,
+          at: `${nth * 350}ms`,
+          kind: 'kill',
+          target: 'redis',
+          for: '1ms',
+        })),
+      ],
+    },
+    classes: { cache: ReusesLeaseNumbers },
   },
 ];

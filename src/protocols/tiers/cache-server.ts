@@ -6,6 +6,7 @@ import type { TiersMonitor } from './monitor.ts';
 
 /** The time after which another reader can take the lease of a holder that has crashed. */
 const LEASE_US = 10_000_000;
+const LEASES_PER_INCARNATION = 2 ** 32;
 const DONE: Done = { type: 'Done', isKept: true };
 const NO_ROOM: Done = { type: 'Done', isKept: false };
 
@@ -67,7 +68,7 @@ export class CacheServer implements NodeProgram {
         if (entry === null && this.#monitor !== null && cache.hasExpired(key))
           this.#monitor.caches.expiredOnLookup += 1;
         const lease = entry === null && request.lease ? cache.lease(key) : null;
-        return { type: 'Got', entry, lease };
+        return { type: 'Got', entry, lease: lease === null ? null : lease + this.getLeaseOffset() };
       }
       case 'Set': {
         const isKept = this.put(request);
@@ -78,15 +79,20 @@ export class CacheServer implements NodeProgram {
         cache.delete(key);
         return DONE;
       case 'Release':
-        cache.release(key, request.lease);
+        cache.release(key, request.lease - this.getLeaseOffset());
         return DONE;
     }
+  }
+
+  /** Lease numbers never repeat, because a fill may arrive after a restart. */
+  protected getLeaseOffset(): number {
+    return (this.#env.incarnation - 1) * LEASES_PER_INCARNATION;
   }
 
   /** A fill with a lease fails if a write or delete has invalidated that lease. */
   protected put({ key, entry, ttlUs, lease }: Put): boolean {
     return lease === null
       ? this.cache.set(key, entry, ttlUs)
-      : this.cache.fill(key, entry, ttlUs, lease);
+      : this.cache.fill(key, entry, ttlUs, lease - this.getLeaseOffset());
   }
 }

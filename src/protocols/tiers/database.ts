@@ -18,6 +18,7 @@ import {
 } from './messages.ts';
 import type { TiersMonitor } from './monitor.ts';
 import { Queries } from './scaling/queries.ts';
+import { WriteFence } from './write-fence.ts';
 
 /** A key's value and the ids of the requests that wrote it, which make retries idempotent. */
 export interface Row {
@@ -36,6 +37,7 @@ export class Database implements NodeProgram {
   protected readonly monitor: TiersMonitor | null;
   protected readonly rows = new Map<string, Row>();
   readonly #tier: TierConfig;
+  readonly #fence: WriteFence;
   /** Null if queries take no time of their own. */
   readonly #queries: Queries | null;
   /** The callbacks that are waiting for an fsync, in order. */
@@ -46,6 +48,7 @@ export class Database implements NodeProgram {
   constructor(env: NodeEnv, tier: TierConfig, monitor: TiersMonitor | null) {
     this.env = env;
     this.#tier = tier;
+    this.#fence = new WriteFence(env);
     this.monitor = monitor;
     const { table } = tier;
     this.#queries = table === null ? null : new Queries(env, tier, table, monitor?.scaling ?? null);
@@ -70,8 +73,14 @@ export class Database implements NodeProgram {
   }
 
   onMessage(from: NodeId, message: Message, replyTo: number): void {
+    if (!this.admit(from, message, replyTo)) return;
     if (!this.isOpen || !this.#submit(from, message, replyTo))
       this.env.reply(from, replyTo, createRejection('server'));
+  }
+
+  /** Returns false for a write that may already have been executed or rejected. */
+  protected admit(from: NodeId, message: Message, replyTo: number): boolean {
+    return this.#fence.admit(from, message, replyTo);
   }
 
   /** Serves a message after its query time. Returns false if no thread can take it. */
@@ -84,7 +93,8 @@ export class Database implements NodeProgram {
     return true;
   }
 
-  onQueueFull(from: NodeId, _message: Message, replyTo: number): void {
+  onQueueFull(from: NodeId, message: Message, replyTo: number): void {
+    if (!this.admit(from, message, replyTo)) return;
     this.env.reply(from, replyTo, createRejection('server'));
   }
 

@@ -19,6 +19,8 @@ export interface Write extends Message {
   readonly value: unknown;
   /** The id of the client's request, which stays the same in a retry. */
   readonly id: string;
+  /** The incarnation of the receiver that may execute this request. Defaults to the first. */
+  readonly incarnation?: number;
 }
 
 /**
@@ -34,6 +36,12 @@ export interface TierResponse extends Message {
   readonly exists: boolean;
   /** The reason for the rejection or the unknown outcome. */
   readonly reason: Reason | null;
+}
+
+/** The response to a write that names an earlier incarnation of the server. */
+export interface Restarted extends Message {
+  readonly type: 'Restarted';
+  readonly incarnation: number;
 }
 
 export type Reason =
@@ -152,6 +160,7 @@ export const messageTypes: readonly string[] = [
   'Replicate',
   'Replicated',
   'Release',
+  'Restarted',
 ];
 
 export function createRejection(reason: Reason): TierResponse {

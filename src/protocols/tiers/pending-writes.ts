@@ -12,6 +12,8 @@ export class PendingWrites {
   readonly #reporter: ViolationReporter;
   /** The ids of the pending writes. The value is the key if the writes must stay in order. */
   readonly #acknowledged = new Map<string, string | null>();
+  /** A late retry can have a write acknowledged again after it was applied. */
+  readonly #applied = new Set<string>();
   readonly #inOrder = new Map<string, string[]>();
 
   constructor(reporter: ViolationReporter) {
@@ -23,6 +25,7 @@ export class PendingWrites {
    * is not guaranteed.
    */
   acknowledged(id: string, key: string | null): void {
+    if (this.#applied.has(id)) return;
     const isFirst = !this.#acknowledged.has(id);
     this.#acknowledged.set(id, key);
     if (key === null || !isFirst) return;
@@ -32,6 +35,7 @@ export class PendingWrites {
   /** Records that an acknowledged write has been applied. */
   applied(node: NodeId, id: string, tookUs: number): void {
     this.longestUs = Math.max(this.longestUs, tookUs);
+    this.#applied.add(id);
     const first = this.#removePending(id);
     if (first === null || first === id) return;
     const queue = this.#reporter.name(node);

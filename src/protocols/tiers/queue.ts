@@ -18,6 +18,7 @@ import {
 } from './messages.ts';
 import type { TiersMonitor } from './monitor.ts';
 import { RecentRequests } from './recent-requests.ts';
+import { WriteFence } from './write-fence.ts';
 
 interface Queued {
   readonly write: Write;
@@ -45,7 +46,7 @@ export class Queue implements NodeProgram {
   readonly #partitions: Queued[][];
   readonly #writing: { readonly write: Write; readonly from: NodeId; readonly replyTo: number }[] =
     [];
-  /** Deduplicates reads. The database deduplicates writes by id. */
+  readonly #fence: WriteFence;
   readonly #reads = new RecentRequests();
   #waiting = 0;
   #isOpen = false;
@@ -58,6 +59,7 @@ export class Queue implements NodeProgram {
     monitor: TiersMonitor | null,
   ) {
     this.#env = env;
+    this.#fence = new WriteFence(env);
     this.#data = data;
     this.#redelivery = REDELIVERY_PRESETS[redelivery];
     this.#rendezvous = rendezvous;
@@ -94,6 +96,7 @@ export class Queue implements NodeProgram {
       this.#rendezvous.joined(message as Join, from, replyTo);
       return;
     }
+    if (!this.#fence.admit(from, message, replyTo)) return;
     const request = message as Request;
     if (!this.#isOpen) this.#env.reply(from, replyTo, createRejection('server'));
     else if (request.type === 'Read') {

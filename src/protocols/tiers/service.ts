@@ -23,6 +23,7 @@ import type { TiersMonitor } from './monitor.ts';
 import { RecentRequests } from './recent-requests.ts';
 import { ConcurrencyLimiter } from './scaling/concurrency-limiter.ts';
 import { ServiceLevels } from './service-levels.ts';
+import { WriteFence } from './write-fence.ts';
 
 /** The backend of a service: the tiers that it calls, or a cache in front of them. */
 export interface Source {
@@ -52,6 +53,7 @@ export class Service implements NodeProgram {
   readonly #rendezvous: Rendezvous;
   readonly #threads: SlotQueue<Job>;
   readonly #requests = new RecentRequests();
+  readonly #fence: WriteFence;
   readonly #levels: ServiceLevels | null;
   readonly #poolMarks: ThreadPoolMarks;
   readonly #limiter: RateLimiter | null;
@@ -67,6 +69,7 @@ export class Service implements NodeProgram {
     monitor: TiersMonitor | null,
   ) {
     this.#env = env;
+    this.#fence = new WriteFence(env);
     this.#rendezvous = rendezvous;
     this.#source = source;
     this.#callers = callers;
@@ -111,7 +114,7 @@ export class Service implements NodeProgram {
       this.#rendezvous.joined(message as Join, from, replyTo);
       return;
     }
-    if (!this.isNew(from, replyTo)) return;
+    if (!this.admit(from, message, replyTo) || !this.isNew(from, replyTo)) return;
     const job = { from, replyTo, request: message as Request, arrivedUs: this.#env.monotonicUs() };
     this.#monitor?.arrived(this.#env.id, from, replyTo);
     this.#levels?.recordArrival();
@@ -145,6 +148,11 @@ export class Service implements NodeProgram {
     this.#monitor?.inProgress(this.#env.id, this.#inProgress);
   }
 
+  /** Returns false for a write that may already have been executed or rejected. */
+  protected admit(from: NodeId, message: Message, replyTo: number): boolean {
+    return this.#fence.admit(from, message, replyTo);
+  }
+
   /** The network may duplicate a request. */
   protected isNew(from: NodeId, replyTo: number): boolean {
     return this.#requests.isNew(from, replyTo);
@@ -170,7 +178,8 @@ export class Service implements NodeProgram {
     return essential?.includes(key) === true;
   }
 
-  onQueueFull(from: NodeId, _message: Message, replyTo: number): void {
+  onQueueFull(from: NodeId, message: Message, replyTo: number): void {
+    if (!this.admit(from, message, replyTo)) return;
     this.#env.reply(from, replyTo, createRejection('server'));
   }
 
