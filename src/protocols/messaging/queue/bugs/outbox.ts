@@ -60,7 +60,7 @@ export const outboxBugs: readonly PlantedBug<ServerClasses>[] = [
     id: 'outbox-marked-before-sent',
     mutation: 'The relay marks a row as sent before the broker has acknowledged it.',
     source: 'classic',
-    caughtBy: ['every-row-sent'],
+    caughtBy: ['every-row-sent', 'outbox-order'],
     needs: ['outbox mode; a lost message'],
     rarity: 'easy',
     classes: { relay: MarkedBeforeSent },
@@ -71,7 +71,7 @@ export const outboxBugs: readonly PlantedBug<ServerClasses>[] = [
     mutation:
       'The relay polls for ids above the last one seen, although ids are assigned when a transaction begins.',
     source: 'event-driven.io, ordering in a Postgres outbox',
-    caughtBy: ['every-row-sent'],
+    caughtBy: ['every-row-sent', 'outbox-order'],
     needs: [
       'outbox mode; two concurrent transactions that commit in the opposite order of their start',
     ],

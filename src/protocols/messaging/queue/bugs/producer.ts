@@ -138,7 +138,7 @@ export const producerBugs: readonly PlantedBug<ServerClasses>[] = [
     id: 'debits-again',
     mutation: 'A repeats the transfer when a client retries after a lost response.',
     source: 'classic',
-    caughtBy: ['effectively-once'],
+    caughtBy: ['effectively-once', 'consumed-in-the-end'],
     needs: ['a lost response to a client'],
     rarity: 'easy',
     classes: { producer: DebitsAgain },
