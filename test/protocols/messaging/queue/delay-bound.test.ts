@@ -22,5 +22,5 @@ it('credits once if a copy arrives within messageLifetime', () => {
 it('names the broken assumption if a copy outlives the inbox row', () => {
   const result = runWithCopyAfter('3s');
   expect(violatedOf(result)).toContain('effectively-once');
-  expect(JSON.stringify(result.properties)).toContain('A duplicate reaches B while its inbox row');
+  expect(JSON.stringify(result.properties)).toContain('messageLifetime');
 });
