@@ -81,6 +81,8 @@ export {
   type BugDefinition,
   type BugSetup,
   type CampaignHints,
+  type CoverageGoal,
+  type DelayBound,
   type ClientContext,
   type ClientProgram,
   type ConfigContext,

@@ -38,6 +38,7 @@ export {
   type ConfigContext,
   type ConfigInput,
   type CoreRule,
+  type CoverageGoal,
   type DelayBound,
   type EndedRun,
   type Figure,

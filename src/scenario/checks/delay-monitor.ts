@@ -15,7 +15,7 @@ export class DelayMonitor {
   readonly #simulation: Simulation;
   readonly #serverCount: number;
   /** A message that is sent again counts from then, so a delay is never overestimated. */
-  readonly #sentUs = new WeakMap<Message, number>();
+  readonly #sentUs = new Map<Message, number>();
   readonly #pausedUs = new Map<NodeId, number>();
   /** The first delay that exceeded each bound. */
   readonly #broken = new Map<DelayBound, string>();
