@@ -32,8 +32,8 @@ export default defineConfig({
     server: {
       deps: {
         external: loadsNatively ? [matchPrefix(`${SOURCE}/`)] : [],
-        // The hooks for user modules would give this file a stub instead of vitest.
-        inline: [/\/src\/api\/vitest\.ts$/],
+        // The hooks for user modules would give these files a stub instead of vitest.
+        inline: [/\/src\/api\/vitest\.ts$/, '@fast-check/vitest'],
       },
     },
     // Otherwise every project and every run transforms the source again.

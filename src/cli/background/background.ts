@@ -10,7 +10,7 @@ import {
 import type { WorkerLike } from '../../services/threads/index.ts';
 import { RUNS_FROM_SOURCE, workerUrl } from '../../util/index.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
-import type { JobInput, JobName, JobResult } from './jobs.ts';
+import { JOBS, type JobInput, type JobName, type JobResult } from './jobs.ts';
 
 export interface JobMessage {
   readonly name: JobName;
@@ -88,7 +88,6 @@ export class Background {
     if (this.#signal.aborted) return { ended: 'interrupted' };
     // A worker cannot load the TypeScript sources, so without a build the job runs in this thread.
     if (RUNS_FROM_SOURCE) {
-      const { JOBS } = await import('./jobs.ts');
       const job = JOBS[name] as (
         input: unknown,
         onPart: (part: unknown) => void,
