@@ -12,6 +12,7 @@ network: { latency: [1ms, 2ms] }
 duration: 8s
 liveness: none
 script:
+  - { id: s0, at: 1500ms, client: c1, do: increment, key: x }
   - { id: s1, at: 3s, client: c1, do: increment, key: x }
 faults:
   - {
