@@ -43,8 +43,11 @@ const SAMPLES: Readonly<Record<keyof KeyValues, unknown>> = {
   status: undefined,
   'retry-after format': undefined,
 };
-/** The receiver must differ from the sender, because no node sends to itself. */
-const RECEIVERS: Partial<Record<keyof KeyValues, unknown>> = { target: 'servers', node: 'n2' };
+/** Parameters that would cancel the effect if they repeated a sample. */
+const OTHER_SAMPLES: Record<string, Partial<Record<keyof KeyValues, unknown>>> = {
+  to: { target: 'servers', node: 'n2' },
+  except: { 'message types': ['RequestVote'] },
+};
 
 function withFault(fault: object): Scenario {
   const document = {
@@ -67,7 +70,7 @@ function sampleOf(keys: FaultKeys): Record<string, unknown> {
   return Object.fromEntries(
     Object.entries(keys).map(([name, { type }]) => [
       name,
-      (name === 'to' ? RECEIVERS[type] : undefined) ?? SAMPLES[type],
+      OTHER_SAMPLES[name]?.[type] ?? SAMPLES[type],
     ]),
   );
 }

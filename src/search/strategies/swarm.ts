@@ -46,6 +46,7 @@ const REELECTION_PPM = 100_000;
 const MIN_REELECTION_US = 1_000_000;
 /** The share of the other runs whose clients may pause for longer than a usual election timeout. */
 const IDLE_PPM = 100_000;
+const MAX_CLIENTS = 6;
 
 /**
  * Swarm testing (Groce et al. 2012; TigerBeetle's VOPR). Randomizes the topology, links, disks,
@@ -71,7 +72,11 @@ export function swarmDocument({ document, protocols }: Subject, seed: string): S
   const edges = streams('edges');
   const isSmallest = edges.chance(SMALLEST_TOPOLOGY_PPM);
   const hasSlowDisks = edges.chance(isSmallest ? 500_000 : 50_000);
-  const topology = swarmTopology(document, config, protocol, shape, isSmallest ? 1 : null);
+  const isContended = focus?.isContended ?? false;
+  const topology = swarmTopology(document, config, protocol, shape, {
+    servers: isSmallest ? 1 : undefined,
+    clients: isContended ? MAX_CLIENTS : undefined,
+  });
   const untolerated = listUntoleratedKinds({ ...document, config, topology }, protocol);
   const omitted = [...untolerated, ...listImpossibleKinds(topology, config, protocol)];
   const nemesis = swarmNemesis(document, omitted, streams, focus?.kinds ?? null);
@@ -93,7 +98,7 @@ export function swarmDocument({ document, protocols }: Subject, seed: string): S
     ties: shape.pick(['fifo', 'shuffled'] as const),
     ...(document.workload === undefined
       ? {}
-      : { workload: swarmWorkload(document.workload, streams('workload')) }),
+      : { workload: swarmWorkload(document.workload, isContended, streams('workload')) }),
     ...(nemesis === null ? {} : { nemesis }),
     faults: [
       ...(document.faults ?? []),
@@ -132,7 +137,7 @@ function drawElectionRun({ document, protocols }: Subject, seed: string): Scenar
   if (isReelection && !(isLong && stream.chance(REELECTION_PPM))) return null;
   const config = applyFragments(document, [hints.config], protocol);
   if (Object.entries(hints.config).some(([key, value]) => config[key] !== value)) return null;
-  const topology = swarmTopology(document, config, protocol, stream, 3);
+  const topology = swarmTopology(document, config, protocol, stream, { servers: 3 });
   if (expandNames(topology.servers, 'n').length < 3) return null;
   const pattern = isReelection
     ? drawReelection(hints, { ...document, topology }, stream)
@@ -184,11 +189,11 @@ function swarmTopology(
   config: ConfigInput,
   protocol: ProtocolDefinition | undefined,
   stream: RandomStream,
-  minServers: number | null,
+  min: { readonly servers?: number | undefined; readonly clients?: number | undefined },
 ): ScenarioDocument['topology'] {
   const { servers, clients } = document.topology;
   const usualServers = stream.pick([3, 3, 4, 5, 5]);
-  const randomClients = stream.between(2, 6);
+  const randomClients = stream.between(min.clients ?? 2, MAX_CLIENTS);
   const named = [
     ...(protocol?.clientConfigKeys ?? []),
     ...Object.keys(protocol?.serverConfigKeys ?? {}),
@@ -202,7 +207,7 @@ function swarmTopology(
   return {
     servers:
       free && typeof servers === 'number'
-        ? (findAcceptedSize(protocol, config, minServers ?? usualServers) ?? servers)
+        ? (findAcceptedSize(protocol, config, min.servers ?? usualServers) ?? servers)
         : servers,
     ...(clients === undefined
       ? {}
@@ -253,8 +258,10 @@ function swarmNetwork(
 
 function swarmWorkload(
   workload: NonNullable<ScenarioDocument['workload']>,
+  isContended: boolean,
   stream: RandomStream,
 ): NonNullable<ScenarioDocument['workload']> {
+  if (isContended) return { ...workload, keys: stream.between(1, 2), think: ['1ms', '30ms'] };
   const mix = Object.fromEntries(
     Object.keys(workload.mix).map((f) => [f, stream.chance(250_000) ? 0 : stream.between(1, 6)]),
   );

@@ -74,6 +74,8 @@ export interface CampaignHints {
     readonly name: string;
     readonly config: Readonly<Record<string, unknown>>;
     readonly kinds: readonly string[];
+    /** True if the bugs need operations that wait for each other: many clients on few keys. */
+    readonly isContended?: boolean;
   }[];
   /** Lets a swarm campaign devote some runs to failovers and early elections. */
   readonly elections?: {

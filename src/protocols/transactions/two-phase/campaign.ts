@@ -1,6 +1,9 @@
 import type { CampaignHints, CoverageGoal } from '../../kit/protocol.ts';
 import type { CommitMonitor } from './monitor.ts';
 
+/** A long wait for locks lets a transaction outlive the restart of one of its participants. */
+const PATIENT = { lockTimeout: '800ms', voteTimeout: '800ms' };
+
 export const campaign: CampaignHints = {
   variants: [],
   suiteVariants: [
@@ -10,13 +13,17 @@ export const campaign: CampaignHints = {
     [{}, {}, { termination: 'cooperative' }],
     [{}, {}, { coordinators: 2 }],
     [{}, {}, { groupCommit: '5ms' }],
-    // A long wait for locks lets a transaction outlive the restart of one of its participants.
-    [{}, { lockTimeout: '800ms', voteTimeout: '800ms' }],
+    [{}, PATIENT],
     [{}, { attemptTimeout: '150ms', operationTimeout: '1s' }],
     [{}, { recoveryPeriod: '300ms', orphanSafety: '400ms' }],
   ],
   focuses: [
-    { name: 'copies x restart', config: {}, kinds: ['late-copy', 'kill-one', 'power-loss-one'] },
+    {
+      name: 'copies x restart',
+      config: PATIENT,
+      kinds: ['late-copy', 'kill-one', 'power-loss-one'],
+      isContended: true,
+    },
     {
       name: 'late requests x coordinator',
       config: {},

@@ -187,6 +187,7 @@ export class Coordinator extends Decisions {
     }
     Object.assign(transaction.amounts, amounts);
     addUnique(transaction.worked, from);
+    this.observer?.workAccepted?.(from, gid);
     if (transaction.worked.length < transaction.participants.length) return;
     if (this.canUseOnePhase(transaction)) this.#onePhase(transaction);
     else this.collect(transaction);

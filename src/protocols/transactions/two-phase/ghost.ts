@@ -19,7 +19,8 @@ export class BranchGhost {
    */
   heuristicOutcome: Outcome | null = null;
   reported = false;
-  /** True if the branch acquired a lock after the coordinator had asked for votes. */
+  workAccepted = false;
+  /** True if the branch acquired a lock after the coordinator had accepted its work. */
   lockedLate = false;
 
   constructor(node: NodeId) {
@@ -35,8 +36,6 @@ export class Ghost {
   decision: Outcome | null = null;
   /** True if the coordinator crashed before it decided. */
   orphaned = false;
-  /** True once Prepare has been sent. From then on, other branches may release their locks. */
-  votesRequested = false;
   /**
    * Branches that have voted, ended, and ended heuristically. Each list is in event order, which
    * violation messages follow.

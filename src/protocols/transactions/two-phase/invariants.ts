@@ -85,7 +85,7 @@ export const invariants: readonly InvariantDefinition[] = [
   {
     name: 'two-phase-locking',
     statement:
-      'A branch that votes to commit acquired its locks before the coordinator asked for any vote.',
+      'A branch that votes to commit acquired its locks before the coordinator accepted its work.',
     source: 'Eswaran, Gray, Lorie & Traiger 1976 (two-phase locking)',
   },
   {

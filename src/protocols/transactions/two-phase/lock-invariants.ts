@@ -75,7 +75,7 @@ export class LockInvariants {
       this.#reporter.violated(
         'two-phase-locking',
         [node],
-        fact`${this.#reporter.name(node)} voted to commit ${gid}, but took its locks only after the coordinator had asked for votes.`,
+        fact`${this.#reporter.name(node)} voted to commit ${gid}, but took its locks again after the coordinator had accepted its work.`,
         [fact`Other transactions may have changed the rows since ${gid} first read them.`],
       );
   }

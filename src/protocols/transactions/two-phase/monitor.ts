@@ -160,6 +160,11 @@ export class CommitMonitor implements CommitObserver {
     this.ghosts.set(gid, new Ghost(gid, request, work));
   }
 
+  workAccepted(node: NodeId, gid: string): void {
+    const branch = this.ghosts.get(gid)?.getBranch(node);
+    if (branch !== undefined) branch.workAccepted = true;
+  }
+
   decided(node: NodeId, gid: string, outcome: Outcome, reason: string): void {
     const ghost = this.ghosts.get(gid);
     if (ghost === undefined || reason.startsWith('one phase')) return;
@@ -227,10 +232,10 @@ export class CommitMonitor implements CommitObserver {
   locked(node: NodeId, row: string, owner: string): void {
     this.metrics.granted(node, row, owner, this.#nowUs());
     this.#locks.granted(node, row, owner);
-    const ghost = this.ghosts.get(owner);
+    const branch = this.ghosts.get(owner)?.getBranch(node);
     // A prepared branch takes its locks again after a restart, before anyone else can.
-    if (ghost?.votesRequested === true && !this.#locks.isPrepared(node, owner))
-      ghost.getBranch(node).lockedLate = true;
+    if (branch?.workAccepted === true && !this.#locks.isPrepared(node, owner))
+      branch.lockedLate = true;
   }
 
   sending(from: NodeId, to: NodeId, message: Message): void {
@@ -251,9 +256,7 @@ export class CommitMonitor implements CommitObserver {
     if (this.config.presume === 'commit')
       this.messageInvariants.mustBeDurable(from, type, gid, ['collecting']);
     const ghost = this.ghosts.get(gid);
-    if (ghost === undefined) return;
-    ghost.votesRequested = true;
-    this.messageInvariants.checkPrepareNotLate(from, to, ghost);
+    if (ghost !== undefined) this.messageInvariants.checkPrepareNotLate(from, to, ghost);
   }
 
   /**

@@ -12,6 +12,8 @@ export interface CommitObserver {
   sending(from: NodeId, to: NodeId, message: Message): void;
   /** Called when a transaction begins, with the work of each resource manager. */
   began(gid: string, request: string, work: readonly BranchWork[]): void;
+  /** Called when the coordinator accepts the results of a branch's work. */
+  workAccepted?(node: NodeId, gid: string): void;
   /** Called when the coordinator has chosen an outcome, before it is durable. */
   decided(node: NodeId, gid: string, outcome: Outcome, reason: string): void;
   /** Called when a resource manager is about to commit or roll back a branch. */
