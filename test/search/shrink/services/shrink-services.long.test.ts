@@ -91,7 +91,7 @@ describe('shrinking a failure of services', () => {
     const definition = { ...RECONNECTS, faults: await createTimedFaults() };
     const shrunk = await shrinkSeed(definition, { limits: { maxRuns: 3 } });
     expect(shrunk).toMatchObject({ minimal: false, reachedMaxRuns: 3 });
-    expect(formatShrinkResult(shrunk, PLAIN, '--').at(-1)).toMatch(/limit of 3 runs.*--runs/);
+    expect(formatShrinkResult(shrunk, PLAIN, null).at(-1)).toMatch(/limit of 3 runs.*--runs/);
     await expectReproducible(shrunk);
   });
 
