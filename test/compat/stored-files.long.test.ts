@@ -20,6 +20,9 @@ const MIN_ERROR_EXIT_CODE = 64;
 /** These commands read the stored files, so they run for each release. */
 const STORED = /^(?:replay|check|merge|corpus|shrink)$/;
 
+/** These commands load a user's modules or services, which a process keeps. */
+const LOADS_MODULES = /with-servers|lobby|\.sim\.| examples|^corpus/;
+
 /** The fields that the other commands print. Each runs once for all releases. */
 const printedFields = new Map<string, Record<string, string>>();
 
@@ -31,7 +34,7 @@ describe.each(RELEASES)('files stored by %s', (release) => {
     rmSync(folder, { recursive: true });
   });
   const cli = async (args: readonly string[]): Promise<CliResult> => {
-    const { code, stdout, stderr } = /with-servers|\.sim\.|^examples/.test(args[1] ?? '')
+    const { code, stdout, stderr } = LOADS_MODULES.test(args.slice(0, 2).join(' '))
       ? spawnIn(folder, args)
       : await cliIn(folder, args);
     if (code === null || code >= MIN_ERROR_EXIT_CODE)
@@ -107,9 +110,10 @@ describe.each(RELEASES)('files stored by %s', (release) => {
 
   it.each(json)('prints every field that a program may read: $args', async ({ args, fields }) => {
     const key = [STORED.test(args[0]!) ? release : '', ...args].join(' ');
-    const now = printedFields.get(key) ?? fieldsOf(JSON.parse((await cli(args)).stdout));
+    const now =
+      printedFields.get(key) ?? withoutNumbers(fieldsOf(JSON.parse((await cli(args)).stdout)));
     printedFields.set(key, now);
-    const lost = Object.entries(fields).filter(([path, types]) => {
+    const lost = Object.entries(withoutNumbers(fields)).filter(([path, types]) => {
       const kinds = now[path]?.split('|');
       // A field that was null in every sample must still exist, but its other type is unknown.
       if (types === 'null') return kinds === undefined;
@@ -118,6 +122,13 @@ describe.each(RELEASES)('files stored by %s', (release) => {
     expect(lost).toEqual([]);
   });
 });
+
+/** Numeric keys, such as those of `tally.pairs`, are data that changes with the runs. */
+function withoutNumbers(fields: Readonly<Record<string, string>>): Record<string, string> {
+  return Object.fromEntries(
+    Object.entries(fields).map(([path, types]) => [path.replace(/\.\d+$/, '.*'), types]),
+  );
+}
 
 /** Runs a command in a new process, because a process loads a user's module only once. */
 function spawnIn(cwd: string, args: readonly string[]): CliResult {

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { RandomStream } from '../../../src/sim/engine/random.ts';
 import type { Fault } from '../../../src/sim/faults/fault.ts';
+import { generateLongFaults } from '../../../src/sim/faults/long-faults.ts';
 import {
   NEMESIS_KINDS,
   NEMESIS_PROFILES,
@@ -18,6 +19,14 @@ function drawn(profile: NemesisProfile, seed: string, untilUs = 10_000_000): Fau
     untilUs,
     new RandomStream(seed, 'faults/nemesis/schedule'),
   );
+}
+
+/** Returns the short and the long faults of a profile that has only one entry. */
+function drawnOfKind(kind: string): Fault[] {
+  const profile = { ...NEMESIS_PROFILES['default']!, weights: { [kind]: 1 } };
+  const times = { timeoutsUs: [1_000_000], boundedDelays: [] };
+  const stream = new RandomStream('s', 'faults/nemesis/long');
+  return [...drawn(profile, 's'), ...generateLongFaults(profile, 0, 10_000_000, times, stream, [])];
 }
 
 describe.each(Object.entries(NEMESIS_PROFILES))('the nemesis with profile %s', (_name, profile) => {
@@ -49,16 +58,14 @@ describe.each(Object.entries(NEMESIS_PROFILES))('the nemesis with profile %s', (
 
 describe('the nemesis', () => {
   it.each(NEMESIS_KINDS)('can generate %s', (kind) => {
-    const profile = { ...NEMESIS_PROFILES['default']!, weights: { [kind]: 1 } };
-    const kinds = new Set(drawn(profile, 's').map(({ action }) => action.kind));
+    const kinds = new Set(drawnOfKind(kind).map(({ action }) => action.kind));
     // Each profile entry generates one kind of action.
     expect(kinds.size).toBe(1);
   });
 
   it('affects clients only through the client entries', () => {
     for (const kind of NEMESIS_KINDS) {
-      const profile = { ...NEMESIS_PROFILES['default']!, weights: { [kind]: 1 } };
-      const drawnOfClients = JSON.stringify(drawn(profile, 's')).includes('clients');
+      const drawnOfClients = JSON.stringify(drawnOfKind(kind)).includes('clients');
       expect([kind, drawnOfClients]).toEqual([kind, affectsClients(kind)]);
     }
   });
