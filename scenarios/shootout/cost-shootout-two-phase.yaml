@@ -18,6 +18,6 @@ require:
     messages: {}
     forced-writes: {}
     audits: { atLeast: 10 }
-    lock-time-mean: { atLeast: 19ms, atMost: 27ms }
+    lock-time-mean: { atLeast: 19ms, atMost: 25ms }
     handler-calls: { atLeast: 700, atMost: 1000 }
     torn-audits: { atMost: 0 }

@@ -111,9 +111,9 @@ describe.each(RELEASES)('files stored by %s', (release) => {
   it.each(json)('prints every field that a program may read: $args', async ({ args, fields }) => {
     const key = [STORED.test(args[0]!) ? release : '', ...args].join(' ');
     const now =
-      printedFields.get(key) ?? withoutNumbers(fieldsOf(JSON.parse((await cli(args)).stdout)));
+      printedFields.get(key) ?? withoutData(fieldsOf(JSON.parse((await cli(args)).stdout)));
     printedFields.set(key, now);
-    const lost = Object.entries(withoutNumbers(fields)).filter(([path, types]) => {
+    const lost = Object.entries(withoutData(fields)).filter(([path, types]) => {
       const kinds = now[path]?.split('|');
       // A field that was null in every sample must still exist, but its other type is unknown.
       if (types === 'null') return kinds === undefined;
@@ -123,11 +123,13 @@ describe.each(RELEASES)('files stored by %s', (release) => {
   });
 });
 
-/** Numeric keys, such as those of `tally.pairs`, are data that changes with the runs. */
-function withoutNumbers(fields: Readonly<Record<string, string>>): Record<string, string> {
-  return Object.fromEntries(
-    Object.entries(fields).map(([path, types]) => [path.replace(/\.\d+$/, '.*'), types]),
-  );
+/**
+ * Leaves out the keys that change with the runs: numeric ones, as in `tally.pairs`, the settings
+ * that a shrunk scenario happens to need, and a source line, which is null if no node code ran.
+ */
+function withoutData(fields: Readonly<Record<string, string>>): Record<string, string> {
+  const isData = /\.\d+$|document\.(?:disk|network|faults\[\]\.)|twin\.source$/;
+  return Object.fromEntries(Object.entries(fields).filter(([path]) => !isData.test(path)));
 }
 
 /** Runs a command in a new process, because a process loads a user's module only once. */

@@ -19,7 +19,7 @@ describe('a nemesis on a small topology', () => {
     const kinds = NEMESIS_KINDS.filter(
       (kind) => findMissingTopology(kind, { servers: 1, linked: 1 }) !== null,
     );
-    expect(kinds).toHaveLength(12);
+    expect(kinds).toHaveLength(14);
     for (const kind of kinds) {
       // A kind that is the only one in its profile is generated on every topology.
       const { faults } = runRaft(servers, `{ weights: { ${kind}: 1 } }`);
@@ -51,11 +51,11 @@ nemesis: { weights: { halves: 1, pause-one: 1 } }`);
     expect(schedule.some(({ action }) => action.kind === 'halves')).toBe(isDrawn);
   });
 
-  it('counts the clients of services as nodes, except for duplication and reordering', () => {
+  it('counts the clients of services as nodes, except for copies and late messages', () => {
     const omitted = NEMESIS_KINDS.filter(
       (kind) => findMissingTopology(kind, { servers: 1, linked: 3 }) !== null,
     );
-    expect(omitted).toEqual(['ring', 'duplicate', 'reorder']);
+    expect(omitted).toEqual(['ring', 'duplicate', 'reorder', 'late', 'late-copy']);
     expect(omitted.some(affectsClients)).toBe(false);
   });
 
