@@ -29,9 +29,10 @@ describe.each(WITH_PLAYGROUND)('the playground of %s', (release) => {
       const linked = JOBS.run(sources[0]);
       expect(atUs).toBe(700_000);
       expect(linked.setup.document.faults.map(({ id }) => id)).toEqual(saved.faults);
-      expect(JOBS.run({ name: 'saved.yaml', text: saved.file }).run.head.hash).toBe(
-        linked.run.head.hash,
-      );
+      const open = (text: string) => JOBS.run({ name: 'saved.yaml', text });
+      expect(open(saved.file).setup.document.faults).toEqual(linked.setup.document.faults);
+      // A link is known to come from the playground. A file of this release does not say so.
+      expect(open(`edited: true\n${saved.file}`).run.head.hash).toBe(linked.run.head.hash);
     });
   });
 });

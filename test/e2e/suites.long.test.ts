@@ -17,11 +17,11 @@ async function runJson(line: string) {
 
 it('`core` runs the five suites, also beside a source folder of that name', async () => {
   mkdirSync(workshop.path('core'));
-  const { code, tally } = await runJson(`fuzz core --seeds 20 ${QUIET}`);
+  const { code, tally } = await runJson(`fuzz core --seeds 50 ${QUIET}`);
   expect(code).toBe(0);
   expect(Object.keys(tally.goals).sort()).toEqual(['2pc', 'raft', 'redlock', 'tcc', 'zookeeper']);
   for (const suite of ['2pc', 'raft', 'redlock', 'zookeeper'])
-    for (const level of ['linearizable', 'sequential', 'causal'])
+    for (const level of ['linearizable', 'sequential', 'weak-causal'])
       expect(tally.verdicts[`${suite}/${level}`].holds).toBeGreaterThan(0);
 });
 
