@@ -36,7 +36,7 @@ export const bugs: readonly PlantedBug<CommitClasses>[] = [
     id: 'new-request-each-time',
     mutation: 'A client uses a new request id for each retry.',
     source: 'classic',
-    caughtBy: ['once-per-request'],
+    caughtBy: ['once-per-request', 'linearizable'],
     needs: ['a lost response'],
     rarity: 'easy',
     classes: { client: NewRequestEachTime },

@@ -88,6 +88,24 @@ export const setups: Readonly<Record<string, BugSetup>> = {
   'vote-erased-on-step-down': { byScript: true, config: { electionTimeout: ['150ms', '200ms'] } },
   'last-term-forgotten-by-compaction': { config: { snapshotEvery: 5 } },
   'wiped-server-votes': { faults: diskLoss },
+  // A leader loses its uncommitted entries, and leads again before its log has grown back.
+  'late-sync-marks-new-entries': {
+    byScript: true,
+    servers: 3,
+    config: { attemptTimeout: '60ms' },
+    faults: [
+      { id: 'cut', at: '600ms', kind: 'one-way', from: 'leader', to: 'followers', for: '600ms' },
+      {
+        id: 'lose',
+        when: { mark: 'leader', nth: 2 },
+        after: '25ms',
+        kind: 'kill',
+        target: 'leader',
+        for: '600ms',
+        mayMiss: true,
+      },
+    ],
+  },
   'ack-of-earlier-term-counted': {
     config: { transferEvery: '60ms' },
     faults: slowAcknowledgements,
@@ -191,7 +209,6 @@ export const setups: Readonly<Record<string, BugSetup>> = {
     faults: slowAcknowledgements,
   },
   'figure-8': { byScript: true, config: { pipeline: false, entriesPerAppend: 1 } },
-  'late-sync-marks-new-entries': { byScript: true },
   'empty-append-at-snapshot-edge': { config: { snapshotEvery: 3 } },
   'removed-server-disrupts': { config: { stickyLeader: true, checkQuorum: true, ...churn } },
   'half-connected-leader-kept': { byScript: true },

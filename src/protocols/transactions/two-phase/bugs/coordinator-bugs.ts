@@ -232,7 +232,7 @@ export const coordinatorBugs: readonly PlantedBug<CommitClasses>[] = [
     id: 'one-phase-with-two',
     mutation: 'One-phase commit is used with two resource managers.',
     source: 'classic',
-    caughtBy: ['agreement', 'conservation'],
+    caughtBy: ['agreement', 'conservation', 'commit-validity'],
     needs: ['resource manager crash'],
     rarity: 'medium',
     classes: { coordinator: OnePhaseWithTwo },

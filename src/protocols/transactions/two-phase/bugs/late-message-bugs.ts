@@ -69,9 +69,10 @@ export const lateMessageBugs: readonly PlantedBug<CommitClasses>[] = [
     setup: {
       faults: [
         LATE_BEGIN,
-        ...['1s', '2s', '3s'].map((at) => ({
-          id: `restart-${at}`,
-          at,
+        ...[1, 3, 5].map((nth) => ({
+          id: `restart-${nth}`,
+          when: { mark: 'decided', where: { outcome: 'abort' }, nth },
+          after: '50ms',
           target: 'coordinator',
           ...RESTART,
         })),

@@ -180,6 +180,19 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['a branch that a restart or timeout removed before its one-phase commit'],
     rarity: 'medium',
     classes: { participant: UnknownIsCommitted },
+    setup: {
+      serverNames: ['tm', 'rm'],
+      faults: [
+        {
+          id: 'restart',
+          when: { message: 'OnePhase', on: 'sent' },
+          kind: 'kill',
+          target: 'rm',
+          for: '5ms',
+          mayMiss: true,
+        },
+      ],
+    },
   },
   {
     id: 'unknown-rollback-fails',
