@@ -8,6 +8,9 @@ export type Direction = 'in' | 'out';
 /** Results that a program receives from the library and may pass back to it. */
 const RESULTS = new Set(['EndedRun', 'RunResult', 'SimulatedRun']);
 
+/** The rules of a built-in protocol: a program subclasses them, and inherits what is added. */
+const RULES = /^\w+Rules$/;
+
 /** Stops at generic types that expand without end. */
 const MAX_DEPTH = 60;
 
@@ -98,7 +101,10 @@ export class TypeComparison {
     const name = old.aliasSymbol?.name ?? old.getSymbol()?.name ?? '__';
     const place = name.startsWith('__') || isExternal(old) ? outer : name;
     // A program does not write these objects as literals, so new members do not break it.
-    if (direction === 'in' && (RESULTS.has(name) || (isInstance(old) && isInstance(now))))
+    if (
+      direction === 'in' &&
+      (RESULTS.has(name) || RULES.test(name) || (isInstance(old) && isInstance(now)))
+    )
       return this.compare(old, now, 'out', place);
     return [
       ...this.#compareMembers(old, now, direction, place),

@@ -19,6 +19,7 @@ import { type Outcome, XA, type XaCode } from './xa.ts';
  */
 export class Participant extends Branches {
   readonly #coordinators: readonly NodeId[];
+  readonly #committingAlone = new Set<string>();
 
   constructor(
     env: NodeEnv,
@@ -53,7 +54,10 @@ export class Participant extends Branches {
         this.replyToPeer(from, message.gid);
         break;
       case 'Recover':
-        this.transmit(from, { type: 'RecoverReply', gids: this.manager.recover() });
+        this.transmit(from, {
+          type: 'RecoverReply',
+          gids: this.manager.recover().filter((gid) => !this.decidesAlone(gid)),
+        });
         break;
       case 'Forget':
         this.forget(message.gid);
@@ -171,6 +175,7 @@ export class Participant extends Branches {
   }
 
   #onDecision(from: NodeId, { gid, outcome, ack }: Decision): void {
+    if (this.decidesAlone(gid)) return;
     const branch = this.manager.branches.get(gid);
     if (branch === undefined) {
       const code = this.endUnknown(gid, outcome, ack);
@@ -250,9 +255,16 @@ export class Participant extends Branches {
   #commitInOnePhase(from: NodeId, { gid, request, changes, rows }: Branch): void {
     this.manager.prepare(gid, false);
     this.log.append({ kind: 'onePhase', gid, request, changes, rows, peers: [] });
+    this.#committingAlone.add(gid);
     this.applyWhenDurable(gid, () => {
+      this.#committingAlone.delete(gid);
       this.transmit(from, { type: 'Ack', gid, outcome: 'commit', code: XA.OK });
     });
+  }
+
+  /** A one-phase commit is not in doubt while its record is synced, so recovery must not end it. */
+  protected decidesAlone(gid: string): boolean {
+    return this.#committingAlone.has(gid);
   }
 
   /** The record of a one-phase commit is the decision, so nobody may see its effect any earlier. */

@@ -41,6 +41,12 @@ class AppliesBeforeSync extends Participant {
   }
 }
 
+class OnePhaseInDoubt extends Participant {
+  protected override decidesAlone(): boolean {
+    return false;
+  }
+}
+
 const COPIES = { id: 'copies', at: '0s', kind: 'late', duplicate: '100%' };
 const LATE_BEGIN = { ...COPIES, from: 'clients', types: ['Begin'], delay: '500ms' };
 const RESTART = { kind: 'kill', for: '5ms', mayMiss: true };
@@ -164,6 +170,36 @@ export const lateMessageBugs: readonly PlantedBug<CommitClasses>[] = [
       faults: [
         { id: 'stall', at: '500ms', for: '100ms', kind: 'stalled-disk', target: 'rm' },
         { id: 'off', at: '590ms', for: '1s', kind: 'power-loss', target: 'rm' },
+      ],
+    },
+  },
+  {
+    id: 'one-phase-in-doubt',
+    mutation: 'Recovery rolls back a branch whose one-phase commit is being synced.',
+    source: SOURCE,
+    caughtBy: ['stability', 'agreement'],
+    needs: ['a slow disk', 'a restart of the coordinator'],
+    rarity: 'hard',
+    classes: { participant: OnePhaseInDoubt },
+    setup: {
+      serverNames: ['tm', 'rm'],
+      config: { recoveryPeriod: '50ms', orphanSafety: '20ms' },
+      faults: [
+        {
+          id: 'stall',
+          when: { message: 'OnePhase', on: 'sent' },
+          kind: 'stalled-disk',
+          target: 'rm',
+          for: '500ms',
+          mayMiss: true,
+        },
+        {
+          id: 'restart',
+          when: { fault: 'stall', is: 'started' },
+          after: '50ms',
+          target: 'tm',
+          ...RESTART,
+        },
       ],
     },
   },
