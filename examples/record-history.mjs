@@ -1,6 +1,6 @@
 // Runs a real key-value server on this machine and records the operations of four clients.
 // Usage: node record-history.mjs history.jsonl [stale]
-// With `stale`, reads come from a lagging replica.
+// With `stale`, reads come from a replica that lags by one write.
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 
@@ -13,8 +13,8 @@ const server = createServer(async (request, response) => {
   if (request.method === 'PUT') {
     let text = '';
     for await (const part of request) text += part;
+    copy.set(key, values.get(key));
     values.set(key, JSON.parse(text));
-    setTimeout(() => copy.set(key, JSON.parse(text)), 20);
     response.end();
   } else response.end(JSON.stringify((fault === 'stale' ? copy : values).get(key) ?? null));
 });

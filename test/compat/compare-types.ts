@@ -6,7 +6,7 @@ import ts from 'typescript';
 export type Direction = 'in' | 'out';
 
 /** Results that a program receives from the library and may pass back to it. */
-const RESULTS = new Set(['EndedRun', 'RunResult', 'SimulatedRun']);
+const RESULTS = new Set(['CoordinatedTransaction', 'EndedRun', 'RunResult', 'SimulatedRun']);
 
 /** The rules of a built-in protocol: a program subclasses them, and inherits what is added. */
 const RULES = /^\w+Rules$/;
