@@ -267,7 +267,7 @@ export class Participant extends Branches {
     return this.#committingAlone.has(gid);
   }
 
-  /** The record of a one-phase commit is the decision, so nobody may see its effect any earlier. */
+  /** The record of a one-phase commit is the decision, so no client may see its effect any earlier. */
   protected applyWhenDurable(gid: string, then: () => void): void {
     this.log.force(() => {
       this.resolve(gid, 'commit', false);
