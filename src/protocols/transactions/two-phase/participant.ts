@@ -267,7 +267,7 @@ export class Participant extends Branches {
     return this.#committingAlone.has(gid);
   }
 
-  /** The record of a one-phase commit is the decision, so no client may see its effect any earlier. */
+  /** A one-phase commit is decided by its record, so no client may see its effect earlier. */
   protected applyWhenDurable(gid: string, then: () => void): void {
     this.log.force(() => {
       this.resolve(gid, 'commit', false);
