@@ -74,3 +74,15 @@ it.each([
     expect(record.scenarioText).toMatch(pattern);
   }
 });
+
+it.each([
+  ['holds the lock', '5001732'],
+  ['waits for the lock', '5000801'],
+])(
+  'names the broken assumption if a session with answered pings expires while it %s',
+  async (_when, seed) => {
+    const { code, stdout } = await workshop.cli(['replay', 'zookeeper', '--seed', seed]);
+    expect(code).toBe(0);
+    expect(stdout.replaceAll(/\s+/g, ' ')).toContain('the leader hears of the pings');
+  },
+);
