@@ -57,7 +57,7 @@ function aimAtHolder(fault: Fault, { moving }: ProtocolRoles): Fault {
   const isForClient = 'target' in action && action.target.kind === 'random-clients';
   if (!isForClient || !moving.includes('holder')) return fault;
   const target = { kind: 'role', role: 'holder' } as const;
-  return { ...fault, action: { ...action, target } as Fault['action'] };
+  return { ...fault, action: { ...action, target } };
 }
 
 function selectCentral({ central, fixed }: ProtocolRoles): TargetSelector {
@@ -77,7 +77,7 @@ function widenShare(fault: Fault, servers: readonly string[]): Fault {
   const kind = 'target' in action ? action.target.kind : undefined;
   if (kind !== 'majority' && kind !== 'minority') return fault;
   const target = { kind: 'random', count: countShare(servers.length, kind) } as const;
-  return { ...fault, action: { ...action, target } as Fault['action'] };
+  return { ...fault, action: { ...action, target } };
 }
 
 /**

@@ -139,7 +139,7 @@ export const raft: ProtocolDefinition<RaftConfig, RaftMonitor> = defineProtocol(
     goals: [
       {
         name: 'leader change',
-        isReached: ({ statistics }) => statistics.measure()['leaders-elected']! > 1,
+        isReached: ({ statistics }) => statistics.measure()['leaders-elected'] > 1,
       },
     ],
     states: {

@@ -73,9 +73,23 @@ describe('messages from a non-participant during an order', () => {
 
   it('duplicate work after a read-only vote does not reopen the branch', () => {
     const { result, monitor } = runWith([
-      { type: 'Work', gid: UNKNOWN, generation: 1, request: 'c2/9', changes: [], reads: ['untouched'] },
+      {
+        type: 'Work',
+        gid: UNKNOWN,
+        generation: 1,
+        request: 'c2/9',
+        changes: [],
+        reads: ['untouched'],
+      },
       { type: 'Prepare', gid: UNKNOWN, peers: [] },
-      { type: 'Work', gid: UNKNOWN, generation: 1, request: 'c2/9', changes: [], reads: ['untouched'] },
+      {
+        type: 'Work',
+        gid: UNKNOWN,
+        generation: 1,
+        request: 'c2/9',
+        changes: [],
+        reads: ['untouched'],
+      },
     ]);
     expect(withVerdict(result, 'violated')).toEqual([]);
     // Each of the three resource managers replies to the first Work and to no duplicate, even after
