@@ -1,6 +1,7 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { afterAll, expect, it } from 'vitest';
 
+import { matchMessage } from '../message.ts';
 import { Workshop } from './cli.ts';
 
 const workshop = new Workshop();
@@ -83,6 +84,6 @@ it.each([
   async (_when, seed) => {
     const { code, stdout } = await workshop.cli(['replay', 'zookeeper', '--seed', seed]);
     expect(code).toBe(0);
-    expect(stdout.replaceAll(/\s+/g, ' ')).toContain('the leader hears of the pings');
+    expect(stdout).toEqual(matchMessage('belief-within-grant', 'pings'));
   },
 );

@@ -77,7 +77,7 @@ function widenShare(fault: Fault, servers: readonly string[]): Fault {
   const kind = 'target' in action ? action.target.kind : undefined;
   if (kind !== 'majority' && kind !== 'minority') return fault;
   const target = { kind: 'random', count: countShare(servers.length, kind) } as const;
-  return { ...fault, action: { ...action, target } };
+  return { ...fault, action: { ...action, target } as Fault['action'] };
 }
 
 /**
