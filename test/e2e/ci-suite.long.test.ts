@@ -21,11 +21,14 @@ afterAll(() => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-/** Runs a command of the guide, with a single seed in place of a long range. */
-function follow(line: string): { readonly status: number | null; readonly stdout: string } {
+/** Runs a command of the guide, by default with a single seed in place of a long range. */
+function follow(
+  line: string,
+  isShort = true,
+): { readonly status: number | null; readonly stdout: string } {
   const command = line
     .replace(/\s+#.*/, '')
-    .replace(/--seeds 1\.\.\d\d+/, '--seeds 1..1 --workers 1');
+    .replace(/--seeds 1\.\.\d\d+/, isShort ? '--seeds 1..1 --workers 1' : '$&');
   const args = command.split(' ').slice(2);
   return spawnSync(process.execPath, [join(ROOT, 'bin/splitbrain.js'), ...args], {
     cwd: folder,
@@ -35,9 +38,9 @@ function follow(line: string): { readonly status: number | null; readonly stdout
 }
 
 it('the pull request job passes, and writes one JUnit suite for each scenario', () => {
-  expect(pullRequest!.map((line) => follow(line).status)).toEqual([0, 0]);
+  expect(pullRequest!.map((line) => follow(line, false).status)).toEqual([0]);
   const report = readFileSync(join(folder, 'junit.xml'), 'utf8');
-  for (const name of ['default-faults', 'redlock-faults', 'zk-faults', 'etcd-faults'])
+  for (const name of ['raft', 'redlock', 'zookeeper', '2pc', 'tcc'])
     expect(report).toContain(`<testsuite name="${name}"`);
 });
 
@@ -46,7 +49,7 @@ it('the nightly job finds no violation, although one seed may not cover every fa
 });
 
 it('a failure is reproduced from the name, the seed and the overrides', () => {
-  const [search, replay] = failure!.map(follow);
+  const [search, replay] = failure!.map((line) => follow(line));
   expect([search!.status, replay!.status]).toEqual([1, 1]);
   const command = failure![1]!.replace(/\s+#.*/, '');
   const [, hash] = /--expect (\w+)/.exec(search!.stdout)!;

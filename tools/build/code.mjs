@@ -29,6 +29,8 @@ const CHUNKS = [
   ],
   ['cli-options', /src[\\/]cli[\\/]program\.ts$/],
   ['checker', /src[\\/]checker[\\/]/],
+  // `check` needs these, but not the simulator.
+  ['verdicts', /[\\/](?:text[\\/]verdict-text|run[\\/]client-names)\.ts$/],
   ['engine', /src[\\/]sim[\\/](?!tcp|files)/],
   ['catalogue', /src[\\/]protocols[\\/]catalogue\.ts$/],
   ['kit', /src[\\/]protocols[\\/]kit[\\/]/],
