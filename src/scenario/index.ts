@@ -1,7 +1,7 @@
 // The scenario spec, its compiler, one run and its checks.
 
 export { toCheckResult } from './checks/check-result.ts';
-export { checkNodes, evaluate, type Evaluation } from './checks/evaluate.ts';
+export { checkNodes, evaluate, type Evaluation } from './define/evaluate.ts';
 export { ASSERTION_SITE, describeLines } from './checks/failed-assertion.ts';
 export { UNTESTED_HISTORY } from './checks/history-checks.ts';
 export { INFERRED_MODEL, UNCHECKED_HISTORY } from './checks/infer-model.ts';
@@ -21,21 +21,21 @@ export {
   LIVENESS,
   NO_EXCEPTIONS,
   resolvePropertyName,
-} from './checks/property-names.ts';
-export { BROKEN_ASSUMPTION } from './checks/delay-monitor.ts';
+} from './model/property-names.ts';
+export { BROKEN_ASSUMPTION } from './monitors/delay-monitor.ts';
 export { SERVER_STATE } from './checks/server-states.ts';
-export { RequirementMonitor } from './checks/requirement-monitor.ts';
-export { SERVICE_OPTION_KEYS } from './compile/check-services.ts';
+export { RequirementMonitor } from './monitors/requirement-monitor.ts';
+export { SERVICE_OPTION_KEYS } from './define/check-services.ts';
 export { formatClusterTarget } from './compile/cluster-targets.ts';
 export { withTopology } from './compile/clusters.ts';
 export { compileScenario, compileSource, compileStoredDocument } from './compile/compile.ts';
 export { readCompletedDocument } from './compile/complete-document.ts';
-export { listCheckedLevels } from './compile/consistency-levels.ts';
+export { listCheckedLevels } from './model/consistency-levels.ts';
 export {
   expandCompose,
   type ComposeServiceOptions,
   type Expanded,
-} from './compile/expand-compose.ts';
+} from './define/expand-compose.ts';
 export { hasProtocolFile, hasServices } from './compile/has-services.ts';
 export { omitUntolerated } from './compile/nemesis.ts';
 export { compileLatency, compileLink } from './compile/network.ts';
@@ -45,9 +45,9 @@ export {
   listNodeNames,
   type NodeBuilder,
   type NodeSource,
-} from './compile/node-source.ts';
+} from './model/node-source.ts';
 export { computeRecoveryBound, createRecoveryContext } from './compile/recovery-bound.ts';
-export { compileServicesFile, relocateServices } from './compile/service-file.ts';
+export { compileServicesFile, relocateServices } from './define/service-file.ts';
 export { countKeys } from './compile/workload.ts';
 export {
   isStore,
@@ -57,9 +57,9 @@ export {
   type PartitionedRequest,
   type RequestSide,
 } from './metrics/by-operation.ts';
-export { formatMetric } from './metrics/format-metric.ts';
+export { formatMetric } from './spec/format-metric.ts';
 export type { RequestOutcome } from './metrics/request.ts';
-export { createStoreRun, listMetricDefinitions } from './metrics/run-metrics.ts';
+export { createStoreRun, listMetricDefinitions } from './run/run-metrics.ts';
 export { listServerMetrics } from './metrics/server-metrics.ts';
 export { STORE_METRICS, type StoreMetricName } from './metrics/store-metric-table.ts';
 export {
@@ -68,10 +68,10 @@ export {
   isSelfContained,
   markSelfContained,
   PROTOCOLS,
-} from './registry.ts';
+} from './model/registry.ts';
 export { getClientName, listRecordingNodes, withClientNames } from './run/client-names.ts';
 export { formatQuorumCore } from './run/healing.ts';
-export { PackageCache } from './run/package-cache.ts';
+export { PackageCache } from './services/lifecycle/package-cache.ts';
 export type { RunOptions } from './run/run-options.ts';
 export {
   getOutcome,
@@ -91,7 +91,7 @@ export {
   runToCompletion,
   type BlockingRunner,
   type NextStep,
-} from './run/run.ts';
+} from './runner/run.ts';
 export {
   simulate,
   simulateAsync,
@@ -100,11 +100,11 @@ export {
   type RunningNodes,
   type SimulatedRun,
   type SimulateOptions,
-} from './run/simulate.ts';
+} from './define/simulate.ts';
 export { UnsupportedFeatureError } from './run/unsupported-feature-error.ts';
 export { OperationSource } from './run/workload.ts';
 export { World } from './run/world.ts';
-export type { Scenario } from './scenario.ts';
+export type { Scenario } from './model/scenario.ts';
 export {
   BASELINE_SEED,
   observeBaseline,
@@ -113,7 +113,7 @@ export {
   type Baseline,
 } from './services/auto/baseline.ts';
 export { adviseOnDeclaring } from './services/checks/expected-failures.ts';
-export { FAULT_FREE, FaultFreeCheck } from './services/checks/fault-free-check.ts';
+export { FAULT_FREE, FaultFreeCheck } from './services/resilience/fault-free-check.ts';
 export { NO_HUNG_REQUESTS } from './services/checks/hung-requests.ts';
 export {
   checkExitsAfterRestart,
@@ -129,7 +129,7 @@ export {
   type RouteCount,
 } from './services/checks/route-counts.ts';
 export { countRoutes } from './services/checks/routes.ts';
-export { listRestartedServices, ServiceActivity } from './services/checks/service-activity.ts';
+export { listRestartedServices, ServiceActivity } from './services/activity/service-activity.ts';
 export { checkServiceCoverage } from './services/checks/service-coverage.ts';
 export {
   NO_DUPLICATE_SIDE_EFFECTS,
@@ -138,19 +138,19 @@ export {
   SERVICE_RECOVERS,
   type MonitoredNodes,
 } from './services/checks/service-monitor.ts';
-export { listNotesForSum } from './services/checks/service-notes.ts';
+export { listNotesForSum } from './services/activity/service-notes.ts';
 export {
   formatRequestCounts,
   summarizeServices,
   type RequestCounts,
 } from './services/checks/service-summary.ts';
-export type { Experiment, ExperimentResult } from './services/experiments/experiment.ts';
+export type { Experiment, ExperimentResult } from './model/experiment.ts';
 export { findExperiment } from './services/experiments/run-experiment.ts';
 export {
   EXPERIMENT_CHECKS,
   isExperimentCheck,
   listExperimentChecks,
-} from './services/experiments/options.ts';
+} from './model/experiment-checks.ts';
 export type {
   ClientResponse,
   EffectOptions,
@@ -159,7 +159,7 @@ export type {
   InvariantContext,
   Invariants,
   StubRequest,
-} from './services/invariants/options.ts';
+} from './spec/invariant-options.ts';
 export { findInvariantRun } from './services/invariants/run-state.ts';
 export { isSometimes, isUserInvariant } from './services/invariants/verdicts.ts';
 export { listExperiments } from './services/experiments/plan-experiments.ts';
@@ -173,7 +173,7 @@ export {
   withExplicitChecks,
   WORKERS_RECOVER,
   WORKS_WITHOUT_FAULTS,
-} from './services/resilience/options.ts';
+} from './model/resilience-checks.ts';
 export { recordCallSites } from './services/resilience/observations.ts';
 export type { CheckRead } from './services/invariants/run-state.ts';
 export { isInForeignTransaction } from './services/resilience/leaked-transactions.ts';
@@ -188,7 +188,7 @@ export {
   type PlannedRun,
   listMissedFaults,
   type Plan,
-} from './services/systematic/planned-run.ts';
+} from './model/planned-run.ts';
 export {
   formatExperimentName,
   formatRunName,
@@ -199,16 +199,16 @@ export {
   parseExperimentName,
   parseRunName,
   PLAN_SEED,
-} from './services/systematic/run-name.ts';
-export { findNodeSourceLine } from './source-lines.ts';
+} from './model/run-name.ts';
+export { findNodeSourceLine } from './run/source-lines.ts';
 export {
   simulation,
   toStoredDefinition,
   type SimulationDefinition,
   type SimulationModule,
-} from './spec/define-simulation.ts';
+} from './define/define-simulation.ts';
 export { createScenarioJsonSchema } from './spec/json-schema.ts';
-export { writeNumericSpec, type NumericSpec, type OlderSpec } from './spec/older-spellings.ts';
+export { writeNumericSpec, type NumericSpec, type OlderSpec } from './compile/older-spellings.ts';
 export { Problems } from './spec/problems.ts';
 export {
   compileProgram,
@@ -219,7 +219,7 @@ export {
   withProgramDefaults,
   type EntryPoint,
   type ParsedSpec,
-} from './spec/program-spec.ts';
+} from './define/program-spec.ts';
 export { readRequestWindow } from './spec/request-window.ts';
 export {
   assertSynchronous,
@@ -229,7 +229,7 @@ export {
   type RunningSimulation,
 } from './spec/rules.ts';
 export type { ScenarioSource } from './spec/scenario-source.ts';
-export { parseSchedule } from './spec/schedule-file.ts';
+export { parseSchedule } from './compile/schedule-file.ts';
 export { listKeysAt } from './spec/schema-keys.ts';
 export type {
   FaultEntry,
@@ -242,7 +242,7 @@ export type {
 } from './spec/schema.ts';
 export type { ServiceClient, ServiceOptions, SetupContext } from './spec/service-options.ts';
 export type { ServiceFile } from './spec/service-schema.ts';
-export { createServerBuilder, createServiceNodes, type ServiceNodes } from './spec/services.ts';
+export { createServerBuilder, createServiceNodes, type ServiceNodes } from './define/services.ts';
 export type { SimulationSpec } from './spec/simulation-spec.ts';
 export { findStandardWord, SYNONYMS } from './spec/spelling/synonyms.ts';
 export { prepareChange, takeFaultId } from './spec/split-faults.ts';
@@ -252,18 +252,18 @@ export {
   SIGNED_DURATION_PATTERN,
   writeDuration,
 } from './spec/units.ts';
-export { toFaultEntry } from './spec/write-fault.ts';
-export { formatValue } from './spec/write-values.ts';
-export { instantiateRules, RuleMonitor } from './subject/rule-monitor.ts';
-export { runtime, waitForServices } from './subject/service-runtime.ts';
-export { createServicesSubject, type PlantedNodes } from './subject/services-subject.ts';
+export { toFaultEntry } from './compile/write-fault.ts';
+export { formatValue } from './compile/write-values.ts';
+export { instantiateRules, RuleMonitor } from './define/rule-monitor.ts';
+export { runtime, waitForServices } from './services/lifecycle/service-runtime.ts';
+export { createServicesSubject, type PlantedNodes } from './define/services-subject.ts';
 export {
   omitSetupNodes,
   toRunSubject,
   type Protocols,
   type RunSubject,
   type ServicesSubject,
-} from './subject/subject.ts';
+} from './model/subject.ts';
 export { extendProtocol, type ProtocolExtension } from './extend/extend-protocol.ts';
 export type {
   CommitRules,

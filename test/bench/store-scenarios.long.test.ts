@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 
 import { STORE_ROWS } from '../../src/bench/stores/store-rows.ts';
 import { formatStoreMetrics } from '../../src/report/text/store-metrics.ts';
-import { runScenario } from '../../src/scenario/run/run.ts';
+import { runScenario } from '../../src/scenario/runner/run.ts';
 import { readSubject } from '../../src/search/documents/document.ts';
 import { shrink } from '../../src/search/shrink/shrink.ts';
 import { BUNDLED, bundled, readScenarioText } from '../bundled/bundled.ts';

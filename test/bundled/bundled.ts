@@ -4,10 +4,10 @@ import { basename } from 'node:path';
 import { expect } from 'vitest';
 
 import { compileScenario } from '../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../src/scenario/registry.ts';
-import { runScenario } from '../../src/scenario/run/run.ts';
+import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
+import { runScenario } from '../../src/scenario/runner/run.ts';
 import type { RunOptions } from '../../src/scenario/run/run-options.ts';
-import type { Scenario } from '../../src/scenario/scenario.ts';
+import type { Scenario } from '../../src/scenario/model/scenario.ts';
 
 const FOLDER = new URL('../../scenarios/', import.meta.url);
 

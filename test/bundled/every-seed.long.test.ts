@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { runScenario } from '../../src/scenario/run/run.ts';
+import { runScenario } from '../../src/scenario/runner/run.ts';
 import {
   BUNDLED,
   bundled,

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 
-import { runScenario } from '../../src/scenario/run/run.ts';
+import { runScenario } from '../../src/scenario/runner/run.ts';
 import { bundled, listUnexpectedVerdicts } from './bundled.ts';
 
 it('the default faults find the stale read of unchecked leader-local reads within 200 seeds', () => {

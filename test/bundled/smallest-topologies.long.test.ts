@@ -3,8 +3,8 @@ import { describe, expect, it } from 'vitest';
 
 import { evaluate } from '../../src/api/index.ts';
 import { ConfigError } from '../../src/protocols/kit/protocol.ts';
-import { PROTOCOLS } from '../../src/scenario/registry.ts';
-import { runScenario } from '../../src/scenario/run/run.ts';
+import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
+import { runScenario } from '../../src/scenario/runner/run.ts';
 import { compileDocument, readSubject, withDocument } from '../../src/search/documents/document.ts';
 import { swarmDocument } from '../../src/search/strategies/swarm.ts';
 import { shippedProtocols } from '../protocols/shipped.ts';

@@ -7,7 +7,7 @@ import type { Model } from '../../src/checker/models/model.ts';
 import { NO_READ_NOTE } from '../../src/checker/verdict/untested.ts';
 import { History } from '../../src/history/history.ts';
 import { parseHistory } from '../../src/history/formats/read-history.ts';
-import { evaluate } from '../../src/scenario/checks/evaluate.ts';
+import { evaluate } from '../../src/scenario/define/evaluate.ts';
 import { matchMessage } from '../message.ts';
 import { sequence } from './workloads/sequence.ts';
 

@@ -5,9 +5,9 @@ import { dirname, join } from 'node:path';
 import { onTestFinished } from 'vitest';
 
 import { ServiceProbe } from '../../src/discovery/probe/service-probe.ts';
-import { runScenario } from '../../src/scenario/run/run.ts';
-import { simulation } from '../../src/scenario/spec/define-simulation.ts';
-import { waitForServices } from '../../src/scenario/subject/service-runtime.ts';
+import { runScenario } from '../../src/scenario/runner/run.ts';
+import { simulation } from '../../src/scenario/define/define-simulation.ts';
+import { waitForServices } from '../../src/scenario/services/lifecycle/service-runtime.ts';
 import { compileDocument } from '../../src/search/documents/document.ts';
 import type { HttpClient } from '../../src/services/runtime/index.ts';
 import { onNextMacrotask } from '../../src/sim/engine/promise-jobs.ts';

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 
 import { smtp, type SmtpOptions } from '../../src/api/services.ts';
 import { getOutcome } from '../../src/scenario/run/run-result.ts';
-import type { SimulationDefinition } from '../../src/scenario/spec/define-simulation.ts';
+import type { SimulationDefinition } from '../../src/scenario/define/define-simulation.ts';
 import type { Row } from '../../src/services/queries/queries.ts';
 import { matchMessage } from '../message.ts';
 import { runServices } from '../scenario/run-services.ts';

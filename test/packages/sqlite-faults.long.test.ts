@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 
-import { PackageCache } from '../../src/scenario/run/package-cache.ts';
+import { PackageCache } from '../../src/scenario/services/lifecycle/package-cache.ts';
 import type { RunResult } from '../../src/scenario/run/run-result.ts';
-import { runScenario } from '../../src/scenario/run/run.ts';
+import { runScenario } from '../../src/scenario/runner/run.ts';
 import type { RunOptions } from '../../src/scenario/run/run-options.ts';
 import {
   simulation,
   type SimulationDefinition,
-} from '../../src/scenario/spec/define-simulation.ts';
+} from '../../src/scenario/define/define-simulation.ts';
 import type { Service } from '../../src/project/service.ts';
-import { waitForServices } from '../../src/scenario/subject/service-runtime.ts';
+import { waitForServices } from '../../src/scenario/services/lifecycle/service-runtime.ts';
 import { compileDocument } from '../../src/search/documents/document.ts';
 import { onNextMacrotask } from '../../src/sim/engine/promise-jobs.ts';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 
 import { getOutcome } from '../../src/scenario/run/run-result.ts';
-import { createServerBuilder } from '../../src/scenario/spec/services.ts';
+import { createServerBuilder } from '../../src/scenario/define/services.ts';
 import { matchMessage } from '../message.ts';
 import { runServices } from '../scenario/run-services.ts';
 

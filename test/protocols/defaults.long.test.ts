@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 
-import { PROTOCOLS } from '../../src/scenario/registry.ts';
+import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
 import { runText } from './run-text.ts';
 import { shippedProtocols } from './shipped.ts';
 

@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 
-import { PROTOCOLS } from '../../src/scenario/registry.ts';
+import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
 import { runText } from './run-text.ts';
-import { formatMark } from '../../src/scenario/run/key-events.ts';
+import { formatMark } from '../../src/scenario/monitors/key-events.ts';
 
 it.each(Object.keys(PROTOCOLS))('%s has a text for each of its marks', (name) => {
   const { marks, onDemandMarks = [], markTexts = {} } = PROTOCOLS[name]!;

@@ -1,7 +1,7 @@
 import type { ProtocolDefinition } from '../../src/protocols/kit/protocol.ts';
 import { compileScenario } from '../../src/scenario/compile/compile.ts';
 import type { RunResult } from '../../src/scenario/run/run-result.ts';
-import { runScenario } from '../../src/scenario/run/run.ts';
+import { runScenario } from '../../src/scenario/runner/run.ts';
 
 /** A finished run and its monitor. */
 export interface MonitoredRun<Monitor> {

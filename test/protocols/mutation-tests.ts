@@ -4,8 +4,8 @@ import { describe, expect, it } from 'vitest';
 
 import type { BugDefinition, BugSetup } from '../../src/protocols/kit/protocol.ts';
 import { compileScenario } from '../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../src/scenario/registry.ts';
-import { runScenario } from '../../src/scenario/run/run.ts';
+import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
+import { runScenario } from '../../src/scenario/runner/run.ts';
 import { scaled } from '../support/full-run.ts';
 
 /** The number of seeds within which a bug of each rarity must be caught. */

@@ -1,7 +1,7 @@
 import { compileScenario } from '../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../src/scenario/registry.ts';
+import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
 import type { RunResult } from '../../src/scenario/run/run-result.ts';
-import { runScenario } from '../../src/scenario/run/run.ts';
+import { runScenario } from '../../src/scenario/runner/run.ts';
 
 /** Runs an inline scenario. The name and the title are added automatically. */
 export function runText(lines: string, seed = '1'): RunResult {

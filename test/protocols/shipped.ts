@@ -1,5 +1,5 @@
 import type { ProtocolDefinition } from '../../src/protocols/kit/protocol.ts';
-import { getProtocolFile, PROTOCOLS } from '../../src/scenario/registry.ts';
+import { getProtocolFile, PROTOCOLS } from '../../src/scenario/model/registry.ts';
 
 /**
  * Returns the built-in protocols. Other tests load user-defined ones, which stay registered for the

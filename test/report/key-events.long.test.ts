@@ -5,7 +5,7 @@ import { summarizeDiff } from '../../src/report/diff/diff-summary.ts';
 import { PLAIN } from '../../src/report/text/format.ts';
 import { formatKeyEvents } from '../../src/report/text/key-events.ts';
 import { bundled } from '../bundled/bundled.ts';
-import { runScenario } from '../../src/scenario/run/run.ts';
+import { runScenario } from '../../src/scenario/runner/run.ts';
 import { matchMessage } from '../message.ts';
 import { runText } from '../protocols/run-text.ts';
 

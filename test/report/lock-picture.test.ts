@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 
 import { drawLockTimeline } from '../../src/report/text/lock-picture.ts';
 import { compileScenario } from '../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../src/scenario/registry.ts';
-import { runScenario } from '../../src/scenario/run/run.ts';
+import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
+import { runScenario } from '../../src/scenario/runner/run.ts';
 
 function picture(family: string, name: string): string[] {
   const file = new URL(`../../scenarios/${family}/${name}.yaml`, import.meta.url);

@@ -12,8 +12,8 @@ import { compileScenario } from '../../src/scenario/compile/compile.ts';
 import {
   simulation,
   type SimulationDefinition,
-} from '../../src/scenario/spec/define-simulation.ts';
-import { runScenario } from '../../src/scenario/run/run.ts';
+} from '../../src/scenario/define/define-simulation.ts';
+import { runScenario } from '../../src/scenario/runner/run.ts';
 import type { NodeEnv } from '../../src/sim/engine/env.ts';
 import { defineProtocol } from '../../src/protocols/kit/define-protocol.ts';
 import { matchMessage } from '../message.ts';

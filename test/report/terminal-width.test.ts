@@ -7,9 +7,9 @@ import { formatListing } from '../../src/report/show/show-lines.ts';
 import { formatTimeline } from '../../src/report/text/timeline.ts';
 import { recordRun } from '../../src/report/trace/recorded-run.ts';
 import { compileScenario } from '../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../src/scenario/registry.ts';
+import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
 import type { RunResult } from '../../src/scenario/run/run-result.ts';
-import { runScenario } from '../../src/scenario/run/run.ts';
+import { runScenario } from '../../src/scenario/runner/run.ts';
 import { matchMessage } from '../message.ts';
 
 const terminal = (width: number) => ({ color: false, ascii: false, width });

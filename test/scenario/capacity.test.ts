@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 
-import { toCapacityEntry } from '../../src/scenario/spec/write-values.ts';
-import { simulate } from '../../src/scenario/run/simulate.ts';
+import { toCapacityEntry } from '../../src/scenario/compile/write-values.ts';
+import { simulate } from '../../src/scenario/define/simulate.ts';
 import { runToy, toyScenario } from './run-toy.ts';
 
 const TIMES = [

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
-import { compileServicesFile } from '../../src/scenario/compile/service-file.ts';
-import { simulation } from '../../src/scenario/spec/define-simulation.ts';
+import { compileServicesFile } from '../../src/scenario/define/service-file.ts';
+import { simulation } from '../../src/scenario/define/define-simulation.ts';
 import { runServices } from './run-services.ts';
 import type { Definition } from './service-runs.ts';
 

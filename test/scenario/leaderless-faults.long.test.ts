@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
-import { runScenario } from '../../src/scenario/run/run.ts';
+import { runScenario } from '../../src/scenario/runner/run.ts';
 import { addReport, emptyTally } from '../../src/search/campaign/tally.ts';
 import { compileDocument, readSubject, withDocument } from '../../src/search/documents/document.ts';
 

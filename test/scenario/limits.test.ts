@@ -8,7 +8,7 @@ import { serializeRun } from '../../src/report/export/run-json.ts';
 import { formatRun } from '../../src/report/text/run-text.ts';
 import { getOutcome, type RunResult } from '../../src/scenario/run/run-result.ts';
 import type { Service } from '../../src/project/service.ts';
-import { simulate } from '../../src/scenario/run/simulate.ts';
+import { simulate } from '../../src/scenario/define/simulate.ts';
 import { UnsupportedFeatureError } from '../../src/scenario/run/unsupported-feature-error.ts';
 import type { NodeEnv } from '../../src/sim/engine/env.ts';
 import { IncarnationEnv } from '../../src/sim/engine/node-env.ts';

@@ -7,7 +7,7 @@ import type {
 } from '../../src/protocols/kit/protocol.ts';
 import type { Message, NodeEnv, NodeProgram } from '../../src/sim/engine/env.ts';
 import { compileScenario } from '../../src/scenario/compile/compile.ts';
-import { runScenario } from '../../src/scenario/run/run.ts';
+import { runScenario } from '../../src/scenario/runner/run.ts';
 import type { RunResult } from '../../src/scenario/run/run-result.ts';
 
 class Tally {

@@ -2,12 +2,12 @@ import { stringify } from 'yaml';
 import { expect, it } from 'vitest';
 
 import { compileScenario } from '../../src/scenario/compile/compile.ts';
-import { simulation } from '../../src/scenario/spec/define-simulation.ts';
-import { runScenario } from '../../src/scenario/run/run.ts';
+import { simulation } from '../../src/scenario/define/define-simulation.ts';
+import { runScenario } from '../../src/scenario/runner/run.ts';
 import type { TriggerEntry } from '../../src/scenario/spec/schema.ts';
-import { toFaultEntry } from '../../src/scenario/spec/write-fault.ts';
-import { parseSchedule } from '../../src/scenario/spec/schedule-file.ts';
-import { waitForServices } from '../../src/scenario/subject/service-runtime.ts';
+import { toFaultEntry } from '../../src/scenario/compile/write-fault.ts';
+import { parseSchedule } from '../../src/scenario/compile/schedule-file.ts';
+import { waitForServices } from '../../src/scenario/services/lifecycle/service-runtime.ts';
 import { http, redis } from '../../src/api/services.ts';
 import { onNextMacrotask } from '../../src/sim/engine/promise-jobs.ts';
 

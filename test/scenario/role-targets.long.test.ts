@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 
 import { formatConsequences } from '../../src/report/text/consequence-lines.ts';
 import { compileScenario } from '../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../src/scenario/registry.ts';
+import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
 import { getOutcome, type RunResult } from '../../src/scenario/run/run-result.ts';
-import { runScenario } from '../../src/scenario/run/run.ts';
-import { parseSchedule } from '../../src/scenario/spec/schedule-file.ts';
-import { toFaultEntry } from '../../src/scenario/spec/write-fault.ts';
+import { runScenario } from '../../src/scenario/runner/run.ts';
+import { parseSchedule } from '../../src/scenario/compile/schedule-file.ts';
+import { toFaultEntry } from '../../src/scenario/compile/write-fault.ts';
 import { listWarnings } from './spec/marked-file.ts';
 
 function run(protocol: string, fault: string, lines = '', seed = '1'): RunResult {

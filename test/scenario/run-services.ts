@@ -2,11 +2,11 @@ import { compileDocument } from '../../src/search/documents/document.ts';
 import {
   simulation,
   type SimulationDefinition,
-} from '../../src/scenario/spec/define-simulation.ts';
+} from '../../src/scenario/define/define-simulation.ts';
 import type { RunResult } from '../../src/scenario/run/run-result.ts';
-import { runScenarioAsync } from '../../src/scenario/run/run.ts';
+import { runScenarioAsync } from '../../src/scenario/runner/run.ts';
 import type { RunOptions } from '../../src/scenario/run/run-options.ts';
-import { waitForServices } from '../../src/scenario/subject/service-runtime.ts';
+import { waitForServices } from '../../src/scenario/services/lifecycle/service-runtime.ts';
 
 /** Runs seed 1 of a simulation in this process. */
 export async function runServices(

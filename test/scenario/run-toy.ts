@@ -1,8 +1,8 @@
 import { compileScenario } from '../../src/scenario/compile/compile.ts';
-import { runScenario } from '../../src/scenario/run/run.ts';
+import { runScenario } from '../../src/scenario/runner/run.ts';
 import type { RunOptions } from '../../src/scenario/run/run-options.ts';
 import type { PropertyResult, RunResult } from '../../src/scenario/run/run-result.ts';
-import type { Scenario } from '../../src/scenario/scenario.ts';
+import type { Scenario } from '../../src/scenario/model/scenario.ts';
 import { toy } from './toy-protocol.ts';
 
 const HEAD: Readonly<Record<string, string>> = {

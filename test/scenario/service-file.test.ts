@@ -2,10 +2,10 @@ import { afterAll, expect, it } from 'vitest';
 
 import { loadUserModule } from '../../src/testing/modules/user-modules.ts';
 import { compileScenario } from '../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../src/scenario/registry.ts';
-import { runScenario } from '../../src/scenario/run/run.ts';
-import { compileServicesFile } from '../../src/scenario/compile/service-file.ts';
-import { waitForServices } from '../../src/scenario/subject/service-runtime.ts';
+import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
+import { runScenario } from '../../src/scenario/runner/run.ts';
+import { compileServicesFile } from '../../src/scenario/define/service-file.ts';
+import { waitForServices } from '../../src/scenario/services/lifecycle/service-runtime.ts';
 import { onNextMacrotask } from '../../src/sim/engine/promise-jobs.ts';
 import { matchMessage } from '../message.ts';
 

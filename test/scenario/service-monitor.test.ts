@@ -5,9 +5,9 @@ import { compileScenario } from '../../src/scenario/compile/compile.ts';
 import {
   simulation,
   type SimulationDefinition,
-} from '../../src/scenario/spec/define-simulation.ts';
-import { runScenario } from '../../src/scenario/run/run.ts';
-import { waitForServices } from '../../src/scenario/subject/service-runtime.ts';
+} from '../../src/scenario/define/define-simulation.ts';
+import { runScenario } from '../../src/scenario/runner/run.ts';
+import { waitForServices } from '../../src/scenario/services/lifecycle/service-runtime.ts';
 import { http, type HttpOptions } from '../../src/api/services.ts';
 import { onNextMacrotask } from '../../src/sim/engine/promise-jobs.ts';
 import { matchMessage } from '../message.ts';

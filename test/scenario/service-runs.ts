@@ -4,13 +4,13 @@ import { compileScenario } from '../../src/scenario/compile/compile.ts';
 import {
   simulation,
   type SimulationDefinition,
-} from '../../src/scenario/spec/define-simulation.ts';
+} from '../../src/scenario/define/define-simulation.ts';
 import { getOutcome } from '../../src/scenario/run/run-result.ts';
-import { runScenario } from '../../src/scenario/run/run.ts';
+import { runScenario } from '../../src/scenario/runner/run.ts';
 import { summarizeServices } from '../../src/scenario/services/checks/service-summary.ts';
 import type { Service } from '../../src/project/service.ts';
 import type { ServiceClient } from '../../src/scenario/spec/service-options.ts';
-import { waitForServices } from '../../src/scenario/subject/service-runtime.ts';
+import { waitForServices } from '../../src/scenario/services/lifecycle/service-runtime.ts';
 import { onNextMacrotask } from '../../src/sim/engine/promise-jobs.ts';
 
 export type Client = (client: ServiceClient) => Promise<void>;

@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
 import { compileScenario } from '../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../src/scenario/registry.ts';
-import { runScenario } from '../../src/scenario/run/run.ts';
-import type { Scenario } from '../../src/scenario/scenario.ts';
+import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
+import { runScenario } from '../../src/scenario/runner/run.ts';
+import type { Scenario } from '../../src/scenario/model/scenario.ts';
 import { property } from './run-toy.ts';
 import { scaled } from '../support/full-run.ts';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 
 import { describe, expect, it } from 'vitest';
 
-import { simulation } from '../../src/scenario/spec/define-simulation.ts';
+import { simulation } from '../../src/scenario/define/define-simulation.ts';
 import type { Service } from '../../src/project/service.ts';
 import { writeProject } from '../project/compose/read-project.ts';
 import { runServices } from './run-services.ts';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { keyName } from '../../src/protocols/kit/key-value.ts';
 import { OperationSource } from '../../src/scenario/run/workload.ts';
-import type { WorkloadPlan } from '../../src/scenario/scenario.ts';
+import type { WorkloadPlan } from '../../src/scenario/model/scenario.ts';
 import { RandomStream } from '../../src/sim/engine/random.ts';
 import { runToy } from './run-toy.ts';
 

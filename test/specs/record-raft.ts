@@ -2,7 +2,7 @@
 // each server's inputs, outputs and public fields. It only proposes actions: the specification
 // decides whether they are enabled, and whether they explain the server's state and messages.
 
-import { PROTOCOLS } from '../../src/scenario/registry.ts';
+import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
 import { variant, type Step } from './quint.ts';
 import { intercept, runRecorded, type Run } from './recording.ts';
 

@@ -1,7 +1,7 @@
 // Translates a run of the built-in two-phase commit to the actions and observations of
 // two-phase-commit.qnt, as one trace for each client request. It listens in place of the monitor.
 
-import { PROTOCOLS } from '../../src/scenario/registry.ts';
+import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
 import { getOrCreate } from '../../src/util/index.ts';
 import { variant, type Step } from './quint.ts';
 import { intercept, runRecorded, type Run } from './recording.ts';

@@ -1,7 +1,7 @@
 import type { ProtocolDefinition } from '../../src/protocols/index.ts';
 import { compileScenario } from '../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../src/scenario/registry.ts';
-import { runScenario } from '../../src/scenario/run/run.ts';
+import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
+import { runScenario } from '../../src/scenario/runner/run.ts';
 
 /** Some planted bugs cause a storm of messages. */
 const MAX_EVENTS = 3_000;

@@ -7,7 +7,7 @@ import {
   type CampaignTestOptions,
 } from '../../src/testing/campaign-test.ts';
 import { formatCampaignFailure } from '../../src/testing/test-failure.ts';
-import { PROTOCOLS } from '../../src/scenario/registry.ts';
+import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
 import { matchMessage } from '../message.ts';
 import { toy } from '../scenario/toy-protocol.ts';
 import { NEMESIS, toySubject } from '../search/toy-subject.ts';

@@ -8,8 +8,8 @@ import { markdown, type Table } from './table.ts';
 
 export { drawLockTimeline } from '../../src/report/text/lock-picture.ts';
 export { compileScenario } from '../../src/scenario/compile/compile.ts';
-export { PROTOCOLS } from '../../src/scenario/registry.ts';
-export { runScenario } from '../../src/scenario/run/run.ts';
+export { PROTOCOLS } from '../../src/scenario/model/registry.ts';
+export { runScenario } from '../../src/scenario/runner/run.ts';
 
 /** Returns the section for one fault. It lists only the locks that the fault can break. */
 function formatFault(fault: LockFault): string {

@@ -14,8 +14,8 @@ import {
   SITUATIONS,
 } from '../../src/bench/stores/store-matrix.ts';
 import { STORE_ROWS } from '../../src/bench/stores/store-rows.ts';
-import { PROTOCOLS } from '../../src/scenario/registry.ts';
-import { runScenario } from '../../src/scenario/run/run.ts';
+import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
+import { runScenario } from '../../src/scenario/runner/run.ts';
 import type { RunResult } from '../../src/scenario/run/run-result.ts';
 
 const SEEDS = Array.from({ length: 100 }, (_, i) => String(i + 1));

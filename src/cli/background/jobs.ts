@@ -115,7 +115,7 @@ export const JOBS = {
   record: async ({ subject, seed }: RecordInput): Promise<SavedRun> => {
     const { toSavedRun } = await import('../../report/run-files.ts');
     const { compileDocument } = await import('../../search/documents/document.ts');
-    const { runScenario } = await import('../../scenario/run/run.ts');
+    const { runScenario } = await import('../../scenario/runner/run.ts');
     const scenario = compileDocument(fromSubjectData(subject));
     return onNextMacrotask(() => toSavedRun(runScenario(scenario, { seed })));
   },
@@ -123,7 +123,7 @@ export const JOBS = {
     const { SourceLocationRecorder: SourceLocationRecorder } =
       await import('../../report/html/source-locations.ts');
     const { compileScenario } = await import('../../scenario/compile/compile.ts');
-    const { runScenario } = await import('../../scenario/run/run.ts');
+    const { runScenario } = await import('../../scenario/runner/run.ts');
     const places = new SourceLocationRecorder();
     const scenario = compileScenario(scenarioText, file, PROTOCOLS);
     const { hash } = await onNextMacrotask(() =>

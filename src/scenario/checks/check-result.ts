@@ -11,7 +11,7 @@ import { OK, type History } from '../../history/index.ts';
 import type { NodeFailure } from '../../sim/index.ts';
 import { isInternalFrame } from '../../util/index.ts';
 import { STACK_FRAME, type PropertyResult, type PropertyVerdict } from '../run/run-result.ts';
-import type { Declared } from '../scenario.ts';
+import type { Declared } from '../model/scenario.ts';
 import { formatDuration } from '../spec/units.ts';
 import type { World } from '../run/world.ts';
 import { describeLines, isFailedAssertion } from './failed-assertion.ts';

@@ -28,14 +28,14 @@ import {
   LIVENESS,
   NO_EXCEPTIONS,
   QUORUM_COMMITS,
-} from './property-names.ts';
+} from '../model/property-names.ts';
 import { checkUserInvariants } from '../services/invariants/verdicts.ts';
-import { listUnmeasured } from './requirement-monitor.ts';
+import { listUnmeasured } from '../monitors/requirement-monitor.ts';
 import { withServerStates } from './server-states.ts';
-import { measureRun, listMetricDefinitions } from '../metrics/run-metrics.ts';
+import { measureRun, listMetricDefinitions } from '../run/run-metrics.ts';
 import type { PropertyResult } from '../run/run-result.ts';
-import type { Scenario } from '../scenario.ts';
-import { listServiceNotes } from '../services/checks/service-notes.ts';
+import type { Scenario } from '../model/scenario.ts';
+import { listServiceNotes } from '../services/activity/service-notes.ts';
 import { formatDuration } from '../spec/units.ts';
 import type { World } from '../run/world.ts';
 import { displayName } from '../../util/index.ts';

@@ -1,7 +1,7 @@
 import type { WitnessVerdict } from '../../protocols/index.ts';
 import { fact, renderViolation } from '../../checker/index.ts';
 import type { CheckResult } from './check-result.ts';
-import { CHECKERS_AGREE } from './property-names.ts';
+import { CHECKERS_AGREE } from '../model/property-names.ts';
 
 const REPORT_IT = fact`Either the checker is wrong, or the history differs from the responses that clients received. Please report this run as a bug in splitbrain.`;
 

@@ -2,7 +2,7 @@ import { READS, type Consistency, type Model } from '../../checker/index.ts';
 import type { History } from '../../history/index.ts';
 import { getModel } from '../../protocols/index.ts';
 import { listRecordingNodes, withClientNames } from '../run/client-names.ts';
-import { listCheckedLevels, listGuaranteedLevels } from '../compile/consistency-levels.ts';
+import { listCheckedLevels, listGuaranteedLevels } from '../model/consistency-levels.ts';
 import { checkLevels } from './level-checks.ts';
 import { canInferModel, createUncheckedNote, checkWithInferredModel } from './infer-model.ts';
 import {
@@ -14,8 +14,8 @@ import {
   type CheckResult,
 } from './check-result.ts';
 import { hasInvariants } from '../services/invariants/run-state.ts';
-import { LINEARIZABLE } from './property-names.ts';
-import type { Scenario } from '../scenario.ts';
+import { LINEARIZABLE } from '../model/property-names.ts';
+import type { Scenario } from '../model/scenario.ts';
 import { canFaultsExplain } from '../services/checks/routes.ts';
 import type { World } from '../run/world.ts';
 

@@ -9,8 +9,8 @@ import {
 } from '../../checker/index.ts';
 import type { History } from '../../history/index.ts';
 import { toCheckResult, reportUntested, BUDGET_ADVICE, type CheckResult } from './check-result.ts';
-import { LINEARIZABLE } from './property-names.ts';
-import { CONVERGENCE } from '../compile/consistency-levels.ts';
+import { LINEARIZABLE } from '../model/property-names.ts';
+import { CONVERGENCE } from '../model/consistency-levels.ts';
 
 /**
  * The levels that linearizability implies. Convergence is excluded because it needs its own reads.

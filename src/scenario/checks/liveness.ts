@@ -1,11 +1,11 @@
 import { getModel, keyName } from '../../protocols/index.ts';
 import type { ClientDriver } from '../run/client-driver.ts';
-import { listCheckedLevels, CONVERGENCE } from '../compile/consistency-levels.ts';
+import { listCheckedLevels, CONVERGENCE } from '../model/consistency-levels.ts';
 import { checkLevels } from './level-checks.ts';
 import { formatQuorumCore } from '../run/healing.ts';
 import { finishRun, isFinishing } from '../services/invariants/phase.ts';
 import { formatDuration } from '../spec/units.ts';
-import type { Scenario } from '../scenario.ts';
+import type { Scenario } from '../model/scenario.ts';
 import { listWorkloadKeys } from '../run/workload.ts';
 import type { World } from '../run/world.ts';
 import { awaitPorts } from '../services/checks/former-ports.ts';

@@ -1,10 +1,10 @@
 // A liveness failure is the absence of an event, so its evidence is the state of each server.
 
 import { because, fact, renderViolation } from '../../checker/index.ts';
-import { CONVERGENCE } from '../compile/consistency-levels.ts';
+import { CONVERGENCE } from '../model/consistency-levels.ts';
 import type { World } from '../run/world.ts';
 import type { CheckResult } from './check-result.ts';
-import { LIVENESS, QUORUM_COMMITS } from './property-names.ts';
+import { LIVENESS, QUORUM_COMMITS } from '../model/property-names.ts';
 
 /** The `kind` of a reason that describes one server. */
 export const SERVER_STATE = 'state at the end';

@@ -1,9 +1,9 @@
-import { listExperimentChecks } from '../services/experiments/options.ts';
-import { listEnabledChecks } from '../services/resilience/options.ts';
-import type { Scenario } from '../scenario.ts';
+import { listExperimentChecks } from '../model/experiment-checks.ts';
+import { listEnabledChecks } from '../model/resilience-checks.ts';
+import type { Scenario } from '../model/scenario.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
-import type { RunSubject } from '../subject/subject.ts';
+import type { RunSubject } from '../model/subject.ts';
 
 type CompiledChecks = Pick<
   Scenario,

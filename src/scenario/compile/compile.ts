@@ -16,7 +16,7 @@ import { compileIdle, compileLiveness, compileQuorumCommits } from './liveness.t
 import { StartConditionCompiler } from './start-condition.ts';
 import { checkAutoProfile, compileNemesis } from './nemesis.ts';
 import { compileDisk, compileNetwork, DEFAULT_DISK, DEFAULT_LINK } from './network.ts';
-import type { NumericSpec } from '../spec/older-spellings.ts';
+import type { NumericSpec } from './older-spellings.ts';
 import { resolveDefaultProfile, splitFaults } from '../spec/split-faults.ts';
 import { listProtocolRoles } from './protocol-roles.ts';
 import { compileRequire } from './require.ts';
@@ -26,24 +26,19 @@ import { completeDocument, findProtocol, needsProtocol, openDraft } from './comp
 import { checkIdleClients } from './defaults.ts';
 import { checkNodeNames, checkRoleNames, expandNames } from './node-names.ts';
 import { repairDocument } from './repair-document.ts';
-import { PROTOCOLS } from '../registry.ts';
+import { PROTOCOLS } from '../model/registry.ts';
 import type { Draft } from '../spec/spelling/draft.ts';
 import { displayName, suggest, type Path } from '../../util/index.ts';
 import { PARSE_OPTIONS, type Problems } from '../spec/problems.ts';
-import { DECLARABLE_PROPERTIES, resolvePropertyName } from '../checks/property-names.ts';
+import { DECLARABLE_PROPERTIES, resolvePropertyName } from '../model/property-names.ts';
 import { computeRecoveryBound, createRecoveryContext } from './recovery-bound.ts';
-import { listMetricDefinitions, listMetricNames } from '../metrics/run-metrics.ts';
-import type { Declared, Scenario, ScriptStep } from '../scenario.ts';
+import { listMetricDefinitions, listMetricNames } from '../run/run-metrics.ts';
+import type { Declared, Scenario, ScriptStep } from '../model/scenario.ts';
 import { scenarioSchema, type ScenarioFile, type WrittenScenario } from '../spec/schema.ts';
 import { listKeysAt } from '../spec/schema-keys.ts';
 import { parseDurationUs } from '../spec/units.ts';
 import { toStoredNames } from '../spec/stored-names.ts';
-import {
-  omitSetupNodes,
-  toRunSubject,
-  type RunSubject,
-  type Protocols,
-} from '../subject/subject.ts';
+import { omitSetupNodes, toRunSubject, type RunSubject, type Protocols } from '../model/subject.ts';
 import type { ScenarioSource } from '../spec/scenario-source.ts';
 import { checkStartDate } from './fault-requirements.ts';
 

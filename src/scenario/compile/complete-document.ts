@@ -18,7 +18,7 @@ import {
 } from './defaults.ts';
 import { listProtocolRoles } from './protocol-roles.ts';
 import { TARGET_KEYWORDS } from '../../sim/index.ts';
-import { toRunSubject, type RunSubject, type Protocols } from '../subject/subject.ts';
+import { toRunSubject, type RunSubject, type Protocols } from '../model/subject.ts';
 import { openSource, type ScenarioSource } from '../spec/scenario-source.ts';
 
 /** @throws ScenarioError if the source is not a mapping. */

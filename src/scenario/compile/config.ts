@@ -3,7 +3,7 @@ import { ConfigError, type ConfigInput } from '../../protocols/index.ts';
 import type { Names } from './target.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
-import type { RunSubject } from '../subject/subject.ts';
+import type { RunSubject } from '../model/subject.ts';
 
 /**
  * Parses the `config` section with the protocol's parser. Returns null, and reports why, if it is

@@ -10,7 +10,7 @@ import { toStoredNames } from '../spec/stored-names.ts';
 import { DURATION_PATTERN, parseDurationUs, writeDuration } from '../spec/units.ts';
 import { expandNames } from './node-names.ts';
 import { listProtocolRoles } from './protocol-roles.ts';
-import { getBaseName, type RunSubject } from '../subject/subject.ts';
+import { getBaseName, type RunSubject } from '../model/subject.ts';
 
 const DEFAULT_CLIENTS = 3;
 const DEFAULT_KEYS = 2;

@@ -7,7 +7,7 @@ import {
 import { expandClusterTarget } from './cluster-targets.ts';
 import { checkFaultRequirements } from './fault-requirements.ts';
 import type { StartConditionCompiler } from './start-condition.ts';
-import { readValue } from '../spec/read-values.ts';
+import { readValue } from './read-values.ts';
 import { adviseAdding, type Names } from './target.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { FaultEntry } from '../spec/schema.ts';

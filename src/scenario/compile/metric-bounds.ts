@@ -1,6 +1,6 @@
 import type { Figure } from '../../protocols/index.ts';
 import { displayName } from '../../util/index.ts';
-import type { RequiredMetric } from '../checks/requirements.ts';
+import type { RequiredMetric } from '../model/requirements.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { RequiredMetricEntry } from '../spec/schema.ts';
 import { parseDurationUs } from '../spec/units.ts';

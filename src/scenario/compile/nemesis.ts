@@ -7,7 +7,7 @@ import {
   type NemesisProfile,
 } from '../../sim/index.ts';
 import type { Problems } from '../spec/problems.ts';
-import type { Scenario } from '../scenario.ts';
+import type { Scenario } from '../model/scenario.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
 import { parseDurationUs } from '../spec/units.ts';
 import { adviseAdding } from './target.ts';

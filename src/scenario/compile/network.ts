@@ -1,6 +1,6 @@
 import type { DiskOptions, LatencyModel, LinkProfile } from '../../sim/index.ts';
 import { omitUndefined, suggest, type Path } from '../../util/index.ts';
-import type { Scenario } from '../scenario.ts';
+import type { Scenario } from '../model/scenario.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { LatencyEntry, LinkEntry, ScenarioFile } from '../spec/schema.ts';
 import { parseDurationUs, parsePercentPpm } from '../spec/units.ts';

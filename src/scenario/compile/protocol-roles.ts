@@ -6,7 +6,7 @@ import type { MessagingConfig } from '../../protocols/messaging/queue/config.ts'
 import type { NotificationConfig } from '../../protocols/messaging/notification/config.ts';
 import type { StoreConfig } from '../../protocols/replication/config.ts';
 import type { TiersConfig } from '../../protocols/tiers/config.ts';
-import { getBaseName, type RunSubject } from '../subject/subject.ts';
+import { getBaseName, type RunSubject } from '../model/subject.ts';
 
 export interface ProtocolRoles {
   /** The servers that have each role for the whole run. */

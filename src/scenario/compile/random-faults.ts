@@ -14,11 +14,11 @@ import {
   type Simulation,
   type TargetSelector,
 } from '../../sim/index.ts';
-import type { Scenario } from '../scenario.ts';
+import type { Scenario } from '../model/scenario.ts';
 import { listProtocolRoles, type ProtocolRoles } from './protocol-roles.ts';
 import { getSystemTimes } from './system-times.ts';
 import { displayName } from '../../util/index.ts';
-import { omitSetupNodes } from '../subject/subject.ts';
+import { omitSetupNodes } from '../model/subject.ts';
 
 /**
  * Returns the scenario's scheduled faults, followed by the random faults generated from the seed.

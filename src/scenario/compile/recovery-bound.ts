@@ -1,6 +1,6 @@
 import type { ProtocolDefinition, RecoveryContext, Wait } from '../../protocols/index.ts';
 import { getMaxLatencyUs, type DiskOptions, type LinkProfile } from '../../sim/index.ts';
-import type { RecoveryBound } from '../scenario.ts';
+import type { RecoveryBound } from '../model/scenario.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
 import { writeDuration } from '../spec/units.ts';
 import { countKeys } from './workload.ts';

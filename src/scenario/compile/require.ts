@@ -7,7 +7,7 @@ import type {
   RequiredMetric,
   RequiredOutcome,
   Requirements,
-} from '../checks/requirements.ts';
+} from '../model/requirements.ts';
 import type { RequireEntry, RequiredEventEntry } from '../spec/schema.ts';
 import { compileMetricBounds } from './metric-bounds.ts';
 

@@ -1,6 +1,6 @@
 import type { SystemTimes } from '../../sim/index.ts';
 import { isMapping } from '../../util/index.ts';
-import type { Scenario } from '../scenario.ts';
+import type { Scenario } from '../model/scenario.ts';
 
 /** Returns the times that the long random faults of a scenario are scaled to. */
 export function getSystemTimes({ subject, config }: Scenario): SystemTimes {

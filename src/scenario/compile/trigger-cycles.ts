@@ -1,6 +1,6 @@
 import type { Fault, Moment, Trigger } from '../../sim/index.ts';
 import type { Problems } from '../spec/problems.ts';
-import type { ScriptStep } from '../scenario.ts';
+import type { ScriptStep } from '../model/scenario.ts';
 import type { Path } from '../../util/index.ts';
 
 interface Edge {

@@ -1,6 +1,6 @@
 import type { ProtocolDefinition } from '../../protocols/index.ts';
 import type { Problems } from '../spec/problems.ts';
-import type { WorkloadPlan } from '../scenario.ts';
+import type { WorkloadPlan } from '../model/scenario.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
 import { parseDurationUs } from '../spec/units.ts';
 import type { ArrivalPlan } from '../../resilience/index.ts';

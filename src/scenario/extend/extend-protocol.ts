@@ -9,7 +9,7 @@ import {
   type ProtocolDefinition,
 } from '../../protocols/index.ts';
 import { isMapping, omit, suggest } from '../../util/index.ts';
-import { PROTOCOLS } from '../registry.ts';
+import { PROTOCOLS } from '../model/registry.ts';
 import { EXTENSION_POINTS } from './extension-points.ts';
 import type { ProtocolRules } from './rules.ts';
 import { createSubclass, listMethods, type Class, type Fail } from './subclass.ts';

@@ -1,5 +1,5 @@
 import { History } from '../../history/index.ts';
-import type { Scenario } from '../scenario.ts';
+import type { Scenario } from '../model/scenario.ts';
 
 /** Returns the nodes that can record operations, in the order of their first process numbers. */
 export function listRecordingNodes(scenario: Scenario): readonly string[] {

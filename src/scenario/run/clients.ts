@@ -2,16 +2,16 @@ import { HistoryBuilder, ValueTable, type Dialect } from '../../history/index.ts
 import { getModel, type OperationRequest, type Outcome } from '../../protocols/index.ts';
 import { Arrivals } from '../../resilience/index.ts';
 import type { FaultEngine, NodeHost, NodeId, Simulation, TriggerHub } from '../../sim/index.ts';
-import { HistoryFollower } from '../checks/history-follower.ts';
-import { LINEARIZABLE } from '../checks/property-names.ts';
-import type { RequirementMonitor } from '../checks/requirement-monitor.ts';
-import { listCheckedLevels } from '../compile/consistency-levels.ts';
+import { HistoryFollower } from '../monitors/history-follower.ts';
+import { LINEARIZABLE } from '../model/property-names.ts';
+import type { RequirementMonitor } from '../monitors/requirement-monitor.ts';
+import { listCheckedLevels } from '../model/consistency-levels.ts';
 import { countOutcome, RequestPeers, type OperationCount } from '../metrics/operation-metrics.ts';
 import { isStore } from '../metrics/by-operation.ts';
-import type { Scenario } from '../scenario.ts';
+import type { Scenario } from '../model/scenario.ts';
 import { HistoryValues, OperationSource, type WorkloadState } from './workload.ts';
 import { ClientDriver, type DriverListener } from './client-driver.ts';
-import { formatCompletion } from './key-events.ts';
+import { formatCompletion } from '../monitors/key-events.ts';
 
 /** The parts of `World` that the clients use. */
 interface ClientsContext {

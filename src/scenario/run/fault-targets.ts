@@ -1,10 +1,10 @@
 import type { LockTimeline } from '../../protocols/index.ts';
 import type { ClientRole, FaultWorld, NodeId } from '../../sim/index.ts';
 import { CLIENT_ROLE_MARKS, listProtocolRoles } from '../compile/protocol-roles.ts';
-import type { Supervision } from '../subject/supervision.ts';
-import type { Scenario } from '../scenario.ts';
-import type { NodeRoles } from '../subject/roles.ts';
-import { omitSetupNodes } from '../subject/subject.ts';
+import type { Supervision } from '../model/supervision.ts';
+import type { Scenario } from '../model/scenario.ts';
+import type { NodeRoles } from '../model/roles.ts';
+import { omitSetupNodes } from '../model/subject.ts';
 
 /** The parts of `World` that decide which nodes a fault selects. */
 interface TargetContext extends Pick<FaultWorld, 'simulation' | 'network' | 'disks'> {

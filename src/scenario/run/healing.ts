@@ -4,7 +4,7 @@ import {
   type FaultEngine,
   type Simulation,
 } from '../../sim/index.ts';
-import { LEFT_STATES, type LeftState, type Scenario } from '../scenario.ts';
+import { LEFT_STATES, type LeftState, type Scenario } from '../model/scenario.ts';
 
 /**
  * The servers that are healed at the end of the fault phase, and the permanent state of the others.

@@ -1,5 +1,5 @@
 import type { Fault, Moment } from '../../sim/index.ts';
-import type { Scenario } from '../scenario.ts';
+import type { Scenario } from '../model/scenario.ts';
 
 /** Returns every start and end condition of the faults and the script. */
 export function listMoments({ script }: Scenario, schedule: readonly Fault[]): Moment[] {

@@ -1,5 +1,5 @@
 import type { Fault, TraceLevel } from '../../sim/index.ts';
-import type { PlannedRun } from '../services/systematic/planned-run.ts';
+import type { PlannedRun } from '../model/planned-run.ts';
 import type { World } from './world.ts';
 
 /** The options of `runScenario()`. */

@@ -11,9 +11,9 @@ import type {
 } from '../../sim/index.ts';
 import type { Anomaly, Fact } from '../../checker/index.ts';
 import type { QuorumCore } from './healing.ts';
-import type { Declared, Scenario } from '../scenario.ts';
-import type { ExperimentResult } from '../services/experiments/experiment.ts';
-import type { PlannedRun } from '../services/systematic/planned-run.ts';
+import type { Declared, Scenario } from '../model/scenario.ts';
+import type { ExperimentResult } from '../model/experiment.ts';
+import type { PlannedRun } from '../model/planned-run.ts';
 import type { World } from './world.ts';
 import type { OperationCount } from '../metrics/operation-metrics.ts';
 

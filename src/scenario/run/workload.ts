@@ -1,7 +1,7 @@
 import { Popularity } from '../../resilience/index.ts';
 import { keyName, type OperationRequest, type ProtocolDefinition } from '../../protocols/index.ts';
 import type { RandomStream } from '../../sim/index.ts';
-import type { WorkloadPlan } from '../scenario.ts';
+import type { WorkloadPlan } from '../model/scenario.ts';
 
 /** The state that all clients of a run share, which makes written values unique across them. */
 export interface WorkloadState {

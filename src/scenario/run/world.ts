@@ -23,21 +23,21 @@ import {
 } from '../../sim/index.ts';
 import type { ClientDriver } from './client-driver.ts';
 import { createFaultSchedule } from '../compile/random-faults.ts';
-import { DelayMonitor } from '../checks/delay-monitor.ts';
-import { Exemptions } from '../checks/exemptions.ts';
-import type { HistoryFollower } from '../checks/history-follower.ts';
+import { DelayMonitor } from '../monitors/delay-monitor.ts';
+import { Exemptions } from '../monitors/exemptions.ts';
+import type { HistoryFollower } from '../monitors/history-follower.ts';
 import { selectQuorumCore, healCore, type QuorumCore } from './healing.ts';
 import { isMarkNamed, listMoments } from './named-marks.ts';
-import type { Supervision } from '../subject/supervision.ts';
-import type { NodeRoles } from '../subject/roles.ts';
-import { QuorumMonitor } from '../checks/quorum-monitor.ts';
+import type { Supervision } from '../model/supervision.ts';
+import type { NodeRoles } from '../model/roles.ts';
+import { QuorumMonitor } from '../monitors/quorum-monitor.ts';
 import type { OperationCount, RequestPeers } from '../metrics/operation-metrics.ts';
-import { RequirementMonitor } from '../checks/requirement-monitor.ts';
-import type { Scenario } from '../scenario.ts';
+import { RequirementMonitor } from '../monitors/requirement-monitor.ts';
+import type { Scenario } from '../model/scenario.ts';
 import { Clients } from './clients.ts';
 import { createFaultWorld } from './fault-targets.ts';
 import { getStartDateMs } from '../spec/dates.ts';
-import { formatMark } from './key-events.ts';
+import { formatMark } from '../monitors/key-events.ts';
 
 export interface WorldOptions {
   readonly seed: string;

@@ -5,7 +5,7 @@ import {
   REQUESTS_ATOMIC,
   REQUESTS_LINEARIZABLE,
   type Experiment,
-} from '../services/experiments/experiment.ts';
+} from '../model/experiment.ts';
 import { count } from './schema-values.ts';
 
 const ROUTE = "expected a method and a path, such as 'POST /orders/*'";

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 
 import { describeRow, type ConfigRow, type ConfigTable } from '../../protocols/index.ts';
-import { PROTOCOLS } from '../registry.ts';
+import { PROTOCOLS } from '../model/registry.ts';
 import { CONFIG_ALIASES, displayConfigKeys, isMapping, toCurrentName } from '../../util/index.ts';
 import { addSynonyms, listSpellings } from './json-synonyms.ts';
 import { SYNONYMS } from './spelling/synonyms.ts';

@@ -5,7 +5,7 @@
 
 import { z } from 'zod';
 
-import { DECLARABLE_PROPERTIES, describeProperty } from '../checks/property-names.ts';
+import { DECLARABLE_PROPERTIES, describeProperty } from '../model/property-names.ts';
 import { displayName } from '../../util/index.ts';
 import {
   count,

@@ -1,8 +1,8 @@
 import type { Queries } from '../../services/queries/index.ts';
 import type { HttpClient } from '../../services/runtime/index.ts';
 import type { Recorder } from '../../protocols/index.ts';
-import type { NodeSource, NodeSources } from '../compile/node-source.ts';
-import type { Invariants } from '../services/invariants/options.ts';
+import type { NodeSource, NodeSources } from '../model/node-source.ts';
+import type { Invariants } from './invariant-options.ts';
 import type { Service } from '../../project/index.ts';
 
 /** The argument of a `client` function, for sending requests and recording their results. */

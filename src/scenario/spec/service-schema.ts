@@ -8,9 +8,9 @@ import {
   type ServerOption,
 } from '../../services/servers/index.ts';
 import { composeSchema, MAX_SERVERS } from '../../project/index.ts';
-import { MAX_CLIENTS } from '../compile/check-services.ts';
-import { VOLUME_PATTERN, VOLUME_SOURCE } from '../compile/volumes.ts';
-import { lifecycleShape } from '../services/lifecycle/schema.ts';
+import { MAX_CLIENTS } from '../define/check-services.ts';
+import { VOLUME_PATTERN, VOLUME_SOURCE } from '../define/volumes.ts';
+import { lifecycleShape } from './lifecycle-schema.ts';
 import { scenarioSchema } from './schema.ts';
 import { count, nodeName } from './schema-values.ts';
 import { specSchema } from './spec-schema.ts';

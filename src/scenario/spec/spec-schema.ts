@@ -7,12 +7,9 @@ import {
   NEMESIS_PROFILES,
   type FaultKind,
 } from '../../sim/index.ts';
-import { CHECK_STATEMENTS, type CheckName } from '../services/resilience/options.ts';
-import {
-  EXPERIMENT_CHECK_STATEMENTS,
-  type ExperimentCheck,
-} from '../services/experiments/options.ts';
-import { LEFT_STATES } from '../scenario.ts';
+import { CHECK_STATEMENTS, type CheckName } from '../model/resilience-checks.ts';
+import { EXPERIMENT_CHECK_STATEMENTS, type ExperimentCheck } from '../model/experiment-checks.ts';
+import { LEFT_STATES } from '../model/scenario.ts';
 import { displayName, FAULT_ALIASES } from '../../util/index.ts';
 import { capacitySchema } from './capacity-schema.ts';
 import { acceptedDifferencesSchema, experimentSchema } from './experiment-schema.ts';

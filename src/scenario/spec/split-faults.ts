@@ -1,6 +1,6 @@
 // Users write every kind of fault under `faults`. Searches, the shrinker and stored files keep the
 // scheduled faults (`faults`) apart from the profile (`nemesis`), which is also the older spelling.
-import { CHECK_NAMES } from '../services/resilience/options.ts';
+import { CHECK_NAMES } from '../model/resilience-checks.ts';
 import type { Problems } from './problems.ts';
 import type { ScenarioFile } from './schema.ts';
 import { isMapping, type Path } from '../../util/index.ts';

@@ -4,11 +4,11 @@ import { join, relative } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 
 import { ProjectError } from '../../../src/project/files/project-error.ts';
-import { relocateStartOptions } from '../../../src/scenario/compile/start-options.ts';
+import { relocateStartOptions } from '../../../src/scenario/define/start-options.ts';
 import { resolveCommand, type StartOptions } from '../../../src/project/command/resolve-command.ts';
-import { compileServicesFile } from '../../../src/scenario/compile/service-file.ts';
-import { simulation } from '../../../src/scenario/spec/define-simulation.ts';
-import { waitForServices } from '../../../src/scenario/subject/service-runtime.ts';
+import { compileServicesFile } from '../../../src/scenario/define/service-file.ts';
+import { simulation } from '../../../src/scenario/define/define-simulation.ts';
+import { waitForServices } from '../../../src/scenario/services/lifecycle/service-runtime.ts';
 import { matchMessage } from '../../message.ts';
 import { createProject } from './project.ts';
 

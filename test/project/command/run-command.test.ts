@@ -2,16 +2,16 @@ import { join } from 'node:path';
 
 import { expect, test } from 'vitest';
 
-import { ServiceActivity } from '../../../src/scenario/services/checks/service-activity.ts';
+import { ServiceActivity } from '../../../src/scenario/services/activity/service-activity.ts';
 import { compileDocument } from '../../../src/search/documents/document.ts';
 import { getOutcome } from '../../../src/scenario/run/run-result.ts';
-import { runScenarioAsync } from '../../../src/scenario/run/run.ts';
+import { runScenarioAsync } from '../../../src/scenario/runner/run.ts';
 import {
   simulation,
   type SimulationDefinition,
-} from '../../../src/scenario/spec/define-simulation.ts';
+} from '../../../src/scenario/define/define-simulation.ts';
 import type { Service } from '../../../src/project/service.ts';
-import { waitForServices } from '../../../src/scenario/subject/service-runtime.ts';
+import { waitForServices } from '../../../src/scenario/services/lifecycle/service-runtime.ts';
 import { createProject } from './project.ts';
 
 const cwd = createProject({

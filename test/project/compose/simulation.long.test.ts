@@ -7,11 +7,11 @@ import { http, redis } from '../../../src/api/services.ts';
 import {
   compileServicesFile,
   relocateServices,
-} from '../../../src/scenario/compile/service-file.ts';
+} from '../../../src/scenario/define/service-file.ts';
 import {
   expandCompose,
   type ComposeServiceOptions,
-} from '../../../src/scenario/compile/expand-compose.ts';
+} from '../../../src/scenario/define/expand-compose.ts';
 import {
   getUsedHostVariables,
   restoreHostVariables,

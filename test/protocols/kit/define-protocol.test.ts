@@ -8,7 +8,7 @@ import type { ClientContext, ProtocolDefinition } from '../../../src/protocols/k
 import { recordRun } from '../../../src/report/trace/recorded-run.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { getOutcome } from '../../../src/scenario/run/run-result.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 import type { Message, NodeEnv } from '../../../src/sim/engine/env.ts';
 import { matchMessage } from '../../message.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../../src/scenario/registry.ts';
+import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 import { listUnexpectedVerdicts } from '../../bundled/bundled.ts';
 
 it('a replica that rejoins after a partition does not depose the primary', () => {

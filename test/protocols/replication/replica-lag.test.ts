@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 
 import { Windows } from '../../../src/protocols/replication/primary/windows.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../../src/scenario/registry.ts';
+import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 
 describe('replica lag', () => {
   it('grows with each acknowledged write and shrinks when the replica applies it', () => {

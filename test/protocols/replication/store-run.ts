@@ -1,6 +1,6 @@
 import { compileDocument, type ScenarioDocument } from '../../../src/search/documents/document.ts';
-import { PROTOCOLS } from '../../../src/scenario/registry.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
+import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
 import type { RunResult } from '../../../src/scenario/run/run-result.ts';
 
 /** Runs the replicated store once. There are no faults unless the document adds them. */

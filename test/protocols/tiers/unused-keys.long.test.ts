@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { configTable } from '../../../src/protocols/tiers/config.ts';
 import { tiers } from '../../../src/protocols/tiers/index.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../../src/scenario/registry.ts';
+import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 import { getConfigError } from '../config-error.ts';
 
 type Section = Record<string, unknown>;

@@ -5,8 +5,8 @@ import { collectRun } from '../../../src/report/html/collect-run.ts';
 import type { RunData } from '../../../src/report/html/report-data.ts';
 import { RunProbe } from '../../../src/report/html/run-probe.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../../src/scenario/registry.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
+import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
 import type { RunResult } from '../../../src/scenario/run/run-result.ts';
 
 export interface CollectedRun {

@@ -11,7 +11,7 @@ import { createLoadPicture } from '../../../src/report/page/opening/load/load-pi
 import { formatCharts } from '../../../src/report/text/chart-lines.ts';
 import { PLAIN } from '../../../src/report/text/format.ts';
 import { binSeries } from '../../../src/report/text/series-peaks.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
 import { collectScenario, collectScenarioText, type CollectedRun } from './collected-run.ts';
 
 const STEADY = 'workload: { mix: { read: 1 }, arrivals: { perSecond: 40, spacing: even } }';

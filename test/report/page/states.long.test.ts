@@ -7,8 +7,8 @@ import { FieldTracker } from '../../../src/report/html/field-tracker.ts';
 import { diffFields, type Fields } from '../../../src/report/html/state-delta.ts';
 import { RaftNode } from '../../../src/protocols/consensus/raft/node.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../../src/scenario/registry.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
+import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
 import { readFileSync } from 'node:fs';
 import { collectScenario } from './collected-run.ts';
 

@@ -5,7 +5,7 @@ import { findOperationRows } from '../../../src/report/trace/operation-rows.ts';
 import { recordRun, type RecordedRun } from '../../../src/report/trace/recorded-run.ts';
 import { findViolationRow } from '../../../src/report/trace/violation-row.ts';
 import { traceCausalChain } from '../../../src/report/trace/causal-chain.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
 import * as Kind from '../../../src/sim/engine/event-kind.ts';
 import type { TraceRow } from '../../../src/sim/engine/trace.ts';
 import { loadBundledScenario, recorded } from './recorded.ts';

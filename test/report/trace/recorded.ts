@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../../src/scenario/registry.ts';
-import type { Scenario } from '../../../src/scenario/scenario.ts';
+import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
+import type { Scenario } from '../../../src/scenario/model/scenario.ts';
 import { recordRun, type RecordedRun } from '../../../src/report/trace/recorded-run.ts';
 
 const SCENARIOS = join(import.meta.dirname, '..', '..', '..', 'scenarios');

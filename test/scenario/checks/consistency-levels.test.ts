@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { getOutcome, type RunResult } from '../../../src/scenario/run/run-result.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
 import type { ProtocolDefinition } from '../../../src/protocols/kit/protocol.ts';
 import { matchMessage } from '../../message.ts';
 import { property, runToy, toyScenario, WORKLOAD } from '../run-toy.ts';

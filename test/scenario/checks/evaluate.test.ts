@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 
 import { parseHistory } from '../../../src/history/formats/read-history.ts';
-import { evaluate } from '../../../src/scenario/checks/evaluate.ts';
-import type { NodeBuilder } from '../../../src/scenario/compile/node-source.ts';
-import { simulate, type SimulatedRun } from '../../../src/scenario/run/simulate.ts';
+import { evaluate } from '../../../src/scenario/define/evaluate.ts';
+import type { NodeBuilder } from '../../../src/scenario/model/node-source.ts';
+import { simulate, type SimulatedRun } from '../../../src/scenario/define/simulate.ts';
 import { runToy } from '../run-toy.ts';
 
 const STALE = `

@@ -8,8 +8,8 @@ import { readHistory } from '../../../src/history/formats/read-history.ts';
 import { writeJsonl } from '../../../src/history/formats/write-jsonl.ts';
 import { listRecordingNodes, withClientNames } from '../../../src/scenario/run/client-names.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../../src/scenario/registry.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
+import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
 import type { RunResult } from '../../../src/scenario/run/run-result.ts';
 
 /** Convergence is excluded because a stored history does not say when the writes stopped. */

@@ -11,8 +11,8 @@ import { writeScenario } from '../../../src/search/documents/write-scenario.ts';
 import { shrink } from '../../../src/search/shrink/shrink.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { selectQuorumCore } from '../../../src/scenario/run/healing.ts';
-import { PROTOCOLS } from '../../../src/scenario/registry.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
+import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
 import type { RunResult } from '../../../src/scenario/run/run-result.ts';
 import { matchMessage } from '../../message.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../../src/scenario/registry.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
-import type { Scenario } from '../../../src/scenario/scenario.ts';
+import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
+import type { Scenario } from '../../../src/scenario/model/scenario.ts';
 
 function compile(lines: string): Scenario {
   const text = `name: t\ntitle: t\ntopology: { servers: 4, clients: 2 }\nduration: 5s\n${lines}`;

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../../src/scenario/registry.ts';
+import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 import { matchMessage } from '../../message.ts';
 import { findProblems, scenarioText, unmark } from '../spec/marked-file.ts';
 import { property, runToy, WORKLOAD } from '../run-toy.ts';

@@ -1,11 +1,11 @@
 import { stringify } from 'yaml';
 
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
 import type { World } from '../../../src/scenario/run/world.ts';
 import { CheckPhase } from '../../../src/scenario/services/resilience/check-phase.ts';
-import { simulation } from '../../../src/scenario/spec/define-simulation.ts';
-import { waitForServices } from '../../../src/scenario/subject/service-runtime.ts';
+import { simulation } from '../../../src/scenario/define/define-simulation.ts';
+import { waitForServices } from '../../../src/scenario/services/lifecycle/service-runtime.ts';
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 import type { Definition } from '../service-runs.ts';
 

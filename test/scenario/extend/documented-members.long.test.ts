@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
 import { EXTENSION_POINTS } from '../../../src/scenario/extend/extension-points.ts';
-import { PROTOCOLS } from '../../../src/scenario/registry.ts';
+import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 import { displayName } from '../../../src/util/index.ts';
 import { extend, run } from './variants.ts';
 

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { extendProtocol } from '../../../src/scenario/extend/extend-protocol.ts';
-import { PROTOCOLS } from '../../../src/scenario/registry.ts';
+import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 import { matchMessage } from '../../message.ts';
 import { violatedOf } from '../../protocols/run-text.ts';
 import { extend, run } from './variants.ts';

@@ -1,6 +1,6 @@
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
 import { extendProtocol } from '../../../src/scenario/extend/extend-protocol.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
 
 export const extend = (protocol, subclass) => extendProtocol(protocol, { name: 'mine', subclass });
 

@@ -6,12 +6,12 @@ import type {
   Invariant,
   InvariantCheck,
   Invariants,
-} from '../../../src/scenario/services/invariants/options.ts';
+} from '../../../src/scenario/spec/invariant-options.ts';
 import {
   simulation,
   type SimulationDefinition,
-} from '../../../src/scenario/spec/define-simulation.ts';
-import { waitForServices } from '../../../src/scenario/subject/service-runtime.ts';
+} from '../../../src/scenario/define/define-simulation.ts';
+import { waitForServices } from '../../../src/scenario/services/lifecycle/service-runtime.ts';
 import { runCampaign } from '../../../src/search/campaign/campaign.ts';
 import { isKnown } from '../../../src/search/campaign/known-failure.ts';
 import { parseSeeds } from '../../../src/search/campaign/seeds.ts';

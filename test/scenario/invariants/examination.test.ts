@@ -6,7 +6,7 @@ import { http as mock } from '../../../src/api/services.ts';
 import type {
   ClientResponse,
   InvariantCheck,
-} from '../../../src/scenario/services/invariants/options.ts';
+} from '../../../src/scenario/spec/invariant-options.ts';
 import type { PropertyResult } from '../../../src/scenario/run/run-result.ts';
 import { runServices } from '../run-services.ts';
 import { createShop, orderOnce } from './shop.ts';

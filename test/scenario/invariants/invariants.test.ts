@@ -6,9 +6,9 @@ import type {
   ClientResponse,
   Invariant,
   Invariants,
-} from '../../../src/scenario/services/invariants/options.ts';
+} from '../../../src/scenario/spec/invariant-options.ts';
 import { getOutcome, type PropertyResult } from '../../../src/scenario/run/run-result.ts';
-import { simulation } from '../../../src/scenario/spec/define-simulation.ts';
+import { simulation } from '../../../src/scenario/define/define-simulation.ts';
 import { ignoredExpect } from '../../../src/testing/modules/runner-stand-ins.ts';
 import { runServices } from '../run-services.ts';
 import { chargedOnce, createShop, locate, orderOnce } from './shop.ts';

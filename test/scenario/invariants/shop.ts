@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 
 import { http } from '../../../src/api/services.ts';
-import type { InvariantCheck } from '../../../src/scenario/services/invariants/options.ts';
-import type { SimulationDefinition } from '../../../src/scenario/spec/define-simulation.ts';
+import type { InvariantCheck } from '../../../src/scenario/spec/invariant-options.ts';
+import type { SimulationDefinition } from '../../../src/scenario/define/define-simulation.ts';
 import type { ServiceClient } from '../../../src/scenario/spec/service-options.ts';
 
 export const locate = (file: string): URL => new URL(`programs/${file}`, import.meta.url);

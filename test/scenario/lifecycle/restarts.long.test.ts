@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { redis } from '../../../src/api/services.ts';
-import { NO_EXCEPTIONS } from '../../../src/scenario/checks/property-names.ts';
+import { NO_EXCEPTIONS } from '../../../src/scenario/model/property-names.ts';
 import { SERVICE_RECOVERS } from '../../../src/scenario/services/checks/service-monitor.ts';
 import { summarizeServices } from '../../../src/scenario/services/checks/service-summary.ts';
 import type { RestartPolicy } from '../../../src/project/service.ts';

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 
-import { compileServicesFile } from '../../../src/scenario/compile/service-file.ts';
+import { compileServicesFile } from '../../../src/scenario/define/service-file.ts';
 import { SetupError } from '../../../src/scenario/services/lifecycle/setup-error.ts';
 import { findSetupLine } from '../../../src/scenario/services/lifecycle/setup-hook.ts';
-import { createServiceNodes } from '../../../src/scenario/spec/services.ts';
-import { waitForServices } from '../../../src/scenario/subject/service-runtime.ts';
+import { createServiceNodes } from '../../../src/scenario/define/services.ts';
+import { waitForServices } from '../../../src/scenario/services/lifecycle/service-runtime.ts';
 import { DEFAULT_PLAN } from '../../../src/search/campaign/seed-runner.ts';
 import { createPool } from '../../../src/search/pool/pool.ts';
 import type { Definition } from '../service-runs.ts';

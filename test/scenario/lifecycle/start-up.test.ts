@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { redis } from '../../../src/api/services.ts';
 import { summarizeServices } from '../../../src/scenario/services/checks/service-summary.ts';
-import { compileServicesFile } from '../../../src/scenario/compile/service-file.ts';
+import { compileServicesFile } from '../../../src/scenario/define/service-file.ts';
 import type { Service } from '../../../src/project/service.ts';
 import type { Definition } from '../service-runs.ts';
 import { app, callApi, job, listProblems, PROGRAMS, run, runSeed } from './support.ts';

@@ -1,10 +1,10 @@
 import { fileURLToPath } from 'node:url';
 
 import type { RunResult } from '../../../src/scenario/run/run-result.ts';
-import { runScenarioAsync } from '../../../src/scenario/run/run.ts';
-import { simulation } from '../../../src/scenario/spec/define-simulation.ts';
+import { runScenarioAsync } from '../../../src/scenario/runner/run.ts';
+import { simulation } from '../../../src/scenario/define/define-simulation.ts';
 import type { Service } from '../../../src/project/service.ts';
-import { waitForServices } from '../../../src/scenario/subject/service-runtime.ts';
+import { waitForServices } from '../../../src/scenario/services/lifecycle/service-runtime.ts';
 import { compileDocument, type Subject } from '../../../src/search/documents/document.ts';
 import type { Definition } from '../service-runs.ts';
 

@@ -11,8 +11,8 @@ import {
   type NodeBuilder,
 } from '../../../src/api/index.ts';
 import { gateway, http } from '../../../src/api/services.ts';
-import { compileServicesFile } from '../../../src/scenario/compile/service-file.ts';
-import { waitForServices } from '../../../src/scenario/subject/service-runtime.ts';
+import { compileServicesFile } from '../../../src/scenario/define/service-file.ts';
+import { waitForServices } from '../../../src/scenario/services/lifecycle/service-runtime.ts';
 import { prepareChange } from '../../../src/scenario/spec/split-faults.ts';
 import { readSubject } from '../../../src/search/documents/document.ts';
 import { createSimTest } from '../../../src/testing/sim-test.ts';

@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 
 import { compileDocument } from '../../../src/search/documents/document.ts';
-import type { NodeSources } from '../../../src/scenario/compile/node-source.ts';
-import { simulation } from '../../../src/scenario/spec/define-simulation.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
+import type { NodeSources } from '../../../src/scenario/model/node-source.ts';
+import { simulation } from '../../../src/scenario/define/define-simulation.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
 import type { NodeProgram } from '../../../src/sim/engine/env.ts';
 
 class Honest implements NodeProgram {

@@ -3,14 +3,17 @@ import { stringify } from 'yaml';
 import { describe, expect, test } from 'vitest';
 
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { compileServicesFile } from '../../../src/scenario/compile/service-file.ts';
-import { runScenarioAsync } from '../../../src/scenario/run/run.ts';
-import { simulate, simulateAsync } from '../../../src/scenario/run/simulate.ts';
-import { simulation, type SimulationModule } from '../../../src/scenario/spec/define-simulation.ts';
+import { compileServicesFile } from '../../../src/scenario/define/service-file.ts';
+import { runScenarioAsync } from '../../../src/scenario/runner/run.ts';
+import { simulate, simulateAsync } from '../../../src/scenario/define/simulate.ts';
+import {
+  simulation,
+  type SimulationModule,
+} from '../../../src/scenario/define/define-simulation.ts';
 import type { Rules } from '../../../src/scenario/spec/rules.ts';
 import { ScenarioError } from '../../../src/util/yaml/scenario-error.ts';
-import { createServiceNodes } from '../../../src/scenario/spec/services.ts';
-import { waitForServices } from '../../../src/scenario/subject/service-runtime.ts';
+import { createServiceNodes } from '../../../src/scenario/define/services.ts';
+import { waitForServices } from '../../../src/scenario/services/lifecycle/service-runtime.ts';
 import type { SimulationSpec } from '../../../src/scenario/spec/simulation-spec.ts';
 import { prepareChange } from '../../../src/scenario/spec/split-faults.ts';
 import type { NodeEnv, NodeProgram } from '../../../src/sim/engine/env.ts';

@@ -5,11 +5,11 @@ import { parse } from 'yaml';
 import { z } from 'zod';
 
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../../src/scenario/registry.ts';
+import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 import { shippedProtocols } from '../../protocols/shipped.ts';
 import { getOutcome } from '../../../src/scenario/run/run-result.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
-import type { Scenario } from '../../../src/scenario/scenario.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
+import type { Scenario } from '../../../src/scenario/model/scenario.ts';
 import { createScenarioJsonSchema } from '../../../src/scenario/spec/json-schema.ts';
 import { compileDocument, readSubject } from '../../../src/search/documents/document.ts';
 import { findProblems, listWarnings, scenarioText, unmark } from './marked-file.ts';

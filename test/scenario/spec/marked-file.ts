@@ -1,5 +1,5 @@
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../../src/scenario/registry.ts';
+import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 import { ScenarioError } from '../../../src/util/yaml/scenario-error.ts';
 
 /** Marks the expected position of an error in a test's scenario. It is removed before compiling. */

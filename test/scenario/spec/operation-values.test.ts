@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../../src/scenario/registry.ts';
+import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 import { getOutcome } from '../../../src/scenario/run/run-result.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
 import { matchMessage } from '../../message.ts';
 import { shippedProtocols } from '../../protocols/shipped.ts';
 import { findProblems, scenarioText, unmark, listWarnings } from './marked-file.ts';

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { parseSchedule } from '../../../src/scenario/spec/schedule-file.ts';
+import { parseSchedule } from '../../../src/scenario/compile/schedule-file.ts';
 import { ScenarioError } from '../../../src/util/yaml/scenario-error.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../../src/scenario/registry.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
+import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
 import { matchMessage } from '../../message.ts';
 import { scenarioText, unmark } from './marked-file.ts';
 

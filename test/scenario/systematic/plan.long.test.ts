@@ -2,10 +2,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 
 import { redis } from '../../../src/api/services.ts';
 import { ScenarioError } from '../../../src/util/yaml/scenario-error.ts';
-import {
-  describeInjection,
-  type PlannedRun,
-} from '../../../src/scenario/services/systematic/planned-run.ts';
+import { describeInjection, type PlannedRun } from '../../../src/scenario/model/planned-run.ts';
 import { rankRuns } from '../../../src/scenario/services/systematic/ranking.ts';
 import type { Subject } from '../../../src/search/documents/document.ts';
 import { withPlannedFaults } from '../../../src/search/documents/planned-faults.ts';

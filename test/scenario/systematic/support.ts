@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 
 import { http, redis } from '../../../src/api/services.ts';
 import { getPlan } from '../../../src/scenario/services/systematic/plan.ts';
-import type { PlannedRun } from '../../../src/scenario/services/systematic/planned-run.ts';
+import type { PlannedRun } from '../../../src/scenario/model/planned-run.ts';
 import { compileDocument, type Subject } from '../../../src/search/documents/document.ts';
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 import { define } from '../lifecycle/support.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 import { http } from '../../../src/api/services.ts';
-import type { PlannedRun } from '../../../src/scenario/services/systematic/planned-run.ts';
+import type { PlannedRun } from '../../../src/scenario/model/planned-run.ts';
 import { runCampaign } from '../../../src/search/campaign/campaign.ts';
 import {
   selectChangedRuns,

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { formatCampaign } from '../../../src/report/campaign/campaign-text.ts';
 import { PLAIN } from '../../../src/report/text/format.ts';
 import { listCampaignNotes } from '../../../src/report/text/note-lines.ts';
-import { simulation } from '../../../src/scenario/spec/define-simulation.ts';
+import { simulation } from '../../../src/scenario/define/define-simulation.ts';
 import { runCampaign, type CampaignOptions } from '../../../src/search/campaign/campaign.ts';
 import { listExperimentCoverage } from '../../../src/search/campaign/experiment-tally.ts';
 import { nameRun } from '../../../src/search/campaign/planned-runs.ts';

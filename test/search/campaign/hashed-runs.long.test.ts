@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 
 import { compileDocument, readSubject } from '../../../src/search/documents/document.ts';
 import { DEFAULT_PLAN, SeedRunner } from '../../../src/search/campaign/seed-runner.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
 import { toySubject } from '../toy-subject.ts';
 
 const bundled = (name: string, change = (text: string) => text) =>

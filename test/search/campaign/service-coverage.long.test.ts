@@ -7,8 +7,8 @@ import { parseSeeds } from '../../../src/search/campaign/seeds.ts';
 import { evaluateCampaign } from '../../../src/search/campaign/verdict.ts';
 import { createSimTest, type SimTestOptions } from '../../../src/testing/sim-test.ts';
 import type { SimWorld } from '../../../src/testing/sim-world.ts';
-import { simulation } from '../../../src/scenario/spec/define-simulation.ts';
-import { waitForServices } from '../../../src/scenario/subject/service-runtime.ts';
+import { simulation } from '../../../src/scenario/define/define-simulation.ts';
+import { waitForServices } from '../../../src/scenario/services/lifecycle/service-runtime.ts';
 import { matchMessage } from '../../message.ts';
 import {
   createService,

@@ -12,11 +12,11 @@ import {
   withExplicitFaults,
   withExplicitOperations,
 } from '../../../src/search/documents/explicit.ts';
-import { toFaultEntry } from '../../../src/scenario/spec/write-fault.ts';
+import { toFaultEntry } from '../../../src/scenario/compile/write-fault.ts';
 import { writeScenario } from '../../../src/search/documents/write-scenario.ts';
 import { priorityDocument } from '../../../src/search/strategies/priorities.ts';
 import { swarmDocument } from '../../../src/search/strategies/swarm.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
 import { RandomStream } from '../../../src/sim/engine/random.ts';
 import { NEMESIS_PROFILES } from '../../../src/sim/faults/nemesis-profile.ts';
 import { generateSchedule } from '../../../src/sim/faults/nemesis.ts';

@@ -17,8 +17,8 @@ import {
 } from '../../../src/search/documents/document.ts';
 import { omit } from '../../../src/util/objects.ts';
 import { writeScenario } from '../../../src/search/documents/write-scenario.ts';
-import { PROTOCOLS } from '../../../src/scenario/registry.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
+import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
 import { matchMessage } from '../../message.ts';
 import { countGreeters, greeters } from './greeters.ts';
 

@@ -12,7 +12,7 @@ import {
 } from '../../../src/search/explore/explore.ts';
 import { ExploredCluster } from '../../../src/search/explore/explored-cluster.ts';
 import { createSmallWorld } from '../../../src/search/explore/small-world.ts';
-import { PROTOCOLS } from '../../../src/scenario/registry.ts';
+import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 
 const BOUNDS = 'requests=2,timeouts=2,clientTimeouts=1,crashes=1,messages=20';
 

@@ -12,7 +12,7 @@ import { ExploredCluster } from '../../../src/search/explore/explored-cluster.ts
 import { createSmallWorld } from '../../../src/search/explore/small-world.ts';
 import { TransitionCache, type Reached } from '../../../src/search/explore/transition-cache.ts';
 import { PathReplayer } from '../../../src/search/explore/path-replayer.ts';
-import { PROTOCOLS } from '../../../src/scenario/registry.ts';
+import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 import { RandomStream } from '../../../src/sim/engine/random.ts';
 
 const RAFT = readSubject(

@@ -5,8 +5,8 @@ import { parseBounds } from '../../../src/search/explore/bounds.ts';
 import { createSmallWorld } from '../../../src/search/explore/small-world.ts';
 import { buildCounterexample } from '../../../src/search/explore/counterexample.ts';
 import { compileDocument, withDocument } from '../../../src/search/documents/document.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
-import { simulation } from '../../../src/scenario/spec/define-simulation.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
+import { simulation } from '../../../src/scenario/define/define-simulation.ts';
 import type { Message, NodeEnv, NodeId } from '../../../src/sim/engine/env.ts';
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 
 import { fitSetup } from '../../../src/search/strategies/directed.ts';
 import type { ScenarioDocument } from '../../../src/search/documents/document.ts';
-import { PROTOCOLS } from '../../../src/scenario/registry.ts';
+import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 
 const zookeeper = PROTOCOLS['zookeeper']!;
 

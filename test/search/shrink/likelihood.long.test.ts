@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { bugLikelihood, type Likelihood } from '../../../src/search/shrink/likelihood.ts';
 import type { ProtocolDefinition, ReportViolation } from '../../../src/protocols/kit/protocol.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
 import { toy } from '../../scenario/toy-protocol.ts';
 
 /** Flips a coin at 10 ms and another at 20 ms. Two heads is a violation. */

@@ -13,7 +13,7 @@ import { minimizeList } from '../../../src/search/shrink/minimize-list.ts';
 import { withoutNode } from '../../../src/search/shrink/remove-node.ts';
 import { shrink } from '../../../src/search/shrink/shrink.ts';
 import { parseDurationUs } from '../../../src/scenario/spec/units.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
 import { matchMessage } from '../../message.ts';
 import { toy } from '../../scenario/toy-protocol.ts';
 import { NEMESIS, toySubject } from '../toy-subject.ts';

@@ -6,7 +6,7 @@ import {
   withDocument,
 } from '../../../src/search/documents/document.ts';
 import { GuidedSearch } from '../../../src/search/strategies/guided.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
 
 const small = readSubject(
   'name: ringed\ntitle: ringed\nprotocol: raft\ntopology: { servers: 3, clients: 1 }\nduration: 1s\nnemesis: default\n',

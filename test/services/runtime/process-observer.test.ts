@@ -2,11 +2,11 @@ import { basename } from 'node:path';
 
 import { expect, it } from 'vitest';
 
-import { PackageCache } from '../../../src/scenario/run/package-cache.ts';
+import { PackageCache } from '../../../src/scenario/services/lifecycle/package-cache.ts';
 import type { RunOptions } from '../../../src/scenario/run/run-options.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
-import { simulation } from '../../../src/scenario/spec/define-simulation.ts';
-import { waitForServices } from '../../../src/scenario/subject/service-runtime.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
+import { simulation } from '../../../src/scenario/define/define-simulation.ts';
+import { waitForServices } from '../../../src/scenario/services/lifecycle/service-runtime.ts';
 import { compileDocument } from '../../../src/search/documents/document.ts';
 import { observeProcesses } from '../../../src/services/runtime/index.ts';
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';

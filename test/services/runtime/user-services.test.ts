@@ -2,11 +2,11 @@ import { expect, it } from 'vitest';
 
 import { compileDocument } from '../../../src/search/documents/document.ts';
 import { describeRow } from '../../../src/report/text/describe-row.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
 import type { RunResult } from '../../../src/scenario/run/run-result.ts';
 import type { ServiceOptions } from '../../../src/scenario/spec/service-options.ts';
-import { waitForServices } from '../../../src/scenario/subject/service-runtime.ts';
-import { simulation } from '../../../src/scenario/spec/define-simulation.ts';
+import { waitForServices } from '../../../src/scenario/services/lifecycle/service-runtime.ts';
+import { simulation } from '../../../src/scenario/define/define-simulation.ts';
 import { onNextMacrotask } from '../../../src/sim/engine/promise-jobs.ts';
 import { simTest } from '../../../src/api/vitest.ts';
 import { matchMessage } from '../../message.ts';

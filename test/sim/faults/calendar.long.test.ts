@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { http, redis } from '../../../src/api/services.ts';
 import { createAutoSchedule } from '../../../src/scenario/services/auto/auto-schedule.ts';
-import { parseSchedule } from '../../../src/scenario/spec/schedule-file.ts';
+import { parseSchedule } from '../../../src/scenario/compile/schedule-file.ts';
 import { parseDurationUs } from '../../../src/scenario/spec/units.ts';
 import { compileDocument, withDocument } from '../../../src/search/documents/document.ts';
 import { withExplicitFaults } from '../../../src/search/documents/explicit.ts';

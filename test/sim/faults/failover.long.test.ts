@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { etcd, kafka, mongodb, postgres, redis } from '../../../src/api/services.ts';
 import { formatRun } from '../../../src/report/text/run-text.ts';
 import { getPrimaryTimeline } from '../../../src/report/trace/primary-timeline.ts';
-import { compileServicesFile } from '../../../src/scenario/compile/service-file.ts';
+import { compileServicesFile } from '../../../src/scenario/define/service-file.ts';
 import type { ServiceClient } from '../../../src/scenario/spec/service-options.ts';
 import { runFaults } from './service-faults.ts';
 

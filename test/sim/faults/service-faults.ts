@@ -1,6 +1,6 @@
 import { describeOutcome } from '../../../src/report/text/describe-fault.ts';
 import type { RunResult } from '../../../src/scenario/run/run-result.ts';
-import { runScenarioAsync } from '../../../src/scenario/run/run.ts';
+import { runScenarioAsync } from '../../../src/scenario/runner/run.ts';
 import type { Service } from '../../../src/project/service.ts';
 import { compileDocument } from '../../../src/search/documents/document.ts';
 import { PRINT } from '../../../src/sim/engine/event-kind.ts';

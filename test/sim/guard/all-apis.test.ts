@@ -29,9 +29,9 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 import { createSimTest } from '../../../src/testing/sim-test.ts';
 import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { simulation } from '../../../src/scenario/spec/define-simulation.ts';
-import { runScenario } from '../../../src/scenario/run/run.ts';
-import { simulate, simulateAsync } from '../../../src/scenario/run/simulate.ts';
+import { simulation } from '../../../src/scenario/define/define-simulation.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
+import { simulate, simulateAsync } from '../../../src/scenario/define/simulate.ts';
 import { AmbientAccessError } from '../../../src/sim/guard/guard.ts';
 import type { NodeEnv } from '../../../src/sim/engine/env.ts';
 import { matchMessage } from '../../message.ts';

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
-import { simulate } from '../../../src/scenario/run/simulate.ts';
+import { simulate } from '../../../src/scenario/define/simulate.ts';
 
 const ZONES = ['Asia/Tokyo', 'America/St_Johns', 'UTC'];
 const MADE_BEFORE = new Date(0);

@@ -1,5 +1,5 @@
 import { RandomStream, type Fault } from '../../../sim/index.ts';
-import type { Scenario } from '../../scenario.ts';
+import type { Scenario } from '../../model/scenario.ts';
 import { BASELINE_SEED, getBaseline } from './baseline.ts';
 import { ScheduleBuilder } from './schedule-builder.ts';
 import { createSystemModel, type FaultWindow } from './system-model.ts';

@@ -11,10 +11,10 @@ import {
   type ClusterLayout,
   type Trace,
 } from '../../../sim/index.ts';
-import { ServiceActivity } from '../checks/service-activity.ts';
-import { ActiveRun } from '../../run/active-run.ts';
+import { ServiceActivity } from '../activity/service-activity.ts';
+import { ActiveRun } from '../../runner/active-run.ts';
 import type { World } from '../../run/world.ts';
-import type { Scenario } from '../../scenario.ts';
+import type { Scenario } from '../../model/scenario.ts';
 import { ClockUse } from '../../../services/runtime/index.ts';
 
 /** The seed of the baseline that `auto` uses for every other seed. */

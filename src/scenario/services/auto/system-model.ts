@@ -1,7 +1,7 @@
 import type { Call, ClusterLayout } from '../../../sim/index.ts';
 import { groupBy } from '../../../util/index.ts';
 import type { Baseline, BaselineNode } from './baseline.ts';
-import type { Scenario } from '../../scenario.ts';
+import type { Scenario } from '../../model/scenario.ts';
 
 /** One call of the baseline. The time is counted from the end of set-up. */
 export interface Occurrence {

@@ -2,7 +2,7 @@
 
 import { matchRoute, ROUTE } from '../../../services/servers/index.ts';
 import { describeValue } from '../../../util/index.ts';
-import type { ServiceSetup } from './service-activity.ts';
+import type { ServiceSetup } from '../activity/service-activity.ts';
 
 /** Returns what is wrong with the option, or null if it is valid. */
 export function findExpectedFailuresProblem(

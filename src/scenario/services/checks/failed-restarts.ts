@@ -2,8 +2,8 @@ import { fact, type Fact } from '../../../checker/index.ts';
 import type { NodeHost } from '../../../sim/index.ts';
 import { Restarter } from '../lifecycle/restarter.ts';
 import { formatDuration } from '../../spec/units.ts';
-import { ServiceActivity } from './service-activity.ts';
-import { quoteCause } from './service-notes.ts';
+import { ServiceActivity } from '../activity/service-activity.ts';
+import { quoteCause } from '../activity/service-notes.ts';
 
 /** Describes a crash loop, or a policy with no attempt left. Returns null if there is neither. */
 export function describeFailedRestarts(host: NodeHost, healedUs: number): Fact | null {

@@ -11,7 +11,7 @@ import {
 } from '../../../sim/index.ts';
 import type { World } from '../../run/world.ts';
 import { formatDuration } from '../../spec/units.ts';
-import { ServiceActivity } from './service-activity.ts';
+import { ServiceActivity } from '../activity/service-activity.ts';
 import { PROPERTY_ALIASES } from '../../../util/index.ts';
 
 export const NO_HUNG_REQUESTS = PROPERTY_ALIASES['no-hung-requests'];

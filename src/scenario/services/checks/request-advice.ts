@@ -5,8 +5,8 @@ import {
   type Request,
   type ServiceActivity,
   type Traffic,
-} from './service-activity.ts';
-import { quoteLogLine } from './service-notes.ts';
+} from '../activity/service-activity.ts';
+import { quoteLogLine } from '../activity/service-notes.ts';
 import type { World } from '../../run/world.ts';
 
 const MAX_ADVICE = 3;

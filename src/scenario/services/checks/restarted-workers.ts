@@ -1,11 +1,11 @@
 import { because, fact, renderViolation } from '../../../checker/index.ts';
 import { createProperty } from '../../checks/check-result.ts';
 import type { PropertyResult, RunResult } from '../../run/run-result.ts';
-import { findFinalExit, ServiceActivity, type NodeExit } from './service-activity.ts';
+import { findFinalExit, ServiceActivity, type NodeExit } from '../activity/service-activity.ts';
 import { SERVICE_RECOVERS } from './service-monitor.ts';
 import type { World } from '../../run/world.ts';
 import { formatDuration } from '../../spec/units.ts';
-import { quoteLogLine } from './service-notes.ts';
+import { quoteLogLine } from '../activity/service-notes.ts';
 
 // A worker has no port that shows whether it recovered. If it exits after a restart, it has either
 // failed to recover or it is a script that has finished. Only a run without faults can tell which.

@@ -13,7 +13,7 @@ import { isRead, isSuccess, stripQuery } from '../../checks/request-kinds.ts';
 import { expectsFailureOf } from './expected-failures.ts';
 import { adviseOnFailedRequests } from './request-advice.ts';
 import { mergeRoutes, NO_RESPONSE, PENDING, type RouteCount } from './route-counts.ts';
-import { ServiceActivity, type Request, type Traffic } from './service-activity.ts';
+import { ServiceActivity, type Request, type Traffic } from '../activity/service-activity.ts';
 
 const NOT_FOUND = [404, 410];
 /** Captures the first field that a GraphQL operation selects, after its alias. */

@@ -12,8 +12,13 @@ import {
   isWrite,
   stripQuery,
 } from '../../checks/request-kinds.ts';
-import { findFinalExit, ServiceActivity, type Request, type Traffic } from './service-activity.ts';
-import { quoteLogLine } from './service-notes.ts';
+import {
+  findFinalExit,
+  ServiceActivity,
+  type Request,
+  type Traffic,
+} from '../activity/service-activity.ts';
+import { quoteLogLine } from '../activity/service-notes.ts';
 import { countRequests, formatRequestCounts } from './service-summary.ts';
 import type { World } from '../../run/world.ts';
 

@@ -25,8 +25,8 @@ import { describeFailedRestarts } from './failed-restarts.ts';
 import { listClosedPorts, rememberPorts } from './former-ports.ts';
 import { findEndOfFaults, HungRequests, NO_HUNG_REQUESTS } from './hung-requests.ts';
 import { Restarter } from '../lifecycle/restarter.ts';
-import { findFinalExit, ServiceActivity } from './service-activity.ts';
-import { quoteLogLine } from './service-notes.ts';
+import { findFinalExit, ServiceActivity } from '../activity/service-activity.ts';
+import { quoteLogLine } from '../activity/service-notes.ts';
 import { formatDuration } from '../../spec/units.ts';
 import { PROPERTY_ALIASES } from '../../../util/index.ts';
 

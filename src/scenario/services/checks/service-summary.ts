@@ -1,6 +1,6 @@
 import type { Simulation } from '../../../sim/index.ts';
 import { findRejection, type Exchange } from '../../../services/wire/index.ts';
-import { ServiceActivity, type Traffic } from './service-activity.ts';
+import { ServiceActivity, type Traffic } from '../activity/service-activity.ts';
 
 /** The outcomes of the requests in a run or a campaign. */
 export interface RequestCounts {

@@ -8,7 +8,7 @@ import type { CheckResult } from '../../checks/check-result.ts';
 import { TABLE_ROW } from '../../run/run-result.ts';
 import type { TrialRunner, Outcome } from './trial-runner.ts';
 import { describeDifference } from './describe-difference.ts';
-import { formatAcceptance, REQUESTS_ATOMIC, type Experiment } from './experiment.ts';
+import { formatAcceptance, REQUESTS_ATOMIC, type Experiment } from '../../model/experiment.ts';
 import type { Difference, Finding } from './finding.ts';
 import { suggestFix } from './fixes.ts';
 import { isBookkeeping, mayWrite } from './plan-experiments.ts';

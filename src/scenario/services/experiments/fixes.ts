@@ -1,7 +1,7 @@
 // Names the usual fix for the patterns that the calls of a failure show.
 
 import { isWriteAccess, type Call } from '../../../sim/index.ts';
-import { REQUESTS_ATOMIC, type Experiment, type Race } from './experiment.ts';
+import { REQUESTS_ATOMIC, type Experiment, type Race } from '../../model/experiment.ts';
 import type { Finding } from './finding.ts';
 import { mayWrite } from './plan-experiments.ts';
 import { findRoot } from './recording.ts';

@@ -11,7 +11,7 @@ import {
   type Steps,
 } from './trial-runner.ts';
 import { Comparison, hasUnusualWrite, VISIBLE } from './compare.ts';
-import { SQLITE_COMMIT, type Interruption } from './experiment.ts';
+import { SQLITE_COMMIT, type Interruption } from '../../model/experiment.ts';
 import { listClosestDifferences, quoteCall, type Difference, type Finding } from './finding.ts';
 import { chooseReads, observeState, type Read } from './observe.ts';
 import { findSample, type Sample } from './recording.ts';

@@ -3,7 +3,7 @@
 import { isWrite, isWriteAccess, type Call, type DataAccess } from '../../../sim/index.ts';
 import { groupBy } from '../../../util/index.ts';
 
-import type { Scenario } from '../../scenario.ts';
+import type { Scenario } from '../../model/scenario.ts';
 import { getStatus } from '../resilience/service-state.ts';
 import { rankRuns, type Ranked } from '../systematic/ranking.ts';
 import {
@@ -16,7 +16,7 @@ import {
   type Interruption,
   type Race,
   type RequestChoice,
-} from './experiment.ts';
+} from '../../model/experiment.ts';
 import { getRecording, listTokens, type Recording, type Sample } from './recording.ts';
 import { hasIdempotencyKey } from './request-text.ts';
 

@@ -12,7 +12,7 @@ import {
   type Steps,
 } from './trial-runner.ts';
 import { Comparison, VISIBLE, type Part } from './compare.ts';
-import type { Race } from './experiment.ts';
+import type { Race } from '../../model/experiment.ts';
 import { listClosestDifferences, quoteCall, type Difference, type Finding } from './finding.ts';
 import { approachLimit, createRepetitions, findLimit, type Limit } from './limit.ts';
 import { chooseReads, observeState, type Read } from './observe.ts';

@@ -4,11 +4,11 @@ import { maskIdentifiers } from '../../../services/wire/index.ts';
 import { CallLog, type Call } from '../../../sim/index.ts';
 import { groupBy } from '../../../util/index.ts';
 
-import type { Scenario } from '../../scenario.ts';
+import type { Scenario } from '../../model/scenario.ts';
 import { observeBaseline, type BaselineNode } from '../auto/baseline.ts';
 import { RequestRecorder, type RecordedRequest } from '../resilience/request-recorder.ts';
 import { hasSucceeded } from '../resilience/service-state.ts';
-import type { RequestChoice } from './experiment.ts';
+import type { RequestChoice } from '../../model/experiment.ts';
 import { listCredentials, parseRequest, type ParsedRequest } from './request-text.ts';
 import { collectHashes, runUntil, startTrial } from './start-trial.ts';
 import { watchSqliteCommits } from './stores/stored-data.ts';

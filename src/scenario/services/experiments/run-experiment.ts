@@ -1,12 +1,12 @@
 import { ScenarioError } from '../../../util/index.ts';
 import { createProperty, skip, type CheckResult } from '../../checks/check-result.ts';
-import { FULLY_SIMULATED, NO_EXCEPTIONS } from '../../checks/property-names.ts';
+import { FULLY_SIMULATED, NO_EXCEPTIONS } from '../../model/property-names.ts';
 import type { RunOptions } from '../../run/run-options.ts';
 import type { RunResult } from '../../run/run-result.ts';
-import type { Scenario } from '../../scenario.ts';
-import { parseExperimentName } from '../systematic/run-name.ts';
+import type { Scenario } from '../../model/scenario.ts';
+import { parseExperimentName } from '../../model/run-name.ts';
 import { TrialRunner, NotCovered, type Steps } from './trial-runner.ts';
-import { formatAcceptance, REQUESTS_ATOMIC, type Experiment } from './experiment.ts';
+import { formatAcceptance, REQUESTS_ATOMIC, type Experiment } from '../../model/experiment.ts';
 import { explainFailure, summarize } from './explain.ts';
 import type { Finding } from './finding.ts';
 import { runInterruption } from './interruption.ts';

@@ -1,9 +1,9 @@
 import { CallLog, type Fault } from '../../../sim/index.ts';
 import { omit } from '../../../util/index.ts';
-import { ActiveRun } from '../../run/active-run.ts';
+import { ActiveRun } from '../../runner/active-run.ts';
 import type { RunOptions } from '../../run/run-options.ts';
-import type { Scenario } from '../../scenario.ts';
-import { PLAN_SEED } from '../systematic/run-name.ts';
+import type { Scenario } from '../../model/scenario.ts';
+import { PLAN_SEED } from '../../model/run-name.ts';
 
 /** Longer than any trial, so that the scenario's own phases never begin. */
 const DURATION_US = 3_600_000_000;

@@ -8,11 +8,11 @@ import {
   type Trigger,
 } from '../../../sim/index.ts';
 import { getOrCreate } from '../../../util/index.ts';
-import type { ActiveRun } from '../../run/active-run.ts';
+import type { ActiveRun } from '../../runner/active-run.ts';
 import type { RunOptions } from '../../run/run-options.ts';
-import type { Scenario } from '../../scenario.ts';
+import type { Scenario } from '../../model/scenario.ts';
 import { PhaseAborted } from '../resilience/check-phase.ts';
-import type { CallChoice } from './experiment.ts';
+import type { CallChoice } from '../../model/experiment.ts';
 import type { State } from './observe.ts';
 import { getRecording, type Recording } from './recording.ts';
 import { collectHashes, runUntil, startTrial, type TrialOptions } from './start-trial.ts';

@@ -1,6 +1,6 @@
 import { readJson, readText } from '../../../services/wire/index.ts';
 import { CallLog, type Call } from '../../../sim/index.ts';
-import type { ActiveRun } from '../../run/active-run.ts';
+import type { ActiveRun } from '../../runner/active-run.ts';
 import type { World } from '../../run/world.ts';
 import { CheckPhase } from '../resilience/check-phase.ts';
 import { ProbeSocket } from '../resilience/probe-socket.ts';

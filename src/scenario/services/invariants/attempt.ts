@@ -5,7 +5,7 @@ import { ignoredAssertions, isError, isInternalFrame } from '../../../util/index
 import { describeLines, isFailedAssertion } from '../../checks/failed-assertion.ts';
 import { analyzeCheck } from './check-syntax.ts';
 import { Examination } from './examination.ts';
-import type { ClientResponse, InvariantContext } from './options.ts';
+import type { ClientResponse, InvariantContext } from '../../spec/invariant-options.ts';
 import type { Check } from './parse-checks.ts';
 import type { Attempt, CheckRead } from './run-state.ts';
 

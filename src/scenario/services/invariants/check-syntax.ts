@@ -4,7 +4,7 @@
 import { type AnyNode, type Function as FunctionNode, parseExpressionAt } from 'acorn';
 
 import { isNode } from '../../../services/runtime/index.ts';
-import type { InvariantCheck } from './options.ts';
+import type { InvariantCheck } from '../../spec/invariant-options.ts';
 
 export interface CheckSyntax {
   /** An array method whose async callback nothing waits for, such as `every`. */

@@ -9,11 +9,11 @@ import {
   resetActivity,
 } from '../../../services/runtime/index.ts';
 import type { NodeEnv, NodeProgram } from '../../../sim/index.ts';
-import { ServiceActivity } from '../checks/service-activity.ts';
+import { ServiceActivity } from '../activity/service-activity.ts';
 import { parseDurationUs } from '../../spec/units.ts';
 import type { Checker } from './attempt.ts';
 import { listResponses } from './client-responses.ts';
-import type { InvariantContext } from './options.ts';
+import type { InvariantContext } from '../../spec/invariant-options.ts';
 import { parseChecks, type Check, type CheckSource } from './parse-checks.ts';
 import { runChecks } from './run-checks.ts';
 import { findInvariantRun, registerChecks } from './run-state.ts';

@@ -2,8 +2,8 @@ import type * as nodeZlib from 'node:zlib';
 
 import { matchRoute } from '../../../services/servers/index.ts';
 import type { Exchange, HttpMessage } from '../../../services/wire/index.ts';
-import type { ServiceActivity } from '../checks/service-activity.ts';
-import type { ClientResponse } from './options.ts';
+import type { ServiceActivity } from '../activity/service-activity.ts';
+import type { ClientResponse } from '../../spec/invariant-options.ts';
 import { checkRoute } from './stub-requests.ts';
 
 type Zlib = typeof nodeZlib;

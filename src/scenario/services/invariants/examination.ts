@@ -1,5 +1,5 @@
 import { CONTENT_FIELDS, PREDICATE_METHODS, type CheckSyntax } from './check-syntax.ts';
-import type { ClientResponse } from './options.ts';
+import type { ClientResponse } from '../../spec/invariant-options.ts';
 
 type Method = (...args: unknown[]) => unknown;
 

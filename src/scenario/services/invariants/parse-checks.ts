@@ -3,11 +3,11 @@ import {
   DECLARABLE_PROPERTIES,
   FULLY_SIMULATED,
   resolvePropertyName,
-} from '../../checks/property-names.ts';
+} from '../../model/property-names.ts';
 import { SERVICE_INVARIANTS } from '../checks/service-monitor.ts';
 import type { Rules } from '../../spec/rules.ts';
 import { DURATION_PATTERN, parseDurationUs } from '../../spec/units.ts';
-import type { InvariantCheck } from './options.ts';
+import type { InvariantCheck } from '../../spec/invariant-options.ts';
 import type { InvariantDefinition } from '../../../protocols/index.ts';
 import type { ScenarioFile } from '../../spec/schema.ts';
 

@@ -1,7 +1,7 @@
 import type { NodeActivity } from '../../../services/runtime/index.ts';
 import type { Simulation } from '../../../sim/index.ts';
 import { HungRequests } from '../checks/hung-requests.ts';
-import { findFinalExit, ServiceActivity } from '../checks/service-activity.ts';
+import { findFinalExit, ServiceActivity } from '../activity/service-activity.ts';
 import type { World } from '../../run/world.ts';
 import { findInvariantRun } from './run-state.ts';
 

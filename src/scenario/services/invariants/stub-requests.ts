@@ -7,7 +7,7 @@ import {
 import type { SimulatedTcp } from '../../../sim/index.ts';
 import { checkKeys, describeValue } from '../../../util/index.ts';
 import { canonicalJson } from '../../../history/index.ts';
-import type { EffectOptions, InvariantContext, StubRequest } from './options.ts';
+import type { EffectOptions, InvariantContext, StubRequest } from '../../spec/invariant-options.ts';
 
 const IDEMPOTENCY_HEADERS = ['idempotency-key', 'x-idempotency-key'];
 

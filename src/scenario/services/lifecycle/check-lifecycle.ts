@@ -7,7 +7,7 @@ import { parseDurationUs } from '../../spec/units.ts';
 import type { DependencyCondition, LifecycleOptions } from '../../../project/index.ts';
 import { getPlace, type LocatedKey } from './origin.ts';
 import type { PlannedService } from './plan.ts';
-import { lifecycleShape } from './schema.ts';
+import { lifecycleShape } from '../../spec/lifecycle-schema.ts';
 
 const servicesSchema = z.object({ services: z.record(z.string(), z.object(lifecycleShape)) });
 

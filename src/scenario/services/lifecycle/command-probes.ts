@@ -3,7 +3,7 @@
 
 import type { Machines } from '../../../services/runtime/index.ts';
 import { IncarnationEnv, type NodeEnv, type NodeHost } from '../../../sim/index.ts';
-import type { NodeBuilder } from '../../compile/node-source.ts';
+import type { NodeBuilder } from '../../model/node-source.ts';
 import type { Attempt } from './readiness.ts';
 
 export const PROBE_NODE = 'health-check';

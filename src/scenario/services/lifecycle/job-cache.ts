@@ -8,7 +8,7 @@ import type { ProgramSource } from '../../../services/runtime/index.ts';
 import { CacheEntry, identifyFile } from '../../../services/servers/index.ts';
 import { recordInput, type MountRequest, type RunNote } from '../../../sim/index.ts';
 import { maskSecrets, packagePath, RUNS_FROM_SOURCE, workerPath } from '../../../util/index.ts';
-import { runtime } from '../../subject/service-runtime.ts';
+import { runtime } from './service-runtime.ts';
 import {
   adoptJobInputs,
   areInputsUnchanged,

@@ -12,7 +12,7 @@ import {
   type HostInput,
 } from '../../../sim/index.ts';
 import { addFileSecrets } from '../../../util/index.ts';
-import { runtime } from '../../subject/service-runtime.ts';
+import { runtime } from './service-runtime.ts';
 
 export interface JobInputs {
   readonly files: readonly (HostInput & { readonly details: string })[];

@@ -6,7 +6,7 @@ import { captureFrames, formatUserFile } from '../../../services/runtime/index.t
 import type { Problems } from '../../spec/problems.ts';
 import type { Path } from '../../../util/index.ts';
 import type { LifecycleOptions, ServiceOrigin } from '../../../project/index.ts';
-import { lifecycleShape } from './schema.ts';
+import { lifecycleShape } from '../../spec/lifecycle-schema.ts';
 
 export type LocatedKey = keyof NonNullable<ServiceOrigin['lines']>;
 

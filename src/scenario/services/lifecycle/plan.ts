@@ -7,12 +7,12 @@ import {
   type ServiceOrigin,
 } from '../../../project/index.ts';
 import { withSentinels } from '../../compile/clusters.ts';
-import { listNodeNames, type NodeBuilder, type NodeSources } from '../../compile/node-source.ts';
+import { listNodeNames, type NodeBuilder, type NodeSources } from '../../model/node-source.ts';
 import type { ServiceOptions } from '../../spec/service-options.ts';
 import { checkLifecycle, listDependencies } from './check-lifecycle.ts';
 import { createProbeBuilder, PROBE_NODE } from './command-probes.ts';
 import { CallingModule } from './origin.ts';
-import { lifecycleShape } from './schema.ts';
+import { lifecycleShape } from '../../spec/lifecycle-schema.ts';
 
 /** An entry of `services`, with its nodes. */
 export interface PlannedService extends LifecycleOptions {

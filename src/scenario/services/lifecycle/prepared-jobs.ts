@@ -16,8 +16,8 @@ import {
 } from '../../../sim/index.ts';
 import { getOrCreate, runPhase } from '../../../util/index.ts';
 import { DEFAULT_DISK, DEFAULT_LINK } from '../../compile/network.ts';
-import type { NodeBuilder } from '../../compile/node-source.ts';
-import { createServiceWatchdog, runtime } from '../../subject/service-runtime.ts';
+import type { NodeBuilder } from '../../model/node-source.ts';
+import { createServiceWatchdog, runtime } from './service-runtime.ts';
 import { JobCache, type StoredJobs } from './job-cache.ts';
 import { findDependencies, type LifecyclePlan, type PlannedService } from './plan.ts';
 import {

@@ -1,5 +1,5 @@
 import type { NodeHost, Simulation } from '../../../sim/index.ts';
-import { findFinalExit, ServiceActivity } from '../checks/service-activity.ts';
+import { findFinalExit, ServiceActivity } from '../activity/service-activity.ts';
 import type { RestartPolicy } from '../../../project/index.ts';
 
 // The delays and the uptime are those of Docker's restart manager.

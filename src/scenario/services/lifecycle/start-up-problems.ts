@@ -1,5 +1,5 @@
 import type { NodeHost } from '../../../sim/index.ts';
-import { ServiceActivity } from '../checks/service-activity.ts';
+import { ServiceActivity } from '../activity/service-activity.ts';
 import { PROBE_NODE } from './command-probes.ts';
 import type { ServiceOrigin } from '../../../project/index.ts';
 import { getPlace } from './origin.ts';

@@ -1,7 +1,7 @@
 import type { NodeActivity } from '../../../services/runtime/index.ts';
 import type { NodeHost, Simulation } from '../../../sim/index.ts';
-import { ServiceActivity } from '../checks/service-activity.ts';
-import { getKernel } from '../../subject/service-runtime.ts';
+import { ServiceActivity } from '../activity/service-activity.ts';
+import { getKernel } from './service-runtime.ts';
 import { parseDurationUs } from '../../spec/units.ts';
 import { listDependencies } from './check-lifecycle.ts';
 import { DatabaseSetup } from './database-setup.ts';

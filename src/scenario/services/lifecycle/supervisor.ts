@@ -5,9 +5,9 @@
 // runs the jobs once for all seeds.
 
 import type { NodeHost, Simulation } from '../../../sim/index.ts';
-import { findFinalExit, ServiceActivity } from '../checks/service-activity.ts';
-import { listSetupHints } from '../checks/service-notes.ts';
-import { getKernel } from '../../subject/service-runtime.ts';
+import { findFinalExit, ServiceActivity } from '../activity/service-activity.ts';
+import { listSetupHints } from '../activity/service-notes.ts';
+import { getKernel } from './service-runtime.ts';
 import { parseDurationUs } from '../../spec/units.ts';
 import { CommandProbes, PROBE_NODE } from './command-probes.ts';
 import { isCausedByOutage } from './outage.ts';
@@ -18,7 +18,7 @@ import { requestSetup } from './setup-data.ts';
 import { createSetupError, type SetupProblem } from './setup-problem.ts';
 import { describeHookFailure, type ProcessEnd } from './start-up-problems.ts';
 import { StartUp } from './start-up.ts';
-import type { Supervision, SupervisorOptions } from '../../subject/supervision.ts';
+import type { Supervision, SupervisorOptions } from '../../model/supervision.ts';
 import { reportPhase } from '../../../util/index.ts';
 
 const HOOK_NODE = 'client1';

@@ -7,7 +7,7 @@ import {
   type TcpMachine,
 } from '../../../sim/index.ts';
 import type { World } from '../../run/world.ts';
-import { ServiceActivity } from '../checks/service-activity.ts';
+import { ServiceActivity } from '../activity/service-activity.ts';
 import { findObservations, type Observations } from './observations.ts';
 import { isPending } from './service-state.ts';
 

@@ -1,8 +1,8 @@
 import type { NodeActivity } from '../../../services/runtime/index.ts';
 import { CallLog, type Call, type NodeId, type Simulation } from '../../../sim/index.ts';
 import { formatDuration } from '../../spec/units.ts';
-import { findFinalExit, ServiceActivity } from '../checks/service-activity.ts';
-import { quoteCause, quoteLogLine } from '../checks/service-notes.ts';
+import { findFinalExit, ServiceActivity } from '../activity/service-activity.ts';
+import { quoteCause, quoteLogLine } from '../activity/service-notes.ts';
 import { formatTime, isPending, isWork, listConnections } from './service-state.ts';
 import { isSubscription, listWorkSources, type WorkSource } from './work-sources.ts';
 

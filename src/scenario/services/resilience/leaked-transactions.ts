@@ -5,7 +5,7 @@
 import { because, fact } from '../../../checker/index.ts';
 import type { NodeActivity } from '../../../services/runtime/index.ts';
 import { CallLog, type Call, type Simulation } from '../../../sim/index.ts';
-import { ServiceActivity } from '../checks/service-activity.ts';
+import { ServiceActivity } from '../activity/service-activity.ts';
 import type { Finding } from './finding.ts';
 import { formatTime, getServiceName, hasSucceeded, isSqlStatement } from './service-state.ts';
 

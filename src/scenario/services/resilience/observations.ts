@@ -1,7 +1,7 @@
 import { CallLog, type Simulation } from '../../../sim/index.ts';
 import type { World } from '../../run/world.ts';
-import { ServiceActivity } from '../checks/service-activity.ts';
-import { NO_RESOURCE_LEAKS, REQUESTS_RECOVER } from './options.ts';
+import { ServiceActivity } from '../activity/service-activity.ts';
+import { NO_RESOURCE_LEAKS, REQUESTS_RECOVER } from '../../model/resilience-checks.ts';
 import { RequestRecorder } from './request-recorder.ts';
 import { TimerLevels } from './timer-levels.ts';
 

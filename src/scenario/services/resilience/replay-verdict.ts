@@ -4,7 +4,7 @@ import type { Call } from '../../../sim/index.ts';
 import { groupBy } from '../../../util/index.ts';
 import { stripQuery } from '../../checks/request-kinds.ts';
 import { expectsFailureOf } from '../checks/expected-failures.ts';
-import { listRestartedServices } from '../checks/service-activity.ts';
+import { listRestartedServices } from '../activity/service-activity.ts';
 import type { CheckPhase } from './check-phase.ts';
 import type { ProbeResult } from './probe.ts';
 import type { RequestKind } from './request-kinds.ts';

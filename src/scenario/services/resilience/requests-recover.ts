@@ -3,7 +3,7 @@ import type { NodeActivity } from '../../../services/runtime/index.ts';
 import type { Call } from '../../../sim/index.ts';
 import { groupBy } from '../../../util/index.ts';
 import { formatDuration } from '../../spec/units.ts';
-import { listRestartedServices } from '../checks/service-activity.ts';
+import { listRestartedServices } from '../activity/service-activity.ts';
 import { explainDataLoss, explainNoRecovery } from './applicability.ts';
 import { PATIENCE_US, type CheckPhase } from './check-phase.ts';
 import { describeWorker } from './describe-worker.ts';

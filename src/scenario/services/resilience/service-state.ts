@@ -3,7 +3,7 @@
 import type { NodeActivity } from '../../../services/runtime/index.ts';
 import { Primaries, type Call, type Point, type Simulation } from '../../../sim/index.ts';
 import { formatDuration } from '../../spec/units.ts';
-import { findFinalExit, type ServiceActivity } from '../checks/service-activity.ts';
+import { findFinalExit, type ServiceActivity } from '../activity/service-activity.ts';
 
 /** Returns `api` for the replica `api2`. A failure must have one signature for all replicas. */
 export function getServiceName({ machine }: NodeActivity): string {

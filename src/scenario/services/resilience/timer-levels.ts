@@ -1,7 +1,7 @@
 import type { PendingTimer } from '../../../node-internals/index.ts';
 import type { NodeActivity } from '../../../services/runtime/index.ts';
 import type { Simulation } from '../../../sim/index.ts';
-import { ServiceActivity } from '../checks/service-activity.ts';
+import { ServiceActivity } from '../activity/service-activity.ts';
 
 const SAMPLE_INTERVAL_US = 500_000;
 /** Longer timeouts implement expiry times. Their number follows the request rate, and is bounded. */

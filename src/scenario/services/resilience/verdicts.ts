@@ -1,10 +1,10 @@
 import { because, renderViolation, type Fact } from '../../../checker/index.ts';
-import { MeasuredRun } from '../../metrics/run-metrics.ts';
+import { MeasuredRun } from '../../run/run-metrics.ts';
 import { getOutcome, type PropertyResult, type RunResult } from '../../run/run-result.ts';
 import type { World } from '../../run/world.ts';
 import { createProperty, skip, type CheckResult } from '../../checks/check-result.ts';
 import { requireChecked } from '../../checks/check-run.ts';
-import { ServiceActivity } from '../checks/service-activity.ts';
+import { ServiceActivity } from '../activity/service-activity.ts';
 import { applyLimits } from '../../checks/simulator-limits.ts';
 import { CheckPhase, PhaseAborted } from './check-phase.ts';
 import type { CheckOutcome, Comparison, Finding } from './finding.ts';
@@ -18,7 +18,7 @@ import {
   WORKERS_RECOVER,
   WORKS_WITHOUT_FAULTS,
   type CheckName,
-} from './options.ts';
+} from '../../model/resilience-checks.ts';
 import { checkRequests } from './requests-recover.ts';
 import { checkLeaks } from './resource-leaks.ts';
 import { checkWorkers } from './workers-recover.ts';

@@ -2,7 +2,7 @@
 // because a change between two calls, or in a service further down, matters to all of its calls.
 
 import type { Call } from '../../../sim/index.ts';
-import type { Scenario } from '../../scenario.ts';
+import type { Scenario } from '../../model/scenario.ts';
 import { getBaseline, type Baseline } from '../auto/baseline.ts';
 import { createStartUpTest, type CallSite } from './call-sites.ts';
 import { getPlan } from './plan.ts';

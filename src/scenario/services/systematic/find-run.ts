@@ -1,9 +1,9 @@
 import type { RunOptions } from '../../run/run-options.ts';
-import type { Scenario } from '../../scenario.ts';
+import type { Scenario } from '../../model/scenario.ts';
 import { ScenarioError } from '../../../util/index.ts';
 import { getPlan } from './plan.ts';
-import { formatRunName, parseRunName } from './run-name.ts';
-import type { PlannedRun } from './planned-run.ts';
+import { formatRunName, parseRunName } from '../../model/run-name.ts';
+import type { PlannedRun } from '../../model/planned-run.ts';
 import type { Fault } from '../../../sim/index.ts';
 
 /**

@@ -5,11 +5,11 @@
 import type { Call } from '../../../sim/index.ts';
 import { getFaultWindow } from '../auto/auto-schedule.ts';
 import { getBaseline, type Baseline } from '../auto/baseline.ts';
-import type { Scenario } from '../../scenario.ts';
+import type { Scenario } from '../../model/scenario.ts';
 import { FaultAimer, type AimedFault } from './aim-faults.ts';
 import { listCallSites, type CallSite } from './call-sites.ts';
 import { SITE_FAULTS } from './fault-table.ts';
-import type { Plan, PlannedRun } from './planned-run.ts';
+import type { Plan, PlannedRun } from '../../model/planned-run.ts';
 import { rankRuns, type Group, type Ranked } from './ranking.ts';
 import { listFaultPairs, type SecondFault } from './second-faults.ts';
 

@@ -4,9 +4,9 @@ import { describe, expect, it } from 'vitest';
 
 import type { PaxosMessage } from '../../../../src/protocols/consensus/multi-paxos/messages.ts';
 import { compileScenario } from '../../../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../../../src/scenario/registry.ts';
+import { PROTOCOLS } from '../../../../src/scenario/model/registry.ts';
 import type { RunResult } from '../../../../src/scenario/run/run-result.ts';
-import { runScenario } from '../../../../src/scenario/run/run.ts';
+import { runScenario } from '../../../../src/scenario/runner/run.ts';
 import { runText, violatedOf } from '../../run-text.ts';
 
 /** Formats a message as one short line. */

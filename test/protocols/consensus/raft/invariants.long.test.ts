@@ -7,7 +7,7 @@ import {
 } from '../../../../src/search/documents/document.ts';
 import { listViolations } from '../../../../src/search/campaign/signature.ts';
 import { directedDocument } from '../../../../src/search/strategies/directed.ts';
-import { runScenario } from '../../../../src/scenario/run/run.ts';
+import { runScenario } from '../../../../src/scenario/runner/run.ts';
 import { bugs } from '../../../../src/protocols/consensus/raft/bugs.ts';
 import { invariants } from '../../../../src/protocols/consensus/raft/invariants.ts';
 import { runCampaign } from './campaign.ts';

@@ -1,5 +1,5 @@
 import { compileScenario } from '../../../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../../../src/scenario/registry.ts';
+import { PROTOCOLS } from '../../../../src/scenario/model/registry.ts';
 import type { BugDefinition } from '../../../../src/protocols/kit/protocol.ts';
 import type { Fault } from '../../../../src/sim/faults/fault.ts';
 import type { CampaignOptions } from './campaign.ts';

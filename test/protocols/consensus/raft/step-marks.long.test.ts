@@ -5,7 +5,7 @@ import {
   formatDeclaredProperties,
   formatKeyEvents,
 } from '../../../../src/report/text/key-events.ts';
-import { runScenario } from '../../../../src/scenario/run/run.ts';
+import { runScenario } from '../../../../src/scenario/runner/run.ts';
 import type { RunResult } from '../../../../src/scenario/run/run-result.ts';
 import { bundled } from '../../../bundled/bundled.ts';
 import { runText } from '../../run-text.ts';

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { LockUsage } from '../../../../src/protocols/locks/common/lock-usage.ts';
 import type { RunResult } from '../../../../src/scenario/run/run-result.ts';
-import { runScenario } from '../../../../src/scenario/run/run.ts';
+import { runScenario } from '../../../../src/scenario/runner/run.ts';
 import { bundled } from '../../../bundled/bundled.ts';
 
 const INCREMENT = { f: 'increment', key: 'x', value: undefined };

@@ -2,8 +2,8 @@ import { expect, it } from 'vitest';
 
 import type { EtcdConfig } from '../../../../src/protocols/locks/etcd/config.ts';
 import { compileScenario } from '../../../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../../../src/scenario/registry.ts';
-import { runScenario } from '../../../../src/scenario/run/run.ts';
+import { PROTOCOLS } from '../../../../src/scenario/model/registry.ts';
+import { runScenario } from '../../../../src/scenario/runner/run.ts';
 import { listUnexpected, loadScenario, runDocument } from './runs.ts';
 
 const happy = { ...loadScenario('etcd-happy'), require: undefined };

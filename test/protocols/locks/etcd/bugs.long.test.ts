@@ -4,8 +4,8 @@ import { expect, it } from 'vitest';
 
 import { etcd } from '../../../../src/protocols/locks/etcd/index.ts';
 import { compileScenario } from '../../../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../../../src/scenario/registry.ts';
-import { runScenario } from '../../../../src/scenario/run/run.ts';
+import { PROTOCOLS } from '../../../../src/scenario/model/registry.ts';
+import { runScenario } from '../../../../src/scenario/runner/run.ts';
 import { CONFIG_ALIASES, toStoredKeys } from '../../../../src/util/aliases.ts';
 
 const FILE = new URL('../../../../scenarios/etcd/etcd-faults-lock-delay.yaml', import.meta.url);

@@ -2,9 +2,9 @@ import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 
 import { compileScenario } from '../../../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../../../src/scenario/registry.ts';
+import { PROTOCOLS } from '../../../../src/scenario/model/registry.ts';
 import type { RunResult } from '../../../../src/scenario/run/run-result.ts';
-import { runScenario } from '../../../../src/scenario/run/run.ts';
+import { runScenario } from '../../../../src/scenario/runner/run.ts';
 
 export type Document = Readonly<Record<string, unknown>>;
 

@@ -3,8 +3,8 @@ import { expect, it } from 'vitest';
 
 import { zookeeper } from '../../../../src/protocols/locks/zookeeper/index.ts';
 import { compileScenario } from '../../../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../../../src/scenario/registry.ts';
-import { runScenario } from '../../../../src/scenario/run/run.ts';
+import { PROTOCOLS } from '../../../../src/scenario/model/registry.ts';
+import { runScenario } from '../../../../src/scenario/runner/run.ts';
 
 const FOLDER = new URL('../../../../scenarios/zookeeper/', import.meta.url);
 const texts = readdirSync(FOLDER).map((file) => readFileSync(new URL(file, FOLDER), 'utf8'));

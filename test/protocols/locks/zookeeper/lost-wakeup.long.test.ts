@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 
 import { compileScenario } from '../../../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../../../src/scenario/registry.ts';
-import { runScenario } from '../../../../src/scenario/run/run.ts';
+import { PROTOCOLS } from '../../../../src/scenario/model/registry.ts';
+import { runScenario } from '../../../../src/scenario/runner/run.ts';
 import { violatedOf } from '../../run-text.ts';
 import { readScenario } from './marks.ts';
 import { scaled } from '../../../support/full-run.ts';

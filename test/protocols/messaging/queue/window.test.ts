@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { messaging } from '../../../../src/protocols/messaging/queue/index.ts';
 import type { MessagingMonitor } from '../../../../src/protocols/messaging/queue/monitor/monitor.ts';
 import { compileScenario } from '../../../../src/scenario/compile/compile.ts';
-import { runScenario } from '../../../../src/scenario/run/run.ts';
+import { runScenario } from '../../../../src/scenario/runner/run.ts';
 import { matchMessage } from '../../../message.ts';
 
 /**

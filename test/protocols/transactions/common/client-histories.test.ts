@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 
 import type { Outcome, ProtocolDefinition } from '../../../../src/protocols/kit/protocol.ts';
 import { compileScenario } from '../../../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../../../src/scenario/registry.ts';
-import { runScenario } from '../../../../src/scenario/run/run.ts';
+import { PROTOCOLS } from '../../../../src/scenario/model/registry.ts';
+import { runScenario } from '../../../../src/scenario/runner/run.ts';
 import { violatedOf } from '../../run-text.ts';
 
 /** Runs one transfer, with a client that reports `outcome` for it whatever happened. */

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 
 import { compileScenario } from '../../../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../../../src/scenario/registry.ts';
-import { runScenario } from '../../../../src/scenario/run/run.ts';
+import { PROTOCOLS } from '../../../../src/scenario/model/registry.ts';
+import { runScenario } from '../../../../src/scenario/runner/run.ts';
 
 /** Counts the successful audits of x, y and the merchant, and those whose total is not 300. */
 function audits(protocol: string): { readonly seen: number; readonly torn: number } {

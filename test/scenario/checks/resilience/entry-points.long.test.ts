@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 
 import { http, redis } from '../../../../src/api/services.ts';
-import { runScenarioAsync } from '../../../../src/scenario/run/run.ts';
+import { runScenarioAsync } from '../../../../src/scenario/runner/run.ts';
 import { compileDocument } from '../../../../src/search/documents/document.ts';
 import { createSimTest } from '../../../../src/testing/sim-test.ts';
 import { define } from '../../lifecycle/support.ts';

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import {
   CHECK_NAMES,
   listEnabledChecks,
-} from '../../../../src/scenario/services/resilience/options.ts';
-import { simulate } from '../../../../src/scenario/run/simulate.ts';
+} from '../../../../src/scenario/model/resilience-checks.ts';
+import { simulate } from '../../../../src/scenario/define/simulate.ts';
 import type { ScenarioFile } from '../../../../src/scenario/spec/schema.ts';
 import { prepareChange } from '../../../../src/scenario/spec/split-faults.ts';
 import { withExplicitFaults } from '../../../../src/search/documents/explicit.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 
 import { gateway, http, redis } from '../../../../src/api/services.ts';
-import { CHECK_NAMES } from '../../../../src/scenario/services/resilience/options.ts';
+import { CHECK_NAMES } from '../../../../src/scenario/model/resilience-checks.ts';
 import { sendAll, withRoutes, type Definition } from '../../service-runs.ts';
 import { createApi, explain, program, resetAt, run, summarize } from './support.ts';
 

@@ -1,5 +1,5 @@
 import { redis } from '../../../../src/api/services.ts';
-import type { CheckName } from '../../../../src/scenario/services/resilience/options.ts';
+import type { CheckName } from '../../../../src/scenario/model/resilience-checks.ts';
 import type { RunResult } from '../../../../src/scenario/run/run-result.ts';
 import type { Service } from '../../../../src/project/service.ts';
 import type { ScheduledFault } from '../../../../src/scenario/spec/spec-schema.ts';

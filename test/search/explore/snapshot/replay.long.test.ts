@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import type { BugDefinition } from '../../../../src/protocols/kit/protocol.ts';
-import { PROTOCOLS } from '../../../../src/scenario/registry.ts';
+import { PROTOCOLS } from '../../../../src/scenario/model/registry.ts';
 import type { Subject } from '../../../../src/search/documents/document.ts';
 import { parseBounds } from '../../../../src/search/explore/bounds.ts';
 import { explore, type ExploreProgress } from '../../../../src/search/explore/explore.ts';

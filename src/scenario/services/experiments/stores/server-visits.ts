@@ -1,7 +1,7 @@
 import { ServerSocket } from '../../../../services/queries/index.ts';
 import type { DatabaseEndpoint } from '../../../../services/servers/index.ts';
 import type { Simulation } from '../../../../sim/index.ts';
-import { ServiceActivity } from '../../checks/service-activity.ts';
+import { ServiceActivity } from '../../activity/service-activity.ts';
 import { RawSocket } from './raw-socket.ts';
 
 export interface DatabaseServer {

@@ -5,7 +5,7 @@ import {
 } from '../../../../services/runtime/index.ts';
 import { FileError, type MachineFiles, type Simulation } from '../../../../sim/index.ts';
 import { getOrCreate } from '../../../../util/index.ts';
-import { ServiceActivity } from '../../checks/service-activity.ts';
+import { ServiceActivity } from '../../activity/service-activity.ts';
 import { isMigrationTable, MAX_ROWS, type Row, type Table } from './table.ts';
 
 export type OpenFile = (files: MachineFiles, path: string) => SqliteConnection;

@@ -1,0 +1,163 @@
+import type { ConsistencyLevel, Model, ModelName } from '../../checker/index.ts';
+import type { ProtocolDefinition } from '../../protocols/index.ts';
+import { CHECK_ALIASES, checkKeys, toStoredKeys, type KeySet } from '../../util/index.ts';
+import { SERVICE_OPTION_KEYS } from './check-services.ts';
+import type { NodeSources } from '../model/node-source.ts';
+import { compileSpec } from '../compile/compile.ts';
+import { checkNodeNames } from '../compile/node-names.ts';
+import { expandCompose, type ComposeServiceOptions, type Expanded } from './expand-compose.ts';
+import type { Problems } from '../spec/problems.ts';
+import {
+  createDocument,
+  parseSpec,
+  SIMULATION_DEFAULTS,
+  type CompleteSpec,
+  type EntryPoint,
+} from './program-spec.ts';
+import type { ScenarioFile } from '../spec/schema.ts';
+import type { SimulationSpec } from '../spec/simulation-spec.ts';
+import type { WrittenSpec } from '../spec/spec-schema.ts';
+import { listInvariantDefinitions } from '../services/invariants/parse-checks.ts';
+import { toStoredNames } from '../spec/stored-names.ts';
+import { createServiceNodes } from './services.ts';
+import type { ClientFile } from '../spec/service-options.ts';
+import type { Rules } from '../spec/rules.ts';
+import { createServicesSubject, type PlantedNodes } from './services-subject.ts';
+
+/**
+ * The options of {@link simulation}: the code under test, its rules, and a {@link SimulationSpec}.
+ */
+export interface SimulationDefinition extends SimulationSpec, ComposeServiceOptions {
+  /** The name that commands use for it: lower-case letters, digits and `-`. */
+  readonly name: string;
+  /** One line for lists and reports. @defaultValue the name */
+  readonly title?: string | undefined;
+  /** The nodes by name, clients last. `c: [Client, 2]` creates the nodes c1 and c2. */
+  readonly nodes?: NodeSources;
+  /**
+   * The names of the {@link nodes} that are clients; random faults spare them, except in the
+   * `clients` profile. For services: the number of clients that run `client`, or a file that
+   * exports it.
+   */
+  readonly clients?: number | readonly string[] | ClientFile;
+  /** Rules that must hold after every event, once all nodes have started. */
+  readonly always?: Rules;
+  /** Rules that must become true within `liveness` (default 10 s) after the faults have ended. */
+  readonly eventually?: Rules;
+  /**
+   * The model that checks the recorded operations, or `null` for none. By default it is inferred
+   * from the operations, except for `nodes` without services that have `always` or `eventually`
+   * rules.
+   */
+  readonly model?: ModelName | Model | null;
+  /** The consistency levels that the history must satisfy. @defaultValue `['linearizable']` */
+  readonly consistency?: readonly ConsistencyLevel[];
+  /** Alias of `consistency`. */
+  readonly promises?: readonly ConsistencyLevel[];
+  /** Deliberately broken nodes, by bug id, to verify that the rules catch them. */
+  readonly bugs?: Readonly<Record<string, PlantedNodes>>;
+}
+
+const DEFINITION_KEYS: KeySet<Omit<SimulationDefinition, keyof SimulationSpec>> = {
+  ...SERVICE_OPTION_KEYS,
+  name: true,
+  title: true,
+  always: true,
+  eventually: true,
+  model: true,
+  consistency: true,
+  promises: true,
+  bugs: true,
+};
+const BUG_KEYS: KeySet<PlantedNodes> = { mutation: true, nodes: true };
+const SIMULATION: EntryPoint = {
+  name: 'simulation()',
+  keys: DEFINITION_KEYS,
+  advice: {
+    seeds: 'pass --seeds to `splitbrain fuzz`',
+    sometimes: 'write invariants: { name: { sometimes: check } }',
+  },
+  olderKeys: [],
+};
+
+/** The result of `simulation()`. The command line and `campaign()` can run it. */
+export interface SimulationModule {
+  readonly protocol: ProtocolDefinition;
+  readonly scenario: ScenarioFile;
+}
+
+/**
+ * Defines a simulation of your own nodes or services. Export it from a file, and pass that file to
+ * `splitbrain run`, `fuzz` or `shrink`.
+ *
+ * @example
+ * ```ts
+ * export default simulation({
+ *   name: 'lease',
+ *   nodes: { n: [Server, 3] },
+ *   duration: '5s',
+ *   network: { latency: ['1ms', '10ms'], loss: '1%' },
+ *   faults: 'default',
+ *   always: { 'at most one leader': (sim) => sim.nodes<Server>('n').filter(isLeader).length <= 1 },
+ *   eventually: { 'a leader exists': (sim) => sim.nodes<Server>('n').some(isLeader) },
+ * });
+ * ```
+ * @throws ScenarioError for an unknown key or an invalid setting.
+ * @throws RangeError if a client is not among the nodes, or comes before a server.
+ */
+export function simulation(definition: SimulationDefinition): SimulationModule {
+  const { spec, problems } = parseSpec(SIMULATION, definition);
+  return createSimulation(
+    expandCompose(toStoredDefinition(definition, problems), problems),
+    spec,
+    problems,
+  );
+}
+
+/** Renames `consistency` to `promises`. @throws ScenarioError if the options have both. */
+export function toStoredDefinition<Options extends object>(
+  options: Options,
+  problems: Problems,
+): Options {
+  const stored = toStoredKeys(options, CHECK_ALIASES, (message, fix, key) => {
+    problems.add([], message, fix, key);
+  });
+  problems.throwIfAny();
+  return stored;
+}
+
+/** The part of {@link simulation} that a services file shares. `spec` has passed the schema. */
+export function createSimulation(
+  written: Expanded<Omit<SimulationDefinition, keyof SimulationSpec>>,
+  spec: WrittenSpec,
+  problems: Problems,
+): SimulationModule {
+  const definition = { ...written, ...createServiceNodes(written, written.notes) };
+  for (const [id, bug] of Object.entries(written.bugs ?? {})) {
+    checkKeys(`simulation(): bugs.${id}`, bug, BUG_KEYS);
+    checkKeys(`simulation(): bugs.${id}.nodes`, bug.nodes, definition.nodes);
+  }
+  const complete = { ...SIMULATION_DEFAULTS, ...spec } as CompleteSpec;
+  const document = createDocument(definition, complete, problems);
+  const own = createServicesSubject(definition);
+  const subject = {
+    ...own,
+    invariants: [...listInvariantDefinitions(definition, document), ...own.invariants],
+    withoutModel: () => chooseFallback(written),
+  };
+  // A services file may also have `require` and `properties`, whose names depend on the subject.
+  const scenario = toStoredNames(document, problems, subject);
+  checkNodeNames(scenario, problems);
+  compileSpec(scenario, subject, problems);
+  return { protocol: subject, scenario };
+}
+
+/**
+ * Rules about user-defined nodes often replace a model, because the nodes guarantee less than any
+ * model.
+ */
+function chooseFallback(written: SimulationDefinition): 'infer' | 'note' {
+  const { model, services, always, eventually } = written;
+  const hasRulesInstead = services === undefined && (always ?? eventually) !== undefined;
+  return model === null || hasRulesInstead ? 'note' : 'infer';
+}

@@ -1,0 +1,163 @@
+import type { ConsistencyLevel, Model, ModelName } from '../../checker/index.ts';
+import { fillDefaults, type ClientContext, type ServerContext } from '../../protocols/index.ts';
+import type { NodeProgram } from '../../sim/index.ts';
+import { SERVICE_INVARIANTS } from '../services/checks/service-monitor.ts';
+import {
+  createBuilders,
+  listClientNames,
+  listNodeNames,
+  type NodeSources,
+} from '../model/node-source.ts';
+import type { LifecyclePlan } from '../services/lifecycle/plan.ts';
+import { prepareJobs } from '../services/lifecycle/prepared-jobs.ts';
+import { Supervisor } from '../services/lifecycle/supervisor.ts';
+import type { ServiceNodes } from './services.ts';
+import { stores, createServiceWatchdog, runtime } from '../services/lifecycle/service-runtime.ts';
+import { instantiateRules, RuleMonitor, type RuleSet } from './rule-monitor.ts';
+import { PEER_NODES, type ServicesSubject } from '../model/subject.ts';
+import { mapValues } from '../../util/index.ts';
+
+/** A planted bug: faulty versions of some nodes, which show whether the rules detect it. */
+export interface PlantedNodes {
+  /** One sentence that describes the bug. */
+  readonly mutation?: string;
+  /**
+   * Replacements for the nodes of the same names. A count is ignored: the number of nodes stays the
+   * same.
+   */
+  readonly nodes: NodeSources;
+}
+
+interface ServicesDefinition extends RuleSet, Partial<ServiceNodes> {
+  readonly name: string;
+  readonly nodes: NodeSources;
+  readonly model?: ModelName | Model | null | undefined;
+  readonly promises?: readonly ConsistencyLevel[] | undefined;
+  readonly bugs?: Readonly<Record<string, PlantedNodes>>;
+}
+
+/** Builds the subject of `simulation()`, `simulate()`, `simTest()` and services files. */
+export function createServicesSubject(
+  definition: ServicesDefinition,
+): ServicesSubject<RuleMonitor> {
+  const { name, nodes, bugs = {}, model = null, promises, watched, plan } = definition;
+  const { always, eventually, clusters = [], programs = [] } = definition;
+  const rules = [always, eventually].flatMap((some) => Object.keys(instantiateRules(some)));
+  const names = listNodeNames(nodes);
+  const setupNodes = plan?.setupNodes ?? [];
+  const startNode = createNodeStarter(definition);
+  return {
+    ...fillDefaults<RuleMonitor>({
+      name,
+      model,
+      operations: [],
+      createServer: startNode,
+      createClient: (context) => Object.assign(startNode(context), { perform: () => undefined }),
+    }),
+    ...PEER_NODES,
+    kind: watched === undefined ? 'nodes' : 'services',
+    isBuiltIn: false,
+    needsTrace: watched !== undefined,
+    serviceNodes: [...(watched?.programs ?? [])],
+    setupNodes,
+    hasCalendar: definition.hasCalendar ?? false,
+    httpMocks: definition.httpMocks ?? [],
+    clusters,
+    fixedNodes: [...listRequiredNodes(nodes), ...setupNodes],
+    ...(plan !== undefined && { supervise: createSupervision(plan, definition) }),
+    ...(promises !== undefined && { promises: () => promises }),
+    watchdog: () => createServiceWatchdog(programs),
+    storedData: {
+      read: (simulation) => stores.loaded.readData(simulation, runtime.loaded.openSqliteFile),
+      write: (simulation, change) =>
+        stores.loaded.writeNumber(simulation, runtime.loaded.openSqliteFile, change),
+    },
+    createMonitor: (_servers, _config, _nameOf, report, nowUs) =>
+      new RuleMonitor(definition, names, report, nowUs, watched, setupNodes),
+    onEvent: (monitor) => {
+      monitor.check();
+    },
+    onPhase: (monitor, phase) => {
+      if (phase === 'healed') monitor.onHeal();
+    },
+    onNodeChange: (monitor, node, change) => {
+      if (change === 'crash') monitor.onCrash(node);
+    },
+    unfinished: (monitor) => monitor.unfinished(),
+    judgeEnd: (monitor) => monitor.services?.checkEnd() ?? [],
+    figures: (monitor) => monitor.services?.measure() ?? [],
+    invariants: [
+      ...rules.map((rule) => ({ name: rule, statement: rule, source: name })),
+      ...(watched === undefined ? [] : SERVICE_INVARIANTS),
+    ],
+    bugs: Object.entries(bugs).map(([id, { mutation = id }]) => ({
+      id,
+      mutation,
+      source: name,
+      caughtBy: [...rules, ...(model === null ? [] : ['linearizable'])],
+      needs: [],
+      rarity: 'medium',
+    })),
+  };
+}
+
+type NodeContext = ServerContext<unknown, RuleMonitor> | ClientContext<unknown, RuleMonitor>;
+
+function createNodeStarter(definition: ServicesDefinition): (context: NodeContext) => NodeProgram {
+  const { nodes, bugs = {}, programs = [] } = definition;
+  const correct = createBuilders(nodes);
+  const names = Object.keys(correct);
+  const clients = listClientNames(nodes, definition.clients ?? []);
+  const planted = mapValues(bugs, (bug) => createBuilders(withPlanted(nodes, bug)));
+  return ({ env, servers, bug, monitor, record }) => {
+    // The shrinker may rename nodes. Such a node is identified by its position.
+    const findByPosition = (): string => clients[env.id - servers.length] ?? names[env.id]!;
+    const name = names.includes(env.name) ? env.name : findByPosition();
+    const builders = planted[bug ?? ''] ?? correct;
+    if (programs.length > 0) runtime.ifLoaded?.declarePrograms(env, programs);
+    const program = builders[name]!(env, record!);
+    monitor?.onStart(env, name, program);
+    return program;
+  };
+}
+
+/** Each run starts from the state that the jobs left. They cannot use nodes that a bug replaces. */
+function createSupervision(
+  plan: LifecyclePlan,
+  { nodes, bugs = {} }: ServicesDefinition,
+): NonNullable<ServicesSubject['supervise']> {
+  const replaced = Object.values(bugs).flatMap((bug) => Object.keys(bug.nodes));
+  const fixed = Object.entries(nodes).filter(([name]) => !replaced.includes(name));
+  const builders = createBuilders(Object.fromEntries(fixed));
+  const lifecycle = { ...plan, nodes: listNodeNames(nodes), builders };
+  return (simulation, disks, options) => {
+    const prepared = prepareJobs({ ...lifecycle, epochMs: simulation.epochMs });
+    for (const host of simulation.hosts) prepared.states.get(host.name)?.restore(host, disks);
+    if (prepared.volumes !== undefined) runtime.loaded.restoreVolumes(simulation, prepared.volumes);
+    for (const note of prepared.notes) simulation.limits.note(note);
+    return new Supervisor(simulation, plan, { ...options, prepared });
+  };
+}
+
+/**
+ * Lists the nodes that the shrinker must keep. Nodes address each other by id, so it may only
+ * remove replicas that no individually named node follows, and never the first of a group.
+ */
+function listRequiredNodes(nodes: NodeSources): string[] {
+  const entries = Object.entries(nodes);
+  const lastNamed = entries.findLastIndex(([, entry]) => typeof entry === 'function');
+  return entries.flatMap(([name, entry], index) => {
+    const all = listNodeNames({ [name]: entry });
+    return index <= lastNamed ? all : all.slice(0, 1);
+  });
+}
+
+/** Replaces nodes with the planted bug's versions of them. */
+function withPlanted(nodes: NodeSources, { nodes: planted }: PlantedNodes): NodeSources {
+  return mapValues(nodes, (entry, name) => {
+    const replacement = planted[name];
+    if (replacement === undefined) return entry;
+    const source = typeof replacement === 'function' ? replacement : replacement[0];
+    return typeof entry === 'function' ? source : ([source, entry[1]] as const);
+  });
+}

@@ -1,0 +1,194 @@
+import type { EndedRun } from '../../protocols/index.ts';
+import { factText } from '../../checker/index.ts';
+import type { NodeProgram, TraceLevel } from '../../sim/index.ts';
+import { checkKeys, mapValues, type KeySet } from '../../util/index.ts';
+import { ENDS, FAULTS_TOOK_EFFECT } from '../model/property-names.ts';
+import type { NodeSources } from '../model/node-source.ts';
+import { addMapView, type OlderSpec } from '../compile/older-spellings.ts';
+import { checkRules, type Rule, type Rules, type RunningSimulation } from '../spec/rules.ts';
+import {
+  compileProgram,
+  createDocument,
+  listWarnings,
+  parseSpec,
+  withProgramDefaults,
+  type EntryPoint,
+} from './program-spec.ts';
+import type { SimulationSpec } from '../spec/simulation-spec.ts';
+import { getOutcome, type RunResult } from '../run/run-result.ts';
+import { runScenario, runScenarioAsync } from '../runner/run.ts';
+import type { RunOptions } from '../run/run-options.ts';
+import type { Scenario } from '../model/scenario.ts';
+import { UnsupportedFeatureError } from '../run/unsupported-feature-error.ts';
+import { createServicesSubject } from './services-subject.ts';
+import { instantiateRules } from './rule-monitor.ts';
+
+/** {@link Rules} whose argument is also the map of running programs, as in earlier releases. */
+type MapRules = Readonly<
+  Record<string, (sim: RunningSimulation & RunningNodes) => boolean | string>
+>;
+
+/** The options of {@link simulate}: the nodes, their rules, and a {@link SimulationSpec}. */
+export interface SimulateOptions extends Omit<SimulationSpec, keyof OlderSpec>, OlderSpec {
+  /** The nodes by name, in the order of their ids. `c: [Client, 2]` creates the nodes c1 and c2. */
+  readonly nodes: NodeSources;
+  /** The names of the nodes that are clients. They come last, and random faults spare them. */
+  readonly clients?: readonly string[];
+  /**
+   * Rules that must hold after every event, once all nodes have started. A rule returns true,
+   * false, or a message that says what is wrong. The run stops at the first violation.
+   */
+  readonly always?: MapRules | (() => MapRules);
+  /** Rules that must become true within `liveness` after the faults have ended. */
+  readonly eventually?: Rules;
+  /** How much of the trace to keep. @defaultValue `'events'` */
+  readonly trace?: TraceLevel;
+  /** @deprecated Use `duration`: `'5s'`. */
+  readonly durationUs?: number;
+  /** @deprecated Use `idle`: `'1s'`. */
+  readonly healUs?: number;
+}
+
+const OPTION_KEYS: KeySet<Omit<SimulateOptions, keyof SimulationSpec | 'durationUs' | 'healUs'>> = {
+  nodes: true,
+  clients: true,
+  always: true,
+  eventually: true,
+  trace: true,
+};
+const SIMULATE: EntryPoint = {
+  name: 'simulate()',
+  keys: OPTION_KEYS,
+  advice: {
+    model: 'pass the model to evaluate(run, { model })',
+    services: 'use simTest() or simulation() to run services',
+    invariants: 'they query services, so use simTest() or simulation()',
+    seeds: 'simulate() runs one `seed`: use simTest() for many',
+    sometimes: 'it spans many seeds: call sim.sometimes() in a simTest()',
+  },
+  olderKeys: ['durationUs', 'healUs', 'network', 'disk', 'capacity', 'faults'],
+};
+
+/** The programs that are running, by node name. A node that is down has no entry. */
+export type RunningNodes = ReadonlyMap<string, NodeProgram>;
+
+/** The first violation of a rule in a `simulate()` run, and when it happened. */
+export interface BrokenInvariant {
+  readonly name: string;
+  readonly sentence: string;
+  readonly event: number;
+  readonly timeUs: number;
+}
+
+/** The result of `simulate()`. Pass it to `evaluate()` for the verdicts. */
+export interface SimulatedRun extends EndedRun {
+  /** The nodes' names, by id. */
+  readonly nodes: readonly string[];
+  /** The names of the `always` and `eventually` rules. */
+  readonly always: readonly string[];
+  /** The first rule that was violated, or null. */
+  readonly broken: BrokenInvariant | null;
+}
+
+/**
+ * Runs your nodes once in a simulated network, and returns the result. The same options give the
+ * same run. A violated rule does not throw: read `run.broken`, or pass the run to `evaluate()`.
+ *
+ * @example
+ * ```ts
+ * const run = simulate({
+ *   nodes: { server: Server, client: [Client, 2] },
+ *   clients: ['client'],
+ *   seed: '7',
+ *   duration: '5s',
+ *   network: { loss: '1%' },
+ *   faults: [{ at: '1s', kind: 'kill', target: 'server', for: '500ms' }],
+ * });
+ * console.log(evaluate(run, { model: 'kv' }).outcome);
+ * ```
+ * @throws ScenarioError for an unknown key or an invalid setting.
+ * @throws AmbientAccessError if a node uses the real clock, randomness, timers, files or sockets.
+ * @throws UnsupportedFeatureError if the run used a feature that is not simulated.
+ */
+export function simulate(options: SimulateOptions): SimulatedRun {
+  const scenario = compileOptions(options);
+  return finishRun(runScenario(scenario, createRunOptions(scenario, options)));
+}
+
+/**
+ * Like {@link simulate}, for nodes with async handlers or tasks. Concurrent calls take turns.
+ *
+ * @example
+ * ```ts
+ * const run = await simulateAsync({ nodes: { n: [AsyncServer, 3] }, faults: 'default' });
+ * ```
+ */
+export async function simulateAsync(options: SimulateOptions): Promise<SimulatedRun> {
+  const scenario = compileOptions(options);
+  const runOptions = createRunOptions(scenario, options);
+  return finishRun((await runScenarioAsync(scenario, runOptions, () => true))!);
+}
+
+function createRunOptions(scenario: Scenario, { trace = 'events' }: SimulateOptions): RunOptions {
+  return { seed: scenario.defaultSeed, trace, freeze: true };
+}
+
+function compileOptions(options: SimulateOptions): Scenario {
+  const { spec, numeric, problems } = parseSpec(SIMULATE, options);
+  const { nodes, clients = [], always = {}, eventually = {} } = options;
+  checkKeys('simulate(): nodes', nodes, nodes);
+  const createRules = (): Record<string, Rule> =>
+    mapValues(
+      checkRules(typeof always === 'function' ? always() : always),
+      (holds) => (sim) => holds(addMapView(sim)),
+    );
+  const program = { name: 'simulate', nodes, clients, always: createRules, eventually };
+  const complete = withProgramDefaults(spec, instantiateRules(eventually));
+  const document = createDocument(program, complete, problems);
+  return compileProgram(document, createServicesSubject(program), problems, numeric);
+}
+
+/** Adds a note for each setting that had no effect, and for a run that `maxEvents` cut short. */
+function finishRun(result: RunResult): SimulatedRun {
+  const caveats = result.properties
+    .filter(({ name, verdict }) => [ENDS, FAULTS_TOOK_EFFECT].includes(name) && verdict !== 'holds')
+    .map(({ name, sentence: message }) => ({ kind: name, message: message }));
+  const notes = [...result.notes, ...listWarnings(result.scenario), ...caveats];
+  return { ...toSimulatedRun(result), notes };
+}
+
+/** Converts a scenario's result to the result of {@link simulate}. */
+export function toSimulatedRun(result: RunResult): SimulatedRun {
+  const { scenario, hash, events, virtualUs, history, failures, faults, trace, world } = result;
+  const { properties, unsupported, notes } = result;
+  if (unsupported.length > 0 && getOutcome(properties) !== 'failed')
+    throw new UnsupportedFeatureError(unsupported);
+  const violation = world.violations.find(
+    ({ invariant }) =>
+      unsupported.length === 0 ||
+      properties.some(({ name, verdict }) => name === invariant && verdict === 'violated'),
+  );
+  return {
+    nodes: [...scenario.servers, ...scenario.clients],
+    always: scenario.subject.invariants.flatMap(({ name, atEnd }) => (atEnd ? [] : [name])),
+    hash,
+    events,
+    virtualUs,
+    history,
+    broken:
+      violation === undefined
+        ? null
+        : {
+            name: violation.invariant,
+            sentence:
+              violation.anomaly === undefined ? violation.sentence : factText(violation.anomaly),
+            event: violation.event,
+            timeUs: violation.timeUs,
+          },
+    failures,
+    faults,
+    trace,
+    unsupported,
+    notes,
+  };
+}

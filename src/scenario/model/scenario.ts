@@ -1,0 +1,174 @@
+// Overview: A scenario describes one simulation: subject, topology, network, workload, faults and
+// expectations. It passes through four stages, each with its own folder: spec/ parses and validates
+// it, compile/ turns it into the `Scenario` defined here, run/ executes it, and checks/ produces
+// the verdicts. subject/ has the system under test, and metrics/ measures the finished run.
+
+import type { ArrivalPlan } from '../../resilience/index.ts';
+import type { ProtocolDefinition } from '../../protocols/index.ts';
+import type {
+  Capacity,
+  DiskOptions,
+  Fault,
+  LinkProfile,
+  Moment,
+  NemesisProfile,
+} from '../../sim/index.ts';
+import type { Requirements } from './requirements.ts';
+import type { Experiment } from './experiment.ts';
+import type { CheckName } from './resilience-checks.ts';
+import type { ScenarioProblem } from '../../util/index.ts';
+import type { RunSubject } from './subject.ts';
+
+/** The time that a correct system may need to recover after the heal. */
+export interface RecoveryBound {
+  readonly boundUs: number;
+  /**
+   * The timeouts that make up the bound, such as `ttl 10s, 3 x hold 20ms`. Empty if there are none.
+   */
+  readonly basis: string;
+}
+
+/** One scripted client operation. */
+export interface ScriptStep {
+  readonly id: string;
+  readonly start: Moment;
+  readonly client: string;
+  readonly f: string;
+  readonly key: string | null;
+  readonly value: unknown;
+}
+
+/** The random operations that each client performs. */
+export interface WorkloadPlan {
+  /** The number of operations for each client. Infinity means until the fault phase ends. */
+  readonly operations: number;
+  readonly mix: readonly { readonly f: string; readonly weight: number }[];
+  readonly keys: number;
+  /** The names of the keys. By default they are x, y, z and so on. */
+  readonly keyNames?: readonly string[] | undefined;
+  /** The Zipf exponent of key popularity. By default, keys are chosen uniformly. */
+  readonly skew?: number | undefined;
+  /** The number of distinct values to write, or `unique` for a new value each time. */
+  readonly values: 'unique' | number;
+  readonly thinkMinUs: number;
+  readonly thinkMaxUs: number;
+  readonly fromUs: number;
+  /**
+   * The open-loop arrival times. By default, each client waits for its response and its think time.
+   */
+  readonly arrivals?: ArrivalPlan | undefined;
+}
+
+interface ClockPlan {
+  readonly node: string;
+  readonly offsetUs: number;
+  readonly driftPpm: number;
+}
+
+/**
+ * The permanent faults that a server outside the quorum core can get, in addition to its active
+ * ones.
+ */
+export const LEFT_STATES = ['cut', 'down', 'paused'] as const;
+export type LeftState = (typeof LEFT_STATES)[number];
+
+/** The servers that are healed at the end of the fault phase. */
+export type HealPlan =
+  | { readonly kind: 'all' }
+  /** A quorum picked from the seed. The other servers keep their faults, or get more. */
+  | { readonly kind: 'quorum-core' }
+  /** A quorum that the scenario lists. */
+  | {
+      readonly kind: 'core';
+      readonly core: readonly string[];
+      readonly left: Readonly<Partial<Record<string, LeftState>>>;
+    };
+
+export type Declared = 'holds' | 'violated';
+
+/**
+ * A compiled scenario. Names are resolved, defaults are applied, and durations are in microseconds.
+ */
+export interface Scenario {
+  readonly name: string;
+  readonly title: string;
+  readonly claim: string;
+  readonly source: string;
+  readonly tags: readonly string[];
+  /** The name of the scenario to compare this one with. */
+  readonly baseline?: string | undefined;
+  /** The source file, or null. */
+  readonly file: string | null;
+  readonly defaultSeed: string;
+  /** The definition of the protocol, or the `protocol` of a `simulation()`. */
+  readonly protocol: ProtocolDefinition;
+  /** The protocol or the services under test. The simulator reads only this form. @internal */
+  readonly subject: RunSubject;
+  readonly bug: string | null;
+  readonly config: unknown;
+  readonly servers: readonly string[];
+  readonly clients: readonly string[];
+  readonly network: LinkProfile;
+  readonly links: readonly {
+    readonly from: string;
+    readonly to: string;
+    readonly profile: LinkProfile;
+  }[];
+  /** True if the claim and the expected results were written for another run. */
+  readonly isEdited?: boolean;
+  /** True if a link can drop messages without an injected fault. */
+  readonly mayLose?: boolean;
+  readonly disk: DiskOptions;
+  /**
+   * The processing capacity, by node name. A node without an entry handles every message instantly.
+   */
+  readonly capacity?: Readonly<Record<string, Capacity>> | undefined;
+  /** In ms since 1970. Missing unless the scenario sets `startDate`. */
+  readonly startDateMs?: number;
+  readonly clocks: readonly ClockPlan[];
+  readonly ties: 'fifo' | 'shuffled';
+  readonly durationUs: number;
+  /** The liveness bound, or null if there is no liveness phase. */
+  readonly livenessUs: number | null;
+  /** The recovery time that this configuration may need. It is the default of `livenessUs`. */
+  readonly recovery?: RecoveryBound;
+  readonly heal: HealPlan;
+  /**
+   * The longest time that an undisturbed quorum may go without committing, or null if that is not
+   * checked.
+   */
+  readonly quorumCommitsUs: number | null;
+  /** The length of the idle phase, which follows the liveness phase and has no requests. */
+  readonly idleUs: number;
+  readonly maxEvents: number;
+  readonly workload: WorkloadPlan | null;
+  readonly script: readonly ScriptStep[];
+  readonly faults: readonly Fault[];
+  /** The ids of the faults that need not have an effect. */
+  readonly mayMiss: ReadonlySet<string>;
+  readonly nemesis: {
+    readonly profile: NemesisProfile;
+    /** True for `auto`, which draws faults from a baseline run and does not use `profile`. */
+    readonly isAuto?: boolean;
+    /** True if the scenario lists the fault kinds itself, rather than naming a profile. */
+    readonly hasOwnWeights?: boolean;
+    readonly fromUs: number;
+    /** The latest start of a random fault. Defaults to the end of the fault phase. */
+    readonly untilUs?: number;
+  } | null;
+  /** The resilience checks that are on. It is missing if there are none. */
+  readonly checks?: readonly CheckName[];
+  /** Those of `requests-linearizable` and `requests-atomic` that are on. It is missing if neither is. */
+  readonly experimentChecks?: readonly string[];
+  /** The experiment that every run carries out, whether or not its check is in `experimentChecks`. */
+  readonly experiment?: Experiment;
+  /** The failures of experiments to accept. */
+  readonly acceptedDifferences?: readonly string[];
+  readonly requireOkDuringFaults: readonly string[];
+  /** The rest of the `require` section. */
+  readonly required: Requirements;
+  /** The expected verdicts that the scenario lists. All other properties must pass. */
+  readonly declared: Readonly<Record<string, Declared>>;
+  /** Problems that do not prevent the scenario from running. */
+  readonly warnings?: readonly ScenarioProblem[];
+}

@@ -1,0 +1,97 @@
+// The code that only services need is loaded on demand, because it is large. Defining a simulation
+// starts the imports, and `waitForServices` awaits them, so that a run itself can be synchronous.
+
+import type { ProgramSource } from '../../../services/runtime/index.ts';
+import type { NodeEnv, Watchdog } from '../../../sim/index.ts';
+import type { Kernel } from '../checks/service-monitor.ts';
+import { UnsupportedFeatureError } from '../../run/unsupported-feature-error.ts';
+
+/** The loads that this thread has started. */
+const loads: Promise<void>[] = [];
+
+/** A value that is loaded once, and then read synchronously. */
+export class OnDemand<Value> {
+  readonly #load: () => Promise<Value>;
+  #value: Value | null = null;
+  #isStarted = false;
+
+  constructor(load: () => Promise<Value>) {
+    this.#load = load;
+  }
+
+  startLoading(): void {
+    if (this.#isStarted) return;
+    this.#isStarted = true;
+    // Jest fails to link two concurrent imports that share a module, so they take turns.
+    loads.push(
+      Promise.allSettled(loads).then(async () => {
+        this.#value = await this.#load();
+      }),
+    );
+  }
+
+  /** The value, or null if nothing has needed it or it is still loading. */
+  get ifLoaded(): Value | null {
+    return this.#value;
+  }
+
+  get loaded(): Value {
+    if (this.#value === null)
+      throw new Error(
+        'the services are still loading: run them with the command line, campaign() or simTest()',
+      );
+    return this.#value;
+  }
+}
+
+/** Simulated processes, with their sockets and files. */
+export const runtime: OnDemand<typeof import('../../../services/runtime/processes.ts')> =
+  new OnDemand(() => import('../../../services/runtime/processes.ts').catch(rejectRuntime));
+
+/** Runs the user's invariants on the node of a client. */
+export const checker: OnDemand<typeof import('../invariants/checker.ts')> = new OnDemand(() =>
+  import('../invariants/checker.ts').catch(rejectRuntime),
+);
+
+/** Reads and changes the data in the databases of a run. */
+export const stores: OnDemand<typeof import('../experiments/stores/stores.ts')> = new OnDemand(() =>
+  import('../experiments/stores/stores.ts').catch(rejectRuntime),
+);
+
+export function loadRuntime(): void {
+  runtime.startLoading();
+  checker.startLoading();
+  stores.startLoading();
+}
+
+/** Await this before running a simulation with services. */
+export async function waitForServices(): Promise<void> {
+  await Promise.all(loads);
+}
+
+/**
+ * Creates the watchdog for a new run, or returns null if the service runtime has not been loaded.
+ * The programs are compiled first, so that the compiler's time does not count.
+ */
+export function createServiceWatchdog(programs: readonly ProgramSource[]): Watchdog | null {
+  runtime.ifLoaded?.precompilePrograms(programs);
+  return runtime.ifLoaded?.createServiceWatchdog() ?? null;
+}
+
+/** Returns the TCP stack and file system of a node, for the service monitor. */
+export function getKernel(env: NodeEnv): Kernel {
+  const { tcp, files } = runtime.loaded.getMachines(env);
+  return { tcp: tcp.machineOf(env.id), files: files.machineOf(env.id) };
+}
+
+/**
+ * The service runtime reads the Node.js standard library while it loads, so a new release or a flag
+ * can break it.
+ */
+function rejectRuntime(error: unknown): never {
+  const feature = `Node.js ${process.version}`;
+  const message =
+    `splitbrain cannot run services on ${feature}: its runtime failed to load (${String(error)}). ` +
+    'Update splitbrain, use a supported release, or remove flags that change built-in objects, such as --frozen-intrinsics.';
+  throw new UnsupportedFeatureError([{ node: '', feature, message }]);
+}

@@ -1,0 +1,239 @@
+// The check `works-without-faults`. The other checks excuse what also happens without faults, so
+// this one reports the server errors and the exits of that run.
+
+import { because, fact, renderViolation } from '../../../checker/index.ts';
+import type { NodeActivity, ProcessExitRecord } from '../../../services/runtime/index.ts';
+import { shorten } from '../../../services/wire/index.ts';
+import { CallLog, type Call } from '../../../sim/index.ts';
+import { groupBy, toError } from '../../../util/index.ts';
+import { STABLE_UPTIME_US, MIN_LOOP_FAILURES } from '../lifecycle/restarter.ts';
+import { MeasuredRun } from '../../run/run-metrics.ts';
+import type { RunResult } from '../../run/run-result.ts';
+import type { RunOptions } from '../../run/run-options.ts';
+import type { World } from '../../run/world.ts';
+import { formatDuration } from '../../spec/units.ts';
+import { getBaseSeed, PLAN_SEED } from '../../model/run-name.ts';
+import { createProperty, skip, type CheckResult } from '../../checks/check-result.ts';
+import { requireChecked } from '../../checks/check-run.ts';
+import { stripQuery } from '../../checks/request-kinds.ts';
+import { WORKS_WITHOUT_FAULTS } from '../../model/resilience-checks.ts';
+import { getStatus, hasSucceeded } from './service-state.ts';
+import { adviseOnDeclaring, expectsFailureOf } from '../checks/expected-failures.ts';
+import { ServiceActivity } from '../activity/service-activity.ts';
+import { findFirstFaultUs } from '../checks/service-coverage.ts';
+import { quoteCause } from '../activity/service-notes.ts';
+
+const GRPC_SERVER_ERROR = /^(?:UNKNOWN|UNIMPLEMENTED|INTERNAL|UNAVAILABLE|DATA_LOSS)\b/;
+/** The statuses of a service or its gateway while the service starts. */
+const NOT_READY = /^(?:502|503|UNAVAILABLE)\b/;
+const MAX_RESPONSE_LENGTH = 160;
+const MAX_CACHED_RUNS = 100;
+
+/** A route with server errors, or a service that exited with an error. */
+interface Problem {
+  readonly kind: string;
+  readonly text: string;
+  /** The entry of `expectedFailures` that declares it. */
+  readonly entry: string;
+  readonly node: string;
+  readonly event: number;
+  readonly atUs: number;
+}
+
+/** The options of a run in which neither faults nor the random failures of mocks occur. */
+export const FAULT_FREE: Pick<RunOptions, 'schedule' | 'prepare'> = {
+  schedule: [],
+  prepare: ({ simulation }) => {
+    simulation.hasReliableMocks = true;
+  },
+};
+
+const knownProblems = new WeakMap<object, Map<string, readonly Problem[]>>();
+
+/**
+ * Decides the check for one finished run. A run without faults is needed only if this one has a
+ * problem too, and all seeds share it.
+ */
+export class FaultFreeCheck {
+  readonly #suspects: readonly Problem[];
+  readonly #seeds: readonly string[];
+  readonly #known: Map<string, readonly Problem[]>;
+  readonly #keyPrefix: string;
+  readonly #isEnabled: boolean;
+  readonly #isCutShort: boolean;
+
+  /**
+   * Call it before the resilience checks continue the run.
+   * @param owner Identifies the code under test, for the cache.
+   */
+  constructor(result: RunResult, owner: object, untilEvent: number = Infinity) {
+    const { world, scenario, seed, events, unsupported } = result;
+    this.#isEnabled = scenario.checks?.includes(WORKS_WITHOUT_FAULTS) === true;
+    this.#isCutShort = unsupported.length > 0 || events >= untilEvent;
+    this.#suspects = this.#isEnabled && !this.#isCutShort ? listProblems(world) : [];
+    const [first] = this.#suspects;
+    // A problem that precedes the faults may be a race that only this seed has.
+    const isEarly = first !== undefined && first.atUs < findFirstFaultUs(world);
+    this.#seeds =
+      first === undefined ? [] : [PLAN_SEED, ...(isEarly ? [getBaseSeed(scenario, seed)] : [])];
+    this.#keyPrefix =
+      first === undefined
+        ? ''
+        : JSON.stringify({
+            ...scenario,
+            subject: null,
+            protocol: null,
+            faults: null,
+            nemesis: null,
+          });
+    this.#known = knownProblems.get(owner) ?? new Map<string, readonly Problem[]>();
+    if (this.#known.size > MAX_CACHED_RUNS) this.#known.clear();
+    if (first !== undefined) knownProblems.set(owner, this.#known);
+  }
+
+  /** The seed to run with {@link FAULT_FREE} and pass to {@link add}, or null if none is needed. */
+  get nextSeed(): string | null {
+    const seed = this.#findOpenSeed();
+    return seed === undefined || this.#known.has(this.#keyPrefix + seed) ? null : seed;
+  }
+
+  /** @param faultFree Undefined if the run could not be made. */
+  add(seed: string, faultFree: World | undefined): void {
+    const isValid = faultFree?.simulation.limits.rejectedAt === null;
+    this.#known.set(this.#keyPrefix + seed, isValid ? listProblems(faultFree) : []);
+  }
+
+  /** Returns the run's result with the check as a further property. */
+  addTo(result: RunResult): RunResult {
+    if (!this.#isEnabled) return result;
+    const declared = result.scenario.declared[WORKS_WITHOUT_FAULTS];
+    const checked = requireChecked(this.#decide(), declared !== undefined);
+    const property = createProperty(
+      WORKS_WITHOUT_FAULTS,
+      { procedure: 'run without faults', ...checked },
+      declared,
+    );
+    const properties = [...result.properties, property];
+    return Object.assign(new MeasuredRun(result.world, result.history), result, { properties });
+  }
+
+  /** Returns the first seed that is not known to be free of problems. */
+  #findOpenSeed(): string | undefined {
+    return this.#seeds.find((seed) => this.#known.get(this.#keyPrefix + seed)?.length !== 0);
+  }
+
+  #decide(): CheckResult {
+    if (this.#isCutShort) return skip('the run ended early');
+    const seed = this.#findOpenSeed();
+    if (seed === undefined) return { verdict: 'holds' };
+    const problems = this.#known.get(this.#keyPrefix + seed)!;
+    const { kind, text } = problems[0]!;
+    const { node, event } = this.#suspects.find((one) => one.kind === kind) ?? this.#suspects[0]!;
+    const advice = adviseOnDeclaring(problems.map(({ entry }) => entry));
+    const others = problems.slice(1).map((other) => other.text);
+    const summary = [
+      `Without any fault, ${text}`,
+      ...others.map((other) => `Also, ${other}`),
+      advice,
+    ];
+    return {
+      verdict: 'violated',
+      ...renderViolation({ ...fact`${summary.join('\n')}`, kind }, [
+        because(
+          'without faults',
+          fact`This happened in seed ${seed}, run without faults and without random failures of mocks.`,
+        ),
+      ]),
+      nodes: [node],
+      event,
+    };
+  }
+}
+
+/** Lists the problems that the simulation does not declare, the earliest first. */
+function listProblems({ simulation }: World): Problem[] {
+  const activity = ServiceActivity.find(simulation);
+  if (activity === null) return [];
+  const exits = [...activity.services.values()].flatMap(
+    (node) => findErrorExit(activity, node) ?? [],
+  );
+  const problems = [...exits, ...listServerErrors(activity)].sort((a, b) => a.event - b.event);
+  return [...groupBy(problems, ({ kind }) => kind).values()].map(([first]) => first!);
+}
+
+function findErrorExit(activity: ServiceActivity, node: NodeActivity): Problem | null {
+  const { id, name } = node.machine.host;
+  if (activity.expectsExit(id)) return null;
+  const { setupEndEvent, simulation } = activity;
+  // The `no-exceptions` property reports a crash in more detail.
+  const exits = node.exits.filter(
+    ({ event }) =>
+      event > setupEndEvent && simulation.failures.every((crash) => crash.event !== event),
+  );
+  const early = exits.filter(
+    (one) => one.isRestartedByPolicy === true && one.uptimeUs < STABLE_UPTIME_US,
+  );
+  const exit = exits.find(isError) ?? (early.length >= MIN_LOOP_FAILURES ? early[0] : undefined);
+  if (exit === undefined) return null;
+  const { code, event, atUs, uncaughtError, lastLogLine } = exit;
+  const loop = exits.length > 1 ? `, and is in a crash loop (${exits.length} exits)` : '';
+  const cause = quoteCause({
+    lastLogLine,
+    ...('uncaughtError' in exit && { toleratedError: toError(uncaughtError) }),
+  });
+  const entry = activity.getServiceName(id);
+  const text = `${name} exited with code ${code} at ${formatDuration(atUs)}${loop}.${cause}`;
+  return { kind: `${entry} exits`, text, entry, node: name, event, atUs };
+}
+
+/** A handler of uncaught exceptions may call `process.exit()` without a code. */
+function isError(exit: ProcessExitRecord): boolean {
+  return exit.code !== 0 || 'uncaughtError' in exit;
+}
+
+function listServerErrors(activity: ServiceActivity): Problem[] {
+  const { simulation, services, clients, setup } = activity;
+  const requests = CallLog.of(simulation).calls.filter(
+    ({ protocol, kind, from, to, sent, response }) =>
+      (protocol === 'http' || protocol === 'grpc') &&
+      kind === 'request' &&
+      response !== null &&
+      sent.atUs >= simulation.originUs &&
+      (services.has(to) || (clients.has(from) && !setup.mocks.includes(simulation.nameOf(to)))),
+  );
+  const isStarting = ({ to, response, sent }: Call): boolean =>
+    NOT_READY.test(response!.text) &&
+    sent.event <
+      (requests.find((call) => call.to === to && hasSucceeded(call))?.answered!.event ?? 0);
+  const getRoute = ({ protocol, pattern }: Call): string =>
+    protocol === 'grpc' ? `POST /${pattern}` : pattern;
+  const routes = groupBy(
+    requests,
+    (call) => `${activity.getServiceName(call.to)} ${getRoute(call)}`,
+  );
+  return [...routes].flatMap(([route, calls]) => {
+    const failed = calls.filter((call) => isUnexpectedError(activity, call) && !isStarting(call));
+    const [first] = failed;
+    if (first === undefined) return [];
+    const node = simulation.nameOf(first.to);
+    const response = shorten(first.response!.text, MAX_RESPONSE_LENGTH);
+    return {
+      kind: `${route} responds with 5xx`,
+      text: `${failed.length} of ${calls.length} requests to ${getRoute(first)} got a server error. ${node} responded: ${response}`,
+      entry: getRoute(first),
+      node,
+      event: first.answered!.event,
+      atUs: simulation.toElapsedUs(first.answered!.atUs),
+    };
+  });
+}
+
+function isUnexpectedError({ setup }: ServiceActivity, call: Call): boolean {
+  const isGrpc = call.protocol === 'grpc';
+  const status = getStatus(call);
+  const isServerError = isGrpc
+    ? GRPC_SERVER_ERROR.test(call.response!.text)
+    : status >= 500 && !setup.expectedStatuses.includes(status);
+  const [method = '', path = ''] = call.command.split(' ');
+  return isServerError && !expectsFailureOf(setup, method, stripQuery(path));
+}
