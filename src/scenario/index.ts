@@ -21,6 +21,8 @@ export {
   LIVENESS,
   NO_EXCEPTIONS,
   resolvePropertyName,
+  NO_HUNG_REQUESTS,
+  NO_DUPLICATE_SIDE_EFFECTS,
 } from './model/property-names.ts';
 export { BROKEN_ASSUMPTION } from './monitors/delay-monitor.ts';
 export { SERVER_STATE } from './checks/server-states.ts';
@@ -59,7 +61,7 @@ export {
 } from './metrics/by-operation.ts';
 export { formatMetric } from './spec/format-metric.ts';
 export type { RequestOutcome } from './metrics/request.ts';
-export { createStoreRun, listMetricDefinitions } from './run/run-metrics.ts';
+export { createStoreRun } from './run/run-metrics.ts';
 export { listServerMetrics } from './metrics/server-metrics.ts';
 export { STORE_METRICS, type StoreMetricName } from './metrics/store-metric-table.ts';
 export {
@@ -90,7 +92,6 @@ export {
   runScenarioAsync,
   runToCompletion,
   type BlockingRunner,
-  type NextStep,
 } from './runner/run.ts';
 export {
   simulate,
@@ -113,12 +114,6 @@ export {
   type Baseline,
 } from './services/auto/baseline.ts';
 export { adviseOnDeclaring } from './services/checks/expected-failures.ts';
-export { FAULT_FREE, FaultFreeCheck } from './services/resilience/fault-free-check.ts';
-export { NO_HUNG_REQUESTS } from './services/checks/hung-requests.ts';
-export {
-  checkExitsAfterRestart,
-  listExitsAfterRestart,
-} from './services/checks/restarted-workers.ts';
 export {
   describeFailingRoutes,
   formatStatuses,
@@ -132,7 +127,6 @@ export { countRoutes } from './services/checks/routes.ts';
 export { listRestartedServices, ServiceActivity } from './services/activity/service-activity.ts';
 export { checkServiceCoverage } from './services/checks/service-coverage.ts';
 export {
-  NO_DUPLICATE_SIDE_EFFECTS,
   RESPONSES_METRIC,
   SERVICE_INVARIANTS,
   SERVICE_RECOVERS,
@@ -178,7 +172,6 @@ export { recordCallSites } from './services/resilience/observations.ts';
 export type { CheckRead } from './services/invariants/run-state.ts';
 export { isInForeignTransaction } from './services/resilience/leaked-transactions.ts';
 export { getServerName, isSqlStatement } from './services/resilience/service-state.ts';
-export { ResilienceChecks } from './services/resilience/verdicts.ts';
 export { listWorkSources } from './services/resilience/work-sources.ts';
 export { attributeFiles } from './services/systematic/changed-sites.ts';
 export { findPlannedRun } from './services/systematic/find-run.ts';
@@ -277,3 +270,6 @@ export type {
   ZookeeperRules,
 } from './extend/rules.ts';
 export type { RaftMessage, RaftMessageFields, RaftRules } from './extend/raft-rules.ts';
+export { listMetricDefinitions } from './metrics/metric-definitions.ts';
+export type { NextStep } from './run/follow-up.ts';
+export { followUpServices } from './define/service-checks.ts';

@@ -4,20 +4,14 @@ import { because, fact, isConsistencyLevel, renderViolation } from '../checker/i
 import type { EndedRun, InvariantViolation } from '../protocols/index.ts';
 import {
   BASELINE_SEED,
-  checkExitsAfterRestart,
   describeLines,
-  FAULT_FREE,
-  FaultFreeCheck,
   getPlan,
   isCheckName,
   isUserInvariant,
-  listExitsAfterRestart,
   listNodeNames,
   matchRunName,
   observeBaseline,
   PLAN_SEED,
-  recordCallSites,
-  ResilienceChecks,
   runScenarioAsync,
   setBaseline,
   toSimulatedRun,
@@ -29,6 +23,8 @@ import {
   type Scenario,
   type SimulatedRun,
   type SimulationModule,
+  followUpServices,
+  SERVICE_RECOVERS,
 } from '../scenario/index.ts';
 import { isAutoProfile, onNextMacrotask, runPromiseJobs } from '../sim/index.ts';
 import { nameRun, type Subject } from '../search/index.ts';
@@ -37,7 +33,7 @@ import { BrokenRule, SimWorld } from './sim-world.ts';
 import { EXPECTATIONS, createTestServices, type TestRun } from './test-services.ts';
 import { compileTest, writeTestDocument } from './test-scenario.ts';
 import { listUserFrames } from './user-frames.ts';
-import { toError } from '../util/index.ts';
+import { toError, omitUndefined } from '../util/index.ts';
 
 /** The result of running a test body with one seed. */
 export interface Attempt {
@@ -53,7 +49,7 @@ export interface Attempt {
 /** Returns the options of the run, once the body has planned it. */
 type ChooseOptions = (scenario: Scenario) => Pick<RunOptions, 'prepare' | 'schedule'>;
 
-type RepeatRun = (prepare: RunOptions['prepare']) => Promise<Attempt>;
+type RunBody = (options: RunOptions) => Promise<Attempt>;
 
 interface TestBaseline {
   readonly scenario: Scenario;
@@ -70,12 +66,12 @@ export async function runAttempt(
 ): Promise<Attempt> {
   const baselineSeed = findBaselineSeed(test, seed);
   const known = baselineSeed === null ? null : await getTestBaseline(test, baselineSeed);
-  const runWith: RepeatRun = (observe) =>
-    runBody(test, seed, (scenario) => {
+  const runWith: RunBody = (options) =>
+    runBody(test, options.seed, (scenario) => {
       if (known !== null) setBaseline(scenario, known.baseline, baselineSeed!);
-      return observe === undefined ? {} : { prepare: observe };
+      return omitUndefined({ schedule: options.schedule, prepare: options.prepare });
     });
-  const ran = await runWith(prepare);
+  const ran = await runWith({ seed, ...(prepare !== undefined && { prepare }) });
   const { world, error, result } = ran;
   if (error !== null || result === null) return ran;
   // These checks depend on what the body did after the run.
@@ -163,26 +159,19 @@ async function runBody(test: DeclaredTest, seed: string, options: ChooseOptions)
 async function checkFinishedRun(
   test: DeclaredTest,
   run: RunResult,
-  repeat: RepeatRun,
+  runAgain: RunBody,
 ): Promise<PropertyResult[]> {
-  const exits = listExitsAfterRestart(run);
-  const baseline = new FaultFreeCheck(run, test);
-  const checks = run.scenario.checks && (await onNextMacrotask(() => ResilienceChecks.run(run)));
-  if (exits.length > 0 || checks?.needsFaultFreeRun === true) {
-    const { result } = await runBody(test, run.seed, () => ({ schedule: [] }));
-    if (result === null) return [];
-    const violation = checkExitsAfterRestart(exits, result.world);
-    if (violation !== null) return [violation];
-    await onNextMacrotask(() => checks?.compareWith(result.world));
+  const checks = followUpServices(run, { seed: run.seed }, test);
+  let step = await onNextMacrotask(() => checks.next());
+  while (step.done !== true) {
+    const { result } = await runAgain(step.value.options);
+    step = await onNextMacrotask(() => checks.next(result?.world ?? null));
   }
-  if (checks?.needsCallSites === true) {
-    const { result } = await repeat(recordCallSites);
-    if (result !== null) checks.attributeCalls(result.world);
-  }
-  for (let seed = baseline.nextSeed; seed !== null; seed = baseline.nextSeed)
-    baseline.add(seed, (await runBody(test, seed, () => FAULT_FREE)).result?.world);
-  const { properties } = baseline.addTo(checks?.addTo(run) ?? run);
-  return properties.filter(({ name }) => isCheckName(name));
+  return step.value.properties.filter((property) =>
+    property.name === SERVICE_RECOVERS
+      ? property.verdict === 'violated' && !run.properties.includes(property)
+      : isCheckName(property.name),
+  );
 }
 
 function findConsistencyViolation({ properties }: RunResult): PropertyResult | null {

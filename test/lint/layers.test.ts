@@ -76,6 +76,19 @@ it.each([
     { 'cli/main.ts': "import type { A } from '../sim/a.ts';", 'sim/a.ts': '' },
     'export it from src/sim/index.ts',
   ],
+  [
+    'a run that imports a check of services',
+    {
+      'scenario/runner/a.ts': "import type { B } from '../services/checks/b.ts';",
+      'scenario/services/checks/b.ts': '',
+    },
+    'scenario/runner may not import scenario/services/checks',
+  ],
+  [
+    'a folder of scenario without a place in its order',
+    { 'scenario/services/misc/a.ts': '' },
+    'src/scenario/services/misc/a.ts is in no layer',
+  ],
   ['a file outside all layers', { 'misc/a.ts': '' }, 'src/misc/a.ts is in no layer'],
 ])('rejects %s', (_, files, problem) => {
   expect(checkLayers(files)).toEqual([expect.stringContaining(problem)]);

@@ -25,3 +25,25 @@ export const LAYERS = [
   'bench',
   'cli',
 ];
+
+/** The folders of `src/scenario`, in the same way. They have no `index.ts` of their own. */
+export const SCENARIO_LAYERS = [
+  'model',
+  'extend',
+  'metrics',
+  'spec',
+  'compile',
+  'monitors',
+  'run',
+  'checks',
+  'runner',
+  'services/activity',
+  'services/lifecycle',
+  'services/checks',
+  'services/invariants',
+  'services/auto',
+  'services/systematic',
+  'services/resilience',
+  'services/experiments',
+  'define',
+].map((folder) => `scenario/${folder}`);

@@ -3,7 +3,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { posix, sep } from 'node:path';
 
-import { LAYERS } from '../build/layers.mjs';
+import { LAYERS, SCENARIO_LAYERS } from '../build/layers.mjs';
 
 /** Imports that the order would allow, but the design does not. */
 const INDEPENDENT = {
@@ -19,7 +19,15 @@ const INDEPENDENT = {
 const SHARED = ['protocols/kit', 'protocols/transactions/common'];
 
 const isInside = (file, folder) => file.startsWith(`${folder}/`);
-const findLayer = (file) => LAYERS.find((layer) => isInside(file, layer));
+const findLayer = (file, layers = LAYERS) => layers.find((layer) => isInside(file, layer));
+
+/** The index of `scenario` is above all its folders. */
+const SCENARIO_INDEX = 'scenario/index.ts';
+const SCENARIO_ORDER = [...SCENARIO_LAYERS, SCENARIO_INDEX];
+const findScenarioLayer = (file) =>
+  file === SCENARIO_INDEX ? file : findLayer(file, SCENARIO_LAYERS);
+const isPlaced = (file) =>
+  (isInside(file, 'scenario') ? findScenarioLayer(file) : findLayer(file)) !== undefined;
 
 const root = process.argv[2] ?? 'src';
 const files = readdirSync(root, { recursive: true })
@@ -44,6 +52,9 @@ function checkImport({ file, target, isDynamic }) {
     return `src/${file} imports src/${target}, but ${from} may not import ${to}`;
   if (from !== to && to !== undefined && !isDynamic && isBehindIndex(target, to))
     return `src/${file} imports src/${target}: export it from src/${to}/index.ts and import that`;
+  const [inner, other] = [findScenarioLayer(file), findScenarioLayer(target)];
+  if (inner !== undefined && SCENARIO_ORDER.indexOf(other) > SCENARIO_ORDER.indexOf(inner))
+    return `src/${file} imports src/${target}, but ${inner} may not import ${other}`;
   const protocol = findProtocol(target);
   if (
     from === 'protocols' &&
@@ -92,7 +103,7 @@ const imports = files.flatMap(listImports);
 const spansFolders = (group) => new Set(group.map(posix.dirname)).size > 1;
 const problems = [
   ...files
-    .filter((file) => findLayer(file) === undefined)
+    .filter((file) => !isPlaced(file))
     .map((file) => `src/${file} is in no layer: see ARCHITECTURE.md`),
   ...imports.flatMap((one) => checkImport(one) ?? []),
   ...findCycles(imports.filter(({ isType }) => !isType)).map(

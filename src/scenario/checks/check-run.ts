@@ -1,7 +1,7 @@
 // Overview: This folder turns a finished run into one verdict for each property. check-run.ts
 // combines the protocol's invariants, the history checkers, the liveness bound and the scenario's
 // `require` section. The coverage checks detect vacuous passes: a run whose faults had no effect,
-// or in which no request succeeded, is inconclusive. services/ has the checks for user services.
+// or in which no request succeeded, is inconclusive. service-checks.ts leads to the checks of services.
 
 import type { History } from '../../history/index.ts';
 import { because, fact, renderViolation, type Fact } from '../../checker/index.ts';
@@ -29,16 +29,16 @@ import {
   NO_EXCEPTIONS,
   QUORUM_COMMITS,
 } from '../model/property-names.ts';
-import { checkUserInvariants } from '../services/invariants/verdicts.ts';
 import { listUnmeasured } from '../monitors/requirement-monitor.ts';
 import { withServerStates } from './server-states.ts';
-import { measureRun, listMetricDefinitions } from '../run/run-metrics.ts';
+import { measureRun } from '../run/run-metrics.ts';
 import type { PropertyResult } from '../run/run-result.ts';
 import type { Scenario } from '../model/scenario.ts';
-import { listServiceNotes } from '../services/activity/service-notes.ts';
 import { formatDuration } from '../spec/units.ts';
 import type { World } from '../run/world.ts';
 import { displayName } from '../../util/index.ts';
+import { listMetricDefinitions } from '../metrics/metric-definitions.ts';
+import { findServiceChecks } from './service-checks.ts';
 
 const NOT_APPLICABLE: CheckResult = {
   verdict: 'vacuous',
@@ -56,10 +56,11 @@ export function checkRun(
   truncated: boolean,
 ): PropertyResult[] {
   const { scenario } = world;
+  const services = findServiceChecks(scenario);
   const levels = checkHistoryLevels(world, history);
   const linearizable = levels.find(([name]) => name === LINEARIZABLE)?.[1] ?? null;
   const findings: Findings = [
-    ...checkUserInvariants(world),
+    ...(services?.checkInvariants(world) ?? []),
     ...checkInvariants(world),
     ...levels,
     [CHECKERS_AGREE, checkAgreement(world.witness(), linearizable)],
@@ -86,7 +87,7 @@ export function checkRun(
     [EXPECTATIONS_MET, requirements],
   ]);
   const reports = properties.map(({ sentence }) => sentence);
-  for (const note of listServiceNotes(world, reports)) world.simulation.limits.note(note);
+  for (const note of services?.listNotes(world, reports) ?? []) world.simulation.limits.note(note);
   return properties;
 }
 

@@ -2,9 +2,9 @@ import { FAIL, OK, type History } from '../../history/index.ts';
 import type { FaultReport } from '../../sim/index.ts';
 import { countInvocations, type InvocationCount } from './operation-counts.ts';
 import type { CheckResult } from './check-result.ts';
-import { checkServiceCoverage, checkClientExits } from '../services/checks/service-coverage.ts';
 import { formatDuration } from '../spec/units.ts';
 import type { World } from '../run/world.ts';
+import { findServiceChecks } from './service-checks.ts';
 
 const REQUIRE_ADVICE =
   'If that is intended, use `require:` to state the expected events, states, metrics or operation outcomes.';
@@ -23,15 +23,11 @@ export function checkCoverage(
   hasViolation: boolean,
   hasRequirements: boolean,
 ): CheckResult | null {
-  const checks = hasViolation || world.endedAtViolation ? null : checkServiceCoverage(world);
-  if (checks === null) return checkOperations(world, history, hasViolation, hasRequirements);
-  const gap = checks.find((check) => check.gap !== null)?.gap ?? null;
-  return (
-    checkClientExits(world) ??
-    (gap === null
-      ? (checkOperations(world, history, hasViolation, hasRequirements) ?? { verdict: 'holds' })
-      : { verdict: 'vacuous', sentence: gap.reason, because: gap.advice })
-  );
+  const isFailed = hasViolation || world.endedAtViolation;
+  const services =
+    (isFailed ? null : findServiceChecks(world.scenario)?.checkCoverage(world)) ?? null;
+  if (services !== null && services.verdict !== 'holds') return services;
+  return checkOperations(world, history, hasViolation, hasRequirements) ?? services;
 }
 
 function checkOperations(

@@ -13,11 +13,10 @@ import {
   type Findings,
   type CheckResult,
 } from './check-result.ts';
-import { hasInvariants } from '../services/invariants/run-state.ts';
 import { LINEARIZABLE } from '../model/property-names.ts';
 import type { Scenario } from '../model/scenario.ts';
-import { canFaultsExplain } from '../services/checks/routes.ts';
 import type { World } from '../run/world.ts';
+import { findServiceChecks } from './service-checks.ts';
 
 /** The kind of the checker's notes, such as that a history contains no read. */
 export const UNTESTED_HISTORY = 'untested-history';
@@ -33,7 +32,8 @@ export function checkHistoryLevels(world: World, history: History): Findings {
   const fallback = model === null ? scenario.subject.withoutModel?.(world.monitor) : undefined;
   const { limits } = world.simulation;
   // Invariants replace a model. Operations that fit one are still checked.
-  const isOptional = model === null && hasInvariants(world.simulation);
+  const isOptional =
+    model === null && findServiceChecks(scenario)?.hasInvariants(world.simulation) === true;
   if (fallback === 'note' && history.length > 0 && !isOptional)
     limits.note(createUncheckedNote(history, 'none is set'));
   const isChecked =
@@ -91,6 +91,15 @@ function areWritesInterrupted(world: World): boolean {
   const writes = [...world.operations].flatMap(([f, count]) => (READS.includes(f) ? [] : [count]));
   const unknown = writes.reduce((sum, { info }) => sum + info, 0);
   return unknown > 0 && writes.every(({ fail }) => fail === 0) && canFaultsExplain(world, unknown);
+}
+
+/**
+ * Whether the scenario's own faults can account for this many writes of unknown outcome. A scenario
+ * that kills a service during its only write, and then reads, tests exactly that outcome.
+ */
+export function canFaultsExplain({ scenario, faults, drivers }: World, writes: number): boolean {
+  if (scenario.nemesis !== null) return false;
+  return writes <= faults.reports().filter(({ effect }) => effect > 0).length * drivers.length;
 }
 
 function skipUnguaranteed(scenario: Scenario): CheckResult {

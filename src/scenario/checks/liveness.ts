@@ -3,12 +3,11 @@ import type { ClientDriver } from '../run/client-driver.ts';
 import { listCheckedLevels, CONVERGENCE } from '../model/consistency-levels.ts';
 import { checkLevels } from './level-checks.ts';
 import { formatQuorumCore } from '../run/healing.ts';
-import { finishRun, isFinishing } from '../services/invariants/phase.ts';
 import { formatDuration } from '../spec/units.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { listWorkloadKeys } from '../run/workload.ts';
 import type { World } from '../run/world.ts';
-import { awaitPorts } from '../services/checks/former-ports.ts';
+import { findServiceChecks, finishRun } from './service-checks.ts';
 
 /** The interval at which pending work is polled. */
 const POLL_INTERVAL_US = 10_000;
@@ -158,15 +157,18 @@ export class LivenessPhase {
 
   /** Extends the bound while it is too early to tell a recovery from a crash loop or a hung start. */
   #afterRestarts(then: () => void): void {
-    const { supervisor, simulation } = this.#world;
-    awaitPorts(simulation, then, (next) => {
-      if (supervisor === null || this.#settled) next();
-      else supervisor.awaitRecovery(next);
-    });
+    const { supervisor, simulation, scenario } = this.#world;
+    const services = findServiceChecks(scenario);
+    if (services === undefined) then();
+    else
+      services.awaitPorts(simulation, then, (next) => {
+        if (supervisor === null || this.#settled) next();
+        else supervisor.awaitRecovery(next);
+      });
   }
 
   #expire(): void {
-    if (isFinishing(this.#world)) return;
+    if (findServiceChecks(this.#world.scenario)?.isFinishing(this.#world) === true) return;
     this.#world.reportUnfinished();
     finishRun(this.#world);
   }

@@ -8,10 +8,12 @@ import type {
   UnsupportedFeature,
 } from '../../sim/index.ts';
 import { createProperty } from './check-result.ts';
-import { FULLY_SIMULATED } from '../model/property-names.ts';
+import {
+  FULLY_SIMULATED,
+  NO_HUNG_REQUESTS,
+  NO_DUPLICATE_SIDE_EFFECTS,
+} from '../model/property-names.ts';
 import type { PropertyResult, RunResult } from '../run/run-result.ts';
-import { NO_HUNG_REQUESTS } from '../services/checks/hung-requests.ts';
-import { NO_DUPLICATE_SIDE_EFFECTS } from '../services/checks/service-monitor.ts';
 
 type LimitedResult = Pick<RunResult, 'properties' | 'failures' | 'unsupported' | 'notes'>;
 

@@ -32,7 +32,6 @@ import { displayName, suggest, type Path } from '../../util/index.ts';
 import { PARSE_OPTIONS, type Problems } from '../spec/problems.ts';
 import { DECLARABLE_PROPERTIES, resolvePropertyName } from '../model/property-names.ts';
 import { computeRecoveryBound, createRecoveryContext } from './recovery-bound.ts';
-import { listMetricDefinitions, listMetricNames } from '../run/run-metrics.ts';
 import type { Declared, Scenario, ScriptStep } from '../model/scenario.ts';
 import { scenarioSchema, type ScenarioFile, type WrittenScenario } from '../spec/schema.ts';
 import { listKeysAt } from '../spec/schema-keys.ts';
@@ -41,6 +40,7 @@ import { toStoredNames } from '../spec/stored-names.ts';
 import { omitSetupNodes, toRunSubject, type RunSubject, type Protocols } from '../model/subject.ts';
 import type { ScenarioSource } from '../spec/scenario-source.ts';
 import { checkStartDate } from './fault-requirements.ts';
+import { listMetricDefinitions, listMetricNames } from '../metrics/metric-definitions.ts';
 
 const DEFAULT_MAX_EVENTS = 1_000_000;
 /** Matches a simulation module: `queue.sim.js`, or `queue.sim.js:two-workers`. */

@@ -1,12 +1,16 @@
 import type { ProtocolDefinition } from '../../protocols/index.ts';
 import { suggest } from '../../util/index.ts';
 import type { Problems } from '../spec/problems.ts';
-import type { HealPlan, RecoveryBound, Scenario } from '../model/scenario.ts';
+import {
+  type HealPlan,
+  type RecoveryBound,
+  type Scenario,
+  MAX_HEALTHY_LOSS_PPM,
+} from '../model/scenario.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
 import { parseDurationUs, writeDuration } from '../spec/units.ts';
 import { getMaxLatencyUs, type DiskOptions, type LinkProfile } from '../../sim/index.ts';
 import type { RunSubject } from '../model/subject.ts';
-import { MAX_HEALTHY_LOSS_PPM } from '../monitors/quorum-monitor.ts';
 import { computeMaxDelayUs } from './recovery-bound.ts';
 
 type LivenessEntry = Exclude<ScenarioFile['liveness'], string | undefined>;

@@ -12,10 +12,12 @@ import type { LifecyclePlan } from '../services/lifecycle/plan.ts';
 import { prepareJobs } from '../services/lifecycle/prepared-jobs.ts';
 import { Supervisor } from '../services/lifecycle/supervisor.ts';
 import type { ServiceNodes } from './services.ts';
-import { stores, createServiceWatchdog, runtime } from '../services/lifecycle/service-runtime.ts';
+import { createServiceWatchdog, runtime } from '../services/lifecycle/service-runtime.ts';
 import { instantiateRules, RuleMonitor, type RuleSet } from './rule-monitor.ts';
 import { PEER_NODES, type ServicesSubject } from '../model/subject.ts';
 import { mapValues } from '../../util/index.ts';
+import type { CheckedSubject } from '../checks/service-checks.ts';
+import { SERVICE_CHECKS } from './service-checks.ts';
 
 /** A planted bug: faulty versions of some nodes, which show whether the rules detect it. */
 export interface PlantedNodes {
@@ -37,9 +39,7 @@ interface ServicesDefinition extends RuleSet, Partial<ServiceNodes> {
 }
 
 /** Builds the subject of `simulation()`, `simulate()`, `simTest()` and services files. */
-export function createServicesSubject(
-  definition: ServicesDefinition,
-): ServicesSubject<RuleMonitor> {
+export function createServicesSubject(definition: ServicesDefinition): CheckedSubject<RuleMonitor> {
   const { name, nodes, bugs = {}, model = null, promises, watched, plan } = definition;
   const { always, eventually, clusters = [], programs = [] } = definition;
   const rules = [always, eventually].flatMap((some) => Object.keys(instantiateRules(some)));
@@ -66,12 +66,8 @@ export function createServicesSubject(
     fixedNodes: [...listRequiredNodes(nodes), ...setupNodes],
     ...(plan !== undefined && { supervise: createSupervision(plan, definition) }),
     ...(promises !== undefined && { promises: () => promises }),
+    serviceChecks: SERVICE_CHECKS,
     watchdog: () => createServiceWatchdog(programs),
-    storedData: {
-      read: (simulation) => stores.loaded.readData(simulation, runtime.loaded.openSqliteFile),
-      write: (simulation, change) =>
-        stores.loaded.writeNumber(simulation, runtime.loaded.openSqliteFile, change),
-    },
     createMonitor: (_servers, _config, _nameOf, report, nowUs) =>
       new RuleMonitor(definition, names, report, nowUs, watched, setupNodes),
     onEvent: (monitor) => {

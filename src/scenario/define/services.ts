@@ -34,9 +34,10 @@ import {
   runSetupHook,
   type SetupHook,
 } from '../services/lifecycle/setup-hook.ts';
-import { checker, loadRuntime, OnDemand, runtime } from '../services/lifecycle/service-runtime.ts';
+import { OnDemand, runtime, rejectRuntime } from '../services/lifecycle/service-runtime.ts';
 import { mapValues } from '../../util/index.ts';
 import type { ServiceClient, ServiceOptions } from '../spec/service-options.ts';
+import { stores } from '../services/experiments/stores/stored-data.ts';
 
 /** Services and clients converted to plain nodes, with the clients last. */
 export interface ServiceNodes {
@@ -58,6 +59,17 @@ export interface ServiceNodes {
 }
 
 const CLIENT = 'client';
+
+/** Runs the user's invariants on the node of a client. */
+const checker = new OnDemand(() =>
+  import('../services/invariants/checker.ts').catch(rejectRuntime),
+);
+
+function loadRuntime(): void {
+  runtime.startLoading();
+  checker.startLoading();
+  stores.startLoading();
+}
 
 /** Creates the builder of a server from the catalogue, and starts loading its code. */
 export function createServerBuilder(name: string, options: object): NodeBuilder {

@@ -2,10 +2,7 @@ import { resolve } from 'node:path';
 
 import type { MountRequest } from '../../sim/index.ts';
 import { describeValue, isMapping } from '../../util/index.ts';
-
-export const VOLUME_SOURCE =
-  "expected a volume's name such as uploads, or a path such as ./config, optionally with :ro";
-export const VOLUME_PATTERN = /^(?:([\w][\w.-]*)|([./].*?))(:ro)?$/s;
+import { VOLUME_PATTERN, VOLUME_SOURCE } from '../spec/service-options.ts';
 
 /**
  * Converts the `volumes` option of a service. Relative paths start at the working directory.

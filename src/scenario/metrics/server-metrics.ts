@@ -1,5 +1,5 @@
 import type { Figure, FigureDefinition } from '../../protocols/index.ts';
-import type { World } from '../run/world.ts';
+import type { NodeId, Simulation, Station } from '../../sim/index.ts';
 
 // The load on the servers that have a `capacity`, while the workload runs.
 
@@ -36,7 +36,11 @@ export function listServerMetrics(servers: readonly string[]): readonly FigureDe
 }
 
 /** Computes the metrics in the order of {@link listServerMetrics}. */
-export function measureServers({ servers, stations, simulation }: World): readonly Figure[] {
+export function measureServers(
+  simulation: Simulation,
+  servers: readonly NodeId[],
+  stations: ReadonlyMap<NodeId, Station>,
+): readonly Figure[] {
   const loads = servers.flatMap((id) => {
     const station = stations.get(id);
     return station === undefined ? [] : [{ server: simulation.nameOf(id), ...station.load }];

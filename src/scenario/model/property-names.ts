@@ -16,6 +16,9 @@ export const NO_EXCEPTIONS = 'no-exceptions';
 export const FAULTS_TOOK_EFFECT = PROPERTY_ALIASES['faults-took-effect'];
 export const COVERAGE = 'coverage';
 
+export const NO_HUNG_REQUESTS = PROPERTY_ALIASES['no-hung-requests'];
+export const NO_DUPLICATE_SIDE_EFFECTS = PROPERTY_ALIASES['no-duplicate-side-effects'];
+
 export const BUG_ACTS = 'bug-acts';
 
 export const EXPECTATIONS_MET = PROPERTY_ALIASES['expectations-met'];

@@ -84,6 +84,9 @@ export type HealPlan =
       readonly left: Readonly<Partial<Record<string, LeftState>>>;
     };
 
+/** The highest loss rate at which a link still counts as healthy. */
+export const MAX_HEALTHY_LOSS_PPM = 100_000;
+
 export type Declared = 'holds' | 'violated';
 
 /**

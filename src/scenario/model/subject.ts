@@ -5,7 +5,6 @@
 
 import type { ProtocolDefinition } from '../../protocols/index.ts';
 import type { ClusterLayout, DiskArray, NodeHost, Simulation } from '../../sim/index.ts';
-import type { Change, StoredData } from '../services/experiments/stores/table.ts';
 import type { Supervision, SupervisorOptions } from './supervision.ts';
 import { isBuiltIn } from './registry.ts';
 import { readRolesFromView, RoleTracker, type NodeRoles } from './roles.ts';
@@ -50,11 +49,6 @@ interface SubjectInterface<Monitor> extends Omit<
   /** Lists the nodes that a partition splits. The others reach both sides. */
   listLinkedNodes(topology: Topology): readonly string[];
   createRoles(hosts: readonly NodeHost[]): NodeRoles;
-  /** The data in the databases of services. As a property, it keeps their runtime out of the live report. */
-  readonly storedData?: {
-    read(simulation: Simulation): StoredData;
-    write(simulation: Simulation, change: Change): boolean;
-  };
   /**
    * Starts the nodes in order, and restarts them. Call it after the nodes have been added, and
    * before the first event. If it is missing, all nodes start at once.

@@ -8,6 +8,7 @@ import type { DiskArray, Network, NodeHost, NodeId, NodeProgram } from '../../si
 import { fact } from '../../checker/index.ts';
 import { QUORUM_COMMITS } from '../model/property-names.ts';
 import { formatDuration } from '../spec/units.ts';
+import { MAX_HEALTHY_LOSS_PPM } from '../model/scenario.ts';
 
 /**
  * The polling interval for changes of processes, disks and clocks. Link changes are detected at
@@ -15,8 +16,6 @@ import { formatDuration } from '../spec/units.ts';
  */
 const POLL_INTERVAL_US = 5_000;
 const TOTAL_LOSS_PPM = 1_000_000;
-/** The highest loss rate at which a link still counts as healthy. */
-export const MAX_HEALTHY_LOSS_PPM = 100_000;
 
 /** The live parts of the simulation that the monitor inspects. */
 export interface QuorumContext {

@@ -1,44 +1,16 @@
-// Overview: This folder computes the metrics of a run after it has ended. run-metrics.ts merges the
-// protocol's own metrics with the store metrics: availability, staleness and latency, derived from
-// the client history alone. store-metric-table.ts defines those, and store-metrics.ts computes
-// them. server-metrics.ts adds the load on each server that has a capacity.
-
 import type { History } from '../../history/index.ts';
 import { isStore } from '../metrics/by-operation.ts';
-import { defineKeyAvailability, measureKeys } from '../metrics/key-metrics.ts';
-import { listServerMetrics, measureServers } from '../metrics/server-metrics.ts';
-import { STORE_METRICS } from '../metrics/store-metric-table.ts';
+import { measureKeys } from '../metrics/key-metrics.ts';
+import { measureServers } from '../metrics/server-metrics.ts';
 import { measureStore } from '../metrics/store-metrics.ts';
 import type { StoreRun } from '../metrics/store-run.ts';
-import type { Figure, FigureDefinition, ProtocolDefinition } from '../../protocols/index.ts';
+import type { Figure } from '../../protocols/index.ts';
 import { findPartitionPeriods, getFaultDefinition } from '../../sim/index.ts';
 import { CLIENT_CRASHED } from './client-driver.ts';
 import { listRecordingNodes, getClientName } from './client-names.ts';
 import type { World } from './world.ts';
-
-/**
- * Returns the definitions of all metrics that a run can have, the protocol's own first.
- * @param servers The servers whose load metrics to include.
- * @param keyNames The keys that the workload lists by name.
- */
-export function listMetricDefinitions(
-  protocol: ProtocolDefinition,
-  servers: readonly string[] = [],
-  keyNames: readonly string[] = [],
-): readonly FigureDefinition[] {
-  const store = appendMetrics(STORE_METRICS, keyNames.map(defineKeyAvailability));
-  const own = appendMetrics(protocol.figureTable ?? [], isStore(protocol) ? store : []);
-  return appendMetrics(own, listServerMetrics(servers));
-}
-
-export function listMetricNames(
-  protocol: ProtocolDefinition,
-  servers: readonly string[],
-  keyNames: readonly string[],
-): readonly string[] {
-  const names = listMetricDefinitions(protocol, servers, keyNames).map(({ name }) => name);
-  return [...new Set([...(protocol.figureNames ?? []), ...names])];
-}
+import { appendMetrics } from '../metrics/metric-definitions.ts';
+import type { PropertyResult, RunResult } from './run-result.ts';
 
 /** Returns the metrics of a run: the protocol's own, the store metrics, and the servers' load. */
 export function measureRun(world: World, history: History): readonly Figure[] {
@@ -46,7 +18,8 @@ export function measureRun(world: World, history: History): readonly Figure[] {
   const run = hasStore ? createStoreRun(world, history) : null;
   const keyNames = world.scenario.workload?.keyNames ?? [];
   const store = run === null ? [] : appendMetrics(measureStore(run), measureKeys(run, keyNames));
-  return appendMetrics(appendMetrics(world.figures(), store), measureServers(world));
+  const load = measureServers(world.simulation, world.servers, world.stations);
+  return appendMetrics(appendMetrics(world.figures(), store), load);
 }
 
 /**
@@ -69,13 +42,12 @@ export class MeasuredRun {
   }
 }
 
-/** Appends the common metrics whose names are still free, because the others are more precise. */
-function appendMetrics<T extends { readonly name: string }>(
-  specific: readonly T[],
-  common: readonly T[],
-): readonly T[] {
-  const names = new Set(specific.map(({ name }) => name));
-  return [...specific, ...common.filter(({ name }) => !names.has(name))];
+/** Returns a copy of the result with other properties. */
+export function withProperties(
+  result: RunResult,
+  properties: readonly PropertyResult[],
+): RunResult {
+  return Object.assign(new MeasuredRun(result.world, result.history), result, { properties });
 }
 
 /** Extracts the inputs of the store metrics from a run. */

@@ -2,10 +2,6 @@ import { AmbientAccessError, EndlessEventError, type Trace } from '../../sim/ind
 import { applyLimits } from '../checks/simulator-limits.ts';
 import { checkRun } from '../checks/check-run.ts';
 import { LivenessPhase } from '../checks/liveness.ts';
-import { observeForChecks } from '../services/resilience/observations.ts';
-import { awaitPorts } from '../services/checks/former-ports.ts';
-import { findEndOfFaults } from '../services/checks/hung-requests.ts';
-import { finishRun } from '../services/invariants/phase.ts';
 import { MeasuredRun } from '../run/run-metrics.ts';
 import type { RunResult } from '../run/run-result.ts';
 import type { RunOptions } from '../run/run-options.ts';
@@ -13,6 +9,7 @@ import type { Scenario } from '../model/scenario.ts';
 import { getBaseSeed } from '../model/run-name.ts';
 import { World } from '../run/world.ts';
 import { runPhase } from '../../util/index.ts';
+import { findServiceChecks, finishRun } from '../checks/service-checks.ts';
 
 /** One run of a scenario, which the caller advances in batches of events. */
 export class ActiveRun {
@@ -37,7 +34,7 @@ export class ActiveRun {
     });
     this.#world = world;
     world.simulation.watchdog = scenario.subject.watchdog?.() ?? null;
-    observeForChecks(world);
+    findServiceChecks(scenario)?.observe(world);
     options.prepare?.(world);
     this.#maxEvents = Math.min(scenario.maxEvents, options.untilEvent ?? Infinity);
     this.#liveness =
@@ -59,13 +56,8 @@ export class ActiveRun {
     for (const station of world.stations.values()) station.endMeasurement();
     world.heal();
     world.stopWorkload();
-    const { faults, simulation } = world;
-    if (this.#liveness !== null) this.#liveness.begin();
-    else if (findEndOfFaults(faults.reports(), simulation.elapsedUs) === null) finishRun(world);
-    else
-      awaitPorts(simulation, () => {
-        finishRun(world);
-      });
+    if (this.#liveness === null) finishRun(world);
+    else this.#liveness.begin();
   }
 
   get world(): World {

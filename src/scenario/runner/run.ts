@@ -1,29 +1,19 @@
-// Overview: This folder executes a compiled scenario. world.ts connects the nodes, network, disks
-// and faults on one discrete-event simulation, with the workload of clients.ts, the roles of
-// fault-targets.ts and the recovery of healing.ts. active-run.ts drives it through the fault,
-// liveness and idle phases. run.ts and simulate.ts are the public entry points.
+// Overview: This folder executes a compiled scenario. active-run.ts drives a world through the
+// fault, liveness and idle phases. run.ts has the entry points, and makes the further runs that
+// checks ask for, such as those of control-runs.ts.
 
-import { onNextMacrotask } from '../../sim/index.ts';
-import { createAutoSchedule } from '../services/auto/auto-schedule.ts';
-import { ControlRuns } from './control-runs.ts';
-import { recordCallSites } from '../services/resilience/observations.ts';
-import { ResilienceChecks } from '../services/resilience/verdicts.ts';
-import { FAULT_FREE, FaultFreeCheck } from '../services/resilience/fault-free-check.ts';
-import {
-  checkExitsAfterRestart,
-  listExitsAfterRestart,
-} from '../services/checks/restarted-workers.ts';
-import type { NodeExit } from '../services/activity/service-activity.ts';
+import { onNextMacrotask, CHECKPOINT_EVENTS } from '../../sim/index.ts';
 import { MeasuredRun } from '../run/run-metrics.ts';
 import type { RunResult } from '../run/run-result.ts';
 import { ActiveRun } from './active-run.ts';
 import type { Scenario } from '../model/scenario.ts';
-import { findPlannedRun } from '../services/systematic/find-run.ts';
-import { startExperiment } from '../services/experiments/run-experiment.ts';
 
 import type { World } from '../run/world.ts';
 import { toRunSubject } from '../model/subject.ts';
 import type { RunOptions } from '../run/run-options.ts';
+import { findServiceChecks } from '../checks/service-checks.ts';
+import { checkPlantedBugs } from './control-runs.ts';
+import type { FollowUpRun, FollowUps, NextStep } from '../run/follow-up.ts';
 
 /**
  * Runs a scenario once and checks its properties. The run has a fault phase, a heal and a liveness
@@ -35,7 +25,9 @@ import type { RunOptions } from '../run/run-options.ts';
  * const { outcome } = evaluate(runScenario(scenario, { seed: '1' }));
  */
 export function runScenario(scenario: Scenario, options: RunOptions): RunResult {
-  const steps = startExperiment(scenario, options) ?? runAtOnce(scenario, options);
+  const current = withCurrentSubject(scenario);
+  const steps =
+    findServiceChecks(current)?.startExperiment(current, options) ?? runAtOnce(current, options);
   let step = steps.next();
   while (step.done !== true) step = steps.next();
   return withEnumerableMetrics(step.value);
@@ -47,19 +39,15 @@ function runAtOnce(scenario: Scenario, options: RunOptions): Generator<NextStep,
   return checkFinishedRun(run.finish(), options);
 }
 
-function startRun(written: Scenario, options: RunOptions): ActiveRun {
-  // A program may have copied the scenario with another `protocol`.
-  const subject = toRunSubject(written.protocol);
-  const scenario = subject === written.subject ? written : { ...written, subject };
-  return new ActiveRun(scenario, withChosenFaults(scenario, options));
+/** A program may have copied the scenario with another `protocol`. */
+function withCurrentSubject(scenario: Scenario): Scenario {
+  const subject = toRunSubject(scenario.protocol);
+  return subject === scenario.subject ? scenario : { ...scenario, subject };
 }
 
-/** Adds the schedule of a planned run or of `auto`. Both need the baseline, which is a run itself. */
-function withChosenFaults(scenario: Scenario, options: RunOptions): RunOptions {
-  const planned = findPlannedRun(scenario, options);
-  if (planned !== null) return { ...options, ...planned };
-  if (scenario.nemesis?.isAuto !== true) return options;
-  return { ...options, schedule: options.schedule ?? createAutoSchedule(scenario, options.seed) };
+function startRun(scenario: Scenario, options: RunOptions): ActiveRun {
+  const chosen = findServiceChecks(scenario)?.chooseFaults(scenario, options) ?? options;
+  return new ActiveRun(scenario, chosen);
 }
 
 /** Makes `figures` an own enumerable property, so that spreading the result copies it. */
@@ -84,60 +72,36 @@ const METRICS_DESCRIPTOR: PropertyDescriptor = {
 
 /** The number of events in one step, which takes a fraction of a second. */
 const STEP_EVENTS = 20_000;
+/** The number of events after which a check may abandon its follow-up run. */
+const BATCH_EVENTS = 8 * CHECKPOINT_EVENTS;
 
-/** Runs the checks that continue the run, or that compare it with another one. */
+/** Completes the result with the checks that need further runs, and makes those runs. */
 function* checkFinishedRun(
   finished: RunResult,
   options: RunOptions,
 ): Generator<NextStep, RunResult> {
-  const judgesRestarts =
-    options.judgeRestarts !== false && finished.events < (options.untilEvent ?? Infinity);
-  const exits = judgesRestarts ? listExitsAfterRestart(finished) : [];
-  const { scenario } = finished;
-  const hasChecks = options.defersChecks !== true && scenario.checks !== undefined;
-  const baseline = hasChecks
-    ? new FaultFreeCheck(finished, scenario.subject, options.untilEvent)
-    : null;
-  const checks = hasChecks ? ResilienceChecks.run(finished, options.untilEvent) : null;
-  let result = finished;
-  if (exits.length > 0 || checks?.needsFaultFreeRun === true) {
-    const faultFree = yield* runToEnd(scenario, { seed: options.seed, schedule: [] });
-    result = checkRestarts(finished, exits, faultFree);
-    checks?.compareWith(faultFree);
-  }
-  if (checks?.needsCallSites === true) {
-    const again = { ...options, trace: 'off', prepare: recordCallSites } as const;
-    checks.attributeCalls(yield* runToEnd(scenario, withChosenFaults(scenario, again)));
-  }
-  result = checks?.addTo(result) ?? result;
-  if (baseline !== null) {
-    for (let seed = baseline.nextSeed; seed !== null; seed = baseline.nextSeed)
-      baseline.add(seed, yield* runToEnd(scenario, { seed, ...FAULT_FREE }));
-    result = baseline.addTo(result);
-  }
-  const controlRuns = new ControlRuns(result, options, finished.hash);
-  while (!controlRuns.advance()) yield 'events';
-  return controlRuns.getResult();
+  const checks = followUp(finished, options);
+  let step = checks.next();
+  while (step.done !== true) step = checks.next(yield* runFollowUp(finished.scenario, step.value));
+  return step.value;
 }
 
-function* runToEnd(scenario: Scenario, options: RunOptions): Generator<NextStep, World> {
-  const run = new ActiveRun(scenario, options);
-  for (let events = STEP_EVENTS; !run.advance(events); events += STEP_EVENTS) yield 'events';
+function* followUp(finished: RunResult, options: RunOptions): FollowUps {
+  const services = findServiceChecks(finished.scenario);
+  const result = services === undefined ? finished : yield* services.followUp(finished, options);
+  return yield* checkPlantedBugs(result, options, finished.hash);
+}
+
+function* runFollowUp(
+  original: Scenario,
+  { scenario = original, options, isDecided }: FollowUpRun,
+): Generator<NextStep, World> {
+  const run = startRun(scenario, options);
+  const batch = isDecided === undefined ? STEP_EVENTS : BATCH_EVENTS;
+  for (let events = batch; !run.advance(events) && isDecided?.(run.world) !== true; events += batch)
+    yield 'events';
   return run.world;
 }
-
-/** Decides `service-recovers` for the services that exited after a restart. */
-function checkRestarts(result: RunResult, exits: readonly NodeExit[], faultFree: World): RunResult {
-  const violation = checkExitsAfterRestart(exits, faultFree);
-  if (violation === null) return result;
-  const properties = result.properties.map((old) =>
-    old.name === violation.name ? violation : old,
-  );
-  return Object.assign(new MeasuredRun(result.world, result.history), result, { properties });
-}
-
-/** The next step of a run: more events, or the final checks, which can block for a long time. */
-export type NextStep = 'events' | 'verdicts';
 
 /** Runs work that may block the thread for a long time. Returns null if the work was aborted. */
 export type BlockingRunner = <T>(work: () => T) => { readonly value: T } | null;
@@ -153,9 +117,10 @@ export function* runInSteps(
   scenario: Scenario,
   options: RunOptions,
 ): Generator<NextStep, RunResult> {
-  const experiment = startExperiment(scenario, options);
+  const current = withCurrentSubject(scenario);
+  const experiment = findServiceChecks(current)?.startExperiment(current, options) ?? null;
   if (experiment !== null) return yield* experiment;
-  const run = startRun(scenario, options);
+  const run = startRun(current, options);
   for (let events = STEP_EVENTS; !run.advance(events); events += STEP_EVENTS) yield 'events';
   yield 'verdicts';
   const result = run.finish();

@@ -5,6 +5,12 @@ import type { NodeSource, NodeSources } from '../model/node-source.ts';
 import type { Invariants } from './invariant-options.ts';
 import type { Service } from '../../project/index.ts';
 
+export const MAX_CLIENTS = 512;
+
+export const VOLUME_SOURCE =
+  "expected a volume's name such as uploads, or a path such as ./config, optionally with :ro";
+export const VOLUME_PATTERN = /^(?:([\w][\w.-]*)|([./].*?))(:ro)?$/s;
+
 /** The argument of a `client` function, for sending requests and recording their results. */
 export interface ServiceClient extends Queries {
   /** The index of this client, starting at 0. */

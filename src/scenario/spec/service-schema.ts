@@ -8,12 +8,11 @@ import {
   type ServerOption,
 } from '../../services/servers/index.ts';
 import { composeSchema, MAX_SERVERS } from '../../project/index.ts';
-import { MAX_CLIENTS } from '../define/check-services.ts';
-import { VOLUME_PATTERN, VOLUME_SOURCE } from '../define/volumes.ts';
 import { lifecycleShape } from './lifecycle-schema.ts';
 import { scenarioSchema } from './schema.ts';
 import { count, nodeName } from './schema-values.ts';
 import { specSchema } from './spec-schema.ts';
+import { VOLUME_PATTERN, VOLUME_SOURCE, MAX_CLIENTS } from './service-options.ts';
 
 const FRACTION = 'expected a fraction from 0 to 1, such as 0.1';
 const share = z.number(FRACTION).min(0, FRACTION).max(1, FRACTION);

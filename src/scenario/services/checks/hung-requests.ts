@@ -12,9 +12,7 @@ import {
 import type { World } from '../../run/world.ts';
 import { formatDuration } from '../../spec/units.ts';
 import { ServiceActivity } from '../activity/service-activity.ts';
-import { PROPERTY_ALIASES } from '../../../util/index.ts';
-
-export const NO_HUNG_REQUESTS = PROPERTY_ALIASES['no-hung-requests'];
+import { NO_HUNG_REQUESTS } from '../../model/property-names.ts';
 
 const REQUEST = /^([A-Z]+ \S+) HTTP\/1\.[01]\r\n/;
 /** It exceeds the usual long polls and timeouts, but not the 5 minutes after which `fetch` gives up. */

@@ -6,6 +6,8 @@ import { SERVICE_RECOVERS } from './service-monitor.ts';
 import type { World } from '../../run/world.ts';
 import { formatDuration } from '../../spec/units.ts';
 import { quoteLogLine } from '../activity/service-notes.ts';
+import type { FollowUps } from '../../run/follow-up.ts';
+import { withProperties } from '../../run/run-metrics.ts';
 
 // A worker has no port that shows whether it recovered. If it exits after a restart, it has either
 // failed to recover or it is a script that has finished. Only a run without faults can tell which.
@@ -28,11 +30,22 @@ export function listExitsAfterRestart({ world, properties, failures }: RunResult
   );
 }
 
-/**
- * Returns a violation of `service-recovers` if one of these services survives the run without
- * faults.
- */
-export function checkExitsAfterRestart(
+/** Fails `service-recovers` if one of these services survives the run without faults. */
+export function* checkExitsAfterRestart(
+  result: RunResult,
+  exits: readonly NodeExit[],
+  runWithoutFaults: () => FollowUps<World | null>,
+): FollowUps {
+  const faultFree = exits.length === 0 ? null : yield* runWithoutFaults();
+  const violation = faultFree && findViolation(exits, faultFree);
+  if (violation === null) return result;
+  return withProperties(
+    result,
+    result.properties.map((old) => (old.name === violation.name ? violation : old)),
+  );
+}
+
+function findViolation(
   exits: readonly NodeExit[],
   { simulation, scenario }: World,
 ): PropertyResult | null {

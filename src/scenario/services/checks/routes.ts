@@ -14,6 +14,7 @@ import { expectsFailureOf } from './expected-failures.ts';
 import { adviseOnFailedRequests } from './request-advice.ts';
 import { mergeRoutes, NO_RESPONSE, PENDING, type RouteCount } from './route-counts.ts';
 import { ServiceActivity, type Request, type Traffic } from '../activity/service-activity.ts';
+import { canFaultsExplain } from '../../checks/history-checks.ts';
 
 const NOT_FOUND = [404, 410];
 /** Captures the first field that a GraphQL operation selects, after its alias. */
@@ -60,15 +61,6 @@ export function countRoutes(world: World): RouteCount[] {
 export function isExpectedToFail({ setup }: ServiceActivity, request: Request): boolean {
   const { method, path } = request;
   return expectsFailureOf(setup, method, stripQuery(path), findField(request));
-}
-
-/**
- * Whether the scenario's own faults can account for this many writes of unknown outcome. A scenario
- * that kills a service during its only write, and then reads, tests exactly that outcome.
- */
-export function canFaultsExplain({ scenario, faults, drivers }: World, writes: number): boolean {
-  if (scenario.nemesis !== null) return false;
-  return writes <= faults.reports().filter(({ effect }) => effect > 0).length * drivers.length;
 }
 
 /** "Not found" is a result, not a failure, after a deletion or if the client records it as one. */

@@ -4,7 +4,7 @@ import type { CheckResult } from '../../checks/check-result.ts';
 import { adviseOnDeclaring } from './expected-failures.ts';
 import { adviseOnFailedRequests } from './request-advice.ts';
 import { describeFailingRoutes, listFailingRoutes } from './route-counts.ts';
-import { canFaultsExplain, countRoutes, isExpectedToFail } from './routes.ts';
+import { countRoutes, isExpectedToFail } from './routes.ts';
 import {
   isPreparation,
   isRead,
@@ -21,6 +21,7 @@ import {
 import { quoteLogLine } from '../activity/service-notes.ts';
 import { countRequests, formatRequestCounts } from './service-summary.ts';
 import type { World } from '../../run/world.ts';
+import { canFaultsExplain } from '../../checks/history-checks.ts';
 
 /** One thing that a run of services has to achieve before its pass means anything. */
 export interface CoverageCheck {

@@ -12,7 +12,6 @@ import type {
 } from '../../../protocols/index.ts';
 import {
   matchesNodeName,
-  type MachineFiles,
   type NodeEnv,
   type NodeId,
   type Simulation,
@@ -23,15 +22,16 @@ import type { SideEffect } from '../../../services/servers/index.ts';
 import { findDuplicateEffect } from './duplicate-effects.ts';
 import { describeFailedRestarts } from './failed-restarts.ts';
 import { listClosedPorts, rememberPorts } from './former-ports.ts';
-import { findEndOfFaults, HungRequests, NO_HUNG_REQUESTS } from './hung-requests.ts';
+import { findEndOfFaults, HungRequests } from './hung-requests.ts';
 import { Restarter } from '../lifecycle/restarter.ts';
 import { findFinalExit, ServiceActivity } from '../activity/service-activity.ts';
 import { quoteLogLine } from '../activity/service-notes.ts';
 import { formatDuration } from '../../spec/units.ts';
 import { PROPERTY_ALIASES } from '../../../util/index.ts';
+import { NO_HUNG_REQUESTS, NO_DUPLICATE_SIDE_EFFECTS } from '../../model/property-names.ts';
+import type { Kernel } from '../lifecycle/service-runtime.ts';
 
 export const SERVICE_RECOVERS = PROPERTY_ALIASES['service-recovers'];
-export const NO_DUPLICATE_SIDE_EFFECTS = PROPERTY_ALIASES['no-duplicate-side-effects'];
 
 const invariant = (name: string, statement: string): InvariantDefinition => ({
   name,
@@ -68,12 +68,6 @@ export interface MonitoredNodes {
   readonly clients: readonly string[];
   /** Returns the side effects of each mock so far, by its name. */
   readonly done: ReadonlyMap<string, () => readonly SideEffect[]>;
-}
-
-/** The simulated TCP stack and file system of one machine. */
-export interface Kernel {
-  readonly tcp: TcpMachine;
-  readonly files: MachineFiles;
 }
 
 /** Checks {@link SERVICE_INVARIANTS} in one run. They apply to any service, whatever it does. */

@@ -1,9 +1,10 @@
 import type { NodeActivity } from '../../../services/runtime/index.ts';
 import type { Simulation } from '../../../sim/index.ts';
-import { HungRequests } from '../checks/hung-requests.ts';
+import { HungRequests, findEndOfFaults } from '../checks/hung-requests.ts';
 import { findFinalExit, ServiceActivity } from '../activity/service-activity.ts';
 import type { World } from '../../run/world.ts';
 import { findInvariantRun } from './run-state.ts';
+import { awaitPorts } from '../checks/former-ports.ts';
 
 const CLIENT_POLL_US = 100_000;
 /** How long a client may wait for the response to its last request. */
@@ -11,7 +12,21 @@ const MAX_CLIENT_WAIT_US = 10_000_000;
 const CHECKER_POLL_US = 30_000_000;
 
 /** Ends the run, after waiting for slow requests and checking the invariants. */
-export function finishRun(world: World): void {
+export function finishServices(world: World): void {
+  const { scenario, faults, simulation } = world;
+  // A liveness phase has already waited for the ports.
+  if (
+    scenario.livenessUs !== null ||
+    findEndOfFaults(faults.reports(), simulation.elapsedUs) === null
+  )
+    awaitRequests(world);
+  else
+    awaitPorts(simulation, () => {
+      awaitRequests(world);
+    });
+}
+
+function awaitRequests(world: World): void {
   const hungRequests = HungRequests.find(world.simulation);
   if (hungRequests === undefined) checkInvariants(world);
   else

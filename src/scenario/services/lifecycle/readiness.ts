@@ -1,9 +1,9 @@
 import type { NodeActivity } from '../../../services/runtime/index.ts';
-import type { Kernel } from '../checks/service-monitor.ts';
 import { parseDurationUs } from '../../spec/units.ts';
 import { HttpProbe } from './http-probe.ts';
 import type { ReadyCheck } from '../../../project/index.ts';
 import type { PlannedService } from './plan.ts';
+import type { Kernel } from './service-runtime.ts';
 
 /** A shorter pause between two I/O operations is a round trip, not idle time. */
 const MIN_PAUSE_US = 50_000;

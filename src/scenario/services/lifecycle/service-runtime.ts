@@ -2,8 +2,7 @@
 // starts the imports, and `waitForServices` awaits them, so that a run itself can be synchronous.
 
 import type { ProgramSource } from '../../../services/runtime/index.ts';
-import type { NodeEnv, Watchdog } from '../../../sim/index.ts';
-import type { Kernel } from '../checks/service-monitor.ts';
+import type { NodeEnv, Watchdog, MachineFiles, TcpMachine } from '../../../sim/index.ts';
 import { UnsupportedFeatureError } from '../../run/unsupported-feature-error.ts';
 
 /** The loads that this thread has started. */
@@ -48,22 +47,6 @@ export class OnDemand<Value> {
 export const runtime: OnDemand<typeof import('../../../services/runtime/processes.ts')> =
   new OnDemand(() => import('../../../services/runtime/processes.ts').catch(rejectRuntime));
 
-/** Runs the user's invariants on the node of a client. */
-export const checker: OnDemand<typeof import('../invariants/checker.ts')> = new OnDemand(() =>
-  import('../invariants/checker.ts').catch(rejectRuntime),
-);
-
-/** Reads and changes the data in the databases of a run. */
-export const stores: OnDemand<typeof import('../experiments/stores/stores.ts')> = new OnDemand(() =>
-  import('../experiments/stores/stores.ts').catch(rejectRuntime),
-);
-
-export function loadRuntime(): void {
-  runtime.startLoading();
-  checker.startLoading();
-  stores.startLoading();
-}
-
 /** Await this before running a simulation with services. */
 export async function waitForServices(): Promise<void> {
   await Promise.all(loads);
@@ -78,6 +61,12 @@ export function createServiceWatchdog(programs: readonly ProgramSource[]): Watch
   return runtime.ifLoaded?.createServiceWatchdog() ?? null;
 }
 
+/** The simulated TCP stack and file system of one machine. */
+export interface Kernel {
+  readonly tcp: TcpMachine;
+  readonly files: MachineFiles;
+}
+
 /** Returns the TCP stack and file system of a node, for the service monitor. */
 export function getKernel(env: NodeEnv): Kernel {
   const { tcp, files } = runtime.loaded.getMachines(env);
@@ -88,7 +77,7 @@ export function getKernel(env: NodeEnv): Kernel {
  * The service runtime reads the Node.js standard library while it loads, so a new release or a flag
  * can break it.
  */
-function rejectRuntime(error: unknown): never {
+export function rejectRuntime(error: unknown): never {
   const feature = `Node.js ${process.version}`;
   const message =
     `splitbrain cannot run services on ${feature}: its runtime failed to load (${String(error)}). ` +

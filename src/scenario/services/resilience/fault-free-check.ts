@@ -7,7 +7,6 @@ import { shorten } from '../../../services/wire/index.ts';
 import { CallLog, type Call } from '../../../sim/index.ts';
 import { groupBy, toError } from '../../../util/index.ts';
 import { STABLE_UPTIME_US, MIN_LOOP_FAILURES } from '../lifecycle/restarter.ts';
-import { MeasuredRun } from '../../run/run-metrics.ts';
 import type { RunResult } from '../../run/run-result.ts';
 import type { RunOptions } from '../../run/run-options.ts';
 import type { World } from '../../run/world.ts';
@@ -22,6 +21,8 @@ import { adviseOnDeclaring, expectsFailureOf } from '../checks/expected-failures
 import { ServiceActivity } from '../activity/service-activity.ts';
 import { findFirstFaultUs } from '../checks/service-coverage.ts';
 import { quoteCause } from '../activity/service-notes.ts';
+import type { FollowUps } from '../../run/follow-up.ts';
+import { withProperties } from '../../run/run-metrics.ts';
 
 const GRPC_SERVER_ERROR = /^(?:UNKNOWN|UNIMPLEMENTED|INTERNAL|UNAVAILABLE|DATA_LOSS)\b/;
 /** The statuses of a service or its gateway while the service starts. */
@@ -41,7 +42,7 @@ interface Problem {
 }
 
 /** The options of a run in which neither faults nor the random failures of mocks occur. */
-export const FAULT_FREE: Pick<RunOptions, 'schedule' | 'prepare'> = {
+const FAULT_FREE: Pick<RunOptions, 'schedule' | 'prepare'> = {
   schedule: [],
   prepare: ({ simulation }) => {
     simulation.hasReliableMocks = true;
@@ -91,21 +92,18 @@ export class FaultFreeCheck {
     if (first !== undefined) knownProblems.set(owner, this.#known);
   }
 
-  /** The seed to run with {@link FAULT_FREE} and pass to {@link add}, or null if none is needed. */
-  get nextSeed(): string | null {
-    const seed = this.#findOpenSeed();
-    return seed === undefined || this.#known.has(this.#keyPrefix + seed) ? null : seed;
-  }
-
-  /** @param faultFree Undefined if the run could not be made. */
-  add(seed: string, faultFree: World | undefined): void {
-    const isValid = faultFree?.simulation.limits.rejectedAt === null;
-    this.#known.set(this.#keyPrefix + seed, isValid ? listProblems(faultFree) : []);
-  }
-
   /** Returns the run's result with the check as a further property. */
-  addTo(result: RunResult): RunResult {
+  *followUp(result: RunResult): FollowUps {
     if (!this.#isEnabled) return result;
+    for (const seed of this.#seeds) {
+      const key = this.#keyPrefix + seed;
+      if (!this.#known.has(key)) {
+        const faultFree = yield { options: { seed, ...FAULT_FREE } };
+        const isValid = faultFree?.simulation.limits.rejectedAt === null;
+        this.#known.set(key, isValid ? listProblems(faultFree) : []);
+      }
+      if (this.#known.get(key)!.length > 0) break;
+    }
     const declared = result.scenario.declared[WORKS_WITHOUT_FAULTS];
     const checked = requireChecked(this.#decide(), declared !== undefined);
     const property = createProperty(
@@ -113,8 +111,7 @@ export class FaultFreeCheck {
       { procedure: 'run without faults', ...checked },
       declared,
     );
-    const properties = [...result.properties, property];
-    return Object.assign(new MeasuredRun(result.world, result.history), result, { properties });
+    return withProperties(result, [...result.properties, property]);
   }
 
   /** Returns the first seed that is not known to be free of problems. */

@@ -10,7 +10,7 @@ import { CheckPhase, PhaseAborted } from './check-phase.ts';
 import type { CheckOutcome, Comparison, Finding } from './finding.ts';
 import { checkShutdowns } from './graceful-shutdown.ts';
 import { findLeakedTransactions, mayHaveLeakedTransaction } from './leaked-transactions.ts';
-import { findObservations } from './observations.ts';
+import { findObservations, recordCallSites } from './observations.ts';
 import {
   GRACEFUL_SHUTDOWN,
   NO_RESOURCE_LEAKS,
@@ -22,6 +22,8 @@ import {
 import { checkRequests } from './requests-recover.ts';
 import { checkLeaks } from './resource-leaks.ts';
 import { checkWorkers } from './workers-recover.ts';
+import type { FollowUps } from '../../run/follow-up.ts';
+import type { RunOptions } from '../../run/run-options.ts';
 
 type Check = (phase: CheckPhase, earlier: CheckOutcome) => CheckOutcome;
 
@@ -50,8 +52,7 @@ export class ResilienceChecks {
   readonly #keyPrefix: string;
   /** The length of the run without the checks. */
   readonly #events: number;
-  /** Whether {@link attributeCalls} has to be called before {@link addTo}. */
-  readonly needsCallSites: boolean;
+  readonly #needsCallSites: boolean;
 
   /** Returns null if the run has no checks. */
   static run(result: RunResult, untilEvent: number = Infinity): ResilienceChecks | null {
@@ -78,7 +79,7 @@ export class ResilienceChecks {
     const obstacle = findObstacle(result, untilEvent);
     const phase = ServiceActivity.find(world.simulation) && createPhase(world, untilEvent);
     this.#events = result.events;
-    this.needsCallSites =
+    this.#needsCallSites =
       phase !== null &&
       obstacle === null &&
       scenario.checks!.includes(NO_RESOURCE_LEAKS) &&
@@ -97,13 +98,26 @@ export class ResilienceChecks {
     });
   }
 
-  /** Whether {@link compareWith} has to be called before {@link addTo}. */
-  get needsFaultFreeRun(): boolean {
-    return this.#listUnmeasured().length > 0;
+  /** Returns the run's result with the checks as further properties. */
+  *followUp(
+    result: RunResult,
+    options: RunOptions,
+    runWithoutFaults: () => FollowUps<World | null>,
+  ): FollowUps {
+    if (this.#listUnmeasured().length > 0) {
+      const faultFree = yield* runWithoutFaults();
+      if (faultFree === null) return result;
+      this.#compareWith(faultFree);
+    }
+    if (this.#needsCallSites) {
+      const repeated = yield { options: { ...options, trace: 'off', prepare: recordCallSites } };
+      if (repeated !== null) this.#attributeCalls(repeated);
+    }
+    return this.#addTo(result);
   }
 
   /** @param faultFree The same scenario and seed without faults, at the end of its run. */
-  compareWith(faultFree: World): void {
+  #compareWith(faultFree: World): void {
     const phase = createPhase(faultFree, Infinity);
     whileNotAborted(() => {
       phase.awaitResponses();
@@ -115,15 +129,14 @@ export class ResilienceChecks {
   }
 
   /** @param repeated The same run with {@link recordCallSites}, at its end. */
-  attributeCalls({ simulation }: World): void {
+  #attributeCalls({ simulation }: World): void {
     // The findings of a run that went differently would not be about this one.
     const leaks =
       simulation.trace.events === this.#events ? findLeakedTransactions(simulation) : [];
     if (leaks.length > 0) this.#outcomes.set(NO_RESOURCE_LEAKS, leaks);
   }
 
-  /** Returns the run's result with the checks as further properties. */
-  addTo(finished: RunResult): RunResult {
+  #addTo(finished: RunResult): RunResult {
     const result = { ...finished, ...this.#before };
     // A measured run computes its metrics itself.
     Reflect.deleteProperty(result, 'figures');

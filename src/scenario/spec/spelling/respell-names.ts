@@ -1,11 +1,11 @@
 import type { ProtocolDefinition } from '../../../protocols/index.ts';
 import { displayName, type Path } from '../../../util/index.ts';
 import { DECLARABLE_PROPERTIES } from '../../model/property-names.ts';
-import { listMetricNames } from '../../run/run-metrics.ts';
 import type { Problems } from '../problems.ts';
 import type { Draft } from './draft.ts';
 import { listFaultPaths } from './respell-faults.ts';
 import { ADVICE, findAdvice, findStandardWord, SYNONYMS } from './synonyms.ts';
+import { listMetricNames } from '../../metrics/metric-definitions.ts';
 
 const ACCOUNTS = 4;
 

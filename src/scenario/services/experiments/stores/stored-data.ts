@@ -6,23 +6,28 @@ import { RunDatabases, type CommitListener } from '../../../../services/runtime/
 import type { World } from '../../../run/world.ts';
 
 import type { Row, StoredData } from './table.ts';
+import { OnDemand, rejectRuntime, runtime } from '../../lifecycle/service-runtime.ts';
 
 export type { Row, StoredData } from './table.ts';
 
+export const stores: OnDemand<typeof import('./stores.ts')> = new OnDemand(() =>
+  import('./stores.ts').catch(rejectRuntime),
+);
+
 /** Leaves out migration tables, and whatever is locked or on a node that is down. */
-export function readStoredData({ simulation, scenario }: World): StoredData {
-  return scenario.subject.storedData!.read(simulation);
+export function readStoredData({ simulation }: World): StoredData {
+  return stores.loaded.readData(simulation, runtime.loaded.openSqliteFile);
 }
 
 /** Sets a numeric field of a row that {@link readStoredData} returned. Returns false if it cannot. */
 export function writeStoredNumber(
-  { simulation, scenario }: World,
+  { simulation }: World,
   place: string,
   row: Row,
   field: string,
   value: number,
 ): boolean {
-  return scenario.subject.storedData!.write(simulation, {
+  return stores.loaded.writeNumber(simulation, runtime.loaded.openSqliteFile, {
     place,
     row,
     field,

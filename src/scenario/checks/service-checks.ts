@@ -1,0 +1,61 @@
+import type { RunNote, Simulation } from '../../sim/index.ts';
+import type { Scenario } from '../model/scenario.ts';
+import type { ServicesSubject } from '../model/subject.ts';
+import type { FollowUps, NextStep } from '../run/follow-up.ts';
+import type { RunOptions } from '../run/run-options.ts';
+import type { RunResult } from '../run/run-result.ts';
+import type { World } from '../run/world.ts';
+import type { CheckResult, Findings } from './check-result.ts';
+
+/**
+ * The only way in which a run reaches `scenario/services`. The members are in the order of their
+ * first call.
+ * @internal
+ */
+export interface ServiceChecks {
+  /** Returns the steps of the experiment that replaces the run, or null for an ordinary run. */
+  startExperiment(scenario: Scenario, options: RunOptions): Generator<NextStep, RunResult> | null;
+  /** Adds the schedule of a planned run or of `auto`. */
+  chooseFaults(scenario: Scenario, options: RunOptions): RunOptions;
+  /** Starts recording, before the first event. It never changes the run. */
+  observe(world: World): void;
+  /**
+   * Calls `then` once the restarted services listen again, or have had the time to.
+   * @param awaitRestarts Waits for the processes that crash in the meantime.
+   */
+  awaitPorts(
+    simulation: Simulation,
+    then: () => void,
+    awaitRestarts: (next: () => void) => void,
+  ): void;
+  /** Stops the run, after waiting for slow requests and running the user's invariants. */
+  finish(world: World): void;
+  /** Whether {@link finish} is in progress. */
+  isFinishing(world: World): boolean;
+  /** Whether the run has an invariant that can fail it, which makes a model optional. */
+  hasInvariants(simulation: Simulation): boolean;
+  checkInvariants(world: World): Findings;
+  /** Decides whether the run tested the services. Returns null if it has none. */
+  checkCoverage(world: World): CheckResult | null;
+  /** @param reports The messages of the run's properties, which the notes do not repeat. */
+  listNotes(world: World, reports: readonly string[]): RunNote[];
+  /** Adds the verdicts of the checks that continue the run, or that compare it with others. */
+  followUp(finished: RunResult, options: RunOptions): FollowUps;
+}
+
+/** `model` cannot declare this member, because its type refers to the world of a run. @internal */
+export interface CheckedSubject<Monitor = unknown> extends ServicesSubject<Monitor> {
+  readonly serviceChecks: ServiceChecks;
+}
+
+/** Returns undefined for a protocol. */
+export function findServiceChecks({ subject }: Scenario): ServiceChecks | undefined {
+  return (subject as Partial<CheckedSubject>).serviceChecks;
+}
+
+/** Stops the run: a protocol at once, and services after their final checks. */
+export function finishRun(world: World): void {
+  const services = findServiceChecks(world.scenario);
+  if (services === undefined) world.simulation.stop();
+  else services.finish(world);
+}
