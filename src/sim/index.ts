@@ -19,7 +19,8 @@ export {
   type Intake,
 } from './calls/call-meaning.ts';
 export { matchesCall } from './calls/call-pattern.ts';
-export type { Call, CallOrigin, CallStage, Point } from './calls/call.ts';
+export type { Call, CallOrigin, CallStage, Point, ResponseFacts } from './calls/call.ts';
+export type { Exchange, HttpCall, HttpMessage } from './calls/exchange.ts';
 export { describeLoneRequest } from './calls/lone-request.ts';
 export type { Capacity, ServiceTime } from './capacity/capacity.ts';
 export {

@@ -54,7 +54,9 @@ export class LiveSession implements Session {
       .slice(firstCall)
       .filter(({ from }) => this.#activity.services.has(from));
     const refused = calls.flatMap(({ response: one }) => (one?.isError === true ? [one.text] : []));
-    const exchange = [...this.#activity.clients.values()][0]!.connections.at(-1)?.exchanges.at(-1);
+    const exchange = [...this.#activity.clients.values()][0]!.connections
+      .at(-1)
+      ?.calls.at(-1)?.http;
     const evidence: Outcome = {
       ...NO_OUTCOME,
       ...observations,

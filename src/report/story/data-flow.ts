@@ -1,7 +1,6 @@
 // How calls depend on each other through rows and keys. It uses only what the decoders state.
 
 import { getServerName } from '../../scenario/index.ts';
-import { hasChangedNothing } from '../../services/wire/index.ts';
 import { isWriteAccess, type Call, type DataAccess } from '../../sim/index.ts';
 import { groupBy } from '../../util/index.ts';
 import { containsValue, getRequestText, getResponseText } from './clues.ts';
@@ -14,7 +13,7 @@ export function changesData({ data }: Call): boolean {
 
 /** Returns the event in which the receiver carried out a call, or Infinity if it did not. */
 export function getExecutionEvent(call: Call): number {
-  if (call.response?.isError === true || hasChangedNothing(call)) return Infinity;
+  if (call.response?.isError === true || call.response?.changedRows === 0) return Infinity;
   return (call.answered ?? call.read)?.event ?? Infinity;
 }
 

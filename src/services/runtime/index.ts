@@ -13,6 +13,7 @@ export {
   getActivity,
   resetActivity,
   type NodeActivity,
+  type OutboundConnection,
   type ProcessExitRecord,
   type StopRequest,
 } from './node-activity.ts';

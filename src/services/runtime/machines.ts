@@ -81,8 +81,8 @@ export function getMachines(env: NodeEnv): Machines {
   };
   created.files.volumes.restore(initialVolumes.get(simulation));
   machines.set(simulation, created);
-  // The rows of a full trace show the calls that their segments carry.
-  if (simulation.trace.level === 'full') CallLog.of(simulation);
+  // The checks, the summaries and the rows of a full trace all read this one record of requests.
+  CallLog.of(simulation);
   simulation.createCallDecoder = (sink, isMidStream) => new ConnectionDecoder(sink, isMidStream);
   const realm = created.pool?.realm ?? new SharedRealm();
   simulation.realm = combineRealms(

@@ -2,18 +2,14 @@ import { stripVTControlCharacters } from 'node:util';
 
 import type { PendingTimer } from '../../node-internals/index.ts';
 import {
+  CallLog,
   LIBUV_PROBES,
+  type Call,
   type ConnectionObserver,
   type TcpEnd,
   type TcpMachine,
 } from '../../sim/index.ts';
-import {
-  ConnectionReader,
-  createMessage,
-  maskIdentifiers,
-  MAX_JSON_BYTES,
-  type Exchange,
-} from '../wire/index.ts';
+import { getRoute } from '../wire/index.ts';
 
 /** Time for which a client waits on a dead connection before its first TCP keep-alive probe. */
 const PROBE_DELAY_US = 1_000_000;
@@ -49,36 +45,38 @@ export interface StopRequest {
   readonly hasHandler: boolean;
 }
 
-/** A connection that a process opened, or tried to open. */
+/** A request of the built-in client that failed before it had a connection. */
+export interface UnsentRequest {
+  readonly peer: number;
+  readonly method: string;
+  readonly path: string;
+  readonly event: number;
+}
+
+/** The state of a connection that a process opened, or tried to open. Its calls are in the call log. */
 export class OutboundConnection implements ConnectionObserver {
   readonly end: TcpEnd;
-  readonly exchanges: Exchange[] = [];
   isOpen = false;
   /** The true time at which the process last sent data, or else began to connect. */
   sentUs: number;
+  /** The true time at which the process learned that the peer closed the connection, or that it broke. */
+  endedUs: number | null = null;
+  /** The event in which the client gave up. A response that arrives later is not a success. */
+  abandonedEvent = Infinity;
+  #hasSent = false;
   #hasReply = false;
-  /** The peer has closed the connection, or it broke, while the process was using it. */
-  hasEnded = false;
-  #reader: ConnectionReader | null;
   readonly #isClient: boolean;
   readonly #machine: TcpMachine;
 
-  constructor(
-    machine: TcpMachine,
-    end: TcpEnd,
-    isClient: boolean,
-    readsRequests: boolean,
-    onExchange: (exchange: Exchange) => void,
-  ) {
+  constructor(machine: TcpMachine, end: TcpEnd, isClient: boolean) {
     this.end = end;
     this.#machine = machine;
     this.sentUs = machine.nowUs;
     this.#isClient = isClient;
-    const onRequest = (exchange: Exchange): void => {
-      this.exchanges.push(exchange);
-      onExchange(exchange);
-    };
-    this.#reader = readsRequests ? new ConnectionReader(onRequest) : null;
+  }
+
+  get calls(): readonly Call[] {
+    return CallLog.of(this.#machine.host.simulation).listCalls(this.end.route.connection);
   }
 
   /** Whether the peer has sent data since the process last did. */
@@ -88,12 +86,13 @@ export class OutboundConnection implements ConnectionObserver {
 
   /** Whether an HTTP response is outstanding. */
   get isWaiting(): boolean {
-    return this.#reader?.isWaiting ?? false;
+    return this.#findOutstanding() !== undefined;
   }
 
   /** Whether it has carried data in a protocol other than HTTP. */
   get isOtherProtocol(): boolean {
-    return this.#reader?.isOtherProtocol ?? false;
+    const [first] = this.calls;
+    return first === undefined ? this.#hasReply && !this.#hasSent : first.http === null;
   }
 
   /** Describes what is outstanding, without the identifiers that would differ between runs. */
@@ -103,18 +102,20 @@ export class OutboundConnection implements ConnectionObserver {
     if (!this.isOpen) return `a connection to ${name}:${route.toPort}`;
     if (this.isOtherProtocol)
       return this.#hasReply ? null : `a response from ${name}:${route.toPort}`;
-    const exchange = this.exchanges.findLast(({ status }) => status === null);
-    const { method, path } = exchange ?? this.exchanges.at(-1) ?? {};
-    if (!this.isWaiting || path === undefined) return null;
-    const type = this.exchanges.at(-1)?.response?.headers['content-type'] ?? '';
+    const call = this.#findOutstanding();
+    if (call === undefined) return null;
+    const type = call.http!.response?.headers['content-type'] ?? '';
     const rest = type.startsWith('text/event-stream') ? 'event stream' : 'response to';
-    const part = exchange === undefined ? `the end of the ${rest}` : 'the response to';
-    return `${part} ${method!} ${maskIdentifiers(path.split('?', 1)[0]!)} from ${name}`;
+    const part = call.returned === null ? 'the response to' : `the end of the ${rest}`;
+    return `${part} ${getRoute(call)} from ${name}`;
   }
 
-  /** The client has given up: a response that arrives later is not a success. */
+  #findOutstanding(): Call | undefined {
+    return this.abandonedEvent === Infinity ? this.calls.findLast(isOutstanding) : undefined;
+  }
+
   abandon(): void {
-    this.#reader = null;
+    this.abandonedEvent = this.#machine.host.simulation.trace.events;
   }
 
   connected(isOpen: boolean): void {
@@ -122,18 +123,17 @@ export class OutboundConnection implements ConnectionObserver {
   }
 
   ended(): void {
-    this.hasEnded = true;
+    this.endedUs ??= this.#machine.nowUs;
   }
 
-  sent(bytes: Uint8Array): void {
+  sent(): void {
     this.sentUs = this.#machine.nowUs;
     this.#hasReply = false;
-    this.#reader?.sent(bytes);
+    this.#hasSent = true;
   }
 
-  received(bytes: Uint8Array): void {
+  received(): void {
     this.#hasReply = true;
-    this.#reader?.received(bytes);
   }
 
   /**
@@ -146,12 +146,17 @@ export class OutboundConnection implements ConnectionObserver {
   }
 }
 
+/** A gRPC stream counts as received from its first message on, although it is still open. */
+function isOutstanding({ http, received, isAbandoned }: Call): boolean {
+  if (http === null || isAbandoned || http.isReset === true) return false;
+  return received === null || http.response?.isComplete !== true;
+}
+
 /** Records the connections and exits of one node's processes, for verdicts and summaries. */
 export class NodeActivity {
   readonly machine: TcpMachine;
   readonly connections: OutboundConnection[] = [];
-  /** Requests of the built-in client that failed before they had a connection. */
-  readonly unsent: (Exchange & { readonly peer: number })[] = [];
+  readonly unsent: UnsentRequest[] = [];
   /** Connections whose request timed out after the service had read it. */
   readonly hung: TcpEnd[] = [];
   /** Host names and addresses outside the simulation that the node tried to reach. */
@@ -166,8 +171,6 @@ export class NodeActivity {
   hasFinished = false;
   /** The client may send no further requests, because the run is about to end. */
   isClosing = false;
-  /** Whether to store the whole bodies of requests and responses, and not only their start. */
-  keepsMessages = false;
   /** Reset when a new process starts. */
   lastLogLine: string | null = null;
   /** The last lines of output, across restarts. */
@@ -209,7 +212,7 @@ export class NodeActivity {
 
   recordUnsent(peer: number, method: string, path: string): void {
     const event = this.machine.host.simulation.trace.events;
-    this.unsent.push({ peer, method, path, status: null, event });
+    this.unsent.push({ peer, method, path, event });
   }
 
   recordStart(): void {
@@ -262,22 +265,10 @@ export class NodeActivity {
     });
   }
 
-  /**
-   * Records the node's outbound connections and, if `readsRequests` is set, the requests sent on
-   * them.
-   */
-  observe(role: 'client' | 'service', readsRequests: boolean): void {
+  /** Records the node's outbound connections. */
+  observe(role: 'client' | 'service'): void {
     this.machine.createObserver = (end) => {
-      const connection = new OutboundConnection(
-        this.machine,
-        end,
-        role === 'client',
-        readsRequests,
-        (exchange) => {
-          exchange.request = createMessage(this.keepsMessages ? Infinity : MAX_JSON_BYTES);
-          exchange.event = this.machine.host.simulation.trace.events;
-        },
-      );
+      const connection = new OutboundConnection(this.machine, end, role === 'client');
       this.connections.push(connection);
       return connection;
     };

@@ -23,7 +23,6 @@ export {
 export { measureSizePrefixed, MessageBuffer } from './calls/wire-protocol.ts';
 export { watchRequest, watchResponse, type rangeRequest } from './etcd-messages.ts';
 export * as etcdMessages from './etcd-messages.ts';
-export { ConnectionReader } from './exchanges/connection-reader.ts';
 export {
   createMessage,
   MAX_JSON_BYTES,
@@ -68,4 +67,5 @@ export type { Message } from './protobuf.ts';
 export { findCommandKeys } from './redis-keys.ts';
 export { isError, listItems, measureValue, parseValue, type Value } from './resp.ts';
 export { mapString, readName, tokenizeStatements, type Token } from './sql-tokens.ts';
-export { hasChangedNothing, isRedirection } from './calls/response-meaning.ts';
+export { getRoute } from './calls/http-operation.ts';
+export { isRedirection } from './calls/redis-meaning.ts';

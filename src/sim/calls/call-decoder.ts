@@ -1,5 +1,6 @@
-import type { Call, CallKind, CallProtocol } from './call.ts';
+import type { Call, CallKind, CallProtocol, ResponseFacts } from './call.ts';
 import type { Boundary, CallMeaning } from './call-meaning.ts';
+import type { HttpCall } from './exchange.ts';
 
 /** By default a request has an `unknown` effect, a push is a `read`, and a handshake is `setup`. */
 export interface RequestMeaning extends Partial<CallMeaning> {
@@ -17,6 +18,7 @@ export interface CallDescription extends RequestMeaning {
   /** Defaults to `text`. */
   readonly command?: string;
   readonly body?: string;
+  readonly http?: HttpCall;
   /** Defaults to `request`. */
   readonly kind?: CallKind;
   /** Defaults to true, except for a push. */
@@ -25,9 +27,11 @@ export interface CallDescription extends RequestMeaning {
 
 /** Receives what a decoder finds in the bytes that it was just given. */
 export interface CallSink {
+  /** Whether to keep bodies of any size. */
+  readonly keepsBodies?: boolean;
   add(description: CallDescription): Call;
   /** Records a whole response. */
-  answer(call: Call, text: string, isError?: boolean): void;
+  answer(call: Call, text: string, isError?: boolean, facts?: ResponseFacts): void;
   /** Records the start of a response. `answer` follows when the rest has been sent. */
   beginAnswer(call: Call, text: string, isError?: boolean): void;
   /** Records that the client has cancelled a call, but keeps the connection. */

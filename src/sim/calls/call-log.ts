@@ -31,6 +31,8 @@ interface LoggedSimulation {
 export class CallLog {
   /** The calls in the order in which they were sent. */
   readonly calls: Call[] = [];
+  /** The nodes whose requests and responses are kept whole, and not only their start. */
+  readonly keptNodes: Set<NodeId> = new Set();
   hasSites = false;
   hasFiles = false;
   readonly #connections = new Map<number, ConnectionCalls>();
@@ -59,6 +61,7 @@ export class CallLog {
     this.#recorder = {
       summarizes: simulation.trace.level === 'full',
       transactions: new TransactionTracker(),
+      keptNodes: this.keptNodes,
       now: () => ({ event: simulation.trace.events, atUs: simulation.nowUs }),
       findDecoder: (server) =>
         simulation.serverDecoders.get(server) ?? simulation.createCallDecoder,
@@ -72,6 +75,11 @@ export class CallLog {
   /** Returns the `connect` that opened the connection of a call. */
   findConnect({ connection }: Call): Call {
     return this.#connections.get(connection)!.connect;
+  }
+
+  /** Lists the calls that a connection has carried. */
+  listCalls(connection: number): readonly Call[] {
+    return this.#connections.get(connection)?.calls ?? [];
   }
 
   /** Calls `listener` in the event in which a call reaches a stage, before any segment leaves. */
@@ -105,7 +113,7 @@ export class CallLog {
     const { connection, type } = segment;
     const known = this.calls.length;
     if (type === 'tcp-syn' && !this.#connections.has(connection)) {
-      this.#connections.set(connection, new ConnectionCalls(this.#recorder, connection, from, to));
+      this.#connections.set(connection, new ConnectionCalls(this.#recorder, segment, from, to));
     }
     this.#connections.get(connection)?.onSegment(segment);
     if (this.hasSites && segment.fromClient)

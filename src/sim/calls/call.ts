@@ -6,6 +6,7 @@
 
 import type { NodeId } from '../engine/env.ts';
 import type { CallMeaning, Transaction } from './call-meaning.ts';
+import type { HttpCall } from './exchange.ts';
 
 /** A moment of a run. */
 export interface Point {
@@ -27,7 +28,16 @@ export type CallKind = 'connect' | 'handshake' | 'request' | 'push';
 /** The way in which a connection ended before a response arrived. */
 export type CallEnd = 'reset' | 'closed' | 'timeout';
 
-interface CallResponse {
+/** The parts of a server's response that have a meaning in its protocol. */
+export interface ResponseFacts {
+  /** The server's code for an error: `23505`, `NOSCRIPT`, `UNKNOWN_TOPIC_OR_PARTITION`. */
+  readonly code?: string;
+  /** The number of rows, documents or keys that a write changed, if the server says so. */
+  readonly changedRows?: number;
+}
+
+interface CallResponse extends ResponseFacts {
+  /** The response for display. No check interprets it. */
   readonly text: string;
   readonly isError: boolean;
 }
@@ -39,6 +49,8 @@ export interface Call extends CallMeaning {
   /** The sender. It opened the connection, unless the call is a `push`. */
   readonly from: NodeId;
   readonly to: NodeId;
+  /** The port of the server. */
+  readonly port: number;
   /** The `connect` itself has index 0. */
   readonly indexOnConnection: number;
   readonly protocol: CallProtocol;
@@ -51,6 +63,8 @@ export interface Call extends CallMeaning {
   readonly pattern: string;
   /** The start of the content that `text` lacks: an HTTP body, a message or a document. */
   body: string | null;
+  /** The request and the response as data, if the protocol is `http` or `grpc`. */
+  readonly http: HttpCall | null;
   /** Null for a call that takes effect on its own. */
   transaction: Transaction | null;
   /** When the sender first transmitted the call. */
@@ -61,6 +75,8 @@ export interface Call extends CallMeaning {
   read: Point | null;
   /** When the receiver first transmitted the response. */
   answered: Point | null;
+  /** When the start of the response reached the sender's socket. */
+  returned: Point | null;
   /** When the sending process had read the whole response. */
   received: Point | null;
   /** Set when the call is answered, even if the response never arrives. */

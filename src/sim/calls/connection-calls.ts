@@ -1,6 +1,6 @@
 import type { NodeId } from '../engine/env.ts';
 import type { Segment } from '../tcp/segment.ts';
-import type { Call, CallEnd, CallStage, Point } from './call.ts';
+import type { Call, CallEnd, CallStage, Point, ResponseFacts } from './call.ts';
 import {
   TurnDecoder,
   type CallDecoder,
@@ -19,6 +19,8 @@ export interface CallRecorder {
   /** Whether to set the `summary` of each segment. */
   readonly summarizes: boolean;
   readonly transactions: TransactionTracker;
+  /** The nodes whose requests and responses are kept whole. */
+  readonly keptNodes: ReadonlySet<NodeId>;
   now(): Point;
   /** Returns the decoder for a connection to this node. */
   findDecoder(server: NodeId): CallDecoderFactory | null;
@@ -36,7 +38,7 @@ export interface LastRead {
 /** A call or its response, with the stream offset at which it ends. */
 interface Mark {
   readonly call: Call;
-  readonly isResponse: boolean;
+  readonly part: 'call' | 'start of response' | 'response';
   readonly offset: number;
 }
 
@@ -57,9 +59,12 @@ export class ConnectionCalls implements CallSink {
   readonly #number: number;
   readonly #client: NodeId;
   readonly #server: NodeId;
+  readonly #port: number;
   readonly #toServer = new Stream();
   readonly #toClient = new Stream();
   readonly connect: Call;
+  /** The calls after `connect`. */
+  readonly calls: Call[] = [];
   /** The calls whose response the client has not read. */
   readonly #open = new Set<Call>();
   /** The calls that the current segment sends or answers. */
@@ -69,9 +74,10 @@ export class ConnectionCalls implements CallSink {
   #count = 0;
   #ending: Pick<Call, 'ended' | 'endedAt' | 'isAbandoned'> | null = null;
 
-  constructor(recorder: CallRecorder, number: number, client: NodeId, server: NodeId) {
+  constructor(recorder: CallRecorder, syn: Segment, client: NodeId, server: NodeId) {
     this.#recorder = recorder;
-    this.#number = number;
+    this.#number = syn.connection;
+    this.#port = syn.toPort;
     this.#client = client;
     this.#server = server;
     this.connect = this.add({
@@ -82,6 +88,10 @@ export class ConnectionCalls implements CallSink {
     });
   }
 
+  get keepsBodies(): boolean {
+    return this.#recorder.keptNodes.has(this.#client);
+  }
+
   add(description: CallDescription): Call {
     const { protocol, text, pattern, command = text, kind = 'request' } = description;
     const isPush = kind === 'push';
@@ -90,6 +100,7 @@ export class ConnectionCalls implements CallSink {
       connection: this.#number,
       from: isPush ? this.#server : this.#client,
       to: isPush ? this.#client : this.#server,
+      port: this.#port,
       indexOnConnection: this.#count++,
       protocol,
       kind,
@@ -97,6 +108,7 @@ export class ConnectionCalls implements CallSink {
       command: command.slice(0, MAX_COMMAND_LENGTH),
       pattern,
       body: description.body ?? null,
+      http: description.http ?? null,
       effect: description.effect ?? (isSetup ? 'none' : isPush ? 'read' : 'unknown'),
       data: description.data ?? [],
       routine: description.routine ?? (isSetup ? 'setup' : null),
@@ -106,6 +118,7 @@ export class ConnectionCalls implements CallSink {
       delivered: null,
       read: null,
       answered: null,
+      returned: null,
       received: null,
       response: null,
       expectsResponse: description.expectsResponse ?? !isPush,
@@ -117,7 +130,10 @@ export class ConnectionCalls implements CallSink {
     };
     if (kind === 'request')
       this.#recorder.transactions.add(call, description.boundaries, description.transactionId);
-    if (kind !== 'connect') this.#mark(isPush ? this.#toClient : this.#toServer, call, false);
+    if (kind !== 'connect') {
+      this.calls.push(call);
+      this.#mark(isPush ? this.#toClient : this.#toServer, call, 'call');
+    }
     if (call.expectsResponse) this.#open.add(Object.assign(call, this.#ending));
     if (protocol !== 'unknown') this.#carried.add(call);
     this.#recorder.record('sent', call);
@@ -125,16 +141,21 @@ export class ConnectionCalls implements CallSink {
   }
 
   beginAnswer(call: Call, text: string, isError = false): void {
-    call.response = { text: limitText(text, MAX_RESPONSE_LENGTH), isError };
+    if (call.answered === null) this.#mark(this.#toClient, call, 'start of response');
+    this.#respond(call, text, isError);
+  }
+
+  answer(call: Call, text: string, isError = false, facts?: ResponseFacts): void {
+    this.#respond(call, text, isError, facts);
+    this.#mark(this.#toClient, call, 'response');
+  }
+
+  #respond(call: Call, text: string, isError: boolean, facts?: ResponseFacts): void {
+    call.response = { text: limitText(text, MAX_RESPONSE_LENGTH), isError, ...facts };
     if (call.answered !== null) return;
     if (call.protocol !== 'unknown') this.#carried.add(call);
     call.answered = this.#recorder.now();
     this.#recorder.record('answered', call);
-  }
-
-  answer(call: Call, text: string, isError = false): void {
-    this.beginAnswer(call, text, isError);
-    this.#mark(this.#toClient, call, true);
   }
 
   abandon(call: Call): void {
@@ -142,15 +163,15 @@ export class ConnectionCalls implements CallSink {
       Object.assign(call, { ended: 'reset', endedAt: this.#recorder.now(), isAbandoned: true });
   }
 
-  #mark(stream: Stream, call: Call, isResponse: boolean): void {
-    stream.inFlight.push({ call, isResponse, offset: stream.sentBytes });
+  #mark(stream: Stream, call: Call, part: Mark['part']): void {
+    stream.inFlight.push({ call, part, offset: stream.sentBytes });
   }
 
   onSegment(segment: Segment): void {
     const { type, fromClient, sequence, bytes } = segment;
     if (!fromClient && this.connect.answered === null) {
       const isRefused = type === 'tcp-rst';
-      this.beginAnswer(this.connect, isRefused ? 'ECONNREFUSED' : 'connected', isRefused);
+      this.#respond(this.connect, isRefused ? 'ECONNREFUSED' : 'connected', isRefused);
     }
     if (bytes.length === 0) return;
     const stream = fromClient ? this.#toServer : this.#toClient;
@@ -196,25 +217,29 @@ export class ConnectionCalls implements CallSink {
   onArrived(isClient: boolean, offset: number): void {
     const stream = isClient ? this.#toClient : this.#toServer;
     for (const mark of takeUntil(stream.inFlight, offset)) {
-      stream.unread.push(mark);
-      if (mark.isResponse) continue;
-      mark.call.delivered = this.#recorder.now();
-      this.#recorder.record('delivered', mark.call);
+      const { call, part } = mark;
+      if (part !== 'start of response') stream.unread.push(mark);
+      if (part === 'call') {
+        call.delivered = this.#recorder.now();
+        this.#recorder.record('delivered', call);
+      } else if (!call.isAbandoned) call.returned ??= this.#recorder.now();
     }
   }
 
   onRead(isClient: boolean, offset: number): void {
     const stream = isClient ? this.#toClient : this.#toServer;
     const marks = takeUntil(stream.unread, offset);
-    for (const { call, isResponse } of marks)
-      if (isResponse) this.#receive(call);
+    for (const { call, part } of marks)
+      if (part === 'response') this.#receive(call);
       else call.read = this.#recorder.now();
-    const parents = new Set(marks.map(({ call, isResponse }) => (isResponse ? call.parent : call)));
+    const parents = new Set(
+      marks.map(({ call, part }) => (part === 'response' ? call.parent : call)),
+    );
     // Bytes that complete no message may be the body of the last request.
     const [parent = isClient ? null : stream.lastRead.parent] = parents;
     stream.lastRead = {
       parent: parents.size > 1 ? null : parent,
-      answered: marks.filter(({ isResponse }) => isResponse).map(({ call }) => call),
+      answered: marks.filter(({ part }) => part === 'response').map(({ call }) => call),
     };
   }
 
@@ -225,6 +250,7 @@ export class ConnectionCalls implements CallSink {
   /** A response that arrived before the connection ended can still be read. */
   #receive(call: Call): void {
     call.received = this.#recorder.now();
+    call.returned ??= call.received;
     Object.assign(call, { ended: null, endedAt: null, isAbandoned: false });
     this.#open.delete(call);
   }

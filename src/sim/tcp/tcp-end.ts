@@ -13,9 +13,9 @@ import { MAX_SEGMENT_PACKETS, PACKET_BYTES, type KeepAlive } from './tcp-options
 export interface ConnectionObserver {
   /** Called when the process learns whether the connection was established. */
   connected(isOpen: boolean): void;
-  sent(bytes: Uint8Array): void;
-  /** Called just before the process reads these bytes. */
-  received(bytes: Uint8Array): void;
+  sent(): void;
+  /** Called just before the process reads bytes. */
+  received(): void;
   /** Called when the peer's kernel drops the connection. This end may not know about it yet. */
   peerLost(): void;
   /** Called when the process learns that the peer has closed the connection, or that it broke. */
@@ -178,12 +178,8 @@ export class TcpEnd implements KernelNotification {
     const delayUs = taken > 0 ? this.#machine.drawWriteDelayUs(this) : 0;
     if (delayUs > 0) this.#delayed.add(this.#written, this.#machine.nowUs + delayUs);
     this.#unacknowledged.push(written);
-    if (taken > 0) this.observer?.sent(written);
-    if (taken > 0 && this.pendingRequest === null) {
-      this.pendingRequest = { bytes: written, sinceUs: this.#machine.nowUs };
-      if (this.route.fromClient)
-        this.#machine.lastRequest = { peer: this.peer, bytes: written, atUs: this.#machine.nowUs };
-    }
+    if (taken > 0) this.observer?.sent();
+    if (taken > 0) this.pendingRequest ??= { bytes: written, sinceUs: this.#machine.nowUs };
     this.bytesWritten += taken;
     this.#wantsWritable = taken < bytes.length;
     this.#transmit();
@@ -616,7 +612,7 @@ export class TcpEnd implements KernelNotification {
       this.bytesRead += bytes.length;
       this.#reopenWindow();
       this.#callLog?.onRead(this.route, this.bytesRead);
-      this.observer?.received(bytes);
+      this.observer?.received();
       owner.received(bytes);
     } else if (this.#peerShut) {
       this.#hasReportedEof = true;

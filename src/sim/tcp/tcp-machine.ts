@@ -27,9 +27,6 @@ export class TcpMachine implements SocketFaults {
   /** Connections in TIME_WAIT, and the time until which late segments are still acknowledged. */
   readonly #timeWait = new Map<string, number>();
   #nextPort = FIRST_FREE_PORT;
-  /** The most recent request that the process sent, and its destination. */
-  lastRequest: { readonly peer: NodeId; readonly bytes: Uint8Array; readonly atUs: number } | null =
-    null;
   /** The number of requests of the process that received a response, in any protocol. */
   responseCount = 0;
   /** The number of connections that the listeners have accepted. */

@@ -19,13 +19,14 @@ export function decode(
     {
       summarizes: false,
       transactions: new TransactionTracker(),
+      keptNodes: new Set(),
       now: () => ({ event: 0, atUs: 0 }),
       findDecoder: () => factory,
       record: (stage, call) => {
         if (stage === 'sent') calls.push(call);
       },
     },
-    1,
+    { connection: 1, toPort: 80 },
     0,
     1,
   );

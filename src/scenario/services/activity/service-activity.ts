@@ -1,6 +1,8 @@
 import type { NodeActivity, ProcessExitRecord } from '../../../services/runtime/index.ts';
 import type { ClusterLayout, HostEntries, SimulatedTcp, Simulation } from '../../../sim/index.ts';
-import type { Exchange } from '../../../services/wire/index.ts';
+import { listRequests, listUnsentRequests, type Request } from './requests.ts';
+
+export type { Request } from './requests.ts';
 
 /** Facts about the services of a simulation that are known before it runs. */
 export interface ServiceSetup {
@@ -15,12 +17,6 @@ export interface ServiceSetup {
   readonly clusters: readonly ClusterLayout[];
   /** Notes about the guessed or skipped parts of a Compose file. */
   readonly notes: readonly string[];
-}
-
-export interface Request extends Exchange {
-  readonly peer: number;
-  /** True if it has no response, although the server has not ended its connection. */
-  readonly isPending?: boolean;
 }
 
 /** The requests and connections of some nodes. */
@@ -77,7 +73,7 @@ export class ServiceActivity {
     const run = runs.get(simulation) ?? new ServiceActivity(tcp, setup);
     runs.set(simulation, run);
     (role === 'client' ? run.clients : run.services).set(id, node);
-    node.observe(role, role === 'client' || !setup.hasClients);
+    node.observe(role);
   }
 
   /** Returns the traffic of the clients, or that of the services if there are no clients. */
@@ -87,15 +83,9 @@ export class ServiceActivity {
       connections.filter(({ end }) => isIncluded(end.peer, from)),
     );
     return {
-      requests: connections.flatMap(({ end: { peer }, exchanges, hasEnded }) =>
-        exchanges.map((exchange) => ({
-          peer,
-          isPending: exchange.status === null && !hasEnded && exchange.isReset !== true,
-          ...exchange,
-        })),
-      ),
-      unsent: senders.flatMap(([from, { unsent }]) =>
-        unsent.filter(({ peer }) => isIncluded(peer, from)),
+      requests: connections.flatMap(listRequests),
+      unsent: senders.flatMap(([from, node]) =>
+        listUnsentRequests(node).filter(({ peer }) => isIncluded(peer, from)),
       ),
       failedConnections: senders.flatMap(([from, { connections }]) =>
         connections

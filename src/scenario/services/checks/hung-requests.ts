@@ -1,7 +1,8 @@
 import { because, fact, type Fact } from '../../../checker/index.ts';
 import type { ReportViolation } from '../../../protocols/index.ts';
 import {
-  describeLoneRequest,
+  CallLog,
+  type Call,
   type FaultReport,
   type MachineFiles,
   type NodeId,
@@ -14,7 +15,6 @@ import { formatDuration } from '../../spec/units.ts';
 import { ServiceActivity } from '../activity/service-activity.ts';
 import { NO_HUNG_REQUESTS } from '../../model/property-names.ts';
 
-const REQUEST = /^([A-Z]+ \S+) HTTP\/1\.[01]\r\n/;
 /** It exceeds the usual long polls and timeouts, but not the 5 minutes after which `fetch` gives up. */
 const MAX_REQUEST_US = 240_000_000;
 /** The run does not wait for a request that was sent after the faults and is younger than this. */
@@ -26,7 +26,7 @@ const MIN_POLL_US = 10_000;
 interface PendingRequest {
   readonly from: NodeId;
   readonly end: TcpEnd;
-  readonly text: string;
+  readonly call: Call;
   readonly sinceUs: number;
 }
 
@@ -85,8 +85,8 @@ export class HungRequests {
     const maxRequestUs = Math.max(MAX_REQUEST_US, scenario.livenessUs ?? 0);
     const poll = (awaited: readonly PendingRequest[]): void => {
       const nowUs = simulation.elapsedUs;
-      const pending = this.#listPending().filter(({ end, sinceUs }) =>
-        awaited.some((one) => one.end === end && one.sinceUs === sinceUs),
+      const pending = this.#listPending().filter(({ call }) =>
+        awaited.some((one) => one.call === call),
       );
       const leftUs = Math.max(boundUs, (pending[0]?.sinceUs ?? 0) + maxRequestUs) - nowUs;
       this.isWaiting = pending.length > 0 && leftUs > 0;
@@ -113,30 +113,54 @@ export class HungRequests {
   #listPending(): PendingRequest[] {
     const all = [...this.#machines.values()].flatMap((machine) => {
       const { id, name, simulation } = machine.host;
+      const log = CallLog.of(simulation);
       const timedOut = listTimedOutBeforeCrash(machine);
       return [...machine.outgoingConnections, ...timedOut].flatMap((end) => {
-        if (end.pendingRequest === null) return [];
-        const { bytes, sinceUs } = end.pendingRequest;
-        const text = REQUEST.exec(Buffer.from(bytes).toString('latin1'))?.[1];
         // A service that lost power is not to blame: the client's keep-alive probes end that request.
         const isDelivered =
           timedOut.includes(end) || (this.#machines.get(end.peer)?.serves(end) ?? false);
-        if (text === undefined || (!isDelivered && !this.#programs.has(name))) return [];
-        return [{ from: id, end, text, sinceUs: simulation.toElapsedUs(sinceUs) }];
+        if (!isDelivered && !this.#programs.has(name)) return [];
+        return log
+          .listCalls(end.route.connection)
+          .filter((call) => call.ended === null || timedOut.includes(end))
+          .filter((call) => this.#awaitsResponse(call, simulation))
+          .map((call) => ({
+            from: id,
+            end,
+            call,
+            sinceUs: simulation.toElapsedUs(call.sent.atUs),
+          }));
       });
     });
     return all.sort((a, b) => a.sinceUs - b.sinceUs);
+  }
+
+  #awaitsResponse(
+    { http, returned, protocol, pattern, to }: Call,
+    simulation: Simulation,
+  ): boolean {
+    if (http === null || returned !== null || http.isReset === true) return false;
+    if (http.version === 2 && http.request?.isComplete !== true) return false;
+    if (protocol !== 'grpc') return true;
+    // A stream looks like a hung call until its first message. Only a method that has ended is none.
+    const hasEnded = (other: Call): boolean =>
+      other.pattern === pattern && other.http?.grpcStatus === 0;
+    return (
+      http.status === null &&
+      this.#programs.has(simulation.nameOf(to)) &&
+      CallLog.of(simulation).calls.some(hasEnded)
+    );
   }
 
   #reportHang(simulation: Simulation, hung: readonly PendingRequest[]): void {
     const nameOf = (node: NodeId): string => simulation.nameOf(node);
     // Blame the end of the wait chain: a service that is itself waiting is not the cause.
     const last = findEndOfChain(hung);
-    const { from, end, text, sinceUs } = last;
-    const message = fact`${nameOf(end.peer)} never responded to ${text}, which ${nameOf(from)} sent at ${formatDuration(sinceUs)}`;
+    const { from, end, call, sinceUs } = last;
+    const message = fact`${nameOf(end.peer)} never responded to ${call.text}, which ${nameOf(from)} sent at ${formatDuration(sinceUs)}`;
     // A service whose calls stopped in the first half of the wait is not about to finish.
     const lastCallUs = simulation.toElapsedUs(
-      this.#machines.get(end.peer)?.lastRequest?.atUs ?? Infinity,
+      findLastRequest(simulation, end.peer)?.sent.atUs ?? Infinity,
     );
     const isStalled = lastCallUs < (sinceUs + simulation.elapsedUs) / 2;
     const advice = isStalled
@@ -149,7 +173,7 @@ export class HungRequests {
         .map((one) =>
           because(
             'waits, too',
-            fact`${nameOf(one.from)} is also waiting for ${nameOf(one.end.peer)}: ${one.text}, sent at ${formatDuration(one.sinceUs)}.`,
+            fact`${nameOf(one.from)} is also waiting for ${nameOf(one.end.peer)}: ${one.call.text}, sent at ${formatDuration(one.sinceUs)}.`,
           ),
         ),
       ...this.#describeHalfOpen(simulation, last).map((one) => because('half-open', one)),
@@ -171,10 +195,11 @@ export class HungRequests {
   /** Describes a half-open connection that carries the request, or a later call of its service. */
   #describeHalfOpen(simulation: Simulation, { end, sinceUs }: PendingRequest): Fact[] {
     const calls = this.#machines.get(end.peer)?.outgoingConnections ?? [];
+    const isUnanswered = ({ sent, returned, expectsResponse }: Call): boolean =>
+      expectsResponse && returned === null && simulation.toElapsedUs(sent.atUs) >= sinceUs;
     const dead = [end, ...calls].find(
       (one) =>
-        one.pendingRequest !== null &&
-        simulation.toElapsedUs(one.pendingRequest.sinceUs) >= sinceUs &&
+        CallLog.of(simulation).listCalls(one.route.connection).some(isUnanswered) &&
         this.#machines.get(one.host.id)!.isHalfOpen(one),
     );
     if (dead === undefined) return [];
@@ -187,14 +212,13 @@ export class HungRequests {
   #describeLastAction(simulation: Simulation, node: NodeId): Fact {
     const formatTime = (atUs: number): string => formatDuration(simulation.toElapsedUs(atUs));
     const name = simulation.nameOf(node);
-    const request = this.#machines.get(node)?.lastRequest ?? null;
+    const request = findLastRequest(simulation, node);
     const fileCall = this.#files.get(node)?.lastCall ?? null;
-    if (fileCall !== null && fileCall.atUs > (request?.atUs ?? -1))
+    if (fileCall !== null && fileCall.atUs > (request?.sent.atUs ?? -1))
       return fact`The last action of ${name} was the file system call ${fileCall.name}, at ${formatTime(fileCall.atUs)}.`;
-    if (request === null) return fact`${name} has sent no requests.`;
-    const decoder = simulation.serverDecoders.get(request.peer) ?? simulation.createCallDecoder!;
-    const summary = describeLoneRequest(request.bytes, decoder) ?? 'unknown protocol';
-    return fact`The last action of ${name} was a request to ${simulation.nameOf(request.peer)} (${summary}), at ${formatTime(request.atUs)}.`;
+    if (request === undefined) return fact`${name} has sent no requests.`;
+    const summary = request.protocol === 'unknown' ? 'unknown protocol' : request.text;
+    return fact`The last action of ${name} was a request to ${simulation.nameOf(request.to)} (${summary}), at ${formatTime(request.sent.atUs)}.`;
   }
 }
 
@@ -203,6 +227,12 @@ function findHeal({ scenario, faults, simulation, healUs }: World): number | nul
   if (scenario.livenessUs !== null) return healUs;
   const { from } = scenario.subject.invariants.find(({ name }) => name === NO_HUNG_REQUESTS)!;
   return from === undefined ? findEndOfFaults(faults.reports(), simulation.elapsedUs) : null;
+}
+
+function findLastRequest(simulation: Simulation, node: NodeId): Call | undefined {
+  return CallLog.of(simulation).calls.findLast(
+    ({ from, kind }) => from === node && (kind === 'request' || kind === 'handshake'),
+  );
 }
 
 function closeClients(simulation: Simulation): void {

@@ -1,12 +1,7 @@
 // Groups the requests of one run by route.
 
 import { READS } from '../../../checker/index.ts';
-import {
-  findRejection,
-  getGrpcStatusName,
-  maskIdentifiers,
-  readJson,
-} from '../../../services/wire/index.ts';
+import { findRejection, getGrpcStatusName } from '../../../services/wire/index.ts';
 import { compareText } from '../../../util/index.ts';
 import type { World } from '../../run/world.ts';
 import { isRead, isSuccess, stripQuery } from '../../checks/request-kinds.ts';
@@ -17,9 +12,6 @@ import { ServiceActivity, type Request, type Traffic } from '../activity/service
 import { canFaultsExplain } from '../../checks/history-checks.ts';
 
 const NOT_FOUND = [404, 410];
-/** Captures the first field that a GraphQL operation selects, after its alias. */
-const GRAPHQL_FIELD =
-  /(?:^\s*|\b(?:query|mutation|subscription)\b[^({]*(?:\([^)]*\))?[^{]*)\{\s*(?:\w+\s*:\s*)?(\w+)/;
 
 /** Counts the requests of a run by route. The list is empty for a run without services. */
 export function countRoutes(world: World): RouteCount[] {
@@ -28,7 +20,7 @@ export function countRoutes(world: World): RouteCount[] {
   const traffic = activity.collectServiceTraffic();
   const groups = new Map<string, Request[]>();
   for (const request of [...traffic.requests, ...traffic.unsent]) {
-    const key = `${activity.getServiceName(request.peer)} ${getRoute(request)}`;
+    const key = `${activity.getServiceName(request.peer)} ${request.route}`;
     if (!groups.has(key)) groups.set(key, []);
     groups.get(key)!.push(request);
   }
@@ -48,7 +40,7 @@ export function countRoutes(world: World): RouteCount[] {
         !(failed.every(({ status }) => status === null) && canFaultsExplain(world, failed.length));
       return {
         service: activity.getServiceName(requests[0]!.peer),
-        route: getRoute(requests[0]!),
+        route: requests[0]!.route,
         succeeded,
         statuses,
         failedRuns: Number(hasFailed),
@@ -60,7 +52,7 @@ export function countRoutes(world: World): RouteCount[] {
 
 export function isExpectedToFail({ setup }: ServiceActivity, request: Request): boolean {
   const { method, path } = request;
-  return expectsFailureOf(setup, method, stripQuery(path), findField(request));
+  return expectsFailureOf(setup, method, stripQuery(path), request.operation);
 }
 
 /** "Not found" is a result, not a failure, after a deletion or if the client records it as one. */
@@ -73,29 +65,13 @@ function createSuccessTest(
   const deletions = requests.filter(
     (one) => one.method === 'DELETE' && (one.status === null || isSuccess(one, [])),
   );
-  const isDeleted = ({ path, event = 0 }: Request): boolean =>
-    deletions.some((one) => one.event! <= event && path.startsWith(stripQuery(one.path)));
+  const isDeleted = ({ path, event }: Request): boolean =>
+    deletions.some((one) => one.event <= event && path.startsWith(stripQuery(one.path)));
   return (request) =>
     isSuccess(request, setup.expectedStatuses) ||
     (isRead(request) &&
       NOT_FOUND.includes(request.status!) &&
       (recordsReads || isDeleted(request)));
-}
-
-function getRoute(request: Request): string {
-  const path = stripQuery(request.path);
-  const isGrpc = request.request?.headers['content-type']?.startsWith('application/grpc') === true;
-  const parts = [request.method, isGrpc ? path : maskIdentifiers(path), findField(request) ?? []];
-  return parts.flat().join(' ');
-}
-
-/** GraphQL and JSON-RPC have one path for all operations, and name them in the body. */
-function findField({ request }: Request): string | undefined {
-  const body = Object(readJson(request)) as Readonly<Record<string, unknown>>;
-  const { jsonrpc, method, query, operationName } = body;
-  const selected = typeof query === 'string' ? GRAPHQL_FIELD.exec(query)?.[1] : undefined;
-  const name = jsonrpc === undefined ? (selected ?? operationName) : method;
-  return typeof name === 'string' && /^[\w./-]+$/.test(name) ? name : undefined;
 }
 
 function describeStatus(request: Request): string {

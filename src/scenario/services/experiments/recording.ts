@@ -6,7 +6,7 @@ import { groupBy } from '../../../util/index.ts';
 
 import type { Scenario } from '../../model/scenario.ts';
 import { observeBaseline, type BaselineNode } from '../auto/baseline.ts';
-import { RequestRecorder, type RecordedRequest } from '../resilience/request-recorder.ts';
+import { findRecordedRequest, type RecordedRequest } from '../resilience/recorded-request.ts';
 import { hasSucceeded } from '../resilience/service-state.ts';
 import type { RequestChoice } from '../../model/experiment.ts';
 import { listCredentials, parseRequest, type ParsedRequest } from './request-text.ts';
@@ -70,15 +70,6 @@ function record(scenario: Scenario): Recording {
   watchSqliteCommits(run.world, ({ node }) => commits.push({ node, event: run.trace.events }));
   const { simulation } = run.world;
   const readBaseline = observeBaseline(run.world);
-  const recorder = new RequestRecorder();
-  const { observer } = simulation;
-  simulation.observer = {
-    ...observer,
-    onSend: (from, to, message) => {
-      if (scenario.clients.includes(simulation.nameOf(from))) recorder.onSend(message);
-      observer?.onSend?.(from, to, message);
-    },
-  };
   runUntil(run, scenario.durationUs, 'recording the requests of the clients');
   const { nodes, calls: all, setupCallCount, originUs } = readBaseline();
   const calls = all.slice(setupCallCount).filter(isDataCall);
@@ -91,7 +82,7 @@ function record(scenario: Scenario): Recording {
         protocol === 'http' && nodes[from]!.role === 'client' && nodes[to]!.role !== 'mock',
     )
     .flatMap((call) => {
-      const request = recorder.find(call);
+      const request = findRecordedRequest(call);
       if (request === null) return [];
       const { pattern: route, sent, received, indexOnConnection } = call;
       const start = indexOnConnection === 1 ? CallLog.of(simulation).findConnect(call).sent : sent;

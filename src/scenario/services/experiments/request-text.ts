@@ -1,4 +1,4 @@
-// Reads and edits the HTTP/1 requests that `RequestRecorder` writes, whose header names are in lower case.
+// Reads and edits the HTTP/1 requests that `findRecordedRequest` writes, whose header names are in lower case.
 
 const IDEMPOTENCY_KEY = /^((?:x-)?idempotency-key: ).*$/m;
 const BODY_KEY = /"idempotency_?key"/i;

@@ -4,7 +4,7 @@ import type { ActiveRun } from '../../runner/active-run.ts';
 import type { World } from '../../run/world.ts';
 import { CheckPhase } from '../resilience/check-phase.ts';
 import { ProbeSocket } from '../resilience/probe-socket.ts';
-import type { RecordedRequest } from '../resilience/request-recorder.ts';
+import type { RecordedRequest } from '../resilience/recorded-request.ts';
 import { isDataCall } from './recording.ts';
 
 const RESPONSE_TIMEOUT_US = 30_000_000;

@@ -8,7 +8,7 @@ import {
   getMachines,
   resetActivity,
 } from '../../../services/runtime/index.ts';
-import type { NodeEnv, NodeProgram } from '../../../sim/index.ts';
+import { CallLog, type NodeEnv, type NodeProgram } from '../../../sim/index.ts';
 import { ServiceActivity } from '../activity/service-activity.ts';
 import { parseDurationUs } from '../../spec/units.ts';
 import type { Checker } from './attempt.ts';
@@ -30,7 +30,7 @@ export function prepareClient(env: NodeEnv, checks: readonly Check[]): void {
   if (checks.length === 0) return;
   const { tcp } = getMachines(env);
   registerChecks(tcp.simulation, checks);
-  getActivity(tcp.machineOf(env.id)).keepsMessages = true;
+  CallLog.of(tcp.simulation).keptNodes.add(env.id);
 }
 
 /**
@@ -97,7 +97,7 @@ export function createChecker(
   // The requests of the checks must not count as requests of the clients.
   const machine = tcp.machineOf(env.id);
   const { responseCount } = machine;
-  resetActivity(machine).observe('client', false);
+  resetActivity(machine).observe('client');
   const evaluate = async (checker: Checker, open: (file: string) => unknown): Promise<void> => {
     // The functions of the file's first copy belong to a process that has ended.
     const { file } = source;

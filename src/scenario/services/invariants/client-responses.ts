@@ -1,7 +1,8 @@
 import type * as nodeZlib from 'node:zlib';
 
 import { matchRoute } from '../../../services/servers/index.ts';
-import type { Exchange, HttpMessage } from '../../../services/wire/index.ts';
+import type { HttpMessage } from '../../../services/wire/index.ts';
+import { listRequests, listUnsentRequests, type Request } from '../activity/requests.ts';
 import type { ServiceActivity } from '../activity/service-activity.ts';
 import type { ClientResponse } from '../../spec/invariant-options.ts';
 import { checkRoute } from './stub-requests.ts';
@@ -24,15 +25,15 @@ export function listResponses(
   onMissing: (message: string) => void,
 ): ClientResponse[] {
   checkRoute(route);
-  const all = [...clients].flatMap(([client, { connections, unsent }]) => [
-    ...connections.flatMap(({ end, exchanges }) =>
-      exchanges.map((exchange) => ({ client, peer: end.peer, exchange, isSent: true })),
-    ),
-    ...unsent.map((exchange) => ({ client, peer: exchange.peer, exchange, isSent: false })),
-  ]);
-  all.sort((a, b) => (a.exchange.event ?? 0) - (b.exchange.event ?? 0));
-  const responses = all.flatMap(({ client, peer, exchange, isSent }) => {
-    const { method, request } = exchange;
+  const all = [...clients].flatMap(([client, node]) =>
+    [...node.connections.flatMap(listRequests), ...listUnsentRequests(node)].map((exchange) => ({
+      client,
+      exchange,
+    })),
+  );
+  all.sort((a, b) => a.exchange.event - b.exchange.event);
+  const responses = all.flatMap(({ client, exchange }) => {
+    const { method, request, peer } = exchange;
     const [, path = '', search] = /^([^?]*)(.*)/.exec(exchange.path)!;
     const params = matchRoute([route], method, path)?.params;
     if (params === undefined) return [];
@@ -44,7 +45,7 @@ export function listResponses(
       params,
       query: Object.fromEntries(new URLSearchParams(search)),
       request: { headers: request?.headers ?? {}, body: parseBody(request, zlib) },
-      ...readResponse(exchange, isSent, zlib),
+      ...readResponse(exchange, zlib),
     };
   });
   if (responses.length === 0) onMissing(`no client sent ${route === '*' ? 'a request' : route}`);
@@ -53,12 +54,11 @@ export function listResponses(
 
 /** A response whose body was cut off is an error for the client, so it counts as none. */
 function readResponse(
-  { status, response }: Exchange,
-  isSent: boolean,
+  { status, response, call }: Request,
   zlib: Zlib,
 ): Pick<ClientResponse, 'outcome' | 'ok' | 'status' | 'headers' | 'body'> {
   if (status === null || response?.isComplete !== true) {
-    const outcome = isSent ? 'no response' : 'not sent';
+    const outcome = call === undefined ? 'not sent' : 'no response';
     return { outcome, ok: false, status: undefined, headers: {}, body: undefined };
   }
   const ok = status >= 200 && status < 300;

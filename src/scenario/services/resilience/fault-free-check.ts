@@ -3,7 +3,7 @@
 
 import { because, fact, renderViolation } from '../../../checker/index.ts';
 import type { NodeActivity, ProcessExitRecord } from '../../../services/runtime/index.ts';
-import { shorten } from '../../../services/wire/index.ts';
+import { getRoute, shorten } from '../../../services/wire/index.ts';
 import { CallLog, type Call } from '../../../sim/index.ts';
 import { groupBy, toError } from '../../../util/index.ts';
 import { STABLE_UPTIME_US, MIN_LOOP_FAILURES } from '../lifecycle/restarter.ts';
@@ -24,9 +24,10 @@ import { quoteCause } from '../activity/service-notes.ts';
 import type { FollowUps } from '../../run/follow-up.ts';
 import { withProperties } from '../../run/run-metrics.ts';
 
-const GRPC_SERVER_ERROR = /^(?:UNKNOWN|UNIMPLEMENTED|INTERNAL|UNAVAILABLE|DATA_LOSS)\b/;
-/** The statuses of a service or its gateway while the service starts. */
-const NOT_READY = /^(?:502|503|UNAVAILABLE)\b/;
+/** UNKNOWN, UNIMPLEMENTED, INTERNAL, UNAVAILABLE and DATA_LOSS. */
+const GRPC_SERVER_ERRORS = [2, 12, 13, 14, 15];
+/** The HTTP and gRPC statuses of a service or its gateway while the service starts. */
+const NOT_READY = [502, 503, 14];
 const MAX_RESPONSE_LENGTH = 160;
 const MAX_CACHED_RUNS = 100;
 
@@ -198,12 +199,10 @@ function listServerErrors(activity: ServiceActivity): Problem[] {
       sent.atUs >= simulation.originUs &&
       (services.has(to) || (clients.has(from) && !setup.mocks.includes(simulation.nameOf(to)))),
   );
-  const isStarting = ({ to, response, sent }: Call): boolean =>
-    NOT_READY.test(response!.text) &&
+  const isStarting = ({ to, http, sent }: Call): boolean =>
+    NOT_READY.includes(http!.grpcStatus ?? http!.status ?? 0) &&
     sent.event <
       (requests.find((call) => call.to === to && hasSucceeded(call))?.answered!.event ?? 0);
-  const getRoute = ({ protocol, pattern }: Call): string =>
-    protocol === 'grpc' ? `POST /${pattern}` : pattern;
   const routes = groupBy(
     requests,
     (call) => `${activity.getServiceName(call.to)} ${getRoute(call)}`,
@@ -229,8 +228,8 @@ function isUnexpectedError({ setup }: ServiceActivity, call: Call): boolean {
   const isGrpc = call.protocol === 'grpc';
   const status = getStatus(call);
   const isServerError = isGrpc
-    ? GRPC_SERVER_ERROR.test(call.response!.text)
+    ? call.response!.isError && GRPC_SERVER_ERRORS.includes(call.http!.grpcStatus ?? 0)
     : status >= 500 && !setup.expectedStatuses.includes(status);
-  const [method = '', path = ''] = call.command.split(' ');
-  return isServerError && !expectsFailureOf(setup, method, stripQuery(path));
+  const { method, path, operation } = call.http!;
+  return isServerError && !expectsFailureOf(setup, method, stripQuery(path), operation);
 }

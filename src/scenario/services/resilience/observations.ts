@@ -1,13 +1,10 @@
 import { CallLog, type Simulation } from '../../../sim/index.ts';
 import type { World } from '../../run/world.ts';
-import { ServiceActivity } from '../activity/service-activity.ts';
-import { NO_RESOURCE_LEAKS, REQUESTS_RECOVER } from '../../model/resilience-checks.ts';
-import { RequestRecorder } from './request-recorder.ts';
+import { NO_RESOURCE_LEAKS } from '../../model/resilience-checks.ts';
 import { TimerLevels } from './timer-levels.ts';
 
 /** The data that the checks record during a run, besides the call log. */
 export interface Observations {
-  readonly requests: RequestRecorder;
   readonly timers: TimerLevels;
 }
 
@@ -16,21 +13,14 @@ const observed = new WeakMap<Simulation, Observations>();
 /** Starts recording if any check is on. Call it before the first event. It never changes the run. */
 export function observeForChecks({ simulation, scenario: { checks } }: World): void {
   if (checks === undefined) return;
-  CallLog.of(simulation);
-  const requests = new RequestRecorder();
   const timers = new TimerLevels(simulation);
-  observed.set(simulation, { requests, timers });
-  const watchesLeaks = checks.includes(NO_RESOURCE_LEAKS);
-  if (!watchesLeaks && !checks.includes(REQUESTS_RECOVER)) return;
+  observed.set(simulation, { timers });
+  if (!checks.includes(NO_RESOURCE_LEAKS)) return;
   const { observer } = simulation;
   simulation.observer = {
     ...observer,
-    onSend: (from, to, message) => {
-      if (ServiceActivity.find(simulation)?.services.has(to) === true) requests.onSend(message);
-      observer?.onSend?.(from, to, message);
-    },
     onEvent: (event) => {
-      if (watchesLeaks) timers.onEvent();
+      timers.onEvent();
       observer?.onEvent?.(event);
     },
   };

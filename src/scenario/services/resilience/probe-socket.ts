@@ -10,7 +10,7 @@ import {
   type Rejection,
 } from '../../../services/wire/index.ts';
 import type { SocketOwner, TcpEnd, TcpMachine } from '../../../sim/index.ts';
-import type { RecordedRequest } from './request-recorder.ts';
+import type { RecordedRequest } from './recorded-request.ts';
 
 const MAX_BODY_LENGTH = 200;
 

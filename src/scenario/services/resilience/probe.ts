@@ -3,7 +3,7 @@ import type { Rejection } from '../../../services/wire/index.ts';
 import type { Call } from '../../../sim/index.ts';
 import type { CheckPhase } from './check-phase.ts';
 import { ProbeSocket } from './probe-socket.ts';
-import type { RecordedRequest } from './request-recorder.ts';
+import type { RecordedRequest } from './recorded-request.ts';
 
 const TIMEOUT_US = 30_000_000;
 

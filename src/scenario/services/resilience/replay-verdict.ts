@@ -86,7 +86,7 @@ export function findLockedOutRequest(phase: CheckPhase): Call | undefined {
     getStatus(call) < 500 &&
     !setup.expectedStatuses.includes(getStatus(call)) &&
     !(NOT_FOUND.includes(getStatus(call)) && wasDeleted(phase, call)) &&
-    !expectsFailureOf(setup, call.command.split(' ')[0]!, getPath(call));
+    !expectsFailureOf(setup, call.http!.method, getPath(call), call.http!.operation);
   return [...groupBy(answered, ({ pattern }) => pattern).values()]
     .filter((kind) =>
       kind.every((call) => call.response!.isError && call.answered!.atUs >= disturbedUs),

@@ -1,16 +1,18 @@
 import type { NodeActivity } from '../../../services/runtime/index.ts';
+import { getRoute } from '../../../services/wire/index.ts';
 import type { Call } from '../../../sim/index.ts';
 import { groupBy } from '../../../util/index.ts';
 import { RESPONSE_WAIT_US, type CheckPhase } from './check-phase.ts';
 import type { Sample } from './probe.ts';
+import { findRecordedRequest } from './recorded-request.ts';
 import { getServiceName, getStatus, getWaitUs, hasSucceeded } from './service-state.ts';
 
 /** Bounds the cost for a client that requests many different paths. */
 const MAX_KINDS = 20;
 
-/** The requests to one service that have the same method and path, apart from identifiers. */
+/** The requests to one service that have the same method, path and operation, apart from identifiers. */
 export interface RequestKind {
-  /** The service and the pattern: `api GET /orders/*`. */
+  /** The service and the route: `api GET /orders/*`. */
   readonly key: string;
   readonly isSafe: boolean;
   readonly replicas: readonly NodeActivity[];
@@ -26,7 +28,7 @@ export function getStage([call]: readonly Call[]): number {
 
 /** Lists the kinds that can be replayed, ordered by stage. */
 export function listRequestKinds(phase: CheckPhase): RequestKind[] {
-  const { activity, simulation, observations } = phase;
+  const { activity, simulation } = phase;
   const getService = ({ to }: Call): string => getServiceName(activity.services.get(to)!);
   const requests = phase.calls.filter(
     ({ protocol, kind, from, to, sent }) =>
@@ -36,7 +38,7 @@ export function listRequestKinds(phase: CheckPhase): RequestKind[] {
       activity.services.has(to) &&
       sent.atUs >= simulation.originUs,
   );
-  return [...groupBy(requests, (call) => `${getService(call)} ${call.pattern}`)]
+  return [...groupBy(requests, (call) => `${getService(call)} ${getRoute(call)}`)]
     .filter(([, calls]) => isReplayable(phase, calls))
     .sort(([, a], [, b]) => b.length - a.length)
     .slice(0, MAX_KINDS)
@@ -48,7 +50,7 @@ export function listRequestKinds(phase: CheckPhase): RequestKind[] {
         calls.find(hasSucceeded) ?? last,
       ]);
       const samples = [...chosen].flatMap((call) => {
-        const request = observations.requests.find(call);
+        const request = findRecordedRequest(call);
         return request === null ? [] : [{ ...request, call }];
       });
       const replicas = phase.services.filter((one) => getServiceName(one) === getService(last));

@@ -190,7 +190,7 @@ function describeStatus({ status, rejection }: ProbeResult): string {
 function findDataLoss(phase: CheckPhase, trial: Trial): string | null {
   const own = listOwnCalls(trial);
   // Redis never keeps its scripts, so its clients have to load them again.
-  if (own.some(({ response }) => response?.text.startsWith('NOSCRIPT'))) return null;
+  if (own.some(({ response }) => response?.code === 'NOSCRIPT')) return null;
   const reasons = own.map((call) => (call.received === null ? null : explainDataLoss(phase, call)));
   return reasons.find((reason) => reason !== null) ?? null;
 }

@@ -56,8 +56,8 @@ export function isSqlStatement({ protocol, kind }: Call): boolean {
 }
 
 /** Returns NaN if the call has no HTTP response. */
-export function getStatus({ response }: Call): number {
-  return Number.parseInt(response?.text ?? '', 10);
+export function getStatus({ http, protocol }: Call): number {
+  return (protocol === 'http' ? http!.status : null) ?? Number.NaN;
 }
 
 /** Returns how long the sender waited for the whole response, or has waited so far. */

@@ -24,7 +24,8 @@ const RECENT_US = 5_000_000;
 /** After the clients have stopped, the work that they caused ends within this time. */
 const DRAIN_US = 2_000_000;
 const FAULT_FREE_PATIENCE_US = 65_000_000;
-const MISSING_QUEUE = /NOGROUP|NOT_FOUND|UNKNOWN_TOPIC|HistoryLost/i;
+/** The error codes of Redis, AMQP, Kafka and MongoDB for a group, queue, topic or oplog that is gone. */
+const MISSING_QUEUE_CODES = ['NOGROUP', '404', 'unknownTopicOrPartition', 'unknownTopicId', '286'];
 
 /** A worker that takes no work. It has no source if a fault kept it from ever asking for any. */
 interface Stall {
@@ -132,7 +133,7 @@ function countConsumers(
 /** A worker cannot be expected to create again the queue that a server has lost. */
 function findDataLoss(phase: CheckPhase, { source }: Stall): string | null {
   const last = source?.calls.findLast(({ response }) => response !== null);
-  const isMissing = last?.response!.isError === true && MISSING_QUEUE.test(last.response.text);
+  const isMissing = last !== undefined && MISSING_QUEUE_CODES.includes(last.response!.code ?? '');
   return isMissing ? explainDataLoss(phase, last) : null;
 }
 

@@ -89,7 +89,10 @@ export class KafkaDecoder implements CallDecoder {
       // Metadata reports on topics that do not exist yet, which is not a failure of the call.
       const errorCode = header.name === 'Metadata' ? ERROR.none : findErrorCode(response);
       if (errorCode === ERROR.none) this.#sink.answer(call, result);
-      else this.#sink.answer(call, findName(ERROR, errorCode), true);
+      else {
+        const code = findName(ERROR, errorCode);
+        this.#sink.answer(call, code, true, { code });
+      }
     }
   }
 

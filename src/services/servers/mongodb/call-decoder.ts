@@ -4,6 +4,7 @@ import {
   type Call,
   type CallDecoder,
   type CallSink,
+  type ResponseFacts,
 } from '../../../sim/index.ts';
 import {
   joinWords,
@@ -63,7 +64,7 @@ export class MongodbDecoder implements CallDecoder {
       const document = parseResponse(message);
       const error = findError(document);
       const result = call.routine === null ? formatResult(document) : '';
-      this.#sink.answer(call, error ?? (result || 'OK'), error !== null);
+      this.#sink.answer(call, error ?? (result || 'OK'), error !== null, readFacts(document));
       if (isCommit(call) && document.get('codeName') === 'NoSuchTransaction') recordRollback(call);
     }
   }
@@ -74,6 +75,16 @@ function findError(response: Document): string | null {
   const error = isList(errors) ? (errors[0] ?? null) : response;
   const message = isDocument(error) ? error.get('errmsg') : undefined;
   return typeof message === 'string' ? shorten(message, MAX_BODY_LENGTH) : null;
+}
+
+function readFacts(response: Document): ResponseFacts {
+  const errors = response.get('writeErrors') ?? null;
+  const error = isList(errors) ? (errors[0] ?? null) : response;
+  const code = isDocument(error) ? error.get('code') : undefined;
+  if (typeof code === 'number') return { code: String(code) };
+  const modified = response.get('lastErrorObject') ?? response;
+  const count = isDocument(modified) ? modified.get('n') : undefined;
+  return typeof count === 'number' ? { changedRows: count } : {};
 }
 
 function formatResult(response: Document): string {

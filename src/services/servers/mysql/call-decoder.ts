@@ -146,11 +146,18 @@ export class MysqlDecoder implements CallDecoder {
       const { call, packets, read } = this.#pending.shift()!;
       if (isError(packet)) {
         const { code, message } = parseError(packet);
-        this.#sink.answer(call, shorten(`ERROR ${code}: ${message}`, 200), true);
+        this.#sink.answer(call, shorten(`ERROR ${code}: ${message}`, 200), true, {
+          code: String(code),
+        });
         if (code === DEADLOCK) recordRollback(call);
         continue;
       }
-      this.#sink.answer(call, read(packets));
+      const isOk = call.effect === 'write' && packets.length === 1 && getPacketType(packet) === 0;
+      const facts =
+        isOk && call.data.length > 0
+          ? { changedRows: readLengthEncoded(packet, 5).value! }
+          : undefined;
+      this.#sink.answer(call, read(packets), false, facts);
       if (call.routine === 'setup' && getPacketType(packet) === 0) this.#readMode(call, packet);
     }
   }

@@ -131,14 +131,14 @@ export class AmqpDecoder implements CallDecoder {
       const description = describeCommand(command);
       if (name === 'basic.ack' || name === 'basic.nack') this.#confirm(channel, name, fields);
       else if (name === 'channel.close') {
-        const closing = this.#fail([channel], description);
+        const closing = this.#fail([channel], command);
         for (const intake of channel.subscriptions) intake.cancelledBy ??= closing;
       } else if (name === 'basic.cancel') {
         const push = this.#sink.add({ ...description, kind: 'push', effect: 'none' });
         // The decoder does not follow consumer tags, so it cannot choose among several consumers.
         const [only, other] = channel.subscriptions.filter((one) => one.cancelledBy === undefined);
         if (only !== undefined && other === undefined) only.cancelledBy = push;
-      } else if (name === 'connection.close') this.#fail([...this.#channels.values()], description);
+      } else if (name === 'connection.close') this.#fail([...this.#channels.values()], command);
       else if (PUSH.test(name)) this.#sink.add({ ...description, kind: 'push' });
       else if (channel.pending.length > 0)
         this.#sink.answer(
@@ -158,13 +158,15 @@ export class AmqpDecoder implements CallDecoder {
   }
 
   /** The broker reports an error by closing the channel or the connection. */
-  #fail(channels: readonly Channel[], closing: CallDescription): Call {
+  #fail(channels: readonly Channel[], command: Command): Call {
+    const closing = describeCommand(command);
+    const facts = { code: String(command.fields.code) };
     const calls = channels.flatMap(({ pending, unconfirmed }) => [
       ...pending.splice(0),
       ...unconfirmed.values(),
     ]);
     for (const { unconfirmed } of channels) unconfirmed.clear();
-    for (const call of calls) this.#sink.answer(call, closing.text, true);
+    for (const call of calls) this.#sink.answer(call, closing.text, true, facts);
     return calls[0] ?? this.#sink.add({ ...closing, kind: 'push', effect: 'none' });
   }
 

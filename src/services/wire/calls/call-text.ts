@@ -17,11 +17,21 @@ export function toOneLine(text: string): string {
   return text.replaceAll(/[\s\p{Cc}]+/gu, ' ').trim();
 }
 
-/** Shows bytes as text if they are text, and otherwise by their number. */
-export function formatBytes(bytes: Buffer, maxLength: number = MAX_VALUE_LENGTH): string {
+/**
+ * Shows bytes as text if they are text, and otherwise by their number.
+ * @param byteCount The size of the whole, if `bytes` is only its start.
+ */
+export function formatBytes(
+  bytes: Buffer,
+  maxLength: number = MAX_VALUE_LENGTH,
+  byteCount: number = bytes.length,
+): string {
   const start = bytes.toString('utf8', 0, 4 * maxLength + 4);
-  const isText = buffer.isUtf8(bytes) && !/[^\P{Cc}\s]/u.test(start);
-  return isText ? shorten(start, maxLength) : `<${formatCount(bytes.length, 'byte')}>`;
+  // The start of a text may end inside a character.
+  const isValid =
+    byteCount > bytes.length ? !start.slice(0, -1).includes('\ufffd') : buffer.isUtf8(bytes);
+  const isText = isValid && !/[^\P{Cc}\s]/u.test(start);
+  return isText ? shorten(start, maxLength) : `<${formatCount(byteCount, 'byte')}>`;
 }
 
 export function formatCount(count: number, noun: string): string {

@@ -61,7 +61,12 @@ export class ConnectionDecoder implements CallDecoder {
   #recognize(start: Buffer): CallDecoder | null {
     const answers = PROTOCOLS.map((protocol) => protocol.recognize(start, this.#isMidStream));
     const protocol = PROTOCOLS[answers.indexOf(true)];
-    if (protocol !== undefined) return protocol.createDecoder(this.#sink, this.#isMidStream);
+    if (protocol !== undefined)
+      return protocol.createDecoder(
+        this.#sink,
+        this.#isMidStream,
+        this.#clientHandshake.hasHandshake,
+      );
     const needsMore = answers.includes('maybe') && start.length < MAX_START_BYTES;
     return needsMore ? null : new TurnDecoder(this.#sink);
   }

@@ -5,40 +5,54 @@ import {
   type CallDescription,
   type CallSink,
   type DataAccess,
+  type HttpCall,
 } from '../../../sim/index.ts';
-import { createMessage, type Exchange, type HttpMessage } from '../exchanges/exchange.ts';
+import {
+  createMessage,
+  MAX_JSON_BYTES,
+  type Exchange,
+  type HttpMessage,
+} from '../exchanges/exchange.ts';
 import { Http1Exchanges, recognizeHttp1 } from '../exchanges/http1-exchanges.ts';
 import { findRejection } from '../exchanges/rejection.ts';
 import { formatBytes, joinWords, maskIdentifiers, MAX_BODY_LENGTH } from './call-text.ts';
+import { findOperation } from './http-operation.ts';
 import { WebSocketDecoder } from './websocket.ts';
 import type { WireProtocol } from './wire-protocol.ts';
 
 /** The safe methods of RFC 9110, section 9.2.1. */
 const SAFE_METHODS = ['GET', 'HEAD', 'OPTIONS', 'TRACE'];
+/** A connection keeps whole requests, so that they can be sent again, until it has carried this much. */
+const MAX_KEPT_BYTES = 4 * 1024 * 1024;
 
 export const HTTP1: WireProtocol = {
   recognize: recognizeHttp1,
-  createDecoder: (sink) => new Http1Decoder(sink),
+  createDecoder: (sink, _, isSecure = false) => new Http1Decoder(sink, isSecure),
 };
 
 class Http1Decoder implements CallDecoder {
   readonly #sink: CallSink;
+  readonly #isSecure: boolean;
   readonly #open = new Map<Exchange, Call>();
   readonly #reader = new Http1Exchanges((exchange) => {
-    exchange.request = createMessage();
-    this.#open.set(exchange, this.#sink.add(describeExchange(exchange)));
+    keepMessages(exchange, this.#sink, MAX_KEPT_BYTES - this.#sentBytes);
+    const http = Object.assign(exchange, { version: 1 as const, isSecure: this.#isSecure });
+    this.#open.set(exchange, this.#sink.add(describeExchange(http)));
   });
   /** Takes over after an upgrade or a CONNECT. */
   #successor: CallDecoder | null = null;
+  #sentBytes = 0;
 
-  constructor(sink: CallSink) {
+  constructor(sink: CallSink, isSecure: boolean) {
     this.#sink = sink;
+    this.#isSecure = isSecure;
   }
 
   fromClient(bytes: Buffer): void {
     this.#successor?.fromClient(bytes);
     this.#reader.sent(bytes);
-    for (const [exchange, call] of this.#open) updateBody(call, exchange);
+    this.#sentBytes += bytes.length;
+    for (const call of this.#open.values()) updateRequest(call);
   }
 
   fromServer(bytes: Buffer): void {
@@ -58,17 +72,32 @@ class Http1Decoder implements CallDecoder {
   }
 }
 
-export function describeExchange({ method, path }: Exchange): CallDescription {
+/** Makes the reader fill in the messages. A check needs only the start of a large one. */
+export function keepMessages(exchange: Exchange, sink: CallSink, maxRequestBytes = 0): void {
+  const maxBytes = sink.keepsBodies === true ? Infinity : MAX_JSON_BYTES;
+  exchange.request = createMessage(Math.max(maxBytes, maxRequestBytes));
+  exchange.maxResponseBytes = maxBytes;
+}
+
+export function describeExchange(http: HttpCall): CallDescription {
+  const { method, path } = http;
   const pattern = `${method} ${maskIdentifiers(path.split('?', 1)[0]!)}`;
   const isSafe = SAFE_METHODS.includes(method);
   const mode = isSafe ? 'read' : method === 'DELETE' ? 'delete' : 'update';
   const data: DataAccess[] = [{ mode, table: null, key: path }];
   const effect = isSafe ? 'read' : 'write';
-  return { protocol: 'http', text: `${method} ${path}`, pattern, effect, data };
+  return { protocol: 'http', text: `${method} ${path}`, pattern, effect, data, http };
 }
 
-export function updateBody(call: Call, { request }: Exchange): void {
-  if (request?.isComplete === true && request.chunks.length > 0) call.body ??= formatBody(request);
+/** Records what the body says, once it is complete. */
+export function updateRequest(call: Call): void {
+  const { http } = call;
+  if (call.body !== null || http?.request?.isComplete !== true) return;
+  if (http.request.chunks.length > 0) call.body = formatBody(http.request);
+  const operation = findOperation(http);
+  if (operation === null) return;
+  http.operation = operation.name;
+  if (operation.isQuery) call.effect = 'read';
 }
 
 /** Records as much of the response as has been sent. Returns whether that is all of it. */
@@ -82,6 +111,6 @@ export function updateResponse(sink: CallSink, call: Call, exchange: Exchange): 
   return response.isComplete;
 }
 
-function formatBody({ chunks }: HttpMessage): string {
-  return formatBytes(Buffer.concat(chunks), MAX_BODY_LENGTH);
+function formatBody({ chunks, length }: HttpMessage): string {
+  return formatBytes(Buffer.concat(chunks), MAX_BODY_LENGTH, length);
 }

@@ -1,31 +1,35 @@
-import type { Call, CallDecoder, CallSink, RequestMeaning } from '../../../sim/index.ts';
+import type { Call, CallDecoder, CallSink, HttpCall, RequestMeaning } from '../../../sim/index.ts';
 import { createMessage, type Exchange, type HttpMessage } from '../exchanges/exchange.ts';
 import { getGrpcStatusName } from '../exchanges/grpc-status.ts';
 import { Http2Exchanges, recognizeHttp2 } from '../exchanges/http2-exchanges.ts';
 import { listStrings } from '../protobuf.ts';
 import { formatBytes, joinWords, MAX_BODY_LENGTH, shorten } from './call-text.ts';
 import { findMessageMeaning, findMethodMeaning } from './grpc-meaning.ts';
-import { describeExchange, updateBody, updateResponse } from './http.ts';
+import { describeExchange, keepMessages, updateRequest, updateResponse } from './http.ts';
 import { MessageBuffer, type WireProtocol } from './wire-protocol.ts';
 
 const GRPC_HEADER_BYTES = 5;
 
 export const HTTP2: WireProtocol = {
   recognize: recognizeHttp2,
-  createDecoder: (sink) => new Http2Decoder(sink),
+  createDecoder: (sink, _, isSecure = false) => new Http2Decoder(sink, isSecure),
 };
 
 class Http2Decoder implements CallDecoder {
   readonly #sink: CallSink;
+  readonly #isSecure: boolean;
   /** The value is null until the headers of the request have been stored. */
   readonly #open = new Map<Exchange, Call | GrpcStream | null>();
-  readonly #reader = new Http2Exchanges((exchange) => {
-    exchange.request = createMessage();
+  readonly #reader = new Http2Exchanges((exchange, headers) => {
+    // Each message of a gRPC stream is decoded.
+    if (isGrpc(headers.get('content-type'))) exchange.request = createMessage();
+    else keepMessages(exchange, this.#sink);
     this.#open.set(exchange, null);
   });
 
-  constructor(sink: CallSink) {
+  constructor(sink: CallSink, isSecure: boolean) {
     this.#sink = sink;
+    this.#isSecure = isSecure;
   }
 
   fromClient(bytes: Buffer): void {
@@ -33,7 +37,7 @@ class Http2Decoder implements CallDecoder {
     for (const [exchange, known] of this.#open) {
       const stream = known ?? this.#begin(exchange);
       if (stream instanceof GrpcStream) stream.readRequests();
-      else updateBody(stream, exchange);
+      else updateRequest(stream);
       if (exchange.isReset !== true) continue;
       this.#open.delete(exchange);
       this.#sink.abandon(stream instanceof GrpcStream ? stream.call : stream);
@@ -41,11 +45,10 @@ class Http2Decoder implements CallDecoder {
   }
 
   #begin(exchange: Exchange): Call | GrpcStream {
-    const isGrpc =
-      exchange.request?.headers['content-type']?.startsWith('application/grpc') === true;
-    const stream = isGrpc
-      ? new GrpcStream(this.#sink, exchange)
-      : this.#sink.add(describeExchange(exchange));
+    const http = Object.assign(exchange, { version: 2 as const, isSecure: this.#isSecure });
+    const stream = isGrpc(exchange.request?.headers['content-type'])
+      ? new GrpcStream(this.#sink, http)
+      : this.#sink.add(describeExchange(http));
     this.#open.set(exchange, stream);
     return stream;
   }
@@ -75,12 +78,12 @@ class GrpcStream {
   readonly call: Call;
   readonly #sink: CallSink;
   readonly #exchange: Exchange;
-  readonly #requests = new MessageBuffer(measureMessage);
-  readonly #responses = new MessageBuffer(measureMessage);
+  readonly #requests = new GrpcMessages();
+  readonly #responses = new GrpcMessages();
   #firstResponse: string | null = null;
   #isAnswered = false;
 
-  constructor(sink: CallSink, exchange: Exchange) {
+  constructor(sink: CallSink, exchange: HttpCall) {
     this.#sink = sink;
     this.#exchange = exchange;
     const text = exchange.path.slice(1);
@@ -89,12 +92,13 @@ class GrpcStream {
       text,
       pattern: text,
       command: `POST ${exchange.path}`,
+      http: exchange,
       ...findMethodMeaning(text),
     });
   }
 
   readRequests(): void {
-    for (const message of takeMessages(this.#requests, this.#exchange.request)) {
+    for (const message of this.#requests.take(this.#exchange.request)) {
       const body = formatMessage(message);
       const meaning = findMessageMeaning(this.call.text, message);
       const { effect, routine } = this.call;
@@ -106,7 +110,7 @@ class GrpcStream {
   /** Returns whether the stream has ended. */
   readResponses(): boolean {
     const { request, response, grpcStatus = 0 } = this.#exchange;
-    for (const body of takeMessages(this.#responses, response).map(formatMessage)) {
+    for (const body of this.#responses.take(response).map(formatMessage)) {
       const isFirst = this.#firstResponse === null;
       const text = (this.#firstResponse ??= joinWords('OK', body));
       if (isFirst && request?.isComplete === true) this.#sink.beginAnswer(this.call, text);
@@ -138,11 +142,23 @@ function measureMessage(start: Buffer): number | null {
   return start.length < GRPC_HEADER_BYTES ? null : GRPC_HEADER_BYTES + start.readUInt32BE(1);
 }
 
-/** Removes the received bytes from `message`. */
-function takeMessages(buffer: MessageBuffer, message: HttpMessage | undefined): Buffer[] {
-  return (message?.chunks.splice(0) ?? []).flatMap((chunk) =>
-    Array.from(buffer.push(chunk), (bytes) => bytes.subarray(GRPC_HEADER_BYTES)),
-  );
+/** Splits one direction of a stream into its messages. */
+class GrpcMessages {
+  readonly #buffer = new MessageBuffer(measureMessage);
+  #chunkCount = 0;
+
+  /** Returns the messages that are complete since the last call. */
+  take(body: HttpMessage | undefined): Buffer[] {
+    const chunks = body?.chunks.slice(this.#chunkCount) ?? [];
+    this.#chunkCount += chunks.length;
+    return chunks.flatMap((chunk) =>
+      Array.from(this.#buffer.push(chunk), (bytes) => bytes.subarray(GRPC_HEADER_BYTES)),
+    );
+  }
+}
+
+function isGrpc(contentType: string | undefined): boolean {
+  return contentType?.startsWith('application/grpc') === true;
 }
 
 /** Without a schema, only the strings are readable. */

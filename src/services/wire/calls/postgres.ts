@@ -5,6 +5,7 @@ import {
   type CallDecoder,
   type CallDescription,
   type CallSink,
+  type ResponseFacts,
 } from '../../../sim/index.ts';
 import type { BytesReader } from '../bytes.ts';
 import { HandshakeFilter } from '../exchanges/handshake-filter.ts';
@@ -26,6 +27,9 @@ const CANCEL_REQUEST = 5678;
 const MAX_STARTUP_BYTES = 10_000;
 /** A Query or Parse message, whose length starts with a zero byte. */
 const SQL_START = /^[QP]\0/;
+
+/** The command tags that count changed rows. */
+const CHANGE_TAG = /^(?:INSERT \d+|UPDATE|DELETE|MERGE) (\d+)$/;
 
 export const POSTGRES: WireProtocol = {
   recognize: (start, isMidStream) =>
@@ -70,6 +74,7 @@ class PostgresDecoder implements CallDecoder {
   #rows = new RowSample();
   #result = '';
   #error: string | null = null;
+  #facts: ResponseFacts = {};
 
   constructor(sink: CallSink, hasStarted = false) {
     this.#sink = sink;
@@ -151,6 +156,8 @@ class PostgresDecoder implements CallDecoder {
     else if (type === 'C' || type === 'I' || type === 's') {
       const tag = type === 'C' ? body.cString() : type === 's' ? 'more rows follow' : 'OK';
       this.#result = this.#rows.format(formatTag(tag));
+      const changed = CHANGE_TAG.exec(tag)?.[1];
+      this.#facts = changed === undefined ? {} : { changedRows: Number(changed) };
       this.#rows = new RowSample();
       if (next?.until === 'execute') this.#finish(this.#result);
     } else if (type === 'Z') {
@@ -165,6 +172,7 @@ class PostgresDecoder implements CallDecoder {
     const severity = readField(message, 'V') || readField(message, 'S');
     const text = shorten(`${severity} ${readField(message, 'C')}: ${readField(message, 'M')}`, 200);
     const [next] = this.#pending;
+    if (next !== undefined) this.#facts = { code: readField(message, 'C') };
     if (next === undefined)
       this.#sink.add({
         protocol: 'postgres',
@@ -187,13 +195,14 @@ class PostgresDecoder implements CallDecoder {
 
   #finish(text: string, isError = false): void {
     const call = this.#pending.shift()?.call;
-    if (call != null) this.#sink.answer(call, text, isError);
+    if (call != null) this.#sink.answer(call, text, isError, this.#facts);
     // A transaction that has had an error responds to its commit with ROLLBACK.
     if (call != null && isCommit(call) && /^(?:ROLLBACK$|ERROR|skipped)/.test(text))
       recordRollback(call);
     this.#rows = new RowSample();
     this.#result = '';
     this.#error = null;
+    this.#facts = {};
   }
 }
 

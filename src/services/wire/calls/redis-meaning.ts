@@ -1,3 +1,4 @@
+import type { Call } from '../../../sim/index.ts';
 // https://redis.io/docs/latest/commands/. A conformance test compares this with `COMMAND`.
 
 import { isWriteAccess, type DataAccess, type RequestMeaning } from '../../../sim/index.ts';
@@ -65,4 +66,9 @@ export function findRedisMeaning(name: string, args: readonly string[]): Request
     data,
     intake: TAKES_WORK.test(name) ? { step: 'request', source: name } : null,
   };
+}
+
+/** Whether an error asks the client to send the call again, in another form or to another node. */
+export function isRedirection({ protocol, response }: Call): boolean {
+  return protocol === 'redis' && ['NOSCRIPT', 'MOVED', 'ASK'].includes(response?.code ?? '');
 }

@@ -83,7 +83,15 @@ class RedisDecoder implements CallDecoder {
     // A watched key has changed, or a command could not be queued.
     if (next.name === 'exec' && (reply.content === null || isError(reply)))
       recordRollback(next.call);
-    this.#sink.answer(next.call, formatValue(reply), isError(reply) || items.some(isError));
+    const error = [reply, ...items].find(isError);
+    const isScript = next.name.startsWith('eval');
+    const facts =
+      error !== undefined
+        ? { code: formatValue(error).split(' ', 1)[0]! }
+        : reply.content === null && !isScript
+          ? { changedRows: 0 }
+          : undefined;
+    this.#sink.answer(next.call, formatValue(reply), error !== undefined, facts);
   }
 
   #cancelSubscription(channel: string): void {

@@ -1,4 +1,4 @@
-import type { CallDecoderFactory } from '../../../sim/index.ts';
+import type { CallDecoder, CallSink } from '../../../sim/index.ts';
 import { MalformedMessage } from '../bytes.ts';
 
 export interface WireProtocol {
@@ -7,7 +7,12 @@ export interface WireProtocol {
    * `maybe` asks for more bytes.
    */
   readonly recognize: (start: Buffer, isMidStream: boolean) => boolean | 'maybe';
-  readonly createDecoder: CallDecoderFactory;
+  /** @param isSecure Whether the connection began with a TLS handshake. */
+  readonly createDecoder: (
+    sink: CallSink,
+    isMidStream?: boolean,
+    isSecure?: boolean,
+  ) => CallDecoder;
 }
 
 /** Measures a message that starts with the big-endian length of its rest. */

@@ -3,6 +3,7 @@ const HEADER_BYTES = 5;
 
 /** Drops the handshake records at the start of a simulated TLS stream. Plain text follows them. */
 export class HandshakeFilter {
+  hasHandshake = false;
   /**
    * The incomplete handshake record so far. Null once the handshake is over, or if there was none.
    */
@@ -17,6 +18,7 @@ export class HandshakeFilter {
         this.#pending = rest;
         return Buffer.alloc(0);
       }
+      this.hasHandshake = true;
       rest = rest.subarray(end);
     }
     this.#pending = null;

@@ -1,11 +1,5 @@
 // The HTTP/1 parser of the stubs and of all observers. Node's own is a private API.
-import {
-  appendBody,
-  createMessage,
-  type Exchange,
-  type ExchangeReader,
-  type HttpMessage,
-} from './exchange.ts';
+import { appendBody, createMessage, type Exchange, type HttpMessage } from './exchange.ts';
 
 const REQUEST_LINE = /^([A-Z-]+) (\S+) HTTP\/1\.[01]\r\n/;
 const INCOMPLETE_REQUEST_LINE = /^[A-Z-]*(?: \S*(?: [HTP/1.0]*\r?)?)?$/;
@@ -28,7 +22,7 @@ export function recognizeHttp1(start: Buffer): boolean | 'maybe' {
 }
 
 /** Pairs HTTP/1 requests with their responses. */
-export class Http1Exchanges implements ExchangeReader {
+export class Http1Exchanges {
   readonly #onRequest: (exchange: Exchange) => void;
   readonly #pending: Exchange[] = [];
   readonly #requests = new MessageParser((line) => this.#readRequest(line));
@@ -75,9 +69,10 @@ export class Http1Exchanges implements ExchangeReader {
     if (status < 200 && status !== 101) return { length: 0 };
     const exchange = Number.isNaN(status) ? undefined : this.#pending.shift();
     if (exchange === undefined) return null;
-    const { method, request } = exchange;
+    const { method, request, maxResponseBytes } = exchange;
     exchange.status = status;
-    if (request !== undefined) exchange.response = createMessage(request.maxBytes);
+    if (request !== undefined)
+      exchange.response = createMessage(maxResponseBytes ?? request.maxBytes);
     const message = exchange.response;
     this.#isUpgraded = status === 101 || (method === 'CONNECT' && status < 300);
     if (this.#isUpgraded) return { message, length: Infinity };

@@ -1,12 +1,6 @@
 import { FLAG, FRAME, FrameReader, PREFACE, stripPadding, type Frame } from '../http2/frames.ts';
 import { CompressionError, HeaderDecoder } from '../http2/header-codec.ts';
-import {
-  appendBody,
-  createMessage,
-  type Exchange,
-  type ExchangeReader,
-  type HttpMessage,
-} from './exchange.ts';
+import { appendBody, createMessage, type Exchange, type HttpMessage } from './exchange.ts';
 
 const PRIORITY_BYTES = 5;
 const PROMISED_STREAM_BYTES = 4;
@@ -20,19 +14,19 @@ export function recognizeHttp2(start: Buffer): boolean | 'maybe' {
 }
 
 /** Pairs HTTP/2 requests with their responses. The first bytes must contain the whole preface. */
-export class Http2Exchanges implements ExchangeReader {
+export class Http2Exchanges {
   readonly #open = new Map<number, Exchange>();
   readonly #requests: HeaderStream;
   readonly #responses: HeaderStream;
   #prefaceBytes = PREFACE.length;
 
-  constructor(onRequest: (exchange: Exchange) => void) {
+  constructor(onRequest: (exchange: Exchange, headers: Headers) => void) {
     this.#requests = new HeaderStream((stream, headers) => {
       const method = headers.get(':method');
       if (method === undefined) return;
       const exchange: Exchange = { method, path: headers.get(':path') ?? '', status: null };
       this.#open.set(stream, exchange);
-      onRequest(exchange);
+      onRequest(exchange, headers);
       keepHeaders(exchange.request, headers);
     });
     this.#responses = new HeaderStream((stream, headers) => {
@@ -40,14 +34,11 @@ export class Http2Exchanges implements ExchangeReader {
       if (exchange === undefined) return;
       const status = Number(headers.get(':status'));
       if (status >= 200) exchange.status = status;
-      if (exchange.request !== undefined && exchange.status !== null)
-        keepHeaders((exchange.response ??= createMessage(exchange.request.maxBytes)), headers);
+      const maxBytes = exchange.maxResponseBytes ?? exchange.request?.maxBytes;
+      if (maxBytes !== undefined && exchange.status !== null)
+        keepHeaders((exchange.response ??= createMessage(maxBytes)), headers);
       if (headers.has('grpc-status')) exchange.grpcStatus = Number(headers.get('grpc-status'));
     });
-  }
-
-  get isWaiting(): boolean {
-    return this.#open.size > 0;
   }
 
   sent(bytes: Buffer): void {

@@ -4,9 +4,8 @@ import type * as nodeTls from 'node:tls';
 
 import { expect, test } from 'vitest';
 
-import type { TcpMachine } from '../../../../src/sim/tcp/tcp-machine.ts';
-import { ConnectionReader } from '../../../../src/services/wire/exchanges/connection-reader.ts';
-import type { Exchange } from '../../../../src/services/wire/exchanges/exchange.ts';
+import { ConnectionDecoder } from '../../../../src/services/wire/calls/connection-decoder.ts';
+import { CallLog } from '../../../../src/sim/calls/call-log.ts';
 import { netWorld } from './net-world.ts';
 
 /** A self-signed certificate for `web`. */
@@ -55,23 +54,23 @@ test("certificate verification fails with Node's error codes", async () => {
 });
 
 test('requests and responses after the handshake are recognized as HTTP', async () => {
-  const exchanges: Exchange[] = [];
-  const { simulation, hosts } = netWorld({
+  const { simulation } = netWorld({
     services: {
       web: (_net, _later, require) => {
         const { createServer } = require<typeof nodeHttps>('node:https');
         createServer({ cert: CERTIFICATE }, (_, response) => response.end('hello')).listen(443);
       },
       client: (_net, _later, require) => {
-        const reader = new ConnectionReader((exchange) => exchanges.push(exchange));
-        (hosts[1]!.sockets as TcpMachine).createObserver = () =>
-          Object.assign(reader, { connected: () => undefined, peerLost: () => undefined });
         require<typeof nodeHttps>('node:https').get({ host: 'web', ca: CERTIFICATE });
       },
     },
   });
+  simulation.createCallDecoder = (sink) => new ConnectionDecoder(sink);
+  const { calls } = CallLog.of(simulation);
   await simulation.runAsync({ untilUs: 1_000_000 });
-  expect(exchanges).toMatchObject([{ method: 'GET', status: 200 }]);
+  expect(calls.flatMap(({ http }) => http ?? [])).toMatchObject([
+    { method: 'GET', status: 200, isSecure: true },
+  ]);
 });
 
 test('TLS works over any duplex stream, as with a proxy', async () => {

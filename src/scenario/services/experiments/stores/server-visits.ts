@@ -28,7 +28,7 @@ export function visitServers(
   const { clients, tcp } = ServiceActivity.find(simulation)!;
   const machine = [...clients.values()].find((one) => !one.machine.host.isDown)?.machine;
   if (machine === undefined || servers.length === 0) return;
-  const { responseCount, lastRequest } = machine;
+  const { responseCount } = machine;
   const sockets: RawSocket[] = [];
   let pending = servers.length;
   const finish = (): void => {
@@ -58,5 +58,5 @@ export function visitServers(
   )
     simulation.run({ maxEvents });
   finish();
-  Object.assign(machine, { responseCount, lastRequest });
+  machine.responseCount = responseCount;
 }

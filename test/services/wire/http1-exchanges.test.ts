@@ -1,20 +1,20 @@
 import { expect, it } from 'vitest';
 
-import { ConnectionReader } from '../../../src/services/wire/exchanges/connection-reader.ts';
 import type { Exchange } from '../../../src/services/wire/exchanges/exchange.ts';
+import { Http1Exchanges } from '../../../src/services/wire/exchanges/http1-exchanges.ts';
 
 function read(sent: string, received: string, pieceBytes = Infinity) {
   const exchanges: Exchange[] = [];
-  const reader = new ConnectionReader((exchange) => exchanges.push(exchange));
+  const reader = new Http1Exchanges((exchange) => exchanges.push(exchange));
   for (const [side, text] of [
     ['sent', sent],
     ['received', received],
   ] as const)
     for (let at = 0; at < text.length; at += pieceBytes)
       reader[side](Buffer.from(text.slice(at, at + pieceBytes), 'latin1'));
-  const { isWaiting, isOtherProtocol } = reader;
+  const { isWaiting } = reader;
   const seen = exchanges.map(({ method, path, status }) => `${method} ${path} ${String(status)}`);
-  return { seen, isWaiting, isOtherProtocol };
+  return { seen, isWaiting };
 }
 
 const DECOY = 'HTTP/1.1 200 OK\r\n\r\nGET /decoy HTTP/1.1\r\n\r\n';
@@ -40,7 +40,6 @@ it.each([1, 7, Infinity])(
     expect(read(sent.join(''), received.join(''), pieceBytes)).toEqual({
       seen: ['POST /a 500', 'HEAD /b 404', 'PUT /c 409', 'DELETE /d 204', 'GET /e null'],
       isWaiting: true,
-      isOtherProtocol: false,
     });
   },
 );
@@ -53,21 +52,4 @@ it('waits for the rest of a body, but not on an upgraded connection', () => {
     seen: ['GET / 101'],
     isWaiting: false,
   });
-});
-
-it.each([1, Infinity])(
-  'skips TLS handshake records that arrive in chunks of %d bytes',
-  (pieceBytes) => {
-    const record = '\x16\x03\x03\x00\x02{}';
-    const [request, response] = ['GET / HTTP/1.1\r\n\r\n', 'HTTP/1.1 503 Busy\r\n\r\n'];
-    expect(read(record + record + request, record + response, pieceBytes).seen).toEqual([
-      'GET / 503',
-    ]);
-  },
-);
-
-it('distinguishes other protocols from HTTP and from a connection without data', () => {
-  expect(read('GET key\r\n', '$1\r\nx\r\n')).toMatchObject({ seen: [], isOtherProtocol: true });
-  expect(read('', 'the server speaks first').isOtherProtocol).toBe(true);
-  expect(read('\x16\x03\x03\x00\x02{}', '\x16\x03\x03\x00\x02{}').isOtherProtocol).toBe(false);
 });
