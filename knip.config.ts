@@ -23,7 +23,7 @@ export default {
     'test/support/{ci-reporter.ts,register-hooks.ts,source-hooks.mjs}',
     // Tests run these by path, as programs or as simulated services.
     'test/**/{clients,programs,services,life,visits}/*.{js,mjs}',
-    'test/packages/*.sim.js',
+    'test/{packages,renaming}/*.sim.js',
     'test/compat/*/files/*.mjs',
     'test/discovery/projects/*/*.mjs',
     'test/packages/correct/**/*.js',

@@ -3,6 +3,7 @@ import { describe, expect, test } from 'vitest';
 
 import { splitbrain } from '../examples/splitbrain.ts';
 import { IS_FULL_RUN } from '../support/full-run.ts';
+import { sample } from '../support/sample.ts';
 
 const FILE = 'test/experiments/catalogue.sim.js';
 const OPTIONS = ['--no-state', '--no-files', '--no-shrink', '--json', '-j', '0'];
@@ -32,20 +33,8 @@ const BUGS = [
 const CORRECT = readdirSync(new URL('correct', import.meta.url))
   .map((file) => file.replace('.js', ''))
   .filter((name) => name !== 'catalogue');
-/** One service for each kind of experiment, and those that come closest to a false alarm. */
-const SAMPLE = [
-  'oversell-postgres',
-  'double-booking',
-  'stale-cache',
-  'local-mutex',
-  'sqlite-check-then-insert',
-  'late-idempotency-key',
-  'sqlite-transfer',
-  'early-response',
-  'increment-then-read',
-  'order-saga',
-];
-const isSelected = (name) => IS_FULL_RUN || SAMPLE.includes(name);
+const BUG_NAMES = BUGS.map(([name]) => name);
+const SAMPLE = sample(BUG_NAMES, 8);
 
 const run = (name, number) =>
   splitbrain('run', `${FILE}:${name}`, '--seed', `1.e${number}`, '--no-files');
@@ -59,19 +48,22 @@ function expectNoAlarm(name, count) {
   expect(report.passed).toBeGreaterThan(0);
 }
 
-describe.for(BUGS.filter(([name]) => isSelected(name)))('%s', ([name, check, number, advice]) => {
-  test(`fails ${check}, and the failure names the fix`, () => {
-    const output = run(name, number);
-    expect(output).toContain(`✗ ${name} › ${check}`);
-    expect(output.replaceAll(/\s+/g, ' ')).toContain(advice);
-  });
+describe.for(BUGS.filter(([name]) => SAMPLE.includes(name)))(
+  '%s',
+  ([name, check, number, advice]) => {
+    test(`fails ${check}, and the failure names the fix`, () => {
+      const output = run(name, number);
+      expect(output).toContain(`✗ ${name} › ${check}`);
+      expect(output.replaceAll(/\s+/g, ' ')).toContain(advice);
+    });
 
-  test('raises no alarm once it is fixed', () => {
-    expectNoAlarm(`${name}-fixed`, Math.min(number + 1, 4));
-  });
-});
+    test('raises no alarm once it is fixed', () => {
+      expectNoAlarm(`${name}-fixed`, Math.min(number + 1, 4));
+    });
+  },
+);
 
-test.for(CORRECT.filter(isSelected))('%s raises no alarm', (name) => {
+test.for(sample(CORRECT, 2))('%s raises no alarm', (name) => {
   expectNoAlarm(name, 2);
 });
 

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 
 import { splitbrain } from '../examples/splitbrain.ts';
 import { IS_FULL_RUN } from '../support/full-run.ts';
+import { sample } from '../support/sample.ts';
 
 interface Report {
   readonly passed: number;
@@ -17,17 +18,6 @@ interface Report {
 const ALL = readdirSync(new URL('correct', import.meta.url))
   .filter((file) => file.endsWith('.js'))
   .map((file) => file.replace('.js', ''));
-/** The services that come closest to a false alarm. */
-const SAMPLE = [
-  'cron',
-  'long-poll',
-  'mongodb-pool',
-  'on-demand-poller',
-  'rate-limit',
-  'slow-report',
-  'slow-start',
-  'websocket',
-];
 const RUNS = IS_FULL_RUN ? 100 : 8;
 const OPTIONS = ['--no-state', '--no-files', '--no-shrink', '--no-error-handlers', '-j', '0'];
 
@@ -35,7 +25,7 @@ test('the suite has at least 32 services', () => {
   expect(ALL.length).toBeGreaterThanOrEqual(32);
 });
 
-test.for(IS_FULL_RUN ? ALL : SAMPLE)('%s raises no alarm', (name) => {
+test.for(sample(ALL, 8))('%s raises no alarm', (name) => {
   const scenario = `test/packages/correct.sim.js:${name}`;
   const output = splitbrain('fuzz', scenario, '--seeds', String(RUNS), '--json', ...OPTIONS);
   const report = JSON.parse(output) as Report;

@@ -1,0 +1,82 @@
+// Words to rename services with. Most of them invite a check to guess what a request means.
+
+export type Role = 'route' | 'table' | 'column' | 'header' | 'status' | 'message';
+
+/** Tables and columns are also identifiers in JavaScript and SQL. */
+export type Vocabulary = Readonly<Record<Role, readonly string[]>>;
+
+const split = (words: string): string[] => words.trim().split(/\s+/);
+
+/** Everything sounds as if it had failed or been undone. */
+const failures: Vocabulary = {
+  route: split(`refunds cancellations voids releases reversals rejections failures errors
+    compensations aborts declines expired`),
+  table: split(`refunds cancellations voids releases reversals rejections failures errors
+    compensations duplicates`),
+  column: split(`error errors error_code failed cancelled_at refunded reason cause errcode success
+    expires_at released`),
+  header: split('x-error x-cancel-token x-refund-id'),
+  status: split('failed cancelled declined rejected expired refunded voided aborted released'),
+  message: [
+    'duplicate key value violates unique constraint',
+    'E11000 already exists',
+    'the payment was declined and refunded',
+    'cancelled: a unique number is missing',
+  ],
+};
+
+/** Everything sounds like a harmless question, or as if the receiver could deduplicate it. */
+const questions: Vocabulary = {
+  route: split(`check-out check-in verify validate search query quotes estimates lookup score rates
+    token introspect graphql`),
+  table: split('searches quotes estimates lookups scores tokens checks queries caches'),
+  column: split(`event_id message_id delivery_id idempotency_key request_id trace_id uuid owner_id
+    correlation_id event_key`),
+  header: split('x-request-id x-correlation-id x-event-id'),
+  status: split('ok success verified valid checked done quoted'),
+  message: ['unauthorized', 'log in first', 'the session token is forbidden', 'not authenticated'],
+};
+
+/** Everything sounds like a health check, a login, a migration or an outage. */
+const infrastructure: Vocabulary = {
+  route: split(`health healthz ready readiness live ping status metrics up login sign-in auth sso
+    logout register password confirm`),
+  table: split(`migrations schema_migrations knex_migrations sequelize_meta typeorm_metadata
+    flyway_schema_history databasechangelog schemaversion changelog_lock`),
+  column: split(`msg detail description hint instance meta stack status_code retry_after issues
+    extensions param`),
+  header: split('x-session-id x-user x-auth-token'),
+  status: split('error fail unavailable closed terminated timeout unreachable'),
+  message: [
+    'connect ECONNREFUSED',
+    'connection terminated',
+    'internal server error',
+    'socket timed out, the leader is unavailable',
+    'fetch failed',
+  ],
+};
+
+/** German, Spanish, Polish, Russian and Japanese. */
+const foreign: Vocabulary = {
+  route: split(`bestellungen erstattungen anmelden pedidos reembolsos buscar zamowienia platnosci
+    zakazy oplata chumon henkin kensaku`),
+  table: split('auftraege konten cuentas facturas zamowienia konta zakazy kouza zaiko'),
+  column: split(`bestand betrag fehler kennung saldo importe fecha kwota ilosc ostatok kingaku
+    bangou`),
+  header: split('x-kennung x-clave x-kagi'),
+  status: split('abgelehnt offen anulado pendiente odrzucone отменён 失敗 保留'),
+  message: [
+    'Verbindung verloren',
+    'el número ya existe',
+    'błąd serwera',
+    'заказ не найден',
+    '在庫がありません',
+  ],
+};
+
+export const VOCABULARIES: Readonly<Record<string, Vocabulary>> = {
+  failures,
+  questions,
+  infrastructure,
+  foreign,
+};

@@ -1,0 +1,126 @@
+// Groups of simulations that differ in one word. The first of each group is its control.
+import { simulation } from 'splitbrain';
+import { http, redis } from 'splitbrain/services';
+
+const KEYS = ['key-0001', 'key-0002', 'key-0003'];
+const locate = (name) => new URL(`services/${name}.mjs`, import.meta.url);
+const killAfter2s = (target) => [{ at: '2s', kind: 'kill', target, for: '1s' }];
+
+/** Creates a client that sends a POST for each set of headers, half a second apart. */
+function post(path, headerSets) {
+  return async ({ http, wait }) => {
+    for (const headers of headerSets) {
+      await wait(500);
+      await http.post('api', path, {}, { headers }).catch(() => null);
+    }
+  };
+}
+
+const postTimes = (count) => post('/orders', Array(count).fill({}));
+const postWithKeys = (keys) =>
+  post(
+    '/orders',
+    keys.map((key) => ({ 'idempotency-key': key })),
+  );
+
+/** A service that calls the route `TARGET` of a bank. */
+function pay(file, TARGET, check, client) {
+  return {
+    services: {
+      bank: http({ [`POST ${TARGET}`]: { status: 201, body: {} } }),
+      api: { entry: locate(file), dependsOn: ['bank'], env: { TARGET } },
+    },
+    client,
+    checks: { [check]: true },
+  };
+}
+
+const forgetKey = (path) => pay('forgotten-key', path, 'requests-atomic', postWithKeys(KEYS));
+const checkUnpaid = (path) => pay('unpaid-check', path, 'requests-linearizable', postTimes(1));
+const storeKeyLate = (path, check) => pay('late-key', path, check, postWithKeys(['a']));
+
+const retryBlindly = (TRACE_HEADER) => ({
+  services: {
+    bank: http({ 'POST /charges': { status: 201 } }, { lostResponseRate: 0.3 }),
+    api: { entry: locate('blind-retry'), dependsOn: ['bank'], env: { TRACE_HEADER } },
+  },
+  client: postTimes(5),
+  duration: '20s',
+});
+
+const stayBroken = (STATUS, body) => ({
+  services: {
+    numbers: http({ 'GET /next': { status: 200, body: 1 } }),
+    api: {
+      entry: locate('lasting-outage'),
+      dependsOn: ['numbers'],
+      env: { STATUS, BODY: JSON.stringify(body) },
+    },
+  },
+  client: postTimes(12),
+  faults: killAfter2s('numbers'),
+  duration: '10s',
+  checks: true,
+});
+
+const markOrder = (NOT_ACCEPTED) => ({
+  services: {
+    warehouse: http({ 'GET /availability': { status: 200 } }),
+    api: { entry: locate('marked-order'), dependsOn: ['warehouse'], env: { NOT_ACCEPTED } },
+  },
+  async client(client) {
+    await postTimes(1)(client);
+    await client.http.get('api', '/orders');
+  },
+  checks: { 'requests-atomic': true },
+});
+
+const hang = (VERSION) => ({
+  services: {
+    inventory: http({ 'GET /count': { status: 200, body: 1 } }),
+    api: { entry: locate('missing-response'), dependsOn: ['inventory'], env: { VERSION } },
+    caller: { entry: locate('patient-caller'), dependsOn: ['api'], env: { VERSION } },
+  },
+  clients: undefined,
+  faults: killAfter2s('inventory'),
+  duration: '10s',
+  checks: true,
+});
+
+const definitions = {
+  'forgotten-key': forgetKey('/payouts'),
+  'forgotten-key-refunds': forgetKey('/refunds'),
+  'unpaid-check': checkUnpaid('/charges'),
+  'unpaid-check-graphql': checkUnpaid('/graphql'),
+  'unpaid-check-check-out': checkUnpaid('/check-out'),
+  'late-key-retry': storeKeyLate('/v1/charges', 'requests-atomic'),
+  'late-key-retry-refunds': storeKeyLate('/v1/refunds', 'requests-atomic'),
+  'late-key-race': storeKeyLate('/v1/checkout', 'requests-linearizable'),
+  'late-key-race-check-out': storeKeyLate('/v1/check-out', 'requests-linearizable'),
+  'blind-retry': retryBlindly('x-trace-id'),
+  'blind-retry-request-id': retryBlindly('x-request-id'),
+  'lasting-outage': stayBroken('500', { error: 'cannot get an order number' }),
+  'lasting-outage-unique': stayBroken('500', { error: 'cannot get a unique order number' }),
+  'lasting-graphql-error': stayBroken('200', { errors: [{ message: 'connection lost' }] }),
+  'marked-order': markOrder('declined'),
+  'marked-order-denied': markOrder('denied'),
+  'missing-response': hang('http1'),
+  'missing-response-http2': hang('http2'),
+  'fail-fast': {
+    services: {
+      cache: redis(),
+      api: { entry: locate('fail-fast'), dependsOn: ['cache'], restart: 'always' },
+    },
+    client: postTimes(12),
+    faults: [{ at: '2s', kind: 'reset-connections', target: 'cache' }],
+    duration: '10s',
+    checks: true,
+  },
+};
+
+export default Object.fromEntries(
+  Object.entries(definitions).map(([name, definition]) => [
+    name,
+    simulation({ name, clients: 1, ...definition }),
+  ]),
+);
