@@ -85,6 +85,7 @@ export {
 } from './engine/ports.ts';
 export { isCreatingProbe, onNextMacrotask, runPromiseJobs } from './engine/promise-jobs.ts';
 export { RandomStream, RandomStreams } from './engine/random.ts';
+export type { ContextKey } from './engine/run-context.ts';
 export { SequenceMap } from './engine/sequence-map.ts';
 export { Simulation, type SimulationOptions } from './engine/simulation.ts';
 export type { NamedTimer } from './engine/timers.ts';

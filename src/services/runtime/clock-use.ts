@@ -1,5 +1,5 @@
 import type { PendingTimer } from '../../node-internals/index.ts';
-import type { NodeHost, Simulation } from '../../sim/index.ts';
+import type { NodeHost, Simulation, ContextKey } from '../../sim/index.ts';
 import type { TimeZone } from '../../util/index.ts';
 
 /** Job queues such as BullMQ and pg-boss compute their schedules with one of these, too. */
@@ -11,7 +11,7 @@ const LONG_TIMER_MS = 30_000;
 /** Each costs a stack trace. */
 const MAX_SAMPLES = 5_000;
 
-const runs = new WeakMap<Simulation, readonly ClockUse[]>();
+const CLOCK_USES: ContextKey<readonly ClockUse[]> = Symbol('clock uses');
 
 /** Learns how the code of one node uses dates. It does not change the run. */
 export class ClockUse {
@@ -31,17 +31,17 @@ export class ClockUse {
   /** Starts to record, and returns the record of each node. Call {@link endEvent} on them. */
   static start(simulation: Simulation): readonly ClockUse[] {
     const uses = simulation.hosts.map(() => new ClockUse());
-    runs.set(simulation, uses);
+    simulation.context.set(CLOCK_USES, uses);
     return uses;
   }
 
   static stop(simulation: Simulation): void {
-    runs.delete(simulation);
+    simulation.context.delete(CLOCK_USES);
   }
 
   /** Returns undefined unless the run is being recorded. */
   static find({ simulation, id }: NodeHost): ClockUse | undefined {
-    return runs.get(simulation)?.[id];
+    return simulation.context.get(CLOCK_USES)?.[id];
   }
 
   onTimers(): void {

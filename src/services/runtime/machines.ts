@@ -8,6 +8,7 @@ import {
   type Realm,
   type SavedVolumes,
   type Simulation,
+  type ContextKey,
 } from '../../sim/index.ts';
 import { createHostProject } from '../../node-internals/index.ts';
 import { ConnectionDecoder } from '../wire/index.ts';
@@ -25,35 +26,35 @@ export interface Machines extends RunResources {
   readonly pool: ProcessPool | null;
 }
 
-const machines = new WeakMap<Simulation, Machines>();
-const initialVolumes = new WeakMap<Simulation, SavedVolumes>();
-const pools = new WeakMap<Simulation, ProcessPool>();
-const programs = new WeakMap<Simulation, readonly ProgramSource[]>();
+const MACHINES: ContextKey<Machines> = Symbol('machines');
+const INITIAL_VOLUMES: ContextKey<SavedVolumes> = Symbol('initial volumes');
+const POOL: ContextKey<ProcessPool> = Symbol('pool');
+const PROGRAMS: ContextKey<readonly ProgramSource[]> = Symbol('programs');
 
 /** Makes the directories of these programs readable. Call it before the first process boots. */
 export function declarePrograms(env: NodeEnv, sources: readonly ProgramSource[]): void {
-  programs.set(IncarnationEnv.hostOf(env).simulation, sources);
+  IncarnationEnv.hostOf(env).simulation.context.set(PROGRAMS, sources);
 }
 
 /** Attaches a process pool. Call it before the first process of the simulation boots. */
 export function attachProcessPool(simulation: Simulation, pool: ProcessPool): void {
   pool.beginRun();
-  pools.set(simulation, pool);
+  simulation.context.set(POOL, pool);
 }
 
 /** Sets the volumes that a simulation starts with. Call it before the first process boots. */
 export function restoreVolumes(simulation: Simulation, saved: SavedVolumes): void {
-  initialVolumes.set(simulation, saved);
+  simulation.context.set(INITIAL_VOLUMES, saved);
 }
 
 /** Call this when the simulation has ended. */
 export function saveVolumes(simulation: Simulation): SavedVolumes | undefined {
-  return machines.get(simulation)?.files.volumes.save();
+  return simulation.context.get(MACHINES)?.files.volumes.save();
 }
 
 /** Discards the pool after an aborted run, whose processes cannot be reused. */
 export function clearProcessPool(simulation: Simulation): void {
-  pools.get(simulation)?.clear();
+  simulation.context.get(POOL)?.clear();
 }
 
 /**
@@ -62,7 +63,7 @@ export function clearProcessPool(simulation: Simulation): void {
  */
 export function getMachines(env: NodeEnv): Machines {
   const { simulation } = IncarnationEnv.hostOf(env);
-  const known = machines.get(simulation);
+  const known = simulation.context.get(MACHINES);
   if (known !== undefined) return known;
   const { disks } = simulation;
   if (!(disks instanceof DiskArray))
@@ -70,17 +71,20 @@ export function getMachines(env: NodeEnv): Machines {
   const created = {
     tcp: new SimulatedTcp(simulation),
     files: new SimulatedFiles(simulation, disks, {
-      project: createHostProject(listProjectFolders(process.cwd(), programs.get(simulation) ?? [])),
+      project: createHostProject(
+        listProjectFolders(process.cwd(), simulation.context.get(PROGRAMS) ?? []),
+      ),
     }),
     // An observer patches packages, which a pooled process would keep.
-    pool: findObserverFactory(simulation) === undefined ? (pools.get(simulation) ?? null) : null,
+    pool:
+      findObserverFactory(simulation) === undefined ? (simulation.context.get(POOL) ?? null) : null,
     callSites:
       simulation.trace.level === 'full' || simulation.callLog?.hasSites === true
         ? new CallSiteTracker(simulation)
         : null,
   };
-  created.files.volumes.restore(initialVolumes.get(simulation));
-  machines.set(simulation, created);
+  created.files.volumes.restore(simulation.context.get(INITIAL_VOLUMES));
+  simulation.context.set(MACHINES, created);
   // The checks, the summaries and the rows of a full trace all read this one record of requests.
   CallLog.of(simulation);
   simulation.createCallDecoder = (sink, isMidStream) => new ConnectionDecoder(sink, isMidStream);

@@ -1,4 +1,4 @@
-import type { Simulation } from '../../sim/index.ts';
+import type { Simulation, ContextKey } from '../../sim/index.ts';
 
 /** A service's process or worker thread, before any of its code has run. */
 export interface ObservedProcess {
@@ -27,16 +27,16 @@ export interface ProcessObserver {
 
 type CreateObserver = (process: ObservedProcess) => ProcessObserver;
 
-const factories = new WeakMap<Simulation, CreateObserver>();
+const OBSERVER_FACTORY: ContextKey<CreateObserver> = Symbol('observer factory');
 
 /**
  * Observes every service process of a simulation, but not its clients. The simulation then uses no
  * process pool. Call it before the first event.
  */
 export function observeProcesses(simulation: Simulation, create: CreateObserver): void {
-  factories.set(simulation, create);
+  simulation.context.set(OBSERVER_FACTORY, create);
 }
 
 export function findObserverFactory(simulation: Simulation): CreateObserver | undefined {
-  return factories.get(simulation);
+  return simulation.context.get(OBSERVER_FACTORY);
 }

@@ -27,6 +27,7 @@ import {
 } from './ports.ts';
 import { onNextMacrotask, runPromiseJobs } from './promise-jobs.ts';
 import { RandomStreams, type RandomStream } from './random.ts';
+import { RunContext } from './run-context.ts';
 import { RunGuard, type Realm } from '../guard/run-guard.ts';
 import type { RunningTask } from './tasks.ts';
 import type { NamedTimer } from './timers.ts';
@@ -104,6 +105,8 @@ export class Simulation {
   readonly epochMs: number;
   transport: Transport = noTransport;
   disks: DiskProvider = noDisks;
+  /** @internal */
+  readonly context: RunContext = new RunContext();
   /** Optional hooks that observe the run. */
   observer: SimulationObserver | null = null;
   /**

@@ -1,8 +1,8 @@
-import { getOrCreate } from '../../util/index.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { EffectCounter } from '../network/link.ts';
 import type { ConnectionScope } from './connection-faults.ts';
 import type { KeyValues } from './fault-keys.ts';
+import type { ContextKey } from '../engine/run-context.ts';
 
 /** An active `error-responses` fault. The mock counts the requests that it refuses in `effect`. */
 export interface MockError {
@@ -13,10 +13,9 @@ export interface MockError {
   readonly effect: EffectCounter;
 }
 
-// eslint-disable-next-line determinism/no-module-state -- its keys belong to one run
-const runs = new WeakMap<Simulation, Set<MockError>>();
+const MOCK_ERRORS: ContextKey<Set<MockError>> = Symbol('mock errors');
 
 /** Returns the active faults, in the order in which they started. They outlast a mock's restart. */
 export function getMockErrors(simulation: Simulation): Set<MockError> {
-  return getOrCreate(runs, simulation, () => new Set<MockError>());
+  return simulation.context.getOrCreate(MOCK_ERRORS, () => new Set<MockError>());
 }

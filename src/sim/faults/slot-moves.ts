@@ -1,7 +1,7 @@
-import { getOrCreate } from '../../util/index.ts';
 import type { NodeId } from '../engine/env.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { ClusterLayout } from '../primaries/primaries.ts';
+import type { ContextKey } from '../engine/run-context.ts';
 
 /** A node of a Redis Cluster, as a `move-slot` fault sees it. */
 export interface SlotOwner {
@@ -22,8 +22,7 @@ export interface SlotMove {
   readonly onStart: (target: NodeId) => void;
 }
 
-// eslint-disable-next-line determinism/no-module-state -- its keys belong to one run
-const runs = new WeakMap<Simulation, SlotMoves>();
+const SLOT_MOVES: ContextKey<SlotMoves> = Symbol('slot moves');
 
 /** Connects the `move-slot` faults of a run to its Redis Cluster nodes. */
 export class SlotMoves {
@@ -32,7 +31,7 @@ export class SlotMoves {
   readonly moves: SlotMove[] = [];
 
   static of(simulation: Simulation): SlotMoves {
-    return getOrCreate(runs, simulation, () => new SlotMoves());
+    return simulation.context.getOrCreate(SLOT_MOVES, () => new SlotMoves());
   }
 }
 

@@ -4,6 +4,7 @@
 import type { NodeEnv, NodeId } from '../engine/env.ts';
 import { IncarnationEnv } from '../engine/node-env.ts';
 import type { Simulation } from '../engine/simulation.ts';
+import type { ContextKey } from '../engine/run-context.ts';
 
 /** The nodes of a replicated server, by name. */
 export interface ClusterLayout {
@@ -54,8 +55,7 @@ export interface FailoverRequest {
 
 type FailoverListener = (request: FailoverRequest) => void;
 
-// eslint-disable-next-line determinism/no-module-state -- its keys belong to one run
-const runs = new WeakMap<Simulation, Primaries>();
+const PRIMARIES: ContextKey<Primaries> = Symbol('primaries');
 
 /** The primaries of all replicated servers in one run. */
 export class Primaries {
@@ -72,9 +72,7 @@ export class Primaries {
   }
 
   static of(simulation: Simulation): Primaries {
-    const primaries = runs.get(simulation) ?? new Primaries(simulation);
-    runs.set(simulation, primaries);
-    return primaries;
+    return simulation.context.getOrCreate(PRIMARIES, () => new Primaries(simulation));
   }
 
   /** Returns the cluster that a member or Sentinel belongs to. */

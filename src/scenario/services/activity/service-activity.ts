@@ -1,5 +1,11 @@
 import type { NodeActivity, ProcessExitRecord } from '../../../services/runtime/index.ts';
-import type { ClusterLayout, HostEntries, SimulatedTcp, Simulation } from '../../../sim/index.ts';
+import type {
+  ClusterLayout,
+  HostEntries,
+  SimulatedTcp,
+  Simulation,
+  ContextKey,
+} from '../../../sim/index.ts';
 import { listRequests, listUnsentRequests, type Request } from './requests.ts';
 
 export type { Request } from './requests.ts';
@@ -36,7 +42,7 @@ export interface NodeExit extends ProcessExitRecord {
   readonly isFinal: boolean;
 }
 
-const runs = new WeakMap<Simulation, ServiceActivity>();
+const ACTIVITY: ContextKey<ServiceActivity> = Symbol('activity');
 
 /**
  * The activity of the services and clients of one run. It is recorded with or without a monitor.
@@ -59,7 +65,7 @@ export class ServiceActivity {
 
   /** Returns null for a run without services and their clients. */
   static find(simulation: Simulation): ServiceActivity | null {
-    return runs.get(simulation) ?? null;
+    return simulation.context.get(ACTIVITY) ?? null;
   }
 
   /** Call it before the node's process starts. */
@@ -70,8 +76,7 @@ export class ServiceActivity {
     setup: ServiceSetup,
   ): void {
     const { simulation, id } = node.machine.host;
-    const run = runs.get(simulation) ?? new ServiceActivity(tcp, setup);
-    runs.set(simulation, run);
+    const run = simulation.context.getOrCreate(ACTIVITY, () => new ServiceActivity(tcp, setup));
     (role === 'client' ? run.clients : run.services).set(id, node);
     node.observe(role);
   }

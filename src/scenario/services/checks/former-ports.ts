@@ -1,26 +1,25 @@
 // The ports on which a restarted service has to listen again.
 
-import type { Simulation, TcpMachine } from '../../../sim/index.ts';
+import type { Simulation, TcpMachine, ContextKey } from '../../../sim/index.ts';
 
 /** The default of `ready.timeout`. A consumer may open its port only after a rebalance. */
 const MAX_START_UP_US = 120_000_000;
 const POLL_US = 100_000;
 
-const formerPorts = new WeakMap<Simulation, Map<TcpMachine, readonly number[]>>();
+const FORMER_PORTS: ContextKey<Map<TcpMachine, readonly number[]>> = Symbol('former ports');
 
 /** Call this when the process of a service ends, while its ports are still open. */
 export function rememberPorts(machine: TcpMachine): void {
   if (machine.ports.length === 0) return;
-  const { simulation } = machine.host;
-  const ports = formerPorts.get(simulation) ?? new Map<TcpMachine, readonly number[]>();
-  formerPorts.set(simulation, ports.set(machine, machine.fixedPorts));
+  const { context } = machine.host.simulation;
+  context.getOrCreate(FORMER_PORTS, () => new Map()).set(machine, machine.fixedPorts);
 }
 
 /** Lists the services that no longer listen. `missing` leaves out ports that the kernel chose. */
 export function listClosedPorts(
   simulation: Simulation,
 ): { readonly machine: TcpMachine; readonly missing: readonly number[] }[] {
-  return [...(formerPorts.get(simulation) ?? [])].flatMap(([machine, ports]) => {
+  return [...(simulation.context.get(FORMER_PORTS) ?? [])].flatMap(([machine, ports]) => {
     const missing = ports.filter((port) => !machine.ports.includes(port));
     return missing.length === 0 && machine.ports.length > 0 ? [] : [{ machine, missing }];
   });

@@ -9,6 +9,7 @@ import {
   type Simulation,
   type TcpEnd,
   type TcpMachine,
+  type ContextKey,
 } from '../../../sim/index.ts';
 import type { World } from '../../run/world.ts';
 import { formatDuration } from '../../spec/units.ts';
@@ -30,7 +31,7 @@ interface PendingRequest {
   readonly sinceUs: number;
 }
 
-const instances = new WeakMap<Simulation, HungRequests>();
+const HUNG_REQUESTS: ContextKey<HungRequests> = Symbol('hung requests');
 
 /**
  * Returns the time at which the faults of a run without a liveness phase ended, or null if the
@@ -60,12 +61,12 @@ export class HungRequests {
 
   /** Returns undefined for a run without services, or whose invariants are turned off. */
   static find(simulation: Simulation): HungRequests | undefined {
-    return instances.get(simulation);
+    return simulation.context.get(HUNG_REQUESTS);
   }
 
   onStart(machine: TcpMachine, files: MachineFiles): void {
     const { id, simulation } = machine.host;
-    instances.set(simulation, this);
+    simulation.context.set(HUNG_REQUESTS, this);
     this.#machines.set(id, machine);
     this.#files.set(id, files);
   }

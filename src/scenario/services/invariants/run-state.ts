@@ -1,4 +1,4 @@
-import type { Simulation } from '../../../sim/index.ts';
+import type { Simulation, ContextKey } from '../../../sim/index.ts';
 import type { Check } from './parse-checks.ts';
 
 /** A call of a function of the context, such as `sql` or `http.get`. */
@@ -46,19 +46,21 @@ export interface InvariantRun {
   phase: 'clients' | 'stopping' | 'checking';
 }
 
-const runs = new WeakMap<Simulation, InvariantRun>();
+const INVARIANT_RUN: ContextKey<InvariantRun> = Symbol('invariant run');
 
 /** The checks of a clients file follow those of the options, once the first client has loaded it. */
 export function registerChecks(simulation: Simulation, checks: readonly Check[]): void {
-  if (checks.length > (runs.get(simulation)?.checks.length ?? 0))
-    runs.set(simulation, { checks, outcomes: new Map(), phase: 'clients' });
+  if (checks.length > (simulation.context.get(INVARIANT_RUN)?.checks.length ?? 0))
+    simulation.context.set(INVARIANT_RUN, { checks, outcomes: new Map(), phase: 'clients' });
 }
 
 export function findInvariantRun(simulation: Simulation): InvariantRun | undefined {
-  return runs.get(simulation);
+  return simulation.context.get(INVARIANT_RUN);
 }
 
 /** Whether the run has an invariant that can fail it, which makes a model optional. */
 export function hasInvariants(simulation: Simulation): boolean {
-  return runs.get(simulation)?.checks.some(({ kind }) => kind !== 'sometimes') ?? false;
+  return (
+    simulation.context.get(INVARIANT_RUN)?.checks.some(({ kind }) => kind !== 'sometimes') ?? false
+  );
 }

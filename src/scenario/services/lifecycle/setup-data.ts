@@ -1,4 +1,4 @@
-import type { Simulation } from '../../../sim/index.ts';
+import type { Simulation, ContextKey } from '../../../sim/index.ts';
 
 interface HookState {
   data: unknown;
@@ -6,20 +6,20 @@ interface HookState {
   onDone: (() => void) | null;
 }
 
-const hooks = new WeakMap<Simulation, HookState>();
+const HOOK_STATE: ContextKey<HookState> = Symbol('hook state');
 
 /** Returns the result of the run's `setup` function, or undefined if it has none. */
 export function getSetupData(simulation: Simulation): unknown {
-  return hooks.get(simulation)?.data;
+  return simulation.context.get(HOOK_STATE)?.data;
 }
 
 /** Makes the next client process run `setup`. */
 export function requestSetup(simulation: Simulation, onDone: () => void): void {
-  hooks.set(simulation, { data: undefined, onDone });
+  simulation.context.set(HOOK_STATE, { data: undefined, onDone });
 }
 
 export function isSetupRequested(simulation: Simulation): boolean {
-  return (hooks.get(simulation)?.onDone ?? null) !== null;
+  return (simulation.context.get(HOOK_STATE)?.onDone ?? null) !== null;
 }
 
 /** @throws TypeError if the result has a function, which would outlive the process of `setup`. */
@@ -29,8 +29,8 @@ export function completeSetup(simulation: Simulation, data: unknown): void {
     throw new TypeError(
       `setup returned a function as ${path}. Return plain data, such as a token, and call http.with() in the client`,
     );
-  const { onDone } = hooks.get(simulation)!;
-  hooks.set(simulation, { data, onDone: null });
+  const { onDone } = simulation.context.get(HOOK_STATE)!;
+  simulation.context.set(HOOK_STATE, { data, onDone: null });
   onDone!();
 }
 

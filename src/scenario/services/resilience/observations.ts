@@ -1,4 +1,4 @@
-import { CallLog, type Simulation } from '../../../sim/index.ts';
+import { CallLog, type Simulation, type ContextKey } from '../../../sim/index.ts';
 import type { World } from '../../run/world.ts';
 import { NO_RESOURCE_LEAKS } from '../../model/resilience-checks.ts';
 import { TimerLevels } from './timer-levels.ts';
@@ -8,13 +8,13 @@ export interface Observations {
   readonly timers: TimerLevels;
 }
 
-const observed = new WeakMap<Simulation, Observations>();
+const OBSERVATIONS: ContextKey<Observations> = Symbol('observations');
 
 /** Starts recording if any check is on. Call it before the first event. It never changes the run. */
 export function observeForChecks({ simulation, scenario: { checks } }: World): void {
   if (checks === undefined) return;
   const timers = new TimerLevels(simulation);
-  observed.set(simulation, { timers });
+  simulation.context.set(OBSERVATIONS, { timers });
   if (!checks.includes(NO_RESOURCE_LEAKS)) return;
   const { observer } = simulation;
   simulation.observer = {
@@ -27,7 +27,7 @@ export function observeForChecks({ simulation, scenario: { checks } }: World): v
 }
 
 export function findObservations(simulation: Simulation): Observations | undefined {
-  return observed.get(simulation);
+  return simulation.context.get(OBSERVATIONS);
 }
 
 /** Makes a run find the source line and the request of each call. It never changes the run. */

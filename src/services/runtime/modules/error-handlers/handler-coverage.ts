@@ -1,9 +1,9 @@
-import type { NodeHost, Simulation } from '../../../../sim/index.ts';
+import type { NodeHost, Simulation, ContextKey } from '../../../../sim/index.ts';
 import type { Replacements } from '../../../../util/index.ts';
 import { serviceGlobal } from '../../isolation/service-global.ts';
 import { removeProbes, type ErrorHandler } from './probes.ts';
 
-const coverages = new WeakMap<Simulation, HandlerCoverage>();
+const COVERAGE: ContextKey<HandlerCoverage> = Symbol('coverage');
 /** Null until a simulation of this thread records its handlers. */
 let toStringWithoutProbes: (() => string) | null = null;
 
@@ -17,13 +17,13 @@ export class HandlerCoverage {
   static attach(simulation: Simulation, nodes: readonly string[]): HandlerCoverage {
     toStringWithoutProbes ??= createToString();
     const coverage = new HandlerCoverage(nodes);
-    coverages.set(simulation, coverage);
+    simulation.context.set(COVERAGE, coverage);
     return coverage;
   }
 
   /** Returns null if the handlers of this node are not recorded. */
   static find({ simulation, name }: NodeHost): HandlerCoverage | null {
-    const coverage = coverages.get(simulation);
+    const coverage = simulation.context.get(COVERAGE);
     return coverage !== undefined && coverage.#nodes.includes(name) ? coverage : null;
   }
 

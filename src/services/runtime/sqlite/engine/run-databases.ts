@@ -1,4 +1,4 @@
-import type { Simulation } from '../../../../sim/index.ts';
+import type { Simulation, ContextKey } from '../../../../sim/index.ts';
 import { getOrCreate } from '../../../../util/index.ts';
 import type { Connection } from './connection.ts';
 
@@ -12,7 +12,7 @@ export interface DatabaseFile {
 
 export type CommitListener = (file: DatabaseFile) => void;
 
-const runs = new WeakMap<Simulation, RunDatabases>();
+const DATABASES: ContextKey<RunDatabases> = Symbol('databases');
 
 /** The SQLite files and connections of one run. Recording them does not change the run. */
 export class RunDatabases {
@@ -24,7 +24,7 @@ export class RunDatabases {
   readonly commitListeners: Set<CommitListener> = new Set();
 
   static of(simulation: Simulation): RunDatabases {
-    return getOrCreate(runs, simulation, () => new RunDatabases());
+    return simulation.context.getOrCreate(DATABASES, () => new RunDatabases());
   }
 
   addFile(node: number, path: string, cwd: string): DatabaseFile {
