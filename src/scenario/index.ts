@@ -80,7 +80,6 @@ export {
   getVerdictLabel,
   isFailure,
   STACK_FRAME,
-  TABLE_ROW,
   type PropertyResult,
   type PropertyVerdict,
   type RunOutcome,
@@ -273,3 +272,12 @@ export type { RaftMessage, RaftMessageFields, RaftRules } from './extend/raft-ru
 export { listMetricDefinitions } from './metrics/metric-definitions.ts';
 export type { NextStep } from './run/follow-up.ts';
 export { followUpServices } from './define/service-checks.ts';
+export {
+  DIFFERENCE,
+  isReferenceTo,
+  type ComparedValues,
+  type InterruptedWrite,
+  type ObservedCall,
+  type RaceStep,
+  type FailedAssertion,
+} from './run/evidence.ts';

@@ -27,6 +27,7 @@ import { formatReasons } from '../text/property-text.ts';
 import { formatStory } from '../text/story-lines.ts';
 import type { FailureStory } from '../story/story.ts';
 import { formatShortDuration } from '../text/store-metrics.ts';
+import { drawEvidence } from '../text/experiment-table.ts';
 
 const WIDTH = 100;
 
@@ -242,7 +243,7 @@ export function serializeShrinkResult(
     ...(story === null ? {} : { story }),
     ...(shrunk.experiment !== undefined && {
       experiment: shrunk.experiment.experiment,
-      because: shrunk.experiment.violation.because,
+      because: drawEvidence(shrunk.experiment.violation).because,
     }),
     ...(shrunk.injected !== undefined && { injected: shrunk.injected }),
     hash: shrunk.hash,

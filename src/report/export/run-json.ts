@@ -8,6 +8,7 @@ import {
 import type { FailureStory } from '../story/story.ts';
 import { listEvidence } from '../text/evidence-lines.ts';
 import { projectPath, reproduceCommand } from '../reproduce.ts';
+import { drawEvidence } from '../text/experiment-table.ts';
 
 /** Converts a run to the JSON format in docs/reference/output.md. Seeds and hashes are strings. */
 export function serializeRun(
@@ -22,7 +23,7 @@ export function serializeRun(
     hash: result.hash,
     events: result.events,
     virtualUs: result.virtualUs,
-    properties: result.properties.map((property) => ({
+    properties: result.properties.map(drawEvidence).map((property) => ({
       name: property.name,
       // For compatibility, a skipped property keeps the verdict `holds`. Its `judged` field is
       // false.

@@ -40,6 +40,7 @@ import type { RowLocations } from './source-locations.ts';
 import { collectTransactions } from './transaction-data.ts';
 import { findLockWaits } from '../trace/lock-waits.ts';
 import { getPrimaryTimeline } from '../trace/primary-timeline.ts';
+import { drawEvidence } from '../text/experiment-table.ts';
 
 export interface CollectOptions {
   /** The command that reproduces the run. */
@@ -102,7 +103,9 @@ export function collectRun(result: RunResult, probe: RunProbe, options: CollectO
       ...formatRun(result, PLAIN, false, options.reproduce, story),
     ],
     reproduce: options.reproduce,
-    properties: properties.map((property) => withOpenOperations(property, result, operations)),
+    properties: properties.map((property) =>
+      withOpenOperations(drawEvidence(property), result, operations),
+    ),
     told: primary === undefined ? -1 : properties.indexOf(primary),
     culprit: primary !== undefined && primary !== consistencyResult ? null : culprit,
     // An invariant or a hang is detected long after the requests that caused it.

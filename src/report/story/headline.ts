@@ -1,9 +1,9 @@
 import { factText } from '../../checker/index.ts';
 import {
-  isUserInvariant,
   NO_EXCEPTIONS,
   STACK_FRAME,
   type PropertyResult,
+  type FailedAssertion,
 } from '../../scenario/index.ts';
 import { formatCount } from '../text/format.ts';
 import { shortenFrame } from '../text/property-text.ts';
@@ -36,33 +36,38 @@ export function describeViolation(
     .filter(({ kind, text }) => isError(kind) && !(kind === STACK_FRAME && /[( ]node:/.test(text)))
     .map(({ text }) => text);
   const waiting = reasons.filter(({ kind }) => kind === 'waits, too').length;
-  // The start of a long list says nothing, and the story shows the assertion and its requests.
-  const rest = reasons
-    .filter(({ kind }) => !isError(kind) && !REPLACED_REASONS.includes(kind))
-    .filter(
-      ({ kind, text }) => kind !== STACK_FRAME && !/^http\.|\) returned .*\.\.\.$/.test(text),
-    );
+  const rest = reasons.filter(
+    ({ kind }) => !isError(kind) && !REPLACED_REASONS.includes(kind) && kind !== STACK_FRAME,
+  );
   const evidence = property.reasons === undefined ? property.because : rest.map(({ text }) => text);
+  const assertion = property.evidence?.assertion;
+  if (assertion !== undefined)
+    return { ...describeAssertion(property.name, assertion, evidence), error };
   const others =
     waiting === 0
       ? []
       : [`${formatCount(waiting, 'other request is', 'other requests are')} also waiting.`];
-  if (!isUserInvariant(property))
-    return { headline: property.sentence, error, evidence: [...evidence, ...others] };
-  const [, place, message] = /^(?:(\S+:\d+): )?([^]*)/.exec(property.sentence)!;
-  const title = `Invariant "${property.name}" failed${place === undefined ? '' : ` at ${place}`}`;
-  const [actual, expected] = ['Actual: ', 'Expected: '].map((label) =>
-    evidence.find((line) => line.startsWith(label)),
-  );
-  const compared = [actual, expected];
+  return { headline: property.sentence, error, evidence: [...evidence, ...others] };
+}
+
+/** @param lines They start with one for each compared value, or one for the last read. */
+function describeAssertion(
+  name: string,
+  { message, place, compared, lastRead }: FailedAssertion,
+  lines: readonly string[],
+): Pick<FailureStory, 'headline' | 'evidence'> {
+  const title = `Invariant "${name}" failed${place === null ? '' : ` at ${place}`}`;
   // The message of a comparison is a diff of many lines. It is needed if the values were cut off.
-  if (actual === undefined || expected === undefined || /\.\.\.|\[Object\]/.test(actual + expected))
-    return { headline: `${title}: ${message!}`, error, evidence };
-  const [first = ''] = message!.split('\n');
+  if (compared === undefined || /\.\.\.|\[Object\]/.test(compared.join(''))) {
+    // The start of a long list says nothing, and the story shows the invariant's requests.
+    const hidesRead =
+      lastRead !== undefined && (lastRead.isTruncated || lastRead.name.startsWith('http.'));
+    return { headline: `${title}: ${message}`, evidence: lines.slice(hidesRead ? 1 : 0) };
+  }
+  const [first = ''] = message.split('\n');
   const custom = /^(?:Expected |expect(?:ed |\()|The expression)/.test(first) ? '' : `${first}: `;
   return {
-    headline: `${title}: ${custom}got ${actual.replace(/^\w+: /, '')}, expected ${expected.replace(/^\w+: /, '')}`,
-    error,
-    evidence: evidence.filter((line) => !compared.includes(line)),
+    headline: `${title}: ${custom}got ${compared[0]}, expected ${compared[1]}`,
+    evidence: lines.slice(compared.length),
   };
 }

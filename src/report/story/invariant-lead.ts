@@ -10,6 +10,7 @@ const MAX_LEAD_CALLS = 2;
 const MAX_CANDIDATES = 4;
 /** A result with more values is a list to search, and not the row that is wrong. */
 const MAX_ROW_CLUES = 6;
+const QUERIES = ['sql', 'redis', 'mongodb'];
 const MOCK_READERS = ['requests', 'effects', 'messages'];
 
 /** An invariant, a rule or a test's assertion is known only by its message and what it read. */
@@ -18,7 +19,7 @@ export function findInvariantLead(
   property: PropertyResult,
   endEvent: number,
 ): Lead {
-  const message = findDifference(property.sentence.replace(/^\S+:\d+: /, ''));
+  const message = findDifference(property.evidence?.assertion?.message ?? property.sentence);
   const outcome = findInvariantRun(run.simulation)?.outcomes.get(property.name);
   const named = selectClues(run.calls, extractClues(message));
   const requests = run.calls.filter(
@@ -123,10 +124,10 @@ function preferQuoted(calls: readonly Call[], message: string): readonly Call[] 
 }
 
 /** A query for violations returns the row that is wrong. */
-function findRowClues(run: RunRecord, { because }: PropertyResult): Clue[] {
-  const [, rows = ''] =
-    /^(?:sql|redis|mongodb)\(.*?\) returned (.*)/m.exec(because.join('\n')) ?? [];
-  const clues = rows.endsWith('...') ? [] : extractClues(rows);
+function findRowClues(run: RunRecord, { evidence }: PropertyResult): Clue[] {
+  const read = evidence?.assertion?.lastRead;
+  if (read === undefined || read.isTruncated || !QUERIES.includes(read.name)) return [];
+  const clues = extractClues(read.value);
   return clues.length > MAX_ROW_CLUES ? [] : selectClues(run.calls, clues);
 }
 

@@ -1,11 +1,11 @@
 import {
-  formatDuration,
   NO_DUPLICATE_SIDE_EFFECTS,
   NO_EXCEPTIONS,
   NO_HUNG_REQUESTS,
   SERVICE_RECOVERS,
   WORKERS_RECOVER,
   type PropertyResult,
+  isReferenceTo,
 } from '../../scenario/index.ts';
 import { SOCKET, type Call, type NodeId } from '../../sim/index.ts';
 import { findOperationRows } from '../trace/operation-rows.ts';
@@ -50,8 +50,6 @@ export interface Lead {
 
 const MAX_OPERATIONS = 4;
 const MAX_LEAD_CALLS = 2;
-/** A check that quotes a call keeps at least this much of it. */
-const QUOTED_LENGTH = 20;
 const SOCKET_CALLS = ['read', 'write', 'connect', 'shutdown'];
 
 export function findLead(run: RunRecord, property: PropertyResult): Lead {
@@ -268,7 +266,7 @@ function leadFromDuplicate(run: RunRecord, { reasons = [] }: PropertyResult): Le
 
 function leadFromServices(
   run: RunRecord,
-  { name, sentence, because }: PropertyResult,
+  { name, evidence }: PropertyResult,
   nodes: readonly NodeId[],
   endEvent: number,
 ): Lead {
@@ -277,10 +275,8 @@ function leadFromServices(
       kind === 'request' && sent.event <= endEvent && (nodes.includes(to) || nodes.includes(from)),
   );
   const failed = requests.filter((call) => nodes.includes(call.to) && hasFailed(call));
-  const message = [sentence, ...because].join(' ');
   const isNamed = (call: Call): boolean =>
-    message.includes(` ${formatDuration(run.toElapsedUs(call.sent))}`) &&
-    message.includes(call.text.slice(0, QUOTED_LENGTH));
+    evidence?.calls?.some((quoted) => isReferenceTo(quoted, call)) === true;
   const named = [
     ...failed.filter((call) => getEndEvent(call) === endEvent),
     ...requests.filter(isNamed),

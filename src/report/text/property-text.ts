@@ -1,7 +1,6 @@
 import {
   listRecordingNodes,
   STACK_FRAME,
-  TABLE_ROW,
   type PropertyResult,
   type RunResult,
 } from '../../scenario/index.ts';
@@ -9,6 +8,7 @@ import { capitalizeUnlessName, displayName } from '../../util/index.ts';
 import { fact, factText, formatReason } from '../../checker/index.ts';
 import { paint, getTextWidth, wrap, wrapMessage, type Style } from './format.ts';
 import { formatOperations } from './operation-lines.ts';
+import { drawEvidence, TABLE_ROW } from './experiment-table.ts';
 
 const WIDTH = 100;
 const MAX_OPERATIONS = 8;
@@ -96,7 +96,8 @@ function formatLabel({ verdict, name: storedName, declared }: PropertyResult): s
 }
 
 /** Formats the reasons as a list. Stack frames are not wrapped. */
-export function formatReasons({ reasons, because }: PropertyResult, style: Style): string[] {
+export function formatReasons(property: PropertyResult, style: Style): string[] {
+  const { reasons, because } = drawEvidence(property);
   const facts = reasons ?? because.map((line) => fact`${line}`);
   return facts.flatMap((reason) =>
     reason.kind === TABLE_ROW

@@ -16,14 +16,12 @@ import type { ExperimentResult } from '../model/experiment.ts';
 import type { PlannedRun } from '../model/planned-run.ts';
 import type { World } from './world.ts';
 import type { OperationCount } from '../metrics/operation-metrics.ts';
+import type { Evidence } from './evidence.ts';
 
 export type PropertyVerdict = 'holds' | 'violated' | 'inconclusive' | 'vacuous';
 
 /** The `kind` of a reason that is a stack frame, and is printed without wrapping. */
 export const STACK_FRAME = 'stack frame';
-
-/** The `kind` of a reason that is a line of a table, and is printed as it is. */
-export const TABLE_ROW = 'table row';
 
 /** The verdict on one property of a run, with its explanation. */
 export interface PropertyResult {
@@ -56,6 +54,8 @@ export interface PropertyResult {
    * The method that produced the verdict: `white box` for an invariant, or the checker's algorithm.
    */
   readonly procedure: string;
+  /** It may contain secrets, so exports leave it out. @internal */
+  readonly evidence?: Evidence;
 }
 
 interface RunTimings {

@@ -108,7 +108,7 @@ export function describeFates(
       return [];
     if (workers.some((one) => one.node === node && !one.hasStopped))
       return `${say.name(node)} kept asking for work, but never received ${say.text(clues[0]!.value)}.`;
-    return excerpt(describeWorker(run.simulation, node), MAX_FATE_LENGTH, []);
+    return excerpt(describeWorker(run.simulation, node).sentence, MAX_FATE_LENGTH, []);
   });
 }
 

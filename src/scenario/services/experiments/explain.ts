@@ -1,11 +1,9 @@
-// Turns a finding into the text of a failure: the calls, the differing values, and the usual fix.
+// Turns a finding into a violation: the calls and the differing values as data, and the usual fix.
 
 import { because, fact, renderViolation, type Fact } from '../../../checker/index.ts';
-import { shorten, toOneLine } from '../../../services/wire/index.ts';
 import type { Call } from '../../../sim/index.ts';
-import { alignLeft, maskSecrets, truncateToWidth, visible } from '../../../util/index.ts';
+import { maskSecrets } from '../../../util/index.ts';
 import type { CheckResult } from '../../checks/check-result.ts';
-import { TABLE_ROW } from '../../run/run-result.ts';
 import type { TrialRunner, Outcome } from './trial-runner.ts';
 import { describeDifference } from './describe-difference.ts';
 import { formatAcceptance, REQUESTS_ATOMIC, type Experiment } from '../../model/experiment.ts';
@@ -13,10 +11,15 @@ import type { Difference, Finding } from './finding.ts';
 import { suggestFix } from './fixes.ts';
 import { isBookkeeping, mayWrite } from './plan-experiments.ts';
 import { findRoot } from './recording.ts';
+import {
+  DIFFERENCE,
+  type ComparedValues,
+  type InterruptedWrite,
+  type ObservedCall,
+  type RaceStep,
+  type RaceSteps,
+} from '../../run/evidence.ts';
 
-const WIDTH = 94;
-const COLUMN_WIDTH = 46;
-const LABEL_WIDTH = 20;
 const MAX_CALLS = 8;
 const MAX_PLACES = 4;
 
@@ -33,12 +36,14 @@ export function explainFailure(
   finding: Finding,
 ): CheckResult {
   const difference = finding.difference!;
-  const rows =
-    experiment.check === REQUESTS_ATOMIC ? drawWrite(runner, finding) : drawRace(runner, finding);
-  const toRow = (text: string): Fact => because(TABLE_ROW, fact`${text.trimEnd()}`);
+  const steps = (experiment.check === REQUESTS_ATOMIC ? describeWrite : describeRace)(
+    runner,
+    finding,
+  );
+  const differences = listDifferences(finding);
   const fix = suggestFix(experiment, finding);
   const reasons = [
-    ...[...rows, '', ...drawDifferences(finding), ''].map(toRow),
+    ...differences.map(stateDifference),
     ...(fix === null ? [] : [because('fix', fact`${fix}`)]),
     because(
       'accept',
@@ -57,11 +62,14 @@ export function explainFailure(
     ...renderViolation(anomaly, reasons),
     nodes: [runner.getName(call?.from ?? samples[0]!.call.to)],
     procedure: 'experiment',
+    evidence: { experiment: { steps, differences } },
   };
 }
 
-const fit = (text: string, width: number): string =>
-  truncateToWidth(visible(maskSecrets(toOneLine(text))), width);
+function stateDifference({ subject, values }: ComparedValues): Fact {
+  const parts = values.map(({ run, value }) => fact`${run} has ${maskSecrets(value)}`);
+  return because(DIFFERENCE, fact`${subject}: ${parts}.`);
+}
 
 const getRequest = ({ calls, connections }: Outcome, index: number): Call | undefined =>
   calls.find(({ connection }) => connection === connections[index]);
@@ -73,68 +81,47 @@ function selectCalls(calls: readonly Call[], disturbed: Call | null): Call[] {
   return calls.filter((call) => kept.has(call));
 }
 
-/** Returns a call with its result, and below that its source line. */
-function drawCall(
-  { text, response, site, received, expectsResponse }: Call,
-  width: number,
-): string[] {
-  const result =
-    response === null || received === null ? 'no response' : shorten(response.text, width / 2);
-  const place = site?.replace(/.*\//, '') ?? '';
-  return [
-    fit(text, width),
-    `  ${fit(expectsResponse ? `${place} -> ${result}`.trim() : place, width - 2)}`,
-  ];
+function toObservedCall(runner: TrialRunner, call: Call, disturbed: Call | null): ObservedCall {
+  const { from, to, text, site, expectsResponse, response, received } = call;
+  return {
+    from: runner.getName(from),
+    to: runner.getName(to),
+    text,
+    site,
+    expectsResponse,
+    response: received === null ? null : (response?.text ?? null),
+    isDisturbed: call === disturbed,
+  };
 }
 
-function drawRace(runner: TrialRunner, { outcome, call: paused }: Finding): string[] {
-  const events = [0, 1].flatMap((column) => {
-    const request = getRequest(outcome, column);
-    if (request === undefined) return [];
-    const own = outcome.calls.filter((call) => call !== request && findRoot(call) === request);
-    const title = `${column === 0 ? 'first' : 'second'}, on ${runner.getName(request.to)}`;
-    const { sent, answered, text, body, response } = request;
-    return [
-      { column, at: sent, lines: [`${title}:`, fit(`${text} ${body ?? ''}`, COLUMN_WIDTH)] },
-      ...selectCalls(own, paused).flatMap((call) => [
-        {
-          column,
-          at: call.sent,
-          lines: [
-            ...drawCall(call, COLUMN_WIDTH),
-            ...(call === paused ? ['-- paused here --'] : []),
-          ],
-        },
-        ...(call === paused && call.received !== null
-          ? [{ column, at: call.received, lines: ['-- resumed --'] }]
-          : []),
-      ]),
-      {
-        column,
-        at: answered ?? { event: Infinity },
-        lines: [
-          fit(answered === null ? 'no response' : `responds ${response?.text ?? ''}`, COLUMN_WIDTH),
-        ],
-      },
-    ];
-  });
-  // A call that follows the resumption is sent in the same event.
-  return events
-    .sort((one, other) => one.at.event - other.at.event)
-    .flatMap(({ column, lines }) =>
-      lines.map((line) =>
-        column === 0
-          ? `${alignLeft(line, COLUMN_WIDTH)} |`
-          : `${' '.repeat(COLUMN_WIDTH)} | ${line}`,
-      ),
-    );
+const getText = ({ text, body }: Call): string => `${text} ${body ?? ''}`;
+
+function describeRace(runner: TrialRunner, { outcome, call: paused }: Finding): RaceSteps {
+  const events: [event: number, step: RaceStep][] = [];
+  for (const request of [0, 1]) {
+    const root = getRequest(outcome, request);
+    if (root === undefined) continue;
+    const { to, sent, answered, response } = root;
+    const node = runner.getName(to);
+    events.push([sent.event, { request, kind: 'request', node, text: getText(root) }]);
+    const own = outcome.calls.filter((call) => call !== root && findRoot(call) === root);
+    for (const call of selectCalls(own, paused)) {
+      const observed = toObservedCall(runner, call, paused);
+      events.push([call.sent.event, { request, kind: 'call', call: observed }]);
+      if (call === paused && call.received !== null)
+        events.push([call.received.event, { request, kind: 'resumption' }]);
+    }
+    const text = answered === null ? null : (response?.text ?? '');
+    events.push([answered?.event ?? Infinity, { request, kind: 'response', text }]);
+  }
+  // The sort is stable, and a call that follows the resumption is sent in the same event.
+  return { kind: 'race', steps: events.sort(([a], [b]) => a - b).map(([, step]) => step) };
 }
 
-/** Shows the calls of the write, and then those that a run without the fault has and this one lacks. */
-function drawWrite(
+function describeWrite(
   runner: TrialRunner,
   { outcome, references: [done, omitted], call: struck, samples: [sample] }: Finding,
-): string[] {
+): InterruptedWrite {
   const getKey = ({ pattern, site }: Call): string => `${pattern} ${site}`;
   const isMinor = (call: Call, one: Outcome): boolean =>
     isBookkeeping(call) && findRoot(call) !== getRequest(one, 0);
@@ -150,51 +137,40 @@ function drawWrite(
           findRoot(call) === getRequest(one, 0)),
     );
   const own = listOwn(outcome);
-  const draw = (call: Call, isSent = true): string[] => {
-    const [text, outcomeLine] = drawCall(call, WIDTH - LABEL_WIDTH - 2);
-    const result = isSent ? outcomeLine : outcomeLine!.replace(/ ->.*/, '');
-    const label = alignLeft(
-      fit(`${runner.getName(call.from)} -> ${runner.getName(call.to)}`, LABEL_WIDTH - 1),
-      LABEL_WIDTH,
-    );
-    return [
-      `  ${label}${text!}`,
-      `  ${' '.repeat(LABEL_WIDTH)}${result!}`,
-      ...(call === struck ? ['  -- the fault --'] : []),
-    ];
-  };
   const missing = listOwn(done!).filter(
     (call) => mayWrite(call) && !own.some((other) => getKey(other) === getKey(call)),
   );
-  return [
-    fit(`${sample!.call.text} ${sample!.call.body ?? ''}`, WIDTH),
-    ...selectCalls(own, struck).flatMap((call) => draw(call)),
-    ...(missing.length === 0
-      ? []
-      : ['Never sent:', ...selectCalls(missing, null).flatMap((call) => draw(call, false))]),
-  ];
+  const toObserved = (call: Call): ObservedCall => toObservedCall(runner, call, struck);
+  return {
+    kind: 'write',
+    request: getText(sample!.call),
+    calls: selectCalls(own, struck).map(toObserved),
+    missing: selectCalls(missing, null).map(toObserved),
+  };
 }
 
-function drawDifferences({ outcome, references, comparison, difference }: Finding): string[] {
+function listDifferences({
+  outcome,
+  references,
+  comparison,
+  difference,
+}: Finding): ComparedValues[] {
   const all = [outcome, ...references];
   const labels = ['this run', ...references.map(({ label }) => label)];
-  const draw = (title: string, values: readonly string[]): string[] => [
-    fit(title, WIDTH),
-    ...values.map(
-      (value, index) =>
-        `  ${alignLeft(labels[index]!, LABEL_WIDTH)}${fit(value, WIDTH - LABEL_WIDTH - 2)}`,
-    ),
-  ];
+  const compare = (subject: string, values: readonly string[]): ComparedValues => ({
+    subject,
+    values: values.map((value, index) => ({ run: labels[index]!, value })),
+  });
   const statuses = all.map(({ responses }) =>
     responses.map((one) => (one === null ? '-' : (one.status ?? 'no response'))).join(', '),
   );
   const titles = { reads: '', effects: 'executed by ', stored: 'stored in ', bodies: '' };
   return [
-    ...draw('status', statuses),
+    compare('status', statuses),
     ...difference!.places
       .slice(0, MAX_PLACES)
-      .flatMap(([part, place]) =>
-        draw(
+      .map(([part, place]) =>
+        compare(
           titles[part] + place,
           describeDifference(all.map((one) => comparison.clean(one, part)[place])),
         ),

@@ -3,7 +3,7 @@ import type { Outcome, Reference } from './trial-runner.ts';
 import type { Comparison, Part } from './compare.ts';
 import type { Sample } from './recording.ts';
 
-/** The steps and the result of an experiment, which `explain.ts` turns into text. */
+/** The steps and the result of an experiment, which `explain.ts` turns into a violation. */
 export interface Finding {
   /** The steps, in the past tense. */
   readonly description: string;

@@ -8,6 +8,7 @@ import { Examination } from './examination.ts';
 import type { ClientResponse, InvariantContext } from '../../spec/invariant-options.ts';
 import type { Check } from './parse-checks.ts';
 import type { Attempt, CheckRead } from './run-state.ts';
+import type { LastRead } from '../../run/evidence.ts';
 
 /** The process that evaluates the checks. */
 export interface Checker {
@@ -74,6 +75,7 @@ export async function attemptCheck(check: Check, checker: Checker): Promise<Atte
     ...verdict,
     reads: hasPassed ? [] : reads,
     details: [...(verdict.details ?? describeLastCall(last)), ...new Set(hints)],
+    ...(verdict.details === undefined && { lastRead: toLastRead(last) }),
     ...(emptiness !== null && { result: 'empty', message: `had nothing to check: ${emptiness}` }),
   };
 }
@@ -177,6 +179,7 @@ function interpretError(error: unknown): Verdict {
         message,
         ...place,
         details: [`Actual: ${actual}`, `Expected: ${expected}`],
+        compared: values,
       };
 }
 
@@ -195,6 +198,12 @@ function formatComparison(error: object): [actual: string, expected: string] | n
 function describeLastCall(call: Call | undefined): string[] {
   if (call === undefined || !('result' in call)) return [];
   return [`${formatCall(call)} returned ${formatValue(call.result)}`];
+}
+
+function toLastRead(call: Call | undefined): LastRead | undefined {
+  if (call === undefined || !('result' in call)) return undefined;
+  const value = formatValue(call.result);
+  return { name: call.name, value, isTruncated: value.length > MAX_VALUE_LENGTH };
 }
 
 function formatCall({ name, args }: Call): string {

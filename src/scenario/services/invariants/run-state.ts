@@ -1,5 +1,6 @@
 import type { Simulation, ContextKey } from '../../../sim/index.ts';
 import type { Check } from './parse-checks.ts';
+import type { FailedAssertion } from '../../run/evidence.ts';
 
 /** A call of a function of the context, such as `sql` or `http.get`. */
 export interface CheckRead {
@@ -11,7 +12,7 @@ export interface CheckRead {
 }
 
 /** The result of evaluating a check once. */
-export interface Attempt {
+export interface Attempt extends Pick<FailedAssertion, 'compared' | 'lastRead'> {
   /**
    * `failed` means that the system violates the check, and `error` that the check itself went
    * wrong. An `empty` check passed, but it examined nothing.

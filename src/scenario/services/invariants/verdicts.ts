@@ -48,8 +48,9 @@ function explainMissing({ monitor, endedAtViolation, simulation, scenario }: Wor
 }
 
 function toResult({ name, kind, withinUs }: Check, outcome: Outcome): CheckResult {
-  const { result, message, details, frames, site = '', event } = outcome;
-  const place = formatPlace(frames);
+  const { result, message, details, frames, site = '', event, compared, lastRead } = outcome;
+  const line = findPlace(frames);
+  const place = line === null ? '' : `${line}: `;
   if (result === 'error')
     return {
       verdict: 'inconclusive',
@@ -83,11 +84,11 @@ function toResult({ name, kind, withinUs }: Check, outcome: Outcome): CheckResul
     verdict: 'violated',
     ...renderViolation({ ...fact`${place}${message}`, kind: name + site }, reasons),
     event,
+    evidence: { assertion: { message, place: line, compared, lastRead } },
   };
 }
 
 /** Campaigns show only the sentence, so it has to name the line. */
-function formatPlace([frame = '']: readonly string[]): string {
-  const place = /([^\s(/\\]+:\d+):\d+\)?$/.exec(frame)?.[1];
-  return place === undefined ? '' : `${place}: `;
+function findPlace([frame = '']: readonly string[]): string | null {
+  return /([^\s(/\\]+:\d+):\d+\)?$/.exec(frame)?.[1] ?? null;
 }

@@ -10,25 +10,29 @@ import { isSubscription, listWorkSources, type WorkSource } from './work-sources
 export interface WorkerFate {
   readonly state: 'exited' | 'waits on a dead connection' | 'is disconnected' | 'stopped';
   readonly sentence: string;
+  /** The calls that the sentence quotes. */
+  readonly calls: readonly Call[];
 }
 
 /**
  * Describes what a service is doing now, in a sentence that starts with its name. The run needs a call
  * log.
  */
-export function describeWorker(simulation: Simulation, node: NodeId): string {
+export function describeWorker(simulation: Simulation, node: NodeId): Omit<WorkerFate, 'state'> {
   const service = ServiceActivity.find(simulation)?.services.get(node);
-  if (service === undefined) return `${simulation.nameOf(node)} is not a Node.js service.`;
+  if (service === undefined)
+    return { sentence: `${simulation.nameOf(node)} is not a Node.js service.`, calls: [] };
   const [source] = listWorkSources(simulation, node);
-  return findFate(service, source).sentence;
+  return findFate(service, source);
 }
 
 /** @param source The work that the process should be taking, if that is known. */
 export function findFate(service: NodeActivity, source: WorkSource | undefined): WorkerFate {
   const { name, isDown } = service.machine.host;
-  if (isDown) return { state: 'exited', sentence: `${name} ${describeExit(service)}` };
-  const [state, text] = describeCalls(service, source);
-  return { state, sentence: `${name} ${text}.${quoteLogLine(service.lastLogLine)}` };
+  if (isDown) return { state: 'exited', sentence: `${name} ${describeExit(service)}`, calls: [] };
+  const [state, text, call] = describeCalls(service, source);
+  const sentence = `${name} ${text}.${quoteLogLine(service.lastLogLine)}`;
+  return { state, sentence, calls: call === undefined ? [] : [call] };
 }
 
 function describeExit(service: NodeActivity): string {
@@ -42,7 +46,7 @@ function describeExit(service: NodeActivity): string {
 function describeCalls(
   service: NodeActivity,
   source: WorkSource | undefined,
-): readonly [WorkerFate['state'], string] {
+): readonly [state: WorkerFate['state'], text: string, quoted?: Call | undefined] {
   const { id, simulation } = service.machine.host;
   const connections = listConnections(ServiceActivity.find(simulation)!, service);
   const calls = CallLog.of(simulation).calls.filter(
@@ -66,6 +70,7 @@ function describeCalls(
     return [
       'waits on a dead connection',
       `${wait}, on a connection that ${peer(dead)} no longer has`,
+      dead,
     ];
   }
 
@@ -75,6 +80,7 @@ function describeCalls(
     return [
       'stopped',
       `did not subscribe again after ${peer(subscription!)} ended its subscription with ${(cancellation.response ?? cancellation).text} at ${since(cancellation)}`,
+      cancellation,
     ];
 
   const server = source?.server ?? calls.at(-1)?.to;
@@ -90,15 +96,17 @@ function describeCalls(
     return [
       'is disconnected',
       `has no connection to ${simulation.nameOf(server)}${idle}${attempt}`,
+      last,
     ];
   }
 
   const asked = source?.calls.at(-1) ?? toServer.findLast(isWork) ?? last!;
   const pending = isPending(asked) ? asked : calls.find((call) => isPending(call) && isWork(call));
-  if (pending !== undefined) return ['stopped', waits(pending)];
+  if (pending !== undefined) return ['stopped', waits(pending), pending];
   return [
     'stopped',
     `is connected to ${peer(asked)}${idle}. It last sent ${asked.text} at ${since(asked)}${describeResult(asked)}`,
+    asked,
   ];
 }
 

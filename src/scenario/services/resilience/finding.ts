@@ -1,5 +1,6 @@
 import type { Anomaly, Fact } from '../../../checker/index.ts';
 import type { CheckPhase } from './check-phase.ts';
+import type { Call } from '../../../sim/index.ts';
 
 /** A violation, or the suspicion of one. */
 export interface Finding {
@@ -9,6 +10,8 @@ export interface Finding {
   /** The affected service comes first. */
   readonly nodes: readonly string[];
   readonly event: number;
+  /** The calls that the anomaly and the reasons quote with their times. */
+  readonly calls?: readonly Call[];
   /** Present if the finding counts only when a run without faults behaves differently. */
   readonly comparison?: Comparison;
   /** An experiment that changes the services, and so runs late. It returns false to clear them. */

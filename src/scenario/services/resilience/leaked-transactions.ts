@@ -113,6 +113,7 @@ function createFinding(service: NodeActivity, statement: Call): Finding {
       ),
     ],
     nodes: [name, server],
+    calls: [statement.transaction!.calls[0]!, statement],
     event: (statement.transaction!.end?.received ?? statement.received ?? statement.answered!)
       .event,
   };

@@ -71,6 +71,7 @@ function createFinding({ simulation }: CheckPhase, { owner, begin, last }: Trans
       ),
     ],
     nodes: [name, server],
+    calls: [begin],
     event: simulation.trace.events,
   };
 }

@@ -217,11 +217,12 @@ function createFinding(
     getVerdict(phase, trial) === 'rejected' ? simulation.toElapsedUs(rejectedUs!) : null;
   const others = failing.filter((other) => other.target === target && other.kind !== kind);
   const passing = kind.replicas.length - failing.filter((other) => other.kind === kind).length;
+  const worker = describeWorker(simulation, id);
   const reasons: Fact[] = [
     ...(status === null || detail === ''
       ? []
       : [because('response', fact`The response was: ${detail}`)]),
-    because('state', fact`${describeWorker(simulation, id)}`),
+    because('state', fact`${worker.sentence}`),
     because(
       'attempts',
       fact`splitbrain replayed the request ${failures.length} times from ${formatTime(simulation, { atUs: startUs })} on, and it failed each time.`,
@@ -242,6 +243,7 @@ function createFinding(
     },
     reasons,
     nodes: [name],
+    calls: worker.calls,
     event: simulation.trace.events,
     comparison: {
       key: `requests ${kind.key} ${notBeforeUs}`,

@@ -51,6 +51,7 @@ function listUnfinished({ calls, activity }: CheckPhase): Call[] {
 function createFinding({ simulation, activity, recoveredUs }: CheckPhase, call: Call): Finding {
   const [name, client] = [simulation.nameOf(call.to), simulation.nameOf(call.from)];
   const waited = formatDuration(simulation.nowUs - recoveredUs);
+  const worker = describeWorker(simulation, call.to);
   return {
     anomaly: {
       ...fact`${name} began its response to ${call.text} at ${formatTime(simulation, call.answered!)} and never finished it`,
@@ -58,9 +59,10 @@ function createFinding({ simulation, activity, recoveredUs }: CheckPhase, call: 
     },
     reasons: [
       because('waited', fact`${client} was still waiting ${waited} after the last fault ended.`),
-      because('state', fact`${describeWorker(simulation, call.to)}`),
+      because('state', fact`${worker.sentence}`),
     ],
     nodes: [name, client],
+    calls: worker.calls,
     event: simulation.trace.events,
     comparison: {
       key: `unfinished ${call.pattern}`,

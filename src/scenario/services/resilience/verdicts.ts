@@ -24,6 +24,7 @@ import { checkLeaks } from './resource-leaks.ts';
 import { checkWorkers } from './workers-recover.ts';
 import type { FollowUps } from '../../run/follow-up.ts';
 import type { RunOptions } from '../../run/run-options.ts';
+import { referToCall } from '../../run/evidence.ts';
 
 type Check = (phase: CheckPhase, earlier: CheckOutcome) => CheckOutcome;
 
@@ -206,11 +207,12 @@ function retest(_: CheckPhase, outcome: CheckOutcome): CheckOutcome {
 }
 
 function toViolation(
-  { anomaly, reasons, nodes, event }: Finding,
+  { anomaly, reasons, nodes, event, calls = [] }: Finding,
   proof: readonly Fact[],
 ): CheckResult {
   const violation = renderViolation(anomaly, [...reasons, ...proof]);
-  return { verdict: 'violated', ...violation, nodes, event, procedure: PROCEDURE };
+  const evidence = { calls: calls.map(referToCall) };
+  return { verdict: 'violated', ...violation, nodes, event, procedure: PROCEDURE, evidence };
 }
 
 /** Returns the reason why the run cannot continue, or null if it can. */

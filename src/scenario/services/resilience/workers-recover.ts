@@ -176,7 +176,7 @@ function createFinding(phase: CheckPhase, { worker, source }: Stall, since: Sinc
   const { simulation } = phase;
   const { name } = worker.machine.host;
   const service = getServiceName(worker);
-  const { state, sentence } = findFate(worker, source);
+  const { state, sentence, calls } = findFate(worker, source);
   const server = source === undefined ? [] : [simulation.nameOf(source.server)];
   const summary =
     source === undefined
@@ -202,6 +202,7 @@ function createFinding(phase: CheckPhase, { worker, source }: Stall, since: Sinc
       because('waited', fact`It had not resumed ${waited} after the last fault ended.`),
     ],
     nodes: [name, ...server],
+    calls: last === undefined ? calls : [...calls, last],
     event: simulation.trace.events,
     retest: () => !mayBeIdle || !resumesOnRequest(phase, worker, source),
     comparison: {
