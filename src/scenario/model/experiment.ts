@@ -73,3 +73,16 @@ export function formatAcceptance(experiment: Experiment): string {
     .sort(compareText)
     .join(' with ');
 }
+
+/** An entry that names no operation, such as `POST /graphql after a fault`, covers all of its path. */
+export function isAccepted(experiment: Experiment, entries: readonly string[] = []): boolean {
+  const widen = ({ route, nth }: RequestChoice): RequestChoice => ({
+    route: route.split(' ', 2).join(' '),
+    nth,
+  });
+  const wide: Experiment =
+    experiment.check === REQUESTS_ATOMIC
+      ? { ...experiment, request: widen(experiment.request) }
+      : { ...experiment, requests: [widen(experiment.requests[0]), widen(experiment.requests[1])] };
+  return [experiment, wide].some((one) => entries.includes(formatAcceptance(one)));
+}

@@ -43,7 +43,7 @@ export interface ClientResponse {
 export interface EffectOptions {
   /**
    * The header that has the idempotency key, or a function that returns the key of a request.
-   * @defaultValue `Idempotency-Key` or `X-Idempotency-Key`
+   * @defaultValue The mock's `idempotencyKey`
    */
   readonly key?: string | ((request: StubRequest) => unknown);
 }

@@ -1,5 +1,6 @@
 import { IncarnationEnv, type KeepAlive, type NodeEnv, type NodeHost } from '../../sim/index.ts';
 import type { HttpRecord } from './http/routes.ts';
+import type { Mock } from './server.ts';
 
 /** The settings that a test needs to log in to a database. */
 export interface DatabaseEndpoint {
@@ -13,14 +14,15 @@ export interface DatabaseEndpoint {
   readonly isCluster?: boolean;
 }
 
-export interface StubEndpoint {
+export interface StubEndpoint extends Pick<Mock, 'listSideEffects'> {
   readonly kind: 'http';
   readonly routes: readonly string[];
   readonly requests: readonly HttpRecord[];
+  readonly idempotencyKey: string | undefined;
 }
 
 /** A server that keeps the messages that it accepts, for `messages()`. */
-export interface InboxEndpoint {
+export interface InboxEndpoint extends Pick<Mock, 'listSideEffects'> {
   readonly kind: 'message';
   readonly read: () => object[];
 }

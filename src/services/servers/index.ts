@@ -62,7 +62,14 @@ export type { RabbitmqServerOptions } from './rabbitmq/index.ts';
 export { REDIS_CLUSTER } from './redis/image.ts';
 export { redis, type Persistence, type RedisServerOptions } from './redis/index.ts';
 export { SENTINEL_PORT } from './redis/options.ts';
-export { NotInstalledError, type Mock, type Server, type SideEffect } from './server.ts';
+export { findIdempotencyKey, isSideEffect } from './http/side-effects.ts';
+export {
+  dropRepeats,
+  NotInstalledError,
+  type Mock,
+  type Server,
+  type SideEffect,
+} from './server.ts';
 export type { SmtpOptions } from './smtp/index.ts';
 export type { RecordedCall } from './steps/call-recorder.ts';
 export type { DatabaseEngine } from './steps/engine.ts';

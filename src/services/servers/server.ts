@@ -27,8 +27,10 @@ export interface SideEffect {
   readonly text: string;
   /** The same for a request and its retries. */
   readonly identity: string;
-  /** A retry that shares one of these with its first attempt is harmless. */
-  readonly idempotencyKeys: readonly string[];
+  /** Actions with the same key take effect once. */
+  readonly idempotencyKey: string | null;
+  /** The data by which two runs are compared. */
+  readonly content: object;
   /** The header that should hold an idempotency key. */
   readonly keyHeader: string;
   /** The mock's option that declares a repeat harmless. */
@@ -36,6 +38,18 @@ export interface SideEffect {
   readonly event: number;
   /** True if the caller has not read the response. */
   readonly isResponseLost: boolean;
+}
+
+/** Leaves out the items that repeat the idempotency key of an earlier one. */
+export function dropRepeats<Item>(
+  items: readonly Item[],
+  findKey: (item: Item) => string | null,
+): Item[] {
+  const seen = new Set<string>();
+  return items.filter((item) => {
+    const key = findKey(item);
+    return key === null || (!seen.has(key) && seen.add(key).has(key));
+  });
 }
 
 /** A server that stands for a third party. */

@@ -67,5 +67,6 @@ export type { Message } from './protobuf.ts';
 export { findCommandKeys } from './redis-keys.ts';
 export { isError, listItems, measureValue, parseValue, type Value } from './resp.ts';
 export { mapString, readName, tokenizeStatements, type Token } from './sql-tokens.ts';
+export { SAFE_METHODS } from './calls/http.ts';
 export { getRoute } from './calls/http-operation.ts';
 export { isRedirection } from './calls/redis-meaning.ts';

@@ -124,6 +124,11 @@ export class TcpEnd implements KernelNotification {
     this.#advertisedWindowEnd = machine.options.receiveBufferBytes;
   }
 
+  /** Whether the peer has not acknowledged data in time. */
+  get isRetransmitting(): boolean {
+    return this.#retries > 0;
+  }
+
   get host(): TcpMachine['host'] {
     return this.#machine.host;
   }

@@ -109,7 +109,10 @@ export const catalogue = [
   define('session-quotes', {
     createServers: () => ({
       ...withMongodb(),
-      carrier: http({ 'POST /v2/rates': { status: 200, body: { priceCents: 690 } } }),
+      carrier: http(
+        { 'POST /v2/rates': { status: 200, body: { priceCents: 690 } } },
+        { safeToRepeat: ['POST /v2/rates'] },
+      ),
     }),
     async round({ send, id, number, state }) {
       state.session ??= await send('POST /login', { user: `user-${id}` });

@@ -85,7 +85,6 @@ test.for([{}, { members: 3 }])('reads and changes MongoDB with %o', async (optio
     });
     await insert('shop', 'log', ...Array.from({ length: 2_001 }, (_, n) => ({ _id: n })));
     await insert('audit', 'log', { _id: 1 });
-    await insert('shop', 'migrations', { _id: 1 });
   };
   await withStores({ services: { db: mongodb(options) }, client, duration: '20s' }, (world) => {
     const data = readStoredData(world);

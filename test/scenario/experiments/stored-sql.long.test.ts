@@ -55,7 +55,6 @@ const POSTGRES_SCHEMA = `
   create table items (id serial primary key, name text, note text, price numeric, big int8, at timestamptz, raw bytea);
   insert into items values (1, '${NAME}', null, 2.5, ${ITEM.big}, '${ITEM.at}', '\\x00ff');
   create table counts (n int check (n >= 0));
-  create table _prisma_migrations (id int);
   create view names as select name from items;
   create schema audit; create table audit.log (t text)`;
 const MYSQL_SCHEMA = `

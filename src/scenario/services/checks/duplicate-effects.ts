@@ -21,7 +21,8 @@ export function findDuplicateEffect(
   const lost = new Map<string, SideEffect>();
   for (const effect of effects) {
     const first = lost.get(effect.identity);
-    if (first?.idempotencyKeys.some((key) => effect.idempotencyKeys.includes(key)) === false) {
+    const { idempotencyKey: key } = effect;
+    if (first !== undefined && (key === null || key !== first.idempotencyKey)) {
       const cause = findClientCause(first, trace, isClient);
       if (cause >= 0 && cause === findClientCause(effect, trace, isClient))
         return { first, second: effect, cause: trace.row(cause) };

@@ -1,18 +1,14 @@
 // Compares the outcome of a disturbed trial with those of serial ones.
 
-import type { Call } from '../../../sim/index.ts';
 import { isRecord } from '../../../util/index.ts';
-import type { Outcome, Reference } from './trial-runner.ts';
-import { listValues, Noise, toText } from './noise.ts';
+import type { Outcome } from './trial-runner.ts';
+import { Noise, toText } from './noise.ts';
 import type { Places, State } from './observe.ts';
-import { mayWrite } from './plan-experiments.ts';
 import type { Sample } from './recording.ts';
 
 export type Part = keyof State | 'bodies';
 /** The parts that a client or a mock can see after the requests. */
 export const VISIBLE: readonly Part[] = ['reads', 'effects'];
-/** The words with which services record that something did not happen. */
-const UNDONE = /fail|cancel|declin|reject|expire|error|refund|revers|compensat|abort|void|releas/i;
 
 export class Comparison {
   readonly #noise: Noise;
@@ -55,36 +51,6 @@ export class Comparison {
   matches(one: Outcome, other: Outcome, parts: readonly Part[]): boolean {
     return this.listDifferences(one, other, parts).length === 0;
   }
-
-  /**
-   * Whether the service recorded or undid a failure on purpose, so that its outcome has no serial
-   * counterpart: it shows a status such as `failed`, or calls a route such as `/refunds`.
-   */
-  showsCompensation(outcome: Outcome, references: readonly Reference[]): boolean {
-    const listWords = (one: Outcome): string[] =>
-      [...listValues(VISIBLE.map((part) => this.clean(one, part))).values()]
-        .flat()
-        .filter((text) => UNDONE.test(text));
-    const count = (one: Outcome, word: string): number =>
-      listWords(one).filter((other) => other === word).length;
-    return listWords(outcome).some((word) =>
-      references.every((one) => count(one, word) < count(outcome, word)),
-    );
-  }
-}
-
-/** Whether the user's code wrote at a line that no serial trial reached, as an error handler does. Queue libraries do so in Redis for their own recovery. */
-export function hasUnusualWrite(outcome: Outcome, references: readonly Reference[]): boolean {
-  const getSite = ({ site, pattern }: Call): string => `${site} ${pattern}`;
-  const usual = new Set(references.flatMap(({ calls }) => calls.map(getSite)));
-  return outcome.calls.some(
-    (call) =>
-      call.site !== null &&
-      call.protocol !== 'redis' &&
-      mayWrite(call) &&
-      call.response?.isError === false &&
-      !usual.has(getSite(call)),
-  );
 }
 
 function toParts(outcome: Outcome): Readonly<State & { bodies: Places }> {

@@ -10,15 +10,16 @@ import {
   type Reference,
   type Steps,
 } from './trial-runner.ts';
-import { Comparison, hasUnusualWrite, VISIBLE } from './compare.ts';
+import { Comparison, VISIBLE } from './compare.ts';
 import { SQLITE_COMMIT, type Interruption } from '../../model/experiment.ts';
 import { listClosestDifferences, quoteCall, type Difference, type Finding } from './finding.ts';
 import { chooseReads, observeState, type Read } from './observe.ts';
 import { findSample, type Sample } from './recording.ts';
 import { hasIdempotencyKey } from './request-text.ts';
 import { watchSqliteCommits } from './stores/stored-data.ts';
-import type { Response, Trial } from './trial.ts';
+import type { Addressed, Response, Trial } from './trial.ts';
 import { getStartDateMs } from '../../spec/dates.ts';
+import { hasUnusualWrite, Traces } from './traces.ts';
 
 /** The time for recovery. The first exceeds the usual intervals of redelivery, and the second those of sweepers. */
 const RECOVERY_US = [75_000_000, 330_000_000] as const;
@@ -26,6 +27,10 @@ const DOWNTIME_US = 500_000;
 
 /** A serial trial restarts the service this long after the request. */
 const RESTART_AFTER_US = 10_000_000;
+/** A paused request is observed for at most this long, which is less than most timeouts. */
+const PAUSE_US = 1_500_000;
+/** The server executes a call within this time. */
+const EXECUTION_US = 20_000;
 const RETRY_PAUSES_US = [3_000_000, 10_000_000, 30_000_000];
 
 export function* runInterruption(runner: TrialRunner, interruption: Interruption): Steps<Finding> {
@@ -63,6 +68,17 @@ function* check(runner: TrialRunner, trials: WriteTrials, isFinal: boolean): Ste
       references.push(variant);
       if ('control' in options) comparison.learn(serial, variant);
     }
+  let difference = judge();
+  if (
+    isFinal &&
+    difference?.severity === 'failure' &&
+    (yield* isHandled(trials, comparison, outcome, references))
+  )
+    difference = {
+      severity: 'note',
+      summary: 'was undone or marked as failed, which left traces',
+      places: difference.places,
+    };
   return {
     description,
     samples: [trials.sample],
@@ -70,8 +86,34 @@ function* check(runner: TrialRunner, trials: WriteTrials, isFinal: boolean): Ste
     references: [done, omitted],
     comparison,
     call,
-    difference: judge(),
+    difference,
   };
+}
+
+/** Whether the service has recorded or undone the failure on purpose. */
+function* isHandled(
+  trials: WriteTrials,
+  comparison: Comparison,
+  outcome: Outcome,
+  references: readonly Reference[],
+): Steps<boolean> {
+  const [done, omitted] = references as [Reference, Reference];
+  const compare = (others: readonly Outcome[]): Traces =>
+    new Traces(comparison, outcome, { omitted, done: [done], others });
+  const traces = compare(references);
+  if (traces.hasRepeatedEffect) return false;
+  if (!outcome.responses[0]!.isSuccess) {
+    if (traces.hasNewEffect) return true;
+    // A label does not take back a charge.
+    if (traces.hasOwnEffect) return false;
+    if (hasUnusualWrite(outcome, references)) return true;
+  }
+  if (!traces.hasNewLabel) return false;
+  // A label that the request also has while it is in progress shows only that it got stuck.
+  const paused = yield* trials.runPaused(done);
+  return paused.length === 0
+    ? trials.hasCommittedAfterCrash
+    : compare([...references, ...paused]).hasNewLabel;
 }
 
 function isUnavailable(read: unknown): boolean {
@@ -81,6 +123,8 @@ function isUnavailable(read: unknown): boolean {
 
 class WriteTrials {
   readonly sample: Sample;
+  /** Whether the service wrote to SQLite on its own after it was killed at a commit. */
+  hasCommittedAfterCrash = false;
   readonly #runner: TrialRunner;
   readonly #interruption: Interruption;
   readonly #recoveryUs: number;
@@ -116,6 +160,38 @@ class WriteTrials {
     };
     const outcome = yield* this.#runner.share(key, this.sample.atUs, script, faults);
     return { ...outcome, label: isSent ? 'without a fault' : 'never sent' };
+  }
+
+  /** Observes the request while it waits for the interrupted call, and for the one before that. */
+  *runPaused(done: Outcome): Steps<Outcome[]> {
+    const runner = this.#runner;
+    const { request, at } = this.#interruption;
+    if (at.call === SQLITE_COMMIT) return [];
+    const { from, sent } = runner.findCall(done, at);
+    const earlier = done.calls.filter(
+      (call) => call.from === from && call.expectsResponse && call.sent.event <= sent.event,
+    );
+    const outcomes: Outcome[] = [];
+    for (const call of earlier.slice(-2)) {
+      const index = done.calls.indexOf(call);
+      const script = (trial: Trial): Outcome => {
+        const startUs = trial.nowUs;
+        trial.start(this.#address());
+        trial.wait(this.#recoveryUs, () => trial.listCalls(startUs)[index]?.delivered != null);
+        trial.wait(EXECUTION_US);
+        return { ...done, ...observeState(trial, this.#reads) };
+      };
+      const faults = [runner.pauseAt(done, call, PAUSE_US)];
+      outcomes.push(
+        yield* runner.share(['paused', request, index], this.sample.atUs, script, faults),
+      );
+    }
+    return outcomes;
+  }
+
+  #address(): Addressed {
+    const { bytes, port, original, call } = this.sample;
+    return { bytes, port, original, node: call.to };
   }
 
   runInterrupted(done: Outcome): Pick<Finding, 'outcome' | 'description' | 'call'> {
@@ -179,13 +255,13 @@ class WriteTrials {
     });
     const outcome = this.#run(trial, true, isRetried);
     stop();
+    this.hasCommittedAfterCrash = count > nth && !isRetried;
     if (count < nth) throw new NotCovered(`there was no SQLite commit ${nth}`);
     return outcome;
   }
 
   #run(trial: Trial, isSent: boolean, isRetried: boolean): Outcome {
-    const { bytes, port, call } = this.sample;
-    const request = { bytes, port, node: call.to };
+    const request = this.#address();
     const startUs = trial.nowUs;
     const started = isSent ? trial.start(request) : null;
     let response: Response | null = started?.finish() ?? null;
@@ -230,16 +306,9 @@ function findDifference(
     'stored',
   ]);
   const countEffects = ({ effects }: Outcome): number => Object.values(effects).flat().length;
-  const isHandled =
-    comparison.showsCompensation(outcome, references) ||
-    (!isSuccess && hasUnusualWrite(outcome, references));
-  if (isHandled)
-    return {
-      severity: 'note',
-      summary: 'was undone or marked as failed, which left traces',
-      places,
-    };
-  if (countEffects(outcome) > countEffects(references[0]!))
+  const [done, omitted] = references as [Reference, Reference];
+  const traces = new Traces(comparison, outcome, { omitted, done: [done], others: [] });
+  if (traces.hasRepeatedEffect || countEffects(outcome) > countEffects(done))
     return { severity: 'failure', summary: 'took effect twice', effect: 'repeated', places };
   const isLost = references.some((one) => comparison.matches(outcome, one, VISIBLE));
   const summary = isLost

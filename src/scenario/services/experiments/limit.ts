@@ -51,10 +51,11 @@ export function createRepetitions(
       .join();
   const rivals = alike.filter((one) => getItems(one) === getItems(first));
   return (index) => {
-    const { bytes, port } = rivals[index % rivals.length]!;
+    const { bytes, port, original } = rivals[index % rivals.length]!;
     return {
       bytes: index < rivals.length ? bytes : withNewKey(bytes, index),
       port,
+      original,
       node: first.call.to,
     };
   };

@@ -1,7 +1,6 @@
 // `requests-linearizable`: two requests overlap, and some serial order must explain the outcome.
 
 import type { Call, Fault } from '../../../sim/index.ts';
-import { isRecord } from '../../../util/index.ts';
 import { selectNode } from '../systematic/fault-table.ts';
 import {
   NotCovered,
@@ -19,6 +18,7 @@ import { chooseReads, observeState, type Read } from './observe.ts';
 import { findSample, type Sample } from './recording.ts';
 import type { Addressed, Response, Trial } from './trial.ts';
 import { getStartDateMs } from '../../spec/dates.ts';
+import { hasUnusualWrite, Traces } from './traces.ts';
 
 /** The state is observed this long after the start, which is before most caches expire. */
 const OBSERVE_AFTER_US = 4_000_000;
@@ -33,6 +33,8 @@ const AGAIN = 'the first request, sent again';
 
 /** The indexes of the requests that a serial trial sends. */
 type Order = readonly number[];
+
+const UNEXPLAINED_STATE = 'left a state that no serial order explains';
 
 const LABELS = ['first', 'second'];
 
@@ -73,7 +75,19 @@ export function* runRace(runner: TrialRunner, race: Race): Steps<Finding> {
       references.push(variant);
       if ('control' in options) comparison.learn(yield* trials.runSerial(order), variant);
     }
-  return { ...finding, difference: judge(references) };
+  const difference = judge(references);
+  if (difference?.summary !== UNEXPLAINED_STATE || succeeded.length === 2)
+    return { ...finding, difference };
+  const omitted = yield* trials.runSerial([]);
+  const done = [yield* trials.runSerial([0]), yield* trials.runSerial([1])];
+  const traces = new Traces(comparison, outcome, { omitted, done, others: references });
+  // After a server error, a new label may be a step at which the request got stuck.
+  const isDeliberate =
+    outcome.responses.every((one) => (one!.status ?? 500) < 500) ||
+    hasUnusualWrite(outcome, references);
+  const isUndone =
+    !traces.hasRepeatedEffect && (traces.hasNewEffect || (traces.hasNewLabel && isDeliberate));
+  return { ...finding, difference: isUndone ? { ...difference, severity: 'note' } : difference };
 }
 
 class RaceTrials {
@@ -182,8 +196,8 @@ class RaceTrials {
   ): Outcome {
     const repetitions = createRepetitions(this.#runner.recording, this.samples[0]);
     const next = this.#limit === null ? null : approachLimit(trial, repetitions, this.#limit);
-    const requests = this.samples.map(({ bytes, port }, index) => ({
-      ...(next === null ? { bytes, port } : repetitions(next + index)),
+    const requests = this.samples.map(({ bytes, port, original }, index) => ({
+      ...(next === null ? { bytes, port, original } : repetitions(next + index)),
       node: this.#nodes[index]!,
     }));
     perturb(trial, control);
@@ -195,7 +209,7 @@ class RaceTrials {
     const state = observeState(trial, this.#reads);
     // It reveals state that no read shows, such as the next number of a counter.
     const again = trial.send(requests.find((_, index) => this.samples[index]!.isWrite)!);
-    const reads = { ...state.reads, [AGAIN]: again.isSuccess ? again.body : 'refused' };
+    const reads = { ...state.reads, [AGAIN]: (again.status ?? 500) < 400 ? again.body : 'refused' };
     const connections = started.map((one) => one?.connection() ?? null);
     return { ...state, reads, responses, connections, startUs, calls };
   }
@@ -207,12 +221,7 @@ class RaceTrials {
       Math.max(Math.ceil(durationUs / 5_000) * 10_000, 0) + MIN_PAUSE_US,
       MAX_PAUSE_US,
     );
-    return {
-      id: 'overlap',
-      start: { when: this.#runner.aimAt(forward, call, 'sent'), delayUs: 0 },
-      end: { forUs: delayUs },
-      action: { kind: 'slow-responses', delayUs },
-    };
+    return this.#runner.pauseAt(forward, call, delayUs);
   }
 
   #gather({ startUs }: Outcome): Fault[] {
@@ -279,17 +288,7 @@ function findDifference(
         )
       : describe('failure', 'got responses that no serial order gives', references, everything);
   const visible = possible.filter((one) => comparison.matches(outcome, one, VISIBLE));
-  if (visible.length === 0) {
-    const isUndone =
-      outcome.responses.some((one) => !one!.isSuccess) &&
-      comparison.showsCompensation(outcome, references);
-    return describe(
-      isUndone ? 'note' : 'failure',
-      'left a state that no serial order explains',
-      possible,
-      everything,
-    );
-  }
+  if (visible.length === 0) return describe('failure', UNEXPLAINED_STATE, possible, everything);
   if (visible.some((one) => comparison.matches(outcome, one, ['stored']))) return null;
   // A response may show a state between the two requests, so it counts only with the stored data.
   const hasBodies = possible.some((one) => comparison.matches(outcome, one, ['bodies']));
@@ -314,20 +313,14 @@ function findDifference(
 function allowsResponse(
   samples: readonly Sample[],
   index: number,
-  { status, isSuccess, body }: Response,
+  { status, isSuccess }: Response,
   serial: Response | null,
 ): boolean {
   const { method, isWrite } = samples[index]!;
   // A server error or a timeout leaves the effect open, and a read has none.
   if (status === null || status >= 500 || !isWrite) return true;
-  if (!isSuccess) return serial?.isSuccess !== true;
+  // A response of another form may be a refusal, or show what the other request has done.
+  if (!isSuccess) return status < 400 || serial?.isSuccess !== true;
   // Deleting twice leaves the same state, whatever the second response says.
-  if (serial?.isSuccess !== true) return serial !== null && method === 'DELETE';
-  return samples[0]!.route !== samples[1]!.route || listFlags(body) === listFlags(serial.body);
-}
-
-/** Some services refuse with 200 and a field such as `reserved: false`. */
-function listFlags(body: unknown): string {
-  const entries = isRecord(body) && !('id' in body || '_id' in body) ? Object.entries(body) : [];
-  return entries.filter(([, value]) => typeof value === 'boolean').join();
+  return serial?.isSuccess === true || (serial !== null && method === 'DELETE');
 }

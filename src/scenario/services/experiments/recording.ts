@@ -1,7 +1,7 @@
 // Runs the clients once without faults, and keeps their requests so that experiments can send them.
 
-import { maskIdentifiers } from '../../../services/wire/index.ts';
-import { CallLog, type Call } from '../../../sim/index.ts';
+import { getRoute, maskIdentifiers } from '../../../services/wire/index.ts';
+import { CallLog, isWrite, type Call } from '../../../sim/index.ts';
 import { groupBy } from '../../../util/index.ts';
 
 import type { Scenario } from '../../model/scenario.ts';
@@ -23,7 +23,10 @@ export interface Sample extends RecordedRequest, RequestChoice, ParsedRequest {
   readonly atUs: number;
   /** From this time on, the ids and tokens in it exist. */
   readonly validFromUs: number;
+  /** Its calls write, or it may write to memory, which no call shows. */
   readonly isWrite: boolean;
+  /** Its response shows the state. A read that fills a cache is also a write. */
+  readonly isRead: boolean;
   /** It succeeded, and not as a stream or a long poll. */
   readonly isUsable: boolean;
   /** The number of SQLite transactions that its receiver committed meanwhile. */
@@ -49,7 +52,11 @@ export function getRecording(scenario: Scenario): Recording {
 }
 
 export function findSample({ samples }: Recording, { route, nth }: RequestChoice): Sample | null {
-  return samples.find((one) => one.route === route && one.nth === nth) ?? null;
+  // A route without an operation stands for all operations of its path.
+  const own = samples.filter((one) => one.route === route);
+  return (
+    (own.length > 0 ? own : samples.filter(({ call }) => call.pattern === route))[nth - 1] ?? null
+  );
 }
 
 /** Returns the request of a client that a call serves, or the call at which the chain ends. */
@@ -84,9 +91,15 @@ function record(scenario: Scenario): Recording {
     .flatMap((call) => {
       const request = findRecordedRequest(call);
       if (request === null) return [];
-      const { pattern: route, sent, received, indexOnConnection } = call;
+      const route = getRoute(call);
+      const { sent, received, indexOnConnection } = call;
       const start = indexOnConnection === 1 ? CallLog.of(simulation).findConnect(call).sent : sent;
       counts.set(route, (counts.get(route) ?? 0) + 1);
+      const made = byRoot.get(call) ?? [];
+      const commitCount = commits.filter(
+        ({ node, event }) =>
+          node === call.to && event >= sent.event && event <= (call.answered?.event ?? 0),
+      ).length;
       return {
         ...request,
         ...parseRequest(request.bytes),
@@ -94,13 +107,10 @@ function record(scenario: Scenario): Recording {
         nth: counts.get(route)!,
         call,
         atUs: start.atUs - originUs,
-        isWrite: call.effect !== 'read',
+        ...classify(call, made, commitCount),
         isUsable: hasSucceeded(call) && received!.atUs - sent.atUs < MAX_RESPONSE_US,
-        calls: byRoot.get(call) ?? [],
-        commitCount: commits.filter(
-          ({ node, event }) =>
-            node === call.to && event >= sent.event && event <= (call.answered?.event ?? 0),
-        ).length,
+        calls: made,
+        commitCount,
       };
     });
   const getValidFromUs = createValidityTest(requests, originUs);
@@ -110,6 +120,22 @@ function record(scenario: Scenario): Recording {
     samples: requests.map((request) => ({ ...request, validFromUs: getValidFromUs(request) })),
     backgroundCalls: own.filter((call) => nodes[findRoot(call).from]!.role !== 'client'),
   };
+}
+
+/** The method, or the type of a GraphQL operation, decides only what the calls cannot show. */
+function classify(
+  request: Call,
+  calls: readonly Call[],
+  commitCount: number,
+): Pick<Sample, 'isRead' | 'isWrite'> {
+  const isSafe = request.effect === 'read';
+  // A call to another service has the effect of the calls that this one makes.
+  const last = calls.filter((call) => calls.every(({ parent }) => parent !== call));
+  const hasWrites = commitCount > 0 || last.some(isWrite);
+  const onlyReads =
+    last.some(({ effect, protocol }) => effect === 'read' && protocol !== 'http') &&
+    last.every(({ effect }) => effect === 'read' || effect === 'none');
+  return { isWrite: hasWrites || !isSafe, isRead: isSafe || (onlyReads && !hasWrites) };
 }
 
 type Request = Omit<Sample, 'validFromUs'>;
@@ -142,7 +168,8 @@ function createValidityTest(
       if (known.client !== from) known.us = 0;
       sinceUs.set(token, known);
     }
-    if (request.isWrite && received !== null) lastWriteUs.set(from, received.atUs - originUs);
+    if (request.call.effect !== 'read' && received !== null)
+      lastWriteUs.set(from, received.atUs - originUs);
   }
   return (request) => Math.max(0, ...listAll(request).map((token) => sinceUs.get(token)!.us));
 }

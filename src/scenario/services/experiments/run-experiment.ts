@@ -6,7 +6,7 @@ import type { RunResult } from '../../run/run-result.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { parseExperimentName } from '../../model/run-name.ts';
 import { TrialRunner, NotCovered, type Steps } from './trial-runner.ts';
-import { formatAcceptance, REQUESTS_ATOMIC, type Experiment } from '../../model/experiment.ts';
+import { isAccepted, REQUESTS_ATOMIC, type Experiment } from '../../model/experiment.ts';
 import { explainFailure, summarize } from './explain.ts';
 import type { Finding } from './finding.ts';
 import { runInterruption } from './interruption.ts';
@@ -50,8 +50,8 @@ function* runExperiment(
   const { limits } = runner.disturbed!.world.simulation;
   const finished = runner.disturbed!.finish();
   const isCovered = !(finding instanceof NotCovered);
-  const isAccepted = scenario.acceptedDifferences?.includes(formatAcceptance(experiment)) === true;
-  const difference = isCovered && !isAccepted ? finding.difference : null;
+  const isIntended = isAccepted(experiment, scenario.acceptedDifferences);
+  const difference = isCovered && !isIntended ? finding.difference : null;
   const verdict: CheckResult = !isCovered
     ? reportNotCovered(finding, number)
     : difference?.severity === 'failure'
@@ -59,7 +59,7 @@ function* runExperiment(
       : { verdict: 'holds', procedure: 'experiment' };
   // A crash after a fault is left to the systematic plan.
   const kept =
-    experiment.check === REQUESTS_ATOMIC || isAccepted
+    experiment.check === REQUESTS_ATOMIC || isIntended
       ? [FULLY_SIMULATED]
       : [FULLY_SIMULATED, NO_EXCEPTIONS];
   const others = finished.properties.filter(({ name }) => kept.includes(name));

@@ -130,6 +130,16 @@ export class TrialRunner {
     };
   }
 
+  /** Returns the fault that makes the sender of a call wait for its response. */
+  pauseAt(outcome: Outcome, call: Call, delayUs: number): Fault {
+    return {
+      id: 'overlap',
+      start: { when: this.aimAt(outcome, call, 'sent'), delayUs: 0 },
+      end: { forUs: delayUs },
+      action: { kind: 'slow-responses', delayUs },
+    };
+  }
+
   getName(node: number): string {
     return this.recording.nodes[node]!.name;
   }

@@ -1,11 +1,12 @@
 import { readJson, readText } from '../../../services/wire/index.ts';
-import { CallLog, type Call } from '../../../sim/index.ts';
+import { CallLog, type Call, type Exchange } from '../../../sim/index.ts';
 import type { ActiveRun } from '../../runner/active-run.ts';
 import type { World } from '../../run/world.ts';
 import { CheckPhase } from '../resilience/check-phase.ts';
 import { ProbeSocket } from '../resilience/probe-socket.ts';
 import type { RecordedRequest } from '../resilience/recorded-request.ts';
 import { isDataCall } from './recording.ts';
+import { hasOtherFlags, hasOtherForm } from '../activity/response-form.ts';
 
 const RESPONSE_TIMEOUT_US = 30_000_000;
 /** Lets the services finish the requests that the stopped clients had sent. */
@@ -19,6 +20,7 @@ export interface Addressed extends RecordedRequest {
 export interface Response {
   /** Null if no response arrived. */
   readonly status: number | null;
+  /** It has a status below 400, and the form of the response in the recording. */
   readonly isSuccess: boolean;
   readonly body: unknown;
 }
@@ -84,10 +86,11 @@ export class Trial {
       finish: () => {
         const socket = getSocket()!;
         this.wait(deadlineUs - this.nowUs, () => socket.isDone);
-        const { status, rejection, response } = socket;
+        const { exchange } = socket;
+        const { status, response } = exchange;
         const body =
           response && (readJson(response) ?? (response.isComplete ? readText(response) : ''));
-        return { status, isSuccess: status !== null && status < 400 && rejection === null, body };
+        return { status, isSuccess: isSuccess(exchange, request.original), body };
       },
     };
   }
@@ -99,4 +102,10 @@ export class Trial {
   #stopIfDone(): void {
     if (this.#awaited()) this.world.simulation.stop();
   }
+}
+
+function isSuccess(exchange: Exchange, original: Exchange | undefined): boolean {
+  if ((exchange.status ?? Infinity) >= 400) return false;
+  if (original === undefined || (original.status ?? Infinity) >= 400) return true;
+  return !hasOtherForm(exchange, original) && !hasOtherFlags(exchange, original);
 }

@@ -1,22 +1,23 @@
 import {
+  dropRepeats,
   findEndpoint,
+  findIdempotencyKey,
+  isSideEffect,
+  type HttpRecord,
   matchRoute,
   ROUTE,
   type StubEndpoint,
 } from '../../../services/servers/index.ts';
 import type { SimulatedTcp } from '../../../sim/index.ts';
 import { checkKeys, describeValue } from '../../../util/index.ts';
-import { canonicalJson } from '../../../history/index.ts';
 import type { EffectOptions, InvariantContext, StubRequest } from '../../spec/invariant-options.ts';
-
-const IDEMPOTENCY_HEADERS = ['idempotency-key', 'x-idempotency-key'];
 
 /** Creates the functions through which an invariant sees what the stubs received. */
 export function createStubReaders(
   tcp: SimulatedTcp,
   onMissing: (message: string) => void,
 ): Pick<InvariantContext, 'requests' | 'effects'> {
-  const requests = (name: string, route?: string): StubRequest[] => {
+  const requests = (name: string, route?: string): HttpRecord[] => {
     const stub = findStub(tcp, name);
     if (route === undefined) return [...stub.requests];
     checkRoute(route);
@@ -32,7 +33,8 @@ export function createStubReaders(
   };
   return {
     requests,
-    effects: (name, route, options) => selectEffects(requests(name, route), options),
+    effects: (name, route, options) =>
+      selectEffects(findStub(tcp, name), requests(name, route), route, options),
   };
 }
 
@@ -54,22 +56,14 @@ function findStub(tcp: SimulatedTcp, name: unknown): StubEndpoint {
 }
 
 function selectEffects(
-  requests: readonly StubRequest[],
+  stub: StubEndpoint,
+  requests: readonly HttpRecord[],
+  route = '*',
   options: EffectOptions = {},
 ): StubRequest[] {
   checkKeys('effects()', options, { key: true });
-  const { key } = options;
-  const headers = typeof key === 'string' ? [key.toLowerCase()] : IDEMPOTENCY_HEADERS;
-  const findKey = (request: StubRequest): unknown =>
-    typeof key === 'function'
-      ? key(request)
-      : headers.map((name) => request.headers[name]).find((value) => value !== undefined);
-  const seen = new Set<string>();
-  return requests.filter((request) => {
-    if (request.status >= 400) return false;
-    const value = findKey(request);
-    if (value === undefined || value === null || value === '') return true;
-    const scoped = `${request.method} ${request.path} ${canonicalJson(value)}`;
-    return !seen.has(scoped) && seen.add(scoped).has(scoped);
-  });
+  // Asking for the effects of one route declares that it has some, whatever its method.
+  const isDeclared = !route.includes('*');
+  const effects = requests.filter((one) => isSideEffect(one) || (isDeclared && one.status < 400));
+  return dropRepeats(effects, (one) => findIdempotencyKey(one, options.key ?? stub.idempotencyKey));
 }

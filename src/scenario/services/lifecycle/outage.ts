@@ -1,3 +1,7 @@
+import type { NodeActivity, OutboundConnection } from '../../../services/runtime/index.ts';
+import type { Call, Point } from '../../../sim/index.ts';
+import { groupBy } from '../../../util/index.ts';
+
 /** The errors that show a mistake in the program, whatever state its dependencies are in. */
 const PROGRAMMING_ERRORS = [
   'TypeError',
@@ -8,34 +12,72 @@ const PROGRAMMING_ERRORS = [
 ];
 /** The messages of the `TypeError` that `fetch` rejects with when a connection fails. */
 const FETCH_FAILURES = ['fetch failed', 'terminated'];
-/** Client libraries share no error class, but they describe an outage in similar words. */
-const OUTAGE_MESSAGE =
-  /conn(?:ect|re|ab)|socket|network|timed? ?out|clos(?:e|ing)|terminat|unavailable|unreach|not ready|shut(?:ting)? ?down|abort|retries|heartbeat|leader|fetch failed|\b(?:50[234]|EPIPE|EAI_AGAIN|ENOTFOUND|EIO|ENOSPC)\b/i;
+/** A call that has waited this long may have timed out. */
+const MIN_TIMEOUT_US = 100_000;
+/** A process that dies of a lost connection does so within this time. */
+const MAX_REACTION_US = 1_000_000;
+/** The system errors that the program's own state causes. */
+const MISTAKES = [
+  'ENOENT',
+  'EEXIST',
+  'ENOTDIR',
+  'EISDIR',
+  'ENOTEMPTY',
+  'EBADF',
+  'EACCES',
+  'EADDRINUSE',
+];
 const MAX_CAUSE_DEPTH = 5;
 
-/** The state of a run at the moment of a crash. */
-interface Circumstances {
-  /** A fault has had an effect, or the services are still starting. */
-  readonly isDisturbed: boolean;
-  /** A node that the service connects to is down. */
-  readonly isDependencyDown: boolean;
-}
-
 /**
- * Whether an uncaught exception is the result of an outage. A service with a restart policy may
- * rely on being restarted after one. Any other exception is a bug.
+ * Whether an uncaught exception is the result of an outage that the process has met. A service with
+ * a restart policy may rely on being restarted after one. Any other exception is a bug.
+ * @param isDisturbed A fault has had an effect, or the services are still starting.
  */
-export function isCausedByOutage(
-  error: Error,
-  { isDisturbed, isDependencyDown }: Circumstances,
-): boolean {
+export function isCausedByOutage(error: Error, node: NodeActivity, isDisturbed: boolean): boolean {
   if (PROGRAMMING_ERRORS.includes(error.name) && !FETCH_FAILURES.includes(error.message))
     return false;
-  return isDependencyDown || (isDisturbed && OUTAGE_MESSAGE.test(describeChain(error, 0)));
+  const { id, simulation } = node.machine.host;
+  if (node.connections.some(({ end }) => end.peer !== id && simulation.hosts[end.peer]?.isDown))
+    return true;
+  const own = node.connections.filter(({ sentUs }) => sentUs >= node.startedUs);
+  const byPeer = [...groupBy(own, ({ end }) => end.peer).values()];
+  return (
+    isDisturbed &&
+    (isSystemError(error, 0) || byPeer.some((one) => isFailing(one, node.machine.nowUs)))
+  );
 }
 
-function describeChain(thrown: unknown, depth: number): string {
-  if (typeof thrown !== 'object' || thrown === null || depth > MAX_CAUSE_DEPTH) return '';
-  const { name, code, message, cause } = thrown as NodeJS.ErrnoException;
-  return [name, code, message, describeChain(cause, depth + 1)].join(' ');
+/** Whether the latest thing that the process has learned about one peer is a failure. */
+function isFailing(connections: readonly OutboundConnection[], nowUs: number): boolean {
+  const isBroken = ({ end, endedUs }: OutboundConnection): boolean =>
+    end.isRetransmitting || nowUs - (endedUs ?? -Infinity) <= MAX_REACTION_US;
+  if (!connections.at(-1)!.isOpen || connections.some(isBroken)) return true;
+  const calls = connections.flatMap((one) => one.calls).filter((call) => call.expectsResponse);
+  const getEnd = ({ received, endedAt }: Call): Point | null => received ?? endedAt;
+  const isLate = (call: Call): boolean =>
+    call.intake === null &&
+    call.received === null &&
+    (getEnd(call)?.atUs ?? nowUs) - call.sent.atUs >= MIN_TIMEOUT_US &&
+    nowUs - (getEnd(call)?.atUs ?? nowUs) <= MAX_REACTION_US;
+  const last = calls
+    // The exit itself has ended the calls that were in progress.
+    .filter(({ received, endedAt }) => received !== null || (endedAt?.atUs ?? nowUs) < nowUs)
+    .sort((one, other) => getEnd(one)!.event - getEnd(other)!.event)
+    .at(-1);
+  return calls.some(isLate) || (last !== undefined && hasServerFailed(last));
+}
+
+/** An HTTP status below 500 is a response to the request, apart from a timeout or a rate limit. */
+function hasServerFailed({ received, response, protocol, http }: Call): boolean {
+  if (received === null) return true;
+  const status = protocol === 'http' ? http!.status! : null;
+  return status === null ? response!.isError : status >= 500 || status === 408 || status === 429;
+}
+
+/** Node.js names the system call in the errors of sockets, DNS lookups and files. */
+function isSystemError(thrown: unknown, depth: number): boolean {
+  if (typeof thrown !== 'object' || thrown === null || depth > MAX_CAUSE_DEPTH) return false;
+  const { syscall, code = '', cause } = thrown as NodeJS.ErrnoException;
+  return (syscall !== undefined && !MISTAKES.includes(code)) || isSystemError(cause, depth + 1);
 }

@@ -153,14 +153,8 @@ export class Supervisor implements Supervision {
 
   #isExpectedCrash({ id }: NodeHost, error: Error): boolean {
     if (this.#phase !== 'test' && this.#startUp.isStarting(id)) return true;
-    const { hosts } = this.#simulation;
-    const { connections } = ServiceActivity.find(this.#simulation)!.services.get(id)!;
-    return isCausedByOutage(error, {
-      isDisturbed: this.#phase !== 'test' || this.#options.hasFaultActed(),
-      isDependencyDown: connections.some(
-        ({ end }) => end.peer !== id && hosts[end.peer]?.isDown === true,
-      ),
-    });
+    const node = ServiceActivity.find(this.#simulation)!.services.get(id)!;
+    return isCausedByOutage(error, node, this.#phase !== 'test' || this.#options.hasFaultActed());
   }
 
   /** Runs `setup` in a process of its own, so that every client starts in the same state. */

@@ -6,7 +6,6 @@ import {
   readText,
   toOneLine,
   type Exchange,
-  type HttpMessage,
   type Rejection,
 } from '../../../services/wire/index.ts';
 import type { SocketOwner, TcpEnd, TcpMachine } from '../../../sim/index.ts';
@@ -44,8 +43,8 @@ export class ProbeSocket implements SocketOwner {
     return this.#end.route.connection;
   }
 
-  get response(): HttpMessage | undefined {
-    return this.#exchange?.response;
+  get exchange(): Exchange {
+    return this.#exchange!;
   }
 
   get rejection(): Rejection | null {

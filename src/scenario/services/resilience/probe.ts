@@ -1,6 +1,6 @@
 import type { NodeActivity } from '../../../services/runtime/index.ts';
 import type { Rejection } from '../../../services/wire/index.ts';
-import type { Call } from '../../../sim/index.ts';
+import type { Call, Exchange } from '../../../sim/index.ts';
 import type { CheckPhase } from './check-phase.ts';
 import { ProbeSocket } from './probe-socket.ts';
 import type { RecordedRequest } from './recorded-request.ts';
@@ -20,7 +20,9 @@ export interface Probe {
 export interface ProbeResult {
   /** Null if no response arrived. */
   readonly status: number | null;
+  /** A guess from the content, which may withhold a pass but never fails a check. */
   readonly rejection: Rejection | null;
+  readonly exchange: Exchange;
   /** The start of the body, or the reason why there was no response. */
   readonly detail: string;
   /** The calls that the services made in the meantime. */
@@ -51,5 +53,11 @@ export function sendProbes(phase: CheckPhase, probes: readonly Probe[]): ProbeRe
     });
   Object.assign(prober, { responseCount, createObserver });
   const calls = phase.calls.slice(firstCall).filter(({ from }) => activity.services.has(from));
-  return sockets.map(({ status, rejection, detail }) => ({ status, rejection, detail, calls }));
+  return sockets.map(({ status, rejection, exchange, detail }) => ({
+    status,
+    rejection,
+    exchange,
+    detail,
+    calls,
+  }));
 }

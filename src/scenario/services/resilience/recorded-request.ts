@@ -1,4 +1,4 @@
-import type { Call, HttpMessage } from '../../../sim/index.ts';
+import type { Call, Exchange, HttpMessage } from '../../../sim/index.ts';
 
 const CONNECTION_HEADERS = ['connection', 'content-length', 'transfer-encoding', 'expect'];
 
@@ -6,6 +6,8 @@ const CONNECTION_HEADERS = ['connection', 'content-length', 'transfer-encoding',
 export interface RecordedRequest {
   readonly port: number;
   readonly bytes: Buffer;
+  /** The request with the response that it got. */
+  readonly original?: Exchange | undefined;
 }
 
 /** Returns null unless the log has the whole call, and it is an HTTP/1 request without TLS. */
@@ -14,7 +16,7 @@ export function findRecordedRequest({ http, port }: Call): RecordedRequest | nul
   const { method, path, request } = http;
   if (request?.isComplete !== true || request.length > request.maxBytes) return null;
   if ('upgrade' in request.headers) return null;
-  return { port, bytes: writeRequest(`${method} ${path} HTTP/1.1`, request) };
+  return { port, bytes: writeRequest(`${method} ${path} HTTP/1.1`, request), original: http };
 }
 
 function writeRequest(requestLine: string, { headers, chunks }: HttpMessage): Buffer {

@@ -1,6 +1,7 @@
 // Decides what the response to a replayed request says about recovery.
 
-import type { Call } from '../../../sim/index.ts';
+import { getRoute, readText } from '../../../services/wire/index.ts';
+import type { Call, Exchange } from '../../../sim/index.ts';
 import { groupBy } from '../../../util/index.ts';
 import { stripQuery } from '../../checks/request-kinds.ts';
 import { expectsFailureOf } from '../checks/expected-failures.ts';
@@ -9,43 +10,58 @@ import type { CheckPhase } from './check-phase.ts';
 import type { ProbeResult } from './probe.ts';
 import type { RequestKind } from './request-kinds.ts';
 import { getStatus } from './service-state.ts';
+import { hasOtherForm } from '../activity/response-form.ts';
 
 /** `failed` is a server error or no response. `rejected` is any other response but success. */
 export type ReplayVerdict = 'passed' | 'rejected' | 'failed';
 
-/** A service that trips over the copy of a request has reached its data, so it works. */
-const DUPLICATE = /duplicate|unique|constraint|already exists|E11000/i;
-/** GraphQL, JSON-RPC and catch-all handlers report server errors with a status below 500. */
-const SERVER_ERROR =
-  /\bE(?:CONN\w+|PIPE|TIMEDOUT)\b|connection (?:is |was )?(?:closed|lost|terminated|refused|error)|not connected|client is (?:closed|offline)|internal[ _](?:server[ _])?error|unexpected error/i;
-const NO_SESSION = /unauth|not auth|forbidden|token|session|log(?:ged)? ?in/i;
 const NOT_FOUND = [404, 410];
 const REDIRECTS = [301, 302, 303, 307, 308];
 
-/** @param original The request of the run that was replayed. */
+/**
+ * A server error that the copy of a request causes is `failed` too. The run without faults excuses it.
+ * @param original The request of the run that was replayed.
+ * @param hasReadData Whether the service made calls for the replay, and all of them succeeded.
+ */
 export function classifyReplay(
   phase: CheckPhase,
-  { isSafe, calls: sameKind }: RequestKind,
+  kind: RequestKind,
   original: Call,
   result: ProbeResult,
+  hasReadData: boolean,
 ): ReplayVerdict {
-  const { status, rejection, detail, calls } = result;
-  if (status === null) return 'failed';
+  const { status, rejection, exchange } = result;
+  if (status === null || status >= 500) return 'failed';
   if (isNewRedirect(original, status) || isRateLimited(result) || isUnauthorized(result))
     return 'rejected';
-  if (status < 400 && rejection === null) return 'passed';
-  const errors = calls.flatMap(({ response }) =>
-    response?.isError === true ? [response.text] : [],
-  );
-  if (!isSafe && [detail, ...errors].some((text) => DUPLICATE.test(text))) return 'passed';
-  if (status >= 500 || SERVER_ERROR.test(detail)) return 'failed';
+  const isOdd = !hasReadData && isUnusual(phase, kind, exchange, hasOtherForm);
+  if (status < 400 && rejection === null && !isOdd) return 'passed';
   if (NOT_FOUND.includes(status) && wasDeleted(phase, original)) return 'passed';
-  if (isSafe) return 'rejected';
-  const isUsual = (call: Call): boolean =>
-    call.response?.isError === true &&
-    getStatus(call) === status &&
-    call.answered!.atUs < phase.disturbedUs;
-  return status === 409 || sameKind.some(isUsual) ? 'passed' : 'rejected';
+  if (kind.isSafe) return 'rejected';
+  const isSame = ({ http }: Call): boolean =>
+    http!.status === status && maskBody(http!) === maskBody(exchange);
+  const isSameStatus = (call: Call): boolean => status >= 400 && getStatus(call) === status;
+  const isUsual = listUndisturbed(phase, kind).some((call) => isSameStatus(call) || isSame(call));
+  return status === 409 || isUsual ? 'passed' : 'rejected';
+}
+
+/** Whether a response below 400 differs from every such response before the faults. */
+export function isUnusual(
+  phase: CheckPhase,
+  kind: RequestKind,
+  exchange: Exchange,
+  differs: (one: Exchange, usual: Exchange) => boolean,
+): boolean {
+  const usual = listUndisturbed(phase, kind).filter((call) => getStatus(call) < 400);
+  return usual.length > 0 && usual.every(({ http }) => differs(exchange, http!));
+}
+
+function listUndisturbed({ disturbedUs }: CheckPhase, { calls }: RequestKind): Call[] {
+  return calls.filter(({ answered }) => answered !== null && answered.atUs < disturbedUs);
+}
+
+function maskBody({ response }: Exchange): string {
+  return response === undefined ? '' : readText(response).replaceAll(/\w*\d\w*/g, '*');
 }
 
 /** A request that was served and is now sent elsewhere has not recovered, whatever the page is called. */
@@ -57,9 +73,8 @@ export function isRateLimited({ status }: ProbeResult): boolean {
   return status === 429;
 }
 
-export function isUnauthorized({ status, rejection, detail }: ProbeResult): boolean {
-  if (rejection === 'error body') return NO_SESSION.test(detail) && !SERVER_ERROR.test(detail);
-  return status === 401 || status === 403 || rejection === 'login redirect';
+export function isUnauthorized({ status }: ProbeResult): boolean {
+  return status === 401 || status === 403;
 }
 
 function wasDeleted({ calls }: CheckPhase, original: Call): boolean {
@@ -87,7 +102,7 @@ export function findLockedOutRequest(phase: CheckPhase): Call | undefined {
     !setup.expectedStatuses.includes(getStatus(call)) &&
     !(NOT_FOUND.includes(getStatus(call)) && wasDeleted(phase, call)) &&
     !expectsFailureOf(setup, call.http!.method, getPath(call), call.http!.operation);
-  return [...groupBy(answered, ({ pattern }) => pattern).values()]
+  return [...groupBy(answered, getRoute).values()]
     .filter((kind) =>
       kind.every((call) => call.response!.isError && call.answered!.atUs >= disturbedUs),
     )

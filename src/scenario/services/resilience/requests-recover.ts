@@ -1,6 +1,6 @@
 import { because, fact, type Fact } from '../../../checker/index.ts';
 import type { NodeActivity } from '../../../services/runtime/index.ts';
-import type { Call } from '../../../sim/index.ts';
+import type { Call, Exchange } from '../../../sim/index.ts';
 import { groupBy } from '../../../util/index.ts';
 import { formatDuration } from '../../spec/units.ts';
 import { listRestartedServices } from '../activity/service-activity.ts';
@@ -14,6 +14,7 @@ import {
   findLockedOutRequest,
   isRateLimited,
   isUnauthorized,
+  isUnusual,
   type ReplayVerdict,
 } from './replay-verdict.ts';
 import { getStage, listRequestKinds, type RequestKind } from './request-kinds.ts';
@@ -26,6 +27,8 @@ import {
   isWork,
 } from './service-state.ts';
 import { findUnfinishedResponses } from './unfinished-responses.ts';
+import { hasOtherFlags, hasOtherForm } from '../activity/response-form.ts';
+import { getRoute } from '../../../services/wire/index.ts';
 
 const FIRST_PAUSE_US = 250_000;
 /** A pool may have to fail once on each of its dead connections, so the attempts stay frequent. */
@@ -66,13 +69,13 @@ export function checkRequests(phase: CheckPhase): CheckOutcome {
     return reportUnexercised(
       phase,
       target,
-      kind.calls[0]!.pattern,
+      getRoute(kind.calls[0]!),
       describeStatus(failures.at(-1)!),
     );
   }
   if (lockedOut !== undefined) {
     const target = phase.activity.services.get(lockedOut.to)!;
-    return reportUnexercised(phase, target, lockedOut.pattern, String(getStatus(lockedOut)));
+    return reportUnexercised(phase, target, getRoute(lockedOut), String(getStatus(lockedOut)));
   }
   if (kinds.length === 0)
     return { skipped: 'no client sent a request that can be replayed (HTTP/1 without TLS)' };
@@ -81,7 +84,7 @@ export function checkRequests(phase: CheckPhase): CheckOutcome {
   return {
     skipped:
       findDataLoss(phase, first) ??
-      `${first.kind.calls[0]!.pattern} was rejected when it was replayed, so it may not be repeatable`,
+      `${getRoute(first.kind.calls[0]!)} was rejected when it was replayed, so it may not be repeatable`,
   };
 }
 
@@ -105,11 +108,12 @@ function createTrials(kind: RequestKind): Trial[] {
 }
 
 /** A request that succeeded after the last fault saves a probe. */
-function hasRecovered({ recoveredUs }: CheckPhase, { kind, target }: Trial): boolean {
+function hasRecovered(phase: CheckPhase, { kind, target }: Trial): boolean {
   const { id, isDown } = target.machine.host;
   const last = kind.calls.findLast(({ to }) => to === id);
   if (last === undefined || isDown) return false;
-  return hasSucceeded(last) && last.sent.atUs >= Math.max(recoveredUs, target.startedUs);
+  if (!hasSucceeded(last) || isUnusual(phase, kind, last.http!, hasOtherForm)) return false;
+  return last.sent.atUs >= Math.max(phase.recoveredUs, target.startedUs);
 }
 
 /** Returns the trials that never passed. The stages keep a write from breaking an earlier kind. */
@@ -148,26 +152,37 @@ function repeatUntilPassed(phase: CheckPhase, trials: Trial[], deadlineUs: numbe
   return [...failing, ...givenUp];
 }
 
-function getVerdict(phase: CheckPhase, { kind, failures }: Trial): ReplayVerdict {
+function getVerdict(phase: CheckPhase, trial: Trial): ReplayVerdict {
+  const { kind, failures } = trial;
   const { call } = kind.samples[(failures.length - 1) % kind.samples.length]!;
-  return classifyReplay(phase, kind, call, failures.at(-1)!);
+  return classifyReplay(phase, kind, call, failures.at(-1)!, hasReadData(trial));
+}
+
+function hasReadData(trial: Trial): boolean {
+  const own = listOwnCalls(trial);
+  return own.length > 0 && own.every(hasSucceeded);
 }
 
 /**
- * Whether the trial fails the check if it never passes. A rejection can be the right response after
- * a restart, to a repeated write, or if the service has looked at its data.
+ * Whether the trial fails the check if it never passes, and passes without faults. A rejection can
+ * be the right response after a restart, or if the service has looked at its data.
  */
 function isSuspect(phase: CheckPhase, trial: Trial): boolean {
   if (getVerdict(phase, trial) === 'failed') return true;
-  const own = listOwnCalls(trial);
-  const hasReadData = own.length > 0 && own.every(hasSucceeded);
-  return trial.kind.isSafe && !hasReadData && listRestartedServices(phase.activity).length === 0;
+  if (hasReadData(trial) || listRestartedServices(phase.activity).length > 0) return false;
+  const { status, exchange } = trial.failures.at(-1)!;
+  const differs = (one: Exchange, usual: Exchange): boolean =>
+    hasOtherForm(one, usual) || hasOtherFlags(one, usual);
+  return status! >= 400 || isUnusual(phase, trial.kind, exchange, differs);
 }
 
 /** A write is rejected for its content, and only the replay shows it, or a later one succeeded. */
 function mayBeUnrepeatable(phase: CheckPhase, { kind, failures }: Trial): boolean {
   if (kind.isSafe) return false;
-  if (isUnauthorized(failures.at(-1)!)) return listRestartedServices(phase.activity).length === 0;
+  // A status below 400 does not say whether the write or its session was rejected.
+  const result = failures.at(-1)!;
+  if (isUnauthorized(result) || result.status! < 400)
+    return listRestartedServices(phase.activity).length === 0;
   const answered = kind.calls.filter((call) => call.received !== null && getStatus(call) < 500);
   const last = answered.at(-1);
   return (
@@ -232,7 +247,7 @@ function createFinding(
       : [
           because(
             'others',
-            fact`These fail too: ${others.map((one) => one.kind.calls[0]!.pattern)}.`,
+            fact`These fail too: ${others.map((one) => getRoute(one.kind.calls[0]!))}.`,
           ),
         ]),
   ];
@@ -246,18 +261,30 @@ function createFinding(
     calls: worker.calls,
     event: simulation.trace.events,
     comparison: {
-      key: `requests ${kind.key} ${notBeforeUs}`,
-      measure: (faultFree) => countPassingReplicas(faultFree, kind.key, notBeforeUs),
+      key: `requests ${kind.key} ${notBeforeUs} ${status}`,
+      measure: (faultFree) => countPassingReplicas(faultFree, kind.key, notBeforeUs, status),
       // The numbers are compared because only a leader may succeed, and it may be another replica.
       confirm: (count) => (count > passing ? fact`Without faults, the replay succeeds.` : null),
     },
   };
 }
 
-/** @param notBeforeUs If set, only the oldest request is replayed, and not before this time. */
-function countPassingReplicas(phase: CheckPhase, key: string, notBeforeUs: number | null): number {
+/**
+ * @param notBeforeUs If set, only the oldest request is replayed, and not before this time.
+ * @param status The status that the replay got after the faults.
+ */
+function countPassingReplicas(
+  phase: CheckPhase,
+  key: string,
+  notBeforeUs: number | null,
+  status: number | null,
+): number {
   const kind = listRequestKinds(phase).find((one) => one.key === key);
   if (kind === undefined || phase.prober === undefined) return 0;
+  const isRefusal = (call: Call): boolean =>
+    getStatus(call) === status && status >= 400 && status < 500;
+  // Such a write is refused in some states of the data, and the faults may have led to one.
+  if (!kind.isSafe && kind.calls.some(isRefusal)) return 0;
   const leftUs = (notBeforeUs ?? 0) - phase.simulation.elapsedUs;
   if (leftUs > 0) phase.wait(leftUs);
   const trials = createTrials(

@@ -11,9 +11,10 @@ export const HTTP: ServerDescriptor = {
       'fraction of requests that take effect but lose their response; default 0',
     ],
     lostAnswerRate: ['share', 'alias of `lostResponseRate`'],
-    safeToRepeat: [
-      'routes',
-      'routes that `no-duplicate-side-effects` ignores, such as POST /search',
+    safeToRepeat: ['routes', 'routes whose requests are not side effects, such as POST /search'],
+    idempotencyKey: [
+      'text',
+      'the header, or a field such as body.eventId, that identifies a repeated request; default Idempotency-Key',
     ],
     port: ['count', 'the port to listen on in addition to 443; default 80'],
   },

@@ -46,9 +46,14 @@ export interface HttpOptions {
   readonly lostAnswerRate?: number;
   /**
    * The routes that have no further effect when a request is repeated, such as
-   * `['POST /oauth/token', 'POST /search']`. `no-duplicate-side-effects` ignores them.
+   * `['POST /oauth/token', 'POST /search']`. Their requests are not side effects.
    */
   readonly safeToRepeat?: readonly string[];
+  /**
+   * The header, or a field such as `body.eventId`, by which the API recognizes a repeated request.
+   * Defaults to `Idempotency-Key` or `X-Idempotency-Key`.
+   */
+  readonly idempotencyKey?: string;
   /** Port to listen on, in addition to 443. Each accepts both HTTP and HTTPS. Defaults to 80. */
   readonly port?: number;
 }

@@ -1,15 +1,11 @@
-import { canonicalJson } from '../../../history/index.ts';
 import { registerEndpoint } from '../endpoints.ts';
-import type { Mock, Server, SideEffect } from '../server.ts';
+import type { Mock, Server } from '../server.ts';
 import { HttpServer, type HttpOptions } from './http-server.ts';
 import { type HttpRecord, matchRoute, ROUTE, type HttpRoutes } from './routes.ts';
+import { listSideEffects } from './side-effects.ts';
 
 export type { HttpOptions } from './http-server.ts';
 export type { HttpAnswer, HttpRecord, HttpRequest, HttpRoutes } from './routes.ts';
-
-/** The methods that are not idempotent. HTTP allows all others to be retried. */
-const NON_IDEMPOTENT_METHODS = ['POST', 'PATCH'];
-const IDEMPOTENCY_HEADERS = ['idempotency-key', 'x-idempotency-key', 'x-request-id'];
 
 /** An HTTP stub for a third-party API, with the requests that it received in the latest run. */
 export type HttpService = Mock & {
@@ -34,16 +30,24 @@ export function http(
     errorRate = 0,
     lostAnswerRate = 0,
     safeToRepeat = [],
+    idempotencyKey,
     port = 80,
   }: HttpOptions = {},
 ): HttpService {
   const bounds = typeof latencyMs === 'number' ? ([latencyMs, latencyMs] as const) : latencyMs;
   const settings = { latencyMs: bounds, errorRate, lostAnswerRate, safeToRepeat, port };
   const requests: HttpRecord[] = [];
+  const listEffects: Mock['listSideEffects'] = () => listSideEffects(requests, idempotencyKey);
   const server: Server = ({ tcp }, env) => {
     // The first incarnation marks the start of a new run.
     if (env.incarnation === 1) requests.length = 0;
-    registerEndpoint(env, { kind: 'http', routes: Object.keys(routes), requests });
+    registerEndpoint(env, {
+      kind: 'http',
+      routes: Object.keys(routes),
+      requests,
+      idempotencyKey,
+      listSideEffects: listEffects,
+    });
     return new HttpServer(tcp, env, routes, settings, requests);
   };
   // A request that a wildcard handled can also be selected by its own method and path.
@@ -53,7 +57,7 @@ export function http(
       : matchRoute([route], request.method, request.path) !== null;
   return Object.assign(server, {
     requests,
-    listSideEffects: () => requests.filter(hasSideEffect).map(toSideEffect),
+    listSideEffects: listEffects,
     done: (route?: string) =>
       requests.filter(
         (request) =>
@@ -62,26 +66,6 @@ export function http(
           (route === undefined || isFor(route, request)),
       ),
   });
-}
-
-/** A request that was refused, or that matched no route, has a status of 400 or more. */
-function hasSideEffect({ method, status, isSafeToRepeat }: HttpRecord): boolean {
-  return NON_IDEMPOTENT_METHODS.includes(method) && status < 400 && isSafeToRepeat !== true;
-}
-
-function toSideEffect(request: HttpRecord): SideEffect {
-  const { method, path, body, headers, route, event, outcome } = request;
-  return {
-    text: `${method} ${path} ${JSON.stringify(body)}`,
-    identity: `${method} ${path} ${canonicalJson(body)}`,
-    idempotencyKeys: IDEMPOTENCY_HEADERS.filter((name) => name in headers).map(
-      (name) => `${name}: ${headers[name]}`,
-    ),
-    keyHeader: 'Idempotency-Key',
-    safeOption: `safeToRepeat: ['${route!.includes('*') ? `${method} ${path}` : route}']`,
-    event,
-    isResponseLost: outcome === 'answer lost' || request.isHeard?.() === false,
-  };
 }
 
 /** Creates a stub from a scenario file's mapping, which mixes routes and options. */

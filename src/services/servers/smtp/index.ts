@@ -35,10 +35,11 @@ export function smtp({ user, password, safeToRepeat = false, port }: SmtpOptions
   const advice = `It has only SMTP, on port ${ports.join(', ')}. In place of an HTTP API, read the mail with messages() in a client or an invariant.`;
   let deliveries: Delivery[] = [];
   const read = (): Mail[] => deliveries.map(({ mail }) => ({ ...mail, to: [...mail.to] }));
+  const listSideEffects = (): SideEffect[] => (safeToRepeat ? [] : deliveries.map(toSideEffect));
   const server: Server = ({ tcp }, env) => {
     // The first incarnation marks the start of a new run.
     if (env.incarnation === 1) deliveries = [];
-    registerEndpoint(env, { kind: 'message', read });
+    registerEndpoint(env, { kind: 'message', read, listSideEffects });
     const deliver = (end: TcpEnd, mail: Mail): void => {
       const client = tcp.findClientEnd(end);
       const readBefore = client?.bytesRead;
@@ -63,18 +64,17 @@ export function smtp({ user, password, safeToRepeat = false, port }: SmtpOptions
       },
     };
   };
-  return Object.assign(server, {
-    listSideEffects: () => (safeToRepeat ? [] : deliveries.map(toSideEffect)),
-  });
+  return Object.assign(server, { listSideEffects });
 }
 
 /** A retry has a new date and new MIME boundaries, so only the decoded content is compared. */
 function toSideEffect({ mail: { headers, ...content }, event, isReplyLost }: Delivery): SideEffect {
-  const id = headers['message-id'];
   return {
     text: `the delivery of ${JSON.stringify(content.subject)} to ${content.to.join(', ')}`,
     identity: JSON.stringify(content),
-    idempotencyKeys: id === undefined ? [] : [id],
+    idempotencyKey: headers['message-id'] ?? null,
+    // The text often mixes data with links that differ in each run.
+    content: { to: content.to, subject: content.subject },
     keyHeader: 'Message-ID',
     safeOption: 'safeToRepeat: true',
     event,

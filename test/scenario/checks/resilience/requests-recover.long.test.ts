@@ -49,9 +49,12 @@ test.for<[string, Definition, string]>([
   ],
   ['an error body', restarting('POST /a', [200, { error: 'Invalid token' }]), 'vacuous'],
   [
-    'a server error with status 200',
-    restarting('POST /a', [200, { errors: [{ message: 'Connection terminated' }] }]),
-    `${NAME}: api rejects requests`,
+    'an error body in other words',
+    {
+      ...restarting('POST /a', []),
+      ...withRoutes({ 'POST /a': [200, { id: 1 }] }, { 'POST /a': [200, { fehler: 'weg' }] }),
+    },
+    'vacuous',
   ],
   ['a conflict with the original write', restarting('POST /a', [409]), 'passed'],
   ['a write that only the replay gets rejected', restarting('POST /a', [422]), 'not be repeatable'],

@@ -1,5 +1,5 @@
 import { queryMongodb, type ServerSocket } from '../../../../services/queries/index.ts';
-import { isMigrationTable, MAX_ROWS, type Row, type Table } from './table.ts';
+import { MAX_ROWS, type Row, type Table } from './table.ts';
 
 const SYSTEM_DATABASES = ['admin', 'config', 'local'];
 
@@ -34,7 +34,7 @@ async function listCollections(socket: ServerSocket): Promise<(readonly [string,
     if (SYSTEM_DATABASES.includes(database)) continue;
     const collections = await queryMongodb(socket, database, { listCollections: 1 });
     for (const name of listNames(collections.filter(({ type }) => type !== 'view')))
-      if (!name.startsWith('system.') && !isMigrationTable(name)) found.push([database, name]);
+      if (!name.startsWith('system.')) found.push([database, name]);
   }
   return found;
 }

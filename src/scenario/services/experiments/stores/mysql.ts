@@ -6,7 +6,7 @@ import {
 } from '../../../../services/queries/index.ts';
 import type { DatabaseEndpoint } from '../../../../services/servers/index.ts';
 import { getOrCreate } from '../../../../util/index.ts';
-import { isMigrationTable, MAX_ROWS, type Row, type Table } from './table.ts';
+import { MAX_ROWS, type Row, type Table } from './table.ts';
 
 interface Relation {
   readonly suffix: string;
@@ -57,7 +57,7 @@ function listRelations(
   for (const column of columns) {
     const { db, name: table, field } = column as Record<'db' | 'name' | 'field', string>;
     const name = formatName(db, table);
-    if (!names.has(name) || isMigrationTable(table)) continue;
+    if (!names.has(name)) continue;
     const suffix = db === database ? `.${table}` : `.${db}.${table}`;
     const relation = getOrCreate(relations, name, () => ({
       suffix,

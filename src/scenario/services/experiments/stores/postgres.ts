@@ -5,7 +5,7 @@ import {
   type ServerSocket,
 } from '../../../../services/queries/index.ts';
 import type { DatabaseEndpoint } from '../../../../services/servers/index.ts';
-import { isMigrationTable, MAX_ROWS, type Row, type Table } from './table.ts';
+import { MAX_ROWS, type Row, type Table } from './table.ts';
 
 interface Relation {
   readonly schema: string;
@@ -47,9 +47,7 @@ export async function* readPostgres(
   endpoint: DatabaseEndpoint,
 ): AsyncIterable<Table> {
   await logInToPostgres(socket, endpoint);
-  const relations = ((await runPostgres(socket, LIST_RELATIONS)) as unknown as Relation[]).filter(
-    ({ name }) => !isMigrationTable(name),
-  );
+  const relations = (await runPostgres(socket, LIST_RELATIONS)) as unknown as Relation[];
   if (relations.length === 0) return;
   const query = relations.map(selectRows).join(' union all ');
   const all = (await runPostgres(socket, query)) as unknown as StoredRow[];

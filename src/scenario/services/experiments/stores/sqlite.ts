@@ -6,7 +6,7 @@ import {
 import { FileError, type MachineFiles, type Simulation } from '../../../../sim/index.ts';
 import { getOrCreate } from '../../../../util/index.ts';
 import { ServiceActivity } from '../../activity/service-activity.ts';
-import { isMigrationTable, MAX_ROWS, type Row, type Table } from './table.ts';
+import { MAX_ROWS, type Row, type Table } from './table.ts';
 
 export type OpenFile = (files: MachineFiles, path: string) => SqliteConnection;
 type Visit = (place: string, table: Table<boolean>) => void;
@@ -114,7 +114,6 @@ function visitTables(connection: SqliteConnection, place: string, visit: Visit):
   const columns = query(connection, LIST_COLUMNS);
   if (columns === null) return false;
   for (const name of new Set(columns.map(({ tableName }) => tableName as string))) {
-    if (isMigrationTable(name)) continue;
     const keyFields = columns
       .filter(({ tableName, pk }) => tableName === name && pk !== 0n)
       .map((column) => column['name'] as string);

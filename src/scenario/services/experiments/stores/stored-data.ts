@@ -14,7 +14,7 @@ export const stores: OnDemand<typeof import('./stores.ts')> = new OnDemand(() =>
   import('./stores.ts').catch(rejectRuntime),
 );
 
-/** Leaves out migration tables, and whatever is locked or on a node that is down. */
+/** Leaves out whatever is locked or on a node that is down. */
 export function readStoredData({ simulation }: World): StoredData {
   return stores.loaded.readData(simulation, runtime.loaded.openSqliteFile);
 }

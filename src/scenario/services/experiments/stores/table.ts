@@ -28,13 +28,6 @@ export interface Change {
 
 export const MAX_ROWS = 2_000;
 
-const MIGRATION_TABLE =
-  /^(?:_*(?:(?:prisma|drizzle|knex|kysely|mikro_orm|typeorm|schema|pg|sqlx|adonis)_?)?migrations?(?:_lock)?|sequelize_?(?:meta|data)|typeorm_metadata|flyway_schema_history|databasechangelog(?:lock)?|adonis_schema(?:_versions)?|schemaversion|changelog_lock)$/i;
-
-export function isMigrationTable(name: string): boolean {
-  return MIGRATION_TABLE.test(name);
-}
-
 export function toJsonRow(row: Row): Row {
   return Object.fromEntries(Object.entries(row).map(([field, value]) => [field, toJson(value)]));
 }
