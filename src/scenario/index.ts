@@ -131,7 +131,7 @@ export {
   SERVICE_RECOVERS,
   type MonitoredNodes,
 } from './services/checks/service-monitor.ts';
-export { listNotesForSum } from './services/activity/service-notes.ts';
+export { listNotesForSum, quoteLog } from './services/activity/service-notes.ts';
 export {
   formatRequestCounts,
   summarizeServices,
@@ -155,13 +155,17 @@ export type {
 } from './spec/invariant-options.ts';
 export { findInvariantRun } from './services/invariants/run-state.ts';
 export { isSometimes, isUserInvariant } from './services/invariants/verdicts.ts';
+export { isFaultFreeOutage } from './services/resilience/fault-free-check.ts';
+export { REQUESTS_ATOMIC } from './model/experiment.ts';
 export { listExperiments } from './services/experiments/plan-experiments.ts';
 export { registerServer } from './services/lifecycle/server-states.ts';
 export { SetupError } from './services/lifecycle/setup-error.ts';
 export { describeWorker } from './services/resilience/describe-worker.ts';
 export {
+  adviseOnTurningOff,
   CHECK_NAMES,
   isCheckName,
+  listEnabledChecks,
   REQUESTS_RECOVER,
   withExplicitChecks,
   WORKERS_RECOVER,

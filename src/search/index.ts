@@ -29,7 +29,7 @@ export { mergeShards, parseShardResult } from './campaign/merge.ts';
 export { getPercentile, type MetricTally } from './campaign/metric-tally.ts';
 export { listPlanCoverage, type PlanCoverage } from './campaign/plan-tally.ts';
 export { listExperimentCoverage, type ExperimentCoverage } from './campaign/experiment-tally.ts';
-export { nameRun, resolveStrategy } from './campaign/planned-runs.ts';
+export { measureExperimentPlan, nameRun, resolveStrategy } from './campaign/planned-runs.ts';
 export {
   SeedRunner,
   type RunReport,
@@ -54,6 +54,7 @@ export {
 export { listViolations, type Failure } from './campaign/signature.ts';
 export { getStartupOptions } from './campaign/startup-failure.ts';
 export { listBuckets, type Bucket, type Tally, type VerdictCounts } from './campaign/tally.ts';
+export { explainEmptyPlan } from './campaign/unexercised-experiments.ts';
 export {
   countMarks,
   countOutcomes,

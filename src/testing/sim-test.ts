@@ -181,16 +181,15 @@ export function createSimTest(
       const printedNotes = new Set<string>();
       const coverage = new TestCoverage(declaration);
       const experiments = new TestExperiments(declaration, file, isCi(env));
-      const experimentCount = seeds.isNumbered === true ? await experiments.count() : 0;
-      if (seeds.isNumbered === true && experiments.isPlanned && experimentCount === 0)
-        printNote(name, NO_EXPERIMENTS);
+      const plan = seeds.isNumbered === true ? await experiments.listPlan() : [];
+      if (seeds.isNumbered === true) coverage.requireExperiments(experiments.checks, plan);
       const state = { always: isCi(env), reached, packages, printedNotes, coverage };
       let ran = 0;
       for (; ran < seeds.count; ran += 1) {
         if (ran > 0 && performance.now() > untilMs) break;
         const seed =
           seeds.isNumbered === true
-            ? await nameTestRun(declaration, seeds.at(ran), experimentCount)
+            ? await nameTestRun(declaration, seeds.at(ran), plan)
             : seeds.at(ran);
         const problem = experiments.includes(seed)
           ? await checkExperiment(name, await experiments.run(seed), format, state)
@@ -226,9 +225,6 @@ interface TestState {
   readonly printedNotes: Set<string>;
   readonly coverage: TestCoverage;
 }
-
-const NO_EXPERIMENTS =
-  'There is no experiment to run. The clients must send HTTP requests that write data and succeed.';
 
 function printNewNotes(name: string, notes: readonly RunNote[], printed: Set<string>): void {
   for (const { message } of notes) {

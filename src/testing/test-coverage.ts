@@ -1,5 +1,6 @@
 import { isConsistencyLevel } from '../checker/index.ts';
 import {
+  adviseOnTurningOff,
   COVERAGE,
   ENDS,
   INFERRED_MODEL,
@@ -7,10 +8,12 @@ import {
   listNotesForSum,
   listWarnings,
   UNCHECKED_HISTORY,
+  type Experiment,
   type RunResult,
 } from '../scenario/index.ts';
 import type { RunNote } from '../sim/index.ts';
 import {
+  explainEmptyPlan,
   listCoverageGaps,
   measureCoverage,
   mergeCoverage,
@@ -71,11 +74,22 @@ export class TestCoverage {
       this.#undecided ??= `? INCONCLUSIVE  ${this.#test.name}, seed ${result.seed}: ${isUserInvariant(open) ? `${open.name}: ` : ''}${[open.sentence, ...open.because].join(' ')}`;
   }
 
+  /** Requires that one experiment of each check is carried out. */
+  requireExperiments(checks: readonly string[], plan: readonly Experiment[]): void {
+    for (const check of checks)
+      this.#addUse(check, false, () =>
+        plan.some((experiment) => experiment.check === check)
+          ? `no experiment of ${check} was carried out. Use more seeds. ${adviseOnTurningOff(check)}`
+          : `${check} has no experiment: ${explainEmptyPlan(check)}`,
+      );
+  }
+
   addExperiment({ experiment, properties, seed }: RunResult): void {
     const open = properties.find(({ verdict }) => verdict === 'inconclusive');
     if (open !== undefined)
       this.#undecided ??= `? INCONCLUSIVE  ${this.#test.name}, seed ${seed}: ${open.sentence}`;
     const own = properties.find(({ name }) => name === experiment!.experiment.check);
+    if (experiment!.isCovered) this.#unused.set(experiment!.experiment.check, null);
     this.#addUse(ANY_RUN, experiment!.isCovered, () => `seed ${seed}: ${own?.sentence ?? ''}`);
   }
 

@@ -1,7 +1,7 @@
 // An experiment is several simulations, and sends its own requests. So it runs the test as a
 // scenario, and the assertions of the body, which describe the clients' run, do not apply to it.
 
-import { listExperimentChecks, matchExperimentName } from '../scenario/index.ts';
+import { listExperimentChecks, matchExperimentName, type Experiment } from '../scenario/index.ts';
 import { DEFAULT_PLAN, SeedRunner, type RunReport, type Subject } from '../search/index.ts';
 import { onNextMacrotask } from '../sim/index.ts';
 import type { DeclaredTest } from './declared-test.ts';
@@ -32,10 +32,10 @@ export class TestExperiments {
     this.#verifyPercent = verifiesAll ? 100 : DEFAULT_PLAN.verifyPercent;
   }
 
-  /** True if the test has a plan of experiments, which may be empty. */
-  get isPlanned(): boolean {
+  /** The checks for which the test plans experiments. Their plans may be empty. */
+  get checks(): string[] {
     const { experiment, checks } = this.#test.spec;
-    return experiment === undefined && listExperimentChecks(checks).length > 0;
+    return experiment === undefined ? listExperimentChecks(checks) : [];
   }
 
   /** Returns true if a run with this seed is an experiment. */
@@ -45,10 +45,9 @@ export class TestExperiments {
     return spec.experiment !== undefined || matchExperimentName(seed) !== null;
   }
 
-  /** Returns the length of the plan. */
-  async count(): Promise<number> {
-    if (!this.isPlanned) return 0;
-    return onNextMacrotask(() => this.#open().runner.listExperiments().length);
+  async listPlan(): Promise<readonly Experiment[]> {
+    if (this.checks.length === 0) return [];
+    return onNextMacrotask(() => this.#open().runner.listExperiments());
   }
 
   run(seed: string): Promise<TestExperiment> {

@@ -25,9 +25,10 @@ import {
   type SimulationModule,
   followUpServices,
   SERVICE_RECOVERS,
+  type Experiment,
 } from '../scenario/index.ts';
 import { isAutoProfile, onNextMacrotask, runPromiseJobs } from '../sim/index.ts';
-import { nameRun, type Subject } from '../search/index.ts';
+import { measureExperimentPlan, nameRun, type Subject } from '../search/index.ts';
 import type { DeclaredTest } from './declared-test.ts';
 import { BrokenRule, SimWorld } from './sim-world.ts';
 import { EXPECTATIONS, createTestServices, type TestRun } from './test-services.ts';
@@ -85,18 +86,17 @@ export async function runAttempt(
 
 /**
  * Returns the seed, planned run or experiment that a run number stands for, as in a campaign.
- * @param experiments The length of the test's plan of experiments.
  */
 export async function nameTestRun(
   test: DeclaredTest,
   seed: string,
-  experiments: number,
+  experiments: readonly Experiment[],
 ): Promise<string> {
   const isPlanned =
     test.spec.experiment === undefined && findBaselineSeed(test, seed) === BASELINE_SEED;
   const known = isPlanned ? await getTestBaseline(test, BASELINE_SEED) : null;
   const plannedRuns = known === null ? 0 : getPlan(known.scenario, PLAN_SEED).runCount;
-  return nameRun({ plannedRuns, experiments }, 'auto', seed)!;
+  return nameRun({ plannedRuns, ...measureExperimentPlan(experiments) }, 'auto', seed)!;
 }
 
 /** Returns the seed of the baseline that the faults of this seed are chosen from, if any. */

@@ -4,6 +4,8 @@ import {
   COVERAGE,
   isCheckName,
   isExperimentCheck,
+  listEnabledChecks,
+  listExperimentChecks,
   listUnsuccessful,
   NO_EXCEPTIONS,
   SERVICE_INVARIANTS,
@@ -18,6 +20,7 @@ import {
 } from '../../search/index.ts';
 import { displayName, groupBy } from '../../util/index.ts';
 import { formatCount, visible, wrapAfterLabel } from '../text/format.ts';
+import { describeUncalledRoutes } from '../text/route-lines.ts';
 
 const WIDTH = 100;
 const LABEL_WIDTH = 15;
@@ -58,8 +61,10 @@ export function formatCampaignCoverage(result: CampaignResult): string[] {
       'skipped',
       describeRows(result, never, 'not checked in any run (`splitbrain run -v` shows why)'),
     ],
+    ['not run', describeOmittedChecks(result)],
     ['not checked', hasOnlyServiceChecks ? ['responses: the clients do not call `record()`'] : []],
     ['not exercised', describeFailingRoutes(result)],
+    ['never called', describeUncalled(result)],
     ['excused', describeExemptions(result)],
   ];
   return lines.flatMap(([label, texts]) =>
@@ -138,6 +143,31 @@ function describeRows(
     ([place, own]) => own.map(({ property }) => property).join(', ') + place,
   );
   return [`${groups.join('; ')}: ${ending}`];
+}
+
+/** Names the checks that are on, but belong to a kind of run that the campaign did not have. */
+function describeOmittedChecks(result: CampaignResult): string[] {
+  const { subjects, tally } = result;
+  const rows = subjects.flatMap(({ document }) =>
+    [...listEnabledChecks(document), ...listExperimentChecks(document.checks)]
+      .map((property) => ({ scenario: document.name, property, counts: {} }))
+      .filter(({ scenario, property }) => !(`${scenario}/${property}` in tally.verdicts))
+      // The line of the experiments has their counts.
+      .filter(({ scenario, property }) => tally.experiments?.[scenario]?.[property] === undefined),
+  );
+  const hasVerdicts = Object.keys(tally.verdicts).length > 0;
+  return describeRows(
+    result,
+    hasVerdicts ? rows : [],
+    'on, but this selection of runs has none that checks it',
+  );
+}
+
+function describeUncalled({ tally, subjects }: CampaignResult): string[] {
+  return subjects.flatMap(({ document: { name, skippedRoutes } }) => {
+    const text = describeUncalledRoutes(skippedRoutes, tally.routes?.[name]?.counts ?? []);
+    return text === null ? [] : `${subjects.length === 1 ? '' : `${name}: `}${text}`;
+  });
 }
 
 function describeFailingRoutes({ tally, subjects }: CampaignResult): string[] {

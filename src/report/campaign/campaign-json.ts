@@ -110,7 +110,9 @@ export function serializeCampaign(
         ),
       }),
       ...(tally.plans !== undefined && { systematic: listPlanCoverage(tally, result.selection) }),
-      ...(tally.experiments !== undefined && { experiments: listExperimentCoverage(tally) }),
+      ...(tally.experiments !== undefined && {
+        experiments: listExperimentCoverage(tally, result.selection),
+      }),
       ...(tally.errorHandlers !== undefined && {
         errorHandlers: listHandlers(tally.errorHandlers),
       }),

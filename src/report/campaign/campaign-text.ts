@@ -168,12 +168,13 @@ function formatPlans({ tally, subjects, selection }: CampaignResult): string[] {
   });
 }
 
-function formatExperiments({ tally, subjects }: CampaignResult): string[] {
-  return listExperimentCoverage(tally).flatMap((coverage) => {
+function formatExperiments({ tally, subjects, selection }: CampaignResult): string[] {
+  const mode = selection === undefined ? '--strategy experiments' : `--changed ${selection.commit}`;
+  return listExperimentCoverage(tally, selection).flatMap((coverage) => {
     const subject = subjects.find(({ document }) => document.name === coverage.scenario);
     const { word, option } = getScenarioArguments(coverage.scenario, subject, projectPath);
-    const scenarioArguments = quoteShellArgument(word) + option;
-    return ['', ...formatExperimentCoverage(coverage, scenarioArguments, subjects.length > 1)];
+    const planArguments = `${quoteShellArgument(word)}${option} ${mode}`;
+    return ['', ...formatExperimentCoverage(coverage, planArguments, subjects.length > 1)];
   });
 }
 

@@ -8,9 +8,14 @@ const SHORT_COMMIT_DIGITS = 8;
 export function describeSelection({ revision, commit, plans }: ChangeSelection): string[][] {
   const since = `since ${visible(revision)} (${commit.slice(0, SHORT_COMMIT_DIGITS)})`;
   return plans.map((plan) => [
-    `${plans.length > 1 ? `${plan.scenario}: ` : ''}${plan.runs.length} of ${formatCount(plan.faultPoints, 'fault point')} selected by the changes ${since}`,
+    `${plans.length > 1 ? `${plan.scenario}: ` : ''}${plan.runs.length} of ${formatCount(plan.faultPoints, 'fault point')}${formatExperiments(plan)} selected by the changes ${since}`,
     ...listReasons(plan),
   ]);
+}
+
+function formatExperiments({ experiments, experimentCount = 0 }: PlanSelection): string {
+  if (experiments === undefined) return '';
+  return ` and ${experiments.length} of ${formatCount(experimentCount, 'experiment')}`;
 }
 
 function listReasons({ runs, attributed, unattributed, ignored }: PlanSelection): string[] {

@@ -6,11 +6,11 @@ const WIDTH = 100;
 
 /**
  * Describes how many of a scenario's experiments a campaign covered, and how to run the rest.
- * @param scenarioArguments The command-line arguments that select the scenario.
+ * @param planArguments The command-line arguments that select the scenario and its experiments.
  */
 export function formatExperimentCoverage(
   coverage: ExperimentCoverage,
-  scenarioArguments: string,
+  planArguments: string,
   showsName: boolean,
 ): string[] {
   const { planned, covered, checks, notCarriedOut, remaining, remainingSeeds } = coverage;
@@ -18,8 +18,7 @@ export function formatExperimentCoverage(
   const name = showsName ? `${coverage.scenario}: ` : '';
   if (planned === 0) {
     const names = checks.map(({ check }) => check).join(' and ');
-    const text = `none, so nothing was checked for ${names}. The clients must send HTTP requests that write data and succeed.`;
-    return wrapAfterLabel(label, name + text, WIDTH);
+    return wrapAfterLabel(label, `${name}none, so nothing was checked for ${names}`, WIDTH);
   }
   const parts = checks.map((one) => `${one.check} ${one.covered} of ${one.planned}`).join(', ');
   const total = `${covered} of ${formatCount(planned, 'experiment')} covered`;
@@ -32,7 +31,7 @@ export function formatExperimentCoverage(
   }
   if (remainingSeeds !== null)
     lines.push(
-      `    ${remaining} left: npx splitbrain fuzz ${scenarioArguments} --strategy experiments --seeds ${remainingSeeds}`,
+      `    ${remaining} left: npx splitbrain fuzz ${planArguments} --seeds ${remainingSeeds}`,
     );
   return lines;
 }

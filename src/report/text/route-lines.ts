@@ -6,7 +6,10 @@ import {
   type RunResult,
 } from '../../scenario/index.ts';
 import { formatTable } from '../../util/index.ts';
-import { paint, visible, type Style } from './format.ts';
+import { formatCount, getTextWidth, paint, visible, wrapAfterLabel, type Style } from './format.ts';
+
+const MAX_NAMED_ROUTES = 5;
+const WIDTH = 100;
 
 /**
  * Formats a table with one row for each route.
@@ -36,5 +39,25 @@ export function formatRunRoutes({ world }: RunResult, style: Style, verbose: boo
   const isShown = verbose
     ? counts.length > 0
     : counts.length > 1 && listUnsuccessful(counts).length > 0;
-  return isShown ? formatRoutes(counts, style, 4) : [];
+  const uncalled = describeUncalledRoutes(world.scenario.skippedRoutes, counts);
+  return [
+    ...(isShown ? formatRoutes(counts, style, 4) : []),
+    ...(uncalled === null
+      ? []
+      : wrapAfterLabel('    never called: ', visible(uncalled), getTextWidth(style, WIDTH))),
+  ];
+}
+
+/** Counts and names the entries of `skippedRoutes` that no client called, or returns null. */
+export function describeUncalledRoutes(
+  skippedRoutes: readonly string[] | undefined,
+  counts: readonly RouteCount[],
+): string | null {
+  // A fixed path such as `/users/me` is another route than `/users/:id`.
+  const toShape = (route: string): string => route.replaceAll(/\/:[^/]*/g, '/*').replace(/\/$/, '');
+  const called = new Set(counts.map(({ route }) => toShape(route.split(' ', 2).join(' '))));
+  const routes = (skippedRoutes ?? []).filter((route) => !called.has(toShape(route)));
+  if (routes.length === 0) return null;
+  const more = routes.length > MAX_NAMED_ROUTES ? ', and the others in `skippedRoutes`' : '';
+  return `${formatCount(routes.length, 'route')}: ${routes.slice(0, MAX_NAMED_ROUTES).join(', ')}${more}`;
 }

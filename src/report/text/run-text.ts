@@ -10,6 +10,7 @@ import {
   getOutcome,
   getVerdictLabel,
   isFailure,
+  isFaultFreeOutage,
   listMetricDefinitions,
   listMissedFaults,
   type PropertyResult,
@@ -107,6 +108,7 @@ export function formatRunParts(
     ...formatRunRoutes(result, style, verbose),
     ...formatPrimaries(getPrimaryTimeline(result), style),
     ...(verbose ? [] : formatUncheckedProperties(properties, style)),
+    ...(outcome === 'passed' ? formatOmittedExperiments(result, style) : []),
     ...formatNotes(
       result.notes
         .filter(({ kind }) => verbose || story === null || !NOTES_FOR_PASSES.includes(kind))
@@ -170,7 +172,7 @@ export function formatRunParts(
 
 /**
  * Returns the properties to report, most informative first. A broken invariant can explain a
- * liveness failure, but not the reverse.
+ * liveness failure, but not the reverse. A service that is down without faults can explain both.
  */
 export function selectReportedProperties(
   properties: readonly PropertyResult[],
@@ -182,8 +184,11 @@ export function selectReportedProperties(
   const reported = properties.filter(
     (property) => isFailure(property) || !['holds', 'violated'].includes(property.verdict),
   );
-  const rank = (property: PropertyResult): number =>
-    !isFailure(property) ? 3 : property.name === 'liveness' ? 2 : property.event === null ? 1 : 0;
+  const rank = (property: PropertyResult): number => {
+    if (!isFailure(property)) return 3;
+    if (isFaultFreeOutage(property)) return -1;
+    return property.name === 'liveness' ? 2 : property.event === null ? 1 : 0;
+  };
   return reported
     .map((property, index) => ({ property, index }))
     .sort((a, b) => rank(a.property) - rank(b.property) || a.index - b.index)
@@ -286,6 +291,12 @@ function formatUncheckedProperties(properties: readonly PropertyResult[], style:
           '',
         ).map((line) => `    ${line}`),
   );
+}
+
+function formatOmittedExperiments({ scenario, experiment }: RunResult, style: Style): string[] {
+  if (scenario.experimentChecks === undefined || experiment !== undefined) return [];
+  const text = `${scenario.experimentChecks.join(' and ')} not checked: only \`splitbrain fuzz\` runs experiments`;
+  return wrap(text, getTextWidth(style, WIDTH) - 4, '').map((line) => `    ${line}`);
 }
 
 /** Returns the point at which the last of the violations was observed, as far as it is known. */

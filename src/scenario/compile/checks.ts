@@ -1,5 +1,5 @@
 import { listExperimentChecks } from '../model/experiment-checks.ts';
-import { listEnabledChecks } from '../model/resilience-checks.ts';
+import { listEnabledChecks, listRequiredChecks } from '../model/resilience-checks.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
@@ -7,7 +7,12 @@ import type { RunSubject } from '../model/subject.ts';
 
 type CompiledChecks = Pick<
   Scenario,
-  'checks' | 'experimentChecks' | 'experiment' | 'acceptedDifferences'
+  | 'checks'
+  | 'requiredChecks'
+  | 'experimentChecks'
+  | 'experiment'
+  | 'acceptedDifferences'
+  | 'skippedRoutes'
 >;
 
 /** Lists the built-in checks of services that a run of the scenario can report. */
@@ -16,21 +21,22 @@ export function listCheckNames(file: ScenarioFile): string[] {
   return [...new Set([...listEnabledChecks(file), ...listExperimentChecks(file.checks), ...own])];
 }
 
-/** Compiles the options `checks`, `experiment` and `acceptedDifferences`. */
+/** Compiles the options `checks`, `experiment`, `acceptedDifferences` and `skippedRoutes`. */
 export function compileChecks(
   file: ScenarioFile,
   { kind, invariants }: RunSubject,
   clients: readonly string[],
   problems: Pick<Problems, 'add' | 'warn'>,
 ): CompiledChecks {
-  const { experiment, acceptedDifferences } = file;
+  const { experiment, acceptedDifferences, skippedRoutes, faults = [], nemesis } = file;
   const checks = listEnabledChecks(file);
+  const requiredChecks = listRequiredChecks(file, faults.length > 0 || nemesis !== undefined);
   const experimentChecks = listExperimentChecks(file.checks);
   if (kind === 'services') checkExperiments(file, clients, problems);
   else {
     if (file.checks !== undefined && checks.length + experimentChecks.length > 0)
       problems.add(['checks'], 'these checks need a Node.js service', 'remove `checks`');
-    for (const key of ['experiment', 'acceptedDifferences'] as const)
+    for (const key of ['experiment', 'acceptedDifferences', 'skippedRoutes'] as const)
       if (file[key] !== undefined)
         problems.add([key], `\`${key}\` needs a Node.js service`, `remove \`${key}\``);
   }
@@ -43,6 +49,8 @@ export function compileChecks(
       );
   return {
     ...(checks.length > 0 && { checks }),
+    ...(requiredChecks.length > 0 && { requiredChecks }),
+    ...(skippedRoutes !== undefined && { skippedRoutes }),
     ...(experimentChecks.length > 0 && { experimentChecks }),
     ...(experiment !== undefined && { experiment }),
     ...(acceptedDifferences !== undefined && { acceptedDifferences }),

@@ -161,12 +161,16 @@ export interface Scenario {
   } | null;
   /** The resilience checks that are on. It is missing if there are none. */
   readonly checks?: readonly CheckName[];
+  /** Those of `checks` that a campaign must exercise. It is missing if there are none. */
+  readonly requiredChecks?: readonly CheckName[];
   /** Those of `requests-linearizable` and `requests-atomic` that are on. It is missing if neither is. */
   readonly experimentChecks?: readonly string[];
   /** The experiment that every run carries out, whether or not its check is in `experimentChecks`. */
   readonly experiment?: Experiment;
   /** The failures of experiments to accept. */
   readonly acceptedDifferences?: readonly string[];
+  /** The routes of the API that the clients leave out. */
+  readonly skippedRoutes?: readonly string[];
   readonly requireOkDuringFaults: readonly string[];
   /** The rest of the `require` section. */
   readonly required: Requirements;

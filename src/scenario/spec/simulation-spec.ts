@@ -81,7 +81,9 @@ export interface SimulationSpec {
   /**
    * Turns the resilience checks of services on or off, all or by name: `requests-recover`,
    * `workers-recover`, `no-resource-leaks` and `graceful-shutdown`. The checks
-   * `requests-linearizable` and `requests-atomic` are on only if they are named.
+   * `requests-linearizable` and `requests-atomic` are on only if they are named. A campaign is
+   * inconclusive if a check that is named with `true` examined nothing. With `'auto'`, a resilience
+   * check is on where it applies.
    * @defaultValue on with the fault profile `auto`, and otherwise off
    * @example `{ 'graceful-shutdown': false }`
    */
@@ -92,6 +94,12 @@ export interface SimulationSpec {
    * @example `['POST /likes with POST /likes', 'POST /orders after a fault']`
    */
   readonly acceptedDifferences?: WrittenScenario['acceptedDifferences'];
+  /**
+   * The routes of the API that the clients leave out. Each summary counts those that were never
+   * called. `splitbrain init` writes the list.
+   * @example `['DELETE /users/:id']`
+   */
+  readonly skippedRoutes?: WrittenScenario['skippedRoutes'];
   /**
    * One experiment of `requests-linearizable` or `requests-atomic`, which every run carries out.
    * `splitbrain shrink` writes it for a failure.

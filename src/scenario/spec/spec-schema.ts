@@ -10,7 +10,7 @@ import {
 import { CHECK_STATEMENTS, type CheckName } from '../model/resilience-checks.ts';
 import { EXPERIMENT_CHECK_STATEMENTS, type ExperimentCheck } from '../model/experiment-checks.ts';
 import { LEFT_STATES } from '../model/scenario.ts';
-import { displayName, FAULT_ALIASES } from '../../util/index.ts';
+import { displayName, FAULT_ALIASES, mapValues } from '../../util/index.ts';
 import { capacitySchema } from './capacity-schema.ts';
 import { acceptedDifferencesSchema, experimentSchema } from './experiment-schema.ts';
 import { createFaultKeyShape } from './fault-schema.ts';
@@ -229,14 +229,16 @@ const liveness = z.union(
   'expected a duration such as 5s, none, or {within?, heal?, left?, duringFaults?}',
 );
 
-const checkSwitches = Object.fromEntries(
-  Object.entries({ ...CHECK_STATEMENTS, ...EXPERIMENT_CHECK_STATEMENTS }).map(
-    ([name, statement]) => [
-      name,
-      z.boolean('expected true or false').describe(statement).optional(),
-    ],
-  ),
-) as Record<CheckName | ExperimentCheck, z.ZodOptional<z.ZodBoolean>>;
+const ROUTES = "expected a list of routes, such as ['DELETE /users/:id']";
+const checkSwitch = z.union([z.boolean(), z.literal('auto')], 'expected true, false or auto');
+const checkSwitches = {
+  ...(mapValues(CHECK_STATEMENTS, (statement) =>
+    checkSwitch.describe(statement).optional(),
+  ) as Record<CheckName, z.ZodOptional<z.ZodUnion<readonly [z.ZodBoolean, z.ZodLiteral<'auto'>]>>>),
+  ...(mapValues(EXPERIMENT_CHECK_STATEMENTS, (statement) =>
+    z.boolean('expected true or false').describe(statement).optional(),
+  ) as Record<ExperimentCheck, z.ZodOptional<z.ZodBoolean>>),
+};
 
 /** The schema of each key of a `SimulationSpec`. Both kinds of scenario file include it. */
 export const specShape = {
@@ -325,12 +327,18 @@ export const specShape = {
       `expected true, false, or a mapping with true or false for some of: ${Object.keys(checkSwitches).join(', ')}`,
     )
     .describe(
-      'turns the resilience checks of services on or off, all or by name; default: on with the fault profile `auto`; `requests-linearizable` and `requests-atomic` are on only if named',
+      'turns the resilience checks of services on or off, all or by name; default: on with the fault profile `auto`; `requests-linearizable` and `requests-atomic` are on only if named; a check that is named with `true` must be exercised, and one with `auto` is on where it applies',
     )
     .optional(),
   acceptedDifferences: acceptedDifferencesSchema
     .describe(
       'failures of `requests-linearizable` and `requests-atomic` to accept; each failure prints its entry',
+    )
+    .optional(),
+  skippedRoutes: z
+    .array(z.string(ROUTES).regex(/^[A-Z]+ \/\S*$/, ROUTES), ROUTES)
+    .describe(
+      'routes of the API that the clients leave out; each summary counts those that were never called',
     )
     .optional(),
   experiment: experimentSchema

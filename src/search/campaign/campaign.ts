@@ -12,7 +12,12 @@ import { countRemainingInLineage } from '../strategies/lineage.ts';
 import { createPool, workerCount, type Pool } from '../pool/pool.ts';
 import type { KeptRun, PlansPart, SeedsPart, SeedsTask, TaskContext } from '../pool/tasks.ts';
 import { findInputBase, type InputFingerprints } from './campaign-inputs.ts';
-import { limitToSelection, type Changes, type ChangeSelection } from './changed-runs.ts';
+import {
+  limitToSelection,
+  listSelectedRuns,
+  type Changes,
+  type ChangeSelection,
+} from './changed-runs.ts';
 import { requireServices } from './handler-tally.ts';
 import { limitToPlans, requirePlans, resolveStrategy } from './planned-runs.ts';
 import { DEFAULT_PLAN, type RunPlan } from './seed-runner.ts';
@@ -180,8 +185,15 @@ async function runOnPool(
   const shard = options.shard ?? null;
   const { seeds: numbered, selection }: PlannedSeeds = all ?? { seeds: options.seeds };
   const seeds = selectSeeds(numbered, selection, shard);
-  const selectedRuns = selection?.plans.map(({ runs }) => runs);
-  const identity = { ...plan, selectedRuns };
+  const selectedRuns = selection?.plans.map(listSelectedRuns);
+  // Stored states identify planned runs by their numbers.
+  const identity = {
+    ...plan,
+    selectedRuns: selection?.plans.map(({ runs, experiments = [] }) => [
+      ...runs,
+      ...experiments.map((number) => `e${number}`),
+    ]),
+  };
   const header = createHeader(options, identity, seeds, shard);
   // Without its seeds, an interrupted campaign must not replace the state of an earlier one.
   const stateFile = all === null ? null : (options.stateFile ?? null);

@@ -5,15 +5,20 @@ import { dirname, extname, join } from 'node:path';
 
 import {
   attributeFiles,
+  formatExperimentName,
   formatRunName,
   getPlan,
   getProtocolFile,
+  listExperiments,
   PLAN_SEED,
+  REQUESTS_ATOMIC,
+  type Experiment,
   type Scenario,
 } from '../../scenario/index.ts';
 import { getInputs } from '../../sim/index.ts';
 import { recordImportedFiles } from '../pool/imported-files.ts';
 import type { Subject } from '../documents/document.ts';
+import { plansExperiments } from './planned-runs.ts';
 import {
   CampaignError,
   listedSeeds,
@@ -46,6 +51,10 @@ export interface PlanSelection {
   readonly faultPoints: number;
   /** The numbers of the selected runs, in ascending order. */
   readonly runs: readonly number[];
+  /** The length of the plan of experiments. Missing if their checks are off. */
+  readonly experimentCount?: number | undefined;
+  /** The numbers of the selected experiments, in ascending order. Missing if their checks are off. */
+  readonly experiments?: readonly number[] | undefined;
   /** The files that select call sites. */
   readonly attributed: readonly string[];
   /** The files that select the whole plan. */
@@ -62,22 +71,26 @@ const TEST = /\.(test|spec)\.[cm]?[jt]sx?$/;
 /** A CI job creates such files, as in `fuzz --json > shard-1.json`. */
 const OUTPUT = /(?<!package-lock|npm-shrinkwrap)\.(json|jsonl|xml|log|txt)$/;
 
-/** Runs the baseline, and selects the planned runs that the changes can affect. */
+/** Runs the baseline, and selects the planned runs and experiments that the changes can affect. */
 export function selectChangedRuns(
   { document }: Subject,
   scenario: Scenario,
   { root, files }: Changes,
 ): PlanSelection {
-  const findRuns = attributeFiles(scenario, PLAN_SEED);
+  const findAffected = attributeFiles(scenario, PLAN_SEED);
   const { runCount } = getPlan(scenario, PLAN_SEED);
   const isRead = createInputTest();
   const runs = new Set<number>();
+  const routes = new Set<string>();
   const [attributed, unattributed, ignored]: [string[], string[], string[]] = [[], [], []];
   const classify = ({ path, isUntracked = false }: ChangedFile): string[] => {
     const file = join(root, path);
-    const found = file === getProtocolFile(document.protocol) ? [] : findRuns(file);
-    for (const number of found) runs.add(number);
-    if (found.length > 0) return attributed;
+    const found = file === getProtocolFile(document.protocol) ? null : findAffected(file);
+    if (found !== null && found.runs.length > 0) {
+      for (const number of found.runs) runs.add(number);
+      for (const route of found.routes) routes.add(route);
+      return attributed;
+    }
     const isInert =
       DOCUMENTATION.test(path) || TEST.test(path) || (isUntracked && OUTPUT.test(path));
     return isInert && !isRead(file) ? ignored : unattributed;
@@ -91,14 +104,29 @@ export function selectChangedRuns(
     if (renamedFrom !== undefined && !isMoved) classify({ path: renamedFrom }).push(renamedFrom);
   }
   const all = Array.from({ length: runCount }, (_, index) => index + 1);
+  const planned = plansExperiments(scenario, 'experiments') ? listExperiments(scenario) : null;
+  const isSelected = (experiment: Experiment): boolean =>
+    unattributed.length > 0 || listRoutes(experiment).some((route) => routes.has(route));
   return {
     scenario: document.name,
     faultPoints: runCount,
     runs: unattributed.length > 0 ? all : all.filter((number) => runs.has(number)),
+    ...(planned !== null && {
+      experimentCount: planned.length,
+      experiments: planned.flatMap((experiment, index) =>
+        isSelected(experiment) ? index + 1 : [],
+      ),
+    }),
     attributed,
     unattributed,
     ignored,
   };
+}
+
+function listRoutes(experiment: Experiment): string[] {
+  const requests =
+    experiment.check === REQUESTS_ATOMIC ? [experiment.request] : experiment.requests;
+  return requests.map(({ route }) => route);
 }
 
 /** Tests whether the simulation has read a file, looked for it, or listed its folder. */
@@ -109,15 +137,21 @@ function createInputTest(): (file: string) => boolean {
   return (file) => paths.has(file) || listed.has(dirname(file));
 }
 
-/** Returns the name of the selected run at a position from 1, or null if there are fewer. */
-export function nameSelectedRun(runs: readonly number[], position: string): string | null {
-  const number = runs[Number(position) - 1];
-  return number === undefined ? null : formatRunName({ seed: PLAN_SEED, number });
+/** Lists the names of the selected runs. Planned runs and experiments take turns. */
+export function listSelectedRuns({ runs, experiments = [] }: PlanSelection): string[] {
+  const lists = [
+    runs.map((number) => formatRunName({ seed: PLAN_SEED, number })),
+    experiments.map((number) => formatExperimentName({ seed: PLAN_SEED, number })),
+  ];
+  const rounds = Math.max(runs.length, experiments.length);
+  return Array.from({ length: rounds }, (_, round) =>
+    lists.flatMap((names) => names[round] ?? []),
+  ).flat();
 }
 
 /** Returns the number of selected runs of the scenario that has the most. */
 export function countSelectedRuns({ plans }: ChangeSelection): number {
-  return Math.max(...plans.map(({ runs }) => runs.length));
+  return Math.max(...plans.map((plan) => listSelectedRuns(plan).length));
 }
 
 /**

@@ -1,6 +1,7 @@
 import { isConsistencyLevel } from '../../checker/index.ts';
 import {
   adviseOnDeclaring,
+  adviseOnTurningOff,
   checkServiceCoverage,
   countRoutes,
   COVERAGE,
@@ -80,6 +81,8 @@ export function measureCoverage(
   };
   for (const property of properties) {
     const { name, verdict, notJudged, sentence, because } = property;
+    if (result.scenario.requiredChecks?.some((check) => check === name) === true)
+      count(name, explainUnexamined(property));
     if (verdict !== 'vacuous' && verdict !== 'holds') continue;
     const reasons = verdict === 'vacuous' ? [sentence, ...because] : null;
     if (isUserInvariant(property))
@@ -111,6 +114,17 @@ export function measureCoverage(
     requests: { responses, unanswered, failedConnections },
     ...(routes.length > 0 && { routes: { [scenario]: { runs: 1, counts: routes } } }),
   };
+}
+
+/** Returns null if the built-in check examined something in the run. */
+function explainUnexamined({
+  name,
+  verdict,
+  notJudged,
+  sentence,
+}: PropertyResult): string[] | null {
+  if (verdict !== 'vacuous' && notJudged === undefined) return null;
+  return [notJudged === undefined ? sentence : `${notJudged}.`, adviseOnTurningOff(name)];
 }
 
 function hasAspects(property: string): boolean {

@@ -1,5 +1,6 @@
 import { formatExperimentName, PLAN_SEED } from '../../scenario/index.ts';
 import { compareText, mapValues } from '../../util/index.ts';
+import { listSelectedRuns, type ChangeSelection } from './changed-runs.ts';
 import { RangeSet, type Range } from './ranges.ts';
 import type { RunReport } from './seed-runner.ts';
 
@@ -78,9 +79,11 @@ export function countOrdinaryRuns(tally: ExperimentTally & { readonly runs: numb
   return tally.runs - (tally.experimentRuns ?? 0);
 }
 
-export function listExperimentCoverage({
-  experiments = {},
-}: ExperimentTally): ExperimentCoverage[] {
+/** With a selection, only its experiments can remain, and `remainingSeeds` are positions in it. */
+export function listExperimentCoverage(
+  { experiments = {} }: ExperimentTally,
+  selection?: ChangeSelection,
+): ExperimentCoverage[] {
   return Object.keys(experiments)
     .sort(compareText)
     .map((scenario) => {
@@ -88,8 +91,13 @@ export function listExperimentCoverage({
       const finished = RangeSet.from(...checks.map(([, progress]) => progress.finished));
       const covered = RangeSet.from(...checks.map(([, progress]) => progress.covered));
       const planned = checks.reduce((sum, [, progress]) => sum + progress.planned, 0);
-      const numbers = Array.from({ length: planned }, (_, index) => index + 1);
-      const remaining = numbers.filter((number) => !finished.has(number));
+      const plan = selection?.plans.find((selected) => selected.scenario === scenario);
+      const numbers = plan?.experiments ?? Array.from({ length: planned }, (_, index) => index + 1);
+      const toName = (number: number): string => formatExperimentName({ seed: PLAN_SEED, number });
+      const names = plan === undefined ? numbers.map(toName) : listSelectedRuns(plan);
+      const remaining = numbers
+        .filter((number) => !finished.has(number))
+        .map((number) => names.indexOf(toName(number)) + 1);
       return {
         scenario,
         planned,
@@ -101,7 +109,7 @@ export function listExperimentCoverage({
         })),
         notCarriedOut: numbers
           .filter((number) => finished.has(number) && !covered.has(number))
-          .map((number) => formatExperimentName({ seed: PLAN_SEED, number })),
+          .map(toName),
         remaining: remaining.length,
         remainingSeeds: remaining.length === 0 ? null : `${remaining[0]!}..${remaining.at(-1)!}`,
       };

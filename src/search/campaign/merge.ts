@@ -28,6 +28,8 @@ const changeSelection = z.object({
       scenario: z.string(),
       faultPoints: z.number(),
       runs: z.array(z.number()),
+      experimentCount: z.number().optional(),
+      experiments: z.array(z.number()).optional(),
       attributed: z.array(z.string()),
       unattributed: z.array(z.string()),
       ignored: z.array(z.string()),

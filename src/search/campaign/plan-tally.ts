@@ -7,7 +7,7 @@ import {
   type RunResult,
 } from '../../scenario/index.ts';
 import { compareText } from '../../util/index.ts';
-import type { ChangeSelection } from './changed-runs.ts';
+import { listSelectedRuns, type ChangeSelection } from './changed-runs.ts';
 import { RangeSet, type Range } from './ranges.ts';
 
 /** The progress through one scenario's plan. */
@@ -79,17 +79,21 @@ export function listPlanCoverage(
         RangeSet.from(progress.finished),
         RangeSet.from(progress.covered),
       ];
+      const plan = selection?.plans.find((selected) => selected.scenario === scenario);
       const numbers =
-        selection?.plans.find((plan) => plan.scenario === scenario)?.runs ??
-        Array.from({ length: progress.runCount }, (_, index) => index + 1);
-      const remaining = numbers.flatMap((number, index) => (finished.has(number) ? [] : index + 1));
+        plan?.runs ?? Array.from({ length: progress.runCount }, (_, index) => index + 1);
+      const toName = (number: number): string => formatRunName({ seed: PLAN_SEED, number });
+      const names = plan === undefined ? null : listSelectedRuns(plan);
+      const remaining = numbers
+        .filter((number) => !finished.has(number))
+        .map((number) => (names === null ? number : names.indexOf(toName(number)) + 1));
       return {
         scenario,
         faultPoints: progress.runCount,
         covered: covered.size,
         notInjected: numbers
           .filter((number) => finished.has(number) && !covered.has(number))
-          .map((number) => formatRunName({ seed: PLAN_SEED, number })),
+          .map(toName),
         remaining: remaining.length,
         remainingSeeds: remaining.length === 0 ? null : `${remaining[0]!}..${remaining.at(-1)!}`,
         callSites: progress.siteCount,

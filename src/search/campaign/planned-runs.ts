@@ -8,6 +8,7 @@ import {
   formatRunName,
   listExperimentChecks,
   PLAN_SEED,
+  type Experiment,
   type Scenario,
 } from '../../scenario/index.ts';
 import { isAutoProfile } from '../../sim/index.ts';
@@ -85,23 +86,53 @@ export function plansExperiments(scenario: Scenario, strategy: Strategy): boolea
 export interface PlanLengths {
   readonly plannedRuns: number;
   readonly experiments: number;
+  /** The number of the first experiment of the second check, if the plan has two checks. */
+  readonly secondCheckAt?: number | undefined;
+}
+
+/** Returns what {@link nameRun} needs to know about a plan of experiments. */
+export function measureExperimentPlan(
+  plan: readonly Experiment[],
+): Omit<PlanLengths, 'plannedRuns'> {
+  const index = plan.findIndex(({ check }) => check !== plan[0]!.check);
+  return { experiments: plan.length, secondCheckAt: index < 0 ? undefined : index + 1 };
 }
 
 /**
  * Returns the name of a campaign's run, or null if the plan is shorter. With `auto`, seeds and plans
- * take turns (1, 1.p1, 1.e1, 2, 1.p2, ...), and a plan that has ended loses its turn.
+ * take turns (1, 1.p1, 1.e1, 2, 1.p2, ...), and a plan that has ended loses its turn. The first
+ * round has an experiment of each check, so that a short campaign exercises both.
  */
 export function nameRun(lengths: PlanLengths, strategy: Strategy, seed: string): string | null {
   if (!/^[1-9]\d*$/.test(seed)) return seed;
-  let plans = [
-    { length: BigInt(lengths.plannedRuns), format: formatRunName },
-    { length: BigInt(lengths.experiments), format: formatExperimentName },
-  ];
+  const { plannedRuns, experiments, secondCheckAt } = lengths;
+  const planned = { length: BigInt(plannedRuns), format: formatRunName };
+  const all = { length: BigInt(experiments), format: formatExperimentName };
   if (isLimitedToPlan(strategy)) {
-    const { length, format } = plans[strategy === 'systematic' ? 0 : 1]!;
+    const { length, format } = strategy === 'systematic' ? planned : all;
     return BigInt(seed) > length ? null : format({ seed: PLAN_SEED, number: Number(seed) });
   }
-  let index = BigInt(seed) - 1n;
+  const index = BigInt(seed) - 1n;
+  if (secondCheckAt === undefined) return takeTurns([planned, all], index);
+  const firstRoundLength = plannedRuns > 0 ? 3n : 2n;
+  if (index === firstRoundLength) return all.format({ seed: PLAN_SEED, number: secondCheckAt });
+  const others: NamedPlan = {
+    length: all.length - 1n,
+    format: (name) =>
+      all.format({ ...name, number: name.number + Number(name.number >= secondCheckAt) }),
+  };
+  return takeTurns([planned, others], index > firstRoundLength ? index - 1n : index);
+}
+
+interface NamedPlan {
+  readonly length: bigint;
+  readonly format: typeof formatRunName;
+}
+
+/** Returns the name of the run at a position from 0, if seeds and plans take turns. */
+function takeTurns(all: readonly NamedPlan[], position: bigint): string {
+  let plans = all;
+  let index = position;
   let pastRounds = 0n;
   for (;;) {
     plans = plans.filter(({ length }) => length > pastRounds);

@@ -37,7 +37,7 @@ import {
 } from './handler-tally.ts';
 import { SearchRuns } from './search-runs.ts';
 import type { KnownFailure } from './known-failure.ts';
-import { isPlanned, nameRun, plansExperiments } from './planned-runs.ts';
+import { isPlanned, measureExperimentPlan, nameRun, plansExperiments } from './planned-runs.ts';
 import { generatesScenarios, isLimitedToPlan, type Strategy } from './seeds.ts';
 import { listFailures, type Failure } from './signature.ts';
 import { isStartupFailure } from './startup-failure.ts';
@@ -136,8 +136,8 @@ export class SeedRunner {
     if (strategy !== 'auto' && !isLimitedToPlan(strategy)) return seed;
     const scenario = this.getScenario(seed);
     const plannedRuns = isPlanned(scenario, strategy) ? this.getPlan().runCount : 0;
-    const experiments = plansExperiments(scenario, strategy) ? this.listExperiments().length : 0;
-    return nameRun({ plannedRuns, experiments }, strategy, seed);
+    const experiments = plansExperiments(scenario, strategy) ? this.listExperiments() : [];
+    return nameRun({ plannedRuns, ...measureExperimentPlan(experiments) }, strategy, seed);
   }
 
   /** Returns the plan of experiments. The first call records a run without faults. */

@@ -1,6 +1,7 @@
 import { ANY_NAME } from '../../protocols/index.ts';
 import {
   FULLY_SIMULATED,
+  isCheckName,
   isExperimentCheck,
   resolvePropertyName,
   toRunSubject,
@@ -9,14 +10,15 @@ import type { Subject } from '../documents/document.ts';
 import { isSuite } from '../documents/suite.ts';
 import type { CampaignResult } from './campaign.ts';
 import { listCoverageGaps } from './coverage-tally.ts';
-import { countOrdinaryRuns, listExperimentCoverage } from './experiment-tally.ts';
+import { countOrdinaryRuns } from './experiment-tally.ts';
 import { listGoals } from './goal-tally.ts';
 import { UNANSWERED } from './seed-runner.ts';
 import type { Tally } from './tally.ts';
+import { listUnexercisedExperimentChecks } from './unexercised-experiments.ts';
 import { displayName } from '../../util/index.ts';
 
 type Evaluated = Pick<CampaignResult, 'tally' | 'subjects'> &
-  Partial<Pick<CampaignResult, 'selection' | 'seedsAsked' | 'ended'>>;
+  Partial<Pick<CampaignResult, 'selection' | 'seedsAsked' | 'ended' | 'header' | 'plan'>>;
 
 /** The possible results of a campaign, worst first. */
 export type CampaignVerdict = 'nondeterministic' | 'violated' | 'error' | 'inconclusive' | 'passed';
@@ -150,16 +152,23 @@ export function countOutcomes(
   }
   const { passed, failed, inconclusive, vacuous } = tally;
   const untested = new Map<string, number>();
-  for (const [name, runs] of listUnexercised(tally)) {
+  const unexercised = listUnexercised(result);
+  for (const [name, runs] of unexercised) {
     const scenario = name.slice(0, name.indexOf('/'));
     untested.set(scenario, Math.max(runs, untested.get(scenario) ?? 0));
   }
   const suites = failed === 0 ? listUnexercisedSuites(result) : [];
-  for (const suite of suites) untested.set(suite, countRuns(tally, suite));
+  // A run passes although it skips a check, but a campaign in which every run does so does not.
+  const skipping = [
+    ...unexercised.flatMap(([name]) => (isCheckRow(name) ? name.slice(0, name.indexOf('/')) : [])),
+    ...listUnexercisedExperimentChecks(result).map(({ scenario }) => scenario),
+  ];
+  const whole = [...suites, ...skipping];
+  for (const scenario of whole) untested.set(scenario, countRuns(tally, scenario));
   const all = [...untested.values()].reduce((sum, runs) => sum + runs, 0);
   // Faults can explain a route's failures in each single run, but not in all of them.
   const hasFailingRoutes = listCoverageGaps(tally).some(({ isForRoutes }) => isForRoutes);
-  const moved = Math.min(hasFailingRoutes || suites.length > 0 ? passed : vacuous, all);
+  const moved = Math.min(hasFailingRoutes || whole.length > 0 ? passed : vacuous, all);
   return { passed: passed - moved, failed, inconclusive: inconclusive + moved };
 }
 
@@ -197,31 +206,37 @@ function isExperimentRow(name: string): boolean {
   return isExperimentCheck(name.slice(name.indexOf('/') + 1));
 }
 
+/** @param name A key of `Tally.verdicts`. */
+function isCheckRow(name: string): boolean {
+  return isCheckName(name.slice(name.indexOf('/') + 1));
+}
+
 /** Lists the properties that no run exercised, as `scenario/property` with the number of runs. */
-function listUnexercised(tally: Tally): [name: string, runs: number][] {
-  const runs = new Map(listCoverageGaps(tally).map((gap) => [gap.name, gap.runs]));
+function listUnexercised({ tally, selection }: Evaluated): [name: string, runs: number][] {
+  // A failure ends the checks early, and the changes may select no run to which a check applies.
+  const maySkipChecks =
+    tally.failed > 0 ||
+    selection?.plans.some((plan) => plan.runs.length < plan.faultPoints) === true;
+  const gaps = listCoverageGaps(tally).filter(({ name }) => !(maySkipChecks && isCheckRow(name)));
+  const runs = new Map(gaps.map((gap) => [gap.name, gap.runs]));
   // Unlike the gaps, the verdicts include the runs that a violation ended early.
   if (tally.failed > 0) return [...runs];
-  // Beside other runs, the experiments of a plan are a coverage goal, as planned faults are.
-  const isGoal = (name: string): boolean =>
-    isExperimentRow(name) &&
-    countOrdinaryRuns(tally) > 0 &&
-    tally.experiments?.[name.slice(0, name.indexOf('/'))] !== undefined;
+  // `listUnexercisedExperimentChecks` decides for a plan of experiments.
+  const isPlanned = (name: string): boolean =>
+    isExperimentRow(name) && tally.experiments?.[name.slice(0, name.indexOf('/'))] !== undefined;
   for (const [name, { vacuous = 0, holds, violated }] of Object.entries(tally.verdicts))
-    if (vacuous > 0 && holds === undefined && violated === undefined && !isGoal(name))
+    if (vacuous > 0 && holds === undefined && violated === undefined && !isPlanned(name))
       runs.set(name, vacuous);
   return [...runs];
 }
 
-function describeUnexercised({
-  tally,
-  subjects,
-}: Pick<CampaignResult, 'tally' | 'subjects'>): string[] {
+function describeUnexercised(result: Evaluated): string[] {
+  const { tally, subjects } = result;
   if (tally.runs === 0) return ['no run finished'];
   const gaps = listCoverageGaps(tally);
   const describe = (name: string, runs: number): string =>
     `${displayName(name)} was not exercised in any of ${runs} runs`;
-  const reasons = listUnexercised(tally).flatMap(([name, runs]) => {
+  const reasons = listUnexercised(result).flatMap(([name, runs]) => {
     const own = gaps.filter((gap) => gap.name === name);
     if (own.length === 0) return [describe(name, runs)];
     return own.map((gap) =>
@@ -230,6 +245,8 @@ function describeUnexercised({
         : `${describe(name, gap.runs)}. Seed ${gap.seed}: ${gap.reason}`,
     );
   });
+  for (const { scenario, check, reason } of listUnexercisedExperimentChecks(result))
+    reasons.push(`${scenario}/${check} was not exercised: ${reason}`);
   // A violation ends a run early, so it was not expected to reach the goals.
   if (tally.failed === 0) reasons.push(...listUnreachedGoals({ tally, subjects }, true));
   const silent =
@@ -275,10 +292,6 @@ export function listMissedGoals({
     );
   for (const [kind, { drawn, bit }] of Object.entries(tally.faults))
     if (bit === 0) goals.push(`no ${displayName(kind)} fault (of ${drawn}) ever had an effect`);
-  for (const { scenario, checks } of listExperimentCoverage(tally))
-    for (const { check, covered } of checks)
-      if (covered === 0 && `${scenario}/${check}` in tally.verdicts)
-        goals.push(`no experiment of ${check} could be carried out`);
   const faulty = Object.keys(tally.faults).length > 0;
   const operations = new Set(
     subjects.flatMap(({ document: { workload, script } }) => [

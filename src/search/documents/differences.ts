@@ -22,6 +22,7 @@ export const DESCRIPTIVE_KEYS: readonly string[] = [
   'properties',
   'checks',
   'acceptedDifferences',
+  'skippedRoutes',
   'liveness',
 ];
 

@@ -49,6 +49,7 @@ const KEY_ORDER: readonly string[] = [
   'experiment',
   'checks',
   'acceptedDifferences',
+  'skippedRoutes',
   'require',
   'properties',
 ];

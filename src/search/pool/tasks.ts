@@ -10,12 +10,7 @@ import type { Subject } from '../documents/document.ts';
 import { recordImportedFiles } from './imported-files.ts';
 import { searchForBug, type BugSearchTask } from '../mutants/bug-search.ts';
 import { listCodeFiles } from '../campaign/campaign-inputs.ts';
-import {
-  nameSelectedRun,
-  selectChangedRuns,
-  type Changes,
-  type PlanSelection,
-} from '../campaign/changed-runs.ts';
+import { selectChangedRuns, type Changes, type PlanSelection } from '../campaign/changed-runs.ts';
 import { SeedRunner, type RunPlan, type RunReport } from '../campaign/seed-runner.ts';
 import { PairCoverage } from '../campaign/pair-coverage.ts';
 import {
@@ -36,8 +31,8 @@ export interface SeedsTask {
   readonly seeds: readonly string[];
   /** Index of the only scenario to run. Defaults to all scenarios. */
   readonly subject?: number;
-  /** For each scenario, the planned runs that the seeds 1, 2, 3, ... stand for. Defaults to all. */
-  readonly selectedRuns?: readonly (readonly number[])[] | undefined;
+  /** For each scenario, the names of the runs that the seeds 1, 2, 3, ... stand for. Defaults to all. */
+  readonly selectedRuns?: readonly (readonly string[])[] | undefined;
   /** If true, a seed that fails is the last one of its part. */
   readonly bail?: boolean | undefined;
 }
@@ -199,7 +194,7 @@ export class TaskPerformer {
         runName =
           selectedRuns === undefined
             ? runner.nameRun(seed)
-            : nameSelectedRun(selectedRuns[index]!, seed);
+            : (selectedRuns[index]![Number(seed) - 1] ?? null);
         if (runName === null) continue;
         const steps = runner.runStepwise(runName);
         let step = steps.next();

@@ -241,7 +241,8 @@ export class NodeActivity {
   recordLogLine(line: string): void {
     this.#consecutiveFrames = STACK_FRAME.test(line) ? this.#consecutiveFrames + 1 : 0;
     const isKept = line.trim() !== '' && this.#consecutiveFrames <= MAX_TAIL_FRAMES;
-    if (isKept && this.logTail.push(line) > MAX_TAIL_LINES) this.logTail.shift();
+    if (isKept && this.logTail.push(stripVTControlCharacters(line)) > MAX_TAIL_LINES)
+      this.logTail.shift();
     if (this.awaitedText !== undefined)
       this.hasLoggedAwaitedText ||= stripVTControlCharacters(line).includes(this.awaitedText);
     const isContinuation = /^\s/.test(line) || !/[\p{L}\p{N}]/u.test(line);

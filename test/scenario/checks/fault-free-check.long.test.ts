@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest';
 
 import { http } from '../../../src/api/services.ts';
+import type { Service } from '../../../src/project/service.ts';
+import { PLAIN } from '../../../src/report/text/format.ts';
+import { formatRun } from '../../../src/report/text/run-text.ts';
 import { listFailures } from '../../../src/search/campaign/signature.ts';
 import { matchMessage } from '../../message.ts';
 import { runServices } from '../run-services.ts';
@@ -9,6 +12,7 @@ import { createService, sendAll, withRoutes, type Definition } from '../service-
 const NAME = 'works-without-faults';
 const ORDERS = `${NAME}: api POST /orders responds with 5xx`;
 const WORKER = `${NAME}: worker exits`;
+const CLOSED = `${NAME}: api does not listen`;
 
 const run = (definition: Definition) =>
   runServices({ duration: '2s', checks: { [NAME]: true }, ...definition });
@@ -27,6 +31,18 @@ function working(env: Record<string, number>, policy: { restart?: 'always' } = {
 const forwarding = (backend: unknown, env: Record<string, string> = {}): Definition => ({
   services: { api: createService('routes.mjs', env), backend: backend as never },
   client: sendAll('POST /forward'),
+});
+
+const failing = (MODE: string): Service => createService('failing-start.mjs', { MODE });
+
+function beside(worker: Service): Definition {
+  const { services, client } = ordering([201]);
+  return { services: { ...services, worker }, client: client! };
+}
+
+const serving = (mode: string): Definition => ({
+  services: { api: failing(mode) },
+  client: sendAll('POST /orders'),
 });
 
 const lateCrash = { AFTER_MS: 20_000, CODE: 1 };
@@ -61,7 +77,19 @@ test.for<[string, Definition, string[]]>([
   ['a handler that exits with code 0', working({ ...lateCrash, CODE: 0 }), [WORKER]],
   ['a slow crash loop', working({ AFTER_MS: 12_000, CODE: 1 }, { restart: 'always' }), [WORKER]],
   ['a declared worker', { ...working(lateCrash), expectedFailures: ['worker'] }, []],
-  ['a script that finishes', { services: { job: createService('worker.mjs', { STEPS: 1 }) } }, []],
+  ['a job that finishes', beside({ ...createService('worker.mjs', { STEPS: 1 }), job: true }), []],
+  ['a script that finishes', beside(createService('worker.mjs', { STEPS: 1 })), [WORKER]],
+  ['a worker that logs its error', beside(failing('logs')), [WORKER]],
+  ['the same during set-up', beside({ ...failing('logs'), ready: { timeout: '1m' } }), [WORKER]],
+  ['a worker that needs no port', beside(failing('idles')), []],
+  ['a server that never listens', serving('idles'), [CLOSED]],
+  ['a server that stops listening', serving('closes'), [CLOSED]],
+  ['a declared server', { ...serving('idles'), expectedFailures: ['api'] }, []],
+  [
+    'a backend that never listens',
+    forwarding(failing('idles'), { FALLBACK: '1' }),
+    [`${NAME}: backend does not listen`],
+  ],
 ])('%s', async ([, definition, expected]) => {
   expect(listFailures(await run(definition)).map(({ signature }) => signature)).toEqual(expected);
 });
@@ -72,4 +100,10 @@ test('is on with auto, and names the cause and the declaration', async () => {
   expect(failures.find(({ property }) => property === NAME)?.sentence).toEqual(
     matchMessage('worker', 'SyntaxError', "expectedFailures: ['worker']"),
   );
+});
+
+test('reports a server that never listens before other failures, with its log', async () => {
+  const result = await run({ ...serving('idles'), invariants: { 'it responds': () => false } });
+  const text = formatRun(result, PLAIN, false).join('\n');
+  expect(text).toMatch(/api never listened[^]*no such plugin[^]*default theme[^]*returned false/);
 });

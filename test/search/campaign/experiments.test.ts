@@ -67,6 +67,14 @@ describe('a campaign with experiments', () => {
     expect(names.join(' ')).toBe(order);
   });
 
+  it('has an experiment of each check in its first round', () => {
+    const lengths = { plannedRuns: 2, experiments: 4, secondCheckAt: 3 };
+    const names = Array.from({ length: 10 }, (_, index) =>
+      nameRun(lengths, 'auto', String(index + 1)),
+    );
+    expect(names.join(' ')).toBe('1 1.p1 1.e1 1.e3 2 1.p2 1.e2 3 1.e4 4');
+  });
+
   it('counts them apart from the seeds, and prints the command for the rest', async () => {
     const subject = await define(lobby('0'));
     const mixed = await campaign(subject, '3');

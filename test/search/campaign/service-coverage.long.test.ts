@@ -185,7 +185,11 @@ describe('a simTest', () => {
   });
 
   it('reports errors without faults, and recovery that was not exercised', async () => {
-    const broken = { ...withApi({ POST: 500 }), client: sendAll('PUT /', 'POST /'), checks: true };
+    const broken = {
+      ...withApi({ POST: 500 }),
+      client: sendAll('PUT /', 'POST /'),
+      checks: { 'works-without-faults': true },
+    };
     expect(await runSimTest(broken)).toContain("expectedFailures: ['POST /']");
     expect(await runSimTest({ ...broken, expectedFailures: ['POST /'] })).toBe('');
     const faults = [{ at: '1s', kind: 'kill', target: 'api', for: '10ms' }];

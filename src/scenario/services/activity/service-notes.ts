@@ -6,6 +6,7 @@ import type { RunResult } from '../../run/run-result.ts';
 import { ServiceActivity, type NodeExit, type Request } from './service-activity.ts';
 import type { World } from '../../run/world.ts';
 import { writeDate } from '../../spec/dates.ts';
+import { isInternalFrame } from '../../../util/index.ts';
 
 const MAX_LOG_LINE_LENGTH = 200;
 
@@ -83,6 +84,15 @@ export function quoteCause({
 /** Returns a sentence with a leading space, or an empty string if the service logged nothing. */
 export function quoteLogLine(line: string | null): string {
   return line === null ? '' : ` Last log line: ${shorten(line)}`;
+}
+
+/** Returns a heading and the last lines that a service printed, or says that there are none. */
+export function quoteLog({ machine: { host }, logTail }: NodeActivity): string[] {
+  const lines = logTail
+    .map((line) => line.trimEnd())
+    .filter((line) => !/^\s+at /.test(line) || !(isInternalFrame(line) || line.includes('node:')));
+  if (lines.length === 0) return [`${host.name} printed nothing.`];
+  return [`Last log lines of ${host.name}:`, ...lines.map((line) => `  ${shorten(line)}`)];
 }
 
 function shorten(line: string): string {

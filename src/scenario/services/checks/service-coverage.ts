@@ -20,12 +20,13 @@ import {
 } from '../activity/service-activity.ts';
 import { quoteLogLine } from '../activity/service-notes.ts';
 import { countRequests, formatRequestCounts } from './service-summary.ts';
+import { findRedirectedWrites, findUncalledServices, findUnhandled } from './unhandled-requests.ts';
 import type { World } from '../../run/world.ts';
 import { canFaultsExplain } from '../../checks/history-checks.ts';
 
 /** One thing that a run of services has to achieve before its pass means anything. */
 export interface CoverageCheck {
-  readonly name: 'requests' | 'writes' | 'reads' | 'services' | 'routes';
+  readonly name: 'requests' | 'handlers' | 'writes' | 'reads' | 'services' | 'routes';
   /** The reason why the run did not achieve it, or null if it did. */
   readonly gap: { readonly reason: string; readonly advice: readonly string[] } | null;
 }
@@ -44,6 +45,7 @@ export function checkServiceCoverage(world: World): CoverageCheck[] | null {
     return [
       ...checkExits(activity, Infinity),
       ...checkRequests(world, activity, toServices),
+      ...checkHandlers(world, activity, toServices),
       ...checkRoutes(world),
     ];
   const reachesServices = hasAttempts(toServices);
@@ -51,6 +53,7 @@ export function checkServiceCoverage(world: World): CoverageCheck[] | null {
   return [
     ...(reachesServices ? [] : checkExits(activity, Infinity)),
     ...checkRequests(world, activity, traffic),
+    ...checkHandlers(world, activity, toServices),
     ...checkWrites(world, activity, traffic),
     ...checkReads(world, activity, traffic),
     ...(reachesServices ? checkExits(activity, findFirstFaultUs(world)) : []),
@@ -152,6 +155,20 @@ function checkIdleClients({ history }: World, activity: ServiceActivity): Covera
   const reason = 'the run ended before any client sent a request, so nothing was tested.';
   const advice = ['Increase `duration`, or shorten what the clients wait for.'];
   return [{ name: 'requests', gap: { reason, advice } }];
+}
+
+/** Some responses count as successes although the code behind the routes did not run. */
+function checkHandlers(world: World, activity: ServiceActivity, traffic: Traffic): CoverageCheck[] {
+  if (!hasAttempts(traffic)) {
+    const gap = findUncalledServices(world, activity);
+    return gap === null ? [] : [{ name: 'handlers', gap }];
+  }
+  const successes = selectTestRequests(traffic).filter((request) => isSuccess(request, []));
+  if (successes.length === 0) return [];
+  const writes = successes.filter(isWrite);
+  const gap =
+    findUnhandled(activity, successes) ?? (writes.length > 0 ? findRedirectedWrites(writes) : null);
+  return [{ name: 'handlers', gap: traffic.otherConnections > 0 ? null : gap }];
 }
 
 function checkWrites(world: World, activity: ServiceActivity, traffic: Traffic): CoverageCheck[] {

@@ -1,13 +1,12 @@
 // The check `works-without-faults`. The other checks excuse what also happens without faults, so
-// this one reports the server errors and the exits of that run.
+// this one reports the server errors, the exits and the closed ports of that run.
 
 import { because, fact, renderViolation } from '../../../checker/index.ts';
-import type { NodeActivity, ProcessExitRecord } from '../../../services/runtime/index.ts';
+import type { NodeActivity } from '../../../services/runtime/index.ts';
 import { getRoute, shorten } from '../../../services/wire/index.ts';
 import { CallLog, type Call } from '../../../sim/index.ts';
 import { groupBy, toError } from '../../../util/index.ts';
-import { STABLE_UPTIME_US, MIN_LOOP_FAILURES } from '../lifecycle/restarter.ts';
-import type { RunResult } from '../../run/run-result.ts';
+import type { PropertyResult, RunResult } from '../../run/run-result.ts';
 import type { RunOptions } from '../../run/run-options.ts';
 import type { World } from '../../run/world.ts';
 import { formatDuration } from '../../spec/units.ts';
@@ -20,7 +19,7 @@ import { getStatus, hasSucceeded } from './service-state.ts';
 import { adviseOnDeclaring, expectsFailureOf } from '../checks/expected-failures.ts';
 import { ServiceActivity } from '../activity/service-activity.ts';
 import { findFirstFaultUs } from '../checks/service-coverage.ts';
-import { quoteCause } from '../activity/service-notes.ts';
+import { quoteCause, quoteLog } from '../activity/service-notes.ts';
 import type { FollowUps } from '../../run/follow-up.ts';
 import { withProperties } from '../../run/run-metrics.ts';
 
@@ -28,10 +27,12 @@ import { withProperties } from '../../run/run-metrics.ts';
 const GRPC_SERVER_ERRORS = [2, 12, 13, 14, 15];
 /** The HTTP and gRPC statuses of a service or its gateway while the service starts. */
 const NOT_READY = [502, 503, 14];
+const EXITS = 'exits';
+const DOES_NOT_LISTEN = 'does not listen';
 const MAX_RESPONSE_LENGTH = 160;
 const MAX_CACHED_RUNS = 100;
 
-/** A route with server errors, or a service that exited with an error. */
+/** A route with server errors, or a service that exited or does not listen. */
 interface Problem {
   readonly kind: string;
   readonly text: string;
@@ -40,6 +41,8 @@ interface Problem {
   readonly node: string;
   readonly event: number;
   readonly atUs: number;
+  /** The last lines that the service printed. */
+  readonly log?: readonly string[];
 }
 
 /** The options of a run in which neither faults nor the random failures of mocks occur. */
@@ -125,12 +128,13 @@ export class FaultFreeCheck {
     const seed = this.#findOpenSeed();
     if (seed === undefined) return { verdict: 'holds' };
     const problems = this.#known.get(this.#keyPrefix + seed)!;
-    const { kind, text } = problems[0]!;
+    const { kind, text, log = [] } = problems[0]!;
     const { node, event } = this.#suspects.find((one) => one.kind === kind) ?? this.#suspects[0]!;
     const advice = adviseOnDeclaring(problems.map(({ entry }) => entry));
     const others = problems.slice(1).map((other) => other.text);
     const summary = [
       `Without any fault, ${text}`,
+      ...log,
       ...others.map((other) => `Also, ${other}`),
       advice,
     ];
@@ -148,45 +152,79 @@ export class FaultFreeCheck {
   }
 }
 
+/** Whether the property reports a service that is unavailable even without faults. */
+export function isFaultFreeOutage({ name, anomaly }: PropertyResult): boolean {
+  const isOutage = [EXITS, DOES_NOT_LISTEN].some(
+    (ending) => anomaly?.kind.endsWith(ending) === true,
+  );
+  return name === WORKS_WITHOUT_FAULTS && isOutage;
+}
+
 /** Lists the problems that the simulation does not declare, the earliest first. */
-function listProblems({ simulation }: World): Problem[] {
+function listProblems({ simulation, scenario }: World): Problem[] {
   const activity = ServiceActivity.find(simulation);
   if (activity === null) return [];
-  const exits = [...activity.services.values()].flatMap(
-    (node) => findErrorExit(activity, node) ?? [],
-  );
-  const problems = [...exits, ...listServerErrors(activity)].sort((a, b) => a.event - b.event);
+  // In a run that stopped early, a service may still have been starting.
+  const isComplete = simulation.elapsedUs >= scenario.durationUs;
+  const outages = [...activity.services]
+    .filter(([id]) => !activity.expectsExit(id))
+    .flatMap(
+      ([, node]) =>
+        findExit(activity, node) ?? (isComplete ? findClosedPort(activity, node) : null) ?? [],
+    );
+  const problems = [...outages, ...listServerErrors(activity)].sort((a, b) => a.event - b.event);
   return [...groupBy(problems, ({ kind }) => kind).values()].map(([first]) => first!);
 }
 
-function findErrorExit(activity: ServiceActivity, node: NodeActivity): Problem | null {
+/** The exit code does not matter: `main().catch(console.error)` ends a process with code 0. */
+function findExit(activity: ServiceActivity, node: NodeActivity): Problem | null {
   const { id, name } = node.machine.host;
-  if (activity.expectsExit(id)) return null;
   const { setupEndEvent, simulation } = activity;
-  // The `no-exceptions` property reports a crash in more detail.
   const exits = node.exits.filter(
-    ({ event }) =>
-      event > setupEndEvent && simulation.failures.every((crash) => crash.event !== event),
+    (exit) =>
+      // A service may be restarted until its dependencies are ready.
+      (exit.event > setupEndEvent || exit.isRestartedByPolicy !== true) &&
+      // The `no-exceptions` property reports a crash in more detail.
+      simulation.failures.every((crash) => crash.event !== exit.event),
   );
-  const early = exits.filter(
-    (one) => one.isRestartedByPolicy === true && one.uptimeUs < STABLE_UPTIME_US,
-  );
-  const exit = exits.find(isError) ?? (early.length >= MIN_LOOP_FAILURES ? early[0] : undefined);
+  const [exit] = exits;
   if (exit === undefined) return null;
   const { code, event, atUs, uncaughtError, lastLogLine } = exit;
+  const time = event > setupEndEvent ? `at ${formatDuration(atUs)}` : 'during set-up';
   const loop = exits.length > 1 ? `, and is in a crash loop (${exits.length} exits)` : '';
+  const log = node.logTail.length > 1 ? quoteLog(node) : [];
   const cause = quoteCause({
-    lastLogLine,
+    lastLogLine: log.length > 0 ? null : lastLogLine,
     ...('uncaughtError' in exit && { toleratedError: toError(uncaughtError) }),
   });
   const entry = activity.getServiceName(id);
-  const text = `${name} exited with code ${code} at ${formatDuration(atUs)}${loop}.${cause}`;
-  return { kind: `${entry} exits`, text, entry, node: name, event, atUs };
+  const job = code === 0 ? ', although it is not a job (`job: true`)' : '';
+  const text = `${name} exited with code ${code} ${time}${job}${loop}.${cause}`;
+  return { kind: `${entry} ${EXITS}`, text, entry, node: name, event, atUs, log };
 }
 
-/** A handler of uncaught exceptions may call `process.exit()` without a code. */
-function isError(exit: ProcessExitRecord): boolean {
-  return exit.code !== 0 || 'uncaughtError' in exit;
+/** A worker needs no port, so only a refused connection shows that one is missing. */
+function findClosedPort(activity: ServiceActivity, node: NodeActivity): Problem | null {
+  const { simulation } = activity;
+  const { host, ports, lastPort } = node.machine;
+  if (host.isDown || ports.length > 0) return null;
+  const refused = CallLog.of(simulation).calls.findLast(
+    ({ kind, from, to, response }) =>
+      kind === 'connect' && to === host.id && from !== to && response?.isError === true,
+  );
+  if (refused === undefined) return null;
+  const entry = activity.getServiceName(host.id);
+  const state =
+    lastPort === null ? 'never listened on a port' : `stopped listening on port ${lastPort}`;
+  return {
+    kind: `${entry} ${DOES_NOT_LISTEN}`,
+    text: `${host.name} ${state}, so ${simulation.nameOf(refused.from)} could not connect to it.`,
+    entry,
+    node: host.name,
+    event: refused.answered!.event,
+    atUs: simulation.toElapsedUs(refused.answered!.atUs),
+    log: quoteLog(node),
+  };
 }
 
 function listServerErrors(activity: ServiceActivity): Problem[] {

@@ -7,11 +7,16 @@ import { getBaseline, type Baseline } from '../auto/baseline.ts';
 import { createStartUpTest, type CallSite } from './call-sites.ts';
 import { getPlan } from './plan.ts';
 
-/**
- * Returns a function that lists the numbers of the planned runs that a file can affect, given its
- * absolute path. It returns none for a file that cannot be attributed to a part of the plan.
- */
-export function attributeFiles(scenario: Scenario, seed: string): (file: string) => number[] {
+/** The part of the plans that a file can affect. */
+interface Affected {
+  /** The numbers of the planned runs. Empty if the file cannot be attributed to any. */
+  readonly runs: readonly number[];
+  /** The routes of the clients' requests, such as `POST /orders/*`. */
+  readonly routes: readonly string[];
+}
+
+/** Returns a function that finds what a file can affect, given its absolute path. */
+export function attributeFiles(scenario: Scenario, seed: string): (file: string) => Affected {
   const baseline = getBaseline(scenario, seed, { files: true });
   const { runSites } = getPlan(scenario, seed);
   const callsByFile = new Map<string, Call[]>();
@@ -21,10 +26,22 @@ export function attributeFiles(scenario: Scenario, seed: string): (file: string)
       callsByFile.get(file)!.push(call);
     }
   return (file) => {
-    const isAffected = createSiteTest(baseline, callsByFile.get(file) ?? []);
+    const calls = callsByFile.get(file) ?? [];
+    const isAffected = createSiteTest(baseline, calls);
     const sites = new Set([...new Set(runSites)].filter(isAffected));
-    return runSites.flatMap((site, index) => (sites.has(site) ? [index + 1] : []));
+    return {
+      runs: runSites.flatMap((site, index) => (sites.has(site) ? [index + 1] : [])),
+      routes: listAffectedRoutes(baseline, calls),
+    };
   };
+}
+
+/** Start-up code and background work belong to no request, so they can affect every one. */
+function listAffectedRoutes({ nodes, calls: all }: Baseline, calls: readonly Call[]): string[] {
+  const isFromClient = ({ from }: Call): boolean => nodes[from]!.role === 'client';
+  const roots = calls.map(findRoot);
+  const requests = roots.every(isFromClient) ? roots : all.filter(isFromClient);
+  return [...new Set(requests.map(({ pattern }) => pattern))];
 }
 
 /** @param calls The calls that have the file in their stacks. */

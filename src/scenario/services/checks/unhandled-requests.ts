@@ -1,0 +1,125 @@
+// Recognizes a run in which no handler ran, although no request failed.
+
+import { readText } from '../../../services/wire/index.ts';
+import { stripQuery } from '../../checks/request-kinds.ts';
+import type { World } from '../../run/world.ts';
+import type { Request, ServiceActivity } from '../activity/service-activity.ts';
+import { hasInvariants } from '../invariants/run-state.ts';
+
+interface Gap {
+  readonly reason: string;
+  readonly advice: readonly string[];
+}
+
+/** RFC 9110, 15.4: these ask the client to repeat its request elsewhere. */
+const REPEAT_ELSEWHERE = [301, 307, 308];
+/** A handler that has done its work may respond with these too. */
+const SEE_OTHER = [302, 303];
+const FIX_REDIRECT =
+  'Send the request to its new location, add the header or the login that the service expects, or turn the redirect off under `env`.';
+
+/** Returns a gap if services listen, but nothing gave them any work. No client has called them. */
+export function findUncalledServices(
+  { history, simulation }: World,
+  activity: ServiceActivity,
+): Gap | null {
+  const services = [...activity.services.values()];
+  const listener = services.find(({ machine }) => machine.lastPort !== null);
+  if (listener === undefined || history.length > 0) return null;
+  // A service may take its work from a queue, or from a timer whose results an invariant checks.
+  const hasOtherWork = activity.setup.hasClients
+    ? activity.collectTraffic().otherConnections > 0
+    : hasInvariants(simulation) || services.some(({ connections }) => connections.length > 0);
+  if (hasOtherWork) return null;
+  const name = activity.getServiceName(listener.machine.host.id);
+  return {
+    reason: `${name} listens on a port but received no request, so no handler ran.`,
+    advice: [`Send requests from a client, such as \`await http.get('${name}', '/')\`.`],
+  };
+}
+
+/** Returns a gap if the responses, none of which is an error, all come from before the routes. */
+export function findUnhandled(activity: ServiceActivity, requests: readonly Request[]): Gap | null {
+  const first = requests[0]!;
+  if (requests.every(isSentElsewhere) || isDiverted(activity, requests))
+    return {
+      reason: `every response was a redirect, so no handler ran. ${describeRedirect(first)}`,
+      advice: [
+        FIX_REDIRECT,
+        'If the redirect is the result, let the client also read the page that it leads to.',
+      ],
+    };
+  const routes = new Set(requests.map(({ method, path }) => `${method} ${stripQuery(path)}`));
+  const page = readPage(first);
+  if (routes.size === 1 || page === null || requests.some((other) => readPage(other) !== page))
+    return null;
+  return {
+    reason:
+      'every request got the same HTML page, whatever its method and path, so no handler ran.',
+    advice: ['Check the paths of the requests: the service may send this page for unknown ones.'],
+  };
+}
+
+/** A client that follows a redirect may turn a write into a read, which then succeeds. */
+export function findRedirectedWrites(writes: readonly Request[]): Gap | null {
+  if (!writes.every(isSentElsewhere)) return null;
+  return {
+    reason: `every write was redirected, so no handler of a write ran. ${describeRedirect(writes[0]!)}`,
+    advice: [FIX_REDIRECT],
+  };
+}
+
+function describeRedirect({ method, path, status, response }: Request): string {
+  return `${method} ${stripQuery(path)} got ${status!} to ${stripQuery(response!.headers['location']!)}.`;
+}
+
+/** Returns the URLs of a request and of its redirect, or null if it was not redirected. */
+function readRedirect({ path, status, request, response }: Request): [from: URL, to: URL] | null {
+  const location = response?.headers['location'];
+  if (location === undefined || ![...REPEAT_ELSEWHERE, ...SEE_OTHER].includes(status!)) return null;
+  const from = `http://${request?.headers['host'] ?? 'service'}${path}`;
+  return URL.canParse(location, from) ? [new URL(from), new URL(location, from)] : null;
+}
+
+/** Whether the response only asks for the same request at another URL. */
+function isSentElsewhere(request: Request): boolean {
+  const [from, to] = readRedirect(request) ?? [];
+  if (from === undefined || to === undefined) return false;
+  // For a read, the redirect may be the result, as with a short link.
+  if (
+    request.method !== 'GET' &&
+    request.method !== 'HEAD' &&
+    REPEAT_ELSEWHERE.includes(request.status!)
+  )
+    return true;
+  const normalize = ({ pathname }: URL): string => pathname.replace(/\/$/, '').toLowerCase();
+  return (
+    normalize(from) === normalize(to) &&
+    (from.origin !== to.origin || REPEAT_ELSEWHERE.includes(request.status!))
+  );
+}
+
+/** Whether all requests were redirected to one place, and no service called anything for them. */
+function isDiverted(
+  { services, simulation }: ServiceActivity,
+  requests: readonly Request[],
+): boolean {
+  const places = requests.map((request) => {
+    const [from, to] = readRedirect(request) ?? [];
+    if (from === undefined || to === undefined) return null;
+    // `/en/orders` for `/orders` and `/en/carts` for `/carts` are one rule.
+    const isPrefixed = from.pathname !== '/' && to.pathname.endsWith(from.pathname);
+    return to.origin + (isPrefixed ? to.pathname.slice(0, -from.pathname.length) : to.pathname);
+  });
+  if (places.some((place) => place === null || place !== places[0])) return false;
+  return [...services.values()].every(({ connections }) =>
+    connections.every(({ sentUs }) => sentUs <= simulation.originUs),
+  );
+}
+
+/** Express sends any string as HTML, so the type alone does not make a page. */
+function readPage({ response }: Request): string | null {
+  if (response?.headers['content-type']?.startsWith('text/html') !== true) return null;
+  const text = readText(response);
+  return /^\s*</.test(text) ? text : null;
+}

@@ -1,0 +1,11 @@
+// Responds to `/done` with 200, and to other paths with STATUS and LOCATION, where `$path` stands
+// for the path. Without LOCATION, every response is the same page.
+import { createServer } from 'node:http';
+
+const { STATUS, LOCATION } = process.env;
+
+createServer(({ url }, response) => {
+  if (LOCATION === undefined) response.writeHead(200, { 'content-type': 'text/html' }).end('<p>Hi');
+  else if (url === '/done') response.end('{}');
+  else response.writeHead(Number(STATUS), { location: LOCATION.replace('$path', url) }).end();
+}).listen(3000);

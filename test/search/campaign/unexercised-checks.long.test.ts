@@ -1,0 +1,106 @@
+import { fileURLToPath } from 'node:url';
+import { describe, expect, it } from 'vitest';
+
+import { formatCampaign } from '../../../src/report/campaign/campaign-text.ts';
+import { PLAIN } from '../../../src/report/text/format.ts';
+import { runCampaign, type CampaignOptions } from '../../../src/search/campaign/campaign.ts';
+import { parseSeeds } from '../../../src/search/campaign/seeds.ts';
+import { countOutcomes, evaluateCampaign } from '../../../src/search/campaign/verdict.ts';
+import { createSimTest, type SimTestOptions } from '../../../src/testing/sim-test.ts';
+import { define } from '../../scenario/lifecycle/support.ts';
+import { sendAll, withApi, type Definition } from '../../scenario/service-runs.ts';
+import { client } from './lobby/client.js';
+
+const LINEARIZABLE = { 'requests-linearizable': true };
+const KILL = [{ at: '500ms', kind: 'kill', target: 'api', for: '10ms' }] as const;
+const reader = { ...withApi(), client: sendAll('GET /'), duration: '1s' };
+const lobby = {
+  services: { api: { entry: fileURLToPath(new URL('lobby/server.js', import.meta.url)) } },
+  client,
+  checks: LINEARIZABLE,
+  duration: '1s',
+};
+
+async function search(definition: Definition, seeds = '2', options: Partial<CampaignOptions> = {}) {
+  const subjects = [await define(definition)];
+  const result = await runCampaign({ subjects, seeds: parseSeeds(seeds), workers: 0, ...options });
+  const text = formatCampaign(result, PLAIN).join(' ').replaceAll(/\s+/g, ' ');
+  return { ...evaluateCampaign(result, false), ...countOutcomes(result), text };
+}
+
+describe('a check that is on and examined nothing', () => {
+  it.each<[string, Definition]>([
+    ['requests-linearizable', { ...reader, checks: LINEARIZABLE }],
+    [
+      'requests-atomic',
+      { ...reader, client: sendAll('POST /'), checks: { 'requests-atomic': true } },
+    ],
+    ['graceful-shutdown', { ...reader, faults: KILL, checks: { 'graceful-shutdown': true } }],
+    ['workers-recover', { ...reader, faults: KILL, checks: { 'workers-recover': true } }],
+    ['requests-recover', { ...reader, checks: true }],
+  ])('makes a campaign inconclusive: %s', async (check, definition) => {
+    expect(await search(definition)).toMatchObject({
+      verdict: 'inconclusive',
+      passed: 0,
+      inconclusive: 2,
+      reasons: [expect.stringContaining(`checks: { '${check}': false }`)],
+    });
+  });
+
+  it.each<Definition['checks']>([true, { 'requests-recover': true, 'workers-recover': 'auto' }])(
+    'is only named with checks: %j, if it cannot apply',
+    async (checks) => {
+      const { verdict, text } = await search({ ...reader, faults: KILL, checks });
+      expect(verdict).toBe('passed');
+      expect(text).toMatch(/skipped workers-recover/);
+    },
+  );
+
+  it('needs enough seeds for an experiment', async () => {
+    expect((await search(lobby, '1')).reasons).toEqual([expect.stringContaining('more seeds')]);
+    expect((await search(lobby, '2')).verdict).toBe('passed');
+  });
+
+  it('is left to the other parts of a search', async () => {
+    expect((await search(lobby, '2', { shard: { index: 1, of: 2 } })).verdict).toBe('passed');
+    const { verdict, text } = await search(lobby, '1', { plan: { strategy: 'random' } });
+    expect(verdict).toBe('passed');
+    expect(text).toContain('not run requests-linearizable');
+  });
+
+  it.each<[string, SimTestOptions['checks']]>([
+    ['requests-linearizable', LINEARIZABLE],
+    ['graceful-shutdown', { 'graceful-shutdown': true }],
+  ])('fails a simTest: %s', async (check, checks) => {
+    const bodies: (() => Promise<void>)[] = [];
+    const simTest = createSimTest((_, body) => bodies.push(body), String, {});
+    simTest('reader', { ...reader, checks, seeds: 2, freshSeeds: 0 }, async (sim) => {
+      await sim.run();
+    });
+    await expect(bodies[0]!()).rejects.toThrow(new RegExp(`NOT EXERCISED.*'${check}': false`));
+  });
+});
+
+it('counts the skipped routes that no client has called since', async () => {
+  const skippedRoutes = ['GET /users/:id', 'DELETE /users/:id'];
+  const { verdict, text } = await search({
+    ...reader,
+    client: sendAll('GET /users/7'),
+    skippedRoutes,
+  });
+  expect(verdict).toBe('passed');
+  expect(text).toContain('never called 1 route: DELETE /users/:id');
+});
+
+it('runs the experiments of the requests that a change selects', async () => {
+  const { entry } = lobby.services.api;
+  const root = fileURLToPath(new URL('lobby', import.meta.url));
+  const changes = { revision: 'HEAD', commit: '0', root, files: [{ path: 'server.js' }] };
+  const options = { plan: { strategy: 'systematic' }, changes } as const;
+  const withBug = (BUG: string): Definition => ({
+    ...lobby,
+    services: { api: { entry, env: { BUG } } },
+  });
+  expect((await search(withBug('0'), '2', options)).verdict).toBe('passed');
+  expect((await search(withBug('1'), '2', options)).text).toContain('test: requests-linearizable');
+});
