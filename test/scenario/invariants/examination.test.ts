@@ -64,6 +64,31 @@ const EMPTY: Record<string, InvariantCheck> = {
       if (body.id > 0) return false;
     }),
   'no code': () => {},
+  'a count of distinct items': ({ effects }) => {
+    const addresses = effects('mail').map(({ body }) => body.to[0]);
+    assert.equal(new Set(addresses).size, addresses.length);
+  },
+  'two equal counts': ({ effects, requests }) => effects('mail').length === requests('mail').length,
+  'a sum of no items': ({ effects }) =>
+    effects('mail').reduce((sum, { body }) => sum + body.size, 0) >= 0,
+  'at most one of no items': ({ effects }) => effects('mail').length <= 1,
+  'a search in no items': ({ effects }) => !effects('mail').some(({ body }) => body.to !== 'ada'),
+  'a loop over a copy': ({ effects }) => {
+    for (const { body } of [...effects('mail')]) assert.equal(body.to, 'ada');
+  },
+  'an indexed loop over no items': ({ effects }) => {
+    const mails = effects('mail');
+    for (let at = 0; at < mails.length; at += 1) assert.equal(mails[at]!.body.to, 'ada');
+  },
+  'a loop that collects no items': ({ effects }) => {
+    const addresses: unknown[] = [];
+    for (const { body } of effects('mail')) addresses.push(body.to);
+    expect(new Set(addresses).size).toBe(addresses.length);
+  },
+  'a warning in place of an assertion': ({ responses }) => {
+    const shouldWarn = responses(ORDERS).length > 1;
+    if (shouldWarn) console.warn('too many orders');
+  },
 };
 
 const MISTAKEN: Record<string, InvariantCheck> = {
@@ -118,6 +143,26 @@ const CORRECT: Record<string, InvariantCheck> = {
     expect(effects('mail')).toStrictEqual([]);
   },
   'a count': ({ effects }) => effects('mail').length === 0,
+  'the ids of no violations': ({ effects }) => {
+    assert.deepEqual(
+      effects('mail').map(({ body }) => body.id),
+      [],
+    );
+  },
+  'the first of no violations': ({ effects }) => {
+    const [mail] = effects('mail');
+    assert.ok(!mail);
+  },
+  'a message about the first violation': ({ effects }) => {
+    const mails = effects('mail');
+    if (mails.length > 0) return `a mail went to ${mails[0]!.body.to}`;
+  },
+  'a limit on a selection': ({ responses }) =>
+    responses(ORDERS).filter(({ ok }) => !ok).length <= 3,
+  'a wait until a list is empty': async ({ http, wait }) => {
+    while (((await http.get('api', '/reviews')).body as []).length > 0) await wait('1s');
+    return true;
+  },
   'a missing first item': ({ effects, data }) => {
     for (const id of data.ids) {
       const [mail] = effects('mail').filter(({ body }) => body.id === id);
@@ -134,6 +179,18 @@ const CORRECT: Record<string, InvariantCheck> = {
   },
 };
 
+const OTHERS = {
+  'sometimes, of no items': {
+    sometimes: (({ effects }) => effects('mail').every(({ body }) => body.to)) as InvariantCheck,
+  },
+  'sometimes, without a result': {
+    sometimes: (({ responses }) => {
+      const expected = 2;
+      if (responses(ORDERS).length === expected) return true;
+    }) as InvariantCheck,
+  },
+};
+
 let results: Map<string, PropertyResult>;
 
 beforeAll(async () => {
@@ -147,7 +204,7 @@ beforeAll(async () => {
       await orderOnce(client);
       await client.http.post('api', '/refunds');
     },
-    invariants: { ...EMPTY, ...MISTAKEN, ...CORRECT },
+    invariants: { ...EMPTY, ...MISTAKEN, ...CORRECT, ...OTHERS },
   });
   results = new Map(properties.map((property) => [property.name, property]));
 });
@@ -167,4 +224,24 @@ test.for(Object.keys(CORRECT))('passes with %s', (name) => {
 
 test('names the call that had nothing to check', () => {
   expect(results.get('a loop over the successes')!.sentence).toContain(`responses('${REFUNDS}')`);
+});
+
+test('does not count a `sometimes` check that found nothing', () => {
+  expect(results.get('sometimes, of no items')!.notJudged).toBeDefined();
+  expect(results.get('sometimes, without a result')!.verdict).toBe('inconclusive');
+});
+
+test('fails with console.assert', async () => {
+  const { properties } = await runServices({
+    ...createShop(),
+    client: orderOnce,
+    invariants: {
+      holds: ({ responses }) => console.assert(responses(ORDERS).length === 1),
+      fails: ({ responses }) => console.assert(responses(ORDERS).length === 2, 'not %d', 2),
+    },
+  });
+  expect(properties.slice(0, 2)).toMatchObject([
+    { verdict: 'holds' },
+    { verdict: 'violated', sentence: expect.stringContaining('not 2') },
+  ]);
 });

@@ -4,7 +4,8 @@ import { AmbientAccessError, type Simulation } from '../../../sim/index.ts';
 import { ignoredAssertions, isError, isInternalFrame } from '../../../util/index.ts';
 import { describeLines, isFailedAssertion } from '../../checks/failed-assertion.ts';
 import { analyzeCheck } from './check-syntax.ts';
-import { Examination } from './examination.ts';
+import { ControlRun } from './control-run.ts';
+import { Examination, type ControlResult } from './examination.ts';
 import type { ClientResponse, InvariantContext } from '../../spec/invariant-options.ts';
 import type { Check } from './parse-checks.ts';
 import type { Attempt, CheckRead } from './run-state.ts';
@@ -40,7 +41,8 @@ const TIMEOUT_MS = 60_000;
 const TIMED_OUT = Symbol('timed out');
 const MAX_FRAMES = 3;
 const MAX_VALUE_LENGTH = 240;
-const TRACKED = ['sql', 'redis', 'mongodb', 'messages', 'requests', 'effects', 'responses', 'wait'];
+const SYNCHRONOUS = ['requests', 'effects', 'responses'];
+const TRACKED = ['sql', 'redis', 'mongodb', 'messages', 'wait', ...SYNCHRONOUS];
 const HTTP_METHODS = ['get', 'post', 'put', 'patch', 'delete'];
 
 /** Evaluates a check once. */
@@ -68,7 +70,10 @@ export async function attemptCheck(check: Check, checker: Checker): Promise<Atte
   const reads = activity.calls.filter(({ name }) => name !== 'wait');
   const last = reads.at(-1);
   const hasPassed = verdict.result === 'passed';
-  const emptiness = hasPassed ? (missing[0] ?? examination.explainEmptyPass()) : null;
+  const control = (): Promise<ControlResult> => runControl(check, context, reads, checker);
+  const emptiness = hasPassed
+    ? (missing[0] ?? (await examination.explainEmptyPass(control)))
+    : null;
   const hints = hasPassed ? [] : missing.map((message) => `Note that ${message}.`);
   return {
     frames: listUserFrames(last ?? {}),
@@ -77,6 +82,32 @@ export async function attemptCheck(check: Check, checker: Checker): Promise<Atte
     details: [...(verdict.details ?? describeLastCall(last)), ...new Set(hints)],
     ...(verdict.details === undefined && { lastRead: toLastRead(last) }),
     ...(emptiness !== null && { result: 'empty', message: `had nothing to check: ${emptiness}` }),
+  };
+}
+
+async function runControl(
+  check: Check,
+  context: InvariantContext,
+  reads: readonly CheckRead[],
+  checker: Checker,
+): Promise<ControlResult> {
+  const control = new ControlRun(reads);
+  const replay = (names: readonly string[], prefix: string): object =>
+    Object.fromEntries(
+      names.map((name) => [name, control.replay(prefix + name, !SYNCHRONOUS.includes(name))]),
+    );
+  const http: InvariantContext['http'] = {
+    ...context.http,
+    ...replay(HTTP_METHODS, 'http.'),
+    with: () => http,
+  };
+  const replayed = { ...context, ...replay(TRACKED, ''), http, data: control.fill(context.data) };
+  const examination = new Examination(analyzeCheck(check.run));
+  const activity = { simulation: checker.simulation, calls: [], examination };
+  const { result } = await evaluate(check, replayed, activity, checker);
+  return {
+    hasFailed: result === 'failed' || control.isPolling,
+    hasReadFields: control.hasReadFields,
   };
 }
 
@@ -129,7 +160,7 @@ function isTimeLimit({ name, isOvertaken = false }: Call, { run }: Check): boole
 /** A count or a list of rows could mean either verdict, so it is an error and not a pass. */
 function interpretValue({ kind, run }: Check, value: unknown): Verdict {
   if (value === false) return { result: 'failed', message: 'the invariant returned false' };
-  const { canFail, messages } = analyzeCheck(run);
+  const { canFail, onlyAsserts, messages } = analyzeCheck(run);
   if (typeof value === 'string' && value !== '' && kind !== 'sometimes') {
     const index = messages.length > 1 ? messages.findIndex((one) => one.test(value)) : -1;
     return { result: 'failed', message: value, site: index < 0 ? '' : ` at message ${index + 1}` };
@@ -140,7 +171,7 @@ function interpretValue({ kind, run }: Check, value: unknown): Verdict {
       message: 'cannot fail: it has no assertion and returns nothing. Add `return` or an assertion',
     };
   // Without an assertion, a `sometimes` check that returns nothing has found nothing.
-  const needsTrue = kind === 'sometimes' && !/assert|expect/i.test(String(run));
+  const needsTrue = kind === 'sometimes' && !onlyAsserts;
   if (needsTrue ? value === true : isNothing(value)) return { result: 'passed', message: '' };
   return fault(`it returned ${formatValue(value)}. Return true or false, or use an assertion.`);
 }

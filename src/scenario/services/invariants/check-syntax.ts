@@ -15,11 +15,13 @@ export interface CheckSyntax {
   readonly outerLoops: number;
   /** Whether a loop fails for any item, as in `for (const row of oversold) assert.fail()`. */
   readonly loopsOverViolations: boolean;
-  /** Whether only loops use iterators. Spreading or destructuring a list uses one too. */
-  readonly iteratesOnlyInLoops: boolean;
+  /** Whether it has a loop that needs no iterator, which a list cannot observe. */
+  readonly hasIndexedLoop: boolean;
+  /** Whether it calls `assert` or `expect`, and returns no `true` or `false`. */
+  readonly onlyAsserts: boolean;
   /** Whether it needs the content of a response for more than a failure message. */
   readonly readsContent: boolean;
-  /** Whether it has a race, which leaves the losers pending on purpose. */
+  /** Whether it has a race that includes each of its waits. The losers stay pending on purpose. */
   readonly hasRace: boolean;
   /** A pattern for each message that it can return, in source order. */
   readonly messages: readonly RegExp[];
@@ -36,13 +38,14 @@ export const CONTENT_FIELDS: readonly string[] = ['body', 'headers', 'request', 
 const LOOP_METHODS = ['every', 'forEach'];
 /** They cannot report a violation, unless a callback does. */
 const PASSIVE_CALLS =
-  /^(?:every|some|filter|find|map|forEach|all|includes|has|push|add|set|log|sql|redis|mongodb|messages|wait)$/;
+  /^(?:every|some|filter|find|map|forEach|all|includes|has|push|add|set|log|info|warn|error|debug|table|sql|redis|mongodb|messages|wait)$/;
 const UNKNOWN: CheckSyntax = {
   unawaitedMethod: null,
   canFail: true,
   outerLoops: 0,
   loopsOverViolations: false,
-  iteratesOnlyInLoops: false,
+  hasIndexedLoop: false,
+  onlyAsserts: false,
   readsContent: false,
   hasRace: false,
   messages: [],
@@ -86,11 +89,17 @@ function analyze(paths: readonly Path[]): CheckSyntax {
     canFail: paths.some(canFail),
     outerLoops: loops.filter(([, ...ancestors]) => !ancestors.some(isLoop)).length,
     loopsOverViolations: loops.some(([loop]) => listLoopSteps(loop).some(reportsViolation)),
-    iteratesOnlyInLoops:
-      nodes.some((node) => node.type === 'ForOfStatement' || getCalledName(node) === 'all') &&
-      !nodes.some(consumesIterator),
+    hasIndexedLoop: nodes.some(({ type }) => type === 'ForStatement'),
+    onlyAsserts:
+      nodes.some(isAssertion) &&
+      !paths.some(
+        (path) =>
+          isReturned(path) && path[1]?.type === 'ReturnStatement' && path[0].type === 'Literal',
+      ),
     readsContent: readsContent(paths),
-    hasRace: nodes.some((node) => ['race', 'any'].includes(getCalledName(node))),
+    hasRace:
+      nodes.some(isRace) &&
+      paths.every((path) => getCalledName(path[0]) !== 'wait' || path.some(isRace)),
     messages: paths.filter(isReturned).flatMap(([node]) => toMessagePattern(node) ?? []),
   };
 }
@@ -117,6 +126,15 @@ function isLoop(node: AnyNode): boolean {
   return node.type === 'ForOfStatement' || LOOP_METHODS.includes(getCalledName(node));
 }
 
+function isRace(node: AnyNode): boolean {
+  return ['race', 'any'].includes(getCalledName(node));
+}
+
+/** Whether the node names one of the assertion libraries. */
+function isAssertion(node: AnyNode): boolean {
+  return ['assert', 'expect', 'should'].includes(getName(node));
+}
+
 function dropsPromises(node: AnyNode): boolean {
   const callback = getFirstArgument(node);
   if (!isFunction(callback) || !callback.async) return false;
@@ -130,7 +148,7 @@ function canFail(path: Path): boolean {
   if (node.type === 'ThrowStatement') return true;
   const name = getCalledName(node);
   if (isReturned(path) && name !== 'forEach') return true;
-  if (node.type === 'Identifier') return /assert|should/i.test(node.name);
+  if (node.type === 'Identifier') return isAssertion(node) && node.name !== 'expect';
   // Chai asserts in getters: `expect(ok).to.be.true`.
   if (node.type === 'MemberExpression') return isDiscarded(path);
   if (node.type !== 'CallExpression') return false;
@@ -184,15 +202,6 @@ function listLoopSteps(loop: AnyNode): AnyNode[] {
 function reportsViolation(node: AnyNode): boolean {
   if (node.type === 'ReturnStatement') return /Literal$/.test(node.argument?.type ?? '');
   return node.type === 'ThrowStatement' || /^(?:fail|unreachable|push)$/.test(getCalledName(node));
-}
-
-function consumesIterator(node: AnyNode): boolean {
-  return (
-    (node.type === 'NewExpression' && /^(?:Set|Map)$/.test(getName(node.callee))) ||
-    node.type === 'ArrayPattern' ||
-    node.type === 'SpreadElement' ||
-    /^(?:from|fromEntries|groupBy)$/.test(getCalledName(node))
-  );
 }
 
 function readsContent(paths: readonly Path[]): boolean {

@@ -1,6 +1,9 @@
 // The part of the invariants that runs in simulated processes. It is loaded with the service
 // runtime.
 
+import { AssertionError } from 'node:assert';
+import { format } from 'node:util';
+
 import { createQueries, type Queries } from '../../../services/queries/index.ts';
 import {
   createClientProcess,
@@ -55,6 +58,7 @@ export function createClientTools(
 ): ClientTools {
   const { tcp } = getMachines(env);
   const activity = getActivity(tcp.machineOf(env.id));
+  makeConsoleAssertThrow(load);
   const never = (): Promise<never> => new Promise(() => undefined);
   const { sql, redis, mongodb, messages } = createQueries({
     tcp,
@@ -80,6 +84,15 @@ export function createClientTools(
     wait: unlessClosing((time) =>
       env.sleepAsync(typeof time === 'number' ? time * 1_000 : parseDurationUs(time)),
     ),
+  };
+}
+
+/** `console.assert` only prints a warning, so a check that uses it could never fail. */
+function makeConsoleAssertThrow(load: Load): void {
+  (load('console') as Console).assert = function check(condition?: unknown, ...details: unknown[]) {
+    if (condition) return;
+    const message = details.length === 0 ? 'console.assert() failed' : format(...details);
+    throw new AssertionError({ message, stackStartFn: check });
   };
 }
 

@@ -3,6 +3,12 @@ import type { ClientResponse } from '../../spec/invariant-options.ts';
 
 type Method = (...args: unknown[]) => unknown;
 
+export interface ControlResult {
+  readonly hasFailed: boolean;
+  /** Whether the check looked into a placeholder. */
+  readonly hasReadFields: boolean;
+}
+
 /** The source of a value. */
 interface Origin {
   /** The call that returned it, such as `responses('POST /orders')`. */
@@ -18,14 +24,18 @@ const LOOPS: readonly PropertyKey[] = ['every', 'forEach', Symbol.iterator];
 
 /**
  * Observes what one attempt of a check does with the values that it receives. Selecting items and
- * looping over an empty list examine nothing. Any other use does, so `rows.length === 0` is a check.
+ * looping over an empty list examine nothing. If it used only empty lists in other ways, as in
+ * `rows.length === 0`, a control run decides: see `control-run.ts`.
  */
 export class Examination {
   /** An array method whose callback returned a promise in place of a boolean. */
   unawaitedMethod: string | null = null;
   readonly #syntax: CheckSyntax;
   readonly #emptyLoops: Origin[] = [];
-  #hasExamined = false;
+  /** The first empty list that it received or selected. */
+  #firstEmpty: Origin | undefined;
+  /** Whether it has used anything but empty lists. */
+  #hasData = false;
   #failedResponses: Origin | undefined;
   /** Whether it has examined more than the outcomes of failed requests. */
   #hasContent = false;
@@ -51,20 +61,30 @@ export class Examination {
     return this.#watch(watched, this.#failedResponses);
   }
 
-  /** Returns why the pass proves nothing, or null if the check examined something. */
-  explainEmptyPass(): string | null {
-    const { outerLoops, loopsOverViolations, readsContent } = this.#syntax;
-    if (loopsOverViolations) return null;
-    const origin =
+  /**
+   * Returns why the pass proves nothing, or null if the check examined something.
+   * @param runControl Evaluates the check again, with placeholders in its empty lists.
+   */
+  async explainEmptyPass(runControl: () => Promise<ControlResult>): Promise<string | null> {
+    const { outerLoops, loopsOverViolations, hasIndexedLoop, readsContent } = this.#syntax;
+    const skipped =
       this.#emptyLoops.find(
-        ({ hasOnlyFailures }) =>
-          !this.#hasExamined || (hasOnlyFailures === true && outerLoops === 1),
+        ({ hasOnlyFailures }) => hasOnlyFailures === true && outerLoops === 1,
       ) ?? (readsContent && !this.#hasContent ? this.#failedResponses : undefined);
+    const origin =
+      skipped ?? (this.#hasData ? undefined : (this.#emptyLoops[0] ?? this.#firstEmpty));
     if (origin === undefined) return null;
+    if (skipped === undefined || loopsOverViolations) {
+      const { hasFailed, hasReadFields } = await runControl();
+      // A loop that looks into its items would accept other ones.
+      const checksItems = (this.#emptyLoops.length > 0 || hasIndexedLoop) && hasReadFields;
+      if (hasFailed && (loopsOverViolations || !checksItems)) return null;
+    }
     if (origin.hasOnlyFailures === true) return `${origin.source} has no successful response`;
-    return origin.isFiltered === true
-      ? `its filter selected nothing from ${origin.source}`
-      : `it loops over ${origin.source}, which is empty`;
+    if (origin.isFiltered === true) return `its filter selected nothing from ${origin.source}`;
+    return this.#emptyLoops.length > 0
+      ? `it loops over ${origin.source}, which is empty`
+      : `${origin.source} is empty, and the check does not require that`;
   }
 
   /** Destructuring reads a body before the check knows whether it needs it, so only a use counts. */
@@ -85,8 +105,10 @@ export class Examination {
   }
 
   #watch(value: unknown, origin: Origin): unknown {
-    if (Array.isArray(value))
+    if (Array.isArray(value)) {
+      if (value.length === 0) this.#firstEmpty ??= origin;
       return new Proxy(value, { get: (list, key) => this.#readList(list, key, origin) });
+    }
     // A proxy cannot replace the values of a frozen object, or stand in for a `Map` or a `Date`.
     if (!isPlainObject(value) || Object.isFrozen(value)) {
       this.#markExamined(origin);
@@ -112,12 +134,11 @@ export class Examination {
     // `await` looks for this method.
     if (key === 'then') return member;
     const isEmpty = list.length === 0;
-    const isLoop =
-      LOOPS.includes(key) && (key !== Symbol.iterator || this.#syntax.iteratesOnlyInLoops);
     const isDerivation = SELECTIONS.includes(key) || (isEmpty && MAPPINGS.includes(key));
-    const isFailedResponses = origin.hasOnlyFailures === true && LOOPS.includes(key);
-    if (isEmpty && (isLoop || isFailedResponses)) this.#emptyLoops.push(origin);
-    if (!isDerivation && !(isEmpty && isLoop)) this.#markExamined(origin);
+    if (isEmpty && LOOPS.includes(key)) this.#emptyLoops.push(origin);
+    if (!isEmpty && !isDerivation) this.#markExamined(origin);
+    else if (!isDerivation && !LOOPS.includes(key))
+      this.#hasContent ||= origin.hasOnlyFailures !== true;
     const isPredicate = PREDICATE_METHODS.includes(String(key));
     if (key === Symbol.iterator || key === 'forEach') return (member as Method).bind(list);
     if (!isDerivation && !isPredicate) return member;
@@ -133,7 +154,7 @@ export class Examination {
   }
 
   #markExamined({ hasOnlyFailures = false }: Origin): void {
-    this.#hasExamined = true;
+    this.#hasData = true;
     this.#hasContent ||= !hasOnlyFailures;
   }
 
@@ -150,7 +171,7 @@ export class Examination {
   }
 }
 
-function isPlainObject(value: unknown): value is object {
+export function isPlainObject(value: unknown): value is object {
   const candidate = value as { readonly constructor?: { readonly name: string } } | null;
   return typeof value === 'object' && candidate?.constructor?.name === 'Object';
 }

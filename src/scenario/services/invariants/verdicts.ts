@@ -57,8 +57,7 @@ function toResult({ name, kind, withinUs }: Check, outcome: Outcome): CheckResul
       sentence: `${place}the invariant could not be evaluated: ${message}`,
       because: details,
     };
-  if (result === 'passed' || (result === 'empty' && kind === 'sometimes'))
-    return { verdict: 'holds' };
+  if (result === 'passed') return { verdict: 'holds' };
   if (kind === 'sometimes')
     return { verdict: 'holds', notJudged: 'it was not true in this run, but may be in another' };
   if (result === 'empty')

@@ -109,6 +109,7 @@ export function redirectAssigned(replacements: Replacements, name: string): void
 }
 
 export function redirectHost(replacements: Replacements): void {
+  redirectConsoleAssert(replacements);
   for (const name of REDIRECTED)
     redirect(replacements, serviceGlobal, name, (callee) => findGlobals(callee, isServiceCode));
   redirectHostProcess(replacements);
@@ -119,6 +120,17 @@ export function redirectHost(replacements: Replacements): void {
       const active = AmbientGuard.programGlobals as typeof globalThis | null;
       return active === null ? timeStamp.get!.call(this) : active.performance.now();
     },
+  });
+}
+
+/** Clients and invariants in the simulation's own file have the host's `console`. */
+function redirectConsoleAssert(replacements: Replacements): void {
+  const { console: host } = serviceGlobal;
+  const assertOnHost = host.assert.bind(host);
+  replacements.setValue(host, 'assert', (...args: Parameters<Console['assert']>) => {
+    const active = AmbientGuard.programGlobals as typeof globalThis | null;
+    if (active === null) assertOnHost(...args);
+    else active.console.assert(...args);
   });
 }
 
