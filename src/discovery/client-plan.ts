@@ -3,7 +3,7 @@
 import type { Learned, Lesson } from './learn/learner.ts';
 import { PASSWORD } from './learn/names.ts';
 import { type Credentials, type Source } from './learn/sender.ts';
-import { isSuccess } from './learn/solve.ts';
+import { isServiceFailure, isSuccess } from './learn/solve.ts';
 import { listFields, listReferences, type Template } from './learn/template.ts';
 
 /** More requests would make the file long, and leave few of each kind in a run. */
@@ -23,6 +23,15 @@ export interface Step {
   readonly statuses: readonly number[] | null;
 }
 
+/** An operation that neither the client nor its set-up sends. */
+export interface Omission {
+  /** `DELETE /users/{id}` */
+  readonly name: string;
+  /** The last request that discovery sent, or null if it sent none. */
+  readonly template: Template | null;
+  readonly reason: string;
+}
+
 export interface ClientPlan {
   /** The requests that log in. They need no credentials. */
   readonly login: ReadonlyMap<string, Source>;
@@ -34,16 +43,21 @@ export interface ClientPlan {
   readonly steps: readonly Step[];
   /** True if the service accepts connections before it can handle requests. */
   readonly waitsFirst?: boolean;
+  readonly omissions?: readonly Omission[];
+  /** The checks for which the client's requests give no experiment. */
+  readonly idleChecks?: readonly string[];
 }
 
 /**
  * @param documented The operations whose statuses the client checks.
  * @param excluded The operations that failed in a replay, with everything that depends on them.
+ * @param broken The operations that got a 5xx in a replay.
  */
 export function planClient(
   { lessons, sources, credentials }: Learned,
   documented: (lesson: Lesson) => readonly number[] | null,
   excluded: ReadonlySet<string> = new Set(),
+  broken: ReadonlySet<string> = new Set(),
 ): ClientPlan {
   const listNeeds = (names: readonly string[]): Set<string> => {
     const needed = new Set(names);
@@ -55,11 +69,14 @@ export function planClient(
   };
   const select = (names: ReadonlySet<string>): Map<string, Source> =>
     new Map([...sources].filter(([name]) => names.has(name)));
-  const steps = selectLessons(lessons)
+  const steps = selectLessons(lessons, broken)
+    // A request that may end the session can refer to a login that only discovery had.
+    .filter(({ attempt }) => listSourceNames(attempt!.template).every((name) => sources.has(name)))
     .map((lesson) => toStep(lesson, documented(lesson)))
     .filter(
       ({ name, template }) =>
-        ![name, ...listNeeds(listSourceNames(template))].some((one) => excluded.has(one)),
+        (broken.has(name) || !excluded.has(name)) &&
+        ![...listNeeds(listSourceNames(template))].some((source) => excluded.has(source)),
     );
   const forLogin = listSourceNames({ header: credentials.headers });
   const login = listNeeds([
@@ -76,23 +93,32 @@ export function planClient(
   return { login: select(login), credentials, shared: select(shared), sources, steps };
 }
 
+/** Whether the client or its set-up sends the operation. */
+export function isSent({ steps, login, shared }: ClientPlan, name: string): boolean {
+  return (
+    steps.some((step) => step.name === name || step.ownItem === name) ||
+    login.has(name) ||
+    shared.has(name)
+  );
+}
+
 function listSourceNames(template: Partial<Template>): string[] {
   return listReferences(template).map(({ operation }) => operation);
 }
 
 /**
- * A request that crashes the service has found a bug, so it stays. If no write succeeded, the
+ * A request that broke the service has found a bug, so it always stays. If no write succeeded, the
  * failed requests stay too, because a run that passed without them would mislead.
  */
-function selectLessons(lessons: readonly Lesson[]): Lesson[] {
+function selectLessons(lessons: readonly Lesson[], broken: ReadonlySet<string>): Lesson[] {
+  const isBroken = ({ endpoint, attempt }: Lesson): boolean =>
+    attempt !== null && (isServiceFailure(attempt) || broken.has(endpoint.name));
   const tried = lessons.filter(({ attempt, danger }) => attempt !== null && danger === null);
   const succeeded = tried.filter(({ attempt }) => isSuccess(attempt!));
   const canWrite = succeeded.some(({ endpoint }) => endpoint.method !== 'get');
   const wanted = tried.filter(({ endpoint, attempt }) => {
-    const { crash, status, isEndless } = attempt!.outcome;
-    if (succeeded.length === 0) return true;
-    const isMissed = !isEndless && (endpoint.method !== 'get' || (status ?? 0) >= 500);
-    return isSuccess(attempt!) || crash !== null || (!canWrite && isMissed);
+    const isMissedWrite = !attempt!.outcome.isEndless && endpoint.method !== 'get';
+    return succeeded.length === 0 || isSuccess(attempt!) || (!canWrite && isMissedWrite);
   });
   // Creations test the most, and reads show their effect.
   const rank = ({ endpoint: { template } }: Lesson): number =>
@@ -100,14 +126,14 @@ function selectLessons(lessons: readonly Lesson[]): Lesson[] {
   const kept = new Set(
     wanted.toSorted((one, other) => rank(one) - rank(other)).slice(0, MAX_STEPS),
   );
-  return wanted.filter((lesson) => kept.has(lesson));
+  return lessons.filter((lesson) => kept.has(lesson) || isBroken(lesson));
 }
 
-function toStep({ endpoint, attempt, ownItem }: Lesson, statuses: Step['statuses']): Step {
+function toStep({ endpoint, attempt, ownItem, danger }: Lesson, statuses: Step['statuses']): Step {
   const { template, outcome } = attempt!;
   // Hashing a password takes as long as many other requests.
   const hashesPassword = listFields(template).some(({ name }) => PASSWORD.test(name));
-  const isSentOnce = outcome.crash !== null || hashesPassword;
+  const isSentOnce = outcome.crash !== null || hashesPassword || danger !== null;
   return {
     name: endpoint.name,
     template,

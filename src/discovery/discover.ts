@@ -3,8 +3,9 @@
 // succeeds for each operation. `client-plan.ts` selects the client's requests, and `prove.ts` replays
 // them on a fresh system. No other command uses this folder.
 
+import { REQUESTS_ATOMIC } from '../scenario/index.ts';
 import { reportPhase } from '../util/index.ts';
-import { planClient, type ClientPlan } from './client-plan.ts';
+import { isSent, planClient, type ClientPlan } from './client-plan.ts';
 import type { Situation } from './diagnose.ts';
 import {
   exploreDescriptions,
@@ -15,8 +16,8 @@ import {
 import type { Lesson } from './learn/learner.ts';
 import { concernsUser } from './learn/names.ts';
 import { isSuccess } from './learn/solve.ts';
-import { listResults, type OperationResult } from './operation-results.ts';
-import { proveClient, type Proof } from './prove.ts';
+import { listOmissions, listResults, type OperationResult } from './operation-results.ts';
+import { listIdleChecks, proveClient, type Proof } from './prove.ts';
 
 const MAX_PROOFS = 3;
 
@@ -27,10 +28,14 @@ export interface DiscoverySettings extends ExploreSettings {
   readonly checked: ExploreSettings['apis'][number] | null;
   /** The names of all variables of the service. */
   readonly variableNames: readonly string[];
+  /** Whether the simulation has more than one service, server or mock. */
+  readonly hasDependencies: boolean;
   /** Returns a simulation whose only client calls the hook of discovery. */
   readonly generateDraft: () => string;
   /** Makes a server start with this database. Returns false if `init` does not configure the server. */
   readonly setDatabase: (server: string, name: string) => boolean;
+  /** Declares that these routes of a mock can be repeated. */
+  readonly setSafeToRepeat: (mock: string, routes: readonly string[]) => void;
   readonly generate: (plan: ClientPlan, target: string) => string;
 }
 
@@ -50,9 +55,10 @@ export async function discoverClient(settings: DiscoverySettings): Promise<Disco
   if (typeof exploration === 'string')
     return { ...(await describeClient(settings)), problem: exploration };
   const excluded = new Set<string>();
+  const broken = new Set<string>();
   let waitsFirst = false;
   const createPlan = (): ClientPlan => ({
-    ...planClient(exploration, (lesson) => listStatuses(lesson, settings), excluded),
+    ...planClient(exploration, (lesson) => listStatuses(lesson, settings), excluded, broken),
     waitsFirst,
   });
   let proof: Proof;
@@ -64,11 +70,13 @@ export async function discoverClient(settings: DiscoverySettings): Promise<Disco
       waitsFirst = true;
       continue;
     }
+    for (const [name, { failures }] of proof.counts)
+      if (failures.some((status) => status !== null && status >= 500)) broken.add(name);
     const culprits = listCulprits(plan, proof);
     if (culprits.length === 0 || count >= MAX_PROOFS) break;
     for (const name of culprits) excluded.add(name);
   }
-  // A request that never succeeds would fail every run, and only hide the others' results.
+  // A request that is always refused would fail every run, and only hide the others' results.
   const hasCrash = exploration.lessons.some(
     ({ attempt, danger }) => danger === null && attempt?.outcome.crash != null,
   );
@@ -86,10 +94,17 @@ export async function discoverClient(settings: DiscoverySettings): Promise<Disco
     isLoggedIn: exploration.login !== null,
     variables: settings.variableNames,
   };
+  const results = listResults(exploration, plan, proof, excluded, situation);
+  const isHealthy =
+    proof.setupError === null &&
+    results.every(({ outcome, isInClient }) => !isInClient || outcome !== 'failed');
+  reportPhase('planning experiments');
+  const idle = await listIdleChecks(file, generate(plan, exploration.target));
+  const idleChecks = idle.filter((check) => isHealthy || !mayApplyLater(check, plan, settings));
   return {
     exploration,
-    plan,
-    results: listResults(exploration, plan, proof, excluded, situation),
+    plan: { ...plan, omissions: listOmissions(exploration, results), idleChecks },
+    results,
     problem: proof.setupError,
   };
 }
@@ -97,9 +112,12 @@ export async function discoverClient(settings: DiscoverySettings): Promise<Disco
 /** The name of a database may be computed by code, so that only a run shows it. */
 async function exploreWithDatabase(settings: DiscoverySettings): Promise<Exploration | string> {
   const explore = () => exploreService(settings.file, settings.generateDraft(), settings);
-  const { exploration, missingDatabase: missing } = await explore();
-  if (missing === null || !settings.setDatabase(missing.server, missing.name)) return exploration;
-  return (await explore()).exploration;
+  const first = await explore();
+  const { missingDatabase: missing } = first;
+  const isRepeated = missing !== null && settings.setDatabase(missing.server, missing.name);
+  const { exploration, questions } = isRepeated ? await explore() : first;
+  for (const [mock, routes] of questions) settings.setSafeToRepeat(mock, routes);
+  return exploration;
 }
 
 /** Plans a client from the descriptions alone. */
@@ -108,7 +126,25 @@ export async function describeClient(
 ): Promise<Discovery> {
   const exploration = await exploreDescriptions(settings);
   const plan = planClient(exploration, (lesson) => listStatuses(lesson, settings));
-  return { exploration, plan, results: [], problem: null };
+  const { lessons, untried } = exploration;
+  const omissions = [...lessons.map(({ endpoint }) => endpoint.name), ...untried]
+    .filter((name) => !isSent(plan, name))
+    .map((name) => ({
+      name,
+      template: null,
+      reason: 'The project did not start, so it was not tried.',
+    }));
+  return { exploration, plan: { ...plan, omissions }, results: [], problem: null };
+}
+
+/** A check stays on if it may have an experiment once the failing requests are repaired. */
+function mayApplyLater(
+  check: string,
+  { steps }: ClientPlan,
+  { hasDependencies }: DiscoverySettings,
+): boolean {
+  const hasWrite = steps.some(({ template }) => template.method !== 'get');
+  return hasWrite && (check !== REQUESTS_ATOMIC || hasDependencies);
 }
 
 /** Lists the operations that broke the set-up, or that may have ended the shared session. */

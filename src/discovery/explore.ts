@@ -1,9 +1,15 @@
 import type { Api, SeedUser } from '../project/index.ts';
-import { ServiceActivity, type RunResult, type ServiceClient } from '../scenario/index.ts';
+import {
+  quoteLog,
+  ServiceActivity,
+  type RunResult,
+  type ServiceClient,
+} from '../scenario/index.ts';
 import { CallLog, type Simulation } from '../sim/index.ts';
 import { reportPhase } from '../util/index.ts';
 import { listEndpoints, type Endpoint } from './endpoints.ts';
 import { runGenerated } from './generated-run.ts';
+import { guessQuestions } from './mock-questions.ts';
 import { Learner, type Learned } from './learn/learner.ts';
 import { isInfrastructure, isLogin, isRegistration } from './learn/names.ts';
 import { ServiceProbe } from './probe/service-probe.ts';
@@ -34,6 +40,8 @@ export interface Exploration extends Learned {
   readonly target: string;
   /** The number of operations, without health checks and documentation. */
   readonly operationCount: number;
+  /** The names of the operations that were not tried: health checks, documentation and any excess. */
+  readonly untried: readonly string[];
   readonly routeCount: number;
   /** The description that the service serves, or the mistake in it. */
   readonly served: Api | string | null;
@@ -47,6 +55,8 @@ interface Trial {
   readonly exploration: Exploration | string;
   /** The first database that a service asked a server for in vain. */
   readonly missingDatabase: { readonly server: string; readonly name: string } | null;
+  /** By mock, the routes that the services called and that seem to change nothing. */
+  readonly questions: ReadonlyMap<string, readonly string[]>;
 }
 
 /** Starts the project and learns its API. */
@@ -73,6 +83,7 @@ export async function exploreService(
   return {
     exploration: found.exploration ?? (typeof run === 'string' ? run : describeInterruption(run)),
     missingDatabase: found.simulation === undefined ? null : findMissingDatabase(found.simulation),
+    questions: found.simulation === undefined ? new Map() : guessQuestions(found.simulation),
   };
 }
 
@@ -132,12 +143,12 @@ async function explore(
       ? preferred
       : listening.sort((one, other) => countRoutes(other) - countRoutes(one))[0];
   if (chosen === undefined || preferred.node.machine.host.isDown) {
-    const { exits, lastLogLine } = preferred.node;
+    const { exits } = preferred.node;
     const state =
       exits.length > 0
         ? `exited with code ${exits.at(-1)!.code}`
         : `did not listen on a port within ${MAX_START_S} s`;
-    return `${preferred.name} ${state}.${lastLogLine === null ? '' : ` Last log line: ${lastLogLine}`}`;
+    return [`${preferred.name} ${state}.`, ...quoteLog(preferred.node)].join('\n');
   }
   probe.surviveCrashes();
   const [port] = probe.listPorts(chosen.name);
@@ -157,7 +168,7 @@ async function learn(
   session: Session,
   all: readonly Endpoint[],
   { apis, seedUsers, variables }: ExploreSettings,
-): Promise<Learned & Pick<Exploration, 'operationCount'>> {
+): Promise<Learned & Pick<Exploration, 'operationCount' | 'untried'>> {
   const relevant = all.filter((one) => !isInfrastructure(one));
   const isEntrance = (one: Endpoint): boolean => isLogin(one) || isRegistration(one);
   const ordered =
@@ -176,5 +187,8 @@ async function learn(
       if (done % PROGRESS_STEP === 1) reportPhase(`trying operation ${done} of ${total}`);
     },
   });
-  return { ...(await learner.learn()), operationCount: relevant.length };
+  const learned = await learner.learn();
+  const tried = new Set(learned.lessons.map(({ endpoint }) => endpoint));
+  const untried = all.filter((endpoint) => !tried.has(endpoint)).map(({ name }) => name);
+  return { ...learned, operationCount: relevant.length, untried };
 }

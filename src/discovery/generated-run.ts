@@ -7,6 +7,7 @@ import {
   runScenarioAsync,
   waitForServices,
   type RunResult,
+  type Scenario,
   type SimulationModule,
   type World,
 } from '../scenario/index.ts';
@@ -27,21 +28,8 @@ export interface GeneratedRun {
  * Runs a simulation that is not saved yet, without faults, in the working directory. Returns the
  * error message if it cannot be loaded or set up.
  */
-export async function runGenerated({
-  file,
-  text,
-  prepare,
-}: GeneratedRun): Promise<RunResult | string> {
-  // Inside the project, the file can import the project's packages.
-  const isNew = mkdirSync(WORK_FOLDER, { recursive: true }) !== undefined;
-  const folder = mkdtempSync(join(WORK_FOLDER, 'init-'));
-  const path = join(folder, `${basename(file)}.mjs`);
-  try {
-    writeFileSync(path, text);
-    const exported = await importFile(path);
-    const { scenario: source, protocol } = exported['default'] as SimulationModule;
-    await waitForServices();
-    const { scenario } = compileSource(source, file, { [protocol.name]: protocol });
+export function runGenerated({ file, text, prepare }: GeneratedRun): Promise<RunResult | string> {
+  return withGenerated(file, text, async (scenario, exported) => {
     const options = {
       seed: scenario.defaultSeed,
       schedule: [],
@@ -54,6 +42,26 @@ export async function runGenerated({
       prepare(world, exported);
     };
     return (await runScenarioAsync(scenario, { ...options, prepare: observe }, () => true))!;
+  });
+}
+
+/** Loads a simulation that is not saved yet, and uses it. Returns the error message if that fails. */
+export async function withGenerated<Result>(
+  file: string,
+  text: string,
+  use: (scenario: Scenario, exported: Readonly<Record<string, unknown>>) => Promise<Result>,
+): Promise<Result | string> {
+  // Inside the project, the file can import the project's packages.
+  const isNew = mkdirSync(WORK_FOLDER, { recursive: true }) !== undefined;
+  const folder = mkdtempSync(join(WORK_FOLDER, 'init-'));
+  const path = join(folder, `${basename(file)}.mjs`);
+  try {
+    writeFileSync(path, text);
+    const exported = await importFile(path);
+    const { scenario: source, protocol } = exported['default'] as SimulationModule;
+    await waitForServices();
+    const { scenario } = compileSource(source, file, { [protocol.name]: protocol });
+    return await use(scenario, exported);
   } catch (error) {
     const { message } = toError(error);
     return message

@@ -1,6 +1,6 @@
 // Learns how to call a project's API by running it in the simulator.
 
-export { type ClientPlan, type Step } from './client-plan.ts';
+export { type ClientPlan, type Omission, type Step } from './client-plan.ts';
 export { discoverClient, type Discovery } from './discover.ts';
 export { HOOK_EXPORT, MAX_OPERATIONS } from './explore.ts';
 export { getResource, splitWords, toCamelCase } from './learn/names.ts';

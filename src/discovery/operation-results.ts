@@ -1,4 +1,4 @@
-import { MAX_STEPS, type ClientPlan } from './client-plan.ts';
+import { isSent, MAX_STEPS, type ClientPlan, type Omission } from './client-plan.ts';
 import { explainFailure, explainRateLimit, type Situation } from './diagnose.ts';
 import type { Exploration } from './explore.ts';
 import type { Lesson } from './learn/learner.ts';
@@ -21,7 +21,7 @@ export interface OperationResult {
 
 export function listResults(
   { lessons }: Exploration,
-  { steps, login, shared }: ClientPlan,
+  plan: ClientPlan,
   { counts }: Proof,
   excluded: ReadonlySet<string>,
   situation: Situation,
@@ -29,8 +29,7 @@ export function listResults(
   return lessons.map((lesson): OperationResult => {
     const { endpoint, attempt, danger } = lesson;
     const { name } = endpoint;
-    const isInClient =
-      steps.some((step) => step.name === name) || login.has(name) || shared.has(name);
+    const isInClient = isSent(plan, name);
     const common = {
       name,
       status: attempt?.outcome.status ?? null,
@@ -42,11 +41,13 @@ export function listResults(
       return { ...common, outcome: 'failed', note: explainFailure(attempt, situation) };
     const count = counts.get(name);
     if (excluded.has(name) && count?.succeeded === 0) {
-      const status = count.failures[0]!;
+      const status = count.failures.find((failure) => (failure ?? 0) >= 500) ?? count.failures[0]!;
       const cause =
         status === 429
           ? explainRateLimit(situation)
-          : 'It needs data that the client does not create. Add that to `setup`.';
+          : (status ?? 0) >= 500
+            ? 'That may be a bug, so it stays in the client.'
+            : 'It needs data that the client does not create. Add that to `setup`.';
       return {
         ...common,
         status,
@@ -59,9 +60,23 @@ export function listResults(
       outcome: 'succeeded',
       note: isInClient
         ? describeReplay(count, situation)
-        : explainOmission(lesson, excluded, steps.length),
+        : explainOmission(lesson, excluded, plan.steps.length),
     };
   });
+}
+
+export function listOmissions(
+  { lessons, untried }: Exploration,
+  results: readonly OperationResult[],
+): Omission[] {
+  const reason =
+    'These were not tried. They seem to be health checks or documentation, or the API is too large.';
+  return [
+    ...results.flatMap(({ name, isInClient, note }, index) =>
+      isInClient ? [] : { name, template: lessons[index]!.attempt?.template ?? null, reason: note },
+    ),
+    ...untried.map((name) => ({ name, template: null, reason })),
+  ];
 }
 
 function explainSkipping({ endpoint, danger }: Lesson): string {

@@ -1,6 +1,12 @@
-import { isSuccessfulRequest, ServiceActivity, type World } from '../scenario/index.ts';
+import {
+  isSuccessfulRequest,
+  listExperiments,
+  ServiceActivity,
+  type World,
+} from '../scenario/index.ts';
+import { onNextMacrotask } from '../sim/index.ts';
 import type { ClientPlan } from './client-plan.ts';
-import { runGenerated } from './generated-run.ts';
+import { runGenerated, withGenerated } from './generated-run.ts';
 import type { Template } from './learn/template.ts';
 
 /** The results of one operation when several clients replayed the plan on a fresh system. */
@@ -38,6 +44,17 @@ export async function proveClient(file: string, text: string, plan: ClientPlan):
     else count.failures.push(request.status);
   }
   return { counts, setupError };
+}
+
+/** Lists the checks of the generated simulation that have no experiment. */
+export async function listIdleChecks(file: string, text: string): Promise<string[]> {
+  const idle = await withGenerated(file, text, async (scenario) => {
+    const plan = await onNextMacrotask(() => listExperiments(scenario));
+    const { experimentChecks = [] } = scenario;
+    return experimentChecks.filter((name) => plan.every(({ check }) => check !== name));
+  });
+  // The first run reports the error, and the checks stay on.
+  return typeof idle === 'string' ? [] : idle;
 }
 
 function matches(template: Template, method: string, path: string): boolean {

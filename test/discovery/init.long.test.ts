@@ -67,6 +67,49 @@ it('keeps a request that crashes the service, so that the first run finds the cr
   expect(runWithoutFaults().stdout).toContain('api crashed: TypeError: planted');
 });
 
+it('keeps a request that gets a 5xx beside one that works, and lists what it leaves out', () => {
+  const create = (payment) => `app.post('/carts', (request, response) => response.json({}));
+    app.post('/payments', (request, response) => response.json(${payment}));
+    app.put('/plans/:id', (request, response) => response.sendStatus(418));`;
+  writeExpress(create('request.user.id'));
+  const { text } = init();
+  expect(text).toContain("// await check(http.put('api', '/plans/");
+  expect(text).toContain("skippedRoutes: ['PUT /plans/:id']");
+  const fuzz = () =>
+    shop.spawned([
+      'fuzz',
+      '--seeds',
+      '3',
+      '-j',
+      '0',
+      '--no-shrink',
+      '--set',
+      'checks.graceful-shutdown=false',
+    ]);
+  expect(fuzz()).toMatchObject({
+    code: 1,
+    stdout: expect.stringContaining('POST /payments responds with 5xx'),
+  });
+  writeExpress(create('{}'));
+  expect(fuzz()).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/never called +1 route: PUT/),
+  });
+});
+
+it('writes its guess that a route of a mock is only a question', () => {
+  writeExpress(
+    `app.post('/orders', async (request, response) => {
+      for (const path of ['/oauth/token', '/check-out']) await fetch(process.env.PAY_URL + path, { method: 'POST' });
+      response.json({});
+    });`,
+    { '.env': 'PAY_URL=https://api.pay.example\n' },
+  );
+  const { text } = init();
+  expect(text).toMatch(/is a guess[^]*safeToRepeat: \['POST \/oauth\/token'\]/);
+  expect(text).toContain("'requests-atomic': true");
+});
+
 it('writes a client that cannot pass if every write fails', () => {
   writeExpress(`app.get('/docs', (request, response) => response.send('<h1>API</h1>'));
     app.get('/tasks', (request, response) => response.json([]));

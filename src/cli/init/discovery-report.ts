@@ -1,5 +1,5 @@
 import { MAX_OPERATIONS, type Discovery, type OperationResult } from '../../discovery/index.ts';
-import { wrapAfterLabel } from '../../report/index.ts';
+import { formatCount, wrapAfterLabel } from '../../report/index.ts';
 import { maskSecrets, visible } from '../../util/index.ts';
 
 const MAX_WIDTH = 100;
@@ -63,9 +63,17 @@ function summarize({ results, exploration, plan }: Discovery): string[] {
   const { operationCount, routeCount, served, login, target } = exploration;
   const succeeded = results.filter(({ outcome }) => outcome === 'succeeded');
   const hasWrite = succeeded.some(({ isWrite, isInClient }) => isWrite && isInClient);
+  const failing = results.filter(({ status, isInClient }) => isInClient && (status ?? 0) >= 500);
+  const { omissions = [], idleChecks = [] } = plan;
   const isUnknown = routeCount === 0 && results.every(({ name }) => name === 'GET /');
   return [
     `${succeeded.length} of ${results.length} operations succeeded, and the client sends ${plan.steps.length}.${login === null ? '' : ` It logs in with ${login}.`}`,
+    failing.length > 0 &&
+      `The client keeps ${failing.map(({ name }) => name).join(', ')}, so runs fail until that is fixed or listed in \`expectedFailures\`.`,
+    omissions.length > 0 &&
+      `The client leaves out ${formatCount(omissions.length, 'operation')}: see its comments and \`skippedRoutes\`.`,
+    idleChecks.length > 0 &&
+      `No request suits ${idleChecks.join(' or ')}, so \`checks\` turns that off.`,
     operationCount > MAX_OPERATIONS &&
       `The API has ${operationCount} operations, and \`init\` tries the first ${MAX_OPERATIONS}. To choose others, pass them with --requests or --openapi.`,
     typeof served === 'string' && `The description that ${target} serves was ignored: ${served}`,

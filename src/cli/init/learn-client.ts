@@ -36,8 +36,12 @@ export async function learnClient(
         seedUsers: findSeedUsers(folder, files),
         variables: project.envFile === null ? {} : target.env,
         variableNames: Object.keys(target.env),
+        hasDependencies: project.deployment.services.size + project.deployment.servers.size > 1,
         generateDraft: () => generateDraft(project),
         setDatabase: (server, database) => project.deployment.configureServer(server, { database }),
+        setSafeToRepeat: (mock, routes) => {
+          project.deployment.markSafeToRepeat(mock, routes);
+        },
         generate: (plan, service) => generateSimulation(project, plan, service),
       });
     const { discovery, jobProblems } = await discoverWithoutFailingJobs(

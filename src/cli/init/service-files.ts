@@ -1,8 +1,11 @@
 import { basename, extname, relative, sep } from 'node:path';
 
+import { stringify } from 'yaml';
+
 import type { Discovery } from '../../discovery/index.ts';
 import { slugify } from '../../util/index.ts';
 import { ClientPrinter, type FunctionCode } from './generate/client.ts';
+import { listCoverageOptions } from './generate/coverage-options.ts';
 
 /** File names that are too generic to serve as the service's name. */
 const GENERIC_NAMES = ['index', 'main', 'app'];
@@ -36,7 +39,11 @@ export function generateServiceFiles(
   const [name, client] = [chooseServiceName(entry), getClientFile(project)];
   const schema = toRelativePath(folder, `${packageFolder}/scenarios/scenario.schema.json`);
   return new Map([
-    [`${name}.yaml`, generateScenario(name, toRelativePath(folder, entry), client, schema)],
+    [
+      `${name}.yaml`,
+      generateScenario(name, toRelativePath(folder, entry), client, schema) +
+        generateCoverageOptions(discovery),
+    ],
     [client, generateClient(discovery)],
   ]);
 }
@@ -57,9 +64,18 @@ clients: { entry: ./${client}, count: 2 }
 # Faults start in the first 2 s and end by 5 s, so that clients can then check the final state.
 faults: { profile: auto, until: 2s }
 duration: 8s
-# Overlaps and interrupts the clients' requests, to find races and partial writes.
-checks: { requests-linearizable: true, requests-atomic: true }
 `;
+}
+
+function generateCoverageOptions({ plan }: Discovery): string {
+  return listCoverageOptions(plan)
+    .flatMap(({ key, value, comments }) => [
+      ...comments.map((comment) => `# ${comment}\n`),
+      Array.isArray(value)
+        ? stringify({ [key]: value })
+        : `${key}: ${stringify(value, { collectionStyle: 'flow' })}`,
+    ])
+    .join('');
 }
 
 function generateClient({ plan, exploration: { target } }: Discovery): string {

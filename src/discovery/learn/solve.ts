@@ -1,4 +1,5 @@
 import type { Endpoint } from '../endpoints.ts';
+import { NO_OUTCOME } from '../sessions/session.ts';
 import { addObservedFields, applySchema } from './add-fields.ts';
 import { chooseValues } from './choose-values.ts';
 import { Draft, toKey, type DraftContext } from './draft.ts';
@@ -14,7 +15,7 @@ const MAX_ATTEMPTS_AFTER_SUCCESS = 6;
 
 type Send = (template: Template) => Promise<Attempt>;
 
-/** Returns the fullest request that succeeded, or else the last that failed. */
+/** Returns the fullest request that succeeded, or else the last that broke the service or failed. */
 export async function solve(
   endpoint: Endpoint,
   context: DraftContext,
@@ -33,7 +34,11 @@ export async function solve(
       success = attempt;
     }
     // The failure of a form would hide why the JSON failed.
-    else if (failure === undefined || getType(attempt) === getType(failure)) failure = attempt;
+    else if (failure === undefined || getType(attempt) === getType(failure))
+      failure =
+        failure !== undefined && isServiceFailure(failure) && !isServiceFailure(attempt)
+          ? failure
+          : attempt;
     if (context.sender.isExhausted || !(await improve(draft, attempt))) break;
   }
   return success ?? failure!;
@@ -69,6 +74,12 @@ async function improve(draft: Draft, attempt: Attempt): Promise<boolean> {
 export function isSuccess(attempt: Attempt): boolean {
   const { isAccepted, crash } = attempt.outcome;
   return isAccepted && crash === null && findEmptiness(attempt) === null;
+}
+
+/** Whether the service crashed, responded with 5xx or dropped the connection. */
+export function isServiceFailure({ outcome }: Attempt): boolean {
+  const { crash, status, isEndless } = outcome;
+  return crash !== null || (status === null ? !isEndless && outcome !== NO_OUTCOME : status >= 500);
 }
 
 /** Says why an accepted request did nothing, or returns null. */

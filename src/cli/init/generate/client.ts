@@ -1,12 +1,23 @@
 import {
   listReferences,
   SECOND,
+  splitWords,
+  toCamelCase,
   type ClientPlan,
   type Key,
+  type Omission,
   type Step,
   type Template,
 } from '../../../discovery/index.ts';
-import { Call, Code, formatAccess, formatValue, type Reference } from '../../../project/index.ts';
+import {
+  Call,
+  Code,
+  formatAccess,
+  formatComment,
+  formatValue,
+  type Reference,
+} from '../../../project/index.ts';
+import { groupBy, maskSecrets } from '../../../util/index.ts';
 import { createRequest, toExpressions, type Scope } from './requests.ts';
 import { VariableNames } from './variable-names.ts';
 
@@ -146,6 +157,7 @@ export class ClientPrinter {
         steps.filter(({ isSentOnce }) => isSentOnce),
         indent,
       ),
+      ...this.#printOmissions(indent),
     ];
     const usesNumber = this.#used.delete('n');
     const start = this.#printStart(indent);
@@ -195,6 +207,38 @@ export class ClientPrinter {
       ...this.#bodyFunctions.values(),
       ...(login.size + shared.size > 0 ? [SUCCEED] : []),
       CHECK,
+    ];
+  }
+
+  /** Prints the operations that were left out as comments, so that the user can complete them. */
+  #printOmissions(indent: string): string[] {
+    const { omissions = [] } = this.#plan;
+    if (omissions.length === 0) return [];
+    // The variables of the client may not have these values.
+    const scope: Scope = {
+      getNumber: () => 1,
+      readReference: ({ path }) =>
+        new Code(toCamelCase(splitWords(String(path.at(-1) ?? 'id'))) || 'id'),
+      readVariable: (name) => new Code(formatAccess('env', [name])),
+    };
+    const printRequest = ({ name, template }: Omission): string[] => {
+      if (template === null) return formatComment(name, indent);
+      const request = new Call(
+        'check',
+        createRequest(this.#http, this.#style.target, template, scope),
+      );
+      return formatValue(request, `${indent}   `, 'await ', ';').map(
+        (line) => `${indent}// ${maskSecrets(line.slice(indent.length + 3))}`,
+      );
+    };
+    return [
+      '',
+      `${indent}// \`init\` left out these operations, so they are not tested.`,
+      ...[...groupBy(omissions, ({ reason }) => reason)].flatMap(([reason, group]) => [
+        `${indent}//`,
+        ...formatComment(maskSecrets(reason), indent),
+        ...group.flatMap(printRequest),
+      ]),
     ];
   }
 

@@ -14,6 +14,7 @@ import {
 import { PROTOCOLS } from '../../../scenario/index.ts';
 import { compareText, maskSecrets } from '../../../util/index.ts';
 import { ClientPrinter } from './client.ts';
+import { listCoverageOptions } from './coverage-options.ts';
 
 export interface SimulatedProject {
   readonly name: string;
@@ -58,8 +59,10 @@ export function generateSimulation(
     '  // Each run injects other outages, deploys, broken connections, delays or crashes.',
     "  faults: 'auto',",
     "  duration: '30s',",
-    '  // Overlaps and interrupts these requests, to find races and partial writes.',
-    "  checks: { 'requests-linearizable': true, 'requests-atomic': true },",
+    ...listCoverageOptions(plan).flatMap(({ key, value, comments }) => [
+      ...comments.map((comment) => `  // ${comment}`),
+      ...formatValue(value, '  ', `${key}: `, ','),
+    ]),
   ];
   return formatFile(project, body, printer.printHelpers());
 }

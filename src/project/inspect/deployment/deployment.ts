@@ -146,6 +146,21 @@ export class Deployment {
     return true;
   }
 
+  /** Writes the guess that these routes of a mock have no effect. It applies only to an `http()` mock. */
+  markSafeToRepeat(mock: string, routes: readonly string[]): void {
+    const entry = this.services.get(mock);
+    if (!(entry?.value instanceof Call) || entry.value.callee !== 'http') return;
+    const [responses, options] = entry.value.args;
+    const value = new Call('http', responses, {
+      ...(options as object | undefined),
+      safeToRepeat: routes,
+    });
+    const guess =
+      '`safeToRepeat` is a guess from the names of the routes. Remove any that has an effect.';
+    const others = entry.comment?.replace(guess, '').trim() ?? '';
+    this.services.set(mock, { value, comment: `${others} ${guess}`.trim() });
+  }
+
   addImports(module: string, ...names: readonly string[]): void {
     this.imports.set(module, new Set([...(this.imports.get(module) ?? []), ...names]));
   }

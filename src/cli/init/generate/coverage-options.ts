@@ -1,0 +1,35 @@
+// The options that state what a generated simulation tests, and what it leaves out.
+
+import type { ClientPlan } from '../../../discovery/index.ts';
+import { EXPERIMENT_CHECKS } from '../../../scenario/index.ts';
+
+interface Option {
+  readonly key: string;
+  readonly value: Readonly<Record<string, boolean>> | readonly string[];
+  /** One sentence for each line. */
+  readonly comments: readonly string[];
+}
+
+/** A check that is on has to examine something, so one without an experiment is turned off. */
+export function listCoverageOptions({ idleChecks = [], omissions = [] }: ClientPlan): Option[] {
+  const checks: Option = {
+    key: 'checks',
+    value: Object.fromEntries(EXPERIMENT_CHECKS.map((name) => [name, !idleChecks.includes(name)])),
+    comments: [
+      'Overlaps and interrupts the requests, to find races and partial writes.',
+      ...(idleChecks.length === 0
+        ? []
+        : [
+            'A check is off if no request suits it. Turn it on when a write reaches a database or an API.',
+          ]),
+    ],
+  };
+  const skippedRoutes: Option = {
+    key: 'skippedRoutes',
+    value: omissions.map(({ name }) =>
+      name.replaceAll(/[^/]*\{([^}]*)\}[^/]*/g, ':$1').replaceAll(/(?<= .*)\s/g, '%20'),
+    ),
+    comments: ['The client leaves these out. Each summary counts those that were never called.'],
+  };
+  return omissions.length === 0 ? [checks] : [checks, skippedRoutes];
+}
