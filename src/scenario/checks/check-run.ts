@@ -1,7 +1,7 @@
 // Overview: This folder turns a finished run into one verdict for each property. check-run.ts
 // combines the protocol's invariants, the history checkers, the liveness bound and the scenario's
 // `require` section. The coverage checks detect vacuous passes: a run whose faults had no effect,
-// or in which no request succeeded, is inconclusive. service-checks.ts leads to the checks of services.
+// or in which no request succeeded, is inconclusive. service-checks.ts leads to services/.
 
 import type { History } from '../../history/index.ts';
 import { because, fact, renderViolation, type Fact } from '../../checker/index.ts';

@@ -1,8 +1,8 @@
 // Overview: This folder compiles a scenario that has passed the schema into a `Scenario`: it
 // resolves names, applies defaults and converts durations to microseconds. compile.ts drives one
 // compiler for each section. They add errors to a shared `Problems` list instead of throwing, so
-// the user sees every error with its line at once. service-file.ts does the same for services
-// files.
+// the user sees every error with its line at once. The write-*.ts files convert compiled values
+// back to the notation.
 
 import { ANY_NAME, type ProtocolDefinition } from '../../protocols/index.ts';
 import { getFaultDefinition, type Fault } from '../../sim/index.ts';

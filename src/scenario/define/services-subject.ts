@@ -1,3 +1,7 @@
+// Overview: This folder turns `simulation()`, `simulate()` and services files into scenarios.
+// services.ts converts their services to nodes, this file makes a subject of the nodes, and
+// service-checks.ts gives it the checks of services/.
+
 import type { ConsistencyLevel, Model, ModelName } from '../../checker/index.ts';
 import { fillDefaults, type ClientContext, type ServerContext } from '../../protocols/index.ts';
 import type { NodeProgram } from '../../sim/index.ts';

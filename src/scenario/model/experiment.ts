@@ -1,7 +1,5 @@
-// Overview: The checks `requests-linearizable` and `requests-atomic`, whose specification is the
-// service's own behavior when it handles one request at a time. An experiment disturbs requests that
-// the clients have sent, and compares the outcome with serial runs from the same state. This file
-// has its definition, which is plain data, so that a scenario can store it.
+// The definition of an experiment of `services/experiments`. It is plain data, so that a scenario
+// can store it.
 
 import { compareText } from '../../util/index.ts';
 

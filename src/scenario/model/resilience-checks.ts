@@ -1,7 +1,4 @@
-// Overview: The checks that the option `checks` turns on. They need no user code. Once all other
-// properties of a run are decided, `check-phase.ts` continues the simulation: it replays requests,
-// waits for the workers and watches for leaks. What it finds is a suspicion, which `verdicts.ts`
-// compares with a run without faults. This file has the names of the checks and their option.
+// The names of the checks of `services/resilience`, and the option `checks` that turns them on.
 
 import { isAutoProfile } from '../../sim/index.ts';
 import { listExperimentChecks } from './experiment-checks.ts';

@@ -1,7 +1,7 @@
 // Overview: A scenario describes one simulation: subject, topology, network, workload, faults and
-// expectations. It passes through four stages, each with its own folder: spec/ parses and validates
-// it, compile/ turns it into the `Scenario` defined here, run/ executes it, and checks/ produces
-// the verdicts. subject/ has the system under test, and metrics/ measures the finished run.
+// expectations. This folder has its compiled form, its subject and the names of its properties,
+// which all other folders share. spec/ parses a scenario, compile/ turns it into a `Scenario`,
+// runner/ executes it in a world of run/, and checks/ produces the verdicts.
 
 import type { ArrivalPlan } from '../../resilience/index.ts';
 import type { ProtocolDefinition } from '../../protocols/index.ts';

@@ -1,7 +1,8 @@
 // Overview: The subject of a run is the system under test: a protocol, whose clients perform the
 // scenario's workload, or a set of services and nodes that start their own operations. This file
-// has the interface that the compiler, the world and the checks use for both. services-subject.ts
-// builds the second type. The HTML report bundles this file, so it imports nothing from Node.js.
+// has the interface that the compiler, the world and the checks use for both.
+// define/services-subject.ts builds the second type. The HTML report bundles this file, so it
+// imports nothing from Node.js.
 
 import type { ProtocolDefinition } from '../../protocols/index.ts';
 import type { ClusterLayout, DiskArray, NodeHost, Simulation } from '../../sim/index.ts';

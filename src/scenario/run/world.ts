@@ -1,3 +1,7 @@
+// Overview: This folder has the state and the result of one run. world.ts connects the nodes,
+// network, disks and faults on one discrete-event simulation, with the workload of clients.ts, the
+// roles of fault-targets.ts and the recovery of healing.ts.
+
 import type {
   EndedRun,
   Figure,

@@ -1,7 +1,4 @@
-// Overview: The user's async checks of a run with services (`invariants`). Where the run would end,
-// phase.ts stops the clients and restarts the first one as the checker. In that process
-// run-checks.ts evaluates each check until it passes or its deadline expires, and verdicts.ts turns
-// the outcomes into properties. This file has the public types.
+// The public types of the option `invariants`, which `services/invariants` implements.
 
 import type { Queries } from '../../services/queries/index.ts';
 import type { HttpClient } from '../../services/runtime/index.ts';

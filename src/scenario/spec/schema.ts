@@ -1,7 +1,7 @@
 // Overview: This folder defines the scenario notation as Zod schemas: schema.ts for protocol
 // scenarios, service-schema.ts for services files, and spec-schema.ts for the keys that they share
 // with `simulation()`, `simulate()` and `simTest()`. problems.ts turns schema errors into messages
-// with a line and a fix. The write-*.ts files convert compiled values back to the notation.
+// with a line and a fix.
 
 import { z } from 'zod';
 

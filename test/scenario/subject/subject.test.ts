@@ -13,6 +13,7 @@ import type { NodeProgram } from '../../../src/sim/engine/env.ts';
 import { loadUserModule } from '../../../src/testing/modules/user-modules.ts';
 import { createSimTest } from '../../../src/testing/sim-test.ts';
 import { toy } from '../toy-protocol.ts';
+import { findServiceChecks } from '../../../src/scenario/checks/service-checks.ts';
 
 const TOY = { protocol: 'toy', topology: { servers: 2, clients: 1 }, duration: '100ms' };
 const IDLE: NodeProgram = {
@@ -22,6 +23,13 @@ const IDLE: NodeProgram = {
 };
 
 describe('a protocol', () => {
+  it('has no checks of services, unlike a simulation', () => {
+    const { scenario, protocol } = simulation({ name: 'own', nodes: { a: () => IDLE } });
+    const own = compileSource(scenario, 'a.yaml', { own: protocol }).scenario;
+    expect(findServiceChecks(own)).toBeDefined();
+    expect(findServiceChecks(compileSource(TOY, 'a.yaml', { toy }).scenario)).toBeUndefined();
+  });
+
   it('that needs the trace keeps it, but does not count as services', () => {
     const protocols = { toy: { ...toy, asksForCauses: true as const } };
     const { scenario } = compileSource(TOY, 'a.yaml', protocols);

@@ -1,7 +1,7 @@
-// Overview: This folder has the black-box checks for user services. service-monitor.ts finds
-// services that did not recover and duplicated side effects, and hung-requests.ts waits for the
-// requests that are outstanding at the end. service-activity.ts records requests and process exits,
-// and service-coverage.ts uses them to detect a run that tested nothing.
+// Overview: This folder has the checks that apply to every run of services. service-monitor.ts
+// finds services that did not recover and duplicated side effects, hung-requests.ts waits for the
+// requests that are outstanding at the end, and service-coverage.ts detects a run that tested
+// nothing.
 
 import type {
   EndedRun,

@@ -1,3 +1,7 @@
+// Overview: The checks `requests-linearizable` and `requests-atomic`, whose specification is the
+// service's own behavior when it handles one request at a time. An experiment disturbs requests
+// that the clients have sent, and compares the outcome with serial runs from the same state.
+
 import { ScenarioError } from '../../../util/index.ts';
 import { createProperty, skip, type CheckResult } from '../../checks/check-result.ts';
 import { FULLY_SIMULATED, NO_EXCEPTIONS } from '../../model/property-names.ts';

@@ -1,3 +1,8 @@
+// Overview: The user's async checks of a run with services (`invariants`). Where the run would end,
+// this file stops the clients and restarts the first one as the checker. In that process
+// run-checks.ts evaluates each check until it passes or its deadline expires, and verdicts.ts turns
+// the outcomes into properties.
+
 import type { NodeActivity } from '../../../services/runtime/index.ts';
 import type { Simulation } from '../../../sim/index.ts';
 import { HungRequests, findEndOfFaults } from '../checks/hung-requests.ts';

@@ -1,3 +1,8 @@
+// Overview: The checks that the option `checks` turns on. They need no user code. Once all other
+// properties of a run are decided, check-phase.ts continues the simulation: it replays requests,
+// waits for the workers and watches for leaks. What it finds is a suspicion, which this file
+// compares with a run without faults.
+
 import { because, renderViolation, type Fact } from '../../../checker/index.ts';
 import { MeasuredRun } from '../../run/run-metrics.ts';
 import { getOutcome, type PropertyResult, type RunResult } from '../../run/run-result.ts';
