@@ -43,10 +43,9 @@ interface KeyState {
   readonly believers: TrackedGrant[];
   grants: number;
   lastToken: number;
-  /** The number of writes that the resource has applied. */
-  writes: number;
+  /** The writes that the resource has applied, apart from those that it lost in a crash. */
+  readonly applied: { readonly writer: TrackedGrant; readonly value: number }[];
   value: number;
-  lastWriter: TrackedGrant | null;
 }
 
 /** The lock metrics of a run. Times are true virtual µs. */
@@ -214,7 +213,7 @@ export class LockChecker {
   #checkDowngrade(tracked: TrackedGrant): void {
     if (tracked.continues === undefined) return;
     const from = this.#grants.get(tracked.continues);
-    const { lastWriter } = this.#key(tracked.key);
+    const lastWriter = this.#key(tracked.key).applied.at(-1)?.writer ?? null;
     if (from === undefined || lastWriter === null || lastWriter.order <= from.order) return;
     this.#report(
       createViolation(
@@ -238,13 +237,20 @@ export class LockChecker {
     return { holds: this.#holds, writes: this.#writes };
   }
 
-  resourceRecovered(key: string, value: number): void {
-    this.#key(key).value = value;
+  /** A write that was not synced is gone after a power loss, and its retry is not a second one. */
+  resourceRecovered(values: ReadonlyMap<string, { readonly value: number }>): void {
+    for (const [key, state] of this.#keys) {
+      state.value = values.get(key)?.value ?? 0;
+      while ((state.applied.at(-1)?.value ?? 0) > state.value) state.applied.pop();
+    }
+    for (const tracked of this.#grants.values())
+      if (tracked.readWrites !== null)
+        tracked.readWrites = Math.min(tracked.readWrites, this.#key(tracked.key).applied.length);
   }
 
   resourceRead(key: string, id: string): void {
     const tracked = this.#grants.get(id);
-    if (tracked !== undefined) tracked.readWrites ??= this.#key(key).writes;
+    if (tracked !== undefined) tracked.readWrites ??= this.#key(key).applied.length;
   }
 
   /** Checks that a request rejected as stale did not come from the newest holder. */
@@ -271,8 +277,8 @@ export class LockChecker {
     const state = this.#key(key);
     const tracked = this.#grants.get(grant);
     if (tracked === undefined) return;
-    const { lastWriter } = state;
-    const foreign = tracked.readWrites !== null && state.writes > tracked.readWrites;
+    const lastWriter = state.applied.at(-1)?.writer ?? null;
+    const foreign = tracked.readWrites !== null && state.applied.length > tracked.readWrites;
     const harmful = lastWriter !== null && (foreign || tracked.order < lastWriter.order);
     const outcome = harmful ? 'harmful' : 'applied';
     this.#writes.push({
@@ -305,8 +311,7 @@ export class LockChecker {
         ),
       );
     state.value = value;
-    state.writes += 1;
-    state.lastWriter = tracked;
+    state.applied.push({ writer: tracked, value });
   }
 
   #key(key: string): KeyState {
@@ -314,9 +319,8 @@ export class LockChecker {
       believers: [],
       grants: 0,
       lastToken: -1,
-      writes: 0,
+      applied: [],
       value: 0,
-      lastWriter: null,
     }));
   }
 

@@ -59,7 +59,7 @@ export class ResourceNode implements NodeProgram {
     // After a failed fsync, records can be read from the page cache although no later fsync would
     // write them. Rewriting the file makes them durable.
     if (whole.length > 0) this.env.disk.put(FILE, whole);
-    for (const [key, { value }] of this.cells) this.#checker?.resourceRecovered(key, value);
+    this.#checker?.resourceRecovered(this.cells);
   }
 
   onMessage(from: NodeId, message: Message, replyTo: number): void {

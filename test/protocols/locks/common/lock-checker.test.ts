@@ -54,6 +54,22 @@ describe('the lock checker', () => {
     expect(found).toEqual([]);
   });
 
+  it.each([
+    [0, []],
+    [1, ['mutual-exclusion-effect', 'no-lost-update']],
+  ])(
+    'judges a write that is applied again after a restart with the value %d',
+    (value, expected) => {
+      const { judge, found, grant, write } = createChecker();
+      const id = grant(1, 1);
+      judge.resourceRead('x', id);
+      write(id, 1);
+      judge.resourceRecovered(new Map(value === 0 ? [] : [['x', { value }]]));
+      write(id, 1);
+      expect(found).toEqual(expected);
+    },
+  );
+
   it("allows a downgrade, and reports another client's write before the read lock ends", () => {
     const { judge, found, grant, write } = createChecker();
     const writer = grant(1);
