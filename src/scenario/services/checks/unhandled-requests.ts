@@ -4,7 +4,7 @@ import { readText } from '../../../services/wire/index.ts';
 import { stripQuery } from '../../checks/request-kinds.ts';
 import type { World } from '../../run/world.ts';
 import type { Request, ServiceActivity } from '../activity/service-activity.ts';
-import { hasInvariants } from '../invariants/run-state.ts';
+import { SERVICE_INVARIANTS } from './service-monitor.ts';
 
 interface Gap {
   readonly reason: string;
@@ -20,16 +20,19 @@ const FIX_REDIRECT =
 
 /** Returns a gap if services listen, but nothing gave them any work. No client has called them. */
 export function findUncalledServices(
-  { history, simulation }: World,
+  { history, scenario }: World,
   activity: ServiceActivity,
 ): Gap | null {
   const services = [...activity.services.values()];
   const listener = services.find(({ machine }) => machine.lastPort !== null);
   if (listener === undefined || history.length > 0) return null;
+  const hasOwnChecks = scenario.subject.invariants.some(({ name }) =>
+    SERVICE_INVARIANTS.every((builtIn) => builtIn.name !== name),
+  );
   // A service may take its work from a queue, or from a timer whose results an invariant checks.
   const hasOtherWork = activity.setup.hasClients
     ? activity.collectTraffic().otherConnections > 0
-    : hasInvariants(simulation) || services.some(({ connections }) => connections.length > 0);
+    : hasOwnChecks || services.some(({ connections }) => connections.length > 0);
   if (hasOtherWork) return null;
   const name = activity.getServiceName(listener.machine.host.id);
   return {
