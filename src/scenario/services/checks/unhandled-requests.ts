@@ -31,7 +31,7 @@ export function findUncalledServices(
   );
   // A service may take its work from a queue, or from a timer whose results an invariant checks.
   const hasOtherWork = activity.setup.hasClients
-    ? activity.collectTraffic().otherConnections > 0
+    ? activity.collectTraffic().otherConnections > 0 || hasSilentConnection(activity)
     : hasOwnChecks || services.some(({ connections }) => connections.length > 0);
   if (hasOtherWork) return null;
   const name = activity.getServiceName(listener.machine.host.id);
@@ -39,6 +39,13 @@ export function findUncalledServices(
     reason: `${name} listens on a port but received no request, so no handler ran.`,
     advice: [`Send requests from a client, such as \`await http.get('${name}', '/')\`.`],
   };
+}
+
+/** In some protocols only the server sends data. */
+function hasSilentConnection({ clients, services }: ServiceActivity): boolean {
+  return [...clients.values()].some(({ connections }) =>
+    connections.some(({ isOpen, end }) => isOpen && services.has(end.peer)),
+  );
 }
 
 /** Returns a gap if the responses, none of which is an error, all come from before the routes. */
