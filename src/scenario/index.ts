@@ -22,7 +22,6 @@ export {
   NO_EXCEPTIONS,
   resolvePropertyName,
   NO_HUNG_REQUESTS,
-  NO_DUPLICATE_SIDE_EFFECTS,
 } from './model/property-names.ts';
 export { BROKEN_ASSUMPTION } from './monitors/delay-monitor.ts';
 export { SERVER_STATE } from './checks/server-states.ts';

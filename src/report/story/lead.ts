@@ -1,5 +1,4 @@
 import {
-  NO_DUPLICATE_SIDE_EFFECTS,
   NO_EXCEPTIONS,
   NO_HUNG_REQUESTS,
   SERVICE_RECOVERS,
@@ -86,7 +85,8 @@ function findOwnLead(run: RunRecord, property: PropertyResult): Lead {
   if (property.operations.length > 0) return leadFromOperations(run, property);
   if (property.name === NO_EXCEPTIONS) return leadFromException(run);
   if (property.name === NO_HUNG_REQUESTS) return leadFromHang(run, nodes, endEvent);
-  if (property.name === NO_DUPLICATE_SIDE_EFFECTS) return leadFromDuplicate(run, property);
+  const executions = property.evidence?.executions;
+  if (executions !== undefined) return leadFromDuplicate(run, executions);
   const services = nodes.filter((node) => run.isService(node));
   if (services.length > 0) return leadFromServices(run, property, services, endEvent);
   return findInvariantLead(run, property, endEvent);
@@ -242,22 +242,22 @@ function findOwnClues(run: RunRecord, request: Call | undefined): Clue[] {
   );
 }
 
-function leadFromDuplicate(run: RunRecord, { reasons = [] }: PropertyResult): Lead {
-  const executions = reasons
-    .filter(({ kind }) => kind === 'done first' || kind === 'done again')
-    .map(({ parameters }) => Number(parameters.at(-1)));
+function leadFromDuplicate(
+  run: RunRecord,
+  [firstEvent, secondEvent]: readonly [number, number],
+): Lead {
   const toMocks = run.calls.filter(
     (call) => isMessage(call) && run.activity.setup.mocks.includes(run.nameOf(call.to)),
   );
   // A response may also count as lost because it arrived after the caller had given up.
   const first = toMocks.findLast(
     (call) =>
-      call.answered?.event === executions[0] ||
-      (isUnanswered(call) && (call.delivered?.event ?? Infinity) <= executions[0]!),
+      call.answered?.event === firstEvent ||
+      (isUnanswered(call) && (call.delivered?.event ?? Infinity) <= firstEvent),
   );
   const isRetry = (call: Call): boolean =>
     call !== first && call.text === first?.text && call.body === first.body;
-  const second = toMocks.findLast((call) => isRetry(call) && call.sent.event <= executions[1]!);
+  const second = toMocks.findLast((call) => isRetry(call) && call.sent.event <= secondEvent);
   const calls = [first, second].filter((call) => call !== undefined);
   const clues = extractClues(first?.body ?? '').filter(isIdentifier);
   const endEvent = second?.received?.event ?? run.result.events;

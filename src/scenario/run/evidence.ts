@@ -6,6 +6,8 @@ import type { Call } from '../../sim/index.ts';
 export interface Evidence {
   /** The calls that the explanation quotes. */
   readonly calls?: readonly CallReference[];
+  /** The events in which a mock executed one request twice. */
+  readonly executions?: readonly [first: number, second: number];
   readonly assertion?: FailedAssertion;
   readonly experiment?: ExperimentEvidence;
 }

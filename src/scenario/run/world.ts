@@ -42,6 +42,7 @@ import { Clients } from './clients.ts';
 import { createFaultWorld } from './fault-targets.ts';
 import { getStartDateMs } from '../spec/dates.ts';
 import { formatMark } from '../monitors/key-events.ts';
+import type { Evidence } from './evidence.ts';
 
 export interface WorldOptions {
   readonly seed: string;
@@ -64,6 +65,8 @@ export interface LocatedViolation extends InvariantViolation {
   readonly timeUs: number;
   /** True for pending work that outlasted the liveness bound. @internal */
   readonly isOverdue?: true;
+  /** @internal */
+  readonly evidence?: Evidence;
 }
 
 /**

@@ -30,6 +30,7 @@ import { formatDuration } from '../../spec/units.ts';
 import { PROPERTY_ALIASES } from '../../../util/index.ts';
 import { NO_HUNG_REQUESTS, NO_DUPLICATE_SIDE_EFFECTS } from '../../model/property-names.ts';
 import type { Kernel } from '../lifecycle/service-runtime.ts';
+import type { Evidence } from '../../run/evidence.ts';
 
 export const SERVICE_RECOVERS = PROPERTY_ALIASES['service-recovers'];
 
@@ -148,7 +149,7 @@ export class ServiceMonitor {
   }
 
   /** Checks for duplicated side effects. Call this when the run has ended. */
-  checkEnd(): InvariantViolation[] {
+  checkEnd(): (InvariantViolation & { readonly evidence: Evidence })[] {
     const { trace } = this.#simulation ?? {};
     if (trace === undefined) return [];
     const isClient = (node: NodeId): boolean =>
@@ -176,7 +177,10 @@ export class ServiceMonitor {
           fact`If repeating it is harmless, as for a token or a search, add this option to ${name}: ${first.safeOption}`,
         ),
       ];
-      return [this.#createViolation(NO_DUPLICATE_SIDE_EFFECTS, message, reasons, [asked.node])];
+      const violation = this.#createViolation(NO_DUPLICATE_SIDE_EFFECTS, message, reasons, [
+        asked.node,
+      ]);
+      return [{ ...violation, evidence: { executions: [first.event, second.event] } }];
     }
     return [];
   }
