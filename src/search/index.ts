@@ -36,6 +36,7 @@ export {
   DEFAULT_PLAN,
   generateDocument,
   type RunPlan,
+  hasScenarioPerSeed,
 } from './campaign/seed-runner.ts';
 export {
   CampaignError,

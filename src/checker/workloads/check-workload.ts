@@ -54,15 +54,15 @@ export function checkWorkload(
     result.notes.map((note) => prefixWithKey(object, note)),
   );
   const decided = checked.filter(({ result }) => result.undecided === undefined);
-  const [doubt] = checked.flatMap(({ object, result }) =>
-    result.doubt === undefined ? [] : [prefixWithKey(object, result.doubt)],
+  const [possibleViolation] = checked.flatMap(({ object, result }) =>
+    result.possibleViolation === undefined ? [] : [prefixWithKey(object, result.possibleViolation)],
   );
-  const undecided = decided.length === 0 ? checked[0]!.result.undecided : doubt;
+  const undecided = decided.length === 0 ? checked[0]!.result.undecided : possibleViolation;
   const skipped = checked.filter(
     ({ result }) => (result.undecided ?? result.untested) !== undefined,
   );
   const isVacuous =
-    findings.length === 0 && doubt === undefined && skipped.length === checked.length;
+    findings.length === 0 && possibleViolation === undefined && skipped.length === checked.length;
   const [example] = skipped.filter(({ result }) => result.findings.length === 0);
   if (example !== undefined && skipped.length < checked.length)
     notes.push(

@@ -15,7 +15,7 @@ import { noWriteSucceeded, type Untested } from '../verdict/untested.ts';
 import { countLeading } from '../../util/index.ts';
 import { createFinding, listIndices } from './finding.ts';
 import { groupByValue, toIdentity } from './identity.ts';
-import { describeDoubt, findLastReads } from './last-reads.ts';
+import { describeStaleRead, findLastReads } from './last-reads.ts';
 import { formatCount, formatId, formatList, toParameter } from './format.ts';
 import {
   isFailed,
@@ -168,7 +168,8 @@ export const eventualCounter: Workload = {
         : `comparing the last reads of ${formatCount(lastReads.length, 'client')}`,
       findings,
       notes: [...notes],
-      doubt: staleRead && describeDoubt(staleRead, 'does not match the updates before it'),
+      possibleViolation:
+        staleRead && describeStaleRead(staleRead, 'does not match the updates before it'),
       undecided: lastReads.length === 0 ? describeMissingRead(marked) : undefined,
       untested,
     };

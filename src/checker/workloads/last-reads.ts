@@ -42,6 +42,6 @@ function findReplacedProcesses(
 }
 
 /** Explains why a stale read that is `early` leaves the verdict open. */
-export function describeDoubt({ process, index }: Operation, lack: string): string {
+export function describeStaleRead({ process, index }: Operation, lack: string): string {
   return `the last read of process ${process} (#${index}) ${lack}, so its replica may never have converged; let every client read again after the last update`;
 }

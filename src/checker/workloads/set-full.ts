@@ -9,7 +9,7 @@ import {
   reportLostInitialElement,
   listInitialElements,
 } from './initial-elements.ts';
-import { describeDoubt, findLastReads } from './last-reads.ts';
+import { describeStaleRead, findLastReads } from './last-reads.ts';
 import { formatCount, formatId, formatList, formatValue } from './format.ts';
 import {
   isFailed,
@@ -115,7 +115,7 @@ function checkSet(
   const attempts = operations.filter(({ f }) => f === add);
   const sets = new Map(reads.map(({ op, elements: seen }) => [op, seen]));
   const lastReads = findLastReads(operations, [...sets.keys()], attempts.filter(isOk));
-  let doubt: string | undefined;
+  let possibleViolation: string | undefined;
   for (const [id, element] of elements) {
     const added = element.adds.filter((op) => !isFailed(op));
     const { firstSeen, isInitial } = element;
@@ -142,7 +142,7 @@ function checkSet(
       stable++;
       const early = lastReads.early.find(isStale);
       if (early === undefined) stale.push({ element, read: absent });
-      else doubt ??= describeDoubt(early, `lacks ${formatValue(element.value)}`);
+      else possibleViolation ??= describeStaleRead(early, `lacks ${formatValue(element.value)}`);
     }
   }
   const repeated = [...elements.values()].filter((element) => element.repeated > 0);
@@ -170,7 +170,7 @@ function checkSet(
     procedure: `tracking ${formatCount(elements.size, nouns.element)} across ${formatCount(reads.length, 'read')}`,
     findings,
     notes,
-    doubt,
+    possibleViolation,
     undecided: findInconclusiveReason(reads, elements, stable),
     untested:
       attempts.some(isOk) || recovered.length > 0

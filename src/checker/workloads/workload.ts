@@ -26,8 +26,8 @@ export interface WorkloadResult {
   readonly notes: readonly string[];
   /** The reason why the check is inconclusive, if it is. Findings are reported regardless. */
   readonly undecided?: string | undefined;
-  /** A possible violation. Unlike `undecided`, one on any key makes the history inconclusive. */
-  readonly doubt?: string | undefined;
+  /** Unlike `undecided`, one on any key makes the history inconclusive. */
+  readonly possibleViolation?: string | undefined;
   /**
    * Set if the invariants hold only because no result could have been wrong. Findings and
    * `undecided` take precedence.

@@ -96,7 +96,7 @@ export function writeChanged(file: string, written: readonly string[]): string {
   const changed = join(RESOLVED_FOLDER, `${document.name}-${digest}.yaml`);
   const runnable = hasServicesKey
     ? withServices(document, changes, file)
-    : fixSuite(document, changes);
+    : pinSuiteIfVaried(document, changes);
   writeScenarioFile(changed, runnable, { head: [`${file} with ${written.join(', ')}`] });
   recordOrigin(changed, { file, overrides: written });
   return changed;
@@ -114,7 +114,10 @@ const KEPT_BY_SUITES: readonly string[] = [
 ];
 
 /** A suite would replace a changed topology, network or load, so it then runs as it is written. */
-function fixSuite(document: ScenarioDocument, changes: readonly Change[]): ScenarioDocument {
+function pinSuiteIfVaried(
+  document: ScenarioDocument,
+  changes: readonly Change[],
+): ScenarioDocument {
   const varied = changes.find(({ path }) => !KEPT_BY_SUITES.includes(path[0]!));
   if (varied === undefined || !isSuite(document)) return document;
   printStderr(

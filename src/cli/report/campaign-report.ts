@@ -1,6 +1,5 @@
 import {
-  generatesScenarios,
-  isSuite,
+  hasScenarioPerSeed,
   writeScenario,
   type ScenarioDocument,
   type Tally,
@@ -204,8 +203,7 @@ function traceBucket(
 ): { readonly data?: RunData; readonly note: string } {
   const { scenario, seed, hash } = shrunk ?? bucket;
   const subject = fuzz.subjects.find(({ document }) => document.name === scenario);
-  const isSwarm = fuzz.swarm === true || isSuite(subject?.document ?? {});
-  if (shrunk === undefined && (isSwarm || generatesScenarios(fuzz.strategy)))
+  if (shrunk === undefined && hasScenarioPerSeed(fuzz, subject?.document ?? {}))
     return {
       note: 'this seed generated its own scenario: use the replay command, which writes it to a file',
     };

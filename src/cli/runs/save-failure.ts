@@ -1,6 +1,5 @@
 import {
-  generatesScenarios,
-  isSuite,
+  hasScenarioPerSeed,
   listBuckets,
   readSubject,
   type Bucket,
@@ -40,7 +39,7 @@ export async function saveFailure(
   const subject = subjects.find(({ document }) => document.name === scenario)!;
   let { file } = subject;
   // The run folder must contain the scenario that the seed generated, not the file it was based on.
-  const isGenerated = plan.swarm || isSuite(subject.document) || generatesScenarios(plan.strategy);
+  const isGenerated = hasScenarioPerSeed(plan, subject.document);
   if (isGenerated) {
     const document = await generateBucketScenario(result, bucket, background);
     if (document === null) return null;

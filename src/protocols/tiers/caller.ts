@@ -15,7 +15,7 @@ import { TierHealthMarks } from './health-marks.ts';
 import type { Rendezvous } from './rendezvous.ts';
 import { getResponse, createRejection, type TierResponse, type Request } from './messages.ts';
 import type { TiersMonitor } from './monitor.ts';
-import { Connections } from './write-fence.ts';
+import { FencedCaller } from './write-fence.ts';
 
 /** A circuit breaker that emits the marks `breaker-open` and `breaker-closed`. */
 class MarkedBreaker extends CircuitBreaker {
@@ -90,7 +90,7 @@ export class Caller {
   readonly #health: TierHealthMarks;
   readonly #balancer: Balancer;
   readonly #retry: Retry;
-  readonly #connections: Connections;
+  readonly #fencedCaller: FencedCaller;
   #active = 0;
 
   constructor(
@@ -103,7 +103,7 @@ export class Caller {
     const nowUs = (): number => env.monotonicUs();
     const { breaker, balancer, ejection, attempts, pauseUs, retryBudget } = config;
     this.#env = env;
-    this.#connections = new Connections(env);
+    this.#fencedCaller = new FencedCaller(env);
     this.#target = target;
     this.#config = config;
     this.#rendezvous = rendezvous;
@@ -214,7 +214,7 @@ export class Caller {
   }
 
   #call(server: number, request: Request): Task<CallResult<TierResponse>> {
-    return this.#connections.call(this.#target.servers[server]!, request, this.#config.timeoutUs);
+    return this.#fencedCaller.call(this.#target.servers[server]!, request, this.#config.timeoutUs);
   }
 
   *#callServer(server: number, request: Request): Task<TierResponse> {

@@ -6,7 +6,7 @@ import type { TiersConfig } from './config.ts';
 import { TierHealthMarks } from './health-marks.ts';
 import { getResponse, type TierResponse, type Request } from './messages.ts';
 import type { TiersMonitor } from './monitor.ts';
-import { Connections } from './write-fence.ts';
+import { FencedCaller } from './write-fence.ts';
 
 type Context = ClientContext<TiersConfig, TiersMonitor>;
 
@@ -19,14 +19,14 @@ export class TiersClient implements ClientProgram {
   readonly #first: Target;
   readonly #balancer: Balancer;
   readonly #health: TierHealthMarks;
-  readonly #connections: Connections;
+  readonly #fencedCaller: FencedCaller;
   #requestCount = 0;
 
   constructor(context: Context, first: Target) {
     const { env, config } = context;
     this.#context = context;
     this.#first = first;
-    this.#connections = new Connections(env);
+    this.#fencedCaller = new FencedCaller(env);
     this.#health = new TierHealthMarks(env, first.name);
     this.#balancer = new Balancer(
       first.servers.length,
@@ -65,7 +65,7 @@ export class TiersClient implements ClientProgram {
           };
     monitor?.requested();
     const sentUs = env.monotonicUs();
-    const result = yield* this.#connections.call(servers[server]!, request, config.timeoutUs);
+    const result = yield* this.#fencedCaller.call(servers[server]!, request, config.timeoutUs);
     const response = getResponse(result);
     if (findShard === null) this.#balancer.end(server, response.status === 'ok');
     this.#health.record(response);

@@ -36,7 +36,7 @@ export class WriteFence {
 }
 
 /** The caller's side: sends requests, and names the receiver's incarnation in writes. */
-export class Connections {
+export class FencedCaller {
   readonly #env: NodeEnv;
   readonly #incarnations = new Map<NodeId, number>();
 

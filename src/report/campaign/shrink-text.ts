@@ -59,17 +59,16 @@ export function formatShrunkFailure(
   story: FailureStory | null,
   isVerbose: boolean,
 ): string[] {
-  const necessity = shrunk.necessity.map((fault) => ({ ...fault, slack: [] }));
   const isFinished = shrunk.minimal && shrunk.explained;
   return [
     ...(story === null ? [] : formatStory(story, style)),
     '',
-    ...formatCause(isVerbose ? shrunk : { ...shrunk, necessity, twin: null }, style),
+    ...formatCause(shrunk, style, isVerbose),
     ...(isVerbose || !isFinished ? formatEffort(shrunk, '--shrink-') : []),
   ];
 }
 
-function formatCause(shrunk: ShrunkRun, style: Style): string[] {
+function formatCause(shrunk: ShrunkRun, style: Style, isVerbose = true): string[] {
   const { experiment, injected } = shrunk;
   if (experiment !== undefined)
     return [
@@ -81,7 +80,7 @@ function formatCause(shrunk: ShrunkRun, style: Style): string[] {
     ...(injected === undefined
       ? []
       : [...wrapAfterLabel('  Injected    ', visible(injected), WIDTH), '']),
-    ...formatShrunkRun(shrunk),
+    ...formatShrunkRun(shrunk, isVerbose),
   ];
 }
 
@@ -104,13 +103,13 @@ function formatEffort(shrunk: ShrunkRun, flagPrefix: '--' | '--shrink-'): string
  * Formats the shrunk run, whether each of its faults is required, and where the nearest passing run
  * diverges.
  */
-export function formatShrunkRun(shrunk: ShrunkRun): string[] {
+export function formatShrunkRun(shrunk: ShrunkRun, isVerbose = true): string[] {
   const { before, after, subject } = shrunk;
   const sizes = (['faults', 'operations', 'clients', 'servers', 'events'] as const)
     .filter((key) => key === 'events' || key === 'faults' || before[key] !== after[key])
     .map((key) => `${key} ${before[key]} -> ${after[key]}`);
   const { faults } = compileDocument(withDocument(subject, shrunk.document));
-  return formatFindings(sizes, faults, shrunk);
+  return formatFindings(sizes, faults, shrunk, isVerbose);
 }
 
 function formatFindings(
@@ -122,6 +121,7 @@ function formatFindings(
     minimal,
     reports = [],
   }: Pick<ShrinkFindings, 'necessity' | 'twin' | 'minimal' | 'reports'>,
+  isVerbose: boolean,
 ): string[] {
   const lines = wrapIndented(`Smallest failing run   ${sizes.join(', ')}`, 2);
   const idWidth = measureWidest(schedule.map(({ id }) => id));
@@ -131,10 +131,10 @@ function formatFindings(
     else lines.push(...formatFaultReport(fault, report, idWidth, WIDTH));
     const entry = necessity.find(({ id }) => id === fault.id);
     if (entry !== undefined)
-      lines.push(...listNecessity(entry).flatMap((text) => wrapIndented(text, 8)));
+      lines.push(...listNecessity(entry, isVerbose).flatMap((text) => wrapIndented(text, 8)));
   }
   if (!minimal) lines.push('    (shrinking stopped early, so a smaller run may exist)');
-  if (twin !== null) {
+  if (isVerbose && twin !== null) {
     lines.push(
       '',
       ...wrapIndented(
@@ -170,7 +170,7 @@ export function describeNecessity(fault: FaultNecessity): string {
   return listNecessity(fault).join(' ');
 }
 
-function listNecessity(fault: FaultNecessity): string[] {
+function listNecessity(fault: FaultNecessity, withTimings = true): string[] {
   const { needed, unproven, failWith, failWithout, seedsTried, slack } = fault;
   const others =
     seedsTried === 0
@@ -179,6 +179,7 @@ function listNecessity(fault: FaultNecessity): string[] {
   const need = needed
     ? `Required: the run passes without this fault.${others}`
     : NOT_NEEDED[unproven ?? 'same'];
+  if (!withTimings) return [need];
   // Each range was measured with the other timings unchanged, so each gets its own sentence.
   return [need, ...slack.map((range) => `Still fails if it ${describeSlack(range)}.`)];
 }

@@ -242,8 +242,7 @@ export class SeedRunner {
    * Returns the scenario for a seed. Unless it is generated, all seeds share one.
    */
   getScenario(seed: string): Scenario {
-    const { swarm, strategy } = this.#plan;
-    if (!swarm && !isSuite(this.#subject.document) && !generatesScenarios(strategy))
+    if (!hasScenarioPerSeed(this.#plan, this.#subject.document))
       return (this.#scenario ??= compileDocument(this.#subject));
     const document =
       this.#lineages?.getDocument(seed) ?? generateDocument(this.#subject, seed, this.#plan);
@@ -286,4 +285,12 @@ function shouldVerify(seed: string, percent: number): boolean {
   if (percent >= 100) return true;
   const hash = Math.imul(hashKey(seed), 0x85ebca6b);
   return ((hash ^ (hash >>> 13)) >>> 0) % 10_000 < percent * 100;
+}
+
+/** Returns true if each seed runs a scenario that it generates from the document. */
+export function hasScenarioPerSeed(
+  { swarm, strategy }: { readonly swarm?: boolean; readonly strategy?: string },
+  document: Pick<ScenarioDocument, 'tags'>,
+): boolean {
+  return swarm === true || isSuite(document) || generatesScenarios(strategy);
 }

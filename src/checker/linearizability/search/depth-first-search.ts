@@ -1,6 +1,6 @@
 import type { Budget } from './budget.ts';
 import { ConfigTable } from './config-table.ts';
-import { CrashUse } from './dominance.ts';
+import { CrashDominance } from './dominance.ts';
 import { Postponed } from './postponed.ts';
 import type { SearchResult } from './search-result.ts';
 import { CRASH, STATE } from './open-operations.ts';
@@ -41,9 +41,9 @@ export function depthFirstSearch(task: SearchTask, budget: Budget, witness = fal
   }
   let deepest = 0;
   const hasCrashed = engine.crashActions.length > 0;
-  const crashUse = hasCrashed ? new CrashUse(stride + 1, engine.crash) : undefined;
+  const dominance = hasCrashed ? new CrashDominance(stride + 1, engine.crash) : undefined;
   const bytes = (): number =>
-    engine.bytes + visited.bytes + (crashUse?.bytes ?? 0) + stack.length * 8;
+    engine.bytes + visited.bytes + (dominance?.bytes ?? 0) + stack.length * 8;
   const isSpent = (): boolean => engine.work > budget.configurations || bytes() > budget.bytes;
   /** The configuration being extended. `r` is the number of completions that it has processed. */
   let number = 0;
@@ -52,7 +52,7 @@ export function depthFirstSearch(task: SearchTask, budget: Budget, witness = fal
   const accept = (config: Int32Array, ops: readonly number[]): void => {
     for (let i = 0; i < stride; i++) record[i] = config[i]!;
     record[stride] = r + 1;
-    if (crashUse?.add(record) === false) return;
+    if (dominance?.add(record) === false) return;
     const next = visited.add(record, 0);
     if (next < 0) return;
     stack.push(next);
@@ -105,7 +105,7 @@ export function depthFirstSearch(task: SearchTask, budget: Budget, witness = fal
         provenReturns: deepest,
         open: engine.openCount,
         crashed: engine.crashAvailable.reduce((sum, count) => sum + count, 0),
-        configurations: visited.count + engine.partial,
+        configurations: visited.count + engine.intermediateCount,
       };
   }
   const statesBefore = new Set<number>();

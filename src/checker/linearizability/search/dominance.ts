@@ -82,7 +82,7 @@ function dominates(
  * Dominance for a search that finds configurations one at a time. It compares those that differ
  * only in the crashed operations that they have used.
  */
-export class CrashUse {
+export class CrashDominance {
   readonly #crash: CrashTable;
   /** The records without their crash vectors, which `#vectors` lists under the same number. */
   readonly #groups: ConfigTable;

@@ -94,7 +94,7 @@ export class JitEngine implements OpenOperations {
   }
 
   /** The number of intermediate configurations in the latest extension. */
-  get partial(): number {
+  get intermediateCount(): number {
     return this.#open.count;
   }
 

@@ -45,7 +45,7 @@ export function frontierSearch(task: SearchTask, budget: Budget, witness = false
           provenReturns: r,
           open: engine.openCount,
           crashed: engine.crashAvailable.reduce((sum, count) => sum + count, 0),
-          configurations: current.count + found.count + engine.partial,
+          configurations: current.count + found.count + engine.intermediateCount,
         };
     }
     if (found.count === 0)

@@ -144,12 +144,22 @@ export class IncrementalChecker {
   }
 
   /** Returns null if a result selects the object, because it is unknown at the invocation. */
-  #getStream({ f, process, key, input }: RunningCall): ObjectStream | null {
+  #getStream(call: RunningCall): ObjectStream | null {
     const { partition } = this.#model;
+    const name =
+      partition === null
+        ? ''
+        : canonicalJson(partition?.(this.#hideResult(call)) ?? call.key ?? null);
+    if (this.#isPartitionedByResult) return null;
+    return getOrCreate(this.#objects, name, () => new ObjectStream(this.#model, this.#dialect));
+  }
+
+  /** Returns the call as it is known at its invocation, and records any attempt to read more. */
+  #hideResult({ f, process, key, input }: RunningCall): Call {
     const onResultRead = (): void => {
       this.#isPartitionedByResult = true;
     };
-    const call: Call = {
+    return {
       f,
       process,
       key,
@@ -163,8 +173,5 @@ export class IncrementalChecker {
         return 'unknown' as const;
       },
     };
-    const name = partition === null ? '' : canonicalJson(partition?.(call) ?? key ?? null);
-    if (this.#isPartitionedByResult) return null;
-    return getOrCreate(this.#objects, name, () => new ObjectStream(this.#model, this.#dialect));
   }
 }

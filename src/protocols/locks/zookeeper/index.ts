@@ -138,7 +138,7 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
         'releaseLog',
         'hasExpiredLock',
         '#holders',
-        'hasSurprisedHolder',
+        'hasExpiredConfirmedSession',
         'clientSessions',
       ],
     },
@@ -158,7 +158,7 @@ function findExemption(
   faults: readonly string[],
 ): string | null {
   const isBelief = property === 'belief-within-grant' || property === 'mutual-exclusion-belief';
-  if (!isBelief || !monitor.hasSurprisedHolder || faults.length === 0) return null;
+  if (!isBelief || !monitor.hasExpiredConfirmedSession || faults.length === 0) return null;
   return 'a holder assumes that the leader hears of the pings that its server answers, and in this run its session expired although they were answered';
 }
 

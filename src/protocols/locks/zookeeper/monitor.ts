@@ -64,7 +64,7 @@ export class ZookeeperMonitor {
   /** True once the end of a session has deleted the znode of a holder that had not crashed. */
   hasExpiredLock = false;
   /** True if a holder could not know of its session's end, as a server had just confirmed it. */
-  hasSurprisedHolder = false;
+  hasExpiredConfirmedSession = false;
   readonly clientSessions = new Map<NodeId, { isConfirmed(session: number): boolean }>();
   readonly #nowUs: () => number;
   readonly #report: ReportViolation;
@@ -145,11 +145,11 @@ export class ZookeeperMonitor {
     this.#holders.delete(grantId);
     if (holder === undefined || txn.op !== 'closeSession') return;
     this.hasExpiredLock = true;
-    this.#noteSurprise(holder, txn.session);
+    this.#recordIfConfirmed(holder, txn.session);
   }
 
-  #noteSurprise(holder: NodeId, closedSession: number): void {
-    this.hasSurprisedHolder ||= this.clientSessions.get(holder)!.isConfirmed(closedSession);
+  #recordIfConfirmed(holder: NodeId, closedSession: number): void {
+    this.hasExpiredConfirmedSession ||= this.clientSessions.get(holder)!.isConfirmed(closedSession);
   }
 
   #checkClosed(session: number, tree: ZnodeTree): void {
@@ -174,7 +174,7 @@ export class ZookeeperMonitor {
     // A client may learn of a grant after the service has ended it. The belief checks cover that
     // case.
     if (isValid) this.queues.granted(grant);
-    else for (const session of this.#closed.keys()) this.#noteSurprise(grant.client, session);
+    else for (const session of this.#closed.keys()) this.#recordIfConfirmed(grant.client, session);
     this.checker.granted(grant, isValid);
     this.releaseLog.granted(grant.id, grant.key);
     this.#holders.set(grant.id, grant.client);

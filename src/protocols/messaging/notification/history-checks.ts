@@ -1,12 +1,15 @@
 import type { Operation } from '../../../history/index.ts';
 import type { ProtocolChecks } from '../../kit/protocol.ts';
 import { type Accounts, checkAccounts } from '../../transactions/common/bank-checks.ts';
-import { type BankSettings, selectBankSettings } from '../../transactions/common/bank-model.ts';
-import { describeTwoLedgers } from '../../transactions/common/two-ledgers.ts';
+import {
+  type BankSettings,
+  getAccount,
+  selectBankSettings,
+} from '../../transactions/common/bank-model.ts';
+import { createTwoLedgerAccounts } from '../../transactions/common/two-ledgers.ts';
 import type { NotificationConfig } from './config.ts';
 
-const nameVersion = ({ key }: Operation): string =>
-  `the version of ${(key as string | undefined) ?? 'x'}`;
+const nameVersion = (operation: Operation): string => `the version of ${getAccount(operation)}`;
 
 /** A key's version at B counts some of the changes that A has made. */
 const versions: Accounts = {
@@ -22,7 +25,7 @@ const versions: Accounts = {
 export const historyChecks: ProtocolChecks<NotificationConfig> = {
   initial: selectBankSettings,
   checkRun(_monitor, { history }) {
-    const ledgers = describeTwoLedgers(history.dialect.initial as BankSettings, false);
+    const ledgers = createTwoLedgerAccounts(history.dialect.initial as BankSettings, false);
     const audited: Accounts = {
       ...ledgers,
       listBalances: (operation) => (operation.f === 'audit' ? ledgers.listBalances(operation) : []),

@@ -1,6 +1,6 @@
 import type { ProtocolChecks } from '../../kit/protocol.ts';
 import { balancesExplained, checkAccounts } from '../../transactions/common/bank-checks.ts';
-import { describeTwoLedgers } from '../../transactions/common/two-ledgers.ts';
+import { createTwoLedgerAccounts } from '../../transactions/common/two-ledgers.ts';
 import type { MessagingConfig } from './config.ts';
 
 type Settings = Pick<MessagingConfig, 'balance' | 'stock' | 'onDead' | 'producers'>;
@@ -21,7 +21,7 @@ export const historyChecks: ProtocolChecks<MessagingConfig> = {
   checkRun(_monitor, { history }) {
     const settings = history.dialect.initial as Settings;
     if (settings.producers > 1) return [];
-    return checkAccounts(history, describeTwoLedgers(settings, settings.onDead === 'reverse'));
+    return checkAccounts(history, createTwoLedgerAccounts(settings, settings.onDead === 'reverse'));
   },
   listSkipped: ({ producers }) => (producers > 1 ? [SEVERAL_PRODUCERS] : []),
 };

@@ -11,7 +11,7 @@ class TicketsStartAgain extends Replica {
 }
 
 class RejoinsFormerChain extends ChainNode {
-  protected override isForThisLife(): boolean {
+  protected override isCurrentGeneration(): boolean {
     return true;
   }
 }

@@ -146,7 +146,7 @@ export class ChainNode extends StoreServer<StoreRecord, ChainMessage> {
    * A server that rejoined its former chain after a restart would accept a late `Rest` again, and
    * cut off writes that have committed since.
    */
-  protected isForThisLife(life: number): boolean {
+  protected isCurrentGeneration(life: number): boolean {
     return life === this.generation;
   }
 
@@ -271,7 +271,7 @@ export class ChainNode extends StoreServer<StoreRecord, ChainMessage> {
   }
 
   #onChain({ number, members, life, sentUs }: Chain): void {
-    if (number < this.number || !this.isForThisLife(life)) return;
+    if (number < this.number || !this.isCurrentGeneration(life)) return;
     this.#leaseStartUs = Math.max(this.#leaseStartUs, sentUs);
     if (number === this.number) return;
     const wasHead = this.chain[0] === this.env.id;

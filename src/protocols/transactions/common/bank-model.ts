@@ -1,4 +1,5 @@
 import { type Call, type Model, trustModel } from '../../../checker/index.ts';
+import { compareText } from '../../../util/index.ts';
 import { auditedAccounts, type Change, initialAmount, toRowChanges, withFee } from './bank.ts';
 
 /** The settings that determine what the bank's clients may see. */
@@ -71,7 +72,7 @@ function isComplete(call: BankCall): boolean {
   return auditedAccounts(getAccount(call), input).every((name) => Object.hasOwn(output, name));
 }
 
-function getAccount({ key }: BankCall): string {
+export function getAccount({ key }: Pick<BankCall, 'key'>): string {
   return (key as string | null | undefined) ?? 'x';
 }
 
@@ -86,7 +87,7 @@ function getBalance({ balance, stock, deltas }: BankState, account: string): num
 function applyChanges(state: BankState, changes: readonly Change[]): BankState {
   const sums = new Map(Object.entries(state.deltas));
   for (const { account, delta } of changes) sums.set(account, (sums.get(account) ?? 0) + delta);
-  const entries = [...sums].filter(([, sum]) => sum !== 0).sort(([a], [b]) => (a < b ? -1 : 1));
+  const entries = [...sums].filter(([, sum]) => sum !== 0).sort(([a], [b]) => compareText(a, b));
   return { ...state, deltas: Object.fromEntries(entries) };
 }
 

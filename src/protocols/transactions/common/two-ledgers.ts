@@ -1,7 +1,7 @@
 import type { Operation } from '../../../history/index.ts';
 import { type Change, initialAmount, kindOf, toRowChanges } from './bank.ts';
 import type { Accounts } from './bank-checks.ts';
-import { type BankSettings, listBalances } from './bank-model.ts';
+import { type BankSettings, getAccount, listBalances } from './bank-model.ts';
 
 const AT_B = ' at B';
 
@@ -9,7 +9,7 @@ const AT_B = ' at B';
  * The accounts of two services. A's part of an operation is final when the client gets its response,
  * unless A may reverse it. B's part follows at any later time or never, and only after a success.
  */
-export function describeTwoLedgers(
+export function createTwoLedgerAccounts(
   { balance, stock }: BankSettings,
   mayReverse: boolean,
 ): Accounts {
@@ -31,7 +31,7 @@ export function isAtB(f: string, { account, delta }: Change): boolean {
 }
 
 function listChanges({ f, key, input }: Operation): readonly Change[] {
-  const changes = toRowChanges(f, (key as string | undefined) ?? 'x', input, true) ?? [];
+  const changes = toRowChanges(f, getAccount({ key }), input, true) ?? [];
   return changes.map((change) =>
     isAtB(f, change) ? { ...change, account: change.account + AT_B } : change,
   );
