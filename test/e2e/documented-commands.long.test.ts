@@ -47,6 +47,7 @@ it('the docs contain commands', () => {
 it.each([...commands])('the documented command works: splitbrain %s', async (command) => {
   const few = command
     .replace(/^(fuzz .*)--time \S+/, '$1--seeds 2')
+    .replace(/^fuzz (?!.*--seeds).*/, '$& --seeds 2')
     .replace(/--seeds \S+/, '--seeds 2')
     .replace(/^explore .*/, '$& --states 500')
     .replace(/^likelihood (\S+).*/, 'likelihood $1 --cuts 3 --runs 2');
