@@ -47,7 +47,10 @@ export function withProperties(
   result: RunResult,
   properties: readonly PropertyResult[],
 ): RunResult {
-  return Object.assign(new MeasuredRun(result.world, result.history), result, { properties });
+  const fields = { ...result, properties };
+  // A result that was returned to a caller has its own `figures`, but the class computes them.
+  Reflect.deleteProperty(fields, 'figures');
+  return Object.assign(new MeasuredRun(result.world, result.history), fields);
 }
 
 /** Extracts the inputs of the store metrics from a run. */
