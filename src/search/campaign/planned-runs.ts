@@ -82,6 +82,9 @@ export function plansExperiments(scenario: Scenario, strategy: Strategy): boolea
   return strategy === 'auto' || strategy === 'experiments';
 }
 
+/** The first experiment of the second check follows seed 1 and `1.e1`. */
+const SECOND_CHECK_INDEX = 2n;
+
 /** The lengths of the plans that a campaign includes. A plan that it leaves out has the length 0. */
 export interface PlanLengths {
   readonly plannedRuns: number;
@@ -100,7 +103,7 @@ export function measureExperimentPlan(
 
 /**
  * Returns the name of a campaign's run, or null if the plan is shorter. With `auto`, seeds and plans
- * take turns (1, 1.p1, 1.e1, 2, 1.p2, ...), and a plan that has ended loses its turn. The first
+ * take turns (1, 1.e1, 1.p1, 2, 1.e2, ...), and a plan that has ended loses its turn. The first
  * round has an experiment of each check, so that a short campaign exercises both.
  */
 export function nameRun(lengths: PlanLengths, strategy: Strategy, seed: string): string | null {
@@ -113,15 +116,14 @@ export function nameRun(lengths: PlanLengths, strategy: Strategy, seed: string):
     return BigInt(seed) > length ? null : format({ seed: PLAN_SEED, number: Number(seed) });
   }
   const index = BigInt(seed) - 1n;
-  if (secondCheckAt === undefined) return takeTurns([planned, all], index);
-  const firstRoundLength = plannedRuns > 0 ? 3n : 2n;
-  if (index === firstRoundLength) return all.format({ seed: PLAN_SEED, number: secondCheckAt });
+  if (secondCheckAt === undefined) return takeTurns([all, planned], index);
+  if (index === SECOND_CHECK_INDEX) return all.format({ seed: PLAN_SEED, number: secondCheckAt });
   const others: NamedPlan = {
     length: all.length - 1n,
     format: (name) =>
       all.format({ ...name, number: name.number + Number(name.number >= secondCheckAt) }),
   };
-  return takeTurns([planned, others], index > firstRoundLength ? index - 1n : index);
+  return takeTurns([others, planned], index > SECOND_CHECK_INDEX ? index - 1n : index);
 }
 
 interface NamedPlan {

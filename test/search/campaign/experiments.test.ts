@@ -56,9 +56,9 @@ describe('the keys of experiments', () => {
 
 describe('a campaign with experiments', () => {
   it.each([
-    [1, 3, '1 1.p1 1.e1 2 1.e2 3 1.e3 4 5'],
-    [3, 1, '1 1.p1 1.e1 2 1.p2 3 1.p3 4 5'],
-    [2, 2, '1 1.p1 1.e1 2 1.p2 1.e2 3 4 5'],
+    [1, 3, '1 1.e1 1.p1 2 1.e2 3 1.e3 4 5'],
+    [3, 1, '1 1.e1 1.p1 2 1.p2 3 1.p3 4 5'],
+    [2, 2, '1 1.e1 1.p1 2 1.e2 1.p2 3 4 5'],
     [0, 2, '1 1.e1 2 1.e2 3 4 5 6 7'],
   ])('takes turns with %i planned runs and %i experiments', (plannedRuns, experiments, order) => {
     const names = Array.from({ length: 9 }, (_, index) =>
@@ -72,7 +72,7 @@ describe('a campaign with experiments', () => {
     const names = Array.from({ length: 10 }, (_, index) =>
       nameRun(lengths, 'auto', String(index + 1)),
     );
-    expect(names.join(' ')).toBe('1 1.p1 1.e1 1.e3 2 1.p2 1.e2 3 1.e4 4');
+    expect(names.join(' ')).toBe('1 1.e1 1.e3 1.p1 2 1.e2 1.p2 3 1.e4 4');
   });
 
   it('counts them apart from the seeds, and prints the command for the rest', async () => {
