@@ -84,6 +84,12 @@ test.for<[string, Definition, string[]]>([
   ['a worker that needs no port', beside(failing('idles')), []],
   ['a server that never listens', serving('idles'), [CLOSED]],
   ['a server that stops listening', serving('closes'), [CLOSED]],
+  [
+    'a backend with only another port',
+    forwarding(failing('other port'), { FALLBACK: '1' }),
+    [`${NAME}: backend does not listen`],
+  ],
+  ['a worker that ends itself with a signal', beside(failing('signals')), [WORKER]],
   ['a declared server', { ...serving('idles'), expectedFailures: ['api'] }, []],
   [
     'a backend that never listens',

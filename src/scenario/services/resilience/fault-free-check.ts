@@ -206,25 +206,42 @@ function findExit(activity: ServiceActivity, node: NodeActivity): Problem | null
 /** A worker needs no port, so only a refused connection shows that one is missing. */
 function findClosedPort(activity: ServiceActivity, node: NodeActivity): Problem | null {
   const { simulation } = activity;
-  const { host, ports, lastPort } = node.machine;
-  if (host.isDown || ports.length > 0) return null;
-  const refused = CallLog.of(simulation).calls.findLast(
+  const { host } = node.machine;
+  const refusals = CallLog.of(simulation).calls.filter(
     ({ kind, from, to, response }) =>
       kind === 'connect' && to === host.id && from !== to && response?.isError === true,
   );
-  if (refused === undefined) return null;
-  const entry = activity.getServiceName(host.id);
-  const state =
-    lastPort === null ? 'never listened on a port' : `stopped listening on port ${lastPort}`;
-  return {
-    kind: `${entry} ${DOES_NOT_LISTEN}`,
-    text: `${host.name} ${state}, so ${simulation.nameOf(refused.from)} could not connect to it.`,
-    entry,
-    node: host.name,
-    event: refused.answered!.event,
-    atUs: simulation.toElapsedUs(refused.answered!.atUs),
-    log: quoteLog(node),
-  };
+  for (const refused of host.isDown ? [] : refusals.reverse()) {
+    const state = describeClosedPort(activity, node, refused);
+    if (state === null) continue;
+    const entry = activity.getServiceName(host.id);
+    return {
+      kind: `${entry} ${DOES_NOT_LISTEN}`,
+      text: `${host.name} ${state}, so ${simulation.nameOf(refused.from)} could not connect to it.`,
+      entry,
+      node: host.name,
+      event: refused.answered!.event,
+      atUs: simulation.toElapsedUs(refused.answered!.atUs),
+      log: quoteLog(node),
+    };
+  }
+  return null;
+}
+
+/** Returns null if the service has opened the port since, and so was only starting. */
+function describeClosedPort(
+  { services }: ServiceActivity,
+  { machine: { ports, lastPort } }: NodeActivity,
+  { from, connection }: Call,
+): string | null {
+  if (ports.length === 0)
+    return lastPort === null ? 'never listened on a port' : `stopped listening on port ${lastPort}`;
+  // A client that names no port tries port 80 until the service listens, so only services count.
+  const { toPort } =
+    services.get(from)?.connections.find(({ end }) => end.route.connection === connection)?.end
+      .route ?? {};
+  if (toPort === undefined || ports.includes(toPort)) return null;
+  return `listens on port ${ports.join(', ')} and not on ${toPort}`;
 }
 
 function listServerErrors(activity: ServiceActivity): Problem[] {
