@@ -70,16 +70,19 @@ export class CommitClient implements ClientProgram {
       type = result.ok ? 'Resume' : 'Begin';
       if (!result.ok) continue;
       if (result.message.type === 'Restarted') this.#generation = result.message.generation;
-      else if (reads.length > 0 && this.mustReadAgain(result.message)) suffix += '+';
+      else if (this.mustReadAgain(result.message, reads)) suffix += '+';
       else reply = result.message;
     }
     const isFinal = changes.length === 0 || this.isAbortFinal(firstGeneration);
     this.context.complete(token, toOutcome(reply, isFinal, f, value));
   }
 
-  /** The coordinator remembers that an audit committed, but not what it read. */
-  protected mustReadAgain({ outcome, amounts }: BeginReply): boolean {
-    return outcome === 'commit' && Object.keys(amounts).length === 0;
+  /**
+   * The coordinator and the last resource remember that an audit committed, but not what it read.
+   * The reply to a repeat has only the balances that other branches read before that was known.
+   */
+  protected mustReadAgain({ outcome, amounts }: BeginReply, reads: readonly string[]): boolean {
+    return outcome === 'commit' && !reads.every((account) => Object.hasOwn(amounts, account));
   }
 
   /**

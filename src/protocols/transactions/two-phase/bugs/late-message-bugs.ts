@@ -3,6 +3,7 @@ import { CommitClient } from '../client.ts';
 import { Coordinator } from '../coordinator.ts';
 import type { CommitClasses } from '../node.ts';
 import { Participant } from '../participant.ts';
+import type { BeginReply } from '../messages.ts';
 
 class AbortForgotten extends Coordinator {
   protected override findAbort(): undefined {
@@ -25,6 +26,12 @@ class WorkOutlivesRestart extends Participant {
 class EveryAbortIsFinal extends CommitClient {
   protected override isAbortFinal(): boolean {
     return true;
+  }
+}
+
+class PartialAuditAccepted extends CommitClient {
+  protected override mustReadAgain(reply: BeginReply, reads: readonly string[]): boolean {
+    return Object.keys(reply.amounts).length === 0 && super.mustReadAgain(reply, reads);
   }
 }
 
@@ -153,6 +160,35 @@ export const lateMessageBugs: readonly PlantedBug<CommitClasses>[] = [
           types: ['BeginReply'],
           drop: '30%',
         },
+      ],
+    },
+  },
+  {
+    id: 'partial-audit-accepted',
+    mutation:
+      'A client accepts the response to a repeated audit that has only some of the balances.',
+    source: SOURCE,
+    caughtBy: ['linearizable'],
+    needs: ['a last resource', 'a lost response to an audit', 'a restart of the coordinator'],
+    rarity: 'hard',
+    classes: { client: PartialAuditAccepted },
+    setup: {
+      config: { lastResource: true, presume: 'commit' },
+      faults: [
+        {
+          id: 'lost',
+          at: '0s',
+          kind: 'messages',
+          to: 'clients',
+          types: ['BeginReply'],
+          drop: '50%',
+        },
+        ...[2, 4, 6, 8, 10].map((nth) => ({
+          id: `restart-${nth}`,
+          when: { message: 'BeginReply', on: 'sent', nth },
+          target: 'coordinator',
+          ...RESTART,
+        })),
       ],
     },
   },
