@@ -1,4 +1,4 @@
-// What a check of services found, as plain data. `report` draws it, and starts a story from it.
+// The findings of a check of services, as plain data. `report` draws them, and starts stories there.
 
 import type { Call } from '../../sim/index.ts';
 
