@@ -1,11 +1,13 @@
 // Tells differences that matter from those that any two runs have, such as times and random ids.
 
-import { compareText, getOrCreate, isRecord } from '../../../util/index.ts';
+import { compareText, getOrCreate, groupBy, isRecord } from '../../../util/index.ts';
 
 /** Stands for a value that is not compared. */
 export const ANY = '*';
-const ID_KEY = /^(?:_?id|uuid)$|[a-z]Id$|_id$/;
-const OWN_ID = /^(?:_?id|uuid)$/;
+/** Stands for an id that another item of the list has too. */
+const REPEATED = '* (repeated)';
+const ID_KEY = /^_?id$|[a-z]Id$|_id$/;
+const OWN_ID = /^_?id$/;
 const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi;
 const ISO_TIME = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/;
 const MAX_RUN_MS = 3_600_000;
@@ -48,10 +50,12 @@ export class Noise {
   /** Returns a copy without noise, and with sorted lists, because races may reorder unrelated rows. */
   remove(value: unknown, field = ''): unknown {
     const plain = toPlain(value);
-    if (Array.isArray(plain))
+    if (Array.isArray(plain)) {
+      const repeated = listRepeatedIds(plain);
       return plain
-        .map((item) => this.remove(item, `${field}/[]`))
+        .map((item) => markRepeatedId(item, this.remove(item, `${field}/[]`), repeated))
         .sort((one, other) => compareText(toText(one), toText(other)));
+    }
     if (isRecord(plain))
       return Object.fromEntries(
         Object.keys(plain)
@@ -66,6 +70,20 @@ export class Noise {
       ? plain.replaceAll(UUID, (uuid) => (this.#knownUuids.has(uuid) ? uuid : ANY))
       : plain;
   }
+}
+
+function listRepeatedIds(items: readonly unknown[]): ReadonlySet<unknown> {
+  const groups = [...groupBy(items, getId)];
+  return new Set(groups.flatMap(([id, group]) => (id !== null && group.length > 1 ? [id] : [])));
+}
+
+/** The value of an id does not matter, but that two items have the same one does. */
+function markRepeatedId(item: unknown, cleaned: unknown, repeated: ReadonlySet<unknown>): unknown {
+  return repeated.has(getId(item)) ? { ...(cleaned as object), id: REPEATED } : cleaned;
+}
+
+function getId(item: unknown): unknown {
+  return isRecord(item) ? (item['id'] ?? item['_id'] ?? null) : null;
 }
 
 /** A control run would show these to be noise too, but most experiments then need none. */
