@@ -1,0 +1,53 @@
+import { simulation } from 'splitbrain';
+import { http, redis } from 'splitbrain/services';
+
+const locate = (name) => new URL(`${name}.mjs`, import.meta.url);
+
+const send =
+  (...requests) =>
+  async ({ http, wait }) => {
+    for (const [method, path, body] of requests) {
+      await wait(500);
+      await http[method]('api', path, body);
+    }
+  };
+
+const order = (METHOD, ON_ERROR) => ({
+  services: {
+    bank: http({ '*': { status: 200 } }),
+    api: { entry: locate('orders'), dependsOn: ['bank'], env: { METHOD, ON_ERROR } },
+  },
+  client: send(['post', '/orders'], ['get', '/orders']),
+  checks: { 'requests-atomic': true },
+});
+
+const count = (...requests) => ({
+  services: { cache: redis(), api: { entry: locate('counter'), dependsOn: ['cache'] } },
+  client: send(...requests),
+  checks: { 'requests-linearizable': true },
+});
+
+const callGrpc = (RESPONSES) => ({
+  services: {
+    api: { entry: locate('grpc'), env: { RESPONSES } },
+    caller: { entry: locate('grpc'), dependsOn: ['api'], env: { ROLE: 'caller' } },
+  },
+  clients: undefined,
+  faults: [],
+  duration: '5s',
+});
+
+export default Object.entries({
+  'left-open': order('GET', 'nothing'),
+  marked: order('GET', 'mark'),
+  'marked-but-charged': order('POST', 'mark'),
+  undone: order('POST', 'undo'),
+  'get-that-writes': count(['get', '/add'], ['get', '/count']),
+  'post-that-reads': count(['post', '/add'], ['post', '/count']),
+  graphql: count(
+    ['post', '/', { query: 'mutation { add }' }],
+    ['post', '/', { query: '{ count }' }],
+  ),
+  'grpc-hangs': callGrpc('2'),
+  'grpc-streams': callGrpc('3'),
+}).map(([name, options]) => simulation({ name, clients: 1, ...options }));
