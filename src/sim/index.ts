@@ -3,7 +3,6 @@
 export {
   TurnDecoder,
   type CallDecoder,
-  type CallDecoderFactory,
   type CallDescription,
   type CallSink,
   type RequestMeaning,
@@ -21,7 +20,6 @@ export {
 export { matchesCall } from './calls/call-pattern.ts';
 export type { Call, CallOrigin, CallStage, Point, ResponseFacts } from './calls/call.ts';
 export type { Exchange, HttpCall, HttpMessage } from './calls/exchange.ts';
-export { describeLoneRequest } from './calls/lone-request.ts';
 export type { Capacity, ServiceTime } from './capacity/capacity.ts';
 export {
   SlotQueue,

@@ -87,7 +87,7 @@ export function getMachines(env: NodeEnv): Machines {
   simulation.context.set(MACHINES, created);
   // The checks, the summaries and the rows of a full trace all read this one record of requests.
   CallLog.of(simulation);
-  simulation.createCallDecoder = (sink, isMidStream) => new ConnectionDecoder(sink, isMidStream);
+  simulation.createCallDecoder = (sink) => new ConnectionDecoder(sink);
   const realm = created.pool?.realm ?? new SharedRealm();
   simulation.realm = combineRealms(
     new PortableStacks(),

@@ -28,7 +28,7 @@ export interface CallDescription extends RequestMeaning {
 /** Receives what a decoder finds in the bytes that it was just given. */
 export interface CallSink {
   /** Whether to keep bodies of any size. */
-  readonly keepsBodies?: boolean;
+  readonly keepsBodies: boolean;
   add(description: CallDescription): Call;
   /** Records a whole response. */
   answer(call: Call, text: string, isError?: boolean, facts?: ResponseFacts): void;
@@ -47,8 +47,7 @@ export interface CallDecoder {
   fromServer(bytes: Buffer): void;
 }
 
-/** `isMidStream` means that the decoder will not see the start of the connection. */
-export type CallDecoderFactory = (sink: CallSink, isMidStream?: boolean) => CallDecoder;
+export type CallDecoderFactory = (sink: CallSink) => CallDecoder;
 
 /** Decodes an unknown protocol: each turn of the client is a call, which the server's turn answers. */
 export class TurnDecoder implements CallDecoder {

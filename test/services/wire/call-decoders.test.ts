@@ -2,9 +2,8 @@ import { describe, expect, test } from 'vitest';
 
 import { describeStatement } from '../../../src/services/wire/calls/sql-text.ts';
 import { matchesCall } from '../../../src/sim/calls/call-pattern.ts';
-import { describeLoneRequest } from '../../../src/sim/calls/lone-request.ts';
 import { formatCall } from '../../sim/calls/call-lines.ts';
-import { command, createDecoder, decode, int32, login, message, ready } from './conversation.ts';
+import { command, decode, int32, login, message, ready } from './conversation.ts';
 
 /** Also checks that the segment size makes no difference, and that each pattern matches its call. */
 function listCalls(...turns: readonly string[]): string[] {
@@ -170,13 +169,6 @@ describe('PostgreSQL', () => {
     ['COMMIT', 'COMMIT'],
   ])('%j has the pattern %s', (sql, pattern) => {
     expect(describeStatement('postgres', sql).pattern).toBe(pattern);
-  });
-
-  test('a query is recognized without the start of its connection', () => {
-    expect(describeLoneRequest(Buffer.from(message('Q', 'commit\0')), createDecoder)).toBe(
-      'commit',
-    );
-    expect(describeLoneRequest(Buffer.from('\x01\x02'), createDecoder)).toBeNull();
   });
 });
 

@@ -30,7 +30,7 @@ interface Counts {
 const isNew = ({ outcome, omitted, done, most }: Counts): boolean =>
   outcome > most && done <= omitted;
 
-/** What a disturbed trial has left, compared with its controls. */
+/** Compares the labels and side effects of a disturbed trial with those of its controls. */
 export class Traces {
   readonly #labels: readonly Counts[];
   readonly #effects: readonly Counts[];

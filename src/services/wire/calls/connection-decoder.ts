@@ -18,16 +18,14 @@ const MAX_START_BYTES = 65_536;
 /** Decodes a connection in whichever protocol it turns out to use. */
 export class ConnectionDecoder implements CallDecoder {
   readonly #sink: CallSink;
-  readonly #isMidStream: boolean;
   readonly #clientHandshake = new HandshakeFilter();
   readonly #serverHandshake = new HandshakeFilter();
   #decoder: CallDecoder | null = null;
   #clientStart: Buffer = Buffer.alloc(0);
   #serverStart: Buffer = Buffer.alloc(0);
 
-  constructor(sink: CallSink, isMidStream = false) {
+  constructor(sink: CallSink) {
     this.#sink = sink;
-    this.#isMidStream = isMidStream;
   }
 
   fromClient(bytes: Buffer): void {
@@ -59,14 +57,10 @@ export class ConnectionDecoder implements CallDecoder {
 
   /** Returns null if more bytes are needed to decide. */
   #recognize(start: Buffer): CallDecoder | null {
-    const answers = PROTOCOLS.map((protocol) => protocol.recognize(start, this.#isMidStream));
+    const answers = PROTOCOLS.map((protocol) => protocol.recognize(start));
     const protocol = PROTOCOLS[answers.indexOf(true)];
     if (protocol !== undefined)
-      return protocol.createDecoder(
-        this.#sink,
-        this.#isMidStream,
-        this.#clientHandshake.hasHandshake,
-      );
+      return protocol.createDecoder(this.#sink, this.#clientHandshake.hasHandshake);
     const needsMore = answers.includes('maybe') && start.length < MAX_START_BYTES;
     return needsMore ? null : new TurnDecoder(this.#sink);
   }

@@ -27,7 +27,7 @@ const MAX_KEPT_BYTES = 4 * 1024 * 1024;
 
 export const HTTP1: WireProtocol = {
   recognize: recognizeHttp1,
-  createDecoder: (sink, _, isSecure = false) => new Http1Decoder(sink, isSecure),
+  createDecoder: (sink, isSecure) => new Http1Decoder(sink, isSecure),
 };
 
 class Http1Decoder implements CallDecoder {
@@ -74,7 +74,7 @@ class Http1Decoder implements CallDecoder {
 
 /** Makes the reader fill in the messages. A check needs only the start of a large one. */
 export function keepMessages(exchange: Exchange, sink: CallSink, maxRequestBytes = 0): void {
-  const maxBytes = sink.keepsBodies === true ? Infinity : MAX_JSON_BYTES;
+  const maxBytes = sink.keepsBodies ? Infinity : MAX_JSON_BYTES;
   exchange.request = createMessage(Math.max(maxBytes, maxRequestBytes));
   exchange.maxResponseBytes = maxBytes;
 }

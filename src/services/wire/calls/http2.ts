@@ -12,7 +12,7 @@ const GRPC_HEADER_BYTES = 5;
 
 export const HTTP2: WireProtocol = {
   recognize: recognizeHttp2,
-  createDecoder: (sink, _, isSecure = false) => new Http2Decoder(sink, isSecure),
+  createDecoder: (sink, isSecure) => new Http2Decoder(sink, isSecure),
 };
 
 class Http2Decoder implements CallDecoder {

@@ -25,16 +25,12 @@ const MAJOR_VERSION = 3;
 const SPECIAL_REQUEST = 1234;
 const CANCEL_REQUEST = 5678;
 const MAX_STARTUP_BYTES = 10_000;
-/** A Query or Parse message, whose length starts with a zero byte. */
-const SQL_START = /^[QP]\0/;
-
 /** The command tags that count changed rows. */
 const CHANGE_TAG = /^(?:INSERT \d+|UPDATE|DELETE|MERGE) (\d+)$/;
 
 export const POSTGRES: WireProtocol = {
-  recognize: (start, isMidStream) =>
-    isMidStream ? SQL_START.test(start.toString('latin1', 0, 2)) : isStartup(start),
-  createDecoder: (sink, isMidStream) => new PostgresDecoder(sink, isMidStream),
+  recognize: isStartup,
+  createDecoder: (sink) => new PostgresDecoder(sink),
 };
 
 function isStartup(start: Buffer): boolean {
@@ -68,7 +64,7 @@ class PostgresDecoder implements CallDecoder {
   readonly #pending: Pending[] = [];
   #tls: { readonly client: HandshakeFilter; readonly server: HandshakeFilter } | null = null;
   #asksForTls = false;
-  #hasStarted: boolean;
+  #hasStarted = false;
   /** The statement that was parsed, but not yet bound. */
   #unboundSql: string | null = null;
   #rows = new RowSample();
@@ -76,9 +72,8 @@ class PostgresDecoder implements CallDecoder {
   #error: string | null = null;
   #facts: ResponseFacts = {};
 
-  constructor(sink: CallSink, hasStarted = false) {
+  constructor(sink: CallSink) {
     this.#sink = sink;
-    this.#hasStarted = hasStarted;
   }
 
   fromClient(bytes: Buffer): void {

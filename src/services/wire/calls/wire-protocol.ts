@@ -6,13 +6,9 @@ export interface WireProtocol {
    * Returns whether a connection uses this protocol, given the client's first bytes.
    * `maybe` asks for more bytes.
    */
-  readonly recognize: (start: Buffer, isMidStream: boolean) => boolean | 'maybe';
+  readonly recognize: (start: Buffer) => boolean | 'maybe';
   /** @param isSecure Whether the connection began with a TLS handshake. */
-  readonly createDecoder: (
-    sink: CallSink,
-    isMidStream?: boolean,
-    isSecure?: boolean,
-  ) => CallDecoder;
+  readonly createDecoder: (sink: CallSink, isSecure: boolean) => CallDecoder;
 }
 
 /** Measures a message that starts with the big-endian length of its rest. */
