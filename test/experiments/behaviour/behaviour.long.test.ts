@@ -10,6 +10,7 @@ test.for<[string, string[], string[]]>([
   ['left-open', ['requests-atomic'], EXPERIMENTS],
   ['marked', [], EXPERIMENTS],
   ['marked-but-charged', ['requests-atomic'], EXPERIMENTS],
+  ['unused-key', [], EXPERIMENTS],
   ['undone', [], EXPERIMENTS],
   ['get-that-writes', ['requests-linearizable'], EXPERIMENTS],
   ['post-that-reads', ['requests-linearizable'], EXPERIMENTS],

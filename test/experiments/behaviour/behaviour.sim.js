@@ -41,6 +41,10 @@ export default Object.entries({
   'left-open': order('GET', 'nothing'),
   marked: order('GET', 'mark'),
   'marked-but-charged': order('POST', 'mark'),
+  'unused-key': {
+    ...order('GET', 'mark'),
+    client: send(['post', '/orders', { idempotencyKey: 'a' }], ['get', '/orders']),
+  },
   undone: order('POST', 'undo'),
   'get-that-writes': count(['get', '/add'], ['get', '/count']),
   'post-that-reads': count(['post', '/add'], ['post', '/count']),

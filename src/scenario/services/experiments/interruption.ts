@@ -15,7 +15,7 @@ import { SQLITE_COMMIT, type Interruption } from '../../model/experiment.ts';
 import { listClosestDifferences, quoteCall, type Difference, type Finding } from './finding.ts';
 import { chooseReads, observeState, type Read } from './observe.ts';
 import { findSample, type Sample } from './recording.ts';
-import { hasIdempotencyKey } from './request-text.ts';
+import { hasIdempotencyHeader, mayHaveIdempotencyKey } from './request-text.ts';
 import { watchSqliteCommits } from './stores/stored-data.ts';
 import type { Addressed, Response, Trial } from './trial.ts';
 import { getStartDateMs } from '../../spec/dates.ts';
@@ -46,7 +46,8 @@ function* check(runner: TrialRunner, trials: WriteTrials, isFinal: boolean): Ste
     throw new NotCovered('the request is refused when it is sent again');
   const comparison = new Comparison([trials.sample], getStartDateMs(runner.scenario));
 
-  const { outcome, call, description } = trials.runInterrupted(done);
+  const isRetried = yield* isRepeatable(trials, comparison, done);
+  const { outcome, call, description } = trials.runInterrupted(done, isRetried);
   const isDown = (one: Outcome): number => Object.values(one.reads).filter(isUnavailable).length;
   if (isDown(outcome) > isDown(done))
     throw new NotCovered('the service did not recover from the fault');
@@ -88,6 +89,19 @@ function* check(runner: TrialRunner, trials: WriteTrials, isFinal: boolean): Ste
     call,
     difference,
   };
+}
+
+/** A field may only look like an idempotency key, so it counts if a repeat without faults changes nothing. */
+function* isRepeatable(
+  trials: WriteTrials,
+  comparison: Comparison,
+  done: Reference,
+): Steps<boolean> {
+  if (hasIdempotencyHeader(trials.sample)) return true;
+  if (!mayHaveIdempotencyKey(trials.sample)) return false;
+  const repeated = yield* trials.runSerial(true, { isRetried: true });
+  comparison.learn(done, yield* trials.runSerial(true, { control: 1 }));
+  return comparison.matches(repeated, done, VISIBLE);
 }
 
 /** Whether the service has recorded or undone the failure on purpose. */
@@ -141,8 +155,19 @@ class WriteTrials {
     this.#reads = chooseReads(runner.recording, [sample], sample.atUs, [sample.call.to]);
   }
 
-  *runSerial(isSent: boolean, { control = 0, restarted = -1 } = {}): Steps<Reference> {
-    const key = ['write', this.#interruption.request, this.#recoveryUs, isSent, control, restarted];
+  *runSerial(
+    isSent: boolean,
+    { control = 0, restarted = -1, isRetried = false } = {},
+  ): Steps<Reference> {
+    const key = [
+      'write',
+      this.#interruption.request,
+      this.#recoveryUs,
+      isSent,
+      control,
+      restarted,
+      isRetried,
+    ];
     const faults: Fault[] =
       restarted < 0
         ? []
@@ -156,7 +181,7 @@ class WriteTrials {
           ];
     const script = (trial: Trial): Outcome => {
       perturb(trial, control);
-      return this.#run(trial, isSent, false);
+      return this.#run(trial, isSent, isRetried);
     };
     const outcome = yield* this.#runner.share(key, this.sample.atUs, script, faults);
     return { ...outcome, label: isSent ? 'without a fault' : 'never sent' };
@@ -194,10 +219,12 @@ class WriteTrials {
     return { bytes, port, original, node: call.to };
   }
 
-  runInterrupted(done: Outcome): Pick<Finding, 'outcome' | 'description' | 'call'> {
+  runInterrupted(
+    done: Outcome,
+    isRetried: boolean,
+  ): Pick<Finding, 'outcome' | 'description' | 'call'> {
     const runner = this.#runner;
     const { fault: kind, at } = this.#interruption;
-    const isRetried = hasIdempotencyKey(this.sample);
     const describe = (what: string): string =>
       isRetried
         ? `sent ${this.sample.route}, ${what}, and sent it again with the same idempotency key`

@@ -18,7 +18,7 @@ import {
   type RequestChoice,
 } from '../../model/experiment.ts';
 import { getRecording, listTokens, type Recording, type Sample } from './recording.ts';
-import { hasIdempotencyKey } from './request-text.ts';
+import { mayHaveIdempotencyKey } from './request-text.ts';
 
 /** Bound the plan for a client that requests many different paths. */
 const MAX_ROUTES = 40;
@@ -229,7 +229,7 @@ function listInterruptions(
     const effects = calls.filter(
       (call) => mayWrite(call) && (call.transaction?.end ?? call) === call,
     );
-    const isRetried = hasIdempotencyKey(sample);
+    const isRetried = mayHaveIdempotencyKey(sample);
     const commits = Array.from({ length: Math.min(sample.commitCount, MAX_CALLS) }, (_, index) => {
       const at = {
         from: recording.nodes[sample.call.to]!.service,

@@ -22,8 +22,12 @@ export function listCredentials({ head }: ParsedRequest): string[] {
   return head.match(/^(?:authorization|cookie|x-[\w-]*(?:token|user|session)[\w-]*): .*$/gm) ?? [];
 }
 
-export function hasIdempotencyKey({ head, body }: ParsedRequest): boolean {
-  return IDEMPOTENCY_KEY.test(head) || BODY_KEY.test(body);
+export function hasIdempotencyHeader({ head }: ParsedRequest): boolean {
+  return IDEMPOTENCY_KEY.test(head);
+}
+
+export function mayHaveIdempotencyKey(request: ParsedRequest): boolean {
+  return hasIdempotencyHeader(request) || BODY_KEY.test(request.body);
 }
 
 export function withPath(bytes: Buffer, path: string): Buffer {
