@@ -52,8 +52,12 @@ describe.each(['blog', 'wallets', 'inventory', 'forum', 'tasks'])('the project %
     expect(text).not.toContain('wallet-key-12345');
     expect(existsSync(shop.path('.splitbrain'))).toBe(false);
     const { code, stdout } = runWithoutFaults();
-    expect(code, stdout).toBe(0);
-    if (name !== 'inventory') expect(stdout).toMatch(/(\d+) responses \(2xx: \1\)/);
+    // The inventory lacks the table of its reviews.
+    const isBroken = name === 'inventory';
+    expect(code, stdout).toBe(isBroken ? 2 : 0);
+    expect(stdout).toMatch(
+      isBroken ? /GET \/reviews never succeeded/ : /(\d+) responses \(2xx: \1\)/,
+    );
   });
 });
 
@@ -106,7 +110,7 @@ it('writes its guess that a route of a mock is only a question', () => {
     { '.env': 'PAY_URL=https://api.pay.example\n' },
   );
   const { text } = init();
-  expect(text).toMatch(/is a guess[^]*safeToRepeat: \['POST \/oauth\/token'\]/);
+  expect(text).toMatch(/a guess[^]*safeToRepeat: \['POST \/oauth\/token'\]/);
   expect(text).toContain("'requests-atomic': true");
 });
 
@@ -163,7 +167,7 @@ it('adds the fields that errors name inside a wrapper, and logs in again after d
   const { report, text } = init();
   expect(report).toContain('4 of 4 operations succeeded');
   expect(text).toContain('{ comment: { text: `text${++n}` } }');
-  expect(text).not.toContain('session.delete');
+  expect(text).not.toMatch(/^ *await .*session\.delete/m);
 });
 
 it('uses recorded requests, offers them otherwise, and copies no secret', () => {

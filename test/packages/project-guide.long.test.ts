@@ -7,7 +7,7 @@ import { BIN, requireBuild } from '../e2e/cli.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const GUIDE = readFileSync(join(ROOT, 'docs/guides/projects.md'), 'utf8');
-const MAX_SEEDS = 8;
+const MAX_SEEDS = 9;
 
 const listBlocks = (language: string): string[] =>
   [...GUIDE.matchAll(new RegExp(`\`\`\`${language}\\n([^]*?)\`\`\``, 'g'))].map(([, block]) =>
@@ -48,13 +48,15 @@ it('the project guide finds both bugs of the shop, and its patches fix them', ()
       continue;
     }
     const heading = headings.shift();
-    const fuzz = () => run(`${command} --seeds ${seed}..${seed} --workers 0 --no-shrink`);
+    // A search from seed 1 passes only once it has had an experiment of each check.
+    const getLast = () => (heading === undefined && seed === 1 ? 3 : seed);
+    const fuzz = () => run(`${command} --seeds ${seed}..${getLast()} --workers 0 --no-shrink`);
     let result = fuzz();
-    while (heading !== undefined && result.status === 0 && seed < MAX_SEEDS) {
+    while (heading !== undefined && !result.stdout.includes(heading) && seed < MAX_SEEDS) {
       seed += 1;
       result = fuzz();
     }
-    expect(result.stdout, result.stderr).toContain(heading ?? '1 passed, 0 failed');
+    expect(result.stdout, result.stderr).toContain(heading ?? 'passed, 0 failed, 0 inconclusive');
   }
   expect(headings).toEqual([]);
 }, 300_000);

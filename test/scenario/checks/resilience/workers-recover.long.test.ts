@@ -9,7 +9,8 @@ const RESET = resetAt('1s');
 const POWER_LOSS = { at: '1s', kind: 'power-loss', target: 'cache', for: '500ms' } as const;
 
 function runWorker(env: Env, fault: ScheduledFault) {
-  return run({ services: { cache: redis(), worker: program('worker', env) }, faults: [fault] });
+  const services = { cache: redis(), worker: program('worker', env) };
+  return run({ services, faults: [fault], checks: { [NAME]: true } });
 }
 
 test.for<[string, Env, ScheduledFault, string]>([
