@@ -45,7 +45,7 @@ export function listResults(
       const cause =
         status === 429
           ? explainRateLimit(situation)
-          : (status ?? 0) >= 500
+          : status >= 500
             ? 'That may be a bug, so it stays in the client.'
             : 'It needs data that the client does not create. Add that to `setup`.';
       return {

@@ -48,15 +48,15 @@ it('the project guide finds both bugs of the shop, and its patches fix them', ()
       continue;
     }
     const heading = headings.shift();
-    // A search from seed 1 passes only once it has had an experiment of each check.
-    const getLast = () => (heading === undefined && seed === 1 ? 3 : seed);
-    const fuzz = () => run(`${command} --seeds ${seed}..${getLast()} --workers 0 --no-shrink`);
+    // With `auto`, seed 1 alone would be a whole search that had no experiment.
+    const getOptions = () => `--seeds ${seed}..${seed}${seed === 1 ? ' --strategy random' : ''}`;
+    const fuzz = () => run(`${command} ${getOptions()} --workers 0 --no-shrink`);
     let result = fuzz();
     while (heading !== undefined && !result.stdout.includes(heading) && seed < MAX_SEEDS) {
       seed += 1;
       result = fuzz();
     }
-    expect(result.stdout, result.stderr).toContain(heading ?? 'passed, 0 failed, 0 inconclusive');
+    expect(result.stdout, result.stderr).toContain(heading ?? '1 passed, 0 failed');
   }
   expect(headings).toEqual([]);
 }, 300_000);

@@ -5,10 +5,10 @@ import type { RestartPolicy } from '../../../project/index.ts';
 // The delays and the uptime are those of Docker's restart manager.
 const FIRST_DELAY_US = 100_000;
 const MAX_DELAY_US = 60_000_000;
-export const STABLE_UPTIME_US = 10_000_000;
+const STABLE_UPTIME_US = 10_000_000;
 /** A process that a fault restarted is watched for this long, in case it fails on what it finds. */
 const FAULT_UPTIME_US = 1_000_000;
-export const MIN_LOOP_FAILURES = 4;
+const MIN_LOOP_FAILURES = 4;
 /** The time that dependencies have to recover in a run without a liveness phase. */
 const RECOVERY_US = 5_000_000;
 
