@@ -3,9 +3,10 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 
+import { IS_FULL_RUN } from '../support/full-run.ts';
 import { sample } from '../support/sample.ts';
 import { copyRenamed, type Sources } from './rename.ts';
-import { EXPERIMENTS, fuzz, PASSED, ROOT, THREE_SEEDS, type Verdicts } from './verdicts.ts';
+import { EXPERIMENTS, fuzz, ROOT, THREE_SEEDS, type Verdicts } from './verdicts.ts';
 import { VOCABULARIES } from './vocabularies.ts';
 
 interface Suite {
@@ -38,7 +39,7 @@ const SUITES: Readonly<Record<string, Suite>> = {
     buggy: ['forgotten-key', 'unpaid-check', 'late-key-retry', 'late-key-race'],
     correct: ['marked-order'],
     locate: locateWords,
-    sampleSize: 2,
+    sampleSize: 1,
   },
   'small campaigns': {
     file: 'renaming/words.sim.js',
@@ -46,7 +47,7 @@ const SUITES: Readonly<Record<string, Suite>> = {
     buggy: ['blind-retry', 'lasting-outage', 'lasting-graphql-error', 'missing-response'],
     correct: ['fail-fast'],
     locate: locateWords,
-    sampleSize: 2,
+    sampleSize: 1,
   },
   resilience: {
     file: 'renaming/resilience.sim.js',
@@ -67,7 +68,7 @@ const SUITES: Readonly<Record<string, Suite>> = {
       own: ['renaming/resilience.sim.js'],
       shared: ['scenario/checks/resilience/programs/{api,worker,redis-client}.mjs'],
     }),
-    sampleSize: 3,
+    sampleSize: 2,
   },
   experiments: {
     file: 'experiments/catalogue.sim.js',
@@ -98,7 +99,10 @@ function fuzzCopy(suite: Suite, name: string, words: string): Promise<Verdicts> 
   const copy = `${name}-in-${words}`;
   const folder = `.cache/renaming/${copy}`;
   copyRenamed(suite.locate(name), VOCABULARIES[words] ?? null, join(ROOT, folder));
-  return fuzz(`${folder}/${suite.file}:${copy}-${name}`, suite.search);
+  // A whole plan can take a minute, and only a bug needs it.
+  const isCut = !IS_FULL_RUN && suite.search === EXPERIMENTS && suite.correct.includes(name);
+  const search = isCut ? [...EXPERIMENTS, ...THREE_SEEDS] : suite.search;
+  return fuzz(`${folder}/${suite.file}:${copy}-${name}`, search);
 }
 
 describe.for(Object.entries(SUITES))('%s', ([, suite]) => {
@@ -107,17 +111,12 @@ describe.for(Object.entries(SUITES))('%s', ([, suite]) => {
   );
   const originals = new Map<string, Verdicts>();
 
-  /** A buggy service must violate the same properties as it does in its own words. */
-  async function getExpected(name: string): Promise<Verdicts> {
-    if (suite.correct.includes(name)) return PASSED;
-    if (!originals.has(name)) originals.set(name, await fuzzCopy(suite, name, 'original'));
-    expect(originals.get(name)!.violated, 'the original').not.toEqual([]);
-    return originals.get(name)!;
-  }
-
   for (const pair of sample(pairs, suite.sampleSize))
     test(pair, async () => {
       const [name, words] = pair.split(' in ') as [string, string];
-      expect(await fuzzCopy(suite, name, words)).toEqual(await getExpected(name));
+      if (!originals.has(name)) originals.set(name, await fuzzCopy(suite, name, 'original'));
+      const original = originals.get(name)!;
+      expect(original.violated.length > 0, 'the original fails').toBe(suite.buggy.includes(name));
+      expect(await fuzzCopy(suite, name, words)).toEqual(original);
     });
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 
-import { EXPERIMENTS, fuzz, PASSED, THREE_SEEDS } from './verdicts.ts';
+import { EXPERIMENTS, fuzz, THREE_SEEDS } from './verdicts.ts';
 
 const FILE = 'test/renaming/words.sim.js';
 
@@ -28,5 +28,5 @@ test.for<[string, string, string[]]>([
 });
 
 test.for(['marked-order', 'marked-order-denied'])('%s passes', async (name) => {
-  expect(await fuzz(`${FILE}:${name}`, EXPERIMENTS)).toEqual(PASSED);
+  expect(await fuzz(`${FILE}:${name}`, EXPERIMENTS)).toEqual({ exitCode: 0, violated: [] });
 });
