@@ -5,6 +5,7 @@ import tseslint from 'typescript-eslint';
 import bytes from './tools/lint/bytes.js';
 import determinism from './tools/lint/determinism.js';
 import snapshots from './tools/lint/snapshots.js';
+import words from './tools/lint/words.js';
 
 const rules = Object.fromEntries(
   Object.keys(determinism.rules).map((name) => [`determinism/${name}`, 'error']),
@@ -76,6 +77,16 @@ export default defineConfig(
       ],
       '@typescript-eslint/no-unnecessary-type-parameters': 'off',
     },
+  },
+  {
+    // The checks of services, and the code that decodes and counts what they observe.
+    files: [
+      'src/scenario/{checks,services}/**/*.ts',
+      'src/services/{servers/http,wire/calls,wire/exchanges}/*.ts',
+      'src/sim/calls/*.ts',
+    ],
+    plugins: { words },
+    rules: { 'words/no-word-lists': 'error' },
   },
   {
     // The code uses `!` for indices that the surrounding lines have already checked.

@@ -183,6 +183,7 @@ export function listCauses(error: Error): string[] {
   return causes;
 }
 
+/** @guess Chooses the advice. */
 function adviseOnConnection(error: Error): Fact[] {
   const isPeerGone = error.message.includes(' and was not restarted.');
   const emitter = isPeerGone ? null : findUnhandledEmitter(error);
@@ -210,12 +211,14 @@ function isConnectionError(error: unknown, depth = 0): boolean {
 /**
  * Returns the error's name and the function that threw. It omits the line number, which changes
  * with every edit and differs between source and build.
+ * @standard V8's stack traces
  */
 function describeThrowSite({ name, stack = '' }: Error): string {
   const frame = /^\s*at (?:async )?(?:new )?([\w$.<>#]+) /m.exec(stack);
   return frame === null ? name : `${name} in ${frame[1]!}`;
 }
 
+/** @standard V8's stack traces */
 function listOwnFrames(error: Error): string[] {
   return listUserFrames(error).filter((one) => isUserFrame(one) && !one.includes('node_modules'));
 }
@@ -227,15 +230,20 @@ function isUserFrame(frame: string): boolean {
 /**
  * Matches stack frames of Node.js itself, and the anonymous script through which the watchdog calls
  * a program.
+ * @standard V8's stack traces
  */
 const NODE_JS_FRAME = /node:|\(<anonymous>\)|at <anonymous>$|at evalmachine\./;
-/** Matches the Node.js error codes for a failed connection or a timeout. */
+/**
+ * Matches the Node.js error codes for a failed connection or a timeout.
+ * @guess Chooses the advice.
+ */
 const CONNECTION_ERROR =
   /^(?:E(?:CONN|HOST|NET|PIPE|TIMEDOUT|AI_AGAIN)|UND_ERR_(?:SOCKET|\w+_TIMEOUT))/;
 
 /**
  * Returns the stack frames of user code and of the functions that it called. The simulator's frames
  * below them do not help to find the bug.
+ * @standard V8's stack traces
  */
 export function listUserFrames({ stack = '' }: Error): string[] {
   const all = stack.split('\n').filter((line) => /^\s+at /.test(line));
@@ -265,6 +273,7 @@ export function listUserFrames({ stack = '' }: Error): string[] {
 /**
  * Returns the class of the emitter if an error was thrown because its 'error' event had no listener,
  * and otherwise null. Node.js marks such an error with the function that extends its printed stack.
+ * @guess Chooses the advice.
  */
 function findUnhandledEmitter(error: Error): string | null {
   const key = Object.getOwnPropertySymbols(error).find(

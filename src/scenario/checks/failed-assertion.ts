@@ -4,6 +4,7 @@ import { isInternalFrame } from '../../util/index.ts';
  * Returns whether an uncaught error is a failed assertion rather than a crash. That is the case for
  * the errors of `node:assert` and `expect`, and for a plain `Error` that the user's client code
  * throws itself, as in `if (stock < 0) throw new Error('oversold')`.
+ * @standard V8's stack traces
  */
 export function isFailedAssertion(error: Error, isClient: boolean): boolean {
   if (error.name === 'AssertionError' || 'matcherResult' in error) return true;
@@ -21,5 +22,5 @@ export function describeLines(frames: readonly string[]): string {
   return lines.size === 0 ? '' : ` at line ${[...lines].join(' from line ')}`;
 }
 
-/** Matches the end of a signature that identifies an assertion. */
+/** Matches the end of a signature that identifies an assertion. @own Signatures */
 export const ASSERTION_SITE = / at (?:line \d+(?: from line \d+)*|message \d+)$/;

@@ -9,7 +9,9 @@ export const INFERRED_MODEL = 'inferred-model';
 export const UNCHECKED_HISTORY = 'unchecked-history';
 
 const OPT_OUT = '`model: none` (`null` in JavaScript)';
+/** @own The operations of the built-in models */
 const QUERIES = [...READS, 'contains', 'length', 'peek', 'dequeue', 'poll', 'pop', 'generate'];
+/** @own The operations of the built-in models */
 const WRITES = ['add', 'write', 'put', 'set', 'append', 'insert', 'enqueue', 'push', 'transfer'];
 
 /** Whether the operations fit a model, and include a read for it to check. */

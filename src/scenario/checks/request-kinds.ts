@@ -1,9 +1,13 @@
 import { findRejection, type Exchange } from '../../services/wire/index.ts';
 
+/** @standard RFC 9110 */
 const WRITE_METHODS = ['POST', 'PUT', 'PATCH', 'DELETE'];
+/** @standard RFC 9110 */
 const READ_METHODS = ['GET', 'HEAD'];
 const HEALTH_CHECK =
+  // eslint-disable-next-line words/no-word-lists -- This can make a run inconclusive.
   /(?:^|\/)_*(?:health(?:z|-?check)?|read(?:y|yz|iness)|live(?:z|ness)?|ping)(?:\/\w*)?$|^\/(?:status|metrics|up)\/?$|^\/grpc\.health\./i;
+// eslint-disable-next-line words/no-word-lists -- This can make a run inconclusive.
 const LOGIN = /\/(?:log-?in|sign[-_]?in|oauth2?\/token|auth\/token)\/?$/i;
 
 /** A gRPC call is always a POST, so its method does not say whether it writes. */

@@ -86,7 +86,10 @@ export function quoteLogLine(line: string | null): string {
   return line === null ? '' : ` Last log line: ${shorten(line)}`;
 }
 
-/** Returns a heading and the last lines that a service printed, or says that there are none. */
+/**
+ * Returns a heading and the last lines that a service printed, or says that there are none.
+ * @standard V8's stack traces
+ */
 export function quoteLog({ machine: { host }, logTail }: NodeActivity): string[] {
   const lines = logTail
     .map((line) => line.trimEnd())
@@ -137,6 +140,7 @@ function listPageNotes(activity: ServiceActivity): RunNote[] {
   const { requests, unsent, otherConnections } = activity.collectServiceTraffic();
   const tests = [...requests, ...unsent].filter((request) => !isPreparation(request));
   const answered = tests.filter(({ status }) => status !== null);
+  // @standard RFC 2854
   const isPage = ({ response }: Request): boolean =>
     response?.headers['content-type']?.startsWith('text/html') === true;
   // Express sends any string as HTML, so the type alone does not make a page.
@@ -191,6 +195,7 @@ function listWaits(activity: ServiceActivity): Map<string, string | null> {
   );
 }
 
+/** @guess Chooses the advice. */
 function createNote(clients: string, request: string | null): RunNote {
   const advice =
     request?.startsWith('the end of the event stream') === true

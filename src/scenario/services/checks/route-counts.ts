@@ -9,6 +9,7 @@ export const PENDING = 'pending';
 /** More names than this in one place of a path are taken for identifiers, such as short links. */
 const MAX_SIBLINGS = 30;
 const ANY_NAME = ':name';
+/** @own The labels of outcomes, with the status codes of gRPC */
 const TRANSIENT =
   /^(?:no response|408|429|5\d\d|2\d\d error body|gRPC (?:CANCELLED|UNKNOWN|DEADLINE_EXCEEDED|RESOURCE_EXHAUSTED|INTERNAL|UNAVAILABLE))$/;
 const INTERRUPTED: readonly string[] = [PENDING, NO_RESPONSE, '502', '504'];

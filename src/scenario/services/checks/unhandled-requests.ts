@@ -127,7 +127,7 @@ function isDiverted(
   );
 }
 
-/** Express sends any string as HTML, so the type alone does not make a page. */
+/** Express sends any string as HTML, so the type alone does not make a page. @standard RFC 2854 */
 function readPage({ response }: Request): string | null {
   if (response?.headers['content-type']?.startsWith('text/html') !== true) return null;
   const text = readText(response);

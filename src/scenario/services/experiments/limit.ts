@@ -45,6 +45,7 @@ export function createRepetitions(
       getTarget(one) === getTarget(first),
   );
   // Requests for different products would not compete for the last one.
+  // @guess Chooses the requests that compete.
   const getItems = (one: Sample): string =>
     listTokens(one)
       .filter((token) => !/user|customer|buyer/i.test(token))

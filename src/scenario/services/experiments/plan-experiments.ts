@@ -108,6 +108,7 @@ function listRaces(recording: Recording, routes: readonly (readonly Sample[])[])
     );
     const isRepeatable = samples.some((next) => next !== first && next.path === first.path);
     // Hashing a password takes too long to do it many times.
+    // @guess Chooses the experiments.
     const mayHaveLimit = isRepeatable && first.method === 'POST' && !/password/i.test(first.body);
     return [
       ...listPair(first, first, 1),

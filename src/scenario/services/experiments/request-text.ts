@@ -1,6 +1,8 @@
 // Reads and edits the HTTP/1 requests that `findRecordedRequest` writes, whose header names are in lower case.
 
+/** @standard The IETF's draft of the Idempotency-Key header */
 const IDEMPOTENCY_KEY = /^((?:x-)?idempotency-key: ).*$/m;
+/** @guess Chooses whether an interrupted request is retried. */
 const BODY_KEY = /"idempotency_?key"/i;
 
 export interface ParsedRequest {
@@ -18,6 +20,7 @@ export function parseRequest(bytes: Buffer): ParsedRequest {
   return { method, path, head, body: bytes.toString('utf8', end + 4) };
 }
 
+// @guess Chooses the requests that belong together.
 export function listCredentials({ head }: ParsedRequest): string[] {
   return head.match(/^(?:authorization|cookie|x-[\w-]*(?:token|user|session)[\w-]*): .*$/gm) ?? [];
 }

@@ -41,6 +41,7 @@ const TIMEOUT_MS = 60_000;
 const TIMED_OUT = Symbol('timed out');
 const MAX_FRAMES = 3;
 const MAX_VALUE_LENGTH = 240;
+/** @own The functions of an invariant's context */
 const SYNCHRONOUS = ['requests', 'effects', 'responses'];
 const TRACKED = ['sql', 'redis', 'mongodb', 'messages', 'wait', ...SYNCHRONOUS];
 const HTTP_METHODS = ['get', 'post', 'put', 'patch', 'delete'];
@@ -186,6 +187,7 @@ function interpretError(error: unknown): Verdict {
   if (!isError(error))
     return { result: 'failed', message: typeof error === 'string' ? error : formatValue(error) };
   // Summaries show only the first lines, so the source of `assert(condition)` moves up.
+  // @guess Chooses the layout.
   const message = stripVTControlCharacters(error.message)
     .replace(/(?<=falsy value:)\s+/, ' ')
     .trim();
@@ -214,6 +216,7 @@ function interpretError(error: unknown): Verdict {
       };
 }
 
+/** @own The errors of the client's `http` */
 const REQUEST_ERROR = /^(?:GET|POST|PUT|PATCH|DELETE) \S+ \/\S*: /;
 
 function formatComparison(error: object): [actual: string, expected: string] | null {
@@ -221,6 +224,7 @@ function formatComparison(error: object): [actual: string, expected: string] | n
   const { actual, expected, operator } = Object(source) as Readonly<Record<string, unknown>>;
   // The values of `assert.ok` and `assert.fail` say nothing.
   if ((actual ?? expected) === undefined || (operator === '==' && expected === true)) return null;
+  // @standard The operators of node:assert
   const relation = /^not|^!/.test(String(operator)) ? 'anything but ' : '';
   return [formatValue(actual), relation + formatValue(expected)];
 }
@@ -251,6 +255,7 @@ function formatValue(value: unknown): string {
   return text.length > MAX_VALUE_LENGTH ? `${text.slice(0, MAX_VALUE_LENGTH)}...` : text;
 }
 
+/** @standard V8's stack traces */
 function listUserFrames({ stack = '' }: { readonly stack?: string }): string[] {
   return stack
     .split('\n')

@@ -1,5 +1,6 @@
 // Finds mistakes in the source of a check. Assertions cannot be counted while it runs, because
 // they come from any library. Code that is not understood is assumed to be correct.
+// @standard ECMAScript and ESTree, with the functions of assertion libraries and of our own API
 
 import { type AnyNode, type Function as FunctionNode, parseExpressionAt } from 'acorn';
 

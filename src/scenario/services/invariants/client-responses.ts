@@ -79,8 +79,10 @@ function parseBody(message: HttpMessage | undefined, zlib: Zlib): unknown {
   try {
     const decompress = DECOMPRESSORS[encoding];
     if (decompress !== undefined) text = zlib[decompress](bytes).toString();
+    // @standard IANA's media types
     if (type.includes('x-www-form-urlencoded'))
       return Object.fromEntries(new URLSearchParams(text));
+    // @standard RFC 8259
     return /\bjson\b/.test(type) ? JSON.parse(text) : text;
   } catch {
     return text;

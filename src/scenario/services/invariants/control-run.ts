@@ -13,6 +13,7 @@ type Method = (...args: unknown[]) => unknown;
 const SELECTED_PLACEHOLDERS = 100;
 /** Ends a check that polls until a list is empty. */
 const MAX_CALLS = 1_000;
+/** @standard ECMAScript's array methods */
 const DERIVATIONS = ['filter', 'slice', 'sort', 'toSorted', 'toReversed', 'map', 'flatMap'];
 
 /** Answers the calls of a check with the results of its last attempt. It uses no simulated I/O. */

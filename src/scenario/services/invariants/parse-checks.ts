@@ -67,6 +67,7 @@ export function parseChecks(invariants: unknown, takenNames: readonly string[]):
   });
 }
 
+/** @own The names of properties */
 function isBuiltInProperty(name: string): boolean {
   const names = [...DECLARABLE_PROPERTIES, ...SERVICE_INVARIANTS.map((one) => one.name)];
   return [...names, ...names.map(displayName), FULLY_SIMULATED, 'expectations'].includes(

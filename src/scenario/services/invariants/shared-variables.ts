@@ -2,7 +2,7 @@ import { basename } from 'node:path';
 
 import type { Check } from './parse-checks.ts';
 
-/** Matches `name.push(`, `name[key] =`, `name.field += ` and `name++`. */
+/** Matches `name.push(`, `name[key] =`, `name.field += ` and `name++`. @standard ECMAScript */
 const CHANGE =
   /(?<![\w$.])([A-Za-z_$][\w$]*)(?:\.[\w$]+|\[[^\]\n]*\])*(?:\.(?:push|add|set)\(|\+\+|\s*\+=|(?<=\])\s*=(?![=>]))/g;
 

@@ -1,5 +1,6 @@
 import { LOOPBACK, type SocketOwner, type TcpEnd, type TcpMachine } from '../../../sim/index.ts';
 
+/** @standard RFC 9112 */
 const STATUS_LINE = /^HTTP\/1\.[01] (\d{3})/;
 const FIRST_ERROR_STATUS = 400;
 

@@ -42,7 +42,7 @@ interface JobSetup {
   readonly epochMs: number;
 }
 
-/** These notes mean that the jobs used something that nothing records. */
+/** These notes mean that the jobs used something that nothing records. @own The kinds of note */
 const HOST_NOTES: readonly string[] = ['native-add-on', 'host-value'];
 
 const definitions = new WeakMap<object, NodeDefinition>();

@@ -78,6 +78,7 @@ function readDetails({ kind, path }: HostInput): string {
       stats.isSymbolicLink() ? readlinkSync(path) : '',
       stats.isFile() ? `${stats.size} ${stats.mode & 0o111}` : '',
       // The host loads an add-on itself, so nothing has recorded its content.
+      // @standard Node.js's extension for native add-ons
       path.endsWith('.node') ? takeFingerprint('content', path) : '',
       realpathSync.native(path),
     ].join('\n');

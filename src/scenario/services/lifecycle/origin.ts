@@ -69,7 +69,9 @@ export class CallingModule {
 function findCall(): Place {
   for (const frame of captureFrames()) {
     const name = frame.getFileName();
+    // @standard Node.js's built-in modules
     if (name == null || name.startsWith('node:')) continue;
+    // @standard RFC 8089
     const file = name.startsWith('file:') ? fileURLToPath(name) : name;
     if (formatUserFile(file) !== null) return { file, line: frame.getLineNumber() ?? 0 };
   }

@@ -2,7 +2,10 @@ import type { NodeActivity, OutboundConnection } from '../../../services/runtime
 import type { Call, Point } from '../../../sim/index.ts';
 import { groupBy } from '../../../util/index.ts';
 
-/** The errors that show a mistake in the program, whatever state its dependencies are in. */
+/**
+ * The errors that show a mistake in the program, whatever state its dependencies are in.
+ * @standard ECMAScript and node:assert
+ */
 const PROGRAMMING_ERRORS = [
   'TypeError',
   'ReferenceError',
@@ -10,13 +13,16 @@ const PROGRAMMING_ERRORS = [
   'SyntaxError',
   'AssertionError',
 ];
-/** The messages of the `TypeError` that `fetch` rejects with when a connection fails. */
+/**
+ * The messages of the `TypeError` that `fetch` rejects with when a connection fails.
+ * @standard Node.js's `fetch`
+ */
 const FETCH_FAILURES = ['fetch failed', 'terminated'];
 /** A call that has waited this long may have timed out. */
 const MIN_TIMEOUT_US = 100_000;
 /** A process that dies of a lost connection does so within this time. */
 const MAX_REACTION_US = 1_000_000;
-/** The system errors that the program's own state causes. */
+/** The system errors that the program's own state causes. @standard POSIX */
 const MISTAKES = [
   'ENOENT',
   'EEXIST',

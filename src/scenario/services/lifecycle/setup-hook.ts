@@ -6,6 +6,7 @@ import { CallingModule, getPlace, readLines } from './origin.ts';
 import { completeSetup } from './setup-data.ts';
 
 const COMMENTS = /(?<=^|\s)(?:\/\*[^]*?\*\/|\/\/.*)/gm;
+/** @standard The exports of ECMAScript and CommonJS */
 const SETUP_EXPORT = new RegExp(
   [
     /\bexport\s+(?:async\s+)?(?:function|const|let|var)\s+setup\b/,

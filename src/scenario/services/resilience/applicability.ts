@@ -7,7 +7,7 @@ import type { CheckPhase } from './check-phase.ts';
 
 const DISK_FAULTS: readonly string[] = ['disk-loss', 'disk-restore'];
 
-/** The faults that can make a server lose data, by its `losesDataOn`. */
+/** The faults that can make a server lose data, by its `losesDataOn`. @own The kinds of fault */
 const ERASING_FAULTS = {
   restart: /^(?:kill|power-loss|stop|rolling-deploy)/,
   'power-loss': /^power-loss/,

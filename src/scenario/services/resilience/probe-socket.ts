@@ -78,6 +78,7 @@ export class ProbeSocket implements SocketOwner {
     const { headers, length } = response;
     // A download or a stream cannot be an error body, so its end is not awaited.
     const mayBeError =
+      // @standard IANA's media types
       length <= MAX_JSON_BYTES && /\b(?:json|plain)\b/.test(headers['content-type'] ?? 'json');
     if (!this.#reader.isWaiting || (status! < 400 && !mayBeError)) this.#finish();
   }

@@ -1,5 +1,6 @@
 import type { Call, Exchange, HttpMessage } from '../../../sim/index.ts';
 
+/** @standard RFC 9110 and RFC 9112 */
 const CONNECTION_HEADERS = ['connection', 'content-length', 'transfer-encoding', 'expect'];
 
 /** An HTTP/1 request that can be sent again on a new connection. */

@@ -1,5 +1,6 @@
 // Overview: HTTP stubs for third-party APIs. A stub matches routes, records requests, and can
 // inject latency, errors and lost responses.
+// @standard RFC 9110, RFC 9112 and IANA's media types
 
 import { STATUS_CODES } from 'node:http';
 

@@ -7,7 +7,7 @@ import { SAFE_METHODS } from '../../wire/index.ts';
 import type { SideEffect } from '../server.ts';
 import type { HttpRecord, HttpRequest } from './routes.ts';
 
-/** Repeating these has no further effect: RFC 9110, section 9.2.2. */
+/** Repeating these has no further effect. @standard RFC 9110, section 9.2.2 */
 const IDEMPOTENT_METHODS = ['PUT', 'DELETE'];
 /** The header of draft-ietf-httpapi-idempotency-key-header, and its older form. */
 const STANDARD_KEYS = ['Idempotency-Key', 'X-Idempotency-Key'];

@@ -14,7 +14,7 @@ const ETCD_METHODS = indexByName<RequestMeaning>([
   ['Watch/Watch', { effect: 'read', intake: { step: 'subscribe', source: WATCH } }],
 ]);
 
-/** `method` is `package.Service/Method`. */
+/** `method` is `package.Service/Method`. @standard etcd's API, gRPC's health checks and AIP-130 */
 export function findMethodMeaning(method: string): RequestMeaning {
   if (method.startsWith('etcdserverpb.'))
     return ETCD_METHODS.get(method.slice(method.indexOf('.') + 1)) ?? {};

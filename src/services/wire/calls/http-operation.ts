@@ -15,6 +15,7 @@ export interface Operation {
 const NAME = /^[\w./-]+$/;
 /** Strings and comments are single tokens, so that the braces in them do not count. */
 const GRAPHQL_TOKEN = /"""[^]*?"""|"(?:[^"\\]|\\.)*"|#.*|\w+|[{}():]/g;
+/** @standard GraphQL */
 const OPERATION_TYPES = ['query', 'mutation', 'subscription'];
 
 /** Returns `POST /orders/*`, `POST /graphql addItem`, or `POST /shop.Orders/Get` for gRPC. */

@@ -20,7 +20,7 @@ import { findOperation } from './http-operation.ts';
 import { WebSocketDecoder } from './websocket.ts';
 import type { WireProtocol } from './wire-protocol.ts';
 
-/** The safe methods of RFC 9110, section 9.2.1. */
+/** @standard RFC 9110, section 9.2.1 */
 export const SAFE_METHODS: readonly string[] = ['GET', 'HEAD', 'OPTIONS', 'TRACE'];
 /** A connection keeps whole requests, so that they can be sent again, until it has carried this much. */
 const MAX_KEPT_BYTES = 4 * 1024 * 1024;

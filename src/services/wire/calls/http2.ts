@@ -158,6 +158,7 @@ class GrpcMessages {
 }
 
 function isGrpc(contentType: string | undefined): boolean {
+  // @standard gRPC over HTTP/2
   return contentType?.startsWith('application/grpc') === true;
 }
 

@@ -1,3 +1,5 @@
+// @standard PostgreSQL's wire protocol
+
 import {
   isCommit,
   recordRollback,

@@ -1,7 +1,12 @@
-import type { Call } from '../../../sim/index.ts';
 // https://redis.io/docs/latest/commands/. A conformance test compares this with `COMMAND`.
+// @standard Redis's commands
 
-import { isWriteAccess, type DataAccess, type RequestMeaning } from '../../../sim/index.ts';
+import {
+  isWriteAccess,
+  type Call,
+  type DataAccess,
+  type RequestMeaning,
+} from '../../../sim/index.ts';
 import { findCommandKeys } from '../redis-keys.ts';
 import { indexByName } from './call-text.ts';
 

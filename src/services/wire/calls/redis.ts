@@ -1,3 +1,5 @@
+// @standard Redis's commands
+
 import { createHash } from 'node:crypto';
 
 import {

@@ -1,5 +1,6 @@
 // Reads only as much of a statement as names its tables and rows. A full parser would have to
 // follow every release of both dialects, and would reject what it does not know.
+// @standard The SQL of PostgreSQL and MySQL
 
 import {
   isWriteAccess,

@@ -1,3 +1,5 @@
+// @guess Chooses how a statement is shown.
+
 import type { CallDescription } from '../../../sim/index.ts';
 import { formatBytes, formatList, joinWords, shorten, toOneLine } from './call-text.ts';
 import { findSqlMeaning, type Dialect } from './sql-meaning.ts';

@@ -1,4 +1,6 @@
 // The HTTP/1 parser of the stubs and of all observers. Node's own is a private API.
+// @standard RFC 9112
+
 import { appendBody, createMessage, type Exchange, type HttpMessage } from './exchange.ts';
 
 const REQUEST_LINE = /^([A-Z-]+) (\S+) HTTP\/1\.[01]\r\n/;

@@ -8,10 +8,14 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /** The fields that describe an outcome. A body with any other field carries a result. */
 const ENVELOPE_FIELD =
+  // eslint-disable-next-line words/no-word-lists -- This decides which responses are successes.
   /^(?:status_?(?:code|text)?|code|message|msg|reason|cause|hint|fields?|param|issues|retry_?after|instance|url|method|details?|description|title|type|name|stack|path|meta|extensions|jsonrpc|time(?:stamp)?|(?:request|trace|correlation)_?id|__typename)$/i;
+// eslint-disable-next-line words/no-word-lists -- This decides which responses are successes.
 const ERROR_FIELD = /^(?:user_?)?err(?:ors?)?(?:_?(?:code|message|msg|description|details?))?$/i;
+// eslint-disable-next-line words/no-word-lists -- This decides which responses are successes.
 const LOGIN_PAGE = /\/(?:log-?[io]n|sign[-_]?in|auth|authorize|authenticate|sso|sessions?\/new)\b/i;
 /** These requests lead to the login page when they succeed. */
+// eslint-disable-next-line words/no-word-lists -- This decides which responses are successes.
 const LEADS_TO_LOGIN = /log-?out|sign[-_]?(?:out|up)|regist|password|verif|confirm/i;
 
 /** Returns null unless the response has a status below 400 and only rejects the request. */

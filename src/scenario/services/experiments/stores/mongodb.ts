@@ -1,3 +1,5 @@
+// @standard MongoDB's reserved databases and collections
+
 import { queryMongodb, type ServerSocket } from '../../../../services/queries/index.ts';
 import { MAX_ROWS, type Row, type Table } from './table.ts';
 

@@ -134,6 +134,7 @@ function toData(value: Value): unknown {
   if (!isUtf8(toBytes(value))) return text;
   if (/^-?(?:0|[1-9]\d*)(?:\.\d+)?$/.test(text)) return parseExactNumber(text);
   try {
+    // @standard JSON
     return /^\s*(?:[[{"]|true|false|null)/.test(text) ? JSON.parse(text) : text;
   } catch {
     return text;
