@@ -1,5 +1,6 @@
 import {
   getOutcome,
+  isFaultFreeOutage,
   recordCallSites,
   runScenario,
   ServiceActivity,
@@ -40,7 +41,9 @@ function findViolation(result: RunResult, name?: string): PropertyResult | undef
     return undefined;
   const reported = selectReportedProperties(properties, getOutcome(properties));
   const property = name === undefined ? reported[0] : reported.find((one) => one.name === name);
-  return property?.verdict === 'violated' && property.declared === 'holds' ? property : undefined;
+  // The faults of this run did not cause it, and the service's log is its evidence.
+  if (property === undefined || isFaultFreeOutage(property)) return undefined;
+  return property.verdict === 'violated' && property.declared === 'holds' ? property : undefined;
 }
 
 /** Returns what a replay needs, or null if the run is not a failure of services. */
