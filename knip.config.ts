@@ -27,7 +27,7 @@ export default {
     'test/compat/*/files/*.mjs',
     'test/discovery/projects/*/*.mjs',
     'test/packages/correct/**/*.js',
-    'test/experiments/{correct/*.js,*.sim.js}',
+    'test/experiments/{correct/*.js,*.sim.js,behaviour/*.{js,mjs}}',
     'test/scenario/programs/verdicts/*.mjs',
     'test/project/compose/project/*/*.mjs',
     'test/services/runtime/{http2,net}/run-case.ts',

@@ -5,7 +5,7 @@ import { TransactionTracker } from '../../../src/sim/calls/call-meaning.ts';
 import { ConnectionCalls } from '../../../src/sim/calls/connection-calls.ts';
 import { Segment } from '../../../src/sim/tcp/segment.ts';
 
-export const createDecoder: CallDecoderFactory = (sink) => new ConnectionDecoder(sink);
+const createDecoder: CallDecoderFactory = (sink) => new ConnectionDecoder(sink);
 
 /** Returns the calls of a conversation whose turns alternate, starting with the client's. */
 export function decode(
