@@ -2,7 +2,7 @@
 
 /** @standard The IETF's draft of the Idempotency-Key header */
 const IDEMPOTENCY_KEY = /^((?:x-)?idempotency-key: ).*$/m;
-/** @guess Chooses whether an interrupted request is retried. */
+/** @guess Chooses the requests whose repeat a control run tests. */
 const BODY_KEY = /"idempotency_?key"/i;
 
 export interface ParsedRequest {

@@ -1,4 +1,5 @@
-// Recognizes the responses that reject a request although their HTTP status is below 400.
+// Guesses which responses reject a request although their HTTP status is below 400. The guess chooses
+// the requests to replay, and can withhold a pass. No failure rests on it.
 
 import { readJson, type Exchange } from './exchange.ts';
 
@@ -8,14 +9,14 @@ type Fields = Readonly<Record<string, unknown>>;
 
 /** The fields that describe an outcome. A body with any other field carries a result. */
 const ENVELOPE_FIELD =
-  // eslint-disable-next-line words/no-word-lists -- This decides which responses are successes.
+  // eslint-disable-next-line words/no-word-lists -- This can make a run inconclusive.
   /^(?:status_?(?:code|text)?|code|message|msg|reason|cause|hint|fields?|param|issues|retry_?after|instance|url|method|details?|description|title|type|name|stack|path|meta|extensions|jsonrpc|time(?:stamp)?|(?:request|trace|correlation)_?id|__typename)$/i;
-// eslint-disable-next-line words/no-word-lists -- This decides which responses are successes.
+// eslint-disable-next-line words/no-word-lists -- This can make a run inconclusive.
 const ERROR_FIELD = /^(?:user_?)?err(?:ors?)?(?:_?(?:code|message|msg|description|details?))?$/i;
-// eslint-disable-next-line words/no-word-lists -- This decides which responses are successes.
+// eslint-disable-next-line words/no-word-lists -- This can make a run inconclusive.
 const LOGIN_PAGE = /\/(?:log-?[io]n|sign[-_]?in|auth|authorize|authenticate|sso|sessions?\/new)\b/i;
 /** These requests lead to the login page when they succeed. */
-// eslint-disable-next-line words/no-word-lists -- This decides which responses are successes.
+// eslint-disable-next-line words/no-word-lists -- This can make a run inconclusive.
 const LEADS_TO_LOGIN = /log-?out|sign[-_]?(?:out|up)|regist|password|verif|confirm/i;
 
 /** Returns null unless the response has a status below 400 and only rejects the request. */
