@@ -95,7 +95,9 @@ test('steps share the disk, but not globals, timers or ports', async () => {
 test.each(['kill', 'stop'] as const)('a restart after a %s runs every step again', async (kind) => {
   const faults = [{ kind, target: 'api', at: '700ms', for: '100ms' }] as const;
   const result = await run({ command: 'node exit.js a && node serve.js; echo b' }, { faults });
-  expect(result).toMatchObject({ log: 'a up a up', exits: [], outcome: 'passed' });
+  expect(result).toMatchObject({ log: 'a up a up', exits: [], exceptions: 0 });
+  // No client calls the service.
+  expect(result.outcome).toBe('inconclusive');
 });
 
 test.each([
