@@ -34,10 +34,10 @@ const CHUNKS = [
   ['engine', /src[\\/]sim[\\/](?!tcp|files)/],
   ['catalogue', /src[\\/]protocols[\\/]catalogue\.ts$/],
   ['kit', /src[\\/]protocols[\\/]kit[\\/]/],
-  ['scenarios', /src[\\/](?:scenario[\\/](?:compile|run)|report[\\/]text)[\\/]/],
+  ['scenarios', /src[\\/](?:scenario[\\/](?:compile|run|runner|define)|report[\\/]text)[\\/]/],
   ['documents', /src[\\/]search[\\/](?:documents[\\/]document|campaign[\\/]atomic-write)\.ts$/],
   ['campaigns', /src[\\/]search[\\/](?:campaign|shrink)[\\/]/],
-  ['wire', /src[\\/]services[\\/]wire[\\/](?!calls[\\/]response-meaning)/],
+  ['wire', /src[\\/]services[\\/]wire[\\/]/],
   ['services', /src[\\/]services[\\/]runtime[\\/]processes\.ts$/],
 ];
 
