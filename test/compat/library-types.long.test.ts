@@ -102,7 +102,9 @@ describe('the comparison of declarations', () => {
 describe.each([...libraries])('a program written for %s', (release, { values, required = {} }) => {
   it('finds every export at run time', () => {
     expect(findMissing(values, exported.import)).toEqual([]);
-    expect(findMissing(required, exported.require)).toEqual([]);
+    // The CommonJS entries also export minified names, through which the bundler shares code.
+    const isMinified = (missing: string): boolean => /: \w{1,2}$/.test(missing);
+    expect(findMissing(required, exported.require).filter((one) => !isMinified(one))).toEqual([]);
   });
 
   it.each(Object.keys(values))('can use every value, option and result of %s', (entry) => {

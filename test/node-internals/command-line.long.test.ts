@@ -61,7 +61,11 @@ describe('a Node.js internal that splitbrain does not implement', () => {
       'internal/novel': "const { begin } = internalBinding('novel'); exports.run = () => begin();",
       net: "require('internal/novel');",
     };
-    expect(runCli(RUN, SERVER, imitate(patches)).status).toBe(0);
+    // Without a request, the run would be inconclusive.
+    const app = `const http = require('node:http');
+      http.createServer((_, response) => response.end()).listen(3000);
+      http.get('http://localhost:3000', (response) => response.resume());`;
+    expect(runCli(RUN, app, imitate(patches)).status).toBe(0);
   });
 });
 

@@ -16,7 +16,7 @@ export function isExperimentCheck(name: string): name is ExperimentCheck {
 
 /** These checks add runs to a campaign, so they are on only if `checks` names them. */
 export function listExperimentChecks(
-  checks: boolean | Readonly<Record<string, boolean | 'auto' | undefined>> | undefined,
+  checks: boolean | Readonly<Record<string, boolean | undefined>> | undefined,
 ): ExperimentCheck[] {
   return EXPERIMENT_CHECKS.filter((name) => typeof checks === 'object' && checks[name] === true);
 }

@@ -24,7 +24,7 @@ export const CHECK_NAMES = Object.keys(CHECK_STATEMENTS) as CheckName[];
 
 /** The keys of a scenario that decide which checks are on. */
 interface CheckSettings {
-  readonly checks?: boolean | Partial<Record<CheckName, boolean | 'auto' | undefined>> | undefined;
+  readonly checks?: boolean | Partial<Record<CheckName, boolean | undefined>> | undefined;
   readonly nemesis?: Parameters<typeof isAutoProfile>[0];
 }
 
@@ -45,7 +45,11 @@ export function listEnabledChecks({ checks, nemesis }: CheckSettings): CheckName
  * apply: not every service has a worker, or a request that lasts until a SIGTERM.
  */
 export function listRequiredChecks({ checks }: CheckSettings, hasFaults: boolean): CheckName[] {
-  if (typeof checks === 'object') return CHECK_NAMES.filter((name) => checks[name] === true);
+  if (typeof checks === 'object') {
+    // A list of all checks is the written form of a profile, as in a shrunk scenario.
+    const isWhole = CHECK_NAMES.every((name) => checks[name] !== undefined);
+    return CHECK_NAMES.filter((name) => !isWhole && checks[name] === true);
+  }
   // Without faults, it is the simulation and not the service that leaves recovery untested.
   return checks === true && !hasFaults ? [REQUESTS_RECOVER] : [];
 }
@@ -60,13 +64,10 @@ export function withExplicitChecks<Document extends CheckSettings>(document: Doc
   if (!isAutoProfile(document.nemesis) || typeof document.checks === 'boolean') return document;
   const enabled = listEnabledChecks(document);
   const named = listExperimentChecks(document.checks);
-  const required = listRequiredChecks(document, true);
-  const getSwitch = (name: CheckName): boolean | 'auto' =>
-    required.includes(name) || (enabled.includes(name) && 'auto');
   const checks =
-    (enabled.length === CHECK_NAMES.length && named.length + required.length === 0) ||
+    (enabled.length === CHECK_NAMES.length && named.length === 0) ||
     Object.fromEntries([
-      ...CHECK_NAMES.map((name) => [name, getSwitch(name)] as const),
+      ...CHECK_NAMES.map((name) => [name, enabled.includes(name)] as const),
       ...named.map((name) => [name, true] as const),
     ]);
   return { ...document, checks };

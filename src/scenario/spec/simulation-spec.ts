@@ -82,8 +82,8 @@ export interface SimulationSpec {
    * Turns the resilience checks of services on or off, all or by name: `requests-recover`,
    * `workers-recover`, `no-resource-leaks` and `graceful-shutdown`. The checks
    * `requests-linearizable` and `requests-atomic` are on only if they are named. A campaign is
-   * inconclusive if a check that is named with `true` examined nothing. With `'auto'`, a resilience
-   * check is on where it applies.
+   * inconclusive if a check that is named with `true` examined nothing, unless all five resilience
+   * checks are listed.
    * @defaultValue on with the fault profile `auto`, and otherwise off
    * @example `{ 'graceful-shutdown': false }`
    */

@@ -230,15 +230,14 @@ const liveness = z.union(
 );
 
 const ROUTES = "expected a list of routes, such as ['DELETE /users/:id']";
-const checkSwitch = z.union([z.boolean(), z.literal('auto')], 'expected true, false or auto');
-const checkSwitches = {
-  ...(mapValues(CHECK_STATEMENTS, (statement) =>
-    checkSwitch.describe(statement).optional(),
-  ) as Record<CheckName, z.ZodOptional<z.ZodUnion<readonly [z.ZodBoolean, z.ZodLiteral<'auto'>]>>>),
-  ...(mapValues(EXPERIMENT_CHECK_STATEMENTS, (statement) =>
-    z.boolean('expected true or false').describe(statement).optional(),
-  ) as Record<ExperimentCheck, z.ZodOptional<z.ZodBoolean>>),
-};
+const checkSwitches = Object.fromEntries(
+  Object.entries({ ...CHECK_STATEMENTS, ...EXPERIMENT_CHECK_STATEMENTS }).map(
+    ([name, statement]) => [
+      name,
+      z.boolean('expected true or false').describe(statement).optional(),
+    ],
+  ),
+) as Record<CheckName | ExperimentCheck, z.ZodOptional<z.ZodBoolean>>;
 
 /** The schema of each key of a `SimulationSpec`. Both kinds of scenario file include it. */
 export const specShape = {
@@ -327,7 +326,7 @@ export const specShape = {
       `expected true, false, or a mapping with true or false for some of: ${Object.keys(checkSwitches).join(', ')}`,
     )
     .describe(
-      'turns the resilience checks of services on or off, all or by name; default: on with the fault profile `auto`; `requests-linearizable` and `requests-atomic` are on only if named; a check that is named with `true` must be exercised, and one with `auto` is on where it applies',
+      'turns the resilience checks of services on or off, all or by name; default: on with the fault profile `auto`; `requests-linearizable` and `requests-atomic` are on only if named; a check that is named with `true` must be exercised, unless all five resilience checks are listed',
     )
     .optional(),
   acceptedDifferences: acceptedDifferencesSchema

@@ -5,7 +5,6 @@ const { DRIVER = 'better-sqlite3', FILE = 'app.db', PRAGMAS = '', LAZY } = proce
 const SCHEMA = `
   create table if not exists stock (id integer primary key, count integer, big integer, raw blob);
   create table if not exists sales (amount real);
-  create table if not exists knex_migrations (id integer);
   insert or ignore into stock values (1, 5, 9007199254740993, x'00ff')`;
 
 function open() {

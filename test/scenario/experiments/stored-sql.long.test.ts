@@ -61,7 +61,6 @@ const MYSQL_SCHEMA = `
   create table items (id int primary key, name text, note text, price decimal(9, 2), big bigint, at datetime(3), raw blob);
   insert into items values (1, '${NAME.replace('\\', '\\\\')}', null, 2.5, ${ITEM.big}, '2026-03-04 05:06:07.089', x'00ff');
   create table counts (n int check (n >= 0));
-  create table SequelizeMeta (id int);
   create view names as select name from items;
   create database audit; create table audit.log (t text)`;
 

@@ -10,6 +10,7 @@ import { createSimTest, type SimTestOptions } from '../../../src/testing/sim-tes
 import { define } from '../../scenario/lifecycle/support.ts';
 import { sendAll, withApi, type Definition } from '../../scenario/service-runs.ts';
 import { client } from './lobby/client.js';
+import { CHECK_NAMES } from '../../../src/scenario/model/resilience-checks.ts';
 
 const LINEARIZABLE = { 'requests-linearizable': true };
 const KILL = [{ at: '500ms', kind: 'kill', target: 'api', for: '10ms' }] as const;
@@ -47,14 +48,14 @@ describe('a check that is on and examined nothing', () => {
     });
   });
 
-  it.each<Definition['checks']>([true, { 'requests-recover': true, 'workers-recover': 'auto' }])(
-    'is only named with checks: %j, if it cannot apply',
-    async (checks) => {
-      const { verdict, text } = await search({ ...reader, faults: KILL, checks });
-      expect(verdict).toBe('passed');
-      expect(text).toMatch(/skipped workers-recover/);
-    },
-  );
+  it.each<Definition['checks']>([
+    true,
+    Object.fromEntries(CHECK_NAMES.map((name) => [name, true])),
+  ])('is only named with checks: %j, if it cannot apply', async (checks) => {
+    const { verdict, text } = await search({ ...reader, faults: KILL, checks });
+    expect(verdict).toBe('passed');
+    expect(text).toMatch(/skipped workers-recover/);
+  });
 
   it('needs enough seeds for an experiment', async () => {
     expect((await search(lobby, '1')).reasons).toEqual([expect.stringContaining('more seeds')]);

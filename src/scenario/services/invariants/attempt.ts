@@ -102,14 +102,17 @@ async function runControl(
     ...replay(HTTP_METHODS, 'http.'),
     with: () => http,
   };
-  const replayed = { ...context, ...replay(TRACKED, ''), http, data: control.fill(context.data) };
-  const examination = new Examination(analyzeCheck(check.run));
-  const activity = { simulation: checker.simulation, calls: [], examination };
-  const { result } = await evaluate(check, replayed, activity, checker);
-  return {
-    hasFailed: result === 'failed' || control.isPolling,
-    hasReadFields: control.hasReadFields,
+  const run = (): ReturnType<typeof evaluate> => {
+    const replayed = { ...context, ...replay(TRACKED, ''), http, data: control.fill(context.data) };
+    const examination = new Examination(analyzeCheck(check.run));
+    const activity = { simulation: checker.simulation, calls: [], examination };
+    return evaluate(check, replayed, activity, checker);
   };
+  const hasFailed = (await run()).result === 'failed' || control.isPolling;
+  // A check may store what it reads for the test, which must not be left with placeholders.
+  control.hasPlaceholders = false;
+  await run();
+  return { hasFailed, hasReadFields: control.hasReadFields };
 }
 
 async function evaluate(

@@ -19,6 +19,8 @@ const DERIVATIONS = ['filter', 'slice', 'sort', 'toSorted', 'toReversed', 'map',
 /** Answers the calls of a check with the results of its last attempt. It uses no simulated I/O. */
 export class ControlRun {
   hasReadFields = false;
+  /** If false, the check gets its real results again. */
+  hasPlaceholders = true;
   readonly #reads: readonly CheckRead[];
   readonly #placeholders = Array.from({ length: SELECTED_PLACEHOLDERS }, (_, index) =>
     this.#createPlaceholder(index + 1),
@@ -51,6 +53,7 @@ export class ControlRun {
 
   /** Returns the value with placeholders in its empty lists, and in those that are selected from it. */
   fill(value: unknown, count = 1): unknown {
+    if (!this.hasPlaceholders) return value;
     if (Array.isArray(value))
       return value.length === 0
         ? this.#watchList(this.#placeholders.slice(0, count), true)
