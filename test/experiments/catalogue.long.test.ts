@@ -17,7 +17,7 @@ const BUGS = [
   ['double-redemption', RACE, 1, 'conditional update'],
   ['double-booking', RACE, 11, 'atomic command'],
   ['write-skew', RACE, 3, 'row lock'],
-  ['stale-cache', RACE, 4, 'version'],
+  ['stale-cache', RACE, 5, 'version'],
   ['duplicate-invoice-number', RACE, 1, 'unique constraint'],
   ['lost-array-update', RACE, 1, 'conditional update'],
   ['check-then-act', RACE, 1, 'in one step'],
