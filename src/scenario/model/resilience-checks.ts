@@ -35,8 +35,7 @@ export function isCheckName(name: string): name is CheckName {
 /** A check that `checks` does not mention is on only with the profile `auto`. */
 export function listEnabledChecks({ checks, nemesis }: CheckSettings): CheckName[] {
   return CHECK_NAMES.filter(
-    (name) =>
-      ((typeof checks === 'object' ? checks[name] : checks) ?? isAutoProfile(nemesis)) !== false,
+    (name) => (typeof checks === 'object' ? checks[name] : checks) ?? isAutoProfile(nemesis),
   );
 }
 

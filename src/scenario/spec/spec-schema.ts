@@ -10,7 +10,7 @@ import {
 import { CHECK_STATEMENTS, type CheckName } from '../model/resilience-checks.ts';
 import { EXPERIMENT_CHECK_STATEMENTS, type ExperimentCheck } from '../model/experiment-checks.ts';
 import { LEFT_STATES } from '../model/scenario.ts';
-import { displayName, FAULT_ALIASES, mapValues } from '../../util/index.ts';
+import { displayName, FAULT_ALIASES } from '../../util/index.ts';
 import { capacitySchema } from './capacity-schema.ts';
 import { acceptedDifferencesSchema, experimentSchema } from './experiment-schema.ts';
 import { createFaultKeyShape } from './fault-schema.ts';
