@@ -23,7 +23,7 @@ const MIN_TIMEOUT_US = 100_000;
 /** A process that dies of a lost connection does so within this time. */
 const MAX_REACTION_US = 1_000_000;
 /** The system errors that the program's own state causes. @standard POSIX */
-const MISTAKES = [
+const PROGRAM_ERROR_CODES = [
   'ENOENT',
   'EEXIST',
   'ENOTDIR',
@@ -61,17 +61,22 @@ function isFailing(connections: readonly OutboundConnection[], nowUs: number): b
   if (!connections.at(-1)!.isOpen || connections.some(isBroken)) return true;
   const calls = connections.flatMap((one) => one.calls).filter((call) => call.expectsResponse);
   const getEnd = ({ received, endedAt }: Call): Point | null => received ?? endedAt;
-  const isLate = (call: Call): boolean =>
-    call.intake === null &&
-    call.received === null &&
-    (getEnd(call)?.atUs ?? nowUs) - call.sent.atUs >= MIN_TIMEOUT_US &&
-    nowUs - (getEnd(call)?.atUs ?? nowUs) <= MAX_REACTION_US;
   const last = calls
     // The exit itself has ended the calls that were in progress.
     .filter(({ received, endedAt }) => received !== null || (endedAt?.atUs ?? nowUs) < nowUs)
     .sort((one, other) => getEnd(one)!.event - getEnd(other)!.event)
     .at(-1);
-  return calls.some(isLate) || (last !== undefined && hasServerFailed(last));
+  return (
+    calls.some((call) => mayHaveTimedOut(call, nowUs)) ||
+    (last !== undefined && hasServerFailed(last))
+  );
+}
+
+/** A call that takes work is meant to wait. */
+function mayHaveTimedOut({ intake, sent, received, endedAt }: Call, nowUs: number): boolean {
+  if (intake !== null || received !== null) return false;
+  const endUs = endedAt?.atUs ?? nowUs;
+  return endUs - sent.atUs >= MIN_TIMEOUT_US && nowUs - endUs <= MAX_REACTION_US;
 }
 
 /** An HTTP status below 500 is a response to the request, apart from a timeout or a rate limit. */
@@ -85,5 +90,8 @@ function hasServerFailed({ received, response, protocol, http }: Call): boolean 
 function isSystemError(thrown: unknown, depth: number): boolean {
   if (typeof thrown !== 'object' || thrown === null || depth > MAX_CAUSE_DEPTH) return false;
   const { syscall, code = '', cause } = thrown as NodeJS.ErrnoException;
-  return (syscall !== undefined && !MISTAKES.includes(code)) || isSystemError(cause, depth + 1);
+  return (
+    (syscall !== undefined && !PROGRAM_ERROR_CODES.includes(code)) ||
+    isSystemError(cause, depth + 1)
+  );
 }
