@@ -4,6 +4,7 @@ import { findRejection, type Exchange } from '../../services/wire/index.ts';
 const WRITE_METHODS = ['POST', 'PUT', 'PATCH', 'DELETE'];
 /** @standard RFC 9110 */
 const READ_METHODS = ['GET', 'HEAD'];
+export const NOT_FOUND: readonly number[] = [404, 410];
 const HEALTH_CHECK =
   // eslint-disable-next-line words/no-word-lists -- This can make a run inconclusive.
   /(?:^|\/)_*(?:health(?:z|-?check)?|read(?:y|yz|iness)|live(?:z|ness)?|ping)(?:\/\w*)?$|^\/(?:status|metrics|up)\/?$|^\/grpc\.health\./i;

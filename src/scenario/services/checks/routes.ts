@@ -4,14 +4,12 @@ import { READS } from '../../../checker/index.ts';
 import { findRejection, getGrpcStatusName } from '../../../services/wire/index.ts';
 import { compareText } from '../../../util/index.ts';
 import type { World } from '../../run/world.ts';
-import { isRead, isSuccess, stripQuery } from '../../checks/request-kinds.ts';
+import { isRead, isSuccess, NOT_FOUND, stripQuery } from '../../checks/request-kinds.ts';
 import { expectsFailureOf } from './expected-failures.ts';
 import { adviseOnFailedRequests } from './request-advice.ts';
 import { mergeRoutes, NO_RESPONSE, PENDING, type RouteCount } from './route-counts.ts';
 import { ServiceActivity, type Request, type Traffic } from '../activity/service-activity.ts';
 import { canFaultsExplain } from '../../checks/history-checks.ts';
-
-const NOT_FOUND = [404, 410];
 
 /** Counts the requests of a run by route. The list is empty for a run without services. */
 export function countRoutes(world: World): RouteCount[] {

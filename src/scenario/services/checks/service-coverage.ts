@@ -10,6 +10,7 @@ import {
   isRead,
   isSuccess,
   isWrite,
+  NOT_FOUND,
   stripQuery,
 } from '../../checks/request-kinds.ts';
 import {
@@ -30,8 +31,6 @@ export interface CoverageCheck {
   /** The reason why the run did not achieve it, or null if it did. */
   readonly gap: { readonly reason: string; readonly advice: readonly string[] } | null;
 }
-
-const NOT_FOUND = [404, 410];
 
 /**
  * Returns the checks that apply to the run, the most fundamental first, or null if it has no

@@ -8,7 +8,8 @@ import {
 } from '../../../sim/index.ts';
 import type { World } from '../../run/world.ts';
 import { ServiceActivity } from '../activity/service-activity.ts';
-import { findObservations, type Observations } from './observations.ts';
+import { findTimerLevels } from './observations.ts';
+import type { TimerLevels } from './timer-levels.ts';
 import { isPending } from './service-state.ts';
 
 /**
@@ -30,7 +31,7 @@ export class CheckPhase {
   readonly world: World;
   readonly simulation: Simulation;
   readonly activity: ServiceActivity;
-  readonly observations: Observations;
+  readonly timerLevels: TimerLevels;
   readonly calls: readonly Call[];
   /** The faults that had an effect. */
   readonly faults: readonly FaultReport[];
@@ -47,7 +48,7 @@ export class CheckPhase {
     this.world = world;
     this.simulation = simulation;
     this.activity = ServiceActivity.find(simulation)!;
-    this.observations = findObservations(simulation)!;
+    this.timerLevels = findTimerLevels(simulation)!;
     this.calls = CallLog.of(simulation).calls;
     this.faults = faults.reports().filter(({ effect, startUs }) => effect > 0 && startUs !== null);
     const { originUs, elapsedUs } = simulation;

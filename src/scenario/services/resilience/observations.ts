@@ -3,18 +3,13 @@ import type { World } from '../../run/world.ts';
 import { NO_RESOURCE_LEAKS } from '../../model/resilience-checks.ts';
 import { TimerLevels } from './timer-levels.ts';
 
-/** The data that the checks record during a run, besides the call log. */
-export interface Observations {
-  readonly timers: TimerLevels;
-}
-
-const OBSERVATIONS: ContextKey<Observations> = Symbol('observations');
+const TIMER_LEVELS: ContextKey<TimerLevels> = Symbol('timer levels');
 
 /** Starts recording if any check is on. Call it before the first event. It never changes the run. */
 export function observeForChecks({ simulation, scenario: { checks } }: World): void {
   if (checks === undefined) return;
   const timers = new TimerLevels(simulation);
-  simulation.context.set(OBSERVATIONS, { timers });
+  simulation.context.set(TIMER_LEVELS, timers);
   if (!checks.includes(NO_RESOURCE_LEAKS)) return;
   const { observer } = simulation;
   simulation.observer = {
@@ -26,8 +21,9 @@ export function observeForChecks({ simulation, scenario: { checks } }: World): v
   };
 }
 
-export function findObservations(simulation: Simulation): Observations | undefined {
-  return simulation.context.get(OBSERVATIONS);
+/** Returns undefined unless a check is on. */
+export function findTimerLevels(simulation: Simulation): TimerLevels | undefined {
+  return simulation.context.get(TIMER_LEVELS);
 }
 
 /** Makes a run find the source line and the request of each call. It never changes the run. */

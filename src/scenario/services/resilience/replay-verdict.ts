@@ -3,7 +3,7 @@
 import { getRoute, readText } from '../../../services/wire/index.ts';
 import type { Call, Exchange } from '../../../sim/index.ts';
 import { groupBy } from '../../../util/index.ts';
-import { stripQuery } from '../../checks/request-kinds.ts';
+import { NOT_FOUND, stripQuery } from '../../checks/request-kinds.ts';
 import { expectsFailureOf } from '../checks/expected-failures.ts';
 import { listRestartedServices } from '../activity/service-activity.ts';
 import type { CheckPhase } from './check-phase.ts';
@@ -15,7 +15,6 @@ import { hasOtherForm } from '../activity/response-form.ts';
 /** `failed` is a server error or no response. `rejected` is any other response but success. */
 export type ReplayVerdict = 'passed' | 'rejected' | 'failed';
 
-const NOT_FOUND = [404, 410];
 const REDIRECTS = [301, 302, 303, 307, 308];
 
 /**

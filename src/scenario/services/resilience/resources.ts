@@ -83,12 +83,12 @@ function listAbandoned(connections: readonly Call[][]): Call[][] {
   return series;
 }
 
-function listTimerGroups({ observations }: CheckPhase, owner: NodeActivity): ResourceGroup[] {
+function listTimerGroups({ timerLevels }: CheckPhase, owner: NodeActivity): ResourceGroup[] {
   const { host } = owner.machine;
   return [...groupTimers(owner)].map(([key, timers]) => {
     const { repeats, delayMs, code, findSite } = timers.at(-1)!;
     const count = timers.length;
-    const firstLevel = observations.timers.findFirstLevel(host.id, key) ?? count;
+    const firstLevel = timerLevels.findFirstLevel(host.id, key) ?? count;
     const shortCode = code.replaceAll(/\s+/g, ' ').slice(0, MAX_CODE_LENGTH);
     return {
       owner,

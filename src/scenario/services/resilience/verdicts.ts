@@ -15,7 +15,7 @@ import { CheckPhase, PhaseAborted } from './check-phase.ts';
 import type { CheckOutcome, Comparison, Finding } from './finding.ts';
 import { checkShutdowns } from './graceful-shutdown.ts';
 import { findLeakedTransactions, mayHaveLeakedTransaction } from './leaked-transactions.ts';
-import { findObservations, recordCallSites } from './observations.ts';
+import { findTimerLevels, recordCallSites } from './observations.ts';
 import {
   GRACEFUL_SHUTDOWN,
   NO_RESOURCE_LEAKS,
@@ -63,7 +63,7 @@ export class ResilienceChecks {
   /** Returns null if the run has no checks. */
   static run(result: RunResult, untilEvent: number = Infinity): ResilienceChecks | null {
     const { simulation } = result.world;
-    const isObserved = findObservations(simulation) !== undefined;
+    const isObserved = findTimerLevels(simulation) !== undefined;
     return isObserved ? new ResilienceChecks(result, untilEvent) : null;
   }
 

@@ -1,11 +1,10 @@
 // Guesses which responses reject a request although their HTTP status is below 400. The guess chooses
 // the requests to replay, and can withhold a pass. No failure rests on it.
 
+import { isRecord } from '../../../util/index.ts';
 import { readJson, type Exchange } from './exchange.ts';
 
 export type Rejection = 'error body' | 'login redirect';
-
-type Fields = Readonly<Record<string, unknown>>;
 
 /** The fields that describe an outcome. A body with any other field carries a result. */
 const ENVELOPE_FIELD =
@@ -41,7 +40,7 @@ function isLoginRedirect(from: string, location: string): boolean {
 }
 
 function isErrorBody(body: unknown): boolean {
-  if (!isObject(body)) return false;
+  if (!isRecord(body)) return false;
   if ('jsonrpc' in body) return !isEmpty(body['error']);
   // A stored record, such as a job, may report that it failed.
   if (!isEmpty(body['id'] ?? body['_id'])) return false;
@@ -49,7 +48,7 @@ function isErrorBody(body: unknown): boolean {
   if (ok === true || success === true || errcode === 0) return false;
   if (ok === false || success === false || status === 'error' || status === 'fail') return true;
   // GraphQL has one field in `data` for each field of the query.
-  const results = isObject(data) ? Object.values(data) : [data];
+  const results = isRecord(data) ? Object.values(data) : [data];
   const hasNoData = results.every((one) => one === undefined || one === null || isErrorBody(one));
   const others = Object.keys(body).filter((key) => key !== 'data' && !ENVELOPE_FIELD.test(key));
   if (!hasNoData || others.some((key) => !ERROR_FIELD.test(key) && body[key] !== null))
@@ -68,8 +67,4 @@ function isErrorStatus(value: unknown): boolean {
 function isEmpty(value: unknown): boolean {
   if (typeof value === 'object' && value !== null) return Object.keys(value).length === 0;
   return value === undefined || value === null || value === false || value === '' || value === 0;
-}
-
-function isObject(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
