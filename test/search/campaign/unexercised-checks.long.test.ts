@@ -8,7 +8,7 @@ import { parseSeeds } from '../../../src/search/campaign/seeds.ts';
 import { countOutcomes, evaluateCampaign } from '../../../src/search/campaign/verdict.ts';
 import { createSimTest, type SimTestOptions } from '../../../src/testing/sim-test.ts';
 import { define } from '../../scenario/lifecycle/support.ts';
-import { sendAll, withApi, type Definition } from '../../scenario/service-runs.ts';
+import { sendAll, withApi, type Client, type Definition } from '../../scenario/service-runs.ts';
 import { client } from './lobby/client.js';
 import { CHECK_NAMES } from '../../../src/scenario/model/resilience-checks.ts';
 
@@ -93,13 +93,24 @@ it('counts the skipped routes that no client has called since', async () => {
   expect(text).toContain('never called 1 route: DELETE /users/:id');
 });
 
-it('runs the experiments of the requests that a change selects', async () => {
+const rpcClient: Client = async ({ http, wait }) => {
+  for (const nickname of ['ada', 'grace']) {
+    await wait(200);
+    await http.post('api', '/rpc', { jsonrpc: '2.0', method: 'join', nickname }).catch(() => null);
+  }
+};
+
+it.for<[string, Client]>([
+  ['requests', client],
+  ['JSON-RPC methods', rpcClient],
+])('runs the experiments of the %s that a change selects', async ([, sender]) => {
   const { entry } = lobby.services.api;
   const root = fileURLToPath(new URL('lobby', import.meta.url));
   const changes = { revision: 'HEAD', commit: '0', root, files: [{ path: 'server.js' }] };
   const options = { plan: { strategy: 'systematic' }, changes } as const;
   const withBug = (BUG: string): Definition => ({
     ...lobby,
+    client: sender,
     services: { api: { entry, env: { BUG } } },
   });
   expect((await search(withBug('0'), '2', options)).verdict).toBe('passed');

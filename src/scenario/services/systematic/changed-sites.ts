@@ -1,6 +1,7 @@
 // Decides which call sites a changed file can affect. The unit is a file and a whole request,
 // because a change between two calls, or in a service further down, matters to all of its calls.
 
+import { getRoute } from '../../../services/wire/index.ts';
 import type { Call } from '../../../sim/index.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { getBaseline, type Baseline } from '../auto/baseline.ts';
@@ -41,7 +42,7 @@ function listAffectedRoutes({ nodes, calls: all }: Baseline, calls: readonly Cal
   const isFromClient = ({ from }: Call): boolean => nodes[from]!.role === 'client';
   const roots = calls.map(findRoot);
   const requests = roots.every(isFromClient) ? roots : all.filter(isFromClient);
-  return [...new Set(requests.map(({ pattern }) => pattern))];
+  return [...new Set(requests.map(getRoute))];
 }
 
 /** @param calls The calls that have the file in their stacks. */
