@@ -116,6 +116,7 @@ export {
   describeFailingRoutes,
   formatStatuses,
   listFailingRoutes,
+  listUncalledRoutes,
   listUnsuccessful,
   mergeRoutes,
   serializeRoute,

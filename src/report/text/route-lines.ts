@@ -1,6 +1,7 @@
 import {
   countRoutes,
   formatStatuses,
+  listUncalledRoutes,
   listUnsuccessful,
   type RouteCount,
   type RunResult,
@@ -53,10 +54,7 @@ export function describeUncalledRoutes(
   skippedRoutes: readonly string[] | undefined,
   counts: readonly RouteCount[],
 ): string | null {
-  // A fixed path such as `/users/me` is another route than `/users/:id`.
-  const toShape = (route: string): string => route.replaceAll(/\/:[^/]*/g, '/*').replace(/\/$/, '');
-  const called = new Set(counts.map(({ route }) => toShape(route.split(' ', 2).join(' '))));
-  const routes = (skippedRoutes ?? []).filter((route) => !called.has(toShape(route)));
+  const routes = listUncalledRoutes(skippedRoutes, counts);
   if (routes.length === 0) return null;
   const more = routes.length > MAX_NAMED_ROUTES ? ', and the others in `skippedRoutes`' : '';
   return `${formatCount(routes.length, 'route')}: ${routes.slice(0, MAX_NAMED_ROUTES).join(', ')}${more}`;

@@ -3,6 +3,7 @@ import {
   FULLY_SIMULATED,
   isCheckName,
   isExperimentCheck,
+  listUncalledRoutes,
   resolvePropertyName,
   toRunSubject,
 } from '../../scenario/index.ts';
@@ -42,7 +43,7 @@ export function evaluateCampaign(result: Evaluated, requireCoverage: boolean): C
   // No change affects the plan, or other shards have all the selected runs.
   if (result.selection !== undefined && result.seedsAsked === 0)
     return { verdict: 'passed', reasons: [], campaignReasons: [], missed: [] };
-  const missed = listMissedGoals(result);
+  const missed = [...listMissedGoals(result), ...(requireCoverage ? listRouteGoals(result) : [])];
   const notFound = listMissingViolations(result).map(
     ({ scenario, property }) =>
       `${scenario}: ${displayName(property)} is expected to fail, but no run violated it`,
@@ -306,6 +307,15 @@ export function listMissedGoals({
       goals.push(`no ${f} ever succeeded while a fault was active`);
   }
   return goals;
+}
+
+/** `skippedRoutes` declares that its routes are untested, so they are goals only on request. */
+function listRouteGoals({ tally, subjects }: Evaluated): string[] {
+  return subjects.flatMap(({ document: { name, skippedRoutes } }) =>
+    listUncalledRoutes(skippedRoutes, tally.routes?.[name]?.counts ?? []).map(
+      (route) => `no client of ${name} called ${route}`,
+    ),
+  );
 }
 
 /**

@@ -26,7 +26,8 @@ async function search(definition: Definition, seeds = '2', options: Partial<Camp
   const subjects = [await define(definition)];
   const result = await runCampaign({ subjects, seeds: parseSeeds(seeds), workers: 0, ...options });
   const text = formatCampaign(result, PLAIN).join(' ').replaceAll(/\s+/g, ' ');
-  return { ...evaluateCampaign(result, false), ...countOutcomes(result), text };
+  const required = evaluateCampaign(result, true);
+  return { ...evaluateCampaign(result, false), ...countOutcomes(result), text, required };
 }
 
 describe('a check that is on and examined nothing', () => {
@@ -84,13 +85,15 @@ describe('a check that is on and examined nothing', () => {
 
 it('counts the skipped routes that no client has called since', async () => {
   const skippedRoutes = ['GET /users/:id', 'DELETE /users/:id'];
-  const { verdict, text } = await search({
+  const { verdict, text, required } = await search({
     ...reader,
     client: sendAll('GET /users/7'),
     skippedRoutes,
   });
   expect(verdict).toBe('passed');
   expect(text).toContain('never called 1 route: DELETE /users/:id');
+  expect(required.verdict).toBe('inconclusive');
+  expect(required.missed).toEqual([expect.stringContaining('DELETE /users/:id')]);
 });
 
 const rpcClient: Client = async ({ http, wait }) => {

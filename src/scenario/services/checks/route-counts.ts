@@ -106,6 +106,17 @@ export function listFailingRoutes(counts: readonly RouteCount[], minRuns: number
   });
 }
 
+/** Lists the entries of `skippedRoutes` that no client called. */
+export function listUncalledRoutes(
+  skippedRoutes: readonly string[] | undefined,
+  counts: readonly RouteCount[],
+): string[] {
+  // A fixed path such as `/users/me` is another route than `/users/:id`.
+  const toShape = (route: string): string => route.replaceAll(/\/:[^/]*/g, '/*').replace(/\/$/, '');
+  const called = new Set(counts.map(({ route }) => toShape(route.split(' ', 2).join(' '))));
+  return (skippedRoutes ?? []).filter((route) => !called.has(toShape(route)));
+}
+
 /** Returns `201: 28, 503: 3, no response: 1`. */
 export function formatStatuses({ statuses }: RouteCount): string {
   return Object.keys(statuses)
