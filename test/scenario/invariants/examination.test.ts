@@ -85,6 +85,28 @@ const EMPTY: Record<string, InvariantCheck> = {
     for (const { body } of effects('mail')) addresses.push(body.to);
     expect(new Set(addresses).size).toBe(addresses.length);
   },
+  'a loop that asserts and collects': ({ effects }) => {
+    const addresses: unknown[] = [];
+    for (const { body } of effects('mail')) {
+      assert.equal(body.to, 'ada');
+      addresses.push(body.to);
+    }
+  },
+  'a loop that asserts after one that collects': ({ effects, requests }) => {
+    const addresses: unknown[] = [];
+    for (const { body } of requests('mail')) addresses.push(body.to);
+    for (const { body } of effects('mail')) assert.equal(body.to, addresses.length);
+  },
+  'a loop that skips the correct items': ({ effects }) => {
+    for (const { body } of effects('mail')) {
+      if (body.to === 'ada') continue;
+      assert.fail(body.to);
+    }
+  },
+  'a variable with the name of an assertion': ({ responses }) => {
+    const should = responses(ORDERS).length > 1;
+    if (should) console.warn('too many orders');
+  },
   'a warning in place of an assertion': ({ responses }) => {
     const shouldWarn = responses(ORDERS).length > 1;
     if (shouldWarn) console.warn('too many orders');
@@ -138,6 +160,14 @@ const CORRECT: Record<string, InvariantCheck> = {
   'a loop over violations': ({ responses }) => {
     for (const { path } of responses(REFUNDS).filter(isOk)) assert.fail(path);
   },
+  'a loop that collects violations': ({ effects }) => {
+    const problems: string[] = [];
+    for (const mail of effects('mail')) {
+      const { to } = mail.body;
+      problems.push(`a mail went to ${to}`);
+    }
+    assert.deepEqual(problems, []);
+  },
   'a comparison with an empty list': ({ responses, effects }) => {
     assert.deepEqual(responses(REFUNDS).filter(isOk), []);
     expect(effects('mail')).toStrictEqual([]);
@@ -182,6 +212,11 @@ const CORRECT: Record<string, InvariantCheck> = {
 const OTHERS = {
   'sometimes, of no items': {
     sometimes: (({ effects }) => effects('mail').every(({ body }) => body.to)) as InvariantCheck,
+  },
+  'sometimes, without a matcher': {
+    sometimes: (({ responses }) => {
+      expect(responses(ORDERS).length === 2);
+    }) as InvariantCheck,
   },
   'sometimes, without a result': {
     sometimes: (({ responses }) => {
@@ -228,6 +263,7 @@ test('names the call that had nothing to check', () => {
 
 test('does not count a `sometimes` check that found nothing', () => {
   expect(results.get('sometimes, of no items')!.notJudged).toBeDefined();
+  expect(results.get('sometimes, without a matcher')!.verdict).toBe('inconclusive');
   expect(results.get('sometimes, without a result')!.verdict).toBe('inconclusive');
 });
 

@@ -14,7 +14,7 @@ export interface CheckSyntax {
   readonly canFail: boolean;
   /** The number of loops that are not inside another one. */
   readonly outerLoops: number;
-  /** Whether a loop fails for any item, as in `for (const row of oversold) assert.fail()`. */
+  /** Whether its loops fail for any item, as in `for (const row of oversold) assert.fail()`. */
   readonly loopsOverViolations: boolean;
   /** Whether it has a loop that needs no iterator, which a list cannot observe. */
   readonly hasIndexedLoop: boolean;
@@ -84,15 +84,19 @@ function listPaths(path: Path): Path[] {
 function analyze(paths: readonly Path[]): CheckSyntax {
   const nodes = paths.map(([node]) => node);
   const loops = paths.filter(([node]) => isLoop(node));
+  const innermostLoops = loops
+    .map(([loop]) => loop)
+    .filter((loop) => !loops.some(([, ...ancestors]) => ancestors.includes(loop)));
   const unawaited = nodes.find(dropsPromises);
   return {
     unawaitedMethod: unawaited === undefined ? null : getCalledName(unawaited),
     canFail: paths.some(canFail),
     outerLoops: loops.filter(([, ...ancestors]) => !ancestors.some(isLoop)).length,
-    loopsOverViolations: loops.some(([loop]) => listLoopSteps(loop).some(reportsViolation)),
+    loopsOverViolations: loops.length > 0 && innermostLoops.every(reportsEveryItem),
     hasIndexedLoop: nodes.some(({ type }) => type === 'ForStatement'),
     onlyAsserts:
-      nodes.some(isAssertion) &&
+      paths.some(isAssertion) &&
+      paths.some(canFail) &&
       !paths.some(
         (path) =>
           isReturned(path) && path[1]?.type === 'ReturnStatement' && path[0].type === 'Literal',
@@ -112,7 +116,10 @@ function isFunction(node: AnyNode | undefined): node is AnyNode & FunctionNode {
 /** Returns `every` for `rows.every(...)`, and an empty string if the node is no named call. */
 function getCalledName(node: AnyNode | undefined): string {
   if (node?.type !== 'CallExpression') return '';
-  return getName(node.callee.type === 'MemberExpression' ? node.callee.property : node.callee);
+  // Test runners compile the call of an import to `(0, module.name)(...)`.
+  const callee =
+    node.callee.type === 'SequenceExpression' ? node.callee.expressions.at(-1)! : node.callee;
+  return getName(callee.type === 'MemberExpression' ? callee.property : callee);
 }
 
 function getName(node: AnyNode): string {
@@ -131,9 +138,11 @@ function isRace(node: AnyNode): boolean {
   return ['race', 'any'].includes(getCalledName(node));
 }
 
-/** Whether the node names one of the assertion libraries. */
-function isAssertion(node: AnyNode): boolean {
-  return ['assert', 'expect', 'should'].includes(getName(node));
+/** Whether the node uses an assertion library. A variable that only has such a name does not. */
+function isAssertion([node, parent]: Path): boolean {
+  const isCalled = parent?.type === 'CallExpression' && parent.callee === node;
+  const isUsed = isCalled || parent?.type === 'MemberExpression';
+  return isUsed && ['assert', 'expect', 'should'].includes(getName(node));
 }
 
 function dropsPromises(node: AnyNode): boolean {
@@ -149,7 +158,7 @@ function canFail(path: Path): boolean {
   if (node.type === 'ThrowStatement') return true;
   const name = getCalledName(node);
   if (isReturned(path) && name !== 'forEach') return true;
-  if (node.type === 'Identifier') return isAssertion(node) && node.name !== 'expect';
+  if (node.type === 'Identifier') return isAssertion(path) && node.name !== 'expect';
   // Chai asserts in getters: `expect(ok).to.be.true`.
   if (node.type === 'MemberExpression') return isDiscarded(path);
   if (node.type !== 'CallExpression') return false;
@@ -198,6 +207,16 @@ function listLoopSteps(loop: AnyNode): AnyNode[] {
     return [];
   const steps = owner.body.type === 'BlockStatement' ? owner.body.body : [owner.body];
   return steps.map((step) => (step.type === 'ExpressionStatement' ? step.expression : step));
+}
+
+/** A loop with a condition or another assertion accepts some items, so they are not violations. */
+function reportsEveryItem(loop: AnyNode): boolean {
+  const steps = listLoopSteps(loop);
+  const isPassive = (step: AnyNode): boolean =>
+    step.type === 'VariableDeclaration' || PASSIVE_CALLS.test(getCalledName(step));
+  return (
+    steps.some(reportsViolation) && steps.every((step) => reportsViolation(step) || isPassive(step))
+  );
 }
 
 function reportsViolation(node: AnyNode): boolean {
