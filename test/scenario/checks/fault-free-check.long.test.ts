@@ -113,3 +113,11 @@ test('reports a server that never listens before other failures, with its log', 
   const text = formatRun(result, PLAIN, false).join('\n');
   expect(text).toMatch(/api never listened[^]*no such plugin[^]*default theme[^]*returned false/);
 });
+
+test.for([{ ok: false }, { gut: false }])(
+  'excuses a slow start before the body %j',
+  async (body) => {
+    const { properties } = await run(ordering([503], [200, body]));
+    expect(properties.find(({ name }) => name === NAME)).toMatchObject({ verdict: 'holds' });
+  },
+);

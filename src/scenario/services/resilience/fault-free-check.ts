@@ -15,7 +15,7 @@ import { createProperty, skip, type CheckResult } from '../../checks/check-resul
 import { requireChecked } from '../../checks/check-run.ts';
 import { stripQuery } from '../../checks/request-kinds.ts';
 import { WORKS_WITHOUT_FAULTS } from '../../model/resilience-checks.ts';
-import { getStatus, hasSucceeded } from './service-state.ts';
+import { getStatus, hasErrorStatus } from './service-state.ts';
 import { adviseOnDeclaring, expectsFailureOf } from '../checks/expected-failures.ts';
 import { ServiceActivity } from '../activity/service-activity.ts';
 import { findFirstFaultUs } from '../checks/service-coverage.ts';
@@ -254,10 +254,10 @@ function listServerErrors(activity: ServiceActivity): Problem[] {
       sent.atUs >= simulation.originUs &&
       (services.has(to) || (clients.has(from) && !setup.mocks.includes(simulation.nameOf(to)))),
   );
+  const isServed = (call: Call): boolean => call.received !== null && !hasErrorStatus(call);
   const isStarting = ({ to, http, sent }: Call): boolean =>
     NOT_READY.includes(http!.grpcStatus ?? http!.status ?? 0) &&
-    sent.event <
-      (requests.find((call) => call.to === to && hasSucceeded(call))?.answered!.event ?? 0);
+    sent.event < (requests.find((call) => call.to === to && isServed(call))?.answered!.event ?? 0);
   const routes = groupBy(
     requests,
     (call) => `${activity.getServiceName(call.to)} ${getRoute(call)}`,

@@ -4,7 +4,13 @@ import type { Call } from '../../../sim/index.ts';
 import { formatDuration } from '../../spec/units.ts';
 import type { CheckPhase } from './check-phase.ts';
 import type { CheckOutcome, Comparison, Finding } from './finding.ts';
-import { formatTime, getServiceName, getStatus, getWaitUs } from './service-state.ts';
+import {
+  formatTime,
+  getServiceName,
+  getStatus,
+  getWaitUs,
+  hasErrorStatus,
+} from './service-state.ts';
 
 /** A process that ends sooner than this after SIGTERM has not tried to wait for its requests. */
 const PROMPT_US = 1_000_000;
@@ -151,7 +157,9 @@ function hasOtherCause(phase: CheckPhase, call: Call, shutdown: Shutdown): boole
       other.expectsResponse &&
       (other.received ?? other.endedAt ?? { atUs: Infinity }).atUs >= call.read!.atUs &&
       other.sent.atUs <= lostUs &&
-      (other.response?.isError ?? (call.received === null || !other.isAbandoned)),
+      (other.response === null
+        ? call.received === null || !other.isAbandoned
+        : hasErrorStatus(other)),
   );
   return others.length > 0 || hasFailedDependency;
 }

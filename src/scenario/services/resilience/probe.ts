@@ -20,7 +20,7 @@ export interface Probe {
 export interface ProbeResult {
   /** Null if no response arrived. */
   readonly status: number | null;
-  /** A guess from the content, which may withhold a pass but never fails a check. */
+  /** A guess from the content, which cannot fail a check on its own. */
   readonly rejection: Rejection | null;
   readonly exchange: Exchange;
   /** The start of the body, or the reason why there was no response. */

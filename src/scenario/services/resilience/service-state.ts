@@ -40,6 +40,11 @@ export function hasSucceeded({ received, response }: Call): boolean {
   return received !== null && response?.isError === false;
 }
 
+/** Unlike `response.isError`, this makes no guess from the content of an HTTP response. */
+export function hasErrorStatus(call: Call): boolean {
+  return call.protocol === 'http' ? getStatus(call) >= 400 : call.response?.isError === true;
+}
+
 /** Returns the name of the node, or that of its replicated server. */
 export function getServerName(simulation: Simulation, node: number): string {
   const name = simulation.nameOf(node);

@@ -1,5 +1,5 @@
 // Guesses which responses reject a request although their HTTP status is below 400. The guess chooses
-// the requests to replay, and can withhold a pass. No failure rests on it.
+// the requests to replay, and can withhold a pass. A failure also needs a run without faults to differ.
 
 import { isRecord } from '../../../util/index.ts';
 import { readJson, type Exchange } from './exchange.ts';
