@@ -1,7 +1,7 @@
 // Recognizes a run in which no handler ran, although no request failed.
 
 import { readText } from '../../../services/wire/index.ts';
-import { stripQuery } from '../../checks/request-kinds.ts';
+import { isRead, isWrite, stripQuery } from '../../checks/request-kinds.ts';
 import type { World } from '../../run/world.ts';
 import type { Request, ServiceActivity } from '../activity/service-activity.ts';
 import { SERVICE_INVARIANTS } from './service-monitor.ts';
@@ -59,9 +59,18 @@ export function findUnhandled(activity: ServiceActivity, requests: readonly Requ
         'If the redirect is the result, let the client also read the page that it leads to.',
       ],
     };
-  const routes = new Set(requests.map(({ method, path }) => `${method} ${stripQuery(path)}`));
+  const stopped = findStoppedRequest(activity, requests);
+  if (stopped !== null)
+    return {
+      reason: `the requests were redirected to one page that never changed, so no handler ran. ${describeRedirect(stopped)}`,
+      advice: [FIX_REDIRECT],
+    };
   const page = readPage(first);
-  if (routes.size === 1 || page === null || requests.some((other) => readPage(other) !== page))
+  if (
+    countDistinctRoutes(requests) === 1 ||
+    page === null ||
+    requests.some((other) => readPage(other) !== page)
+  )
     return null;
   return {
     reason:
@@ -110,10 +119,7 @@ function isSentElsewhere(request: Request): boolean {
 }
 
 /** Whether all requests were redirected to one place, and no service called anything for them. */
-function isDiverted(
-  { services, simulation }: ServiceActivity,
-  requests: readonly Request[],
-): boolean {
+function isDiverted(activity: ServiceActivity, requests: readonly Request[]): boolean {
   const places = requests.map((request) => {
     const [from, to] = readRedirect(request) ?? [];
     if (from === undefined || to === undefined) return null;
@@ -121,10 +127,42 @@ function isDiverted(
     const isPrefixed = from.pathname !== '/' && to.pathname.endsWith(from.pathname);
     return to.origin + (isPrefixed ? to.pathname.slice(0, -from.pathname.length) : to.pathname);
   });
-  if (places.some((place) => place === null || place !== places[0])) return false;
-  return [...services.values()].every(({ connections }) =>
-    connections.every(({ sentUs }) => sentUs <= simulation.originUs),
+  return places.every((place) => place !== null && place === places[0]) && !hasMadeCalls(activity);
+}
+
+/**
+ * Recognizes a login page, whatever its name, if the client follows redirects. Reads lead to it too,
+ * which the result of a form does not explain, and no request has any visible effect.
+ * @returns The first write, or without writes the first read, if all of them were stopped there.
+ */
+function findStoppedRequest(
+  activity: ServiceActivity,
+  requests: readonly Request[],
+): Request | null {
+  const getTarget = (request: Request): string | undefined => readRedirect(request)?.[1].pathname;
+  const target = requests.map(getTarget).find((path) => path !== undefined);
+  if (target === undefined || hasMadeCalls(activity)) return null;
+  const redirected = requests.filter((request) => getTarget(request) === target);
+  if (!redirected.some(isRead) || countDistinctRoutes(redirected) === 1) return null;
+  const visits = requests.filter(
+    (request) => isRead(request) && stripQuery(request.path) === target,
   );
+  const versions = new Set(visits.map(({ response }) => readText(response!)));
+  if (visits.length < redirected.length || versions.size > 1) return null;
+  const writes = requests.filter(isWrite);
+  const tests =
+    writes.length > 0 ? writes : requests.filter((request) => !visits.includes(request));
+  return tests.length > 0 && tests.every((test) => redirected.includes(test)) ? tests[0]! : null;
+}
+
+function hasMadeCalls({ services, simulation }: ServiceActivity): boolean {
+  return [...services.values()].some(({ connections }) =>
+    connections.some(({ sentUs }) => sentUs > simulation.originUs),
+  );
+}
+
+function countDistinctRoutes(requests: readonly Request[]): number {
+  return new Set(requests.map(({ method, path }) => `${method} ${stripQuery(path)}`)).size;
 }
 
 /** Express sends any string as HTML, so the type alone does not make a page. @standard RFC 2854 */
