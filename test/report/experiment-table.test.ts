@@ -36,7 +36,7 @@ it('draws a race in two columns, in place of the sentences on its differences', 
   const { because: lines, reasons } = draw({
     kind: 'race',
     steps: [
-      { request: 0, kind: 'request', node: 'api', text: 'POST /orders' },
+      { request: 0, kind: 'request', label: 'first', node: 'api', text: 'POST /orders' },
       { request: 0, kind: 'call', call: SELECT },
       { request: 1, kind: 'response', text: '201' },
       { request: 0, kind: 'resumption' },

@@ -63,8 +63,8 @@ function drawStep(step: RaceStep): string[] {
   switch (step.kind) {
     case 'request':
       return [
-        `${step.request === 0 ? 'first' : 'second'}, on ${step.node}:`,
-        fit(step.text, COLUMN_WIDTH),
+        `${step.label}, on ${step.node}:`,
+        ...(step.text === '' ? [] : [fit(step.text, COLUMN_WIDTH)]),
       ];
     case 'call':
       return [

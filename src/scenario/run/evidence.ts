@@ -57,6 +57,8 @@ export interface ExperimentEvidence {
 
 /** @internal */
 export interface ObservedCall {
+  /** The event in which it was sent. That of a missing call belongs to another run. */
+  readonly event: number;
   readonly from: string;
   readonly to: string;
   readonly text: string;
@@ -68,9 +70,16 @@ export interface ObservedCall {
   readonly isDisturbed: boolean;
 }
 
-/** `request` is 0 for the first request, and 1 for the second. @internal */
-export type RaceStep = { readonly request: number } & (
-  | { readonly kind: 'request'; readonly node: string; readonly text: string }
+/** `request` is the column of the operation: 0 or 1. @internal */
+export type RaceStep = { readonly request: number; readonly event: number } & (
+  | {
+      readonly kind: 'request';
+      /** `first`, `second` or `background work` */
+      readonly label: string;
+      readonly node: string;
+      /** Empty for background work. */
+      readonly text: string;
+    }
   | { readonly kind: 'call'; readonly call: ObservedCall }
   | { readonly kind: 'resumption' }
   | { readonly kind: 'response'; readonly text: string | null }

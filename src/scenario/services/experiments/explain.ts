@@ -84,6 +84,7 @@ function selectCalls(calls: readonly Call[], disturbed: Call | null): Call[] {
 function toObservedCall(runner: TrialRunner, call: Call, disturbed: Call | null): ObservedCall {
   const { from, to, text, site, expectsResponse, response, received } = call;
   return {
+    event: call.sent.event,
     from: runner.getName(from),
     to: runner.getName(to),
     text,
@@ -97,25 +98,26 @@ function toObservedCall(runner: TrialRunner, call: Call, disturbed: Call | null)
 const getText = ({ text, body }: Call): string => `${text} ${body ?? ''}`;
 
 function describeRace(runner: TrialRunner, { outcome, call: paused }: Finding): RaceSteps {
-  const events: [event: number, step: RaceStep][] = [];
-  for (const request of [0, 1]) {
+  const steps: RaceStep[] = [];
+  for (const [request, label] of ['first', 'second'].entries()) {
     const root = getRequest(outcome, request);
     if (root === undefined) continue;
     const { to, sent, answered, response } = root;
     const node = runner.getName(to);
-    events.push([sent.event, { request, kind: 'request', node, text: getText(root) }]);
+    steps.push({ request, event: sent.event, kind: 'request', label, node, text: getText(root) });
     const own = outcome.calls.filter((call) => call !== root && findRoot(call) === root);
     for (const call of selectCalls(own, paused)) {
       const observed = toObservedCall(runner, call, paused);
-      events.push([call.sent.event, { request, kind: 'call', call: observed }]);
+      steps.push({ request, event: call.sent.event, kind: 'call', call: observed });
       if (call === paused && call.received !== null)
-        events.push([call.received.event, { request, kind: 'resumption' }]);
+        steps.push({ request, event: call.received.event, kind: 'resumption' });
     }
     const text = answered === null ? null : (response?.text ?? '');
-    events.push([answered?.event ?? Infinity, { request, kind: 'response', text }]);
+    const { event } = answered ?? outcome.calls.at(-1)!.sent;
+    steps.push({ request, event, kind: 'response', text });
   }
   // The sort is stable, and a call that follows the resumption is sent in the same event.
-  return { kind: 'race', steps: events.sort(([a], [b]) => a - b).map(([, step]) => step) };
+  return { kind: 'race', steps: steps.sort((one, other) => one.event - other.event) };
 }
 
 function describeWrite(
