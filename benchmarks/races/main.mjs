@@ -1,0 +1,122 @@
+// `npm run bench:races`. See benchmarks/races/README.md.
+import { execFileSync, spawn } from 'node:child_process';
+import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { text } from 'node:stream/consumers';
+import { fileURLToPath } from 'node:url';
+import { Command, InvalidArgumentError, Option } from 'commander';
+
+const ROOT = fileURLToPath(new URL('../..', import.meta.url));
+const RACES = join('benchmarks', 'races');
+const SUFFIX = '.sim.mjs';
+/** The folder of the files that export each variant. */
+const FOLDERS = { buggy: 'bugs', fixed: 'bugs', correct: 'correct' };
+
+function parseCount(value) {
+  if (!/^[1-9]\d*$/.test(value)) throw new InvalidArgumentError('Expected a whole number above 0.');
+  return Number(value);
+}
+
+const program = new Command('npm run bench:races --')
+  .description('Measures which races `splitbrain fuzz` finds, and what it reports on correct code.')
+  .argument('[names...]', 'services, or the beginnings of their names (default: all)')
+  .addOption(new Option('--only <variant>', 'run only this variant').choices(Object.keys(FOLDERS)))
+  .option('--runs <n>', 'runs in each campaign', parseCount, 100)
+  .option('--jobs <n>', 'campaigns to run at the same time', parseCount, 1)
+  .option('--json <file>', 'also write the results to this file')
+  .parse();
+const options = program.opts();
+
+function selectCampaigns(prefixes) {
+  const all = (options.only ? [options.only] : Object.keys(FOLDERS)).flatMap((variant) =>
+    readdirSync(join(ROOT, RACES, FOLDERS[variant]))
+      .filter((file) => file.endsWith(SUFFIX))
+      .sort()
+      .map((file) => ({ name: file.slice(0, -SUFFIX.length), variant })),
+  );
+  const unknown = prefixes.find((prefix) => !all.some(({ name }) => name.startsWith(prefix)));
+  if (unknown !== undefined) {
+    const names = [...new Set(all.map(({ name }) => name))].join(', ');
+    program.error(`error: no service is named ${unknown}. The services are: ${names}`);
+  }
+  const isSelected = ({ name }) => prefixes.some((prefix) => name.startsWith(prefix));
+  return prefixes.length === 0 ? all : all.filter(isSelected);
+}
+
+function installPackages() {
+  const cwd = join(ROOT, RACES, 'services');
+  if (existsSync(join(cwd, 'node_modules', '.package-lock.json'))) return;
+  const flags = ['--ignore-scripts', '--engine-strict=false', '--no-audit', '--no-fund'];
+  execFileSync('npm', ['ci', ...flags], { cwd, stdio: 'inherit' });
+}
+
+/** Adds up the output of the shell's `times`, which has values such as `1m2.5s`. */
+function parseCpuSeconds(times) {
+  const values = [...times.matchAll(/(\d+)m([\d.]+)s/g)];
+  const total = values.reduce((sum, [, minutes, seconds]) => sum + 60 * minutes + +seconds, 0);
+  return Number(total.toFixed(1));
+}
+
+async function fuzz({ name, variant }) {
+  const command = [
+    ...[process.execPath, join('bin', 'splitbrain.js'), 'fuzz'],
+    `${join(RACES, FOLDERS[variant], name)}${SUFFIX}:${variant}`,
+    ...['--seeds', String(options.runs), '--workers', '0', '--progress', 'none'],
+    ...['--no-shrink', '--no-files', '--no-state', '--json'],
+    ...(variant === 'buggy' ? ['--bail'] : []),
+  ];
+  const child = spawn('sh', ['-c', '"$@" 3>&-; times >&3', 'sh', ...command], {
+    cwd: ROOT,
+    // In CI, fuzz would run every seed twice.
+    env: { ...process.env, CI: '', GITHUB_ACTIONS: '' },
+    stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
+  });
+  const [stdout, stderr, times] = await Promise.all(child.stdio.slice(1).map((pipe) => text(pipe)));
+  const cpuSeconds = parseCpuSeconds(times);
+  const report = stdout.startsWith('{') ? JSON.parse(stdout) : {};
+  if (report.buckets === undefined) {
+    process.exitCode = 1;
+    const reasons = [`${stderr}${stdout}`.trim()];
+    return { name, variant, verdict: 'error', runs: 0, cpuSeconds, reasons, buckets: [] };
+  }
+  const { verdict, seeds: runs, failed, reasons, buckets, coverage } = report;
+  // `--bail` ends a campaign with its first failing run.
+  const firstFailure = variant === 'buggy' && failed > 0 ? runs : undefined;
+  const { experiments } = coverage;
+  return { name, variant, verdict, runs, firstFailure, cpuSeconds, reasons, buckets, experiments };
+}
+
+function formatCells({ name, variant, verdict, runs, firstFailure, cpuSeconds, reasons, buckets }) {
+  const outcome = firstFailure ? `failed in run ${firstFailure}` : `${verdict} (runs: ${runs})`;
+  const failures = buckets.map(
+    ({ property, count, seed, sentence }) => `${property} (${count}, seed ${seed}): ${sentence}`,
+  );
+  const details = (failures.length > 0 ? failures : reasons).join('; ').replace(/\s+/g, ' ');
+  return [name, variant, outcome, `${cpuSeconds} s`, details];
+}
+
+function printTable(results) {
+  const header = ['Service', 'Variant', 'Result', 'CPU time', 'Failures'];
+  console.log('');
+  for (const cells of [header, header.map(() => '---'), ...results.map(formatCells)])
+    console.log(`| ${cells.map((cell) => cell.replaceAll('|', '\\|')).join(' | ')} |`);
+}
+
+const campaigns = selectCampaigns(program.args);
+if (!existsSync(join(ROOT, 'dist')))
+  program.error('error: splitbrain is not built. Run `npm run build` first.');
+installPackages();
+
+const results = [];
+const pending = campaigns.entries();
+async function work() {
+  for (const [index, campaign] of pending) {
+    results[index] = await fuzz(campaign);
+    console.log(formatCells(results[index]).join('  '));
+    if (options.json === undefined) continue;
+    const json = JSON.stringify({ runs: options.runs, results: results.filter(Boolean) }, null, 2);
+    writeFileSync(options.json, `${json}\n`);
+  }
+}
+await Promise.all(Array.from({ length: options.jobs }, work));
+printTable(results);
