@@ -107,7 +107,8 @@ export type { Scenario } from './model/scenario.ts';
 export {
   BASELINE_SEED,
   observeBaseline,
-  runBaseline,
+  hashBaseline,
+  recordBaseline,
   setBaseline,
   type Baseline,
 } from './services/auto/baseline.ts';

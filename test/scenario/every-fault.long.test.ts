@@ -76,7 +76,14 @@ function sampleOf(keys: FaultKeys): Record<string, unknown> {
 }
 
 /** The tests in test/sim/faults cover these kinds, and `inFlight`. */
-const NEED_SERVICES = ['full-disk', 'failover', 'move-slot', 'error-responses', 'start-date'];
+const NEED_SERVICES = [
+  'full-disk',
+  'failover',
+  'move-slot',
+  'error-responses',
+  'start-date',
+  'extend-duration',
+];
 
 describe.each(FAULT_DEFINITIONS.filter(([kind]) => !NEED_SERVICES.includes(kind)))(
   'a %s fault',

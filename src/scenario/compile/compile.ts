@@ -213,7 +213,9 @@ class Compilation {
         listMetricDefinitions(subject, loaded, keyNames).map(({ name, unit }) => [name, unit]),
       ),
       maxEvents,
-      endUs: durationUs,
+      endUs: entries
+        .filter(({ kind }) => kind === 'extend-duration')
+        .reduce((us, { extendBy = '0us' }) => us + parseDurationUs(extendBy), durationUs),
     };
     const moments = new StartConditionCompiler(known, this.#problems);
     const compiler = new FaultCompiler(known, this.#problems, moments);

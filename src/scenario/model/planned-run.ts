@@ -10,6 +10,8 @@ export interface PlannedRun {
   readonly faults: readonly Fault[];
   /** The action and place of each fault: "reset the connection after `commit` at orders.ts:41". */
   readonly descriptions: readonly string[];
+  /** The `extend-duration` fault, if the others need a longer run. */
+  readonly extension?: Fault;
 }
 
 export interface Plan {

@@ -1,9 +1,9 @@
 import {
+  hashBaseline,
   isExperiment,
-  observeBaseline,
   PackageCache,
   PLAN_SEED,
-  runBaseline,
+  recordBaseline,
   runInSteps,
   setBaseline,
   SetupError,
@@ -37,25 +37,17 @@ export class SearchRuns {
    * @param findsFiles Whether to record the files in the stack of each call.
    */
   runBaseline(scenario: Scenario, checksCache: boolean, findsFiles = false): void {
-    const { hash, baseline } = runBaseline(scenario, PLAN_SEED, (world) => {
-      const readHash = this.#observeHash(world);
-      const readBaseline = observeBaseline(world, true, findsFiles);
-      return () => ({ hash: readHash(), baseline: readBaseline() });
-    });
+    const options = { sites: true, files: findsFiles };
+    const { hash, baseline } = recordBaseline(scenario, PLAN_SEED, options, this.#packages.prepare);
     setBaseline(scenario, baseline, PLAN_SEED);
 
     if (checksCache) this.#uncheckedHash = hash;
   }
 
-  #observeHash(world: World): () => string {
-    this.#packages.prepare(world);
-    return () => world.simulation.trace.hash();
-  }
-
   #repeatBaseline(scenario: Scenario): void {
     const packages = this.#packages;
     try {
-      const hash = runBaseline(scenario, PLAN_SEED, (world) => this.#observeHash(world));
+      const hash = hashBaseline(scenario, PLAN_SEED, packages.prepare);
       if (packages.isUsed) packages.recordFaultFreeComparison(hash === this.#uncheckedHash);
     } catch (error) {
       if (!(error instanceof SetupError)) throw error;

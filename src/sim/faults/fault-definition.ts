@@ -32,6 +32,8 @@ export interface FaultContext {
   readonly hasEnd: boolean;
   /** Reports that the fault has nothing left to do. It then ends, unless it has an end of its own. */
   readonly complete: () => void;
+  /** Postpones the end of the fault phase. */
+  readonly extendPhase: (byUs: number) => void;
 }
 
 /** @internal */

@@ -47,6 +47,8 @@ export class FaultEngine {
   readonly #hub: TriggerHub;
   readonly #faults: RunningFault[];
   readonly #holds: NodeHolds = new NodeHolds();
+  /** The time that faults have added with `extendPhase`. */
+  #addedUs = 0;
   /** True once {@link heal} has been called. */
   healed = false;
   /** Number of active faults. */
@@ -99,7 +101,7 @@ export class FaultEngine {
 
   /** The time by which faults have extended the fault phase so far. */
   get extendedUs(): number {
-    return this.#faults.reduce((us, { extendedUs }) => Math.max(us, extendedUs), 0);
+    return this.#addedUs + this.#faults.reduce((us, { extendedUs }) => Math.max(us, extendedUs), 0);
   }
 
   /** Calls `action` once no fault extends the fault phase. Call it at the scheduled end of that. */
@@ -246,6 +248,9 @@ export class FaultEngine {
       hasEnd: fault.end !== null,
       complete: () => {
         this.#complete(running);
+      },
+      extendPhase: (byUs) => {
+        this.#addedUs += byUs;
       },
     });
     const { targets, links } = running.begun;

@@ -3,7 +3,9 @@
 // themes.ts says which faults belong together, and auto-schedule.ts draws a schedule for a seed.
 
 import {
+  AmbientAccessError,
   CallLog,
+  EndlessEventError,
   FILE_CHANGE,
   Primaries,
   type Call,
@@ -16,9 +18,16 @@ import { ActiveRun } from '../../runner/active-run.ts';
 import type { World } from '../../run/world.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { ClockUse } from '../../../services/runtime/index.ts';
+import { createExtension } from './extend-duration.ts';
 
 /** The seed of the baseline that `auto` uses for every other seed. */
 export const BASELINE_SEED = '1';
+
+/** The time after `duration` in which a baseline looks for periodic jobs. */
+const MAX_LOOK_AHEAD_US = 300_000_000;
+/** Idle time is free, but a service that polls would make the look-ahead slow. */
+const MAX_LOOK_AHEAD_EVENTS = 4_000;
+const PHASE = 'running the baseline without faults';
 
 /**
  * A `service` runs the user's code, a `server` is a database or broker, a `mock` is an `http()`
@@ -47,6 +56,8 @@ export interface Baseline {
   readonly nodes: readonly BaselineNode[];
   /** All calls in the order in which they were sent, including those of the set-up. */
   readonly calls: readonly Call[];
+  /** The calls after `duration`. Only a baseline with sites has them, if its clients have finished. */
+  readonly lateCalls: readonly Call[];
   /** The number of leading `calls` that belong to the set-up, which faults cannot affect. */
   readonly setupCallCount: number;
   /** The true time at which set-up ended. Subtract it from a call's times to get fault times. */
@@ -75,27 +86,87 @@ export function getBaseline(
 ): Baseline {
   const known = baselines.get(scenario)?.get(seed);
   if (known !== undefined && (known.hasSites || !sites) && (known.hasFiles || !files)) return known;
-  const baseline = runBaseline(scenario, seed, (world) => observeBaseline(world, sites, files));
+  const { baseline } = recordBaseline(scenario, seed, { sites, files });
   setBaseline(scenario, baseline, seed);
   return baseline;
 }
 
-/** Runs a baseline. `observe` is called before the first event, and its result after the last. */
-export function runBaseline<T>(
+/**
+ * Runs a baseline. The hash is that at the end of `duration`.
+ * @param prepare Called before the first event.
+ */
+export function recordBaseline(
   scenario: Scenario,
   seed: string,
-  observe: (world: World) => () => T,
-): T {
-  const run = new ActiveRun(scenario, { seed, schedule: scenario.faults, trace: 'events' });
-  const { simulation } = run.world;
-  const read = observe(run.world);
+  { sites = true, files = false }: CallLogOptions,
+  prepare?: (world: World) => void,
+): { readonly baseline: Baseline; readonly hash: string } {
+  const run = startBaseline(scenario, seed);
+  prepare?.(run.world);
+  const read = observeBaseline(run.world, sites, files);
+  const isComplete = runFaultPhase(run);
+  const [baseline, hash] = [read(), run.trace.hash()];
+  const looksAhead = sites && isComplete && baseline.clientsEndUs < Infinity;
+  return {
+    baseline: looksAhead ? { ...baseline, lateCalls: lookAhead(run, baseline) } : baseline,
+    hash,
+  };
+}
+
+/** Repeats {@link recordBaseline} for its hash alone. */
+export function hashBaseline(
+  scenario: Scenario,
+  seed: string,
+  prepare: (world: World) => void,
+): string {
+  const run = startBaseline(scenario, seed);
+  prepare(run.world);
+  runFaultPhase(run);
+  return run.trace.hash();
+}
+
+function startBaseline(scenario: Scenario, seed: string): ActiveRun {
+  // The heal would start the checks, so it must come after the look-ahead.
+  const schedule = [...scenario.faults, createExtension(scenario, 2 * MAX_LOOK_AHEAD_US)];
+  return new ActiveRun(scenario, { seed, schedule, trace: 'events' });
+}
+
+/** Runs until the end of `duration`. Returns false if the run has ended earlier. */
+function runFaultPhase(run: ActiveRun): boolean {
+  const { simulation, scenario } = run.world;
   run.world.whenStarted(() => {
-    simulation.control(simulation.nowUs + scenario.durationUs, 'end of baseline', () => {
-      simulation.stop();
-    });
+    stopAfter(run.world, scenario.durationUs);
   });
-  run.advance(Infinity, 'running the baseline without faults');
-  return read();
+  run.advance(Infinity, PHASE);
+  return simulation.elapsedUs >= scenario.durationUs;
+}
+
+function stopAfter({ simulation }: World, delayUs: number): void {
+  simulation.control(simulation.nowUs + delayUs, 'end of baseline', () => {
+    simulation.stop();
+  });
+}
+
+/** Continues a baseline after `duration`, and returns the further calls. */
+function lookAhead(run: ActiveRun, known: Baseline): Call[] {
+  const { simulation, scenario } = run.world;
+  // Half of the events are left for the fault, the recovery and the checks.
+  const maxEvents = Math.min(run.trace.events + MAX_LOOK_AHEAD_EVENTS, scenario.maxEvents / 2);
+  stopAfter(run.world, MAX_LOOK_AHEAD_US);
+  try {
+    run.advance(maxEvents, PHASE);
+  } catch (error) {
+    // Code that cannot be simulated must not abort a scenario that ends before it runs.
+    if (error instanceof AmbientAccessError || error instanceof EndlessEventError) return [];
+    throw error;
+  }
+  if (simulation.limits.rejectedAt !== null) return [];
+  return CallLog.of(simulation).calls.slice(known.calls.length);
+}
+
+/** Returns a baseline whose `calls` include the late ones. */
+export function includeLateCalls(baseline: Baseline): Baseline {
+  return { ...baseline, calls: [...baseline.calls, ...baseline.lateCalls], lateCalls: [] };
 }
 
 /** Supplies a baseline that the caller has recorded with {@link observeBaseline}. */
@@ -132,6 +203,7 @@ export function observeBaseline(world: World, sites = true, files = false): () =
         clockUse: processes.clockUses[id]!,
       })),
       calls: kept,
+      lateCalls: [],
       setupCallCount: Math.min(setup.callCount, kept.length),
       originUs,
       clientsEndUs: processes.clientsEndUs,

@@ -62,12 +62,14 @@ export function createSystemModel(
   allowed: FaultWindow,
 ): SystemModel {
   const { nodes, calls, setupCallCount, originUs } = baseline;
+  const endUs = originUs + scenario.durationUs;
   const toOccurrence = ({ from, to, pattern, sent, received }: Call): Occurrence => ({
     from: nodes[from]!,
     to: nodes[to]!,
     pattern,
     atUs: sent.atUs - originUs,
-    durationUs: (received ?? sent).atUs - sent.atUs,
+    // Only some baselines continue after `duration`, and all must give the same model.
+    durationUs: received === null || received.atUs > endUs ? 0 : received.atUs - sent.atUs,
   });
   const isAllowed = (atUs: number): boolean => atUs >= allowed.fromUs && atUs < allowed.untilUs;
   const connects = calls.filter(({ kind }) => kind === 'connect').map(toOccurrence);

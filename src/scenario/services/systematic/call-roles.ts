@@ -31,6 +31,13 @@ export function getCallee({ kind, from, to }: Call): number {
   return kind === 'push' ? from : to;
 }
 
+/** Returns the request or message that led to a call, through any number of services. */
+export function findRoot(call: Call): Call {
+  let root = call;
+  while (root.parent !== null) root = root.parent;
+  return root;
+}
+
 export function findCallRoles({ calls, nodes }: Baseline): Map<Call, CallRole> {
   const writes = new Set(calls.filter(hasSideEffect));
   const successors = findSuccessors(calls);

@@ -5,6 +5,8 @@ import { findCallRoles, getCallee, getCaller, type CallRole } from './call-roles
 
 /** The calls that have the same caller and callee, pattern and source line. */
 export interface CallSite extends CallRole {
+  /** The same in every window. */
+  readonly key: string;
   /** The occurrences to inject faults at, in order. They share the site's role. */
   readonly calls: readonly Call[];
   /** Every occurrence in the window. */
@@ -61,7 +63,7 @@ export function listCallSites(baseline: Baseline, window: FaultWindow): CallSite
     ];
     return traits.reduce((sum, has) => 2 * sum + Number(has), 0);
   };
-  return [...groups.values()].map((all) => {
+  return [...groups].map(([key, all]) => {
     const best = all.reduce((max, call) => Math.max(max, rate(call)), 0);
     const calls = all.filter((call) => rate(call) === best);
     const call = calls[0]!;
@@ -74,7 +76,7 @@ export function listCallSites(baseline: Baseline, window: FaultWindow): CallSite
     ]);
     const isOneOff = all.length === 1 && call.parent === null && caller.role === 'service';
     const weight = getRoleWeight(role) * (isStartUp(call) ? 0.3 : isOneOff ? 0.5 : 1);
-    return { ...role, calls, allCalls: all, caller, callee, channel, weight };
+    return { ...role, key, calls, allCalls: all, caller, callee, channel, weight };
   });
 }
 

@@ -4,7 +4,8 @@
 import { getRoute } from '../../../services/wire/index.ts';
 import type { Call } from '../../../sim/index.ts';
 import type { Scenario } from '../../model/scenario.ts';
-import { getBaseline, type Baseline } from '../auto/baseline.ts';
+import { getBaseline, includeLateCalls, type Baseline } from '../auto/baseline.ts';
+import { findRoot } from './call-roles.ts';
 import { createStartUpTest, type CallSite } from './call-sites.ts';
 import { getPlan } from './plan.ts';
 
@@ -18,7 +19,7 @@ interface Affected {
 
 /** Returns a function that finds what a file can affect, given its absolute path. */
 export function attributeFiles(scenario: Scenario, seed: string): (file: string) => Affected {
-  const baseline = getBaseline(scenario, seed, { files: true });
+  const baseline = includeLateCalls(getBaseline(scenario, seed, { files: true }));
   const { runSites } = getPlan(scenario, seed);
   const callsByFile = new Map<string, Call[]>();
   for (const call of baseline.calls)
@@ -61,11 +62,4 @@ function createSiteTest(baseline: Baseline, calls: readonly Call[]): (site: Call
     services.has(caller.service) ||
     services.has(callee.service) ||
     allCalls.some((call) => requests.has(findRoot(call)));
-}
-
-/** Returns the request or message that led to a call, through any number of services. */
-function findRoot(call: Call): Call {
-  let root = call;
-  while (root.parent !== null) root = root.parent;
-  return root;
 }

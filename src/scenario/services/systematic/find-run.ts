@@ -31,5 +31,6 @@ export function findPlannedRun(
     ]);
   }
   const plannedRun = plan.getRun(name.number);
-  return { plannedRun, schedule: [...scenario.faults, ...plannedRun.faults] };
+  const { faults, extension } = plannedRun;
+  return { plannedRun, schedule: [...scenario.faults, ...faults].concat(extension ?? []) };
 }

@@ -4,17 +4,21 @@
 
 import type { Call } from '../../../sim/index.ts';
 import { getFaultWindow } from '../auto/auto-schedule.ts';
-import { getBaseline, type Baseline } from '../auto/baseline.ts';
+import { getBaseline, includeLateCalls, type Baseline } from '../auto/baseline.ts';
+import { findFreeId } from '../auto/extend-duration.ts';
+import type { FaultWindow } from '../auto/system-model.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { FaultAimer, type AimedFault } from './aim-faults.ts';
 import { listCallSites, type CallSite } from './call-sites.ts';
 import { SITE_FAULTS } from './fault-table.ts';
+import { extendPast, getLateWindow, insertLateRuns, listLateSites } from './late-sites.ts';
 import type { Plan, PlannedRun } from '../../model/planned-run.ts';
 import { rankRuns, type Group, type Ranked } from './ranking.ts';
-import { listFaultPairs, type SecondFault } from './second-faults.ts';
+import { listFaultPairs, type FaultPair, type SecondFault } from './second-faults.ts';
 
 interface Candidate extends Ranked {
   readonly site: CallSite;
+  readonly aimer: FaultAimer;
   readonly first: AimedFault;
   readonly second: SecondFault | null;
   /** Only the best of the candidates with the same key is planned. */
@@ -39,40 +43,61 @@ function createPlan(scenario: Scenario, baseline: Baseline): PlanWithSites {
   const window = getFaultWindow(scenario);
   const aimer = new FaultAimer(baseline, window);
   const connections = groupByConnection(baseline.calls);
-  const runs = rankRuns(
-    keepBestOnce(
-      listCallSites(baseline, window).flatMap((site, index) =>
-        listCandidates(site, index, aimer, connections.get(site.calls[0]!.connection)!),
-      ),
-    ),
-  );
+  const windowSites = listCallSites(baseline, window);
+  const candidates = windowSites.flatMap((site, index) => {
+    const pairs = listFaultPairs(site, connections.get(site.calls[0]!.connection)!);
+    return listCandidates(site, index, aimer, pairs);
+  });
+  const lateRuns = planLateRuns(includeLateCalls(baseline), window, windowSites);
+  const runs = insertLateRuns(rankRuns(keepBestOnce(candidates)), lateRuns);
   const runSites = runs.map(({ site }) => site);
   const sites = [...new Set(runSites)];
-  const taken = scenario.faults.map(({ id }) => id);
-  const [firstId, secondId] = [findFreeId('planned', taken), findFreeId('second', taken)];
+  const [firstId, secondId] = [findFreeId(scenario, 'planned'), findFreeId(scenario, 'second')];
   return {
     runCount: runs.length,
     siteCount: sites.length,
     runSites,
     getRun(number): PlannedRun {
-      const { site, first, second } = runs[number - 1]!;
-      const parts = [aimer.createFirst(firstId, first)];
-      if (second !== null) parts.push(aimer.createSecond(secondId, second, firstId, first));
+      const run = runs[number - 1]!;
+      const { site, first, second } = run;
+      const parts = [run.aimer.createFirst(firstId, first)];
+      if (second !== null) parts.push(run.aimer.createSecond(secondId, second, firstId, first));
+      const extension = lateRuns.includes(run) ? extendPast(scenario, window, first) : null;
       return {
         number,
         site: sites.indexOf(site),
         faults: parts.map(({ fault }) => fault),
         descriptions: parts.map(({ description }) => description),
+        ...(extension !== null && { extension }),
       };
     },
   };
+}
+
+function planLateRuns(
+  baseline: Baseline,
+  window: FaultWindow,
+  windowSites: readonly CallSite[],
+): Candidate[] {
+  const lateWindow = getLateWindow(baseline, window);
+  const aimer = new FaultAimer(baseline, lateWindow);
+  const candidates = listLateSites(baseline, lateWindow, windowSites).flatMap((site, index) =>
+    listCandidates(site, index, aimer, []).map((candidate) => ({
+      ...candidate,
+      // The clients have finished, so none of their requests can overtake a delayed call.
+      weight: candidate.weight * (candidate.first.fault.family === 'delay' ? 0.25 : 1),
+      // A campaign makes few late runs, so each site gets one before any gets a second.
+      groups: [...candidate.groups, { key: site.key, penalty: 10 }],
+    })),
+  );
+  return rankRuns(keepBestOnce(candidates));
 }
 
 function listCandidates(
   site: CallSite,
   siteIndex: number,
   aimer: FaultAimer,
-  connectionCalls: readonly Call[],
+  pairs: readonly FaultPair[],
 ): Candidate[] {
   const singles = SITE_FAULTS.map((first, index) => ({
     name: `fault ${index}`,
@@ -81,7 +106,7 @@ function listCandidates(
     weight: first.weigh(site),
     isPerChannel: first.isPerChannel === true,
   }));
-  return [...singles, ...listFaultPairs(site, connectionCalls)].flatMap((entry, index) => {
+  return [...singles, ...pairs].flatMap((entry, index) => {
     const { name, second, weight, isPerChannel } = entry;
     // A second fault must also start within the window, so the first one comes early.
     const variant = second === null ? siteIndex + index : 0;
@@ -99,7 +124,7 @@ function listCandidates(
     ];
     const step = second?.trigger?.call.pattern ?? '';
     const onceKey = isPerChannel ? `${name} ${site.channel} ${step}` : null;
-    return [{ site, first, second, weight: weight * site.weight, groups, onceKey }];
+    return [{ site, aimer, first, second, weight: weight * site.weight, groups, onceKey }];
   });
 }
 
@@ -118,8 +143,4 @@ function groupByConnection(calls: readonly Call[]): Map<number, Call[]> {
     groups.get(call.connection)!.push(call);
   }
   return groups;
-}
-
-function findFreeId(wanted: string, taken: readonly string[]): string {
-  return taken.includes(wanted) ? findFreeId(`${wanted}-fault`, taken) : wanted;
 }

@@ -127,6 +127,25 @@ export const CLOCKS = {
     format: (text) => `start ${describeStart(text)}`,
     describePast: (text) => `started ${describeStart(text)}`,
   }),
+  'extend-duration': defineFault({
+    description:
+      'the fault phase lasts longer than `duration`; the systematic plan reaches late background work in this way',
+    on: 'clock',
+    keys: {
+      extendBy: requiredKey('duration', 'extendByUs', 'the time that is added to `duration`'),
+    },
+    atOnce: true,
+    endsItself: true,
+    harmless: true,
+    begin: ({ extendByUs }, { world, effect, extendPhase, complete }) => {
+      extendPhase(extendByUs);
+      effect.count += world.servers.length;
+      complete();
+      return { targets: world.servers, end: NO_OP, endAmong: NO_OP };
+    },
+    format: (text) => `extend the run by ${text.extendBy}`,
+    describePast: (text) => `extended the run by ${text.extendBy}`,
+  }),
 };
 
 function describeStart({ date, reason }: Readonly<Record<'date' | 'reason', string>>): string {
