@@ -27,12 +27,22 @@ export interface CallChoice {
 /** The `call` that stands for the commit of a SQLite transaction, which is not sent anywhere. */
 export const SQLITE_COMMIT = 'SQLite commit';
 
-/** Two requests overlap. */
+/** Two operations overlap: two requests, or a request and the background work of a service. */
 export interface Race {
   readonly check: typeof REQUESTS_LINEARIZABLE;
-  readonly requests: readonly [RequestChoice, RequestChoice];
-  /** The first request waits for the response to this call while the second runs. Without it, both start together. */
+  /** Two, or only one for a `burst` or with `background`. */
+  readonly requests: readonly [RequestChoice, RequestChoice] | readonly [RequestChoice];
+  /** The first operation waits for the response to this call while the second runs. Without it, both start together. */
   readonly pauseAt?: CallChoice | undefined;
+  /**
+   * The first request sets off background work. With `paused`, that work makes the call `pauseAt`,
+   * and the second request and other work run meanwhile. With `running`, the last request makes it.
+   */
+  readonly background?: 'paused' | 'running' | undefined;
+  /** The number of times that the request is sent, three at a time. */
+  readonly burst?: number | undefined;
+  /** Whether the second request is sent for the item that the path of the first names. */
+  readonly sameItem?: boolean | undefined;
   /** With 2, the second request goes to another replica. */
   readonly replicas?: 1 | 2 | undefined;
   /** Whether the first request is repeated beforehand, until it can succeed only once more. */
@@ -63,24 +73,38 @@ export interface ExperimentResult {
   readonly description: string;
 }
 
-/** Returns the text that `acceptedDifferences` lists to accept the failures of an experiment. */
-export function formatAcceptance(experiment: Experiment): string {
-  if (experiment.check === REQUESTS_ATOMIC) return `${experiment.request.route} after a fault`;
-  return experiment.requests
-    .map(({ route }) => route)
-    .sort(compareText)
-    .join(' with ');
+/** The subject of an entry of `acceptedDifferences` that applies to every experiment. */
+const EVERY_EXPERIMENT = '*';
+
+/** Returns the text that `acceptedDifferences` lists to accept every failure of an experiment. */
+export function formatAcceptance(
+  experiment: Experiment,
+  name: (choice: RequestChoice) => string = ({ route }) => route,
+): string {
+  if (experiment.check === REQUESTS_ATOMIC) return `${name(experiment.request)} after a fault`;
+  const [first, second = first] = experiment.requests;
+  if (experiment.background !== undefined) return `${name(second)} with background work`;
+  return [name(first), name(second)].sort(compareText).join(' with ');
 }
 
 /** An entry that names no operation, such as `POST /graphql after a fault`, covers all of its path. */
+function listSubjects(experiment: Experiment): string[] {
+  const withoutOperation = ({ route }: RequestChoice): string => route.split(' ', 2).join(' ');
+  return [formatAcceptance(experiment), formatAcceptance(experiment, withoutOperation)];
+}
+
+/** Whether an entry accepts every difference of the experiment. */
 export function isAccepted(experiment: Experiment, entries: readonly string[] = []): boolean {
-  const widen = ({ route, nth }: RequestChoice): RequestChoice => ({
-    route: route.split(' ', 2).join(' '),
-    nth,
-  });
-  const wide: Experiment =
-    experiment.check === REQUESTS_ATOMIC
-      ? { ...experiment, request: widen(experiment.request) }
-      : { ...experiment, requests: [widen(experiment.requests[0]), widen(experiment.requests[1])] };
-  return [experiment, wide].some((one) => entries.includes(formatAcceptance(one)));
+  return listSubjects(experiment).some((subject) => entries.includes(subject));
+}
+
+/** Lists the fields, keys and mocks that entries such as `POST /a after a fault: mailer` accept. */
+export function listAcceptedLocations(
+  experiment: Experiment,
+  entries: readonly string[] = [],
+): string[] {
+  const prefixes = [...listSubjects(experiment), EVERY_EXPERIMENT].map((subject) => `${subject}: `);
+  return entries.flatMap((entry) =>
+    prefixes.filter((prefix) => entry.startsWith(prefix)).map(({ length }) => entry.slice(length)),
+  );
 }

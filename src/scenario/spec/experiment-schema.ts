@@ -5,12 +5,13 @@ import {
   REQUESTS_ATOMIC,
   REQUESTS_LINEARIZABLE,
   type Experiment,
+  type Race,
 } from '../model/experiment.ts';
 import { count } from './schema-values.ts';
 
 const ROUTE = "expected a method and a path, such as 'POST /orders/*'";
 const ACCEPTANCE =
-  "expected the entry that the failure prints, such as 'POST /orders with POST /orders' or 'POST /orders after a fault'";
+  "expected the entry that the failure prints, such as 'POST /orders with POST /orders' or 'POST /orders after a fault: total in GET /orders'";
 
 const request = z.strictObject({
   route: z
@@ -26,26 +27,65 @@ const call = z.strictObject({
   nth: count.describe('the position among such calls, from 1'),
 });
 
-const race = z.strictObject({
-  check: z.literal(REQUESTS_LINEARIZABLE).describe('overlaps two requests'),
-  requests: z
-    .tuple([request, request], 'expected a list of two requests: {route, nth}')
-    .readonly()
-    .describe('the two requests, each with `route` and `nth`'),
-  pauseAt: call
-    .describe(
-      'the call at which the first request waits for the second; default: both start together',
-    )
-    .optional(),
-  replicas: z
-    .literal([1, 2], 'expected 1 or 2')
-    .describe('2 sends the second request to another replica; default 1')
-    .optional(),
-  atLimit: z
-    .boolean('expected true or false')
-    .describe('repeats the first request beforehand, until it can succeed only once more')
-    .optional(),
-});
+const race = z
+  .strictObject({
+    check: z.literal(REQUESTS_LINEARIZABLE).describe('overlaps two operations'),
+    requests: z
+      .union(
+        [z.tuple([request, request]), z.tuple([request])],
+        'expected a list of one or two requests: {route, nth}',
+      )
+      .readonly()
+      .describe(
+        'the two requests, each with `route` and `nth`; one is enough with `background` or `burst`',
+      ),
+    pauseAt: call
+      .describe(
+        'the call at which the first operation waits for the second; default: both start together',
+      )
+      .optional(),
+    background: z
+      .enum(['paused', 'running'])
+      .describe(
+        'whether the work that the first request sets off is paused at `pauseAt`, or runs while the last request is',
+      )
+      .optional(),
+    burst: z
+      .int('expected a whole number from 3 to 20')
+      .min(3)
+      .max(20)
+      .describe('sends the request this often, three at a time')
+      .optional(),
+    sameItem: z
+      .boolean('expected true or false')
+      .describe('sends the second request for the item in the path of the first')
+      .optional(),
+    replicas: z
+      .literal([1, 2], 'expected 1 or 2')
+      .describe('2 sends the second request to another replica; default 1')
+      .optional(),
+    atLimit: z
+      .boolean('expected true or false')
+      .describe('repeats the first request beforehand, until it can succeed only once more')
+      .optional(),
+  })
+  .superRefine((race, context) => {
+    const message = findRaceProblem(race);
+    if (message !== null) context.addIssue({ code: 'custom', message });
+  });
+
+function findRaceProblem({ requests, pauseAt, background, burst, ...rest }: Race): string | null {
+  const isPair = rest.replicas === 2 || rest.atLimit === true || rest.sameItem === true;
+  if (burst !== undefined)
+    return requests.length > 1 || isPair || (pauseAt ?? background) !== undefined
+      ? 'expected one request and no other option with `burst`'
+      : null;
+  if (background === undefined)
+    return requests.length === 1 ? 'expected two requests, or `background` or `burst`' : null;
+  return pauseAt === undefined || isPair
+    ? 'expected `pauseAt` and no other option with `background`'
+    : null;
+}
 
 const interruption = z.strictObject({
   check: z.literal(REQUESTS_ATOMIC).describe('interrupts a request with one fault'),
@@ -62,6 +102,8 @@ export const experimentSchema: z.ZodType<Experiment> = z.discriminatedUnion(
 
 /** The entries that `formatAcceptance()` writes. */
 export const acceptedDifferencesSchema = z.array(
-  z.string(ACCEPTANCE).regex(/^\S+ \S.* (?:with \S+ \S.*|after a fault)$/, ACCEPTANCE),
+  z
+    .string(ACCEPTANCE)
+    .regex(/^(?:\S+ \S.* (?:with \S+ \S.*|after a fault(?:: \S.*)?)|\*: \S.*)$/, ACCEPTANCE),
   "expected a list, such as ['POST /orders after a fault']",
 );

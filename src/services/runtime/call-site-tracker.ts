@@ -27,19 +27,22 @@ const FILES_STACK_FRAMES = 200;
 const MAX_UNREAD_STEPS = 200;
 /** The number of consecutive restarts after which a package's timer counts as a polling loop. */
 const MIN_POLL_REPEATS = 20;
+/** Enough to reach the handler from a query helper that a repository calls. */
+const MAX_LINES = 3;
 const PACKAGE = packagePath('./');
 
 /** The creation of a promise, tick or timer. Its stack is read only if a call descends from it. */
 interface Step {
   /** Holds the frames once they have been read. */
   stack: Error | readonly NodeJS.CallSite[] | null;
-  /** The number of frames in which to look for `site`. */
+  /** The number of frames in which to look for `lines`. */
   readonly maxFrames: number;
-  /** The step in whose callback this one was created. Null once `site` is known. */
+  /** The step in whose callback this one was created. Null once `lines` is known. */
   previous: Step | null;
   /** The last step that the same callback created before this one. */
   sibling: Step | null;
-  site: string | null;
+  /** The user's lines on the nearest stack that has any, the innermost first. */
+  lines: readonly string[];
   /** The user's files in the stacks of this step and all previous ones, once they are known. */
   files?: ReadonlySet<string>;
   unreadSteps: number;
@@ -49,6 +52,7 @@ interface Step {
   timer?: { readonly code: string; readonly repeats: number; readonly isPolling: boolean };
 }
 
+const NO_LINES: readonly string[] = [];
 const NO_FILES: ReadonlySet<string> = new Set();
 const READ_STEP = { stack: null, previous: null, sibling: null, unreadSteps: 0 } as const;
 
@@ -94,8 +98,13 @@ export class CallSiteTracker implements CallSites {
 
   now(): CallOrigin {
     const step = this.#createStep(STACK_FRAMES);
-    const site = this.#findSite(step);
-    return { site, parent: step.parent, ...(step.files !== undefined && { files: step.files }) };
+    const [site = null, ...callers] = this.#findLines(step);
+    return {
+      site,
+      callers,
+      parent: step.parent,
+      ...(step.files !== undefined && { files: step.files }),
+    };
   }
 
   createTimerScope(callback: unknown): TimerScope {
@@ -104,7 +113,7 @@ export class CallSiteTracker implements CallSites {
     const resource = new AsyncResource('AsyncResource');
     this.#isCreatingScope = false;
     this.#steps.set(resource, step);
-    return { resource, findSite: () => this.#findSite(step) };
+    return { resource, findSite: () => this.#findLines(step)[0] ?? null };
   }
 
   /**
@@ -115,7 +124,7 @@ export class CallSiteTracker implements CallSites {
     const { callLog, trace } = this.#simulation;
     const { parent = null, answered = [] } = callLog?.findLastRead(route) ?? {};
     const event = trace.events;
-    const step = { ...READ_STEP, maxFrames: 0, site: null, parent, event };
+    const step = { ...READ_STEP, maxFrames: 0, lines: NO_LINES, parent, event };
     const settled: Step[] = [];
     this.#reading = { step, settled };
     try {
@@ -144,8 +153,8 @@ export class CallSiteTracker implements CallSites {
         (call.parent !== null && call.parent === promise.parent);
       if (this.#hasFiles) call.files = addAll(this.#findFiles(promise), call.files ?? []);
       if (call.kind !== 'request' || (isSameCaller && call.site !== null)) continue;
-      const site = this.#findSite(promise);
-      if (site !== null) Object.assign(call, { site, parent: promise.parent });
+      const [site, ...callers] = this.#findLines(promise);
+      if (site !== undefined) Object.assign(call, { site, callers, parent: promise.parent });
     }
   }
 
@@ -164,7 +173,7 @@ export class CallSiteTracker implements CallSites {
     const repeats = earlier === null ? 0 : earlier.repeats + 1;
     const isPolling =
       repeats === MIN_POLL_REPEATS &&
-      this.#findUserFrame(readFrames(captureStack(STACK_FRAMES))) === null;
+      this.#listUserLines(readFrames(captureStack(STACK_FRAMES))).length === 0;
     step.timer = { code, repeats, isPolling };
     return step;
   }
@@ -175,13 +184,13 @@ export class CallSiteTracker implements CallSites {
     const last = this.#last;
     const sibling = last?.context === previous && last.step.event === event ? last.step : null;
     const earlier = sibling ?? previous;
-    if (earlier !== null && earlier.unreadSteps >= MAX_UNREAD_STEPS) this.#findSite(earlier);
+    if (earlier !== null && earlier.unreadSteps >= MAX_UNREAD_STEPS) this.#findLines(earlier);
     const step = {
       stack: captureStack(this.#hasFiles ? FILES_STACK_FRAMES : maxFrames),
       maxFrames,
       previous,
       sibling,
-      site: null,
+      lines: NO_LINES,
       unreadSteps: Math.max(previous?.unreadSteps ?? 0, sibling?.unreadSteps ?? 0) + 1,
       parent: previous?.parent ?? null,
       event,
@@ -190,19 +199,19 @@ export class CallSiteTracker implements CallSites {
     return step;
   }
 
-  #findSite(last: Step): string | null {
+  #findLines(last: Step): readonly string[] {
     const visited: Step[] = [];
-    let site: string | null = null;
-    for (let step: Step | null = last; step !== null && site === null;) {
+    let lines = NO_LINES;
+    for (let step: Step | null = last; step !== null && lines.length === 0;) {
       visited.push(step);
       if (this.#hasFiles) this.#findFiles(step);
       const frames: readonly NodeJS.CallSite[] = readStep(step).slice(0, step.maxFrames);
-      site = step.site ?? this.#findUserFrame(frames);
+      lines = step.lines.length > 0 ? step.lines : this.#listUserLines(frames);
       // If the stack was cut off, the user's frame may be on an earlier and shorter one.
       step = (frames.length >= STEP_STACK_FRAMES ? step.sibling : null) ?? step.previous;
     }
-    for (const step of visited) Object.assign(step, READ_STEP, { site });
-    return site;
+    for (const step of visited) Object.assign(step, READ_STEP, { lines });
+    return lines;
   }
 
   get #hasFiles(): boolean {
@@ -221,15 +230,16 @@ export class CallSiteTracker implements CallSites {
     return step.files;
   }
 
-  #findUserFrame(frames: readonly NodeJS.CallSite[]): string | null {
+  #listUserLines(frames: readonly NodeJS.CallSite[]): string[] {
+    const lines: string[] = [];
     for (const frame of frames) {
       const script = frame.getFileName() ?? 'node:';
       if (script.startsWith('node:') || this.#formatFile(toPath(script)) === null) continue;
       const place = findPlace(frame);
       const file = place === null ? null : this.#formatFile(place.file);
-      if (file !== null) return `${file}:${place!.line}`;
+      if (file !== null && lines.push(`${file}:${place!.line}`) === MAX_LINES) break;
     }
-    return null;
+    return lines;
   }
 
   #formatFile(path: string): string | null {

@@ -19,6 +19,7 @@ export interface CallDescription extends RequestMeaning {
   readonly command?: string;
   readonly body?: string;
   readonly http?: HttpCall;
+  readonly payload?: Call['payload'];
   /** Defaults to `request`. */
   readonly kind?: CallKind;
   /** Defaults to true, except for a push. */

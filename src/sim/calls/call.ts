@@ -65,6 +65,8 @@ export interface Call extends CallMeaning {
   body: string | null;
   /** The request and the response as data, if the protocol is `http` or `grpc`. */
   readonly http: HttpCall | null;
+  /** The content of a WebSocket message, unless it is large or compressed. */
+  readonly payload: string | Buffer | null;
   /** Null for a call that takes effect on its own. */
   transaction: Transaction | null;
   /** When the sender first transmitted the call. */
@@ -89,6 +91,8 @@ export interface Call extends CallMeaning {
   isAbandoned: boolean;
   /** The user's source line, such as `orders.ts:41`. It needs the option `sites`. */
   site: string | null;
+  /** The user's lines that led to `site`, the innermost first. */
+  callers?: readonly string[];
   /** The incoming call that the sender was serving, if known. It needs the option `sites`. */
   parent: Call | null;
   /** The absolute paths of the user's files in its asynchronous stack. It needs the option `files`. */
@@ -96,7 +100,7 @@ export interface Call extends CallMeaning {
 }
 
 /** The source of a call in the sending process. */
-export type CallOrigin = Pick<Call, 'site' | 'parent' | 'files'>;
+export type CallOrigin = Pick<Call, 'site' | 'callers' | 'parent' | 'files'>;
 
 /** The moments of a call at which a trigger can fire. */
 export type CallStage = 'sent' | 'delivered' | 'answered';

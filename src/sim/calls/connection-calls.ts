@@ -109,6 +109,7 @@ export class ConnectionCalls implements CallSink {
       pattern,
       body: description.body ?? null,
       http: description.http ?? null,
+      payload: description.payload ?? null,
       effect: description.effect ?? (isSetup ? 'none' : isPush ? 'read' : 'unknown'),
       data: description.data ?? [],
       routine: description.routine ?? (isSetup ? 'setup' : null),

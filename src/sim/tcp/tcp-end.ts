@@ -107,6 +107,7 @@ export class TcpEnd implements KernelNotification {
   #peerShut = false;
   #hasReportedEof = false;
   #isReading = false;
+  #holdCount = 0;
 
   // Timer state. At most one queued timer event is valid at a time.
   #retryAtUs = Infinity;
@@ -255,6 +256,15 @@ export class TcpEnd implements KernelNotification {
   /** Ends the connection as if a reset had arrived. The peer is not told. */
   abort(): void {
     this.#fail(this.#getResetError());
+  }
+
+  /** Keeps what arrives from the process, as a slow network would, until the result is called. */
+  hold(): () => void {
+    this.#holdCount += 1;
+    return () => {
+      this.#holdCount -= 1;
+      this.#scheduleNotify();
+    };
   }
 
   /** Sends the writes that a fault holds back. */
@@ -581,7 +591,7 @@ export class TcpEnd implements KernelNotification {
   }
 
   #isReadable(): boolean {
-    if (!this.#isReading) return false;
+    if (!this.#isReading || this.#holdCount > 0) return false;
     return (
       this.#unread.length > 0 || (this.#peerShut ? !this.#hasReportedEof : this.#failure !== null)
     );

@@ -2,18 +2,22 @@
 
 import { isRecord } from '../../../util/index.ts';
 import type { Outcome } from './trial-runner.ts';
+import { listLocations, omitLocations } from './locations.ts';
 import { Noise, toText } from './noise.ts';
 import type { Places, State } from './observe.ts';
 import type { Sample } from './recording.ts';
 
 export type Part = keyof State | 'bodies';
 /** The parts that a client or a mock can see after the requests. */
-export const VISIBLE: readonly Part[] = ['reads', 'effects'];
+export const VISIBLE: readonly Part[] = ['reads', 'effects', 'followUps'];
 
 export class Comparison {
   readonly #noise: Noise;
+  readonly #accepted: readonly string[];
 
-  constructor(samples: readonly Sample[], epochMs: number) {
+  /** @param accepted The locations that the user has excluded, as {@link listLocations} names them. */
+  constructor(samples: readonly Sample[], epochMs: number, accepted: readonly string[] = []) {
+    this.#accepted = accepted;
     this.#noise = new Noise(samples.map(({ head, body }) => head + body).join(), epochMs);
   }
 
@@ -24,11 +28,14 @@ export class Comparison {
     this.#noise.learnIds(ours, listCreatedIds(serial));
   }
 
-  /** Returns the places of one part without their noise. */
+  /** Returns the places of one part without their noise, and without what is accepted. */
   clean(outcome: Outcome, part: Part): Places {
     const places = Object.entries(toParts(outcome)[part]);
     return Object.fromEntries(
-      places.map(([place, value]) => [place, this.#noise.remove(value, `/${part}/${place}`)]),
+      places.map(([place, value]) => [
+        place,
+        omitLocations(this.#noise.remove(value, `/${part}/${place}`), place, this.#accepted),
+      ]),
     );
   }
 
@@ -48,18 +55,29 @@ export class Comparison {
     });
   }
 
+  /** Names each field, key and mock of these parts in which two outcomes differ. */
+  listLocations(one: Outcome, other: Outcome, parts: readonly Part[]): string[] {
+    const locations = this.listDifferences(one, other, parts).flatMap(([part, place]) =>
+      listLocations(place, this.clean(one, part)[place], this.clean(other, part)[place], part),
+    );
+    return [...new Set(locations)];
+  }
+
   matches(one: Outcome, other: Outcome, parts: readonly Part[]): boolean {
     return this.listDifferences(one, other, parts).length === 0;
   }
 }
 
 function toParts(outcome: Outcome): Readonly<State & { bodies: Places }> {
-  const { reads, effects, stored, responses } = outcome;
-  const names = responses.length === 1 ? ['response'] : ['first response', 'second response'];
+  const { reads, effects, stored, followUps, responses } = outcome;
+  const name = (index: number): string =>
+    responses.length === 2
+      ? `${index === 0 ? 'first' : 'second'} response`
+      : `response${index === 0 ? '' : ` ${index + 1}`}`;
   const bodies = responses.flatMap((one, index) =>
-    one?.isSuccess === true ? [[names[index]!, one.body] as const] : [],
+    one?.isSuccess === true ? [[name(index), one.body] as const] : [],
   );
-  return { reads, effects, stored, bodies: Object.fromEntries(bodies) };
+  return { reads, effects, stored, followUps, bodies: Object.fromEntries(bodies) };
 }
 
 /** Lists the ids in the responses of the outcome, at the top level or inside one wrapper. */

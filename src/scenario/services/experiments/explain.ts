@@ -7,10 +7,11 @@ import type { CheckResult } from '../../checks/check-result.ts';
 import type { TrialRunner, Outcome } from './trial-runner.ts';
 import { describeDifference } from './describe-difference.ts';
 import { formatAcceptance, REQUESTS_ATOMIC, type Experiment } from '../../model/experiment.ts';
+import { findRoot, getStepKey, isBookkeeping, mayWrite } from './call-relations.ts';
 import type { Difference, Finding } from './finding.ts';
-import { suggestFix } from './fixes.ts';
-import { isBookkeeping, mayWrite } from './plan-experiments.ts';
-import { findRoot } from './recording.ts';
+import { DEADLOCK_CODES, suggestForRace, suggestForWrite } from './fixes.ts';
+import { listOperations, type Operation } from './operations.ts';
+import { findOwnLine } from './shared-lines.ts';
 import {
   DIFFERENCE,
   type ComparedValues,
@@ -22,12 +23,19 @@ import {
 
 const MAX_CALLS = 8;
 const MAX_PLACES = 4;
+const MAX_ACCEPTED_LOCATIONS = 3;
 
 export function summarize(experiment: Experiment, { summary }: Difference): string {
   if (experiment.check === REQUESTS_ATOMIC)
     return `After a fault, ${experiment.request.route} ${summary}`;
-  const [first, second] = experiment.requests.map(({ route }) => route);
-  return `${first === second ? `Two overlapping requests ${first!}` : `Overlapping requests ${first!} and ${second!}`} ${summary}`;
+  const [{ route: first }, { route: second } = experiment.requests[0]] = experiment.requests;
+  if (experiment.burst !== undefined)
+    return `A burst of ${experiment.burst} requests ${first} ${summary}`;
+  if (experiment.background === 'paused' && experiment.requests.length === 1)
+    return `Overlapping background work after ${first} ${summary}`;
+  if (experiment.background !== undefined)
+    return `${second} and overlapping background work ${summary}`;
+  return `${first === second ? `Two overlapping requests ${first}` : `Overlapping requests ${first} and ${second}`} ${summary}`;
 }
 
 export function explainFailure(
@@ -36,18 +44,20 @@ export function explainFailure(
   finding: Finding,
 ): CheckResult {
   const difference = finding.difference!;
-  const steps = (experiment.check === REQUESTS_ATOMIC ? describeWrite : describeRace)(
-    runner,
-    finding,
-  );
+  const isWrite = experiment.check === REQUESTS_ATOMIC;
+  const operations = isWrite ? [] : listOperations(runner.recording, experiment, finding);
+  const steps = isWrite
+    ? describeWrite(runner, finding)
+    : describeRace(runner, finding, operations);
   const differences = listDifferences(finding);
-  const fix = suggestFix(experiment, finding);
+  const fix = isWrite ? suggestForWrite(finding) : suggestForRace(experiment, finding, operations);
   const reasons = [
     ...differences.map(stateDifference),
+    ...(difference.effect === 'error' ? explainError(runner, operations) : []),
     ...(fix === null ? [] : [because('fix', fact`${fix}`)]),
     because(
       'accept',
-      fact`If this is intended, add \`acceptedDifferences: ['${formatAcceptance(experiment)}']\` to the simulation.`,
+      fact`If this is intended, add \`acceptedDifferences: [${listAcceptances(experiment, difference).join(', ')}]\` to the simulation.`,
     ),
   ];
   const anomaly = {
@@ -66,13 +76,40 @@ export function explainFailure(
   };
 }
 
+/** Lists the narrowest entries that accept a difference, as string literals. */
+function listAcceptances(experiment: Experiment, { locations = [] }: Difference): string[] {
+  const subject = formatAcceptance(experiment);
+  const isNarrow = locations.length > 0 && locations.length <= MAX_ACCEPTED_LOCATIONS;
+  const entries = isNarrow ? locations.map((location) => `${subject}: ${location}`) : [subject];
+  return entries.map((entry) => `'${entry.replaceAll(/['\\]/g, '\\$&')}'`);
+}
+
+/** Names the call that failed, and for a deadlock the call that waited for it. */
+function explainError(runner: TrialRunner, operations: readonly Operation[]): Fact[] {
+  const calls = operations.flatMap((operation) => operation.calls);
+  const failed = calls.find(({ response }) => response?.isError === true);
+  if (failed === undefined) return [];
+  const quote = (call: Call): string => maskSecrets(runner.quote(call, call.text));
+  const { to, response, answered } = failed;
+  const error = fact`${runner.getName(to)} answered ${quote(failed)} with ${maskSecrets(response!.text)}`;
+  const waiting = calls.find(
+    (call) =>
+      call !== failed &&
+      call.to === to &&
+      call.sent.event < answered!.event &&
+      (call.received?.event ?? Infinity) > answered!.event,
+  );
+  if (waiting === undefined || !DEADLOCK_CODES.includes(response!.code ?? ''))
+    return [because('error', fact`${error}.`)];
+  return [
+    because('error', fact`${error}. It and ${quote(waiting)} each waited for a lock of the other.`),
+  ];
+}
+
 function stateDifference({ subject, values }: ComparedValues): Fact {
   const parts = values.map(({ run, value }) => fact`${run} has ${maskSecrets(value)}`);
   return because(DIFFERENCE, fact`${subject}: ${parts}.`);
 }
-
-const getRequest = ({ calls, connections }: Outcome, index: number): Call | undefined =>
-  calls.find(({ connection }) => connection === connections[index]);
 
 /** Keeps the disturbed call and the writes if there are too many. */
 function selectCalls(calls: readonly Call[], disturbed: Call | null): Call[] {
@@ -82,13 +119,13 @@ function selectCalls(calls: readonly Call[], disturbed: Call | null): Call[] {
 }
 
 function toObservedCall(runner: TrialRunner, call: Call, disturbed: Call | null): ObservedCall {
-  const { from, to, text, site, expectsResponse, response, received } = call;
+  const { from, to, text, expectsResponse, response, received } = call;
   return {
     event: call.sent.event,
     from: runner.getName(from),
     to: runner.getName(to),
     text,
-    site,
+    site: findOwnLine(call, runner.recording.sharedLines),
     expectsResponse,
     response: received === null ? null : (response?.text ?? null),
     isDisturbed: call === disturbed,
@@ -97,25 +134,34 @@ function toObservedCall(runner: TrialRunner, call: Call, disturbed: Call | null)
 
 const getText = ({ text, body }: Call): string => `${text} ${body ?? ''}`;
 
-function describeRace(runner: TrialRunner, { outcome, call: paused }: Finding): RaceSteps {
-  const steps: RaceStep[] = [];
-  for (const [request, label] of ['first', 'second'].entries()) {
-    const root = getRequest(outcome, request);
-    if (root === undefined) continue;
-    const { to, sent, answered, response } = root;
-    const node = runner.getName(to);
-    steps.push({ request, event: sent.event, kind: 'request', label, node, text: getText(root) });
-    const own = outcome.calls.filter((call) => call !== root && findRoot(call) === root);
-    for (const call of selectCalls(own, paused)) {
-      const observed = toObservedCall(runner, call, paused);
-      steps.push({ request, event: call.sent.event, kind: 'call', call: observed });
-      if (call === paused && call.received !== null)
-        steps.push({ request, event: call.received.event, kind: 'resumption' });
+function describeRace(
+  runner: TrialRunner,
+  { call: paused }: Finding,
+  operations: readonly Operation[],
+): RaceSteps {
+  const steps = operations.flatMap(({ label, request: root, calls }, request): RaceStep[] => {
+    const first = root ?? calls[0];
+    if (first === undefined) return [];
+    const node = runner.getName(root?.to ?? first.from);
+    const text = root === null ? '' : getText(root);
+    const own: RaceStep[] = [
+      { request, event: first.sent.event, kind: 'request', label, node, text },
+    ];
+    for (const call of selectCalls(calls, paused)) {
+      own.push({
+        request,
+        event: call.sent.event,
+        kind: 'call',
+        call: toObservedCall(runner, call, paused),
+      });
+      const resumed = call.received ?? calls[calls.indexOf(call) + 1]?.read;
+      if (call === paused && resumed != null)
+        own.push({ request, event: resumed.event, kind: 'resumption' });
     }
-    const text = answered === null ? null : (response?.text ?? '');
-    const { event } = answered ?? outcome.calls.at(-1)!.sent;
-    steps.push({ request, event, kind: 'response', text });
-  }
+    if (root?.expectsResponse !== true) return own;
+    const event = root.answered?.event ?? Math.max(...own.map((step) => step.event));
+    return [...own, { request, event, kind: 'response', text: root.response?.text ?? null }];
+  });
   // The sort is stable, and a call that follows the resumption is sent in the same event.
   return { kind: 'race', steps: steps.sort((one, other) => one.event - other.event) };
 }
@@ -124,23 +170,22 @@ function describeWrite(
   runner: TrialRunner,
   { outcome, references: [done, omitted], call: struck, samples: [sample] }: Finding,
 ): InterruptedWrite {
-  const getKey = ({ pattern, site }: Call): string => `${pattern} ${site}`;
   const isMinor = (call: Call, one: Outcome): boolean =>
-    isBookkeeping(call) && findRoot(call) !== getRequest(one, 0);
-  const idle = new Set(omitted!.calls.map(getKey));
+    isBookkeeping(call) && findRoot(call) !== one.requests[0];
+  const idle = new Set(omitted!.calls.map(getStepKey));
   const listOwn = (one: Outcome): Call[] =>
     one.calls.filter(
       (call) =>
         runner.recording.nodes[call.from]!.role === 'service' &&
-        (call === struck || (!idle.has(getKey(call)) && !isMinor(call, one))) &&
+        (call === struck || (!idle.has(getStepKey(call)) && !isMinor(call, one))) &&
         (call === struck ||
           call.site !== null ||
           call.protocol === 'http' ||
-          findRoot(call) === getRequest(one, 0)),
+          findRoot(call) === one.requests[0]),
     );
   const own = listOwn(outcome);
   const missing = listOwn(done!).filter(
-    (call) => mayWrite(call) && !own.some((other) => getKey(other) === getKey(call)),
+    (call) => mayWrite(call) && !own.some((other) => getStepKey(other) === getStepKey(call)),
   );
   const toObserved = (call: Call): ObservedCall => toObservedCall(runner, call, struck);
   return {
@@ -166,7 +211,13 @@ function listDifferences({
   const statuses = all.map(({ responses }) =>
     responses.map((one) => (one === null ? '-' : (one.status ?? 'no response'))).join(', '),
   );
-  const titles = { reads: '', effects: 'executed by ', stored: 'stored in ', bodies: '' };
+  const titles = {
+    reads: '',
+    effects: 'executed by ',
+    stored: 'stored in ',
+    bodies: '',
+    followUps: '',
+  };
   return [
     compare('status', statuses),
     ...difference!.places

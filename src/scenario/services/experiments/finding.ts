@@ -1,7 +1,7 @@
 import type { Call } from '../../../sim/index.ts';
-import type { Outcome, Reference } from './trial-runner.ts';
 import type { Comparison, Part } from './compare.ts';
 import type { Sample } from './recording.ts';
+import type { Outcome, Reference } from './trial-runner.ts';
 
 /** The steps and the result of an experiment, which `explain.ts` turns into a violation. */
 export interface Finding {
@@ -12,7 +12,7 @@ export interface Finding {
   /** The serial trials to show beside it. */
   readonly references: readonly Reference[];
   readonly comparison: Comparison;
-  /** The call at which the request was paused or interrupted. */
+  /** The call at which an operation was paused or interrupted. */
   readonly call: Call | null;
   /** Null if a serial trial explains the outcome. */
   readonly difference: Difference | null;
@@ -23,24 +23,20 @@ export interface Difference {
   readonly severity: 'failure' | 'note';
   /** The end of a sentence: "both succeeded, although only one does in each serial order". */
   readonly summary: string;
-  /** Tells apart the failures of one interrupted write, which have different causes. */
-  readonly effect?: 'repeated' | 'lost' | 'partial';
+  /** Tells apart the failures of one experiment's requests, which have different causes. */
+  readonly effect?: 'repeated' | 'lost' | 'partial' | 'error';
   readonly places: readonly (readonly [Part, string])[];
+  /** The fields, keys and mocks whose acceptance ends the failure. Absent if the statuses decide it. */
+  readonly locations?: readonly string[];
 }
 
-/** Lists the places in which the outcome differs from the reference that is closest to it. */
-export function listClosestDifferences(
+/** Returns the reference from which the outcome differs in the fewest places. */
+export function findClosest(
   comparison: Comparison,
   outcome: Outcome,
   references: readonly Reference[],
   parts: readonly Part[],
-): Difference['places'] {
-  const all = references.map((one) => comparison.listDifferences(outcome, one, parts));
-  return all.sort((one, other) => one.length - other.length)[0] ?? [];
-}
-
-export function quoteCall({ pattern, site }: Call): string {
-  const MAX_LENGTH = 60;
-  const text = pattern.length > MAX_LENGTH ? `${pattern.slice(0, MAX_LENGTH - 3)}...` : pattern;
-  return `\`${text}\`${site === null ? '' : ` at ${site}`}`;
+): Reference {
+  const count = (one: Reference): number => comparison.listDifferences(outcome, one, parts).length;
+  return references.toSorted((one, other) => count(one) - count(other))[0]!;
 }

@@ -1,45 +1,104 @@
 // Names the usual fix for the patterns that the calls of a failure show.
 
-import { isWriteAccess, type Call } from '../../../sim/index.ts';
-import { REQUESTS_ATOMIC, type Experiment, type Race } from '../../model/experiment.ts';
+import { isWriteAccess, type Call, type DataAccess } from '../../../sim/index.ts';
+import type { Race } from '../../model/experiment.ts';
+import {
+  conflicts,
+  conflictsOnKey,
+  countConflicts,
+  getStepKey,
+  mayWrite,
+} from './call-relations.ts';
 import type { Finding } from './finding.ts';
-import { mayWrite } from './plan-experiments.ts';
-import { findRoot } from './recording.ts';
+import type { Operation } from './operations.ts';
 
-export function suggestFix(experiment: Experiment, finding: Finding): string | null {
-  return experiment.check === REQUESTS_ATOMIC
-    ? suggestForWrite(finding)
-    : suggestForRace(experiment, finding);
-}
+/** @standard The error codes of PostgreSQL, MySQL and MongoDB */
+export const DEADLOCK_CODES: readonly string[] = ['40P01', '1213'];
+const FIXES_BY_CODE: readonly (readonly [readonly string[], string])[] = [
+  [
+    DEADLOCK_CODES,
+    'Lock the rows in the same order in every transaction, such as by their id, or retry the transaction.',
+  ],
+  [['40001', '112'], 'Retry the transaction when the database reports a conflict.'],
+  [
+    ['23505', '1062', '11000'],
+    'Handle the violation of the unique constraint: respond with 409, or use an upsert.',
+  ],
+];
 
-function suggestForRace({ replicas }: Race, { outcome, call, samples }: Finding): string | null {
-  const request = outcome.calls.find(({ connection }) => connection === outcome.connections[0]);
-  const own = outcome.calls.filter((one) => one !== request && findRoot(one) === request);
-  const read = call ?? own.find((one) => one.effect === 'read');
+/** Returns null unless the reads and writes have a pattern with a known fix. */
+export function suggestForRace(
+  race: Race,
+  finding: Finding,
+  operations: readonly Operation[],
+): string | null {
+  const codes = operations.flatMap(({ calls }) =>
+    calls.flatMap(({ response }) => response?.code ?? []),
+  );
+  if (finding.difference!.effect === 'error')
+    return FIXES_BY_CODE.find(([known]) => known.some((code) => codes.includes(code)))?.[1] ?? null;
+  const [first, second] = operations;
+  if (first === undefined || second === undefined) return null;
   const caveat =
-    replicas === 2 ? ' A lock in the memory of one replica does not stop the other.' : '';
-  if (read === undefined || read.protocol === 'http')
-    return `Check and change the state in one step: without an \`await\` between them, in one SQL statement, or under a lock.${caveat}`;
-  const later = own.slice(own.indexOf(read) + 1).filter(mayWrite);
-  if (!samples[0]!.isWrite && later.some(({ to }) => to !== read.to))
-    return "The read caches a value that the write has already replaced. Put the row's version into the key, or set the key only if the version is still current.";
-  const modes = later
-    .flatMap(({ data }) =>
-      data.filter(
-        (one) => isWriteAccess(one) && read.data.some(({ table }) => table === one.table),
-      ),
-    )
-    .map(({ mode }) => mode);
-  if (mayWrite(read) || modes.length === 0) return null;
-  if (read.protocol === 'redis')
-    return `Use one atomic command, such as INCR or SET NX, or a Lua script.${caveat}`;
-  if (modes[0] === 'insert')
-    return `Add a unique constraint and handle its error. If the check counts rows, lock their parent row or use SERIALIZABLE.${caveat}`;
-  const lock = read.protocol === 'mongodb' ? '' : ', or take a row lock with SELECT ... FOR UPDATE';
-  return `Use a conditional update that repeats the check and computes the value in the database${lock}.${caveat}`;
+    race.replicas === 2 ? ' A lock in the memory of one replica does not stop the other.' : '';
+  const fix = suggestForCalls(race, finding, first, second);
+  return fix === null ? null : fix + caveat;
 }
 
-function suggestForWrite({
+function suggestForCalls(
+  race: Race,
+  { call: paused, samples }: Finding,
+  first: Operation,
+  second: Operation,
+): string | null {
+  const { calls } = first;
+  if (race.burst !== undefined)
+    return 'If a lock or a queue should keep these requests apart, check what it does when one ends while others wait.';
+  if (race.background === 'running' && race.requests.length === 1)
+    return 'The work began before the request had stored everything. Enqueue it after the last write and the commit, or use an outbox.';
+  const isStale = (call: Call): boolean =>
+    call.effect === 'read' && countConflicts([call], second.calls) > 0;
+  const until = paused === null ? calls : calls.slice(0, calls.indexOf(paused) + 1);
+  const read = until.findLast(isStale) ?? (paused?.effect === 'read' ? paused : undefined);
+  if (read === undefined || read.protocol === 'http')
+    return until.every(({ protocol }) => protocol === 'http')
+      ? 'Check and change the state in one step: without an `await` between them, in one SQL statement, or under a lock.'
+      : null;
+  const later = calls.slice(calls.indexOf(read) + 1).filter(mayWrite);
+  const isSameWork =
+    first.request === null &&
+    second.request === null &&
+    second.calls.some((call) => getStepKey(call) === getStepKey(read));
+  if (isSameWork && race.requests.length === 1)
+    return 'Both took the same work. Claim it in one step before doing it, with a conditional update, SKIP LOCKED or an atomic command, and check the result.';
+  if (first.request !== null && samples[0]!.isRead && later.some(({ to }) => to !== read.to))
+    return "The read caches a value that the write has already replaced. Put the row's version into the key, or set the key only if the version is still current.";
+  const write = later.find((call) => conflicts(read, call));
+  return write === undefined ? null : suggestForStaleRead(read, write, second.calls);
+}
+
+/** The rival changed what `read` had returned, and `write` followed from the old value. */
+function suggestForStaleRead(read: Call, write: Call, rivals: readonly Call[]): string {
+  const writes = rivals.filter((call) => mayWrite(call) && conflicts(read, call));
+  const isBlind =
+    writes.length > 0 && !rivals.some((call) => call.effect === 'read' && conflicts(call, write));
+  if (isBlind && countConflicts([write], writes, conflictsOnKey) > 0)
+    return 'The write puts back what was read before the other change. Write only the fields that this step changes, or only if a version or status is still the same.';
+  if (read.protocol === 'redis')
+    return 'Use one atomic command, such as INCR or SET NX, or a Lua script.';
+  const listWritten = (call: Call): DataAccess[] => call.data.filter(isWriteAccess);
+  if (listWritten(write)[0]?.mode === 'insert')
+    return 'Add a unique constraint and handle its error. If the check counts rows, lock their parent row or use SERIALIZABLE.';
+  const isMongodb = read.protocol === 'mongodb';
+  if (writes.length > 0 && countConflicts([write], writes) === 0)
+    return isMongodb
+      ? 'Each changed another document, so a conditional update does not help. Keep the rule in one document, or also update a common parent in a transaction.'
+      : 'Each changed another row, so a conditional update does not help. Lock all rows that the check reads with SELECT ... FOR UPDATE, lock their parent row, or use SERIALIZABLE.';
+  const lock = isMongodb ? '' : ', or take a row lock with SELECT ... FOR UPDATE';
+  return `Use a conditional update that repeats the check and computes the value in the database${lock}.`;
+}
+
+export function suggestForWrite({
   outcome,
   references: [done],
   call,

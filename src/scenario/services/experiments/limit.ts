@@ -1,15 +1,15 @@
 // Brings a service to the point at which a request can succeed only once more.
 
-import { listTokens, type Recording, type Sample } from './recording.ts';
+import { canBeSent, listTokens, type Recording, type Sample } from './recording.ts';
 import { withNewKey } from './request-text.ts';
 import { readStoredData, writeStoredNumber, type StoredData } from './stores/stored-data.ts';
-import type { Addressed, Trial } from './trial.ts';
+import { address, type Addressed, type Trial } from './trial.ts';
 
 const MAX_REPETITIONS = 40;
 /** The number of requests that a large stock is reduced to. */
 const SHORTENED_STOCK = 3;
 const GAP_US = 10_000;
-const TOO_MANY_REQUESTS = 429;
+export const TOO_MANY_REQUESTS = 429;
 
 type Row = StoredData[string][number];
 
@@ -41,7 +41,7 @@ export function createRepetitions(
     (one) =>
       one.route === first.route &&
       one.nth >= first.nth &&
-      one.validFromUs <= first.atUs &&
+      canBeSent(one, first) &&
       getTarget(one) === getTarget(first),
   );
   // Requests for different products would not compete for the last one.
@@ -52,13 +52,8 @@ export function createRepetitions(
       .join();
   const rivals = alike.filter((one) => getItems(one) === getItems(first));
   return (index) => {
-    const { bytes, port, original } = rivals[index % rivals.length]!;
-    return {
-      bytes: index < rivals.length ? bytes : withNewKey(bytes, index),
-      port,
-      original,
-      node: first.call.to,
-    };
+    const rival = address(rivals[index % rivals.length]!, first.call.to);
+    return index < rivals.length ? rival : { ...rival, bytes: withNewKey(rival.bytes, index) };
   };
 }
 

@@ -10,7 +10,7 @@ const ID_KEY = /^_?id$|[a-z]Id$|_id$/;
 const OWN_ID = /^_?id$/;
 const UUID = /[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}/gi;
 const ISO_TIME = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/;
-const MAX_RUN_MS = 3_600_000;
+const MAX_RUN_MS = 7_200_000;
 const GENERATED_KEY = /^(?=.*\d)[\w-]{8,}$/;
 
 /**
@@ -28,17 +28,18 @@ export class Noise {
     for (const uuid of given.match(UUID) ?? []) this.#knownUuids.add(uuid);
   }
 
-  /** Adds the fields that differ between two runs which differ only in their time and randomness. */
+  /** Adds the fields that differ between two runs which differ only in their time, randomness and sequences. */
   learn(one: unknown, control: unknown): void {
     const [ours, theirs] = [listValues(one), listValues(control)];
-    for (const field of new Set([...ours.keys(), ...theirs.keys()]))
-      if (String(ours.get(field)?.sort()) !== String(theirs.get(field)?.sort()))
+    // A field that one run lacks shows nothing: its read may have missed an id that has changed.
+    for (const [field, values] of ours)
+      if (String(values.sort()) !== String(theirs.get(field)?.sort() ?? values))
         this.#fields.add(field);
   }
 
   /**
    * Adds the fields that refer to rows which the requests created. A control run does not reveal
-   * them, because a sequence gives the same numbers in it.
+   * those from a counter of the service, which gives the same numbers in it.
    */
   learnIds(outcome: unknown, createdIds: readonly unknown[]): void {
     const created = createdIds.map((id) => JSON.stringify(id));

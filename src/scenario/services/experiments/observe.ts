@@ -1,17 +1,20 @@
 // Collects what clients and mocks can see at the end of a trial, and what the servers have stored.
 
 import { dropRepeats, findEndpoint } from '../../../services/servers/index.ts';
-import { joinWords } from '../../../services/wire/index.ts';
+import type { Call } from '../../../sim/index.ts';
 import { groupBy } from '../../../util/index.ts';
 import type { World } from '../../run/world.ts';
-import { listTokens, type Recording, type Sample } from './recording.ts';
-import { listCredentials, withPath } from './request-text.ts';
 import { readStoredData } from './stores/stored-data.ts';
 import type { Addressed, Trial } from './trial.ts';
 
-const MAX_READS = 12;
+/** The times of the later looks. They follow sweepers, the usual expiries, and hourly jobs. */
+const LATER_US = [330_000_000, 1_260_000_000, 3_960_000_000];
+/** Enough for the jobs that run once a minute. */
+const MIN_IDLE_US = 65_000_000;
+/** Idle time that would take more events is skipped by setting all clocks forward. */
+const MAX_IDLE_EVENTS = 2_000;
 
-/** A read that shows the state of a service. */
+/** A read that shows the state of a service. Reads with the same label are compared as a list. */
 export interface Read extends Addressed {
   /** `GET /orders` */
   readonly label: string;
@@ -25,87 +28,78 @@ export interface State {
   /** The requests that each mock has executed. */
   readonly effects: Places;
   readonly stored: Places;
+  /** The results of further writes, which reveal state that no read shows. */
+  readonly followUps: Places;
 }
 
-export function observeState(trial: Trial, reads: readonly Read[]): State {
-  const responses = reads.map((read) => {
-    const { status, body } = trial.send(read);
-    // The text of an error may have the time, or the id of the request.
-    return [read.label, status !== null && status < 400 ? body : { status }] as const;
-  });
-  return {
-    reads: Object.fromEntries(responses),
+export interface Observation extends State {
+  /** The calls from the first request until the state was observed. */
+  readonly calls: readonly Call[];
+}
+
+export interface Observations extends Observation {
+  /** The looks after minutes and after an hour, if the trial took them. */
+  readonly later: readonly Observation[];
+}
+
+export interface ObserveOptions {
+  readonly startUs: number;
+  readonly reads: readonly Read[];
+  /** It changes the state, so only the last look has its results. */
+  readonly followUp?: () => Places;
+  readonly isLate?: boolean;
+}
+
+export function observe(trial: Trial, options: ObserveOptions): Observations {
+  const { startUs, reads, followUp = () => ({}), isLate = false } = options;
+  const look = (isLast: boolean): Observation => ({
+    calls: trial.listCalls(startUs),
+    reads: sendReads(trial, reads),
     effects: listEffects(trial.world),
     stored: readStoredData(trial.world),
-  };
-}
-
-/**
- * Chooses the clients' reads that can show the effect of these requests: each kind of read as their
- * senders would send it, and for the items that they name.
- */
-export function chooseReads(
-  { samples, nodes }: Recording,
-  subjects: readonly Sample[],
-  cutUs: number,
-  replicas: readonly number[],
-): Read[] {
-  const usable = samples.filter(
-    ({ method, isUsable }) => method !== 'HEAD' && method !== 'OPTIONS' && isUsable,
-  );
-  const kinds = [...groupBy(usable, ({ route }) => route).values()]
-    .filter((kind) => kind.every(({ isRead }) => isRead))
-    .sort(([one], [other]) => Number(one!.isWrite) - Number(other!.isWrite));
-  const chosen = new Map<string, Sample>();
-  for (const subject of subjects) {
-    const tokens = [...listTokens(subject), ...listCredentials(subject)];
-    const rate = (read: Sample): number =>
-      [...listTokens(read), ...listCredentials(read)].filter((token) => tokens.includes(token))
-        .length;
-    for (const reads of kinds) {
-      const valid = reads.filter(({ validFromUs }) => validFromUs <= cutUs);
-      const [best = reads[0]!] = valid.toSorted((one, other) => rate(other) - rate(one));
-      const own = findItemPath(best, subject);
-      const candidates = [
-        ...(own === null ? [] : [{ ...best, path: own }]),
-        ...(valid.length === 0 ? [] : [best, ...valid]),
-      ];
-      const distinct = groupBy(candidates, ({ path, body }) => `${path} ${body}`);
-      for (const [key, [read]] of [...distinct].slice(0, 3)) {
-        const { path, body } = read!;
-        const bytes = withPath(body === best.body ? best.bytes : read!.bytes, path);
-        chosen.set(`${key} ${listCredentials(best).join()}`, { ...best, path, bytes });
-      }
-    }
-  }
-  const counts = new Map<string, number>();
-  return [...chosen.values()].slice(0, MAX_READS).flatMap(({ method, path, bytes, port, call }) => {
-    const request = joinWords(method, path, call.http!.operation ?? '');
-    const isSameService = nodes[call.to]!.service === nodes[replicas[0]!]!.service;
-    return (isSameService ? replicas : [call.to]).map((node) => {
-      const label = `${request}${isSameService && replicas.length > 1 ? ` on ${nodes[node]!.name}` : ''}`;
-      const count = (counts.get(label) ?? 0) + 1;
-      counts.set(label, count);
-      return {
-        label: count === 1 ? label : `${label} (${method === 'GET' ? 'user ' : ''}${count})`,
-        bytes,
-        port,
-        node,
-      };
-    });
+    followUps: isLast ? followUp() : {},
   });
+  const first = look(!isLate);
+  const later = (isLate ? LATER_US : []).map((us, index) => {
+    skipIdleTime(trial, us - (LATER_US[index - 1] ?? trial.nowUs - startUs));
+    return look(index === LATER_US.length - 1);
+  });
+  return { ...first, later };
 }
 
-/** Returns `/orders/7` for the read `GET /orders/*` and the write `POST /orders/7/cancel`. */
-function findItemPath({ route }: Sample, { path }: Sample): string | null {
-  const wanted = route.split(' ')[1]!.split('/');
-  const given = path.split('?')[0]!.split('/');
-  const last = wanted.lastIndexOf('*');
-  const isMatch =
-    last >= 0 &&
-    last < given.length &&
-    wanted.slice(0, last).every((one, at) => one === '*' || one === given[at]);
-  return isMatch ? [...given.slice(0, last + 1), ...wanted.slice(last + 1)].join('/') : null;
+function skipIdleTime(trial: Trial, forUs: number): void {
+  const affordableUs = Math.floor(MAX_IDLE_EVENTS / trial.background.idleEventsPerUs);
+  const waitUs = Math.min(forUs, Math.max(affordableUs, MIN_IDLE_US));
+  if (waitUs < forUs)
+    trial.act('skip idle time', () => {
+      for (const host of trial.world.simulation.hosts) {
+        host.clock.step(forUs - waitUs);
+        host.clockChanged();
+      }
+    });
+  trial.wait(waitUs);
+  trial.settle();
+}
+
+function sendReads(trial: Trial, reads: readonly Read[]): Places {
+  const places = [...groupBy(reads, ({ label }) => label)].map(([label, group]) => {
+    const values = group.map((read) => {
+      const { status, body } = trial.send(read);
+      // The text of an error may have the time, or the id of the request.
+      return status !== null && status < 400 ? body : new ErrorResponse(status);
+    });
+    return group.length === 1 ? [label, values[0]] : [`${label} (${group.length} items)`, values];
+  });
+  return Object.fromEntries(places) as Places;
+}
+
+/** The value of a read that failed. */
+export class ErrorResponse {
+  readonly status: number | null;
+
+  constructor(status: number | null) {
+    this.status = status;
+  }
 }
 
 function listEffects({ simulation }: World): Places {

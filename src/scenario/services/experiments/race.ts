@@ -1,260 +1,225 @@
-// `requests-linearizable`: two requests overlap, and some serial order must explain the outcome.
+// `requests-linearizable`: operations overlap, and some serial order must explain the outcome.
 
-import type { Call, Fault } from '../../../sim/index.ts';
-import { selectNode } from '../systematic/fault-table.ts';
+import { listAcceptedLocations, type Race } from '../../model/experiment.ts';
+import { getStartDateMs } from '../../spec/dates.ts';
+import { countConflicts, getStepKey, isBookkeeping, mayWrite } from './call-relations.ts';
+import { Comparison, VISIBLE, type Part } from './compare.ts';
+import { findClosest, type Difference, type Finding } from './finding.ts';
+import { RaceTrials, type Order, type SerialOptions } from './race-trials.ts';
+import { TAIL_US, type Recording, type Sample } from './recording.ts';
+import { atLook, stillShows } from './repair.ts';
+import { hasUnusualWrite, Traces } from './traces.ts';
 import {
   NotCovered,
-  perturb,
-  type TrialRunner,
   type Outcome,
   type Reference,
   type Steps,
+  type TrialRunner,
 } from './trial-runner.ts';
-import { Comparison, VISIBLE, type Part } from './compare.ts';
-import type { Race } from '../../model/experiment.ts';
-import { listClosestDifferences, quoteCall, type Difference, type Finding } from './finding.ts';
-import { approachLimit, createRepetitions, findLimit, type Limit } from './limit.ts';
-import { chooseReads, observeState, type Read } from './observe.ts';
-import { findSample, type Sample } from './recording.ts';
-import type { Addressed, Response, Trial } from './trial.ts';
-import { getStartDateMs } from '../../spec/dates.ts';
-import { hasUnusualWrite, Traces } from './traces.ts';
+import type { Response } from './trial.ts';
 
 /** The state is observed this long after the start, which is before most caches expire. */
 const OBSERVE_AFTER_US = 4_000_000;
-/** The pause between serial requests, in which background work ends. */
-const SERIAL_GAP_US = 1_000_000;
-const MIN_PAUSE_US = 100_000;
-/** A longer pause would test timeouts and the expiry of locks. */
-const MAX_PAUSE_US = 1_500_000;
-/** Requests that reach a paused process are handled together when it resumes. */
-const GATHER_US = 50_000;
-const AGAIN = 'the first request, sent again';
-
-/** The indexes of the requests that a serial trial sends. */
-type Order = readonly number[];
-
+const SERVICE_UNAVAILABLE = 503;
 const UNEXPLAINED_STATE = 'left a state that no serial order explains';
 
-const LABELS = ['first', 'second'];
-
 export function* runRace(runner: TrialRunner, race: Race): Steps<Finding> {
-  const trials = new RaceTrials(runner, race);
-  if (race.atLimit === true) yield* trials.findLimit();
-  const forward = yield* trials.runSerial([0, 1]);
-  if (!forward.responses[0]!.isSuccess && !forward.responses[1]!.isSuccess)
-    throw new NotCovered('both requests are refused when they are sent again');
-  const comparison = new Comparison(trials.samples, getStartDateMs(runner.scenario));
-  const { outcome, call, description } = trials.runOverlapping(forward);
-  const shown = [forward, yield* trials.runSerial([1, 0])];
-  const finding = {
-    description,
-    samples: trials.samples,
-    outcome,
-    references: shown,
-    comparison,
-    call,
-  };
-  const judge = (references: readonly Reference[]): Difference | null =>
-    findDifference(comparison, trials.samples, outcome, references);
-  // Learning noise only removes differences, so a match needs no control run.
-  if (judge(shown) !== null)
-    comparison.learn(forward, yield* trials.runSerial([0, 1], { control: 1 }));
-  if (judge(shown) === null) return { ...finding, difference: null };
-  // A request that was refused or that failed may have had no effect.
-  const references = [...shown];
-  const succeeded = [0, 1].filter((index) => outcome.responses[index]!.isSuccess);
-  const partial =
-    succeeded.length === 0 ? [[], [0], [1]] : succeeded.length === 1 ? [succeeded] : [];
-  for (const order of partial) references.push(yield* trials.runSerial(order));
-  // Before it fails a run, the outcome is compared with other timings and more control runs.
-  for (const order of [[0, 1], [1, 0], ...partial])
-    for (const options of [{ control: 1 }, { gapUs: 0 }, { control: 2 }]) {
-      if (judge(references)?.severity !== 'failure') break;
-      const variant = yield* trials.runSerial(order, options);
-      references.push(variant);
-      if ('control' in options) comparison.learn(yield* trials.runSerial(order), variant);
-    }
-  const difference = judge(references);
-  if (difference?.summary !== UNEXPLAINED_STATE || succeeded.length === 2)
-    return { ...finding, difference };
-  const omitted = yield* trials.runSerial([]);
-  const done = [yield* trials.runSerial([0]), yield* trials.runSerial([1])];
-  const traces = new Traces(comparison, outcome, { omitted, done, others: references });
-  // After a server error, a new label may be a step at which the request got stuck.
-  const isDeliberate =
-    outcome.responses.every((one) => (one!.status ?? 500) < 500) ||
-    hasUnusualWrite(outcome, references);
-  const isUndone =
-    !traces.hasRepeatedEffect && (traces.hasNewEffect || (traces.hasNewLabel && isDeliberate));
-  return { ...finding, difference: isUndone ? { ...difference, severity: 'note' } : difference };
+  const finding = yield* new RaceCheck(runner, race, OBSERVE_AFTER_US).run();
+  // Data that no read shows may be work that a slow job has yet to do.
+  if (finding.difference?.severity !== 'note' || !hasSlowWork(runner.recording)) return finding;
+  return yield* new RaceCheck(runner, race, TAIL_US).run();
 }
 
-class RaceTrials {
-  readonly samples: readonly [Sample, Sample];
+function hasSlowWork({ background, samples }: Recording): boolean {
+  const lastUs = samples.at(-1)!.call.sent.atUs;
+  return background.work.some(({ sent }) => sent.atUs > lastUs + OBSERVE_AFTER_US);
+}
+
+/** Runs serial trials until one explains the outcome, so a pass is cheaper than a failure. */
+class RaceCheck {
   readonly #runner: TrialRunner;
   readonly #race: Race;
-  readonly #cutUs: number;
-  /** The node that receives each request. */
-  readonly #nodes: readonly [number, number];
-  readonly #reads: readonly Read[];
-  #limit: Limit | null = null;
+  readonly #trials: RaceTrials;
+  readonly #comparison: Comparison;
+  /** The serial trials so far, with the way to run each again. */
+  readonly #serial = new Map<Reference, readonly [Order, SerialOptions] | null>();
 
-  constructor(runner: TrialRunner, race: Race) {
-    const { recording } = runner;
-    const [first, second] = race.requests.map((choice) => {
-      const sample = findSample(recording, choice);
-      if (sample === null)
-        throw new NotCovered(`the clients do not send request ${choice.nth} of ${choice.route}`);
-      return sample;
-    }) as [Sample, Sample];
+  constructor(runner: TrialRunner, race: Race, observeAfterUs: number) {
+    const { scenario } = runner;
     this.#runner = runner;
     this.#race = race;
-    this.samples = [first, second];
-    this.#cutUs = Math.min(first.atUs, second.atUs);
-    const { nodes } = recording;
-    const replicas = [...nodes.keys()].filter(
-      (node) => nodes[node]!.service === nodes[second.call.to]!.service,
-    );
-    const other = replicas.find((node) => node !== first.call.to);
-    if (race.replicas === 2 && other === undefined)
-      throw new NotCovered('the service has only one replica');
-    const same = replicas.includes(first.call.to) ? first.call.to : second.call.to;
-    this.#nodes = [first.call.to, race.replicas === 2 ? other! : same];
-    this.#reads = chooseReads(
-      recording,
-      this.samples,
-      this.#cutUs,
-      race.replicas === 2 ? this.#nodes : [first.call.to],
-    );
+    this.#trials = new RaceTrials(runner, race, observeAfterUs);
+    const accepted = listAcceptedLocations(race, scenario.acceptedDifferences);
+    this.#comparison = new Comparison(this.#trials.samples, getStartDateMs(scenario), accepted);
   }
 
-  *findLimit(): Steps<void> {
-    const repetitions = createRepetitions(this.#runner.recording, this.samples[0]);
-    const key = ['limit', this.#race.requests[0]];
-    this.#limit = yield* this.#runner.share(key, this.#cutUs, (trial) =>
-      findLimit(trial, repetitions),
-    );
-    if (this.#limit === null)
-      throw new NotCovered('the request has no limit that repeating it reaches');
+  *run(): Steps<Finding> {
+    const trials = this.#trials;
+    if (this.#race.atLimit === true) yield* trials.findLimit();
+    const forward = yield* this.#add(trials.orders[0]);
+    if (!forward.responses.some((response) => response!.isSuccess))
+      throw new NotCovered('the requests are refused when they are sent again');
+    const overlapping = trials.runOverlapping(forward);
+    const shown = [forward];
+    const difference = yield* this.#decide(overlapping, shown);
+    const { samples } = trials;
+    return { ...overlapping, samples, references: shown, comparison: this.#comparison, difference };
   }
 
-  *runSerial(order: Order, { control = 0, gapUs = SERIAL_GAP_US } = {}): Steps<Reference> {
-    const { requests, atLimit } = this.#race;
-    const isSymmetric =
-      this.samples[0] === this.samples[1] && this.#nodes[0] === this.#nodes[1] && atLimit !== true;
-    if (isSymmetric && order.join() === '1,0') {
-      const forward = yield* this.runSerial([0, 1], { control, gapUs });
-      return { ...forward, responses: forward.responses.toReversed(), label: 'second, then first' };
+  /** @param shown Begins with the forward trial, and receives the others that a failure shows. */
+  *#decide(
+    { outcome, call }: Pick<Finding, 'outcome' | 'call'>,
+    shown: Reference[],
+  ): Steps<Difference | null> {
+    const [forward] = shown as [Reference];
+    const [order, reverse] = this.#trials.orders;
+    const hasWork = this.#race.background !== undefined;
+    const judge = (): Difference | null => this.#judge(outcome, [...this.#serial.keys()]);
+    const isFailure = (): boolean => judge()?.severity === 'failure';
+    if (hasWork && order.length > 1 && judge() !== null)
+      shown.push(yield* this.#add(order, { defersWork: true }));
+    if (reverse !== undefined && judge() !== null) {
+      const reference = yield* this.#add(reverse);
+      if (!hasWork) shown.push(reference);
     }
-    const key = ['serial', requests, atLimit, this.#nodes, order, control, gapUs];
-    const outcome = yield* this.#runner.share(key, this.#cutUs, (trial) =>
-      this.#run(trial, control, (sent) => {
-        const started = sent.map(() => null) as (Started | null)[];
-        for (const index of order) {
-          if (index !== order[0]) trial.wait(gapUs);
-          started[index] = trial.start(sent[index]!);
-          started[index].finish();
-        }
-        return started;
-      }),
+    // Learning noise only removes differences, so a match needs no control run.
+    if (judge() !== null) yield* this.#learn(forward, 1);
+    for (const partial of listPartialOrders(this.#race, outcome))
+      if (judge() !== null) yield* this.#add(partial);
+    // Before it fails a run, the outcome is compared with other timings and more control runs.
+    if (isFailure() && call !== null) {
+      const slow = yield* this.#trials.runVariant(forward, { isEmpty: true });
+      if (hasTimedOut(slow, forward)) this.#serial.set(slow, null);
+    }
+    if (judge()?.effect === 'error') return judge();
+    // What a request does after its response would overlap with one that follows at once.
+    const isAfterResponse =
+      call !== null && call.sent.event > (outcome.requests[0]?.answered?.event ?? Infinity);
+    for (const all of hasWork || isAfterResponse ? [] : this.#trials.orders)
+      if (isFailure()) yield* this.#add(all, { defersWork: true });
+    if (isFailure()) yield* this.#learn(this.#findClosest(outcome), 2);
+    const difference = judge();
+    if (difference?.summary !== UNEXPLAINED_STATE) return difference;
+    if (yield* this.#isUndone(outcome)) return { ...difference, severity: 'note' };
+    return (yield* this.#isRepaired(outcome, forward, difference)) ? null : difference;
+  }
+
+  *#add(order: Order, options: SerialOptions = {}): Steps<Reference> {
+    const reference = yield* this.#trials.runSerial(order, options);
+    this.#serial.set(reference, [order, options]);
+    return reference;
+  }
+
+  *#learn(serial: Reference, control: number): Steps<void> {
+    const [order, options] = this.#serial.get(serial)!;
+    this.#comparison.learn(serial, yield* this.#add(order, { ...options, control }));
+  }
+
+  /** Returns the plain serial trial that comes closest to the outcome. */
+  #findClosest(outcome: Outcome): Reference {
+    const plain = [...this.#serial].flatMap(([one, recipe]) =>
+      recipe === null || recipe[1].control !== undefined ? [] : one,
     );
-    const names = order.map((index) => LABELS[index]!);
-    return {
-      ...outcome,
-      label: names.length === 2 ? names.join(', then ') : `${names[0] ?? 'neither'} alone`,
-    };
+    const possible = listPossible(this.#trials.samples, outcome, plain);
+    return findClosest(this.#comparison, outcome, possible.length > 0 ? possible : plain, VISIBLE);
   }
 
-  runOverlapping(forward: Outcome): Pick<Finding, 'outcome' | 'call' | 'description'> {
-    const { pauseAt } = this.#race;
-    const runner = this.#runner;
-    const planned = pauseAt === undefined ? null : runner.findCall(forward, pauseAt);
-    const faults = planned === null ? this.#gather(forward) : [this.#pause(forward, planned)];
-    const outcome = runner.disturb(this.#cutUs, faults, (trial) =>
-      this.#run(trial, 0, ([first, second]) => {
-        const startUs = trial.nowUs;
-        const started = trial.start(first!);
-        if (planned !== null) {
-          const count = forward.calls.filter(({ sent }) => sent.event <= planned.sent.event).length;
-          trial.wait(
-            OBSERVE_AFTER_US,
-            () => trial.listCalls(startUs)[count - 1]?.delivered != null,
-          );
-        }
-        return [started, trial.start(second!)];
-      }),
+  #judge(outcome: Outcome, references: readonly Reference[]): Difference | null {
+    return findDifference(this.#comparison, this.#trials.samples, outcome, references);
+  }
+
+  /** Whether a request that did not succeed has recorded or undone what it had done. */
+  *#isUndone(outcome: Outcome): Steps<boolean> {
+    const { responses } = outcome;
+    if (responses.every((one) => one!.isSuccess)) return false;
+    const references = [...this.#serial.keys()];
+    const omitted = yield* this.#trials.runSerial([]);
+    const done = [yield* this.#trials.runSerial([0])];
+    if (responses.length === 2) done.push(yield* this.#trials.runSerial([1]));
+    const traces = new Traces(this.#comparison, outcome, { omitted, done, others: references });
+    // After a server error, a new label may be a step at which the request got stuck.
+    const isDeliberate =
+      responses.every((one) => !isServerError(one)) ||
+      hasUnusualWrite(this.#runner.recording, outcome, references);
+    return (
+      !traces.hasRepeatedEffect && (traces.hasNewEffect || (traces.hasNewLabel && isDeliberate))
     );
-    const call = pauseAt === undefined ? null : runner.findCall(outcome, pauseAt);
-    return { outcome, call, description: this.#describe(call) };
   }
 
-  #run(
-    trial: Trial,
-    control: number,
-    send: (requests: readonly Addressed[]) => readonly (Started | null)[],
-  ): Outcome {
-    const repetitions = createRepetitions(this.#runner.recording, this.samples[0]);
-    const next = this.#limit === null ? null : approachLimit(trial, repetitions, this.#limit);
-    const requests = this.samples.map(({ bytes, port, original }, index) => ({
-      ...(next === null ? { bytes, port, original } : repetitions(next + index)),
-      node: this.#nodes[index]!,
-    }));
-    perturb(trial, control);
-    const startUs = trial.nowUs;
-    const started = send(requests);
-    const responses = started.map((one) => one?.finish() ?? null);
-    trial.wait(Math.max(startUs + OBSERVE_AFTER_US - trial.nowUs, SERIAL_GAP_US));
-    const calls = trial.listCalls(startUs);
-    const state = observeState(trial, this.#reads);
-    // It reveals state that no read shows, such as the next number of a counter.
-    const again = trial.send(requests.find((_, index) => this.samples[index]!.isWrite)!);
-    const reads = { ...state.reads, [AGAIN]: (again.status ?? 500) < 400 ? again.body : 'refused' };
-    const connections = started.map((one) => one?.connection() ?? null);
-    return { ...state, reads, responses, connections, startUs, calls };
-  }
-
-  #pause(forward: Outcome, call: Call): Fault {
-    const second = forward.calls.find(({ connection }) => connection === forward.connections[1]);
-    const durationUs = (second?.received?.atUs ?? 0) - (second?.sent.atUs ?? 0);
-    const delayUs = Math.min(
-      Math.max(Math.ceil(durationUs / 5_000) * 10_000, 0) + MIN_PAUSE_US,
-      MAX_PAUSE_US,
-    );
-    return this.#runner.pauseAt(forward, call, delayUs);
-  }
-
-  #gather({ startUs }: Outcome): Fault[] {
-    return [...new Set(this.#nodes)].map((node, index) => ({
-      id: `overlap${index === 0 ? '' : '-2'}`,
-      start: { atUs: startUs },
-      end: { forUs: GATHER_US },
-      action: { kind: 'pause', target: selectNode(this.#runner.getName(node)) },
-    }));
-  }
-
-  #describe(call: Call | null): string {
-    const [first, second] = this.samples;
-    const requests =
-      first === second && this.#limit === null
-        ? `${first.route} twice`
-        : first.route === second.route
-          ? `two requests ${first.route}`
-          : `${first.route} and ${second.route}`;
-    const where = this.#race.replicas === 2 ? ' to two replicas' : '';
-    const { countdown } = this.#limit ?? {};
-    const shortened =
-      countdown == null
-        ? ''
-        : ` (${countdown.place}.${countdown.field} was lowered to get there sooner)`;
-    const when = this.#limit === null ? '' : ` when only one more could succeed${shortened}`;
-    const how =
-      call === null ? ' at the same moment' : `, and paused the first after ${quoteCall(call)}`;
-    return `sent ${requests}${where}${when}${how}`;
+  /** Only later work of the service counts: a stale value is no less wrong because it expires. */
+  *#isRepaired(outcome: Outcome, forward: Outcome, difference: Difference): Steps<boolean> {
+    const late = yield* this.#trials.runVariant(forward, { isLate: true });
+    const writes = late.calls.filter((call) => mayWrite(call) && !isBookkeeping(call));
+    const { background, nodes } = this.#runner.recording;
+    const laterWork = late.later
+      .at(-1)!
+      .calls.slice(late.calls.length)
+      .filter((call) => !background.servesClient(call) && mayWrite(call));
+    if (
+      countConflicts(laterWork, writes) === 0 &&
+      laterWork.every(({ to }) => nodes[to]!.role !== 'mock')
+    )
+      return false;
+    for (const early of new Set([this.#findClosest(outcome), forward as Reference])) {
+      const [order, options] = this.#serial.get(early)!;
+      const serial = yield* this.#trials.runSerial(order, { ...options, isLate: true });
+      for (const look of late.later.keys()) {
+        const reference = atLook(serial, look);
+        const remaining = this.#judge(atLook(late, look), [reference]);
+        if (remaining?.severity !== 'failure' && stillShows(early, reference, difference))
+          return true;
+      }
+    }
+    return false;
   }
 }
 
-type Started = ReturnType<Trial['start']>;
+/** Whether a pause alone made the service give up on a call, or take another path. */
+function hasTimedOut(slow: Outcome, forward: Outcome): boolean {
+  const usual = new Set(forward.calls.map(getStepKey));
+  return (
+    slow.responses.some(isServerError) ||
+    slow.calls.some(
+      (call) => call.isAbandoned || (call.site !== null && !usual.has(getStepKey(call))),
+    )
+  );
+}
+
+/** A request that was refused or that failed may have had no effect. */
+function listPartialOrders({ burst }: Race, { responses }: Outcome): Order[] {
+  const succeeded = [...responses.keys()].filter((index) => responses[index]!.isSuccess);
+  if (succeeded.length === responses.length) return [];
+  const isPair = burst === undefined && responses.length === 2;
+  return succeeded.length === 0 && isPair ? [[], [0], [1]] : [succeeded];
+}
+
+function isServerError(response: Response | null): boolean {
+  return response !== null && (response.status ?? 500) >= 500;
+}
+
+/** RFC 9110, section 15.6.4: with `Retry-After`, the service refuses the request on purpose. */
+function isDeliberateRefusal({ requests }: Outcome): boolean {
+  return requests.every((call) => {
+    const { status = null, response } = call?.http ?? {};
+    return (
+      (status ?? 500) < 500 ||
+      (status === SERVICE_UNAVAILABLE && 'retry-after' in response!.headers) ||
+      call?.protocol === 'websocket'
+    );
+  });
+}
+
+function listPossible(
+  samples: readonly Sample[],
+  { responses }: Outcome,
+  references: readonly Reference[],
+): Reference[] {
+  return references.filter((one) =>
+    samples.every((sample, index) =>
+      allowsResponse(sample, responses[index]!, one.responses[index]!),
+    ),
+  );
+}
 
 function findDifference(
   comparison: Comparison,
@@ -262,39 +227,41 @@ function findDifference(
   outcome: Outcome,
   references: readonly Reference[],
 ): Difference | null {
-  const possible = references.filter((one) =>
-    samples.every((_, index) =>
-      allowsResponse(samples, index, outcome.responses[index]!, one.responses[index]!),
-    ),
-  );
   const describe = (
     severity: Difference['severity'],
     summary: string,
     among: readonly Reference[],
-    parts: readonly Part[],
-  ): Difference => ({
-    severity,
-    summary,
-    places: listClosestDifferences(comparison, outcome, among, parts),
-  });
-  const everything = [...VISIBLE, 'stored'] as const;
-  if (possible.length === 0)
-    return outcome.responses.every((one) => one!.isSuccess)
-      ? describe(
-          'failure',
-          'both succeeded, which they do in no serial order',
-          references,
-          everything,
-        )
-      : describe('failure', 'got responses that no serial order gives', references, everything);
+    deciding: readonly Part[] | null,
+  ): Difference => {
+    const closest = findClosest(comparison, outcome, among, deciding ?? VISIBLE);
+    const shown =
+      deciding?.includes('stored') === true ? deciding : [...VISIBLE, 'stored' as const];
+    return {
+      severity,
+      summary,
+      places: comparison.listDifferences(outcome, closest, shown),
+      ...(deciding !== null && { locations: comparison.listLocations(outcome, closest, deciding) }),
+    };
+  };
+  const error = outcome.responses.find(isServerError);
+  const isUsualError = references.some(({ responses }) => responses.some(isServerError));
+  if (error != null && !isUsualError && !isDeliberateRefusal(outcome)) {
+    const summary = `got ${error.status ?? 'no response'}, which no serial order gives`;
+    return { severity: 'failure', summary, effect: 'error', places: [] };
+  }
+  const possible = listPossible(samples, outcome, references);
+  if (possible.length === 0) {
+    const summary = outcome.responses.every((one) => one!.isSuccess)
+      ? `${samples.length === 2 ? 'both' : 'all'} succeeded, which they do in no serial order`
+      : 'got responses that no serial order gives';
+    return describe('failure', summary, references, null);
+  }
   const visible = possible.filter((one) => comparison.matches(outcome, one, VISIBLE));
-  if (visible.length === 0) return describe('failure', UNEXPLAINED_STATE, possible, everything);
+  if (visible.length === 0) return describe('failure', UNEXPLAINED_STATE, possible, VISIBLE);
   if (visible.some((one) => comparison.matches(outcome, one, ['stored']))) return null;
   // A response may show a state between the two requests, so it counts only with the stored data.
   const hasBodies = possible.some((one) => comparison.matches(outcome, one, ['bodies']));
-
-  const isSeen = !hasBodies && samples.every(({ isWrite }) => isWrite);
-  return isSeen
+  return !hasBodies && samples.every(({ isWrite }) => isWrite)
     ? describe(
         'failure',
         'got responses, and stored data, that no serial order explains',
@@ -311,12 +278,10 @@ function findDifference(
 
 /** @param serial Null if the serial trial did not send the request. */
 function allowsResponse(
-  samples: readonly Sample[],
-  index: number,
+  { method, isWrite }: Sample,
   { status, isSuccess }: Response,
   serial: Response | null,
 ): boolean {
-  const { method, isWrite } = samples[index]!;
   // A server error or a timeout leaves the effect open, and a read has none.
   if (status === null || status >= 500 || !isWrite) return true;
   // A response of another form may be a refusal, or show what the other request has done.

@@ -3,26 +3,36 @@
 import { getRoute, maskIdentifiers } from '../../../services/wire/index.ts';
 import { CallLog, isWrite, type Call } from '../../../sim/index.ts';
 import { groupBy } from '../../../util/index.ts';
-
-import type { Scenario } from '../../model/scenario.ts';
-import { observeBaseline, type BaselineNode } from '../auto/baseline.ts';
-import { findRecordedRequest, type RecordedRequest } from '../resilience/recorded-request.ts';
-import { hasSucceeded } from '../resilience/service-state.ts';
 import type { RequestChoice } from '../../model/experiment.ts';
-import { listCredentials, parseRequest, type ParsedRequest } from './request-text.ts';
+import type { Scenario } from '../../model/scenario.ts';
+import type { World } from '../../run/world.ts';
+import { observeBaseline, type BaselineNode } from '../auto/baseline.ts';
+import { CheckPhase, PhaseAborted } from '../resilience/check-phase.ts';
+import { findRecordedRequest } from '../resilience/recorded-request.ts';
+import { hasSucceeded } from '../resilience/service-state.ts';
+import { Background, type Tail } from './background.ts';
+import { findRoot, getStepKey, isDataCall } from './call-relations.ts';
+import { findLinks, type Link } from './links.ts';
+import { findRecordedMessage } from './message-socket.ts';
+import { parseRequest, type ParsedRequest } from './request-text.ts';
+import { findSharedLines } from './shared-lines.ts';
 import { collectHashes, runUntil, startTrial } from './start-trial.ts';
 import { watchSqliteCommits } from './stores/stored-data.ts';
+import type { Replayable } from './trial.ts';
 
+/** The recording continues for this long without clients, to see jobs that run once a minute. */
+export const TAIL_US = 70_000_000;
+const MAX_TAIL_EVENTS = 50_000;
 /** A response that takes longer is a stream or a long poll, which cannot be compared. */
 const MAX_RESPONSE_US = 5_000_000;
 
-/** A request of a client. */
-export interface Sample extends RecordedRequest, RequestChoice, ParsedRequest {
+/** A request or a WebSocket message of a client. */
+export interface Sample extends Replayable, RequestChoice, ParsedRequest {
   readonly call: Call;
   /** When the client opened the connection or sent the request, since the end of set-up. */
   readonly atUs: number;
-  /** From this time on, the ids and tokens in it exist. */
-  readonly validFromUs: number;
+  /** The ids and tokens in it that came from earlier responses. */
+  readonly links: readonly Link[];
   /** Its calls write, or it may write to memory, which no call shows. */
   readonly isWrite: boolean;
   /** Its response shows the state. A read that fills a cache is also a write. */
@@ -38,8 +48,11 @@ export interface Sample extends RecordedRequest, RequestChoice, ParsedRequest {
 export interface Recording {
   readonly nodes: readonly BaselineNode[];
   readonly samples: readonly Sample[];
-  /** The calls of services that belong to no request, such as those of a worker. */
-  readonly backgroundCalls: readonly Call[];
+  readonly background: Background;
+  /** The steps that a service takes at each start. */
+  readonly startUpSteps: ReadonlySet<string>;
+  /** The source lines of helpers that send the calls of several handlers. */
+  readonly sharedLines: ReadonlySet<string>;
   /** See {@link collectHashes}. */
   readonly hashes: readonly string[];
 }
@@ -59,16 +72,6 @@ export function findSample({ samples }: Recording, { route, nth }: RequestChoice
   );
 }
 
-/** Returns the request of a client that a call serves, or the call at which the chain ends. */
-export function findRoot(call: Call): Call {
-  return call.parent === null ? call : findRoot(call.parent);
-}
-
-/** Whether the call carries the application's data. */
-export function isDataCall({ kind, routine }: Call): boolean {
-  return kind === 'request' && routine === null;
-}
-
 /** It loads all packages afresh, so that it is the same in every thread. */
 function record(scenario: Scenario): Recording {
   const run = startTrial(scenario, { schedule: [] });
@@ -77,49 +80,81 @@ function record(scenario: Scenario): Recording {
   watchSqliteCommits(run.world, ({ node }) => commits.push({ node, event: run.trace.events }));
   const { simulation } = run.world;
   const readBaseline = observeBaseline(run.world);
-  runUntil(run, scenario.durationUs, 'recording the requests of the clients');
+  const isComplete = runUntil(run, scenario.durationUs, 'recording the requests of the clients');
   const { nodes, calls: all, setupCallCount, originUs } = readBaseline();
-  const calls = all.slice(setupCallCount).filter(isDataCall);
-  const own = calls.filter(({ from }) => nodes[from]!.role === 'service');
-  const byRoot = groupBy(own, findRoot);
-  const counts = new Map<string, number>();
-  const requests = calls
+  const tail = recordTail(run.world, isComplete ? TAIL_US : 0);
+  const log = CallLog.of(simulation);
+  const own = log.calls.filter((call) => isDataCall(call) && nodes[call.from]!.role === 'service');
+  const sent = all
+    .slice(setupCallCount)
     .filter(
-      ({ protocol, from, to }) =>
-        protocol === 'http' && nodes[from]!.role === 'client' && nodes[to]!.role !== 'mock',
-    )
-    .flatMap((call) => {
-      const request = findRecordedRequest(call);
-      if (request === null) return [];
-      const route = getRoute(call);
-      const { sent, received, indexOnConnection } = call;
-      const start = indexOnConnection === 1 ? CallLog.of(simulation).findConnect(call).sent : sent;
-      counts.set(route, (counts.get(route) ?? 0) + 1);
-      const made = byRoot.get(call) ?? [];
-      const commitCount = commits.filter(
-        ({ node, event }) =>
-          node === call.to && event >= sent.event && event <= (call.answered?.event ?? 0),
-      ).length;
-      return {
-        ...request,
-        ...parseRequest(request.bytes),
-        route,
-        nth: counts.get(route)!,
-        call,
-        atUs: start.atUs - originUs,
-        ...classify(call, made, commitCount),
-        isUsable: hasSucceeded(call) && received!.atUs - sent.atUs < MAX_RESPONSE_US,
-        calls: made,
-        commitCount,
-      };
-    });
-  const getValidFromUs = createValidityTest(requests, originUs);
-  return {
-    nodes,
-    hashes,
-    samples: requests.map((request) => ({ ...request, validFromUs: getValidFromUs(request) })),
-    backgroundCalls: own.filter((call) => nodes[findRoot(call).from]!.role !== 'client'),
-  };
+      (call) =>
+        isDataCall(call) && nodes[call.from]!.role === 'client' && nodes[call.to]!.role !== 'mock',
+    );
+  const startUs = sent[0]?.sent.atUs ?? originUs;
+  const background = new Background(nodes, own, tail, startUs);
+  const byRoot = groupBy(
+    own.filter((call) => background.servesClient(call)),
+    findRoot,
+  );
+  const counts = new Map<string, number>();
+  const requests = sent.flatMap((call) => {
+    const made = byRoot.get(call) ?? [];
+    const request = findReplayable(log, call, made);
+    if (request === null) return [];
+    const start = call.indexOnConnection === 1 ? log.findConnect(call).sent : call.sent;
+    counts.set(request.route, (counts.get(request.route) ?? 0) + 1);
+    const commitCount = commits.filter(
+      ({ node, event }) =>
+        node === call.to && event >= call.sent.event && event <= (call.answered?.event ?? 0),
+    ).length;
+    return {
+      ...request,
+      ...parseRequest(request.bytes),
+      nth: counts.get(request.route)!,
+      call,
+      atUs: start.atUs - originUs,
+      ...classify(call, made, commitCount),
+      isUsable: !call.expectsResponse || isPromptSuccess(call, tail),
+      calls: made,
+      commitCount,
+    };
+  });
+  const samples = findLinks(requests).map((links, index) => ({ ...requests[index]!, links }));
+  const startUpSteps = new Set(
+    own.filter((call) => call.parent === null && call.sent.atUs < startUs).map(getStepKey),
+  );
+  return { nodes, hashes, samples, background, startUpSteps, sharedLines: findSharedLines(own) };
+}
+
+/** Stops the clients, and lets the services run on. */
+function recordTail(world: World, forUs: number): Tail {
+  const { simulation } = world;
+  const { nowUs: fromUs, trace } = simulation;
+  const { events } = trace;
+  try {
+    if (forUs > 0) new CheckPhase(world, events + MAX_TAIL_EVENTS).wait(forUs);
+  } catch (error) {
+    if (!(error instanceof PhaseAborted)) throw error;
+  }
+  return { fromUs, untilUs: simulation.nowUs, eventCount: trace.events - events };
+}
+
+/** A message without calls may be a heartbeat, and has no point at which it could be paused. */
+function findReplayable(
+  log: CallLog,
+  call: Call,
+  made: readonly Call[],
+): (Replayable & Pick<Sample, 'route'>) | null {
+  if (call.protocol === 'websocket')
+    return made.length === 0 ? null : findRecordedMessage(call, log.listCalls(call.connection));
+  const request = call.protocol === 'http' ? findRecordedRequest(call) : null;
+  return request && { ...request, route: getRoute(call) };
+}
+
+function isPromptSuccess(call: Call, { fromUs: endUs }: Tail): boolean {
+  const receivedUs = call.received?.atUs ?? Infinity;
+  return hasSucceeded(call) && receivedUs < Math.min(call.sent.atUs + MAX_RESPONSE_US, endUs);
 }
 
 /** The method, or the type of a GraphQL operation, decides only what the calls cannot show. */
@@ -132,13 +167,12 @@ function classify(
   // A call to another service has the effect of the calls that this one makes.
   const last = calls.filter((call) => calls.every(({ parent }) => parent !== call));
   const hasWrites = commitCount > 0 || last.some(isWrite);
+  if (!request.expectsResponse) return { isWrite: hasWrites, isRead: false };
   const onlyReads =
     last.some(({ effect, protocol }) => effect === 'read' && protocol !== 'http') &&
     last.every(({ effect }) => effect === 'read' || effect === 'none');
   return { isWrite: hasWrites || !isSafe, isRead: isSafe || (onlyReads && !hasWrites) };
 }
-
-type Request = Omit<Sample, 'validFromUs'>;
 
 /** Lists the parts of a request that may come from an earlier response. */
 export function listTokens(request: ParsedRequest): string[] {
@@ -150,26 +184,14 @@ export function listTokens(request: ParsedRequest): string[] {
   return [...items, ...ids];
 }
 
-/** A token that only one client uses may come from that client's last write before its first use. */
-function createValidityTest(
-  requests: readonly Request[],
-  originUs: number,
-): (request: Request) => number {
-  const listAll = (request: Request): string[] => [
-    ...listTokens(request),
-    ...listCredentials(request),
-  ];
-  const sinceUs = new Map<string, { readonly client: number; us: number }>();
-  const lastWriteUs = new Map<number, number>();
-  for (const request of requests) {
-    const { from, received } = request.call;
-    for (const token of listAll(request)) {
-      const known = sinceUs.get(token) ?? { client: from, us: lastWriteUs.get(from) ?? 0 };
-      if (known.client !== from) known.us = 0;
-      sinceUs.set(token, known);
-    }
-    if (request.call.effect !== 'read' && received !== null)
-      lastWriteUs.set(from, received.atUs - originUs);
-  }
-  return (request) => Math.max(0, ...listAll(request).map((token) => sinceUs.get(token)!.us));
+/** Whether its ids exist when another request is due, or come from the responses to `after`. */
+export function canBeSent(
+  { links }: Sample,
+  { call }: Sample,
+  after: readonly Sample[] = [],
+): boolean {
+  return links.every(
+    ({ source }) =>
+      source.received!.event <= call.sent.event || after.some((one) => one.call === source),
+  );
 }

@@ -48,6 +48,17 @@ export function withNewKey(bytes: Buffer, number: number): Buffer {
   );
 }
 
+/** Edits the head and the body, and corrects the length of the body. */
+export function editRequest(bytes: Buffer, edit: (text: string) => string): Buffer {
+  const edited = Buffer.from(edit(bytes.toString('latin1')), 'latin1');
+  const length = getBody(edited).length;
+  return editHead(edited, (head) => head.replace(/(?<=^content-length: )\d+/m, String(length)));
+}
+
+export function getBody(bytes: Buffer): Buffer {
+  return bytes.subarray(bytes.indexOf('\r\n\r\n') + 4);
+}
+
 function editHead(bytes: Buffer, edit: (head: string) => string): Buffer {
   const end = bytes.indexOf('\r\n\r\n');
   return Buffer.concat([

@@ -6,7 +6,7 @@ import type { Scenario } from '../../model/scenario.ts';
 import { PLAN_SEED } from '../../model/run-name.ts';
 
 /** Longer than any trial, so that the scenario's own phases never begin. */
-const DURATION_US = 3_600_000_000;
+const DURATION_US = 7_200_000_000;
 
 export interface TrialOptions extends Omit<RunOptions, 'seed' | 'schedule'> {
   readonly schedule: readonly Fault[];

@@ -2,10 +2,11 @@
 // first leaves something that no step of an undisturbed request does. What that is called never matters.
 
 import { maskIdentifiers } from '../../../services/wire/index.ts';
-import type { Call } from '../../../sim/index.ts';
+import { hasErrorStatus } from '../resilience/service-state.ts';
+import { getStepKey, mayWrite } from './call-relations.ts';
 import type { Comparison } from './compare.ts';
 import { ANY, listValues, toText } from './noise.ts';
-import { mayWrite } from './plan-experiments.ts';
+import type { Recording } from './recording.ts';
 import type { Outcome } from './trial-runner.ts';
 
 /** The undisturbed trials. */
@@ -97,16 +98,26 @@ function listLabels(value: unknown): string[] {
   );
 }
 
-/** Whether the user's code wrote at a line that no serial trial reached, as an error handler does. Queue libraries do so in Redis for their own recovery. */
-export function hasUnusualWrite(outcome: Outcome, references: readonly Outcome[]): boolean {
-  const getSite = ({ site, pattern }: Call): string => `${site} ${pattern}`;
-  const usual = new Set(references.flatMap(({ calls }) => calls.map(getSite)));
+/**
+ * Whether the user's code wrote at a line that no serial trial and no start reaches, as an error
+ * handler does. Queue libraries do so in Redis for their own recovery.
+ */
+export function hasUnusualWrite(
+  { startUpSteps }: Recording,
+  outcome: Outcome,
+  references: readonly Outcome[],
+): boolean {
+  const usual = new Set([
+    ...startUpSteps,
+    ...references.flatMap(({ calls }) => calls.map(getStepKey)),
+  ]);
   return outcome.calls.some(
     (call) =>
       call.site !== null &&
       call.protocol !== 'redis' &&
       mayWrite(call) &&
-      call.response?.isError === false &&
-      !usual.has(getSite(call)),
+      call.response !== null &&
+      !hasErrorStatus(call) &&
+      !usual.has(getStepKey(call)),
   );
 }

@@ -1,5 +1,6 @@
 // Runs the trials of one experiment from the same state, and shares the serial ones between experiments.
 
+import { shorten } from '../../../services/wire/index.ts';
 import {
   matchesCall,
   type Call,
@@ -12,27 +13,28 @@ import type { ActiveRun } from '../../runner/active-run.ts';
 import type { RunOptions } from '../../run/run-options.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { PhaseAborted } from '../resilience/check-phase.ts';
-import type { CallChoice } from '../../model/experiment.ts';
-import type { State } from './observe.ts';
-import { getRecording, type Recording } from './recording.ts';
+import type { CallChoice, RequestChoice } from '../../model/experiment.ts';
+import type { Observations } from './observe.ts';
+import { findSample, getRecording, type Recording, type Sample } from './recording.ts';
+import { findOwnLine } from './shared-lines.ts';
 import { collectHashes, runUntil, startTrial, type TrialOptions } from './start-trial.ts';
+import { advanceSequences } from './stores/stored-data.ts';
 import { Trial, type Response } from './trial.ts';
 
 const MAX_CACHED_TRIALS = 60;
+const MAX_QUOTE_LENGTH = 57;
 const MAX_EVENTS = 5_000_000;
 /** A control run starts later, so that every time in it differs. */
 const CONTROL_SHIFT_US = 1_500_000;
 
 /** The result of one trial. */
-export interface Outcome extends State {
+export interface Outcome extends Observations {
   /** The response to each request of the experiment, or null if the trial did not send it. */
   readonly responses: readonly (Response | null)[];
-  /** The connection on which each request was sent. */
-  readonly connections: readonly (number | null)[];
+  /** The call of each request, or null if it was not sent. */
+  readonly requests: readonly (Call | null)[];
   /** When the first request was sent, since the end of set-up. */
   readonly startUs: number;
-  /** The calls from then until the state was observed. */
-  readonly calls: readonly Call[];
 }
 
 /** An outcome with the description of its trial, such as `first, then second`. */
@@ -42,6 +44,10 @@ export interface Reference extends Outcome {
 
 /** The run ended before the experiment was decided, or the experiment cannot be carried out. */
 export class NotCovered extends Error {}
+
+export function reportUnsent({ from, call }: CallChoice): NotCovered {
+  return new NotCovered(`${from} did not send \`${call}\``);
+}
 
 const caches = new WeakMap<Recording, Map<string, unknown>>();
 /** The recordings whose packages keep state, so that each trial must load them again. */
@@ -103,13 +109,22 @@ export class TrialRunner {
     this.disturbed = startTrial(this.scenario, { ...this.#options, schedule: [] });
   }
 
+  /** Returns a test that holds for the call that a choice selects, if it gets each call in order. */
+  createChooser({ from, call: pattern, nth }: CallChoice): (call: Call) => boolean {
+    const { nodes, background } = this.recording;
+    let count = 0;
+    return (call) =>
+      nodes[call.from]!.service === from &&
+      matchesCall(pattern, call) &&
+      // An interrupted call has no response that could show whether it was an idle poll.
+      (!background.includes(call) || background.isWork(call) || call.ended !== null) &&
+      (count += 1) === nth;
+  }
+
   /** Returns the call of an outcome that a choice selects. */
-  findCall({ calls }: Outcome, { from, call: pattern, nth }: CallChoice): Call {
-    const { nodes } = this.recording;
-    const call = calls.filter(
-      (one) => nodes[one.from]!.service === from && matchesCall(pattern, one),
-    )[nth - 1];
-    if (call === undefined) throw new NotCovered(`${from} did not send \`${pattern}\``);
+  findCall({ calls }: Outcome, choice: CallChoice): Call {
+    const call = calls.find(this.createChooser(choice));
+    if (call === undefined) throw reportUnsent(choice);
     return call;
   }
 
@@ -130,14 +145,17 @@ export class TrialRunner {
     };
   }
 
-  /** Returns the fault that makes the sender of a call wait for its response. */
-  pauseAt(outcome: Outcome, call: Call, delayUs: number): Fault {
-    return {
-      id: 'overlap',
-      start: { when: this.aimAt(outcome, call, 'sent'), delayUs: 0 },
-      end: { forUs: delayUs },
-      action: { kind: 'slow-responses', delayUs },
-    };
+  /** Returns the request of the recording that a choice selects. */
+  findSample(choice: RequestChoice): Sample {
+    const sample = findSample(this.recording, choice);
+    if (sample !== null) return sample;
+    throw new NotCovered(`the clients do not send request ${choice.nth} of ${choice.route}`);
+  }
+
+  /** Returns a call for a sentence, with the line of the handler that sent it. */
+  quote(call: Call, text: string = shorten(call.pattern, MAX_QUOTE_LENGTH)): string {
+    const line = findOwnLine(call, this.recording.sharedLines);
+    return `\`${text}\`${line === null ? '' : ` at ${line}`}`;
   }
 
   getName(node: number): string {
@@ -164,15 +182,17 @@ export class TrialRunner {
       return this.#begin(options, cutUs, onStart);
     }
     if (!isReached) throw new NotCovered('the run ended before the request');
-    return whileRunning(() => new Trial(run, maxEvents));
+    return whileRunning(() => new Trial(run, maxEvents, this.recording.background));
   }
 }
 
-/** Makes a trial the control run with this number. Number 0 is not a control run. */
+/** Changes the time, the random numbers and the sequences of a control run. Number 0 is not one. */
 export function perturb(trial: Trial, control: number): void {
   if (control === 0) return;
   trial.world.simulation.streams.reseed(`control ${control}`);
+  advanceSequences(trial.world);
   trial.wait(control * CONTROL_SHIFT_US);
+  trial.settle();
 }
 
 function whileRunning<Result>(work: () => Result): Result {

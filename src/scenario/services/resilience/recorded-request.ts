@@ -20,7 +20,10 @@ export function findRecordedRequest({ http, port }: Call): RecordedRequest | nul
   return { port, bytes: writeRequest(`${method} ${path} HTTP/1.1`, request), original: http };
 }
 
-function writeRequest(requestLine: string, { headers, chunks }: HttpMessage): Buffer {
+export function writeRequest(
+  requestLine: string,
+  { headers, chunks }: Pick<HttpMessage, 'headers' | 'chunks'>,
+): Buffer {
   const body = Buffer.concat(chunks);
   const hasBody = body.length > 0 || 'content-length' in headers;
   const lines = [
@@ -29,7 +32,7 @@ function writeRequest(requestLine: string, { headers, chunks }: HttpMessage): Bu
       .filter(([name]) => !CONNECTION_HEADERS.includes(name))
       .map(([name, value]) => `${name}: ${value}`),
     ...(hasBody ? [`content-length: ${body.length}`] : []),
-    'connection: close',
+    `connection: ${'upgrade' in headers ? 'upgrade' : 'close'}`,
   ];
   return Buffer.concat([Buffer.from(`${lines.join('\r\n')}\r\n\r\n`, 'latin1'), body]);
 }

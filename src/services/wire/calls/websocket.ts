@@ -1,4 +1,4 @@
-import type { CallDecoder, CallSink } from '../../../sim/index.ts';
+import type { Call, CallDecoder, CallSink } from '../../../sim/index.ts';
 import { formatBytes, formatCount, joinWords, MAX_BODY_LENGTH, shorten } from './call-text.ts';
 import { MessageBuffer } from './wire-protocol.ts';
 
@@ -6,30 +6,43 @@ const FINAL = 0x80;
 const COMPRESSED = 0x40;
 const MASKED = 0x80;
 const MASK_BYTES = 4;
-const OPCODE = { continuation: 0, close: 8 } as const;
+const OPCODE = { continuation: 0, text: 1, close: 8 } as const;
+const MAX_PAYLOAD_BYTES = 65_535;
+
+interface Content extends Pick<Call, 'payload'> {
+  /** For display. */
+  readonly body: string;
+}
 
 /** Assembles the messages in one direction of a WebSocket (RFC 6455, section 5). */
 class MessageReader {
   readonly #frames = new MessageBuffer((start) => findPayload(start)?.end ?? null);
   #fragments: Buffer[] = [];
-  #isCompressed = false;
+  /** The first byte of the current message. */
+  #flags = 0;
 
   /** Yields the content of each message, and null for a close frame. */
-  *push(bytes: Buffer): Generator<string | null> {
+  *push(bytes: Buffer): Generator<Content | null> {
     for (const frame of this.#frames.push(bytes)) {
       const opcode = frame[0]! & 0x0f;
       if (opcode === OPCODE.close) yield null;
       if (opcode >= OPCODE.close) continue;
-      if (opcode !== OPCODE.continuation) this.#isCompressed = (frame[0]! & COMPRESSED) !== 0;
+      if (opcode !== OPCODE.continuation) this.#flags = frame[0]!;
       this.#fragments.push(unmask(frame));
       if ((frame[0]! & FINAL) === 0) continue;
       const message = Buffer.concat(this.#fragments);
       this.#fragments = [];
-      yield this.#isCompressed
-        ? `<${formatCount(message.length, 'compressed byte')}>`
-        : formatBytes(message, MAX_BODY_LENGTH);
+      yield describeMessage(message, this.#flags);
     }
   }
+}
+
+function describeMessage(message: Buffer, flags: number): Content {
+  if ((flags & COMPRESSED) !== 0)
+    return { body: `<${formatCount(message.length, 'compressed byte')}>`, payload: null };
+  const body = formatBytes(message, MAX_BODY_LENGTH);
+  if (message.length > MAX_PAYLOAD_BYTES) return { body, payload: null };
+  return { body, payload: (flags & 0x0f) === OPCODE.text ? message.toString() : message };
 }
 
 /** The client's messages are calls without a response, and the server's are pushes. */
@@ -43,14 +56,15 @@ export class WebSocketDecoder implements CallDecoder {
   }
 
   fromClient(bytes: Buffer): void {
-    for (const body of this.#sent.push(bytes)) this.#add('request', 'send', body);
+    for (const message of this.#sent.push(bytes)) this.#add('request', 'send', message);
   }
 
   fromServer(bytes: Buffer): void {
-    for (const body of this.#received.push(bytes)) this.#add('push', 'message', body);
+    for (const message of this.#received.push(bytes)) this.#add('push', 'message', message);
   }
 
-  #add(kind: 'request' | 'push', verb: string, body: string | null): void {
+  #add(kind: 'request' | 'push', verb: string, message: Content | null): void {
+    const { body = null, payload = null } = message ?? {};
     const content =
       body === null
         ? { text: 'close', pattern: 'close' }
@@ -60,7 +74,7 @@ export class WebSocketDecoder implements CallDecoder {
             pattern: `${verb} *`,
             ...(shorten(body) === body ? {} : { body }),
           };
-    this.#sink.add({ protocol: 'websocket', kind, expectsResponse: false, ...content });
+    this.#sink.add({ protocol: 'websocket', kind, expectsResponse: false, payload, ...content });
   }
 }
 

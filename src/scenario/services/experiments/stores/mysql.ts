@@ -6,7 +6,7 @@ import {
 } from '../../../../services/queries/index.ts';
 import type { DatabaseEndpoint } from '../../../../services/servers/index.ts';
 import { getOrCreate } from '../../../../util/index.ts';
-import { MAX_ROWS, type Row, type Table } from './table.ts';
+import { MAX_ROWS, SEQUENCE_GAP, type Row, type Table } from './table.ts';
 
 interface Relation {
   readonly suffix: string;
@@ -45,6 +45,25 @@ export async function* readMysql(
     const results = await runMysql(socket, batch.map(selectRows).join(';'));
     yield* batch.map((relation, at) => createTable(socket, relation, results[at]!));
   }
+}
+
+export async function advanceMysqlSequences(
+  socket: ServerSocket,
+  endpoint: DatabaseEndpoint,
+): Promise<void> {
+  await logInToMysql(socket, endpoint);
+  // Without the timeout, a change could happen after the caller has given up on it.
+  await runMysql(socket, 'set lock_wait_timeout = 1');
+  const [tables = []] = await runMysql(
+    socket,
+    `select table_schema as db, table_name as name, auto_increment as next
+    from information_schema.tables where ${IS_USER_TABLE} and auto_increment is not null order by 1, 2`,
+  );
+  for (const { db, name, next } of tables)
+    await runMysql(
+      socket,
+      `alter table ${formatName(db, name)} auto_increment = ${Number(next) + SEQUENCE_GAP}`,
+    );
 }
 
 function listRelations(

@@ -5,7 +5,7 @@ import {
   type ServerSocket,
 } from '../../../../services/queries/index.ts';
 import type { DatabaseEndpoint } from '../../../../services/servers/index.ts';
-import { MAX_ROWS, type Row, type Table } from './table.ts';
+import { MAX_ROWS, SEQUENCE_GAP, type Row, type Table } from './table.ts';
 
 interface Relation {
   readonly schema: string;
@@ -66,6 +66,17 @@ export async function* readPostgres(
       },
     };
   }
+}
+
+export async function advancePostgresSequences(
+  socket: ServerSocket,
+  endpoint: DatabaseEndpoint,
+): Promise<void> {
+  await logInToPostgres(socket, endpoint);
+  await runPostgres(
+    socket,
+    `select nextval(oid) from pg_class, generate_series(1, ${SEQUENCE_GAP}) where relkind = 'S' and relpersistence <> 't'`,
+  );
 }
 
 /** A row is selected as text, so that tables with different columns fit into one result. */

@@ -35,6 +35,11 @@ export function writeStoredNumber(
   });
 }
 
+/** Skips some values of each sequence of PostgreSQL and MySQL, as aborted transactions do. */
+export function advanceSequences({ simulation }: World): void {
+  stores.loaded.advanceSequences(simulation);
+}
+
 /**
  * Calls `listener` just after each commit to a SQLite file, before the driver returns. It may kill
  * the node's process. Returns a function that removes it.

@@ -4,8 +4,8 @@ import type { ServerSocket } from '../../../../services/queries/index.ts';
 import { findEndpoint, type DatabaseEndpoint } from '../../../../services/servers/index.ts';
 import { Primaries, type Simulation } from '../../../../sim/index.ts';
 import { readMongodb } from './mongodb.ts';
-import { readMysql } from './mysql.ts';
-import { readPostgres } from './postgres.ts';
+import { advanceMysqlSequences, readMysql } from './mysql.ts';
+import { advancePostgresSequences, readPostgres } from './postgres.ts';
 import { readRedis } from './redis.ts';
 import { visitServers, type DatabaseServer } from './server-visits.ts';
 import { visitSqlite, type OpenFile } from './sqlite.ts';
@@ -64,6 +64,18 @@ export function writeNumber(simulation: Simulation, openSqlite: OpenFile, change
     if (place === change.place) isWritten ||= applyChange(table, change) === true;
   });
   return isWritten;
+}
+
+export function advanceSequences(simulation: Simulation): void {
+  const servers = listServers(simulation).filter(
+    ({ endpoint: { kind } }) => kind === 'postgres' || kind === 'mysql',
+  );
+  visitServers(simulation, servers, (socket, { endpoint }) =>
+    (endpoint.kind === 'mysql' ? advanceMysqlSequences : advancePostgresSequences)(
+      socket,
+      endpoint,
+    ),
+  );
 }
 
 /** Lists the running database servers. Of a replicated server, it lists only the primaries. */

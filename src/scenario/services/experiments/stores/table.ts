@@ -27,6 +27,8 @@ export interface Change {
 }
 
 export const MAX_ROWS = 2_000;
+/** The number of values that a control run skips in each sequence. */
+export const SEQUENCE_GAP = 10;
 
 export function toJsonRow(row: Row): Row {
   return Object.fromEntries(Object.entries(row).map(([field, value]) => [field, toJson(value)]));
