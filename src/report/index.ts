@@ -33,6 +33,7 @@ export { serializeRun } from './export/run-json.ts';
 export { addCause } from './html/cause-data.ts';
 export { collectHistory, type HistoryVerdict } from './html/collect-history.ts';
 export { collectRun } from './html/collect-run.ts';
+export { collectExperiment } from './html/experiment-data.ts';
 export { PageMissingError, renderPlayground, renderReport } from './html/render-report.ts';
 export {
   REPORT_FORMAT,

@@ -284,5 +284,6 @@ export {
   type InterruptedWrite,
   type ObservedCall,
   type RaceStep,
+  type RaceSteps,
   type FailedAssertion,
 } from './run/evidence.ts';

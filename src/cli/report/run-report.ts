@@ -5,6 +5,7 @@ import { join } from 'node:path';
 
 import {
   addCause,
+  collectExperiment,
   collectRun,
   findStory,
   formatProtocolOption,
@@ -104,6 +105,7 @@ function collectReportData(
     reproduce: formatReproduceCommand(opened, result),
     places,
     story: extra.nondeterminism === undefined ? findStory(result, extra.property) : null,
+    experiment: extra.nondeterminism === undefined ? collectExperiment(result) : null,
     shrinkCommand: failed ? shrinkCommand(opened) : '',
     ...extra,
   });

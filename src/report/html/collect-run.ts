@@ -26,6 +26,7 @@ import { collectFaults } from './fault-data.ts';
 import { collectOperations } from './operation-data.ts';
 import { collectOrders, listOmissions, collectModel } from './order-data.ts';
 import type {
+  ExperimentData,
   LockData,
   MetricData,
   NodeData,
@@ -47,6 +48,7 @@ export interface CollectOptions {
   readonly reproduce: string;
   readonly places?: RowLocations;
   readonly story?: FailureStory | null;
+  readonly experiment?: ExperimentData | null;
   /** The command that shrinks the fault schedule. */
   readonly shrinkCommand?: string;
   /**
@@ -60,7 +62,7 @@ export interface CollectOptions {
  */
 export function collectRun(result: RunResult, probe: RunProbe, options: CollectOptions): RunData {
   const { scenario, trace } = result;
-  const { story = null } = options;
+  const { story = null, experiment = null } = options;
   const nodes: NodeData[] = [
     ...scenario.servers.map((name) => ({ name, kind: 'server' as const })),
     ...scenario.clients.map((name) => ({ name, kind: 'client' as const })),
@@ -116,6 +118,7 @@ export function collectRun(result: RunResult, probe: RunProbe, options: CollectO
     violationNodes:
       result.world.violations.find(({ invariant }) => invariant === primary?.name)?.nodes ?? [],
     ...(story === null ? {} : { story }),
+    ...(experiment === null ? {} : { experiment }),
     faults: collectFaults(result),
     primaries: getPrimaryTimeline(result) ?? undefined,
     operations,

@@ -1,4 +1,11 @@
-import type { PartitionedRequest, PropertyVerdict, RunOutcome } from '../../scenario/index.ts';
+import type {
+  ComparedValues,
+  InterruptedWrite,
+  PartitionedRequest,
+  PropertyVerdict,
+  RaceSteps,
+  RunOutcome,
+} from '../../scenario/index.ts';
 import type { FigureSeries, LaneTone, LockTimeline } from '../../protocols/index.ts';
 import type { Status } from '../../history/index.ts';
 import type { Cuts, FaultKind } from '../../sim/index.ts';
@@ -263,6 +270,28 @@ export interface CauseData {
   readonly sentence: string;
 }
 
+/** The lines of a file around those that make calls. */
+export interface SourceExcerpt {
+  readonly file: string;
+  readonly lines: readonly {
+    readonly number: number;
+    readonly text: string;
+    readonly isCall: boolean;
+  }[];
+}
+
+/** A race or an interrupted write. */
+export interface ExperimentData {
+  readonly steps: RaceSteps | InterruptedWrite;
+  readonly differences: readonly ComparedValues[];
+  readonly advice: readonly string[];
+  readonly sources: readonly SourceExcerpt[];
+  /** The events of the steps, in order. The timeline opens on them. */
+  readonly events: readonly number[];
+  /** The event of the call that was paused or interrupted. */
+  readonly disturbedEvent: number | null;
+}
+
 export interface RunHead {
   readonly scenario: string;
   readonly title: string;
@@ -297,6 +326,8 @@ export interface RunHead {
   readonly cause?: CauseData;
   /** Present for a failure of services. The report opens on it. */
   readonly story?: FailureStory;
+  /** Present for a failed experiment, which has no story. The report opens on it. */
+  readonly experiment?: ExperimentData;
   readonly faults: readonly FaultData[];
   /** Present if the run has a replicated server. */
   readonly primaries?: PrimaryTimeline | undefined;

@@ -6,6 +6,7 @@
 import 'uplot/dist/uPlot.min.css';
 import './style/page.css';
 import './style/campaign.css';
+import './style/experiment.css';
 import './style/logs.css';
 import './style/opening.css';
 import './style/story.css';

@@ -123,7 +123,9 @@ export class Store {
     const { head } = model.data;
     const axis = this.open(run).axis('time');
     const row = head.violationRow;
-    const [from, to] = row < 0 ? [0, axis.end] : findViolationWindow(model, row, model.endUs);
+    const [from, to] =
+      findExperimentWindow(model) ??
+      (row < 0 ? [0, axis.end] : findViolationWindow(model, row, model.endUs));
     return {
       run,
       cursor: findInitialRow(model),
@@ -140,6 +142,18 @@ export class Store {
       logFilter: '',
     };
   }
+}
+
+/** Returns a time range around the steps of a failed experiment, or null for another run. */
+function findExperimentWindow(model: RunModel): [number, number] | null {
+  const rows = (model.data.head.experiment?.events ?? [])
+    .map((event) => model.rowOfEvent(event))
+    .filter((row) => row >= 0);
+  if (rows.length === 0) return null;
+  const [fromUs, toUs] = [model.timeUs(rows[0]!), model.timeUs(rows.at(-1)!)];
+  // The margin shows the request before the first step, and the response after the last.
+  const marginUs = Math.max((toUs - fromUs) * 0.1, 16 * model.typicalLatencyUs);
+  return [Math.max(0, fromUs - marginUs), Math.min(model.endUs, toUs + marginUs)];
 }
 
 /**
@@ -159,10 +173,14 @@ function findFaultWindow({ data }: RunModel, endUs: number): [number, number] {
 
 /**
  * Returns the initial cursor row, or -1 if nothing was violated. For a check at the end of the run,
- * this is the proven cause, or else the last fault that had an effect.
+ * this is the proven cause, or else the last fault that had an effect. For an experiment, it is
+ * the call that was paused or interrupted.
  */
-function findInitialRow({ data }: RunModel): number {
-  const { faults, violationRow } = data.head;
+function findInitialRow(model: RunModel): number {
+  const { data } = model;
+  const { faults, violationRow, experiment } = data.head;
+  if (experiment !== undefined)
+    return model.findSendRow(experiment.disturbedEvent ?? experiment.events[0] ?? 0);
   if (violationRow < 0 || data.rows.node[violationRow]! >= 0) return violationRow;
   const fault =
     listProvenFaults(data.head).at(-1) ??

@@ -168,6 +168,14 @@ export class RunModel {
     return low < this.count && events[low] === event ? low : -1;
   }
 
+  /** Returns the row in which an event sends data, or else its first row. */
+  findSendRow(event: number): number {
+    const first = this.rowOfEvent(event);
+    for (let row = first; row >= 0 && row <= this.lastRowOfEvent[first]!; row += 1)
+      if (this.data.rows.kind[row] === Kind.SEND && this.isSignal[row] === 0) return row;
+    return first;
+  }
+
   #endOfRun(): number {
     const { head } = this.data;
     const last = head.operations.reduce(

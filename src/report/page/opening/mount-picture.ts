@@ -48,7 +48,8 @@ export function mountPicture(store: Store, isComparison: boolean): void {
 }
 
 function choosePicture(run: OpenRun): Picture | null {
-  if (run.model.data.head.story !== undefined) return null;
+  const { story, experiment } = run.model.data.head;
+  if ((story ?? experiment) !== undefined) return null;
   for (const create of PICTURES) {
     const picture = create(run);
     if (picture !== null) return picture;

@@ -2,8 +2,10 @@ import type { RunHead } from '../../html/report-data.ts';
 import type { FailureStory, StoryStep } from '../../story/story.ts';
 import { excerpt, shortenIds } from '../../text/excerpt.ts';
 import type { Store } from '../app/store.ts';
+import { buildHeadline } from '../model/headline.ts';
 import { getCause } from '../model/stated-cause.ts';
 import { byId, escapeControls, h, replace } from './dom.ts';
+import { renderExperiment } from './experiment-view.ts';
 
 const MAX_REQUEST_LENGTH = 60;
 const MAX_WIDE_LENGTH = 108;
@@ -12,7 +14,7 @@ const MARKS: Partial<Record<StoryStep['kind'], string>> = { fault: '!', process:
 
 /**
  * Mounts the story of a service failure above the other views: what happened, why, and a sequence
- * diagram whose rows lead to the space-time diagram.
+ * diagram whose rows lead to the space-time diagram. A failed experiment takes the same place.
  */
 export function mountStory(store: Store, isComparison: boolean): void {
   const element = byId('story');
@@ -21,10 +23,25 @@ export function mountStory(store: Store, isComparison: boolean): void {
     if (store.current === shown) return;
     shown = store.current;
     const { head } = store.current.model.data;
-    const story = isComparison ? undefined : head.story;
-    element.hidden = story === undefined;
-    replace(element, ...(story === undefined ? [] : renderStory(store, head, story)));
+    const parts = isComparison ? [] : renderOpening(store, head);
+    element.hidden = parts.length === 0;
+    replace(element, ...parts);
   });
+}
+
+function renderOpening(store: Store, head: RunHead): (HTMLElement | false)[] {
+  if (head.story !== undefined) return renderStory(store, head, head.story);
+  if (head.experiment === undefined) return [];
+  const renderWhy = (text: string): HTMLElement =>
+    h('p', { class: 'why' }, ...renderSentence(text, []));
+  return [
+    h('h2', { 'data-testid': 'story-headline' }, escapeControls(buildHeadline(head).summary)),
+    head.cause !== undefined && renderWhy(head.cause.sentence),
+    renderExperiment(head.experiment, (event) => {
+      showInTimeline(store, { row: store.current.model.findSendRow(event), event });
+    }),
+    ...head.experiment.advice.map(renderWhy),
+  ];
 }
 
 function renderStory(store: Store, head: RunHead, story: FailureStory): (HTMLElement | false)[] {
@@ -162,7 +179,7 @@ function renderLanes(
   return h('span', { class: 'lanes', 'aria-hidden': 'true' }, ...lanes, hasArrow && arrow);
 }
 
-function showInTimeline(store: Store, { row, event }: StoryStep): void {
+function showInTimeline(store: Store, { row, event }: Pick<StoryStep, 'row' | 'event'>): void {
   const { model } = store.current;
   // The report of a very long run leaves rows out.
   store.moveTo(model.data.rows.event[row] === event ? row : model.rowOfEvent(event));

@@ -34,11 +34,12 @@ function mountHeadline(store: Store, head: RunHead, difference?: string): void {
   headline.textContent = escapeControls(difference ?? summary);
   // The headline of a failure replaces the scenario's title. A story is complete without it.
   const title = byId('title');
-  title.hidden = (difference ?? head.story) !== undefined || ['', summary].includes(head.title);
+  const opening = head.story ?? head.experiment;
+  title.hidden = (difference ?? opening) !== undefined || ['', summary].includes(head.title);
   title.textContent = escapeControls(head.title);
   // Hide the cause when comparing runs, because it would read as the cause of their difference.
   const cause = difference === undefined ? getCause(head) : null;
-  byId('cause').hidden = cause === null;
+  byId('cause').hidden = cause === null || head.experiment !== undefined;
   byId('cause').textContent = escapeControls(cause?.sentence ?? '');
   const claim = byId('claim');
   claim.hidden = head.claim === '';
@@ -56,7 +57,7 @@ function mountHeadline(store: Store, head: RunHead, difference?: string): void {
   // already shows most of them.
   const { outcome } = head;
   (byId('findings') as HTMLDetailsElement).open =
-    head.story === undefined && (head.claim === '' || outcome !== 'passed');
+    opening === undefined && (head.claim === '' || outcome !== 'passed');
 }
 
 /** Lists the metrics that the scenario requires, because they back its title. */
