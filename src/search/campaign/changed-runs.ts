@@ -126,7 +126,8 @@ export function selectChangedRuns(
 function listRoutes(experiment: Experiment): string[] {
   const requests =
     experiment.check === REQUESTS_ATOMIC ? [experiment.request] : experiment.requests;
-  return requests.map(({ route }) => route);
+  // The call log has one route for all WebSocket messages.
+  return requests.map(({ route }) => (route.startsWith('SEND ') ? 'send *' : route));
 }
 
 /** Tests whether the simulation has read a file, looked for it, or listed its folder. */

@@ -12,6 +12,7 @@ import { getOrCreate } from '../../../util/index.ts';
 import type { ActiveRun } from '../../runner/active-run.ts';
 import type { RunOptions } from '../../run/run-options.ts';
 import type { Scenario } from '../../model/scenario.ts';
+import { PackageCache } from '../lifecycle/package-cache.ts';
 import { PhaseAborted } from '../resilience/check-phase.ts';
 import type { CallChoice, RequestChoice } from '../../model/experiment.ts';
 import type { Observations } from './observe.ts';
@@ -49,9 +50,15 @@ export function reportUnsent({ from, call }: CallChoice): NotCovered {
   return new NotCovered(`${from} did not send \`${call}\``);
 }
 
-const caches = new WeakMap<Recording, Map<string, unknown>>();
-/** The recordings whose packages keep state, so that each trial must load them again. */
-const needFreshPackages = new WeakSet<Recording>();
+/** What the experiments of one recording share in a thread. */
+interface Shared {
+  readonly trials: Map<string, unknown>;
+  readonly packages: PackageCache;
+  /** Set if the packages keep state, so that each trial must load them again. */
+  needsFreshPackages: boolean;
+}
+
+const sharedByRecording = new WeakMap<Recording, Shared>();
 
 /** Each `yield` lets the caller interrupt the experiment between two trials. */
 export type Steps<Result> = Generator<'events', Result>;
@@ -62,13 +69,17 @@ export class TrialRunner {
   /** The simulation that the result describes. */
   disturbed: ActiveRun | null = null;
   readonly #options: RunOptions;
-  readonly #cache: Map<string, unknown>;
+  readonly #shared: Shared;
 
   constructor(scenario: Scenario, options: RunOptions) {
     this.scenario = scenario;
     this.#options = options;
     this.recording = getRecording(scenario);
-    this.#cache = getOrCreate(caches, this.recording, () => new Map<string, unknown>());
+    this.#shared = getOrCreate(sharedByRecording, this.recording, () => ({
+      trials: new Map(),
+      packages: new PackageCache(),
+      needsFreshPackages: false,
+    }));
   }
 
   /**
@@ -82,15 +93,16 @@ export class TrialRunner {
     schedule: readonly Fault[] = [],
   ): Steps<Result> {
     const text = JSON.stringify([key, cutUs]);
-    if (!this.#cache.has(text)) {
-      const trial = this.#begin({ schedule }, cutUs);
+    const { trials, packages } = this.#shared;
+    if (!trials.has(text)) {
+      const { prepareAll = packages.prepare } = this.#options;
+      const trial = this.#begin({ schedule, prepareAll }, cutUs);
       const result = whileRunning(() => script(trial));
-      if (this.#cache.size >= MAX_CACHED_TRIALS)
-        this.#cache.delete(this.#cache.keys().next().value!);
-      this.#cache.set(text, result);
+      if (trials.size >= MAX_CACHED_TRIALS) trials.delete(trials.keys().next().value!);
+      trials.set(text, result);
       yield 'events';
     }
-    return this.#cache.get(text) as Result;
+    return trials.get(text) as Result;
   }
 
   /** Runs the trial that the result describes. */
@@ -163,7 +175,7 @@ export class TrialRunner {
   }
 
   #begin(options: TrialOptions, cutUs: number, onStart?: (run: ActiveRun) => void): Trial {
-    const prepareAll = needFreshPackages.has(this.recording) ? undefined : this.#options.prepareAll;
+    const prepareAll = this.#shared.needsFreshPackages ? undefined : options.prepareAll;
     const run = startTrial(this.scenario, {
       ...options,
       prepare: (world) => {
@@ -178,7 +190,7 @@ export class TrialRunner {
     if (hashes.some((hash, index) => hash !== this.recording.hashes[index])) {
       if (prepareAll === undefined)
         throw new NotCovered('the run differed from the recording before the request');
-      needFreshPackages.add(this.recording);
+      this.#shared.needsFreshPackages = true;
       return this.#begin(options, cutUs, onStart);
     }
     if (!isReached) throw new NotCovered('the run ended before the request');
