@@ -1,6 +1,8 @@
 // Overview: The checks `requests-linearizable` and `requests-atomic`, whose specification is the
-// service's own behavior when it handles one request at a time. An experiment disturbs requests
-// that the clients have sent, and compares the outcome with serial runs from the same state.
+// service's own behavior with one operation at a time. recording.ts keeps the clients' requests, and
+// plan-experiments.ts chooses how to disturb them. A trial (trial.ts) is one simulation, in which
+// turns.ts keeps background work apart. race.ts and interruption.ts compare the disturbed trial
+// with serial ones, and explain.ts describes a difference.
 
 import { ScenarioError } from '../../../util/index.ts';
 import { createProperty, skip, type CheckResult } from '../../checks/check-result.ts';
