@@ -1,4 +1,4 @@
-import { isRecord } from '../../../util/index.ts';
+import { compareText, isRecord } from '../../../util/index.ts';
 import { ANY, toText } from './noise.ts';
 
 /** One field or list in which values differ. */
@@ -84,7 +84,7 @@ function findNamingKey(
   const [first] = rests[0]!;
   if (!isRecord(first) || lists[0]!.length < 2) return undefined;
   const listNames = (items: readonly unknown[], key: string): string[] =>
-    items.map((item) => toText(getField(item, key))).sort();
+    items.map((item) => toText(getField(item, key))).sort(compareText);
   const keys = Object.keys(first).filter(
     (key) =>
       typeof first[key] !== 'object' &&

@@ -64,7 +64,7 @@ class WriteCheck {
     // A restart alone changes some state, such as sessions in memory.
     const node = call?.from ?? trials.sample.call.to;
     const restarted =
-      this.#runner.disturbed!.world.simulation.hosts[node]!.boots > 1 ? node : undefined;
+      this.#runner.finish().world.simulation.hosts[node]!.boots > 1 ? node : undefined;
     if (isFailure() && restarted !== undefined) {
       references.push(yield* trials.runSerial(true, { restarted }));
       if (!comparison.matches(done, references.at(-1)!, VISIBLE))

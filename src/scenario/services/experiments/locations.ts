@@ -2,7 +2,7 @@
 // `remaining in GET /state`, `attempts in cache`, `analytics`.
 
 import { maskIdentifiers } from '../../../services/wire/index.ts';
-import { isRecord } from '../../../util/index.ts';
+import { compareText, isRecord } from '../../../util/index.ts';
 import { listChanges } from './describe-difference.ts';
 import { toText } from './noise.ts';
 
@@ -51,7 +51,7 @@ export function omitLocations(
       return item
         .filter((row) => !isOmitted(findKey(row)))
         .map((row) => visit(row, prefix))
-        .sort((one, other) => (toText(one) < toText(other) ? -1 : 1));
+        .sort((one, other) => compareText(toText(one), toText(other)));
     if (!isRecord(item)) return item;
     const kept = Object.entries(item).filter(([key]) => !isOmitted(prefix + key));
     return Object.fromEntries(kept.map(([key, field]) => [key, visit(field, `${prefix}${key}.`)]));

@@ -7,6 +7,7 @@ import { stripQuery } from '../../checks/request-kinds.ts';
 import { writeRequest, type RecordedRequest } from '../resilience/recorded-request.ts';
 
 const MAX_PREAMBLE = 3;
+const KIND = /^[\p{L}_:./-]+$/u;
 const FINAL_TEXT = 0x81;
 const FINAL_BINARY = 0x82;
 const MASKED = 0x80;
@@ -72,12 +73,9 @@ export function readMessage(payload: Payload): unknown {
 /** Most protocols begin a message with the name of its kind. */
 function nameKind(payload: Payload): string {
   const message = readMessage(payload);
-  const parts =
-    typeof message === 'object' ? Object.values(message ?? {}) : String(message).split(' ', 1);
-  return (
-    parts.find((part) => typeof part === 'string' && /^[\p{L}_:./-]+$/u.test(part))?.toString() ??
-    ''
-  );
+  const parts: unknown[] =
+    typeof message === 'string' ? message.split(' ', 1) : Object.values(message ?? {});
+  return parts.find((part): part is string => typeof part === 'string' && KIND.test(part)) ?? '';
 }
 
 export function describeForm(payload: Payload): string {

@@ -33,7 +33,9 @@ export class Noise {
     const [ours, theirs] = [listValues(one), listValues(control)];
     // A field that one run lacks shows nothing: its read may have missed an id that has changed.
     for (const [field, values] of ours)
-      if (String(values.sort()) !== String(theirs.get(field)?.sort() ?? values))
+      if (
+        String(values.sort(compareText)) !== String(theirs.get(field)?.sort(compareText) ?? values)
+      )
         this.#fields.add(field);
   }
 

@@ -1,6 +1,7 @@
 // Runs the trials of a race: the one with the overlap, and the serial ones that could explain it.
 
 import type { Call } from '../../../sim/index.ts';
+import { compareText } from '../../../util/index.ts';
 import type { Race } from '../../model/experiment.ts';
 import type { Finding } from './finding.ts';
 import { approachLimit, createRepetitions, findLimit, type Limit } from './limit.ts';
@@ -275,5 +276,5 @@ function withItemOf(request: Sample, other: Sample): Sample {
 function sortResponses(responses: Outcome['responses']): Outcome['responses'] {
   const rank = (one: Outcome['responses'][number]): string =>
     one === null ? '2' : `${Number(!one.isSuccess)} ${one.status} ${toText(one.body)}`;
-  return responses.toSorted((one, other) => (rank(one) < rank(other) ? -1 : 1));
+  return responses.toSorted((one, other) => compareText(rank(one), rank(other)));
 }

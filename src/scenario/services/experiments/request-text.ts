@@ -48,7 +48,10 @@ export function withNewKey(bytes: Buffer, number: number): Buffer {
   );
 }
 
-/** Edits the head and the body, and corrects the length of the body. */
+/**
+ * Edits the head and the body, and corrects the length of the body.
+ * @standard RFC 9110, section 8.6
+ */
 export function editRequest(bytes: Buffer, edit: (text: string) => string): Buffer {
   const edited = Buffer.from(edit(bytes.toString('latin1')), 'latin1');
   const length = getBody(edited).length;

@@ -53,8 +53,7 @@ function* runExperiment(
 ): Steps<RunResult> {
   const runner = new TrialRunner(scenario, options);
   const finding = yield* attempt(runner, experiment);
-  const { limits } = runner.disturbed!.world.simulation;
-  const finished = runner.disturbed!.finish();
+  const finished = runner.finish();
   const isCovered = !(finding instanceof NotCovered);
   const isIntended = isAccepted(experiment, scenario.acceptedDifferences);
   const difference = isCovered && !isIntended ? finding.difference : null;
@@ -90,7 +89,7 @@ function* runExperiment(
     seed: options.seed,
     properties: [own, ...others],
     notes,
-    unsupported: limits.unsupported,
+    unsupported: finished.world.simulation.limits.unsupported,
     experiment: { experiment, number, isCovered, description },
   });
 }
@@ -112,8 +111,6 @@ function* attempt(runner: TrialRunner, experiment: Experiment): Steps<Finding | 
       : runRace(runner, experiment);
   } catch (error) {
     if (!(error instanceof NotCovered)) throw error;
-    // The result needs a simulation.
-    if (runner.disturbed === null) runner.startUndisturbed();
     return error;
   }
 }

@@ -1,7 +1,7 @@
 // Finds the handler behind a helper such as `query(sql)`, whose own line says nothing.
 
 import type { Call } from '../../../sim/index.ts';
-import { getOrCreate } from '../../../util/index.ts';
+import { compareText, getOrCreate } from '../../../util/index.ts';
 
 const listLines = ({ site, callers = [] }: Call): string[] =>
   site === null ? [] : [site, ...callers];
@@ -21,7 +21,7 @@ export function findSharedLines(calls: readonly Call[]): Set<string> {
     }
   }
   const shared = [...patternsByLine].filter(([, byCaller]) => {
-    const uses = [...byCaller.values()].map((patterns) => [...patterns].sort().join());
+    const uses = [...byCaller.values()].map((patterns) => [...patterns].sort(compareText).join());
     return new Set(uses).size > 1;
   });
   return new Set(shared.map(([line]) => line));

@@ -11,6 +11,7 @@ import {
 import { getOrCreate } from '../../../util/index.ts';
 import type { ActiveRun } from '../../runner/active-run.ts';
 import type { RunOptions } from '../../run/run-options.ts';
+import type { RunResult } from '../../run/run-result.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { PackageCache } from '../lifecycle/package-cache.ts';
 import { PhaseAborted } from '../resilience/check-phase.ts';
@@ -66,10 +67,10 @@ export type Steps<Result> = Generator<'events', Result>;
 export class TrialRunner {
   readonly scenario: Scenario;
   readonly recording: Recording;
-  /** The simulation that the result describes. */
-  disturbed: ActiveRun | null = null;
   readonly #options: RunOptions;
   readonly #shared: Shared;
+  #disturbed: ActiveRun | null = null;
+  #finished: RunResult | null = null;
 
   constructor(scenario: Scenario, options: RunOptions) {
     this.scenario = scenario;
@@ -112,13 +113,18 @@ export class TrialRunner {
     script: (trial: Trial) => Result,
   ): Result {
     const options = { ...this.#options, schedule: this.#options.schedule ?? faults };
-    const trial = this.#begin(options, cutUs, (run) => (this.disturbed = run));
-    return whileRunning(() => script(trial));
+    this.#finished = null;
+    const trial = this.#begin(options, cutUs, (run) => (this.#disturbed = run));
+    const result = whileRunning(() => script(trial));
+    // A mock keeps only the requests of its latest run, so this cannot wait for the other trials.
+    this.finish();
+    return result;
   }
 
-  /** Creates the simulation for the result of an experiment that was not carried out. */
-  startUndisturbed(): void {
-    this.disturbed = startTrial(this.scenario, { ...this.#options, schedule: [] });
+  /** Returns the result of the disturbed trial, or of an empty one if there was none. */
+  finish(): RunResult {
+    this.#disturbed ??= startTrial(this.scenario, { ...this.#options, schedule: [] });
+    return (this.#finished ??= this.#disturbed.finish());
   }
 
   /** Returns a test that holds for the call that a choice selects, if it gets each call in order. */

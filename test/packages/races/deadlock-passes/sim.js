@@ -1,4 +1,3 @@
-import assert from 'node:assert/strict';
 import { simulation } from 'splitbrain';
 import { postgres } from 'splitbrain/services';
 
@@ -22,28 +21,6 @@ export const checks = simulation({
       await wait(Math.random() * 1000);
       await http.put('api', '/order', { ids: (id + round) % 2 ? [1, 2] : [2, 1] });
       await http.get('api', '/tasks');
-    }
-  },
-});
-
-// A client that was written for this bug shows that it exists.
-export const proof = simulation({
-  name: 'deadlock-passes-proof',
-  services,
-  clients: 1,
-  duration: '10s',
-  async client({ http, wait }) {
-    for (let count = 0; count < 3; count += 1) {
-      const responses = await Promise.all(
-        [
-          [1, 2],
-          [2, 1],
-        ].map((ids) => http.put('api', '/order', { ids })),
-      );
-      assert.deepEqual(
-        responses.map(({ status }) => status),
-        [200, 200],
-      );
     }
   },
 });

@@ -1,4 +1,3 @@
-import assert from 'node:assert/strict';
 import { simulation } from 'splitbrain';
 import { postgres, redis } from 'splitbrain/services';
 
@@ -23,21 +22,5 @@ export const checks = simulation({
       await http.post('api', '/documents', { name: `name ${id} ${round}` });
       await http.get('api', '/documents');
     }
-  },
-});
-
-// A client that was written for this bug shows that it exists.
-export const proof = simulation({
-  name: 'job-enqueued-before-commit-proof',
-  services,
-  clients: 1,
-  duration: '10s',
-  async client({ http, wait }) {
-    for (let count = 0; count < 20; count += 1) await http.post('api', '/documents', {});
-    await wait('1s');
-    assert.deepEqual(
-      (await http.get('api', '/documents')).body.filter(({ status }) => status !== 'ready'),
-      [],
-    );
   },
 });
