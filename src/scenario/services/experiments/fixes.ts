@@ -116,8 +116,12 @@ export function suggestForWrite({
     calls.filter(({ pattern }) => pattern === call?.pattern).length;
   if (outcome.responses[0]!.isSuccess && count(outcome.calls) > count(done!.calls))
     return 'The write was repeated. Store the id of the message or the idempotency key in the same transaction as the write.';
-  const servers = new Set(listWrites(done!.calls).map(({ to }) => to));
-  return servers.size + Number(sample!.commitCount > 0) > 1
-    ? 'Use an outbox: store the pending work in the same transaction as the first write, and let a worker retry it until it is done.'
-    : 'Put the writes into one transaction.';
+  const writes = listWrites(done!.calls);
+  const { commitCount } = sample!;
+  if (new Set(writes.map(({ to }) => to)).size + Number(commitCount > 0) > 1)
+    return 'Use an outbox: store the pending work in the same transaction as the first write, and let a worker retry it until it is done.';
+  const separate = new Set(writes.map((one) => one.transaction ?? one));
+  return separate.size + commitCount > 1 && writes.every(({ protocol }) => protocol !== 'http')
+    ? 'Put the writes into one transaction.'
+    : null;
 }

@@ -271,7 +271,9 @@ function findDifference(
   const traces = new Traces(comparison, outcome, { omitted, done: [done], others: [] });
   if (traces.hasRepeatedEffect || countEffects(outcome) > countEffects(done))
     return fail('took effect twice', 'repeated', parts);
-  if (references.some((one) => comparison.matches(outcome, one, STATE)))
+  // A run that never sent the request cannot read the item that it creates.
+  const readsNewItem = Object.keys(outcome.reads).some((place) => !(place in omitted.reads));
+  if (references.some((one) => comparison.matches(outcome, one, readsNewItem ? parts : STATE)))
     return fail(`got ${status!}, but had no effect`, 'lost', parts);
   const summary = isSuccess
     ? `got ${status!}, but its effect differs from that without a fault`
