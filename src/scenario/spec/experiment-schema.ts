@@ -47,7 +47,7 @@ const race = z
     background: z
       .enum(['paused', 'running'])
       .describe(
-        'whether the work that the first request sets off is paused at `pauseAt`, or runs while the last request is',
+        '`paused` pauses the work that the first request sets off at `pauseAt`; `running` lets it run while the last request is paused',
       )
       .optional(),
     burst: z

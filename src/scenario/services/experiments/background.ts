@@ -2,7 +2,7 @@
 
 import type { Call } from '../../../sim/index.ts';
 import type { BaselineNode } from '../auto/baseline.ts';
-import { findRoot } from './call-relations.ts';
+import { findRoot } from '../systematic/call-roles.ts';
 
 /** A call that a request causes later than this comes from a timer. */
 const MAX_REQUEST_US = 5_000_000;
@@ -22,14 +22,18 @@ export class Background {
   readonly polls: readonly Call[];
   readonly idleEventsPerUs: number;
   readonly #nodes: readonly BaselineNode[];
-  readonly #kinds: ReadonlySet<string>;
+  /** The kinds of call that only requests make. */
+  readonly #requestKinds: ReadonlySet<string>;
   readonly #idleResponses: ReadonlySet<string>;
 
   /** @param calls The data calls of all services, including those of the set-up. */
   constructor(nodes: readonly BaselineNode[], calls: readonly Call[], tail: Tail, startUs: number) {
     this.#nodes = nodes;
     const own = calls.filter((call) => !this.servesClient(call));
-    this.#kinds = new Set(own.map((call) => this.#getKind(call)));
+    const ownKinds = new Set(own.map((call) => this.#getKind(call)));
+    this.#requestKinds = new Set(
+      calls.map((call) => this.#getKind(call)).filter((kind) => !ownKinds.has(kind)),
+    );
     const listResponses = (fromUs: number, untilUs: number): Set<string> =>
       new Set(
         own
@@ -56,7 +60,7 @@ export class Background {
 
   /** The request of a call may be known only once it is answered, so its kind must fit too. */
   includes(call: Call): boolean {
-    return this.#kinds.has(this.#getKind(call)) && !this.servesClient(call);
+    return !this.#requestKinds.has(this.#getKind(call)) && !this.servesClient(call);
   }
 
   /** Whether it is a background call that has done or found something. */

@@ -5,11 +5,6 @@ import { isWrite, isWriteAccess, type Call, type DataAccess } from '../../../sim
 
 const MAX_OWN_KEYS = 3;
 
-/** Returns the request of a client that a call serves, or the call at which the chain ends. */
-export function findRoot(call: Call): Call {
-  return call.parent === null ? call : findRoot(call.parent);
-}
-
 /** Whether the call carries the application's data. */
 export function isDataCall({ kind, routine }: Call): boolean {
   return kind === 'request' && routine === null;

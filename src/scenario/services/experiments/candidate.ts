@@ -38,3 +38,7 @@ export function chooseCall({ nodes }: Recording, calls: readonly Call[], call: C
   );
   return { from: getSender(call), call: call.pattern, nth: alike.indexOf(call) + 1 };
 }
+
+export function hasReplicas({ nodes }: Recording, node: number): boolean {
+  return nodes.filter(({ service }) => service === nodes[node]!.service).length > 1;
+}

@@ -2,7 +2,8 @@
 
 import type { Call } from '../../../sim/index.ts';
 import type { Race } from '../../model/experiment.ts';
-import { countConflicts, findRoot, isBookkeeping } from './call-relations.ts';
+import { findRoot } from '../systematic/call-roles.ts';
+import { countConflicts, isBookkeeping } from './call-relations.ts';
 import type { Finding } from './finding.ts';
 import type { Recording } from './recording.ts';
 

@@ -3,7 +3,7 @@
 import type { Call, Fault } from '../../../sim/index.ts';
 import type { Race } from '../../model/experiment.ts';
 import { selectNode } from '../systematic/fault-table.ts';
-import { findRoot } from './call-relations.ts';
+import { findRoot } from '../systematic/call-roles.ts';
 import type { Pause } from './pause.ts';
 import { TAIL_US } from './recording.ts';
 import type { Outcome, TrialRunner } from './trial-runner.ts';
@@ -14,6 +14,8 @@ const MIN_PAUSE_US = 100_000;
 const MAX_PAUSE_US = 1_500_000;
 /** Long enough for a worker that polls every second. */
 const WORK_PAUSE_US = 1_200_000;
+/** How long to wait for work if the recording had none. */
+const UNSEEN_WORK_US = 6_000_000;
 /** Requests that reach a paused process are handled together when it resumes. */
 const GATHER_US = 50_000;
 const BURST_WIDTH = 3;
@@ -68,14 +70,15 @@ export function listOverlapFaults(runner: TrialRunner, race: Race, forward: Outc
 /** Waits for the background work of a race, which a timer may start much later. */
 export function awaitWork(runner: TrialRunner, trial: Trial, race: Race, startUs: number): void {
   const { background } = runner.recording;
-  if (race.background === undefined || background.work.length === 0) return;
+  if (race.background === undefined) return;
+  const maxUs = background.work.length > 0 ? TAIL_US : UNSEEN_WORK_US;
   const isWork = (call: Call): boolean => background.isWork(call);
   const hasCome = (): boolean =>
     trial
       .listCalls(startUs)
       .filter(isWork)
       .some(race.background === 'paused' ? runner.createChooser(race.pauseAt!) : isWork);
-  for (let us = 0; us < TAIL_US && !hasCome(); us += MIN_PAUSE_US) trial.wait(MIN_PAUSE_US);
+  for (let us = 0; us < maxUs && !hasCome(); us += MIN_PAUSE_US) trial.wait(MIN_PAUSE_US);
 }
 
 function sendBurst({ trial, send }: Stage, count: number): void {

@@ -13,6 +13,7 @@ import {
 import {
   choose,
   chooseCall,
+  hasReplicas,
   MAX_CALLS,
   MAX_OCCURRENCES,
   toCandidate,
@@ -185,10 +186,9 @@ function listOverlaps(
     [undefined, first.isWrite && second.isWrite ? (calls.length === 0 ? 1 : 0.3) : 0],
   ];
   const { service } = recording.nodes[first.call.to]!;
-  const hasReplicas = recording.nodes.filter((node) => node.service === service).length > 1;
   const isSameService = recording.nodes[second.call.to]!.service === service;
   return moments.flatMap(([pauseAt, chance]) =>
-    (hasReplicas && isSameService ? [2, 1] : [1]).map((replicas, index) =>
+    (hasReplicas(recording, first.call.to) && isSameService ? [2, 1] : [1]).map((replicas, index) =>
       toCandidate(
         {
           check: REQUESTS_LINEARIZABLE,

@@ -74,7 +74,11 @@ export class RaceTrials {
         ? Array.from({ length: race.burst ?? 1 }, () => first)
         : [first, race.sameItem === true ? withItemOf(second, first) : second];
     const forward = [...this.samples.keys()];
-    const isReversible = second !== undefined && canBeSent(this.samples[1]!, this.#due);
+    // Beside background work, the second request follows the response to the first. But two jobs of
+    // one kind may end in either order.
+    const isReversible =
+      second !== undefined &&
+      (race.background === undefined || (second.route === first.route && canBeSent(second, first)));
     this.orders = isReversible ? [forward, [1, 0]] : [forward];
     this.#nodes = this.samples.map((_, index) => this.#chooseNode(index));
     const replicas = race.replicas === 2 ? this.#nodes : [first.call.to];

@@ -4,7 +4,8 @@
 import { CallLog, type Call, type Simulation } from '../../../sim/index.ts';
 import { ServiceActivity } from '../activity/service-activity.ts';
 import type { Background } from './background.ts';
-import { findRoot, getStepKey, isDataCall } from './call-relations.ts';
+import { findRoot } from '../systematic/call-roles.ts';
+import { getStepKey, isDataCall } from './call-relations.ts';
 
 /** An operation sends its next call within this time. */
 const STEP_US = 5_000;
@@ -66,10 +67,10 @@ export class Turns {
   #onSent(call: Call): void {
     this.#requests = this.#requests.filter(this.#isActive);
     if (this.#background.servesClient(call)) this.#requests.push(call);
-    else if (!this.#background.includes(call)) {
-      // It belongs to no known operation, so it neither waits nor makes others wait.
-    } else if (this.#mustWait(call) && this.#hold(call)) return;
-    else this.#admit(call);
+    else if (this.#background.includes(call)) {
+      if (this.#mustWait(call) && this.#hold(call)) return;
+      this.#admit(call);
+    }
     // A connection keeps its order.
     this.#release((held) => held.connection === call.connection);
   }

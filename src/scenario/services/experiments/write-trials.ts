@@ -4,7 +4,7 @@ import type { Call, Fault } from '../../../sim/index.ts';
 import { groupBy } from '../../../util/index.ts';
 import { SQLITE_COMMIT, type Interruption } from '../../model/experiment.ts';
 import { kill, resetConnection, selectNode } from '../systematic/fault-table.ts';
-import { findRoot } from './call-relations.ts';
+import { findRoot } from '../systematic/call-roles.ts';
 import type { Finding } from './finding.ts';
 import { TOO_MANY_REQUESTS } from './limit.ts';
 import { ANY } from './noise.ts';
