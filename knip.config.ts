@@ -26,7 +26,7 @@ export default {
     'test/{packages,renaming}/*.sim.js',
     'test/compat/*/files/*.mjs',
     'test/discovery/projects/*/*.mjs',
-    'test/packages/correct/**/*.js',
+    'test/packages/{correct,races}/**/*.js',
     'test/experiments/{correct/*.js,*.sim.js,behaviour/*.{js,mjs}}',
     'test/scenario/programs/verdicts/*.mjs',
     'test/project/compose/project/*/*.mjs',

@@ -32,7 +32,7 @@ export interface State {
   readonly followUps: Places;
 }
 
-export interface Observation extends State {
+interface Observation extends State {
   /** The calls from the first request until the state was observed. */
   readonly calls: readonly Call[];
 }
