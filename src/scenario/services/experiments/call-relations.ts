@@ -1,4 +1,4 @@
-// What the calls of a run have to do with each other.
+// The relations between the calls of a run.
 
 import { maskIdentifiers } from '../../../services/wire/index.ts';
 import { isWrite, isWriteAccess, type Call, type DataAccess } from '../../../sim/index.ts';

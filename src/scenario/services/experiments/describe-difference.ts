@@ -7,7 +7,7 @@ export interface Change {
   readonly field: readonly string[];
   /** The same with the names of list items: `members.bob.role`. */
   readonly path: readonly string[];
-  /** What each of the values has there. */
+  /** The text of each value at that path. */
   readonly texts: readonly string[];
 }
 

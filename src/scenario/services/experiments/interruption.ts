@@ -19,7 +19,7 @@ import {
 } from './trial-runner.ts';
 import { hasSameTexts, WriteTrials, type WriteOptions } from './write-trials.ts';
 
-/** What clients and mocks see before any further write. */
+/** The parts that clients and mocks see before any further write. */
 const STATE: readonly Part[] = ['reads', 'effects'];
 const HANDLED = 'was undone or marked as failed, which left traces';
 

@@ -40,7 +40,7 @@ export function listResponseValues({ response }: Exchange): ResponseValues {
   return values;
 }
 
-/** No other value is likely to equal it by chance. */
+/** An unrelated value is unlikely to equal it. */
 const isDistinctive = (value: string): boolean => value.length >= (/\d/.test(value) ? 8 : 16);
 
 function listValues({ path, head, body }: ParsedRequest): Pick<Link, 'context' | 'value'>[] {

@@ -15,7 +15,7 @@ const LONG_LENGTH = 126;
 
 type Payload = NonNullable<Call['payload']>;
 
-/** What a message needs besides its bytes, which are the upgrade request and then the payload. */
+/** The context of a message. Its bytes are the upgrade request and then the payload. */
 export interface Conversation {
   readonly isText: boolean;
   /** The earlier messages that the client sent only once, such as one that joins a room. */

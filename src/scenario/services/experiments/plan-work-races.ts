@@ -79,7 +79,7 @@ const isContested = (call: Call, rivals: readonly Call[]): boolean =>
 /** The work begins before the request that sets it off has ended. */
 function listEarlyStarts(recording: Recording, request: Sample, hasWork: boolean): Candidate[] {
   return listPauses(recording, [request], 'running', request.calls, (call) => {
-    // Nobody sees a write before its transaction ends.
+    // A worker cannot see a write before its transaction ends.
     const isVisible = (call.transaction?.end ?? call) === call;
     if (!isVisible || countConflicts([call], recording.background.polls, feeds) === 0) return 0;
     return hasWork ? 1 : 0.3;

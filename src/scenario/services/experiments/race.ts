@@ -92,7 +92,7 @@ class RaceCheck {
       if (hasTimedOut(slow, forward)) this.#serial.set(slow, null);
     }
     if (judge()?.effect === 'error') return judge();
-    // What a request does after its response would overlap with one that follows at once.
+    // The calls that follow a response would overlap with a request that follows at once.
     const isAfterResponse =
       call !== null && call.sent.event > (outcome.requests[0]?.answered?.event ?? Infinity);
     for (const all of hasWork || isAfterResponse ? [] : this.#trials.orders)

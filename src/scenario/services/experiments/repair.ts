@@ -1,4 +1,4 @@
-// A state that the service repairs later is judged after that repair.
+// A state that the service repairs later is checked after that repair.
 
 import type { Difference } from './finding.ts';
 import { toText } from './noise.ts';
