@@ -3,7 +3,12 @@
 export { removeTemporary, temporaryPath, writeAtomically } from './campaign/atomic-write.ts';
 export { listCodeFiles, summarizeFingerprints } from './campaign/campaign-inputs.ts';
 export { readTally } from './campaign/campaign-state.ts';
-export { runCampaign, type CampaignProgress, type CampaignResult } from './campaign/campaign.ts';
+export {
+  findKeptRun,
+  runCampaign,
+  type CampaignProgress,
+  type CampaignResult,
+} from './campaign/campaign.ts';
 export type {
   ChangedFile,
   Changes,
@@ -136,6 +141,7 @@ export { likelihoodInSteps, type Likelihood, type LikelihoodPoint } from './shri
 export type { FaultNecessity, Slack } from './shrink/necessity.ts';
 export { proveCause, type CauseProof, type RerunLimits } from './shrink/prove-cause.ts';
 export {
+  findKeptExperiment,
   shrink,
   type ShrinkFindings,
   type ShrinkOptions,

@@ -1,4 +1,5 @@
 import {
+  findKeptExperiment,
   listBuckets,
   type Bucket,
   type CampaignResult,
@@ -57,7 +58,9 @@ export async function shrinkBucket(
 ): Promise<ShrunkBucket | null> {
   if (listBuckets(result.tally).indexOf(bucket) >= MAX_BUCKETS) return null;
   const budget = { ...limits, defaultTimeMs: SHRINK_TIME_MS };
-  const shrunk = await tryShrink(result, bucket, background, budget, progress);
+  const shrunk =
+    findKeptExperiment(result, bucket) ??
+    (await tryShrink(result, bucket, background, budget, progress));
   progress.clear();
   if (shrunk === null) return null;
   const file = writeShrunk(shrunk, undefined);

@@ -1,4 +1,5 @@
 import {
+  findKeptRun,
   hasScenarioPerSeed,
   listBuckets,
   readSubject,
@@ -56,15 +57,10 @@ export async function saveFailure(
     const end = await background.run('record', input, { timeMs: null });
     return end.ended === 'done' ? end.value : null;
   };
-  const saved = (isGenerated ? undefined : findKeptRun(result, bucket)) ?? (await repeat());
-  return saved && { scenario, seed, folder: writeRunFolder(saved, loaded.subject, readText(file)) };
-}
-
-function findKeptRun({ failedRuns = [] }: CampaignResult, bucket: Bucket): SavedRun | undefined {
   // Both `fuzz` and the workers pass `toSavedRun` as `keepRun`.
-  return (failedRuns as readonly SavedRun[]).find(
-    ({ scenarioName, seed }) => scenarioName === bucket.scenario && seed === bucket.seed,
-  );
+  const kept = isGenerated ? undefined : (findKeptRun(result, bucket) as SavedRun | undefined);
+  const saved = kept ?? (await repeat());
+  return saved && { scenario, seed, folder: writeRunFolder(saved, loaded.subject, readText(file)) };
 }
 
 /** Returns the scenario that a bucket's seed generates, or null if a signal arrives first. */

@@ -59,6 +59,9 @@ export function formatShrunkFailure(
   story: FailureStory | null,
   isVerbose: boolean,
 ): string[] {
+  // `fuzz` has already described the experiment, which shrinking does not change.
+  if (shrunk.experiment !== undefined)
+    return ['', ...formatReasons(shrunk.experiment.violation, style), ''];
   const isFinished = shrunk.minimal && shrunk.explained;
   return [
     ...(story === null ? [] : formatStory(story, style)),

@@ -31,7 +31,7 @@ import {
   type Shard,
 } from './seeds.ts';
 import { StateLock } from './state-lock.ts';
-import { hasFailure, type Tally } from './tally.ts';
+import { hasFailure, type Bucket, type Tally } from './tally.ts';
 
 export interface CampaignOptions {
   readonly subjects: readonly Subject[];
@@ -223,6 +223,16 @@ async function runOnPool(
     hasUnknownInputs: stateStore.hasUnknownInputs,
     failedRuns: dispatcher.failedRuns,
   };
+}
+
+/** Returns the run that represents a bucket, if the campaign has kept it. */
+export function findKeptRun(
+  { failedRuns = [] }: CampaignResult,
+  bucket: Bucket,
+): KeptRun | undefined {
+  return failedRuns.find(
+    ({ scenarioName, seed }) => scenarioName === bucket.scenario && seed === bucket.seed,
+  );
 }
 
 /** Returns the seeds that remain after `--changed` and `--shard`. */

@@ -5,7 +5,13 @@ import {
   recordInput,
   type HostInput,
 } from '../../sim/index.ts';
-import { PLAN_SEED, SetupError, type NextStep, type RunResult } from '../../scenario/index.ts';
+import {
+  PLAN_SEED,
+  SetupError,
+  type ExperimentResult,
+  type NextStep,
+  type RunResult,
+} from '../../scenario/index.ts';
 import type { Subject } from '../documents/document.ts';
 import { recordImportedFiles } from './imported-files.ts';
 import { searchForBug, type BugSearchTask } from '../mutants/bug-search.ts';
@@ -80,6 +86,13 @@ export interface SeedsPart {
 export interface KeptRun {
   readonly scenarioName: string;
   readonly seed: string;
+  /** Present for an experiment, so that explaining it takes no further run. */
+  readonly experimentRun?: ExperimentRun;
+}
+
+export interface ExperimentRun
+  extends Pick<RunResult, 'hash' | 'events' | 'properties'>, Pick<RunReport, 'failures'> {
+  readonly experiment: ExperimentResult;
 }
 
 /** Returns what is left of a task after one of its parts. */
@@ -163,14 +176,15 @@ export class TaskPerformer {
     }
   }
 
-  #keepIfFailed({ outcome, result }: RunReport): void {
+  #keepIfFailed({ outcome, failures, result }: RunReport): void {
     const { keepRun } = this.#context;
-    if (
-      keepRun !== undefined &&
-      outcome === 'failed' &&
-      result.scenario.subject.kind === 'services'
-    )
-      this.#failedRuns.push(keepRun(result));
+    const { scenario, experiment, hash, events, properties } = result;
+    if (keepRun === undefined || outcome !== 'failed' || scenario.subject.kind !== 'services')
+      return;
+    this.#failedRuns.push({
+      ...keepRun(result),
+      ...(experiment && { experimentRun: { experiment, hash, events, properties, failures } }),
+    });
   }
 
   #takeNewInputs(): readonly HostInput[] {

@@ -7,6 +7,7 @@
 import {
   expandNames,
   parseDurationUs,
+  parseExperimentName,
   describeInjection,
   runScenario,
   type ExperimentResult,
@@ -14,8 +15,20 @@ import {
   type RunResult,
 } from '../../scenario/index.ts';
 import type { Fault } from '../../sim/index.ts';
-import { compileDocument, type ScenarioDocument, type Subject } from '../documents/document.ts';
-import { withExplicitFaults, withExplicitOperations } from '../documents/explicit.ts';
+import {
+  compileDocument,
+  getRunSubject,
+  withDocument,
+  type ScenarioDocument,
+  type Subject,
+} from '../documents/document.ts';
+import {
+  withExplicitExperiment,
+  withExplicitFaults,
+  withExplicitOperations,
+} from '../documents/explicit.ts';
+import { findKeptRun, type CampaignResult } from '../campaign/campaign.ts';
+import type { Bucket } from '../campaign/tally.ts';
 import { SearchRuns } from '../campaign/search-runs.ts';
 import { CampaignError } from '../campaign/seeds.ts';
 import { coversSignature, listViolationsByPriority, type Failure } from '../campaign/signature.ts';
@@ -152,7 +165,10 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
         ? `${subject.document.name} seed ${seed} has no violation, so there is nothing to shrink`
         : `${subject.document.name} seed ${seed} does not violate ${wanted ?? ''}; it violates ${violations.map(({ signature }) => displayName(signature)).join(', ')}`,
     );
-  if (isExperiment) return keepExperiment(subject, first, failure, performance.now() - startMs);
+  if (isExperiment) {
+    const elapsedMs = performance.now() - startMs;
+    return { ...keepExperiment(subject, seed, first, failure), result: first, elapsedMs };
+  }
   const defaults = services === null ? DEFAULT_LIMITS : SERVICE_LIMITS;
   const limits = {
     ...defaults,
@@ -215,29 +231,42 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
   };
 }
 
+/**
+ * Returns what {@link shrink} would for a bucket, if the campaign has kept its experiment. A
+ * resumed campaign has not.
+ */
+export function findKeptExperiment(campaign: CampaignResult, bucket: Bucket): ShrunkRun | null {
+  const run = findKeptRun(campaign, bucket)?.experimentRun;
+  const failure = run?.failures.find(({ signature }) => signature === bucket.signature);
+  const original = campaign.subjects.find(({ document }) => document.name === bucket.scenario)!;
+  const name = parseExperimentName(getRunSubject(original), bucket.seed);
+  if (run === undefined || failure?.violated !== true || name === null) return null;
+  const document = withExplicitExperiment(original.document, run.experiment.experiment);
+  const subject = withDocument(original, { ...document, seed: name.seed });
+  return { ...keepExperiment(subject, name.seed, run, failure), runName: bucket.seed };
+}
+
 /** An experiment has two requests or one fault, so nothing can be removed. */
 function keepExperiment(
   subject: Subject,
-  result: RunResult,
+  seed: string,
+  run: Pick<RunResult, 'hash' | 'events' | 'properties' | 'experiment'>,
   failure: Failure,
-  elapsedMs: number,
-): ShrinkResult {
-  const { seed, hash } = result;
+): ShrunkRun {
   const document = { ...subject.document, seed };
-  const size = measureSize(document, result);
-  const violation = result.properties.find(({ name }) => name === failure.property)!;
+  const size = { ...measureSize(document, null), events: run.events };
+  const violation = run.properties.find(({ name }) => name === failure.property)!;
   return {
     subject,
-    result,
     seed,
-    hash,
+    hash: run.hash,
     failure,
     document,
-    experiment: { ...result.experiment!, violation },
+    experiment: { ...run.experiment!, violation },
     before: size,
     after: size,
     runs: 1,
-    elapsedMs,
+    elapsedMs: 0,
     minimal: true,
     explained: true,
     necessity: [],
