@@ -74,8 +74,8 @@ test('a partial write shows the calls, the missing ones, and both serial outcome
 });
 
 test('the line that a failure prints accepts it', () => {
-  const [, entry] = /acceptedDifferences: \['([^]*?)'\]/.exec(run('check-then-act', 1));
-  const accepted = `acceptedDifferences=['${entry.replaceAll(/\s+/g, ' ')}']`;
+  const [, entries] = /`acceptedDifferences: (.*)`/.exec(run('check-then-act', 1));
+  const accepted = `acceptedDifferences=${entries}`;
   expect(
     splitbrain('run', `${FILE}:check-then-act`, '--seed', '1.e1', '--no-files', '--set', accepted),
   ).toContain('1 passed, 0 failed');

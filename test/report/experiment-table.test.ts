@@ -53,3 +53,13 @@ it('draws an interrupted write, and leaves out the evidence, whose secrets are n
   expect(property.because.join('\n')).toMatchSnapshot();
   expect(property).not.toHaveProperty('evidence');
 });
+
+it('wraps a long statement, and marks the place where it is cut off', () => {
+  const drawText = (text: string): string =>
+    draw({
+      kind: 'race',
+      steps: [{ request: 0, kind: 'call', call: { ...SELECT, text } }],
+    }).because.join('\n');
+  expect(drawText("update members set role = 'member' where id = 17")).toMatch(/^ +17 +\|$/m);
+  expect(drawText(`select ${'name, '.repeat(40)}`)).toMatch(/\.\.\. \|$/m);
+});

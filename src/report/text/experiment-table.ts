@@ -10,7 +10,14 @@ import {
   type RaceStep,
 } from '../../scenario/index.ts';
 import { shorten, toOneLine } from '../../services/wire/index.ts';
-import { alignLeft, maskSecrets, truncateToWidth, visible } from '../../util/index.ts';
+import {
+  alignLeft,
+  maskSecrets,
+  measureWidth,
+  truncateToWidth,
+  visible,
+} from '../../util/index.ts';
+import { wrap } from './format.ts';
 
 /** The `kind` of a reason that is a line of a table, and is printed as it is. */
 export const TABLE_ROW = 'table row';
@@ -18,6 +25,7 @@ export const TABLE_ROW = 'table row';
 const WIDTH = 94;
 const COLUMN_WIDTH = 46;
 const LABEL_WIDTH = 20;
+const MAX_LINES = 3;
 const VALUE_WIDTH = WIDTH - LABEL_WIDTH - 2;
 
 /** Returns the property as reports and exports have it: without evidence, and with its table. */
@@ -33,8 +41,26 @@ export function drawEvidence({ evidence, ...property }: PropertyResult): Propert
   return { ...property, reasons, because: reasons.map(factText) };
 }
 
-const fit = (text: string, width: number): string =>
-  truncateToWidth(visible(maskSecrets(toOneLine(text))), width);
+const clean = (text: string): string => visible(maskSecrets(toOneLine(text)));
+
+function cut(line: string, width: number): string {
+  return measureWidth(line) <= width ? line : `${truncateToWidth(line, width - 3)}...`;
+}
+
+const fit = (text: string, width: number): string => cut(clean(text), width);
+
+/** The end of a statement or a value is often what tells it from another. */
+function fitLines(text: string, width: number): string[] {
+  const lines = wrap(clean(text), width, '    ');
+  const rest = lines.splice(MAX_LINES).map((line) => line.trim());
+  lines.push([lines.pop()!, ...rest].join(' '));
+  return lines.map((line) => cut(line, width));
+}
+
+/** Puts a label before the first line, and indents the others as far. */
+function withLabel(label: string, lines: readonly string[]): string[] {
+  return lines.map((line, index) => `  ${alignLeft(index === 0 ? label : '', LABEL_WIDTH)}${line}`);
+}
 
 /** Returns a call, and below that its source line and its result. */
 function drawCall(
@@ -44,7 +70,7 @@ function drawCall(
   const result = response === null ? 'no response' : shorten(response, width / 2);
   const place = site?.replace(/.*\//, '') ?? '';
   return [
-    fit(text, width),
+    ...fitLines(text, width),
     `  ${fit(expectsResponse ? `${place} -> ${result}`.trim() : place, width - 2)}`,
   ];
 }
@@ -64,7 +90,7 @@ function drawStep(step: RaceStep): string[] {
     case 'request':
       return [
         `${step.label}, on ${step.node}:`,
-        ...(step.text === '' ? [] : [fit(step.text, COLUMN_WIDTH)]),
+        ...(step.text === '' ? [] : fitLines(step.text, COLUMN_WIDTH)),
       ];
     case 'call':
       return [
@@ -79,14 +105,10 @@ function drawStep(step: RaceStep): string[] {
 }
 
 function drawWrite({ request, calls, missing }: InterruptedWrite): string[] {
-  const draw = (call: ObservedCall): string[] => {
-    const [text, result] = drawCall(call, VALUE_WIDTH);
-    return [
-      `  ${alignLeft(fit(`${call.from} -> ${call.to}`, LABEL_WIDTH - 1), LABEL_WIDTH)}${text!}`,
-      `  ${' '.repeat(LABEL_WIDTH)}${result!}`,
-      ...(call.isDisturbed ? ['  -- the fault --'] : []),
-    ];
-  };
+  const draw = (call: ObservedCall): string[] => [
+    ...withLabel(fit(`${call.from} -> ${call.to}`, LABEL_WIDTH - 1), drawCall(call, VALUE_WIDTH)),
+    ...(call.isDisturbed ? ['  -- the fault --'] : []),
+  ];
   // The response of a missing call belongs to another run.
   const unsent = missing.flatMap((call) => draw({ ...call, expectsResponse: false }));
   return [
@@ -99,6 +121,6 @@ function drawWrite({ request, calls, missing }: InterruptedWrite): string[] {
 function drawDifference({ subject, values }: ComparedValues): string[] {
   return [
     fit(subject, WIDTH),
-    ...values.map(({ run, value }) => `  ${alignLeft(run, LABEL_WIDTH)}${fit(value, VALUE_WIDTH)}`),
+    ...values.flatMap(({ run, value }) => withLabel(run, fitLines(value, VALUE_WIDTH))),
   ];
 }

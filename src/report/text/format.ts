@@ -94,11 +94,15 @@ export function wrapAfterLabel(label: string, text: string, width: number): stri
   );
 }
 
+/** A word, or an option to paste, such as `expectedFailures: ['POST /a']`, with the space before it. */
+const WORD = / (?:`\w+: \['[^`]*`)?[^ ]*/g;
+
 /** Breaks text at spaces into lines of at most `width`; continuation lines get `indent`. */
 export function wrap(text: string, width: number, indent: string): string[] {
   const lines: string[] = [];
   let line = '';
-  for (const word of maskSecrets(text).split(' ')) {
+  for (const spaced of ` ${maskSecrets(text)}`.match(WORD)!) {
+    const word = spaced.slice(1);
     // JSON has no spaces, so a value that is longer than a line breaks after its commas.
     const parts =
       /^[[{]/.test(word) && measureWidth(indent + word) > width ? word.split(/(?<=,)/) : [word];
