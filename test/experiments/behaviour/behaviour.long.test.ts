@@ -1,13 +1,15 @@
 // Verdicts that follow from the calls and the responses of a service, and from no name.
 import { expect, test } from 'vitest';
 
-import { EXPERIMENTS, fuzz } from '../../renaming/verdicts.ts';
+import { cliIn } from '../../e2e/cli.ts';
+import { EXPERIMENTS, fuzz, ROOT } from '../../renaming/verdicts.ts';
 
 const FILE = 'test/experiments/behaviour/behaviour.sim.js';
 const ONE_SEED = ['--seeds', '1'];
 
 test.for<[string, string[], string[]]>([
   ['left-open', ['requests-atomic'], EXPERIMENTS],
+  ['left-open-with-accepted-mock', ['requests-atomic'], EXPERIMENTS],
   ['marked', [], EXPERIMENTS],
   ['marked-but-charged', ['requests-atomic'], EXPERIMENTS],
   ['unused-key', [], EXPERIMENTS],
@@ -19,4 +21,12 @@ test.for<[string, string[], string[]]>([
   ['grpc-streams', [], ONE_SEED],
 ])('%s violates %j', async ([name, violated, search]) => {
   expect(await fuzz(`${FILE}:${name}`, search)).toEqual({ exitCode: violated.length, violated });
+});
+
+test('the line that a failure prints also accepts the responses, and is not wrapped', async () => {
+  const run = ['run', `${FILE}:count-in-response`, '--seed', '1.e1', '--no-files'];
+  const [, entries] = /`acceptedDifferences: (.*)`/.exec((await cliIn(ROOT, run)).stdout)!;
+  expect(entries).toContain('data.count in GET /count');
+  const accepted = await cliIn(ROOT, [...run, '--set', `acceptedDifferences=${entries!}`]);
+  expect(accepted.stdout).toContain('1 passed, 0 failed');
 });

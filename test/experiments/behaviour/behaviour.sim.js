@@ -39,6 +39,7 @@ const callGrpc = (RESPONSES) => ({
 
 export default Object.entries({
   'left-open': order('GET', 'nothing'),
+  'left-open-with-accepted-mock': { ...order('POST', 'nothing'), acceptedDifferences: ['*: bank'] },
   marked: order('GET', 'mark'),
   'marked-but-charged': order('POST', 'mark'),
   'unused-key': {
@@ -48,6 +49,7 @@ export default Object.entries({
   undone: order('POST', 'undo'),
   'get-that-writes': count(['get', '/add'], ['get', '/count']),
   'post-that-reads': count(['post', '/add'], ['post', '/count']),
+  'count-in-response': count(['post', '/add-and-tell'], ['get', '/count']),
   graphql: count(
     ['post', '/', { query: 'mutation { add }' }],
     ['post', '/', { query: '{ count }' }],

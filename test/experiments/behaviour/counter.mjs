@@ -16,5 +16,6 @@ createServer(async (request, response) => {
   const isIncrement = `${request.url} ${await text(request)}`.includes('add');
   const count = await send('GET count');
   if (isIncrement) await send(`SET count ${count + 1}`);
-  response.end(JSON.stringify({ data: isIncrement ? { add: 'done' } : { count } }));
+  const add = request.url === '/add-and-tell' ? count + 1 : 'done';
+  response.end(JSON.stringify({ data: isIncrement ? { add } : { count } }));
 }).listen(3000);

@@ -30,13 +30,10 @@ export class Comparison {
 
   /** Returns the places of one part without their noise, and without what is accepted. */
   clean(outcome: Outcome, part: Part): Places {
-    const places = Object.entries(toParts(outcome)[part]);
-    return Object.fromEntries(
-      places.map(([place, value]) => [
-        place,
-        omitLocations(this.#noise.remove(value, `/${part}/${place}`), place, this.#accepted),
-      ]),
+    const places = Object.entries(toParts(outcome)[part]).map(
+      ([place, value]) => [place, this.#noise.remove(value, `/${part}/${place}`)] as const,
     );
+    return omitLocations(Object.fromEntries(places), this.#accepted);
   }
 
   /** Lists the places of these parts in which two outcomes differ. */

@@ -242,12 +242,10 @@ function findDifference(
     effect: NonNullable<Difference['effect']>,
     parts: readonly Part[],
   ): Difference => {
-    const closest = findClosest(
-      comparison,
-      outcome,
-      listPossible(outcome, [omitted, done]),
-      VISIBLE,
-    );
+    const serial = listPossible(outcome, [omitted, done]);
+    const closest = findClosest(comparison, outcome, serial, VISIBLE);
+    // Accepting a mock hides less than accepting a read, which also shows the other writes.
+    const narrowest = findClosest(comparison, outcome, [closest, ...serial], ['reads']);
     const differing = [done, closest].flatMap((one) =>
       comparison.listDifferences(outcome, one, parts),
     );
@@ -258,7 +256,7 @@ function findDifference(
       summary,
       effect,
       places,
-      locations: comparison.listLocations(outcome, closest, VISIBLE),
+      locations: comparison.listLocations(outcome, narrowest, VISIBLE),
     };
   };
   if (possible.some((one) => comparison.matches(outcome, one, STATE)))

@@ -5,6 +5,7 @@ import { maskIdentifiers } from '../../../services/wire/index.ts';
 import { compareText, isRecord } from '../../../util/index.ts';
 import { listChanges } from './describe-difference.ts';
 import { toText } from './noise.ts';
+import type { Places } from './observe.ts';
 
 /** Leaves out the ids, the query, the replica and the user of a read. */
 function generalize(place: string): string {
@@ -36,15 +37,17 @@ export function listLocations(
   return fields.map((field) => (field === '' ? name : `${field} in ${name}`));
 }
 
-/** Returns the value of a place without these locations. */
-export function omitLocations(
-  value: unknown,
-  place: string,
-  locations: readonly string[],
-): unknown {
-  if (locations.length === 0) return value;
-  const name = generalize(place);
-  if (locations.includes(name)) return null;
+/** Returns the places without these locations. */
+export function omitLocations(places: Places, locations: readonly string[]): Places {
+  if (locations.length === 0) return places;
+  const kept = Object.entries(places).flatMap(([place, value]) => {
+    const name = generalize(place);
+    return locations.includes(name) ? [] : [[place, omitFields(value, name, locations)] as const];
+  });
+  return Object.fromEntries(kept);
+}
+
+function omitFields(value: unknown, name: string, locations: readonly string[]): unknown {
   const isOmitted = (field: string | null): boolean => locations.includes(`${field} in ${name}`);
   const visit = (item: unknown, prefix: string): unknown => {
     if (Array.isArray(item))

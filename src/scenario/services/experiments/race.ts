@@ -257,11 +257,20 @@ function findDifference(
     return describe('failure', summary, references, null);
   }
   const visible = possible.filter((one) => comparison.matches(outcome, one, VISIBLE));
-  if (visible.length === 0) return describe('failure', UNEXPLAINED_STATE, possible, VISIBLE);
   if (visible.some((one) => comparison.matches(outcome, one, ['stored']))) return null;
   // A response may show a state between the two requests, so it counts only with the stored data.
-  const hasBodies = possible.some((one) => comparison.matches(outcome, one, ['bodies']));
-  return !hasBodies && samples.every(({ isWrite }) => isWrite)
+  const hasOtherBodies =
+    samples.every(({ isWrite }) => isWrite) &&
+    !possible.some((one) => comparison.matches(outcome, one, ['bodies']));
+  // The bodies would fail the run once the state is accepted, so they must be accepted too.
+  if (visible.length === 0)
+    return describe(
+      'failure',
+      UNEXPLAINED_STATE,
+      possible,
+      hasOtherBodies ? [...VISIBLE, 'bodies'] : VISIBLE,
+    );
+  return hasOtherBodies
     ? describe(
         'failure',
         'got responses, and stored data, that no serial order explains',
