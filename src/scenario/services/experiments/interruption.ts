@@ -138,7 +138,7 @@ class WriteCheck {
     // A label that the request also has while it is in progress shows only that it got stuck.
     const paused = yield* this.#trials.runPaused(earlyDone);
     return paused.length === 0
-      ? this.#trials.hasCommittedAfterCrash
+      ? outcome.hasCommittedAfterCrash === true
       : compare([...references, earlyDone, ...paused]).hasNewLabel;
   }
 

@@ -37,6 +37,8 @@ export interface Outcome extends Observations {
   readonly requests: readonly (Call | null)[];
   /** When the first request was sent, since the end of set-up. */
   readonly startUs: number;
+  /** Whether the service wrote to SQLite on its own after it was killed at a commit. */
+  readonly hasCommittedAfterCrash?: boolean;
 }
 
 /** An outcome with the description of its trial, such as `first, then second`. */

@@ -49,8 +49,6 @@ export interface WriteOptions {
 
 export class WriteTrials {
   readonly sample: Sample;
-  /** Whether the service wrote to SQLite on its own after it was killed at a commit. */
-  hasCommittedAfterCrash = false;
   readonly #runner: TrialRunner;
   readonly #interruption: Interruption;
   readonly #request: Addressed;
@@ -240,9 +238,8 @@ export class WriteTrials {
       simulation.hosts[node]!.crash('process-kill', 'after a SQLite commit');
     });
     const outcome = this.#run(trial, true, options, stop);
-    this.hasCommittedAfterCrash = count > nth && options.isRetried !== true;
     if (count < nth) throw new NotCovered(`there was no SQLite commit ${nth}`);
-    return outcome;
+    return { ...outcome, hasCommittedAfterCrash: count > nth && options.isRetried !== true };
   }
 
   #run(
