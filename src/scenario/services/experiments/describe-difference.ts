@@ -14,11 +14,11 @@ export interface Change {
 /** Describes the first value by all that differs, and each other by what differs from the first. */
 export function describeDifference(values: readonly unknown[]): string[] {
   const changes = listChanges(values);
+  // A wrapper around the whole result, such as `data`, only takes space.
+  const { length: skipped } = findWrappers(values);
   return values.map((_, index) => {
     const own = changes.filter(({ texts }) => index === 0 || texts[index] !== texts[0]);
     if (own.length === 0) return 'the same';
-    // A wrapper around the whole result, such as `data`, only takes space.
-    const { length: skipped } = findWrappers(values);
     return own
       .map(({ path, texts }) =>
         [path.slice(skipped).join('.'), texts[index]!].filter(Boolean).join(': '),

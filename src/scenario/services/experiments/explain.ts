@@ -45,13 +45,15 @@ export function explainFailure(
   finding: Finding,
 ): CheckResult {
   const difference = finding.difference!;
-  const isWrite = experiment.check === REQUESTS_ATOMIC;
-  const operations = isWrite ? [] : listOperations(runner.recording, experiment, finding);
-  const steps = isWrite
+  const isInterruption = experiment.check === REQUESTS_ATOMIC;
+  const operations = isInterruption ? [] : listOperations(runner.recording, experiment, finding);
+  const steps = isInterruption
     ? describeWrite(runner, finding)
     : describeRace(runner, finding, operations);
   const differences = listDifferences(finding);
-  const fix = isWrite ? suggestForWrite(finding) : suggestForRace(experiment, finding, operations);
+  const fix = isInterruption
+    ? suggestForWrite(finding)
+    : suggestForRace(experiment, finding, operations);
   const reasons = [
     ...differences.map(stateDifference),
     ...(difference.effect === 'error' ? explainError(runner, operations) : []),

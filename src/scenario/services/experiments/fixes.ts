@@ -12,8 +12,9 @@ import {
 import type { Finding } from './finding.ts';
 import type { Operation } from './operations.ts';
 
-/** @standard The error codes of PostgreSQL, MySQL and MongoDB */
+/** @standard The error codes of PostgreSQL and MySQL */
 export const DEADLOCK_CODES: readonly string[] = ['40P01', '1213'];
+/** @standard The error codes of PostgreSQL, MySQL and MongoDB */
 const FIXES_BY_CODE: readonly (readonly [readonly string[], string])[] = [
   [
     DEADLOCK_CODES,

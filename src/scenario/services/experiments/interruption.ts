@@ -17,6 +17,7 @@ import {
   type Steps,
   type TrialRunner,
 } from './trial-runner.ts';
+import { isServerError } from './trial.ts';
 import { hasSameTexts, WriteTrials, type WriteOptions } from './write-trials.ts';
 
 /** The parts that clients and mocks see before any further write. */
@@ -206,9 +207,8 @@ class WriteCheck {
 }
 
 function countUnavailable({ reads }: Outcome): number {
-  return Object.values(reads).filter(
-    (read) => read instanceof ErrorResponse && (read.status ?? 500) >= 500,
-  ).length;
+  return Object.values(reads).filter((read) => read instanceof ErrorResponse && isServerError(read))
+    .length;
 }
 
 /** After a success, the request must have had its effect. */

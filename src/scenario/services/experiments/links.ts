@@ -43,7 +43,7 @@ export function listResponseValues({ response }: Exchange): ResponseValues {
 /** An unrelated value is unlikely to equal it. */
 const isDistinctive = (value: string): boolean => value.length >= (/\d/.test(value) ? 8 : 16);
 
-function listValues({ path, head, body }: ParsedRequest): Pick<Link, 'context' | 'value'>[] {
+function listRequestValues({ path, head, body }: ParsedRequest): Pick<Link, 'context' | 'value'>[] {
   const list = (text: string, mayBeId: (context: string) => boolean) =>
     [...text.matchAll(VALUE)]
       .map(({ 0: value, groups }) => ({ context: groups!['context']!, value }))
@@ -77,7 +77,7 @@ export function findLinks(requests: readonly Request[]): Link[][] {
     }
   const firstUses = new Map<string, { readonly client: number; link: Link | null }>();
   const uses = requests.map((request) =>
-    listValues(request).map(({ context, value }) => {
+    listRequestValues(request).map(({ context, value }) => {
       const { from, sent } = request.call;
       const key = isDistinctive(value) ? value : context + value;
       if (!firstUses.has(key)) {

@@ -142,14 +142,14 @@ export class RaceTrials {
   *runVariant(
     forward: Outcome,
     options: { readonly isLate: true } | { readonly isEmpty: true },
-  ): Steps<Reference> {
+  ): Steps<Outcome> {
     const { outcome } = yield* this.#runner.share(
       ['variant', this.#race, this.#observeAfterUs, options],
       this.#due.atUs,
       (trial) => this.#overlap(trial, forward, options),
       listOverlapFaults(this.#runner, this.#race, forward),
     );
-    return { ...outcome, label: 'the pause alone' };
+    return outcome;
   }
 
   #overlap(
@@ -205,7 +205,7 @@ export class RaceTrials {
         const { status, body } = trial.send(
           requests.find((_, index) => samples[index]!.isWrite) ?? requests[0]!,
         );
-        return { [AGAIN]: (status ?? 500) < 400 ? { body } : 'refused' };
+        return { [AGAIN]: status !== null && status < 400 ? { body } : 'refused' };
       },
     });
     const calls = started.map((one) => one?.findCall() ?? null);

@@ -16,7 +16,7 @@ import {
   type Steps,
   type TrialRunner,
 } from './trial-runner.ts';
-import type { Response } from './trial.ts';
+import { isServerError, type Response } from './trial.ts';
 
 /** The state is observed this long after the start, which is before most caches expire. */
 const OBSERVE_AFTER_US = 4_000_000;
@@ -89,7 +89,7 @@ class RaceCheck {
     // Before it fails a run, the outcome is compared with other timings and more control runs.
     if (isFailure() && call !== null) {
       const slow = yield* this.#trials.runVariant(forward, { isEmpty: true });
-      if (hasTimedOut(slow, forward)) this.#serial.set(slow, null);
+      if (hasTimedOut(slow, forward)) this.#serial.set({ ...slow, label: 'the pause alone' }, null);
     }
     if (judge()?.effect === 'error') return judge();
     // The calls that follow a response would overlap with a request that follows at once.
@@ -147,7 +147,7 @@ class RaceCheck {
   }
 
   /** Only later work of the service counts: a stale value is no less wrong because it expires. */
-  *#isRepaired(outcome: Outcome, forward: Outcome, difference: Difference): Steps<boolean> {
+  *#isRepaired(outcome: Outcome, forward: Reference, difference: Difference): Steps<boolean> {
     const late = yield* this.#trials.runVariant(forward, { isLate: true });
     const writes = late.calls.filter((call) => mayWrite(call) && !isBookkeeping(call));
     const { background, nodes } = this.#runner.recording;
@@ -160,7 +160,7 @@ class RaceCheck {
       laterWork.every(({ to }) => nodes[to]!.role !== 'mock')
     )
       return false;
-    for (const early of new Set([this.#findClosest(outcome), forward as Reference])) {
+    for (const early of new Set([this.#findClosest(outcome), forward])) {
       const [order, options] = this.#serial.get(early)!;
       const serial = yield* this.#trials.runSerial(order, { ...options, isLate: true });
       for (const look of late.later.keys()) {
@@ -193,16 +193,12 @@ function listPartialOrders({ burst }: Race, { responses }: Outcome): Order[] {
   return succeeded.length === 0 && isPair ? [[], [0], [1]] : [succeeded];
 }
 
-function isServerError(response: Response | null): boolean {
-  return response !== null && (response.status ?? 500) >= 500;
-}
-
 /** RFC 9110, section 15.6.4: with `Retry-After`, the service refuses the request on purpose. */
 function isDeliberateRefusal({ requests }: Outcome): boolean {
   return requests.every((call) => {
     const { status = null, response } = call?.http ?? {};
     return (
-      (status ?? 500) < 500 ||
+      !isServerError({ status }) ||
       (status === SERVICE_UNAVAILABLE && 'retry-after' in response!.headers) ||
       call?.protocol === 'websocket'
     );
@@ -288,13 +284,13 @@ function findDifference(
 /** @param serial Null if the serial trial did not send the request. */
 function allowsResponse(
   { method, isWrite }: Sample,
-  { status, isSuccess }: Response,
+  response: Response,
   serial: Response | null,
 ): boolean {
   // A server error or a timeout leaves the effect open, and a read has none.
-  if (status === null || status >= 500 || !isWrite) return true;
+  if (isServerError(response) || !isWrite) return true;
   // A response of another form may be a refusal, or show what the other request has done.
-  if (!isSuccess) return status < 400 || serial?.isSuccess !== true;
+  if (!response.isSuccess) return response.status! < 400 || serial?.isSuccess !== true;
   // Deleting twice leaves the same state, whatever the second response says.
   return serial?.isSuccess === true || (serial !== null && method === 'DELETE');
 }

@@ -52,6 +52,11 @@ export interface Started {
   readonly findCall: () => Call | null;
 }
 
+/** No response counts as one too. A request that was not sent does not. */
+export function isServerError(response: Pick<Response, 'status'> | null): boolean {
+  return response !== null && (response.status ?? 500) >= 500;
+}
+
 export function address(
   { bytes, port, original, conversation }: Replayable,
   node: number,

@@ -25,7 +25,7 @@ import {
   type Steps,
   type TrialRunner,
 } from './trial-runner.ts';
-import { address, type Addressed, type Response, type Trial } from './trial.ts';
+import { address, isServerError, type Addressed, type Response, type Trial } from './trial.ts';
 
 /** The time for recovery, which exceeds the usual intervals of redelivery. */
 const RECOVERY_US = 75_000_000;
@@ -285,7 +285,7 @@ export class WriteTrials {
     const results = [sample, ...firsts.slice(0, MAX_FOLLOW_UPS)].map((request) => {
       const { isSuccess, status } = trial.send(address(request, request.call.to));
       trial.settle();
-      const result = isSuccess ? 'succeeds' : (status ?? 500) < 500 ? 'is refused' : 'fails';
+      const result = isSuccess ? 'succeeds' : isServerError({ status }) ? 'fails' : 'is refused';
       return [
         `${request.route} (${request === sample ? 'sent again' : 'sent after that'})`,
         result,
