@@ -86,7 +86,7 @@ function suggestForStaleRead(read: Call, write: Call, rivals: readonly Call[]): 
   if (isBlind && countConflicts([write], writes, conflictsOnKey) > 0)
     return 'The write puts back what was read before the other change. Write only the fields that this step changes, or only if a version or status is still the same.';
   if (read.protocol === 'redis')
-    return 'Use one atomic command, such as INCR or SET NX, or a Lua script.';
+    return 'Use one atomic command, such as INCR, GETDEL or SET NX, or a Lua script.';
   const listWritten = (call: Call): DataAccess[] => call.data.filter(isWriteAccess);
   if (listWritten(write)[0]?.mode === 'insert')
     return 'Add a unique constraint and handle its error. If the check counts rows, lock their parent row or use SERIALIZABLE.';
