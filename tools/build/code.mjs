@@ -20,7 +20,7 @@ const CHUNKS = [
   ['util', /src[\\/]util[\\/](?!yaml)/],
   ['manifest', /src[\\/]project[\\/]files[\\/]manifest\.ts$/],
   ['sucrase', /node_modules[\\/]sucrase[\\/]/],
-  ['typescript', /modules[\\/].*[\\/](?:transpiler|source-map)\.ts$/],
+  ['typescript', /modules[\\/].*[\\/](?:transpiler|compilations|source-map)\.ts$/],
   ['cli-start', /src[\\/](?:cli[\\/]io[\\/](?:output|exit-codes)|report[\\/]package-version)\.ts$/],
   // Modules that the options share with the simulator, so that a worker does not load the command line.
   [
@@ -34,10 +34,11 @@ const CHUNKS = [
   ['engine', /src[\\/]sim[\\/](?!tcp|files)/],
   ['catalogue', /src[\\/]protocols[\\/]catalogue\.ts$/],
   ['kit', /src[\\/]protocols[\\/]kit[\\/]/],
+  // The thread of a database needs these, but not the scenarios.
+  ['wire', /src[\\/]services[\\/](?:wire[\\/]|servers[\\/]disk-cache\.ts$)/],
   ['scenarios', /src[\\/](?:scenario[\\/](?:compile|run|runner|define)|report[\\/]text)[\\/]/],
   ['documents', /src[\\/]search[\\/](?:documents[\\/]document|campaign[\\/]atomic-write)\.ts$/],
   ['campaigns', /src[\\/]search[\\/](?:campaign|shrink)[\\/]/],
-  ['wire', /src[\\/]services[\\/]wire[\\/]/],
   ['services', /src[\\/]services[\\/]runtime[\\/]processes\.ts$/],
 ];
 
