@@ -11,6 +11,7 @@ import { readCpuSeconds } from '../../benchmarks/runner/cpu-time.mjs';
 import { findBug, measureExplanation } from '../../benchmarks/runner/measure.mjs';
 import { prepareProject } from '../../benchmarks/runner/project.mjs';
 import { requireBuild } from '../e2e/cli.ts';
+import { IS_FULL_RUN } from '../support/full-run.ts';
 
 describe.skipIf(process.platform !== 'linux')('the bug benchmark', () => {
   let cache: string;
@@ -23,6 +24,7 @@ describe.skipIf(process.platform !== 'linux')('the bug benchmark', () => {
   });
 
   it('finds a sample of the bugs with auto', () => {
+    const bugs = IS_FULL_RUN ? ['ioredis-2099', 'ioredis-2193'] : ['ioredis-2193'];
     const file = join(cache, 'results.json');
     const options = [
       '--profiles',
@@ -37,25 +39,25 @@ describe.skipIf(process.platform !== 'linux')('the bug benchmark', () => {
       file,
     ];
     const main = join(BENCHMARKS, 'runner', 'main.mjs');
-    const { status, stdout, stderr } = spawnSync(
-      process.execPath,
-      [main, 'ioredis-2099', 'ioredis-2193', ...options],
-      { encoding: 'utf8' },
-    );
+    const { status, stdout, stderr } = spawnSync(process.execPath, [main, ...bugs, ...options], {
+      encoding: 'utf8',
+    });
     expect(status, stdout + stderr).toBe(0);
     const { summary, results } = JSON.parse(readFileSync(file, 'utf8'));
-    expect(summary, stdout).toMatchObject([{ bugs: 2, found: 2, untracedBuckets: 0 }]);
+    expect(summary, stdout).toMatchObject([
+      { bugs: bugs.length, found: bugs.length, untracedBuckets: 0 },
+    ]);
     for (const { found, fixed } of results) {
       expect(found.cpuSeconds).toBeGreaterThan(0);
       expect(fixed.runs).toBe(1);
     }
 
-    expect(results[1].explanation.diagramLines).toBeGreaterThan(1);
-    expect(results[1].explanation.sentences).not.toEqual([]);
+    expect(results.at(-1).explanation.diagramLines).toBeGreaterThan(1);
+    expect(results.at(-1).explanation.sentences).not.toEqual([]);
     const again = join(cache, 'again.json');
     const remeasure = ['ioredis-2193', '--explanations', file, '--cache', cache, '--json', again];
     expect(spawnSync(process.execPath, [main, ...remeasure]).status).toBe(0);
-    expect(JSON.parse(readFileSync(again, 'utf8')).results).toEqual([results[1]]);
+    expect(JSON.parse(readFileSync(again, 'utf8')).results).toEqual([results.at(-1)]);
   });
 
   it('does not measure the explanation of a run that no longer fails', async () => {

@@ -4,6 +4,7 @@ import { listScenarioFiles } from '../../src/search/documents/scenario-names.ts'
 import { Browser } from './browser.ts';
 import { exportPlayground, Reader } from './playground.ts';
 import { Reports } from './reports.ts';
+import { sample } from '../support/sample.ts';
 
 const browser = new Browser();
 const reports = new Reports();
@@ -13,7 +14,7 @@ afterAll(async () => {
 });
 
 it(
-  'opens every bundled scenario from the guide, with its declared result',
+  'opens the bundled scenarios from the guide, with their declared results',
   { timeout: 1_500_000 },
   async () => {
     const { page, errors } = await Reader.open(browser, await exportPlayground(reports), {
@@ -33,7 +34,7 @@ it(
       ),
     ).toEqual([]);
     const problems: string[] = [];
-    for (const { qualifiedName } of scenarios) {
+    for (const { qualifiedName } of sample(scenarios, 100)) {
       const result = await page.evaluate(async (name) => {
         const bench = window.__playground;
         const previous = bench.scenario;

@@ -9,6 +9,7 @@ import { compileDocument, readSubject, withDocument } from '../../src/search/doc
 import { swarmDocument } from '../../src/search/strategies/swarm.ts';
 import { shippedProtocols } from '../protocols/shipped.ts';
 import { scaled } from '../support/full-run.ts';
+import { sample } from '../support/sample.ts';
 
 const SCENARIOS = new URL('../../scenarios/', import.meta.url);
 const read = (file) => readSubject(readFileSync(new URL(file, SCENARIOS), 'utf8'), file);
@@ -57,7 +58,7 @@ describe.each(subjects)('$document.protocol', (subject) => {
     ...(OTHER_CONFIGS[protocol.name] ?? []),
   ];
 
-  it.each(variants)('passes in its smallest topologies with %j', (variant) => {
+  it.each(sample(variants))('passes in its smallest topologies with %j', (variant) => {
     const config = { ...document.config, ...variant };
     const { servers: written } = document.topology;
     const sizes = typeof written === 'number' ? listSmallestSizes(protocol, config) : [written];

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 
 import { Workshop } from './cli.ts';
+import { sample } from '../support/sample.ts';
 
 const workshop = new Workshop();
 afterAll(() => {
@@ -36,7 +37,7 @@ it('both guides have the same commands and output for all 151 claims', () => {
   expect(CHINESE.map(({ rows }) => rows)).toEqual(ENGLISH.map(({ rows }) => rows));
 });
 
-it.each([...new Set(ROWS.map(({ command }) => command))])(
+it.each(sample([...new Set(ROWS.map(({ command }) => command))]))(
   'splitbrain %s prints what the guide quotes',
   async (command) => {
     const args = command.match(/'[^']*'|\S+/g)!.map((arg) => arg.replaceAll("'", ''));

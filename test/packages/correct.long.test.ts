@@ -25,7 +25,7 @@ test('the suite has at least 32 services', () => {
   expect(ALL.length).toBeGreaterThanOrEqual(32);
 });
 
-test.for(sample(ALL, 6))('%s raises no alarm', (name) => {
+test.for(sample(ALL, 4))('%s raises no alarm', (name) => {
   const scenario = `test/packages/correct.sim.js:${name}`;
   const output = splitbrain('fuzz', scenario, '--seeds', String(RUNS), '--json', ...OPTIONS);
   const report = JSON.parse(output) as Report;

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 
 import type { Files } from '../project/inspect/project-folder.ts';
 import { createLocalProject } from './local-project.ts';
+import { sample } from '../support/sample.ts';
 
 /** Exits unless the database has exactly the seeded user. */
 const SERVER = `const db = new (require('better-sqlite3'))(require('node:path').join(__dirname, 'data', 'app.db'));
@@ -23,7 +24,7 @@ function createProject(files: Files, scripts: object = {}) {
   });
 }
 
-test.each<[string, Files, object?]>([
+const MIGRATIONS: [string, Files, object?][] = [
   [
     'drizzle-kit and a seed script',
     {
@@ -56,14 +57,19 @@ test.each<[string, Files, object?]>([
       'seeds/1.js': `exports.seed = (db) => db.raw("${INSERT}");`,
     },
   ],
-])('a SQLite database is migrated and seeded with %s', (_, files, scripts) => {
-  const project = createProject(files, scripts);
-  const initialized = project.run('init');
-  expect(initialized.code, initialized.output).toBe(0);
-  const { code, output } = project.run('run', '--set', 'faults=none');
-  expect(code, output).toBe(0);
-  expect(existsSync(join(project.folder, 'data/app.db'))).toBe(false);
-});
+];
+
+test.each(sample(MIGRATIONS))(
+  'a SQLite database is migrated and seeded with %s',
+  (_, files, scripts) => {
+    const project = createProject(files, scripts);
+    const initialized = project.run('init');
+    expect(initialized.code, initialized.output).toBe(0);
+    const { code, output } = project.run('run', '--set', 'faults=none');
+    expect(code, output).toBe(0);
+    expect(existsSync(join(project.folder, 'data/app.db'))).toBe(false);
+  },
+);
 
 test('a migration that fails is a set-up error', () => {
   const project = createProject({ 'schema.sql': 'alter table absent add name text;' });

@@ -16,6 +16,7 @@ import { gunzipSync } from 'node:zlib';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 
 import { Workshop } from '../e2e/cli.ts';
+import { sample } from '../support/sample.ts';
 
 const CACHE = 'node_modules/.cache/splitbrain';
 
@@ -107,19 +108,24 @@ function run(): { readonly output: string; readonly seen: string; readonly isCac
 
 const SQL = "sql('db', 'select * from item')";
 
-test.for([
+const DATABASES = [
   ['PostgreSQL', 'postgres', 'postgres({ server: true })', SQL, 2],
   ['PGlite', 'postgres', 'postgres()', SQL, 2],
   ['MariaDB', 'mysql', 'mysql()', SQL, 2],
   ['MongoDB', 'mongodb', 'mongodb()', "mongodb('db', 'test.item', {})", 1],
-] as const)('a cached job gives the same run with %s', ([, kind, server, query, entries]) => {
-  copyFileSync(join(import.meta.dirname, 'programs/seed-job.cjs'), workshop.path('job.cjs'));
-  writeSimulation({ argv: [kind] }, server, query);
-  const cold = run();
-  expect(cold.seen).toMatch(/"value":"0\.\d+"/);
-  expect(listEntries()).toHaveLength(entries);
-  expect(run()).toEqual({ ...cold, isCached: true });
-});
+] as const;
+
+test.for(sample(DATABASES, 1))(
+  'a cached job gives the same run with %s',
+  ([, kind, server, query, entries]) => {
+    copyFileSync(join(import.meta.dirname, 'programs/seed-job.cjs'), workshop.path('job.cjs'));
+    writeSimulation({ argv: [kind] }, server, query);
+    const cold = run();
+    expect(cold.seen).toMatch(/"value":"0\.\d+"/);
+    expect(listEntries()).toHaveLength(entries);
+    expect(run()).toEqual({ ...cold, isCached: true });
+  },
+);
 
 test('damaged entries are rebuilt', () => {
   copyFileSync(join(import.meta.dirname, 'programs/seed-job.cjs'), workshop.path('job.cjs'));

@@ -11,6 +11,7 @@ const fuzz = (name: string): string =>
     `test/packages/lock.sim.js:${name}`,
     '--seeds',
     SEEDS,
+    '--bail',
     '--no-state',
     '--no-files',
     '--no-shrink',

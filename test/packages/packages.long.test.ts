@@ -10,6 +10,7 @@ import { waitForServices } from '../../src/scenario/services/lifecycle/service-r
 import { onNextMacrotask } from '../../src/sim/engine/promise-jobs.ts';
 import { expectUnchangedAfterTest } from '../services/runtime/project-files.ts';
 import { builtInRows, rows, type Row } from './rows.ts';
+import { sample } from '../support/sample.ts';
 
 const folder = import.meta.dirname;
 
@@ -51,7 +52,7 @@ async function requestAroundKill({
   return { answers: responses, hash, failures: failures.map(({ error }) => error.message) };
 }
 
-it.each(Object.entries({ ...rows, ...builtInRows }))(
+it.each([...sample(Object.entries(rows)), ...Object.entries(builtInRows)])(
   '%s responds before and after a kill, deterministically',
   async (_, row) => {
     const home = process.cwd();

@@ -6,6 +6,7 @@ import { afterAll, expect, test } from 'vitest';
 import { postgres } from '../../src/services/servers/postgres/index.ts';
 import { splitbrain } from '../examples/splitbrain.ts';
 import { serviceWorld } from '../services/runtime/service-world.ts';
+import { scaled } from '../support/full-run.ts';
 
 const project = import.meta.dirname;
 const schema = 'create table account (id serial primary key, owner text, balance integer)';
@@ -42,13 +43,16 @@ test.each([
 });
 
 const WITHOUT_FILES = ['--no-state', '--no-files', '--no-shrink', '-j', '0'];
+const PASSING_SEEDS = scaled(5);
 const fuzz = (file: string, seeds: number): string =>
-  splitbrain('fuzz', file, '--seeds', String(seeds), ...WITHOUT_FILES);
+  splitbrain('fuzz', file, '--seeds', String(seeds), '--bail', ...WITHOUT_FILES);
 
 test('read-modify-write loses increments, and an atomic increment does not', () => {
   const visits = 'test/packages/visits.sim.js';
   expect(fuzz(`${visits}:visits`, 8)).toContain('Lost increment');
-  expect(fuzz(`${visits}:visits-fixed`, 5)).toContain('5 passed, 0 failed');
+  expect(fuzz(`${visits}:visits-fixed`, PASSING_SEEDS)).toContain(
+    `${PASSING_SEEDS} passed, 0 failed`,
+  );
 });
 
 /**
@@ -66,7 +70,7 @@ test('two replicas sell a seat twice, unless one statement checks and reserves i
   expect(fuzz('test/packages/.splitbrain/example/tickets.sim.js:tickets', 3)).toContain(
     'Lost update',
   );
-  expect(fuzz('test/packages/.splitbrain/example/tickets.sim.js:tickets-fixed', 5)).toContain(
-    '5 passed, 0 failed',
-  );
+  expect(
+    fuzz('test/packages/.splitbrain/example/tickets.sim.js:tickets-fixed', PASSING_SEEDS),
+  ).toContain(`${PASSING_SEEDS} passed, 0 failed`);
 });

@@ -25,7 +25,7 @@ async function explain(simulation: string, ...options: string[]): Promise<string
   return (await cliIn(ROOT, run)).stdout.replaceAll(/\s+/g, ' ');
 }
 
-test.for<[string, string[]]>([
+const RACES: [string, string[]][] = [
   ['deadlock-passes', ['got 500', '40P01', 'each waited', 'in the same order']],
   ['get-that-spends-a-token', ['Two overlapping requests GET /verify']],
   ['half-created-account-is-a-note', ['POST /sign-in (sent after that) this run "is refused"']],
@@ -36,7 +36,9 @@ test.for<[string, string[]]>([
   ['two-workers-claim-one-job', ['background work, on worker2', 'the same work']],
   ['worker-overwrites-request', ['caption: ""', 'Write only the fields']],
   ['write-skew-report', ['bob.role: "owner"', 'does not help', 'SERIALIZABLE']],
-])('%s fails, and says why', async ([name, parts]) => {
+];
+
+test.for(sample(RACES, 3))('%s fails, and says why', async ([name, parts]) => {
   const report = await explain(`${name}/sim.js:checks`);
   for (const part of parts) expect(report).toContain(part);
 });

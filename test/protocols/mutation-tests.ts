@@ -7,6 +7,7 @@ import { compileScenario } from '../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
 import { runScenario } from '../../src/scenario/runner/run.ts';
 import { scaled } from '../support/full-run.ts';
+import { sample } from '../support/sample.ts';
 
 /** The number of seeds within which a bug of each rarity must be caught. */
 const SEEDS = { easy: 100, medium: 400, hard: 1_000 };
@@ -47,8 +48,8 @@ export function describeMutants(
     });
 
     it("correct code violates none of a bug's expected properties under that bug's setup", () => {
-      for (const { setup, caughtBy } of bugs)
-        for (let seed = 1; seed <= SEEDS_OF_CORRECT_CODE && setup !== undefined; seed += 1) {
+      for (const { setup, caughtBy } of sample(bugs.filter(({ setup }) => setup !== undefined)))
+        for (let seed = 1; seed <= SEEDS_OF_CORRECT_CODE; seed += 1) {
           const names = listViolations(withSetup(base, setup), `zoo-${seed}`).map(getPropertyName);
           expect(names.filter((name) => caughtBy.includes(name))).toEqual([]);
         }

@@ -4,6 +4,7 @@ import { format, resolveConfig } from 'prettier';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 import { Installed, type Output } from './installed.ts';
+import { sample } from '../support/sample.ts';
 
 let installed: Installed;
 
@@ -67,6 +68,9 @@ const PROJECTS: Readonly<Record<string, [line: string, files: Readonly<Record<st
     ],
   };
 
+/** Every project runs its first test. These also take the steps that follow its failure. */
+const FOLLOWED = sample(Object.keys(PROJECTS), 2);
+
 const traces = new Set<string>();
 
 const FIXED_LINE = 'const number = `${this.env.incarnation}-${this.orders}`;';
@@ -89,6 +93,17 @@ describe.each(Object.entries(PROJECTS))('splitbrain init: %s', (name, [line, fil
     expect(traces.size).toBe(1);
     expect(first.code).toBe(1);
   });
+
+  it('the generated files are formatted with Prettier', async () => {
+    const style = await resolveConfig(import.meta.filename);
+    for (const file of readdirSync(join(project, 'simulation'))) {
+      const filepath = join(project, 'simulation', file);
+      const text = readFileSync(filepath, 'utf8');
+      expect(await format(text, { ...style, filepath })).toBe(text);
+    }
+  });
+
+  if (!FOLLOWED.includes(name)) return;
 
   it('the printed command reproduces the failure', () => {
     const again = /Reproduce +(.+)/.exec(first.text)![1]!;
@@ -119,14 +134,5 @@ describe.each(Object.entries(PROJECTS))('splitbrain init: %s', (name, [line, fil
       text.replace(/(?<=^ +)const number = .*$/m, () => FIXED_LINE),
     );
     expect(run(project, line)).toMatchObject({ code: 0 });
-  });
-
-  it('the generated files are formatted with Prettier', async () => {
-    const style = await resolveConfig(import.meta.filename);
-    for (const file of readdirSync(join(project, 'simulation'))) {
-      const filepath = join(project, 'simulation', file);
-      const text = readFileSync(filepath, 'utf8');
-      expect(await format(text, { ...style, filepath })).toBe(text);
-    }
   });
 });

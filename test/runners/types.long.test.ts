@@ -3,7 +3,7 @@ import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
-import { IS_FULL_RUN } from '../support/full-run.ts';
+import { sample } from '../support/sample.ts';
 import { Installed } from './installed.ts';
 
 const TSCONFIG = join(import.meta.dirname, '../../tsconfig.json');
@@ -33,14 +33,15 @@ afterAll(() => {
 
 /** TypeScript before version 6 defaults to `node10` for CommonJS. */
 it.each([
-  ['typescript-oldest', 'node10', 'commonjs', 'commonjs'],
-  ['typescript-oldest', 'nodenext', 'nodenext', 'module'],
-  ...(IS_FULL_RUN
-    ? [
-        ['typescript-oldest', 'node16', 'node16', 'commonjs'],
-        ['typescript-oldest', 'bundler', 'esnext', 'module'],
-      ]
-    : []),
+  ...sample(
+    [
+      ['typescript-oldest', 'node10', 'commonjs', 'commonjs'],
+      ['typescript-oldest', 'nodenext', 'nodenext', 'module'],
+      ['typescript-oldest', 'node16', 'node16', 'commonjs'],
+      ['typescript-oldest', 'bundler', 'esnext', 'module'],
+    ],
+    1,
+  ),
   ['typescript-newest', 'node16', 'node16', 'commonjs'],
   ['typescript-newest', 'nodenext', 'nodenext', 'module'],
   ['typescript-newest', 'bundler', 'esnext', 'module'],

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 
-import { IS_FULL_RUN } from './full-run.ts';
+import { IS_FULL_RUN, scaled } from './full-run.ts';
 
 /** Empty outside a git checkout, where the sample is therefore always the same. */
 const COMMIT =
@@ -15,7 +15,15 @@ export function shuffle(names: readonly string[], seed: string): string[] {
   return names.toSorted((a, b) => rank(a) - rank(b));
 }
 
-/** Returns all names in a full run, and otherwise `count` of them, which the commit chooses. */
-export function sample(names: readonly string[], count: number): readonly string[] {
-  return IS_FULL_RUN ? names : shuffle(names, COMMIT).slice(0, count);
+/**
+ * Returns all cases in a full run, and otherwise `count` of them (by default a third), which the
+ * commit chooses. Do not sample tests with snapshots: those of the other cases would be obsolete.
+ */
+export function sample<Case>(
+  cases: readonly Case[],
+  count = scaled(cases.length),
+): readonly Case[] {
+  if (IS_FULL_RUN) return cases;
+  const chosen = new Set(shuffle(Object.keys(cases), COMMIT).slice(0, count));
+  return cases.filter((_, index) => chosen.has(String(index)));
 }

@@ -13,6 +13,7 @@ import { mongo } from '../clients.ts';
 import { IS_RECORDING, REAL_SERVER } from '../mode.ts';
 import { findFreePorts } from '../free-ports.ts';
 import { until } from '../replication/until.ts';
+import { sample } from '../../support/sample.ts';
 
 const GROUPS = [
   'cursors',
@@ -77,7 +78,7 @@ test(
       .db('admin')
       .command({ replSetInitiate: { _id: 'rs0', members: [{ _id: 0, host }] } });
     await client.close();
-    for (const group of GROUPS) {
+    for (const group of IS_RECORDING ? GROUPS : sample(GROUPS)) {
       const env = { PROBES: group, MONGODB_URL: `mongodb://${host}` };
       const { stdout } = await promisify(execFile)(process.execPath, [MAIN], { env });
       if (IS_RECORDING) writeFileSync(getRecordingPath(group), stdout);

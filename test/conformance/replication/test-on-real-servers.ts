@@ -3,6 +3,7 @@ import { it } from 'vitest';
 import { IS_COMPARING } from '../mode.ts';
 import type { RealCluster } from './real-cluster.ts';
 import type { ReplicationCase } from './replication-case.ts';
+import { sample } from '../../support/sample.ts';
 
 interface RealServers {
   readonly areInstalled: () => boolean;
@@ -21,7 +22,7 @@ interface RealServers {
  * wait.
  */
 export function testOnRealServers(cases: readonly ReplicationCase[], servers: RealServers): void {
-  for (const testCase of cases)
+  for (const testCase of sample(cases))
     it.concurrent(`real ${testCase.system}: ${testCase.title}`, async ({ expect, skip }) => {
       if (!servers.areInstalled()) {
         if (servers.isRequired ?? IS_COMPARING) throw new Error(servers.missing);

@@ -14,6 +14,7 @@ import { TransitionCache, type Reached } from '../../../src/search/explore/trans
 import { PathReplayer } from '../../../src/search/explore/path-replayer.ts';
 import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
 import { RandomStream } from '../../../src/sim/engine/random.ts';
+import { sample } from '../../support/sample.ts';
 
 const RAFT = readSubject(
   [
@@ -81,21 +82,23 @@ describe('a restored cluster equals a fresh one', () => {
     },
   );
 
-  it.each([
-    'commit',
-    'etcd',
-    'messaging',
-    'notification',
-    'paxos-commit',
-    'percolator',
-    'redlock',
-    'replication',
-    'saga',
-    'tcc',
-    'three-phase',
-    'zookeeper',
-    'multi-paxos',
-  ])('for %s', (protocol) => {
+  it.each(
+    sample([
+      'commit',
+      'etcd',
+      'messaging',
+      'notification',
+      'paxos-commit',
+      'percolator',
+      'redlock',
+      'replication',
+      'saga',
+      'tcc',
+      'three-phase',
+      'zookeeper',
+      'multi-paxos',
+    ]),
+  )('for %s', (protocol) => {
     const name = protocol === 'multi-paxos' ? 'multi-paxos/multi-paxos-default-faults' : null;
     const file = `scenarios/${name ?? `defaults/${protocol}-defaults`}.yaml`;
     const subject = readSubject(readFileSync(file, 'utf8'), file);

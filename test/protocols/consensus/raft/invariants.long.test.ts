@@ -14,6 +14,7 @@ import { runCampaign } from './campaign.ts';
 import { ManualCluster } from './manual-cluster.ts';
 import { World } from './world.ts';
 import { getMutantOptions } from './mutant-options.ts';
+import { sample } from '../../../support/sample.ts';
 
 const SEEDS = 80;
 
@@ -121,12 +122,16 @@ describe('no invariant is redundant', () => {
     expect(covered).toEqual(new Set(invariants.map(({ name }) => name)));
   });
 
-  it.each(Object.entries(firstToDetect))('%s is the first to detect %s', (invariant, id) => {
-    const options = getMutantOptions(bugs.find((bug) => bug.id === id)!);
-    let seed = 0;
-    while (seed < SEEDS && runCampaign(`zoo/${id}/${seed}`, options).found !== invariant) seed += 1;
-    expect(seed).toBeLessThan(SEEDS);
-  });
+  it.each(sample(Object.entries(firstToDetect)))(
+    '%s is the first to detect %s',
+    (invariant, id) => {
+      const options = getMutantOptions(bugs.find((bug) => bug.id === id)!);
+      let seed = 0;
+      while (seed < SEEDS && runCampaign(`zoo/${id}/${seed}`, options).found !== invariant)
+        seed += 1;
+      expect(seed).toBeLessThan(SEEDS);
+    },
+  );
 
   it.each(Object.entries(firstInScenarios))(
     '%s is the first to detect %j',

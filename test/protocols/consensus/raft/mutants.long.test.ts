@@ -3,6 +3,7 @@ import { bugs } from '../../../../src/protocols/consensus/raft/bugs.ts';
 import { recoveryBugs } from '../../../../src/protocols/consensus/raft/bugs/recovery.ts';
 import { runCampaign } from './campaign.ts';
 import { getMutantOptions } from './mutant-options.ts';
+import { sample } from '../../../support/sample.ts';
 
 const SEEDS = 80;
 
@@ -36,9 +37,9 @@ const IN_SCENARIOS = new Set([
  */
 describe('mutation testing: planted bugs under random faults', () => {
   it.each(
-    bugs
-      .filter(({ id, setup }) => !setup?.byScript && !IN_SCENARIOS.has(id))
-      .map((bug) => [bug.id, bug] as const),
+    sample(bugs.filter(({ id, setup }) => !setup?.byScript && !IN_SCENARIOS.has(id))).map(
+      (bug) => [bug.id, bug] as const,
+    ),
   )('%s is caught by one of its expected properties', (id, bug) => {
     const options = getMutantOptions(bug);
     const found = new Set<string | null>();

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { notification } from '../../../../src/protocols/messaging/notification/index.ts';
 import { crashSweep } from '../../monitored-run.ts';
+import { sample } from '../../../support/sample.ts';
 
 /**
  * Returns a scenario with one change, in which the first receiver is down for `awayMs` (0 for
@@ -32,7 +33,7 @@ const LOCAL_TABLE = { schedule: ['0s', '100ms', '200ms'], callTimeout: '100ms', 
 const SHARED = { ...LOCAL_TABLE, storage: 'shared', notifiers: 2, claimLease: '200ms' };
 
 describe('a crash at any event', () => {
-  it.each(['a', 'notifier', 'b'])(
+  it.each(sample(['a', 'notifier', 'b']))(
     'of %s violates no invariant and loses no fact or alert, whether B is up or down',
     (node) => {
       for (const awayMs of [0, 1_300]) {
@@ -48,7 +49,7 @@ describe('a crash at any event', () => {
     },
   );
 
-  it.each(['a', 'db', 'n1', 'n2', 'b'])(
+  it.each(sample(['a', 'db', 'n1', 'n2', 'b'], 1))(
     'of %s, with two notifiers and a shared database, violates no invariant and loses no fact or alert',
     (node) => {
       for (const awayMs of [0, 1_300]) {

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 
 import { messaging } from '../../../../src/protocols/messaging/queue/index.ts';
 import { crashSweep } from '../../monitored-run.ts';
+import { sample } from '../../../support/sample.ts';
 
 /** Returns a scenario with one transfer on these servers. */
 function oneTransfer(servers: string, config: string, faults: string): string {
@@ -42,7 +43,7 @@ describe('a transfer by reliable messaging, with a server crash at any event', (
       ['a', 'r1', 'mq', 'b'],
     ],
   ])('%s: nothing is lost or applied twice', (_, servers, config, nodes) => {
-    for (const node of nodes) {
+    for (const node of sample(nodes, 1)) {
       const { runs, broken } = crashSweep(
         messaging,
         (faults) => oneTransfer(servers, config, faults),
