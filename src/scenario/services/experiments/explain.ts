@@ -222,7 +222,7 @@ function listDifferences({
     followUps: '',
   };
   return [
-    compare('status', statuses),
+    ...(new Set(statuses).size > 1 ? [compare('status', statuses)] : []),
     ...difference!.places
       .slice(0, MAX_PLACES)
       .map(([part, place]) =>
