@@ -1,5 +1,5 @@
 // Consumes orders as a member of a consumer group.
-const { Kafka, logLevel } = require('kafkajs');
+const { Kafka, logLevel } = require('./quiet-kafkajs.cjs');
 
 const wait = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 

@@ -1,5 +1,5 @@
 // Sends 100 orders, retrying each until it is acknowledged.
-const { Kafka, logLevel } = require('kafkajs');
+const { Kafka, logLevel } = require('./quiet-kafkajs.cjs');
 
 const wait = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 

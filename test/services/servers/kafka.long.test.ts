@@ -31,9 +31,7 @@ function worldWith(programs: readonly string[], options: KafkaServerOptions = {}
 const linesOf = ({ log }: ServiceWorld): string[] =>
   log.map((line) => line.split(' ').slice(2).join(' '));
 
-/**
- * Stops a second after `isDone`, or after a minute. Idle time is slow: kafkajs polls every 1 ms.
- */
+/** Stops a second after `isDone`, or after a minute. */
 async function runUntil({ simulation }: ServiceWorld, isDone: () => boolean): Promise<void> {
   let untilUs = 0;
   while (!isDone() && untilUs < 60 * SECOND_US)
