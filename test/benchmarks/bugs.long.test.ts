@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 
 import { BENCHMARKS, readBug } from '../../benchmarks/runner/bugs.mjs';
 import { readCpuSeconds } from '../../benchmarks/runner/cpu-time.mjs';
@@ -17,9 +17,13 @@ describe.skipIf(process.platform !== 'linux')('the bug benchmark', () => {
   let cache: string;
   beforeAll(() => {
     requireBuild();
+    // `.ci/run` hides these from other tests, but npm may need them to reach the registry.
+    const certificates = process.env['SPLITBRAIN_TEST_CA_CERTS'];
+    if (certificates) vi.stubEnv('NODE_EXTRA_CA_CERTS', certificates);
     cache = mkdtempSync(join(tmpdir(), 'bench-cache-'));
   });
   afterAll(() => {
+    vi.unstubAllEnvs();
     rmSync(cache, { recursive: true });
   });
 
