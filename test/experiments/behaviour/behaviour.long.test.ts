@@ -30,3 +30,10 @@ test('the line that a failure prints also accepts the responses, and is not wrap
   const accepted = await cliIn(ROOT, [...run, '--set', `acceptedDifferences=${entries!}`]);
   expect(accepted.stdout).toContain('1 passed, 0 failed');
 });
+
+test('a value that background work keeps changing is named, and is not a failure', async () => {
+  const run = ['run', `${FILE}:never-at-rest`, '--seed', '1.e2', '--no-files'];
+  const { stdout } = await cliIn(ROOT, run);
+  expect(stdout).toContain(' 0 failed');
+  expect(stdout).toContain('GET /orders keeps changing');
+});

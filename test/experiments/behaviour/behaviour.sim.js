@@ -47,6 +47,13 @@ export default Object.entries({
     client: send(['post', '/orders', { idempotencyKey: 'a' }], ['get', '/orders']),
   },
   undone: order('POST', 'undo'),
+  'never-at-rest': {
+    ...order('GET', 'nothing'),
+    services: {
+      bank: http({ '*': { status: 200 } }),
+      api: { entry: locate('renewals'), dependsOn: ['bank'] },
+    },
+  },
   'get-that-writes': count(['get', '/add'], ['get', '/count']),
   'post-that-reads': count(['post', '/add'], ['post', '/count']),
   'count-in-response': count(['post', '/add-and-tell'], ['get', '/count']),

@@ -67,7 +67,7 @@ function listItemChanges(lists: readonly (readonly unknown[])[]): Change[] {
   const texts = rests.map((rest, at) => {
     const { length } = lists[at]!;
     const count = `${length} ${length === 1 ? 'item' : 'items'}`;
-    return rest.length === 0
+    return rest.every((item) => describeValue(item) === '{}')
       ? count
       : `${count}${rest.length < length ? ', including' : ':'} ${describeItems(rest)}`;
   });

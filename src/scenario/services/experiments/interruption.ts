@@ -202,8 +202,21 @@ class WriteCheck {
       if (yield* this.#isHandled(outcome, references, done))
         return { severity: 'note', summary: HANDLED, places: failure.places };
     }
+    const { locations = [] } = failure;
+    const changing = listChangingLocations(comparison, serial[0]);
+    if (locations.length > 0 && locations.every((location) => changing.includes(location)))
+      throw new NotCovered(`${locations[0]!} keeps changing without requests or faults`);
     return failure;
   }
+}
+
+/** Lists what differs at every look. Any delay changes such a value, so it needs an invariant. */
+function listChangingLocations(comparison: Comparison, serial: Outcome): string[] {
+  const looks = [serial, ...serial.later.map((_, look) => atLook(serial, look))];
+  return looks
+    .slice(1)
+    .map((look, index) => comparison.listLocations(looks[index]!, look, STATE))
+    .reduce((common, changed) => common.filter((location) => changed.includes(location)));
 }
 
 function countUnavailable({ reads }: Outcome): number {
