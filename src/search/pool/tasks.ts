@@ -90,7 +90,7 @@ export interface KeptRun {
   readonly experimentRun?: ExperimentRun;
 }
 
-export interface ExperimentRun
+interface ExperimentRun
   extends Pick<RunResult, 'hash' | 'events' | 'properties'>, Pick<RunReport, 'failures'> {
   readonly experiment: ExperimentResult;
 }

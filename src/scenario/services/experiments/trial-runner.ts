@@ -53,7 +53,7 @@ export function reportUnsent({ from, call }: CallChoice): NotCovered {
   return new NotCovered(`${from} did not send \`${call}\``);
 }
 
-/** What the experiments of one recording share in a thread. */
+/** The results that the experiments of one recording share in a thread. */
 interface Shared {
   readonly trials: Map<string, unknown>;
   readonly packages: PackageCache;
