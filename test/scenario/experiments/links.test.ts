@@ -84,9 +84,9 @@ test.for([
   'accepting the location of a difference in %s removes it',
   ([part, place, ours, theirs, location]) => {
     expect(listLocations(place, ours, theirs, part)).toEqual([location]);
-    expect(omitLocations(ours, place, [location])).toEqual(
-      omitLocations(theirs, place, [location]),
-    );
-    expect(omitLocations(ours, place, [`other ${location}`])).toEqual(ours);
+    const omit = (value: unknown, accepted: string) =>
+      omitLocations({ [place]: value }, [accepted]);
+    expect(omit(ours, location)).toEqual(omit(theirs, location));
+    expect(omit(ours, `other ${location}`)).toEqual({ [place]: ours });
   },
 );
