@@ -32,7 +32,8 @@ export class PackageSideEffects implements PackageLoads {
   readonly #rng: ProcessRng;
   /** The globals before any code was loaded. */
   readonly #initialGlobals: PropertyDescriptorMap;
-  readonly #added: PropertyDescriptorMap = {};
+  /** The globals that packages added, replaced or deleted (undefined) while they loaded. */
+  readonly #changedGlobals = new Map<PropertyKey, PropertyDescriptor | undefined>();
   readonly #listeners: (readonly [name: string, listener: Listener])[] = [];
   readonly #effects = new Map<string, LoadEffects>();
   /** The top-level variables of packages, with their values after loading. */
@@ -63,7 +64,7 @@ export class PackageSideEffects implements PackageLoads {
     const { stream } = this.#rng;
     const { draws } = stream;
     const listeners = this.#listListeners();
-    const globals = new Set(Reflect.ownKeys(this.#globals));
+    const globals = Object.getOwnPropertyDescriptors(this.#globals) as PropertyDescriptorMap;
     const values = readValues([...this.#variables.keys()]);
     const created: ModuleVariable[] = [];
     this.#loading = created;
@@ -80,9 +81,10 @@ export class PackageSideEffects implements PackageLoads {
     this.#required.add(path);
     const before = new Set(listeners.map(([, listener]) => listener));
     this.#listeners.push(...this.#listListeners().filter(([, listener]) => !before.has(listener)));
-    for (const key of Reflect.ownKeys(this.#globals))
-      if (!globals.has(key))
-        this.#added[key] = Reflect.getOwnPropertyDescriptor(this.#globals, key)!;
+    for (const key of new Set([globals, this.#globals].flatMap(Reflect.ownKeys))) {
+      const now = Reflect.getOwnPropertyDescriptor(this.#globals, key);
+      if (!isSame(now, globals[key])) this.#changedGlobals.set(key, now);
+    }
   }
 
   track(variables: readonly ModuleVariable[]): void {
@@ -104,7 +106,10 @@ export class PackageSideEffects implements PackageLoads {
     this.#required.clear();
     this.#resetsVariables = resetsVariables;
     if (resetsVariables) writeValues(this.#variables);
-    const retained = { ...this.#initialGlobals, ...this.#added };
+    const retained = { ...this.#initialGlobals };
+    for (const [key, property] of this.#changedGlobals)
+      if (property === undefined) Reflect.deleteProperty(retained, key);
+      else retained[key] = property;
     for (const key of Reflect.ownKeys(this.#globals))
       if (!(key in retained)) Reflect.deleteProperty(this.#globals, key);
     for (const key of Reflect.ownKeys(retained)) {
@@ -112,8 +117,7 @@ export class PackageSideEffects implements PackageLoads {
       const { [key as string]: before } = retained;
       // `fetch` keeps its connection pool in such a property, and has just replaced it.
       if (now?.configurable === false) continue;
-      if (now === undefined || now.value !== before!.value || now.get !== before!.get)
-        Object.defineProperty(this.#globals, key, before!);
+      if (!isSame(now, before)) Object.defineProperty(this.#globals, key, before!);
     }
     for (const [name, listener] of this.#listeners) this.#process.on(name, listener);
   }
@@ -127,6 +131,11 @@ export class PackageSideEffects implements PackageLoads {
           .map((listener) => [name as string, listener as Listener] as const),
       );
   }
+}
+
+function isSame(one?: PropertyDescriptor, other?: PropertyDescriptor): boolean {
+  if (one === undefined || other === undefined) return false;
+  return Object.is(one.value, other.value) && one.get === other.get;
 }
 
 function readValues(variables: readonly ModuleVariable[]): Values {

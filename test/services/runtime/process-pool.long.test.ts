@@ -62,6 +62,8 @@ const files = {
   'node_modules/batches/index.js': BATCHES,
   'node_modules/framework/index.js': `exports.own = require('batches').id();`,
   'node_modules/once/index.js': ONCE,
+  'node_modules/polyfill/index.js': `Promise = class Mine extends Promise {}; delete global.URL;`,
+  'replacing.js': `require('polyfill');${server('[Promise.name, typeof URL]')}`,
   'batches.js': `import('batches').then(async ({ id }) => {
     id();
     const { own } = await import('framework');${server('[own, id(), Math.random()]')}});`,
@@ -186,7 +188,7 @@ test("a set-up that fails on a package's kept state is repeated with fresh proce
   await expect(tests[0]!()).resolves.toBeUndefined();
 });
 
-test.each(['batches', 'fetching', 'opening'])(
+test.each(['batches', 'fetching', 'opening', 'replacing'])(
   'a reused process is exact without a comparison: %s',
   async (entry) => {
     const scenario = await scenarioWith(entry);

@@ -195,8 +195,14 @@ function createGlobalObject(
     if (isDone && typeof key === 'string') onAssign(key, (target as Names)[key]);
     return isDone;
   };
+  const deleteProperty = (target: object, key: string | symbol): boolean => {
+    const isOwn = Object.hasOwn(target, key);
+    const isDone = Reflect.deleteProperty(target, key);
+    if (isDone && isOwn && typeof key === 'string') onAssign(key, undefined);
+    return isDone;
+  };
   Object.setPrototypeOf(names, ADDITIONS);
-  return new Proxy(names, { defineProperty });
+  return new Proxy(names, { defineProperty, deleteProperty });
 }
 
 /**

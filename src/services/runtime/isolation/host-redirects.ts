@@ -7,6 +7,7 @@ import { AmbientGuard, captureCallerFrames, type Callee } from '../../../sim/ind
 import { isServiceScript } from '../modules/service-script.ts';
 import type { Replacements } from '../../../util/index.ts';
 import { serviceGlobal } from './service-global.ts';
+import { SHARED_GLOBALS } from './shared-globals.ts';
 
 type Values = Record<string, unknown>;
 type IsCaller = (frame: NodeJS.CallSite) => boolean;
@@ -61,6 +62,9 @@ const REDIRECTED: readonly string[] = [
  */
 const HOST_WARNINGS: readonly unknown[] = ['DeprecationWarning', 'ExperimentalWarning'];
 
+// The accessors below must not read a global that has an accessor itself.
+const { hasOwn } = Object;
+
 const isServiceCode: IsCaller = (frame) => frame.isEval() || isServiceScript(frame.getFileName());
 const isNodeModule: IsCaller = (frame) => frame.getFileName()?.startsWith('node:') === true;
 
@@ -102,9 +106,14 @@ function redirect(
 /** Makes a global that a process has assigned readable as a bare identifier. */
 export function redirectAssigned(replacements: Replacements, name: string): void {
   if (REDIRECTED.includes(name)) return;
-  redirect(replacements, serviceGlobal, name, (_, isWrite) => {
+  const isShared = SHARED_GLOBALS.includes(name);
+  const shared = isShared ? (Reflect.get(globalThis, name) as unknown) : undefined;
+  redirect(replacements, serviceGlobal, name, (callee, isWrite) => {
     const globals = AmbientGuard.programGlobals as Values | null;
-    return globals !== null && (isWrite || Object.hasOwn(globals, name)) ? globals : null;
+    if (globals === null || isWrite) return globals;
+    if (!isShared) return hasOwn(globals, name) ? globals : null;
+    // The simulator also runs while a process is active, and needs the original.
+    return globals[name] === shared ? null : findGlobals(callee, isServiceCode);
   });
 }
 

@@ -2,12 +2,14 @@ import { compileFunction } from 'node:vm';
 import { pathToFileURL } from 'node:url';
 
 import { getOrCreate } from '../../../util/index.ts';
+import { SHARED_GLOBALS } from '../isolation/shared-globals.ts';
 import { ContentCache } from './content-cache.ts';
 import { addProbes, PROBE, type ErrorHandler } from './error-handlers/probes.ts';
 import { exposeVariables, type ModuleVariable } from './module-variables.ts';
 import type { PackageJson } from './package-json.ts';
 import { createScript, type ModuleSource, getScriptMode } from './service-script.ts';
-import { BodyRewriter } from './syntax/rewrite-body.ts';
+import { mayAssignGlobal, omitDeclared } from './syntax/assigned-globals.ts';
+import { BodyRewriter, type HelperNames } from './syntax/rewrite-body.ts';
 import { Edits } from './syntax/edits.ts';
 import {
   type EsModuleSyntax,
@@ -16,6 +18,7 @@ import {
   parseProgram,
   rewriteEsModule,
 } from './syntax/es-module.ts';
+import { isInstalled } from './typescript/source-files.ts';
 import type { Transpiled } from './typescript/transpiler.ts';
 
 /**
@@ -46,8 +49,8 @@ export type SetGlobal = (name: string, value: unknown) => void;
 export type RegisterFile = (set: SetGlobal | null, variables?: readonly ModuleVariable[]) => void;
 
 /**
- * Programs do not reassign these globals, and V8 optimizes code that uses them better without a
- * setter.
+ * Programs rarely replace these globals, and V8 optimizes code that uses them better without a
+ * setter. So a bare assignment changes them only in its own file.
  */
 const FIXED = new Set(['Math', 'globalThis', 'global']);
 const COMMONJS_PARAMETERS = ['exports', 'require', 'module', '__filename', '__dirname'];
@@ -66,10 +69,13 @@ export function getSourceFormat(path: string, scope: PackageJson | null): Source
 export class Compiler {
   static readonly #all = new Map<string, Compiler>();
   readonly #globals: readonly string[];
+  /** The globals whose bare assignments go to the process's global object. */
+  readonly #assignable: ReadonlySet<string>;
   readonly #units = new ContentCache<SourceUnit>();
 
   private constructor(globals: readonly string[]) {
     this.#globals = globals;
+    this.#assignable = new Set([...globals, ...SHARED_GLOBALS].filter((name) => !FIXED.has(name)));
   }
 
   static for(globals: readonly string[]): Compiler {
@@ -99,7 +105,8 @@ export class Compiler {
 
   #createUnit(source: ModuleSource, format: SourceFormat): SourceUnit {
     const { path, code } = source;
-    if (format === 'module') return this.#module(source, rewriteEsModule(code, path), 'module');
+    if (format === 'module')
+      return this.#module(source, rewriteEsModule(code, path, this.#assignable), 'module');
     if (source.getMap !== null) return this.#typed(source, format);
     try {
       return this.#commonJs(source);
@@ -107,7 +114,9 @@ export class Compiler {
       // As in Node.js, a file that fails to parse as CommonJS may be an ES module if its package
       // has no "type".
       const syntax =
-        format === 'detect' && MODULE_SYNTAX.test(code) ? tryParseEsModule(code, path) : null;
+        format === 'detect' && MODULE_SYNTAX.test(code)
+          ? tryParseEsModule(code, path, this.#assignable)
+          : null;
       if (syntax === null) throw error;
       return this.#module(source, syntax, 'module');
     }
@@ -115,17 +124,19 @@ export class Compiler {
 
   #typed(source: ModuleSource, format: SourceFormat): SourceUnit {
     const { path, code } = source;
-    const syntax = MODULE_SYNTAX.test(code) ? rewriteEsModule(code, path, true) : null;
+    const syntax = MODULE_SYNTAX.test(code)
+      ? rewriteEsModule(code, path, this.#assignable, true)
+      : null;
     if (syntax === null || !isModuleSyntax(syntax)) return this.#commonJs(source);
     return syntax.hasTopLevelAwait || (format === 'detect' && syntax.usesImportMeta)
-      ? this.#module(source, rewriteEsModule(code, path), 'module')
+      ? this.#module(source, rewriteEsModule(code, path, this.#assignable), 'module')
       : this.#module(source, syntax, 'typed');
   }
 
   #module(source: ModuleSource, syntax: EsModuleSyntax, format: 'module' | 'typed'): SourceUnit {
     const { setter, importCall, importMeta, awaitedLoop } = syntax.helperNames;
     const isTyped = format === 'typed';
-    const outer = this.#open(source, setter, [importCall, importMeta, awaitedLoop]);
+    const outer = this.#open(source, syntax.helperNames, [importCall, importMeta, awaitedLoop]);
     const wrapper = isTyped ? `return function(${COMMONJS_PARAMETERS.join()}){` : '';
     let generator = syntax.code.slice(0, syntax.headLength);
     let scope = '';
@@ -149,13 +160,17 @@ export class Compiler {
   }
 
   /** Generates the start of the function that receives the process's globals. */
-  #open(source: ModuleSource, setter: string, helpers: readonly string[]): string {
+  #open(
+    source: ModuleSource,
+    { setter, globalObject }: HelperNames,
+    helpers: readonly string[],
+  ): string {
     const { code, mode } = source;
     // V8 discards the parameters that no inner function uses, even for a debugger.
     const retained = mode === 'debugger' ? `()=>[${this.#globals.join()}];` : '';
     const probe = 'handlers' in source ? [PROBE] : [];
     const parameters = [...probe, ...this.#globals, setter, ...helpers].join();
-    return `(function(${parameters}){${retained}${this.#setterFor(code, setter)}`;
+    return `(function(${parameters}){const ${globalObject}=globalThis;${retained}${this.#setterFor(code, setter)}`;
   }
 
   /**
@@ -172,13 +187,15 @@ export class Compiler {
   #commonJs(source: ModuleSource): SourceUnit {
     const { path } = source;
     const code = source.code.replace(/^#!/, '//');
-    const { setter, importCall } = pickHelperNames(code);
+    const helperNames = pickHelperNames(code);
+    const { setter, importCall } = helperNames;
     const callsImport = IMPORT_CALL.test(code) && IMPORT_CALL.test(code.replace(COMMENTS, ''));
-    const edits = callsImport ? rewriteImportCalls(code, path) : null;
+    const needsEdits = callsImport || mayAssignGlobal(code, this.#assignable, isInstalled(path));
+    const edits = needsEdits ? rewriteCommonJs(code, path, this.#assignable) : null;
     try {
       const bind = createScript(source, {
         filename: path,
-        head: `${this.#open(source, setter, [importCall])}return (function(${COMMONJS_PARAMETERS.join()}){`,
+        head: `${this.#open(source, helperNames, [importCall])}return (function(${COMMONJS_PARAMETERS.join()}){`,
         body: edits?.toString() ?? code,
         tail: `\n${exposeVariables(source, setter)}})})`,
         shifts: edits?.listShifts() ?? [],
@@ -192,12 +209,17 @@ export class Compiler {
   }
 }
 
-/** Rewrites `import()` in CommonJS code to call the process's loader. */
-function rewriteImportCalls(source: string, path: string): Edits | null {
+/** Rewrites `import()` and assignments to globals, so that they reach the process. */
+function rewriteCommonJs(source: string, path: string, globals: ReadonlySet<string>): Edits | null {
   const edits = new Edits(source);
   try {
     const program = parseProgram(source, path, 'script');
-    const rewriter = new BodyRewriter(edits, pickHelperNames(source), new Map());
+    const rewriter = new BodyRewriter(
+      edits,
+      pickHelperNames(source),
+      new Map(),
+      omitDeclared(globals, program),
+    );
     for (const node of program.body) rewriter.visit(node);
   } catch {
     return null; // V8 reports the syntax error when it compiles the source.
@@ -205,9 +227,13 @@ function rewriteImportCalls(source: string, path: string): Edits | null {
   return edits;
 }
 
-function tryParseEsModule(source: string, path: string): EsModuleSyntax | null {
+function tryParseEsModule(
+  source: string,
+  path: string,
+  globals: ReadonlySet<string>,
+): EsModuleSyntax | null {
   try {
-    const syntax = rewriteEsModule(source, path);
+    const syntax = rewriteEsModule(source, path, globals);
     return isModuleSyntax(syntax) ? syntax : null;
   } catch {
     return null;

@@ -14,6 +14,7 @@ import {
 } from 'acorn';
 
 import { syntaxErrorAt } from '../module-error.ts';
+import { omitDeclared } from './assigned-globals.ts';
 import { patternNames } from './declared-names.ts';
 import { Edits, type Shift } from './edits.ts';
 import { BodyRewriter, type HelperNames } from './rewrite-body.ts';
@@ -101,6 +102,7 @@ export function pickHelperNames(source: string): HelperNames {
   };
   return {
     setter: free('set_globals'),
+    globalObject: free('global_object'),
     importCall: free('import_call'),
     importMeta: free('import_meta'),
     awaitedLoop: free('awaited_loop'),
@@ -114,9 +116,10 @@ export function pickHelperNames(source: string): HelperNames {
 export function rewriteEsModule(
   source: string,
   file: string,
+  globals: ReadonlySet<string>,
   yieldsRequests = false,
 ): EsModuleSyntax {
-  return new ModuleRewriter(source, file, yieldsRequests).result();
+  return new ModuleRewriter(source, file, yieldsRequests).result(globals);
 }
 
 class ModuleRewriter {
@@ -143,7 +146,7 @@ class ModuleRewriter {
     this.#helperNames = pickHelperNames(source);
   }
 
-  result(): EsModuleSyntax {
+  result(globals: ReadonlySet<string>): EsModuleSyntax {
     const { body } = this.#program;
     // Imports are hoisted, so collect them first.
     for (const node of body) {
@@ -158,7 +161,12 @@ class ModuleRewriter {
         this.#formatImportAccess(request, name),
       ]),
     );
-    const rewriter = new BodyRewriter(this.#edits, this.#helperNames, readers);
+    const rewriter = new BodyRewriter(
+      this.#edits,
+      this.#helperNames,
+      readers,
+      omitDeclared(globals, this.#program),
+    );
     for (const node of body) {
       if (node.type === 'ImportDeclaration') continue;
       if (node.type === 'ExportNamedDeclaration') {

@@ -16,6 +16,7 @@ import type { Edits } from './edits.ts';
 /** Names of the injected helpers that replace module syntax in rewritten code. */
 export interface HelperNames {
   readonly setter: string;
+  readonly globalObject: string;
   readonly importCall: string;
   readonly importMeta: string;
   readonly awaitedLoop: string;
@@ -28,7 +29,7 @@ const IMPORT_CALL = /(?<![.\w$])import\(/;
 /**
  * Rewrites the module syntax in a module's body: references to imported names, `import()`,
  * `import.meta` and top-level `await`. The last becomes `yield`, because the module is compiled to
- * a generator that the loader drives.
+ * a generator that the loader drives. It also redirects assignments to globals.
  */
 export class BodyRewriter {
   hasTopLevelAwait = false;
@@ -37,7 +38,9 @@ export class BodyRewriter {
   readonly #helperNames: HelperNames;
   /** Maps each imported name to the expression that reads it. */
   readonly #imported: ReadonlyMap<string, string>;
-  /** Number of enclosing scopes that shadow each imported name. */
+  /** The globals that the file can assign as bare identifiers. */
+  readonly #globals: ReadonlySet<string>;
+  /** Number of enclosing scopes that shadow each imported or global name. */
   readonly #shadowed = new Map<string, number>();
   #functionDepth = 0;
   /**
@@ -47,7 +50,13 @@ export class BodyRewriter {
   #statementStart = -1;
   #loops = 0;
 
-  constructor(edits: Edits, helperNames: HelperNames, imported: ReadonlyMap<string, string>) {
+  constructor(
+    edits: Edits,
+    helperNames: HelperNames,
+    imported: ReadonlyMap<string, string>,
+    globals: ReadonlySet<string>,
+  ) {
+    this.#globals = globals;
     this.#edits = edits;
     this.#helperNames = helperNames;
     this.#imported = imported;
@@ -58,6 +67,14 @@ export class BodyRewriter {
     switch (node.type) {
       case 'Identifier':
         this.#reference(node);
+        return;
+      case 'AssignmentExpression':
+        this.#target(node.left);
+        this.#children(node);
+        return;
+      case 'UnaryExpression':
+        if (node.operator === 'delete') this.#target(node.argument);
+        this.visit(node.argument);
         return;
       case 'FunctionDeclaration':
       case 'FunctionExpression':
@@ -165,9 +182,9 @@ export class BodyRewriter {
     }
   }
 
-  /** Visits a scope that declares `names`, which shadow any imports. */
+  /** Visits a scope that declares `names`, which shadow any imports and globals. */
   #within(names: readonly string[], visit: () => void): void {
-    const hiding = names.filter((name) => this.#imported.has(name));
+    const hiding = names.filter((name) => this.#imported.has(name) || this.#globals.has(name));
     for (const name of hiding) this.#shadowed.set(name, (this.#shadowed.get(name) ?? 0) + 1);
     visit();
     for (const name of hiding) this.#shadowed.set(name, this.#shadowed.get(name)! - 1);
@@ -196,6 +213,22 @@ export class BodyRewriter {
   #reference(node: Identifier): void {
     const reader = this.#findImportAccess(node);
     if (reader !== undefined) this.#edits.replace(node.start, node.end, reader);
+  }
+
+  /** Makes each global in the target of an assignment a property of the process's global object. */
+  #target(node: AnyNode | null, key = ''): void {
+    if (node?.type === 'Identifier') {
+      if (this.#globals.has(node.name) && (this.#shadowed.get(node.name) ?? 0) === 0)
+        this.#edits.replace(
+          node.start,
+          node.end,
+          `${key}${this.#helperNames.globalObject}.${node.name}`,
+        );
+    } else if (node?.type === 'AssignmentPattern') this.#target(node.left, key);
+    else if (node?.type === 'ArrayPattern') for (const item of node.elements) this.#target(item);
+    else if (node?.type === 'ObjectPattern') for (const item of node.properties) this.#target(item);
+    else if (node?.type === 'Property')
+      this.#target(node.value, node.shorthand ? `${(node.key as Identifier).name}:` : '');
   }
 
   #shorthand(node: Identifier): void {
