@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 
 import { mysql, postgres } from '../../../src/api/services.ts';
+import { runServices } from '../../scenario/run-services.ts';
 import { runQueries } from './run-queries.ts';
 
 const containing = (text: string): unknown => expect.stringContaining(text);
@@ -52,4 +53,40 @@ test('sql() queries MySQL', async () => {
     containing('shop.missing'),
     containing('rolled back'),
   ]);
+});
+
+test('MySQL knows named time zones, and their daylight saving time', async () => {
+  const schema = `create table person (zone text); insert into person values ('Asia/Kolkata')`;
+  const convert = (time: string, zone: string): string =>
+    `select cast(convert_tz('${time}', 'UTC', ${zone}) as char) as time`;
+  const results = await runQueries({ db: mysql({ schema }) }, ({ sql }) => [
+    () => sql('db', convert('2026-03-29 00:59:59', "'Europe/Berlin'")),
+    () => sql('db', convert('2026-03-29 01:00:00', "'europe/berlin'")),
+    () => sql('db', convert('1990-01-01 00:00:00', '?'), ['US/Eastern']),
+    () => sql('db', `${convert('2026-01-01 00:00:00', 'zone')} from person`),
+    () => sql('db', convert('2026-01-01 00:00:00', "'Europe/Atlantis'")),
+    () => sql('db', "set time_zone = 'Australia/Sydney'; select hour(now()) as hour"),
+  ]);
+  expect(results).toEqual([
+    [{ time: '2026-03-29 01:59:59' }],
+    [{ time: '2026-03-29 03:00:00' }],
+    [{ time: '1989-12-31 19:00:00' }],
+    [{ time: '2026-01-01 05:30:00' }],
+    [{ time: null }],
+    [{ hour: 11 }],
+  ]);
+});
+
+test('a run is inconclusive unless the clock of MySQL shows its date', async () => {
+  let rows;
+  const { world } = await runServices({
+    startDate: '2040-07-01',
+    services: { db: mysql() },
+    async client({ sql }) {
+      rows = await sql('db', 'select year(now()) as year');
+    },
+  });
+  // The result depends on the installed release of MariaDB.
+  const rejected = world.simulation.limits.unsupported.map(({ feature }) => feature);
+  expect([[{ year: 2040 }], [containing('2038')]]).toContainEqual(rows ?? rejected);
 });

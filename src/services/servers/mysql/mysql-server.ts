@@ -19,6 +19,7 @@ import { findHostError, findHostStatement } from './host-access.ts';
 import { buildHandshake } from './login.ts';
 import { COMMANDS, errorPacket, getPacketType, PacketReader, TLS_CAPABILITY } from './packets.ts';
 import { TimeLimits } from './time-limits.ts';
+import { getLastTimeMs } from './time-range.ts';
 
 const BACKLOG = 200;
 /** Commands that have no response. */
@@ -51,12 +52,14 @@ export class MysqlServer implements NodeProgram {
   readonly #clients = new Map<number, Client>();
   readonly #scheduler: QueryScheduler;
   readonly #limits: TimeLimits;
+  readonly #lastTimeUs: number;
 
   constructor(tcp: SimulatedTcp, env: NodeEnv, port: number, engine: DatabaseEngine) {
     this.#tcp = tcp;
     this.#env = env;
     this.#port = port;
     this.#engine = engine;
+    this.#lastTimeUs = getLastTimeMs(engine.version) * 1_000;
     this.#limits = new TimeLimits(env, engine, {
       nowUs: () => this.#scheduler.nowUs(),
       deliver: (responses) => {
@@ -153,6 +156,11 @@ export class MysqlServer implements NodeProgram {
       client.connection?.end();
       return;
     }
+    if (this.#scheduler.nowUs() > this.#lastTimeUs)
+      client.connection?.reject(
+        'a date after 2038-01-19 (MySQL)',
+        'The clock of this MariaDB stops there. Set an earlier startDate, or install MariaDB 11.5 or later.',
+      );
     const sql = client.isLoggedIn ? readSql(one) : '';
     noteHostValue(client.end.host, 'mysql', sql);
     const access = findHostStatement(sql);

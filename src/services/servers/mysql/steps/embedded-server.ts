@@ -12,6 +12,7 @@ import { COMMANDS, packet } from '../packets.ts';
 import { RealSession } from './real-session.ts';
 import { isError } from '../response-reader.ts';
 import type { MariadbPrograms } from './start.ts';
+import { TimeZoneLoader } from './time-zones.ts';
 
 /**
  * These settings keep files small, disable background statistics, and effectively disable the lock
@@ -65,7 +66,9 @@ export class EmbeddedServer {
     if (refused !== null) throw createSchemaAccessError(refused);
     const data = join(this.#folder, 'first');
     this.#initialize(data);
-    const session = await RealSession.open(await this.#start(data));
+    const socket = await this.#start(data);
+    await new TimeZoneLoader(socket).loadNamedIn(schema);
+    const session = await RealSession.open(socket);
     const name = `\`${database.replaceAll('`', '``')}\``;
     await session.query(`set timestamp = ${dateMs / 1_000}, rand_seed1 = 1, rand_seed2 = 1`);
     await session.query(`create database ${name}; use ${name}`);

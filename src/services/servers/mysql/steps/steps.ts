@@ -13,6 +13,7 @@ import { isError } from '../response-reader.ts';
 import { Client } from './client.ts';
 import { LockWaits } from './lock-waits.ts';
 import { RealSession } from './real-session.ts';
+import { TimeZoneLoader } from './time-zones.ts';
 import { UntestedRaces } from './untested-races.ts';
 
 /** Interval at which lock waits are polled. */
@@ -50,6 +51,7 @@ export class MariadbStepper implements ServerSteps {
   readonly #clients = new Map<number, Client>();
   /** In the order in which they started waiting. */
   readonly #parked = new Map<number, Parked>();
+  readonly #zones: TimeZoneLoader;
   readonly #untested = new UntestedRaces();
   /** The names of the stored functions in lower case, or null if they may have changed. */
   #functions: ReadonlySet<string> | null = null;
@@ -63,6 +65,7 @@ export class MariadbStepper implements ServerSteps {
   constructor(socket: string, seed: number) {
     this.#socket = socket;
     this.#seed = seed;
+    this.#zones = new TimeZoneLoader(socket);
   }
 
   async start(): Promise<void> {
@@ -97,6 +100,7 @@ export class MariadbStepper implements ServerSteps {
     }
     const last = new PacketReader().take(bytes).at(-1)!;
     if (client === undefined) return this.#logIn(connection, last, nowUs);
+    await this.#zones.loadNamedIn(Buffer.from(bytes).toString('latin1'));
     await client.startRequest(bytes, last, nowUs);
     if (!client.isPausable || this.#clients.size === 1) return this.#finishStep();
     client.split(last);
