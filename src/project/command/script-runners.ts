@@ -177,4 +177,5 @@ export const SCRIPT_RUNNERS: Readonly<Record<string, Program>> = {
   nest: resolveNest,
   pm2: resolvePm2,
   'pm2-runtime': resolvePm2,
+  'pm2-docker': resolvePm2,
 };

@@ -11,7 +11,8 @@ import { readHealthCheck } from './health-check.ts';
 import { isNodeImage } from './images.ts';
 import type { ComposeMount } from './mounts.ts';
 
-const NODE_COMMAND = /(^|[\s/])(node|npm|npx|yarn|pnpm|tsx|ts-node|nodemon|pm2-runtime)(\s|$)/;
+const NODE_COMMAND =
+  /(^|[\s/])(node|npm|npx|yarn|pnpm|tsx|ts-node|nodemon|pm2-runtime|pm2-docker)(\s|$)/;
 /** Bind mounts of the host's system files. Simulated machines always use UTC. */
 const HOST_CLOCK_FILE = /^\/etc\/(localtime|timezone)$/;
 

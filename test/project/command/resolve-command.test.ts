@@ -106,6 +106,7 @@ test.each<[StartOptions['command'], string]>([
   ['cd apps/api && nodemon', 'src/main.ts'],
   ['nest start --watch -- x', 'src/main.ts|x'],
   ['pm2-runtime start a.js', 'a.js'],
+  ['pm2-docker start a.js', 'a.js'],
   ['true || node a.js; false && node a.js; node b.js', 'b.js'],
 ])('%j starts %s', (command, steps) => {
   expect(listSteps(command, { env: { X: '1 2' } })).toBe(steps);
