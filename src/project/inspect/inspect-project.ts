@@ -16,8 +16,9 @@ import { addSchemas } from './deployment/sql-files.ts';
 import { addStubs } from './deployment/stubs.ts';
 import { listPackages, type Package } from './packages.ts';
 import { listProjectFiles } from './list-files.ts';
+import { readOrEmpty, tryRead } from './try-read.ts';
 import { readEnvFile } from '../command/env-files.ts';
-import { getKind, readText } from '../files/index.ts';
+import { getKind } from '../files/index.ts';
 
 /** The files that the user has named, relative to the working directory. */
 export interface ChosenFiles {
@@ -32,7 +33,11 @@ export interface ProjectSources {
   readonly files: readonly string[];
   /** Relative to the project. */
   readonly composeFile: string | null;
+  /** Whether the user named the Compose file, so that a mistake in it is fatal. */
+  readonly isComposeChosen: boolean;
   readonly api: Api | null;
+  /** The problems of the files that were found but cannot be read. */
+  readonly unreadable: readonly string[];
   /** The example to copy first, if the project cannot start without a `.env` that it lacks. */
   readonly envExample: string | null;
 }
@@ -51,35 +56,40 @@ const NEEDS_ENV_FILE = /--env-file[= ](?:\.\/)?\.env(?![.\w])|\benv-cmd\b|\benv_
 
 /** Returns null if the folder has neither a Compose file nor a package that looks like a service. */
 export function findSources(folder: string, chosen: ChosenFiles): ProjectSources | null {
+  const unreadable: string[] = [];
   const standard =
-    chosen.compose ?? findComposeFile(folder) ?? (listsComposeFiles(folder) ? folder : null);
+    chosen.compose ??
+    findComposeFile(folder) ??
+    (listsComposeFiles(folder, unreadable) ? folder : null);
   const isChosen = standard !== null || chosen.openapi !== undefined;
   const files = listProjectFiles(folder);
-  const packages = listPackages(folder, files, (pack) => isService(folder, pack));
+  const packages = listPackages(folder, files, (pack) => isService(folder, pack), unreadable);
   if (!isChosen && !packages.some((pack) => mayBeService(folder, pack))) return null;
   const composeFile =
     standard === null
       ? (files.find((file) => OTHER_COMPOSE_FILE.test(file)) ?? null)
       : toRelative(folder, standard) || '.';
-  const [described] = findOpenApiFiles(folder, files);
-  const openapi = chosen.openapi ?? (described === undefined ? undefined : join(folder, described));
-  const api =
-    openapi === undefined ? null : { ...readOpenApi(openapi), file: toRelative(folder, openapi) };
+  const readApi = (file: string): Api => ({ ...readOpenApi(file), file: toRelative(folder, file) });
+  let api = chosen.openapi === undefined ? null : readApi(chosen.openapi);
+  for (const file of findOpenApiFiles(folder, files))
+    api ??= tryRead(unreadable, file, () => readApi(join(folder, file)));
   const texts = [
-    composeFile === null || composeFile === '.' ? '' : readText(join(folder, composeFile)),
+    composeFile === null || composeFile === '.' ? '' : readOrEmpty(join(folder, composeFile)),
     ...Object.values(packages[0]?.manifest.scripts ?? {}),
   ];
   const envExample = texts.some((text) => NEEDS_ENV_FILE.test(text))
     ? (findEnvExample(folder) ?? null)
     : null;
-  return { folder, packages, files, composeFile, api, envExample };
+  const isComposeChosen = chosen.compose !== undefined;
+  return { folder, packages, files, composeFile, isComposeChosen, api, unreadable, envExample };
 }
 
 /** Whether `COMPOSE_FILE` tells `docker compose` which files to use in a directory. */
-function listsComposeFiles(folder: string): boolean {
+function listsComposeFiles(folder: string, notes: string[]): boolean {
   const file = join(folder, '.env');
-  const variables = getKind(file) === 'file' ? readEnvFile(file, 'dotenv') : {};
-  return Boolean(process.env['COMPOSE_FILE'] ?? variables['COMPOSE_FILE']);
+  const variables =
+    getKind(file) === 'file' ? tryRead(notes, '.env', () => readEnvFile(file, 'dotenv')) : null;
+  return Boolean(process.env['COMPOSE_FILE'] ?? variables?.['COMPOSE_FILE']);
 }
 
 function toRelative(folder: string, file: string): string {
@@ -88,12 +98,15 @@ function toRelative(folder: string, file: string): string {
 
 /** Returns null if the project has no program that can run in a simulation. */
 export function inspectProject(
-  { folder, packages, files, composeFile, api }: ProjectSources,
+  { folder, packages, files, composeFile, isComposeChosen, api, unreadable }: ProjectSources,
   findings: Findings,
 ): InspectedProject | null {
+  findings.skipped.push(...unreadable);
   const deployment = new Deployment(resolve(folder), packages, files, findings);
   const dependencies =
-    composeFile === null ? new Map<string, object>() : addCompose(deployment, composeFile);
+    composeFile === null
+      ? new Map<string, object>()
+      : addCompose(deployment, composeFile, isComposeChosen);
   if (deployment.programs.every(({ isJob }) => isJob)) addPrograms(deployment);
   checkInstallations(deployment);
   if (deployment.programs.every(({ isJob }) => isJob)) return null;

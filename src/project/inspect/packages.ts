@@ -9,6 +9,7 @@ import {
   ProjectError,
   readManifest,
 } from '../files/index.ts';
+import { tryRead } from './try-read.ts';
 
 const NESTED_PACKAGE = /^((?:[^/]+\/){0,2}[^/]+)\/package\.json$/;
 /** Folders whose packages are not a part of the running system. */
@@ -55,15 +56,18 @@ export function readCheckedManifest(folder: string): CheckedManifest | null {
 /**
  * Lists the root package and its workspaces. Without workspaces, packages in folders such as
  * `backend` and `services/orders` count. If the root is a service, only other services do.
- * @throws ProjectError
+ * @param notes Receives the problems of the other packages, which are left out.
+ * @throws ProjectError if the root's manifest or its list of workspaces is invalid.
  */
 export function listPackages(
   folder: string,
   files: readonly string[],
   isService: (pack: Package) => boolean,
+  notes: string[],
 ): Package[] {
   const read = (path: string, isWorkspace = false): Package[] => {
-    const manifest = readCheckedManifest(join(folder, path));
+    const readOwn = (): CheckedManifest | null => readCheckedManifest(join(folder, path));
+    const manifest = path === '.' ? readOwn() : tryRead(notes, `${path}/package.json`, readOwn);
     return manifest === null ? [] : [{ folder: path, manifest, isWorkspace }];
   };
   const root = read('.');

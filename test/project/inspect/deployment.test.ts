@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 
-import { findSources } from '../../../src/project/inspect/inspect-project.ts';
+import { findSources, inspectProject } from '../../../src/project/inspect/inspect-project.ts';
 import { createProject, generate, MINIMAL, SERVER, type Files } from './project-folder.ts';
 
 const DOCKERFILE = 'FROM node:22\nWORKDIR /app\nCOPY . .\n';
@@ -245,7 +245,6 @@ test.each<[Files, string]>([
   [{ 'package.json': '{\n  "name": "a"\n  "main": "a"\n}' }, 'package.json:3: '],
   [{ 'package.json': '{\n  "scripts": {\n    "start": 1\n  }\n}' }, 'package.json:3: '],
   [{ 'package.json': '{\n  "workspaces": "a"\n}' }, 'package.json:2: '],
-  [{ 'package.json': { workspaces: ['a'] }, 'a/package.json': '\n[]' }, 'a/package.json:2: '],
   [{ 'package.json': {}, 'pnpm-workspace.yaml': 'a: 1\npackages: apps' }, 'workspace.yaml:2: '],
   [{ 'package.json': {}, 'pnpm-workspace.yaml': 'packages:\n\t- a' }, 'workspace.yaml:2: '],
   [{ 'package.json': '{\n\t"name": "a",\n\t"workspaces": [1]\n}' }, 'package.json:3: '],
@@ -260,7 +259,9 @@ test('reads the .env file of a project with dotenv by its rules', () => {
   const { code } = generate(withManifest({ dependencies: { dotenv: '18' } }, files));
   expect(code).toContain("'localhost:46380': 'redis:6379'");
   expect(code).toContain("('dotenv').parse(readFileSync('.env'");
-  expect(() => generate(withManifest({}, files))).toThrow('NAME=value');
+  expect(generate(withManifest({}, files)).skipped).toEqual([
+    expect.stringContaining('NAME=value'),
+  ]);
 });
 
 test('leaves several environment files to the package that loads them', () => {
@@ -270,12 +271,50 @@ test('leaves several environment files to the package that loads them', () => {
   expect(code).toContain('NODE_ENV: null');
 });
 
-test('rejects references that grow without bound, at their line', () => {
+test('reports references that grow without bound, at their line', () => {
   const lines = Array.from({ length: 9 }, (_, at) => `V${at + 1}=${`\${V${at}}`.repeat(10)}`);
-  expect(() => generate({ ...MINIMAL, '.env': ['V0=xx', ...lines].join('\n') })).toThrow(
-    expect.objectContaining({ problem: expect.stringContaining('.env:7') as string }) as Error,
+  const { skipped } = generate({ ...MINIMAL, '.env': ['V0=xx', ...lines].join('\n') });
+  expect(skipped).toEqual([expect.stringContaining('.env:7')]);
+});
+
+const BINARY = Uint8Array.from([0x1f, 0x8b, 8, 0, 0, 0, 0, 0, 0, 3, 0xff, 0]);
+const DUPLICATE_KEY = 'openapi: 3.0.1\npaths: {}\npaths: {}\n';
+
+test.each([
+  ['docs/archive/api.yml', DUPLICATE_KEY],
+  ['openapi.json', '{ "openapi": '],
+  ['compose.yaml', 'services: [\n'],
+  ['docker/compose.yml', BINARY],
+  ['.env', BINARY],
+  ['.env.example', 'Copy this file.\n'],
+  ['old/package.json', '{'],
+  ['old/packed.js', BINARY],
+])('an unreadable %s that init found by itself is a note', (file, content) => {
+  const { skipped, code } = generate({ ...MINIMAL, [file]: content });
+  expect(skipped).toEqual([expect.stringMatching(`^${file}, .*cannot read`)]);
+  expect(code).toBe(generate(MINIMAL).code);
+});
+
+test('uses the next API description if one cannot be read', () => {
+  const files = {
+    'openapi.yaml': DUPLICATE_KEY,
+    'docs/openapi.yaml': 'openapi: 3.0.1\npaths: { /a: { get: {} } }',
+  };
+  expect(findSources(createProject({ ...MINIMAL, ...files }), {})!.api!.file).toBe(
+    'docs/openapi.yaml',
   );
 });
+
+test.each(['openapi', 'compose'])(
+  'an unreadable file that was passed with --%s is fatal',
+  (flag) => {
+    const folder = createProject({ ...MINIMAL, 'passed.yaml': DUPLICATE_KEY });
+    const findings = { found: [], guessed: [], skipped: [] };
+    const inspect = () =>
+      inspectProject(findSources(folder, { [flag]: `${folder}/passed.yaml` })!, findings);
+    expect(inspect).toThrow('duplicate key');
+  },
+);
 
 test('finds the Compose files that only COMPOSE_FILE names', () => {
   const { code, found } = generate({

@@ -3,7 +3,8 @@
 import { existsSync } from 'node:fs';
 import { join, posix, relative } from 'node:path';
 
-import { getKind, readText } from '../../files/index.ts';
+import { getKind } from '../../files/index.ts';
+import { readOrEmpty } from '../try-read.ts';
 import type { Deployment } from './deployment.ts';
 import { findOwner } from './package-state.ts';
 
@@ -54,7 +55,7 @@ function readBuildSettings(deployment: Deployment, cwd: string): BuildSettings {
   const readAll = (pattern: RegExp): string =>
     deployment.files
       .filter((file) => posix.dirname(file) === cwd && pattern.test(posix.basename(file)))
-      .map((file) => readText(join(deployment.folder, file)).replace(/^\s*\/[/*].*/gm, ''))
+      .map((file) => readOrEmpty(join(deployment.folder, file)).replace(/^\s*\/[/*].*/gm, ''))
       .join('\n');
   const configs = readAll(/^(?:tsconfig.*|nest-cli)\.json$/);
   const scripts = Object.entries(findOwner(deployment, cwd)?.manifest.scripts ?? {})

@@ -87,7 +87,7 @@ export class Deployment {
     this.folder = folder;
     this.packages = packages;
     this.files = files;
-    this.sources = new SourceIndex(folder, files);
+    this.sources = new SourceIndex(folder, files, findings.skipped);
     this.findings = findings;
   }
 

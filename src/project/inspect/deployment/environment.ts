@@ -5,7 +5,7 @@ import { chooseEnvSyntax, readAssignments, type Assignment } from '../../command
 import { expandReferences } from '../../command/expand-references.ts';
 import { findComposeFile } from '../../compose/select-files.ts';
 import { compareText, TimeZone } from '../../../util/index.ts';
-import { readText } from '../../files/index.ts';
+import { readOrEmpty, tryRead } from '../try-read.ts';
 import type { Deployment, Variables } from './deployment.ts';
 import { escapePattern } from './source-index.ts';
 
@@ -42,11 +42,11 @@ function listExamples(folder: string): string[] {
   const examples = listFiles(folder, EXAMPLE);
   const compose = examples.length > 1 ? findComposeFile(folder) : null;
   if (compose === null) return examples;
-  const used = [...readText(compose).matchAll(/\$\{(\w+)|^ {2}([\w-]+):/gm)].map(
+  const used = [...readOrEmpty(compose).matchAll(/\$\{(\w+)|^ {2}([\w-]+):/gm)].map(
     ([, variable, service]) => variable ?? `=${service!}`,
   );
   const count = (name: string): number => {
-    const text = readText(join(folder, name));
+    const text = readOrEmpty(join(folder, name));
     return used.filter((word) => text.includes(word)).length;
   };
   return examples.sort((one, other) => count(other) - count(one));
@@ -54,22 +54,22 @@ function listExamples(folder: string): string[] {
 
 /** Returns the example from which a missing `.env` is usually copied. */
 export function findEnvExample(folder: string): string | undefined {
-  return existsSync(join(folder, '.env')) ? undefined : listExamples(folder)[0];
+  return existsSync(join(folder, '.env'))
+    ? undefined
+    : listExamples(folder).find((name) => readOrEmpty(join(folder, name)) !== '');
 }
 
 /** Whether a variable of an environment file comes from the example beside it. */
 export function isFromExample({ folder }: Deployment, file: string, variable: string): boolean {
   const parent = join(folder, posix.dirname(file));
   const assignment = new RegExp(`^(?:export )?${escapePattern(variable)} *=`, 'm');
-  return listExamples(parent).some((name) => assignment.test(readText(join(parent, name))));
+  return listExamples(parent).some((name) => assignment.test(readOrEmpty(join(parent, name))));
 }
 
-/** Reads the environment file of a package, or else that of the project. */
-export function readEnvironment(
-  { folder, compose }: Deployment,
-  packageFolder: string,
-): Environment {
-  const [file, ...others] = [packageFolder, '.']
+/** Reads the first readable environment file of a package, or else of the project. */
+export function readEnvironment(deployment: Deployment, packageFolder: string): Environment {
+  const { folder, findings } = deployment;
+  const files = [packageFolder, '.']
     .flatMap((parent) =>
       [
         ...NAMES,
@@ -78,7 +78,20 @@ export function readEnvironment(
       ].map((name) => posix.join(parent, name)),
     )
     .filter((path) => isFile(join(folder, path)));
-  if (file === undefined) return { file: null, variables: {}, needsLoader: false, overrides: {} };
+  for (const file of files) {
+    const read = (): Environment => readEnvironmentFile(deployment, packageFolder, file, files);
+    const environment = tryRead(findings.skipped, file, read);
+    if (environment !== null) return environment;
+  }
+  return { file: null, variables: {}, needsLoader: false, overrides: {} };
+}
+
+function readEnvironmentFile(
+  { folder, compose }: Deployment,
+  packageFolder: string,
+  file: string,
+  others: readonly string[],
+): Environment {
   // Compose also accepts lines that Node.js does not.
   const syntax = compose === null ? chooseEnvSyntax(join(folder, packageFolder)) : 'dotenv';
   const assignments = readAssignments(join(folder, file), syntax);

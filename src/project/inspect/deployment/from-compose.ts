@@ -8,6 +8,7 @@ import {
 } from '../../compose/read-compose.ts';
 import { quoteWord } from '../../command/invocation.ts';
 import { Call } from '../code.ts';
+import { tryRead } from '../try-read.ts';
 import { toProjectPath } from './build-sources.ts';
 import type { Deployment, Variables } from './deployment.ts';
 import { PLACEHOLDER, readEnvironment, reportEnvironment } from './environment.ts';
@@ -41,9 +42,20 @@ const NEUTRAL: Readonly<Record<string, unknown>> = {
  * Adds the services of a Compose file, with overrides for the parts that cannot be simulated.
  * @returns The `dependsOn` option of each of its programs.
  */
-export function addCompose(deployment: Deployment, file: string): Map<string, object> {
+export function addCompose(
+  deployment: Deployment,
+  file: string,
+  isChosen: boolean,
+): Map<string, object> {
   const { findings } = deployment;
-  const project = loadProject(deployment, file);
+  const load = (): ComposeProject => loadProject(deployment, file);
+  const project = isChosen
+    ? load()
+    : tryRead(findings.skipped, file === '.' ? 'COMPOSE_FILE' : file, load);
+  if (project === null) {
+    deployment.compose = null;
+    return new Map();
+  }
   const toRelative = (path: string): string =>
     relative(deployment.folder, path).replaceAll('\\', '/');
   deployment.composeEnvFiles.push(...project.envFiles.map(toRelative));

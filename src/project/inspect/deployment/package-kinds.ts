@@ -2,7 +2,7 @@
 
 import { join } from 'node:path';
 
-import { readText } from '../../files/index.ts';
+import { readOrEmpty } from '../try-read.ts';
 import type { Package } from '../packages.ts';
 import { SERVER_CLIENTS } from './servers.ts';
 import { listEntryFiles, listStartCommands } from './start-commands.ts';
@@ -85,6 +85,6 @@ export function listServerFiles(folder: string, pack: Package): string[] {
     listEntryFiles(folder, { ...pack, manifest: { ...pack.manifest, main } }),
   );
   return [...new Set([...listEntryFiles(folder, pack), ...withScripts])].filter((file) =>
-    SERVES.test(readText(join(folder, pack.folder, file))),
+    SERVES.test(readOrEmpty(join(folder, pack.folder, file))),
   );
 }

@@ -1,7 +1,8 @@
 import { statSync } from 'node:fs';
 import { join, posix } from 'node:path';
 
-import { readText } from '../../files/index.ts';
+import { getKind, readText } from '../../files/index.ts';
+import { tryRead } from '../try-read.ts';
 
 const SOURCE =
   /\.(?:[cm]?[jt]sx?|prisma)$|(?:^|\/)(?:bin\/[^./]+|\.sequelizerc|ormconfig\.\w+|config\.json|configs?\/.*\.(?:json5?|ya?ml|toml))$/;
@@ -22,15 +23,18 @@ export function escapePattern(text: string): string {
 export class SourceIndex {
   readonly #texts: ReadonlyMap<string, string>;
 
-  constructor(folder: string, files: readonly string[]) {
-    const isReadable = (file: string): boolean => {
-      const stats = statSync(join(folder, file), { throwIfNoEntry: false });
-      return stats?.isFile() === true && stats.size <= MAX_FILE_BYTES;
-    };
+  /** @param notes Receives the problems of the files that cannot be read. */
+  constructor(folder: string, files: readonly string[], notes: string[]) {
+    const isSmallFile = (path: string): boolean =>
+      getKind(path) === 'file' && statSync(path).size <= MAX_FILE_BYTES;
+    const read = (file: string): string =>
+      tryRead(notes, file, () => readText(join(folder, file))) ?? '';
     this.#texts = new Map(
       files
-        .filter((file) => SOURCE.test(file) && !NOT_RUN.test(file) && isReadable(file))
-        .map((file) => [file, readText(join(folder, file)).replace(COMMENT_LINE, '')]),
+        .filter(
+          (file) => SOURCE.test(file) && !NOT_RUN.test(file) && isSmallFile(join(folder, file)),
+        )
+        .map((file) => [file, read(file).replace(COMMENT_LINE, '')]),
     );
   }
 

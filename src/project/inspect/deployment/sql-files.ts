@@ -2,7 +2,7 @@
 
 import { join, posix } from 'node:path';
 
-import { readText } from '../../files/index.ts';
+import { readOrEmpty } from '../try-read.ts';
 import { Call, Code, joinText, quote } from '../code.ts';
 import type { Package } from '../packages.ts';
 import type { Deployment } from './deployment.ts';
@@ -89,7 +89,7 @@ export function declareSql(
   const count = declarations.filter((text) => text.startsWith('const schema')).length;
   const name = count === 0 ? 'schema' : `schema${count + 1}`;
   const read = (file: string): string => `readFileSync(${file}, 'utf8')`;
-  const texts = files.map((file) => readText(join(deployment.folder, file)));
+  const texts = files.map((file) => readOrEmpty(join(deployment.folder, file)));
   const hasDown = texts.some((text) => DOWN_MARKER.test(text));
   const hasDrizzleSyntax = isMysql && texts.some((text) => DRIZZLE_SYNTAX.test(text));
   const isFolder = !files.includes(path);
