@@ -61,6 +61,17 @@ describe.each(['blog', 'wallets', 'inventory', 'forum', 'tasks'])('the project %
   });
 });
 
+it('sends a field with the type whose method the handler calls', () => {
+  writeExpress(`app.post('/orders', (request, response) => {
+      const { body } = request;
+      const text = [body.name.substring(0, 2), body.tags.split(','), body.count.padStart(3)];
+      const others = [body.size.toFixed(1), body.route.flatMap((stop) => stop.toUpperCase())];
+      response.status(201).json({ text, others });
+    });`);
+  init();
+  expect(runWithoutFaults().stdout).toMatch(/(\d+) responses \(2xx: \1\)/);
+});
+
 it('keeps a request that crashes the service, so that the first run finds the crash', () => {
   writeExpress(`app.post('/notes', (request, response) => response.json({}));
     app.post('/transfers', (request, response) => {

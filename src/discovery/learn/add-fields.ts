@@ -3,7 +3,12 @@
 import { guessValue, Reference, sampleJsonSchema } from '../../project/index.ts';
 import type { FieldRead, JsonSchema, SchemaUse } from '../probe/observations.ts';
 import { toKey, type Draft } from './draft.ts';
-import { findPropertyOfMissing, listMessages, listMissingNames } from './messages.ts';
+import {
+  findFailedCall,
+  findPropertyOfMissing,
+  listMessages,
+  listMissingNames,
+} from './messages.ts';
 import {
   CREDENTIAL_HEADER,
   getResource,
@@ -18,8 +23,9 @@ import { getAt, getName, isEmpty, isPlainObject, listChildren, type Address } fr
 const WRAPPER = /^(user|data|payload|input|attributes)$/;
 /** Fields that an update reads only to refuse or to overwrite them. */
 const GENERATED = /^(_?id|__v|(created|updated|deleted)_?(at|on))$/i;
-const ARRAY_METHOD = /^(map|forEach|filter|reduce|join|some|every|length)$/;
-const TEXT_METHOD = /^(trim|to(Lower|Upper)Case|split|replace|startsWith|includes|toString)$/;
+/** Methods of strings and arrays that are more often the names of fields. */
+const USUALLY_FIELD = /^(anchor|big|bold|fixed|link|search|small|sub|entries|keys|values)$/;
+const PROTOTYPES = { string: String.prototype, array: Array.prototype, number: Number.prototype };
 const LIST_OF_OBJECTS = /^(\w*[iI]tems|\w*[lL]ines|products)$/;
 
 export const toAddress = ({ place, path }: FieldRead): Address => [place, ...path];
@@ -28,6 +34,7 @@ export const toAddress = ({ place, path }: FieldRead): Address => [place, ...pat
 export function addObservedFields(draft: Draft, attempt: Attempt): void {
   const { schemas, models } = attempt.outcome;
   const reads = attempt.outcome.reads.map(toAddress);
+  fitTypeToMethod(draft, attempt, reads);
   for (const use of schemas) applySchema(draft, use);
   for (const model of models) draft.rememberSchema(model, null);
   fillWholeObjects(draft, reads, models[0]);
@@ -72,6 +79,7 @@ export function applySchema(draft: Draft, use: SchemaUse): void {
 
 export function addReadFields(draft: Draft, { outcome }: Attempt, reads: readonly Address[]): void {
   const { route, method } = draft.template;
+  const call = findFailedCall(listMessages(outcome));
   const missing = reads.filter(
     (address) =>
       address[0] === 'body' &&
@@ -79,12 +87,14 @@ export function addReadFields(draft: Draft, { outcome }: Attempt, reads: readonl
       method !== 'get' &&
       typeof address.at(-1) === 'string' &&
       draft.get(address) === undefined &&
+      getName(address) !== call?.method &&
       !(route.includes('{') && GENERATED.test(getName(address))),
   );
   const property = findPropertyOfMissing(listMessages(outcome));
   // The error concerns the last field that was read, unless a name fits better.
   const isList = (address: Address): boolean => Array.isArray(guessValue(getName(address)));
-  const suspects = ARRAY_METHOD.test(property ?? '') ? missing.filter(isList) : [];
+  const needsList = property === 'length' || listTypesWith(property).join() === 'array';
+  const suspects = needsList ? missing.filter(isList) : [];
   const suspect = suspects.at(-1) ?? missing.at(-1);
   for (const address of missing) {
     const name = getName(address);
@@ -92,11 +102,46 @@ export function addReadFields(draft: Draft, { outcome }: Attempt, reads: readonl
     const isWrapper =
       missing.length === 1 &&
       (WRAPPER.test(name) || splitWords(route).map(toSingular).includes(name));
-    if (LIST_OF_OBJECTS.test(name) || ARRAY_METHOD.test(used ?? '')) draft.addGuess(address, [{}]);
-    else if (isWrapper || (used !== undefined && !TEXT_METHOD.test(used)))
-      draft.addGuess(address, {});
+    const typed = guessValueWith(used, name);
+    if (LIST_OF_OBJECTS.test(name) || (used !== undefined && needsList))
+      draft.addGuess(address, [{}]);
+    else if (typed !== undefined) draft.addGuess(address, typed);
+    else if (isWrapper || used !== undefined) draft.addGuess(address, {});
     else draft.addGuess(address, guessValue(name));
   }
+}
+
+/** Lists the JSON types whose values have this method. */
+function listTypesWith(method = ''): string[] {
+  return Object.entries(PROTOTYPES)
+    .filter(([, prototype]) => typeof Reflect.get(prototype, method) === 'function')
+    .flatMap(([type]) => (USUALLY_FIELD.test(method) ? [] : type));
+}
+
+/** Makes up a value that has this method. If several types have it, the field's name decides. */
+function guessValueWith(method: string | undefined, name: string): unknown {
+  const types = listTypesWith(method);
+  if (types.length === 0) return undefined;
+  const guess = guessValue(name);
+  if (types.length > 1 && types.includes(Array.isArray(guess) ? 'array' : typeof guess))
+    return guess;
+  return types[0] === 'array' ? [{}] : guessValue(name, types[0]);
+}
+
+/** Changes the type of a field on which the service called a method that its value lacks. */
+function fitTypeToMethod(draft: Draft, { outcome }: Attempt, reads: readonly Address[]): void {
+  const call = findFailedCall(listMessages(outcome));
+  if (call === undefined) return;
+  const inBody = reads.filter((one) => one[0] === 'body' && one.length > 1);
+  // The probe sees the method being read from an object, but not from a string or a number.
+  const read = inBody.findLast((one) => one.length > 2 && one.at(-1) === call.method);
+  const address =
+    (read?.slice(0, -1) as Address | undefined) ??
+    inBody.findLast((one) => one.at(-1) === call.receiver);
+  if (address === undefined || draft.isValidated(address)) return;
+  const name = typeof address.at(-1) === 'number' ? toSingular(getName(address)) : getName(address);
+  const value = guessValueWith(call.method, name);
+  if (value !== undefined) draft.tryNext(address, [value]);
 }
 
 export function addHeaders(

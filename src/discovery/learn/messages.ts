@@ -167,3 +167,12 @@ export function findPropertyOfMissing(messages: readonly string[]): string | und
   const match = messages.map((text) => pattern.exec(text)).find((found) => found !== null);
   return match?.[1] ?? match?.[2];
 }
+
+/** Finds the call in V8's message for a method that a value lacks. */
+export function findFailedCall(
+  messages: readonly string[],
+): { readonly receiver: string; readonly method: string } | undefined {
+  const [, receiver, method] =
+    /([\w$]+)\??\.(\w+) is not a function/.exec(messages.join('\n')) ?? [];
+  return receiver === undefined ? undefined : { receiver, method: method! };
+}
