@@ -20,9 +20,15 @@ export { parseOpenApi, readOpenApi } from './inspect/api/openapi.ts';
 export { JSON_TYPE } from './inspect/api/operation.ts';
 export type { Api, Authentication, Method, Operation } from './inspect/api/operation.ts';
 export { METHODS } from './inspect/api/operation.ts';
-export { Reference, Secret, UniqueText } from './inspect/api/placeholders.ts';
+export { LargeInteger, RecordedValue, Reference, UniqueText } from './inspect/api/placeholders.ts';
 export { findRecordingFiles } from './inspect/api/recordings/find-recordings.ts';
-export { readRecordedRequests } from './inspect/api/recordings/read-requests.ts';
+export { readRecordedRequests, readSession } from './inspect/api/recordings/read-requests.ts';
+export {
+  replaySession,
+  type Replay,
+  type ReplayedSession,
+} from './inspect/api/recordings/replay.ts';
+export type { RecordedApi } from './inspect/api/recordings/to-api.ts';
 export { guessValue, replaceUniqueText, sampleJsonSchema } from './inspect/api/sample-values.ts';
 export { findSeedUsers, type SeedUser } from './inspect/api/seed-user.ts';
 export {

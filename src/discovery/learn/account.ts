@@ -131,12 +131,8 @@ export class Account {
       }));
       return [...own, ...usual];
     };
-    const recorded =
-      authentication !== null && 'secret' in authentication
-        ? authentication.secret.findVariable(variables)
-        : undefined;
     const keys = Object.keys(variables).filter(
-      (name) => name === recorded || (KEY_VARIABLE.test(name) && variables[name] !== ''),
+      (name) => KEY_VARIABLE.test(name) && variables[name] !== '',
     );
     return [
       ...(this.#token === null ? [] : present(this.#token)),

@@ -1,6 +1,6 @@
 // Gives each new field the value that other requests determine: an id, a token or a password.
 
-import { guessValue, Reference, Secret } from '../../project/index.ts';
+import { guessValue, RecordedValue, Reference } from '../../project/index.ts';
 import { listUniqueValues } from './alternatives.ts';
 import { toKey, type Draft } from './draft.ts';
 import { SECOND } from './links.ts';
@@ -12,7 +12,6 @@ import {
   isEmpty,
   listChildren,
   listReferences,
-  Variable,
   type Field,
 } from './template.ts';
 
@@ -44,7 +43,7 @@ export async function chooseValues(draft: Draft): Promise<void> {
 }
 
 function getFallback({ name, value }: Field): unknown {
-  return value instanceof Reference || value instanceof Secret ? guessValue(name) : value;
+  return value instanceof Reference || value instanceof RecordedValue ? guessValue(name) : value;
 }
 
 function confirmPassword(draft: Draft, { address, name }: Field): void {
@@ -63,8 +62,7 @@ async function findValue(draft: Draft, field: Field): Promise<unknown> {
   const { address, name, value } = field;
   const confirmed = value instanceof Reference ? await links.confirm(value) : null;
   if (confirmed !== null) return confirmed;
-  const variable = value instanceof Secret ? value.findVariable(sender.variables) : undefined;
-  if (variable !== undefined) return new Variable(variable);
+  if (value instanceof RecordedValue && Object.hasOwn(sender.recorded, value.key)) return value;
   if (address[0] === 'header' && UNIQUE_HEADER.test(name)) return new Fresh('uuid');
   if (ISSUED.test(name)) return links.listNamed(name)[0];
   if (/^(user_?)?role$/i.test(name)) return chooseRole(draft, field);

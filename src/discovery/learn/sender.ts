@@ -1,11 +1,12 @@
 import { format } from 'node:util';
 
-import { Reference, UniqueText } from '../../project/index.ts';
+import { LargeInteger, RecordedValue, Reference, UniqueText } from '../../project/index.ts';
 import { NO_OUTCOME, type Outcome, type SentRequest, type Session } from '../sessions/session.ts';
 import {
   formatOperation,
   Fresh,
   getAt,
+  mapLeaves,
   mapTemplate,
   Prefixed,
   Variable,
@@ -53,6 +54,8 @@ export class Sender {
   /** By the name that a {@link Reference} uses. */
   readonly sources = new Map<string, Source>();
   readonly variables: Readonly<Record<string, string>>;
+  /** By the key of a {@link RecordedValue}. */
+  recorded: Readonly<Record<string, unknown>> = {};
   credentials = ANONYMOUS;
   sentCount = 0;
   readonly #session: Session;
@@ -94,6 +97,7 @@ export class Sender {
   #compute(leaf: unknown, number: number, own: ReadonlyMap<string, Source>): unknown {
     if (leaf instanceof UniqueText) return `${leaf.prefix}${number}${leaf.suffix}`;
     if (leaf instanceof Reference) return this.read(leaf, own);
+    if (leaf instanceof RecordedValue) return this.recorded[leaf.key];
     if (leaf instanceof Variable) return this.variables[leaf.name];
     if (leaf instanceof Prefixed)
       return leaf.prefix + toText(this.#compute(leaf.value, number, own));
@@ -129,6 +133,6 @@ function toRequest(values: Template, cookies: SentRequest['cookies']): SentReque
     url: search === '' ? filled : `${filled}?${search}`,
     headers: Object.fromEntries(headers),
     cookies,
-    body,
+    body: mapLeaves(body, (leaf) => (leaf instanceof LargeInteger ? BigInt(leaf.digits) : leaf)),
   };
 }

@@ -333,7 +333,12 @@ function createClientBuilder(
       env,
       (context, open) =>
         isSetupRequested(simulation)
-          ? runSetupHook(hook!, simulation, context, open)
+          ? runSetupHook(
+              hook!,
+              simulation,
+              { ...context, replay: checker.loaded.createReplay(context.http, simulation) },
+              open,
+            )
           : body(context, open, env),
       (http, load) => ({
         ...checker.loaded.createClientTools(env, load),

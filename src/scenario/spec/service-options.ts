@@ -3,7 +3,7 @@ import type { HttpClient } from '../../services/runtime/index.ts';
 import type { Recorder } from '../../protocols/index.ts';
 import type { NodeSource, NodeSources } from '../model/node-source.ts';
 import type { Invariants } from './invariant-options.ts';
-import type { Service } from '../../project/index.ts';
+import type { ReplayedSession, Service } from '../../project/index.ts';
 
 export const MAX_CLIENTS = 512;
 
@@ -25,8 +25,24 @@ export interface ServiceClient extends Queries {
   readonly data: any;
 }
 
+/** The options of `replay`. */
+export interface ReplayOptions {
+  /** The last request to send, such as `'POST /login'`. By default, the last that the session needs. */
+  readonly until?: string;
+}
+
 /** The argument of the `setup` function. */
-export type SetupContext = Pick<ServiceClient, 'http' | 'record' | 'wait' | keyof Queries>;
+export type SetupContext = Pick<ServiceClient, 'http' | 'record' | 'wait' | keyof Queries> & {
+  /**
+   * Sends the requests of a HAR, Postman or `.http` file to a service, with the live cookies, tokens
+   * and ids. The path is relative to the working directory. Rejects if the login fails.
+   */
+  readonly replay: (
+    service: string,
+    file: string,
+    options?: ReplayOptions,
+  ) => Promise<ReplayedSession>;
+};
 
 /** The services of a simulation and their clients. */
 export interface ServiceOptions {

@@ -6,7 +6,14 @@ import {
   Variable,
   type Template,
 } from '../../../discovery/index.ts';
-import { Call, Code, joinText, Reference, UniqueText } from '../../../project/index.ts';
+import {
+  Call,
+  Code,
+  joinText,
+  LargeInteger,
+  Reference,
+  UniqueText,
+} from '../../../project/index.ts';
 
 /** The expressions for the computed values of one request. */
 export interface Scope {
@@ -23,6 +30,7 @@ export function toExpressions(value: unknown, scope: Scope): unknown {
     if (leaf instanceof UniqueText)
       return joinText(leaf.prefix, toPart(scope.getNumber()), leaf.suffix);
     if (leaf instanceof Reference) return scope.readReference(leaf);
+    if (leaf instanceof LargeInteger) return new Code(`${leaf.digits}n`);
     if (leaf instanceof Variable) return scope.readVariable(leaf.name);
     if (leaf instanceof Prefixed)
       return joinText(leaf.prefix, toPart(toExpressions(leaf.value, scope)));

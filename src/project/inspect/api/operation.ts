@@ -1,7 +1,7 @@
 // Overview: Describes a project's HTTP API as a list of operations with sample values. `openapi.ts`
 // reads them from an OpenAPI file, and `recordings/` from recorded requests.
 
-import type { Reference, Secret } from './placeholders.ts';
+import type { Reference } from './placeholders.ts';
 
 export const JSON_TYPE = 'application/json';
 export const FORM_TYPE = 'application/x-www-form-urlencoded';
@@ -47,8 +47,6 @@ export type Authentication =
       readonly kind: 'token';
       /** The word before the token in `Authorization`. Empty for none, and `Bearer` by default. */
       readonly scheme?: string;
-      /** The recorded token, if no recorded response contained it. */
-      readonly secret?: Secret;
       /** The response that contained the recorded token. */
       readonly source?: Reference;
     }
@@ -57,7 +55,6 @@ export type Authentication =
       readonly kind: 'key';
       readonly place: 'header' | 'query';
       readonly name: string;
-      readonly secret?: Secret;
       readonly source?: Reference;
     };
 

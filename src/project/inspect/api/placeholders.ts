@@ -22,22 +22,27 @@ export class Reference {
   }
 }
 
-/** A password, key or token of a recorded request. It is never printed or written. */
-export class Secret {
-  readonly #value: string;
+/** A secret or a value of the session, which `replay` reads from a recording at run time. */
+export class RecordedValue {
+  /** The operation and the field: `POST /cards number`. */
+  readonly key: string;
 
-  constructor(value: string) {
-    this.#value = value;
-  }
-
-  /** Returns the name of the variable that has this value, if there is one. */
-  findVariable(variables: Readonly<Record<string, string>>): string | undefined {
-    return Object.keys(variables).find((name) => variables[name] === this.#value);
+  constructor(key: string) {
+    this.key = key;
   }
 }
 
-export type Placeholder = UniqueText | Reference | Secret;
+/** An integer that a JavaScript number would round. */
+export class LargeInteger {
+  readonly digits: string;
+
+  constructor(digits: string) {
+    this.digits = digits;
+  }
+}
+
+export type Placeholder = UniqueText | Reference | RecordedValue | LargeInteger;
 
 export function isPlaceholder(value: unknown): value is Placeholder {
-  return value instanceof UniqueText || value instanceof Reference || value instanceof Secret;
+  return [UniqueText, Reference, RecordedValue, LargeInteger].some((type) => value instanceof type);
 }

@@ -23,6 +23,8 @@ import { findInvariantRun, registerChecks } from './run-state.ts';
 import { checkSharedVariables } from './shared-variables.ts';
 import { createStubReaders } from './stub-requests.ts';
 
+export { createReplay } from '../lifecycle/replay.ts';
+
 const MAX_QUERY_LENGTH = 80;
 
 type Load = (name: string) => unknown;

@@ -183,7 +183,15 @@ function encodeBody(
   if (name === 'URLSearchParams') return { type: FORM, payload: String(body) };
   if (type?.startsWith(FORM) === true)
     return { type, payload: String(new URLSearchParams(body as Record<string, string>)) };
-  return { type: 'application/json', payload: JSON.stringify(body) };
+  return { type: 'application/json', payload: stringifyJson(body) };
+}
+
+/** Writes a `bigint` as a number with all its digits. */
+function stringifyJson(body: unknown): string | undefined {
+  const text = JSON.stringify(body, (_, value: unknown) =>
+    typeof value === 'bigint' ? `\ufdd0${value}` : value,
+  ) as string | undefined;
+  return text?.replaceAll(/"\ufdd0(-?\d+)"/g, '$1');
 }
 
 const getTypeName = (value: unknown): string => Object.prototype.toString.call(value).slice(8, -1);

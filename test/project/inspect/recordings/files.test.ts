@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { findRecordingFiles, readRecordedRequests } from '../../../../src/project/index.ts';
 import { listProjectFiles } from '../../../../src/project/inspect/list-files.ts';
 import { createProject } from '../project-folder.ts';
-import { read, readError } from './read.ts';
+import { read, readError, summarize } from './read.ts';
 
 const DOUBLING = Array.from({ length: 15 }, (_, at) => `@v${at} = ${`{{v${at + 1}}}`.repeat(9)}`);
 
@@ -28,7 +28,6 @@ test.each([
   ['a.json', '{"item": [{"request":\n{"method": "leak."}}]}', ':2'],
   ['a.http', '\nleak', ':2'],
   ['a.http', 'POST /a\n{"token": "leak"}', ':2'],
-  ['a.http', 'GET /a\n\nGET /leak', ':3'],
   ['a.http', '\nPOST /a\nContent-Type: application/json\n\n{"token": leak}', ':2'],
   ['a.http', 'GET /a\n\n> {% leak', ':3'],
   ['a.http', '@a = leak{{a}}\nGET /{{a}}', ':2'],
@@ -44,6 +43,30 @@ test.each([
     expect(message + fix).not.toContain('leak');
   },
 );
+
+const GOOD = { method: 'GET', url: 'http://localhost/items' };
+
+test.each([
+  ['a.http', 'GET /items\n###\nPOST /stores\nContent-Type: application/json\n\n{ "name": "leak', 3],
+  ['a.http', 'leak\n###\nGET /items', 1],
+  ['a.http', 'POST /stores\n{ "leak": 1 }\n###\nGET /items', 2],
+  ['a.http', 'POST /stores\n\n> {% leak\n###\nGET /items', 3],
+  [
+    'a.json',
+    `{"item": [{"request": ${JSON.stringify(GOOD)}},\n{"request": {"method": "leak."}}]}`,
+    2,
+  ],
+  [
+    'a.har',
+    `{"log": {"entries": [{"request": ${JSON.stringify(GOOD)}},\n{"request": "leak"}]}}`,
+    2,
+  ],
+])('case %#: one bad request in %s is a warning', (name, text, line) => {
+  const api = read({ [name]: text });
+  expect(Object.keys(summarize(api))).toEqual(['GET /items']);
+  expect(api.warnings).toEqual([expect.stringContaining(`${name}:${line}: `)]);
+  expect(api.warnings[0]).not.toContain('leak');
+});
 
 test('refuses a file above the size limit', () => {
   const file = join(createProject({ 'a.har': '' }), 'a.har');

@@ -63,14 +63,14 @@ test('correlates the tokens, ids and slugs of a session', () => {
     entry('GET /orders/1'),
     entry('GET /orders/2'),
   );
-  const [email, password] = ['user#@example.com', '<secret>'];
+  const [email, password] = ['user#@example.com', '<recorded>'];
   expect(summarize(api)).toEqual({
-    'POST /users': { body: { email, password, username: 'ada#', confirm: '<secret>' } },
+    'POST /users': { body: { email, password, username: 'ada#', confirm: '<recorded>' } },
     'POST /login': { body: { email, password } },
     'POST /posts': { body: { title: 'Hi you#' }, isSecured: true },
     'POST /posts/{slug}/comments': {
       'path slug': '<POST /posts slug>',
-      body: { userId: '<POST /users id>', stars: 1 },
+      body: { userId: '<recorded>', stars: 1 },
       isSecured: true,
     },
     'DELETE /posts/{slug}/comments/{id}': {
@@ -158,8 +158,8 @@ test('copies no secret or address, wherever it is', () => {
 });
 
 test.each([
-  [{ 'X-API-Key': 'abc' }, { kind: 'key', place: 'header', name: 'X-API-Key', secret: '<secret>' }],
-  [{ Authorization: 'a1b2c3' }, { kind: 'token', scheme: '', secret: '<secret>' }],
+  [{ 'X-API-Key': 'abc' }, { kind: 'key', place: 'header', name: 'X-API-Key' }],
+  [{ Authorization: 'a1b2c3' }, { kind: 'token', scheme: '' }],
   [{ Authorization: 'Basic YTpi' }, { kind: 'basic' }],
   [{ Cookie: '_ga=1; connect.sid=abc' }, { kind: 'cookie' }],
   [{ Cookie: '_ga=1; csrftoken=abc' }, null],

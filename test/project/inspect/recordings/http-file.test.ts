@@ -36,9 +36,9 @@ Authorization: Bearer {{token}}
 `;
 
 const EXPECTED = {
-  'POST /api/login': { body: { user: 'ada', phrase: '<secret>' } },
+  'POST /api/login': { body: { user: 'ada', phrase: '<recorded>' } },
   'POST /api/notes': {
-    body: { text: 'Grüße #', owner: '<POST /api/login user.id>' },
+    body: { text: 'Grüße #', owner: '<recorded>' },
     isSecured: true,
   },
   'GET /api/notes/{id}': {
@@ -99,7 +99,7 @@ query ($a: Int) { items(a: $a) }
     'http-client.private.env.json': { dev: { phrase: 'sesame' } },
   });
   expect(summarize(api)).toEqual({
-    'POST /v1/sessions': { body: { phrase: '<secret>' } },
+    'POST /v1/sessions': { body: { phrase: '<recorded>' } },
     'PUT /v1/files/photo/{id}': { 'path id': '17', body: 'unknown', isSecured: true },
     'POST /v1/graphql': {
       body: { query: 'query ($a: Int) { items(a: $a) }', variables: { a: 1 } },
@@ -110,4 +110,45 @@ query ($a: Int) { items(a: $a) }
     scheme: 'JWT',
     source: '<POST /v1/sessions access-token>',
   });
+});
+
+test('a request line after an empty line starts a new request', () => {
+  const text =
+    'GET /items\n\n# @name new\nPOST /items\n\n{ "size": 1 }\n\nGET /items/{{new.response.body.id}}';
+  expect(summarize(read({ 'a.http': text }))).toEqual({
+    'GET /items': {},
+    'POST /items': { body: { size: 1 } },
+    'GET /items/{id}': { 'path id': '<POST /items id>' },
+  });
+});
+
+test('hides the fields of a login in any language, and keeps ordinary values exactly', () => {
+  const order = { coupon: 'SUMMER2026SALE', item: 'SKU-AB1234567', licensePlate: 'ABC1D23' };
+  const api = read({
+    'a.http': `# @name login
+POST /entrar
+
+{ "user": "ada", "senha": "one" }
+
+###
+POST /members
+Authorization: Bearer {{login.response.body.$.chave}}
+
+{ "psw": "two", "contrasena": "three" }
+
+###
+POST /orders
+
+{ "order": ${JSON.stringify(order)}, "accountId": 1234567890123456789, "card": { "number": "4242424242424242" } }
+`,
+  });
+  expect(summarize(api)['POST /orders']).toEqual({
+    body: { order, accountId: '1234567890123456789n', card: { number: '<recorded>' } },
+  });
+  expect([...api.hidden.keys()]).toEqual([
+    'POST /entrar senha',
+    'POST /members psw',
+    'POST /members contrasena',
+    'POST /orders card.number',
+  ]);
 });

@@ -102,7 +102,7 @@ test('reads folders, variables, inherited auth and what scripts capture', () => 
       isSecured: true,
     },
     'GET /api/health': {},
-    'POST /api/login': { body: { email: 'admin@example.com', phrase: '<secret>' } },
+    'POST /api/login': { body: { email: 'admin@example.com', phrase: '<recorded>' } },
   });
   expect(show(api.authentication)).toEqual({
     kind: 'token',
@@ -111,17 +111,19 @@ test('reads folders, variables, inherited auth and what scripts capture', () => 
   });
 });
 
-test('reads version 2.0, and finds the variable that has its fixed key', () => {
+test('reads version 2.0, with a key in the query', () => {
   const auth = { type: 'apikey', apikey: { key: 'api_key', value: 'k-123', in: 'query' } };
   const request = { url: '{{host}}/items?a=1', header: 'X-Tenant: acme\n', auth };
   const api = read({ 'c.json': { collection: { item: [{ request }] } } });
   expect(summarize(api)).toEqual({
-    'GET /items': { 'query a': '1', 'header X-Tenant': 'acme', isSecured: true },
+    'GET /items': {
+      'query a': '1',
+      'query api_key': '<recorded>',
+      'header X-Tenant': 'acme',
+      isSecured: true,
+    },
   });
   expect(api.authentication).toMatchObject({ kind: 'key', place: 'query', name: 'api_key' });
-  expect(Reflect.get(api.authentication!, 'secret').findVariable({ A: '1', KEY: 'k-123' })).toBe(
-    'KEY',
-  );
 });
 
 test('never runs a script', () => {

@@ -3,15 +3,17 @@ import { join } from 'node:path';
 import { ProjectError } from '../../../../src/project/files/index.ts';
 import {
   readRecordedRequests,
+  LargeInteger,
+  RecordedValue,
   Reference,
-  Secret,
   UniqueText,
   type Api,
+  type RecordedApi,
 } from '../../../../src/project/index.ts';
 import { createProject, type Files } from '../project-folder.ts';
 
 /** Reads the first of these files. */
-export function read(files: Files): Api {
+export function read(files: Files): RecordedApi {
   return readRecordedRequests(join(createProject(files), Object.keys(files)[0]!));
 }
 
@@ -25,12 +27,13 @@ export function readError(files: Files): ProjectError {
   throw new Error('the file was accepted');
 }
 
-/** Writes placeholders as text: `user#@example.com`, `<secret>` and `<POST /items data.id>`. */
+/** Writes placeholders as text: `user#@example.com`, `<recorded>` and `<POST /items data.id>`. */
 export function show(value: unknown): unknown {
   const text = JSON.stringify(value, (_, one: unknown) => {
     if (one instanceof UniqueText) return `${one.prefix}#${one.suffix}`;
     if (one instanceof Reference) return `<${one.operation} ${one.path.join('.')}>`;
-    return one instanceof Secret ? '<secret>' : one;
+    if (one instanceof LargeInteger) return `${one.digits}n`;
+    return one instanceof RecordedValue ? '<recorded>' : one;
   });
   return JSON.parse(text);
 }

@@ -30,6 +30,9 @@ export function parseBody(
 
 function toStrictJson(part: string, variables: Variables): string {
   if (/^[/,]/.test(part)) return '';
+  // As a number, a large id would be rounded.
+  if (/^-?\d+$/.test(part) && !Number.isSafeInteger(Number(part)))
+    return `"${variables.mark({ name: '', text: part, isBare: true })}"`;
   if (part.startsWith('"') || !part.includes('\ufdd0')) return part;
   return `"${variables.mark({ ...variables.listBindings(part)[0]!, isBare: true })}"`;
 }

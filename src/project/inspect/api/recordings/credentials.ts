@@ -47,7 +47,7 @@ function listCredentials({ headers, query }: ApiRequest): Credential[] {
 }
 
 /** Equal for the credentials of one mechanism. */
-export function getMechanism(credential: Credential): string {
+function getMechanism(credential: Credential): string {
   return credential.kind === 'key'
     ? `${credential.place} ${credential.name.toLowerCase()}`
     : credential.kind;

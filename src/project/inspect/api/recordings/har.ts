@@ -2,19 +2,29 @@
 
 import { Buffer } from 'node:buffer';
 
+import type { ProjectError } from '../../../files/index.ts';
 import { FORM_TYPE } from '../operation.ts';
 import { tryParseJson } from '../parse-json.ts';
 import { parseBody, toFormBody } from './bodies.ts';
 import type { JsonNode } from './json-node.ts';
-import { findHeader, type Pair, type RecordedRequest, type Recording } from './recording.ts';
+import {
+  findHeader,
+  tryRequest,
+  type Pair,
+  type RecordedRequest,
+  type Recording,
+} from './recording.ts';
 import { Variables } from './variables.ts';
 
 export function readHar(root: JsonNode): Recording {
   const entries = root.get('log', 'entries');
   if (!entries.exists) entries.fail('expected a list of requests');
   const variables = new Variables();
-  const requests = entries.items().map((entry) => readEntry(entry, variables));
-  return { requests, variables, isTraffic: true };
+  const mistakes: ProjectError[] = [];
+  const requests = entries
+    .items()
+    .map((entry) => tryRequest(() => readEntry(entry, variables), mistakes));
+  return { requests, variables, isTraffic: true, mistakes };
 }
 
 function readEntry(entry: JsonNode, variables: Variables): RecordedRequest {
@@ -26,14 +36,28 @@ function readEntry(entry: JsonNode, variables: Variables): RecordedRequest {
   const status = entry.get('response', 'status');
   const content = entry.get('response', 'content');
   const responseType = content.get('mimeType').text;
+  const responseText = decodeContent(content);
+  const response = /html/i.test(responseType) ? undefined : tryParseJson(responseText);
+  const { text: location } = entry.get('response', 'redirectURL');
+  const responseHeaders: Pair[] = [
+    ...entry.get('response', 'headers').pairs('name'),
+    ...entry
+      .get('response', 'cookies')
+      .pairs('name')
+      .map((cookie): Pair => ['set-cookie', cookie.join('=')]),
+    ...(location === '' ? [] : [['location', location] as const]),
+  ];
   return {
     method,
     url,
     headers: [...headers, ...cookies.map((cookie): Pair => ['cookie', cookie.join('=')])],
     body: readBody(request.get('postData'), headers, variables),
+    rawBody: decodeContent(request.get('postData')),
     status: status.exists ? Number(status.value) : null,
     responseType,
-    response: /json/i.test(responseType) ? tryParseJson(decodeContent(content)) : undefined,
+    response,
+    ...(response === undefined && { responseText }),
+    responseHeaders,
   };
 }
 

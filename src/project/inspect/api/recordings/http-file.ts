@@ -3,13 +3,14 @@
 
 import { dirname, join } from 'node:path';
 
-import { annotateErrors, getKind, showPath } from '../../../files/index.ts';
+import { annotateErrors, getKind, showPath, type ProjectError } from '../../../files/index.ts';
 import { createBodyError, parseBody, toGraphqlBody } from './bodies.ts';
 import { splitHttpFile, type HttpBlock } from './http-syntax.ts';
 import { JsonNode } from './json-node.ts';
 import { chooseEnvironment, readRecordingText } from './recording-file.ts';
 import {
   findHeader,
+  tryRequest,
   type Pair,
   type RecordedRequest,
   type Recording,
@@ -19,13 +20,15 @@ import { findAssignments, findExpectedStatus } from './scripts.ts';
 import { isSecretName } from './secret-values.ts';
 import { Variables } from './variables.ts';
 
-const RESPONSE_VARIABLE = /^([\w-]+)\.response\.body\b(.*)$/;
+const RESPONSE_VARIABLE = /^([\w-]+)\.response\.(body|headers)\b(.*)$/;
+/** `< file` includes a file, which may lie outside the project. */
+const INCLUDE = /^<@?\w* /m;
 const PATH_STEP = /\[(\d+)\]|\[["']([^"']*)["']\]|\.(?![$*])([^.[]+)/g;
 
 /** @throws ProjectError */
 export function readHttpFile(text: string, file: string): Recording {
   const blocks = splitHttpFile(text, file);
-  const sent = blocks.filter(({ url }) => url !== '');
+  const sent = blocks.filter(({ url, mistake }) => url !== '' || mistake !== undefined);
   const indexes = new Map(sent.map(({ name }, index) => [name, index]));
   const variables = new Variables((name) => findSource(name, indexes));
   defineEnvironment(dirname(file), variables);
@@ -33,6 +36,7 @@ export function readHttpFile(text: string, file: string): Recording {
   for (const pair of blocks.flatMap(({ definitions }) => definitions).reverse())
     variables.define(...pair);
   const requests: RecordedRequest[] = [];
+  const mistakes: ProjectError[] = [];
   for (const block of blocks) {
     const index = requests.length;
     for (const pair of [
@@ -40,24 +44,29 @@ export function readHttpFile(text: string, file: string): Recording {
       ...findAssignments(block.scripts.before, index, variables),
     ])
       variables.define(...pair);
-    if (block.url === '') continue;
-    const request = annotateErrors(
-      () => readRequest(block, variables),
-      (error) => (error.place = `${showPath(file)}:${block.line}`),
+    if (block !== sent[index]) continue;
+    const request = tryRequest(
+      () =>
+        annotateErrors(
+          () => readRequest(block, variables),
+          (error) => (error.place ??= `${showPath(file)}:${block.line}`),
+        ),
+      mistakes,
     );
     requests.push(request);
     if ((request.status ?? 200) < 400)
       for (const pair of findAssignments(block.scripts.after, index, variables))
         variables.define(...pair);
   }
-  return { requests, variables, isTraffic: false };
+  return { requests, variables, isTraffic: false, mistakes };
 }
 
 /** Resolves a name such as `login.response.body.$.token`. */
 function findSource(name: string, indexes: ReadonlyMap<string, number>): Source | undefined {
-  const [, request, steps = ''] = RESPONSE_VARIABLE.exec(name) ?? [];
+  const [, request, part, steps = ''] = RESPONSE_VARIABLE.exec(name) ?? [];
   const index = request === undefined ? undefined : indexes.get(request);
   if (index === undefined) return undefined;
+  if (part === 'headers') return { index, part: 'header', path: [steps.slice(1).toLowerCase()] };
   const path = [...steps.matchAll(PATH_STEP)].map(([, position, quoted, key]) =>
     position === undefined ? (quoted ?? key!) : Number(position),
   );
@@ -81,26 +90,28 @@ function defineEnvironment(folder: string, variables: Variables): void {
 }
 
 function readRequest(block: HttpBlock, variables: Variables): RecordedRequest {
+  if (block.mistake !== undefined) throw block.mistake;
   const headers = block.headers.map(([name, value]): Pair => [name, variables.expand(value)]);
   const url = variables.expand(block.url);
+  const text = variables.expand(block.body.join('\n')).trim();
   const status = findExpectedStatus(block.scripts.after);
   return {
     method: block.method === 'GRAPHQL' ? 'POST' : block.method,
     url: url.startsWith('/') ? (findHeader(headers, 'host') ?? '') + url : url,
     headers,
-    body: (status ?? 200) < 400 ? readBody(block, headers, variables) : null,
+    body: (status ?? 200) < 400 ? readBody(block, text, headers, variables) : null,
+    ...(!INCLUDE.test(text) && { rawBody: text.replaceAll('\n', '\r\n') }),
     status,
   };
 }
 
 function readBody(
   block: HttpBlock,
+  text: string,
   headers: readonly Pair[],
   variables: Variables,
 ): RecordedRequest['body'] {
-  const text = variables.expand(block.body.join('\n')).trim();
-  // `< file` includes a file, which may lie outside the project.
-  if (/^<@?\w* /.test(text)) return 'unknown';
+  if (INCLUDE.test(text)) return 'unknown';
   if (
     block.method === 'GRAPHQL' ||
     findHeader(headers, 'x-request-type')?.toLowerCase() === 'graphql'

@@ -1,7 +1,7 @@
 import { ProjectError, showPath } from '../../../files/index.ts';
 import type { Pair } from './recording.ts';
 
-/** The text between two `###` lines. Its URL is empty if it has no request. */
+/** One request with its comments and scripts. Its URL is empty if it has no request. */
 export interface HttpBlock {
   name: string;
   /** The number of the request line. */
@@ -12,6 +12,8 @@ export interface HttpBlock {
   readonly headers: Pair[];
   readonly body: string[];
   readonly scripts: { before: string; after: string };
+  /** The first mistake. It never quotes the line, which may contain a secret. */
+  mistake?: ProjectError;
 }
 
 const SEPARATOR = /^\s*###+(.*)/;
@@ -20,22 +22,28 @@ const NAME = /^(?:#+|\/\/)\s*@name[\s=]+(\S+)/;
 const DEFINITION = /^@([^\s=]+)\s*=(.*)/;
 const REQUEST_LINE =
   /^(?:(GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS|TRACE|CONNECT|GRAPHQL|WEBSOCKET|GRPC)\s+(?=\S)|(?=https?:\/\/|\{\{|\/|localhost\b))(.*)/i;
+const NEXT_REQUEST = /^(?:GET|POST|PUT|PATCH|DELETE) (?:https?:|\{\{|\/|localhost\b)/;
 const VERSION = /\sHTTP\/[\d.]+(?: \(Prior Knowledge\))?$/i;
 const HEADER = /^([\w!#$%&'*+.^`|~-]+)\s*:(.*)/;
 const SCRIPT_START = /^([<>])\s*\{%/;
 /** A script in another file, or a file for the response. */
 const FILE_DIRECTIVE = /^(?:>>?!?|<>)\s|^<\s.*\.js$/;
 
-/** @throws ProjectError, which never quotes the line, because it may contain a secret. */
 export function splitHttpFile(text: string, file: string): HttpBlock[] {
   const lines = text.split('\n');
   const blocks = [createBlock('')];
   let isInBody = false;
+  /** A name below a body belongs to the next request. */
+  let pendingName = '';
   for (let at = 0; at < lines.length; at += 1) {
-    const fail = (message: string, fix: string): never => {
-      throw new ProjectError(message, fix, `${showPath(file)}:${at + 1}`);
-    };
+    if (isInBody && NEXT_REQUEST.test(lines[at]!.trim())) {
+      blocks.push(createBlock(pendingName));
+      isInBody = false;
+    }
     const block = blocks.at(-1)!;
+    const fail = (message: string, fix: string): void => {
+      block.mistake ??= new ProjectError(message, fix, `${showPath(file)}:${at + 1}`);
+    };
     const line = lines[at]!.trim();
     const title = SEPARATOR.exec(line)?.[1];
     const direction = SCRIPT_START.exec(line)?.[1];
@@ -45,46 +53,51 @@ export function splitHttpFile(text: string, file: string): HttpBlock[] {
     } else if (direction !== undefined) {
       let end = at;
       while (end < lines.length && !lines[end]!.includes('%}')) end += 1;
-      if (end === lines.length) fail('the script has no end', 'Close it with %}.');
+      if (end === lines.length) {
+        fail('the script has no end', 'Close it with %}.');
+        continue;
+      }
       const script = lines.slice(at, end + 1).join('\n');
       block.scripts[direction === '<' ? 'before' : 'after'] +=
         `${script.slice(script.indexOf('{%') + 2, script.lastIndexOf('%}'))}\n`;
       at = end;
-    } else if (COMMENT.test(line)) block.name = NAME.exec(line)?.[1] ?? block.name;
-    else if (DEFINITION.test(line)) {
+    } else if (COMMENT.test(line)) {
+      const name = NAME.exec(line)?.[1];
+      if (isInBody) pendingName = name ?? pendingName;
+      else block.name = name ?? block.name;
+    } else if (DEFINITION.test(line)) {
       const [, name, value] = DEFINITION.exec(line)!;
       block.definitions.push([name!, value!.trim()]);
     } else if (FILE_DIRECTIVE.test(line)) continue;
     else if (block.url === '') {
       if (line === '') continue;
-      const [, method = 'GET', url] =
-        REQUEST_LINE.exec(line) ??
+      const [, method = 'GET', url] = REQUEST_LINE.exec(line) ?? [];
+      if (url === undefined)
         fail(
           'expected a request line',
           'Write a method and a URL, such as `GET http://localhost:3000/items`, or start a comment with #.',
         );
-      Object.assign(block, {
-        line: at + 1,
-        method: method.toUpperCase(),
-        url: url!.replace(VERSION, '').trim(),
-      });
-    } else if (isInBody) {
-      if (/^(?:GET|POST|PUT|PATCH|DELETE) (?:https?:|\{\{|\/)/.test(line))
-        fail('a request starts inside the body of another', 'Put a line with ### between the two.');
-      block.body.push(line);
-    } else if (line === '') isInBody = true;
+      else
+        Object.assign(block, {
+          line: at + 1,
+          method: method.toUpperCase(),
+          url: url.replace(VERSION, '').trim(),
+        });
+      pendingName = '';
+    } else if (isInBody) block.body.push(line);
+    else if (line === '') isInBody = true;
     else if (block.headers.length === 0 && /^[?&/]/.test(line))
       block.url += line.replace(VERSION, '');
     else if (block.headers.length === 0 && /[?&]$/.test(block.url) && !HEADER.test(line))
       block.url += line.replace(VERSION, '');
     else {
-      const [, name, value] =
-        HEADER.exec(line) ??
+      const [, name, value] = HEADER.exec(line) ?? [];
+      if (name === undefined)
         fail(
           'expected a header',
           'Write `Name: value`. Put an empty line before a body, and ### before a request.',
         );
-      block.headers.push([name!, value!.trim()]);
+      else block.headers.push([name, value!.trim()]);
     }
   }
   return blocks;

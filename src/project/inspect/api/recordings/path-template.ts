@@ -1,6 +1,6 @@
 import type { Parameter } from '../operation.ts';
-import { Secret } from '../placeholders.ts';
-import { isEmail } from './redactor.ts';
+import { Hidden, isEmail } from './redactor.ts';
+import { decodeText } from './response-values.ts';
 import { isGenerated, isSecretValue } from './secret-values.ts';
 import type { ApiRequest } from './select-requests.ts';
 import type { ValueConverter } from './value-converter.ts';
@@ -43,18 +43,14 @@ export function readPathTemplate(
         converter.convertParameter(name, converter.variables.mark({ name }), request),
       );
     }
-    const text = decodeSegment(segment);
+    const text = decodeText(segment);
     const isId = /^\d+$/.test(text) || isGenerated(text) || isShortId(text);
-    const reference =
-      isId || !PREFIX.test(parent)
-        ? converter.findReference(parent, text, request.index, true)
-        : null;
-    const key = reference?.path.at(-1);
-    if (reference !== null)
-      return add(typeof key === 'string' ? key.replace(/^_/, '') : 'id', reference);
+    const origin =
+      isId || !PREFIX.test(parent) ? converter.findOrigin(parent, text, request, true) : null;
+    if (origin !== null) return add(origin.name.replace(/^_/, ''), origin.value);
     if (isEmail(text)) return add('email', converter.redactor.redact('email', text));
     if (isToken(text, parent, isId) || converter.redactor.containsSecret(text))
-      return add('token', new Secret(text));
+      return add('token', new Hidden('token', text));
     return isId ? add('id', text) : segment.replaceAll(/[{}]/g, encodeURIComponent);
   });
   return { path: template.join('/'), parameters };
@@ -73,12 +69,4 @@ function isToken(text: string, parent: string, isId: boolean): boolean {
   if (isSecretValue('id', text) || /;.*=/.test(text)) return true;
   if (SECRET_PARENT.test(parent)) return (isId && text.length >= 6) || /^\w{16,}$/.test(text);
   return text.length >= MIN_TOKEN_LENGTH && isSecretValue('', text);
-}
-
-function decodeSegment(segment: string): string {
-  try {
-    return decodeURIComponent(segment);
-  } catch {
-    return segment;
-  }
 }

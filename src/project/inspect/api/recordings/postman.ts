@@ -5,12 +5,19 @@ import { readdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 import { compareText } from '../../../../util/index.ts';
+import type { ProjectError } from '../../../files/index.ts';
 import { JSON_TYPE } from '../operation.ts';
 import { tryParseJson } from '../parse-json.ts';
 import { createBodyError, parseBody, toFormBody, toGraphqlBody } from './bodies.ts';
 import { JsonNode } from './json-node.ts';
 import { chooseEnvironment, readRecordingText } from './recording-file.ts';
-import { findHeader, type Pair, type RecordedRequest, type Recording } from './recording.ts';
+import {
+  findHeader,
+  tryRequest,
+  type Pair,
+  type RecordedRequest,
+  type Recording,
+} from './recording.ts';
 import { findAssignments, findExpectedStatus } from './scripts.ts';
 import { isSecretName } from './secret-values.ts';
 import { Variables } from './variables.ts';
@@ -34,17 +41,21 @@ export function readPostman(root: JsonNode, file: string): Recording {
   // The login may be listed after the requests that need its token.
   for (const [name, text] of captures.flat())
     if (!variables.has(name)) variables.define(name, text);
+  const mistakes: ProjectError[] = [];
   const requests = items.map((item, index) => {
     for (const scope of item)
       for (const pair of findAssignments(readScript(scope, 'prerequest'), index, variables))
         variables.define(...pair);
-    const request = item.at(-1)!.annotate(() => readRequest(item, variables));
+    const request = tryRequest(
+      () => item.at(-1)!.annotate(() => readRequest(item, variables)),
+      mistakes,
+    );
     if ((request.status ?? 200) < 400)
       for (const pair of findAssignments(readScript(item.at(-1)!, 'test'), index, variables))
         variables.define(...pair);
     return request;
   });
-  return { requests, variables, isTraffic: false };
+  return { requests, variables, isTraffic: false, mistakes };
 }
 
 function listItems(scopes: Scopes): Scopes[] {
@@ -57,10 +68,9 @@ function listItems(scopes: Scopes): Scopes[] {
   return folder
     .get('item')
     .items()
-    .flatMap((item) => {
-      if (item.keys().length === 0) item.fail('expected a request or a folder');
-      return item.get('request').exists ? [[...scopes, item]] : listItems([...scopes, item]);
-    });
+    .flatMap((item) =>
+      item.get('item').exists ? listItems([...scopes, item]) : [[...scopes, item]],
+    );
 }
 
 function readEnvironment(folder: string): JsonNode | null {
@@ -103,6 +113,7 @@ function joinParts(node: JsonNode, separator: string): string {
 function readRequest(scopes: Scopes, variables: Variables): RecordedRequest {
   const item = scopes.at(-1)!;
   const request = item.get('request');
+  if (!request.exists) item.fail('expected a request or a folder');
   const method = variables.expand(request.get('method').text).trim() || 'GET';
   if (!/^[\w-]+$/.test(method))
     request.get('method').fail('expected an HTTP method', 'Write a method such as GET or POST.');
@@ -159,7 +170,12 @@ function readAuth(scopes: Scopes): { readonly headers: Pair[]; readonly query: P
   }
   const token = read('token') || read('accessToken') || '{{$token}}';
   return {
-    headers: [['Authorization', type === 'basic' ? 'Basic -' : `Bearer ${token}`]],
+    headers: [
+      [
+        'Authorization',
+        type === 'basic' ? `Basic ${read('username')}:${read('password')}` : `Bearer ${token}`,
+      ],
+    ],
     query: [],
   };
 }

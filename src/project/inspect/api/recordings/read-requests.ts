@@ -1,12 +1,12 @@
 import { ProjectError, showPath } from '../../../files/index.ts';
-import type { Api } from '../operation.ts';
 import { readHar } from './har.ts';
 import { readHttpFile } from './http-file.ts';
 import { JsonNode } from './json-node.ts';
 import { readPostman } from './postman.ts';
+import { RecordedSession } from './recorded-session.ts';
 import { readRecordingText } from './recording-file.ts';
 import type { Recording } from './recording.ts';
-import { toApi } from './to-api.ts';
+import { toApi, type RecordedApi } from './to-api.ts';
 
 const MAX_REQUESTS = 10_000;
 
@@ -14,7 +14,12 @@ const MAX_REQUESTS = 10_000;
  * Reads a HAR file, a Postman collection or an `.http` file.
  * @throws ProjectError with the place of a mistake. It never quotes a value of the file.
  */
-export function readRecordedRequests(file: string): Api {
+export function readRecordedRequests(file: string): RecordedApi {
+  return toApi(readSession(file));
+}
+
+/** @throws ProjectError if the file has no usable request. */
+export function readSession(file: string): RecordedSession {
   const recording = readRecording(readRecordingText(file), file);
   const count = recording.requests.length;
   if (count > MAX_REQUESTS)
@@ -23,14 +28,17 @@ export function readRecordedRequests(file: string): Api {
       'Export only the requests of the main workflows.',
       showPath(file),
     );
-  const api = toApi(recording, file);
-  if (api.operations.length > 0) return api;
-  throw new ProjectError(
-    count === 0
-      ? 'the file has no requests'
-      : 'the file has only failed requests, preflights and static assets',
-    'Add a successful GET, POST, PUT, PATCH or DELETE request to the API.',
-    showPath(file),
+  const session = new RecordedSession(recording, file);
+  if (session.requests.length > 0) return session;
+  throw (
+    recording.mistakes[0] ??
+    new ProjectError(
+      count === 0
+        ? 'the file has no requests'
+        : 'the file has only failed requests, preflights and static assets',
+      'Add a successful GET, POST, PUT, PATCH or DELETE request to the API.',
+      showPath(file),
+    )
   );
 }
 

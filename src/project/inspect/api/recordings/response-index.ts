@@ -1,14 +1,22 @@
-import { getOrCreate, type Path } from '../../../../util/index.ts';
+import { getOrCreate } from '../../../../util/index.ts';
 import { splitWords } from '../samples/formats.ts';
 import { toSingular } from '../samples/guess-value.ts';
 import type { Source } from './recording.ts';
-import { isGenerated, isIdName, isSecretName } from './secret-values.ts';
+import {
+  listLeaves,
+  listResponseValues,
+  toResponseValues,
+  type ResponseValues,
+} from './response-values.ts';
+import { isIdName, isOpaque, isSecretName } from './secret-values.ts';
 import type { ApiRequest } from './select-requests.ts';
 
 interface Candidate extends Source {
   readonly key: string;
   /** The words that say what the value identifies. */
   readonly words: readonly string[];
+  /** Whether its name says that it identifies something. */
+  readonly isKey: boolean;
   readonly isCreated: boolean;
 }
 
@@ -22,7 +30,7 @@ const HANDLE_NAME = /^(?:user_?name|handle|code|key|cursor|next_?cursor)$/i;
 /** Small numbers identify a row of every table, so an equal value alone proves nothing. */
 const MIN_DISTINCT_LENGTH = 4;
 const MAX_CANDIDATES = 50;
-const MAX_LIST_ITEMS = 100;
+const MAX_VALUE_LENGTH = 16_384;
 
 /** Finds the response that a value of a later request was taken from. */
 export class ResponseIndex {
@@ -31,23 +39,27 @@ export class ResponseIndex {
   constructor(requests: readonly ApiRequest[]) {
     const sent = new Set<string>();
     for (const request of requests) {
-      const { index, method, body, response } = request;
+      const { index, method, body } = request;
       if (typeof body === 'object')
         for (const [, text] of listLeaves(body?.value)) if (isDistinct(text)) sent.add(text);
       const resource = request.path.split('/').findLast((part) => /^[a-z_-]+$/i.test(part)) ?? '';
       const fields = new Map<string, Field>();
-      for (const [path, text] of listLeaves(response)) {
-        const keys = path.filter((key) => typeof key === 'string');
+      for (const { part, path, text } of listResponseValues(getRecordedValues(request))) {
+        if (text.length > MAX_VALUE_LENGTH) continue;
+        const isSegment = part === 'location' && path[0] === 'path';
+        // A segment without a digit is usually a route.
+        if (isSegment && !/\d/.test(text)) continue;
+        const keys = isSegment ? [] : path.filter((key) => typeof key === 'string');
         const key = keys.at(-1) ?? 'id';
         const field = getOrCreate(fields, `${keys.at(-2) ?? ''}/${key}`, () =>
           describeField(key, keys.at(-2) ?? '', resource),
         );
         // A response that repeats a password or a name is not where that value came from.
-        if (!field.isId && (sent.has(text) || !(field.isHandle || isGenerated(text)))) continue;
-        const { words } = field;
+        if (!field.isId && (sent.has(text) || !isDistinct(text))) continue;
+        const [words, isKey] = [field.words, field.isId || field.isHandle];
         const candidates = getOrCreate(this.#candidates, text, () => []);
         if (candidates.length < MAX_CANDIDATES)
-          candidates.push({ index, path, key, words, isCreated: method === 'post' });
+          candidates.push({ index, part, path, key, words, isKey, isCreated: method === 'post' });
       }
     }
   }
@@ -61,9 +73,11 @@ export class ResponseIndex {
     const isRelated = (one: Candidate): boolean => one.words.some((word) => words.includes(word));
     const isNamed = isSegment || isIdName(name) || isSecretName(name) || HANDLE_NAME.test(name);
     const isPlausible = (one: Candidate): boolean =>
-      isGenerated(text) ||
-      (isNamed && (isDistinct(text) || (words.length === 0 && !isSegment))) ||
-      (isRelated(one) && (isNamed || isIdName(one.key)));
+      isOpaque(text) ||
+      (one.part === 'html' && one.key === name) ||
+      (one.isKey &&
+        ((isNamed && (isDistinct(text) || (words.length === 0 && !isSegment))) ||
+          (isRelated(one) && (isNamed || isIdName(one.key)))));
     const score = (one: Candidate): number => 2 * Number(isRelated(one)) + Number(one.isCreated);
     return this.#candidates
       .get(text)
@@ -91,11 +105,6 @@ function listWords(name: string): string[] {
     .filter((word) => !/^(?:|id|uuid|guid|slug|data|result|row|record)$/.test(word));
 }
 
-export function listLeaves(value: unknown, path: Path = []): (readonly [Path, string])[] {
-  if (typeof value === 'number' || (typeof value === 'string' && value !== ''))
-    return [[path, String(value)]];
-  if (Array.isArray(value))
-    return value.slice(0, MAX_LIST_ITEMS).flatMap((item, at) => listLeaves(item, [...path, at]));
-  if (typeof value !== 'object' || value === null) return [];
-  return Object.entries(value).flatMap(([key, item]) => listLeaves(item, [...path, key]));
+export function getRecordedValues(request: ApiRequest): ResponseValues {
+  return toResponseValues(request.response ?? request.responseText, request.responseHeaders ?? []);
 }

@@ -10,6 +10,8 @@ const STORE = String.raw`(?:pm\.(?:environment|globals|collectionVariables|varia
 const SETTER = new RegExp(`^(?:${STORE}\\.set|postman\\.set(?:Environment|Global)Variable)$`);
 const GETTER = new RegExp(`^${STORE}\\.get$`);
 const RESPONSE_BODY = /^(?:pm\.response\.(?:json|text)\(\)|responseBody|response\.body)$/;
+const RESPONSE_HEADER =
+  /^(?:pm\.response\.headers\.get|postman\.getResponseHeader|response\.headers\.valueOf)$/;
 const CONVERSION = /^(?:JSON\.parse|String|Number|parseInt|pm\.variables\.replaceIn)$/;
 const EXPECTED_STATUS =
   /(?:have\.status\(|(?:response\.(?:code|status)|responseCode\.code)(?:\)\.to\.(?:be\.)?(?:eql|equal|eq)\(| ?===? ?))(\d{3})\b/;
@@ -114,6 +116,11 @@ class ScriptReader {
       return this.#evaluate(callee.object);
     if (first === undefined) return undefined;
     if (CONVERSION.test(name)) return this.#evaluate(first);
+    const part = name === 'pm.cookies.get' ? 'cookie' : RESPONSE_HEADER.test(name) && 'header';
+    if (part !== false && first.type === 'Literal') {
+      const key = part === 'header' ? String(first.value).toLowerCase() : String(first.value);
+      return this.#variables.mark({ name: key, source: { index: this.#index, part, path: [key] } });
+    }
     const isGetter = GETTER.test(name) && first.type === 'Literal';
     return isGetter ? this.#variables.expand(`{{${String(first.value)}}}`) : undefined;
   }

@@ -12,6 +12,8 @@ export interface ApiRequest extends RecordedRequest {
   readonly host: string;
   readonly path: string;
   readonly query: readonly Pair[];
+  /** The headers that a browser adds, which `headers` leaves out. */
+  readonly browserHeaders: readonly Pair[];
 }
 
 const URL_PARTS = /^(?:([^/?#:]+):\/\/)?(?:([^/?#]*)@)?([^/?#]*)([^?#]*)(?:\?([^#]*))?/;
@@ -24,6 +26,7 @@ const BROWSER_HEADER =
 /** How much more a request counts if it goes to this machine or to the site of the first request. */
 const OWN_HOST_WEIGHT = 10;
 
+/** Returns the requests to the main host, including those for pages. */
 export function selectRequests(recorded: readonly RecordedRequest[]): ApiRequest[] {
   const all = recorded.flatMap(parseRequest);
   const site = getSite(all[0]?.host ?? '');
@@ -32,14 +35,18 @@ export function selectRequests(recorded: readonly RecordedRequest[]): ApiRequest
     const data = requests.filter((request) => !isPage(request));
     const weight = ['localhost', site].includes(getSite(host)) ? OWN_HOST_WEIGHT : 1;
     const score = weight * new Set(data.map(({ method, path }) => method + path)).size;
-    // Pages are the API of a service that renders HTML.
-    const hasJson = requests.some(({ responseType }) => responseType?.includes('json'));
-    return { score, requests: hasJson ? requests.filter((one) => !isPage(one)) : requests };
+    return { score, requests };
   });
   const main = hosts.sort((one, other) => other.score - one.score)[0]?.requests ?? [];
   // A path without a host belongs to whichever host is the main one.
   const selected = new Set(main);
   return candidates.filter((request) => selected.has(request) || request.host === '');
+}
+
+/** Pages are the API only of a service that renders HTML. */
+export function omitPages(requests: readonly ApiRequest[]): readonly ApiRequest[] {
+  const hasJson = requests.some(({ responseType }) => responseType?.includes('json'));
+  return hasJson ? requests.filter((one) => !isPage(one)) : requests;
 }
 
 function parseRequest(request: RecordedRequest, index: number): ApiRequest[] {
@@ -62,7 +69,8 @@ function parseRequest(request: RecordedRequest, index: number): ApiRequest[] {
       query: parsePairs(query).filter(([name]) => name !== '_' && name !== ''),
       // Postman keeps the body of a request whose method was changed to GET, but does not send it.
       body: method === 'get' ? null : request.body,
-      headers: user === undefined ? headers : [...headers, ['Authorization', 'Basic -']],
+      headers: user === undefined ? headers : [...headers, ['Authorization', `Basic ${user}`]],
+      browserHeaders: request.headers.filter(([name]) => BROWSER_HEADER.test(name)),
     },
   ];
 }

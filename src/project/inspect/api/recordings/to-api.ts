@@ -1,3 +1,4 @@
+import { isMapping, type Path } from '../../../../util/index.ts';
 import {
   SUCCESS_STATUSES,
   type Api,
@@ -5,48 +6,77 @@ import {
   type Operation,
   type Parameter,
 } from '../operation.ts';
-import { Secret } from '../placeholders.ts';
-import { isLoginPath } from '../unique-fields.ts';
+import { isPlaceholder, RecordedValue } from '../placeholders.ts';
 import { groupPairs } from './bodies.ts';
-import { findMainCredentials, getMechanism, type Credential } from './credentials.ts';
+import { findMainCredentials, type Credential } from './credentials.ts';
 import { readPathTemplate } from './path-template.ts';
-import type { Recording } from './recording.ts';
-import { selectRequests, type ApiRequest } from './select-requests.ts';
-import { ValueConverter } from './value-converter.ts';
+import type { RecordedSession } from './recorded-session.ts';
+import { Hidden } from './redactor.ts';
+import { omitPages, type ApiRequest } from './select-requests.ts';
+import { ValueConverter, type SessionFacts } from './value-converter.ts';
 
-const SIGN_UP_PATH = /(?:register|sign[-_]?up)\/?$/i;
+/** The operations of a recording. */
+export interface RecordedApi extends Api {
+  readonly file: string;
+  /** One message for each request that cannot be read. */
+  readonly warnings: readonly string[];
+  /** The values that the operations do not copy, by the key of their {@link RecordedValue}. */
+  readonly hidden: ReadonlyMap<string, readonly [Hidden, ApiRequest]>;
+  /** The operation and the field of each real email address that was replaced. */
+  readonly replacedEmails: readonly string[];
+  /** The name of the operation of each request, by its index. */
+  readonly names: ReadonlyMap<number, string>;
+}
 
 /** Makes one operation from the first request with each method and path template. */
-export function toApi(recording: Recording, file: string): Api {
-  const requests = selectRequests(recording.requests);
-  const converter = new ValueConverter(recording, requests);
+export function toApi(
+  session: RecordedSession,
+  facts: SessionFacts = { signIns: session.signIns, issued: new Set() },
+): RecordedApi {
+  const { signIns } = facts;
+  const requests = omitPages(session.requests);
+  const converter = new ValueConverter(session, facts);
+  const hidden = new Map<string, readonly [Hidden, ApiRequest]>();
+  const replacedEmails: string[] = [];
+  const listReplaced = (operation: Operation, request: ApiRequest): Operation =>
+    mapValues(operation, (value, path) => {
+      const key = `${getKey(operation)} ${path.join('.') || 'body'}`;
+      if (converter.redactor.isReplacedEmail(value)) replacedEmails.push(key);
+      if (!(value instanceof Hidden)) return value;
+      hidden.set(key, [value, request]);
+      return new RecordedValue(key);
+    });
   const uses = findMainCredentials(requests);
-  const mechanism = uses.length === 0 ? '' : getMechanism(uses[0]![0]);
   const operations = new Map<string, Operation>();
   for (const request of requests) {
     const { path, parameters } = readPathTemplate(request, converter);
     const shape = `${request.method} ${path.replaceAll(/\{\w+\}/g, '{}').replace(/(?<=.)\/$/, '')}`;
     const operation =
-      operations.get(shape) ?? toOperation(request, path, parameters, converter, mechanism);
+      operations.get(shape) ??
+      listReplaced(toOperation(request, path, parameters, converter, session), request);
     operations.set(shape, operation);
     converter.operations.set(request.index, getKey(operation));
   }
-  const authentication = toAuthentication(uses, converter);
+  const authentication = toAuthentication(uses, converter, session);
   const secured = new Set(
     uses
       // A login inherits the collection's token, and a browser sends its cookie anyway.
-      .filter(([{ kind }, request]) => kind === 'key' || kind === 'basic' || !isSignIn(request))
+      .filter(([{ kind }, { index }]) => kind === 'key' || kind === 'basic' || !signIns.has(index))
       .map(([, { index }]) => converter.operations.get(index)),
   );
   if (authentication !== null && 'source' in authentication)
     secured.delete(authentication.source.operation);
   return {
-    file,
+    file: session.file,
     operations: [...operations.values()].map((one) => ({
       ...one,
       isSecured: secured.has(getKey(one)),
     })),
     authentication,
+    warnings: session.recording.mistakes.map(({ problem, fix }) => `${problem}. ${fix}`),
+    hidden,
+    replacedEmails,
+    names: converter.operations,
   };
 }
 
@@ -54,8 +84,29 @@ function getKey({ method, path }: Operation): string {
   return `${method.toUpperCase()} ${path}`;
 }
 
-function isSignIn({ method, path }: ApiRequest): boolean {
-  return method === 'post' && (isLoginPath(path) || SIGN_UP_PATH.test(path));
+/** The path of a parameter starts with its place, and that of a field of the body with its key. */
+function mapValues(
+  operation: Operation,
+  convert: (value: unknown, path: Path) => unknown,
+): Operation {
+  const visit = (value: unknown, path: Path): unknown => {
+    if (Array.isArray(value)) return value.map((item, at) => visit(item, [...path, at]));
+    if (!isMapping(value) || isPlaceholder(value) || value instanceof Hidden)
+      return convert(value, path);
+    return Object.fromEntries(
+      Object.entries(value).map(([key, item]) => [key, visit(item, [...path, key])]),
+    );
+  };
+  const { parameters, body } = operation;
+  return {
+    ...operation,
+    parameters: parameters.map((one) => ({
+      ...one,
+      value: visit(one.value, [one.place, one.name]),
+    })),
+    body:
+      typeof body === 'object' && body !== null ? { ...body, value: visit(body.value, []) } : body,
+  };
 }
 
 function toOperation(
@@ -63,10 +114,12 @@ function toOperation(
   path: string,
   pathParameters: readonly Parameter[],
   converter: ValueConverter,
-  mechanism: string,
+  { headerNames }: RecordedSession,
 ): Operation {
   const { method, body, status, response } = request;
-  const headers = request.headers.filter(([name]) => !/^(?:authorization|cookie)$/i.test(name));
+  const headers = request.headers.filter(
+    ([name]) => !/^cookie$/i.test(name) && !headerNames.has(name.toLowerCase()),
+  );
   const others = (
     [
       ['query', request.query],
@@ -74,9 +127,7 @@ function toOperation(
     ] as const
   ).flatMap(([place, pairs]) =>
     groupPairs(pairs)
-      .filter(
-        ([name]) => `${place} ${name.toLowerCase()}` !== mechanism && /^[\w.$[\]:-]+$/.test(name),
-      )
+      .filter(([name]) => /^[\w.$[\]:-]+$/.test(name))
       .map(([name, value]) => ({
         name,
         place,
@@ -102,18 +153,15 @@ function toOperation(
 function toAuthentication(
   uses: readonly (readonly [Credential, ApiRequest])[],
   converter: ValueConverter,
+  session: RecordedSession,
 ): Authentication | null {
   const [credential] = uses[0] ?? [];
   if (credential === undefined || !('text' in credential)) return credential ?? null;
-  const texts = uses.map(([one, { index }]) => ['text' in one ? one.text : '', index] as const);
-  const source = texts
-    .map(([text, index]) => converter.findReference('token', text, index))
+  const source = uses
+    .map(([one, request]) => session.findSource('token', 'text' in one ? one.text : '', request))
+    .map((one) => converter.toReference(one))
     .find((reference) => reference !== null);
-  const fixed = texts
-    .map(([text]) => converter.variables.reveal(text))
-    .find((text) => text !== '' && !text.includes('\ufdd0'));
-  const origin =
-    source !== undefined ? { source } : fixed !== undefined && { secret: new Secret(fixed) };
+  const origin = source !== undefined && { source };
   return credential.kind === 'token'
     ? { kind: 'token', scheme: credential.scheme, ...origin }
     : { kind: 'key', place: credential.place, name: credential.name, ...origin };

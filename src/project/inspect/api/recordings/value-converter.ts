@@ -1,16 +1,15 @@
 import { isMapping } from '../../../../util/index.ts';
-import { Reference, Secret, UniqueText } from '../placeholders.ts';
+import { LargeInteger, Reference, UniqueText } from '../placeholders.ts';
 import { SAMPLE_UUID } from '../samples/formats.ts';
 import { guessValue } from '../samples/guess-value.ts';
 import { isLoginPath, isUsuallyUnique, toUniqueText } from '../unique-fields.ts';
-import type { Recording, Source } from './recording.ts';
-import { ACCOUNT_NAME, isEmail, Redactor } from './redactor.ts';
-import { ResponseIndex } from './response-index.ts';
-import { isGenerated, isSecretName } from './secret-values.ts';
+import { REQUEST_ID_NAME, type RecordedSession } from './recorded-session.ts';
+import type { Source } from './recording.ts';
+import { ACCOUNT_NAME, Hidden, isEmail, Redactor } from './redactor.ts';
+import { isGenerated, isSecretName, isSecretValue } from './secret-values.ts';
 import type { ApiRequest } from './select-requests.ts';
 import { MARKER, type Binding, type Variables } from './variables.ts';
 
-const REQUEST_ID_NAME = /idempotency|(?:request|correlation)[-_]?id$/i;
 const GENERATED_UUID = /^\$.*(?:guid|uuid)$/i;
 
 type Convert = (
@@ -19,40 +18,81 @@ type Convert = (
   siblings: readonly string[] | null,
 ) => unknown;
 
+/** A replay may show more of these than the file does. */
+export interface SessionFacts {
+  /** The indexes of the logins and registrations. */
+  readonly signIns: ReadonlySet<number>;
+  /** Texts that the service issues, although no recorded response has them. */
+  readonly issued: ReadonlySet<string>;
+}
+
 /** Turns the recorded values into literals and placeholders. */
 export class ValueConverter {
   /** The operation of each request that has been converted, by its index. */
   readonly operations = new Map<number, string>();
   readonly variables: Variables;
   readonly redactor: Redactor;
-  readonly #responses: ResponseIndex;
+  readonly #session: RecordedSession;
+  readonly #signIns: ReadonlySet<number>;
+  readonly #issued: ReadonlySet<string>;
   /** Names that a request has created, which a later login must repeat. */
   readonly #createdNames = new Set<string>();
 
-  constructor({ variables, isTraffic }: Recording, requests: readonly ApiRequest[]) {
-    this.variables = variables;
-    this.redactor = new Redactor(requests, variables);
-    this.#responses = new ResponseIndex(isTraffic ? requests : []);
+  constructor(session: RecordedSession, { signIns, issued }: SessionFacts) {
+    this.variables = session.variables;
+    this.redactor = new Redactor(session.requests, session.variables);
+    this.#session = session;
+    this.#signIns = signIns;
+    this.#issued = issued;
   }
 
-  /** Returns null unless the text comes from the response of a request that has been converted. */
-  findReference(name: string, text: string, index: number, isSegment = false): Reference | null {
-    const source: Source | undefined =
-      this.variables.getBinding(text)?.source ?? this.#responses.find(text, name, index, isSegment);
+  /** Returns null unless the source is the JSON body of a request that has been converted. */
+  toReference(source: Source | undefined): Reference | null {
     const operation = source && this.operations.get(source.index);
-    if (source === undefined || operation === undefined) return null;
+    if (source === undefined || operation === undefined || (source.part ?? 'body') !== 'body')
+      return null;
     const isPrivate = source.path.some((key) => typeof key === 'string' && isPrivateKey(key));
     return isPrivate ? null : new Reference(operation, source.path);
   }
 
-  convertParameter(name: string, value: unknown, { index }: ApiRequest): unknown {
-    return mapLeaves(name, value, (key, leaf) => this.#convertLeaf(key, leaf, index));
+  /** Returns the placeholder of a text that comes from an earlier response, and its name there. */
+  findOrigin(
+    name: string,
+    text: string,
+    request: ApiRequest,
+    isSegment = false,
+  ): { readonly name: string; readonly value: Reference | Hidden } | null {
+    const source = this.#session.findSource(name, text, request, isSegment);
+    if (source === undefined)
+      return this.#issued.has(text) ? { name: 'id', value: new Hidden(name, text) } : null;
+    const { index, part, path } = source;
+    // The clients share one session, so they cannot ask for its values again.
+    const isOfSession = this.#signIns.has(index) || this.#session.headerSources.has(index);
+    const isReplayed = index <= this.#session.end;
+    const reference = this.toReference(source);
+    const isHidden = isReplayed && (isOfSession || reference === null || isSecretName(name));
+    const value = isHidden ? new Hidden(name, text) : reference;
+    const key = part === 'location' ? undefined : path.at(-1);
+    return value && { name: typeof key === 'string' && !isPrivateKey(key) ? key : 'id', value };
   }
 
-  convertBody(body: unknown, { index, method, path }: ApiRequest): unknown {
+  convertParameter(name: string, value: unknown, request: ApiRequest): unknown {
+    return mapLeaves(name, value, (key, leaf) => this.#convertLeaf(key, leaf, request));
+  }
+
+  convertBody(body: unknown, request: ApiRequest): unknown {
+    const { index, method, path } = request;
     const isLogin = isLoginPath(path);
     return mapLeaves('', body, (name, leaf, siblings) => {
-      const value = this.#convertLeaf(name, leaf, index);
+      const value = this.#convertLeaf(name, leaf, request);
+      const isCopy =
+        typeof value === 'string' || (value instanceof UniqueText && !value.suffix.includes('@'));
+      if (
+        this.#signIns.has(index) &&
+        isCopy &&
+        isSecretInput(name, this.variables.reveal(String(leaf)))
+      )
+        return new Hidden(name, leaf);
       if (typeof value !== 'string' || value === '' || method !== 'post' || siblings === null)
         return value;
       if (!isLogin && isUsuallyUnique(name, siblings) && !isEmail(value))
@@ -63,19 +103,25 @@ export class ValueConverter {
   }
 
   convertResponse(response: unknown): unknown {
-    return mapLeaves('', response, (name, leaf) => this.redactor.redact(name, leaf));
+    return mapLeaves('', response, (name, leaf) => {
+      const value = this.redactor.redact(name, leaf);
+      return value instanceof Hidden ? guessValue(name, 'string') : value;
+    });
   }
 
-  #convertLeaf(name: string, value: string | number, index: number): unknown {
+  #convertLeaf(name: string, value: string | number, request: ApiRequest): unknown {
     const text = String(value);
-    const reference = this.findReference(name, text, index);
-    if (reference !== null) return reference;
+    const origin = this.findOrigin(name, text, request);
+    if (origin !== null)
+      return origin.value instanceof Hidden ? new Hidden(name, value) : origin.value;
     // A service would treat every repetition of a recorded key as a retry.
     if (REQUEST_ID_NAME.test(name) && typeof value === 'string') return new UniqueText('request-');
     const bindings = this.variables.listBindings(text);
     if (bindings.length === 0) return this.redactor.redact(name, value);
     const revealed = this.variables.reveal(text);
-    if (bindings.some(({ isSecret }) => isSecret)) return new Secret(revealed);
+    if (bindings.some(({ isSecret }) => isSecret)) return new Hidden(name, text);
+    if (bindings[0]!.isBare === true && /^-?\d+$/.test(revealed))
+      return isSecretValue(name, revealed) ? new Hidden(name, text) : new LargeInteger(revealed);
     const [prefix, ...rest] = revealed.split(MARKER) as [string, ...string[]];
     if (rest.length === 0) return this.redactor.redact(name, revealed);
     const suffix = rest.filter((_, at) => at % 2 === 1).join('');
@@ -83,13 +129,23 @@ export class ValueConverter {
     // The text around an unknown value may still be a secret or a real address.
     const example = `${prefix}1${suffix}`;
     const redacted = this.redactor.redact(name, example);
-    if (redacted instanceof Secret) return guessValue(name, 'string');
+    if (redacted instanceof Hidden) return new Hidden(name, text);
     return redacted === example ? new UniqueText(prefix, suffix) : redacted;
   }
 }
 
+/** In a login or a registration, only the user's name and a GraphQL document are public. */
+function isSecretInput(name: string, text: string): boolean {
+  return (
+    text !== '' &&
+    !isEmail(text) &&
+    !ACCOUNT_NAME.test(name) &&
+    !/^(?:query|operationName)$/.test(name)
+  );
+}
+
 /** Makes up a value for a variable that is generated, or that is defined somewhere else. */
-function guessUnknown(field: string, { name, isBare }: Binding): unknown {
+export function guessUnknown(field: string, { name, isBare }: Binding): unknown {
   if (GENERATED_UUID.test(name)) return SAMPLE_UUID;
   if (/^\$(?:timestamp|random\.?(?:int|integer|float|price))$/i.test(name))
     return isBare === true ? 1 : new UniqueText('');
@@ -114,7 +170,8 @@ function mapLeaves(
   if (typeof value === 'string' || typeof value === 'number') return convert(name, value, siblings);
   if (Array.isArray(value)) return value.map((item) => mapLeaves(name, item, convert, null));
   if (!isMapping(value)) return value;
-  const keys = Object.keys(value).filter((key) => !isPrivateKey(key));
+  const keys = Object.keys(value);
+  if (keys.some(isPrivateKey)) return new Hidden(name, value);
   // In `{ password: { new } }` and `{ name: 'password', value }`, the key does not name the secret.
   const label = [value['name'], value['key']].find((one) => typeof one === 'string') ?? '';
   const getName = (key: string): string => {
