@@ -8,7 +8,14 @@ import {
   type Method,
   type Operation,
 } from '../project/index.ts';
-import { formatOperation, mapTemplate, type Template } from './learn/template.ts';
+import { toRecordedTemplate } from './graphql/operations.ts';
+import {
+  formatOperation,
+  getOperationName,
+  mapTemplate,
+  type Rpc,
+  type Template,
+} from './learn/template.ts';
 import type { LiveRoute, Place, SchemaUse } from './probe/observations.ts';
 
 /** An operation, and the first request to try for it. */
@@ -22,40 +29,85 @@ export interface Endpoint {
   readonly description: Operation | null;
 }
 
+/** A route, as the clients reach it. */
+export interface PublicRoute extends LiveRoute {
+  /** Absent for the clients' main service. */
+  readonly service?: string | undefined;
+  readonly rpc?: Pick<Rpc, 'name'>;
+  /** The first request for a field of a GraphQL schema. */
+  readonly template?: Template;
+}
+
 /** Samples are computed on first use, because an API may have thousands of operations. */
-export function listEndpoints(routes: readonly LiveRoute[], apis: readonly Api[]): Endpoint[] {
-  const live = new Map(routes.map((route) => [getShape(route), route]));
+export function listEndpoints(routes: readonly PublicRoute[], apis: readonly Api[]): Endpoint[] {
   const newNames = new Map<string, string>();
   const endpoints = new Map<string, Endpoint>();
-  const add = (route: LiveRoute, description: Operation | null): void => {
-    const name = endpoints.get(getShape(route))?.name ?? formatOperation(route.method, route.path);
-    if (description !== null)
-      newNames.set(formatOperation(description.method, description.path), name);
-    if (endpoints.has(getShape(route))) return;
-    let template: Template | undefined;
-    endpoints.set(getShape(route), {
-      name,
-      method: route.method,
-      route: route.path,
-      description,
-      schemas: Object.entries(route.schemas ?? {}).map(([place, schema]) => ({
+  const add = (route: PublicRoute, description: Operation | null): void => {
+    const key = getKey(route);
+    const endpoint = endpoints.get(key) ?? createEndpoint(route, description, newNames);
+    endpoints.set(key, endpoint);
+    if (description === null) return;
+    const { method, path, rpc } = description;
+    newNames.set([formatOperation(method, path), rpc?.name ?? []].flat().join(' '), endpoint.name);
+  };
+  const live = new Map(routes.toReversed().map((route) => [getKey(route), route]));
+  for (const { operations } of apis) {
+    const matches = operations.map((one) => live.get(getKey(one)) ?? findRoute(routes, one));
+    for (const [index, operation] of operations.entries()) {
+      const route = matches[index] ?? operation;
+      // The parameter of `/trpc/{procedure}` selects an operation, and not an item.
+      const isShared =
+        !operation.path.includes('{') &&
+        route.path.includes('{') &&
+        matches.indexOf(route) !== matches.lastIndexOf(route);
+      add(isShared ? { service: matches[index]!.service, ...operation } : route, operation);
+    }
+  }
+  for (const route of routes) add(route, null);
+  return [...endpoints.values()];
+}
+
+/** @param newNames The name of the endpoint for each operation that a {@link Reference} names. */
+function createEndpoint(
+  live: PublicRoute,
+  description: Operation | null,
+  newNames: ReadonlyMap<string, string>,
+): Endpoint {
+  const { service } = live;
+  const recorded = description?.rpc;
+  const rpcTemplate =
+    recorded === undefined
+      ? live.template
+      : toRecordedTemplate(createTemplate(live, description), recorded, live.template);
+  const { method, route } = rpcTemplate ?? { method: live.method, route: live.path };
+  let template: Template | undefined;
+  return {
+    name: getOperationName({ ...rpcTemplate, method, route, service }),
+    method,
+    route,
+    description,
+    // A recording chooses its own names for the variables.
+    schemas: Object.entries((recorded === undefined && live.schemas) || {}).map(
+      ([place, schema]) => ({
         place: place as Place,
         path: [],
         schema,
-      })),
-      get template() {
-        return (template ??= mapTemplate(createTemplate(route, description), (leaf) =>
+      }),
+    ),
+    get template() {
+      return (template ??= mapTemplate(
+        { ...(rpcTemplate ?? createTemplate(live, description)), service },
+        (leaf) =>
           leaf instanceof Reference
             ? new Reference(newNames.get(leaf.operation) ?? leaf.operation, leaf.path)
             : leaf,
-        ));
-      },
-    });
+      ));
+    },
   };
-  for (const operation of apis.flatMap(({ operations }) => operations))
-    add(live.get(getShape(operation)) ?? findRoute(routes, operation) ?? operation, operation);
-  for (const route of routes) add(route, null);
-  return [...endpoints.values()];
+}
+
+function getKey(route: PublicRoute): string {
+  return [getShape(route), route.rpc?.name, route.service].join(' ');
 }
 
 function getShape({ method, path }: LiveRoute): string {
@@ -66,25 +118,38 @@ const listSegments = (path: string): string[] => path.split('/').filter((one) =>
 
 /** A description may lack the prefix of a route, and a recording has values for its parameters. */
 function findRoute(
-  routes: readonly LiveRoute[],
-  { method, path }: Operation,
-): LiveRoute | undefined {
+  routes: readonly PublicRoute[],
+  operation: PublicRoute,
+): PublicRoute | undefined {
+  const { method, path, service, rpc } = operation;
   const wanted = listSegments(path);
-  const find = (allowsPrefix: boolean): LiveRoute | undefined =>
-    routes.find((route) => {
-      if (route.method !== method) return false;
-      const segments = listSegments(route.path);
-      const offset = segments.length - wanted.length;
-      if (allowsPrefix)
-        return (
-          offset > 0 &&
-          getShape(route).endsWith(getShape({ method, path }).slice(method.length + 1)) &&
-          wanted.length > 0 &&
-          !segments.slice(0, offset).join().includes('{')
-        );
-      return offset === 0 && segments.every((one, at) => one === wanted[at] || one.includes('{'));
-    });
-  return find(false) ?? find(true);
+  const candidates = routes.filter(
+    (route) =>
+      route.method === method &&
+      route.rpc?.name === rpc?.name &&
+      (service === undefined || route.service === service),
+  );
+  const shape = getShape(operation);
+  const hasValues = (route: LiveRoute): boolean => {
+    const segments = listSegments(route.path);
+    return (
+      segments.length === wanted.length &&
+      segments.every((one, at) => one === wanted[at] || one.includes('{'))
+    );
+  };
+  const hasPrefix = (route: LiveRoute): boolean => {
+    const prefix = listSegments(route.path).slice(0, -wanted.length);
+    return (
+      prefix.length > 0 &&
+      getShape(route).endsWith(shape.slice(method.length + 1)) &&
+      !prefix.join().includes('{')
+    );
+  };
+  return (
+    candidates.find((route) => getShape(route) === shape) ??
+    candidates.find(hasValues) ??
+    candidates.find(hasPrefix)
+  );
 }
 
 function createTemplate(

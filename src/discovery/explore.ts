@@ -5,7 +5,7 @@ import {
   type RunResult,
   type ServiceClient,
 } from '../scenario/index.ts';
-import { CallLog, type Simulation } from '../sim/index.ts';
+import { CallLog, type Call, type Simulation } from '../sim/index.ts';
 import { reportPhase } from '../util/index.ts';
 import { listEndpoints, type Endpoint } from './endpoints.ts';
 import { runGenerated } from './generated-run.ts';
@@ -13,7 +13,7 @@ import { guessQuestions } from './mock-questions.ts';
 import { Learner, type Learned } from './learn/learner.ts';
 import { isInfrastructure, isLogin, isRegistration } from './learn/names.ts';
 import { ServiceProbe } from './probe/service-probe.ts';
-import { fetchDescription } from './served-description.ts';
+import { surveyServices, type Listener, type Survey } from './services/survey.ts';
 import { createDescribedSession } from './sessions/described-session.ts';
 import { LiveSession } from './sessions/live-session.ts';
 import type { Session } from './sessions/session.ts';
@@ -35,16 +35,16 @@ export interface ExploreSettings {
   readonly variables: Readonly<Record<string, string>>;
 }
 
-export interface Exploration extends Learned {
-  /** The service that was called, with a port if it has several. */
+export interface Exploration extends Learned, Pick<Survey, 'services' | 'notes'> {
+  /** The service that gets the requests which name no other, with a port if it has several. */
   readonly target: string;
   /** The number of operations, without health checks and documentation. */
   readonly operationCount: number;
   /** The names of the operations that were not tried: health checks, documentation and any excess. */
   readonly untried: readonly string[];
   readonly routeCount: number;
-  /** The description that the service serves, or the mistake in it. */
-  readonly served: Api | string | null;
+  /** The services that serve no HTTP. */
+  readonly workers: readonly string[];
 }
 
 /** The simulation's client calls `client` of its export with this name. */
@@ -100,7 +100,14 @@ export async function exploreDescriptions(settings: ExploreSettings): Promise<Ex
   const endpoints = listEndpoints([], settings.apis);
   const session = createDescribedSession(endpoints.map(({ description }) => description!));
   const learned = await learn(session, endpoints, settings);
-  return { ...learned, target: settings.service, routeCount: 0, served: null };
+  return {
+    ...learned,
+    target: settings.service,
+    routeCount: 0,
+    services: [],
+    workers: [],
+    notes: [],
+  };
 }
 
 function describeInterruption({ unsupported, failures }: RunResult): string {
@@ -135,14 +142,7 @@ async function explore(
   // Services often connect to their database, or create their tables, after they begin to listen.
   await client.wait('1s');
   const listening = nodes.filter(({ node }) => node.machine.ports.length > 0);
-  const countRoutes = ({ name }: { readonly name: string }): number =>
-    probe.listRoutes(name).length;
-  const chosen =
-    listening.includes(preferred) &&
-    (countRoutes(preferred) > 0 || settings.apis.length > 0 || !listening.some(countRoutes))
-      ? preferred
-      : listening.sort((one, other) => countRoutes(other) - countRoutes(one))[0];
-  if (chosen === undefined || preferred.node.machine.host.isDown) {
+  if (listening.length === 0 || preferred.node.machine.host.isDown) {
     const { exits } = preferred.node;
     const state =
       exits.length > 0
@@ -151,17 +151,48 @@ async function explore(
     return [`${preferred.name} ${state}.`, ...quoteLog(preferred.node)].join('\n');
   }
   probe.surviveCrashes();
-  const [port] = probe.listPorts(chosen.name);
-  const suffix = port === undefined || port === chosen.node.machine.ports[0] ? '' : `:${port}`;
-  const session = new LiveSession(simulation, probe, client, chosen.name + suffix);
-  const routes = probe.listRoutes(chosen.name);
-  const served = await fetchDescription(session, routes);
-  const apis = [
-    ...settings.apis,
-    ...(typeof served === 'object' && served !== null ? [served] : []),
-  ];
-  const learned = await learn(session, listEndpoints(routes, apis), { ...settings, apis });
-  return { ...learned, target: chosen.service + suffix, routeCount: routes.length, served };
+  const listeners = new Map<string, Listener>();
+  for (const { name, service, node } of [preferred, ...listening]) {
+    const [port] = probe.listPorts(name);
+    // The probe does not see every kind of server, so the preferred service is tried anyway.
+    const isTried =
+      port !== undefined || (name === preferred.name && node.machine.ports.length > 0);
+    const suffix = port === undefined || port === node.machine.ports[0] ? '' : `:${port}`;
+    if (isTried && !listeners.has(service))
+      listeners.set(service, { service, address: service + suffix, node: name });
+  }
+  if (listeners.size === 0) {
+    const { name, service } = listening[0]!;
+    listeners.set(service, { service, address: service, node: name });
+  }
+  const connect = (target: string): Session => new LiveSession(simulation, probe, client, target);
+  const context = {
+    connect,
+    probe,
+    calls: CallLog.of(simulation).calls,
+    getReceiver: ({ to }: Call) => activity.getServiceName(to),
+  };
+  const isDescribed = settings.apis.length > 0;
+  const {
+    target,
+    routes,
+    apis: served,
+    services,
+    notes,
+  } = await surveyServices(context, [...listeners.values()], isDescribed);
+  const apis = [...settings.apis, ...served];
+  const learned = await learn(connect(target), listEndpoints(routes, apis), { ...settings, apis });
+  const workers = nodes
+    .filter(({ service, node }) => !listeners.has(service) && node.exits.length === 0)
+    .map(({ service }) => service);
+  return {
+    ...learned,
+    target,
+    routeCount: routes.length,
+    services,
+    notes,
+    workers: [...new Set(workers)],
+  };
 }
 
 async function learn(

@@ -11,8 +11,11 @@ export {
   listReferences,
   mapLeaves,
   Prefixed,
+  toHttp,
+  toSkippedRoute,
   Variable,
   type Key,
   type Template,
 } from './learn/template.ts';
+export { describeServices } from './services/coverage.ts';
 export type { OperationResult } from './operation-results.ts';

@@ -7,7 +7,7 @@ import {
 import { onNextMacrotask } from '../sim/index.ts';
 import type { ClientPlan } from './client-plan.ts';
 import { runGenerated, withGenerated } from './generated-run.ts';
-import type { Template } from './learn/template.ts';
+import { getOperationName, toHttp, type Template } from './learn/template.ts';
 
 /** The results of one operation when several clients replayed the plan on a fresh system. */
 export interface ReplayCount {
@@ -35,9 +35,17 @@ export async function proveClient(file: string, text: string, plan: ClientPlan):
   // `/users/me` is a better match than `/users/{id}`.
   templates.sort((one, other) => one.route.split('{').length - other.route.split('{').length);
   for (const request of activity.collectServiceTraffic().requests) {
-    const template = templates.find((one) => matches(one, request.method, request.path));
+    const service = activity.getServiceName(request.peer);
+    const similar = templates.filter(
+      (one) =>
+        matches(toHttp(one), request.method, request.path) &&
+        (one.rpc === undefined || one.rpc.name === request.operation),
+    );
+    const template =
+      similar.find((one) => one.service?.split(':')[0] === service) ??
+      similar.find((one) => one.service === undefined);
     if (template === undefined) continue;
-    const name = `${request.method} ${template.route}`;
+    const name = getOperationName(template);
     const count = counts.get(name) ?? { succeeded: 0, failures: [] };
     counts.set(name, count);
     if (isSuccessfulRequest(request, [])) count.succeeded += 1;

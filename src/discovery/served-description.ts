@@ -2,7 +2,7 @@ import { parseOpenApi, type Api } from '../project/index.ts';
 import { ScenarioError } from '../util/index.ts';
 import { isPlainObject } from './learn/template.ts';
 import type { LiveRoute } from './probe/observations.ts';
-import type { Session } from './sessions/session.ts';
+import { createRequest, type Session } from './sessions/session.ts';
 
 const LIKELY_ROUTE = /(openapi|swagger|docs?|documentation|spec)[^{]*$|-json$/i;
 const UNLIKELY_ROUTE = /\.(js|css|png|html|ya?ml)$|yaml$|documents?$/i;
@@ -22,19 +22,11 @@ export async function fetchDescription(
     )
     .map(({ path }) => path);
   for (const url of new Set([...likely.slice(0, MAX_ROUTES), ...USUAL_PATHS])) {
-    const operation = `GET ${url}`;
-    const request = {
-      operation,
-      method: 'get',
-      url,
-      headers: {},
-      cookies: {},
-      body: undefined,
-    } as const;
+    const request = createRequest('get', url);
     const { body } = await session.send(request);
     if (!isPlainObject(body) || (body['openapi'] ?? body['swagger']) === undefined) continue;
     try {
-      return parseOpenApi(body, operation);
+      return parseOpenApi(body, request.operation);
     } catch (error) {
       if (error instanceof ScenarioError) return error.message;
       throw error;

@@ -1,4 +1,9 @@
-import { MAX_OPERATIONS, type Discovery, type OperationResult } from '../../discovery/index.ts';
+import {
+  describeServices,
+  MAX_OPERATIONS,
+  type Discovery,
+  type OperationResult,
+} from '../../discovery/index.ts';
 import { formatCount, wrapAfterLabel } from '../../report/index.ts';
 import { maskSecrets, visible } from '../../util/index.ts';
 
@@ -60,12 +65,13 @@ function quoteProblem(problem: string): string[] {
 }
 
 function summarize({ results, exploration, plan }: Discovery): string[] {
-  const { operationCount, routeCount, served, login, target } = exploration;
+  const { operationCount, routeCount, notes, login, target } = exploration;
   const succeeded = results.filter(({ outcome }) => outcome === 'succeeded');
   const hasWrite = succeeded.some(({ isWrite, isInClient }) => isWrite && isInClient);
   const failing = results.filter(({ status, isInClient }) => isInClient && (status ?? 0) >= 500);
   const { omissions = [], idleChecks = [] } = plan;
-  const isUnknown = routeCount === 0 && results.every(({ name }) => name === 'GET /');
+  const isUnknown =
+    routeCount === 0 && notes.length === 0 && results.every(({ name }) => name === 'GET /');
   return [
     `${succeeded.length} of ${results.length} operations succeeded, and the client sends ${plan.steps.length}.${login === null ? '' : ` It logs in with ${login}.`}`,
     failing.length > 0 &&
@@ -76,7 +82,8 @@ function summarize({ results, exploration, plan }: Discovery): string[] {
       `No request suits ${idleChecks.join(' or ')}, so \`checks\` turns that off.`,
     operationCount > MAX_OPERATIONS &&
       `The API has ${operationCount} operations, and \`init\` tries the first ${MAX_OPERATIONS}. To choose others, pass them with --requests or --openapi.`,
-    typeof served === 'string' && `The description that ${target} serves was ignored: ${served}`,
+    ...describeServices(exploration, plan),
+    ...notes,
     isUnknown
       ? `No route was found, because ${target} uses no supported framework and serves no OpenAPI description. Pass its requests with --requests or --openapi, or add them to \`client\`.`
       : !hasWrite &&

@@ -126,11 +126,13 @@ export class Learner {
   async #retryFailures(): Promise<void> {
     for (const { endpoint, attempt } of [...this.#lessons.values()]) {
       const status = attempt?.outcome.status ?? 0;
-      if (![400, 404, 409, 422, 500].includes(status) || affectsSession(endpoint.template))
-        continue;
-      if (isDeletion(endpoint)) continue;
+      // GraphQL reports every failure with status 200.
+      const hasErrors =
+        status === 200 && attempt!.template.rpc !== undefined && !isSuccess(attempt!);
+      if (!hasErrors && ![400, 404, 409, 422, 500].includes(status)) continue;
+      if (affectsSession(endpoint.template) || isDeletion(endpoint)) continue;
       const retried = await this.#sender.send(attempt!.template);
-      if (retried.outcome.status === status) continue;
+      if (retried.outcome.status === status && !isSuccess(retried)) continue;
       this.#lessons.delete(endpoint);
       const lesson = await this.#study(endpoint, isSuccess(retried) ? retried : undefined);
       this.#lessons.set(endpoint, lesson);
@@ -319,7 +321,8 @@ export class Learner {
   #findCreator(resource: string): string | undefined {
     return [...this.#sender.sources].find(
       ([name, { template }]) =>
-        name.startsWith('POST ') &&
+        template.method === 'post' &&
+        name !== OWN_ACCOUNT &&
         !name.endsWith(SECOND) &&
         getResource(template.route) === resource,
     )?.[0];

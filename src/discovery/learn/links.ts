@@ -13,7 +13,7 @@ import {
 } from './names.ts';
 import { findValue } from './responses.ts';
 import type { Sender } from './sender.ts';
-import { formatOperation, getAt, type Field, type Template } from './template.ts';
+import { getAt, getOperationName, type Field, type Template } from './template.ts';
 
 const MAX_UNNAMED_SOURCES = 4;
 const PERSON =
@@ -61,9 +61,7 @@ export class Links {
     if (resources.some((one) => PERSON.test(one) || PERSON.test(toLastWord(one)))) {
       const own = sources.filter((one) => this.#isAboutOwnUser(one));
       // Some operations, such as following, need another user.
-      const others = this.#providers.templates
-        .filter(isRegistration)
-        .map(({ method, route }) => formatOperation(method, route));
+      const others = this.#providers.templates.filter(isRegistration).map(getOperationName);
       for (const other of others) await this.#providers.provide(other);
       found.push(
         ...[...own, ...others].flatMap((source) => this.#findIds(source, name).slice(0, 1)),
@@ -82,10 +80,12 @@ export class Links {
     const collections = this.#providers.templates.filter(({ route }) => /^[^{]*s\/?$/.test(route));
     const found: Reference[] = [];
     for (const method of ['post', 'get'] as const) {
-      const isNeeded = ({ route }: Template): boolean =>
-        !found.some(({ operation }) => operation === formatOperation('post', route));
-      for (const { route } of collections.filter((one) => one.method === method && isNeeded(one)))
-        await this.#providers.provide(formatOperation(method, route));
+      const isNeeded = (template: Template): boolean =>
+        !found.some(
+          ({ operation }) => operation === getOperationName({ ...template, method: 'post' }),
+        );
+      for (const template of collections.filter((one) => one.method === method && isNeeded(one)))
+        await this.#providers.provide(getOperationName(template));
       const ids = [...this.#sender.sources]
         .filter(
           ([name, { template }]) =>
@@ -125,7 +125,7 @@ export class Links {
       return distance + (method === 'post' ? 0 : method === 'put' ? 1.5 : 2);
     };
     return this.#providers.templates
-      .filter(({ method, route }) => method !== own.method || route !== own.route)
+      .filter((one) => getOperationName(one) !== getOperationName(own))
       .filter(({ route }) => prefix === null || !route.startsWith(`${prefix}/{`))
       .filter(
         (one) => ['post', 'get'].includes(one.method) || (one.method === 'put' && isAtPrefix(one)),
@@ -134,7 +134,7 @@ export class Links {
       .filter((one) => !endsWithParameter(one.route) || one.method === 'post')
       .filter((one) => rank(one) < Infinity)
       .sort((one, other) => rank(one) - rank(other))
-      .map(({ method, route }) => formatOperation(method, route));
+      .map(getOperationName);
   }
 
   #findIds(source: string, name: string): Reference[] {
@@ -171,7 +171,9 @@ export class Links {
   }
 
   #isAboutOwnUser(source: string): boolean {
-    return source === OWN_ACCOUNT || /(log-?in|sign-?in|\/me|\/user|\/profile)\/?$/i.test(source);
+    const { route } = this.#sender.sources.get(source)!.template;
+    const isOwn = /(log-?in|sign-?in|\/me|\/user|\/profile)\/?$/i.test(route);
+    return source === OWN_ACCOUNT || (isOwn && !source.endsWith(SECOND));
   }
 }
 

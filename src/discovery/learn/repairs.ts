@@ -167,7 +167,12 @@ export function makeUnique(draft: Draft, { outcome, values }: Attempt): void {
 
 /** A service that only parses forms reads nothing from JSON. */
 function sendAsForm(draft: Draft, attempt: Attempt): void {
-  if (!isEmpty(draft.template.body) && !listReads(attempt).some(([place]) => place === 'body'))
+  const { body, rpc } = draft.template;
+  if (
+    rpc === undefined &&
+    !isEmpty(body) &&
+    !listReads(attempt).some(([place]) => place === 'body')
+  )
     draft.addGuess(['header', 'content-type'], FORM);
 }
 

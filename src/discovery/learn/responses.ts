@@ -4,7 +4,8 @@ import { getResource, getSubject } from './names.ts';
 import type { Attempt } from './sender.ts';
 import { getAt, listChildren, listFields, type Key } from './template.ts';
 
-const MAX_DEPTH = 4;
+/** Reaches `data.notes.edges[0].node.id`. */
+const MAX_DEPTH = 6;
 
 type Node = readonly [path: Key[], value: unknown];
 

@@ -2,6 +2,7 @@ import { format } from 'node:util';
 
 import { LargeInteger, RecordedValue, Reference, UniqueText } from '../../project/index.ts';
 import { NO_OUTCOME, type Outcome, type SentRequest, type Session } from '../sessions/session.ts';
+import { interpretResponse } from '../graphql/responses.ts';
 import {
   formatOperation,
   Fresh,
@@ -9,6 +10,7 @@ import {
   mapLeaves,
   mapTemplate,
   Prefixed,
+  toHttp,
   Variable,
   type Key,
   type Template,
@@ -81,7 +83,8 @@ export class Sender {
     if (this.isExhausted) return { template, values, number, outcome: NO_OUTCOME };
     this.sentCount += 1;
     const cookies = cookiesFrom === null ? {} : this.sources.get(cookiesFrom)!.outcome.cookies;
-    const outcome = await this.#session.send(toRequest(values, cookies));
+    const response = await this.#session.send(toRequest(toHttp(values), cookies));
+    const outcome = template.rpc === undefined ? response : interpretResponse(response);
     const waitMs = Number(outcome.headers['retry-after']) * 1_000 || DEFAULT_RETRY_MS;
     if (outcome.status !== 429 || this.#waitedMs + waitMs > MAX_WAIT_MS)
       return { template, values, number, outcome };
@@ -116,7 +119,7 @@ export function toText(value: unknown): string {
 }
 
 function toRequest(values: Template, cookies: SentRequest['cookies']): SentRequest {
-  const { method, route, path, query, header, body } = values;
+  const { service, method, route, path, query, header, body } = values;
   const toPairs = (fields: object): [string, string][] =>
     Object.entries(fields).map(([name, value]) => [name, toText(value)]);
   const filled = route.replaceAll(/\{([^}]*)\}/g, (_, name: string) =>
@@ -129,6 +132,7 @@ function toRequest(values: Template, cookies: SentRequest['cookies']): SentReque
   );
   return {
     operation: formatOperation(method, route),
+    service,
     method,
     url: search === '' ? filled : `${filled}?${search}`,
     headers: Object.fromEntries(headers),

@@ -1,4 +1,5 @@
 import type { Endpoint } from '../endpoints.ts';
+import { hasNoResult } from '../graphql/responses.ts';
 import { NO_OUTCOME } from '../sessions/session.ts';
 import { addObservedFields, applySchema } from './add-fields.ts';
 import { chooseValues } from './choose-values.ts';
@@ -85,6 +86,7 @@ export function isServiceFailure({ outcome }: Attempt): boolean {
 /** Says why an accepted request did nothing, or returns null. */
 export function findEmptiness({ template, outcome }: Attempt): 'update' | 'item' | null {
   const { method, route, body } = template;
+  if (hasNoResult(template, outcome)) return 'item';
   const readsBody = outcome.reads.some(({ place }) => place === 'body');
   if ((method === 'put' || method === 'patch') && readsBody && isEmpty(body)) return 'update';
   const isNothing = outcome.status === 200 && (outcome.body === null || outcome.body === '');

@@ -18,6 +18,25 @@ export interface Template {
   readonly header: Fields;
   /** Undefined if the request has no body. */
   readonly body: unknown;
+  /** The service that receives it, with a port if it has several. Absent for the clients' main one. */
+  readonly service?: string | undefined;
+  /**
+   * Present for an operation that shares its path with others. `method` and `route` are then those
+   * of an equivalent REST operation, so a query is a `get`. {@link toHttp} returns the real request.
+   */
+  readonly rpc?: Rpc;
+}
+
+export interface Rpc {
+  /** The GraphQL field or the JSON-RPC method. */
+  readonly name: string;
+  readonly method: Method;
+  readonly route: string;
+  /**
+   * The body without `variables`, which are the template's `query` for a `get`, and otherwise its
+   * `body`. Null if the template has the whole request, as for a batch.
+   */
+  readonly envelope: Fields | null;
 }
 
 /** A value that differs in each request. */
@@ -61,6 +80,35 @@ const PLACES: readonly Place[] = ['path', 'query', 'header', 'body'];
 /** Returns `POST /orders`, which identifies an operation. */
 export function formatOperation(method: Method, route: string): string {
   return `${method.toUpperCase()} ${route}`;
+}
+
+/** Returns `POST /orders`, `POST /graphql addItem`, or `POST /orders (shop)` for another service. */
+export function getOperationName(
+  template: Pick<Template, 'method' | 'route' | 'service' | 'rpc'>,
+): string {
+  const { service, rpc } = template;
+  const { method, route } = rpc ?? template;
+  return [
+    formatOperation(method, route.replaceAll(/\s/g, '%20')),
+    ...(rpc === undefined ? [] : [rpc.name]),
+    ...(service === undefined ? [] : [`(${service})`]),
+  ].join(' ');
+}
+
+/** Returns the entry of `skippedRoutes` for the name of an operation. */
+export function toSkippedRoute(name: string): string {
+  return name.replace(/ \(\S+\)$/, '').replaceAll(/[^/ ]*\{([^}]*)\}[^/ ]*/g, ':$1');
+}
+
+/** Returns the request that is sent for a template. */
+export function toHttp({ rpc, ...template }: Template): Template {
+  if (rpc === undefined) return template;
+  const { method, route, envelope } = rpc;
+  if (envelope === null) return { ...template, method, route };
+  const variables = template.method === 'get' ? template.query : template.body;
+  const hasVariables = !isPlainObject(variables) || Object.keys(variables).length > 0;
+  const body = { ...envelope, ...(hasVariables && { variables }) };
+  return { ...template, method, route, query: {}, body };
 }
 
 export function isPlainObject(value: unknown): value is Fields {

@@ -12,6 +12,7 @@ import {
 import type { Simulation } from '../../sim/index.ts';
 import { toError } from '../../util/index.ts';
 import { FieldProbe } from './fields/field-probe.ts';
+import { ProcessSchema } from './graphql-schema.ts';
 import type { LiveRoute, Observations } from './observations.ts';
 import { ProcessRoutes, type ServedRoutes } from './routes/process-routes.ts';
 
@@ -20,7 +21,12 @@ type ModuleWatcher = Pick<ProcessObserver, 'onModule'>;
 
 /** Reads what the services of a simulation serve, and what they do with each request. */
 export class ServiceProbe {
-  readonly #processes: { readonly process: ObservedProcess; readonly routes: ProcessRoutes }[] = [];
+  readonly #processes: {
+    readonly process: ObservedProcess;
+    readonly routes: ProcessRoutes;
+    readonly schema: ProcessSchema;
+    readonly files: string[];
+  }[] = [];
   readonly #crashes: string[] = [];
   readonly #errors = new Set<string>();
   readonly #fields = new FieldProbe();
@@ -46,6 +52,21 @@ export class ServiceProbe {
     return [...new Set(this.#listServers(node).map(({ port }) => port))];
   }
 
+  /** Returns the files that the processes of a node have loaded. */
+  listFiles(node: string): string[] {
+    return this.#processes
+      .filter(({ process }) => process.node === node)
+      .flatMap(({ files }) => files);
+  }
+
+  /** Returns the introspection data of the GraphQL schema that a node has used last, if any. */
+  describeSchema(node: string): unknown {
+    return this.#processes
+      .filter(({ process }) => process.node === node)
+      .map(({ schema }) => schema.describe())
+      .findLast((data) => data !== undefined);
+  }
+
   /** From now on, records uncaught errors and unhandled rejections, and keeps processes alive. */
   surviveCrashes(): void {
     this.#survivesCrashes = true;
@@ -66,13 +87,17 @@ export class ServiceProbe {
 
   #observe(process: ObservedProcess): ProcessObserver {
     const routes = new ProcessRoutes(process, (message) => this.#errors.add(message));
-    this.#processes.push({ process, routes });
-    const watchers: ModuleWatcher[] = [routes, { onModule: this.#fields.watch(process) }];
+    const files: string[] = [];
+    const schema = new ProcessSchema();
+    this.#processes.push({ process, routes, schema, files });
+    const watchers: ModuleWatcher[] = [routes, schema, { onModule: this.#fields.watch(process) }];
     return {
       onModule: (file, exports, replace) => {
+        const path = file.replaceAll('\\', '/');
+        files.push(path);
         for (const watcher of watchers)
           try {
-            watcher.onModule(file.replaceAll('\\', '/'), exports, replace);
+            watcher.onModule(path, exports, replace);
           } catch {
             // An unknown version of a package must still load.
           }

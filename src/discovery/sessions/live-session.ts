@@ -36,17 +36,20 @@ export class LiveSession implements Session {
     return this.#client.wait(ms);
   }
 
-  async send({ method, url, headers, cookies, body }: SentRequest): Promise<Outcome> {
+  async send({ service, method, url, headers, cookies, body }: SentRequest): Promise<Outcome> {
     const [firstRow, firstCall] = [this.#simulation.trace.rows, this.#calls.length];
     const options = { headers, cookies: false as const, timeout: RESPONSE_TIMEOUT_MS };
     const pairs = Object.entries(cookies).map((pair) => pair.join('='));
     if (pairs.length > 0) options.headers = { ...headers, cookie: pairs.join('; ') };
     this.#probe.takeObservations();
     this.#probe.takeCrashes();
-    for (const service of this.#services) service.unknownHosts.clear();
-    const response = await this.#client.http[method](this.#target, url, body, options).catch(
-      (error: unknown) => error as NodeJS.ErrnoException,
-    );
+    for (const { unknownHosts } of this.#services) unknownHosts.clear();
+    const response = await this.#client.http[method](
+      service ?? this.#target,
+      url,
+      body,
+      options,
+    ).catch((error: unknown) => error as NodeJS.ErrnoException);
     await this.wait(SETTLE_MS);
     const observations = this.#probe.takeObservations();
     const [crash = null] = this.#probe.takeCrashes();
@@ -54,9 +57,9 @@ export class LiveSession implements Session {
       .slice(firstCall)
       .filter(({ from }) => this.#activity.services.has(from));
     const refused = calls.flatMap(({ response: one }) => (one?.isError === true ? [one.text] : []));
-    const exchange = [...this.#activity.clients.values()][0]!.connections
-      .at(-1)
-      ?.calls.at(-1)?.http;
+    const exchange = this.#calls
+      .slice(firstCall)
+      .findLast(({ from, http }) => http !== null && this.#activity.clients.has(from))?.http;
     const evidence: Outcome = {
       ...NO_OUTCOME,
       ...observations,

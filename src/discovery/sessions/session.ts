@@ -1,9 +1,12 @@
 import type { Method } from '../../project/index.ts';
+import { formatOperation } from '../learn/template.ts';
 import type { Observations } from '../probe/observations.ts';
 
 export interface SentRequest {
   /** The operation, such as `GET /orders/{id}`. */
   readonly operation: string;
+  /** Absent for the session's main service. */
+  readonly service?: string | undefined;
   readonly method: Method;
   /** The path and the query. */
   readonly url: string;
@@ -36,6 +39,11 @@ export interface Session {
   /** Requests are sent one at a time. */
   send(request: SentRequest): Promise<Outcome>;
   wait(ms: number): Promise<void>;
+}
+
+/** Returns a request without credentials, for a path that has no parameters. */
+export function createRequest(method: Method, url: string, body?: unknown): SentRequest {
+  return { operation: formatOperation(method, url), method, url, headers: {}, cookies: {}, body };
 }
 
 export const NO_OUTCOME: Outcome = {

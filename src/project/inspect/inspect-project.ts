@@ -128,7 +128,7 @@ function findPackageFolder({ folder, processes }: Program, packages: readonly Pa
 }
 
 /** Chooses the program that the clients call. */
-function chooseTarget({ programs, packages, findings }: Deployment, api: Api | null): Program {
+function chooseTarget({ programs, packages }: Deployment, api: Api | null): Program {
   const isDescribed = (program: Program): boolean => {
     const folder = findPackageFolder(program, packages);
     return folder !== '.' && api?.file?.startsWith(posix.join(folder, '/')) === true;
@@ -138,10 +138,9 @@ function chooseTarget({ programs, packages, findings }: Deployment, api: Api | n
     4 * Number(/api|backend|gateway/.test(program.name)) +
     2 * Number(program.hasPort) +
     Number(API_NAME.test(program.name));
-  const [target, next] = programs
+  const [target] = programs
     .filter(({ isJob }) => !isJob)
     .sort((one, other) => score(other) - score(one));
-  if (next?.hasPort === true) findings.guessed.push(`The clients call ${target!.name}.`);
   return target!;
 }
 

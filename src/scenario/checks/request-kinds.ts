@@ -1,4 +1,4 @@
-import { findRejection, type Exchange } from '../../services/wire/index.ts';
+import { findOperation, findRejection, type Exchange } from '../../services/wire/index.ts';
 
 /** @standard RFC 9110 */
 const WRITE_METHODS = ['POST', 'PUT', 'PATCH', 'DELETE'];
@@ -12,8 +12,10 @@ const HEALTH_CHECK =
 const LOGIN = /\/(?:log-?in|sign[-_]?in|oauth2?\/token|auth\/token)\/?$/i;
 
 /** A gRPC call is always a POST, so its method does not say whether it writes. */
-export function isWrite({ method, grpcStatus }: Exchange): boolean {
-  return WRITE_METHODS.includes(method) && grpcStatus === undefined;
+export function isWrite(request: Exchange): boolean {
+  const { method, grpcStatus } = request;
+  const mayWrite = WRITE_METHODS.includes(method) && grpcStatus === undefined;
+  return mayWrite && findOperation(request)?.isQuery !== true;
 }
 
 export function isRead({ method }: Exchange): boolean {

@@ -335,7 +335,7 @@ export const specShape = {
     )
     .optional(),
   skippedRoutes: z
-    .array(z.string(ROUTES).regex(/^[A-Z]+ \/\S*$/, ROUTES), ROUTES)
+    .array(z.string(ROUTES).regex(/^[A-Z]+ \/\S*(?: \S+)?$/, ROUTES), ROUTES)
     .describe(
       'routes of the API that the clients leave out; each summary counts those that were never called',
     )

@@ -68,5 +68,5 @@ export { findCommandKeys } from './redis-keys.ts';
 export { isError, listItems, measureValue, parseValue, type Value } from './resp.ts';
 export { mapString, readName, tokenizeStatements, type Token } from './sql-tokens.ts';
 export { SAFE_METHODS } from './calls/http.ts';
-export { getRoute } from './calls/http-operation.ts';
+export { findOperation, findOperationInBody, getRoute } from './calls/http-operation.ts';
 export { isRedirection } from './calls/redis-meaning.ts';

@@ -28,21 +28,30 @@ const MIN_ROUNDS = 3;
 const FIRST_SETUP_NUMBER = 900;
 const MAX_INLINE_BODY_LENGTH = 50;
 
-const CHECK = `/** Returns the body of a successful response, or null. Faults and races can fail any request. */
+/** The lines that the helpers need for GraphQL, which reports a failure with status 200. */
+const GRAPHQL_CHECK =
+  '  if (body?.errors?.length > 0) return null; // A GraphQL operation failed.\n';
+const GRAPHQL_ASSERTION = ' && !body?.errors?.length';
+
+const printCheck = (
+  hasGraphql: boolean,
+): string => `/** Returns the body of a successful response, or null. Faults and races can fail any request. */
 async function check(request, statuses) {
   const response = await request.catch(() => null);
   // splitbrain reports a route that never succeeds, or never does again after a fault.
   if (response === null || response.status >= 400) return null;
   const { method, path, status, body } = response;
-  assert(statuses?.includes(status) ?? true, \`\${method} \${path} responded \${status}, not \${statuses}\`);
+${hasGraphql ? GRAPHQL_CHECK : ''}  assert(statuses?.includes(status) ?? true, \`\${method} \${path} responded \${status}, not \${statuses}\`);
   return body;
 }`;
 
-const SUCCEED = `/** Returns the response, and fails the set-up unless it is a success. */
+const printSucceed = (
+  hasGraphql: boolean,
+): string => `/** Returns the response, and fails the set-up unless it is a success. */
 async function succeed(request) {
   const response = await request;
   const { method, path, status, body } = response;
-  assert(status < 400, \`\${method} \${path} responded \${status}: \${JSON.stringify(body)}\`);
+  assert(status < 400${hasGraphql ? GRAPHQL_ASSERTION : ''}, \`\${method} \${path} responded \${status}: \${JSON.stringify(body)}\`);
   return response;
 }`;
 
@@ -178,8 +187,10 @@ export class ClientPrinter {
   printProbe(
     indent: string,
   ): { readonly route: string; readonly start: string[]; readonly request: Call } | null {
+    // The status of a GraphQL response does not show whether the service works.
     const reads = this.#plan.steps.filter(
-      ({ template, hasSucceeded }) => template.method === 'get' && hasSucceeded,
+      ({ template, hasSucceeded }) =>
+        template.method === 'get' && !('rpc' in template) && hasSucceeded,
     );
     const isList = ({ template: { route } }: Step): boolean =>
       !route.includes('{') && !/^(\/api)?(\/v\d+)?\/?$/.test(route);
@@ -202,11 +213,12 @@ export class ClientPrinter {
 
   /** Returns the functions that the printed code calls. */
   printHelpers(): string[] {
-    const { login, shared } = this.#plan;
+    const { login, shared, steps, sources } = this.#plan;
+    const hasGraphql = [...steps, ...sources.values()].some(({ template }) => 'rpc' in template);
     return [
       ...this.#bodyFunctions.values(),
-      ...(login.size + shared.size > 0 ? [SUCCEED] : []),
-      CHECK,
+      ...(login.size + shared.size > 0 ? [printSucceed(hasGraphql)] : []),
+      printCheck(hasGraphql),
     ];
   }
 

@@ -1,6 +1,6 @@
 // The options that state what a generated simulation tests, and what it leaves out.
 
-import type { ClientPlan } from '../../../discovery/index.ts';
+import { toSkippedRoute, type ClientPlan } from '../../../discovery/index.ts';
 import { EXPERIMENT_CHECKS } from '../../../scenario/index.ts';
 
 interface Option {
@@ -26,9 +26,7 @@ export function listCoverageOptions({ idleChecks = [], omissions = [] }: ClientP
   };
   const skippedRoutes: Option = {
     key: 'skippedRoutes',
-    value: omissions.map(({ name }) =>
-      name.replaceAll(/[^/]*\{([^}]*)\}[^/]*/g, ':$1').replaceAll(/(?<= .*)\s/g, '%20'),
-    ),
+    value: omissions.map(({ name }) => toSkippedRoute(name)),
     comments: ['The client leaves these out. Each summary counts those that were never called.'],
   };
   return omissions.length === 0 ? [checks] : [checks, skippedRoutes];

@@ -2,6 +2,7 @@ import {
   Fresh,
   mapLeaves,
   Prefixed,
+  toHttp,
   toText,
   Variable,
   type Template,
@@ -46,19 +47,20 @@ export function toExpressions(value: unknown, scope: Scope): unknown {
 export function createRequest(
   client: string,
   target: string,
-  template: Template,
+  learned: Template,
   scope: Scope,
   body?: Call,
 ): Call {
+  const template = toHttp({ ...learned, body: body ?? learned.body });
   const path = createPath(template, scope);
-  const value = body ?? toExpressions(template.body, scope);
+  const value = toExpressions(template.body, scope);
   const headers = Object.entries(template.header).map(
     ([name, one]) => [name, toPart(toExpressions(one, scope))] as const,
   );
   const options = headers.length === 0 ? [] : [{ headers: Object.fromEntries(headers) }];
   const mayOmitBody = options.length === 0 || ['get', 'delete'].includes(template.method);
   const rest = value === undefined && mayOmitBody ? options : [value, ...options];
-  return new Call(`${client}.${template.method}`, target, path, ...rest);
+  return new Call(`${client}.${template.method}`, template.service ?? target, path, ...rest);
 }
 
 function createPath({ route, path, query }: Template, scope: Scope): string | Code {

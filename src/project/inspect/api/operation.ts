@@ -28,6 +28,8 @@ export interface Operation {
   readonly method: Method;
   /** The full path, with parameters such as `{id}`. */
   readonly path: string;
+  /** The GraphQL field or the JSON-RPC method, which tells the operations of one path apart. */
+  readonly rpc?: { readonly name: string; readonly isQuery: boolean };
   /** The required parameters. */
   readonly parameters: readonly Parameter[];
   /** `unknown` if the operation needs a body that cannot be made up, such as a file. */

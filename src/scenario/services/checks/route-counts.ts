@@ -112,8 +112,12 @@ export function listUncalledRoutes(
   counts: readonly RouteCount[],
 ): string[] {
   // A fixed path such as `/users/me` is another route than `/users/:id`.
-  const toShape = (route: string): string => route.replaceAll(/\/:[^/]*/g, '/*').replace(/\/$/, '');
-  const called = new Set(counts.map(({ route }) => toShape(route.split(' ', 2).join(' '))));
+  const toShape = (route: string): string =>
+    route.replaceAll(/\/:[^/ ]*/g, '/*').replace(/\/(?= |$)/, '');
+  // An entry without a GraphQL field stands for the whole path.
+  const called = new Set(
+    counts.flatMap(({ route }) => [route, route.split(' ', 2).join(' ')]).map(toShape),
+  );
   return (skippedRoutes ?? []).filter((route) => !called.has(toShape(route)));
 }
 

@@ -25,7 +25,11 @@ export function getRoute({ protocol, pattern, http }: Call): string {
 }
 
 export function findOperation({ method, path, request }: Exchange): Operation | null {
-  const body = method === 'GET' ? readSearch(path) : readJson(request);
+  return findOperationInBody(method === 'GET' ? readSearch(path) : readJson(request));
+}
+
+/** @param body The parsed JSON of a request, or the query parameters of a `GET`. */
+export function findOperationInBody(body: unknown): Operation | null {
   const all = [body].flat().map(readOperation);
   if (all.length === 0 || !all.every((one) => one !== null)) return null;
   const name = [...new Set(all.map((one) => one.name))].join();

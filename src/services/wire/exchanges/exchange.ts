@@ -10,6 +10,8 @@ const zlib = loadBuiltIn('node:zlib');
 
 /** A larger body is a result rather than an error, so it is not parsed. */
 export const MAX_JSON_BYTES = 32_768;
+/** Messages are decoded while a service runs, and `JSON` is then the service's own. */
+const parseJson = JSON.parse;
 
 export function createMessage(maxBytes: number = Infinity): HttpMessage {
   return { headers: {}, chunks: [], isComplete: false, length: 0, maxBytes };
@@ -26,7 +28,7 @@ export function readJson(message: HttpMessage | undefined): unknown {
   if (message?.isComplete !== true || message.length > MAX_JSON_BYTES) return undefined;
   const text = readText(message);
   try {
-    return /^\s*[[{]/.test(text) ? JSON.parse(text) : undefined;
+    return /^\s*[[{]/.test(text) ? parseJson(text) : undefined;
   } catch {
     return undefined;
   }

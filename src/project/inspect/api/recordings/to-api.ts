@@ -1,3 +1,4 @@
+import { findOperationInBody } from '../../../../services/wire/index.ts';
 import { isMapping, type Path } from '../../../../util/index.ts';
 import {
   SUCCESS_STATUSES,
@@ -50,7 +51,7 @@ export function toApi(
   const operations = new Map<string, Operation>();
   for (const request of requests) {
     const { path, parameters } = readPathTemplate(request, converter);
-    const shape = `${request.method} ${path.replaceAll(/\{\w+\}/g, '{}').replace(/(?<=.)\/$/, '')}`;
+    const shape = `${request.method} ${path.replaceAll(/\{\w+\}/g, '{}').replace(/(?<=.)\/$/, '')} ${findRpc(request)?.name ?? ''}`;
     const operation =
       operations.get(shape) ??
       listReplaced(toOperation(request, path, parameters, converter, session), request);
@@ -80,8 +81,13 @@ export function toApi(
   };
 }
 
-function getKey({ method, path }: Operation): string {
-  return `${method.toUpperCase()} ${path}`;
+function getKey({ method, path, rpc }: Operation): string {
+  return `${method.toUpperCase()} ${path}${rpc === undefined ? '' : ` ${rpc.name}`}`;
+}
+
+function findRpc({ body, query }: ApiRequest): Operation['rpc'] | null {
+  if (body === 'unknown') return null;
+  return findOperationInBody(body === null ? Object.fromEntries(query) : body.value);
 }
 
 /** The path of a parameter starts with its place, and that of a field of the body with its key. */
@@ -134,9 +140,11 @@ function toOperation(
         value: converter.convertParameter(name, value, request),
       })),
   );
+  const rpc = findRpc(request);
   return {
     method,
     path,
+    ...(rpc != null && { rpc }),
     parameters: [...pathParameters, ...others],
     body:
       typeof body === 'object' && body !== null

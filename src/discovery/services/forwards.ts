@@ -1,0 +1,72 @@
+// Finds the paths that a gateway passes on, by watching where a request to each of them arrives.
+
+import type { Call } from '../../sim/index.ts';
+import { createRequest, type Session } from '../sessions/session.ts';
+
+/** It has two segments, so that a route such as `/orders/{id}` does not match it. */
+const MARKER = '/splitbrain/probe';
+
+/** The gateway passes `prefix + rest` on to the service as `servicePrefix + rest`. */
+export interface Forward {
+  readonly gateway: string;
+  readonly prefix: string;
+  readonly service: string;
+  readonly servicePrefix: string;
+}
+
+export interface Gateway {
+  readonly address: string;
+  /** Sends requests to the gateway. */
+  readonly session: Session;
+  readonly prefixes: readonly string[];
+}
+
+/**
+ * @param calls The call log, which grows with each request.
+ * @param findService Returns the address of the service that received a call.
+ */
+export async function findForwards(
+  { address, session, prefixes }: Gateway,
+  calls: readonly Call[],
+  findService: (call: Call) => string | undefined,
+): Promise<Forward[]> {
+  const forwards: Forward[] = [];
+  for (const prefix of new Set(['', ...prefixes])) {
+    const first = calls.length;
+    await session.send(createRequest('get', prefix + MARKER));
+    for (const call of calls.slice(first)) {
+      const path = call.http?.path.split('?')[0] ?? '';
+      const service = findService(call);
+      if (service !== undefined && service !== address && path.endsWith(MARKER))
+        forwards.push({
+          gateway: address,
+          prefix,
+          service,
+          servicePrefix: path.slice(0, -MARKER.length),
+        });
+    }
+  }
+  return forwards;
+}
+
+/** Returns where the clients send the requests for a path of a service. */
+export function findEntrance(
+  forwards: readonly Forward[],
+  service: string,
+  path: string,
+): { readonly address: string; readonly path: string } {
+  // Of two gateways in a row, the outer one is the entrance.
+  const isInner = ({ gateway }: Forward): boolean =>
+    forwards.some((one) => one.service === gateway);
+  const [forward] = forwards
+    .filter((one) => one.service === service && `${path}/`.startsWith(`${one.servicePrefix}/`))
+    .sort(
+      (one, other) =>
+        Number(isInner(one)) - Number(isInner(other)) ||
+        other.servicePrefix.length - one.servicePrefix.length ||
+        one.prefix.length - other.prefix.length,
+    );
+  if (forward === undefined) return { address: service, path };
+  const rest = path === '/' ? '' : path.slice(forward.servicePrefix.length);
+  return { address: forward.gateway, path: forward.prefix + rest || '/' };
+}
