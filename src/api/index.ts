@@ -60,6 +60,7 @@ export {
   type Invariants,
   type PlantedNodes,
   type PropertyResult,
+  type ReplayOptions,
   type Rule,
   type Rules,
   type RunningSimulation,
@@ -73,6 +74,7 @@ export {
   type SimulationModule,
   type StubRequest,
 } from '../scenario/index.ts';
+export type { ReplayedSession } from '../project/index.ts';
 export { ScenarioError } from '../util/index.ts';
 export {
   ConfigError,

@@ -24,6 +24,8 @@ export { LargeInteger, RecordedValue, Reference, UniqueText } from './inspect/ap
 export { findRecordingFiles } from './inspect/api/recordings/find-recordings.ts';
 export { readRecordedRequests, readSession } from './inspect/api/recordings/read-requests.ts';
 export {
+  hasCredentials,
+  mergeSessions,
   replaySession,
   type Replay,
   type ReplayedSession,

@@ -237,7 +237,12 @@ export type {
   TriggerEntry,
   WrittenScenario,
 } from './spec/schema.ts';
-export type { ServiceClient, ServiceOptions, SetupContext } from './spec/service-options.ts';
+export type {
+  ReplayOptions,
+  ServiceClient,
+  ServiceOptions,
+  SetupContext,
+} from './spec/service-options.ts';
 export type { ServiceFile } from './spec/service-schema.ts';
 export { createServerBuilder, createServiceNodes, type ServiceNodes } from './define/services.ts';
 export type { SimulationSpec } from './spec/simulation-spec.ts';

@@ -39,7 +39,7 @@ export type SetupContext = Pick<ServiceClient, 'http' | 'record' | 'wait' | keyo
    */
   readonly replay: (
     service: string,
-    file: string,
+    file: string | readonly string[],
     options?: ReplayOptions,
   ) => Promise<ReplayedSession>;
 };

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 
 import { ProjectError } from '../../../project/files/index.ts';
-import { readSession, replaySession, type Replay } from '../../../project/index.ts';
+import { mergeSessions, readSession, replaySession, type Replay } from '../../../project/index.ts';
 import type { HttpClient } from '../../../services/runtime/index.ts';
 import { AmbientGuard, takeFingerprint, type Simulation } from '../../../sim/index.ts';
 import { describeValue, getOrCreate, isRecord } from '../../../util/index.ts';
@@ -13,15 +13,18 @@ const sessions = new Map<string, ReturnType<typeof readSession>>();
 /** Creates the `replay` of a client's context. */
 export function createReplay(http: HttpClient, simulation: Simulation): SetupContext['replay'] {
   return async (service, file, options = {}) => {
-    if (typeof service !== 'string' || typeof file !== 'string')
+    const files = [file].flat();
+    if (files.length === 0 || [service, ...files].some((one) => typeof one !== 'string'))
       throw new TypeError(
         "replay: expected a service and a file, as in replay('api', 'session.har')",
       );
     if (!isRecord(options) || Object.keys(options).some((key) => key !== 'until'))
       throw new TypeError(`replay: the only option is \`until\`, got ${describeValue(options)}`);
-    const { auth, recorded, warnings } = await replayFile(http, service, file, options);
-    for (const message of warnings) simulation.limits.note({ kind: 'replay', message });
-    return { auth, recorded };
+    const replays: Replay[] = [];
+    for (const one of files) replays.push(await replayFile(http, service, one, options));
+    for (const message of replays.flatMap(({ warnings }) => warnings))
+      simulation.limits.note({ kind: 'replay', message });
+    return mergeSessions(replays);
   };
 }
 

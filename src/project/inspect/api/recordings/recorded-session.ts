@@ -63,7 +63,10 @@ export class RecordedSession {
   /** Lists the texts of a write that the user has entered. */
   listInput(request: ApiRequest): Field[] {
     return listFields(request).filter(
-      (field) => field.place === 'body' && this.#listSources(field, request).length === 0,
+      (field) =>
+        field.place === 'body' &&
+        !isToken(field.text) &&
+        this.#listSources(field, request).length === 0,
     );
   }
 
@@ -91,83 +94,89 @@ export class RecordedSession {
       .flatMap(([, group]) => group);
   }
 
+  /** A logout has no input, and comes after everything that the session needs. */
+  mayLogOut(request: ApiRequest): boolean {
+    const isRedirect = (request.status ?? 0) >= 300 && request.status !== 304;
+    return (
+      request.index > this.end &&
+      (request.method !== 'get' || isRedirect) &&
+      !this.#isSubmission(request)
+    );
+  }
+
   #findSignIns(): Set<number> {
     const passwordNames = new Set(
       this.requests
         .flatMap(({ responseText = '' }) => listFieldTags(responseText))
         .flatMap(({ type, name }) => (type === 'password' ? [name] : [])),
     );
-    const cookieNames = new Set<string>();
     const found = new Set<number>();
     /** The first write with each text. */
     const senders = new Map<string, ApiRequest>();
     for (const request of this.requests) {
-      const { index, method, path } = request;
-      const newCookies = Object.entries(getRecordedValues(request).cookie).filter(
-        ([name, value]) => value !== '' && !cookieNames.has(name),
-      );
-      for (const [name] of newCookies) cookieNames.add(name);
+      const { index, method, path, headers } = request;
       const input = method === 'post' ? this.listInput(request) : [];
       if (input.length === 0) continue;
-      // A login repeats what was entered in the registration.
-      const earlier = input.flatMap(({ text }) => senders.get(text) ?? []);
+      // Once there is a session, any write may renew a cookie or a token.
+      const isFirst = found.size === 0;
+      const isAnonymous = headers.every(([name]) => !this.headerNames.has(name.toLowerCase()));
+      const issues =
+        (isFirst && Object.keys(getRecordedValues(request).cookie).length > 0) ||
+        ((isFirst || isAnonymous) && this.headerSources.has(index));
+      // A login repeats the name and the password of the registration.
+      const texts = new Set(input.map(({ text }) => text));
+      const [earlier, ...others] = [...texts].map((text) => senders.get(text));
       const isRepetition =
-        new Set(earlier).size === 1 &&
-        earlier.length === input.length &&
-        input.some(({ text }) => text !== input[0]!.text) &&
-        earlier[0]!.path !== path;
-      if (isRepetition) found.add(earlier[0]!.index);
-      if (
-        isRepetition ||
-        newCookies.length > 0 ||
-        this.headerSources.has(index) ||
-        input.some(({ name }) => passwordNames.has(name)) ||
-        isLoginPath(path) ||
-        SIGN_UP_PATH.test(path)
-      )
+        earlier !== undefined &&
+        earlier.path !== path &&
+        others.includes(earlier) &&
+        (isFirst || found.has(earlier.index));
+      if (isRepetition) found.add(earlier.index);
+      const hasPassword = input.some(({ name }) => passwordNames.has(name));
+      if (issues || isRepetition || hasPassword || isLoginPath(path) || SIGN_UP_PATH.test(path))
         found.add(index);
-      for (const { text } of input) if (!senders.has(text)) senders.set(text, request);
+      for (const text of texts) if (!senders.has(text)) senders.set(text, request);
     }
     return found;
   }
 
+  #isSubmission(request: ApiRequest): boolean {
+    const removesCookie = Object.values(getRecordedValues(request).cookie).includes('');
+    return !removesCookie && this.listInput(request).some((field) => !isFixedOperation(field));
+  }
+
   /**
-   * A logout has no input, so traffic ends with the last write that has some. A collection may list
-   * its logout anywhere, so it ends with its login.
+   * Traffic ends with the last write that has input. A collection may list its logout anywhere, so
+   * it ends with its login.
    */
   #findEnd(firstUse: number): number {
     const writes = this.requests.filter(({ method }) => method !== 'get');
-    const submissions = writes.filter(
-      (request) =>
-        this.listInput(request).some(
-          ({ name, text }) => !isToken(text) && !isFixedOperation(name, text),
-        ) && !Object.values(getRecordedValues(request).cookie).includes(''),
-    );
-    const last = Math.max(firstUse, ...submissions.map(({ index }) => index));
-    if (this.recording.isTraffic) {
-      const sources = writes
-        .flatMap((request) => listFields(request).flatMap((one) => this.#listSources(one, request)))
-        .filter(({ part }) => part !== 'location');
-      return sources.reduce(
-        (end, { index }) => Math.max(end, index),
-        Math.max(last, ...this.signIns),
-      );
+    const last = writes.findLast((request) => this.#isSubmission(request))?.index ?? -1;
+    if (!this.recording.isTraffic) {
+      const isLogin = (request?: ApiRequest): boolean =>
+        request !== undefined &&
+        this.signIns.has(request.index) &&
+        !SIGN_UP_PATH.test(request.path);
+      // A login may have several steps.
+      const login = writes.find((request, at) => isLogin(request) && !isLogin(writes[at + 1]));
+      const issuer = this.requests.find(({ index }) => this.headerSources.has(index))?.index ?? -1;
+      if (login !== undefined) return Math.max(login.index, issuer);
+      return this.signIns.has(issuer) ? issuer : Math.max(last, firstUse);
     }
-    if (this.headerSources.size > 0) {
-      const login = writes.find(({ index, path }) => this.signIns.has(index) && isLoginPath(path));
-      const first = Math.min(...this.headerSources);
-      return login?.index === undefined
-        ? this.signIns.has(first)
-          ? first
-          : last
-        : Math.max(first, login.index);
-    }
-    return writes.find(({ path }) => isLoginPath(path))?.index ?? last;
+    return writes
+      .flatMap((request) => listFields(request).flatMap((one) => this.#listSources(one, request)))
+      .filter(({ part }) => part !== 'location')
+      .reduce((end, { index }) => Math.max(end, index), Math.max(last, firstUse, ...this.signIns));
   }
 }
 
+/** Returns the last login among these requests, or else the first registration. */
+export function findLogin(signIns: readonly ApiRequest[]): ApiRequest | undefined {
+  return signIns.findLast(({ path }) => !SIGN_UP_PATH.test(path)) ?? signIns[0];
+}
+
 /** A GraphQL operation without arguments has no input. */
-function isFixedOperation(name: string, text: string): boolean {
+function isFixedOperation({ name, text }: Field): boolean {
   return name === 'operationName' || (name === 'query' && /^[^(]*\{[^(]*$/.test(text));
 }
 

@@ -6,7 +6,7 @@ import { visible } from '../../../../util/index.ts';
 import { showPath } from '../../../files/index.ts';
 import type { Method } from '../operation.ts';
 import { LiveValues } from './live-values.ts';
-import { listCookies, type RecordedSession } from './recorded-session.ts';
+import { findLogin, listCookies, type RecordedSession } from './recorded-session.ts';
 import { findHeader, type Pair } from './recording.ts';
 import { getRecordedValues } from './response-index.ts';
 import { decodeText, toLocalUrl, toResponseValues } from './response-values.ts';
@@ -44,7 +44,7 @@ export interface ReplayedSession {
 export interface Replay extends ReplayedSession {
   /** Unlike the file alone, it knows the logins that only the live responses reveal. */
   readonly api: RecordedApi;
-  /** The names of the logins and registrations that succeeded. */
+  /** The names of the operations that registered and logged in. */
   readonly signIns: readonly string[];
   readonly warnings: readonly string[];
 }
@@ -68,6 +68,17 @@ export function replaySession(
   until?: string,
 ): Promise<Replay> {
   return new Replayer(session, send).run(until);
+}
+
+/** The first recording that has a session provides it, and the first that has a value provides that. */
+export function mergeSessions(sessions: readonly ReplayedSession[]): ReplayedSession {
+  const { auth = { headers: {}, cookies: {} } } = sessions.find(hasCredentials) ?? {};
+  const values = sessions.toReversed().flatMap(({ recorded }) => Object.entries(recorded));
+  return { auth, recorded: Object.fromEntries(values) };
+}
+
+export function hasCredentials({ auth: { headers, cookies } }: ReplayedSession): boolean {
+  return Object.keys({ ...headers, ...cookies }).length > 0;
 }
 
 class Replayer {
@@ -104,6 +115,7 @@ class Replayer {
       if (request.index > end && !(continues && (isRedirect || lacksSession))) break;
       await this.#replay(request, end);
     }
+    const signIns = this.#listSignIns().filter(({ index }) => this.#succeeded.has(index));
     const issued = new Set(this.#values.matches.keys());
     const api = toApi(this.#session, { signIns: this.#signIns, issued });
     const auth = { headers: this.#getSessionHeaders(), cookies: Object.fromEntries(this.#cookies) };
@@ -120,9 +132,9 @@ class Replayer {
       auth,
       recorded: Object.fromEntries(recorded),
       api,
-      signIns: [...this.#signIns]
-        .filter((index) => this.#succeeded.has(index))
-        .flatMap((index) => api.names.get(index) ?? []),
+      signIns: signIns.flatMap(({ index }) =>
+        index > findLogin(signIns)!.index ? [] : (api.names.get(index) ?? []),
+      ),
       warnings: this.#listProblems().map((text) => `${showPath(file)}: ${text}`),
     };
   }
@@ -189,14 +201,9 @@ class Replayer {
       `${this.#describe(request)} responded ${formatStatus(response.status, live)}${expected}: ${quoteBody(response.body)}`,
     );
     // A registration may fail because `setup` or a job has created the user.
-    const mayRecover =
-      [...signIns].some((other) => other > index && other <= end) ||
-      (this.#hasSignedIn() && index !== Math.max(...[...signIns].filter((other) => other <= end)));
-    const isRefused =
-      signIns.has(index) ||
-      headerSources.has(index) ||
-      (request.method !== 'get' && REFUSALS.includes(response.status));
-    if (isRefused && !mayRecover)
+    const login = findLogin(this.#listSignIns().filter((one) => one.index <= end));
+    const isRefused = request.method !== 'get' && REFUSALS.includes(response.status);
+    if (login === undefined ? isRefused || headerSources.has(index) : login === request)
       throw new Error(
         [`cannot replay ${showPath(this.#session.file)}:`, ...this.#listProblems()].join('\n  ') +
           `\n${ADVICE}`,
@@ -207,6 +214,10 @@ class Replayer {
   #listProblems(): string[] {
     const { problems, uncorrelated } = this.#values;
     return [...this.#failures, ...problems, ...(this.#failures.length > 0 ? uncorrelated : [])];
+  }
+
+  #listSignIns(): ApiRequest[] {
+    return this.#session.requests.filter(({ index }) => this.#signIns.has(index));
   }
 
   #hasSignedIn(): boolean {

@@ -120,11 +120,11 @@ function toOperation(
   path: string,
   pathParameters: readonly Parameter[],
   converter: ValueConverter,
-  { headerNames }: RecordedSession,
+  session: RecordedSession,
 ): Operation {
   const { method, body, status, response } = request;
   const headers = request.headers.filter(
-    ([name]) => !/^cookie$/i.test(name) && !headerNames.has(name.toLowerCase()),
+    ([name]) => !/^cookie$/i.test(name) && !session.headerNames.has(name.toLowerCase()),
   );
   const others = (
     [
@@ -155,6 +155,7 @@ function toOperation(
     allowsOtherErrors: true,
     response: converter.convertResponse(response),
     isSecured: false,
+    mayLogOut: pathParameters.length === 0 && session.mayLogOut(request),
   };
 }
 
