@@ -6,7 +6,7 @@ import type { Recording, Source } from './recording.ts';
 import { getRecordedValues, ResponseIndex } from './response-index.ts';
 import { decodeText, listFieldTags, listLeaves, parseCookies } from './response-values.ts';
 import { isOpaque, isSecretName, isToken } from './secret-values.ts';
-import { selectRequests, type ApiRequest } from './select-requests.ts';
+import { isWrite, selectRequests, type ApiRequest } from './select-requests.ts';
 import type { Variables } from './variables.ts';
 
 export const REQUEST_ID_NAME = /idempotency|(?:request|correlation)[-_]?id$/i;
@@ -98,9 +98,7 @@ export class RecordedSession {
   mayLogOut(request: ApiRequest): boolean {
     const isRedirect = (request.status ?? 0) >= 300 && request.status !== 304;
     return (
-      request.index > this.end &&
-      (request.method !== 'get' || isRedirect) &&
-      !this.#isSubmission(request)
+      request.index > this.end && (isWrite(request) || isRedirect) && !this.#isSubmission(request)
     );
   }
 
@@ -150,7 +148,7 @@ export class RecordedSession {
    * it ends with its login.
    */
   #findEnd(firstUse: number): number {
-    const writes = this.requests.filter(({ method }) => method !== 'get');
+    const writes = this.requests.filter(isWrite);
     const last = writes.findLast((request) => this.#isSubmission(request))?.index ?? -1;
     if (!this.recording.isTraffic) {
       const isLogin = (request?: ApiRequest): boolean =>

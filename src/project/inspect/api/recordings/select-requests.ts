@@ -1,7 +1,8 @@
 // Separates the requests to the main API from the rest of what a browser or a collection sends.
 
+import { findOperationInBody } from '../../../../services/wire/index.ts';
 import { groupBy } from '../../../../util/index.ts';
-import { METHODS, type Method } from '../operation.ts';
+import { METHODS, type Method, type Operation } from '../operation.ts';
 import { parsePairs } from './bodies.ts';
 import type { Pair, RecordedRequest } from './recording.ts';
 
@@ -47,6 +48,15 @@ export function selectRequests(recorded: readonly RecordedRequest[]): ApiRequest
 export function omitPages(requests: readonly ApiRequest[]): readonly ApiRequest[] {
   const hasJson = requests.some(({ responseType }) => responseType?.includes('json'));
   return hasJson ? requests.filter((one) => !isPage(one)) : requests;
+}
+
+export function findRpc({ body, query }: ApiRequest): Operation['rpc'] | null {
+  if (body === 'unknown') return null;
+  return findOperationInBody(body === null ? Object.fromEntries(query) : body.value);
+}
+
+export function isWrite(request: ApiRequest): boolean {
+  return request.method !== 'get' && findRpc(request)?.isQuery !== true;
 }
 
 function parseRequest(request: RecordedRequest, index: number): ApiRequest[] {

@@ -1,4 +1,3 @@
-import { findOperationInBody } from '../../../../services/wire/index.ts';
 import { isMapping, type Path } from '../../../../util/index.ts';
 import {
   SUCCESS_STATUSES,
@@ -13,7 +12,7 @@ import { findMainCredentials, type Credential } from './credentials.ts';
 import { readPathTemplate } from './path-template.ts';
 import type { RecordedSession } from './recorded-session.ts';
 import { Hidden } from './redactor.ts';
-import { omitPages, type ApiRequest } from './select-requests.ts';
+import { findRpc, omitPages, type ApiRequest } from './select-requests.ts';
 import { ValueConverter, type SessionFacts } from './value-converter.ts';
 
 /** The operations of a recording. */
@@ -83,11 +82,6 @@ export function toApi(
 
 function getKey({ method, path, rpc }: Operation): string {
   return `${method.toUpperCase()} ${path}${rpc === undefined ? '' : ` ${rpc.name}`}`;
-}
-
-function findRpc({ body, query }: ApiRequest): Operation['rpc'] | null {
-  if (body === 'unknown') return null;
-  return findOperationInBody(body === null ? Object.fromEntries(query) : body.value);
 }
 
 /** The path of a parameter starts with its place, and that of a field of the body with its key. */

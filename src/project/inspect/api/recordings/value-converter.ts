@@ -134,14 +134,10 @@ export class ValueConverter {
   }
 }
 
-/** In a login or a registration, only the user's name and a GraphQL document are public. */
+/** In a login or a registration, only the user's name and a GraphQL document without texts are public. */
 function isSecretInput(name: string, text: string): boolean {
-  return (
-    text !== '' &&
-    !isEmail(text) &&
-    !ACCOUNT_NAME.test(name) &&
-    !/^(?:query|operationName)$/.test(name)
-  );
+  const isDocument = /^(?:query|operationName)$/.test(name) && !text.includes('"');
+  return text !== '' && !isEmail(text) && !ACCOUNT_NAME.test(name) && !isDocument;
 }
 
 /** Makes up a value for a variable that is generated, or that is defined somewhere else. */
