@@ -18,7 +18,6 @@ import {
   parseProgram,
   rewriteEsModule,
 } from './syntax/es-module.ts';
-import { isInstalled } from './typescript/source-files.ts';
 import type { Transpiled } from './typescript/transpiler.ts';
 
 /**
@@ -190,7 +189,8 @@ export class Compiler {
     const helperNames = pickHelperNames(code);
     const { setter, importCall } = helperNames;
     const callsImport = IMPORT_CALL.test(code) && IMPORT_CALL.test(code.replace(COMMENTS, ''));
-    const needsEdits = callsImport || mayAssignGlobal(code, this.#assignable, isInstalled(path));
+    const needsEdits =
+      callsImport || mayAssignGlobal(code, this.#assignable, source.mode === 'unmapped');
     const edits = needsEdits ? rewriteCommonJs(code, path, this.#assignable) : null;
     try {
       const bind = createScript(source, {
