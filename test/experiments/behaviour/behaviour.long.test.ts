@@ -31,9 +31,17 @@ test('the line that a failure prints also accepts the responses, and is not wrap
   expect(accepted.stdout).toContain('1 passed, 0 failed');
 });
 
-test('a value that background work keeps changing is named, and is not a failure', async () => {
+test('a value that background work keeps changing is named, and makes the run inconclusive', async () => {
   const run = ['run', `${FILE}:never-at-rest`, '--seed', '1.e2', '--no-files'];
-  const { stdout } = await cliIn(ROOT, run);
-  expect(stdout).toContain(' 0 failed');
+  const { code, stdout } = await cliIn(ROOT, run);
+  expect(code).toBe(2);
+  expect(stdout).toContain('0 passed, 0 failed');
   expect(stdout).toContain('GET /orders keeps changing');
+});
+
+test('an unrelated write to a mock does not let a stale value pass by expiring', async () => {
+  const run = ['run', `${FILE}:stale-cache-with-heartbeat`, '--seed', '1.e4', '--no-files'];
+  const { code, stdout } = await cliIn(ROOT, run);
+  expect(code).toBe(1);
+  expect(stdout).toContain('GET /count and POST /add left a state');
 });

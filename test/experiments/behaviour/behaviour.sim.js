@@ -57,6 +57,14 @@ export default Object.entries({
   'get-that-writes': count(['get', '/add'], ['get', '/count']),
   'post-that-reads': count(['post', '/add'], ['post', '/count']),
   'count-in-response': count(['post', '/add-and-tell'], ['get', '/count']),
+  'stale-cache-with-heartbeat': {
+    ...count(['post', '/add'], ['get', '/count'], ['post', '/add']),
+    services: {
+      cache: redis(),
+      monitor: http({ '*': { status: 200 } }),
+      api: { entry: locate('cached'), dependsOn: ['cache', 'monitor'] },
+    },
+  },
   graphql: count(
     ['post', '/', { query: 'mutation { add }' }],
     ['post', '/', { query: '{ count }' }],

@@ -1,16 +1,8 @@
 // The bug: an increment reads a number in Redis, and then writes it.
 import { createServer } from 'node:http';
-import { connect } from 'node:net';
 import { text } from 'node:stream/consumers';
 
-const encode = (words) =>
-  `*${words.length}\r\n${words.map((word) => `$${word.length}\r\n${word}\r\n`).join('')}`;
-
-async function send(command) {
-  const socket = connect(6379, 'cache');
-  socket.write(encode(command.split(' ')) + encode(['QUIT']));
-  return Number(/^\d+/m.exec(await text(socket))?.[0] ?? 0);
-}
+import { send } from './redis.mjs';
 
 createServer(async (request, response) => {
   const isIncrement = `${request.url} ${await text(request)}`.includes('add');

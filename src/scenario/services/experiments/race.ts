@@ -2,12 +2,12 @@
 
 import { listAcceptedLocations, type Race } from '../../model/experiment.ts';
 import { getStartDateMs } from '../../spec/dates.ts';
-import { countConflicts, getStepKey, isBookkeeping, mayWrite } from './call-relations.ts';
+import { getStepKey, isBookkeeping, mayWrite } from './call-relations.ts';
 import { Comparison, VISIBLE, type Part } from './compare.ts';
 import { findClosest, type Difference, type Finding } from './finding.ts';
 import { RaceTrials, type Order, type SerialOptions } from './race-trials.ts';
 import { TAIL_US, type Recording, type Sample } from './recording.ts';
-import { atLook, stillShows } from './repair.ts';
+import { atLook, mayRepair, stillShows } from './repair.ts';
 import { hasUnusualWrite, Traces } from './traces.ts';
 import {
   NotCovered,
@@ -150,16 +150,12 @@ class RaceCheck {
   *#isRepaired(outcome: Outcome, forward: Reference, difference: Difference): Steps<boolean> {
     const late = yield* this.#trials.runVariant(forward, { isLate: true });
     const writes = late.calls.filter((call) => mayWrite(call) && !isBookkeeping(call));
-    const { background, nodes } = this.#runner.recording;
+    const { recording } = this.#runner;
     const laterWork = late.later
       .at(-1)!
       .calls.slice(late.calls.length)
-      .filter((call) => !background.servesClient(call) && mayWrite(call));
-    if (
-      countConflicts(laterWork, writes) === 0 &&
-      laterWork.every(({ to }) => nodes[to]!.role !== 'mock')
-    )
-      return false;
+      .filter((call) => !recording.background.servesClient(call) && mayWrite(call));
+    if (!mayRepair(recording, laterWork, writes, difference)) return false;
     for (const early of new Set([this.#findClosest(outcome), forward])) {
       const [order, options] = this.#serial.get(early)!;
       const serial = yield* this.#trials.runSerial(order, { ...options, isLate: true });

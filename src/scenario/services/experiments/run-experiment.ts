@@ -58,7 +58,7 @@ function* runExperiment(
   const isIntended = isAccepted(experiment, scenario.acceptedDifferences);
   const difference = isCovered && !isIntended ? finding.difference : null;
   const verdict: CheckResult = !isCovered
-    ? reportNotCovered(finding, number)
+    ? reportNotCovered(finding)
     : difference?.severity === 'failure'
       ? explainFailure(runner, experiment, finding)
       : { verdict: 'holds', procedure: 'experiment' };
@@ -94,9 +94,7 @@ function* runExperiment(
   });
 }
 
-/** The plan only guesses that an experiment is possible, but a scenario that has one depends on it. */
-function reportNotCovered({ message }: NotCovered, number: number | null): CheckResult {
-  if (number !== null) return skip(message);
+function reportNotCovered({ message }: NotCovered): CheckResult {
   return {
     verdict: 'vacuous',
     sentence: `the experiment could not be carried out: ${message}.`,
