@@ -31,6 +31,11 @@ export class TimeZone {
     return TimeZone.#known.get(name)!;
   }
 
+  static findIgnoringCase(name: string): TimeZone | null {
+    const canonical = findCanonicalName(name);
+    return canonical === null ? null : TimeZone.find(canonical);
+  }
+
   /** Returns local time minus UTC at an instant. */
   getOffsetMs(utcMs: number): number {
     if (this === TimeZone.UTC || !Number.isFinite(utcMs)) return 0;
@@ -94,12 +99,15 @@ export class TimeZone {
 
 /** `Intl` also accepts offsets and any letter case, which `TZ` does not. */
 function isZoneName(name: string): boolean {
+  const canonical = findCanonicalName(name);
+  if (canonical === null || !/^[A-Z]/.test(name)) return false;
+  return canonical === name || canonical.toLowerCase() !== name.toLowerCase();
+}
+
+function findCanonicalName(name: string): string | null {
   try {
-    const { timeZone } = new DateTimeFormat('en-US', { timeZone: name }).resolvedOptions();
-    return (
-      /^[A-Z]/.test(name) && (timeZone === name || timeZone.toLowerCase() !== name.toLowerCase())
-    );
+    return new DateTimeFormat('en-US', { timeZone: name }).resolvedOptions().timeZone;
   } catch {
-    return false;
+    return null;
   }
 }

@@ -64,7 +64,7 @@ export class PackageSideEffects implements PackageLoads {
     const { stream } = this.#rng;
     const { draws } = stream;
     const listeners = this.#listListeners();
-    const globals = Object.getOwnPropertyDescriptors(this.#globals) as PropertyDescriptorMap;
+    const globals: PropertyDescriptorMap = Object.getOwnPropertyDescriptors(this.#globals);
     const values = readValues([...this.#variables.keys()]);
     const created: ModuleVariable[] = [];
     this.#loading = created;

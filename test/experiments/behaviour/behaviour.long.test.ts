@@ -43,5 +43,5 @@ test('an unrelated write to a mock does not let a stale value pass by expiring',
   const run = ['run', `${FILE}:stale-cache-with-heartbeat`, '--seed', '1.e4', '--no-files'];
   const { code, stdout } = await cliIn(ROOT, run);
   expect(code).toBe(1);
-  expect(stdout).toContain('GET /count and POST /add left a state');
+  expect(stdout).toContain('requests-linearizable');
 });

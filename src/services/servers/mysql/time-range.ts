@@ -2,5 +2,5 @@
 export function getLastTimeMs(version: string): number {
   const [major = 0, minor = 0] = version.split('.', 2).map(Number);
   const isUnsigned = major > 11 || (major === 11 && minor >= 5);
-  return (2 ** (isUnsigned ? 32 : 31) - 1) * 1_000;
+  return (isUnsigned ? 0xffff_ffff : 0x7fff_ffff) * 1_000;
 }

@@ -35,7 +35,7 @@ export class TimeZoneLoader {
       const length = /['"]/.test(before!) ? word!.length : before!.charCodeAt(0);
       const name = word!.slice(0, length);
       if (name.length < length || this.#seen.has(name.toLowerCase())) continue;
-      const zone = findZone(name);
+      const zone = TimeZone.findIgnoringCase(name);
       if (zone === null || (await this.#load(name, zone))) this.#seen.add(name.toLowerCase());
     }
   }
@@ -60,15 +60,6 @@ export class TimeZoneLoader {
     } finally {
       session.close();
     }
-  }
-}
-
-function findZone(name: string): TimeZone | null {
-  try {
-    const { timeZone } = new Intl.DateTimeFormat('en-US', { timeZone: name }).resolvedOptions();
-    return TimeZone.find(timeZone);
-  } catch {
-    return null;
   }
 }
 
