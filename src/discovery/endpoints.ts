@@ -51,6 +51,7 @@ export function listEndpoints(routes: readonly PublicRoute[], apis: readonly Api
     newNames.set([formatOperation(method, path), rpc?.name ?? []].flat().join(' '), endpoint.name);
   };
   const live = new Map(routes.toReversed().map((route) => [getKey(route), route]));
+  const shared = new Set<PublicRoute>();
   for (const { operations } of apis) {
     const matches = operations.map((one) => live.get(getKey(one)) ?? findRoute(routes, one));
     for (const [index, operation] of operations.entries()) {
@@ -60,10 +61,11 @@ export function listEndpoints(routes: readonly PublicRoute[], apis: readonly Api
         !operation.path.includes('{') &&
         route.path.includes('{') &&
         matches.indexOf(route) !== matches.lastIndexOf(route);
+      if (isShared) shared.add(route);
       add(isShared ? { service: matches[index]!.service, ...operation } : route, operation);
     }
   }
-  for (const route of routes) add(route, null);
+  for (const route of routes) if (!shared.has(route)) add(route, null);
   return [...endpoints.values()];
 }
 

@@ -5,7 +5,7 @@ import {
   type RunResult,
   type ServiceClient,
 } from '../scenario/index.ts';
-import { CallLog, type Call, type Simulation } from '../sim/index.ts';
+import { CallLog, type Simulation } from '../sim/index.ts';
 import { reportPhase } from '../util/index.ts';
 import { listEndpoints, type Endpoint } from './endpoints.ts';
 import { runGenerated } from './generated-run.ts';
@@ -13,10 +13,11 @@ import { guessQuestions } from './mock-questions.ts';
 import { Learner, type Learned } from './learn/learner.ts';
 import { isInfrastructure, isLogin, isRegistration } from './learn/names.ts';
 import { ServiceProbe } from './probe/service-probe.ts';
-import { surveyServices, type Listener, type Survey } from './services/survey.ts';
+import { describeOthers, listListeners } from './services/listeners.ts';
+import { surveyServices, type Survey, type SurveyContext } from './services/survey.ts';
 import { createDescribedSession } from './sessions/described-session.ts';
 import { LiveSession } from './sessions/live-session.ts';
-import type { Session } from './sessions/session.ts';
+import type { SentRequest, Session } from './sessions/session.ts';
 
 export const MAX_OPERATIONS = 120;
 /** The simulated time that a service may take to listen after its set-up. */
@@ -43,8 +44,6 @@ export interface Exploration extends Learned, Pick<Survey, 'services' | 'notes'>
   /** The names of the operations that were not tried: health checks, documentation and any excess. */
   readonly untried: readonly string[];
   readonly routeCount: number;
-  /** The services that serve no HTTP. */
-  readonly workers: readonly string[];
 }
 
 /** The simulation's client calls `client` of its export with this name. */
@@ -105,7 +104,6 @@ export async function exploreDescriptions(settings: ExploreSettings): Promise<Ex
     target: settings.service,
     routeCount: 0,
     services: [],
-    workers: [],
     notes: [],
   };
 }
@@ -151,57 +149,53 @@ async function explore(
     return [`${preferred.name} ${state}.`, ...quoteLog(preferred.node)].join('\n');
   }
   probe.surviveCrashes();
-  const listeners = new Map<string, Listener>();
-  for (const { name, service, node } of [preferred, ...listening]) {
-    const [port] = probe.listPorts(name);
-    // The probe does not see every kind of server, so the preferred service is tried anyway.
-    const isTried =
-      port !== undefined || (name === preferred.name && node.machine.ports.length > 0);
-    const suffix = port === undefined || port === node.machine.ports[0] ? '' : `:${port}`;
-    if (isTried && !listeners.has(service))
-      listeners.set(service, { service, address: service + suffix, node: name });
-  }
-  if (listeners.size === 0) {
-    const { name, service } = listening[0]!;
-    listeners.set(service, { service, address: service, node: name });
-  }
+  const listeners = listListeners(probe, [
+    ...listening.filter((one) => one === preferred),
+    ...listening,
+  ]);
   const connect = (target: string): Session => new LiveSession(simulation, probe, client, target);
-  const context = {
+  let sentCount = 0;
+  const context: SurveyContext = {
     connect,
     probe,
     calls: CallLog.of(simulation).calls,
-    getReceiver: ({ to }: Call) => activity.getServiceName(to),
+    getReceiver: ({ to }) => activity.getServiceName(to),
+    async logIn(known, route) {
+      const session = connect(known.target);
+      const sent: SentRequest[] = [];
+      const watched: Session = {
+        send: (request) => (sent.push(request), session.send(request)),
+        wait: (ms) => session.wait(ms),
+      };
+      const entrances = listEndpoints(known.routes, [...settings.apis, ...known.apis]).filter(
+        isEntrance,
+      );
+      const endpoints = [...entrances, ...listEndpoints([route], [])];
+      ({ sentCount } = await learn(watched, endpoints, settings, sentCount));
+      const { headers, cookies } = sent.findLast(({ url }) => url.startsWith(route.path)) ?? {};
+      return { headers: { ...headers }, cookies: { ...cookies } };
+    },
   };
-  const isDescribed = settings.apis.length > 0;
-  const {
-    target,
-    routes,
-    apis: served,
-    services,
-    notes,
-  } = await surveyServices(context, [...listeners.values()], isDescribed);
-  const apis = [...settings.apis, ...served];
-  const learned = await learn(connect(target), listEndpoints(routes, apis), { ...settings, apis });
-  const workers = nodes
-    .filter(({ service, node }) => !listeners.has(service) && node.exits.length === 0)
-    .map(({ service }) => service);
-  return {
-    ...learned,
-    target,
-    routeCount: routes.length,
-    services,
-    notes,
-    workers: [...new Set(workers)],
-  };
+  const survey = await surveyServices(context, listeners, settings.apis.length > 0);
+  const { target, routes, services } = survey;
+  const apis = [...settings.apis, ...survey.apis];
+  const endpoints = listEndpoints(routes, apis);
+  const learned = await learn(connect(target), endpoints, { ...settings, apis }, sentCount);
+  const notes = [...describeOthers(nodes, listeners), ...survey.notes];
+  return { ...learned, target, routeCount: routes.length, services, notes };
+}
+
+function isEntrance(endpoint: Endpoint): boolean {
+  return isLogin(endpoint) || isRegistration(endpoint);
 }
 
 async function learn(
   session: Session,
   all: readonly Endpoint[],
   { apis, seedUsers, variables }: ExploreSettings,
+  sentCount = 0,
 ): Promise<Learned & Pick<Exploration, 'operationCount' | 'untried'>> {
   const relevant = all.filter((one) => !isInfrastructure(one));
-  const isEntrance = (one: Endpoint): boolean => isLogin(one) || isRegistration(one);
   const ordered =
     relevant.length > MAX_OPERATIONS
       ? [...relevant.filter(isEntrance).slice(0, 4), ...relevant]
@@ -210,6 +204,7 @@ async function learn(
   const fallback =
     all.length > 0 ? all.slice(0, 1) : listEndpoints([{ method: 'get', path: '/' }], []);
   const learner = new Learner(session, selected.length > 0 ? selected : fallback, {
+    sentCount,
     seedUsers,
     variables,
     authentication:

@@ -70,8 +70,7 @@ function summarize({ results, exploration, plan }: Discovery): string[] {
   const hasWrite = succeeded.some(({ isWrite, isInClient }) => isWrite && isInClient);
   const failing = results.filter(({ status, isInClient }) => isInClient && (status ?? 0) >= 500);
   const { omissions = [], idleChecks = [] } = plan;
-  const isUnknown =
-    routeCount === 0 && notes.length === 0 && results.every(({ name }) => name === 'GET /');
+  const isUnknown = routeCount === 0 && results.every(({ name }) => name === 'GET /');
   return [
     `${succeeded.length} of ${results.length} operations succeeded, and the client sends ${plan.steps.length}.${login === null ? '' : ` It logs in with ${login}.`}`,
     failing.length > 0 &&

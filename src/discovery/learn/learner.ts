@@ -52,6 +52,8 @@ export interface Learned {
 
 export interface LearnerSettings extends AccountSettings {
   readonly variables: Readonly<Record<string, string>>;
+  /** The requests that an earlier learner sent to the same system. Unique values continue after them. */
+  readonly sentCount: number;
   readonly onProgress: (done: number, total: number) => void;
 }
 
@@ -69,6 +71,7 @@ export class Learner {
     this.#endpoints = endpoints;
     this.#settings = settings;
     this.#sender = new Sender(session, settings.variables);
+    this.#sender.sentCount = settings.sentCount;
     this.#links = new Links(this.#sender, {
       templates: endpoints
         .map(({ template }) => template)

@@ -1,12 +1,14 @@
 import { isSent, type ClientPlan } from '../client-plan.ts';
 import type { Exploration } from '../explore.ts';
 
+const LIST = new Intl.ListFormat('en');
+
 /** Says which services the client calls, and why it leaves the others untested. */
 export function describeServices(
-  { services, workers, target, lessons }: Exploration,
+  { services, target, lessons }: Exploration,
   plan: ClientPlan,
 ): string[] {
-  if (services.length + workers.length < 2) return [];
+  if (services.length < 2) return [];
   const called = new Set(
     [...plan.steps, ...plan.login.values(), ...plan.shared.values()].map(
       ({ template }) => (template.service ?? target).split(':')[0]!,
@@ -35,11 +37,5 @@ export function describeServices(
   return [
     ...(called.size === 0 ? [] : [`The client calls ${LIST.format(called)}${through}.`]),
     ...untested,
-    ...workers.map(
-      (worker) =>
-        `${worker} serves no HTTP, so it is tested only by the work that it starts itself or gets from other services.`,
-    ),
   ];
 }
-
-const LIST = new Intl.ListFormat('en');

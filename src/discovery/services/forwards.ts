@@ -1,7 +1,7 @@
 // Finds the paths that a gateway passes on, by watching where a request to each of them arrives.
 
 import type { Call } from '../../sim/index.ts';
-import { createRequest, type Session } from '../sessions/session.ts';
+import { createRequest, type SentRequest, type Session } from '../sessions/session.ts';
 
 /** It has two segments, so that a route such as `/orders/{id}` does not match it. */
 const MARKER = '/splitbrain/probe';
@@ -14,39 +14,49 @@ export interface Forward {
   readonly servicePrefix: string;
 }
 
-export interface Gateway {
+export type SentCredentials = Pick<SentRequest, 'headers' | 'cookies'>;
+
+interface Gateway {
   readonly address: string;
   /** Sends requests to the gateway. */
   readonly session: Session;
   readonly prefixes: readonly string[];
+  readonly credentials: SentCredentials | undefined;
+}
+
+export interface GatewayPaths {
+  readonly forwards: readonly Forward[];
+  /** A path that it refused without passing it on, for lack of credentials. */
+  readonly refusedPath: string | undefined;
 }
 
 /**
  * @param calls The call log, which grows with each request.
- * @param findService Returns the address of the service that received a call.
+ * @param findService Returns the address of the other service that received a call.
  */
 export async function findForwards(
-  { address, session, prefixes }: Gateway,
+  { address, session, prefixes, credentials }: Gateway,
   calls: readonly Call[],
   findService: (call: Call) => string | undefined,
-): Promise<Forward[]> {
+): Promise<GatewayPaths> {
   const forwards: Forward[] = [];
+  let refusedPath: string | undefined;
   for (const prefix of new Set(['', ...prefixes])) {
     const first = calls.length;
-    await session.send(createRequest('get', prefix + MARKER));
-    for (const call of calls.slice(first)) {
+    const { status } = await session.send({
+      ...createRequest('get', prefix + MARKER),
+      ...credentials,
+    });
+    const found = calls.slice(first).flatMap((call) => {
       const path = call.http?.path.split('?')[0] ?? '';
       const service = findService(call);
-      if (service !== undefined && service !== address && path.endsWith(MARKER))
-        forwards.push({
-          gateway: address,
-          prefix,
-          service,
-          servicePrefix: path.slice(0, -MARKER.length),
-        });
-    }
+      if (service === undefined || !path.endsWith(MARKER)) return [];
+      return { gateway: address, prefix, service, servicePrefix: path.slice(0, -MARKER.length) };
+    });
+    forwards.push(...found);
+    if (found.length === 0 && (status === 401 || status === 403)) refusedPath ??= prefix + MARKER;
   }
-  return forwards;
+  return { forwards, refusedPath };
 }
 
 /** Returns where the clients send the requests for a path of a service. */

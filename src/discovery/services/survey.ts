@@ -13,18 +13,16 @@ import type { ServiceProbe } from '../probe/service-probe.ts';
 import { listWrittenPaths } from '../probe/written-paths.ts';
 import { fetchDescription } from '../served-description.ts';
 import type { Session } from '../sessions/session.ts';
-import { findEntrance, findForwards, type Forward } from './forwards.ts';
+import {
+  findEntrance,
+  findForwards,
+  type Forward,
+  type GatewayPaths,
+  type SentCredentials,
+} from './forwards.ts';
+import type { Listener } from './listeners.ts';
 
 const MAX_COMMON_PREFIXES = 3;
-
-/** A service that listens. */
-export interface Listener {
-  readonly service: string;
-  /** The service, with a port if it has several. */
-  readonly address: string;
-  /** The node of its first replica. */
-  readonly node: string;
-}
 
 export interface SurveyContext {
   readonly connect: (address: string) => Session;
@@ -32,6 +30,8 @@ export interface SurveyContext {
   readonly calls: readonly Call[];
   /** Returns the name of the service that received a call. */
   readonly getReceiver: (call: Call) => string;
+  /** Logs in with the operations that are known so far, and returns what a route then accepts. */
+  readonly logIn: (known: Survey, route: PublicRoute) => Promise<SentCredentials>;
 }
 
 /** The operations that one service implements. */
@@ -71,7 +71,31 @@ export async function surveyServices(
 ): Promise<Survey> {
   const all: Findings[] = [];
   for (const listener of listeners) all.push(await inspect(context, listener));
-  const forwards = await listForwards(context, listeners);
+  const paths: GatewayPaths[] = [];
+  const summarize = (): Survey =>
+    combine(
+      all,
+      paths.flatMap(({ forwards }) => forwards),
+      isDescribed,
+    );
+  if (listeners.length === 1) return summarize();
+  for (const listener of listeners) paths.push(await findPaths(context, listeners, listener));
+  for (const [index, listener] of listeners.entries()) {
+    const { forwards, refusedPath: path } = paths[index]!;
+    // A gateway may check the credentials before it passes a request on.
+    if (path === undefined || (index > 0 && forwards.length === 0)) continue;
+    const route = { method: 'get', path, service: listener.address } as const;
+    const credentials = await context.logIn(summarize(), route);
+    paths[index] = await findPaths(context, listeners, listener, credentials);
+  }
+  return summarize();
+}
+
+function combine(
+  all: readonly Findings[],
+  forwards: readonly Forward[],
+  isDescribed: boolean,
+): Survey {
   const located = all.map((findings) => locate(findings, forwards));
   const addresses = located.flatMap(({ routes, api }) =>
     [...routes, ...(api?.operations ?? [])]
@@ -79,11 +103,11 @@ export async function surveyServices(
       .map(({ service }) => service),
   );
   const count = (address: string): number => addresses.filter((one) => one === address).length;
-  const { address: preferred } = listeners[0]!;
+  const { address: preferred } = all[0]!;
   const target =
     isDescribed || count(preferred) > 0
       ? preferred
-      : listeners.map(({ address }) => address).sort((one, other) => count(other) - count(one))[0]!;
+      : all.map(({ address }) => address).sort((one, other) => count(other) - count(one))[0]!;
   const omitTarget = <Route extends PublicRoute>(route: Route): Route =>
     route.service === target ? { ...route, service: undefined } : route;
   const routes = located.flatMap((one) => one.routes).map(omitTarget);
@@ -123,26 +147,23 @@ async function inspect({ connect, probe }: SurveyContext, listener: Listener): P
   return { ...listener, routes, served, schemas };
 }
 
-async function listForwards(
+function findPaths(
   { connect, probe, calls, getReceiver }: SurveyContext,
   listeners: readonly Listener[],
-): Promise<Forward[]> {
-  if (listeners.length < 2) return [];
-  const findService = (call: Call): string | undefined =>
-    listeners.find(({ service }) => service === getReceiver(call))?.address;
-  const forwards: Forward[] = [];
-  for (const { address, node } of listeners) {
-    const written = listWrittenPaths(probe.listFiles(node));
-    // A gateway may compute its paths from a table of the services, below a common prefix.
-    const named = ['', ...written.slice(0, MAX_COMMON_PREFIXES)].flatMap((prefix) =>
-      listeners
-        .filter((other) => other.address !== address)
-        .map(({ service }) => `${prefix}/${service}`),
-    );
-    const gateway = { address, session: connect(address), prefixes: [...written, ...named] };
-    forwards.push(...(await findForwards(gateway, calls, findService)));
-  }
-  return forwards;
+  { address, node }: Listener,
+  credentials?: SentCredentials,
+): Promise<GatewayPaths> {
+  const others = listeners.filter((other) => other.address !== address);
+  const written = listWrittenPaths(probe.listFiles(node));
+  // A gateway may compute its paths from a table of the services, below a common prefix.
+  const named = ['', ...written.slice(0, MAX_COMMON_PREFIXES)].flatMap((prefix) =>
+    others.map(({ service }) => `${prefix}/${service}`),
+  );
+  return findForwards(
+    { address, session: connect(address), prefixes: [...written, ...named], credentials },
+    calls,
+    (call) => others.find(({ service }) => service === getReceiver(call))?.address,
+  );
 }
 
 /** Moves the operations of a service to the addresses and paths at which the clients reach them. */
@@ -160,14 +181,10 @@ function locate({ address, routes, served, schemas }: Findings, forwards: readon
     }));
   });
   const rest = routes.filter((route) => !schemas.some(({ path }) => path === route.path));
-  // A gateway that passes every path on also passes on the description of another service.
-  const isOwn =
-    !forwards.some(({ gateway, prefix }) => gateway === address && prefix === '') ||
-    routes.length > 0;
   return {
     routes: [...rest.map(move), ...graphql] as PublicRoute[],
     api:
-      typeof served === 'object' && served !== null && isOwn
+      typeof served === 'object' && served !== null
         ? { ...served, operations: served.operations.map(move) }
         : null,
   };

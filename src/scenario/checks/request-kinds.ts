@@ -28,7 +28,8 @@ export function isRead({ method }: Exchange): boolean {
  */
 export function isPreparation(request: Exchange): boolean {
   const path = stripQuery(request.path);
-  return HEALTH_CHECK.test(path) || LOGIN.test(path);
+  const field = findOperation(request)?.name ?? '';
+  return HEALTH_CHECK.test(path) || LOGIN.test(path) || LOGIN.test(`/${field}`);
 }
 
 export function isSuccess(exchange: Exchange, expected: readonly number[]): boolean {

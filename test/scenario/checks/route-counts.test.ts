@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { findExpectedFailuresProblem } from '../../../src/scenario/services/checks/expected-failures.ts';
 import {
   listFailingRoutes,
+  listUncalledRoutes,
   mergeRoutes,
   type RouteCount,
 } from '../../../src/scenario/services/checks/route-counts.ts';
@@ -53,4 +54,10 @@ test('expectedFailures takes routes and the names of services', () => {
   for (const entry of ['ap', '/orders', 'post /orders'])
     expect(findExpectedFailuresProblem([entry], ['api'])).toContain(entry);
   expect(findExpectedFailuresProblem('api', ['api'])).toContain('list');
+});
+
+test('an entry of skippedRoutes may name one GraphQL field', () => {
+  const skipped = ['POST /graphql', 'POST /graphql notes', 'POST /graphql addNote'];
+  const counts = [fail('POST /graphql notes', { '200': 1 })];
+  expect(listUncalledRoutes(skipped, counts)).toEqual(['POST /graphql addNote']);
 });

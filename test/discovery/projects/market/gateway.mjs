@@ -1,4 +1,4 @@
-// Passes requests on without a framework, and changes their paths.
+// Passes requests on without a framework, and changes their paths. Most need a login.
 
 import { createServer, request } from 'node:http';
 
@@ -10,6 +10,8 @@ const TARGETS = [
 
 createServer((incoming, response) => {
   const { method, url, headers } = incoming;
+  if (!/^\/people\//.test(url) && headers.authorization === undefined)
+    return void response.writeHead(401).end();
   const [prefix, base] = TARGETS.find(([one]) => url.startsWith(`${one}/`)) ?? [];
   if (base === undefined) return void response.writeHead(404).end();
   const outgoing = request(base + url.slice(prefix.length), { method, headers }, (reply) => {
