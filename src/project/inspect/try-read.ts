@@ -13,7 +13,7 @@ export function tryRead<T>(notes: string[], file: string, read: () => T): T | nu
     const reason =
       error instanceof ProjectError
         ? `${error.problem}. ${error.fix}`
-        : error.message.replaceAll(/\s*\n\s*/g, ' ');
+        : error.message.replaceAll(/\s*\n\s*/g, '; ');
     const note = `${file}, which init found but cannot read: ${reason}`;
     if (!notes.includes(note)) notes.push(note);
     return null;
