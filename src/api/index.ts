@@ -69,6 +69,7 @@ export {
   type ServiceClient,
   type ServiceOptions,
   type SetupContext,
+  type LearnedPart,
   type SimulationDefinition,
   type SimulationModule as OwnSimulation,
   type SimulationModule,

@@ -108,7 +108,7 @@ export function createProgram(setExit: SetExit): Command {
       },
     })
     .showHelpAfterError('(run `splitbrain --help` for usage and examples)');
-  addInit(program);
+  addInit(program, setExit);
   addRun(program, setExit);
   addReplay(program, setExit);
   addCheck(program, setExit);

@@ -32,8 +32,8 @@ export interface Omission {
   readonly reason: string;
 }
 
-export interface ClientPlan {
-  /** The requests that log in. They need no credentials. */
+export interface ClientPlan extends Pick<Learned, 'visit' | 'given' | 'givenNames'> {
+  /** The requests that log in. They need at most the credentials of `given` and `visit`. */
   readonly login: ReadonlyMap<string, Source>;
   readonly credentials: Credentials;
   /** The requests that create or look up the items that all clients share. */
@@ -43,6 +43,8 @@ export interface ClientPlan {
   readonly steps: readonly Step[];
   /** True if the service accepts connections before it can handle requests. */
   readonly waitsFirst?: boolean;
+  /** True if the user's own client sends some of the operations, which `steps` then lacks. */
+  readonly hasOwnClient?: boolean;
   readonly omissions?: readonly Omission[];
   /** The checks for which the client's requests give no experiment. */
   readonly idleChecks?: readonly string[];
@@ -54,7 +56,7 @@ export interface ClientPlan {
  * @param broken The operations that got a 5xx in a replay.
  */
 export function planClient(
-  { lessons, sources, credentials }: Learned,
+  { lessons, sources, credentials, visit, given, givenNames }: Learned,
   documented: (lesson: Lesson) => readonly number[] | null,
   excluded: ReadonlySet<string> = new Set(),
   broken: ReadonlySet<string> = new Set(),
@@ -78,11 +80,12 @@ export function planClient(
         (broken.has(name) || !excluded.has(name)) &&
         ![...listNeeds(listSourceNames(template))].some((source) => excluded.has(source)),
     );
-  const forLogin = listSourceNames({ header: credentials.headers });
-  const login = listNeeds([
-    ...forLogin,
-    ...(credentials.cookiesFrom === null ? [] : [credentials.cookiesFrom]),
-  ]);
+  const login = listNeeds(
+    [visit, credentials].flatMap(({ headers, cookiesFrom }) => [
+      ...listSourceNames({ header: headers }),
+      ...(cookiesFrom === null ? [] : [cookiesFrom]),
+    ]),
+  );
   const shared = listNeeds(
     steps.flatMap(({ template, ownItem }) => [
       ...listSourceNames(template).filter((name) => name !== ownItem),
@@ -90,7 +93,8 @@ export function planClient(
     ]),
   );
   for (const name of login) shared.delete(name);
-  return { login: select(login), credentials, shared: select(shared), sources, steps };
+  const session = { login: select(login), credentials, visit, given, givenNames };
+  return { ...session, shared: select(shared), sources, steps };
 }
 
 /** Whether the client or its set-up sends the operation. */

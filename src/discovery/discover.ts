@@ -5,17 +5,20 @@
 
 import { REQUESTS_ATOMIC } from '../scenario/index.ts';
 import { reportPhase } from '../util/index.ts';
+import { describeStartFailure, findBlocker, type Blocker } from './blocker.ts';
 import { isSent, planClient, type ClientPlan } from './client-plan.ts';
 import type { Situation } from './diagnose.ts';
+import type { SimulationDraft } from './draft-run.ts';
 import {
   exploreDescriptions,
   exploreService,
   type Exploration,
   type ExploreSettings,
+  type Trial,
 } from './explore.ts';
 import type { Lesson } from './learn/learner.ts';
 import { concernsUser } from './learn/names.ts';
-import { isSuccess } from './learn/solve.ts';
+import { isServiceFailure, isSuccess } from './learn/solve.ts';
 import { listOmissions, listResults, type OperationResult } from './operation-results.ts';
 import { listIdleChecks, proveClient, type Proof } from './prove.ts';
 
@@ -30,8 +33,7 @@ export interface DiscoverySettings extends ExploreSettings {
   readonly variableNames: readonly string[];
   /** Whether the simulation has more than one service, server or mock. */
   readonly hasDependencies: boolean;
-  /** Returns a simulation whose only client calls the hook of discovery. */
-  readonly generateDraft: () => string;
+  readonly generateDraft: () => SimulationDraft;
   /** Makes a server start with this database. Returns false if `init` does not configure the server. */
   readonly setDatabase: (server: string, name: string) => boolean;
   /** Declares that these routes of a mock can be repeated. */
@@ -44,28 +46,46 @@ export interface Discovery {
   readonly plan: ClientPlan;
   /** Empty if the project did not start. */
   readonly results: readonly OperationResult[];
-  /** Why the project did not start, or why the client's set-up failed. */
-  readonly problem: string | null;
+  /** Null if the client is usable. */
+  readonly blocker: Blocker | null;
+  readonly situation: Situation;
 }
 
 /** The working directory must be the project's folder. */
 export async function discoverClient(settings: DiscoverySettings): Promise<Discovery> {
   const { file, generate } = settings;
-  const exploration = await exploreWithDatabase(settings);
+  const { exploration, hasOwnClient } = await exploreWithDatabase(settings);
   if (typeof exploration === 'string')
-    return { ...(await describeClient(settings)), problem: exploration };
+    return { ...(await describeClient(settings)), blocker: describeStartFailure(exploration) };
+  const covered = hasOwnClient ? await listCovered(exploration, settings) : new Set<string>();
+  const lessons = exploration.lessons.filter(
+    ({ endpoint, attempt }) =>
+      !covered.has(endpoint.name) &&
+      // Failing requests stay only in a simulation that would otherwise test nothing.
+      (covered.size === 0 ||
+        (attempt !== null && (isSuccess(attempt) || isServiceFailure(attempt)))),
+  );
   const excluded = new Set<string>();
   const broken = new Set<string>();
   let waitsFirst = false;
   const createPlan = (): ClientPlan => ({
-    ...planClient(exploration, (lesson) => listStatuses(lesson, settings), excluded, broken),
+    ...planClient(
+      { ...exploration, lessons },
+      (one) => listStatuses(one, settings),
+      excluded,
+      broken,
+    ),
     waitsFirst,
+    hasOwnClient,
   });
   let proof: Proof;
   for (let count = 1; ; count += 1) {
     const plan = createPlan();
     reportPhase('replaying the client');
-    proof = await proveClient(file, generate(plan, exploration.target), plan);
+    proof = await proveClient(file, generate(plan, exploration.target), [
+      ...plan.steps,
+      ...plan.sources.values(),
+    ]);
     if (proof.setupError !== null && !waitsFirst) {
       waitsFirst = true;
       continue;
@@ -91,10 +111,10 @@ export async function discoverClient(settings: DiscoverySettings): Promise<Disco
       excluded.add(endpoint.name);
   const plan = createPlan();
   const situation: Situation = {
-    isLoggedIn: exploration.login !== null,
+    isLoggedIn: exploration.hasSession,
     variables: settings.variableNames,
   };
-  const results = listResults(exploration, plan, proof, excluded, situation);
+  const results = listResults(exploration, plan, { ...proof, excluded, covered }, situation);
   const isHealthy =
     proof.setupError === null &&
     results.every(({ outcome, isInClient }) => !isInClient || outcome !== 'failed');
@@ -105,19 +125,35 @@ export async function discoverClient(settings: DiscoverySettings): Promise<Disco
     exploration,
     plan: { ...plan, omissions: listOmissions(exploration, results), idleChecks },
     results,
-    problem: proof.setupError,
+    situation,
+    blocker:
+      proof.setupError === null
+        ? findBlocker(exploration, results)
+        : { kind: 'replay', problem: proof.setupError },
   };
 }
 
+/** Runs the user's own clients, and lists the operations that succeed in them. */
+async function listCovered(
+  { lessons }: Exploration,
+  { file, generateDraft }: DiscoverySettings,
+): Promise<Set<string>> {
+  reportPhase('running your client');
+  const endpoints = lessons.map(({ endpoint }) => endpoint);
+  const { counts, setupError } = await proveClient(file, generateDraft().text, endpoints);
+  const covered = [...counts].filter(([, { succeeded }]) => setupError === null && succeeded > 0);
+  return new Set(covered.map(([name]) => name));
+}
+
 /** The name of a database may be computed by code, so that only a run shows it. */
-async function exploreWithDatabase(settings: DiscoverySettings): Promise<Exploration | string> {
+async function exploreWithDatabase(settings: DiscoverySettings): Promise<Trial> {
   const explore = () => exploreService(settings.file, settings.generateDraft(), settings);
   const first = await explore();
   const { missingDatabase: missing } = first;
   const isRepeated = missing !== null && settings.setDatabase(missing.server, missing.name);
-  const { exploration, questions } = isRepeated ? await explore() : first;
-  for (const [mock, routes] of questions) settings.setSafeToRepeat(mock, routes);
-  return exploration;
+  const trial = isRepeated ? await explore() : first;
+  for (const [mock, routes] of trial.questions) settings.setSafeToRepeat(mock, routes);
+  return trial;
 }
 
 /** Plans a client from the descriptions alone. */
@@ -134,7 +170,8 @@ export async function describeClient(
       template: null,
       reason: 'The project did not start, so it was not tried.',
     }));
-  return { exploration, plan: { ...plan, omissions }, results: [], problem: null };
+  const situation = { isLoggedIn: false, variables: [] };
+  return { exploration, plan: { ...plan, omissions }, results: [], blocker: null, situation };
 }
 
 /** A check stays on if it may have an experiment once the failing requests are repaired. */

@@ -8,7 +8,7 @@ import {
 import { CallLog, type Simulation } from '../sim/index.ts';
 import { reportPhase } from '../util/index.ts';
 import { listEndpoints, type Endpoint } from './endpoints.ts';
-import { runGenerated } from './generated-run.ts';
+import { runDraft, type SimulationDraft } from './draft-run.ts';
 import { guessQuestions } from './mock-questions.ts';
 import { Learner, type Learned } from './learn/learner.ts';
 import { isInfrastructure, isLogin, isRegistration } from './learn/names.ts';
@@ -34,6 +34,8 @@ export interface ExploreSettings {
   readonly seedUsers: readonly SeedUser[];
   /** The variables of the environment file, which the client can read. */
   readonly variables: Readonly<Record<string, string>>;
+  /** The result of the simulation's `setup`, once it has run. */
+  readonly data?: unknown;
 }
 
 export interface Exploration extends Learned, Pick<Survey, 'services' | 'notes'> {
@@ -46,12 +48,11 @@ export interface Exploration extends Learned, Pick<Survey, 'services' | 'notes'>
   readonly routeCount: number;
 }
 
-/** The simulation's client calls `client` of its export with this name. */
-export const HOOK_EXPORT = 'discovery';
-
-interface Trial {
+export interface Trial {
   /** The reason, if the project did not start. */
   readonly exploration: Exploration | string;
+  /** Whether the simulation has a client that the user wrote or edited. */
+  readonly hasOwnClient: boolean;
   /** The first database that a service asked a server for in vain. */
   readonly missingDatabase: { readonly server: string; readonly name: string } | null;
   /** By mock, the routes that the services called and that seem to change nothing. */
@@ -61,25 +62,22 @@ interface Trial {
 /** Starts the project and learns its API. */
 export async function exploreService(
   file: string,
-  text: string,
+  draft: SimulationDraft,
   settings: ExploreSettings,
 ): Promise<Trial> {
   const found: { exploration?: Exploration | string; simulation?: Simulation } = {};
-  const run = await runGenerated({
-    file,
-    text,
-    prepare({ simulation }, exported) {
-      found.simulation = simulation;
-      CallLog.of(simulation);
-      const probe = new ServiceProbe(simulation);
-      const client = async (context: ServiceClient): Promise<void> => {
-        found.exploration = await explore(simulation, probe, context, settings);
-        simulation.stop();
-      };
-      Object.assign(exported[HOOK_EXPORT] as object, { client });
-    },
+  const { run, hasOwnClient } = await runDraft(file, draft, (simulation) => {
+    found.simulation = simulation;
+    CallLog.of(simulation);
+    const probe = new ServiceProbe(simulation);
+    return async (context) => {
+      const data: unknown = context.data;
+      found.exploration = await explore(simulation, probe, context, { ...settings, data });
+      simulation.stop();
+    };
   });
   return {
+    hasOwnClient,
     exploration: found.exploration ?? (typeof run === 'string' ? run : describeInterruption(run)),
     missingDatabase: found.simulation === undefined ? null : findMissingDatabase(found.simulation),
     questions: found.simulation === undefined ? new Map() : guessQuestions(found.simulation),
@@ -192,7 +190,7 @@ function isEntrance(endpoint: Endpoint): boolean {
 async function learn(
   session: Session,
   all: readonly Endpoint[],
-  { apis, seedUsers, variables }: ExploreSettings,
+  { apis, seedUsers, variables, data }: ExploreSettings,
   sentCount = 0,
 ): Promise<Learned & Pick<Exploration, 'operationCount' | 'untried'>> {
   const relevant = all.filter((one) => !isInfrastructure(one));
@@ -207,6 +205,7 @@ async function learn(
     sentCount,
     seedUsers,
     variables,
+    data,
     authentication:
       apis.find(({ authentication }) => authentication !== null)?.authentication ?? null,
     onProgress(done, total) {

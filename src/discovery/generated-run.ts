@@ -1,9 +1,11 @@
-import { mkdirSync, mkdtempSync, rmdirSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, join, relative } from 'node:path';
+import { randomUUID } from 'node:crypto';
+import { rmSync, writeFileSync } from 'node:fs';
+import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 import {
   compileSource,
+  limitStartAttempts,
   runScenarioAsync,
   waitForServices,
   type RunResult,
@@ -14,14 +16,14 @@ import {
 import { importFile } from '../testing/index.ts';
 import { toError } from '../util/index.ts';
 
-const WORK_FOLDER = '.splitbrain';
+const MAX_START_ATTEMPTS = 2;
 
 export interface GeneratedRun {
   /** The name that messages give the simulation. */
   readonly file: string;
   readonly text: string;
-  /** Receives the world before its first event, and the exports of the simulation. */
-  readonly prepare: (world: World, exported: Readonly<Record<string, unknown>>) => void;
+  /** Receives the world before its first event. */
+  readonly prepare: (world: World) => void;
 }
 
 /**
@@ -29,7 +31,7 @@ export interface GeneratedRun {
  * error message if it cannot be loaded or set up.
  */
 export function runGenerated({ file, text, prepare }: GeneratedRun): Promise<RunResult | string> {
-  return withGenerated(file, text, async (scenario, exported) => {
+  return withGenerated(file, text, async (scenario) => {
     const options = {
       seed: scenario.defaultSeed,
       schedule: [],
@@ -39,7 +41,8 @@ export function runGenerated({ file, text, prepare }: GeneratedRun): Promise<Run
     } as const;
     const observe = (world: World): void => {
       world.simulation.hasReliableMocks = true;
-      prepare(world, exported);
+      limitStartAttempts(world.simulation, MAX_START_ATTEMPTS);
+      prepare(world);
     };
     return (await runScenarioAsync(scenario, { ...options, prepare: observe }, () => true))!;
   });
@@ -49,35 +52,29 @@ export function runGenerated({ file, text, prepare }: GeneratedRun): Promise<Run
 export async function withGenerated<Result>(
   file: string,
   text: string,
-  use: (scenario: Scenario, exported: Readonly<Record<string, unknown>>) => Promise<Result>,
+  use: (scenario: Scenario) => Promise<Result>,
 ): Promise<Result | string> {
-  // Inside the project, the file can import the project's packages.
-  const isNew = mkdirSync(WORK_FOLDER, { recursive: true }) !== undefined;
-  const folder = mkdtempSync(join(WORK_FOLDER, 'init-'));
-  const path = join(folder, `${basename(file)}.mjs`);
+  // Beside the simulation, the file has the same relative imports.
+  const path = `.splitbrain-init-${randomUUID()}${/\.m?ts$/.test(file) ? '.mts' : '.mjs'}`;
+  const remove = (): void => {
+    rmSync(resolve(path), { force: true });
+  };
+  process.once('exit', remove);
   try {
     writeFileSync(path, text);
     const exported = await importFile(path);
     const { scenario: source, protocol } = exported['default'] as SimulationModule;
     await waitForServices();
     const { scenario } = compileSource(source, file, { [protocol.name]: protocol });
-    return await use(scenario, exported);
+    return await use(scenario);
   } catch (error) {
     const { message } = toError(error);
     return message
       .replaceAll(pathToFileURL(path).href, file)
-      .replaceAll(join(process.cwd(), path), file)
-      .replaceAll(relative('.', path), file);
+      .replaceAll(resolve(path), file)
+      .replaceAll(path, file);
   } finally {
-    rmSync(folder, { recursive: true });
-    if (isNew) removeIfEmpty(WORK_FOLDER);
-  }
-}
-
-function removeIfEmpty(folder: string): void {
-  try {
-    rmdirSync(folder);
-  } catch {
-    // Another command uses the folder.
+    process.off('exit', remove);
+    remove();
   }
 }

@@ -2,12 +2,15 @@
 
 export { type ClientPlan, type Omission, type Step } from './client-plan.ts';
 export { discoverClient, type Discovery } from './discover.ts';
-export { HOOK_EXPORT, MAX_OPERATIONS } from './explore.ts';
+export type { Blocker } from './blocker.ts';
+export { describeCrash, explainFailure, isRefused, listEvidence } from './diagnose.ts';
+export { MAX_OPERATIONS } from './explore.ts';
 export { getResource, splitWords, toCamelCase } from './learn/names.ts';
 export { OWN_ACCOUNT, SECOND } from './learn/links.ts';
-export { toText } from './learn/sender.ts';
+export { toText, type Attempt, type Credentials } from './learn/sender.ts';
 export {
   Fresh,
+  Given,
   listReferences,
   mapLeaves,
   Prefixed,

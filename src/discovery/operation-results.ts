@@ -12,18 +12,25 @@ export interface OperationResult {
   readonly name: string;
   /** Null if the request was not sent, or got no response. */
   readonly status: number | null;
-  readonly outcome: 'succeeded' | 'failed' | 'skipped';
+  /** `yours` means that it succeeds in a client that the user wrote or edited. */
+  readonly outcome: 'succeeded' | 'yours' | 'failed' | 'skipped';
   readonly isWrite: boolean;
   readonly isInClient: boolean;
   /** The cause of a failure and the next step, or the reason why the client leaves it out. */
   readonly note: string;
 }
 
+interface Replays extends Proof {
+  /** The operations that failed in a replay. */
+  readonly excluded: ReadonlySet<string>;
+  /** The operations that succeed in the user's own client. */
+  readonly covered: ReadonlySet<string>;
+}
+
 export function listResults(
   { lessons }: Exploration,
   plan: ClientPlan,
-  { counts }: Proof,
-  excluded: ReadonlySet<string>,
+  { counts, excluded, covered }: Replays,
   situation: Situation,
 ): OperationResult[] {
   return lessons.map((lesson): OperationResult => {
@@ -36,6 +43,8 @@ export function listResults(
       isWrite: endpoint.method !== 'get' && danger !== 'session',
       isInClient,
     };
+    if (covered.has(name))
+      return { ...common, status: null, isInClient: true, outcome: 'yours', note: '' };
     if (attempt === null) return { ...common, outcome: 'skipped', note: explainSkipping(lesson) };
     if (!isSuccess(attempt))
       return { ...common, outcome: 'failed', note: explainFailure(attempt, situation) };
@@ -80,6 +89,7 @@ export function listOmissions(
 }
 
 function explainSkipping({ endpoint, danger }: Lesson): string {
+  if (danger === 'session') return 'It may end the session of `setup`.';
   if (danger === 'data') return 'It may erase shared data. Add it to `client` if that is safe.';
   return endpoint.description?.body === 'unknown'
     ? 'It needs a file. Send a FormData body with `fetch`.'

@@ -5,7 +5,6 @@ import {
   type World,
 } from '../scenario/index.ts';
 import { onNextMacrotask } from '../sim/index.ts';
-import type { ClientPlan } from './client-plan.ts';
 import { runGenerated, withGenerated } from './generated-run.ts';
 import { getOperationName, toHttp, type Template } from './learn/template.ts';
 
@@ -24,14 +23,18 @@ export interface Proof {
 }
 
 /** Runs the generated simulation without faults. */
-export async function proveClient(file: string, text: string, plan: ClientPlan): Promise<Proof> {
+export async function proveClient(
+  file: string,
+  text: string,
+  requests: readonly { readonly template: Template }[],
+): Promise<Proof> {
   const worlds: World[] = [];
   const run = await runGenerated({ file, text, prepare: (world) => worlds.push(world) });
   const activity = worlds[0] === undefined ? null : ServiceActivity.find(worlds[0].simulation);
   const setupError = typeof run === 'string' ? run : null;
   const counts = new Map<string, ReplayCount>();
   if (activity === null) return { counts, setupError };
-  const templates = [...plan.steps, ...plan.sources.values()].map(({ template }) => template);
+  const templates = requests.map(({ template }) => template);
   // `/users/me` is a better match than `/users/{id}`.
   templates.sort((one, other) => one.route.split('{').length - other.route.split('{').length);
   for (const request of activity.collectServiceTraffic().requests) {

@@ -243,6 +243,8 @@ export type {
   ServiceOptions,
   SetupContext,
 } from './spec/service-options.ts';
+export type { LearnedPart } from './define/learned-parts.ts';
+export { limitStartAttempts } from './services/lifecycle/start-up.ts';
 export type { ServiceFile } from './spec/service-schema.ts';
 export { createServerBuilder, createServiceNodes, type ServiceNodes } from './define/services.ts';
 export type { SimulationSpec } from './spec/simulation-spec.ts';

@@ -1,9 +1,8 @@
-import { existsSync, mkdirSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 
 import { quoteShellArgument } from '../../report/index.ts';
-import { CommandError } from '../io/exit-codes.ts';
-import { describeFileError } from '../io/file-error.ts';
+import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { readText } from '../inputs/find-scenarios.ts';
 import { readProject, type Project, type Runner } from '../init/project.ts';
 import { learnClient } from '../init/learn-client.ts';
@@ -12,21 +11,17 @@ import { generateExampleFiles } from '../init/example-files.ts';
 import {
   Deployment,
   findRecordingFiles,
-  findSources,
   readOpenApi,
   readRecordedRequests,
-  type Api,
-  inspectProject,
   type ChosenFiles,
-  type Findings,
   type ProjectSources,
 } from '../../project/index.ts';
-import { formatFindings } from '../init/findings.ts';
-import { EXAMPLE_FOLDER, PROJECT_SIMULATIONS } from '../inputs/default-scenarios.ts';
-import { getStdoutStyle, print, printLines } from '../io/output.ts';
+import { writeSimulation, type WrittenSimulation } from '../init/project-simulation.ts';
+import { createFile } from '../init/write-files.ts';
+import { EXAMPLE_FOLDER } from '../inputs/default-scenarios.ts';
+import { print, printLines } from '../io/output.ts';
 import { PROJECT_SCENARIOS } from '../runs/service-files.ts';
 import { formatTable, visible } from '../../util/index.ts';
-import { generateSimulation } from '../init/generate/simulation-file.ts';
 
 export interface InitOptions extends ChosenFiles {
   readonly example?: boolean;
@@ -49,7 +44,7 @@ const RUN_TEST: Readonly<Record<Runner, string>> = {
  * Implements `splitbrain init ./server.js`, which creates a scenario and a client for the service.
  * It overwrites nothing.
  */
-export async function initService(entry: string, options: InitOptions): Promise<void> {
+export async function initService(entry: string, options: InitOptions): Promise<number> {
   readText(entry);
   const { modules } = readProject(findUp('package.json', dirname(entry)) ?? dirname(entry));
   const packageFolder = join(findUp(INSTALLED) ?? '.', INSTALLED);
@@ -57,23 +52,23 @@ export async function initService(entry: string, options: InitOptions): Promise<
   const name = chooseServiceName(entry);
   const deployment = new Deployment(resolve(), [], [], { found: [], guessed: [], skipped: [] });
   deployment.configure(name, { entry });
-  const discovery = await learnClient(
-    { name, deployment, envFile: null },
+  const { discovery } = await learnClient(
+    { name, deployment, target: { name, env: {}, envFile: null }, edited: null },
     {
-      file: join(PROJECT_SCENARIOS, `${name}.yaml`),
-      target: { name, env: {} },
+      file: { name: join(PROJECT_SCENARIOS, `${name}.yaml`), isReadAgain: false },
       description: options.openapi === undefined ? null : readOpenApi(options.openapi),
       recordings: (options.requests ?? []).map(readRecordedRequests),
     },
   );
   const files = generateServiceFiles(project, discovery);
-  for (const [name, text] of files) write(join(PROJECT_SCENARIOS, name), text);
+  for (const [name, text] of files) createFile(join(PROJECT_SCENARIOS, name), text);
   const [file, client] = [...files.keys()].map((name) => join(PROJECT_SCENARIOS, name));
   printNextSteps([
     [`edit ${client!}`, 'choose the requests to send and the responses to record'],
     ['npx splitbrain fuzz', 'run 100 seeds, each with different faults'],
     [`npx splitbrain report ${file!} --open`, 'view one run in a browser'],
   ]);
+  return discovery.blocker === null ? EXIT.ok : EXIT.inconclusive;
 }
 
 /** Returns the nearest folder at or above `from` that contains `path`, or null. */
@@ -86,71 +81,54 @@ function findUp(path: string, from = '.'): string | null {
 
 /**
  * Implements `splitbrain init`, which writes a simulation of the project's services, or else an
- * example. It overwrites nothing.
+ * example. It overwrites nothing that the user wrote.
  */
-export async function init(folder: string, options: InitOptions): Promise<void> {
+export async function init(folder: string, options: InitOptions): Promise<number> {
   if (existsSync(folder) && !statSync(folder).isDirectory())
     throw new CommandError(
       `${folder} is neither a folder nor a source file. Pass a Compose file with --compose, and an API description with --openapi.`,
     );
-  const recordings = (options.requests ?? []).map(readRecordedRequests);
-  const sources = options.example === true ? null : findSources(folder, options);
-  if (sources !== null) await initProject(sources, recordings);
-  else if (recordings.length === 0) initExample(folder);
+  const written = options.example === true ? null : await writeSimulation(folder, options);
+  if (written !== null) finishProject(folder, written);
+  else if (options.requests === undefined) initExample(folder);
   else
     throw new CommandError(
       `${resolve(folder)} has no service to send the requests to. Pass the project's folder, or the entry file of a service.`,
     );
+  return written?.isUsable === false ? EXIT.inconclusive : EXIT.ok;
 }
 
-async function initProject(sources: ProjectSources, recordings: readonly Api[]): Promise<void> {
-  const { folder, envExample } = sources;
-  // Commands that load .env cannot even be inspected without it.
-  if (envExample !== null)
-    write(join(folder, '.env'), readText(join(folder, envExample)), ` (a copy of ${envExample})`);
-  const findings: Findings = { found: [], guessed: [], skipped: [] };
-  if (sources.api !== null) findings.found.push([sources.api.file!, `describes the API`]);
-  const inspected = inspectProject(sources, findings);
-  printLines(formatFindings(findings, getStdoutStyle({}).width));
-  if (inspected === null)
-    throw new CommandError(
-      'none of the services of this project can be started, so no simulation was written. Fix what is listed above, or pass an entry file: splitbrain init ./server.js. For an example, use --example.',
-    );
-  const { modules, packages: dependencies } = readProject(folder);
-  const existing = PROJECT_SIMULATIONS.find((name) => existsSync(join(folder, name)));
-  const file = existing ?? `splitbrain.sim.${modules && dependencies !== null ? 'js' : 'mjs'}`;
-  const { name, deployment, target } = inspected;
-  const project = { name, deployment, envFile: target.envFile };
-  if (existing === undefined) {
-    const clientSources = { file, target, description: sources.api, recordings };
-    const { plan, exploration } = await learnClient(project, clientSources);
-    write(join(folder, file), generateSimulation(project, plan, exploration.target));
-  } else
-    print(
-      `kept    ${relative('.', join(folder, file))} (already exists: delete it to write a new one)`,
-    );
+function finishProject(folder: string, written: WrittenSimulation): void {
+  const { file, sources, hasRecordings, isUsable } = written;
   const needsInstall =
-    dependencies?.includes('splitbrain') !== true && findUp(INSTALLED, folder) === null;
+    readProject(folder).packages?.includes('splitbrain') !== true &&
+    findUp(INSTALLED, folder) === null;
   const installs = [
     ...(needsInstall ? ['npm install --save-dev splitbrain'] : []),
-    ...inspected.deployment.installs,
+    ...written.installs,
   ];
-  if (recordings.length === 0) offerRecordings(sources, file);
+  if (!hasRecordings && sources !== null) offerRecordings(sources);
+  const steps: (readonly [command: string, meaning: string])[] = isUsable
+    ? [
+        ['npx splitbrain run', 'run one seed, and see whether the requests succeed'],
+        ['npx splitbrain fuzz', 'run 100 seeds, each with different faults'],
+        [`edit ${file}`, 'check the guesses, and add invariants for your business rules'],
+      ]
+    : [
+        [`edit ${file}`, 'see "Blocked" above'],
+        ['npx splitbrain init', 'continue from your edit'],
+      ];
   printNextSteps([
     ...listFolderChange(folder),
     ...installs.map((command) => [command, 'the simulation needs it'] as const),
-    ['npx splitbrain run', 'run one seed, and see whether the requests succeed'],
-    ['npx splitbrain fuzz', 'run 100 seeds, each with different faults'],
-    [`edit ${file}`, 'check the guesses, and add invariants for your business rules'],
+    ...steps,
   ]);
 }
 
-function offerRecordings({ folder, files }: ProjectSources, simulation: string): void {
+function offerRecordings({ folder, files }: ProjectSources): void {
   const found = findRecordingFiles(folder, files).slice(0, MAX_OFFERED_RECORDINGS);
   if (found.length === 0) return;
-  print(
-    `\nThe project has recorded requests. To build the client from them, delete ${simulation} and run:`,
-  );
+  print('\nThe project has recorded requests. To build the client from them, run:');
   for (const file of found)
     print(`  npx splitbrain init --requests ${visible(quoteShellArgument(file))}`);
 }
@@ -164,9 +142,9 @@ function listFolderChange(folder: string): [command: string, meaning: string][] 
 function initExample(folder: string): void {
   const project = readProject(folder);
   if (project.packages === null)
-    write(join(folder, 'package.json'), `${JSON.stringify(MANIFEST, null, 2)}\n`);
+    createFile(join(folder, 'package.json'), `${JSON.stringify(MANIFEST, null, 2)}\n`);
   const files = generateExampleFiles(project);
-  for (const [name, text] of files) write(join(folder, EXAMPLE_FOLDER, name), text);
+  for (const [name, text] of files) createFile(join(folder, EXAMPLE_FOLDER, name), text);
   const [, test] = [...files.keys()].map((name) => `${EXAMPLE_FOLDER}/${name}`);
   const commands: [command: string, meaning: string][] = [
     [`${getTestCommand(project)} ${test!}`, "find the example's bug and print how to reproduce it"],
@@ -195,21 +173,4 @@ function getTestCommand({ runner, typescript, packages }: Project): string {
 function listMissingPackages({ runner, packages }: Project): string[] {
   const needed = runner === 'vitest' || runner === 'jest' ? ['splitbrain', runner] : ['splitbrain'];
   return needed.filter((name) => packages?.includes(name) !== true);
-}
-
-function write(path: string, text: string, note = ''): void {
-  const relativePath = relative(process.cwd(), path);
-  if (existsSync(path)) {
-    print(`kept    ${relativePath} (already exists)`);
-    return;
-  }
-  try {
-    mkdirSync(dirname(path), { recursive: true });
-    writeFileSync(path, text, { flag: 'wx' });
-  } catch (error) {
-    throw new CommandError(
-      `cannot write ${relativePath}: ${describeFileError(path, error)}. Choose another folder, or free some space.`,
-    );
-  }
-  print(`wrote   ${relativePath}${note}`);
 }

@@ -1,78 +1,107 @@
 import {
+  describeCrash,
   describeServices,
+  isRefused,
   MAX_OPERATIONS,
   type Discovery,
   type OperationResult,
 } from '../../discovery/index.ts';
 import { formatCount, wrapAfterLabel } from '../../report/index.ts';
 import { maskSecrets, visible } from '../../util/index.ts';
+import { formatBlocker, listProblemLines, type EditedFile } from './blocker-report.ts';
 
 const MAX_WIDTH = 100;
+/** More refusals than this have one cause, so they get one line. */
+const MAX_LISTED_REFUSALS = 5;
 const LABELS: Readonly<Record<OperationResult['outcome'], string>> = {
   succeeded: 'ok     ',
+  yours: 'yours  ',
   failed: 'FAILED ',
   skipped: 'skipped',
 };
 
-/** Returns one line for each operation, and then the summary. A note wraps below its line. */
+type Wrap = (label: string, text: string) => string[];
+
+/** Returns the blocker, one line for each operation, and then the summary. */
 export function formatDiscovery(
   discovery: Discovery,
-  file: string,
-  width: number = MAX_WIDTH,
+  jobProblems: readonly string[],
+  file: EditedFile,
+  terminalWidth: number = MAX_WIDTH,
 ): string[] {
-  const { results, problem, exploration } = discovery;
-  const wrap = (label: string, text: string): string[] =>
-    wrapAfterLabel(label, visible(maskSecrets(text)), Math.min(width, MAX_WIDTH));
-  const quoted = quoteProblem(problem ?? '');
-  if (results.length === 0)
-    return [
-      'The project did not start, so the client is untested:',
-      ...quoted,
-      ...wrap(
-        '',
-        `Fix that in ${file}, and add your requests. If you fix it in the project, delete ${file} and run \`init\` again.`,
-      ),
-      '',
-    ];
-  const lines = results.flatMap(({ name, status, outcome, note }) => {
+  const width = Math.min(terminalWidth, MAX_WIDTH);
+  const wrap: Wrap = (label, text) => wrapAfterLabel(label, visible(maskSecrets(text)), width);
+  const first = [
+    ...(discovery.blocker === null ? [] : formatBlocker(discovery, file, width)),
+    ...jobProblems.flatMap(formatJobProblem),
+  ];
+  if (discovery.results.length === 0) return first;
+  return [
+    ...first,
+    `Operations of ${discovery.exploration.target}:`,
+    ...formatOperations(discovery, wrap),
+    '',
+    ...[...listCrashes(discovery), ...summarize(discovery)].flatMap((text) => wrap('', text)),
+    '',
+  ];
+}
+
+/** A note wraps below its line. */
+function formatOperations({ results, exploration, blocker }: Discovery, wrap: Wrap): string[] {
+  const isAboutSession = ['registration', 'login', 'credentials'].includes(blocker?.kind ?? '');
+  const refused = results.filter(
+    ({ outcome }, index) => outcome === 'failed' && isRefused(exploration.lessons[index]!.attempt),
+  );
+  const hidden = isAboutSession || refused.length > MAX_LISTED_REFUSALS ? refused : [];
+  const lines = results.flatMap((result) => {
+    const { name, status, outcome, note } = result;
+    if (hidden.includes(result)) return [];
     const start = `  ${LABELS[outcome]}  ${String(status ?? '-').padEnd(3)}  `;
+    const isExplained = note === '' || (isAboutSession && outcome !== 'succeeded');
     return [
       start + visible(name),
-      ...(note === '' ? [] : wrap(' '.repeat(start.length + 2), note)),
+      ...(isExplained ? [] : wrap(' '.repeat(start.length + 2), note)),
     ];
   });
+  if (hidden.length === 0) return lines;
+  const { name, note } = hidden[0]!;
+  const cause = isAboutSession ? 'for lack of a valid session.' : `such as ${name}. ${note}`;
+  const count = formatCount(hidden.length, 'operation');
+  return [...lines, ...wrap(`  refused       `, `${count}, ${cause}`)];
+}
+
+function formatJobProblem(problem: string): string[] {
   return [
-    `Operations of ${exploration.target}:`,
-    ...lines,
-    '',
-    ...summarize(discovery).flatMap((text) => wrap('', text)),
-    ...(problem === null ? [] : ["The client's set-up failed on a fresh system:", ...quoted]),
+    'This job failed, so the simulation leaves it out. If the services need it, fix it and run `init` again:',
+    ...listProblemLines(problem.replace(/^\S+: /, '')).map(
+      (line) => `  ${visible(maskSecrets(line))}`,
+    ),
     '',
   ];
 }
 
-export function formatJobProblem(problem: string): string[] {
-  return [
-    'This job failed, so the simulation leaves it out:',
-    ...quoteProblem(problem.replace(/^\S+: /, '')),
-    '',
-  ];
-}
-
-function quoteProblem(problem: string): string[] {
-  const lines = problem.split('\n').filter((line) => !line.startsWith('Set-up failed with seed'));
-  return lines.map((line) => `  ${visible(maskSecrets(line))}`);
+function listCrashes({ exploration }: Discovery): string[] {
+  return exploration.lessons.flatMap(({ endpoint, attempt }) => {
+    const crash = describeCrash(attempt);
+    return crash === null ? [] : `Finding: ${endpoint.name} crashes the service: ${crash}`;
+  });
 }
 
 function summarize({ results, exploration, plan }: Discovery): string[] {
-  const { operationCount, routeCount, notes, login, target } = exploration;
-  const succeeded = results.filter(({ outcome }) => outcome === 'succeeded');
+  const { operationCount, notes, login, hasSession } = exploration;
+  const succeeded = results.filter(({ outcome }) => outcome === 'succeeded' || outcome === 'yours');
+  const ownCount = results.filter(({ outcome }) => outcome === 'yours').length;
+  const sends =
+    ownCount === 0
+      ? `, and the client sends ${plan.steps.length}.`
+      : `. Your code sends ${ownCount}, and the learned client ${plan.steps.length}.`;
+  const session =
+    login === null ? ' It uses the session of `setup`.' : ` It logs in with ${login}.`;
   const hasWrite = succeeded.some(({ isWrite, isInClient }) => isWrite && isInClient);
   const failing = results.filter(({ status, isInClient }) => isInClient && (status ?? 0) >= 500);
   const { omissions = [], idleChecks = [] } = plan;
-  const isUnknown = routeCount === 0 && results.every(({ name }) => name === 'GET /');
   return [
-    `${succeeded.length} of ${results.length} operations succeeded, and the client sends ${plan.steps.length}.${login === null ? '' : ` It logs in with ${login}.`}`,
+    `${succeeded.length} of ${results.length} operations succeeded${sends}${hasSession ? session : ''}`,
     failing.length > 0 &&
       `The client keeps ${failing.map(({ name }) => name).join(', ')}, so runs fail until that is fixed or listed in \`expectedFailures\`.`,
     omissions.length > 0 &&
@@ -83,9 +112,7 @@ function summarize({ results, exploration, plan }: Discovery): string[] {
       `The API has ${operationCount} operations, and \`init\` tries the first ${MAX_OPERATIONS}. To choose others, pass them with --requests or --openapi.`,
     ...describeServices(exploration, plan),
     ...notes,
-    isUnknown
-      ? `No route was found, because ${target} uses no supported framework and serves no OpenAPI description. Pass its requests with --requests or --openapi, or add them to \`client\`.`
-      : !hasWrite &&
-        'No write succeeded, so the client tests little. Add a write before you rely on a pass.',
+    !hasWrite &&
+      'No write succeeded, so the client tests little. Add a write before you rely on a pass.',
   ].filter((text) => text !== false);
 }

@@ -2,82 +2,88 @@ import { discoverClient, type Discovery } from '../../discovery/index.ts';
 import { findSeedUsers, type Api, type Deployment, type Program } from '../../project/index.ts';
 import { getStdoutStyle, printLines } from '../io/output.ts';
 import { endProgress } from '../io/progress.ts';
-import { formatDiscovery, formatJobProblem } from './discovery-report.ts';
-import {
-  generateDraft,
-  generateSimulation,
-  type SimulatedProject,
-} from './generate/simulation-file.ts';
+import type { EditedFile } from './blocker-report.ts';
+import { formatDiscovery } from './discovery-report.ts';
+import { generateEmptyPart, generatePart } from './generate/learned-part.ts';
+import { generateSimulation } from './generate/simulation-file.ts';
+import { findSimulationCall, SimulationText, type PartCode } from './simulation-text.ts';
+
+export interface SimulatedProject {
+  readonly name: string;
+  /** What the project's files say. It describes the system unless the user has edited the simulation. */
+  readonly deployment: Deployment;
+  readonly target: Pick<Program, 'name' | 'env' | 'envFile'>;
+  readonly edited: SimulationText | null;
+}
 
 export interface ClientSources {
-  /** The file that the user edits. */
-  readonly file: string;
-  readonly target: Pick<Program, 'name' | 'env'>;
+  readonly file: EditedFile;
   readonly description: Api | null;
   readonly recordings: readonly Api[];
+}
+
+export interface LearnedClient {
+  readonly discovery: Discovery;
+  readonly part: PartCode;
 }
 
 /** Starts a project, learns its API, and prints the result of each operation. */
 export async function learnClient(
   project: SimulatedProject,
-  { file, target, description, recordings }: ClientSources,
-): Promise<Discovery> {
-  const { folder, files } = project.deployment;
+  { file, description, recordings }: ClientSources,
+): Promise<LearnedClient> {
+  const { deployment, target, edited } = project;
+  const getText = (): SimulationText =>
+    edited ?? new SimulationText(file.name, generateSimulation(project.name, deployment));
+  const style = { name: getText().partName, index: getText().keptCount, envFile: target.envFile };
   const home = process.cwd();
   // The paths in a simulation are relative to the working directory.
-  process.chdir(folder);
+  process.chdir(deployment.folder);
   try {
     const discover = (): Promise<Discovery> =>
       discoverClient({
-        file,
+        file: file.name,
         service: target.name,
         apis: [...recordings, ...(description === null ? [] : [description])],
         checked: description,
-        seedUsers: findSeedUsers(folder, files),
-        variables: project.envFile === null ? {} : target.env,
+        seedUsers: findSeedUsers(deployment.folder, deployment.files),
+        variables: target.envFile === null ? {} : target.env,
         variableNames: Object.keys(target.env),
-        hasDependencies: project.deployment.services.size + project.deployment.servers.size > 1,
-        generateDraft: () => generateDraft(project),
-        setDatabase: (server, database) => project.deployment.configureServer(server, { database }),
-        setSafeToRepeat: (mock, routes) => {
-          project.deployment.markSafeToRepeat(mock, routes);
+        hasDependencies: deployment.services.size + deployment.servers.size > 1,
+        generateDraft() {
+          const text = getText().withPart(generateEmptyPart(style.name), {});
+          return { text, callAt: findSimulationCall(text)! };
         },
-        generate: (plan, service) => generateSimulation(project, plan, service),
+        setDatabase: (server, database) =>
+          edited === null && deployment.configureServer(server, { database }),
+        setSafeToRepeat: (mock, routes) => {
+          deployment.markSafeToRepeat(mock, routes);
+        },
+        generate: (plan, service) => getText().withPart(generatePart(style, plan, service), {}),
       });
     const { discovery, jobProblems } = await discoverWithoutFailingJobs(
-      project.deployment,
+      (job) => edited === null && deployment.removeJob(job),
       discover,
     );
     endProgress();
-    printLines(jobProblems.flatMap(formatJobProblem));
-    printLines(formatDiscovery(discovery, file, getStdoutStyle({}).width));
-    return discovery;
+    printLines(formatDiscovery(discovery, jobProblems, file, getStdoutStyle({}).width));
+    return { discovery, part: generatePart(style, discovery.plan, discovery.exploration.target) };
   } finally {
     process.chdir(home);
   }
 }
 
-/**
- * A job is only a guess from a script's name, and some services do that work themselves. If the
- * project does not start without the job either, it stays.
- */
+/** A job is only a guess from a script's name, and some services do that work themselves. */
 async function discoverWithoutFailingJobs(
-  deployment: Deployment,
+  removeJob: (name: string) => boolean,
   discover: () => Promise<Discovery>,
 ): Promise<{ readonly discovery: Discovery; readonly jobProblems: readonly string[] }> {
-  const services = [...deployment.services];
-  const first = await discover();
   const jobProblems: string[] = [];
-  let discovery = first;
-  while (discovery.results.length === 0) {
-    const job = /: the job (\S+) /.exec(discovery.problem!)?.[1];
-    if (job === undefined || !deployment.removeJob(job)) {
-      deployment.services.clear();
-      for (const [name, entry] of services) deployment.services.set(name, entry);
-      return { discovery: first, jobProblems: [] };
-    }
-    jobProblems.push(discovery.problem!);
-    discovery = await discover();
+  for (;;) {
+    const discovery = await discover();
+    const problem = discovery.blocker?.kind === 'start' ? discovery.blocker.problem : '';
+    const job = /: the job (\S+) /.exec(problem)?.[1];
+    if (job === undefined || !removeJob(job)) return { discovery, jobProblems };
+    jobProblems.push(problem);
   }
-  return { discovery, jobProblems };
 }

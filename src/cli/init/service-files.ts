@@ -4,7 +4,7 @@ import { stringify } from 'yaml';
 
 import type { Discovery } from '../../discovery/index.ts';
 import { slugify } from '../../util/index.ts';
-import { ClientPrinter, type FunctionCode } from './generate/client.ts';
+import { ClientPrinter, FIRST_SETUP_NUMBER, type FunctionCode } from './generate/client.ts';
 import { listCoverageOptions } from './generate/coverage-options.ts';
 
 /** File names that are too generic to serve as the service's name. */
@@ -85,6 +85,7 @@ function generateClient({ plan, exploration: { target } }: Discovery): string {
       throw new RangeError(`a single service has no environment file that could define ${name}`);
     },
     indent: '  ',
+    firstSetupNumber: FIRST_SETUP_NUMBER,
     maxRounds: 5,
     maxPauseMs: 400,
   });
@@ -92,14 +93,17 @@ function generateClient({ plan, exploration: { target } }: Discovery): string {
     code === null
       ? []
       : [`export async function ${name}(${code.parameter}) {`, ...code.lines, '}', ''];
+  const functions = [
+    ...formatFunction('setup', printer.printSetup()),
+    ...formatFunction('client', printer.printClient()),
+  ];
   return [
     '// A client of the service, which runs in simulated time. Send the requests that your real clients',
     '// send, and record the responses so that splitbrain can check them for consistency.',
     '// See node_modules/splitbrain/docs/guides/single-service.md.',
     "import assert from 'node:assert';",
     '',
-    ...formatFunction('setup', printer.printSetup()),
-    ...formatFunction('client', printer.printClient()),
-    `${printer.printHelpers().join('\n\n')}\n`,
+    ...functions,
+    `${printer.printHelpers(functions.join('\n')).join('\n\n')}\n`,
   ].join('\n');
 }

@@ -4,10 +4,11 @@ import type { InitOptions } from '../commands/init.ts';
 import { ProjectError } from '../../project/files/index.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { resolveCodeFile } from '../inputs/module-argument.ts';
+import type { SetExit } from './options.ts';
 
 const SOURCE_FILE = /\.[cm]?[jt]sx?$/;
 
-export function addInit(program: Command): void {
+export function addInit(program: Command, setExit: SetExit): void {
   program
     .command('init')
     .description(
@@ -31,7 +32,10 @@ export function addInit(program: Command): void {
     .addHelpText(
       'after',
       `
-The example supports vitest, jest, node --test and bun, in TypeScript or JavaScript. Never overwrites a file.
+The example supports vitest, jest, node --test and bun, in TypeScript or JavaScript.
+
+Run it again after you edit the simulation or add routes: it keeps your lines, and updates only the
+client that it wrote. The exit code is 2 if that client is not usable yet.
 
 Examples:
   $ splitbrain init                            # write splitbrain.sim.js for this project
@@ -53,7 +57,7 @@ Examples:
           `${target} does not exist: pass the file that you start with \`node\``,
         );
       try {
-        await (isEntry ? initService : init)(target, options);
+        setExit(await (isEntry ? initService : init)(target, options));
       } catch (error) {
         if (!(error instanceof ProjectError)) throw error;
         throw new CommandError(`${error.problem}. ${error.fix}`);

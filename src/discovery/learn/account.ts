@@ -5,13 +5,33 @@ import type { Endpoint } from '../endpoints.ts';
 import type { Outcome } from '../sessions/session.ts';
 import type { DraftContext } from './draft.ts';
 import { OWN_ACCOUNT, type Links } from './links.ts';
-import { isLogin, isRegistration, PASSWORD } from './names.ts';
+import { isRefusal } from './messages.ts';
+import {
+  affectsSession,
+  isDeletion,
+  isDestructive,
+  isLogin,
+  isRegistration,
+  PASSWORD,
+} from './names.ts';
 import { findValue } from './responses.ts';
 import { ANONYMOUS, type Attempt, type Credentials, type Sender } from './sender.ts';
 import { isSuccess, solve } from './solve.ts';
-import { fixUniqueText, getAt, listFields, Prefixed, Variable, type Field } from './template.ts';
+import {
+  fixUniqueText,
+  getAt,
+  Given,
+  listChildren,
+  listFields,
+  Prefixed,
+  Variable,
+  type Field,
+  type Key,
+} from './template.ts';
+import { findVisit } from './visit.ts';
 
 const MAX_CANDIDATES = 2;
+const MAX_SESSION_TESTS = 20;
 const TOKEN_KEYS = [
   /^access_?token$/i,
   /^(token|jwt)$/i,
@@ -42,13 +62,16 @@ export class Account {
   readonly attempts = new Map<Endpoint, Attempt>();
   /** How the clients log in, such as `POST /login, as a user from seed.js`. */
   summary: string | null = null;
+  /** True if the session comes from the user's `setup`, so that it cannot be renewed. */
+  isGiven = false;
   readonly #sender: Sender;
+  readonly #endpoints: readonly Endpoint[];
   readonly #context: DraftContext;
   readonly #settings: AccountSettings;
   readonly #logins: readonly Endpoint[];
   readonly #registrations: readonly Endpoint[];
   #user: User | null = null;
-  #token: Reference | null = null;
+  #token: Reference | Given | null = null;
 
   constructor(
     sender: Sender,
@@ -58,6 +81,7 @@ export class Account {
   ) {
     this.#sender = sender;
     this.#settings = settings;
+    this.#endpoints = endpoints;
     this.#context = { sender, links };
     const select = (matches: typeof isLogin, explicit: RegExp): Endpoint[] => {
       const rank = ({ name }: Endpoint): number =>
@@ -77,13 +101,62 @@ export class Account {
   readonly pin = (field: Field): unknown =>
     this.#user === null ? undefined : pinUser(this.#user, field);
 
-  /** Tries the users that the project names, and then a new one. */
+  /** Uses the session of `setup`, or else tries the users that the project names and a new one. */
   async logIn(): Promise<void> {
-    const source = (await this.#tryUsers(this.#listKnownUsers())) ?? (await this.#useNewUser());
+    this.isGiven = this.#useGivenToken() || (await this.#acceptsGivenSession());
+    if (this.isGiven) return;
+    const source = (await this.#guessLogin()) ?? (await this.#guessLoginAfterVisit());
     if (source === null) return;
     const hasCookies = Object.keys(this.#sender.sources.get(source)!.outcome.cookies).length > 0;
-    this.#sender.credentials = { headers: {}, cookiesFrom: hasCookies ? source : null };
+    const cookiesFrom = hasCookies || this.#token === null ? source : null;
+    this.#sender.credentials = { headers: {}, cookiesFrom };
     if (this.#token !== null) this.#sender.credentials = this.listVariants(null)[0]!;
+  }
+
+  #useGivenToken(): boolean {
+    const { data, given } = this.#sender;
+    // The responses that an earlier part keeps in `data` may have tokens for other things.
+    const texts = listChildren(data).filter(([, value]) => typeof value === 'string');
+    const path = given === null ? findToken(Object.fromEntries(texts)) : undefined;
+    if (path === undefined) return false;
+    this.#token = new Given(path);
+    this.#sender.credentials = this.listVariants(null)[0]!;
+    return true;
+  }
+
+  /** `setup` may give only a header that the login needs too, such as a tenant. */
+  async #acceptsGivenSession(): Promise<boolean> {
+    const sender = this.#sender;
+    const { given } = sender;
+    if (given === null) return false;
+    const tests = this.#endpoints
+      .map(({ template }) => template)
+      .filter(
+        (one) => ![affectsSession, isRegistration, isDeletion, isDestructive].some((is) => is(one)),
+      )
+      .filter(({ route }) => !route.includes('{'));
+    let isRefused = false;
+    for (const template of tests.slice(0, MAX_SESSION_TESTS)) {
+      const { outcome: first } = await sender.send(template);
+      isRefused ||= lacksLogin(first);
+      if (isRefusal(first)) continue;
+      sender.given = null;
+      const { outcome } = await sender.send(template);
+      sender.given = given;
+      if (lacksLogin(outcome)) return true;
+    }
+    return !isRefused;
+  }
+
+  async #guessLogin(): Promise<string | null> {
+    return (await this.#tryUsers(this.#listKnownUsers())) ?? (await this.#useNewUser());
+  }
+
+  async #guessLoginAfterVisit(): Promise<string | null> {
+    const refused = [...this.attempts.values()].find(({ outcome }) => outcome.status === 403);
+    if (refused === undefined || !(await findVisit(this.#sender, this.#endpoints, refused)))
+      return null;
+    return this.#guessLogin();
   }
 
   /** Renews the sources that the credentials refer to, after a logout or a change of the account. */
@@ -124,7 +197,7 @@ export class Account {
       ...(given === undefined ? [] : [`${given} `.trimStart()]),
       ...SCHEMES,
     ]);
-    const present = (value: Reference | Variable): Credentials['headers'][] => {
+    const present = (value: Prefixed['value']): Credentials['headers'][] => {
       const own = [...new Set(custom)].map((name) => ({ [name]: value }));
       const usual = [...schemes].map((scheme) => ({
         authorization: scheme === '' ? value : new Prefixed(scheme, value),
@@ -154,7 +227,9 @@ export class Account {
       ),
     );
     const body = this.#logins[0]?.description?.body;
+    const isGiven = listChildren(this.#sender.data).some(([key]) => PASSWORD.test(String(key)));
     return [
+      ...(isGiven ? [{ origin: '`setup`' }] : []),
       ...(typeof body === 'object' && body?.isExample === true ? [{ origin: '' }] : []),
       ...seedUsers.map((user) => ({ ...user, origin: user.file })),
       ...(email === undefined || password === undefined
@@ -203,14 +278,12 @@ export class Account {
       authentication !== null && 'source' in authentication
         ? authentication.source.path
         : undefined;
-    const paths = [
-      isBare ? [] : recorded,
-      ...TOKEN_KEYS.map((key) => findValue(body, (name) => key.test(name))),
-      findValue(body, (name, _, value) => !/refresh/i.test(name) && JWT.test(String(value))),
-    ];
-    const path =
-      paths.find((one) => one != null && typeof getAt(body, one) === 'string') ?? undefined;
-    if (path === undefined && Object.keys(cookies).length === 0) return null;
+    const path = findToken(body, isBare ? [] : recorded);
+    const { given, visit } = this.#sender;
+    // A login may mark the session of an earlier cookie, but a registration rarely does.
+    const hadCookies = visit !== ANONYMOUS || Object.keys(given?.cookies ?? {}).length > 0;
+    const hasCookies = Object.keys(cookies).length > 0 || (hadCookies && source !== OWN_ACCOUNT);
+    if (path === undefined && !hasCookies) return null;
     this.#token = path === undefined ? null : new Reference(source, path);
     this.#user = user;
     this.summary =
@@ -226,6 +299,20 @@ export class Account {
     if (earlier === undefined || !isSuccess(earlier)) this.attempts.set(endpoint, attempt);
     return attempt;
   }
+}
+
+/** 403 may also be about a role or a CSRF token. */
+function lacksLogin(outcome: Outcome): boolean {
+  return isRefusal(outcome) && outcome.status !== 403;
+}
+
+function findToken(body: unknown, known?: readonly Key[]): readonly Key[] | undefined {
+  const paths = [
+    known,
+    ...TOKEN_KEYS.map((key) => findValue(body, (name) => key.test(name))),
+    findValue(body, (name, _, value) => !/refresh/i.test(name) && JWT.test(String(value))),
+  ];
+  return paths.find((one) => one != null && typeof getAt(body, one) === 'string') ?? undefined;
 }
 
 function pinUser({ email, username, password }: User, { address, name, value }: Field): unknown {

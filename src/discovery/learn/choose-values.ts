@@ -4,7 +4,8 @@ import { guessValue, RecordedValue, Reference } from '../../project/index.ts';
 import { listUniqueValues } from './alternatives.ts';
 import { toKey, type Draft } from './draft.ts';
 import { SECOND } from './links.ts';
-import { getResource, PASSWORD, UNIQUE_HEADER } from './names.ts';
+import { findGivenValue } from './given.ts';
+import { getResource, IDENTITY, isLogin, PASSWORD, UNIQUE_HEADER } from './names.ts';
 import {
   Fresh,
   getAt,
@@ -27,7 +28,7 @@ export async function chooseValues(draft: Draft): Promise<void> {
     if (draft.get(address) === undefined) continue;
     const isNew = !draft.chosen.has(toKey(address));
     draft.chosen.add(toKey(address));
-    const pinned = pin?.(field);
+    const pinned = findGiven(draft, field) ?? pin?.(field);
     if (isNew && avoids?.(field) === true) {
       draft.avoided.push(field);
       draft.tryNext(address, [undefined]);
@@ -40,6 +41,14 @@ export async function chooseValues(draft: Draft): Promise<void> {
     }
   }
   for (const field of draft.fields) confirmPassword(draft, field);
+}
+
+/** The user's own name and password belong only in the login. */
+function findGiven({ context: { sender }, template }: Draft, field: Field): unknown {
+  const isAboutUser = IDENTITY.test(field.name) || PASSWORD.test(field.name);
+  return isAboutUser && !isLogin(template)
+    ? undefined
+    : findGivenValue(sender.data, field, template.route);
 }
 
 function getFallback({ name, value }: Field): unknown {

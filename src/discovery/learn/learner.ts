@@ -6,6 +6,7 @@ import { Reference } from '../../project/index.ts';
 import type { Endpoint } from '../endpoints.ts';
 import type { Session } from '../sessions/session.ts';
 import { Account, type AccountSettings } from './account.ts';
+import type { GivenSession } from './given.ts';
 import { Links, OWN_ACCOUNT, SECOND } from './links.ts';
 import { isRefusal } from './messages.ts';
 import {
@@ -24,7 +25,7 @@ import {
 import { findCreatedItem } from './responses.ts';
 import { Sender, type Attempt, type Credentials, type Source } from './sender.ts';
 import { isSuccess, repeat, solve } from './solve.ts';
-import { listFields, listReferences, type Field, type Template } from './template.ts';
+import { listChildren, listFields, listReferences, type Field, type Template } from './template.ts';
 
 /** Credentials that fail on this many operations are not the reason. */
 const MAX_CREDENTIAL_SEARCHES = 4;
@@ -46,7 +47,15 @@ export interface Learned {
   /** In the order of their creation. */
   readonly sources: ReadonlyMap<string, Source>;
   readonly credentials: Credentials;
+  readonly visit: Credentials;
+  readonly given: GivenSession | null;
+  /** How the clients log in, if not through the user's `setup`. */
   readonly login: string | null;
+  readonly hasSession: boolean;
+  /** The last attempt of each registration and login that was tried, in that order. */
+  readonly entrances: readonly Attempt[];
+  /** The keys of the result of `setup`. */
+  readonly givenNames: readonly string[];
   readonly sentCount: number;
 }
 
@@ -54,6 +63,8 @@ export interface LearnerSettings extends AccountSettings {
   readonly variables: Readonly<Record<string, string>>;
   /** The requests that an earlier learner sent to the same system. Unique values continue after them. */
   readonly sentCount: number;
+  /** The result of the user's `setup`. */
+  readonly data: unknown;
   readonly onProgress: (done: number, total: number) => void;
 }
 
@@ -70,7 +81,7 @@ export class Learner {
   constructor(session: Session, endpoints: readonly Endpoint[], settings: LearnerSettings) {
     this.#endpoints = endpoints;
     this.#settings = settings;
-    this.#sender = new Sender(session, settings.variables);
+    this.#sender = new Sender(session, settings.variables, settings.data);
     this.#sender.sentCount = settings.sentCount;
     this.#links = new Links(this.#sender, {
       templates: endpoints
@@ -91,11 +102,19 @@ export class Learner {
       await this.#learn(endpoint);
     await this.#retryFailures();
     for (const endpoint of safe) await this.#learn(endpoint);
-    const { credentials } = this.#sender;
+    const { credentials, visit, given, data } = this.#sender;
+    const { summary, isGiven, attempts } = this.#account;
     const known = {
       sources: new Map(this.#sender.sources),
       credentials,
-      login: this.#account.summary,
+      visit,
+      given,
+      login: summary,
+      hasSession: isGiven || summary !== null,
+      entrances: [...attempts.values()].sort(
+        (one, other) => Number(isLogin(one.template)) - Number(isLogin(other.template)),
+      ),
+      givenNames: listChildren(data).map(([key]) => String(key)),
     };
     for (const endpoint of ordered) await this.#learn(endpoint);
     return { ...known, lessons: [...this.#lessons.values()], sentCount: this.#sender.sentCount };
@@ -161,22 +180,21 @@ export class Learner {
   async #learn(endpoint: Endpoint): Promise<void> {
     if (this.#started.has(endpoint)) return;
     this.#started.add(endpoint);
+    const danger = this.#foreseeDanger(endpoint.template);
     const isSkipped =
-      isDestructive(endpoint.template) ||
-      endpoint.description?.body === 'unknown' ||
-      this.#sender.isExhausted;
+      danger !== null || endpoint.description?.body === 'unknown' || this.#sender.isExhausted;
     const lesson = isSkipped
-      ? {
-          endpoint,
-          attempt: null,
-          ownItem: null,
-          danger: isDestructive(endpoint.template) ? ('data' as const) : null,
-        }
+      ? { endpoint, attempt: null, ownItem: null, danger }
       : await this.#study(endpoint);
     this.#lessons.set(endpoint, lesson);
     this.#settings.onProgress(this.#lessons.size, this.#endpoints.length);
     if (lesson.danger === 'session' && this.#hasSucceeded(endpoint))
       await this.#account.logInAgain();
+  }
+
+  #foreseeDanger(template: Template): Lesson['danger'] {
+    if (isDestructive(template)) return 'data';
+    return this.#account.isGiven && affectsSession(template) ? 'session' : null;
   }
 
   async #study(endpoint: Endpoint, known?: Attempt): Promise<Lesson> {

@@ -131,6 +131,8 @@ function isMentioned(text: string, { name }: Field, sent: unknown): boolean {
 export function isRefusal(outcome: Outcome): boolean {
   const { status, isAccepted } = outcome;
   if (status === 401 || status === 403) return true;
+  // A redirect is accepted unless it leads to a login page.
+  if (!isAccepted && Math.floor((status ?? 0) / 100) === 3) return true;
   return !isAccepted && listMessages(outcome).some((text) => ABOUT_CREDENTIALS.test(text));
 }
 

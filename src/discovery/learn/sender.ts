@@ -3,11 +3,13 @@ import { format } from 'node:util';
 import { LargeInteger, RecordedValue, Reference, UniqueText } from '../../project/index.ts';
 import { NO_OUTCOME, type Outcome, type SentRequest, type Session } from '../sessions/session.ts';
 import { interpretResponse } from '../graphql/responses.ts';
+import { findGivenSession, type GivenSession } from './given.ts';
 import {
   formatOperation,
   Fresh,
   getAt,
   mapLeaves,
+  Given,
   mapTemplate,
   Prefixed,
   toHttp,
@@ -58,14 +60,21 @@ export class Sender {
   readonly variables: Readonly<Record<string, string>>;
   /** By the key of a {@link RecordedValue}. */
   recorded: Readonly<Record<string, unknown>> = {};
+  /** The result of the user's `setup`. */
+  readonly data: unknown;
+  /** A request sends these three, and a later one replaces a header or cookie of an earlier one. */
+  given: GivenSession | null;
+  visit = ANONYMOUS;
   credentials = ANONYMOUS;
   sentCount = 0;
   readonly #session: Session;
   #waitedMs = 0;
 
-  constructor(session: Session, variables: Sender['variables']) {
+  constructor(session: Session, variables: Sender['variables'], data: unknown) {
     this.#session = session;
     this.variables = variables;
+    this.data = data;
+    this.given = findGivenSession(data);
   }
 
   get isExhausted(): boolean {
@@ -74,7 +83,7 @@ export class Sender {
 
   /** @param own Sources that replace the shared ones in this request. */
   async send(template: Template, own: ReadonlyMap<string, Source> = new Map()): Promise<Attempt> {
-    const { headers, cookiesFrom } = this.credentials;
+    const headers = { ...this.given?.headers, ...this.visit.headers, ...this.credentials.headers };
     const number = FIRST_NUMBER + this.sentCount;
     const values = mapTemplate(
       { ...template, header: { ...headers, ...template.header } },
@@ -82,7 +91,11 @@ export class Sender {
     );
     if (this.isExhausted) return { template, values, number, outcome: NO_OUTCOME };
     this.sentCount += 1;
-    const cookies = cookiesFrom === null ? {} : this.sources.get(cookiesFrom)!.outcome.cookies;
+    const cookies = {
+      ...this.given?.cookies,
+      ...this.#readCookies(this.visit),
+      ...this.#readCookies(this.credentials),
+    };
     const response = await this.#session.send(toRequest(toHttp(values), cookies));
     const outcome = template.rpc === undefined ? response : interpretResponse(response);
     const waitMs = Number(outcome.headers['retry-after']) * 1_000 || DEFAULT_RETRY_MS;
@@ -93,14 +106,20 @@ export class Sender {
     return this.send(template, own);
   }
 
-  read({ operation, path }: Reference, own?: ReadonlyMap<string, Source>): unknown {
+  read(value: Reference | Given, own?: ReadonlyMap<string, Source>): unknown {
+    if (value instanceof Given) return getAt(this.data, value.path);
+    const { operation, path } = value;
     return getAt((own?.get(operation) ?? this.sources.get(operation))?.outcome.body, path);
+  }
+
+  #readCookies({ cookiesFrom }: Credentials): Outcome['cookies'] {
+    return cookiesFrom === null ? {} : this.sources.get(cookiesFrom)!.outcome.cookies;
   }
 
   #compute(leaf: unknown, number: number, own: ReadonlyMap<string, Source>): unknown {
     if (leaf instanceof UniqueText) return `${leaf.prefix}${number}${leaf.suffix}`;
-    if (leaf instanceof Reference) return this.read(leaf, own);
     if (leaf instanceof RecordedValue) return this.recorded[leaf.key];
+    if (leaf instanceof Reference || leaf instanceof Given) return this.read(leaf, own);
     if (leaf instanceof Variable) return this.variables[leaf.name];
     if (leaf instanceof Prefixed)
       return leaf.prefix + toText(this.#compute(leaf.value, number, own));
@@ -118,7 +137,7 @@ export function toText(value: unknown): string {
   return Buffer.from(text).toString();
 }
 
-function toRequest(values: Template, cookies: SentRequest['cookies']): SentRequest {
+export function toRequest(values: Template, cookies: SentRequest['cookies']): SentRequest {
   const { service, method, route, path, query, header, body } = values;
   const toPairs = (fields: object): [string, string][] =>
     Object.entries(fields).map(([name, value]) => [name, toText(value)]);

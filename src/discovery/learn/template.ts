@@ -57,10 +57,19 @@ export class Variable {
   }
 }
 
+/** A value in the result of the user's `setup`. */
+export class Given {
+  readonly path: readonly Key[];
+
+  constructor(path: Given['path']) {
+    this.path = path;
+  }
+}
+
 /** A value after fixed text, as in `Bearer <token>`. */
 export class Prefixed {
   readonly prefix: string;
-  readonly value: Reference | Variable;
+  readonly value: Reference | Variable | Given;
 
   constructor(prefix: string, value: Prefixed['value']) {
     this.prefix = prefix;

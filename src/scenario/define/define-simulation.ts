@@ -6,6 +6,7 @@ import type { NodeSources } from '../model/node-source.ts';
 import { compileSpec } from '../compile/compile.ts';
 import { checkNodeNames } from '../compile/node-names.ts';
 import { expandCompose, type ComposeServiceOptions, type Expanded } from './expand-compose.ts';
+import { combineParts, type LearnedPart } from './learned-parts.ts';
 import type { Problems } from '../spec/problems.ts';
 import {
   createDocument,
@@ -40,6 +41,11 @@ export interface SimulationDefinition extends SimulationSpec, ComposeServiceOpti
    * exports it.
    */
   readonly clients?: number | readonly string[] | ClientFile;
+  /**
+   * The clients that `splitbrain init` has written. Each runs `clients` times, beside `client`, and
+   * adds its `setup`, invariants, checks and skipped routes to those of the simulation.
+   */
+  readonly learned?: readonly LearnedPart[];
   /** Rules that must hold after every event, once all nodes have started. */
   readonly always?: Rules;
   /** Rules that must become true within `liveness` (default 10 s) after the faults have ended. */
@@ -62,6 +68,7 @@ const DEFINITION_KEYS: KeySet<Omit<SimulationDefinition, keyof SimulationSpec>> 
   ...SERVICE_OPTION_KEYS,
   name: true,
   title: true,
+  learned: true,
   always: true,
   eventually: true,
   model: true,
@@ -106,9 +113,10 @@ export interface SimulationModule {
  * @throws RangeError if a client is not among the nodes, or comes before a server.
  */
 export function simulation(definition: SimulationDefinition): SimulationModule {
-  const { spec, problems } = parseSpec(SIMULATION, definition);
+  const combined = combineParts(definition);
+  const { spec, problems } = parseSpec(SIMULATION, combined);
   return createSimulation(
-    expandCompose(toStoredDefinition(definition, problems), problems),
+    expandCompose(toStoredDefinition(combined, problems), problems),
     spec,
     problems,
   );

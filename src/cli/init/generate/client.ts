@@ -1,9 +1,8 @@
 import {
   listReferences,
   SECOND,
-  splitWords,
-  toCamelCase,
   type ClientPlan,
+  type Credentials,
   type Key,
   type Omission,
   type Step,
@@ -18,15 +17,17 @@ import {
   type Reference,
 } from '../../../project/index.ts';
 import { groupBy, maskSecrets } from '../../../util/index.ts';
-import { createRequest, toExpressions, type Scope } from './requests.ts';
+import { createRequest, EXAMPLE_SCOPE, toExpressions, type Scope } from './requests.ts';
 import { VariableNames } from './variable-names.ts';
 
 /** Fewer rounds for more requests keep the length of a run about the same. */
 const REQUESTS_PER_CLIENT = 72;
 const MIN_ROUNDS = 3;
 /** Above the numbers of the account, and below those of the clients. */
-const FIRST_SETUP_NUMBER = 900;
+export const FIRST_SETUP_NUMBER = 900;
 const MAX_INLINE_BODY_LENGTH = 50;
+
+const CONTEXT_NAMES = ['id', 'http', 'data', 'responses', 'notExercised', 'wait'];
 
 /** The lines that the helpers need for GraphQL, which reports a failure with status 200. */
 const GRAPHQL_CHECK =
@@ -60,6 +61,8 @@ export interface ClientStyle {
   readonly readVariable: Scope['readVariable'];
   /** The indentation of the statements of a function. */
   readonly indent: string;
+  /** The number in the first unique value of `setup`. */
+  readonly firstSetupNumber: number;
   readonly maxRounds: number;
   readonly maxPauseMs: number;
 }
@@ -85,15 +88,15 @@ export class ClientPrinter {
     this.#plan = plan;
     this.#style = style;
     this.#names = new VariableNames(plan);
-    const { headers, cookiesFrom } = plan.credentials;
-    this.#http = Object.keys(headers).length > 0 || cookiesFrom !== null ? 'session' : 'http';
+    this.#http = plan.given !== null || hasOwnCredentials(plan) ? 'session' : 'http';
   }
 
   /** Returns null if the clients need nothing. */
   printSetup(): FunctionCode | null {
-    const { login, shared, credentials, steps, sources, waitsFirst } = this.#plan;
-    const { indent } = this.#style;
-    if (this.#http === 'http' && shared.size === 0) return null;
+    const { login, shared, credentials, visit, given, steps, sources, waitsFirst } = this.#plan;
+    const { indent, firstSetupNumber } = this.#style;
+    const definesAuth = hasOwnCredentials(this.#plan) || given?.path.length === 0;
+    if (!definesAuth && shared.size === 0) return null;
     const needed = [
       ...steps.flatMap(({ template, ownItem }) => [
         template,
@@ -104,45 +107,68 @@ export class ClientPrinter {
       .flatMap(listReferences)
       .map(({ operation }) => operation);
     const isRead = (name: string): boolean =>
-      needed.includes(name) || name === [...login.keys()].at(-1);
-    const scope = this.#createScope(() => FIRST_SETUP_NUMBER);
-    const lines = [...login].flatMap(([name, { template }]) =>
-      this.#printSource(
-        name,
-        createRequest('http', this.#style.target, template, scope),
-        isRead(name),
-      ),
-    );
+      needed.includes(name) || [[...login.keys()].at(-1), visit.cookiesFrom].includes(name);
+    const scope = this.#createScope(() => firstSetupNumber);
+    const lines: string[] = [];
+    let sender = 'http';
+    const useVisitor = (layers: readonly Credentials[]): void => {
+      const call = new Call('http.with', this.#createAuth(layers, scope));
+      sender = layers.length === 0 ? 'visitor' : 'returningVisitor';
+      lines.push(...formatValue(call, indent, `const ${sender} = `, ';'));
+    };
+    if (given !== null && login.size > 0) useVisitor([]);
+    for (const [name, { template }] of login) {
+      const request = createRequest(sender, this.#style.target, template, scope);
+      lines.push(...this.#printSource(name, request, isRead(name)));
+      if (name === visit.cookiesFrom && login.size > 1) useVisitor([visit]);
+    }
     if (waitsFirst === true)
       lines.unshift(`${indent}await wait('1s'); // The service listens before it is ready.`);
-    if (this.#http !== 'http') {
-      const { headers, cookiesFrom } = credentials;
-      const auth = {
-        headers: Object.keys(headers).length === 0 ? undefined : toExpressions(headers, scope),
-        cookies: cookiesFrom === null ? undefined : new Code('cookies'),
-      };
+    if (definesAuth) {
+      const auth = this.#createAuth([visit, credentials], scope);
       lines.push(...formatValue(auth, indent, 'const auth = ', ';'));
     }
     if (shared.size > 0 && this.#http !== 'http')
-      lines.push(`${indent}const session = http.with(auth);`);
+      lines.push(`${indent}const session = http.with(${definesAuth ? 'auth' : 'data.auth'});`);
     if (shared.size > 0)
       lines.push(`${indent}// All clients use these items, so that their requests can race.`);
     for (const [index, [name, { template }]] of [...shared].entries()) {
       const request = this.#createRequest(
         name,
         template,
-        this.#createScope(() => FIRST_SETUP_NUMBER + index),
+        this.#createScope(() => firstSetupNumber + index),
       );
       lines.push(...this.#printSource(name, request, isRead(name)));
     }
     const results = [...login.keys(), ...shared.keys()]
       .filter((name) => needed.includes(name))
       .map((name) => this.#names.getShared(name));
-    lines.push(
-      `${indent}return { ${[...(this.#http === 'http' ? [] : ['auth']), ...results].join(', ')} };`,
+    const returned = [...(definesAuth ? ['auth'] : []), ...results];
+    if (returned.length > 0) lines.push(`${indent}return { ${returned.join(', ')} };`);
+    return toFunction(lines);
+  }
+
+  /** Returns the argument of `http.with`: the user's session, and then each of the layers. */
+  #createAuth(layers: readonly Credentials[], scope: Scope): unknown {
+    const { given } = this.#plan;
+    if (layers.length === 0 && given?.path.length === 1) return new Code('data.auth');
+    const readGiven = (key: 'headers' | 'cookies'): string[] =>
+      Object.keys(given?.[key] ?? {}).length === 0
+        ? []
+        : [formatAccess('data', [...given!.path, key])];
+    const own = Object.assign({}, ...layers.map(({ headers }) => headers)) as object;
+    const cookies = layers.flatMap(({ cookiesFrom }) =>
+      cookiesFrom === null ? [] : [this.#nameCookies(cookiesFrom)],
     );
-    const parameter = waitsFirst === true ? '{ http, wait }' : '{ http }';
-    return { parameter: login.size + shared.size > 0 ? parameter : '', lines };
+    return {
+      headers: createSpread(readGiven('headers'), toExpressions(own, scope) as object),
+      cookies: createSpread([...readGiven('cookies'), ...cookies]),
+    };
+  }
+
+  /** Returns the variable that has the cookies of a source. */
+  #nameCookies(source: string): string {
+    return source === this.#plan.visit.cookiesFrom ? 'firstCookies' : 'cookies';
   }
 
   printClient(): FunctionCode {
@@ -171,16 +197,7 @@ export class ClientPrinter {
     const usesNumber = this.#used.delete('n');
     const start = this.#printStart(indent);
     if (usesNumber) start.push(`${indent}let n = (id + 1) * 1000; // makes values unique`);
-    const parameters = [
-      usesNumber && 'id',
-      'http',
-      start.length > Number(usesNumber) && 'data',
-      'wait',
-    ];
-    return {
-      parameter: `{ ${parameters.filter(Boolean).join(', ')} }`,
-      lines: [...start, ...lines],
-    };
+    return toFunction([...start, ...lines]);
   }
 
   /** Returns a read that must work after the faults, and the statements that it needs first. */
@@ -202,7 +219,7 @@ export class ClientPrinter {
     const request = this.#createRequest(
       step.name,
       step.template,
-      this.#createScope(() => FIRST_SETUP_NUMBER),
+      this.#createScope(() => this.#style.firstSetupNumber),
     );
     return {
       route: `GET ${step.template.route.replaceAll(/[^/]*\{[^/]*/g, '*')}`,
@@ -211,14 +228,14 @@ export class ClientPrinter {
     };
   }
 
-  /** Returns the functions that the printed code calls. */
-  printHelpers(): string[] {
-    const { login, shared, steps, sources } = this.#plan;
+  /** Returns the functions that this printed code calls. */
+  printHelpers(code: string): string[] {
+    const { steps, sources } = this.#plan;
     const hasGraphql = [...steps, ...sources.values()].some(({ template }) => 'rpc' in template);
     return [
       ...this.#bodyFunctions.values(),
-      ...(login.size + shared.size > 0 ? [printSucceed(hasGraphql)] : []),
-      printCheck(hasGraphql),
+      ...(usesName(code, 'succeed') ? [printSucceed(hasGraphql)] : []),
+      ...(usesName(code, 'check') ? [printCheck(hasGraphql)] : []),
     ];
   }
 
@@ -226,18 +243,11 @@ export class ClientPrinter {
   #printOmissions(indent: string): string[] {
     const { omissions = [] } = this.#plan;
     if (omissions.length === 0) return [];
-    // The variables of the client may not have these values.
-    const scope: Scope = {
-      getNumber: () => 1,
-      readReference: ({ path }) =>
-        new Code(toCamelCase(splitWords(String(path.at(-1) ?? 'id'))) || 'id'),
-      readVariable: (name) => new Code(formatAccess('env', [name])),
-    };
     const printRequest = ({ name, template }: Omission): string[] => {
       if (template === null) return formatComment(name, indent);
       const request = new Call(
         'check',
-        createRequest(this.#http, this.#style.target, template, scope),
+        createRequest(this.#http, this.#style.target, template, EXAMPLE_SCOPE),
       );
       return formatValue(request, `${indent}   `, 'await ', ';').map(
         (line) => `${indent}// ${maskSecrets(line.slice(indent.length + 3))}`,
@@ -266,7 +276,8 @@ export class ClientPrinter {
   #printSource(name: string, request: Call, isRead: boolean): string[] {
     const call = new Call('succeed', request);
     const { indent } = this.#style;
-    const hasCookies = this.#plan.credentials.cookiesFrom === name;
+    const { visit, credentials } = this.#plan;
+    const hasCookies = [visit, credentials].some(({ cookiesFrom }) => cookiesFrom === name);
     const hasBody = isRead && this.#listPaths(name).length > 0;
     if (!hasBody && !hasCookies) return formatValue(call, indent, 'await ', ';');
     const variable = this.#names.getShared(name);
@@ -275,7 +286,8 @@ export class ClientPrinter {
         typeof key === 'number' ? `[${inner}]` : `{ ${key === inner ? key : `${key}: ${inner}`} }`,
       variable,
     );
-    const parts = [hasBody && `body: ${pattern}`, hasCookies && 'cookies'].filter(Boolean);
+    const cookies = this.#nameCookies(name).replace(/^(?!cookies$)/, 'cookies: ');
+    const parts = [hasBody && `body: ${pattern}`, hasCookies && cookies].filter(Boolean);
     return formatValue(call, indent, `const { ${parts.join(', ')} } = await `, ';');
   }
 
@@ -349,7 +361,8 @@ export class ClientPrinter {
         return this.#readShared(reference);
       },
     });
-    if (uses < 2 || formatValue(body, '').join('').length <= MAX_INLINE_BODY_LENGTH)
+    const code = formatValue(body, '').join('');
+    if (uses < 2 || code.length <= MAX_INLINE_BODY_LENGTH || usesName(code, 'data'))
       return createRequest(this.#http, target, template, scope);
     const functionName = this.#names.getBodyFunction(source);
     const text = [
@@ -384,7 +397,7 @@ export class ClientPrinter {
   }
 
   #listPaths(source: string): (readonly Key[])[] {
-    const { steps, shared, sources, credentials } = this.#plan;
+    const { steps, shared, sources, visit, credentials } = this.#plan;
     const templates = [
       ...steps,
       ...shared.values(),
@@ -392,7 +405,7 @@ export class ClientPrinter {
     ].map(({ template }) => template);
     return [
       ...templates.flatMap(listReferences),
-      ...listReferences({ header: credentials.headers }),
+      ...listReferences({ header: { ...visit.headers, ...credentials.headers } }),
     ]
       .filter(({ operation }) => operation === source)
       .map(({ path }) => path);
@@ -408,4 +421,30 @@ export class ClientPrinter {
     );
     return end < 0 ? first : first.slice(0, end);
   }
+}
+
+function hasOwnCredentials({ visit, credentials }: ClientPlan): boolean {
+  return [visit, credentials].some(
+    ({ headers, cookiesFrom }) => Object.keys(headers).length > 0 || cookiesFrom !== null,
+  );
+}
+
+/** Returns an object with the fields of these expressions and then its own, or undefined if it has none. */
+function createSpread(expressions: readonly string[], own: object = {}): unknown {
+  if (Object.keys(own).length === 0 && expressions.length < 2)
+    return expressions.map((text) => new Code(text))[0];
+  const spreads = expressions.map((text) => [`...${text}`, new Code(`...${text}`)] as const);
+  return { ...Object.fromEntries(spreads), ...own };
+}
+
+/** Gives the function the parts of its context that its statements use. */
+export function toFunction(lines: readonly string[]): FunctionCode {
+  const code = lines.filter((line) => !line.trimStart().startsWith('//')).join('\n');
+  const names = CONTEXT_NAMES.filter((name) => usesName(code, name));
+  return { parameter: names.length === 0 ? '' : `{ ${names.join(', ')} }`, lines };
+}
+
+/** A match inside a string only adds a parameter. */
+function usesName(code: string, name: string): boolean {
+  return new RegExp(`(?:[\\s({[]|\\.{3}|^)${name}(?:[.[(;]| \\+)`).test(code);
 }

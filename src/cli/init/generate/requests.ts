@@ -1,7 +1,10 @@
 import {
   Fresh,
+  Given,
   mapLeaves,
   Prefixed,
+  splitWords,
+  toCamelCase,
   toHttp,
   toText,
   Variable,
@@ -10,6 +13,7 @@ import {
 import {
   Call,
   Code,
+  formatAccess,
   joinText,
   LargeInteger,
   Reference,
@@ -25,6 +29,13 @@ export interface Scope {
   readonly getNumber: () => Code | number;
 }
 
+/** For a request that the user completes, where the client's variables may not have its values. */
+export const EXAMPLE_SCOPE: Scope = {
+  getNumber: () => 1,
+  readReference: ({ path }) => new Code(toCamelCase(splitWords(String(path.at(-1) ?? ''))) || 'id'),
+  readVariable: (name) => new Code(formatAccess('env', [name])),
+};
+
 /** Replaces the computed values in a part of a template with expressions. */
 export function toExpressions(value: unknown, scope: Scope): unknown {
   return mapLeaves(value, (leaf) => {
@@ -32,6 +43,7 @@ export function toExpressions(value: unknown, scope: Scope): unknown {
       return joinText(leaf.prefix, toPart(scope.getNumber()), leaf.suffix);
     if (leaf instanceof Reference) return scope.readReference(leaf);
     if (leaf instanceof LargeInteger) return new Code(`${leaf.digits}n`);
+    if (leaf instanceof Given) return new Code(formatAccess('data', leaf.path));
     if (leaf instanceof Variable) return scope.readVariable(leaf.name);
     if (leaf instanceof Prefixed)
       return joinText(leaf.prefix, toPart(toExpressions(leaf.value, scope)));

@@ -9,7 +9,7 @@ import {
 
 /** The names that the generated code uses for something else, and reserved words. */
 const TAKEN =
-  /^(assert|auth|check|crypto|data|env\d*|http|id|n|client|setup|round|simulation|succeed|session|wait|response|success|responses|postgres|mysql|redis|mongodb|smtp|kafka|rabbitmq|arguments|await|break|case|catch|class|const|continue|debugger|default|delete|do|else|enum|eval|export|extends|false|finally|for|function|if|implements|import|in|instanceof|interface|let|new|null|package|private|protected|public|return|static|super|switch|this|throw|true|try|typeof|undefined|var|void|while|with|yield|\d.*)$/;
+  /^(assert|auth|check|crypto|data|env\d*|http|id|n|client|setup|round|simulation|succeed|session|visitor|visit|wait|response|success|responses|postgres|mysql|redis|mongodb|smtp|kafka|rabbitmq|arguments|await|break|case|catch|class|const|continue|debugger|default|delete|do|else|enum|eval|export|extends|false|finally|for|function|if|implements|import|in|instanceof|interface|let|new|null|package|private|protected|public|return|static|super|switch|this|throw|true|try|typeof|undefined|var|void|while|with|yield|\d.*)$/;
 
 /** Names the variables of the generated client. Each name is used for one thing. */
 export class VariableNames {
@@ -22,6 +22,7 @@ export class VariableNames {
 
   /** Returns `order` for the shared item that `POST /orders` created. */
   getShared(source: string): string {
+    if (source === this.#plan.visit.cookiesFrom) return this.#choose(source, 'page');
     if (this.#plan.login.has(source))
       return this.#choose(source, source === OWN_ACCOUNT ? 'account' : 'login');
     return this.#choose(
@@ -50,7 +51,7 @@ export class VariableNames {
     if (known !== undefined) return known;
     const plain = toCamelCase(splitWords(wish));
     const base = TAKEN.test(plain) ? toCamelCase(['shared', ...splitWords(wish)]) : plain;
-    const used = new Set(this.#names.values());
+    const used = new Set([...this.#names.values(), ...this.#plan.givenNames]);
     let name = base;
     for (let count = 2; used.has(name); count += 1) name = `${base}${count}`;
     this.#names.set(key, name);

@@ -1,5 +1,5 @@
 import type { NodeActivity } from '../../../services/runtime/index.ts';
-import type { NodeHost, Simulation } from '../../../sim/index.ts';
+import type { ContextKey, NodeHost, Simulation } from '../../../sim/index.ts';
 import { ServiceActivity } from '../activity/service-activity.ts';
 import { getKernel } from './service-runtime.ts';
 import { parseDurationUs } from '../../spec/units.ts';
@@ -16,6 +16,13 @@ const DEFAULT_TIMEOUT = '2m';
 /** Readiness is checked after every event. These ticks cover the periods without one. */
 const TICK_US = 250_000;
 
+const MAX_ATTEMPTS: ContextKey<number> = Symbol('start attempts');
+
+/** Ends the set-up when a service has failed this often, although no other one was still starting. */
+export function limitStartAttempts(simulation: Simulation, count: number): void {
+  simulation.context.set(MAX_ATTEMPTS, count);
+}
+
 interface Member {
   readonly service: PlannedService;
   readonly host: NodeHost;
@@ -26,6 +33,8 @@ interface Member {
   /** Exists once a process without a health check listens. */
   databaseSetup?: DatabaseSetup | undefined;
   lastEnd: ProcessEnd | null;
+  /** The exits that no slower service can explain. */
+  failureCount: number;
 }
 
 interface StartUpOptions {
@@ -51,7 +60,8 @@ export class StartUp {
       const service = options.services.find(({ nodes }) => nodes.includes(host.name));
       if (service === undefined) return [];
       const state = options.completed.includes(service.name) ? 'completed' : 'waiting';
-      return [{ service, host, state, deadlineUs: Infinity, readiness: null, lastEnd: null }];
+      const unstarted = { deadlineUs: Infinity, readiness: null, lastEnd: null, failureCount: 0 };
+      return [{ service, host, state, ...unstarted }];
     });
     this.#members = new Map(members.map((member) => [member.host.id, member]));
   }
@@ -99,8 +109,16 @@ export class StartUp {
     // A script that is not marked as a job may also finish, unless a health check waits for it.
     if (end.code === 0 && (state === 'ready' || !hasHealthCheck(service)))
       member.state = 'completed';
-    else if (end.willRestart) member.state = 'starting';
+    else if (end.willRestart && this.#mayTryAgain(member)) member.state = 'starting';
     else this.#options.fail(describeEarlyExit(service, host, end));
+  }
+
+  #mayTryAgain(member: Member): boolean {
+    const isWaiting = [...this.#members.values()].some(
+      ({ state, lastEnd }) => state === 'starting' && lastEnd === null,
+    );
+    if (!isWaiting) member.failureCount += 1;
+    return member.failureCount < (this.#simulation.context.get(MAX_ATTEMPTS) ?? Infinity);
   }
 
   #canStart({ service }: Member, members: readonly Member[]): boolean {

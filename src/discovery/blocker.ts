@@ -1,0 +1,58 @@
+// Finds the first thing that keeps `init` from a usable client. Later failures follow from it.
+
+import type { Exploration } from './explore.ts';
+import { isRefusal } from './learn/messages.ts';
+import { isLogin, isRegistration } from './learn/names.ts';
+import type { Attempt } from './learn/sender.ts';
+import { isSuccess } from './learn/solve.ts';
+import type { OperationResult } from './operation-results.ts';
+
+export type Blocker =
+  /** The simulation does not load, a service does not start, or a `setup` fails. */
+  | { readonly kind: 'start' | 'setup' | 'replay'; readonly problem: string }
+  | { readonly kind: 'registration' | 'login' | 'credentials' | 'write'; readonly attempt: Attempt }
+  | { readonly kind: 'routes' };
+
+/** @standard The messages of `describeHookFailure` */
+const SETUP_FAILURE = /^\S+: setup (?:threw|exited|did not finish)/;
+
+export function describeStartFailure(problem: string): Blocker {
+  return { kind: SETUP_FAILURE.test(problem) ? 'setup' : 'start', problem };
+}
+
+export function findBlocker(
+  exploration: Exploration,
+  results: readonly OperationResult[],
+): Blocker | null {
+  const { lessons, entrances, hasSession, routeCount } = exploration;
+  const rows = lessons.map((lesson, index) => ({ ...lesson, ...results[index]! }));
+  const succeeded = rows.filter(({ outcome, isInClient }) => outcome !== 'failed' && isInClient);
+  const hasWrite = succeeded.some(({ isWrite }) => isWrite);
+  const hasRealWrite = succeeded.some(
+    ({ isWrite, endpoint }) => isWrite && !isRegistration(endpoint.template),
+  );
+  const failed = rows
+    .filter(({ outcome, attempt, danger }) => outcome === 'failed' && attempt && danger === null)
+    .sort((one, other) => Number(other.isWrite) - Number(one.isWrite));
+  const refused = failed.filter(({ attempt }) => isRefusal(attempt!.outcome));
+  if (refused.length > 0 && !hasSession) {
+    const entrance = findFailedEntrance(entrances);
+    if (entrance !== undefined)
+      return { kind: isLogin(entrance.template) ? 'login' : 'registration', attempt: entrance };
+  }
+  const [first] = refused.filter(({ endpoint }) => !isRegistration(endpoint.template));
+  const needsCredentials = first !== undefined && (first.isWrite || succeeded.length === 0);
+  if (!hasRealWrite && needsCredentials) return { kind: 'credentials', attempt: first.attempt! };
+  if (routeCount === 0 && rows.every(({ name }) => name === 'GET /')) return { kind: 'routes' };
+  const [write] = failed.filter(({ isWrite }) => isWrite || succeeded.length === 0);
+  return hasWrite || write === undefined ? null : { kind: 'write', attempt: write.attempt! };
+}
+
+/** Without an account no login can work, so a failed registration comes first. */
+function findFailedEntrance(entrances: readonly Attempt[]): Attempt | undefined {
+  const logins = entrances.filter(({ template }) => isLogin(template));
+  const registrations = entrances.filter((attempt) => !logins.includes(attempt));
+  // A registration that needs a login itself is only a way for administrators to add users.
+  const open = registrations.filter(({ outcome }) => outcome.status !== 401);
+  return registrations.some(isSuccess) ? logins[0] : (open[0] ?? logins[0]);
+}
