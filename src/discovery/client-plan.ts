@@ -5,6 +5,7 @@ import { PASSWORD } from './learn/names.ts';
 import { type Credentials, type Source } from './learn/sender.ts';
 import { isServiceFailure, isSuccess } from './learn/solve.ts';
 import { listFields, listReferences, type Template } from './learn/template.ts';
+import type { ReplayedRecordings } from './recordings.ts';
 
 /** More requests would make the file long, and leave few of each kind in a run. */
 export const MAX_STEPS = 30;
@@ -45,6 +46,8 @@ export interface ClientPlan extends Pick<Learned, 'visit' | 'given' | 'givenName
   readonly waitsFirst?: boolean;
   /** True if the user's own client sends some of the operations, which `steps` then lacks. */
   readonly hasOwnClient?: boolean;
+  /** The recordings that the set-up replays first. */
+  readonly replay?: Pick<ReplayedRecordings, 'files' | 'extendsData'>;
   readonly omissions?: readonly Omission[];
   /** The checks for which the client's requests give no experiment. */
   readonly idleChecks?: readonly string[];

@@ -76,6 +76,7 @@ export async function discoverClient(settings: DiscoverySettings): Promise<Disco
       broken,
     ),
     waitsFirst,
+    replay: exploration.recordings,
     hasOwnClient,
   });
   let proof: Proof;

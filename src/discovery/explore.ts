@@ -1,4 +1,4 @@
-import type { Api, SeedUser } from '../project/index.ts';
+import type { Api, RecordedApi, SeedUser } from '../project/index.ts';
 import {
   quoteLog,
   ServiceActivity,
@@ -13,6 +13,7 @@ import { guessQuestions } from './mock-questions.ts';
 import { Learner, type Learned } from './learn/learner.ts';
 import { isInfrastructure, isLogin, isRegistration } from './learn/names.ts';
 import { ServiceProbe } from './probe/service-probe.ts';
+import { replayRecordings, skipReplay, type ReplayedRecordings } from './recordings.ts';
 import { describeOthers, listListeners } from './services/listeners.ts';
 import { surveyServices, type Survey, type SurveyContext } from './services/survey.ts';
 import { createDescribedSession } from './sessions/described-session.ts';
@@ -29,7 +30,8 @@ const MISSING_DATABASE = /Unknown database '([^']+)'/;
 export interface ExploreSettings {
   /** The service that the clients call, if it listens. */
   readonly service: string;
-  /** Recorded requests come before descriptions. */
+  readonly recordings: readonly RecordedApi[];
+  /** The descriptions. Recorded requests take precedence over them. */
   readonly apis: readonly Api[];
   readonly seedUsers: readonly SeedUser[];
   /** The variables of the environment file, which the client can read. */
@@ -46,6 +48,7 @@ export interface Exploration extends Learned, Pick<Survey, 'services' | 'notes'>
   /** The names of the operations that were not tried: health checks, documentation and any excess. */
   readonly untried: readonly string[];
   readonly routeCount: number;
+  readonly recordings: ReplayedRecordings;
 }
 
 export interface Trial {
@@ -94,14 +97,16 @@ function findMissingDatabase(simulation: Simulation): Trial['missingDatabase'] {
 
 /** Learns from the descriptions alone, as if every request succeeded. */
 export async function exploreDescriptions(settings: ExploreSettings): Promise<Exploration> {
-  const endpoints = listEndpoints([], settings.apis);
+  const apis = [...settings.recordings, ...settings.apis];
+  const endpoints = listEndpoints([], apis);
   const session = createDescribedSession(endpoints.map(({ description }) => description!));
-  const learned = await learn(session, endpoints, settings);
+  const learned = await learn(session, endpoints, { ...settings, apis });
   return {
     ...learned,
     target: settings.service,
     routeCount: 0,
     services: [],
+    recordings: skipReplay(settings.recordings),
     notes: [],
   };
 }
@@ -153,6 +158,7 @@ async function explore(
   ]);
   const connect = (target: string): Session => new LiveSession(simulation, probe, client, target);
   let sentCount = 0;
+  const described = [...settings.recordings, ...settings.apis];
   const context: SurveyContext = {
     connect,
     probe,
@@ -165,7 +171,7 @@ async function explore(
         send: (request) => (sent.push(request), session.send(request)),
         wait: (ms) => session.wait(ms),
       };
-      const entrances = listEndpoints(known.routes, [...settings.apis, ...known.apis]).filter(
+      const entrances = listEndpoints(known.routes, [...described, ...known.apis]).filter(
         isEntrance,
       );
       const endpoints = [...entrances, ...listEndpoints([route], [])];
@@ -174,13 +180,14 @@ async function explore(
       return { headers: { ...headers }, cookies: { ...cookies } };
     },
   };
-  const survey = await surveyServices(context, listeners, settings.apis.length > 0);
+  const survey = await surveyServices(context, listeners, described.length > 0);
   const { target, routes, services } = survey;
-  const apis = [...settings.apis, ...survey.apis];
+  const { data, ...recordings } = await replayRecordings(client, target, settings.recordings);
+  const apis = [...recordings.apis, ...settings.apis, ...survey.apis];
   const endpoints = listEndpoints(routes, apis);
-  const learned = await learn(connect(target), endpoints, { ...settings, apis }, sentCount);
+  const learned = await learn(connect(target), endpoints, { ...settings, apis, data }, sentCount);
   const notes = [...describeOthers(nodes, listeners), ...survey.notes];
-  return { ...learned, target, routeCount: routes.length, services, notes };
+  return { ...learned, target, routeCount: routes.length, services, notes, recordings };
 }
 
 function isEntrance(endpoint: Endpoint): boolean {

@@ -28,11 +28,12 @@ interface Replays extends Proof {
 }
 
 export function listResults(
-  { lessons }: Exploration,
+  { lessons, recordings }: Exploration,
   plan: ClientPlan,
   { counts, excluded, covered }: Replays,
   situation: Situation,
 ): OperationResult[] {
+  const hasReplay = recordings.files.length > 0 && recordings.failures.length === 0;
   return lessons.map((lesson): OperationResult => {
     const { endpoint, attempt, danger } = lesson;
     const { name } = endpoint;
@@ -45,6 +46,8 @@ export function listResults(
     };
     if (covered.has(name))
       return { ...common, status: null, isInClient: true, outcome: 'yours', note: '' };
+    if (attempt === null && endpoint.description?.sessionRole === 'login' && hasReplay)
+      return { ...common, isInClient: true, outcome: 'succeeded', note: '' };
     if (attempt === null) return { ...common, outcome: 'skipped', note: explainSkipping(lesson) };
     if (!isSuccess(attempt))
       return { ...common, outcome: 'failed', note: explainFailure(attempt, situation) };

@@ -294,3 +294,4 @@ export {
   type RaceSteps,
   type FailedAssertion,
 } from './run/evidence.ts';
+export { replayFile } from './services/lifecycle/replay.ts';

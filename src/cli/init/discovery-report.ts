@@ -9,18 +9,18 @@ import {
 import { formatCount, wrapAfterLabel } from '../../report/index.ts';
 import { maskSecrets, visible } from '../../util/index.ts';
 import { formatBlocker, listProblemLines, type EditedFile } from './blocker-report.ts';
+import { formatRecordings, formatReplayFailure, type Wrap } from './recording-report.ts';
 
 const MAX_WIDTH = 100;
 /** More refusals than this have one cause, so they get one line. */
 const MAX_LISTED_REFUSALS = 5;
+const SESSION_BLOCKERS: readonly unknown[] = ['registration', 'login', 'credentials'];
 const LABELS: Readonly<Record<OperationResult['outcome'], string>> = {
   succeeded: 'ok     ',
   yours: 'yours  ',
   failed: 'FAILED ',
   skipped: 'skipped',
 };
-
-type Wrap = (label: string, text: string) => string[];
 
 /** Returns the blocker, one line for each operation, and then the summary. */
 export function formatDiscovery(
@@ -31,9 +31,14 @@ export function formatDiscovery(
 ): string[] {
   const width = Math.min(terminalWidth, MAX_WIDTH);
   const wrap: Wrap = (label, text) => wrapAfterLabel(label, visible(maskSecrets(text)), width);
+  const { blocker, exploration } = discovery;
+  const { failures } = exploration.recordings;
+  const isExplained = failures.length > 0 && SESSION_BLOCKERS.includes(blocker?.kind);
   const first = [
-    ...(discovery.blocker === null ? [] : formatBlocker(discovery, file, width)),
+    ...failures.flatMap((failure) => formatReplayFailure(failure, isExplained, wrap)),
+    ...(blocker === null || isExplained ? [] : formatBlocker(discovery, file, width)),
     ...jobProblems.flatMap(formatJobProblem),
+    ...formatRecordings(discovery, wrap),
   ];
   if (discovery.results.length === 0) return first;
   return [
@@ -48,7 +53,7 @@ export function formatDiscovery(
 
 /** A note wraps below its line. */
 function formatOperations({ results, exploration, blocker }: Discovery, wrap: Wrap): string[] {
-  const isAboutSession = ['registration', 'login', 'credentials'].includes(blocker?.kind ?? '');
+  const isAboutSession = SESSION_BLOCKERS.includes(blocker?.kind);
   const refused = results.filter(
     ({ outcome }, index) => outcome === 'failed' && isRefused(exploration.lessons[index]!.attempt),
   );
@@ -95,8 +100,10 @@ function summarize({ results, exploration, plan }: Discovery): string[] {
     ownCount === 0
       ? `, and the client sends ${plan.steps.length}.`
       : `. Your code sends ${ownCount}, and the learned client ${plan.steps.length}.`;
+  const { files, extendsData } = exploration.recordings;
+  const origin = files.length === 0 || extendsData ? '`setup`' : files.join(' or ');
   const session =
-    login === null ? ' It uses the session of `setup`.' : ` It logs in with ${login}.`;
+    login === null ? ` It uses the session of ${origin}.` : ` It logs in with ${login}.`;
   const hasWrite = succeeded.some(({ isWrite, isInClient }) => isWrite && isInClient);
   const failing = results.filter(({ status, isInClient }) => isInClient && (status ?? 0) >= 500);
   const { omissions = [], idleChecks = [] } = plan;

@@ -1,5 +1,13 @@
+import { relative, sep } from 'node:path';
+
 import { discoverClient, type Discovery } from '../../discovery/index.ts';
-import { findSeedUsers, type Api, type Deployment, type Program } from '../../project/index.ts';
+import {
+  findSeedUsers,
+  type Api,
+  type Deployment,
+  type Program,
+  type RecordedApi,
+} from '../../project/index.ts';
 import { getStdoutStyle, printLines } from '../io/output.ts';
 import { endProgress } from '../io/progress.ts';
 import type { EditedFile } from './blocker-report.ts';
@@ -19,7 +27,7 @@ export interface SimulatedProject {
 export interface ClientSources {
   readonly file: EditedFile;
   readonly description: Api | null;
-  readonly recordings: readonly Api[];
+  readonly recordings: readonly RecordedApi[];
 }
 
 export interface LearnedClient {
@@ -36,6 +44,10 @@ export async function learnClient(
   const getText = (): SimulationText =>
     edited ?? new SimulationText(file.name, generateSimulation(project.name, deployment));
   const style = { name: getText().partName, index: getText().keptCount, envFile: target.envFile };
+  const local = recordings.map((one) => ({
+    ...one,
+    file: relative(deployment.folder, one.file).replaceAll(sep, '/'),
+  }));
   const home = process.cwd();
   // The paths in a simulation are relative to the working directory.
   process.chdir(deployment.folder);
@@ -44,7 +56,8 @@ export async function learnClient(
       discoverClient({
         file: file.name,
         service: target.name,
-        apis: [...recordings, ...(description === null ? [] : [description])],
+        recordings: local,
+        apis: description === null ? [] : [description],
         checked: description,
         seedUsers: findSeedUsers(deployment.folder, deployment.files),
         variables: target.envFile === null ? {} : target.env,

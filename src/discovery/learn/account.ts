@@ -130,6 +130,7 @@ export class Account {
     const { given } = sender;
     if (given === null) return false;
     const tests = this.#endpoints
+      .filter(({ description }) => description?.sessionRole === undefined)
       .map(({ template }) => template)
       .filter(
         (one) => ![affectsSession, isRegistration, isDeletion, isDestructive].some((is) => is(one)),

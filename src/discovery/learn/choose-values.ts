@@ -10,6 +10,7 @@ import {
   Fresh,
   getAt,
   getName,
+  Given,
   isEmpty,
   listChildren,
   listReferences,
@@ -71,9 +72,15 @@ async function findValue(draft: Draft, field: Field): Promise<unknown> {
   const { address, name, value } = field;
   const confirmed = value instanceof Reference ? await links.confirm(value) : null;
   if (confirmed !== null) return confirmed;
-  if (value instanceof RecordedValue && Object.hasOwn(sender.recorded, value.key)) return value;
+  const recorded = listChildren(getAt(sender.data, ['recorded'])).map(([key]) => String(key));
+  if (value instanceof RecordedValue && recorded.includes(value.key))
+    return new Given(['recorded', value.key]);
   if (address[0] === 'header' && UNIQUE_HEADER.test(name)) return new Fresh('uuid');
-  if (ISSUED.test(name)) return links.listNamed(name)[0];
+  if (ISSUED.test(name)) {
+    // A form that was not recorded has the same token as one that was.
+    const key = recorded.findLast((one) => one.endsWith(` ${name}`));
+    return links.listNamed(name)[0] ?? (key && new Given(['recorded', key]));
+  }
   if (/^(user_?)?role$/i.test(name)) return chooseRole(draft, field);
   if (address[0] !== 'path' && !draft.isId(field)) return undefined;
   if (isOwnId(draft, field)) return isEmpty(value) ? undefined : listUniqueValues(value)[0];

@@ -29,6 +29,8 @@ import { listChildren, listFields, listReferences, type Field, type Template } f
 
 /** Credentials that fail on this many operations are not the reason. */
 const MAX_CREDENTIAL_SEARCHES = 4;
+const MAX_SESSION_TESTS = 3;
+const LAST_RANK = 500;
 
 /** The result of learning one operation. */
 export interface Lesson {
@@ -94,10 +96,10 @@ export class Learner {
 
   async learn(): Promise<Learned> {
     await this.#logIn();
-    const ordered = this.#endpoints.toSorted(
-      (one, other) => rank(one.template) - rank(other.template),
-    );
-    const safe = ordered.filter(({ template }) => !affectsSession(template));
+    const getRank = (one: Endpoint): number =>
+      this.#mayLogOut(one) ? LAST_RANK : rank(one.template);
+    const ordered = this.#endpoints.toSorted((one, other) => getRank(one) - getRank(other));
+    const safe = ordered.filter((one) => !affectsSession(one.template) && !this.#mayLogOut(one));
     for (const endpoint of safe.filter(({ template }) => !isDeletion(template)))
       await this.#learn(endpoint);
     await this.#retryFailures();
@@ -180,7 +182,7 @@ export class Learner {
   async #learn(endpoint: Endpoint): Promise<void> {
     if (this.#started.has(endpoint)) return;
     this.#started.add(endpoint);
-    const danger = this.#foreseeDanger(endpoint.template);
+    const danger = this.#foreseeDanger(endpoint);
     const isSkipped =
       danger !== null || endpoint.description?.body === 'unknown' || this.#sender.isExhausted;
     const lesson = isSkipped
@@ -192,9 +194,28 @@ export class Learner {
       await this.#account.logInAgain();
   }
 
-  #foreseeDanger(template: Template): Lesson['danger'] {
+  #mayLogOut({ description }: Endpoint): boolean {
+    return this.#account.isGiven && description?.sessionRole === 'possible logout';
+  }
+
+  /** Sends requests again that have succeeded, writes first. */
+  async #hasLostSession(): Promise<boolean> {
+    const earlier = [...this.#lessons.values()]
+      .flatMap(({ attempt, danger }) =>
+        attempt !== null && danger === null && isSuccess(attempt) ? [attempt] : [],
+      )
+      .slice(0, MAX_SESSION_TESTS);
+    for (const { template, outcome } of earlier) {
+      const { outcome: now } = await this.#sender.send(template);
+      if (isRefusal(now) || (now.headers['location'] && !outcome.headers['location'])) return true;
+    }
+    return false;
+  }
+
+  #foreseeDanger({ template, description }: Endpoint): Lesson['danger'] {
     if (isDestructive(template)) return 'data';
-    return this.#account.isGiven && affectsSession(template) ? 'session' : null;
+    const concernsSession = affectsSession(template) || description?.sessionRole === 'login';
+    return this.#account.isGiven && concernsSession ? 'session' : null;
   }
 
   async #study(endpoint: Endpoint, known?: Attempt): Promise<Lesson> {
@@ -203,6 +224,8 @@ export class Learner {
     const { template, outcome } = attempt;
     const lesson = { endpoint, attempt, ownItem: null, danger: null };
     if (affectsSession(template)) return { ...lesson, danger: 'session' };
+    if (this.#mayLogOut(endpoint) && (await this.#hasLostSession()))
+      return { ...lesson, attempt: null, danger: 'session' };
     if (!isSuccess(attempt)) return lesson;
     const target = this.#findTarget(template);
     const ownItem = target !== null && own.has(target) ? target : null;

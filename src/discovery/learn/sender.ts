@@ -58,8 +58,6 @@ export class Sender {
   /** By the name that a {@link Reference} uses. */
   readonly sources = new Map<string, Source>();
   readonly variables: Readonly<Record<string, string>>;
-  /** By the key of a {@link RecordedValue}. */
-  recorded: Readonly<Record<string, unknown>> = {};
   /** The result of the user's `setup`. */
   readonly data: unknown;
   /** A request sends these three, and a later one replaces a header or cookie of an earlier one. */
@@ -118,7 +116,7 @@ export class Sender {
 
   #compute(leaf: unknown, number: number, own: ReadonlyMap<string, Source>): unknown {
     if (leaf instanceof UniqueText) return `${leaf.prefix}${number}${leaf.suffix}`;
-    if (leaf instanceof RecordedValue) return this.recorded[leaf.key];
+    if (leaf instanceof RecordedValue) return getAt(this.data, ['recorded', leaf.key]);
     if (leaf instanceof Reference || leaf instanceof Given) return this.read(leaf, own);
     if (leaf instanceof Variable) return this.variables[leaf.name];
     if (leaf instanceof Prefixed)

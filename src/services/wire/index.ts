@@ -34,7 +34,7 @@ export {
 export { getGrpcStatusName } from './exchanges/grpc-status.ts';
 export { HandshakeFilter } from './exchanges/handshake-filter.ts';
 export { Http1Exchanges } from './exchanges/http1-exchanges.ts';
-export { findRejection, type Rejection } from './exchanges/rejection.ts';
+export { findRejection, isErrorBody, type Rejection } from './exchanges/rejection.ts';
 export { Http2Connection, type HeadersInfo } from './http2/connection.ts';
 export {
   encodeSettings,

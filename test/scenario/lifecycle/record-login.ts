@@ -1,6 +1,13 @@
 import type { HttpClient } from '../../../src/services/runtime/index.ts';
 import { PROGRAMS, run } from './support.ts';
 
+interface Message {
+  readonly headers: { name: string }[];
+  readonly content?: object;
+}
+
+type Entry = Record<'request' | 'response', Message>;
+
 export const PASSWORD = 'not-for-git';
 
 export const listServices = (login: string) => ({
@@ -8,15 +15,15 @@ export const listServices = (login: string) => ({
 });
 
 /** Returns the HAR entries of a browser that registers, logs in, writes a note and logs out. */
-export async function recordLogin(login: string): Promise<any[]> {
-  const entries: object[] = [];
+export async function recordLogin(login: string): Promise<Entry[]> {
+  const entries: Entry[] = [];
   await run({ services: listServices(login), setup: ({ http }) => browse(http, login, entries) });
   // No token of the recording is valid in another run, even with the same seed.
   const text = JSON.stringify(entries).replaceAll(/[\da-f]{4}(?=-4[\da-f]{3}-)/g, 'beef');
   return JSON.parse(text);
 }
 
-async function browse(http: HttpClient, login: string, entries: object[]): Promise<void> {
+async function browse(http: HttpClient, login: string, entries: Entry[]): Promise<void> {
   const isForm = login === 'form';
   const mimeType = isForm ? 'application/x-www-form-urlencoded' : 'application/json';
   const toList = (fields: object) =>
@@ -25,7 +32,10 @@ async function browse(http: HttpClient, login: string, entries: object[]): Promi
   const headers: Record<string, string> = {};
   const cookies: Record<string, string> = {};
   let token = '';
-  const send = async (path: string, fields?: Record<string, string>): Promise<any> => {
+  const send = async (
+    path: string,
+    fields?: Record<string, string>,
+  ): Promise<Record<string, string>> => {
     const text =
       fields &&
       (isForm ? String(new URLSearchParams({ ...fields, _t: token })) : JSON.stringify(fields));
@@ -35,7 +45,8 @@ async function browse(http: HttpClient, login: string, entries: object[]): Promi
       ...(text && { 'content-type': mimeType }),
     };
     const response = await http[fields ? 'post' : 'get']('api', path, text, { headers: sent });
-    const { 'set-cookie': _, ...received } = response.headers;
+    const received = { ...response.headers };
+    delete received['set-cookie'];
     const body = typeof response.body === 'string' ? response.body : JSON.stringify(response.body);
     entries.push({
       request: {
@@ -73,7 +84,7 @@ async function browse(http: HttpClient, login: string, entries: object[]): Promi
 }
 
 /** Removes what Chrome leaves out by default, and optionally the bodies of the responses. */
-export function sanitize(entries: any[], keepsBodies = true): any[] {
+export function sanitize(entries: Entry[], keepsBodies = true): Entry[] {
   const filter = (headers: { name: string }[]) =>
     headers.filter(({ name }) => !/cookie|authorization/i.test(name));
   return entries.map(({ request, response }) => ({

@@ -11,7 +11,7 @@ const har = (entries: object[]): Files => ({ 'session.har': { log: { entries } }
 /** Replays the first file, and then writes a note with the session. */
 async function replayAndWrite(login: string, files: Files, options?: ReplayOptions) {
   const file = join(createProject(files), Object.keys(files)[0]!);
-  let seen: any;
+  let seen;
   const { notes, hash } = await run({
     services: listServices(login),
     async setup({ http, replay }) {
@@ -76,12 +76,10 @@ const ACCOUNT = '{ "usuario": "{{$randomUserName}}", "senha": "{{phrase}}" }';
 it('follows the captures of an .http file, and warns of a request that fails', async () => {
   const post = (path: string, body: string) =>
     `###\nPOST http://localhost:3000${path}\nX-Guard: {{start.response.headers.X-Next}}\n\n${body}\n`;
-  const text = `@phrase = abc\n# @name start\nGET http://localhost:3000/\n${post('/cadastro', ACCOUNT)}${post('/entrar', ACCOUNT)}${post('/notes/7', '{"text": "a"}')}${post('/sair', '')}`;
+  const text = `@phrase = abc\n# @name start\nGET http://localhost:3000/\n###\nGET /notes/7\n${post('/cadastro', ACCOUNT)}${post('/entrar', ACCOUNT)}${post('/sair', '')}`;
   const { status, warnings } = await replayAndWrite('header', { 'api.http': text });
   expect(status).toBe(201);
-  expect(warnings).toEqual([
-    expect.stringMatching(/api\.http: POST \/notes\/\{id\} responded 404/),
-  ]);
+  expect(warnings).toEqual([expect.stringMatching(/api\.http: GET \/notes\/\{id\} responded 404/)]);
 });
 
 it('ends a Postman collection with its login, wherever the logout is', async () => {

@@ -27,7 +27,7 @@ const MIN_ROUNDS = 3;
 export const FIRST_SETUP_NUMBER = 900;
 const MAX_INLINE_BODY_LENGTH = 50;
 
-const CONTEXT_NAMES = ['id', 'http', 'data', 'responses', 'notExercised', 'wait'];
+const CONTEXT_NAMES = ['id', 'http', 'data', 'responses', 'notExercised', 'replay', 'wait'];
 
 /** The lines that the helpers need for GraphQL, which reports a failure with status 200. */
 const GRAPHQL_CHECK =
@@ -96,7 +96,8 @@ export class ClientPrinter {
     const { login, shared, credentials, visit, given, steps, sources, waitsFirst } = this.#plan;
     const { indent, firstSetupNumber } = this.#style;
     const definesAuth = hasOwnCredentials(this.#plan) || given?.path.length === 0;
-    if (!definesAuth && shared.size === 0) return null;
+    const replay = this.#printReplay();
+    if (!definesAuth && shared.size + replay.length === 0) return null;
     const needed = [
       ...steps.flatMap(({ template, ownItem }) => [
         template,
@@ -109,7 +110,7 @@ export class ClientPrinter {
     const isRead = (name: string): boolean =>
       needed.includes(name) || [[...login.keys()].at(-1), visit.cookiesFrom].includes(name);
     const scope = this.#createScope(() => firstSetupNumber);
-    const lines: string[] = [];
+    const lines = [...replay];
     let sender = 'http';
     const useVisitor = (layers: readonly Credentials[]): void => {
       const call = new Call('http.with', this.#createAuth(layers, scope));
@@ -143,9 +144,27 @@ export class ClientPrinter {
     const results = [...login.keys(), ...shared.keys()]
       .filter((name) => needed.includes(name))
       .map((name) => this.#names.getShared(name));
-    const returned = [...(definesAuth ? ['auth'] : []), ...results];
+    const returned = [
+      ...(replay.length > 0 ? ['...data'] : []),
+      ...(definesAuth ? ['auth'] : []),
+      ...results,
+    ];
     if (returned.length > 0) lines.push(`${indent}return { ${returned.join(', ')} };`);
     return toFunction(lines);
+  }
+
+  #printReplay(): string[] {
+    const { files = [], extendsData = false } = this.#plan.replay ?? {};
+    const { indent, target } = this.#style;
+    if (files.length === 0) return [];
+    const call = new Call('replay', target, files.length === 1 ? files[0] : files);
+    const [before, after] = extendsData
+      ? ['data = { ...(await ', '), ...data };']
+      : ['const data = await ', ';'];
+    return [
+      `${indent}// The session and the secrets come from the recording.`,
+      ...formatValue(call, indent, before, after),
+    ];
   }
 
   /** Returns the argument of `http.with`: the user's session, and then each of the layers. */
@@ -440,11 +459,13 @@ function createSpread(expressions: readonly string[], own: object = {}): unknown
 /** Gives the function the parts of its context that its statements use. */
 export function toFunction(lines: readonly string[]): FunctionCode {
   const code = lines.filter((line) => !line.trimStart().startsWith('//')).join('\n');
-  const names = CONTEXT_NAMES.filter((name) => usesName(code, name));
+  const names = CONTEXT_NAMES.filter(
+    (name) => usesName(code, name) && !code.includes(`const ${name} =`),
+  );
   return { parameter: names.length === 0 ? '' : `{ ${names.join(', ')} }`, lines };
 }
 
 /** A match inside a string only adds a parameter. */
 function usesName(code: string, name: string): boolean {
-  return new RegExp(`(?:[\\s({[]|\\.{3}|^)${name}(?:[.[(;]| \\+)`).test(code);
+  return new RegExp(`(?:[\\s({[]|\\.{3}|^)${name}(?:[.[(;]| [+=])`).test(code);
 }

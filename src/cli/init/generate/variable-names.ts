@@ -9,7 +9,7 @@ import {
 
 /** The names that the generated code uses for something else, and reserved words. */
 const TAKEN =
-  /^(assert|auth|check|crypto|data|env\d*|http|id|n|client|setup|round|simulation|succeed|session|visitor|visit|wait|response|success|responses|postgres|mysql|redis|mongodb|smtp|kafka|rabbitmq|arguments|await|break|case|catch|class|const|continue|debugger|default|delete|do|else|enum|eval|export|extends|false|finally|for|function|if|implements|import|in|instanceof|interface|let|new|null|package|private|protected|public|return|static|super|switch|this|throw|true|try|typeof|undefined|var|void|while|with|yield|\d.*)$/;
+  /^(assert|auth|check|crypto|data|env\d*|http|id|n|client|setup|round|replay|recorded|simulation|succeed|session|visitor|visit|wait|response|success|responses|postgres|mysql|redis|mongodb|smtp|kafka|rabbitmq|arguments|await|break|case|catch|class|const|continue|debugger|default|delete|do|else|enum|eval|export|extends|false|finally|for|function|if|implements|import|in|instanceof|interface|let|new|null|package|private|protected|public|return|static|super|switch|this|throw|true|try|typeof|undefined|var|void|while|with|yield|\d.*)$/;
 
 /** Names the variables of the generated client. Each name is used for one thing. */
 export class VariableNames {

@@ -41,8 +41,8 @@ export interface Operation {
   /** A sample of the body of a successful response, if it is documented. */
   readonly response: unknown;
   readonly isSecured: boolean;
-  /** True for a recorded request that could be the logout. */
-  readonly mayLogOut?: boolean;
+  /** Set for a recorded request that is a part of the login, or that could be the logout. */
+  readonly sessionRole?: 'login' | 'possible logout';
 }
 
 /** How a request proves who sends it. `token` is anything that a login returns. */

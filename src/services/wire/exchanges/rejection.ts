@@ -39,7 +39,7 @@ function isLoginRedirect(from: string, location: string): boolean {
   return !LOGIN_PAGE.test(from) || from === to;
 }
 
-function isErrorBody(body: unknown): boolean {
+export function isErrorBody(body: unknown): boolean {
   if (!isRecord(body)) return false;
   if ('jsonrpc' in body) return !isEmpty(body['error']);
   // A stored record, such as a job, may report that it failed.

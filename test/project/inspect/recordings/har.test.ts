@@ -170,6 +170,11 @@ test.each([
   expect(summarize(api)).toEqual({ 'GET /me': expected === null ? {} : { isSecured: true } });
 });
 
+test('does not take a body that the file leaves out for an empty one', () => {
+  const api = readHar(entry('POST /items', { headers: { 'Content-Length': '12' } }));
+  expect(summarize(api)).toEqual({ 'POST /items': { body: 'unknown' } });
+});
+
 test('reads forms, uploads and responses in base64', () => {
   const post = (path: string, mimeType: string) => ({
     request: {

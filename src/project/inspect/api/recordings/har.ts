@@ -71,6 +71,8 @@ function readBody(
   const text = decodeContent(data);
   if (text === '' && fields.length > 0)
     return type?.startsWith(FORM_TYPE) === true ? toFormBody(fields) : 'unknown';
+  // Some tools leave out the bodies of requests too.
+  if (text === '' && Number(findHeader(headers, 'content-length')) > 0) return 'unknown';
   const body = parseBody(text, type, variables);
   // The user cannot correct what a browser has sent.
   return body === 'invalid' ? 'unknown' : body;

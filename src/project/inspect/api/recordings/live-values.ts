@@ -61,9 +61,10 @@ export class LiveValues {
   isPending(text: string): boolean {
     return this.#session.variables
       .listBindings(text)
-      .some(
-        ({ text: known, source }) =>
-          known === undefined && !this.#exchanges.has(source?.index ?? -1),
+      .some(({ name, text: known, source }) =>
+        source === undefined
+          ? known === undefined && !name.startsWith('$')
+          : !this.#exchanges.has(source.index),
       );
   }
 

@@ -168,7 +168,7 @@ function readAuth(scopes: Scopes): { readonly headers: Pair[]; readonly query: P
     const pairs: Pair[] = [[read('key') || 'x-api-key', read('value')]];
     return read('in') === 'query' ? { headers: [], query: pairs } : { headers: pairs, query: [] };
   }
-  const token = read('token') || read('accessToken') || '{{$token}}';
+  const token = read('token') || read('accessToken') || '{{accessToken}}';
   return {
     headers: [
       [

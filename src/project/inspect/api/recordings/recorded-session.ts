@@ -94,6 +94,15 @@ export class RecordedSession {
       .flatMap(([, group]) => group);
   }
 
+  /** A login may change only the state of the service. Without a known one, it is the first form. */
+  findSuspectedLogin(): number | undefined {
+    if (!this.recording.isTraffic && this.headerSources.size === 0) return undefined;
+    const first = this.requests.find(
+      (one) => one.method === 'post' && this.listInput(one).length > 1,
+    );
+    return first?.index;
+  }
+
   /** A logout has no input, and comes after everything that the session needs. */
   mayLogOut(request: ApiRequest): boolean {
     const isRedirect = (request.status ?? 0) >= 300 && request.status !== 304;

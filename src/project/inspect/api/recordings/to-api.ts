@@ -10,7 +10,7 @@ import { isPlaceholder, RecordedValue } from '../placeholders.ts';
 import { groupPairs } from './bodies.ts';
 import { findMainCredentials, type Credential } from './credentials.ts';
 import { readPathTemplate } from './path-template.ts';
-import type { RecordedSession } from './recorded-session.ts';
+import { findLogin, type RecordedSession } from './recorded-session.ts';
 import { Hidden } from './redactor.ts';
 import { findRpc, omitPages, type ApiRequest } from './select-requests.ts';
 import { ValueConverter, type SessionFacts } from './value-converter.ts';
@@ -47,13 +47,19 @@ export function toApi(
       return new RecordedValue(key);
     });
   const uses = findMainCredentials(requests);
+  const login = findLogin(
+    session.requests.filter(({ index }) => signIns.has(index) && index <= session.end),
+  );
   const operations = new Map<string, Operation>();
   for (const request of requests) {
     const { path, parameters } = readPathTemplate(request, converter);
     const shape = `${request.method} ${path.replaceAll(/\{\w+\}/g, '{}').replace(/(?<=.)\/$/, '')} ${findRpc(request)?.name ?? ''}`;
-    const operation =
-      operations.get(shape) ??
-      listReplaced(toOperation(request, path, parameters, converter, session), request);
+    const isLogin = signIns.has(request.index) && request.index <= (login?.index ?? -1);
+    const mayLogOut = parameters.length === 0 && session.mayLogOut(request);
+    const operation: Operation = operations.get(shape) ?? {
+      ...listReplaced(toOperation(request, path, parameters, converter, session), request),
+      ...((isLogin || mayLogOut) && { sessionRole: isLogin ? 'login' : 'possible logout' }),
+    };
     operations.set(shape, operation);
     converter.operations.set(request.index, getKey(operation));
   }
@@ -149,7 +155,6 @@ function toOperation(
     allowsOtherErrors: true,
     response: converter.convertResponse(response),
     isSecured: false,
-    mayLogOut: pathParameters.length === 0 && session.mayLogOut(request),
   };
 }
 

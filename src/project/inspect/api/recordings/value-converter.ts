@@ -35,6 +35,7 @@ export class ValueConverter {
   readonly #session: RecordedSession;
   readonly #signIns: ReadonlySet<number>;
   readonly #issued: ReadonlySet<string>;
+  readonly #suspect: number | undefined;
   /** Names that a request has created, which a later login must repeat. */
   readonly #createdNames = new Set<string>();
 
@@ -43,6 +44,7 @@ export class ValueConverter {
     this.redactor = new Redactor(session.requests, session.variables);
     this.#session = session;
     this.#signIns = signIns;
+    this.#suspect = signIns.size === 0 ? session.findSuspectedLogin() : undefined;
     this.#issued = issued;
   }
 
@@ -83,15 +85,12 @@ export class ValueConverter {
   convertBody(body: unknown, request: ApiRequest): unknown {
     const { index, method, path } = request;
     const isLogin = isLoginPath(path);
+    const hasPassword = this.#signIns.has(index) || index === this.#suspect;
     return mapLeaves('', body, (name, leaf, siblings) => {
       const value = this.#convertLeaf(name, leaf, request);
       const isCopy =
         typeof value === 'string' || (value instanceof UniqueText && !value.suffix.includes('@'));
-      if (
-        this.#signIns.has(index) &&
-        isCopy &&
-        isSecretInput(name, this.variables.reveal(String(leaf)))
-      )
+      if (hasPassword && isCopy && isSecretInput(name, this.variables.reveal(String(leaf))))
         return new Hidden(name, leaf);
       if (typeof value !== 'string' || value === '' || method !== 'post' || siblings === null)
         return value;
