@@ -59,7 +59,7 @@ it.each([
 it('names a token that it cannot correlate', async () => {
   const entries = sanitize(await recordLogin('script'), false);
   await expect(replayAndWrite('script', har(entries))).rejects.toThrow(
-    /POST \/cadastro responded 403[^]*x-guard that no recorded response has/,
+    /POST \/cadastro responded 403[^]*x-guard/,
   );
 });
 

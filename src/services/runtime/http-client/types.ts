@@ -33,7 +33,7 @@ export interface HttpRequestOptions {
 
 /**
  * `body` is sent as JSON, except that `URLSearchParams` is sent as a form, and a string or buffer is
- * sent unchanged if `content-type` is set.
+ * sent unchanged if `content-type` is set. A `bigint` keeps all its digits.
  */
 type SendRequest = (
   service: string,
