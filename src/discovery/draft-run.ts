@@ -26,7 +26,7 @@ export async function runDraft(
     written: SimulationDefinition,
   ): unknown => {
     // The options that discovery replaces must be valid too.
-    define(written);
+    define({ client: () => Promise.resolve(), ...written });
     const parts = written.learned ?? [];
     state.hasOwnClient = [written, ...parts].some(({ client }) => client !== undefined);
     return define({
