@@ -38,7 +38,7 @@ export async function runDraft(
       invariants: {},
       always: {},
       eventually: {},
-      faults: 'none',
+      faults: [],
       duration: '60m',
     });
   };
