@@ -77,7 +77,7 @@ function formatOperations({ results, exploration, blocker }: Discovery, wrap: Wr
 
 function formatJobProblem(problem: string): string[] {
   return [
-    'This job failed, so the simulation leaves it out. If the services need it, fix it and run `init` again:',
+    'This job failed, so the simulation leaves it out. Add it again if the services need it:',
     ...listProblemLines(problem.replace(/^\S+: /, '')).map(
       (line) => `  ${visible(maskSecrets(line))}`,
     ),

@@ -96,7 +96,7 @@ export class SimulationText {
     const body = [...listMissingImports(imports, before + after), ...lines];
     const remembered = JSON.stringify(inputs).replace(/^\{\}$/, '');
     const region = [
-      `${MARKER} begin ${computeFingerprint(body.join(''))} ${remembered}`.trimEnd(),
+      `${MARKER} begin ${computeFingerprint(body.join('\n'))} ${remembered}`.trimEnd(),
       ...body,
       `${MARKER} end`,
     ];

@@ -7,42 +7,50 @@ import { ANONYMOUS, type Attempt, type Sender } from './sender.ts';
 import { listFields, type Key } from './template.ts';
 
 const MAX_PAGES = 30;
-const MAX_TRIES = 12;
+const MAX_TRIED_PAGES = 3;
+const MAX_TOKENS = 3;
 const MIN_TOKEN_LENGTH = 8;
 
-/**
- * Tries each text of each read that sets a cookie in each header that the refusing handler read.
- * Sets `sender.visit` and returns true if that changes the response.
- */
+/** Looks for a read whose response gets a request past its refusal. Sets `sender.visit` if it finds one. */
 export async function findVisit(
   sender: Sender,
   endpoints: readonly Endpoint[],
   refused: Attempt,
 ): Promise<boolean> {
-  const names = refused.outcome.reads.flatMap(({ place, path: [name] }) =>
-    place === 'header' && name !== 'cookie' ? [String(name)] : [],
-  );
   const pages = endpoints.filter(
     ({ template }) =>
       template.method === 'get' && !template.route.includes('{') && !affectsSession(template),
   );
-  let tries = 0;
-  for (const { name: page, template } of names.length === 0 ? [] : pages.slice(0, MAX_PAGES)) {
-    sender.visit = ANONYMOUS;
+  let left = MAX_TRIED_PAGES;
+  for (const { name, template } of pages.slice(0, MAX_PAGES)) {
     const { outcome } = await sender.send(template);
-    if (!outcome.isAccepted || Object.keys(outcome.cookies).length === 0) continue;
-    const source = `${page} (first visit)`;
+    const paths = listTokenPaths(outcome.body).slice(0, MAX_TOKENS);
+    if (Object.keys(outcome.cookies).length === 0 || paths.length === 0) continue;
+    const source = `${name} (first visit)`;
     sender.sources.set(source, { template, outcome, after: [] });
-    for (const path of listTokenPaths(outcome.body))
-      for (const name of names) {
-        if ((tries += 1) > MAX_TRIES) break;
-        sender.visit = { headers: { [name]: new Reference(source, path) }, cookiesFrom: source };
-        if ((await sender.send(refused.template)).outcome.status !== refused.outcome.status)
-          return true;
-      }
+    if (await tryTokens(sender, refused, source, paths)) return true;
+    sender.visit = ANONYMOUS;
     sender.sources.delete(source);
+    if ((left -= 1) === 0) break;
   }
-  sender.visit = ANONYMOUS;
+  return false;
+}
+
+/** Tries each text in each header that the service reads once it has the cookie. */
+async function tryTokens(
+  sender: Sender,
+  refused: Attempt,
+  source: string,
+  paths: readonly Key[][],
+): Promise<boolean> {
+  sender.visit = { headers: {}, cookiesFrom: source };
+  const { reads } = (await sender.send(refused.template)).outcome;
+  for (const { place, path } of reads.filter(({ path: [name] }) => name !== 'cookie'))
+    for (const token of place === 'header' ? paths : []) {
+      sender.visit = { headers: { [path[0]!]: new Reference(source, token) }, cookiesFrom: source };
+      const { outcome } = await sender.send(refused.template);
+      if (outcome.status !== refused.outcome.status) return true;
+    }
   return false;
 }
 
