@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { Workshop } from '../e2e/cli.ts';
+import { matchMessage } from '../message.ts';
 import { writeFiles } from '../project/inspect/project-folder.ts';
 
 let shop;
@@ -45,7 +46,7 @@ describe('GraphQL', () => {
       'createFolder,createUser,deleteNote,editNote,loginUser,me,note,notes,search,writeNote',
     );
     expect(report).toMatch(/FAILED 200 POST \/graphql exportNotes .*Exports need a paid plan/);
-    expect(report).toContain('The GraphQL subscriptions of api are not tested: noteAdded.');
+    expect(report).toEqual(matchMessage('subscriptions', 'noteAdded'));
     expect(text).toContain('folderId: folder.id');
     const { code, stdout } = run();
     expect(code, stdout).toBe(0);
@@ -107,7 +108,7 @@ describe('several services', () => {
     expect(text).toContain("session.post('gateway', '/shop/orders', { productId: product.id })");
     expect(text).toContain("session.post('orders', '/audits', {})");
     expect(report).toContain('calls gateway and orders, and reaches accounts and catalog through');
-    expect(report).toMatch(/reports is not tested .* none of its operations is known/);
+    expect(report).toEqual(matchMessage('reports is not tested'));
     expect(report).toContain('mailer serves no HTTP');
     const { code, stdout } = run();
     expect(code, stdout).toBe(0);

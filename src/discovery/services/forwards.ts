@@ -65,7 +65,7 @@ export function findEntrance(
   service: string,
   path: string,
 ): { readonly address: string; readonly path: string } {
-  // Of two gateways in a row, the outer one is the entrance.
+  // The outer one of two gateways in a row is the entrance.
   const isInner = ({ gateway }: Forward): boolean =>
     forwards.some((one) => one.service === gateway);
   const [forward] = forwards

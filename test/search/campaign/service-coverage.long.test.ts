@@ -119,6 +119,8 @@ describe('a route', () => {
     };
     const definition = { ...withRoutes({}), client: query };
     expect((await runSeeds(definition, 1)).reasons).toEqual([
+      // The query that succeeds is a read.
+      expect.stringContaining('no write succeeded'),
       matchMessage('POST /graphql addItem'),
     ]);
     const declared = { ...definition, expectedFailures: ['POST /graphql addItem'] };
