@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
 import { Workshop } from '../e2e/cli.ts';
-import { matchMessage } from '../message.ts';
 import { writeFiles } from '../project/inspect/project-folder.ts';
 
 let shop;
@@ -46,7 +45,7 @@ describe('GraphQL', () => {
       'createFolder,createUser,deleteNote,editNote,loginUser,me,note,notes,search,writeNote',
     );
     expect(report).toMatch(/FAILED 200 POST \/graphql exportNotes .*Exports need a paid plan/);
-    expect(report).toEqual(matchMessage('subscriptions', 'noteAdded'));
+    expect(report).toContain('not tested: noteAdded');
     expect(text).toContain('folderId: folder.id');
     const { code, stdout } = run();
     expect(code, stdout).toBe(0);
@@ -66,7 +65,7 @@ describe('GraphQL', () => {
         const notes = [];
         const rootValue = { notes: () => notes, addNote: ({ text }) => ${addNote} };
         express().use(express.json()).post('/api', async ({ body }, response) => {
-          response.json(await graphql({ schema, rootValue, source: body.query, variableValues: body.variables }));
+          response.json(await graphql({ schema, rootValue, source: body.query }));
         }).listen(3000);`,
       'requests.http': ['query Notes { notes }', 'mutation Add { addNote(text: "milk") }']
         .map((query) => `POST http://localhost:3000/api\n\n${JSON.stringify({ query })}`)
@@ -79,6 +78,11 @@ describe('GraphQL', () => {
     const { succeeded, text } = init('--requests', 'requests.http');
     expect(succeeded).toEqual(['POST /api addNote', 'POST /api notes']);
     expect(text).toContain('mutation Add { addNote(text: "milk") }');
+  });
+
+  it('puts the values in the document if the server ignores variables', () => {
+    writeServer('notes.push(text)');
+    expect(init().succeeded).toEqual(['POST /api addNote', 'POST /api notes']);
   });
 
   it('does not take a query for a write', () => {
@@ -108,7 +112,7 @@ describe('several services', () => {
     expect(text).toContain("session.post('gateway', '/shop/orders', { productId: product.id })");
     expect(text).toContain("session.post('orders', '/audits', {})");
     expect(report).toContain('calls gateway and orders, and reaches accounts and catalog through');
-    expect(report).toEqual(matchMessage('reports is not tested'));
+    expect(report).toContain('reports is not tested');
     expect(report).toContain('mailer serves no HTTP');
     const { code, stdout } = run();
     expect(code, stdout).toBe(0);

@@ -1,6 +1,7 @@
 // Changes a request that failed. The repairs are ordered by the strength of their evidence.
 
 import { guessValue, Reference, UniqueText } from '../../project/index.ts';
+import { inlineVariables } from '../graphql/inline-variables.ts';
 import { addHeaders, addReadFields, toAddress } from './add-fields.ts';
 import { listAlternatives, listUniqueValues } from './alternatives.ts';
 import { toKey, type Draft } from './draft.ts';
@@ -35,6 +36,7 @@ const PAGING = /^(page|limit|offset|skip|take|size)$/;
 const listReads = ({ outcome }: Attempt): Address[] => outcome.reads.map(toAddress);
 
 export const REPAIRS: readonly Repair[] = [
+  inlineVariables,
   restoreAvoided,
   changeBlamedFields,
   addMissingFields,
