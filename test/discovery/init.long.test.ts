@@ -1,4 +1,4 @@
-import { cpSync, existsSync, readFileSync, symlinkSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 
@@ -19,10 +19,10 @@ afterEach(() => {
 /** Runs `init`. `report` is what it printed about the operations. */
 function init(...args) {
   const { code, stdout, stderr } = shop.spawned(['init', ...args]);
-  expect(code, stderr).toBe(0);
+  expect(code, stdout + stderr).toBe(stdout.includes('\nBlocked: ') ? 2 : 0);
   return {
     stdout,
-    report: /^Operations of[^]*?(?=\nwrote)/m.exec(stdout)?.[0],
+    report: /^Operations of[^]*?(?=\n(?:wrote|kept|updated) )/m.exec(stdout)?.[0],
     text: readFileSync(shop.path('splitbrain.sim.mjs'), 'utf8'),
   };
 }
@@ -47,10 +47,10 @@ describe.each(['blog', 'wallets', 'inventory', 'forum', 'tasks'])('the project %
     const { report, text } = init();
     expect(report).toMatchSnapshot('report');
     expect(
-      /^ {2}(?:async setup|clients)[^]*?(?=\n {2}\/\/ Checked)/m.exec(text)[0],
+      /^ {4}async (?:setup|client)[^]*?(?=\n {4}(?:invariants|\/\/ Overlaps))/m.exec(text)[0],
     ).toMatchSnapshot('client');
     expect(text).not.toContain('wallet-key-12345');
-    expect(existsSync(shop.path('.splitbrain'))).toBe(false);
+    expect(readdirSync(shop.folder).filter((file) => file.startsWith('.splitbrain'))).toEqual([]);
     const { code, stdout } = runWithoutFaults();
     // The inventory lacks the table of its reviews.
     const isBroken = name === 'inventory';
@@ -78,7 +78,9 @@ it('keeps a request that crashes the service, so that the first run finds the cr
       setImmediate(() => { throw new TypeError('planted'); });
       response.json({});
     });`);
-  expect(init().report).toEqual(matchMessage('TypeError: planted', 'server.js:5'));
+  const { report } = init();
+  expect(report).toMatch(/\n\nFinding: POST \/transfers crashes the service: TypeError: planted/);
+  expect(report).toContain('server.js:5');
   expect(runWithoutFaults().stdout).toContain('api crashed: TypeError: planted');
 });
 
@@ -213,6 +215,8 @@ Content-Type: application/json
   expect(report).toContain('3 of 3 operations succeeded');
   expect(text).toContain("{ what: box.label, mode: 'by air' }");
   expect(stdout + text).not.toContain('real-password-99');
+  expect(init().text).toBe(text);
+  rmSync(shop.path('splitbrain.sim.mjs'));
   expect(init().stdout).toContain('npx splitbrain init --requests api.http');
 });
 
@@ -241,6 +245,7 @@ it.each([
   const { stdout, report, text } = init();
   expect(report).toBeUndefined();
   expect(stdout.split('\n\n').slice(1).join()).toContain(reason);
+  expect(stdout).toContain('Blocked: the project did not start');
   expect(stdout).not.toContain('.splitbrain');
   expect(text).toContain("command: 'npm start'");
   expect(runWithoutFaults().code).not.toBe(0);

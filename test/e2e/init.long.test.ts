@@ -66,7 +66,7 @@ it('points to the schema of the installed package, also in a parent folder', () 
   mkdirSync(shop.path('node_modules/splitbrain'), { recursive: true });
   mkdirSync(shop.path('packages/api'), { recursive: true });
   shop.write('packages/api/server.js', '');
-  expect(shop.shell('cd packages/api && $SPLITBRAIN init ./server.js').code).toBe(0);
+  expect(shop.shell('cd packages/api && $SPLITBRAIN init ./server.js').code).toBe(2);
   expect(readFileSync(shop.path('packages/api/scenarios/server.yaml'), 'utf8')).toContain(
     '$schema=../../../node_modules/splitbrain/scenarios/scenario.schema.json\n',
   );
@@ -114,7 +114,7 @@ it('writes a simulation of a project that runs without edits, and checks the sta
   );
   shop.write('.env', 'CREATED=200\nAUDIT_URL=https://audit.example.com\n');
   expect(shop.spawned(['run']).stdout).toContain('responded 200, not 201');
-  expect((await shop.cli(['init'])).stdout).toContain('kept    splitbrain.sim.mjs');
+  expect((await shop.cli(['init'])).stdout).toContain('updated splitbrain.sim.mjs');
   expect((await shop.cli(['init', '--example'])).stdout).toContain('simulation/order-numbers');
 });
 

@@ -43,7 +43,12 @@ export async function learnClient(
   const { deployment, target, edited } = project;
   const getText = (): SimulationText =>
     edited ?? new SimulationText(file.name, generateSimulation(project.name, deployment));
-  const style = { name: getText().partName, index: getText().keptCount, envFile: target.envFile };
+  const style = {
+    name: getText().partName,
+    index: getText().keptCount,
+    folder: deployment.folder,
+    envFile: target.envFile,
+  };
   const local = recordings.map((one) => ({
     ...one,
     file: relative(deployment.folder, one.file).replaceAll(sep, '/'),

@@ -8,6 +8,8 @@ import type { ClientPlan } from '../../../src/discovery/client-plan.ts';
 import { describeClient } from '../../../src/discovery/discover.ts';
 import type { Findings } from '../../../src/project/inspect/deployment/deployment.ts';
 import { findSources, inspectProject } from '../../../src/project/inspect/inspect-project.ts';
+import { generatePart } from '../../../src/cli/init/generate/learned-part.ts';
+import { SimulationText } from '../../../src/cli/init/simulation-text.ts';
 import { generateSimulation } from '../../../src/cli/init/generate/simulation-file.ts';
 
 /** File contents by path. An object is written as JSON. */
@@ -40,6 +42,9 @@ export function createProject(files: Files): string {
 const NO_CLIENT = {
   login: new Map(),
   credentials: { headers: {}, cookiesFrom: null },
+  visit: { headers: {}, cookiesFrom: null },
+  given: null,
+  givenNames: [],
   shared: new Map(),
   sources: new Map(),
   steps: [],
@@ -54,7 +59,13 @@ export function generate(files: Files) {
 export async function generateDescribed(files: Files) {
   const inspected = inspect(files);
   const { api, target } = inspected;
-  const settings = { service: target.name, apis: [api!], checked: api, seedUsers: [] };
+  const settings = {
+    service: target.name,
+    apis: [api!],
+    checked: api,
+    seedUsers: [],
+    recordings: [],
+  };
   const { plan } = await describeClient({ ...settings, variables: target.env });
   return print(inspected, plan);
 }
@@ -66,7 +77,15 @@ function inspect(files: Files) {
 }
 
 function print({ findings, target, ...project }: ReturnType<typeof inspect>, plan: ClientPlan) {
-  const text = generateSimulation({ ...project, envFile: target.envFile }, plan, target.name);
+  const { name, deployment } = project;
+  const style = {
+    name: 'learnedClient',
+    index: 0,
+    folder: deployment.folder,
+    envFile: target.envFile,
+  };
+  const part = generatePart(style, plan, target.name);
+  const text = new SimulationText('a.mjs', generateSimulation(name, deployment)).withPart(part, {});
   parse(text, { ecmaVersion: 'latest', sourceType: 'module' });
   const code = text
     .replace(/^ *\/\/.*\n/gm, '')

@@ -13,7 +13,8 @@ export interface PartStyle {
   readonly name: string;
   /** The number of parts that run before it. */
   readonly index: number;
-  /** The environment file of the service that the clients call. */
+  /** The project's folder, and the environment file of the service that the clients call. */
+  readonly folder: string;
   readonly envFile: string | null;
 }
 
@@ -21,13 +22,12 @@ export function generateEmptyPart(name: string): PartCode {
   return { imports: new Map(), lines: [`function ${name}() {`, '  return {};', '}'] };
 }
 
-/** The working directory must be the project's folder. */
 export function generatePart(
-  { name, index, envFile }: PartStyle,
+  { name, index, folder, envFile }: PartStyle,
   plan: ClientPlan,
   target: string,
 ): PartCode {
-  const needs = new Deployment('.', [], [], { found: [], guessed: [], skipped: [] });
+  const needs = new Deployment(folder, [], [], { found: [], guessed: [], skipped: [] });
   const printer = new ClientPrinter(plan, {
     target,
     readVariable: (variable) => needs.readVariable(envFile!, variable),

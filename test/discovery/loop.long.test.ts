@@ -1,0 +1,154 @@
+import { cpSync, readFileSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it } from 'vitest';
+
+import { Workshop } from '../e2e/cli.ts';
+import { writeFiles } from '../project/inspect/project-folder.ts';
+
+const ROOT = join(import.meta.dirname, '../..');
+let shop;
+let file;
+
+beforeEach(() => {
+  shop = new Workshop();
+  file = 'splitbrain.sim.mjs';
+  symlinkSync(join(ROOT, 'test/packages/node_modules'), shop.path('node_modules'));
+});
+afterEach(() => {
+  shop.remove();
+});
+
+const read = (name = file) => readFileSync(shop.path(name), 'utf8');
+const addOptions = (lines) =>
+  shop.write(
+    file,
+    read().replace('  clients: 3,', () => `${lines}\n  clients: 3,`),
+  );
+const run = () => shop.spawned(['run', '--set', 'faults=none']);
+
+function init(code) {
+  const result = shop.spawned(['init']);
+  expect(result.code, result.stdout + result.stderr).toBe(code);
+  return result.stdout;
+}
+
+function writeExpress(routes, files = {}) {
+  writeFiles(shop.folder, {
+    'package.json': { scripts: { start: 'node server.js' }, dependencies: { express: '5' } },
+    'server.js': `const express = require('express');\nconst app = express().use(express.json());\n${routes}\napp.listen(3000);`,
+    ...files,
+  });
+}
+
+it('follows the guide past a login that cannot be guessed, and picks up new routes later', () => {
+  const guide = readFileSync(join(ROOT, 'docs/guides/projects.md'), 'utf8');
+  const section = guide.split('## When `init` needs your help')[1];
+  const [blocked, setup, learned] = [...section.matchAll(/```\w+\n([^]*?)\n```/g)].map(
+    ([, block]) => block,
+  );
+  cpSync(join(ROOT, 'examples/helpdesk'), shop.folder, { recursive: true });
+  file = 'splitbrain.sim.js';
+  const first = init(2);
+  expect(first).toContain(blocked);
+  expect(first).toMatch(/refused +2 operations/);
+  addOptions(setup);
+  expect(init(0)).toContain(learned);
+  expect(read()).toContain(setup);
+
+  shop.write(file, read().replace('`subject${++n}`', "'my subject'"));
+  const edited = read().split('// splitbrain init: begin')[1];
+  const route =
+    "app.put('/tickets/:id', (request, response) => response.json(tickets[request.params.id - 1].id));";
+  shop.write('server.js', `${read('server.js')}${route}`);
+  expect(init(0)).toMatch(/yours .* POST \/tickets\n[^]*ok +200 +PUT/);
+  expect(edited).toContain('my subject');
+  expect(read()).toContain(edited);
+  expect(read().split('function learnedClient2')[1]).toContain('session.put(');
+  expect(run()).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/(\d+) responses \(2xx: \1\)/),
+  });
+});
+
+it('tries a failing service twice, and continues with the variables and imports of the user', () => {
+  writeExpress(
+    `if (!process.env.MODE) throw new Error('MODE is not set');
+    app.post('/boards/:id/cards', ({ body, params }, response) =>
+      response.sendStatus(params.id === 'b7' && body.inviteCode === 'A1' ? 201 : 400));`,
+    {
+      'compose.yaml': 'services:\n  api: { image: node, command: node server.js, restart: always }',
+      'values.mjs': "export const code = 'A1';",
+    },
+  );
+  expect(init(2)).toMatch(/did not start[^]*each of 2 attempts[^]*MODE is not set/);
+  addOptions("  services: { api: { env: { MODE: 'test' } } },");
+  expect(init(2)).toMatch(/no write succeeded\.\n +sent +POST \/boards\/.*\n +response +400/);
+  addOptions("  setup: () => ({ boardId: 'b7', invite_code: code }),");
+  shop.write(file, `import { code } from './values.mjs';\n${read()}`);
+  init(0);
+  expect(read()).toContain('`/boards/${data.boardId}/cards`, { inviteCode: data.invite_code }');
+  expect(run().code).toBe(0);
+
+  shop.write(file, read().replace('setup: () => (', "setup: () => assert.fail('planted') ?? ("));
+  const broken = read();
+  expect(init(2)).toMatch(/Blocked: `setup` failed\.[^]*planted/);
+  expect(read()).toBe(broken);
+});
+
+const TENANT = `app.use((request, response, next) => request.get('x-tenant') === 't' ? next() : response.sendStatus(401));
+  app.post('/login', ({ body }, response) =>
+    body.email === 'a@b.test' && body.password === 'only-i-know' ? response.json({ token: 'k' }) : response.sendStatus(401));
+  app.post('/notes', (request, response) => response.sendStatus(request.get('authorization') === 'Bearer k' ? 201 : 401));`;
+
+it.each([
+  [
+    'a header and a user',
+    TENANT,
+    "{ auth: { headers: { 'x-tenant': 't' } }, email: 'a@b.test', password: 'only-i-know' }",
+  ],
+  ['headers', TENANT, "{ headers: { 'x-tenant': 't', Authorization: 'Bearer k' } }"],
+  ['a token', TENANT.replace(/.*/, ''), "{ token: 'k' }"],
+])('uses %s from the setup of a simulation that the user wrote', (_, routes, data) => {
+  writeExpress(routes, {
+    [file]: `import { simulation } from 'splitbrain';
+export default simulation({ name: 'a', services: { web: { entry: 'server.js' } }, duration: '20s', setup: () => (${data}) });`,
+  });
+  expect(init(0)).toMatch(/ok +201 +POST \/notes/);
+  expect(read().split('splitbrain init: begin')[1]).not.toContain('only-i-know');
+  expect(run()).toMatchObject({
+    code: 0,
+    stdout: expect.stringMatching(/(\d+) responses \(2xx: \1\)/),
+  });
+});
+
+it('sends the cookie and the token of an earlier response with the login', () => {
+  writeExpress(`let isLoggedIn = false;
+    app.get('/nonce', (request, response) => response.cookie('visit', 'v').json({ value: 'long-enough' }));
+    app.use((request, response, next) =>
+      request.get('cookie') === 'visit=v' && request.get('x-nonce') === 'long-enough' ? next() : response.sendStatus(403));
+    app.post('/login', (request, response) => response.json((isLoggedIn = true)));
+    app.post('/notes', (request, response) => response.sendStatus(isLoggedIn ? 201 : 401));`);
+  expect(init(0)).toContain('3 of 3 operations succeeded');
+  expect(run().code).toBe(0);
+});
+
+it('reports a failed registration with its body, and advises no login that does not exist', () => {
+  const notes =
+    "app.post('/notes', (request, response) => response.sendStatus(request.get('x-key') ? 403 : 401));";
+  writeExpress(`${notes}
+    app.post('/signup', ({ body }, response) => response.status(422).json({ error: 'no ' + typeof body.email }));
+    app.post('/login', (request, response) => response.sendStatus(401));`);
+  expect(init(2)).toMatch(/the registration failed\.\n +sent +POST \/signup .*email.*\n.*422/);
+  writeExpress(notes);
+  const stdout = init(2);
+  expect(stdout).toMatch(/needs credentials, and no login was found[^]*'x-key': '\.\.\.'/);
+  expect(stdout).not.toMatch(/log in/i);
+});
+
+it("shows the service's own error if a guessed job fails too", () => {
+  writeExpress("throw new Error('the secret is too short');", {
+    'package.json': { scripts: { start: 'node server.js', seed: 'node seed.js' } },
+    'seed.js': "throw new Error('no demo data');",
+  });
+  expect(init(2)).toMatch(/Blocked:[^]*the secret is too short[^]*This job failed[^]*no demo data/);
+});
