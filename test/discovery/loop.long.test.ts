@@ -50,7 +50,7 @@ it('follows the guide past a login that cannot be guessed, and picks up new rout
   file = 'splitbrain.sim.js';
   const first = init(2);
   expect(first).toContain(blocked);
-  expect(first).toMatch(/refused +2 operations/);
+  expect(first).toMatch(/refused +3 operations/);
   addOptions(setup);
   expect(init(0)).toContain(learned);
   expect(read()).toContain(setup);

@@ -92,7 +92,7 @@ function listCrashes({ exploration }: Discovery): string[] {
   });
 }
 
-function summarize({ results, exploration, plan }: Discovery): string[] {
+function summarize({ results, exploration, plan, blocker }: Discovery): string[] {
   const { operationCount, notes, login, hasSession } = exploration;
   const succeeded = results.filter(({ outcome }) => outcome === 'succeeded' || outcome === 'yours');
   const ownCount = results.filter(({ outcome }) => outcome === 'yours').length;
@@ -106,7 +106,8 @@ function summarize({ results, exploration, plan }: Discovery): string[] {
     login === null ? ` It uses the session of ${origin}.` : ` It logs in with ${login}.`;
   const hasWrite = succeeded.some(({ isWrite, isInClient }) => isWrite && isInClient);
   const failing = results.filter(({ status, isInClient }) => isInClient && (status ?? 0) >= 500);
-  const { omissions = [], idleChecks = [] } = plan;
+  // These follow from a blocker.
+  const { omissions = [], idleChecks = [] } = blocker === null ? plan : {};
   return [
     `${succeeded.length} of ${results.length} operations succeeded${sends}${hasSession ? session : ''}`,
     failing.length > 0 &&

@@ -27,9 +27,9 @@ const LONGER = 'or increase `ready.timeout`';
 export function describeEarlyExit(
   service: PlannedService,
   host: NodeHost,
-  { code, error }: ProcessEnd,
+  { code, error, willRestart }: ProcessEnd,
 ): SetupProblem {
-  const restarts = Restarter.find(host)?.count ?? 0;
+  const restarts = (Restarter.find(host)?.count ?? 0) - Number(willRestart);
   const attempts = restarts === 0 ? '' : `, in each of ${restarts + 1} attempts`;
   const context = { place: getPlace(service.origin, 'command'), error, logs: collectLogs([host]) };
   if (code === 0)
