@@ -68,3 +68,13 @@ it('says what to write if the options are not in the call', () => {
     /a\.mjs.*learned: \[\]/,
   );
 });
+
+it('rejects an option that was pasted beside one of the same name', () => {
+  const check = (options) => () => {
+    new SimulationText('a.mjs', OWN.replace('});', `${options}\n});`)).checkRepeatedOptions();
+  };
+  expect(check('  async setup() {\n    name: 1;\n  },')).not.toThrow();
+  expect(check('  async setup() {},\n  setup: () => 1,')).toThrow(
+    'a.mjs:7: `setup` replaces the one in line 6',
+  );
+});

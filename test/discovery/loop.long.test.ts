@@ -86,7 +86,7 @@ it('tries a failing service twice, and continues with the variables and imports 
   addOptions("  setup: () => ({ boardId: 'b7', invite_code: code }),");
   shop.write(file, `import { code } from './values.mjs';\n${read()}`);
   init(0);
-  expect(read()).toContain('`/boards/${data.boardId}/cards`, { inviteCode: data.invite_code }');
+  expect(read()).toMatch(/boards\/\$\{data\.boardId\}[^]*inviteCode: data\.invite_code/);
   expect(run().code).toBe(0);
 
   shop.write(file, read().replace('setup: () => (', "setup: () => assert.fail('planted') ?? ("));

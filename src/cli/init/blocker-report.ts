@@ -107,7 +107,7 @@ function adviseOnProblem(
     return {
       heading: 'the project did not start.',
       evidence,
-      fix: `Fix that in the project or in ${file}. These are the options that a service needs most:`,
+      fix: `Fix that in the project, or set the options of the service in ${file}. If it already has \`services\`, change the entry there:`,
       code: [
         'services: {',
         `  ${formatKey(service || 'api')}: { command: 'node server.js', env: { NAME: 'value' } },`,

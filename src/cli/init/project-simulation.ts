@@ -42,6 +42,7 @@ export async function writeSimulation(
   const existing = PROJECT_SIMULATIONS.find((name) => existsSync(join(folder, name)));
   const before = existing === undefined ? null : readSimulation(join(folder, existing));
   const edited = before?.isUntouched === false ? before : null;
+  edited?.checkRepeatedOptions();
   if (edited !== null && passed.compose !== undefined)
     throw new CommandError(
       `--compose cannot change ${existing!}, which you have edited. Set its option \`compose\`, or delete the file.`,

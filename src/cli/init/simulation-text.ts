@@ -85,6 +85,24 @@ export class SimulationText {
     return name;
   }
 
+  /** JavaScript would silently use only the last one. @throws CommandError */
+  checkRepeatedOptions(): void {
+    const code = blankText(this.#text);
+    const start = findSimulationCall(this.#text) ?? code.length;
+    const [options = '', indent = ''] = /^\{ *\r?\n([ \t]+)[^]*?\n\}/.exec(code.slice(start)) ?? [];
+    const lines = new Map<string, number>();
+    for (const { 1: key, index } of options.matchAll(
+      new RegExp(`^${indent}(?:async )?(\\w+)[:(]`, 'gm'),
+    )) {
+      const line = code.slice(0, start + index).split('\n').length;
+      if (lines.has(key!))
+        throw new CommandError(
+          `${this.#file}:${line}: \`${key!}\` replaces the one in line ${lines.get(key!)!}. Merge the two.`,
+        );
+      lines.set(key!, line);
+    }
+  }
+
   /** Replaces the untouched part, or else adds one. @throws CommandError */
   withPart({ imports, lines }: PartCode, inputs: Inputs): string {
     const text = this.#text;
