@@ -1,17 +1,36 @@
+import { TimeZone } from '../../../util/index.ts';
 import { fail, notSimulated } from './errors.ts';
 import { isDocument, isInt32, isSpecial, toBsonDate, toNumber, typeOf } from './values.ts';
-import type { Value } from './values.ts';
+import type { Document, Value } from './values.ts';
 
 type Result = Value | undefined;
 
-/** Dates are evaluated in UTC. A time zone is reported as not simulated. */
+const MINUTE_MS = 60_000;
+const UTC_OFFSET = /^([+-])(\d\d)(?::?(\d\d))?$/;
+
 const createDatePartOperator =
   (part: (date: Date) => number) =>
   (value: Result): Result => {
-    if (isDocument(value)) throw notSimulated('a time zone in an expression');
-    const date = toDate(value);
-    return date === null ? null : part(date);
+    const date = toDate(isDocument(value) ? value.get('date') : value);
+    if (date === null) return null;
+    const offsetMs = isDocument(value) ? getOffsetMs(value, date) : 0;
+    return offsetMs === null ? null : part(new Date(date.getTime() + offsetMs));
   };
+
+/** Returns local time minus UTC in the operand's `timezone`, or null if that is null. */
+function getOffsetMs(operand: Document, date: Date): number | null {
+  if (!operand.has('timezone')) return 0;
+  const name = operand.get('timezone') ?? null;
+  if (name === null) return null;
+  if (typeof name !== 'string')
+    return fail(40_517, `timezone must evaluate to a string, found ${typeOf(name)}`);
+  const [, sign, hours, minutes = 0] = UTC_OFFSET.exec(name) ?? [];
+  if (sign !== undefined)
+    return (sign === '+' ? 1 : -1) * (Number(hours) * 60 + Number(minutes)) * MINUTE_MS;
+  const zone = TimeZone.findIgnoringCase(name);
+  if (zone === null) return fail(40_485, `unrecognized time zone identifier: "${name}"`);
+  return zone.getOffsetMs(date.getTime());
+}
 
 function toDate(value: Result): Date | null {
   if (value === undefined || value === null) return null;
@@ -41,7 +60,13 @@ export const formatDate = (value: Value): string => toDate(value)!.toISOString()
 
 const pad = (value: number, length = 2): string => String(value).padStart(length, '0');
 
-const FORMATS = new Map<string, (date: Date) => string>([
+function formatOffset(offsetMs: number): string {
+  const minutes = Math.trunc(Math.abs(offsetMs) / MINUTE_MS);
+  return `${offsetMs < 0 ? '-' : '+'}${pad(Math.trunc(minutes / 60))}${pad(minutes % 60)}`;
+}
+
+/** The UTC fields of `date` hold the local time. */
+const FORMATS = new Map<string, (date: Date, offsetMs: number) => string>([
   ['%Y', (date) => pad(date.getUTCFullYear(), 4)],
   ['%m', (date) => pad(date.getUTCMonth() + 1)],
   ['%d', (date) => pad(date.getUTCDate())],
@@ -49,7 +74,7 @@ const FORMATS = new Map<string, (date: Date) => string>([
   ['%M', (date) => pad(date.getUTCMinutes())],
   ['%S', (date) => pad(date.getUTCSeconds())],
   ['%L', (date) => pad(date.getUTCMilliseconds(), 3)],
-  ['%z', () => '+0000'],
+  ['%z', (_, offsetMs) => formatOffset(offsetMs)],
   ['%%', () => '%'],
 ]);
 
@@ -67,14 +92,17 @@ export const dateOperators = new Map<string, (value: Result) => Result>([
     '$dateToString',
     (value) => {
       if (!isDocument(value)) return null;
-      if (value.has('timezone')) throw notSimulated('a time zone in an expression');
       const date = toDate(value.get('date'));
       if (date === null) return value.get('onNull') ?? null;
-      const format = (value.get('format') as string | undefined) ?? '%Y-%m-%dT%H:%M:%S.%LZ';
+      const offsetMs = getOffsetMs(value, date);
+      if (offsetMs === null) return null;
+      const isUtc = !value.has('timezone') || value.get('timezone') === 'UTC';
+      const format =
+        (value.get('format') as string | undefined) ?? `%Y-%m-%dT%H:%M:%S.%L${isUtc ? 'Z' : ''}`;
       return format.replaceAll(/%./g, (code) => {
         const write = FORMATS.get(code);
         if (write === undefined) throw notSimulated(`${code} in a format of dates`);
-        return write(date);
+        return write(new Date(date.getTime() + offsetMs), offsetMs);
       });
     },
   ],

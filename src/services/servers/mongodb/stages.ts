@@ -221,6 +221,15 @@ const stageFactories = new Map<string, StageFactory>([
       documents.length === 0 ? [] : [toDocument({ [operand as string]: documents.length })],
   ],
   [
+    // Some drivers implement `estimatedDocumentCount()` with it.
+    '$collStats',
+    (operand) => {
+      if (!isDocument(operand) || [...operand.keys()].join() !== 'count')
+        throw notSimulated('the stage $collStats with other options than `count`');
+      return (documents) => [toDocument({ count: documents.length })];
+    },
+  ],
+  [
     '$sortByCount',
     (operand, context) => (documents) => {
       const counted = group(
