@@ -14,6 +14,7 @@ import type { RunOptions } from '../../run/run-options.ts';
 import type { RunResult } from '../../run/run-result.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { PackageCache } from '../lifecycle/package-cache.ts';
+import { SetupError } from '../lifecycle/setup-error.ts';
 import { PhaseAborted } from '../resilience/check-phase.ts';
 import type { CallChoice, RequestChoice } from '../../model/experiment.ts';
 import type { Observations } from './observe.ts';
@@ -194,12 +195,21 @@ export class TrialRunner {
     onStart?.(run);
     const hashes = collectHashes(run);
     const maxEvents = Math.min(options.untilEvent ?? Infinity, MAX_EVENTS);
-    const isReached = runUntil(run, cutUs, 'running an experiment', maxEvents);
-    if (hashes.some((hash, index) => hash !== this.recording.hashes[index])) {
-      if (prepareAll === undefined)
-        throw new NotCovered('the run differed from the recording before the request');
+    const beginAfresh = (): Trial => {
       this.#shared.needsFreshPackages = true;
       return this.#begin(options, cutUs, onStart);
+    };
+    let isReached: boolean;
+    try {
+      isReached = runUntil(run, cutUs, 'running an experiment', maxEvents);
+    } catch (error) {
+      // The state that a package kept from an earlier trial can fail the set-up.
+      if (error instanceof SetupError && prepareAll !== undefined) return beginAfresh();
+      throw error;
+    }
+    if (hashes.some((hash, index) => hash !== this.recording.hashes[index])) {
+      if (prepareAll !== undefined) return beginAfresh();
+      throw new NotCovered('the run differed from the recording before the request');
     }
     if (!isReached) throw new NotCovered('the run ended before the request');
     return whileRunning(() => new Trial(run, maxEvents, this.recording.background));
