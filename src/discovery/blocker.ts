@@ -8,8 +8,8 @@ import { isSuccess } from './learn/solve.ts';
 import type { OperationResult } from './operation-results.ts';
 
 export type Blocker =
-  /** The simulation does not load, a service does not start, or a `setup` fails. */
-  | { readonly kind: 'start' | 'setup' | 'replay'; readonly problem: string }
+  /** The simulation does not load, a service does not start, a `setup` fails, or a feature is missing. */
+  | { readonly kind: 'start' | 'setup' | 'replay' | 'unsupported'; readonly problem: string }
   | { readonly kind: 'registration' | 'login' | 'credentials' | 'write'; readonly attempt: Attempt }
   | { readonly kind: 'routes' };
 
@@ -24,15 +24,19 @@ export function findBlocker(
   exploration: Exploration,
   results: readonly OperationResult[],
 ): Blocker | null {
-  const { lessons, entrances, hasSession, routeCount } = exploration;
+  const { lessons, entrances, hasSession, routeCount, setupRequests } = exploration;
   const rows = lessons.map((lesson, index) => ({ ...lesson, ...results[index]! }));
   const succeeded = rows.filter(({ outcome, isInClient }) => outcome !== 'failed' && isInClient);
   const hasWrite = succeeded.some(({ isWrite }) => isWrite);
   const hasRealWrite = succeeded.some(
     ({ isWrite, endpoint }) => isWrite && !isRegistration(endpoint.template),
   );
+  // A login that `setup` passed only refuses the credentials that `init` guessed.
+  const worksInSetup = (operation: string): boolean =>
+    setupRequests.some(({ name, status }) => name === operation && (status ?? 500) < 400);
   const failed = rows
     .filter(({ outcome, attempt, danger }) => outcome === 'failed' && attempt && danger === null)
+    .filter(({ name, attempt }) => !(worksInSetup(name) && isRefusal(attempt!.outcome)))
     .sort((one, other) => Number(other.isWrite) - Number(one.isWrite));
   const refused = failed.filter(({ attempt }) => isRefusal(attempt!.outcome));
   if (refused.length > 0 && !hasSession) {

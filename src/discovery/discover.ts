@@ -54,9 +54,14 @@ export interface Discovery {
 /** The working directory must be the project's folder. */
 export async function discoverClient(settings: DiscoverySettings): Promise<Discovery> {
   const { file, generate } = settings;
-  const { exploration, hasOwnClient } = await exploreWithDatabase(settings);
+  const { exploration, hasOwnClient, isUnsupported } = await exploreWithDatabase(settings);
   if (typeof exploration === 'string')
-    return { ...(await describeClient(settings)), blocker: describeStartFailure(exploration) };
+    return {
+      ...(await describeClient(settings)),
+      blocker: isUnsupported
+        ? { kind: 'unsupported', problem: exploration }
+        : describeStartFailure(exploration),
+    };
   const covered = hasOwnClient ? await listCovered(exploration, settings) : new Set<string>();
   const lessons = exploration.lessons.filter(
     ({ endpoint, attempt }) =>

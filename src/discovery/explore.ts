@@ -49,11 +49,15 @@ export interface Exploration extends Learned, Pick<Survey, 'services' | 'notes'>
   readonly untried: readonly string[];
   readonly routeCount: number;
   readonly recordings: ReplayedRecordings;
+  /** The requests of the user's `setup`, with names such as `POST /login`. */
+  readonly setupRequests: readonly { readonly name: string; readonly status: number | null }[];
 }
 
 export interface Trial {
   /** The reason, if the project did not start. */
   readonly exploration: Exploration | string;
+  /** Whether a feature that is not simulated ended the run. */
+  readonly isUnsupported: boolean;
   /** Whether the simulation has a client that the user wrote or edited. */
   readonly hasOwnClient: boolean;
   /** The first database that a service asked a server for in vain. */
@@ -81,6 +85,7 @@ export async function exploreService(
   });
   return {
     hasOwnClient,
+    isUnsupported: typeof run !== 'string' && run.unsupported.length > 0,
     exploration: found.exploration ?? (typeof run === 'string' ? run : describeInterruption(run)),
     missingDatabase: found.simulation === undefined ? null : findMissingDatabase(found.simulation),
     questions: found.simulation === undefined ? new Map() : guessQuestions(found.simulation),
@@ -108,6 +113,7 @@ export async function exploreDescriptions(settings: ExploreSettings): Promise<Ex
     services: [],
     recordings: skipReplay(settings.recordings),
     notes: [],
+    setupRequests: [],
   };
 }
 
@@ -126,6 +132,7 @@ async function explore(
   settings: ExploreSettings,
 ): Promise<Exploration | string> {
   const activity = ServiceActivity.find(simulation)!;
+  const setupRequests = listClientRequests(activity, CallLog.of(simulation));
   const nodes = [...activity.services].map(([id, node]) => ({
     name: simulation.nameOf(id),
     service: activity.getServiceName(id),
@@ -187,7 +194,19 @@ async function explore(
   const endpoints = listEndpoints(routes, apis);
   const learned = await learn(connect(target), endpoints, { ...settings, apis, data }, sentCount);
   const notes = [...describeOthers(nodes, listeners), ...survey.notes];
-  return { ...learned, target, routeCount: routes.length, services, notes, recordings };
+  const routeCount = routes.length;
+  return { ...learned, target, routeCount, services, notes, recordings, setupRequests };
+}
+
+function listClientRequests(
+  { clients }: ServiceActivity,
+  { calls }: CallLog,
+): Exploration['setupRequests'] {
+  return calls.flatMap(({ from, http }) => {
+    if (http === null || !clients.has(from)) return [];
+    const name = `${http.method} ${http.path.split('?')[0]!} ${http.operation ?? ''}`.trimEnd();
+    return { name, status: http.status };
+  });
 }
 
 function isEntrance(endpoint: Endpoint): boolean {

@@ -26,6 +26,8 @@ interface Advice {
   readonly code: readonly string[];
 }
 
+/** A fault can fail any request, and an uncaught error would fail the run. */
+const CATCH = '.catch(() => null);';
 const RECORD =
   'Or save a session in the browser as a HAR file with its cookies, and pass it with --requests.';
 
@@ -47,19 +49,26 @@ export function listProblemLines(problem: string): string[] {
 }
 
 function advise(blocker: Blocker, discovery: Discovery, file: string): Advice {
-  const { target, given, hasSession } = discovery.exploration;
+  const { target, given, hasSession, setupRequests } = discovery.exploration;
   if (blocker.kind === 'routes')
     return {
       heading: 'no route was found.',
       evidence: [`${target} uses no supported framework and serves no OpenAPI description.`],
       fix: `Pass its requests with --requests or --openapi, or send them in ${file}:`,
-      code: formatClient([`await http.post(${quote(target)}, '/items', { name: 'first' });`]),
+      code: formatClient([
+        `await http.post(${quote(target)}, '/items', { name: 'first' })${CATCH}`,
+      ]),
     };
   if ('problem' in blocker) return adviseOnProblem(blocker, target, file);
   const { kind, attempt } = blocker;
-  const evidence = listEvidence(attempt);
+  const evidence = [
+    ...setupRequests
+      .filter(({ status }) => (status ?? 0) >= 400)
+      .map(({ name, status }) => `setup     ${name} responded ${status}`),
+    ...listEvidence(attempt),
+  ];
   const printRequest = (http: string, before: string): string[] =>
-    formatValue(createRequest(http, target, attempt.template, EXAMPLE_SCOPE), '', before, ';');
+    formatValue(createRequest(http, target, attempt.template, EXAMPLE_SCOPE), '', before, CATCH);
   if (kind === 'write')
     return {
       heading: 'no write succeeded.',
@@ -71,11 +80,17 @@ function advise(blocker: Blocker, discovery: Discovery, file: string): Advice {
       ),
     };
   const login = discovery.exploration.entrances.at(-1);
+  const sessions = [
+    ...(given !== null || (hasSession && discovery.exploration.login === null) ? ['`setup`'] : []),
+    ...(discovery.exploration.login === null ? [] : [discovery.exploration.login]),
+  ];
+  const refusal = `${target} refuses the session of ${sessions.join(' and that of ')}`;
   if (kind === 'credentials')
     return {
-      heading: hasSession
-        ? `${target} refuses the session of ${discovery.exploration.login ?? '`setup`'}.`
-        : `${target} needs credentials, and no login was found.`,
+      heading:
+        sessions.length > 0
+          ? `${refusal}.`
+          : `${target} needs credentials, and no login was found.`,
       evidence,
       fix: `Return the headers and cookies that it needs from \`setup\` in ${file}. ${RECORD}`,
       code: formatSetup([
@@ -86,7 +101,7 @@ function advise(blocker: Blocker, discovery: Discovery, file: string): Advice {
   const entrance = kind === 'login' || login === undefined ? attempt : login;
   const call = createRequest('http', target, entrance.template, EXAMPLE_SCOPE);
   return {
-    heading: `the ${kind} failed.`,
+    heading: `${sessions.length > 0 ? `${refusal}, and ` : ''}the ${kind} failed.`,
     evidence,
     fix: `Log in with \`setup\` in ${file}, and return the session as \`auth\`. ${RECORD}`,
     code: formatSetup([
@@ -103,6 +118,13 @@ function adviseOnProblem(
   file: string,
 ): Advice {
   const evidence = listProblemLines(problem);
+  if (kind === 'unsupported')
+    return {
+      heading: 'the project uses a feature that is not simulated.',
+      evidence,
+      fix: `If a variable turns the feature off, set it under the service's \`env\` in ${file}. Otherwise write a \`client\` there that avoids it, and use \`splitbrain run\` instead of \`init\`.`,
+      code: [],
+    };
   if (kind === 'start')
     return {
       heading: 'the project did not start.',

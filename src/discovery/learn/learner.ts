@@ -237,10 +237,7 @@ export class Learner {
       this.#sender.sources.set(endpoint.name, {
         template,
         outcome,
-        // `/profile/me` has nothing to show before `POST /profile`.
-        after: listResources(template.route)
-          .flatMap((one) => this.#findCreator(one) ?? [])
-          .slice(0, 1),
+        after: this.#listFillers(template),
       });
       return lesson;
     }
@@ -360,6 +357,15 @@ export class Learner {
         ([, { template }]) => template.method === 'post' && listReferences(template).length > 0,
       )
       .map(([name]) => name);
+  }
+
+  /** `/profile/me` has nothing to show before `POST /profile`, whatever else its last word names. */
+  #listFillers({ route }: Template): string[] {
+    const parent = route.slice(0, route.lastIndexOf('/'));
+    const creators = listResources(route).flatMap((one) => this.#findCreator(one) ?? []);
+    return creators.filter(
+      (name, at) => at === 0 || this.#sender.sources.get(name)!.template.route === parent,
+    );
   }
 
   #findCreator(resource: string): string | undefined {

@@ -46,7 +46,10 @@ export const REPAIRS: readonly Repair[] = [
     addReadFields(draft, attempt, listReads(attempt));
   },
   (draft, attempt) => {
-    addHeaders(draft, listReads(attempt), (name) => !CREDENTIAL_HEADER.test(name));
+    // A guess would replace the header that `setup` returned.
+    const given = draft.context.sender.given?.headers ?? {};
+    const isWanted = (name: string): boolean => !CREDENTIAL_HEADER.test(name) && !(name in given);
+    addHeaders(draft, listReads(attempt), isWanted);
   },
   addQuery,
   makeUnique,
