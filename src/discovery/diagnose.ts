@@ -37,7 +37,9 @@ export function explainFailure(attempt: Attempt, situation: Situation): string {
   if (status === 429) return explainRateLimit(situation);
   if (isLogin(template) && !situation.isLoggedIn && (status ?? 500) < 500)
     return `No user could log in${quoted}.`;
-  const isAboutRole = status === 403 || messages.some((text) => ROLE.test(text));
+  // The text of a redirect only repeats its target, such as /admin/login.
+  const isRedirect = outcome.headers['location'] !== undefined;
+  const isAboutRole = status === 403 || (!isRedirect && messages.some((text) => ROLE.test(text)));
   if (isRefusal(outcome) && isAboutRole && situation.isLoggedIn)
     return `It needs a role that the user lacks. Log in as such a user in \`setup\`.`;
   if (isRefusal(outcome))
@@ -50,7 +52,9 @@ export function explainFailure(attempt: Attempt, situation: Situation): string {
     return `The service calls ${unknownHosts[0]!}, which is not simulated. Add a mock, and list it in \`hosts\`.`;
   if (mocks.length > 0)
     return `It failed after a call to the mock ${mocks.at(-1)!}${quoted}. Give the mock the response that the service expects.`;
-  const lacksItem = template.route.includes('{') && listReferences(template).length === 0;
+  const hasGivenId = Object.values(template.path).some((value) => value instanceof Given);
+  const lacksItem =
+    template.route.includes('{') && listReferences(template).length === 0 && !hasGivenId;
   if (status === 404 && !template.route.includes('{') && template.method === 'get')
     return `The service has nothing at this path${quoted}.`;
   if (findEmptiness(attempt) === 'item' || status === 404 || (lacksItem && status !== 500))

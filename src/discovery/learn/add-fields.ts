@@ -13,12 +13,21 @@ import {
   CREDENTIAL_HEADER,
   getResource,
   isIdName,
+  ISSUED,
   splitWords,
   toSingular,
   UNIQUE_HEADER,
 } from './names.ts';
 import type { Attempt } from './sender.ts';
-import { getAt, getName, isEmpty, isPlainObject, listChildren, type Address } from './template.ts';
+import {
+  getAt,
+  getName,
+  isEmpty,
+  isPlainObject,
+  listChildren,
+  type Address,
+  type Template,
+} from './template.ts';
 
 const WRAPPER = /^(user|data|payload|input|attributes)$/;
 /** Fields that an update reads only to refuse or to overwrite them. */
@@ -77,7 +86,11 @@ export function applySchema(draft: Draft, use: SchemaUse): void {
         merge([place, key], child);
 }
 
-export function addReadFields(draft: Draft, { outcome }: Attempt, reads: readonly Address[]): void {
+export function addReadFields(
+  draft: Draft,
+  { values, outcome }: Attempt,
+  reads: readonly Address[],
+): void {
   const { route, method } = draft.template;
   const call = findFailedCall(listMessages(outcome));
   const missing = reads.filter(
@@ -88,6 +101,7 @@ export function addReadFields(draft: Draft, { outcome }: Attempt, reads: readonl
       typeof address.at(-1) === 'string' &&
       draft.get(address) === undefined &&
       getName(address) !== call?.method &&
+      !isSentAsHeader(getName(address), values) &&
       !(route.includes('{') && GENERATED.test(getName(address))),
   );
   const property = findPropertyOfMissing(listMessages(outcome));
@@ -109,6 +123,15 @@ export function addReadFields(draft: Draft, { outcome }: Attempt, reads: readonl
     else if (isWrapper || used !== undefined) draft.addGuess(address, {});
     else draft.addGuess(address, guessValue(name));
   }
+}
+
+/** A service may look for a token in the body first, where a guess would hide the real one. */
+function isSentAsHeader(name: string, { header }: Template): boolean {
+  const words = splitWords(name);
+  return (
+    ISSUED.test(name) &&
+    Object.keys(header).some((one) => words.every((word) => splitWords(one).includes(word)))
+  );
 }
 
 /** Lists the JSON types whose values have this method. */

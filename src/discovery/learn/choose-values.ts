@@ -5,7 +5,7 @@ import { listUniqueValues } from './alternatives.ts';
 import { toKey, type Draft } from './draft.ts';
 import { SECOND } from './links.ts';
 import { findGivenValue } from './given.ts';
-import { getResource, IDENTITY, isLogin, PASSWORD, UNIQUE_HEADER } from './names.ts';
+import { getResource, IDENTITY, isLogin, ISSUED, PASSWORD, UNIQUE_HEADER } from './names.ts';
 import {
   Fresh,
   getAt,
@@ -17,7 +17,6 @@ import {
   type Field,
 } from './template.ts';
 
-const ISSUED = /token$|csrf|xsrf/i;
 const CONFIRMATION = /confirm|repeat|again|2$/i;
 const OWN_ID = /^(_?id|uuid)$/;
 

@@ -23,6 +23,7 @@ const DESTRUCTIVE = /(^|[/_-])(reset|purge|truncate|clear|wipe|flush|shutdown|re
 
 export const PASSWORD = /pass(word|wd|phrase)|^(pass|pwd|client_?secret)$/i;
 export const IDENTITY = /^(e-?mail(_?address)?|user_?name|login|identifier|phone(_?number)?)$/i;
+export const ISSUED = /token$|csrf|xsrf/i;
 
 export const CREDENTIAL_HEADER = /^(authorization|cookie)$|api-?key|(auth|access)-token/;
 export const UNIQUE_HEADER = /idempotency|request-id/;

@@ -1,0 +1,63 @@
+import { expect, it } from 'vitest';
+
+import { explainFailure } from '../../src/discovery/diagnose.ts';
+import { listEndpoints } from '../../src/discovery/endpoints.ts';
+import { Links } from '../../src/discovery/learn/links.ts';
+import { Sender, type Attempt } from '../../src/discovery/learn/sender.ts';
+import { solve } from '../../src/discovery/learn/solve.ts';
+import {
+  NO_OUTCOME,
+  type Outcome,
+  type SentRequest,
+} from '../../src/discovery/sessions/session.ts';
+
+const LOGGED_IN = { isLoggedIn: true, variables: [] };
+
+/** Learns `POST path` from a handler, with `data` as the result of `setup`. */
+function learn(
+  path: string,
+  data: unknown,
+  handle: (request: SentRequest) => Partial<Outcome>,
+): Promise<Attempt> {
+  const session = {
+    send: (request: SentRequest) => Promise.resolve({ ...NO_OUTCOME, ...handle(request) }),
+    wait: () => Promise.resolve(),
+  };
+  const sender = new Sender(session, {}, data);
+  const links = new Links(sender, { templates: [], provide: () => Promise.resolve() });
+  const [endpoint] = listEndpoints([{ method: 'post', path }], []);
+  return solve(endpoint!, { sender, links }, (template) => sender.send(template));
+}
+
+it('does not hide the token header of `setup` behind a guess in the body', async () => {
+  const data = { auth: { headers: { 'X-CSRF-Token': 'issued' } } };
+  const { values, outcome } = await learn('/notes', data, ({ body, headers }) => {
+    const { _csrf = headers['x-csrf-token'], title } = (body ?? {}) as Record<string, unknown>;
+    const reads = ['_csrf', 'title'].map((name) => ({ place: 'body' as const, path: [name] }));
+    if (_csrf !== 'issued') return { status: 403, reads: reads.slice(0, 1) };
+    return title === undefined ? { status: 422, reads } : { status: 201, isAccepted: true, reads };
+  });
+  expect(outcome.status).toBe(201);
+  expect(Object.keys(values.body as object)).toEqual(['title']);
+});
+
+it('asks for an item only if `setup` did not return its id', async () => {
+  const explain = async (data: unknown): Promise<string> =>
+    explainFailure(
+      await learn('/shelves/{shelfId}/books', data, () => ({ status: 400 })),
+      LOGGED_IN,
+    );
+  expect(await explain({})).toMatch(/^No item was found/);
+  expect(await explain({ shelfId: 7 })).toMatch(/^The request was refused/);
+});
+
+it('does not take the target of a redirect for a missing role', async () => {
+  const attempt = await learn('/notes', {}, () => ({
+    status: 302,
+    headers: { location: '/admin/login' },
+    body: 'Found. Redirecting to /admin/login',
+  }));
+  expect(explainFailure(attempt, LOGGED_IN)).toMatch(
+    /^The service refused the login's credentials/,
+  );
+});
