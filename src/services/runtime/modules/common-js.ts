@@ -60,6 +60,8 @@ export interface CommonJs extends CommonJsSide {
    */
   readonly Module: object;
   readonly main: CommonJsModule | undefined;
+  /** Whether the program has replaced the handler of `.js` files, as a compiler does. */
+  readonly hasScriptHook: boolean;
   start(path: string): CommonJsModule;
   requireFrom(path: string): Require;
   /** Evicts all modules except those of installed packages from the cache. */
@@ -260,9 +262,10 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
     }
   }
 
-  Module._extensions['.js'] = (module, filename) => {
+  const compileScript: Handler = (module, filename) => {
     module._compile(files.read(filename), filename);
   };
+  Module._extensions['.js'] = compileScript;
   Module._extensions['.json'] = (module, filename) => {
     try {
       module.exports = JSON.parse(files.read(filename).replace(/^\uFEFF/, ''));
@@ -307,6 +310,9 @@ export function createCommonJsLoader(deps: CommonJsDeps): CommonJs {
     Module,
     get main() {
       return main;
+    },
+    get hasScriptHook() {
+      return Module._extensions['.js'] !== compileScript;
     },
     start(path) {
       // Packages such as `config` register ts-node unless they find this handler.

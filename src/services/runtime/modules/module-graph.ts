@@ -14,6 +14,7 @@ import {
   Compiler,
   type RegisterFile,
   type SetGlobal,
+  type SourceFormat,
   type SourceUnit,
   getSourceFormat,
 } from './source-unit.ts';
@@ -154,6 +155,9 @@ export class ModuleGraph {
   }
 
   #isEsModule(path: string): boolean {
+    // Node.js detects the syntax only after a hook has compiled the file.
+    if (this.#commonJs.hasScriptHook && path.endsWith('.js') && this.#getFormat(path) === 'detect')
+      return false;
     return !/\.(?:json|node)$/.test(path) && this.#getUnit(path).format === 'module';
   }
 
@@ -209,8 +213,12 @@ export class ModuleGraph {
     return this.#compile(path, this.#files.read(path));
   }
 
+  #getFormat(path: string): SourceFormat {
+    return getSourceFormat(path, this.#resolver.packages.findScope(dirname(path)));
+  }
+
   #compile(path: string, text: string): SourceUnit {
-    const format = getSourceFormat(path, this.#resolver.packages.findScope(dirname(path)));
+    const format = this.#getFormat(path);
     const transpiled = isTypeScript(path) ? this.#files.typescript.transpile(path, text) : null;
     const coverage = this.#findCoverage?.() ?? null;
     const unit = this.#compiler.compile(path, text, format, transpiled, coverage !== null);

@@ -29,6 +29,21 @@ describe('the entry of a process', () => {
     ]);
   });
 
+  it('goes through the compiler hook of a preload, although it has module syntax', () => {
+    file('hooked/part.js', `exports.name = 'part';`);
+    const entry = file('hooked/main.js', `export * from './part';`);
+    const hook = file(
+      'hooked/hook.js',
+      `require.extensions['.js'] = (module, path) => {
+         const text = require('fs').readFileSync(path, 'utf8');
+         module._compile(text.replace(/export . from (.*);/, 'module.exports = require($1);'), path);
+       };`,
+    );
+    const graph = graphWith({});
+    graph.require(hook, entry);
+    expect(graph.start(entry)).toEqual({ name: 'part' });
+  });
+
   it('can be TypeScript that compiles to CommonJS', () => {
     file(
       'shop/node_modules/compiled/index.js',
