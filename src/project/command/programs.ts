@@ -39,7 +39,7 @@ const REJECTED: readonly (readonly [command: RegExp, problem: string, fix: strin
   [
     /^babel-node(?= |$)/,
     'compiles in a second process, which cannot be simulated',
-    'Build the project with Babel, and start the output with node.',
+    'Start the script with node -r @babel/register, or build it and start the output with node.',
   ],
   [
     /^prisma (?:migrate|db push)(?= |$)/,

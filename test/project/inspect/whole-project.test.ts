@@ -150,6 +150,14 @@ describe('a service that was never built', () => {
     expect(services['api']).toMatchObject({ command: expect.any(String) as string });
     expect(installs).toEqual(['(cd api && npm run build)']);
   });
+
+  test('replaces babel-node with its hook if nothing builds the project', () => {
+    const { services } = inspect({
+      'api/package.json': { scripts: { start: 'nodemon --exec babel-node src/boot.js' } },
+      'api/src/boot.js': SERVER,
+    });
+    expect(services['api']).toMatchObject({ command: 'node -r @babel/register src/boot.js' });
+  });
 });
 
 describe('servers', () => {

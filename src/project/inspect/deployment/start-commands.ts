@@ -160,14 +160,17 @@ export function listReplacements({ manifest: { scripts } }: Package): string[] {
   const texts = START_SCRIPTS.map((name) => scripts[name] ?? '');
   const [, root, outDir] =
     /\bbabel ([\w./]\S*) .*?(?:-d|--out-dir) (\S+)/.exec(Object.values(scripts).join('\n')) ?? [];
-  const toOutput = (source: string): string[] =>
-    root === undefined ? [] : [`node ${posix.join(outDir!, posix.relative(root, source))}`];
+  const toCommand = (source: string): string[] => {
+    if (root !== undefined) return [`node ${posix.join(outDir!, posix.relative(root, source))}`];
+    // babel-node installs this hook itself. TypeScript needs none.
+    return /\.tsx?$/.test(source) ? [] : [`node -r @babel/register ${source}`];
+  };
   return [
     // The last step of a script such as `prisma migrate deploy && node server.js`.
     ...texts.flatMap((text) => /^.*(?:&&|;) *(.+)$/.exec(text)?.[1] ?? []),
     ...texts
       .flatMap((text) => /babel-node.* ([\w./][\w./-]*)["']?$/.exec(text)?.[1] ?? [])
-      .flatMap(toOutput),
+      .flatMap(toCommand),
   ];
 }
 
