@@ -41,6 +41,15 @@ it('does not hide the token header of `setup` behind a guess in the body', async
   expect(Object.keys(values.body as object)).toEqual(['title']);
 });
 
+it('keeps the headers of `setup` when a request fails for another reason', async () => {
+  const data = { auth: { headers: { 'X-CSRF-Token': 'issued' } } };
+  const { outcome } = await learn('/notes', data, ({ headers }) => ({
+    status: headers['x-csrf-token'] === 'issued' ? 404 : 500,
+    reads: [{ place: 'header', path: ['x-csrf-token'] }],
+  }));
+  expect(outcome.status).toBe(404);
+});
+
 it('asks for an item only if `setup` did not return its id', async () => {
   const explain = async (data: unknown): Promise<string> =>
     explainFailure(

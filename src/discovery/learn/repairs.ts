@@ -46,10 +46,13 @@ export const REPAIRS: readonly Repair[] = [
     addReadFields(draft, attempt, listReads(attempt));
   },
   (draft, attempt) => {
-    // A guess would replace the header that `setup` returned.
-    const given = draft.context.sender.given?.headers ?? {};
-    const isWanted = (name: string): boolean => !CREDENTIAL_HEADER.test(name) && !(name in given);
-    addHeaders(draft, listReads(attempt), isWanted);
+    // A guess must not replace a header of the session.
+    const isMissing = (name: string): boolean => !Object.hasOwn(attempt.values.header, name);
+    addHeaders(
+      draft,
+      listReads(attempt),
+      (name) => isMissing(name) && !CREDENTIAL_HEADER.test(name),
+    );
   },
   addQuery,
   makeUnique,
