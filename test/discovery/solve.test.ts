@@ -66,7 +66,7 @@ it('does not take the target of a redirect for a missing role', async () => {
     headers: { location: '/admin/login' },
     body: 'Found. Redirecting to /admin/login',
   }));
-  expect(explainFailure(attempt, LOGGED_IN)).toMatch(
-    /^The service refused the login's credentials/,
-  );
+  const explanation = explainFailure(attempt, LOGGED_IN);
+  expect(explanation).toContain('credentials');
+  expect(explanation).not.toContain('role');
 });
