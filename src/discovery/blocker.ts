@@ -39,11 +39,13 @@ export function findBlocker(
     .filter(({ name, attempt }) => !(worksInSetup(name) && isRefusal(attempt!.outcome)))
     .sort((one, other) => Number(other.isWrite) - Number(one.isWrite));
   const refused = failed.filter(({ attempt }) => isRefusal(attempt!.outcome));
-  if (refused.length > 0 && !hasSession) {
-    const entrance = findFailedEntrance(entrances);
-    if (entrance !== undefined)
-      return { kind: isLogin(entrance.template) ? 'login' : 'registration', attempt: entrance };
-  }
+  // A guessed session may open only a small part of the API, and a refusal may look like any error.
+  const needsLogin = hasSession
+    ? refused.length > rows.length / 2
+    : refused.length > 0 || (!hasWrite && failed.some(({ isWrite }) => isWrite));
+  const entrance = needsLogin ? findFailedEntrance(entrances) : undefined;
+  if (entrance !== undefined && !(hasSession && isSuccess(entrance)))
+    return { kind: isLogin(entrance.template) ? 'login' : 'registration', attempt: entrance };
   const [first] = refused.filter(({ endpoint }) => !isRegistration(endpoint.template));
   const needsCredentials = first !== undefined && (first.isWrite || succeeded.length === 0);
   if (!hasRealWrite && needsCredentials) return { kind: 'credentials', attempt: first.attempt! };

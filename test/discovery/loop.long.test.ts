@@ -152,3 +152,18 @@ it("shows the service's own error if a guessed job fails too", () => {
   });
   expect(init(2)).toMatch(/Blocked:[^]*the secret is too short[^]*This job failed[^]*no demo data/);
 });
+
+it.each([
+  [
+    'an error that names no credentials',
+    "app.post('/a', (request, response) => response.sendStatus(400));",
+  ],
+  [
+    'a registration whose cookie opens little',
+    `app.post('/signup', ({ body }, response) => response.cookie('a', typeof body.password).json({}));
+    for (const path of ['/a', '/b', '/c']) app.post(path, (request, response) => response.sendStatus(401));`,
+  ],
+])('reports a failed login in spite of %s', (_, routes) => {
+  writeExpress(`app.post('/login', (request, response) => response.sendStatus(401));\n${routes}`);
+  expect(init(2)).toContain('Blocked: the login failed.');
+});
