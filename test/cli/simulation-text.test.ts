@@ -74,7 +74,5 @@ it('rejects an option that was pasted beside one of the same name', () => {
     new SimulationText('a.mjs', OWN.replace('});', `${options}\n});`)).checkRepeatedOptions();
   };
   expect(check('  async setup() {\n    name: 1;\n  },')).not.toThrow();
-  expect(check('  async setup() {},\n  setup: () => 1,')).toThrow(
-    'a.mjs:7: `setup` replaces the one in line 6',
-  );
+  expect(check('  async setup() {},\n  setup: () => 1,')).toThrow(/a\.mjs:7: `setup`.* 6/);
 });

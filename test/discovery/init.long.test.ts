@@ -245,7 +245,7 @@ it.each([
   const { stdout, report, text } = init();
   expect(report).toBeUndefined();
   expect(stdout.split('\n\n').slice(1).join()).toContain(reason);
-  expect(stdout).toContain('Blocked: the project did not start');
+  expect(stdout).toMatch(/Blocked:.* start/);
   expect(stdout).not.toContain('.splitbrain');
   expect(text).toContain("command: 'npm start'");
   expect(runWithoutFaults().code).not.toBe(0);

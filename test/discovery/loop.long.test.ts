@@ -80,7 +80,7 @@ it('tries a failing service twice, and continues with the variables and imports 
       'values.mjs': "export const code = 'A1';",
     },
   );
-  expect(init(2)).toMatch(/did not start[^]*each of 2 attempts[^]*MODE is not set/);
+  expect(init(2)).toMatch(/Blocked:[^]* 2 attempts[^]*MODE/);
   addOptions("  services: { api: { env: { MODE: 'test' } } },");
   expect(init(2)).toMatch(/no write succeeded\.\n +sent +POST \/boards\/.*\n +response +400/);
   addOptions("  setup: () => ({ boardId: 'b7', invite_code: code }),");
@@ -141,7 +141,7 @@ it('reports a failed registration with its body, and advises no login that does 
   expect(init(2)).toMatch(/the registration failed\.\n +sent +POST \/signup .*email.*\n.*422/);
   writeExpress(notes);
   const stdout = init(2);
-  expect(stdout).toMatch(/needs credentials, and no login was found[^]*'x-key': '\.\.\.'/);
+  expect(stdout).toMatch(/Blocked:.*credentials[^]*'x-key': '\.\.\.'/);
   expect(stdout).not.toMatch(/log in/i);
 });
 

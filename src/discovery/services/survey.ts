@@ -35,7 +35,7 @@ export interface SurveyContext {
 }
 
 /** The operations that one service implements. */
-export interface ServiceOperations {
+interface ServiceOperations {
   readonly service: string;
   readonly names: readonly string[];
   /** The addresses of the gateways that pass requests on to it. */
