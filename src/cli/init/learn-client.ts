@@ -18,7 +18,7 @@ import { findSimulationCall, SimulationText, type PartCode } from './simulation-
 
 export interface SimulatedProject {
   readonly name: string;
-  /** What the project's files say. It describes the system unless the user has edited the simulation. */
+  /** The findings in the project's files. They describe the system unless the user has edited the simulation. */
   readonly deployment: Deployment;
   readonly target: Pick<Program, 'name' | 'env' | 'envFile'>;
   readonly edited: SimulationText | null;

@@ -55,7 +55,7 @@ export class SimulationText {
     return text.replace(HEADER, `$1 (${computeFingerprint(removeGenerated(text))})`);
   }
 
-  /** Whether `init` wrote every line, so that it may describe the project anew. */
+  /** Whether `init` wrote every line, so that it may describe the project from scratch. */
   get isUntouched(): boolean {
     const [, , signature] = HEADER.exec(this.#text) ?? [];
     return this.keptCount === 0 && signature === computeFingerprint(removeGenerated(this.#text));

@@ -8,7 +8,7 @@ type Texts = Readonly<Record<string, string>>;
 
 /** Headers and cookies that every request sends. */
 export interface GivenSession {
-  /** Where they are in `data`: under `auth`, or at the top. */
+  /** Their place in `data`: under `auth`, or at the top. */
   readonly path: readonly Key[];
   readonly headers: Texts;
   readonly cookies: Texts;
