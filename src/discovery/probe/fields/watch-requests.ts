@@ -141,13 +141,19 @@ function allowCloning(tracker: RequestTracker, process: ObservedProcess): void {
   const cloners: [owner: unknown, name: string][] = [
     [process.globals, 'structuredClone'],
     [process.loadBuiltIn('v8'), 'serialize'],
+    [readPath(process.globals, 'MessagePort.prototype'), 'postMessage'],
   ];
   for (const [owner, name] of cloners)
-    wrapMethod(owner, name, (clone) => (value, ...rest) => {
-      try {
-        return clone(value, ...rest);
-      } catch {
-        return clone(removeProxies(value, new Map()), ...rest);
-      }
-    });
+    wrapMethod(
+      owner,
+      name,
+      (clone) =>
+        function (value, ...rest) {
+          try {
+            return clone.call(this, value, ...rest);
+          } catch {
+            return clone.call(this, removeProxies(value, new Map()), ...rest);
+          }
+        },
+    );
 }
