@@ -6,7 +6,7 @@ import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { readText } from '../inputs/find-scenarios.ts';
 import { readProject, type Project, type Runner } from '../init/project.ts';
 import { learnClient } from '../init/learn-client.ts';
-import { chooseServiceName, generateServiceFiles } from '../init/service-files.ts';
+import { chooseServiceName, generateServiceFiles, getClientFile } from '../init/service-files.ts';
 import { generateExampleFiles } from '../init/example-files.ts';
 import {
   Deployment,
@@ -55,7 +55,10 @@ export async function initService(entry: string, options: InitOptions): Promise<
   const { discovery } = await learnClient(
     { name, deployment, target: { name, env: {}, envFile: null }, edited: null },
     {
-      file: { name: join(PROJECT_SCENARIOS, `${name}.yaml`), isReadAgain: false },
+      file: {
+        name: join(PROJECT_SCENARIOS, `${name}.yaml`),
+        clientFile: join(PROJECT_SCENARIOS, getClientFile(project)),
+      },
       description: options.openapi === undefined ? null : readOpenApi(options.openapi),
       recordings: (options.requests ?? []).map(readRecordedRequests),
     },
@@ -68,7 +71,9 @@ export async function initService(entry: string, options: InitOptions): Promise<
     ['npx splitbrain fuzz', 'run 100 seeds, each with different faults'],
     [`npx splitbrain report ${file!} --open`, 'view one run in a browser'],
   ]);
-  return discovery.blocker === null ? EXIT.ok : EXIT.inconclusive;
+  // For a service without a framework, writing the client by hand is the normal next step.
+  const { blocker } = discovery;
+  return blocker === null || blocker.kind === 'routes' ? EXIT.ok : EXIT.inconclusive;
 }
 
 /** Returns the nearest folder at or above `from` that contains `path`, or null. */

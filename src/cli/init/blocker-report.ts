@@ -15,8 +15,8 @@ import { createRequest, EXAMPLE_SCOPE } from './generate/requests.ts';
 /** The file that the advice refers to. */
 export interface EditedFile {
   readonly name: string;
-  /** False for a single service's clients file, which `init` does not read again. */
-  readonly isReadAgain: boolean;
+  /** The file with `setup` and `client`, if `name` is the YAML scenario of a single service. */
+  readonly clientFile?: string;
 }
 
 interface Advice {
@@ -32,16 +32,25 @@ const RECORD =
   'Or save a session in the browser as a HAR file with its cookies, and pass it with --requests.';
 
 export function formatBlocker(discovery: Discovery, file: EditedFile, width: number): string[] {
-  const { heading, evidence, fix, code } = advise(discovery.blocker!, discovery, file.name);
+  const blocker = discovery.blocker!;
+  const isAboutService = blocker.kind === 'start' || blocker.kind === 'unsupported';
+  const clientFile = isAboutService ? undefined : file.clientFile;
+  const { heading, evidence, fix, code } = advise(blocker, discovery, clientFile ?? file.name);
+  const lines = clientFile === undefined ? code : code.map(toExport);
   const clean = (text: string): string => visible(maskSecrets(text));
   return [
     `Blocked: ${heading}`,
     ...evidence.map((line) => `  ${clean(line)}`),
     '',
     ...wrapAfterLabel('', clean(fix), width),
-    ...(file.isReadAgain && code.length > 0 ? ['', ...code.map((line) => `  ${clean(line)}`)] : []),
+    ...(lines.length > 0 ? ['', ...lines.map((line) => `  ${clean(line)}`)] : []),
     '',
   ];
+}
+
+/** Turns a line of a method into that of an exported function. */
+function toExport(line: string): string {
+  return line.replace(/^async /, 'export async function ').replace(/^\},$/, '}');
 }
 
 export function listProblemLines(problem: string): string[] {

@@ -57,7 +57,7 @@ export async function writeSimulation(
   const description =
     sources?.api ?? (inputs.openapi === undefined ? null : readOpenApi(inputs.openapi));
   const { discovery, part } = await learnClient(project, {
-    file: { name: file, isReadAgain: true },
+    file: { name: file },
     description,
     recordings,
   });

@@ -26,7 +26,7 @@ export function chooseServiceName(entry: string): string {
   return slugify(GENERIC_NAMES.includes(file) ? 'api' : file) || 'api';
 }
 
-function getClientFile({ entry, modules }: ServiceProject): string {
+export function getClientFile({ entry, modules }: ServiceProject): string {
   return `${chooseServiceName(entry)}.client${modules ? '.js' : '.mjs'}`;
 }
 
