@@ -165,5 +165,5 @@ it.each([
   ],
 ])('reports a failed login in spite of %s', (_, routes) => {
   writeExpress(`app.post('/login', (request, response) => response.sendStatus(401));\n${routes}`);
-  expect(init(2)).toContain('Blocked: the login failed.');
+  expect(init(2)).toMatch(/Blocked:.*\n +sent +POST \/login/);
 });
