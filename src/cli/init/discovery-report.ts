@@ -37,7 +37,7 @@ export function formatDiscovery(
   const first = [
     ...failures.flatMap((failure) => formatReplayFailure(failure, isExplained, wrap)),
     ...(blocker === null || isExplained ? [] : formatBlocker(discovery, file, width)),
-    ...jobProblems.flatMap(formatJobProblem),
+    ...jobProblems.flatMap((one) => formatJobProblem(one, discovery.blocker?.kind === 'start')),
     ...formatRecordings(discovery, wrap),
   ];
   if (discovery.results.length === 0) return first;
@@ -75,9 +75,11 @@ function formatOperations({ results, exploration, blocker }: Discovery, wrap: Wr
   return [...lines, ...wrap(`  refused       `, `${count}, ${cause}`)];
 }
 
-function formatJobProblem(problem: string): string[] {
+function formatJobProblem(problem: string, isKept: boolean): string[] {
   return [
-    'This job failed, so the simulation leaves it out. Add it again if the services need it:',
+    isKept
+      ? 'This job failed too. Correct it, or remove it from `services`:'
+      : 'This job failed, so the simulation leaves it out. Add it again if the services need it:',
     ...listProblemLines(problem.replace(/^\S+: /, '')).map(
       (line) => `  ${visible(maskSecrets(line))}`,
     ),

@@ -79,10 +79,16 @@ export async function learnClient(
         },
         generate: (plan, service) => getText().withPart(generatePart(style, plan, service), {}),
       });
+    const services = [...deployment.services];
     const { discovery, jobProblems } = await discoverWithoutFailingJobs(
       (job) => edited === null && deployment.removeJob(job),
       discover,
     );
+    // The services may need the jobs, if they do not start without them either.
+    if (jobProblems.length > 0 && discovery.blocker?.kind === 'start') {
+      deployment.services.clear();
+      for (const [name, entry] of services) deployment.services.set(name, entry);
+    }
     endProgress();
     printLines(formatDiscovery(discovery, jobProblems, file, getStdoutStyle({}).width));
     return { discovery, part: generatePart(style, discovery.plan, discovery.exploration.target) };
