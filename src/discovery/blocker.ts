@@ -13,13 +13,6 @@ export type Blocker =
   | { readonly kind: 'registration' | 'login' | 'credentials' | 'write'; readonly attempt: Attempt }
   | { readonly kind: 'routes' };
 
-/** @standard The messages of `describeHookFailure` */
-const SETUP_FAILURE = /^\S+: setup (?:threw|exited|did not finish)/;
-
-export function describeStartFailure(problem: string): Blocker {
-  return { kind: SETUP_FAILURE.test(problem) ? 'setup' : 'start', problem };
-}
-
 export function findBlocker(
   exploration: Exploration,
   results: readonly OperationResult[],

@@ -5,7 +5,7 @@
 
 import { REQUESTS_ATOMIC } from '../scenario/index.ts';
 import { reportPhase } from '../util/index.ts';
-import { describeStartFailure, findBlocker, type Blocker } from './blocker.ts';
+import { findBlocker, type Blocker } from './blocker.ts';
 import { isSent, planClient, type ClientPlan } from './client-plan.ts';
 import type { Situation } from './diagnose.ts';
 import type { SimulationDraft } from './draft-run.ts';
@@ -54,15 +54,46 @@ export interface Discovery {
 /** The working directory must be the project's folder. */
 export async function discoverClient(settings: DiscoverySettings): Promise<Discovery> {
   const { file, generate } = settings;
-  const { exploration, hasOwnClient, isUnsupported } = await exploreWithDatabase(settings);
-  if (typeof exploration === 'string')
-    return {
-      ...(await describeClient(settings)),
-      blocker: isUnsupported
-        ? { kind: 'unsupported', problem: exploration }
-        : describeStartFailure(exploration),
-    };
+  const { exploration, hasOwnClient } = await exploreWithDatabase(settings);
+  if ('problem' in exploration)
+    return { ...(await describeClient(settings)), blocker: exploration };
   const covered = hasOwnClient ? await listCovered(exploration, settings) : new Set<string>();
+  const { plan, proof, excluded } = await refinePlan(exploration, hasOwnClient, covered, settings);
+  const situation: Situation = {
+    isLoggedIn: exploration.hasSession,
+    variables: settings.variableNames,
+  };
+  const results = listResults(exploration, plan, { ...proof, excluded, covered }, situation);
+  const isHealthy =
+    proof.setupError === null &&
+    results.every(({ outcome, isInClient }) => !isInClient || outcome !== 'failed');
+  reportPhase('planning experiments');
+  const idle = await listIdleChecks(file, generate(plan, exploration.target));
+  const idleChecks = idle.filter((check) => isHealthy || !mayApplyLater(check, plan, settings));
+  return {
+    exploration,
+    plan: { ...plan, omissions: listOmissions(exploration, results), idleChecks },
+    results,
+    situation,
+    blocker:
+      proof.setupError === null
+        ? findBlocker(exploration, results)
+        : { kind: 'replay', problem: proof.setupError },
+  };
+}
+
+/** Replays the client on a fresh system, and removes the operations that break it. */
+async function refinePlan(
+  exploration: Exploration,
+  hasOwnClient: boolean,
+  covered: ReadonlySet<string>,
+  settings: DiscoverySettings,
+): Promise<{
+  readonly plan: ClientPlan;
+  readonly proof: Proof;
+  readonly excluded: ReadonlySet<string>;
+}> {
+  const { file, generate } = settings;
   const lessons = exploration.lessons.filter(
     ({ endpoint, attempt }) =>
       !covered.has(endpoint.name) &&
@@ -115,28 +146,7 @@ export async function discoverClient(settings: DiscoverySettings): Promise<Disco
       isSuccess(attempt)
     )
       excluded.add(endpoint.name);
-  const plan = createPlan();
-  const situation: Situation = {
-    isLoggedIn: exploration.hasSession,
-    variables: settings.variableNames,
-  };
-  const results = listResults(exploration, plan, { ...proof, excluded, covered }, situation);
-  const isHealthy =
-    proof.setupError === null &&
-    results.every(({ outcome, isInClient }) => !isInClient || outcome !== 'failed');
-  reportPhase('planning experiments');
-  const idle = await listIdleChecks(file, generate(plan, exploration.target));
-  const idleChecks = idle.filter((check) => isHealthy || !mayApplyLater(check, plan, settings));
-  return {
-    exploration,
-    plan: { ...plan, omissions: listOmissions(exploration, results), idleChecks },
-    results,
-    situation,
-    blocker:
-      proof.setupError === null
-        ? findBlocker(exploration, results)
-        : { kind: 'replay', problem: proof.setupError },
-  };
+  return { plan: createPlan(), proof, excluded };
 }
 
 /** Runs the user's own clients, and lists the operations that succeed in them. */

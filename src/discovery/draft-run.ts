@@ -2,7 +2,7 @@
 
 import type { RunResult, ServiceClient, SimulationDefinition } from '../scenario/index.ts';
 import type { Simulation } from '../sim/index.ts';
-import { runGenerated } from './generated-run.ts';
+import { runGenerated, type StartFailure } from './generated-run.ts';
 
 const HOOK = 'splitbrain.discovery';
 
@@ -19,7 +19,7 @@ export async function runDraft(
   file: string,
   { text, callAt }: SimulationDraft,
   createClient: (simulation: Simulation) => Client,
-): Promise<{ readonly run: RunResult | string; readonly hasOwnClient: boolean }> {
+): Promise<{ readonly run: RunResult | StartFailure; readonly hasOwnClient: boolean }> {
   const state: { client?: Client; hasOwnClient: boolean } = { hasOwnClient: false };
   const hook = (
     define: (definition: object) => unknown,

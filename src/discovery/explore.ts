@@ -9,6 +9,7 @@ import { CallLog, type Simulation } from '../sim/index.ts';
 import { reportPhase } from '../util/index.ts';
 import { listEndpoints, type Endpoint } from './endpoints.ts';
 import { runDraft, type SimulationDraft } from './draft-run.ts';
+import type { StartFailure } from './generated-run.ts';
 import { guessQuestions } from './mock-questions.ts';
 import { Learner, type Learned } from './learn/learner.ts';
 import { isInfrastructure, isLogin, isRegistration } from './learn/names.ts';
@@ -55,9 +56,7 @@ export interface Exploration extends Learned, Pick<Survey, 'services' | 'notes'>
 
 export interface Trial {
   /** The reason, if the project did not start. */
-  readonly exploration: Exploration | string;
-  /** Whether a feature that is not simulated ended the run. */
-  readonly isUnsupported: boolean;
+  readonly exploration: Exploration | StartFailure;
   /** Whether the simulation has a client that the user wrote or edited. */
   readonly hasOwnClient: boolean;
   /** The first database that a service asked a server for in vain. */
@@ -85,10 +84,18 @@ export async function exploreService(
   });
   return {
     hasOwnClient,
-    isUnsupported: typeof run !== 'string' && run.unsupported.length > 0,
-    exploration: found.exploration ?? (typeof run === 'string' ? run : describeInterruption(run)),
+    exploration:
+      typeof found.exploration === 'object' ? found.exploration : toFailure(run, found.exploration),
     missingDatabase: found.simulation === undefined ? null : findMissingDatabase(found.simulation),
     questions: found.simulation === undefined ? new Map() : guessQuestions(found.simulation),
+  };
+}
+
+function toFailure(run: RunResult | StartFailure, problem: string | undefined): StartFailure {
+  if ('problem' in run) return problem === undefined ? run : { kind: 'start', problem };
+  return {
+    kind: run.unsupported.length > 0 ? 'unsupported' : 'start',
+    problem: problem ?? describeInterruption(run),
   };
 }
 

@@ -7,6 +7,7 @@ import {
   compileSource,
   limitStartAttempts,
   runScenarioAsync,
+  SetupHookError,
   waitForServices,
   type RunResult,
   type Scenario,
@@ -18,6 +19,12 @@ import { toError } from '../util/index.ts';
 
 const MAX_START_ATTEMPTS = 2;
 
+/** Why a simulation did not reach its clients. */
+export interface StartFailure {
+  readonly kind: 'start' | 'setup' | 'unsupported';
+  readonly problem: string;
+}
+
 export interface GeneratedRun {
   /** The name that messages give the simulation. */
   readonly file: string;
@@ -26,11 +33,12 @@ export interface GeneratedRun {
   readonly prepare: (world: World) => void;
 }
 
-/**
- * Runs a simulation that is not saved yet, without faults, in the working directory. Returns the
- * error message if it cannot be loaded or set up.
- */
-export function runGenerated({ file, text, prepare }: GeneratedRun): Promise<RunResult | string> {
+/** Runs a simulation that is not saved yet, without faults, in the working directory. */
+export function runGenerated({
+  file,
+  text,
+  prepare,
+}: GeneratedRun): Promise<RunResult | StartFailure> {
   return withGenerated(file, text, async (scenario) => {
     const options = {
       seed: scenario.defaultSeed,
@@ -48,12 +56,12 @@ export function runGenerated({ file, text, prepare }: GeneratedRun): Promise<Run
   });
 }
 
-/** Loads a simulation that is not saved yet, and uses it. Returns the error message if that fails. */
+/** Loads a simulation that is not saved yet, and uses it. */
 export async function withGenerated<Result>(
   file: string,
   text: string,
   use: (scenario: Scenario) => Promise<Result>,
-): Promise<Result | string> {
+): Promise<Result | StartFailure> {
   // Beside the simulation, the file has the same relative imports.
   const path = `.splitbrain-init-${randomUUID()}${/\.m?ts$/.test(file) ? '.mts' : '.mjs'}`;
   const remove = (): void => {
@@ -69,10 +77,11 @@ export async function withGenerated<Result>(
     return await use(scenario);
   } catch (error) {
     const { message } = toError(error);
-    return message
+    const problem = message
       .replaceAll(pathToFileURL(path).href, file)
       .replaceAll(resolve(path), file)
       .replaceAll(path, file);
+    return { kind: error instanceof SetupHookError ? 'setup' : 'start', problem };
   } finally {
     process.off('exit', remove);
     remove();

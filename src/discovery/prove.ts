@@ -31,7 +31,7 @@ export async function proveClient(
   const worlds: World[] = [];
   const run = await runGenerated({ file, text, prepare: (world) => worlds.push(world) });
   const activity = worlds[0] === undefined ? null : ServiceActivity.find(worlds[0].simulation);
-  const setupError = typeof run === 'string' ? run : null;
+  const setupError = 'problem' in run ? run.problem : null;
   const counts = new Map<string, ReplayCount>();
   if (activity === null) return { counts, setupError };
   const templates = requests.map(({ template }) => template);
@@ -65,7 +65,7 @@ export async function listIdleChecks(file: string, text: string): Promise<string
     return experimentChecks.filter((name) => plan.every(({ check }) => check !== name));
   });
   // The first run reports the error, and the checks stay on.
-  return typeof idle === 'string' ? [] : idle;
+  return 'problem' in idle ? [] : idle;
 }
 
 function matches(template: Template, method: string, path: string): boolean {

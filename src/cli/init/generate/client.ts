@@ -110,19 +110,7 @@ export class ClientPrinter {
     const isRead = (name: string): boolean =>
       needed.includes(name) || [[...login.keys()].at(-1), visit.cookiesFrom].includes(name);
     const scope = this.#createScope(() => firstSetupNumber);
-    const lines = [...replay];
-    let sender = 'http';
-    const useVisitor = (layers: readonly Credentials[]): void => {
-      const call = new Call('http.with', this.#createAuth(layers, scope));
-      sender = layers.length === 0 ? 'visitor' : 'returningVisitor';
-      lines.push(...formatValue(call, indent, `const ${sender} = `, ';'));
-    };
-    if (given !== null && login.size > 0) useVisitor([]);
-    for (const [name, { template }] of login) {
-      const request = createRequest(sender, this.#style.target, template, scope);
-      lines.push(...this.#printSource(name, request, isRead(name)));
-      if (name === visit.cookiesFrom && login.size > 1) useVisitor([visit]);
-    }
+    const lines = [...replay, ...this.#printLogin(scope, isRead)];
     if (waitsFirst === true)
       lines.unshift(`${indent}await wait('1s'); // The service listens before it is ready.`);
     if (definesAuth) {
@@ -151,6 +139,25 @@ export class ClientPrinter {
     ];
     if (returned.length > 0) lines.push(`${indent}return { ${returned.join(', ')} };`);
     return toFunction(lines);
+  }
+
+  #printLogin(scope: Scope, isRead: (name: string) => boolean): string[] {
+    const { login, visit, given } = this.#plan;
+    const { indent } = this.#style;
+    const lines: string[] = [];
+    let sender = 'http';
+    const useVisitor = (layers: readonly Credentials[]): void => {
+      const call = new Call('http.with', this.#createAuth(layers, scope));
+      sender = layers.length === 0 ? 'visitor' : 'returningVisitor';
+      lines.push(...formatValue(call, indent, `const ${sender} = `, ';'));
+    };
+    if (given !== null && login.size > 0) useVisitor([]);
+    for (const [name, { template }] of login) {
+      const request = createRequest(sender, this.#style.target, template, scope);
+      lines.push(...this.#printSource(name, request, isRead(name)));
+      if (name === visit.cookiesFrom && login.size > 1) useVisitor([visit]);
+    }
+    return lines;
   }
 
   #printReplay(): string[] {

@@ -5,3 +5,6 @@
 export class SetupError extends Error {
   override readonly name = 'SetupError';
 }
+
+/** The services started, but the user's `setup` function failed. */
+export class SetupHookError extends SetupError {}

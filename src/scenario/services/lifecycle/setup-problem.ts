@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { visible } from '../../../util/index.ts';
 import { listCauses, listUserFrames } from '../../checks/check-result.ts';
 import type { Place } from './origin.ts';
-import { SetupError } from './setup-error.ts';
+import { SetupError, SetupHookError } from './setup-error.ts';
 
 const MAX_LINE_LENGTH = 300;
 const MAX_ERROR_LINES = 12;
@@ -13,6 +13,8 @@ export interface SetupProblem {
   readonly place: Place;
   readonly message: string;
   readonly fix: string;
+  /** Whether the user's `setup` function failed, and not a service or a job. */
+  readonly isInHook?: boolean;
   /** The uncaught exception that ended the process. */
   readonly error?: Error | undefined;
   /** The last log lines of each node that is involved. */
@@ -21,7 +23,7 @@ export interface SetupProblem {
 
 /** @param notes What the simulator noticed during the run, which may be the cause. */
 export function createSetupError(
-  { place, message, fix, error, logs }: SetupProblem,
+  { place, message, fix, error, logs, isInHook = false }: SetupProblem,
   seed: string,
   notes: readonly string[],
 ): SetupError {
@@ -37,7 +39,7 @@ export function createSetupError(
     `    fix: ${fix}`,
     `Set-up failed with seed ${visible(seed)}, so nothing was tested.`,
   ];
-  return new SetupError(lines.join('\n'));
+  return new (isInHook ? SetupHookError : SetupError)(lines.join('\n'));
 }
 
 function formatError(error: Error): string[] {

@@ -126,6 +126,7 @@ export function describeHookFailure(
   const peer = simulation.hosts[connections.at(-1)?.end.peer ?? -1];
   const context = {
     place: getPlace(origin),
+    isInHook: true,
     logs: collectLogs(peer === undefined ? [host] : [host, peer]),
   };
   if (end === null)
