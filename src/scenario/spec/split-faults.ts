@@ -89,7 +89,10 @@ export function prepareChange(
   if (key !== 'faults' && key !== 'nemesis') return matchSpelling(document, path);
   const { list, profile } = separate(document['faults'] as WrittenSpec['faults']);
   if (key === 'faults' && inner === undefined) {
-    if (separate(value as WrittenSpec['faults']).profile !== undefined) delete document['nemesis'];
+    const wanted = separate(value as WrittenSpec['faults']);
+    // If nothing is scheduled, an empty list can only be meant to replace the profile.
+    const clearsProfile = wanted.list?.length === 0 && (list ?? []).length === 0;
+    if (wanted.profile !== undefined || clearsProfile) delete document['nemesis'];
     return path;
   }
   if (key === 'nemesis' && profile !== undefined && document['nemesis'] === undefined)
