@@ -120,12 +120,12 @@ function formatSetting(value: unknown): string {
   return `{${entries.join(', ')}}`;
 }
 
-/** Lists the properties that at least one run violates. */
+/** Lists the properties that at least one run violates or leaves undecided. */
 function listVerdictRows(results: readonly RunResult[]): Row[] {
-  const violated = results.flatMap(({ properties }) =>
-    properties.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name),
+  const names = results.flatMap(({ properties }) =>
+    properties.filter(({ verdict }) => verdict !== 'holds').map(({ name }) => name),
   );
-  return [...new Set(violated)].map((name) => [
+  return [...new Set(names)].map((name) => [
     visible(displayName(name)),
     ...results.map(({ properties }) => {
       const property = properties.find((one) => one.name === name);
