@@ -1,7 +1,7 @@
 // What is true of a run at one time.
 
 import { getFaultDefinition, Kind } from '../../../sim/index.ts';
-import { countLeading, getOrCreate } from '../../../util/index.ts';
+import { countLeading, getOrCreate, groupBy } from '../../../util/index.ts';
 import type { FaultData } from '../../html/report-data.ts';
 import type { RunModel } from '../model/run-model.ts';
 
@@ -93,4 +93,18 @@ export function listHolds(model: RunModel, timeUs: number, node: number): FaultD
     ({ kind, targets }) =>
       targets.includes(node) && (kind === 'pause' || getFaultDefinition(kind).takesDown === true),
   );
+}
+
+/**
+ * Returns the areas into which cut links divide the nodes: the nodes of one area have lost the same
+ * links. The nodes that have lost none are in no area.
+ */
+export function listAreas(model: RunModel, timeUs: number): number[][] {
+  const links = listCuts(model, timeUs).flatMap((fault) => fault.links);
+  const nodes = [...new Set(links.flat())].sort((a, b) => a - b);
+  const listLost = (node: number): string => {
+    const ends = new Set(links.filter((link) => link.includes(node)).flat());
+    return nodes.filter((other) => other !== node && ends.has(other)).join();
+  };
+  return [...groupBy(nodes, listLost).values()];
 }

@@ -1,0 +1,8 @@
+import type { CreateLivePicture, LivePicture, Subject } from './live-picture.ts';
+
+const PICTURES: readonly CreateLivePicture[] = [];
+
+/** Creates every picture that applies to a run. */
+export function listPictures(subject: Subject): LivePicture[] {
+  return PICTURES.flatMap((create) => create(subject) ?? []);
+}

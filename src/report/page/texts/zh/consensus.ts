@@ -1,0 +1,1 @@
+export const CONSENSUS: Readonly<Record<string, string>> = {};

@@ -1,0 +1,1 @@
+export const CONTROLS: Readonly<Record<string, string>> = {};

@@ -1,0 +1,1 @@
+export const HISTORIES: Readonly<Record<string, string>> = {};

@@ -1,0 +1,1 @@
+export const LESSONS: Readonly<Record<string, string>> = {};

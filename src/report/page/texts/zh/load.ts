@@ -1,0 +1,1 @@
+export const LOAD: Readonly<Record<string, string>> = {};

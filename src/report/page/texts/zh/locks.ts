@@ -1,0 +1,1 @@
+export const LOCKS: Readonly<Record<string, string>> = {};

@@ -1,0 +1,1 @@
+export const TRANSACTIONS: Readonly<Record<string, string>> = {};
