@@ -8,7 +8,7 @@ const schema = `
 
 /**
  * Three buyers race for the same seats on two replicas of a shop. To run it, copy this file and
- * `tickets/` into your project, and run `npm install --save-dev splitbrain express pg
+ * `tickets/` into your project, and run `npm install --save-dev express pg
  * @electric-sql/pglite`.
  */
 const saleBy = (name, server) =>

@@ -17,7 +17,7 @@ import { requireBuild } from './cli.ts';
 const ROOT = join(import.meta.dirname, '../..');
 
 let folder = '';
-/** Creates an empty project as it is after `npm install --save-dev splitbrain`. */
+/** Creates an empty project in which splitbrain is installed. */
 beforeEach(() => {
   requireBuild();
   folder = mkdtempSync(join(tmpdir(), 'splitbrain-guide-'));
@@ -69,7 +69,9 @@ it('the guide for a single service finds and fixes a bug, and the CI guide conti
   expect(steps.filter(({ command }) => command.startsWith('cp')).map(({ code }) => code)).toEqual([
     0, 0, 0,
   ]);
-  const suite = follow('ci.md');
+  const runnerSteps = steps.slice(-2);
+  expect(runnerSteps[1]!.command).toContain('node --test');
+  const suite = [...runnerSteps, ...follow('ci.md')];
   expect(suite.map(({ command, code }) => `${String(code)} ${command}`)).toEqual(
     suite.map(({ command }) => `0 ${command}`),
   );

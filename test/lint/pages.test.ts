@@ -49,13 +49,28 @@ it('every link resolves, also in the installed package', () => {
   expect(lost).toEqual([]);
 });
 
-it('both READMEs show the same commands', () => {
-  const commandsOf = (page: string): string[] =>
-    [...textOf(page).matchAll(/```sh\n([^]*?)```/g)].flatMap(([, block]) =>
-      block!
-        .trim()
-        .split('\n')
-        .map((line) => line.replace(/\s+#.*/, '')),
-    );
-  expect(commandsOf('README.zh.md')).toEqual(commandsOf('README.md'));
+it.each([
+  ['structure', /^(?:#+ |- |\d+\. |\| |$)/gm],
+  ['commands and examples', /```[^]*?```|`[^`]+`/g],
+  ['links', /\]\([^)]+\)/g],
+])('both READMEs have the same %s', (_, pattern) => {
+  const listParts = (page: string) =>
+    textOf(page)
+      .replaceAll(/ +# .*/g, '')
+      .replaceAll('.zh.md', '.md')
+      .match(pattern);
+  expect(listParts('README.zh.md')).toEqual(listParts('README.md'));
+});
+
+it('no page installs splitbrain from the registry, which does not have it', () => {
+  const install = /npm (?:install|i) (?:-\S+ )*splitbrain[\s`]/;
+  expect(pagesOf(ROOT).filter((page) => install.test(textOf(page)))).toEqual([]);
+});
+
+it.each([
+  ['projects.md', 'shop/guide/splitbrain.sim.js'],
+  ['single-service.md', 'orders/client.js'],
+])('%s quotes a part of examples/%s', (page, example) => {
+  const [, excerpt] = /```js\n([^]*?)[\s},]*```/.exec(textOf(`docs/guides/${page}`))!;
+  expect(textOf(`examples/${example}`)).toContain(excerpt);
 });

@@ -59,4 +59,7 @@ it('the project guide finds both bugs of the shop, and its patches fix them', ()
     expect(result.stdout, result.stderr).toContain(heading ?? '1 passed, 0 failed');
   }
   expect(headings).toEqual([]);
+  // The CI guide continues with this command.
+  const verified = run('npx splitbrain corpus verify');
+  expect(verified.status, verified.stdout).toBe(0);
 }, 300_000);

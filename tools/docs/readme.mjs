@@ -29,7 +29,7 @@ const contentOf = (what) => {
   const content = readFileSync(join(root, path), 'utf8');
   if (name === undefined) return content;
   const declaration = new RegExp(
-    `^(/\\*\\*(?:(?!\\*/)[^])*\\*/\\n)?export (?:class|function|interface) ${name}\\b[^]*?^}`,
+    `^(/\\*\\*(?:(?!\\*/)[^])*\\*/\\n)?export (?:class|const|function|interface) ${name}\\b[^]*?^};?`,
     'm',
   ).exec(content);
   if (declaration === null) throw new Error(`${path} exports no ${name}`);

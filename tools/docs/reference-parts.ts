@@ -7,8 +7,5 @@ export { PROTOCOLS } from '../../src/scenario/model/registry.ts';
 export { PRESET_GROUPS } from '../../src/cli/search/presets.ts';
 export { REDIS_COMMANDS } from '../../src/services/servers/redis/redis-server.ts';
 export { MONGODB_COMMANDS } from '../../src/services/servers/mongodb/mongodb-server.ts';
-export { CHECK_STATEMENTS } from '../../src/scenario/model/resilience-checks.ts';
-export { EXPERIMENT_CHECK_STATEMENTS } from '../../src/scenario/model/experiment-checks.ts';
-export { SERVICE_INVARIANTS } from '../../src/scenario/services/checks/service-monitor.ts';
 export { displayConfigKeys, displayName, omitOldNames } from '../../src/util/aliases.ts';
 export { SYNONYMS } from '../../src/scenario/spec/spelling/synonyms.ts';

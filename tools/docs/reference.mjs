@@ -38,24 +38,7 @@ ${renderTable(
 
 ## Services
 
-${renderTable(
-  ['property', 'statement'],
-  source.SERVICE_INVARIANTS.map(({ name, statement }) => toRow(name, statement)),
-)}
-
-The [resilience checks](service-checks.md) are on with the fault profile \`auto\`, or with \`checks\`:
-
-${renderTable(
-  ['property', 'statement'],
-  Object.entries(source.CHECK_STATEMENTS).map((entry) => toRow(...entry)),
-)}
-
-The checks that run [experiments](../guides/search-strategies.md#experiments) are on only if \`checks\` names them:
-
-${renderTable(
-  ['property', 'statement'],
-  Object.entries(source.EXPERIMENT_CHECK_STATEMENTS).map((entry) => toRow(...entry)),
-)}
+[Built-in checks of services](service-checks.md) lists the properties of services, and how each is turned on.
 
 ${renderProtocolSections(
   ['property', 'statement', 'source'],

@@ -180,7 +180,7 @@ ${sections.map((key) => `## ${key}\n\n${renderKeys(key, scenario.properties[key]
 
 ## experiment
 
-An [experiment](../guides/search-strategies.md#experiments) with \`check: requests-linearizable\` has these keys:
+An [experiment](service-checks.md#experiments) with \`check: requests-linearizable\` has these keys:
 
 ${withoutExamples(listRows('experiment', listKeys(race)))}
 

@@ -4,7 +4,7 @@ import { redis } from 'splitbrain/services';
 
 /**
  * A lock is held twice after a Redis failover. To run it, copy this folder into your project, run
- * `npm install --save-dev splitbrain ioredis`, and then `npx splitbrain fuzz double-lock.sim.js`.
+ * `npm install --save-dev ioredis`, and then `npx splitbrain fuzz double-lock.sim.js`.
  */
 const locksBy = (name, server) =>
   simulation({

@@ -4,7 +4,7 @@ import { kafka } from 'splitbrain/services';
 
 /**
  * A service writes orders to Kafka. To run it, copy this folder into your project and run
- * `npm install --save-dev splitbrain kafkajs`.
+ * `npm install --save-dev kafkajs`.
  */
 const ordersWith = (name, acks, options) =>
   simulation({

@@ -4,7 +4,7 @@ import { mongodb } from 'splitbrain/services';
 
 /**
  * A shop confirms an order once MongoDB has acknowledged it. To run it, copy this folder into your
- * project, run `npm install --save-dev splitbrain mongodb`, and then `npx splitbrain fuzz`.
+ * project, run `npm install --save-dev mongodb`, and then `npx splitbrain fuzz`.
  */
 const ordersWith = (name, w) =>
   simulation({

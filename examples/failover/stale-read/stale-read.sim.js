@@ -6,7 +6,7 @@ const schema = 'create table profiles (id integer primary key, version integer)'
 
 /**
  * A user saves a profile and reloads it from a read replica. To run it, copy this folder into your
- * project, run `npm install --save-dev splitbrain pg`, and install PostgreSQL.
+ * project, run `npm install --save-dev pg`, and install PostgreSQL.
  */
 const profilesBy = (name, server) =>
   simulation({

@@ -10,7 +10,7 @@ import {
   Replica,
   run,
   type Setup,
-} from './register.ts';
+} from '../../../examples/replicated-register.ts';
 
 const SEEDS = 300;
 

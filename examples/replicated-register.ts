@@ -1,3 +1,5 @@
+// A linearizable register on three replicas, built in steps: each subclass fixes one bug. To find
+// the first, pass the history of `run({ replica: Replica, client: Client }, 1)` to `check`.
 import {
   simulate,
   type NodeEnv,
