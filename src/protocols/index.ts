@@ -15,6 +15,8 @@ export {
   COMMIT_FIELD,
   LOG_FIELD,
   LOG_FIRST_FIELD,
+  MAX_VALUE_FIELDS,
+  VALUE_FIELD_PREFIX,
   type LaneList,
   type LaneReader,
   type LaneState,

@@ -49,6 +49,10 @@ export const LOG_FIELD = 'log';
 export const LOG_FIRST_FIELD = 'logFirst';
 /** The field with the last log index that is known to be committed. */
 export const COMMIT_FIELD = 'commitIndex';
+/** Followed by a key, it names the field with that key's value in the state machine. */
+export const VALUE_FIELD_PREFIX = 'value of ';
+/** The fields are read after every event, so further keys are left out. */
+export const MAX_VALUE_FIELDS = 8;
 
 /**
  * Reads the state of a running server or client without modifying it. Returns null if there is

@@ -123,6 +123,7 @@ export function collectRun(result: RunResult, probe: RunProbe, options: CollectO
     primaries: getPrimaryTimeline(result) ?? undefined,
     operations,
     clocks: probe.clocks,
+    ...(probe.electionTimers.length > 0 && { electionTimers: probe.electionTimers }),
     model: collectModel(result.history, getModel(scenario.subject)),
     orders,
     transactions: collectTransactions(history),

@@ -173,6 +173,12 @@ export interface ClockPoint {
   readonly driftPpm: number;
 }
 
+/** From `timeUs` on, a timer is due at `deadlineUs`. That is null if it is not running. */
+export interface TimerPoint {
+  readonly timeUs: number;
+  readonly deadlineUs: number | null;
+}
+
 /** A linearization: a sequential order that explains the responses of one object's operations. */
 export interface OrderData {
   /** The object's key, or null if the whole history is about one object. */
@@ -333,6 +339,8 @@ export interface RunHead {
   readonly primaries?: PrimaryTimeline | undefined;
   readonly operations: readonly OperationData[];
   readonly clocks: readonly ClockPoint[];
+  /** For each node, the changes of its election timer. Only the playground records them. */
+  readonly electionTimers?: readonly (readonly TimerPoint[])[] | undefined;
   readonly model: ModelData | null;
   readonly orders: readonly OrderData[];
   readonly transactions: TransactionsData | null;

@@ -1,7 +1,7 @@
 import type { LaneReader, LaneState } from '../../protocols/index.ts';
 import type { World } from '../../scenario/index.ts';
 import { Kind } from '../../sim/index.ts';
-import type { ClockPoint, LaneAppearance, StateColumns } from './report-data.ts';
+import type { ClockPoint, LaneAppearance, StateColumns, TimerPoint } from './report-data.ts';
 import { StationProbe } from '../load/station-probe.ts';
 import { FieldTracker } from './field-tracker.ts';
 import { createValueList } from './value-list.ts';
@@ -15,6 +15,7 @@ const DRIFT_BASE_US = 1_000_000;
  */
 export class RunProbe {
   readonly clocks: ClockPoint[] = [];
+  readonly electionTimers: TimerPoint[][] = [];
   readonly looks: LaneAppearance[] = [];
   readonly stations = new StationProbe();
   readonly #appearanceIndexes = new Map<string, number>();
@@ -30,6 +31,12 @@ export class RunProbe {
   #read: LaneReader | null = null;
   /** Index of the appearance of a node that is down. */
   #down = -1;
+  readonly #recordsTimers: boolean;
+
+  /** Every heartbeat restarts a timer at random, which would make a stored report much larger. */
+  constructor({ recordsTimers = false }: { readonly recordsTimers?: boolean } = {}) {
+    this.#recordsTimers = recordsTimers;
+  }
 
   readonly attach = (world: World): void => {
     this.#world = world;
@@ -41,6 +48,7 @@ export class RunProbe {
       this.#fields[id] = new FieldTracker();
       this.#current[id] = this.#down;
       this.#recordClock(id);
+      if (this.#recordsTimers) this.electionTimers[id] = [];
     }
     const { trace } = simulation;
     const record = trace.record.bind(trace);
@@ -71,6 +79,7 @@ export class RunProbe {
 
   #recordChanges(): void {
     for (const node of this.#touched) this.#recordState(node);
+    if (this.#recordsTimers) for (const node of this.#touched) this.#recordTimer(node);
     this.#touched.clear();
     for (const node of this.#clockChanged) this.#recordClock(node);
     this.#clockChanged.clear();
@@ -105,6 +114,15 @@ export class RunProbe {
       this.#appearanceIndexes.set(name, number);
     }
     return number;
+  }
+
+  #recordTimer(node: number): void {
+    const { elapsedUs, hosts } = this.#world!.simulation;
+    const remainingUs = hosts[node]!.timers.getRemainingUs('election');
+    const deadlineUs = remainingUs === Infinity ? null : elapsedUs + remainingUs;
+    const points = this.electionTimers[node]!;
+    if (deadlineUs !== (points.at(-1)?.deadlineUs ?? null))
+      points.push({ timeUs: elapsedUs, deadlineUs });
   }
 
   #recordClock(node: number): void {

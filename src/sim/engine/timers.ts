@@ -73,6 +73,14 @@ export class NamedTimers {
     return [...this.#timers.values()].filter((timer) => timer.armed).map(({ name }) => name);
   }
 
+  /** Returns the true time until a timer fires, or Infinity if it is not armed. */
+  getRemainingUs(name: string): number {
+    const timer = this.#timers.get(name);
+    if (timer?.armed !== true) return Infinity;
+    const { simulation, clock } = this.#host;
+    return clock.trueTimeOf(timer.deadlineMonotonicUs, simulation.nowUs) - simulation.nowUs;
+  }
+
   /** Makes an armed timer fire now. Returns false if it is not armed. */
   fireNow(name: string): boolean {
     const timer = this.#timers.get(name);

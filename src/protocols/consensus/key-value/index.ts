@@ -15,3 +15,4 @@ export type { ApplyResult, Command, StateMachine } from './state-machine.ts';
 export { CONSENSUS_METRICS, ConsensusStatistics } from './statistics.ts';
 export { Witness } from './witness.ts';
 export type { WitnessedOperation } from './witness.ts';
+export { addValueFields } from './value-fields.ts';

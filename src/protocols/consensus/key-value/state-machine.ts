@@ -84,6 +84,10 @@ export class KeyValueMachine implements StateMachine {
     return this.#sessions.size;
   }
 
+  keys(): Iterable<string> {
+    return this.#values.keys();
+  }
+
   read(key: string): unknown {
     return this.#values.get(key)?.value ?? null;
   }

@@ -1,6 +1,7 @@
 import type { NodeProgram } from '../../../sim/index.ts';
 import { COMMIT_FIELD, LOG_FIELD, LOG_FIRST_FIELD, type LaneTone } from '../../kit/lane.ts';
 import { combineViews, defineView } from '../../kit/program-view.ts';
+import { addValueFields } from '../key-value/index.ts';
 import { KeyValueServer } from './key-value-server.ts';
 import type { PaxosView } from './observer.ts';
 import { formatValue } from './value.ts';
@@ -41,15 +42,18 @@ export const { view, lane } = combineViews([
         tone: server.inert ? 'off' : TONES[server.role],
         role: formatRole(server),
         label: `b${server.currentBallot}`,
-        fields: {
-          role: formatRole(server),
-          ballot: server.currentBallot,
-          promised: acceptor.promised,
-          leader: leaderId === null ? null : nameOf(leaderId),
-          [COMMIT_FIELD]: chosenUpTo,
-          openSlots: server.openSlots,
-          [LOG_FIRST_FIELD]: 1,
-        },
+        fields: addValueFields(
+          {
+            role: formatRole(server),
+            ballot: server.currentBallot,
+            promised: acceptor.promised,
+            leader: leaderId === null ? null : nameOf(leaderId),
+            [COMMIT_FIELD]: chosenUpTo,
+            openSlots: server.openSlots,
+            [LOG_FIRST_FIELD]: 1,
+          },
+          learner.machine,
+        ),
         lists: {
           [LOG_FIELD]: {
             length: Math.max(chosen.length, acceptor.accepted.length, 1) - 1,

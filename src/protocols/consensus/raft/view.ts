@@ -1,6 +1,6 @@
 import type { NodeProgram } from '../../../sim/index.ts';
 import { getOrCreate } from '../../../util/index.ts';
-import type { StateMachine } from '../key-value/index.ts';
+import { addValueFields, type StateMachine } from '../key-value/index.ts';
 import {
   COMMIT_FIELD,
   LOG_FIELD,
@@ -47,7 +47,14 @@ export const { view, lane } = combineViews([
       // `removed` would mislead for a server that has yet to join. Only the report renames it,
       // because scenario files match that role.
       const role = formatRole(raft);
-      return replicaLane(raft, role === 'removed' ? 'non-member' : role, nameOf);
+      const state = replicaLane(raft, role === 'removed' ? 'non-member' : role, nameOf);
+      const fields = { ...state.fields };
+      if (role === 'leader') fields['nextIndex'] = listProgress(raft, 'nextIndex', nameOf);
+      if (role === 'leader' || role === 'candidate')
+        fields['votes'] = raft.votes.map(nameOf).join(', ');
+      if (role === 'candidate' && raft.membership.outgoing === null)
+        fields['quorum'] = (raft.membership.voters.length >> 1) + 1;
+      return { ...state, fields: addValueFields(fields, raft.machine) };
     },
   }),
 ]);
@@ -89,7 +96,7 @@ export function replicaLane(raft: Raft, role: string, nameOf: (node: number) => 
       durableIndex: durability.logIndex,
       lastIndex: log.lastIndex,
       [LOG_FIRST_FIELD]: first,
-      ...(role === 'leader' ? { matchIndex: matchIndexes(raft, nameOf) } : {}),
+      ...(role === 'leader' ? { matchIndex: listProgress(raft, 'matchIndex', nameOf) } : {}),
     },
     lists: {
       [LOG_FIELD]: {
@@ -103,10 +110,14 @@ export function replicaLane(raft: Raft, role: string, nameOf: (node: number) => 
 }
 
 /** This runs after every event on a leader, so it must be cheap. */
-function matchIndexes(raft: Raft, nameOf: (node: number) => string): LaneValue {
+function listProgress(
+  raft: Raft,
+  index: 'matchIndex' | 'nextIndex',
+  nameOf: (node: number) => string,
+): LaneValue {
   const indexes: Record<string, number> = {};
   raft.progress.forEach((progress, node) => {
-    if (progress !== undefined) indexes[nameOf(node)] = progress.matchIndex;
+    if (progress !== undefined) indexes[nameOf(node)] = progress[index];
   });
   return indexes;
 }

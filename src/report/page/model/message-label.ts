@@ -1,4 +1,5 @@
 import type { RunModel } from './run-model.ts';
+import { labelVote } from './vote-label.ts';
 
 /** The fields that say which way a message decides. */
 const DECISIONS = ['vote', 'outcome', 'verdict', 'standing', 'status'];
@@ -9,6 +10,7 @@ export function labelMessage(model: RunModel, row: number): string {
   const fields = Object(model.payload(row)) as Readonly<Record<string, unknown>>;
   const { type, step, ok, granted, success, reply } = fields;
   if (type === 'RedisReply') return `Reply ${labelRedisReply(reply)}`;
+  if ('voteGranted' in fields) return labelVote(model, row);
   const decision = DECISIONS.map((name) => fields[name]).find(
     (one) => typeof one === 'string' && one !== 'ok',
   );

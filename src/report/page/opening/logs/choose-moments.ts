@@ -10,6 +10,7 @@ import { getEntryTerm } from './replicas.ts';
 /** How much each kind of moment says about a run, before the bonuses below. */
 const WEIGHTS: Readonly<Record<MomentKind, number>> = {
   loss: 90,
+  'stale-read': 80,
   discard: 70,
   'old-commit': 65,
   'split-vote': 65,
@@ -90,6 +91,7 @@ function listCandidates(model: RunModel, history: LogHistory): Candidate[] {
     const isRequired =
       row === loss?.commit.row ||
       row === loss?.row ||
+      kind === 'stale-read' ||
       (kind === 'end' && violationRow < 0) ||
       (kind === 'start' && history.startsDiverged);
     // One leader fails to replicate an entry, and another one replaces it.

@@ -11,7 +11,7 @@ import {
   type Replica,
   type ReplicaChange,
 } from './replicas.ts';
-import { formatRange, RAFT, type Vocabulary } from './vocabulary.ts';
+import { formatRange, PRIMARY, RAFT, type Vocabulary } from './vocabulary.ts';
 
 const MAX_NAMES = 3;
 
@@ -71,7 +71,7 @@ export class LogHistory {
     });
     for (const moment of this.#openElections.values()) this.moments.push(moment);
     const caption =
-      this.#termsWithLeader.size === 0
+      this.#termsWithLeader.size === 0 && vocabulary !== PRIMARY
         ? 'End: no leader was elected'
         : describeEnd(this.#replay.replicas, model.names);
     this.moments.push({ kind: 'end', row: model.count - 1, caption });
@@ -114,6 +114,7 @@ export class LogHistory {
       if (this.moments.length === 0) this.moments.push({ kind: 'start', row, caption: 'Start' });
     } else if (replica.role === before.role && replica.term === before.term) return;
     else if (replica.role === 'leader') this.#trackElection(change);
+    else if (replica.role === 'primary') this.#add('elected', change, `becomes primary in ${term}`);
     else if (replica.isDown) this.#trackCrash(change);
     else if (replica.role === 'candidate')
       this.#add('campaign', change, `starts an election for ${term}`);

@@ -2,9 +2,8 @@
 // `log-history.ts` replays the recorded states to find elections, commits and lost entries,
 // `choose-moments.ts` picks a few of them, `snapshot.ts` marks their entries, and this file draws them.
 
-import { DELIVER } from '../../../../sim/index.ts';
+import { MAX_VALUE_FIELDS } from '../../../../protocols/index.ts';
 import { formatSeconds } from '../../../text/format.ts';
-import { LOG_FIELD } from '../../../../protocols/index.ts';
 import type { OpenRun } from '../../app/open-run.ts';
 import { findOutages } from '../../model/outages.ts';
 import type { RunModel } from '../../model/run-model.ts';
@@ -12,8 +11,16 @@ import { clip, escapeControls, h } from '../../view/dom.ts';
 import type { DrawContext, Picture } from '../picture.ts';
 import { fitText, measureTextPx } from '../svg.ts';
 import { chooseMoments, findViolationEnd } from './choose-moments.ts';
-import { LogHistory, type Loss } from './log-history.ts';
-import { getEntryCommand, getEntryTerm, getLastIndex, type Replica } from './replicas.ts';
+import { explainLogs } from './explain-logs.ts';
+import { findStaleRead } from './stale-read.ts';
+import { LogHistory } from './log-history.ts';
+import {
+  getEntryCommand,
+  getEntryTerm,
+  getLastIndex,
+  listValues,
+  type Replica,
+} from './replicas.ts';
 import {
   chooseColumns,
   describeSituation,
@@ -22,7 +29,7 @@ import {
   type Cell,
   type Snapshot,
 } from './snapshot.ts';
-import { PAXOS, RAFT, type Vocabulary } from './vocabulary.ts';
+import { findVocabulary, PRIMARY, type Vocabulary } from './vocabulary.ts';
 
 const MAX_COLUMNS = 3;
 /** With more servers, a second row of snapshots would not fit on the first screen. */
@@ -37,11 +44,9 @@ const MAX_CAPTION_LENGTH = 110;
 const TERM_COLORS = 6;
 
 /** Draws the log of each server at a few moments, like Figures 7 and 8 of the Raft paper. */
-export function createLogPicture({ model, states }: OpenRun): Picture | null {
-  const [first] = states.segments(0);
-  const { fields } = states.at(0, first?.fromRow ?? 0);
-  if (!Array.isArray(fields[LOG_FIELD])) return null;
-  return new LogPicture(model, 'ballot' in fields ? PAXOS : RAFT);
+export function createLogPicture(run: OpenRun): Picture | null {
+  const vocabulary = findVocabulary(run);
+  return vocabulary === null ? null : new LogPicture(run.model, vocabulary);
 }
 
 /** The widths that all snapshots share, so that their columns line up. */
@@ -66,12 +71,23 @@ class LogPicture implements Picture {
     this.#vocabulary = vocabulary;
     this.#history = new LogHistory(model, vocabulary);
     const rows = this.#history.serverCount > MAX_SERVERS_FOR_TWO_ROWS ? 1 : 2;
+    const read = findStaleRead(model, this.#history);
+    if (read !== null) this.#history.moments.push(read.moment);
     this.#snapshots = takeSnapshots(model, chooseMoments(model, this.#history, rows * MAX_COLUMNS));
-    this.explanation = explainLogs(model, this.#history, this.#snapshots, vocabulary);
+    this.explanation = explainLogs(model, this.#history, vocabulary);
     const outages = findOutages(model);
     for (const snapshot of this.#snapshots)
-      for (const replica of snapshot.replicas)
-        this.#notes.set(replica, describeSituation(model, outages, snapshot, replica));
+      for (const replica of snapshot.replicas) {
+        const state =
+          vocabulary === PRIMARY
+            ? describeLag(snapshot, replica)
+            : describeValue(replica, read?.key);
+        const notes = [
+          replica.isDown ? '' : state,
+          describeSituation(model, outages, snapshot, replica),
+        ];
+        this.#notes.set(replica, notes.filter((note) => note !== '').join(', '));
+      }
   }
 
   draw({ widthPx, select }: DrawContext): Element[] {
@@ -118,6 +134,7 @@ class LogPicture implements Picture {
 
   #formatRole({ role, term, isDown }: Replica): string {
     if (isDown) return 'down';
+    if (this.#vocabulary === PRIMARY && term === 0) return role;
     return `${role === 'preCandidate' ? 'pre-vote' : role} ${this.#vocabulary.term[0]!}${term}`;
   }
 
@@ -197,17 +214,17 @@ class LogPicture implements Picture {
     );
   }
 
-  #renderEntry({ entry, isCompacted, isCommitted, mark }: Cell): HTMLElement | null {
+  #renderEntry({ entry, isCompacted, isCommitted, isApplied, mark }: Cell): HTMLElement | null {
     const vocabulary = this.#vocabulary;
     if (isCompacted) return h('span', { class: 'entry compacted', title: 'compacted' }, '·');
     if (entry === undefined)
       return mark === null ? null : h('span', { class: 'entry missing', title: 'missing' }, '✗');
     const term = getEntryTerm(entry);
-    const state = `${isCommitted ? '' : 'not '}${vocabulary.committed}${mark === null ? '' : `, ${mark}`}`;
+    const state = `${isCommitted ? '' : 'not '}${vocabulary.committed}${isApplied ? ', applied' : ''}${mark === null ? '' : `, ${mark}`}`;
     return h(
       'span',
       {
-        class: `entry ${isCommitted ? 'committed' : 'pending'} ${mark ?? ''} term-${term % TERM_COLORS}`,
+        class: `entry ${isCommitted ? 'committed' : 'pending'} ${isApplied ? 'applied' : ''} ${mark ?? ''} term-${term % TERM_COLORS}`,
         title: escapeControls(
           `${clip(getEntryCommand(entry), MAX_CAPTION_LENGTH)} (${vocabulary.term} ${term}, ${state})`,
         ),
@@ -222,7 +239,8 @@ class LogPicture implements Picture {
     const { term, committed } = this.#vocabulary;
     const kinds = {
       committed,
-      pending: `not ${committed}`,
+      pending: `not ${committed}, as far as the server knows`,
+      applied: 'applied',
       conflict: "conflicts with the leader's log",
       lost: `${committed}, and then lost`,
       compacted: 'compacted into a snapshot',
@@ -241,51 +259,15 @@ class LogPicture implements Picture {
   }
 }
 
-/** Explains a violation that the logs show. Returns null for any other outcome. */
-function explainLogs(
-  model: RunModel,
-  history: LogHistory,
-  snapshots: readonly Snapshot[],
-  vocabulary: Vocabulary,
-): string | null {
-  const row = findViolationEnd(model);
-  const snapshot = snapshots.find(({ moment }) => moment.row === row);
-  if (snapshot === undefined) return null;
-  if (history.loss?.row === row) return explainLoss(model, history, history.loss, vocabulary);
-  return explainStaleLeader(model, snapshot, vocabulary);
+function describeLag({ replicas }: Snapshot, replica: Replica): string {
+  const lag = Math.max(...replicas.map(getLastIndex)) - getLastIndex(replica);
+  return lag === 0 ? '' : `${lag} behind`;
 }
 
-function explainLoss(
-  { names }: RunModel,
-  history: LogHistory,
-  { commit, node, kind, rival }: Loss,
-  vocabulary: Vocabulary,
-): string {
-  const { index, entry, term, copies } = commit;
-  const origin =
-    getEntryTerm(entry) === term
-      ? getEntryCommand(entry)
-      : `an entry from ${vocabulary.term} ${getEntryTerm(entry)}`;
-  const committed = `In ${vocabulary.term} ${term}, ${names[commit.node]!} marked ${vocabulary.index} ${index} (${origin}) as ${vocabulary.committed} when ${history.formatCopies(copies)} stored it.`;
-  const other =
-    rival === undefined ? 'no entry' : `an entry from ${vocabulary.term} ${getEntryTerm(rival)}`;
-  return kind === 'elected'
-    ? `${committed} ${names[node]!} was still elected with ${other} there, which will overwrite it.`
-    : `${committed} ${names[node]!} later had ${other} there.`;
-}
-
-/** Applies if the violating response came from a leader that another one had replaced. */
-function explainStaleLeader(
-  model: RunModel,
-  { replicas, leader }: Snapshot,
-  vocabulary: Vocabulary,
-): string | null {
-  const { rows, head } = model.data;
-  const row = model.findEventStart(head.violationRow);
-  if (head.culprit === null || leader === undefined || rows.kind[row] !== DELIVER) return null;
-  const stale = replicas.find(({ node }) => node === rows.peer[row]);
-  if (stale?.role !== 'leader' || stale.term >= leader.term) return null;
-  const describe = ({ term, commit }: typeof stale): string =>
-    `leader of ${vocabulary.term} ${term} with entries ${vocabulary.committed} up to ${vocabulary.index} ${commit}`;
-  return `${model.names[stale.node]!} responded as ${describe(stale)}, but ${model.names[leader.node]!} was already ${describe(leader)}.`;
+/** Returns the value of the key that a stale read asked for. */
+function describeValue(replica: Replica, key: string | undefined): string {
+  if (key === undefined) return '';
+  const values = listValues(replica);
+  const isComplete = values.length < MAX_VALUE_FIELDS;
+  return values.find((text) => text.startsWith(`${key}=`)) ?? (isComplete ? `${key}=null` : '');
 }

@@ -16,6 +16,7 @@ export type MomentKind =
   | 'partition'
   | 'fault'
   | 'key-event'
+  | 'stale-read'
   | 'loss'
   | 'end';
 

@@ -1,4 +1,10 @@
-import { COMMIT_FIELD, LOG_FIELD, LOG_FIRST_FIELD } from '../../../../protocols/index.ts';
+import {
+  COMMIT_FIELD,
+  LOG_FIELD,
+  LOG_FIRST_FIELD,
+  VALUE_FIELD_PREFIX,
+  type LaneValue,
+} from '../../../../protocols/index.ts';
 import type { FieldsDelta } from '../../../html/state-delta.ts';
 import { entryAt, parseTerm } from '../../model/logs.ts';
 import type { RunModel } from '../../model/run-model.ts';
@@ -8,19 +14,21 @@ export interface Replica {
   readonly node: number;
   role: string;
   isDown: boolean;
-  /** The term, or the ballot in Multi-Paxos. */
+  /** The term, the ballot in Multi-Paxos, or the epoch of a primary. */
   term: number;
   votedFor: string | null;
   commit: number;
   first: number;
   readonly entries: string[];
+  /** The fields that are not lists. */
+  readonly fields: Record<string, LaneValue | undefined>;
 }
 
 export interface ReplicaChange {
   /** The last row of the event. */
   readonly row: number;
   readonly replica: Replica;
-  readonly before: Readonly<Omit<Replica, 'entries'>> & { readonly lastIndex: number };
+  readonly before: Readonly<Omit<Replica, 'entries' | 'fields'>> & { readonly lastIndex: number };
   /** The entries that the change removed or replaced. Compacted entries are not included. */
   readonly discarded: readonly (readonly [index: number, entry: string])[];
 }
@@ -70,12 +78,18 @@ function createReplica(node: number): Replica {
     commit: 0,
     first: 1,
     entries: [],
+    fields: {},
   };
 }
 
-function applyDelta(replica: Replica, { set = {}, tail }: FieldsDelta): [number, string][] {
+function applyDelta(
+  replica: Replica,
+  { set = {}, tail, gone = [] }: FieldsDelta,
+): [number, string][] {
   const oldFirst = replica.first;
-  replica.term = Number(set['term'] ?? set['ballot'] ?? replica.term);
+  Object.assign(replica.fields, set);
+  for (const name of gone) replica.fields[name] = undefined;
+  replica.term = Number(set['term'] ?? set['ballot'] ?? set['epoch'] ?? replica.term);
   replica.commit = Number(set[COMMIT_FIELD] ?? replica.commit);
   replica.first = Number(set[LOG_FIRST_FIELD] ?? replica.first);
   if ('votedFor' in set) replica.votedFor = set['votedFor'] as string | null;
@@ -92,9 +106,27 @@ export function getLastIndex({ first, entries }: Replica): number {
   return first + entries.length - 1;
 }
 
+/** Returns the last index that the server has applied to its state machine. */
+export function getApplied({ fields, commit }: Replica): number {
+  return Number(fields['lastApplied'] ?? fields['applied'] ?? commit);
+}
+
+/** Returns the recorded keys of a server's state machine with their values, such as `x=1`. */
+export function listValues({ fields }: Replica): string[] {
+  return Object.keys(fields)
+    .filter((name) => name.startsWith(VALUE_FIELD_PREFIX) && fields[name] !== undefined)
+    .sort()
+    .map((name) => `${name.slice(VALUE_FIELD_PREFIX.length)}=${fields[name] as string | number}`);
+}
+
+/** Returns the running leader with the highest term. */
+export function findLeader(replicas: readonly Replica[]): Replica | undefined {
+  return replicas.filter(({ role }) => role === 'leader').sort((a, b) => b.term - a.term)[0];
+}
+
 /** Multi-Paxos lists an empty slot with ballot 0. */
 export function isGap(entry: string): boolean {
-  return entry.startsWith('0 ');
+  return entry === '0 nothing';
 }
 
 /** Returns the entry at an index, or undefined for a gap and outside the log. */

@@ -2,7 +2,15 @@ import type { Outage } from '../../model/outages.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import type { LogHistory } from './log-history.ts';
 import type { Moment } from './moment.ts';
-import { findEntry, getEntryTerm, getLastIndex, ReplicaReplay, type Replica } from './replicas.ts';
+import {
+  findEntry,
+  findLeader,
+  getApplied,
+  getEntryTerm,
+  getLastIndex,
+  ReplicaReplay,
+  type Replica,
+} from './replicas.ts';
 
 /** The state of all servers after a moment. */
 export interface Snapshot {
@@ -16,7 +24,9 @@ export interface Cell {
   /** Undefined if the server has no entry at the index. */
   readonly entry: string | undefined;
   readonly isCompacted: boolean;
+  /** Whether this server knows that the entry is committed. */
   readonly isCommitted: boolean;
+  readonly isApplied: boolean;
   /** `lost` follows the lost entry through all snapshots, and `missing` is its empty place. */
   readonly mark: 'lost' | 'missing' | 'conflict' | null;
 }
@@ -26,26 +36,28 @@ export function takeSnapshots(model: RunModel, moments: readonly Moment[]): Snap
   const replay = new ReplicaReplay(model);
   return moments.map((moment) => {
     replay.advanceTo(moment.row);
-    const replicas = replay.replicas.map((one) => ({ ...one, entries: [...one.entries] }));
-    const [leader] = replicas
-      .filter(({ role }) => role === 'leader')
-      .sort((a, b) => b.term - a.term);
-    return { moment, replicas, leader };
+    const replicas = replay.replicas.map((replica) => ({
+      ...replica,
+      entries: [...replica.entries],
+      fields: { ...replica.fields },
+    }));
+    return { moment, replicas, leader: findLeader(replicas) };
   });
 }
 
 export function getCell(
-  { commits, loss }: LogHistory,
+  { loss }: LogHistory,
   { moment, leader }: Snapshot,
   replica: Replica,
   index: number,
 ): Cell {
   const entry = findEntry(replica, index);
-  const commit = commits.get(index);
-  const isCommitted =
-    index <= replica.commit ||
-    (commit !== undefined && commit.entry === entry && commit.row <= moment.row);
-  const cell = { entry, isCompacted: index < replica.first, isCommitted };
+  const cell = {
+    entry,
+    isCompacted: index < replica.first,
+    isCommitted: index <= replica.commit,
+    isApplied: !replica.isDown && index <= getApplied(replica),
+  };
   if (index === loss?.commit.index) {
     if (entry === loss.commit.entry) return { ...cell, mark: 'lost' };
     if (replica.node === loss.node && moment.row === loss.row)
@@ -55,9 +67,15 @@ export function getCell(
 }
 
 /** An entry conflicts if the leader has another one in its place, or is about to append one. */
-function conflictsWith(leader: Replica | undefined, replica: Replica, index: number): boolean {
+export function conflictsWith(
+  leader: Replica | undefined,
+  replica: Replica,
+  index: number,
+): boolean {
   const entry = findEntry(replica, index);
   if (leader === undefined || entry === undefined || index < leader.first) return false;
+  // A leader that has been replaced overwrites nothing.
+  if (leader.term < replica.term) return false;
   const expected = findEntry(leader, index);
   if (expected !== undefined) return expected !== entry;
   // Only a Raft leader has a vote. A Paxos leader may still adopt the entry.
@@ -69,7 +87,7 @@ function conflictsWith(leader: Replica | undefined, replica: Replica, index: num
  * surround the entries that matter and the ends of the logs.
  */
 export function chooseColumns(
-  { loss }: LogHistory,
+  { loss }: Pick<LogHistory, 'loss'>,
   { moment, replicas, leader }: Snapshot,
   count: number,
 ): (number | null)[] {

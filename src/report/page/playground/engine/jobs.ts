@@ -67,7 +67,7 @@ export const JOBS = {
       'text' in source
         ? compileSource(source.text, source.name, PROTOCOLS)
         : compileSource(source.document, 'scenario', PROTOCOLS);
-    const probe = new RunProbe();
+    const probe = new RunProbe({ recordsTimers: true });
     const seed = scenario.defaultSeed;
     const result = runScenario(scenario, {
       seed,
