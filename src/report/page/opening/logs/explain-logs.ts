@@ -3,7 +3,7 @@ import { t, translate } from '../../texts/translate.ts';
 import { findViolationEnd } from './choose-moments.ts';
 import type { LogHistory, Loss } from './log-history.ts';
 import { findEntry, getApplied, getEntryCommand, getEntryTerm, ReplicaReplay } from './replicas.ts';
-import { findStaleRead, type StaleRead } from './stale-read.ts';
+import { findStaleRead, formatWrite, type StaleRead } from './stale-read.ts';
 import type { Vocabulary } from './vocabulary.ts';
 
 /** Explains a violation that the logs show. Returns null for any other outcome. */
@@ -24,10 +24,11 @@ export function explainLogs(
 }
 
 function explainRead(
-  { names }: RunModel,
+  model: RunModel,
   { key, server, missed }: StaleRead,
   vocabulary: Vocabulary,
 ): string {
+  const { names } = model;
   const values = {
     key,
     name: names[server.node]!,
@@ -36,7 +37,7 @@ function explainRead(
     applied: getApplied(server),
     other: names[missed.node]!,
     otherTerm: formatTerm(vocabulary, missed.term),
-    write: getEntryCommand(missed.entry),
+    write: formatWrite(model, missed.entry),
     index: missed.index,
   };
   if (server.role !== 'leader' && server.role !== 'primary')

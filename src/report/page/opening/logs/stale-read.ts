@@ -36,13 +36,18 @@ export function findStaleRead(model: RunModel, { commits }: LogHistory): StaleRe
   );
   const findLast = (names: readonly string[]): Commit | undefined =>
     earlier.findLast(({ entry }) =>
-      names.some((name) => `${getEntryCommand(entry)} `.startsWith(`${name} ${key} `)),
+      names.some((name) => `${formatWrite(model, entry)} `.startsWith(`${name} ${key} `)),
     );
   // A compare-and-set is logged even if it changes nothing.
   const missed = findLast(['write', 'append', 'add', 'delete']) ?? findLast(['cas']);
   return missed === undefined
     ? null
     : { key, moment: { ...moment, index: missed.index }, server, missed };
+}
+
+/** A primary logs only a key and its new value. */
+export function formatWrite({ data }: RunModel, entry: string): string {
+  return `${data.head.protocol === 'replication' ? 'write ' : ''}${getEntryCommand(entry)}`;
 }
 
 /** Returns the violating operation, and the row in which a server produced its response. */
