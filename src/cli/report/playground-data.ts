@@ -64,9 +64,12 @@ function readGuide(name: string): GuideTopic[] {
   for (const line of readTextFile(packagePath(`docs/reference/${name}`)).split(/\r?\n/)) {
     const [, level, title] = /^(###?) (.+)/.exec(line) ?? [];
     if (title !== undefined) topics.push({ title, isSubtopic: level === '###', claims: [] });
-    const [, text, names] = /^\| (.+?) \| `splitbrain run ([^`]+)`/.exec(line) ?? [];
-    if (text !== undefined)
-      topics.at(-1)!.claims.push({ text: text.replaceAll('`', ''), scenarios: names!.split(' ') });
+    const [, text, names, rest] = /^\| (.+?) \| `splitbrain run ([^`]+)`(.*)/.exec(line) ?? [];
+    if (text === undefined) continue;
+    const quotes = [...rest!.matchAll(/`([^`]+)`/g)].map(([, quote]) => quote!);
+    topics
+      .at(-1)!
+      .claims.push({ text: text.replaceAll('`', ''), scenarios: names!.split(' '), quotes });
   }
   return topics;
 }

@@ -1,9 +1,11 @@
-import type { Searchable } from '../../search/index.ts';
+import type { ScenarioDocument, Searchable } from '../../search/index.ts';
 
 /** The data that `splitbrain ui` embeds in the playground's page. */
 export interface PlaygroundData {
   readonly scenarios: readonly PlaygroundScenario[];
   readonly guides: Readonly<Record<Language, readonly GuideTopic[]>>;
+  /** The runs that the page opens if its address has no fragment. */
+  readonly start?: readonly ScenarioDocument[];
 }
 
 export type Language = 'en' | 'zh';
@@ -19,6 +21,13 @@ export interface PlaygroundScenario extends Searchable {
 export interface GuideTopic {
   readonly title: string;
   readonly isSubtopic: boolean;
-  /** The scenarios of one claim are shown side by side. Their names have no family. */
-  readonly claims: { readonly text: string; readonly scenarios: readonly string[] }[];
+  readonly claims: Claim[];
+}
+
+export interface Claim {
+  readonly text: string;
+  /** They are shown side by side. Their names have no family. */
+  readonly scenarios: readonly string[];
+  /** The output of these scenarios that the index tells the reader to look for. */
+  readonly quotes: readonly string[];
 }

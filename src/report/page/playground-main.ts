@@ -3,6 +3,7 @@ import './style/page.css';
 import './style/logs.css';
 import './style/opening.css';
 import './style/playground.css';
+import './style/desk.css';
 import './style/stage.css';
 import type { PlaygroundData } from '../html/playground-data.ts';
 import { decodeBase64, inflate } from './data/unpack-text.ts';

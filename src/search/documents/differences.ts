@@ -1,5 +1,4 @@
-import { isDeepStrictEqual } from 'node:util';
-
+import { canonicalJson } from '../../history/index.ts';
 import { isMapping } from '../../util/index.ts';
 
 /** A setting that is not the same in all of several scenarios. */
@@ -43,7 +42,8 @@ function listDifferencesBelow(
   path: readonly string[],
   values: readonly unknown[],
 ): SettingDifference[] {
-  if (values.every((value) => isDeepStrictEqual(value, values[0]))) return [];
+  if (new Set(values.map((value) => (value === undefined ? '' : canonicalJson(value)))).size <= 1)
+    return [];
   const mappings = SECTIONS.includes(path.join('.')) ? values.map((value) => value ?? {}) : values;
   if (!mappings.every((value) => isMapping(value))) return [{ path, values }];
   const keys = new Set(mappings.flatMap((mapping) => Object.keys(mapping)));

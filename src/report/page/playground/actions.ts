@@ -15,6 +15,24 @@ type Step = NonNullable<ScenarioDocument['script']>[number];
 /** The least time that the fault phase continues after an action. */
 const MARGIN_US = 1_000_000;
 
+/** Whether an action added this fault. The id tells, because it survives in files and links. */
+export function isReaderFault({ id = '' }: { readonly id?: string | undefined }): boolean {
+  return /^(?:kill|pause|cut|remaining|restart|drop|delay|timeout)-\d+$/.test(id);
+}
+
+function isOpenEnded(fault: FaultEntry): boolean {
+  return (
+    isReaderFault(fault) && fault.kind !== 'fire-timer' && !('until' in fault || 'for' in fault)
+  );
+}
+
+/** Returns the last time before the simulator would end a fault of the reader, or Infinity. */
+export function findHorizonUs({ document, durationUs }: OpenScenario): number {
+  return document.edited === true && document.faults?.some(isOpenEnded) === true
+    ? durationUs - 1
+    : Infinity;
+}
+
 /** One change of a scenario, at a moment of its run. */
 export class Edit {
   /** All events up to the reader's moment have happened, so the action comes just after it. */
@@ -55,7 +73,7 @@ export class Edit {
     };
   }
 
-  /** The node stays down or paused until the reader releases it, or the fault phase ends. */
+  /** The node stays down or paused until the reader releases it. */
   hold(kind: 'kill' | 'pause', node: number): this {
     return this.#add(kind, { kind, target: this.#names([node]) });
   }
@@ -80,6 +98,33 @@ export class Edit {
       kind: 'partition',
       groups: [this.#names([node]), this.#names(peers)],
     });
+  }
+
+  /** Separates these nodes from the others. If none is a client, the clients reach both sides. */
+  split(side: readonly number[]): this {
+    const { nodes } = this.#model.data.head;
+    const isClient = (node: number): boolean => nodes[node]!.kind === 'client';
+    const rest = [...nodes.keys()].filter((node) => !side.includes(node));
+    const others =
+      side.some(isClient) || rest.every(isClient) ? rest : rest.filter((node) => !isClient(node));
+    return this.#add('cut', {
+      kind: 'partition',
+      groups: [this.#names(side), this.#names(others)],
+    });
+  }
+
+  healAll(): this {
+    for (const { id } of listCuts(this.#model, this.#atUs - 1)) this.#end(id, this.doneUs);
+    return this;
+  }
+
+  /** Makes the election timer of a server expire. */
+  timeOut(node: number): this {
+    return this.#add('timeout', {
+      kind: 'fire-timer',
+      target: this.#names([node]),
+      timer: 'election',
+    } as FaultEntry);
   }
 
   heal(node: number, peers: readonly number[]): this {

@@ -7,7 +7,7 @@ import type { OpenScenario } from './engine/open-scenario.ts';
 import { findRowAt } from './moment.ts';
 import type { Workbench } from './workbench.ts';
 
-/** Shows the report of the active run below the stage. Its cursor and the animation follow each other. */
+/** Shows the report of the active run below the lesson, on request. Its cursor and the animation follow each other. */
 export function embedReport(bench: Workbench, theme: Theme): void {
   const { player } = bench;
   let store: Store | undefined;
@@ -38,10 +38,11 @@ export function embedReport(bench: Workbench, theme: Theme): void {
   };
   const update = (): void => {
     isScheduled = false;
-    if (bench.scenarios.length === 0) return;
+    if (bench.scenarios.length === 0 || !bench.hasReport) return;
     const { scenario } = bench;
     const { model } = scenario.run;
     isUpdating = true;
+    const wasHidden = byId('page').hidden === true;
     byId('page').hidden = false;
     if (scenario !== shown) store?.replace(0, scenario.run);
     store ??= mount(scenario);
@@ -50,15 +51,16 @@ export function embedReport(bench: Workbench, theme: Theme): void {
     if (!player.isPlaying && model.timeUs(store.state.cursor) !== model.timeUs(row))
       store.moveTo(model.findEventStart(row));
     store.flush();
+    if (wasHidden) byId('page').scrollIntoView();
     shown = scenario;
     isUpdating = false;
   };
   bench.listen(() => {
-    if (bench.scenarios.length === 0) byId('page').hidden = true;
+    if (bench.scenarios.length === 0 || !bench.hasReport) byId('page').hidden = true;
   });
   // The report takes longer to draw than the stage, so it waits until the stage has been painted.
   bench.watch(
-    () => [bench.scenario, player.isPlaying || player.timeUs],
+    () => [bench.scenario, bench.hasReport, player.isPlaying || player.timeUs],
     () => {
       if (!isScheduled) requestAnimationFrame(() => setTimeout(update));
       isScheduled = true;

@@ -5,6 +5,7 @@ import type { ScenarioDocument } from '../../../search/index.ts';
 import { isMapping } from '../../../util/index.ts';
 import type { PlaygroundScenario } from '../../html/playground-data.ts';
 import { decodeBase64, inflate } from '../data/unpack-text.ts';
+import { getLanguage } from '../texts/translate.ts';
 import type { Source } from './engine/jobs.ts';
 
 const MAX_LINK_LENGTH = 16_000;
@@ -14,6 +15,19 @@ const TOO_LARGE = `A link can have up to ${MAX_LINK_LENGTH} characters and ${MAX
 
 export function formatRunLink(names: readonly string[]): string {
   return `#${names.map((name) => `run=${encodeURIComponent(name).replaceAll('%2F', '/')}`).join('&')}`;
+}
+
+/** Returns the end of a link: the number of the claim, unless its index is -1, and the language. */
+export function formatLessonParts(claim: number): string {
+  return `${claim < 0 ? '' : `&claim=${claim + 1}`}${getLanguage() === 'en' ? '' : `&lang=${getLanguage()}`}`;
+}
+
+interface Link {
+  readonly sources: readonly Source[];
+  readonly atUs: number | null;
+  /** The indexes of the claim and of the step, or -1. */
+  readonly claim: number;
+  readonly step: number;
 }
 
 /** @throws RangeError if the link would be too large to open. */
@@ -40,13 +54,15 @@ export async function formatDataLink(
 export async function parseLink(
   hash: string,
   listed: readonly PlaygroundScenario[],
-): Promise<{ readonly sources: readonly Source[]; readonly atUs: number | null }> {
+): Promise<Link> {
   if (hash.length > MAX_LINK_LENGTH) throw new RangeError(TOO_LARGE);
   const parts = new URLSearchParams(hash.slice(1));
   const [data, at] = [parts.get('data'), parts.get('at')];
   if (
-    [...parts.keys()].some((key) => !['run', 'data', 'at', 'lang'].includes(key)) ||
-    !/^\d{1,15}$/.test(at ?? '0')
+    [...parts.keys()].some(
+      (key) => !['run', 'data', 'at', 'lang', 'claim', 'step'].includes(key),
+    ) ||
+    ['at', 'claim', 'step'].some((key) => !/^\d{1,15}$/.test(parts.get(key) ?? '0'))
   )
     throw new Error('This is not a link to a scenario. Check that all of it was copied.');
   const sources =
@@ -57,7 +73,12 @@ export async function parseLink(
     throw new RangeError(
       `This link has ${sources.length} scenarios, and up to ${MAX_SCENARIOS} can be shown together.`,
     );
-  return { sources, atUs: at === null ? null : Number(at) };
+  return {
+    sources,
+    atUs: at === null ? null : Number(at),
+    claim: Number(parts.get('claim')) - 1,
+    step: Number(parts.get('step')) - 1,
+  };
 }
 
 function findScenario(name: string, listed: readonly PlaygroundScenario[]): PlaygroundScenario {

@@ -1,7 +1,7 @@
 // What is true of a run at one time.
 
 import { getFaultDefinition, Kind } from '../../../sim/index.ts';
-import { countLeading, getOrCreate, groupBy } from '../../../util/index.ts';
+import { getOrCreate, groupBy } from '../../../util/index.ts';
 import type { FaultData } from '../../html/report-data.ts';
 import type { RunModel } from '../model/run-model.ts';
 
@@ -16,23 +16,12 @@ export interface Flight {
   readonly isLost: boolean;
 }
 
-const KEY_KINDS: readonly number[] = [
-  Kind.MARK,
-  Kind.FAULT_START,
-  Kind.FAULT_END,
-  Kind.INVOKE,
-  Kind.COMPLETE,
-];
-const indexes = new WeakMap<
-  RunModel,
-  { readonly flights: readonly Flight[]; readonly keyRows: readonly number[] }
->();
+const flightsByRun = new WeakMap<RunModel, readonly Flight[]>();
 
-function getIndex(model: RunModel): NonNullable<ReturnType<typeof indexes.get>> {
-  return getOrCreate(indexes, model, () => {
+function listAllFlights(model: RunModel): readonly Flight[] {
+  return getOrCreate(flightsByRun, model, () => {
     const { kind, node, peer } = model.data.rows;
-    const rows = [...kind.keys()];
-    const flights = rows
+    return [...kind.keys()]
       .filter((row) => kind[row] === Kind.SEND)
       .map((row) => {
         const [startUs, outcome] = [model.timeUs(row), model.outcomeRow[row]!];
@@ -48,7 +37,6 @@ function getIndex(model: RunModel): NonNullable<ReturnType<typeof indexes.get>> 
           isLost,
         };
       });
-    return { flights, keyRows: rows.filter((row) => KEY_KINDS.includes(kind[row]!)) };
   });
 }
 
@@ -58,20 +46,7 @@ export function findRowAt(model: RunModel, timeUs: number): number {
 }
 
 export function listFlights(model: RunModel, timeUs: number): Flight[] {
-  return getIndex(model).flights.filter(
-    ({ startUs, endUs }) => startUs <= timeUs && timeUs < endUs,
-  );
-}
-
-/** Returns the rows of the last marks, faults, requests and results up to a time, and of the next. */
-export function findKeyRows(
-  model: RunModel,
-  timeUs: number,
-  count: number,
-): { readonly last: readonly number[]; readonly next: number | undefined } {
-  const { keyRows } = getIndex(model);
-  const end = countLeading(keyRows, (row) => model.timeUs(row) <= timeUs);
-  return { last: keyRows.slice(Math.max(0, end - count), end), next: keyRows[end] };
+  return listAllFlights(model).filter(({ startUs, endUs }) => startUs <= timeUs && timeUs < endUs);
 }
 
 function listActiveFaults(model: RunModel, timeUs: number): FaultData[] {

@@ -1,27 +1,35 @@
 import type { OpenRun } from '../app/open-run.ts';
-import { findKeyRows, findRowAt, listFlights } from './moment.ts';
+import { findRowAt } from './moment.ts';
 
-/** At normal speed, a typical message takes this long to cross the stage. */
-const FLIGHT_MS = 500;
-/** The longest pause between two events. A lease lasts as long as thousands of messages. */
-const IDLE_MS = 120;
-/** The animation waits after a key event, so that the reader can read its caption and react. */
-const CAPTION_MS = 600;
-const HEARTBEAT_SPEEDUP = 4;
-/** A frame takes longer than this only if the page was hidden or busy. */
-const MAX_FRAME_MS = 100;
-const MAX_EVENTS_PER_FRAME = 200;
+/** Ten steps take 10 * TRAVEL_MS + 9 * CAPTION_MS, which must stay below 30 s. */
+const TRAVEL_MS = 1_100;
+const CAPTION_MS = 1_800;
+/** A starter has few stops, and the reader watches what happens between them. */
+const SLOW_TRAVEL_MS = 5_000;
+/** The time for the rest of the run after its last stop. */
+const REST_MS = 10_000;
+/** A frame takes longer than this only if the page was hidden. */
+const MAX_FRAME_MS = 1_000;
 
 export function prefersReducedMotion(): boolean {
   return matchMedia('(prefers-reduced-motion: reduce)').matches;
 }
 
-/** The clock of the animation. It slows down for messages, and hurries through idle time. */
+/** What the player moves through. */
+interface Course {
+  readonly runs: readonly OpenRun[];
+  /** In order. Several stops can have the same time. */
+  readonly stopsUs: readonly number[];
+  readonly horizonUs: number;
+  readonly pausesAtStops: boolean;
+}
+
+/** The clock of the animation. It takes the same time from each stop to the next. */
 export class Player {
-  runs: readonly OpenRun[] = [];
+  course: Course = { runs: [], stopsUs: [], horizonUs: Infinity, pausesAtStops: false };
   speed = 1;
   #timeUs = 0;
-  #waitMs = 0;
+  #stop = -1;
   #frame: number | null = null;
   readonly #onChange: () => void;
 
@@ -33,8 +41,14 @@ export class Player {
     return this.#timeUs;
   }
 
+  /** The index of the last stop that was reached, or -1. */
+  get stop(): number {
+    return this.#stop;
+  }
+
   get endUs(): number {
-    return Math.max(1, ...this.runs.map(({ model }) => model.endUs));
+    const { runs, horizonUs } = this.course;
+    return Math.min(horizonUs, Math.max(1, ...runs.map(({ model }) => model.endUs)));
   }
 
   get isPlaying(): boolean {
@@ -43,98 +57,75 @@ export class Player {
 
   /** Moves to a time, and pauses there. */
   seek(timeUs: number): void {
-    if (this.#frame !== null) cancelAnimationFrame(this.#frame);
-    this.#frame = null;
-    this.#waitMs = 0;
     this.#timeUs = Math.floor(Math.min(Math.max(0, timeUs), this.endUs));
-    this.#onChange();
+    this.#stop =
+      this.#timeUs === 0
+        ? -1
+        : this.course.stopsUs.findLastIndex((stopUs) => stopUs <= this.#timeUs);
+    this.pause();
+  }
+
+  goTo(stop: number): void {
+    const { stopsUs } = this.course;
+    this.#stop = Math.max(-1, Math.min(stop, stopsUs.length - 1));
+    this.#timeUs = stopsUs[this.#stop] ?? 0;
+    this.pause();
   }
 
   pause(): void {
-    this.seek(this.#timeUs);
+    if (this.#frame !== null) cancelAnimationFrame(this.#frame);
+    this.#frame = null;
+    this.#onChange();
   }
 
-  toggle(): void {
-    if (this.isPlaying) this.pause();
-    else this.play();
-  }
-
-  play(): void {
-    this.seek(this.#timeUs >= this.endUs ? 0 : this.#timeUs);
-    let lastMs = performance.now();
-    const onFrame = (): void => {
-      const nowMs = performance.now();
-      this.#advance(Math.min(nowMs - lastMs, MAX_FRAME_MS) * this.speed);
-      lastMs = nowMs;
-      this.#frame = this.#timeUs < this.endUs ? requestAnimationFrame(onFrame) : null;
-      this.#onChange();
-    };
-    this.#frame = requestAnimationFrame(onFrame);
+  /** Moves to the previous or the next stop. */
+  skip(direction: 1 | -1): void {
+    const { stopsUs } = this.course;
+    const isPastStop = this.#timeUs > (stopsUs[this.#stop] ?? 0);
+    if (direction < 0) this.goTo(this.#stop - Number(!isPastStop));
+    else if (this.#stop < stopsUs.length - 1) this.goTo(this.#stop + 1);
   }
 
   /** Moves to the previous or the next event. */
   step(direction: 1 | -1): void {
-    this.seek(direction > 0 ? this.#findNextUs() : this.#findLastUs(this.#timeUs - 1));
-  }
-
-  /** Moves to the previous or the next mark, fault, request or result. */
-  skip(direction: 1 | -1): void {
-    this.seek(this.#findKeyEventUs(direction));
-  }
-
-  #findKeyEventUs(direction: 1 | -1): number {
-    const times = this.runs.flatMap(({ model }) => {
-      const { last, next } = findKeyRows(model, this.#timeUs - Number(direction < 0), 1);
-      const row = direction > 0 ? next : last[0];
-      return row === undefined ? [] : [model.timeUs(row)];
-    });
-    return direction > 0 ? Math.min(...times) : Math.max(...times);
-  }
-
-  #advance(elapsedMs: number): void {
-    this.#waitMs -= elapsedMs;
-    if (this.#waitMs > 0) return;
-    const keyEventUs = this.#findKeyEventUs(1);
-    for (
-      let leftMs = elapsedMs, events = 0;
-      events < MAX_EVENTS_PER_FRAME && this.#timeUs < this.endUs;
-      events += 1
-    ) {
-      const nextUs = this.#findNextUs();
-      const usPerMs = this.#chooseRate(nextUs - this.#findLastUs(this.#timeUs));
-      const neededMs = (nextUs - this.#timeUs) / usPerMs;
-      this.#timeUs = Math.min(nextUs, this.#timeUs + leftMs * usPerMs);
-      leftMs -= neededMs;
-      if (this.#timeUs >= keyEventUs) this.#waitMs = CAPTION_MS;
-      if (leftMs <= 0 || this.#waitMs > 0) return;
-    }
-  }
-
-  #chooseRate(gapUs: number): number {
-    const rates = this.runs.map(({ model, repeated }) => {
-      const isFresh = ({
-        row,
-        startUs,
-      }: {
-        readonly row: number;
-        readonly startUs: number;
-      }): boolean => repeated[row] === 0 && this.#timeUs - startUs < 10 * model.typicalLatencyUs;
-      const rate = model.typicalLatencyUs / FLIGHT_MS;
-      return listFlights(model, this.#timeUs).some(isFresh)
-        ? Math.max(rate, gapUs / (2 * FLIGHT_MS))
-        : Math.max(rate * HEARTBEAT_SPEEDUP, gapUs / IDLE_MS);
-    });
-    return Math.min(...rates);
-  }
-
-  #findNextUs(): number {
-    const times = this.runs.map(
-      ({ model }) => model.data.rows.timeUs[findRowAt(model, this.#timeUs) + 1] ?? Infinity,
+    const models = this.course.runs.map(({ model }) => model);
+    this.seek(
+      direction > 0
+        ? Math.min(
+            ...models.map(
+              (model) => model.data.rows.timeUs[findRowAt(model, this.#timeUs) + 1] ?? Infinity,
+            ),
+          )
+        : Math.max(...models.map((model) => model.timeUs(findRowAt(model, this.#timeUs - 1)))),
     );
-    return Math.min(this.endUs, ...times);
   }
 
-  #findLastUs(timeUs: number): number {
-    return Math.max(0, ...this.runs.map(({ model }) => model.timeUs(findRowAt(model, timeUs))));
+  play(): void {
+    this.pause();
+    const { stopsUs, pausesAtStops } = this.course;
+    const travelMs = pausesAtStops ? SLOW_TRAVEL_MS : TRAVEL_MS;
+    let [fromUs, elapsedMs, lastMs] = [this.#timeUs, 0, performance.now()];
+    const onFrame = (): void => {
+      const nowMs = performance.now();
+      elapsedMs += Math.min(nowMs - lastMs, MAX_FRAME_MS) * this.speed;
+      lastMs = nowMs;
+      const stopUs = stopsUs[this.#stop + 1];
+      const share = Math.min(
+        1,
+        Math.max(0, elapsedMs) / (stopUs === undefined ? REST_MS : travelMs),
+      );
+      // It slows down before a stop, so that the messages that lead to it can be seen.
+      const progress = stopUs === undefined ? share : 1 - (1 - share) ** 2;
+      this.#timeUs = Math.floor(fromUs + ((stopUs ?? this.endUs) - fromUs) * progress);
+      if (share === 1 && stopUs !== undefined) {
+        this.#stop += 1;
+        fromUs = stopUs;
+        elapsedMs -= travelMs + CAPTION_MS;
+      }
+      const isOver = share === 1 && (pausesAtStops || this.#stop === stopsUs.length - 1);
+      this.#frame = isOver ? null : requestAnimationFrame(onFrame);
+      this.#onChange();
+    };
+    this.#frame = requestAnimationFrame(onFrame);
   }
 }

@@ -1,79 +1,54 @@
-// Overview: The playground of `splitbrain ui`. It adds a guide, an animation and controls to the
-// report's page. `workbench.ts` holds its state. Each of the reader's actions becomes an entry of
-// the scenario (`actions.ts`), which a web worker then runs again (`engine/`).
+// Overview: The playground of `splitbrain ui`. `workbench.ts` holds its state, `lesson/` derives
+// the steps of a run, and `desk/` shows them. Each of the reader's actions becomes an entry of the
+// scenario (`actions.ts`), which a web worker then runs again (`engine/`).
 
 import type { Language, PlaygroundData } from '../../html/playground-data.ts';
 import { Theme } from '../app/theme.ts';
-import { byId, clip, escapeControls, h, replace } from '../view/dom.ts';
-import { createMessageControls, createNodeControls } from './controls/fault-controls.ts';
-import { createPlayback } from './controls/playback.ts';
-import {
-  createHistory,
-  createRequestForm,
-  createSearchControls,
-} from './controls/scenario-controls.ts';
-import { button } from './controls/widgets.ts';
+import { getLanguage, setLanguage, t } from '../texts/translate.ts';
+import { byId, h, replace } from '../view/dom.ts';
+import { listenToShortcuts } from './controls/shortcuts.ts';
+import { createDesk } from './desk/desk.ts';
+import { createTopBar } from './desk/top-bar.ts';
 import { embedReport } from './embedded-report.ts';
 import { renderGuide } from './guide/guide.ts';
-import { formatRunLink } from './link.ts';
-import { createStages } from './stage/stages.ts';
 import { Workbench } from './workbench.ts';
 
-const MAX_ERROR_LENGTH = 1_000;
-
 export function startPlayground(data: PlaygroundData): void {
-  const bench = new Workbench(data.scenarios);
+  const bench = new Workbench(data);
   const theme = new Theme();
+  const top = h('header', { id: 'top' });
   const guide = h('main', { id: 'guide' });
-  const desk = h('section', { id: 'desk', 'aria-label': 'Playground', tabindex: -1, hidden: true });
-  const translation = h('a');
-  const showGuide = (language: Language): void => {
-    if (guide.lang === language) return;
-    guide.lang = language;
-    replace(guide, ...renderGuide(data, language));
-    Object.assign(
-      translation,
-      language === 'en'
-        ? { href: '#lang=zh', text: '中文' }
-        : { href: '#lang=en', text: 'English' },
-    );
-  };
-  let guideScrollPx = 0;
-  // This listener comes first, because a hidden stage cannot be measured.
-  bench.listen(() => {
-    const isOpen = bench.scenarios.length > 0;
-    desk.classList.toggle('compared', bench.scenarios.length > 1);
-    desk.inert = !isOpen;
-    desk.setAttribute('aria-busy', String(bench.task !== null));
-    // The guide does not flash up between two scenarios.
-    if (isOpen === guide.hidden || (!isOpen && bench.task !== null)) return;
-    if (isOpen) guideScrollPx = scrollY;
-    guide.hidden = translation.hidden = isOpen;
-    desk.hidden = !isOpen;
-    desk.focus({ preventScroll: true });
-    scrollTo(0, isOpen || bench.error !== '' ? 0 : guideScrollPx);
-  });
-  const controls = [
-    createNodeControls,
-    createMessageControls,
-    createRequestForm,
-    createSearchControls,
-    createHistory,
-  ];
-  desk.append(
-    createStages(bench),
-    createPlayback(bench),
-    h('div', { id: 'controls', class: 'box' }, ...controls.map((create) => create(bench))),
-  );
-  byId('loading').replaceWith(createTopBar(bench, translation, theme), guide, desk);
+  const desk = h('section', { id: 'desk', tabindex: -1, hidden: true });
+  byId('loading').replaceWith(h('div', { id: 'screen' }, top, guide, desk), byId('flash'));
   // The playground's own bar is the banner of this page.
   byId('head').setAttribute('role', 'group');
+  byId('page').lang = 'en';
+  // This listener comes first, because a hidden picture cannot be measured.
+  followLayout(bench, guide, desk);
   embedReport(bench, theme);
+  listenToShortcuts(bench);
+  const render = (language: Language): void => {
+    setLanguage(language);
+    document.documentElement.lang = guide.lang = language;
+    desk.setAttribute('aria-label', t('Lesson'));
+    bench.replaceViews(() => {
+      replace(top, ...createTopBar(bench, theme, switchLanguage));
+      replace(guide, ...renderGuide(data));
+      replace(desk, ...createDesk(bench));
+    });
+  };
+  const switchLanguage = (): void => {
+    render(getLanguage() === 'en' ? 'zh' : 'en');
+    const parts = new URLSearchParams(location.hash.slice(1));
+    parts.set('lang', getLanguage());
+    history.replaceState(null, '', `#${parts.toString()}`);
+  };
   const follow = (): void => {
     const asked =
       new URLSearchParams(location.hash.slice(1)).get('lang') ?? (guide.lang || navigator.language);
-    showGuide(asked.startsWith('zh') ? 'zh' : 'en');
+    const language = asked.startsWith('zh') ? 'zh' : 'en';
     bench.open(location.hash);
+    if (guide.lang !== language) render(language);
   };
   addEventListener('hashchange', follow);
   follow();
@@ -81,34 +56,22 @@ export function startPlayground(data: PlaygroundData): void {
   Object.assign(window, { __playground: bench });
 }
 
-function createTopBar(bench: Workbench, translation: HTMLElement, theme: Theme): HTMLElement {
-  const home = h('a', { href: '#', class: 'home' });
-  const compare = h('a');
-  const status = h('span', { role: 'status', class: 'gap', 'data-testid': 'status' });
-  const error = h('pre', { role: 'alert', 'data-testid': 'error' });
-  // Writing an unchanged text would make a screen reader repeat it.
-  const write = (element: HTMLElement, text: string): void => {
-    if (element.textContent !== text) element.textContent = text;
-  };
+/** Shows either the guide or the desk. */
+function followLayout(bench: Workbench, guide: HTMLElement, desk: HTMLElement): void {
+  let guideScrollPx = 0;
   bench.listen(() => {
-    const [scenario, other] = bench.scenarios;
-    write(home, scenario === undefined ? 'splitbrain playground' : '← All scenarios');
-    write(status, escapeControls(bench.status) || (bench.task === null ? '' : 'Running…'));
-    write(error, escapeControls(clip(bench.error, MAX_ERROR_LENGTH)));
-    const baseline = other === undefined ? scenario?.document.baseline : undefined;
-    compare.hidden = baseline === undefined || !('name' in scenario!.source);
-    if (baseline === undefined || !('name' in scenario!.source)) return;
-    compare.href = formatRunLink([baseline, scenario!.source.name]);
-    write(compare, `Compare with ${baseline}`);
+    const isOpen = bench.scenarios.length > 0;
+    document.body.classList.toggle('presenting', isOpen && bench.isPresenting);
+    desk.classList.toggle('controlled', bench.hasControls && !bench.isPresenting);
+    desk.dataset['runs'] = String(bench.scenarios.length);
+    desk.inert = !isOpen;
+    desk.setAttribute('aria-busy', String(bench.task !== null));
+    // The guide does not flash up between two scenarios.
+    if (isOpen === guide.hidden || (!isOpen && bench.task !== null)) return;
+    if (isOpen) guideScrollPx = scrollY;
+    guide.hidden = isOpen;
+    desk.hidden = !isOpen;
+    desk.focus({ preventScroll: true });
+    scrollTo(0, isOpen || bench.error !== '' ? 0 : guideScrollPx);
   });
-  return h(
-    'header',
-    { id: 'top' },
-    home,
-    compare,
-    status,
-    translation,
-    button('◐ Theme', theme.toggle.bind(theme)),
-    error,
-  );
 }

@@ -1,13 +1,19 @@
 import type { ScenarioDocument } from '../../../search/index.ts';
-import type { PlaygroundScenario } from '../../html/playground-data.ts';
+import type { Claim, PlaygroundData } from '../../html/playground-data.ts';
 import { formatReplayCommand } from '../../replay-command.ts';
+import { getLanguage, t, translate } from '../texts/translate.ts';
 import { Edit } from './actions.ts';
 import { Cancellation, Engine } from './engine/engine.ts';
 import type { OpenScenario } from './engine/open-scenario.ts';
 import type { Source } from './engine/jobs.ts';
-import { formatDataLink, formatRunLink, parseLink } from './link.ts';
+import type { Difference } from './lesson/difference.ts';
+import { createLesson, getOriginalName, type Lesson } from './lesson/lesson.ts';
+import { formatDataLink, formatLessonParts, formatRunLink, parseLink } from './link.ts';
 import type { Flight } from './moment.ts';
+import type { LivePicture } from './pictures/live-picture.ts';
 import { Player, prefersReducedMotion } from './player.ts';
+
+const EXTENSION_US = 5_000_000;
 
 /** The state before one action. A run is repeated, because keeping it would cost memory. */
 interface Undo {
@@ -21,6 +27,14 @@ interface Undo {
 export class Workbench {
   /** The scenarios that are shown side by side. Without any, the page shows the guide. */
   scenarios: readonly OpenScenario[] = [];
+  /** Valid while a scenario is open. */
+  lesson!: Lesson;
+  differences: readonly Difference[] = [];
+  /** The kind of picture that the reader has chosen. */
+  view: LivePicture['kind'] | null = null;
+  hasControls = false;
+  hasReport = false;
+  isPresenting = false;
   /** The index of the scenario to which actions apply. */
   active = 0;
   node = 0;
@@ -34,11 +48,18 @@ export class Workbench {
     this.#notify();
   });
   readonly #engine = new Engine();
-  readonly #listed: readonly PlaygroundScenario[];
+  readonly #data: PlaygroundData;
   readonly #listeners: (() => void)[] = [];
+  #firstViewListener: number | undefined;
+  /** The index of the lesson's claim, or -1. */
+  #claim = -1;
 
-  constructor(listed: readonly PlaygroundScenario[]) {
-    this.#listed = listed;
+  constructor(data: PlaygroundData) {
+    this.#data = data;
+  }
+
+  get isConcluded(): boolean {
+    return this.lesson.checklist === null && this.player.stop === this.lesson.steps.length - 1;
   }
 
   get scenario(): OpenScenario {
@@ -60,38 +81,90 @@ export class Workbench {
     });
   }
 
+  /** Creates the views and the lesson in the current language, and drops the earlier views' listeners. */
+  replaceViews(create: () => void): void {
+    this.#listeners.length = this.#firstViewListener ??= this.#listeners.length;
+    create();
+    const { stop, timeUs } = this.player;
+    this.#show(this.scenarios, timeUs);
+    if (this.player.course.stopsUs[stop] === timeUs) this.player.goTo(stop);
+  }
+
+  set(
+    layout: Partial<Pick<Workbench, 'view' | 'hasControls' | 'hasReport' | 'isPresenting'>>,
+  ): void {
+    Object.assign(this, layout);
+    this.#notify();
+  }
+
+  /** At its end, a lesson starts again, but a run with a fault of the reader goes on. */
+  togglePlay(): void {
+    const { player } = this;
+    if (player.isPlaying) player.pause();
+    else if (player.timeUs >= this.lesson.horizonUs) this.extend();
+    else {
+      if (this.isConcluded || player.timeUs >= player.endUs) player.seek(0);
+      player.play();
+    }
+  }
+
+  extend(): void {
+    this.act(
+      t('Run longer'),
+      (edit) => edit.extend(EXTENSION_US),
+      this.player.timeUs >= this.lesson.horizonUs,
+    );
+  }
+
   /** Selecting a message pauses the run, because the message would be gone a moment later. */
   select(active: number, node: number, flight: Flight | null = null): void {
-    Object.assign(this, { active, node, flight });
+    Object.assign(this, { active, node, flight, hasControls: true });
     if (flight === null) this.#notify();
     else this.player.pause();
   }
 
   open(hash: string): void {
     this.#engine.cancel();
-    Object.assign(this, { task: null, active: 0, node: 0, history: [] });
+    Object.assign(this, {
+      task: null,
+      active: 0,
+      node: 0,
+      history: [],
+      view: null,
+      hasReport: false,
+    });
     this.#perform('run', async () => {
       this.#show([], 0);
-      const { sources, atUs } = await parseLink(hash, this.#listed);
+      const { sources, atUs, claim, step } = await parseLink(hash, this.#data.scenarios);
+      const start = hash === '' ? this.#data.start?.map((document) => ({ document })) : undefined;
       const scenarios: OpenScenario[] = [];
-      for (const source of sources) scenarios.push(await this.#engine.run(source));
-      this.#show(scenarios, atUs ?? 0);
-      if (scenarios.length > 0 && atUs === null && !prefersReducedMotion()) this.player.play();
+      for (const source of start ?? sources) scenarios.push(await this.#engine.run(source));
+      if (scenarios.length === 0) return;
+      this.#claim = this.#findClaim(scenarios, claim);
+      this.hasControls = false;
+      await this.#load(scenarios, atUs ?? 0);
+      this.hasControls = this.lesson.checklist !== null && matchMedia('(min-width: 900px)').matches;
+      if (step >= 0) this.player.goTo(step);
+      else if (atUs === null && !prefersReducedMotion()) this.player.play();
     });
   }
 
   /** Applies an action at the current moment, and continues from there. */
-  act(label: string, change: (edit: Edit) => Edit): void {
+  act(label: string, change: (edit: Edit) => Edit, plays: boolean = this.player.isPlaying): void {
     this.#perform('run', async () => {
-      const { isPlaying, timeUs } = this.player;
+      const { timeUs } = this.player;
       const { scenario } = this;
       this.player.pause();
       const edit = change(new Edit(scenario, timeUs));
       await this.#replace(this.active, label, edit.document, edit.doneUs);
       if (timeUs >= scenario.durationUs)
-        this.status =
-          'The fault phase had ended. It now lasts longer, and the recovery phase follows it.';
-      if (isPlaying) this.player.play();
+        this.status = t(
+          'The fault phase had ended. It now lasts longer, and the recovery phase follows it.',
+        );
+      const { checklist, steps } = this.lesson;
+      const leadsOn =
+        checklist !== null && this.player.stop < steps.length - 1 && !prefersReducedMotion();
+      if (plays || leadsOn) this.player.play();
     });
   }
 
@@ -106,7 +179,7 @@ export class Workbench {
     this.#perform('run', async () => {
       const scenario = await this.#engine.run(last.source);
       this.history = this.history.slice(0, -1);
-      this.#show(this.scenarios.with(last.index, scenario), last.timeUs);
+      await this.#load(this.scenarios.with(last.index, scenario), last.timeUs);
       await this.#updateAddress();
     });
   }
@@ -119,26 +192,29 @@ export class Workbench {
         active,
         scenario: { document },
       } = this;
-      const bundled = this.#listed
+      const bundled = this.#data.scenarios
         .filter(
           ({ protocol, isOwn }) =>
             protocol === document.protocol && document.bug !== undefined && !isOwn,
         )
         .map(({ text }) => text);
       const found = await this.#engine.call('search', { document, bundled }, (progress) => {
-        this.status = progress;
+        this.status = translate(progress);
         this.#notify();
       });
-      this.status = found.summary;
+      this.status = translate(found.summary);
       if (found.document === undefined) return;
-      await this.#replace(active, 'find a failure', found.document, 0);
+      await this.#replace(active, t('Find a failure'), found.document, 0);
       if (!prefersReducedMotion()) this.player.play();
     });
   }
 
   share(deliver: (url: string) => Promise<void>): void {
     this.#perform('run', async () => {
-      await deliver(new URL(await this.#formatDataLink(), location.href).href);
+      await deliver(
+        new URL((await this.#formatDataLink()) + formatLessonParts(this.#claim), location.href)
+          .href,
+      );
     });
   }
 
@@ -147,7 +223,9 @@ export class Workbench {
       const { document, run } = this.scenario;
       const file = `${document.name}.yaml`;
       deliver(file, await this.#engine.call('format', document));
-      this.status = `Saved. To repeat it: ${formatReplayCommand(file, run.model.data.head.seed, [], run.model.data.head.hash)}`;
+      this.status = t('Saved. To repeat it: {command}', {
+        command: formatReplayCommand(file, run.model.data.head.seed, [], run.model.data.head.hash),
+      });
     });
   }
 
@@ -165,14 +243,40 @@ export class Workbench {
     };
     const scenario = await this.#engine.run({ document });
     this.history = [...this.history, undo];
-    this.#show(this.scenarios.with(index, scenario), toUs);
+    await this.#load(this.scenarios.with(index, scenario), toUs);
     await this.#updateAddress();
+  }
+
+  #listClaims(): Claim[] {
+    return this.#data.guides[getLanguage()].flatMap(({ claims }) => claims);
+  }
+
+  /** A link from another release may give a claim's number to another claim. */
+  #findClaim(scenarios: readonly OpenScenario[], linked: number): number {
+    const names = scenarios.map(getOriginalName).join();
+    const matches = this.#listClaims().map((claim) => claim.scenarios.join() === names);
+    const isBundled = scenarios.every(({ source }) => 'isOwn' in source && source.isOwn === false);
+    if (matches[linked] === true) return linked;
+    return isBundled ? matches.indexOf(true) : -1;
+  }
+
+  async #load(scenarios: readonly OpenScenario[], timeUs: number): Promise<void> {
+    this.differences = await this.#engine.call(
+      'compare',
+      scenarios.map(({ document }) => document),
+    );
+    this.#show(scenarios, timeUs);
   }
 
   #show(scenarios: readonly OpenScenario[], timeUs: number): void {
     Object.assign(this, { scenarios, flight: null });
     if (scenarios[this.active]?.run.model.names[this.node] === undefined) this.node = 0;
-    this.player.runs = scenarios.map(({ run }) => run);
+    if (scenarios.length > 0) {
+      this.lesson = createLesson(scenarios, this.#listClaims()[this.#claim]);
+      const { steps, horizonUs, checklist } = this.lesson;
+      const [runs, stopsUs] = [scenarios.map(({ run }) => run), steps.map((step) => step.timeUs)];
+      this.player.course = { runs, stopsUs, horizonUs, pausesAtStops: checklist !== null };
+    }
     this.player.seek(timeUs);
   }
 
@@ -189,7 +293,8 @@ export class Workbench {
     const names = scenarios.flatMap(({ source }) => ('name' in source ? [source.name] : []));
     const hash =
       names.length === scenarios.length ? formatRunLink(names) : await this.#formatDataLink();
-    if (scenarios === this.scenarios) history.replaceState(null, '', hash);
+    if (scenarios === this.scenarios)
+      history.replaceState(null, '', hash + formatLessonParts(this.#claim));
   }
 
   #perform(kind: 'run' | 'search', work: () => Promise<void>): void {
@@ -201,7 +306,7 @@ export class Workbench {
       if (error instanceof Error)
         Object.assign(this, {
           status: '',
-          error: error instanceof Cancellation ? '' : error.message,
+          error: error instanceof Cancellation ? '' : translate(error.message),
         });
       this.#notify();
     };

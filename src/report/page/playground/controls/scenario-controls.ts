@@ -1,22 +1,21 @@
 import { omit } from '../../../../util/index.ts';
 import { formatSeconds } from '../../../text/format.ts';
 import { copyText } from '../../app/start-page.ts';
+import { t } from '../../texts/translate.ts';
 import { escapeControls, h, replace } from '../../view/dom.ts';
 import type { Workbench } from '../workbench.ts';
 import { bar, button, group, setEnabled, setOptions } from './widgets.ts';
 
-const NO_BUG = 'no planted bug';
-
 /** Creates the form that sends a client's request. */
 export function createRequestForm(bench: Workbench): HTMLElement {
-  const client = h('select', { 'aria-label': 'Client' });
-  const operation = h('select', { 'aria-label': 'Operation' });
-  const key = h('input', { type: 'text', size: 5, required: true, 'aria-label': 'Key' });
+  const client = h('select', { 'aria-label': t('Client') });
+  const operation = h('select', { 'aria-label': t('Operation') });
+  const key = h('input', { type: 'text', size: 5, required: true, 'aria-label': t('Key') });
   const value = h('input', {
     type: 'text',
     class: 'gap',
-    placeholder: 'no value',
-    'aria-label': 'Value',
+    placeholder: t('no value'),
+    'aria-label': t('Value'),
   });
   const showExample = (): void => {
     const example = bench.scenario.requests[operation.selectedIndex];
@@ -53,8 +52,8 @@ export function createRequestForm(bench: Workbench): HTMLElement {
     );
   };
   return group(
-    'Request',
-    h('form', { onsubmit }, bar(client, operation, key), bar(value, h('button', {}, 'Send'))),
+    t('Request'),
+    h('form', { onsubmit }, bar(client, operation, key), bar(value, h('button', {}, t('Send')))),
   );
 }
 
@@ -69,14 +68,15 @@ function parseValue(text: string): unknown {
 
 /** Creates the controls for the planted bug, the seed and the search. */
 export function createSearchControls(bench: Workbench): HTMLElement {
-  const bug = h('select', { 'aria-label': 'Planted bug', class: 'gap' });
+  const bug = h('select', { 'aria-label': t('Planted bug'), class: 'gap' });
+  const noBug = t('no planted bug');
   const about = h('p', { class: 'count' });
-  const seed = h('input', { type: 'text', size: 6, 'aria-label': 'Seed' });
+  const seed = h('input', { type: 'text', size: 6, 'aria-label': t('Seed') });
   const find = button('', bench.toggleSearch.bind(bench));
   bug.onchange = () => {
     bench.configure(`bug: ${bug.value}`, {
       ...omit(bench.scenario.editable, 'bug'),
-      ...(bug.value !== NO_BUG && { bug: bug.value }),
+      ...(bug.value !== noBug && { bug: bug.value }),
     });
   };
   seed.onchange = () => {
@@ -94,7 +94,7 @@ export function createSearchControls(bench: Workbench): HTMLElement {
   bench.watch(
     () => [bench.scenario, bench.task],
     () => {
-      find.textContent = bench.task?.kind === 'search' ? 'Stop searching' : 'Find a failure';
+      find.textContent = bench.task?.kind === 'search' ? t('Stop searching') : t('Find a failure');
       if (bench.task !== null) return;
       const {
         bugs,
@@ -107,8 +107,8 @@ export function createSearchControls(bench: Workbench): HTMLElement {
       const planted = bugs.find(({ id }) => id === head.bug);
       setOptions(
         bug,
-        [...new Set([NO_BUG, ...bugs.map(({ id }) => id), head.bug ?? NO_BUG])],
-        head.bug ?? NO_BUG,
+        [...new Set([noBug, ...bugs.map(({ id }) => id), head.bug ?? noBug])],
+        head.bug ?? noBug,
       );
       about.textContent =
         planted === undefined
@@ -117,13 +117,13 @@ export function createSearchControls(bench: Workbench): HTMLElement {
       seed.value = head.seed;
     },
   );
-  return group('Search', bar(bug), about, bar(find, h('label', {}, 'seed ', seed)));
+  return group(t('Search'), bar(bug), about, bar(find, h('label', {}, t('Seed'), ' ', seed)));
 }
 
 /** Lists the reader's actions, with the buttons that undo, share and save them. */
 export function createHistory(bench: Workbench): HTMLElement {
   const list = h('ol', { class: 'history', 'data-testid': 'actions' });
-  const undo = button('Undo', bench.undo.bind(bench), 'Undo the last action (Ctrl+Z)');
+  const undo = button(t('Undo'), bench.undo.bind(bench), 'Ctrl+Z');
   bench.watch(
     () => [bench.history],
     () => {
@@ -142,11 +142,11 @@ export function createHistory(bench: Workbench): HTMLElement {
     },
   );
   return group(
-    'Your actions',
+    t('Your actions'),
     bar(
       undo,
-      button('Copy link', bench.share.bind(bench, copyText)),
-      button('Save file', bench.save.bind(bench, download)),
+      button(t('Copy link'), bench.share.bind(bench, copyText)),
+      button(t('Save file'), bench.save.bind(bench, download)),
     ),
     list,
   );

@@ -1,4 +1,5 @@
 import { escapeControls, h, replace } from '../../view/dom.ts';
+import type { Workbench } from '../workbench.ts';
 
 export function button(
   label: string,
@@ -37,4 +38,22 @@ export function group(title: string, ...rows: readonly HTMLElement[]): HTMLEleme
 
 export function bar(...children: readonly (HTMLElement | string)[]): HTMLElement {
   return h('div', { class: 'bar' }, ...children);
+}
+
+/** Creates a button that switches a part of the page on and off. */
+export function toggle(
+  bench: Workbench,
+  label: string,
+  part: 'hasControls' | 'hasReport' | 'isPresenting',
+): HTMLElement {
+  const element = button(label, () => {
+    bench.set({ [part]: !bench[part] });
+  });
+  bench.watch(
+    () => [bench[part]],
+    () => {
+      element.setAttribute('aria-pressed', String(bench[part]));
+    },
+  );
+  return element;
 }

@@ -2,6 +2,7 @@
 
 import type { BugDefinition, OperationRequest } from '../../../../protocols/index.ts';
 import {
+  BUILT_IN_DESCRIPTIONS,
   compileSource,
   PROTOCOLS,
   runScenario,
@@ -9,6 +10,7 @@ import {
 } from '../../../../scenario/index.ts';
 import {
   findFailure,
+  listSettingDifferences,
   readSubject,
   shrinkFoundFailure,
   withExplicitFaults,
@@ -17,13 +19,15 @@ import {
   type ScenarioDocument,
 } from '../../../../search/index.ts';
 import { RandomStream } from '../../../../sim/index.ts';
-import { omit } from '../../../../util/index.ts';
+import { displayName, omit, ScenarioError } from '../../../../util/index.ts';
 import { collectRun } from '../../../html/collect-run.ts';
 import type { RunData, StateColumns } from '../../../html/report-data.ts';
 import { RunProbe } from '../../../html/run-probe.ts';
 import type { ValueList } from '../../../html/value-list.ts';
 import { formatReplayCommand } from '../../../replay-command.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
+import { groupByState } from '../../../text/key-events.ts';
+import { listSettings, type Setting } from '../settings.ts';
 
 /** The text of a listed scenario with its name, or a scenario that the reader has changed. */
 export type Source =
@@ -38,6 +42,12 @@ export interface Setup {
   /** An example of each operation that the clients can perform. */
   readonly requests: readonly OperationRequest[];
   readonly bugs: readonly Pick<BugDefinition, 'id' | 'mutation' | 'needs'>[];
+  readonly settings: readonly Setting[];
+  /** What each property states, by its displayed name. */
+  readonly statements: Readonly<Record<string, string>>;
+  /** The events of `require:` that did not occur, and the states that it mentions. */
+  readonly absentEvents: readonly string[];
+  readonly finalStates: readonly string[];
 }
 
 /** A run with its lists as JSON, which crosses to the page faster than the objects do. */
@@ -84,10 +94,15 @@ export const JOBS = {
       reproduce: formatReplayCommand(file, seed, [], result.hash),
     });
     const runMs = performance.now() - startMs;
+    const editable = markEdited(withExplicitFaults(document, result.schedule));
     return {
       setup: {
         document,
-        editable: markEdited(withExplicitFaults(document, result.schedule)),
+        editable,
+        settings: listValidSettings(editable, scenario),
+        statements: listStatements(scenario),
+        absentEvents: result.world.required.absentEvents,
+        finalStates: groupByState(result.world.required.states),
         durationUs: scenario.durationUs,
         requests: listRequests(scenario),
         bugs: scenario.subject.bugs.map(({ id, mutation, needs }) => ({ id, mutation, needs })),
@@ -102,6 +117,8 @@ export const JOBS = {
       runMs,
     };
   },
+
+  compare: listSettingDifferences,
 
   format: (document: ScenarioDocument): string => writeScenario(document),
 
@@ -135,6 +152,35 @@ export const JOBS = {
 function markEdited(document: ScenarioDocument): ScenarioDocument {
   const name = `${document.name.replace(/-edited$/, '')}-edited`;
   return { ...omit(withoutSuiteTag(document), 'baseline'), name, edited: true };
+}
+
+/** Leaves out the values that the rest of the scenario rules out. */
+function listValidSettings(document: ScenarioDocument, { servers }: Scenario): Setting[] {
+  const isValid = (changed: ScenarioDocument): boolean => {
+    try {
+      compileSource(changed, 'scenario', PROTOCOLS);
+      return true;
+    } catch (error) {
+      if (error instanceof ScenarioError) return false;
+      throw error;
+    }
+  };
+  return listSettings(document, servers)
+    .map((setting) => ({
+      ...setting,
+      choices: new Map([...setting.choices].filter(([, changed]) => isValid(changed))),
+    }))
+    .filter(({ choices, current }) => [...choices.keys()].some((value) => value !== current));
+}
+
+function listStatements({ subject }: Scenario): Record<string, string> {
+  const own = subject.invariants.map(({ name, statement }) => [name, statement] as const);
+  return Object.fromEntries(
+    [...Object.entries(BUILT_IN_DESCRIPTIONS), ...own].map(([name, text]) => [
+      displayName(name),
+      text,
+    ]),
+  );
 }
 
 function listRequests({ subject, config, script, workload }: Scenario): OperationRequest[] {

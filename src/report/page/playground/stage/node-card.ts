@@ -7,6 +7,7 @@ import { STATE_STYLES } from '../../draw/state-styles.ts';
 import { BALANCE_FIELDS, listReservations, readBalances } from '../../model/balances.ts';
 import { extractLog, type NodeLog } from '../../model/logs.ts';
 import type { RunModel } from '../../model/run-model.ts';
+import { translate } from '../../texts/translate.ts';
 import { clip, escapeControls, h, replace } from '../../view/dom.ts';
 import { renderLogCell } from '../../view/state-panel.ts';
 import { listHolds } from '../moment.ts';
@@ -53,11 +54,11 @@ export function drawCard(card: HTMLElement, run: OpenRun, node: number, row: num
       ' ',
       h('span', {}, escapeControls(look.label)),
     ),
-    h('span', { class: 'part' }, escapeControls(role)),
+    h('span', { class: 'part' }, escapeControls(translate(role))),
     log !== null && renderLog(log),
     ...lines
       .slice(0, MAX_LINES - Number(log !== null))
-      .map((line) => h('span', { class: 'line' }, escapeControls(line))),
+      .map((line) => h('span', { class: 'line' }, escapeControls(translate(line)))),
   );
 }
 

@@ -1,11 +1,12 @@
 import { getOrCreate } from '../../../../util/index.ts';
-import { formatSeconds } from '../../../text/format.ts';
 import type { OpenRun } from '../../app/open-run.ts';
 import type { Point } from '../../layout/circle.ts';
 import { labelMessage } from '../../model/message-label.ts';
 import { svg } from '../../opening/svg.ts';
+import { t, translate } from '../../texts/translate.ts';
 import { escapeControls, h, replace } from '../../view/dom.ts';
-import { findKeyRows, findRowAt, listCuts, listFlights, type Flight } from '../moment.ts';
+import { findRowAt, listAreas, listCuts, listFlights, type Flight } from '../moment.ts';
+import type { LivePicture } from '../pictures/live-picture.ts';
 import { prefersReducedMotion } from '../player.ts';
 import { drawCard } from './node-card.ts';
 
@@ -15,12 +16,27 @@ type Side = 'top' | 'left' | 'right' | 'bottom';
 const MAX_CARDS_IN_ROW = 7;
 const MAX_CLIENTS = 40;
 const MAX_FLIGHTS = 40;
-const MAX_CUTS = 100;
-const CAPTION_LINES = 3;
+/** More cut links than this are shown only by the colours of their areas. */
+const MAX_CUTS = 4;
 const LABEL_HEIGHT_PX = 20;
 
+/** Creates the picture that every run has. */
+export function createMessagePicture(run: OpenRun): LivePicture {
+  let stage: Stage | undefined;
+  return {
+    kind: 'messages',
+    label: t('Messages'),
+    events: [],
+    draw(host, { timeUs, selectedNode, select }) {
+      stage ??= new Stage(run, select);
+      if (stage.element.parentElement !== host) replace(host, stage.element);
+      stage.draw(timeUs, selectedNode);
+    },
+  };
+}
+
 /** Draws one moment of a run: its nodes in a ring, and the messages between them. */
-export class Stage {
+class Stage {
   readonly element: HTMLElement;
   readonly #run: OpenRun;
   readonly #select: (node: number, flight?: Flight) => void;
@@ -29,11 +45,11 @@ export class Stage {
   readonly #wires = svg('svg', { 'aria-hidden': 'true' });
   readonly #field = h(
     'div',
-    { class: 'field', role: 'group', 'aria-label': 'Messages in flight' },
+    { class: 'field', role: 'group', 'aria-label': t('Messages in flight') },
     this.#wires,
   );
   readonly #more = h('span', { class: 'count' });
-  readonly #caption = h('ol', { class: 'caption', 'aria-label': 'Latest events' });
+  #selectedFlight: Flight | null = null;
   #row = -1;
 
   constructor(run: OpenRun, select: (node: number, flight?: Flight) => void) {
@@ -53,9 +69,9 @@ export class Stage {
       this.#createSide('right', right),
       this.#createSide('bottom', [...clients, ...lower]),
     ];
-    if (hidden > 0) sides[3]!.append(h('span', { class: 'count' }, `and ${hidden} more`));
+    if (hidden > 0) sides[3]!.append(h('span', { class: 'count' }, `+${hidden}`));
     this.#field.append(this.#more);
-    this.element = h('div', {}, h('div', { class: 'stage' }, ...sides, this.#field), this.#caption);
+    this.element = h('div', { class: 'stage' }, ...sides, this.#field);
   }
 
   #createSide(side: Side, nodes: readonly number[]): HTMLElement {
@@ -78,33 +94,23 @@ export class Stage {
     );
   }
 
-  draw(timeUs: number, selectedNode: number | null, selectedFlight: Flight | null): void {
+  draw(timeUs: number, selectedNode: number | null): void {
     const { model } = this.#run;
     const row = findRowAt(model, timeUs);
+    const areas = listAreas(model, timeUs);
     for (const [node, { card }] of this.#cards) {
+      card.dataset['area'] = String(areas.findIndex((area) => area.includes(node)) % 4);
       if (row !== this.#row) drawCard(card, this.#run, node, row);
       card.setAttribute('aria-pressed', String(node === selectedNode));
     }
-    if (row !== this.#row) this.#drawCaption(timeUs);
     this.#row = row;
     const flights = listFlights(model, timeUs);
     this.#more.textContent =
-      flights.length > MAX_FLIGHTS ? `${flights.length - MAX_FLIGHTS} more messages` : '';
-    this.#updateLabels(flights.slice(-MAX_FLIGHTS), selectedFlight);
+      flights.length > MAX_FLIGHTS
+        ? t('{count} more messages', { count: flights.length - MAX_FLIGHTS })
+        : '';
+    this.#updateLabels(flights.slice(-MAX_FLIGHTS), this.#selectedFlight);
     this.#placeMessages(timeUs);
-  }
-
-  #drawCaption(timeUs: number): void {
-    const { model } = this.#run;
-    const lines = findKeyRows(model, timeUs, CAPTION_LINES).last.map((row) =>
-      h(
-        'li',
-        {},
-        h('span', { class: 'count' }, formatSeconds(model.timeUs(row))),
-        ` ${escapeControls(model.describe(row))}`,
-      ),
-    );
-    replace(this.#caption, ...lines);
   }
 
   /** A label lives as long as its message, so that it can be clicked and keeps the focus. */
@@ -124,13 +130,17 @@ export class Stage {
   #createLabel(flight: Flight): HTMLElement {
     const { model } = this.#run;
     const { row, from, to, isLost } = flight;
-    const text = escapeControls(labelMessage(model, row));
+    const text = escapeControls(translate(labelMessage(model, row)));
+    const names = { message: text, from: model.names[from]!, to: model.names[to]! };
     const select = (): void => {
+      this.#selectedFlight = flight;
       this.#select(from, flight);
     };
     const attributes = {
       class: isLost ? 'flight lost' : 'flight',
-      'aria-label': `${text} from ${model.names[from]!} to ${model.names[to]!}${isLost ? ', lost' : ''}`,
+      'aria-label': isLost
+        ? t('{message} from {from} to {to}, lost', names)
+        : t('{message} from {from} to {to}', names),
       // A moving label may have left the pointer by the end of a click.
       onpointerdown: select,
       onclick: select,
@@ -145,9 +155,9 @@ export class Stage {
     const cuts = new Map(
       listCuts(this.#run.model, timeUs)
         .flatMap(({ links }) => links)
-        .slice(0, MAX_CUTS)
-        .map((link) => [link.toSorted((a, b) => a - b).join(), route(...link)]),
+        .map((link) => [link.toSorted((a, b) => a - b).join(), link]),
     );
+    const cutCurves = cuts.size > MAX_CUTS ? [] : [...cuts.values()].map((link) => route(...link));
     // All measurements come before the first change, so that the browser lays the page out once.
     const messages = [...this.#labels].map(([flight, label]) => ({
       flight,
@@ -187,7 +197,7 @@ export class Stage {
     );
     replace(
       this.#wires,
-      ...[...cuts.values()].map((curve) => svg('path', { class: 'cut', d: formatCurve(curve) })),
+      ...cutCurves.map((curve) => svg('path', { class: 'cut', d: formatCurve(curve) })),
       ...shapes,
     );
   }

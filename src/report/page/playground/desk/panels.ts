@@ -1,0 +1,133 @@
+import { t, translate } from '../../texts/translate.ts';
+import { escapeControls, h, replace } from '../../view/dom.ts';
+import { button } from '../controls/widgets.ts';
+import { getLetter } from '../lesson/conclusion.ts';
+import type { LivePicture } from '../pictures/live-picture.ts';
+import type { Workbench } from '../workbench.ts';
+import { renderVerdict } from './verdict.ts';
+
+/** Shows the open runs side by side, each with its verdict and a picture. */
+export function createPanels(bench: Workbench): HTMLElement {
+  const element = h('div', { id: 'stages' });
+  let panels: readonly Panel[] = [];
+  const draw = (): void => {
+    if (bench.scenarios.length > 0 && element.isConnected) for (const panel of panels) panel.draw();
+  };
+  // Drawing inside the observer's callback would be an error if it changed a size.
+  const observer = new ResizeObserver(() => requestAnimationFrame(draw));
+  bench.watch(
+    () => [bench.lesson, bench.view],
+    () => {
+      panels = bench.scenarios.map((_, index) => createPanel(bench, index));
+      replace(element, ...panels.map(({ article }) => article));
+      observer.disconnect();
+      for (const { host } of panels) observer.observe(host);
+    },
+  );
+  bench.watch(
+    () => [
+      bench.lesson,
+      bench.view,
+      bench.player.timeUs,
+      bench.player.stop,
+      bench.active,
+      bench.node,
+      bench.flight,
+      bench.hasControls,
+    ],
+    draw,
+  );
+  return element;
+}
+
+/** Creates the buttons that choose the kind of picture. */
+export function createViewTabs(bench: Workbench): HTMLElement {
+  const element = h('div', { class: 'views', role: 'group', 'aria-label': t('Picture') });
+  let tabs = new Map<string, HTMLElement>();
+  bench.watch(
+    () => [bench.lesson],
+    () => {
+      tabs = new Map(
+        bench.lesson.pictures
+          .flat()
+          .map(({ kind, label }) => [kind, button(label, bench.set.bind(bench, { view: kind }))]),
+      );
+      replace(element, ...tabs.values());
+    },
+  );
+  bench.watch(
+    () => [bench.lesson, bench.view],
+    () => {
+      for (const [kind, tab] of tabs)
+        tab.setAttribute(
+          'aria-pressed',
+          String(kind === (bench.view ?? getPicture(bench, 0).kind)),
+        );
+    },
+  );
+  return element;
+}
+
+export function renderLetter(run: number): HTMLElement {
+  return h('b', { class: 'letter', 'data-run': run }, getLetter(run));
+}
+
+interface Panel {
+  readonly article: HTMLElement;
+  readonly host: HTMLElement;
+  readonly draw: () => void;
+}
+
+function getPicture({ lesson, view }: Workbench, index: number): LivePicture {
+  const pictures = lesson.pictures[index]!;
+  return pictures.find(({ kind }) => kind === view) ?? pictures[0]!;
+}
+
+function createPanel(bench: Workbench, index: number): Panel {
+  const { player, lesson, scenarios } = bench;
+  const scenario = scenarios[index]!;
+  const {
+    names,
+    data: { head },
+  } = scenario.run.model;
+  const picture = getPicture(bench, index);
+  const stepsUs = lesson.steps.map(({ timeUs }) => timeUs);
+  const host = h('div', {
+    class: 'live-picture',
+    role: 'group',
+    'aria-label': picture.label,
+    'data-kind': picture.kind,
+    'data-testid': 'picture',
+  });
+  const verdict = h('p', { class: 'verdict' });
+  const title = escapeControls(translate(head.title || head.scenario));
+  const header = h(
+    'header',
+    { 'data-testid': 'verdicts', 'data-hash': head.hash },
+    h(
+      'h2',
+      { title: head.scenario },
+      scenarios.length > 1 && renderLetter(index),
+      scenario.document.edited === true ? t('Edited from: {title}', { title }) : title,
+    ),
+    verdict,
+  );
+  const draw = (): void => {
+    const lines = bench.isConcluded ? [] : (lesson.steps[player.stop]?.lines ?? []);
+    const words = lines
+      .filter(({ runs }) => runs.includes(index))
+      .flatMap(({ text }) => text.split(/[^\w-]+/));
+    replace(verdict, ...renderVerdict(bench, scenario));
+    picture.draw(host, {
+      timeUs: player.timeUs,
+      stepsUs,
+      actors: [...names.keys()].filter((node) => words.includes(names[node]!)),
+      widthPx: host.clientWidth,
+      heightPx: host.clientHeight,
+      selectedNode: bench.hasControls && index === bench.active ? bench.node : null,
+      select: bench.select.bind(bench, index),
+      seek: player.seek.bind(player),
+    });
+  };
+  return { article: h('article', { class: 'box' }, header, host), host, draw };
+}

@@ -1,0 +1,101 @@
+// Overview: Turns runs into a lesson: pictures, a few key events with a sentence each, and a
+// conclusion. Everything is derived from the runs, so it stays true after an edit. Needs no DOM.
+
+import type { Claim } from '../../../html/playground-data.ts';
+import { translate } from '../../texts/translate.ts';
+import { findHorizonUs } from '../actions.ts';
+import type { OpenScenario } from '../engine/open-scenario.ts';
+import { listPictures } from '../pictures/list-pictures.ts';
+import type { LivePicture } from '../pictures/live-picture.ts';
+import { createMessagePicture } from '../stage/stage.ts';
+import { listCandidates } from './candidates.ts';
+import { conclude } from './conclusion.ts';
+import { createChecklist, type Checklist } from './starters.ts';
+import { chooseSteps, type Step } from './steps.ts';
+import { findMetric, isAboutHistory, listTopics } from './topics.ts';
+import { listPassed } from './violations.ts';
+
+export interface Lesson {
+  readonly heading: string;
+  readonly topics: readonly string[];
+  /** The pictures of each run. The lesson opens on the first. */
+  readonly pictures: readonly (readonly LivePicture[])[];
+  /** The key events, followed by the conclusion. A starter has the moments at which it pauses. */
+  readonly steps: readonly Step[];
+  readonly checklist: Checklist | null;
+  /** The cursor stops here, because the simulator would end the reader's faults next. */
+  readonly horizonUs: number;
+}
+
+/** Returns the name of the scenario before any edit. */
+export function getOriginalName({ document }: OpenScenario): string {
+  return document.name.replace(/-edited$/, '');
+}
+
+export function createLesson(scenarios: readonly OpenScenario[], claim: Claim | undefined): Lesson {
+  const quotes = claim?.quotes ?? [];
+  const topics = listTopics(scenarios, quotes);
+  const runs = scenarios.map(({ run }) => run);
+  const order = isAboutHistory(scenarios, quotes)
+    ? ['load', 'history', 'state', 'messages']
+    : ['load', 'state', 'messages', 'history'];
+  const pictures = runs.map((run) =>
+    [...listPictures({ run, runs, topics }), createMessagePicture(run)].sort(
+      (a, b) => order.indexOf(a.kind) - order.indexOf(b.kind),
+    ),
+  );
+  const horizonUs = Math.min(...scenarios.map(findHorizonUs));
+  const checklist =
+    runs.length === 1 ? createChecklist(getOriginalName(scenarios[0]!), runs[0]!, horizonUs) : null;
+  const { title, scenario: name } = runs[0]!.model.data.head;
+  const lesson = {
+    heading: checklist?.title ?? claim?.text ?? translate(title || name),
+    topics,
+    pictures,
+    checklist,
+    horizonUs,
+  };
+  if (checklist !== null) return { ...lesson, steps: listPauses(checklist) };
+  const passed = runs.flatMap(({ model }) => listPassed(model));
+  const candidates = runs.map(({ model }, run) =>
+    listCandidates(model, pictures[run]![0]!.events, quotes, (violation) =>
+      passed.includes(violation.name),
+    ).filter(({ timeUs }) => timeUs <= horizonUs),
+  );
+  const steps = chooseSteps(
+    candidates,
+    runs.flatMap(({ model }) => model.names),
+  );
+  const timeUs = Math.max(
+    steps.at(-1)?.timeUs ?? 0,
+    ...scenarios.map((scenario) => findSettledUs(scenario, topics)),
+  );
+  return {
+    ...lesson,
+    steps: [
+      ...steps,
+      { timeUs: Math.min(timeUs, horizonUs), lines: conclude(scenarios, topics, quotes) },
+    ],
+  };
+}
+
+/** States and the metrics of a workload are complete at the end of the fault phase. */
+function findSettledUs(scenario: OpenScenario, topics: readonly string[]): number {
+  const { finalStates, document, durationUs, run } = scenario;
+  const isMeasured =
+    document.workload !== undefined &&
+    topics.some((name) => findMetric(scenario, name) !== undefined);
+  return finalStates.length > 0 || isMeasured || findHorizonUs(scenario) < Infinity
+    ? Math.min(durationUs - 1, run.model.endUs)
+    : 0;
+}
+
+/** A starter pauses where the reader has to act, and at its goal. */
+function listPauses({ tasks, doneUs }: Checklist): Step[] {
+  return doneUs
+    .filter(
+      (timeUs, index) =>
+        timeUs < Infinity && (index === tasks.length - 1 || tasks[index + 1]!.act !== undefined),
+    )
+    .map((timeUs) => ({ timeUs, lines: [] }));
+}

@@ -1,0 +1,55 @@
+// Guesses what a claim is about, from the output that the index quotes for it. That only chooses
+// what to show.
+
+import { displayName } from '../../../../util/index.ts';
+import type { MetricData } from '../../../html/report-data.ts';
+import type { OpenScenario } from '../engine/open-scenario.ts';
+import { isConsistency } from './violations.ts';
+
+const MAX_REQUIRED_METRICS = 2;
+const ABOUT_AVAILABILITY = /requests served|operations succeeded/;
+const ABOUT_OPERATIONS =
+  /\b(?:read|write|cas)\b.*: (?:ok|failed: )|linearizable|sequential|causal|#\d|^Stale read|\d operations succeeded/;
+
+export function findMetric({ run }: OpenScenario, name: string): MetricData | undefined {
+  return run.model.data.head.figures?.find((metric) => displayName(metric.name) === name);
+}
+
+/** Returns the displayed names of the metrics and properties that the lesson is about. */
+export function listTopics(
+  scenarios: readonly OpenScenario[],
+  quotes: readonly string[],
+): string[] {
+  const heads = scenarios.map(({ run }) => run.model.data.head);
+  const metrics = heads.flatMap(({ figures = [] }) => figures);
+  const names = [...metrics, ...heads.flatMap(({ properties }) => properties)].map(({ name }) =>
+    displayName(name),
+  );
+  const quoted = quotes.flatMap((quote) => {
+    const words = ` ${quote.replace(ABOUT_AVAILABILITY, 'availability').replace('stale reads', 'stale-reads')} `;
+    return names.filter(
+      (name) => words.startsWith(` ${name} `) || words.includes(` ${name} is violated`),
+    );
+  });
+  if (quoted.length > 0) return [...new Set(quoted)];
+  const differs = (name: string): boolean =>
+    new Set(scenarios.map((scenario) => findMetric(scenario, name)?.value)).size > 1;
+  const required = new Set(
+    metrics.filter(({ isRequired }) => isRequired).map(({ name }) => displayName(name)),
+  );
+  return [...required]
+    .filter((name) => scenarios.length === 1 || differs(name))
+    .slice(0, MAX_REQUIRED_METRICS);
+}
+
+/** Whether the lesson is about what the clients saw, and not about the servers. */
+export function isAboutHistory(
+  scenarios: readonly OpenScenario[],
+  quotes: readonly string[],
+): boolean {
+  if (quotes.length > 0) return quotes.every((quote) => ABOUT_OPERATIONS.test(quote));
+  return scenarios.some(({ document: { properties = {} } }) => {
+    const levels = Object.entries(properties).filter(([name]) => isConsistency(name));
+    return levels.length > 1 && levels.some(([, verdict]) => verdict === 'violated');
+  });
+}
