@@ -5,21 +5,23 @@ import { escapeControls, h } from '../../view/dom.ts';
 import { findHorizonUs } from '../actions.ts';
 import type { OpenScenario } from '../engine/open-scenario.ts';
 import { listAvoided } from '../lesson/conclusion.ts';
-import { findMetric } from '../lesson/topics.ts';
+import { findMetric, putTopicsFirst } from '../lesson/topics.ts';
 import { listPassed, listViolations } from '../lesson/violations.ts';
 import type { Workbench } from '../workbench.ts';
 
 /** Renders what the checks have found up to the cursor. At the conclusion, that is the whole run. */
 export function renderVerdict(bench: Workbench, scenario: OpenScenario): HTMLElement[] {
-  const { scenarios, player, isConcluded } = bench;
+  const { scenarios, player, isConcluded, lesson } = bench;
   const { model } = scenario.run;
   const untilUs =
     isConcluded || player.timeUs >= player.endUs ? findHorizonUs(scenario) : player.timeUs;
-  const violated = listViolations(model, untilUs).map(({ name }) => name);
+  const violated = putTopicsFirst(listViolations(model, untilUs), lesson.topics).map(
+    ({ name }) => name,
+  );
   const own = violated.filter((name) =>
     scenarios.some(({ run }) => listPassed(run.model).includes(name)),
   );
-  const avoided = listAvoided(scenario, scenarios, untilUs);
+  const avoided = listAvoided(scenario, scenarios, lesson.topics, untilUs);
   const isFix = avoided.length > 0 && own.length === 0;
   const { status, badge } = buildHeadline(model.data.head);
   const badges: HTMLElement[] = [];

@@ -1,12 +1,11 @@
 // The last step of a lesson, which says what its runs showed.
 
-import { groupBy } from '../../../../util/index.ts';
 import { buildHeadline } from '../../model/headline.ts';
 import { t, translate } from '../../texts/translate.ts';
 import { findHorizonUs } from '../actions.ts';
 import type { OpenScenario } from '../engine/open-scenario.ts';
-import type { Line } from './steps.ts';
-import { findMetric } from './topics.ts';
+import { mergeLines, type Line } from './steps.ts';
+import { findMetric, putTopicsFirst } from './topics.ts';
 import { listPassed, listViolations } from './violations.ts';
 
 const MAX_LINES = 4;
@@ -21,15 +20,12 @@ export function conclude(
   quotes: readonly string[],
 ): Line[] {
   const runs = [...scenarios.keys()];
-  const merge = (describe: (scenario: OpenScenario) => readonly Omit<Line, 'runs'>[]): Line[] => {
-    const lines = scenarios.flatMap((scenario, run) =>
-      describe(scenario).map((line) => ({ ...line, run })),
+  const merge = (describe: (scenario: OpenScenario) => readonly Omit<Line, 'runs'>[]): Line[] =>
+    mergeLines(
+      scenarios.flatMap((scenario, run) =>
+        describe(scenario).map((line) => ({ ...line, runs: [run] })),
+      ),
     );
-    return [...groupBy(lines, ({ text }) => text).values()].map((same) => ({
-      ...same[0]!,
-      runs: same.map(({ run }) => run),
-    }));
-  };
   const isOver = (scenario: OpenScenario): boolean => findHorizonUs(scenario) === Infinity;
   const findings = [
     ...(scenarios.every(isOver) ? topics : [])
@@ -39,7 +35,9 @@ export function conclude(
       (isOver(scenario) ? listFindings(scenario, topics, quotes) : []).map((text) => ({ text })),
     ),
   ];
-  const verdicts = merge((scenario) => describeVerdict(scenario, scenarios, findings.length > 0));
+  const verdicts = merge((scenario) =>
+    describeVerdict(scenario, scenarios, topics, findings.length > 0),
+  );
   return [...findings.slice(0, Math.max(2, MAX_LINES - verdicts.length)), ...verdicts];
 }
 
@@ -81,15 +79,16 @@ function listFindings(
 function describeVerdict(
   scenario: OpenScenario,
   all: readonly OpenScenario[],
+  topics: readonly string[],
   hasFindings: boolean,
 ): Omit<Line, 'runs'>[] {
   const { model } = scenario.run;
   const horizonUs = findHorizonUs(scenario);
-  const violations = listViolations(model, horizonUs);
+  const violations = putTopicsFirst(listViolations(model, horizonUs), topics);
   const own = violations.find(({ name }) =>
     all.some(({ run }) => listPassed(run.model).includes(name)),
   );
-  const [avoided] = listAvoided(scenario, all);
+  const [avoided] = listAvoided(scenario, all, topics);
   const worst = own ?? violations[0];
   const { status, summary } = buildHeadline(model.data.head);
   if (avoided !== undefined && own === undefined && horizonUs === Infinity && status !== 'unknown')
@@ -132,11 +131,14 @@ function describeVerdict(
 export function listAvoided(
   scenario: OpenScenario,
   all: readonly OpenScenario[],
+  topics: readonly string[],
   untilUs = Infinity,
 ): string[] {
   const passed = listPassed(scenario.run.model);
   const violated = all.flatMap((other) =>
     listViolations(other.run.model, Math.min(untilUs, findHorizonUs(other))),
   );
-  return [...new Set(violated.map(({ name }) => name))].filter((name) => passed.includes(name));
+  return [...new Set(putTopicsFirst(violated, topics).map(({ name }) => name))].filter((name) =>
+    passed.includes(name),
+  );
 }

@@ -25,10 +25,10 @@ export function describeDifference(
   const more = differences.length > shown.length ? ', …' : '';
   const settings = shown.map(formatDifference).join(', ') + more;
   const avoided = scenarios.flatMap((scenario, run) =>
-    listAvoided(scenario, scenarios)
+    listAvoided(scenario, scenarios, topics)
       .slice(0, 1)
       .map((name) =>
-        t('{run} keeps {property}', { run: getLetter(run), property: translate(name) }),
+        t('{property} holds in {run}', { run: getLetter(run), property: translate(name) }),
       ),
   );
   const measured = topics.flatMap((name) => {

@@ -2,6 +2,7 @@
 // conclusion. Everything is derived from the runs, so it stays true after an edit. Needs no DOM.
 
 import type { Claim } from '../../../html/playground-data.ts';
+import { explainCause } from '../../model/explain-cause.ts';
 import { translate } from '../../texts/translate.ts';
 import { findHorizonUs } from '../actions.ts';
 import type { OpenScenario } from '../engine/open-scenario.ts';
@@ -13,7 +14,7 @@ import { conclude } from './conclusion.ts';
 import { createChecklist, type Checklist } from './starters.ts';
 import { chooseSteps, type Step } from './steps.ts';
 import { findMetric, isAboutHistory, listTopics } from './topics.ts';
-import { listPassed } from './violations.ts';
+import { listPassed, listViolations } from './violations.ts';
 
 export interface Lesson {
   readonly heading: string;
@@ -47,9 +48,8 @@ export function createLesson(scenarios: readonly OpenScenario[], claim: Claim | 
   const horizonUs = Math.min(...scenarios.map(findHorizonUs));
   const checklist =
     runs.length === 1 ? createChecklist(getOriginalName(scenarios[0]!), runs[0]!, horizonUs) : null;
-  const { title, scenario: name } = runs[0]!.model.data.head;
   const lesson = {
-    heading: checklist?.title ?? claim?.text ?? translate(title || name),
+    heading: checklist?.title ?? claim?.text ?? nameRun(scenarios[0]!, horizonUs),
     topics,
     pictures,
     checklist,
@@ -77,6 +77,15 @@ export function createLesson(scenarios: readonly OpenScenario[], claim: Claim | 
       { timeUs: Math.min(timeUs, horizonUs), lines: conclude(scenarios, topics, quotes) },
     ],
   };
+}
+
+/** The title of a run that failed would claim what it refutes, so its cause takes that place. */
+function nameRun({ run }: OpenScenario, horizonUs: number): string {
+  const { title, scenario, outcome } = run.model.data.head;
+  const [violation] = listViolations(run.model);
+  if (outcome !== 'failed' || violation === undefined || horizonUs < Infinity)
+    return translate(title || scenario);
+  return explainCause(run) ?? translate(violation.property.sentence);
 }
 
 /** States and the metrics of a workload are complete at the end of the fault phase. */

@@ -1,5 +1,6 @@
 // Chooses the steps of a lesson among the events of its runs.
 
+import { groupBy } from '../../../../util/index.ts';
 import { RANK, type Candidate } from './candidates.ts';
 
 /** A sentence, and the indexes of the runs of which it is true. */
@@ -17,6 +18,10 @@ export interface Step {
 
 interface RunEvent extends Candidate {
   readonly runs: number[];
+  /** Its sentence without names and numbers. */
+  readonly shape: string;
+  /** Orders the events of one row. */
+  readonly order: number;
 }
 
 /** The conclusion is the tenth step. */
@@ -24,39 +29,66 @@ const MAX_KEY_EVENTS = 9;
 /** An event of each rank is added only to a lesson with fewer steps than this. */
 const MAX_STEPS_BY_RANK = [MAX_KEY_EVENTS, MAX_KEY_EVENTS, MAX_KEY_EVENTS, 7, 3];
 
-/** @param names The names of the nodes. Sentences that differ only in names and numbers are alike. */
+/** Events of compared runs can share a step if they are this close, as a share of the lesson's time. */
+const MAX_GAP_SHARE = 0.01;
+/** Only this many of the most important events are considered. */
+const MAX_EVENTS = 200;
+
+/** @param names The names of the nodes. */
 export function chooseSteps(
   byRun: readonly (readonly Candidate[])[],
   names: readonly string[],
 ): Step[] {
-  const events = sortByImportance(mergeEqual(byRun), new Set(names));
-  const groups: RunEvent[][] = [];
+  const events = sortByImportance(mergeEqual(byRun, new Set(names))).slice(0, MAX_EVENTS);
+  const maxGapUs = MAX_GAP_SHARE * Math.max(0, ...events.map(({ timeUs }) => timeUs));
+  const chosen: RunEvent[] = [];
+  let groups: RunEvent[][] = [];
   for (const event of events) {
-    const partner = groups.find((group) =>
-      group.every(
-        ({ timeUs, runs }) =>
-          timeUs === event.timeUs && !runs.some((run) => event.runs.includes(run)),
-      ),
-    );
-    if (partner !== undefined) partner.push(event);
-    else if (groups.length < MAX_STEPS_BY_RANK[event.rank]!) groups.push([event]);
+    const extended = pairUp([...chosen, event], maxGapUs);
+    if (extended.length > Math.max(groups.length, MAX_STEPS_BY_RANK[event.rank]!)) continue;
+    chosen.push(event);
+    groups = extended;
   }
-  const getOrder = ({ runs, text, timeUs }: RunEvent): number =>
-    byRun[runs[0]!]!.findIndex((other) => other.text === text && other.timeUs === timeUs);
-  return groups
-    .sort(([a], [b]) => a!.timeUs - b!.timeUs || a!.row - b!.row || getOrder(a!) - getOrder(b!))
-    .map((group) => ({
-      timeUs: group[0]!.timeUs,
-      lines: group.toSorted((a, b) => a.runs[0]! - b.runs[0]!),
-    }));
+  return groups.map((group) => ({ timeUs: group.at(-1)!.timeUs, lines: mergeLines(group) }));
 }
 
-function mergeEqual(byRun: readonly (readonly Candidate[])[]): RunEvent[] {
+/** Joins equal sentences of different runs. */
+export function mergeLines(lines: readonly Line[]): Line[] {
+  return [
+    ...groupBy(
+      lines.toSorted((a, b) => a.runs[0]! - b.runs[0]!),
+      ({ text }) => text,
+    ).values(),
+  ].map((same) => ({ ...same[0]!, runs: same.flatMap(({ runs }) => runs) }));
+}
+
+/** Puts events in order, and groups the neighbours that are counterparts in different runs. */
+function pairUp(events: readonly RunEvent[], maxGapUs: number): RunEvent[][] {
+  const groups: RunEvent[][] = [];
+  for (const event of events.toSorted(
+    (a, b) => a.timeUs - b.timeUs || a.row - b.row || a.order - b.order,
+  )) {
+    const isCounterpart = ({ runs, timeUs, shape, rank }: RunEvent): boolean =>
+      !runs.some((run) => event.runs.includes(run)) &&
+      event.timeUs - timeUs <= (shape === event.shape || rank === event.rank ? maxGapUs : 0);
+    if (groups.at(-1)?.every(isCounterpart) === true) groups.at(-1)!.push(event);
+    else groups.push([event]);
+  }
+  return groups;
+}
+
+function mergeEqual(
+  byRun: readonly (readonly Candidate[])[],
+  names: ReadonlySet<string>,
+): RunEvent[] {
   const merged = new Map<string, RunEvent>();
   for (const [run, candidates] of byRun.entries())
     for (const candidate of candidates) {
       const key = `${candidate.timeUs} ${candidate.text}`;
-      const known = merged.get(key) ?? { ...candidate, runs: [] };
+      const shape = candidate.text.replaceAll(/[\w.]+|[ ,]/g, (word) =>
+        names.has(word) || /[\d ,]/.test(word) ? '' : word,
+      );
+      const known = merged.get(key) ?? { ...candidate, shape, order: merged.size, runs: [] };
       merged.set(key, {
         ...known,
         rank: Math.min(known.rank, candidate.rank),
@@ -67,16 +99,13 @@ function mergeEqual(byRun: readonly (readonly Candidate[])[]): RunEvent[] {
 }
 
 /** Each repetition of a sentence matters less, and the runs take turns within a rank. */
-function sortByImportance(events: readonly RunEvent[], names: ReadonlySet<string>): RunEvent[] {
+function sortByImportance(events: readonly RunEvent[]): RunEvent[] {
   const counts = new Map<string, number>();
   const count = (key: string): number => counts.set(key, (counts.get(key) ?? -1) + 1).get(key)!;
   return events
     .toSorted((a, b) => a.rank - b.rank || a.timeUs - b.timeUs)
     .map((event) => {
-      const shape = event.text
-        .replaceAll(/\w+/g, (word) => (names.has(word) || /\d/.test(word) ? '' : word))
-        .replaceAll(/[ ,]/g, '');
-      const repeats = count(`${event.runs.join()} ${shape}`);
+      const repeats = count(`${event.runs.join()} ${event.shape}`);
       const weight = event.rank + (event.rank < RANK.required ? 0 : 0.4 * repeats);
       return { event, weight, turn: count(`${event.runs.join()} ${weight}`) };
     })

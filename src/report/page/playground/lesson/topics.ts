@@ -31,7 +31,14 @@ export function listTopics(
       (name) => words.startsWith(` ${name} `) || words.includes(` ${name} is violated`),
     );
   });
-  if (quoted.length > 0) return [...new Set(quoted)];
+  const shown = heads
+    .flatMap(({ properties }) => properties)
+    .filter(
+      ({ verdict, sentence }) =>
+        verdict === 'violated' && quotes.some((quote) => sentence.includes(quote)),
+    )
+    .map(({ name }) => displayName(name));
+  if (quoted.length + shown.length > 0) return [...new Set([...quoted, ...shown])];
   const differs = (name: string): boolean =>
     new Set(scenarios.map((scenario) => findMetric(scenario, name)?.value)).size > 1;
   const required = new Set(
@@ -52,4 +59,13 @@ export function isAboutHistory(
     const levels = Object.entries(properties).filter(([name]) => isConsistency(name));
     return levels.length > 1 && levels.some(([, verdict]) => verdict === 'violated');
   });
+}
+
+export function putTopicsFirst<T extends { readonly name: string }>(
+  items: readonly T[],
+  topics: readonly string[],
+): T[] {
+  return items.toSorted(
+    (a, b) => Number(topics.includes(b.name)) - Number(topics.includes(a.name)),
+  );
 }
