@@ -23,7 +23,13 @@ export {
   type LaneTone,
   type LaneValue,
 } from './kit/lane.ts';
-export type { ArrivedWrite, HeldLockSpan, LockRelease, LockTimeline } from './kit/lock-timeline.ts';
+export type {
+  ArrivedWrite,
+  HeldLockSpan,
+  LockRelease,
+  LockTimeline,
+  QueueEntry,
+} from './kit/lock-timeline.ts';
 export { programData, type PlainData } from './kit/program-data.ts';
 export {
   acceptsName,
@@ -82,4 +88,5 @@ export {
 export { SERIES } from './kit/series-names.ts';
 export { TimeSeries } from './kit/time-series.ts';
 export { createViolation } from './kit/violations.ts';
+export { AuditChecker } from './transactions/common/audit-checker.ts';
 export { initialAmount } from './transactions/common/bank.ts';

@@ -40,10 +40,23 @@ export interface LockRelease {
   readonly woken: { readonly client: NodeId; readonly atUs: number }[];
 }
 
+/** The lifetime of a contender's znode. */
+export interface QueueEntry {
+  readonly path: string;
+  /** The name of the client, if the znode's name contains it. */
+  readonly owner: string | null;
+  readonly fromUs: number;
+  readonly toUs: number | null;
+  /** Whether the end of its session deleted it. */
+  readonly isExpired: boolean;
+}
+
 /** The lock holds and the resource writes of a run, in order of their start times. */
 export interface LockTimeline {
   readonly holds: readonly HeldLockSpan[];
   readonly writes: readonly ArrivedWrite[];
   /** Present if the protocol records which waiters each release wakes. */
   readonly releases?: readonly LockRelease[];
+  /** Present if the contenders queue up as znodes. */
+  readonly queue?: readonly QueueEntry[];
 }

@@ -23,11 +23,18 @@ function formatCounters(cells: ResourceNode['cells']): string {
   return [...cells].map(([key, { value }]) => `${key}=${value}`).join(' ');
 }
 
-/** Shows a client as idle, waiting for a lock, or in its critical section. */
-export function workerLane({ current }: LockWorker<HeldLock>): LaneState {
+/**
+ * Shows a client as idle, waiting or holding a lock. A worker goes on after it has lost or released
+ * its lock, so `isBelieved` decides whether it is still a holder.
+ */
+export function workerLane<Lock extends HeldLock>(
+  { current }: LockWorker<Lock>,
+  isBelieved: (lock: Lock) => boolean,
+): LaneState {
   if (current === null) return { tone: 'rest', role: 'idle', label: '', fields: {} };
   const { key, lock } = current;
   if (lock === null) return { tone: 'bid', role: 'waiter', label: key, fields: { waitsFor: key } };
+  if (!isBelieved(lock)) return { tone: 'rest', role: 'former holder', label: key, fields: {} };
   const token = lock.token === null ? '' : ` #${lock.token}`;
   return {
     tone: 'lead',

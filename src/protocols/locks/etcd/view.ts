@@ -7,7 +7,9 @@ import { EtcdServer } from './server.ts';
 /** Shows each server's log, revision and leases, the resource, and each client's lock. */
 export const { view, lane } = combineViews([
   resourceView,
-  defineView(EtcdClient, { lane: ({ worker }) => workerLane(worker) }),
+  defineView(EtcdClient, {
+    lane: ({ worker }) => workerLane(worker, ({ phase }) => phase === 'holding'),
+  }),
   defineView(EtcdServer, {
     role: ({ replica }) => replica.role,
     rank: ({ replica }) => replica.currentTerm,

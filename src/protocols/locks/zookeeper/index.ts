@@ -117,6 +117,7 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
     markTexts,
     lockTimeline: (monitor) => ({
       ...getLockTimeline(monitor),
+      queue: monitor.queueLog.entries,
       releases: monitor.releaseLog.releases,
     }),
   },

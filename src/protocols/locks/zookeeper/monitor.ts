@@ -18,6 +18,7 @@ import { QueueChecker } from './queue-checker.ts';
 import { SessionChecker } from './session-checker.ts';
 import type { Txn } from './server/txn.ts';
 import { InFlightEvents } from './in-flight-events.ts';
+import { QueueLog } from './queue-log.ts';
 import { ZnodeTree, zxidOf } from './server/znode-tree.ts';
 
 /** Records which clients each release of a lock wakes, for the lock timeline. */
@@ -61,6 +62,7 @@ export class ZookeeperMonitor {
   readonly herds: HerdChecker;
   readonly underWay = new InFlightEvents();
   readonly releaseLog = new ReleaseLog();
+  readonly queueLog = new QueueLog();
   /** True once the end of a session has deleted the znode of a holder that had not crashed. */
   hasExpiredLock = false;
   /** True if a holder could not know of its session's end, as a server had just confirmed it. */
@@ -127,12 +129,14 @@ export class ZookeeperMonitor {
       for (const { kind, path } of this.#tree.apply(txn, entry).changes) {
         const czxid = kind === 'deleted' ? this.#czxids.get(path) : this.#tree.czxid(path);
         if (czxid === undefined || czxid === null) continue;
+        if (kind === 'created') this.queueLog.created(path, this.#nowUs());
         if (kind !== 'deleted') this.#czxids.set(path, czxid);
         else {
           this.#czxids.delete(path);
           const grantId = createGrantId(path, czxid);
           this.#goneUs.set(grantId, this.#nowUs());
           this.#endGrant(grantId, txn);
+          this.queueLog.deleted(path, this.#nowUs(), txn.op === 'closeSession');
           this.releaseLog.deleted(grantId, zxidOf(entry), this.#nowUs());
         }
       }

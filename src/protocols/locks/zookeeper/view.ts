@@ -13,7 +13,7 @@ export const { view, lane } = combineViews([
   resourceView,
   defineView(ZookeeperClient, {
     lane: ({ session, worker }) => {
-      const state = workerLane(worker);
+      const state = workerLane(worker, ({ phase }) => phase === 'holding');
       return { ...state, fields: { session: session.id, ...state.fields } };
     },
   }),

@@ -40,6 +40,10 @@ export class RedlockClient implements ClientProgram {
     this.worker = new LockWorker(env, config, servers.at(-1)!, this.#service);
   }
 
+  get votesNeeded(): number {
+    return this.#service.votesNeeded;
+  }
+
   onMessage(_from: NodeId, message: Message): void {
     if (message.type !== 'Published') return;
     this.#context.monitor?.checker.usage.notified(this.#context.env.id);

@@ -8,11 +8,15 @@ import type { Ballot } from './quorum-call.ts';
  * and extension safe. It is volatile, so a restarted client cannot release its earlier locks.
  */
 export interface Lock extends HeldLock {
+  /** The time on the local clock at which the lock was acquired. */
+  readonly sinceUs: number;
   /** The time on the local clock until which the lock is valid. */
   untilUs: number;
   extensions: number;
   /** True once the lock is released, expired or lost. */
   over: boolean;
+  /** True until the holder notices that the lock is over. */
+  isBelieved: boolean;
   /**
    * Fires if the lock is lost before its release, because an extension failed or the deadline
    * passed.

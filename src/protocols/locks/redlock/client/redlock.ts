@@ -120,6 +120,10 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
     });
   }
 
+  get votesNeeded(): number {
+    return this.quorum();
+  }
+
   /** Ends the lock locally, then releases it on all nodes. */
   release(lock: Lock, then: () => void): void {
     this.endLock(lock);
@@ -131,6 +135,7 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
 
   /** Records that the holder has noticed the end of its lock. */
   acknowledgeEnd(lock: Lock): void {
+    lock.isBelieved = false;
     this.monitor?.beliefEnded(lock.grant);
   }
 
@@ -233,13 +238,16 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
   #finish(attempt: Attempt, ballot: Ballot, token: number | null, then: ThenLock): void {
     const { key, value } = attempt;
     const validityUs = this.validityUs(attempt);
+    const untilUs = this.grantedUntilUs(validityUs);
     const lock: Lock = {
       key,
       grant: value,
       token,
-      untilUs: this.grantedUntilUs(validityUs),
+      sinceUs: untilUs - validityUs,
+      untilUs,
       extensions: 0,
       over: false,
+      isBelieved: true,
       signal: new LossSignal(),
     };
     const grant = { id: value, key, client: this.env.id, token };
@@ -275,7 +283,7 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
   protected endLock(lock: Lock): void {
     if (lock.over) return;
     lock.over = true;
-    this.monitor?.beliefEnded(lock.grant);
+    this.acknowledgeEnd(lock);
   }
 
   #lose(lock: Lock, reason: LossReason): void {
