@@ -123,3 +123,11 @@ export function intersects(a: Span, b: Span): boolean {
 export function contains({ fromUs, toUs }: Span, atUs: number): boolean {
   return fromUs <= atUs && atUs <= toUs;
 }
+
+/** Formats the length of a span with three significant digits. */
+export function formatLength({ fromUs, toUs }: Span): string {
+  const ms = (toUs - fromUs) / 1_000;
+  return ms >= 1_000
+    ? `${Number((ms / 1_000).toPrecision(3))} s`
+    : `${Number(ms.toPrecision(3))} ms`;
+}

@@ -98,7 +98,9 @@ class LockPicture implements Picture {
     const explained = cause ?? (violated?.name === 'linearizable' ? lostWrite : undefined);
     const incident = explained ?? (violated === undefined ? (lostWrite ?? worst[0]) : undefined);
     const main =
-      incident?.lock ?? locks.reduce((a, b) => (b.waits.length > a.waits.length ? b : a));
+      incident?.lock ??
+      findRequiredLock(model, locks) ??
+      locks.reduce((a, b) => (b.waits.length > a.waits.length ? b : a));
     this.#window = chooseWindow(model, main, incident);
     for (const lock of [main, ...locks.filter((other) => other !== main)]) {
       const contenders = listContenders(lock, this.#window);
@@ -164,6 +166,15 @@ class LockPicture implements Picture {
         h('span', {}, `Showing ${shown.length} of ${formatCount(holds.length, 'grant')}.`),
     );
   }
+}
+
+/** Returns the lock that a client was waiting for at the scenario's first key event. */
+function findRequiredLock(
+  { data }: RunModel,
+  locks: readonly LockActivity[],
+): LockActivity | undefined {
+  const first = data.head.moments?.[0];
+  return first && locks.find(({ waits }) => waits.some((wait) => contains(wait, first.timeUs)));
 }
 
 /** Returns the clients that are active in a period. A long queue is sorted by its grants. */

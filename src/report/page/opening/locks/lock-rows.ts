@@ -7,6 +7,7 @@ import { LINE_PX, type Chart } from './chart.ts';
 import { isUnsafe } from './incident.ts';
 import {
   contains,
+  formatLength,
   intersects,
   type Hold,
   type LockActivity,
@@ -262,14 +263,6 @@ export class LockRows {
   #clamp({ fromUs, toUs }: Span): Span {
     return { fromUs, toUs: Math.min(toUs, this.#model.endUs) };
   }
-}
-
-/** Formats the length of a span with three significant digits. */
-function formatLength({ fromUs, toUs }: Span): string {
-  const ms = (toUs - fromUs) / 1_000;
-  return ms >= 1_000
-    ? `${Number((ms / 1_000).toPrecision(3))} s`
-    : `${Number(ms.toPrecision(3))} ms`;
 }
 
 /** Draws a bar for each release, as high as the number of clients that it woke. */

@@ -10,6 +10,8 @@ export interface Transaction {
   readonly names: readonly string[];
   /** The rows of its messages and marks, in order. */
   readonly rows: readonly number[];
+  /** For a torn audit, the transactions that ran at the same time. */
+  readonly concurrent?: readonly Transaction[];
 }
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -59,6 +61,10 @@ export function findTransactions(model: RunModel): Transaction[] {
     const trigger = asked ?? (kind[start] === Kind.DELIVER ? cause[start]! : row);
     const request = fields['request'] ?? readFields(model, trigger)['request'];
     if (typeof request === 'string' && !requests.has(ids[0]!)) requests.set(ids[0]!, request);
+    // A change gets its version from the source, and travels on under that name.
+    if (typeof request === 'string' && asked !== undefined && 'version' in fields)
+      for (const id of listIds({ key: readFields(model, asked)['key'], ...fields }))
+        requests.set(id, request);
   }
   const groups = new Map<string, { readonly names: Set<string>; readonly rows: Set<number> }>();
   for (const [row, ids] of idsOfRow)
@@ -83,7 +89,7 @@ export function findTransactions(model: RunModel): Transaction[] {
 }
 
 /** Chooses those that the violation names, or else the first one that a fault hit. */
-export function chooseTransactions(model: RunModel, all: readonly Transaction[]): Transaction[] {
+export function chooseTransactions<T extends Transaction>(model: RunModel, all: readonly T[]): T[] {
   const { properties, told, faults, violationRow } = model.data.head;
   const { sentence = '', because = [] } = properties[told] ?? {};
   const toWords = (text: string): string => ` ${text.replaceAll(/[,:;()#]|\.(?!\d)/g, ' ')} `;

@@ -9,24 +9,17 @@ import { labelMessage } from '../../model/message-label.ts';
 import { describeDrop, findDroppingFault } from '../../model/related-faults.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import { listIds, readFields, type Transaction } from './find-transactions.ts';
-
-/** One row. Equal messages to or from several nodes share it, and so do their repetitions. */
-export interface Step {
-  readonly kind: 'message' | 'lost' | 'state' | 'fault' | 'violation';
-  /** The first trace row that it stands for. */
-  readonly row: number;
-  readonly label: string;
-  readonly arrows: { readonly from: number; readonly to: number; count: number }[];
-  /** The text on each node's lifeline. */
-  readonly notes: Map<number, string>;
-  /** The text beside the diagram. */
-  readonly remark: string;
-}
+import { explainInterruptedCommit } from './interrupted-commit.ts';
+import { describeResult, isTorn, type Request } from './requests.ts';
+import { createStep, type Step } from './step.ts';
 
 export interface Sequence {
   /** Clients come first. */
   readonly nodes: readonly number[];
+  /** One for each event. `mergeSteps` makes rows of them. */
   readonly steps: readonly Step[];
+  /** The accounts that the transactions use on each node. */
+  readonly accounts: ReadonlyMap<number, ReadonlySet<string>>;
   /** The balances of each node before the first step, and after the last. */
   readonly before: ReadonlyMap<number, string>;
   readonly after: ReadonlyMap<number, string>;
@@ -38,11 +31,14 @@ const LATE_FACTOR = 10;
 /** In a run with so few, a fault after the last message may be why no other followed. */
 const FEW_FAULTS = 2;
 
-export function buildSequence(run: OpenRun, transactions: readonly Transaction[]): Sequence {
+export function buildSequence(
+  run: OpenRun,
+  transactions: readonly (Transaction | Request)[],
+): Sequence {
   const { model } = run;
   const {
     head,
-    rows: { node, peer, kind },
+    rows: { node, peer },
   } = model.data;
   const rows = [...new Set(transactions.flatMap((one) => one.rows))].sort((a, b) => a - b);
   const arrivals = rows.map((row) => model.outcomeRow[row]!).filter((row) => row >= 0);
@@ -54,21 +50,28 @@ export function buildSequence(run: OpenRun, transactions: readonly Transaction[]
   const names = transactions.flatMap((one) => one.names);
   const steps = [
     ...rows.flatMap((row) => describeRow(run, row, names)),
-    ...listBalanceChanges(run, [...rows, ...arrivals.filter((row) => kind[row] === Kind.DELIVER)]),
+    ...transactions.flatMap((transaction) =>
+      'operation' in transaction ? listResult(model, transaction) : [],
+    ),
+    ...listBalanceChanges(run, rows),
+    ...(transactions.length === 1 ? listHalfSeenChanges(run, transactions[0]!) : []),
     ...listDisturbances(model, nodes, rows[0]!, lastRow, arrivals),
   ].sort((a, b) => a.row - b.row);
   const accounts = findAccounts(run, nodes, rows);
   const readAll = (row: number): Map<number, string> =>
     new Map([...accounts].map(([id, own]) => [id, formatBalances(run, id, row, own)]));
-  return { nodes, steps: mergeSteps(steps), before: readAll(rows[0]!), after: readAll(lastRow) };
-}
-
-function createStep(kind: Step['kind'], row: number, parts: Partial<Step>): Step {
-  return { kind, row, label: '', arrows: [], notes: new Map(), remark: '', ...parts };
+  return {
+    nodes,
+    accounts,
+    steps: explainInterruptedCommit(run, steps),
+    before: readAll(rows[0]!),
+    after: readAll(lastRow),
+  };
 }
 
 function describeRow({ model, states }: OpenRun, row: number, names: readonly string[]): Step[] {
   const { kind, node, peer } = model.data.rows;
+  if (kind[row] === Kind.COMPLETE) return [];
   const fields = readFields(model, row);
   const id = names.length > 1 ? (listIds(fields).find((one) => names.includes(one)) ?? '') : '';
   if (kind[row] === Kind.MARK) {
@@ -98,7 +101,10 @@ function describeRow({ model, states }: OpenRun, row: number, names: readonly st
   const remark = remarks.filter((text) => text !== '').join(', ');
   return [
     createStep(isLost ? 'lost' : 'message', isLate || meetsRestart ? outcome : row, {
-      label: labelMessage(model, row),
+      label: [labelMessage(model, row), fields['account'], fields['amount']]
+        .filter((word) => word !== undefined)
+        .map(String)
+        .join(' '),
       arrows,
       remark,
     }),
@@ -125,7 +131,10 @@ function describeRequest(model: RunModel, row: number): string {
 function listBalanceChanges({ model, states }: OpenRun, rows: readonly number[]): Step[] {
   const { head } = model.data;
   const { kind, cause } = model.data.rows;
-  const starts = rows.map((row) => model.findEventStart(row));
+  const deliveries = rows
+    .map((row) => model.outcomeRow[row]!)
+    .filter((row) => kind[row] === Kind.DELIVER);
+  const starts = [...rows, ...deliveries].map((row) => model.findEventStart(row));
   // A node changes an account, and says so only once the change is on its disk.
   const writes = starts
     .filter((row) => kind[row] === Kind.SYNCED && cause[row]! >= 0)
@@ -143,6 +152,37 @@ function listBalanceChanges({ model, states }: OpenRun, rows: readonly number[])
       .map(([account, amount]) => `${account} ${amount} → ${after.get(account)!}`);
     const notes = new Map([[node, changes.join(', ')]]);
     return changes.length === 0 ? [] : [createStep('state', row, { label: 'balance', notes })];
+  });
+}
+
+function listResult(model: RunModel, request: Request): Step[] {
+  const { completeRow, node, status } = request.operation;
+  if (model.data.rows.kind[completeRow] !== Kind.COMPLETE) return [];
+  const [text = '', ...details] = describeResult(request).split(', ');
+  return [
+    createStep('result', completeRow, {
+      label: isTorn(request) ? 'torn' : status,
+      notes: new Map([[node, text]]),
+      remark: details.join(', '),
+    }),
+  ];
+}
+
+/** Lists the changes of the transactions of which an audit saw only a part. */
+function listHalfSeenChanges(run: OpenRun, { rows, concurrent = [] }: Transaction): Step[] {
+  const { model } = run;
+  const readRows = new Map(
+    rows.map((row) => [readFields(model, row)['account'], model.outcomeRow[row]!]),
+  );
+  const isSeen = ({ row, notes }: Step): boolean =>
+    row < (readRows.get([...notes.values()][0]!.split(' ')[0]) ?? -1);
+  return concurrent.flatMap((other) => {
+    const changes = listBalanceChanges(run, other.rows);
+    if (new Set(changes.map(isSeen)).size < 2) return [];
+    return changes.map((step) => ({
+      ...step,
+      remark: `${other.names[0]!}, ${isSeen(step) ? 'seen by the audit' : 'missed by the audit'}`,
+    }));
   });
 }
 
@@ -182,42 +222,6 @@ function listDisturbances(
   return steps;
 }
 
-/** Moves each step into an equal one shortly before it, unless that would reorder what a node did. */
-function mergeSteps(steps: readonly Step[]): Step[] {
-  const merged: Step[] = [];
-  for (const step of steps) {
-    const index = merged.findLastIndex(
-      ({ kind, label, remark }) =>
-        kind === step.kind && label === step.label && remark === step.remark,
-    );
-    const target = merged[index];
-    if (target === undefined || !tryMerge(step, target, merged.slice(index + 1))) merged.push(step);
-  }
-  return merged;
-}
-
-function tryMerge(step: Step, target: Step, between: readonly Step[]): boolean {
-  if ([step, ...between].some(({ kind }) => kind === 'fault' || kind === 'violation')) return false;
-  const [arrow] = step.arrows;
-  const same = target.arrows.find(({ from, to }) => from === arrow!.from && to === arrow!.to);
-  if (same !== undefined) {
-    // A repetition belongs to the same round for as long as no state has changed.
-    const isSameRound = between.every(({ kind }) => kind !== 'state');
-    if (isSameRound) same.count += 1;
-    return isSameRound;
-  }
-  const actor = arrow?.from ?? [...step.notes.keys()][0]!;
-  const involvesActor = ({ notes, arrows }: Step): boolean =>
-    notes.has(actor) || arrows.some(({ to }) => to === actor);
-  const hasOneHub =
-    target.arrows.every(({ from }) => from === arrow!.from) ||
-    target.arrows.every(({ to }) => to === arrow!.to);
-  if (!hasOneHub || target.notes.has(actor) || between.some(involvesActor)) return false;
-  target.arrows.push(...step.arrows);
-  for (const [node, text] of step.notes) target.notes.set(node, text);
-  return true;
-}
-
 /** Returns the accounts that the transaction asks each node to change. */
 function findAccounts(
   { model, states }: OpenRun,
@@ -239,8 +243,9 @@ function findAccounts(
       [rows[0]!, model.count - 1].some((row) => 'credited' in states.at(id, row).fields),
     ) ?? -1;
   for (const row of rows) {
-    const { changes, debit, credit, effect } = readFields(model, row);
+    const { changes, debit, credit, effect, account } = readFields(model, row);
     add(peer[row]!, head.nodes[node[row]!]!.kind === 'server' ? (changes ?? debit) : debit);
+    if (typeof account === 'string') add(peer[row]!, [{ account }]);
     add(payee, credit ?? effect);
   }
   return accounts;

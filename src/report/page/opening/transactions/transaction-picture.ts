@@ -5,7 +5,9 @@ import { escapeControls, h, replace } from '../../view/dom.ts';
 import type { CreatePicture, DrawContext } from '../picture.ts';
 import { fitText, measureTextPx, svg, svgButton } from '../svg.ts';
 import { chooseTransactions, findTransactions } from './find-transactions.ts';
-import { buildSequence, type Sequence, type Step } from './sequence.ts';
+import { findRequests, listFeaturedAudits } from './requests.ts';
+import { buildSequence, type Sequence } from './sequence.ts';
+import { mergeSteps, type Step } from './step.ts';
 
 const MAX_STEPS = 44;
 const MAX_CHOICES = 200;
@@ -20,7 +22,14 @@ const REMARK_SHARE = 0.24;
 export const createTransactionPicture: CreatePicture = (run) => {
   const all = run.model.data.head.bank === undefined ? [] : findTransactions(run.model);
   if (all.length === 0) return null;
-  const chosen = chooseTransactions(run.model, all);
+  const [audit] =
+    run.model.data.head.violationRow < 0
+      ? listFeaturedAudits(run.model, findRequests(run.model, all))
+      : [];
+  const chosen =
+    audit === undefined
+      ? chooseTransactions(run.model, all)
+      : [{ ...audit, names: [`audit by ${run.model.names[audit.operation.node]!}`] }];
   const others = all.filter((one) => chosen.length > 1 || one !== chosen[0]).slice(0, MAX_CHOICES);
   const choices = [chosen, ...others.map((one) => [one])];
   const picker = h(
@@ -72,7 +81,7 @@ class Diagram {
 
   draw(): SVGElement {
     const { nodes, before, after } = this.#sequence;
-    const steps = abridge(this.#sequence.steps);
+    const steps = abridge(mergeSteps(this.#sequence.steps));
     const bottom = HEAD_PX + steps.length * ROW_PX + 4;
     return svg(
       'svg',
@@ -144,7 +153,7 @@ class Diagram {
     const remarkX = TIME_PX + this.#sequence.nodes.length * this.#lanePx + 4;
     const routes = arrows.map(({ from, to }) => `${model.names[from]!} to ${model.names[to]!}`);
     const button = svgButton(
-      [...(kind === 'state' ? notes.values() : [label]), ...routes, remark]
+      [...(notes.size > 0 ? notes.values() : [label]), ...routes, remark]
         .filter((text) => text !== '')
         .join(', '),
       () => {
