@@ -32,7 +32,7 @@ export function findAttempts(model: RunModel): Map<string, Attempt> {
     if (kind[row] !== Kind.SEND) continue;
     const answered = calls.get(`${peer[row]!} ${-call[row]!}`);
     if (answered?.settledUs === Infinity) recordResponse(model, row, answered);
-    if (model.messageType(row) !== 'Set') continue;
+    if (!['Set', 'Queue'].includes(model.messageType(row))) continue;
     const [key, value] = parseSet((model.payload(row) as { readonly command: string[] }).command);
     const [client, fromUs, end] = [node[row]!, model.timeUs(row), model.outcomeRow[row]!];
     const attempt = getOrCreate(attempts, value, () => ({ client, key, fromUs, votes: [] }));
@@ -59,10 +59,15 @@ function parseSet(command: readonly string[]): [key: string, value: string] {
 function recordResponse(model: RunModel, row: number, vote: Vote): void {
   const end = model.outcomeRow[row]!;
   if (end < 0) return;
-  const { reply } = model.payload(row) as { readonly reply: { readonly simple?: string } | null };
+  const { reply } = model.payload(row) as { readonly reply: unknown };
   vote.settledUs = model.timeUs(end);
   if (model.data.rows.kind[end] === Kind.DROP) vote.outcome = 'response lost';
-  else vote.outcome = reply?.simple === 'OK' ? 'yes' : 'no';
+  else vote.outcome = isGranted(reply) ? 'yes' : 'no';
+}
+
+/** A fair lock responds with the client's position in its queue. */
+function isGranted(reply: unknown): boolean {
+  return [reply].flat()[0] === 0 || (reply as { readonly simple?: string } | null)?.simple === 'OK';
 }
 
 function recordResult(model: RunModel, row: number, attempt: Attempt | undefined): void {

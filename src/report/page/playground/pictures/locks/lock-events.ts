@@ -127,15 +127,13 @@ export function listVoteEvents({ run }: LockModel, attempts: readonly Attempt[])
         key,
       }),
     })),
-    ...lost
-      .slice(0, 1)
-      .map(({ client, node, settledUs }) => ({
-        timeUs: settledUs,
-        text: t(
-          "{node}'s response is lost, so {client} cannot know whether {node} stored the lease.",
-          { node: names[node]!, client: names[client]! },
-        ),
-      })),
+    ...lost.slice(0, 1).map(({ client, node, settledUs }) => ({
+      timeUs: settledUs,
+      text: t(
+        "{node}'s response is lost, so {client} cannot know whether {node} stored the lease.",
+        { node: names[node]!, client: names[client]! },
+      ),
+    })),
   ];
 }
 
