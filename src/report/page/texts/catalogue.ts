@@ -1,3 +1,6 @@
+// The Chinese text for each English one. Both have the same `{placeholders}`.
+
+import type { Texts } from './translator.ts';
 import { CONSENSUS } from './zh/consensus.ts';
 import { CONTROLS } from './zh/controls.ts';
 import { HISTORIES } from './zh/histories.ts';
@@ -6,9 +9,8 @@ import { LOAD } from './zh/load.ts';
 import { LOCKS } from './zh/locks.ts';
 import { TRANSACTIONS } from './zh/transactions.ts';
 
-/** The Chinese text for each English one. Both have the same `{placeholders}`. */
-export const CHINESE: ReadonlyMap<string, string> = new Map(
-  [CONTROLS, LESSONS, CONSENSUS, LOCKS, TRANSACTIONS, HISTORIES, LOAD].flatMap((part) =>
-    Object.entries(part),
-  ),
-);
+/** The texts that the page formats itself. */
+export const PAGE_TEXTS: readonly Texts[] = [CONTROLS, LESSONS];
+
+/** These keys are also matched against the sentences of the simulator. */
+export const RUN_TEXTS: readonly Texts[] = [CONSENSUS, HISTORIES, LOAD, LOCKS, TRANSACTIONS];

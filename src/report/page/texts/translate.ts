@@ -2,25 +2,26 @@
 // catalogue, as in gettext.
 
 import type { Language } from '../../html/playground-data.ts';
-import { CHINESE } from './catalogue.ts';
+import { PAGE_TEXTS, RUN_TEXTS } from './catalogue.ts';
+import { fill, Translator } from './translator.ts';
 
-let language: Language = 'en';
+let chinese: Translator | null = null;
 
 export function getLanguage(): Language {
-  return language;
+  return chinese === null ? 'en' : 'zh';
 }
 
+/** Nothing else refers to the catalogue, so a page that never calls this is bundled without it. */
 export function setLanguage(chosen: Language): void {
-  language = chosen;
+  chinese = chosen === 'zh' ? new Translator(PAGE_TEXTS, RUN_TEXTS) : null;
 }
 
 /** Formats a text of the page. `english` must be a literal, so that a test can find it. */
 export function t(english: string, values: Readonly<Record<string, string | number>> = {}): string {
-  const template = language === 'zh' ? (CHINESE.get(english) ?? english) : english;
-  return template.replaceAll(/\{(\w+)\}/g, (whole, name: string) => String(values[name] ?? whole));
+  return fill(chinese?.entries.get(english) ?? english, values);
 }
 
 /** Translates a text that the simulator wrote. An unknown one stays English. */
 export function translate(english: string): string {
-  return language === 'zh' ? (CHINESE.get(english) ?? english) : english;
+  return chinese?.translate(english) ?? english;
 }
