@@ -1,0 +1,49 @@
+/** Errors, the progress of a search, and the outcome of a run. */
+export const STATUS: Readonly<Record<string, string>> = {
+  'A link can have up to {n} characters and {n2} kB of scenarios, and this one has more. Share the saved file instead.':
+    '链接最多包含 {n} 个字符和 {n2} kB 的场景，此链接超出了上限。请改为分享保存的文件。',
+  'This is not a link to a scenario. Check that all of it was copied.':
+    '这不是场景链接。请检查是否复制完整。',
+  'This link has {n} scenarios, and up to {n2} can be shown together.':
+    '此链接包含 {n} 个场景，但最多只能同时显示 {n2} 个。',
+  'This playground has no scenario {name}. Search for it below.':
+    '演练场中没有场景 {name}。请在下方搜索。',
+  'This link is damaged. Check that all of it was copied.': '链接已损坏。请检查是否复制完整。',
+  'This link refers to code. The playground runs only built-in protocols.':
+    '此链接引用了代码。演练场只运行内置协议。',
+  'The simulator failed: {message}': '模拟器出错：{message}',
+  'The run was stopped after {time}. Shorten it, or use the command line.':
+    '运行在 {time} 后被终止。请缩短场景，或改用命令行。',
+  "This run exceeds the playground's limit of {n} events. Shorten it, or use `splitbrain report`.":
+    '本次运行超出了演练场 {n} 个事件的上限。请缩短场景，或改用 `splitbrain report`。',
+  'Run {n} failed. Shrinking it…': '第 {n} 次运行失败，正在精简…',
+  'Run {n} failed.': '第 {n} 次运行失败。',
+  'Run {n} failed, and was shrunk to {text}.': '第 {n} 次运行失败，已精简为 {text}。',
+  '1 fault': '1 个故障',
+  '{n} faults': '{n} 个故障',
+  '1 run': '1 次运行',
+  '{n} runs': '{n} 次运行',
+  'No failure was found in {text}.': '{text}均未发现反例。',
+  'Searching: {text} without a failure…': '搜索中：已完成 {text}，尚未发现反例…',
+  'The faults break an assumption of the protocol: {text}.':
+    '这些故障破坏了协议的一项假设：{text}。',
+  'no client pauses for longer than its lease': '客户端的暂停不会比租约更长',
+  'no server forgets its locks in a restart': '服务器重启后不会忘记已授予的锁',
+  'the network does not duplicate requests': '网络不会重复投递请求',
+  'no message is delayed beyond its assumed lifetime': '消息的延迟不会超过假定的最长存活时间',
+  'clocks run at about the true rate': '时钟的速率大致准确',
+  'a disk keeps what was synced': '磁盘不会丢失已刷盘的数据',
+  'This run differs from the recorded one: the code or scenario has changed, or it is non-deterministic.':
+    '本次运行与记录不符：代码或场景已更改，或者运行不具有确定性。',
+  'not exercised': '未触发',
+  'expected failure': '预期的失败',
+  '{property} was expected to fail, but passed in this run.':
+    '预期“{property}”会被违反，但它在本次运行中成立。',
+  '{property} passed.': '“{property}”检查通过。',
+  'All {n} properties passed.': '全部 {n} 项性质均成立。',
+  'the disk of {nodes} was restored from a backup ({id}), which lost acknowledged writes':
+    '{nodes} 的磁盘从备份恢复（{id}），已确认的写入因此丢失',
+  'A holder is never paused for longer than its lease.': '持有者的暂停不会比租约更长。',
+  'Without fencing, a write reaches the resource before its client gives up on it.':
+    '不使用 fencing token 时，写入会在客户端放弃它之前到达资源。',
+};
