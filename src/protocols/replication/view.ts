@@ -50,21 +50,25 @@ export const { view, lane } = combineViews([
     rank: ({ epoch }) => epoch,
     line: ({ role, epoch, writes, acknowledged }) =>
       `${role} e${epoch} writes ${writes.length} acknowledged ${acknowledged.length}`,
-    lane: ({ role, epoch, primary, writes, applied, acknowledged }, nameOf) => ({
-      tone: TONES[role],
-      role,
-      label: `e${epoch}`,
-      fields: {
+    lane: (replica, nameOf) => {
+      const { role, epoch, primary, writes, applied, acknowledged } = replica;
+      return {
+        tone: TONES[role],
         role,
-        epoch,
-        primary: primary === null ? null : nameOf(primary),
-        writes: writes.length,
-        applied: applied.length,
-        [COMMIT_FIELD]: acknowledged.length,
-        [LOG_FIRST_FIELD]: 1,
-      },
-      lists: { [LOG_FIELD]: toLogList(writes) },
-    }),
+        label: `e${epoch}`,
+        fields: {
+          role,
+          values: replica.visibleState().toObject() as LaneValue,
+          epoch,
+          primary: primary === null ? null : nameOf(primary),
+          writes: writes.length,
+          applied: applied.length,
+          [COMMIT_FIELD]: acknowledged.length,
+          [LOG_FIRST_FIELD]: 1,
+        },
+        lists: { [LOG_FIELD]: toLogList(writes) },
+      };
+    },
   }),
   defineView(ChainNode, {
     role: ({ role }) => (role === 'head' ? 'leader' : role),
@@ -77,6 +81,7 @@ export const { view, lane } = combineViews([
       label: `c${number}`,
       fields: {
         role,
+        values: done.toObject() as LaneValue,
         chain: chain.map(nameOf),
         writes: writes.length,
         [COMMIT_FIELD]: done.length,

@@ -19,15 +19,18 @@ import {
   type TiersConfig,
   getAllServers,
   getInitialServers,
+  getTier,
 } from './config.ts';
 import { invariants } from './invariants.ts';
 import { messageTypes } from './messages.ts';
 import { METRICS, TiersMonitor } from './monitor.ts';
 import { createServer, createTarget } from './node.ts';
+import { readLane } from './lane.ts';
+import { findRole } from './tier-roles.ts';
 import { markTexts } from './mark-texts.ts';
 
 /** @public Higher layers reach this through the loader in catalogue.ts. */
-export { configTable, getAllServers, getInitialServers };
+export { configTable, findRole, getAllServers, getInitialServers, getTier };
 
 /** Services, caches, queues and databases that call each other under load. */
 export const tiers: ProtocolDefinition<TiersConfig, TiersMonitor> = defineProtocol({
@@ -94,6 +97,7 @@ export const tiers: ProtocolDefinition<TiersConfig, TiersMonitor> = defineProtoc
       lacks:
         'connections and their setup cost (a request and its response are one message each); entry sizes (a cache counts entries); database locks and buffer pools (a database has slots, and a table a fixed cost per page); failover to a replica; balancers that probe server load; consumer rebalancing and multiple brokers',
     },
+    createLaneReader: () => readLane,
     markTexts,
   },
 });

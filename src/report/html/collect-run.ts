@@ -149,6 +149,7 @@ export function collectRun(result: RunResult, probe: RunProbe, options: CollectO
     figures: collectMetrics(result),
     series: result.world.series(),
     load: collectLoad(result, probe.stations),
+    system: probe.tiers?.collect(),
   };
   return { head, rows, payloads, states: probe.states() };
 }

@@ -10,6 +10,7 @@ import type { FigureSeries, LaneTone, LockTimeline } from '../../protocols/index
 import type { Status } from '../../history/index.ts';
 import type { Cuts, FaultKind } from '../../sim/index.ts';
 import type { LoadData } from '../load/load-data.ts';
+import type { TiersData } from '../load/tiers-probe.ts';
 import type { FailureStory } from '../story/story.ts';
 import type { LockWait } from '../trace/lock-waits.ts';
 import type { PrimaryTimeline } from '../trace/primary-timeline.ts';
@@ -367,6 +368,8 @@ export interface RunHead {
   readonly series?: readonly FigureSeries[];
   /** Present for a run under load. */
   readonly load?: LoadData | undefined;
+  /** Present for the tiers protocol. */
+  readonly system?: TiersData | undefined;
   /** The number of rows in the run, including any that were omitted from the file. */
   readonly rowsInRun: number;
 }

@@ -3,6 +3,7 @@ import type { World } from '../../scenario/index.ts';
 import { Kind } from '../../sim/index.ts';
 import type { ClockPoint, LaneAppearance, StateColumns, TimerPoint } from './report-data.ts';
 import { StationProbe } from '../load/station-probe.ts';
+import { TiersProbe } from '../load/tiers-probe.ts';
 import { FieldTracker } from './field-tracker.ts';
 import { createValueList } from './value-list.ts';
 
@@ -18,6 +19,7 @@ export class RunProbe {
   readonly electionTimers: TimerPoint[][] = [];
   readonly looks: LaneAppearance[] = [];
   readonly stations = new StationProbe();
+  tiers: TiersProbe | null = null;
   readonly #appearanceIndexes = new Map<string, number>();
   readonly #fields: FieldTracker[] = [];
   readonly #current: number[] = [];
@@ -42,6 +44,7 @@ export class RunProbe {
     this.#world = world;
     this.stations.attach(world);
     const { simulation, scenario } = world;
+    if (scenario.subject.name === 'tiers') this.tiers = new TiersProbe(world);
     this.#read = scenario.subject.lane?.() ?? null;
     this.#down = this.#internAppearance({ tone: 'down', role: 'down', label: '' });
     for (const { id } of simulation.hosts) {
@@ -62,6 +65,7 @@ export class RunProbe {
       ...observer,
       onEvent: (event) => {
         this.#recordChanges();
+        this.tiers?.onEvent();
         observer.onEvent?.(event);
       },
     };
@@ -96,7 +100,10 @@ export class RunProbe {
         : hasAppearance(this.looks[this.#current[node]!]!, state)
           ? this.#current[node]!
           : this.#internAppearance(state);
-    const delta = state === null ? null : this.#fields[node]!.change(state);
+    const delta =
+      state === null
+        ? null
+        : this.#fields[node]!.change(this.tiers?.addQueue(node, state) ?? state);
     if (delta === null && look === this.#current[node]) return;
     this.#current[node] = look;
     this.#rows.push(simulation.trace.rows - 1);

@@ -14,6 +14,10 @@ export class PrefixState {
     return this.#values.get(key) ?? null;
   }
 
+  toObject(): Record<string, unknown> {
+    return Object.fromEntries(this.#values);
+  }
+
   /** Applies the writes up to `length`. It never moves backward. */
   advance(length: number): void {
     for (; this.length < length; this.length += 1) {

@@ -230,7 +230,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
   }
 
   /** Returns the state that reads on this server see. */
-  protected visibleState(): PrefixState {
+  visibleState(): PrefixState {
     const { primaryShows, copiesShow } = this.config;
     const rule = this.role === 'primary' ? primaryShows : copiesShow;
     return rule === 'applied' ? this.applied : this.acknowledged;

@@ -12,14 +12,18 @@ import {
   type Call,
   type Model,
 } from '../../../checker/index.ts';
-import { getOrCreate } from '../../../util/index.ts';
+import { getOrCreate, groupBy } from '../../../util/index.ts';
 import type { ModelData, OperationData } from '../../html/report-data.ts';
+import { createCausalReplay } from './orders/causal-replay.ts';
+import type { Level, Objection, Replay } from './orders/levels.ts';
 
 /**
  * The operations on one object that the user can put in order, and the model that checks the order.
  */
 export interface OrderProblem {
   readonly object: string | null;
+  /** Set if the problem spans all keys. A single object is checked for linearizability. */
+  readonly level?: Level;
   readonly operations: readonly OperationData[];
   /** Operations with an unknown outcome, which an order may omit. */
   readonly optional: ReadonlySet<number>;
@@ -33,6 +37,7 @@ export interface OrderVerdict {
   readonly kind: 'explains' | 'breaks' | 'incomplete';
   /** The first invalid operation, or -1 if there is none. */
   readonly operation: number;
+  readonly objection?: Objection;
   /** A message that names the invalid operation and the reason, or the operations still missing. */
   readonly message: string;
   /** The model state after each valid operation. */
@@ -106,40 +111,59 @@ function toModelCall(operation: OperationData, model: Model, dialect: Dialect): 
   return model.refuses?.(call, error, dialect) === true ? { ...call, outcome: 'refused' } : null;
 }
 
+/** Whether the operations are those of registers, for which all levels are defined. */
+export function hasRegisters({ name }: ModelData): boolean {
+  const model = findModel(name);
+  return model !== undefined && isRegisterModel(model);
+}
+
+/** Builds one problem for all registers, because the weaker levels cannot be checked key by key. */
+export function buildLevelProblem(
+  operations: readonly OperationData[],
+  data: ModelData,
+  level: Level,
+): OrderProblem {
+  const parts = buildOrderProblems(operations, data);
+  const calls = new Map(parts.flatMap((part) => [...part.calls]));
+  return {
+    object: null,
+    level,
+    operations: operations.filter(({ index }) => calls.has(index)),
+    optional: new Set(parts.flatMap((part) => [...part.optional])),
+    model: appendStore,
+    initial: data.initial,
+    calls,
+  };
+}
+
 /**
- * Replays an order on the model. Each operation must follow all operations that completed before it
- * was invoked, and its response must be possible in the current state. Reports the first that
- * fails.
+ * Replays an order, and reports the first operation that breaks the rule of the problem's level.
+ * An operation must follow those that completed before it was invoked: all of them for
+ * linearizability, and otherwise those of its own client. Its response must be possible in the
+ * current state or, for causal consistency, in its causal past.
  */
 export function checkOrder(problem: OrderProblem, order: readonly number[]): OrderVerdict {
-  const { model, calls } = problem;
+  const { level = 'linearizable' } = problem;
   const byIndex = new Map(problem.operations.map((operation) => [operation.index, operation]));
-  let state: unknown = model.init(problem.initial);
   const states: unknown[] = [];
   const done = new Set<number>();
-  const byEnd = problem.operations
-    .filter(({ complete }) => complete !== null)
-    .sort((a, b) => a.complete! - b.complete!);
-  let waiting = 0;
+  const checkPrecedence = createPrecedenceCheck(problem.operations, level, done);
+  const replay = level === 'causal' ? createCausalReplay(problem.initial) : createReplay(problem);
   for (const index of order) {
     const operation = byIndex.get(index)!;
-    while (waiting < byEnd.length && done.has(byEnd[waiting]!.index)) waiting += 1;
-    const skipped = byEnd[waiting];
-    if (skipped !== undefined && skipped.complete! < operation.invoke)
-      return createInvalidVerdict(
-        index,
-        `${describeOperation(operation)} cannot go here: ${describeOperation(skipped)} completed before it started, so that operation must come first.`,
+    const step = checkPrecedence(operation) ?? replay(operation, problem.calls.get(index)!);
+    if ('rule' in step) {
+      const isDecided = step.rule !== 'undecided';
+      const message = `${describeOperation(operation)} cannot ${isDecided ? 'go here' : 'be checked'}: ${explainObjection(step, operation, problem.model)}`;
+      return {
+        kind: isDecided ? 'breaks' : 'incomplete',
+        operation: index,
+        objection: step,
+        message,
         states,
-      );
-    const next = model.step(state, calls.get(index)!);
-    if (next === undefined)
-      return createInvalidVerdict(
-        index,
-        `${describeOperation(operation)} cannot go here: ${explainMismatch(operation, state, model)}`,
-        states,
-      );
-    state = next;
-    states.push(state);
+      };
+    }
+    states.push(step.state);
     done.add(index);
   }
   const remaining = problem.operations.filter(
@@ -155,17 +179,61 @@ export function checkOrder(problem: OrderProblem, order: readonly number[]): Ord
   return {
     kind: 'explains',
     operation: -1,
-    message: 'This order is a valid linearization.',
+    message:
+      level === 'linearizable'
+        ? 'This order is a valid linearization.'
+        : `This order satisfies ${level} consistency.`,
     states,
   };
 }
 
-function createInvalidVerdict(
-  operation: number,
-  message: string,
-  states: readonly unknown[],
-): OrderVerdict {
-  return { kind: 'breaks', operation, message, states };
+function createPrecedenceCheck(
+  operations: readonly OperationData[],
+  level: Level,
+  done: ReadonlySet<number>,
+): (operation: OperationData) => Objection | null {
+  const rule = level === 'linearizable' ? 'real-time' : 'program';
+  const getScope = ({ process }: OperationData): unknown => (rule === 'program' ? process : null);
+  const completed = operations.filter(({ complete }) => complete !== null);
+  const stacks = groupBy(
+    completed.sort((a, b) => b.complete! - a.complete!),
+    getScope,
+  );
+  return (operation) => {
+    const waiting = stacks.get(getScope(operation)) ?? [];
+    while (waiting.length > 0 && done.has(waiting.at(-1)!.index)) waiting.pop();
+    const other = waiting.at(-1);
+    return other !== undefined && other.complete! < operation.invoke ? { rule, other } : null;
+  };
+}
+
+function createReplay({ model, initial, level }: OrderProblem): Replay {
+  const states = new Map<string, unknown>();
+  return ({ key }, call) => {
+    const object = level === undefined ? '' : canonicalJson(key ?? null);
+    const held: unknown = states.has(object) ? states.get(object) : model.init(initial);
+    const state = model.step(held, call);
+    if (state === undefined) return { rule: 'value', held };
+    states.set(object, state);
+    return { state };
+  };
+}
+
+function explainObjection(objection: Objection, operation: OperationData, model: Model): string {
+  switch (objection.rule) {
+    case 'real-time':
+      return `${describeOperation(objection.other)} completed before it started, so that operation must come first.`;
+    case 'program':
+      return `the same client issued ${describeOperation(objection.other)} earlier, so that operation must come first.`;
+    case 'overwritten':
+      return `it depends on ${describeOperation(objection.other)}, which overwrote the value that it read.`;
+    case 'unwritten':
+      return 'no earlier operation wrote the value that it read.';
+    case 'undecided':
+      return 'the write that it depends on cannot be determined.';
+    case 'value':
+      return explainMismatch(operation, objection.held, model);
+  }
 }
 
 function describeOperation(operation: OperationData): string {

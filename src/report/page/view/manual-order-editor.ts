@@ -1,6 +1,7 @@
 import type { Store } from '../app/store.ts';
 import { formatOutcome, formatRequest } from '../../../history/index.ts';
 import { checkOrder, formatState, type OrderProblem } from '../model/manual-order.ts';
+import { RULES } from '../model/orders/levels.ts';
 import { clip, isolateText, h, replace, escapeControls } from './dom.ts';
 
 const MAX_TEXT_LENGTH = 40;
@@ -9,10 +10,10 @@ const MAX_TEXT_LENGTH = 40;
  * Maximum number of operations to arrange by hand. A longer history starts with the checker's
  * order.
  */
-const MAX_OPERATIONS = 60;
+export const MAX_OPERATIONS = 60;
 
 /**
- * An editor in which the user orders the operations on one object, by mouse or keyboard. It reports
+ * An editor in which the user orders the operations by mouse or keyboard. It reports
  * the first operation that makes the order invalid, and why.
  */
 export class ManualOrderEditor {
@@ -28,10 +29,10 @@ export class ManualOrderEditor {
   readonly #pool = h('div', { class: 'pool', role: 'group', 'aria-label': 'Operations to place' });
   readonly #verdict = h('p', { class: 'verdict', role: 'status', 'data-testid': 'own-verdict' });
 
-  constructor(store: Store, problem: OrderProblem, picker: HTMLElement | null) {
+  constructor(store: Store, problem: OrderProblem, pickers: readonly (HTMLElement | null)[]) {
     this.#store = store;
     this.#problem = problem;
-    const start = this.#checkersOrder();
+    const start = problem.level === undefined ? this.#checkersOrder() : [];
     const button = (text: string, title: string, act: () => void): HTMLElement =>
       h(
         'button',
@@ -54,13 +55,15 @@ export class ManualOrderEditor {
         {},
         'Click or drag the operations into the order in which you think they took effect. The page replays your order on the model and reports the first invalid operation.',
       ),
+      problem.level !== undefined && h('p', {}, RULES[problem.level]),
       h(
         'div',
         { class: 'bar' },
-        picker,
-        button("checker's order", 'Use the longest valid order that the checker found', () => {
-          this.#set(start);
-        }),
+        ...pickers,
+        problem.level === undefined &&
+          button("checker's order", 'Use the longest valid order that the checker found', () => {
+            this.#set(start);
+          }),
         button('by completion time', 'Sort the operations by completion time', () => {
           this.#set(this.#sortByCompletion());
         }),

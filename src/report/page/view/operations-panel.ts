@@ -1,9 +1,16 @@
-import type { OperationData } from '../../html/report-data.ts';
+import type { OperationData, RunHead } from '../../html/report-data.ts';
 import type { Store } from '../app/store.ts';
 import { formatOutcome, formatRequest } from '../../../history/index.ts';
-import { buildOrderProblems, type OrderProblem } from '../model/manual-order.ts';
+import {
+  buildLevelProblem,
+  buildOrderProblems,
+  hasRegisters,
+  type OrderProblem,
+} from '../model/manual-order.ts';
+import { findReportedLevel, LEVELS, type Level } from '../model/orders/levels.ts';
+import { addWriters } from '../model/orders/reads-from.ts';
 import { byId, clipAndCount, isolateText, h, replace, escapeControls } from './dom.ts';
-import { ManualOrderEditor } from './manual-order-editor.ts';
+import { ManualOrderEditor, MAX_OPERATIONS } from './manual-order-editor.ts';
 
 const MAX_TEXT_LENGTH = 120;
 
@@ -17,18 +24,29 @@ export function mountOperations(store: Store): void {
   let shownRun: unknown = null;
   let problems: OrderProblem[] = [];
   let chosen = 0;
+  let level: Level = 'linearizable';
   const render = (): void => {
     const { model } = store.current;
     const { head } = model.data;
+    const hasLevels = head.model !== null && hasRegisters(head.model);
     if (shownRun !== store.current) {
       shownRun = store.current;
       problems = head.model === null ? [] : buildOrderProblems(head.operations, head.model);
+      level = hasLevels ? findReportedLevel(head) : 'linearizable';
       chosen = Math.max(
         0,
         problems.findIndex((one) => one.calls.has(head.culprit ?? -1)),
       );
     }
-    const problem = problems[chosen];
+    const problem =
+      level === 'linearizable'
+        ? problems[chosen]
+        : buildLevelProblem(listOrderable(head), head.model!, level);
+    const levelPicker = renderLevelPicker(level, (picked) => {
+      level = picked;
+      render();
+      element.querySelector('select')?.focus();
+    });
     replace(
       element,
       h(
@@ -38,7 +56,7 @@ export function mountOperations(store: Store): void {
           'section',
           {},
           h('h3', {}, 'Client operations'),
-          renderOrderSummary(store, problem),
+          level === 'linearizable' && renderOrderSummary(store, problem),
           renderOperationList(store, problem),
         ),
         problem === undefined
@@ -54,12 +72,13 @@ export function mountOperations(store: Store): void {
                   : 'This history has no sequential model, so there is no order to try.',
               ),
             )
-          : new ManualOrderEditor(store, problem, picker()).element,
+          : new ManualOrderEditor(store, problem, [hasLevels ? levelPicker : null, picker()])
+              .element,
       ),
     );
   };
   const picker = (): HTMLElement | null => {
-    if (problems.length < 2) return null;
+    if (problems.length < 2 || level !== 'linearizable') return null;
     const select = h('select', {
       'aria-label': 'Object',
       onchange: () => {
@@ -92,6 +111,28 @@ export function mountOperations(store: Store): void {
   });
 }
 
+/** Reduces a long history to its counterexample, if it has one. */
+function listOrderable({ operations, properties, told }: RunHead): readonly OperationData[] {
+  const core = properties[told]?.operations ?? [];
+  return operations.length <= MAX_OPERATIONS || core.length === 0
+    ? operations
+    : addWriters(core, operations);
+}
+
+function renderLevelPicker(level: Level, pick: (level: Level) => void): HTMLElement {
+  const select = h(
+    'select',
+    {
+      'aria-label': 'Consistency level',
+      onchange: () => {
+        pick(select.value as Level);
+      },
+    },
+    ...LEVELS.map((name) => h('option', { selected: name === level }, name)),
+  );
+  return select;
+}
+
 function renderOrderSummary(store: Store, problem: OrderProblem | undefined): HTMLElement | null {
   const { orders, culprit } = store.current.model.data.head;
   const order =
@@ -122,7 +163,7 @@ function renderOperationList(store: Store, problem: OrderProblem | undefined): H
   const { head } = model.data;
   const witness = new Set(head.properties[head.told]?.operations ?? []);
   const all =
-    problem === undefined
+    problem === undefined || problem.level !== undefined
       ? head.operations
       : head.operations.filter(
           ({ index, key }) => problem.calls.has(index) || key === problem.object,

@@ -22,7 +22,7 @@ export interface Annotation {
   readonly state?: string;
 }
 
-interface Mark {
+export interface Mark {
   readonly row: number;
   readonly node: number;
   readonly name: string;
@@ -77,7 +77,7 @@ function echoesFault({ data, names }: RunModel, { kind, subject, fromUs }: Annot
   );
 }
 
-function listMarks(model: RunModel): Mark[] {
+export function listMarks(model: RunModel): Mark[] {
   const { kind, node } = model.data.rows;
   const marks: Mark[] = [];
   for (let row = kind.indexOf(Kind.MARK); row >= 0; row = kind.indexOf(Kind.MARK, row + 1))

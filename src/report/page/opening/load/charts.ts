@@ -26,6 +26,8 @@ export interface Chart {
   readonly lines: readonly Line[];
   /** Drawn as a horizontal line. */
   readonly limit?: { readonly label: string; readonly value: number };
+  /** The axis reaches at least this value, so that several charts can share a scale. */
+  readonly axisMax?: number;
 }
 
 interface NodeValues {
@@ -37,13 +39,13 @@ interface NodeValues {
 const MAX_CHARTS = 6;
 const MAX_NODE_LINES = 5;
 /** Measured capacities that differ by less than this factor count as equal. */
-const SAME_CAPACITY = 1.1;
+export const SAME_CAPACITY = 1.1;
 /** A higher load on one node would flatten the lines of the others. */
 const MAX_LOAD_PERCENT = 1_000;
 /** Success rates of keys that are closer than this, in percentage points, count as equal. */
 const MIN_KEY_DIFFERENCE = 15;
 /** A shorter queue is normal under random arrivals, and explains nothing. */
-const MIN_QUEUE_LENGTH = 10;
+export const MIN_QUEUE_LENGTH = 10;
 /** A capacity that is used less than this is irrelevant, and would flatten its chart. */
 export const MIN_UTILIZATION = 0.1;
 
@@ -88,7 +90,7 @@ function scaleRate({ bins }: LoadData, perSecond: number): number {
   return (perSecond * getRatePeriodUs(bins)) / SECOND_US;
 }
 
-function chartRequests(load: LoadData): Chart {
+export function chartRequests(load: LoadData): Chart {
   const { offered, succeeded, rejected, unknown } = load.requests;
   const toLine = (label: string, style: string, counts: readonly number[]): Line => ({
     label,
@@ -111,7 +113,7 @@ function chartRequests(load: LoadData): Chart {
   };
 }
 
-function chartLatency({ requests }: LoadData): Chart {
+export function chartLatency({ requests }: LoadData): Chart {
   return {
     title: 'Latency of successful requests',
     unit: 'us',
@@ -128,7 +130,7 @@ export function hasUnequalKeys({ keys }: LoadData): boolean {
 }
 
 /** Shows which requests kept working. */
-function chartKeys({ keys }: LoadData): Chart {
+export function chartKeys({ keys }: LoadData): Chart {
   const lines = keys.map(({ key, percents }, index) => ({
     label: key,
     style: `node-${index}`,
@@ -204,7 +206,7 @@ function toLimit(name: string, limits: readonly (number | null)[]): Pick<Chart, 
 }
 
 /** Gives the busiest nodes a line each, and the others one line for their highest value. */
-function toNodeLines({ names }: RunModel, nodes: readonly NodeValues[]): Line[] {
+export function toNodeLines({ names }: RunModel, nodes: readonly NodeValues[]): Line[] {
   const busiest = nodes.toSorted((a, b) => findMax(b.values) - findMax(a.values));
   const others = nodes.length > MAX_NODE_LINES ? busiest.splice(MAX_NODE_LINES - 1) : [];
   const lines = busiest

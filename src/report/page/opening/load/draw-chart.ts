@@ -54,15 +54,15 @@ export function drawCaption({ title, lines, limit }: Chart): HTMLElement {
 
 /** Draws a chart between the shapes that `decorate` returns for its vertical extent. */
 export function drawChart(
-  { title, unit, lines, limit }: Chart,
+  { title, unit, lines, limit, axisMax = 0 }: Chart,
   frame: Frame,
   heightPx: number,
   decorate: (topPx: number, bottomPx: number) => Decoration,
 ): SVGElement {
   const [topPx, bottomPx] = [PADDING_PX, heightPx - PADDING_PX];
   const stacked = stackAreas(lines);
-  const peak = findMax(stacked.flatMap(({ values }) => values));
-  const max = Math.max(peak, limit?.value ?? 0, unit === 'percent' ? 100 : 0) * HEADROOM;
+  const peak = findPeak(lines);
+  const max = Math.max(peak, axisMax, limit?.value ?? 0, unit === 'percent' ? 100 : 0) * HEADROOM;
   const toY = (value: number): number => bottomPx - (value / max) * (bottomPx - topPx);
   const drawRule = (value: number, style: string): SVGElement =>
     svg('path', { class: style, d: `M${frame.leftPx} ${toY(value)}H${frame.rightPx}` });
@@ -89,6 +89,10 @@ export function drawChart(
   );
 }
 
+export function findPeak(lines: readonly Line[]): number {
+  return findMax(stackAreas(lines).flatMap(({ values }) => values));
+}
+
 /** Stacks the lines that are areas. */
 function stackAreas(lines: readonly Line[]): Line[] {
   let below: Line['values'] = [];
@@ -102,7 +106,7 @@ function stackAreas(lines: readonly Line[]): Line[] {
 /** Draws steps, because a value describes its whole bin. A bin without a value leaves a gap. */
 function drawLine(
   { style, values, isArea = false }: Line,
-  { leftPx, rightPx, binPx }: Frame,
+  { leftPx, binPx }: Frame,
   toY: (value: number) => number,
 ): SVGElement {
   const steps = values.map((value, bin) => {
@@ -112,7 +116,7 @@ function drawLine(
     return `${start}H${(leftPx + (bin + 1) * binPx).toFixed(1)}`;
   });
   const path = steps.join('');
-  return isArea
-    ? svg('path', { class: `load-area ${style}`, d: `${path}L${rightPx} ${toY(0)}H${leftPx}Z` })
+  return isArea && path !== ''
+    ? svg('path', { class: `load-area ${style}`, d: `${path}V${toY(0)}H${leftPx}Z` })
     : svg('path', { class: `load-line ${style}`, d: path });
 }

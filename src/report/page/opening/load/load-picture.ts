@@ -59,7 +59,7 @@ interface Content {
 function drawLoad(content: Content, { widthPx, select }: DrawContext): Element[] {
   const { load, charts, annotations } = content;
   const { fromUs, stepUs, count } = load.bins;
-  const frame = createFrame(load, widthPx);
+  const frame = createFrame(load.bins, widthPx);
   const ticksUs = findRoundTicks(
     fromUs,
     fromUs + count * stepUs,
@@ -83,7 +83,7 @@ function drawLoad(content: Content, { widthPx, select }: DrawContext): Element[]
   ];
 }
 
-function createFrame({ bins: { fromUs, stepUs, count } }: LoadData, widthPx: number): Frame {
+export function createFrame({ fromUs, stepUs, count }: LoadData['bins'], widthPx: number): Frame {
   const rightPx = widthPx - RIGHT_PX;
   const binPx = (rightPx - LEFT_PX) / count;
   const toX = (timeUs: number): number =>
@@ -140,7 +140,7 @@ function drawDecoration(
   };
 }
 
-function drawTimeAxis(ticksUs: readonly number[], { widthPx, toX }: Frame): SVGElement {
+export function drawTimeAxis(ticksUs: readonly number[], { widthPx, toX }: Frame): SVGElement {
   const stepUs = (ticksUs[1] ?? 0) - (ticksUs[0] ?? 0);
   const labels = ticksUs.map((timeUs) =>
     svg(

@@ -1,1 +1,91 @@
-export const HISTORIES: Readonly<Record<string, string>> = {};
+export const HISTORIES: Readonly<Record<string, string>> = {
+  primary: '主节点',
+  replica: '副本',
+  claimant: '竞选者',
+  region: '地域',
+  server: '服务器',
+  head: '链头',
+  middle: '链中',
+  tail: '链尾',
+  outside: '链外',
+  master: '主节点',
+  'One order explains all results, and it respects real time.':
+    '存在一个能解释全部结果的顺序，且它符合真实时间。',
+  "One order explains all results, and it respects each client's own order.":
+    '存在一个能解释全部结果的顺序，且它符合每个客户端自己的操作顺序。',
+  'Causes come before their effects. A read may miss a write that it does not depend on.':
+    '原因先于结果。读取可以看不到与它没有因果关系的写入。',
+  'The checker has no verdict for these operations.': '检查器对这些操作尚无结论。',
+  'A valid order exists, but it is too long to draw.': '存在合法顺序，但太长，无法画出。',
+  'The numbers show a valid order.': '编号给出了一个合法顺序。',
+  'No order explains all results.': '没有任何顺序能解释全部结果。',
+  'No valid order exists, because the arrows form a cycle:': '箭头构成了环，因此不存在合法顺序：',
+  '{a} before {b}: one client sent them in this order.': '{a} 先于 {b}：同一客户端按此顺序发出。',
+  '{a} before {b}: {a} ended before {b} started.': '{a} 先于 {b}：{a} 结束后 {b} 才开始。',
+  '{a} before {b}: {b} read what {a} wrote.': '{a} 先于 {b}：{b} 读到了 {a} 写入的值。',
+  '{a} before {b}: {a} read a value that {b} overwrites.':
+    '{a} 先于 {b}：{a} 读到的是被 {b} 覆盖之前的值。',
+  '{a} before {b}: a read after {a} returned the value of {b}.':
+    '{a} 先于 {b}：{a} 之后的读取返回了 {b} 的值。',
+  'Click the operations in the order in which they took effect.':
+    '请按生效的先后顺序点击各个操作。',
+  '✓ Your order is valid for these operations.': '✓ 对这些操作而言，你的顺序是合法的。',
+  'Valid so far. Click the next operation, or a numbered one to remove it.':
+    '目前合法。请点击下一个操作，或点击已编号的操作将其移除。',
+  '✗ Number {place} is too early: {other} ended before it started.':
+    '✗ 第 {place} 个操作排得太早：它开始之前，{other} 已经结束。',
+  '✗ Number {place} is too early: its client sent {other} first.':
+    '✗ 第 {place} 个操作排得太早：同一客户端先发出了 {other}。',
+  '✗ Number {place} depends on {other}, but read an older value.':
+    '✗ 第 {place} 个操作依赖于 {other}，却读到了更旧的值。',
+  '✗ Number {place} read a value that no earlier operation wrote.':
+    '✗ 第 {place} 个操作读到的值此前无人写入。',
+  'Number {place} cannot be checked at this level.': '无法在此级别检查第 {place} 个操作。',
+  '✗ Number {place} does not fit: the value at that point is {value}.':
+    '✗ 第 {place} 个操作不成立：此时的值是 {value}。',
+  History: '操作历史',
+  Linearizable: '线性一致',
+  Sequential: '顺序一致',
+  Causal: '因果一致',
+  '✓ holds': '✓ 成立',
+  '✗ violated': '✗ 被违反',
+  'not decided': '未判定',
+  'Rule: {rule}': '规则：{rule}',
+  'Try your own order': '试试你自己的顺序',
+  'Show the answer': '显示答案',
+  '{shown} of {count} operations are shown. The verdicts cover all of them.':
+    '图中显示 {count} 个操作中的 {shown} 个，结论涵盖全部操作。',
+  'No request has been sent yet.': '尚未发出任何请求。',
+  'time → (not to scale)': '时间 →（未按比例）',
+  failed: '失败',
+  unknown: '未知',
+  stale: '旧值',
+  'read {key}': '读 {key}',
+  'write {key}': '写 {key}',
+  'The request of {client} ({request}) fails.': '{client} 的请求（{request}）失败。',
+  '{client} gets no result for its request ({request}).':
+    '{client} 的请求（{request}）没有得到结果。',
+  'The request of {client} ({request}) is acknowledged.': '{client} 的请求（{request}）得到确认。',
+  '{client} reads {key} = {value}, which is stale: a newer write was already acknowledged.':
+    '{client} 读到 {key} = {value}，这是旧值：更新的写入此前已被确认。',
+  '{client} reads {key} and gets {value}.': '{client} 读取 {key}，得到 {value}。',
+  succeeded: '成功',
+  Requests: '请求',
+  'median write: {time}': '写入延迟中位数：{time}',
+  'What each replica would return': '各副本此刻会返回的值',
+  'Side: {nodes}': '分区：{nodes}',
+  '{count} behind': '落后 {count} 次写入',
+  '{client} writes {key} = {value}, which is acknowledged after {time} and visible on {count} of {total} replicas.':
+    '{client} 写入 {key} = {value}，{time} 后得到确认，此时 {total} 个副本中有 {count} 个可以读到它。',
+  'Every replica now shows {key} = {value}: the inconsistency window of this write lasted {time}.':
+    '现在每个副本都能读到 {key} = {value}：这次写入的不一致窗口持续了 {time}。',
+  'Since the fault began, no request has failed: {served} were served, with {stale} stale reads.':
+    '故障开始以来没有请求失败：{served} 个得到处理，其中 {stale} 次读到旧值。',
+  'Since the fault began, {failed} requests of {clients} have failed; {served} were served, with {stale} stale reads.':
+    '故障开始以来，{clients} 有 {failed} 个请求失败；{served} 个得到处理，其中 {stale} 次读到旧值。',
+  'No write has been acknowledged.': '没有任何写入得到确认。',
+  'A typical write took {time}, and {stale} reads returned a stale value.':
+    '一次写入通常耗时 {time}，有 {stale} 次读取返回了旧值。',
+  Replicas: '副本',
+  'Lag in writes': '落后的写入数',
+};

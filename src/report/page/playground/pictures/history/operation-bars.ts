@@ -1,0 +1,188 @@
+import type { OperationData } from '../../../../html/report-data.ts';
+import type { RunModel } from '../../../model/run-model.ts';
+import { measureTextPx, svg } from '../../../opening/svg.ts';
+import { t } from '../../../texts/translate.ts';
+import { escapeControls, h, isolateText } from '../../../view/dom.ts';
+import type { Frame } from '../live-picture.ts';
+import { drawArrow, drawNodeName, type Point } from '../load/parts.ts';
+import { formatAction, formatArgument, formatOperation, getResult } from './operations.ts';
+
+export interface BarOptions {
+  readonly widthPx: number;
+  readonly heightPx: number;
+  /** These operations are numbered and joined by arrows. */
+  readonly order?: readonly number[];
+  readonly isCycle?: boolean;
+  readonly rejected?: number;
+  readonly pick?: (index: number) => void;
+}
+
+interface Box extends Point {
+  readonly widthPx: number;
+}
+
+const NAME_PX = 52;
+const BAR_PX = 38;
+const GAP_PX = 24;
+const AXIS_PX = 22;
+const [MIN_ROW_PX, MAX_ROW_PX] = [48, 92];
+/** A narrower picture scrolls. */
+const MIN_SCALE = 0.8;
+const MAX_SCALE = 1.6;
+
+/** Draws a row of bars for each client. The axis keeps the order of events, not their distances. */
+export function drawOperationBars(
+  model: RunModel,
+  operations: readonly OperationData[],
+  frame: Frame,
+  options: BarOptions,
+): HTMLElement {
+  const rows = [...new Map(operations.map(({ process, node }) => [process, node]))].sort(
+    ([, a], [, b]) => a - b,
+  );
+  const rowPx = Math.max(
+    MIN_ROW_PX,
+    Math.min(MAX_ROW_PX, (options.heightPx - AXIS_PX) / rows.length),
+  );
+  const extents = layOut(operations, options.widthPx - NAME_PX);
+  const boxes = new Map(
+    operations.map(({ index, process }): [number, Box] => {
+      const [startPx, endPx] = extents.get(index)!;
+      const y = (rows.findIndex(([other]) => other === process) + 0.5) * rowPx + 4;
+      return [index, { x: (startPx + endPx) / 2, y, widthPx: endPx - startPx }];
+    }),
+  );
+  const width = Math.floor(Math.max(options.widthPx - NAME_PX, ...[...extents.values()].flat()));
+  const lines = rows.map((_, row) =>
+    svg('path', { class: 'load-grid', d: `M0 ${(row + 0.5) * rowPx + 4}H${width}` }),
+  );
+  const plot = h(
+    'div',
+    {},
+    svg(
+      'svg',
+      { width, height: rows.length * rowPx, 'aria-hidden': 'true' },
+      ...lines,
+      ...drawArrows(boxes, options),
+    ),
+    ...operations.map((operation) =>
+      drawBar(operation, boxes.get(operation.index)!, frame, options),
+    ),
+  );
+  return h(
+    'div',
+    { class: 'op-bars', style: `grid-template-columns:${NAME_PX}px minmax(0,1fr)` },
+    h(
+      'div',
+      { class: 'op-clients' },
+      ...rows.map(([, node]) => drawNodeName(model, node, 'client', frame)),
+    ),
+    h('div', { class: 'op-plot' }, plot),
+    h(
+      'p',
+      { class: 'flow-note' },
+      operations.length === 0 ? t('No request has been sent yet.') : t('time → (not to scale)'),
+    ),
+  );
+}
+
+function listLabels(operation: OperationData): string[] {
+  const failure = operation.status === 'fail' ? t('failed') : t('unknown');
+  const notes = {
+    ok: operation.status === 'ok' ? '' : failure,
+    stale: t('stale'),
+    failed: failure,
+    pending: '…',
+  };
+  return [
+    formatAction(operation),
+    `${formatArgument(operation)} ${notes[getResult(operation)]}`.trim(),
+  ];
+}
+
+/** Places the starts and ends in their order, with enough room for each label. */
+function layOut(
+  operations: readonly OperationData[],
+  widthPx: number,
+): Map<number, [number, number]> {
+  const events = operations
+    .flatMap((operation) => [
+      { operation, isEnd: false, row: operation.invokeRow },
+      {
+        operation,
+        isEnd: true,
+        row: operation.completeUs === null ? Number.MAX_VALUE : operation.completeRow,
+      },
+    ])
+    .sort((a, b) => a.row - b.row);
+  const extents = new Map<number, [number, number]>();
+  let x = GAP_PX / 3;
+  for (const [at, { operation, isEnd }] of events.entries()) {
+    x += !isEnd && events[at - 1]?.isEnd === true ? GAP_PX : GAP_PX / 4;
+    const startPx = extents.get(operation.index)?.[0] ?? x;
+    if (isEnd)
+      x = Math.max(
+        x,
+        ...listLabels(operation).map((label) => startPx + measureTextPx(label, true) + GAP_PX),
+      );
+    extents.set(operation.index, [startPx, x]);
+  }
+  const scale = Math.max(MIN_SCALE, Math.min(MAX_SCALE, (widthPx - 4) / x));
+  return new Map([...extents].map(([index, [from, to]]) => [index, [from * scale, to * scale]]));
+}
+
+function drawBar(
+  operation: OperationData,
+  { x, y, widthPx }: Box,
+  frame: Frame,
+  { order = [], isCycle = false, rejected, pick }: BarOptions,
+): HTMLElement {
+  const { index, node } = operation;
+  const place = order.indexOf(index);
+  return h(
+    'button',
+    {
+      class: `op-bar is-${getResult(operation)}${index === rejected ? ' is-rejected' : ''}`,
+      style: `left:${x - widthPx / 2}px;top:${y - BAR_PX / 2}px;width:${widthPx}px;height:${BAR_PX}px`,
+      title: escapeControls(`#${index} ${formatOperation(operation)}`),
+      'data-operation': index,
+      'data-focus': `operation ${index}`,
+      onclick: () => {
+        if (pick === undefined) frame.select(node);
+        else pick(index);
+      },
+    },
+    place >= 0 &&
+      h('b', { class: isCycle ? 'is-cycle' : null }, isCycle ? toLetter(place) : String(place + 1)),
+    ...listLabels(operation).map(isolateText),
+  );
+}
+
+/** The operations of a cycle get letters, because numbers would suggest an order. */
+export function toLetter(place: number): string {
+  return String.fromCharCode('A'.charCodeAt(0) + place);
+}
+
+function drawArrows(
+  boxes: ReadonlyMap<number, Box>,
+  { order = [], isCycle = false }: BarOptions,
+): SVGElement[] {
+  return (isCycle ? order : order.slice(0, -1)).map((index, at) => {
+    const [from, to] = [boxes.get(index)!, boxes.get(order[(at + 1) % order.length]!)!];
+    const [dx, dy] = [to.x - from.x, to.y - from.y];
+    // A bend keeps the arrow that closes a cycle apart from the others.
+    const bend = dx < 0 ? 64 / Math.hypot(dx, dy) : 0;
+    const via = { x: from.x + dx / 2 + dy * bend, y: from.y + dy / 2 - dx * bend };
+    const [start, end] =
+      bend === 0
+        ? [findBorder(from, to), findBorder(to, from)]
+        : [findBorder(from, via), findBorder(to, via)];
+    return drawArrow([start, bend === 0 ? start : via, end], isCycle ? 'is-cycle' : 'is-order');
+  });
+}
+
+function findBorder({ x, y, widthPx }: Box, toward: Point): Point {
+  const [dx, dy] = [toward.x - x, toward.y - y];
+  const part = Math.min((widthPx / 2 + 2) / Math.abs(dx), (BAR_PX / 2 + 2) / Math.abs(dy));
+  return { x: x + dx * part, y: y + dy * part };
+}

@@ -1,0 +1,76 @@
+import type { OperationData } from '../../../../html/report-data.ts';
+import type { OpenRun } from '../../../app/open-run.ts';
+import { t, translate } from '../../../texts/translate.ts';
+import { h, isolateText } from '../../../view/dom.ts';
+import { listAreas } from '../../moment.ts';
+import { formatStored } from '../history/operations.ts';
+import type { Frame } from '../live-picture.ts';
+import { drawNodeName } from '../load/parts.ts';
+import { isOutdated, readReplicas, type ReplicaState } from './replica-model.ts';
+
+const MAX_KEYS = 3;
+
+/** Draws a card for each replica, grouped by the sides of a partition. */
+export function drawReplicaCards(
+  run: OpenRun,
+  operations: readonly OperationData[],
+  frame: Frame,
+): HTMLElement {
+  const { model } = run;
+  const recentFirst = [...operations.toReversed(), ...model.data.head.operations];
+  const keys = [...new Set(recentFirst.map(({ key }) => String(key)))].slice(0, MAX_KEYS).sort();
+  const replicas = readReplicas(run, frame.timeUs);
+  const areas = listAreas(model, frame.timeUs);
+  const rest = replicas.map(({ node }) => node).filter((node) => !areas.flat().includes(node));
+  const groups = [...areas, rest]
+    .filter((nodes) => nodes.length > 0)
+    .map((nodes, area) => {
+      const cards = replicas
+        .filter(({ node }) => nodes.includes(node))
+        .map((replica) =>
+          drawNodeName(
+            model,
+            replica.node,
+            replica.role,
+            frame,
+            ...drawDetails(replica, keys, operations),
+          ),
+        );
+      const title =
+        nodes === rest
+          ? t('What each replica would return')
+          : t('Side: {nodes}', { nodes: nodes.map((node) => model.names[node]!).join(' ') });
+      return h(
+        'div',
+        {
+          class: nodes === rest ? null : `flow-area-${area % 4}`,
+          style: `flex:${Math.max(1, cards.length)}`,
+        },
+        isolateText(title),
+        h('div', {}, ...cards),
+      );
+    });
+  return h('div', { class: 'replica-areas' }, ...groups);
+}
+
+function drawDetails(
+  { role, values, lag }: ReplicaState,
+  keys: readonly string[],
+  operations: readonly OperationData[],
+): (HTMLElement | false)[] {
+  const title = h('span', {}, translate(role));
+  if (values === null) return [title];
+  const entries = keys.map((key) => {
+    const value = Object.hasOwn(values, key) ? (values[key] ?? null) : null;
+    return { text: `${key} = ${formatStored(value)}`, isStale: isOutdated(key, value, operations) };
+  });
+  const hasStale = entries.some(({ isStale }) => isStale);
+  const status = (lag ?? 0) > 0 ? t('{count} behind', { count: lag! }) : hasStale ? t('stale') : '';
+  return [
+    title,
+    ...entries.map(({ text, isStale }) =>
+      h('span', { class: `replica-value${isStale ? ' is-stale' : ''}` }, isolateText(text)),
+    ),
+    h('span', { class: 'replica-value flow-note' }, status),
+  ];
+}

@@ -1,0 +1,158 @@
+import { isQuery, isSameJson } from '../../../../../history/index.ts';
+import { countLeading } from '../../../../../util/index.ts';
+import type { OperationData } from '../../../../html/report-data.ts';
+import type { OpenRun } from '../../../app/open-run.ts';
+import type { RunModel } from '../../../model/run-model.ts';
+import { formatLatency } from '../../../opening/load/load-format.ts';
+import { t } from '../../../texts/translate.ts';
+import {
+  findMedianLatencyUs,
+  formatStored,
+  getLatencyUs,
+  listOperationsAt,
+  listResultEvents,
+  listWithResult,
+  MAX_BARS,
+} from '../history/operations.ts';
+import type { PictureEvent } from '../live-picture.ts';
+import { readReplicas } from './replica-model.ts';
+
+/** The search for a write that reaches every replica is limited to this many writes and changes. */
+const MAX_WRITES = 8;
+const MAX_CHANGES = 60;
+
+export function listReplicaEvents(run: OpenRun, endUs: number): PictureEvent[] {
+  const { model } = run;
+  const { operations, faults } = model.data.head;
+  const writes = listWithResult(operations, 'ok').filter(({ f }) => f === 'write');
+  if (operations.length <= MAX_BARS)
+    return [
+      ...listResultEvents(model, operations),
+      ...writes.flatMap((write) => findSpread(run, write)),
+    ];
+  const fault = faults.find(({ startUs }) => startUs !== null);
+  const affected = operations.filter(({ invokeUs }) => invokeUs! >= (fault?.startUs ?? 0));
+  const firsts = (['stale', 'failed'] as const).flatMap((result) =>
+    listWithResult(affected, result).slice(0, 1),
+  );
+  const lateUs = Math.round(
+    0.1 * (fault?.startUs ?? 0) + 0.9 * Math.min(endUs, fault?.endUs ?? endUs),
+  );
+  return [
+    ...followTypicalWrite(
+      run,
+      writes.filter(({ completeUs }) => completeUs! < (fault?.startUs ?? endUs)),
+    ),
+    ...listResultEvents(model, firsts).map((event) => ({ ...event, isEssential: true })),
+    fault === undefined
+      ? {
+          timeUs: endUs,
+          text: describeTotals(listOperationsAt(operations, endUs)),
+          isEssential: true,
+        }
+      : {
+          timeUs: lateUs,
+          text: describeFaultPeriod(model, listOperationsAt(affected, lateUs)),
+          isEssential: true,
+        },
+  ];
+}
+
+/** Follows a write of about the median latency from its acknowledgement to the last replica. */
+function followTypicalWrite(run: OpenRun, writes: readonly OperationData[]): PictureEvent[] {
+  const medianUs = findMedianLatencyUs(writes) ?? 0;
+  const typical = writes.filter(
+    (write) => Math.abs(getLatencyUs(write) - medianUs) <= medianUs / 10,
+  );
+  const candidates = typical.slice(typical.length >> 2).slice(0, MAX_WRITES);
+  const write =
+    candidates.find((candidate) => findSpread(run, candidate).length > 0) ?? candidates[0];
+  if (write === undefined) return [];
+  const text = t(
+    '{client} writes {key} = {value}, which is acknowledged after {time} and visible on {count} of {total} replicas.',
+    {
+      client: run.model.names[write.node]!,
+      key: String(write.key),
+      value: formatStored(write.input),
+      time: formatLatency(getLatencyUs(write)),
+      ...countCopies(run, write, write.completeUs!),
+    },
+  );
+  return [{ timeUs: write.completeUs!, row: write.completeRow, text }, ...findSpread(run, write)];
+}
+
+function countCopies(
+  run: OpenRun,
+  { key, input }: OperationData,
+  timeUs: number,
+): { count: number; total: number } {
+  const replicas = readReplicas(run, timeUs).filter(({ role }) => role !== 'master');
+  const holders = replicas.filter(({ values }) => isSameJson(values?.[String(key)] ?? null, input));
+  return { count: holders.length, total: replicas.length };
+}
+
+/** Finds the end of a write's inconsistency window, if it has one. */
+function findSpread(run: OpenRun, write: OperationData): PictureEvent[] {
+  const rows = run.model.data.states.row;
+  const first = countLeading(rows, (row) => row <= write.completeRow);
+  const timeUs = [write.completeRow, ...rows.subarray(first, first + MAX_CHANGES)]
+    .map((row) => run.model.timeUs(row))
+    .find((changeUs) => {
+      const { count, total } = countCopies(run, write, changeUs);
+      return count === total;
+    });
+  if (timeUs === undefined || timeUs === write.completeUs) return [];
+  const values = {
+    key: String(write.key),
+    value: formatStored(write.input),
+    time: formatLatency(timeUs - write.completeUs!),
+  };
+  return [
+    {
+      timeUs,
+      text: t(
+        'Every replica now shows {key} = {value}: the inconsistency window of this write lasted {time}.',
+        values,
+      ),
+    },
+  ];
+}
+
+function describeFaultPeriod({ names }: RunModel, operations: readonly OperationData[]): string {
+  const [failures, stale] = [
+    listWithResult(operations, 'failed'),
+    listWithResult(operations, 'stale').length,
+  ];
+  const values = {
+    served: listWithResult(operations, 'ok').length + stale,
+    stale,
+    failed: failures.length,
+    clients: [...new Set(failures.map(({ node }) => names[node]!))].sort().join(', '),
+  };
+  return failures.length === 0
+    ? t(
+        'Since the fault began, no request has failed: {served} were served, with {stale} stale reads.',
+        values,
+      )
+    : t(
+        'Since the fault began, {failed} requests of {clients} have failed; {served} were served, with {stale} stale reads.',
+        values,
+      );
+}
+
+export function findWriteLatencyUs(operations: readonly OperationData[]): number | null {
+  return findMedianLatencyUs(
+    operations.filter((operation) => operation.status === 'ok' && !isQuery(operation)),
+  );
+}
+
+function describeTotals(operations: readonly OperationData[]): string {
+  const latencyUs = findWriteLatencyUs(operations);
+  const values = {
+    stale: listWithResult(operations, 'stale').length,
+    time: formatLatency(latencyUs ?? 0),
+  };
+  return latencyUs === null
+    ? t('No write has been acknowledged.')
+    : t('A typical write took {time}, and {stale} reads returned a stale value.', values);
+}
