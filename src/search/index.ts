@@ -150,5 +150,5 @@ export {
 } from './shrink/shrink.ts';
 export { MAX_RUNS, type TrialLimits } from './shrink/trials.ts';
 export { ScenarioSearch, type Searchable } from './keywords/search-scenarios.ts';
-export { findFailure, shrinkFoundFailure } from './mutants/find-failure.ts';
+export { findBrokenAssumption, findFailure, shrinkFoundFailure } from './mutants/find-failure.ts';
 export { isSuite, withoutSuiteTag } from './documents/suite.ts';

@@ -11,17 +11,25 @@ import {
 import { shrinkProtocol } from '../shrink/shrink-protocol.ts';
 import { MAX_RUNS, Trials } from '../shrink/trials.ts';
 import { directedDocument } from '../strategies/directed.ts';
+import { listAssumptions, type Assumption } from './assumptions.ts';
 import { selectBaseScenarios } from './base-scenarios.ts';
 
 interface FoundFailure {
   readonly subject: Subject;
   readonly seed: string;
   readonly failure: Failure;
+  /** The assumption that the faults of this run were chosen to break. */
+  readonly assumption?: Assumption;
 }
+
+/** A failure under tolerated faults says more, so the search starts with these alone. */
+const TOLERATED_RUNS = 50;
+const RUNS_PER_ASSUMPTION = 10;
 
 /**
  * Runs a scenario with one seed after another, and yields null for each run that passes. The runs
  * take turns: as written, with random faults and requests, and in the setup of its planted bug.
+ * Without a planted bug, later runs also break the protocol's assumptions.
  * @param bundled The bundled scenarios, of which some are suited to a search for planted bugs.
  */
 export function* findFailure(
@@ -31,9 +39,11 @@ export function* findFailure(
   const written = omit(subject.document, 'require');
   const { bug } = written;
   const setup = getRunSubject(subject).bugs.find(({ id }) => id === bug)?.setup ?? {};
+  const randomized = listRandomized(withDocument(subject, written));
+  const assumptions = bug === undefined ? listAssumptions(compileDocument(subject)) : [];
   const generators = [
     () => written,
-    ...listRandomized(withDocument(subject, written)).map((document) => () => document),
+    ...randomized.map((document) => () => document),
     ...(bug === undefined ? [] : selectBaseScenarios(bundled, getRunSubject(subject).name)).map(
       (base) => (seed: string) => ({
         ...directedDocument(base, setup, seed),
@@ -47,7 +57,30 @@ export function* findFailure(
     const candidate = withDocument(subject, generators[run % generators.length]!(seed));
     const failure = findOwnViolation(candidate, seed);
     yield failure === undefined ? null : { subject: candidate, seed, failure };
+    if (run < TOLERATED_RUNS || assumptions.length === 0) continue;
+    const assumption =
+      assumptions[Math.floor((run - TOLERATED_RUNS) / RUNS_PER_ASSUMPTION) % assumptions.length]!;
+    const harsher = withDocument(subject, {
+      ...(randomized[0] ?? written),
+      ...assumption.createFaults(seed),
+    });
+    if (!isValid(harsher)) continue;
+    const broken = findOwnViolation(harsher, seed);
+    yield broken === undefined ? null : { subject: harsher, seed, failure: broken, assumption };
   }
+}
+
+/** Returns the assumption only if the shrunk failure disappears without the faults that break it. */
+export function findBrokenAssumption(
+  { subject, seed, assumption }: FoundFailure,
+  shrunk: ScenarioDocument,
+): string | null {
+  if (assumption === undefined) return null;
+  const faults = (shrunk.faults ?? []).filter(({ kind }) => !assumption.faultKinds.includes(kind));
+  const control = withDocument(subject, { ...shrunk, faults });
+  return isValid(control) && findOwnViolation(control, seed) === undefined
+    ? assumption.statement
+    : null;
 }
 
 /** Returns the smallest scenario with the same failure, servers and configuration. */
@@ -72,12 +105,16 @@ function listRandomized(subject: Subject): ScenarioDocument[] {
     ...(workload === undefined && script.length > 0 && { workload: { mix, keys: 2 } }),
     nemesis,
   };
+  return isValid(withDocument(subject, document)) ? [document] : [];
+}
+
+/** A system may be too small or too short-lived for random faults. */
+function isValid(subject: Subject): boolean {
   try {
-    compileDocument(withDocument(subject, document));
-    return [document];
+    compileDocument(subject);
+    return true;
   } catch (error) {
-    // A system may be too small or too short-lived for random faults.
-    if (error instanceof ScenarioError) return [];
+    if (error instanceof ScenarioError) return false;
     throw error;
   }
 }

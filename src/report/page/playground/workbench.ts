@@ -272,7 +272,10 @@ export class Workbench {
     Object.assign(this, { scenarios, flight: null });
     if (scenarios[this.active]?.run.model.names[this.node] === undefined) this.node = 0;
     if (scenarios.length > 0) {
-      this.lesson = createLesson(scenarios, this.#listClaims()[this.#claim]);
+      this.lesson = createLesson(
+        scenarios,
+        this.#listClaims()[this.#findClaim(scenarios, this.#claim)],
+      );
       const { steps, horizonUs, checklist } = this.lesson;
       const [runs, stopsUs] = [scenarios.map(({ run }) => run), steps.map((step) => step.timeUs)];
       this.player.course = { runs, stopsUs, horizonUs, pausesAtStops: checklist !== null };

@@ -53,7 +53,9 @@ function createHeading(bench: Workbench): HTMLElement {
       const { lesson, scenarios, differences } = bench;
       title.textContent = escapeControls(lesson.heading);
       lead.textContent = escapeControls(
-        scenarios.length > 1 ? describeDifference(scenarios, differences, lesson.topics) : '',
+        scenarios.length > 1
+          ? describeDifference(scenarios, differences, lesson.topics)
+          : lesson.lead,
       );
     },
   );

@@ -9,6 +9,7 @@ import {
   type Scenario,
 } from '../../../../scenario/index.ts';
 import {
+  findBrokenAssumption,
   findFailure,
   listSettingDifferences,
   readSubject,
@@ -27,6 +28,7 @@ import type { ValueList } from '../../../html/value-list.ts';
 import { formatReplayCommand } from '../../../replay-command.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
 import { groupByState } from '../../../text/key-events.ts';
+import { isReaderFault } from '../actions.ts';
 import { listSettings, type Setting } from '../settings.ts';
 
 /** The text of a listed scenario with its name, or a scenario that the reader has changed. */
@@ -134,7 +136,8 @@ export const JOBS = {
       const found = search.next().value;
       if (found !== null) {
         report(`Run ${runs} failed. Shrinking it…`);
-        const document = markEdited(shrinkFoundFailure(found, MAX_SHRINK_MS));
+        const shrunk = shrinkFoundFailure(found, MAX_SHRINK_MS);
+        const document = markFound(shrunk, findBrokenAssumption(found, shrunk));
         const size =
           document.nemesis === undefined
             ? `, and was shrunk to ${formatCount(document.faults?.length ?? 0, 'fault')}`
@@ -152,6 +155,21 @@ export const JOBS = {
 function markEdited(document: ScenarioDocument): ScenarioDocument {
   const name = `${document.name.replace(/-edited$/, '')}-edited`;
   return { ...omit(withoutSuiteTag(document), 'baseline'), name, edited: true };
+}
+
+/** A failure is a scenario of its own, whose faults end as the search found them. */
+function markFound(document: ScenarioDocument, assumption: string | null): ScenarioDocument {
+  const faults = document.faults?.map((fault) =>
+    isReaderFault(fault) ? { ...fault, id: `found-${fault.id}` } : fault,
+  );
+  return markEdited({
+    ...omit(document, 'claim'),
+    name: `${document.name.replace(/(?:-failure)?-edited$/, '')}-failure`,
+    ...(faults !== undefined && { faults }),
+    ...(assumption !== null && {
+      claim: `The faults break an assumption of the protocol: ${assumption}.`,
+    }),
+  });
 }
 
 /** Leaves out the values that the rest of the scenario rules out. */

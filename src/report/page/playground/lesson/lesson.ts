@@ -18,6 +18,8 @@ import { listPassed, listViolations } from './violations.ts';
 
 export interface Lesson {
   readonly heading: string;
+  /** What a single run is about, beyond its heading. */
+  readonly lead: string;
   readonly topics: readonly string[];
   /** The pictures of each run. The lesson opens on the first. */
   readonly pictures: readonly (readonly LivePicture[])[];
@@ -50,6 +52,7 @@ export function createLesson(scenarios: readonly OpenScenario[], claim: Claim | 
     runs.length === 1 ? createChecklist(getOriginalName(scenarios[0]!), runs[0]!, horizonUs) : null;
   const lesson = {
     heading: checklist?.title ?? claim?.text ?? nameRun(scenarios[0]!, horizonUs),
+    lead: checklist === null && claim === undefined ? introduce(scenarios[0]!) : '',
     topics,
     pictures,
     checklist,
@@ -86,6 +89,16 @@ function nameRun({ run }: OpenScenario, horizonUs: number): string {
   if (outcome !== 'failed' || violation === undefined || horizonUs < Infinity)
     return translate(title || scenario);
   return explainCause(run) ?? translate(violation.property.sentence);
+}
+
+/** A scenario's own claim is shown only while it is true. That of a found failure names its assumption. */
+function introduce(scenario: OpenScenario): string {
+  const { claim, outcome } = scenario.run.model.data.head;
+  const isTrue =
+    getOriginalName(scenario).endsWith('-failure') && scenario.document.edited === true
+      ? outcome === 'failed'
+      : 'name' in scenario.source && outcome === 'passed';
+  return isTrue ? translate(claim) : '';
 }
 
 /** States and the metrics of a workload are complete at the end of the fault phase. */
