@@ -10,7 +10,7 @@ const productEntries = [
   ...Object.values(WORKER_SOURCES),
   ...Object.values(PROGRAM_SOURCES),
   'cli/main.ts',
-  'report/page/{main,live-main,live-boot,playground-main}.ts',
+  'report/page/{main,live-boot,playground-main}.ts',
   'report/page/playground/engine/worker.ts',
 ];
 

@@ -43,6 +43,7 @@ export {
   type RunData,
   type ScheduleData,
 } from './html/report-data.ts';
+export { createPlaygroundDocument, MAX_PLAYGROUND_EVENTS } from './html/playground-document.ts';
 export { RunProbe } from './html/run-probe.ts';
 export { SourceLocationRecorder, type RowLocations } from './html/source-locations.ts';
 export { packageVersion } from './package-version.ts';
@@ -52,6 +53,7 @@ export {
   formatScenarioArgument,
   formatSharedScenarioArgument,
   projectPath,
+  findOrigin,
   recordOrigin,
   reproduceCommand,
   reproduceFolderCommand,

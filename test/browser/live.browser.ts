@@ -34,7 +34,7 @@ describe('a live report', () => {
     );
     const seeds = Array.from({ length: SEEDS }, (_, index) => `seed-${index}`);
     const inPage = await live.page.evaluate<string[]>(
-      `${JSON.stringify(seeds)}.map((seed) => window.__live.hash(seed))`,
+      `window.__live.hashSeeds(${JSON.stringify(seeds)})`,
     );
     expect(inPage).toEqual(seeds.map((seed) => runScenario(scenario, { seed }).hash));
     expect(new Set(inPage).size).toBe(SEEDS);
@@ -73,7 +73,20 @@ describe('a live report', () => {
     expect(await page.locator('#claim').isVisible()).toBe(false);
   });
 
-  it('embeds the simulator, all protocols and the scenario in less than 1 MB', () => {
-    expect(statSync(reports.workshop.path('live.html')).size).toBeLessThan(1_000_000);
+  it('embeds the playground, all protocols and the scenario in less than 1.3 MB', () => {
+    expect(statSync(reports.workshop.path('live.html')).size).toBeLessThan(1_300_000);
   });
+});
+
+it('opens a failing seed in the playground from its report, with the same hash', async () => {
+  const args = ['default-faults', '--seed', '27', '--set', 'config.reads=leaderLocal'];
+  const { page, errors } = await browser.open(await reports.write('failed', args));
+  const { hash } = await callHook<{ hash: string }>(page, 'facts()');
+  expect(await page.locator('#head').textContent()).toContain('reads=leaderLocal');
+  expect(await page.getByTestId('explanation').textContent()).toContain('nothing applied');
+  expect(await page.locator('#claim').isVisible()).toBe(false);
+  await page.locator('#open-playground').click();
+  await page.locator('#desk').waitFor();
+  expect(await page.evaluate('__playground.scenario.run.model.data.head.hash')).toBe(hash);
+  expect(errors).toEqual([]);
 });

@@ -11,7 +11,6 @@ const PAGE = 'report.html';
 /** Each entry is the output file, its entry script, and the loader that decompresses it. */
 const ENTRIES = [
   ['report.html', './main.ts', null],
-  ['live.html', './live-main.ts', './live-boot.ts'],
   ['playground.html', './playground-main.ts', './live-boot.ts'],
 ];
 const SCRIPT = /<script type="module"[^>]*>([\s\S]*?)<\/script>/;
@@ -23,6 +22,15 @@ const WITHOUT_MODULE_URL = {
   transform: {
     filter: { code: 'import.meta.url' },
     handler: (code) => code.replaceAll('import.meta.url', 'undefined'),
+  },
+};
+/** The static report shares sentences with the playground, but shows them only in English. */
+const WITHOUT_CATALOGUE = {
+  name: 'without-catalogue',
+  enforce: 'pre',
+  transform: {
+    filter: { id: /texts\/catalogue\.ts$/ },
+    handler: () => 'export const CHINESE = new Map();',
   },
 };
 
@@ -42,6 +50,7 @@ export async function buildPages(root) {
       logLevel: 'warn',
       plugins: [
         WITHOUT_MODULE_URL,
+entry === './main.ts' && WITHOUT_CATALOGUE,
         startingWith(entry),
         recordModules(moduleIds),
         viteSingleFile({ removeViteModuleLoader: true }),

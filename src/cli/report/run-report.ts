@@ -10,6 +10,7 @@ import {
   findStory,
   formatProtocolOption,
   formatSharedScenarioArgument,
+MAX_PLAYGROUND_EVENTS,
   quoteShellArgument,
   RunProbe,
   sharedPath,
@@ -22,9 +23,6 @@ import {
 } from '../../report/index.ts';
 import {
   getOutcome,
-  getProtocolFile,
-  hasServices,
-  PROTOCOLS,
   recordCallSites,
   runScenario,
   type RunResult,
@@ -34,6 +32,7 @@ import { firstDivergence } from '../../sim/index.ts';
 import { Background } from '../background/background.ts';
 import { describeHashMismatch } from '../runs/hash-mismatch.ts';
 import { openRun, type OpenedRun } from '../runs/open-run.ts';
+import { listOverrides, runsInBrowser, toPlaygroundDocument } from './playground-run.ts';
 import { shrinkSchedule } from './shrunk-schedule.ts';
 
 /** Simulated duration from which a second thread is worth its startup time. */
@@ -109,7 +108,15 @@ function collectReportData(
     shrinkCommand: failed ? shrinkCommand(opened) : '',
     ...extra,
   });
-  return { opened, result, data };
+const overrides = listOverrides(opened);
+const run = overrides.length === 0 ? data : { ...data, head: { ...data.head, overrides } };
+// The simulator triples the size of a report, so only an unexpected failure gets it unasked.
+return { opened, result, data: run.head.outcome === 'failed' ? withPlayground(run, opened) : run };
+}
+
+function withPlayground(data: RunData, opened: OpenedRun): RunData {
+  if (!runsInBrowser(opened) || data.head.events >= MAX_PLAYGROUND_EVENTS) return data;
+  return { ...data, head: { ...data.head, playground: toPlaygroundDocument(opened) } };
 }
 
 /**
@@ -156,7 +163,7 @@ export async function buildRunReport(arg: string, options: ReportOptions): Promi
   return {
     data: {
       title: `${scenario.name}, seed ${seed} - splitbrain`,
-      runs: [data, ...(difference?.others ?? [])],
+      runs: [isLive ? withPlayground(data, opened) : data, ...(difference?.others ?? [])],
       divergence: difference?.divergence ?? null,
       live: isLive ? createLiveData(opened) : null,
     },
@@ -248,16 +255,10 @@ function shrinkCommand({ folder, scenario, seed }: OpenedRun): string {
   return `npx splitbrain report ${what} --shrink`;
 }
 
-function runsInBrowser({ scenario, scenarioText }: OpenedRun): boolean {
-  return (
-    !hasServices(scenarioText) &&
-    Object.hasOwn(PROTOCOLS, scenario.subject.name) &&
-    getProtocolFile(scenario.subject.name) === null
-  );
-}
-
-function createLiveData({ scenario, scenarioText, seed, schedule }: OpenedRun): LiveData {
-  return {
+function createLiveData(opened: OpenedRun): LiveData {
+const { scenario, scenarioText, seed, schedule } = opened;
+return {
+overrides: listOverrides(opened),
     scenarioText,
     scenarioFile: formatSharedScenarioArgument(scenario.name, scenario.file),
     scenarioWord: formatSharedScenarioArgument(scenario.name, scenario.file),

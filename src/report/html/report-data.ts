@@ -7,6 +7,7 @@ import type {
   RunOutcome,
 } from '../../scenario/index.ts';
 import type { FigureSeries, LaneTone, LockTimeline } from '../../protocols/index.ts';
+import type { ScenarioDocument } from '../../search/index.ts';
 import type { Status } from '../../history/index.ts';
 import type { Cuts, FaultKind } from '../../sim/index.ts';
 import type { LoadData } from '../load/load-data.ts';
@@ -306,6 +307,10 @@ export interface RunHead {
   readonly source: string;
   readonly protocol: string;
   readonly bug: string | null;
+  /** The `--set` options of the run, such as `config.reads=leaderLocal`. */
+  readonly overrides?: readonly string[];
+  /** The run as a scenario. If it is present, the report embeds the playground. */
+  readonly playground?: ScenarioDocument;
   readonly seed: string;
   readonly hash: string;
   readonly outcome: RunOutcome | 'nondeterministic';
@@ -431,6 +436,7 @@ export interface LiveData {
   readonly scenarioFile: string;
   /** The argument that names the scenario on the command line. */
   readonly scenarioWord: string;
+  readonly overrides?: readonly string[];
   readonly seed: string;
   /** The fault schedule that was passed to the run, or null if it used the scenario's own. */
   readonly scheduleText: string | null;

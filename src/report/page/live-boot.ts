@@ -1,7 +1,7 @@
 import { inflate } from './data/unpack-text.ts';
 import { showFailure } from './view/failure.ts';
 
-// A live report embeds the simulator, compressed to a third of its size. It is run by adding a
+// The playground embeds the simulator, compressed to a third of its size. It is run by adding a
 // script element, because the page's Content Security Policy forbids `eval`.
 inflate(decodeBase85(document.getElementById('code')?.textContent ?? ''))
   .then((bytes) => {

@@ -1,7 +1,7 @@
 // Overview: Entry point of the static HTML report, which Vite bundles into `report.html`. It loads
 // the embedded data (`data/`) and starts the application (`app/`). `model/` derives facts from a
 // run, `layout/` and `draw/` render the canvas diagram, and `view/` builds the DOM. `live-boot.ts`
-// and `live-main.ts` are the entry points of a live report, which also embeds the simulator.
+// and `playground-main.ts` are the entry points of the page that also embeds the simulator.
 
 import 'uplot/dist/uPlot.min.css';
 import './style/page.css';

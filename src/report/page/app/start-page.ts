@@ -36,24 +36,25 @@ import { Theme } from './theme.ts';
 const FLASH_MS = 4_000;
 
 /** Shows a report, and keeps its view state in the URL. */
-export function startPage(report: ReportData): Store {
+export function startPage(report: ReportData, openPlayground?: () => void): Store {
   document.title = report.title;
   const store = new Store(report.runs, location.hash);
   syncWithHash(store);
   if (report.divergence !== null && !location.hash.includes('v=')) store.set({ tab: 'compare' });
   if (report.campaign !== null && !location.hash.includes('v=')) store.set({ tab: 'campaign' });
-  mountViews(report, store, new Theme());
+  mountViews(report, store, new Theme(), openPlayground);
   byId('loading').remove();
   return store;
 }
 
 /** Mounts all views of a report. */
-export function mountViews(report: ReportData, store: Store, theme: Theme): void {
+export function mountViews(report: ReportData, store: Store, theme: Theme, openPlayground?: () => void): void {
   const copy = (text: string): void => {
     void copyText(text);
   };
   const help = mountHelp();
   const actions = {
+openPlayground,
     help: help.open,
     closeHelp: help.close,
     copyReproduce: () => {

@@ -1,11 +1,9 @@
-// Overview: Reruns a scenario inside a live report, using the same simulator code as in Node.js.
-// This file compiles and runs the scenario, and `live-controls.ts` lets the user change the seed
-// and disable faults.
+// The jobs that a live report gives to the playground's worker.
 
-import './no-eval.ts';
 import { addCause } from '../../html/cause-data.ts';
 import { collectRun } from '../../html/collect-run.ts';
-import type { LiveData, RunData } from '../../html/report-data.ts';
+import { createPlaygroundDocument } from '../../html/playground-document.ts';
+import type { LiveData } from '../../html/report-data.ts';
 import { RunProbe } from '../../html/run-probe.ts';
 import { formatReplayCommand } from '../../replay-command.ts';
 import {
@@ -19,58 +17,54 @@ import {
   type Scenario,
 } from '../../../scenario/index.ts';
 import type { Fault } from '../../../sim/index.ts';
+import { describeFault } from '../../text/describe-fault.ts';
+import { packRun, type PackedRun } from '../playground/engine/pack-run.ts';
 
-/** Time limit for the reruns that find the cause, because they block the page. */
+/** Time limit for the reruns that find the cause, because the reader waits for them. */
 const MAX_RERUN_MS = 2_000;
 
-/** Runs the scenario of a live report in the browser. */
-export class LiveRunner {
-  readonly scenario: Scenario;
-  readonly #scenarioArgument: string;
-  readonly #seed: string;
-  readonly #schedule: readonly Fault[] | null;
+interface SeedInput {
+  readonly live: LiveData;
+  readonly seed: string;
+}
 
-  constructor({ scenarioText, scenarioFile, scenarioWord, seed, scheduleText }: LiveData) {
-    this.#seed = seed;
-    this.scenario = compileScenario(scenarioText, scenarioFile, PROTOCOLS);
-    this.#scenarioArgument = scenarioWord;
-    this.#schedule =
-      scheduleText === null ? null : parseSchedule(scheduleText, 'schedule.json', this.scenario);
-  }
+export const LIVE_JOBS = {
+  listFaults(input: SeedInput): { readonly id: string; readonly text: string }[] {
+    return findSchedule(input).map((fault) => ({ id: fault.id, text: describeFault(fault) }));
+  },
 
-  /**
-   * Returns the faults for a seed: the embedded schedule if any, or else the scripted and random
-   * faults.
-   */
-  schedule(seed: string): readonly Fault[] {
-    if (this.#schedule !== null) return this.#schedule;
-    return runScenario(this.scenario, { seed, untilEvent: 0 }).schedule;
-  }
+  hashSeeds({ live, seeds }: { readonly live: LiveData; readonly seeds: readonly string[] }): string[] {
+    const { scenario, schedule } = compile(live);
+    return seeds.map((seed) => runScenario(scenario, { seed, schedule }).hash);
+  },
 
-  /** Runs a seed without recording a trace and returns its hash. */
-  hash(seed: string): string {
-    return runScenario(this.scenario, { seed, schedule: this.#schedule }).hash;
-  }
-
-  /** Runs a seed without the listed faults and returns the full report data. */
-  run(seed: string, without: readonly string[]): RunData {
+  /** Runs a seed without the listed faults. */
+  runAgain({ live, seed, without }: SeedInput & { readonly without: readonly string[] }): PackedRun {
+    const { scenario, schedule: embedded } = compile(live);
+    const { scenarioText, scenarioFile, overrides = [] } = live;
     const probe = new RunProbe();
-    const schedule =
-      without.length === 0
-        ? this.#schedule
-        : this.schedule(seed).filter(({ id }) => !without.includes(id));
-    const result = runScenario(this.scenario, {
-      seed,
-      schedule,
-      trace: 'full',
-      prepare: probe.attach,
-    });
-    const reproduce = formatReplayCommand(this.#scenarioArgument, seed, without, result.hash);
+    const schedule = without.length === 0 ? embedded : findSchedule({ live, seed }).filter(({ id }) => !without.includes(id));
+    const result = runScenario(scenario, { seed, schedule, trace: 'full', prepare: probe.attach });
+    const reproduce = formatReplayCommand(live.scenarioWord, seed, without, result.hash);
     const change = without.length > 0 ? `Without ${without.join(' and ')}` : `With seed ${seed}`;
-    const shown =
-      without.length === 0 && seed === this.#seed ? result : withoutExpectations(result, change);
-    return addCause(collectRun(shown, probe, { reproduce }), shown, { maxMs: MAX_RERUN_MS });
-  }
+    const isOriginal = without.length === 0 && seed === live.seed;
+    const shown = isOriginal ? result : withoutExpectations(result, change);
+    const data = addCause(collectRun(shown, probe, { reproduce }), shown, { maxMs: MAX_RERUN_MS });
+    const document = createPlaygroundDocument({ scenarioText, seed, schedule }, scenarioFile, [...overrides, ...without.map((id) => `without ${id}`)]);
+    const playground = isOriginal ? document : { ...document, edited: true };
+    return packRun({ ...data, head: { ...data.head, overrides, playground } });
+  },
+};
+
+function compile({ scenarioText, scenarioFile, scheduleText }: LiveData): { readonly scenario: Scenario; readonly schedule: readonly Fault[] | null } {
+  const scenario = compileScenario(scenarioText, scenarioFile, PROTOCOLS);
+  return { scenario, schedule: scheduleText === null ? null : parseSchedule(scheduleText, 'schedule.json', scenario) };
+}
+
+/** Returns the embedded schedule if there is one, or else the scripted and random faults. */
+function findSchedule({ live, seed }: SeedInput): readonly Fault[] {
+  const { scenario, schedule } = compile(live);
+  return schedule ?? runScenario(scenario, { seed, untilEvent: 0 }).schedule;
 }
 
 /** The claim and the expected results describe the original run, and not the reader's experiment. */

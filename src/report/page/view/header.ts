@@ -8,6 +8,8 @@ import { byId, h, replace, escapeControls } from './dom.ts';
 export interface HeaderActions {
   readonly copyReproduce: () => void;
   readonly help: () => void;
+  /** Undefined if the page has no simulator. */
+  readonly openPlayground: (() => void) | undefined;
 }
 
 /** Mounts the header: the run's status, scenario, seed and trace hash, and the global buttons. */
@@ -52,8 +54,10 @@ export function mountHeader(
       head.bug === null
         ? null
         : h('span', { class: 'fact' }, 'planted bug ', h('code', {}, head.bug)),
+...(head.overrides ?? []).map((override) => h('span', { class: 'fact' }, h('code', {}, escapeControls(override)))),
       report.runs.length > 1 ? renderRunPicker(report, store) : null,
       h('span', { class: 'gap' }),
+head.playground !== undefined && actions.openPlayground !== undefined && h('button', { id: 'open-playground', onclick: actions.openPlayground }, '▶ Open in the playground'),
       head.reproduce === ''
         ? null
         : h(

@@ -42,7 +42,8 @@ function mountHeadline(store: Store, head: RunHead, difference?: string): void {
   byId('cause').hidden = cause === null || head.experiment !== undefined;
   byId('cause').textContent = escapeControls(cause?.sentence ?? '');
   const claim = byId('claim');
-  claim.hidden = head.claim === '';
+  // The claim is about the scenario as it is written.
+  claim.hidden = head.claim === '' || (head.overrides ?? []).length > 0;
   replace(
     claim,
     escapeControls(head.claim),

@@ -22,11 +22,12 @@ import {
 import { RandomStream } from '../../../../sim/index.ts';
 import { displayName, omit, ScenarioError } from '../../../../util/index.ts';
 import { collectRun } from '../../../html/collect-run.ts';
-import type { RunData, StateColumns } from '../../../html/report-data.ts';
+import { MAX_PLAYGROUND_EVENTS as MAX_EVENTS } from '../../../html/playground-document.ts';
 import { RunProbe } from '../../../html/run-probe.ts';
-import type { ValueList } from '../../../html/value-list.ts';
 import { formatReplayCommand } from '../../../replay-command.ts';
 import { formatCount, formatNumber } from '../../../text/format.ts';
+import { LIVE_JOBS } from '../../live/run-again.ts';
+import { packRun, type PackedRun } from './pack-run.ts';
 import { groupByState } from '../../../text/key-events.ts';
 import { isReaderFault } from '../actions.ts';
 import { listSettings, type Setting } from '../settings.ts';
@@ -52,15 +53,6 @@ export interface Setup {
   readonly finalStates: readonly string[];
 }
 
-/** A run with its lists as JSON, which crosses to the page faster than the objects do. */
-interface PackedRun extends Pick<RunData, 'head' | 'rows'> {
-  readonly states: Omit<StateColumns, 'deltas'>;
-  readonly payloads: string;
-  readonly deltas: string;
-}
-
-/** A full trace takes about 1 kB of memory for each event. */
-const MAX_EVENTS = 200_000;
 const MAX_SEARCH_RUNS = 2_000;
 const MAX_SEARCH_MS = 40_000;
 const MAX_SHRINK_MS = 10_000;
@@ -72,6 +64,8 @@ const EXAMPLE_VALUES: Readonly<Record<string, unknown>> = {
 };
 
 export const JOBS = {
+...LIVE_JOBS,
+
   run(source: Source): { readonly setup: Setup; readonly run: PackedRun; readonly runMs: number } {
     const startMs = performance.now();
     // The command line compiles the saved file in the same way, which gives the same hash.
@@ -92,7 +86,7 @@ export const JOBS = {
         `This run exceeds the playground's limit of ${formatNumber(MAX_EVENTS)} events. Shorten it, or use \`splitbrain report\`.`,
       );
     const file = 'text' in source ? source.name : `${document.name}.yaml`;
-    const { head, rows, payloads, states } = collectRun(result, probe, {
+    const data = collectRun(result, probe, {
       reproduce: formatReplayCommand(file, seed, [], result.hash),
     });
     const runMs = performance.now() - startMs;
@@ -109,13 +103,7 @@ export const JOBS = {
         requests: listRequests(scenario),
         bugs: scenario.subject.bugs.map(({ id, mutation, needs }) => ({ id, mutation, needs })),
       },
-      run: {
-        head,
-        rows,
-        states: omit(states, 'deltas'),
-        payloads: toJson(payloads),
-        deltas: toJson(states.deltas),
-      },
+run: packRun(data),
       runMs,
     };
   },
@@ -215,6 +203,3 @@ function listRequests({ subject, config, script, workload }: Scenario): Operatio
     });
 }
 
-function toJson({ count, at }: ValueList): string {
-  return JSON.stringify(Array.from({ length: count }, (_, index) => at(index)));
-}

@@ -1,6 +1,7 @@
 import { createValueList, type ValueList } from '../../../html/value-list.ts';
 import { OpenRun } from '../../app/open-run.ts';
 import type { JOBS, Setup, Source } from './jobs.ts';
+import type { PackedRun } from './pack-run.ts';
 
 /** A scenario and its run. */
 export interface OpenScenario extends Setup {
@@ -14,7 +15,10 @@ export function openScenario(
   source: Source,
   { setup, run, runMs }: ReturnType<typeof JOBS.run>,
 ): OpenScenario {
-  const { head, rows, payloads, states, deltas } = run;
+return { ...setup, source, run: unpackRun(run), runMs };
+}
+
+export function unpackRun({ head, rows, payloads, states, deltas }: PackedRun): OpenRun {
   const parse = (json: string): ValueList => createValueList(JSON.parse(json) as unknown[]);
   const data = {
     head,
@@ -22,5 +26,5 @@ export function openScenario(
     payloads: parse(payloads),
     states: { ...states, deltas: parse(deltas) },
   };
-  return { ...setup, source, run: new OpenRun(data), runMs };
+  return new OpenRun(data);
 }

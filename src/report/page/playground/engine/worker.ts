@@ -1,4 +1,4 @@
-import '../../live/no-eval.ts';
+import './no-eval.ts';
 import { JOBS } from './jobs.ts';
 
 export type Reply =
