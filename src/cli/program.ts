@@ -79,7 +79,7 @@ export function createProgram(setExit: SetExit): Command {
       const progress = new ProgressPrinter(quiet === true ? 'none' : mode, json === true);
       // `init` receives the entry file of a service, which must not be loaded here.
       if (command.name() === 'init') return;
-      // These commands run nothing in this process, so they need none of the user's code.
+      // These commands need none of the user's code.
       if (['merge', 'help', 'ui'].includes(command.name())) return;
       const runsCorpus = ['verify', 'prune'].includes(command.name());
       const usesDefault = ['run', 'fuzz'].includes(command.name()) && command.args.length === 0;

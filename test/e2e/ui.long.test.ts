@@ -52,3 +52,15 @@ test('report --live warns that the page cannot run a custom protocol', () => {
   const { code, stderr } = workshop.spawned(['report', file, '--live', '-o', 'own.html']);
   expect([code, stderr]).toEqual([0, expect.stringContaining('--live')]);
 });
+
+test('ui opens a seed and its recorded run with the same trace hash', async () => {
+  const seed = ['default-faults', '--seed', '27', '--set', 'config.reads=leaderLocal'];
+  const [, hash] = /trace (\w{8})/.exec((await workshop.cli(['run', ...seed])).stdout)!;
+  for (const args of [seed, ['last-failed']])
+    expect(await workshop.cli(['ui', ...args, '--export', 'site'])).toMatchObject({
+      code: 0,
+      stdout: expect.stringContaining(hash!),
+      stderr: '',
+    });
+  expect((await workshop.cli(['ui', '--seed', '1', '--export', 'site'])).code).toBe(2);
+});

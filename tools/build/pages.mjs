@@ -50,7 +50,7 @@ export async function buildPages(root) {
       logLevel: 'warn',
       plugins: [
         WITHOUT_MODULE_URL,
-entry === './main.ts' && WITHOUT_CATALOGUE,
+        entry === './main.ts' && WITHOUT_CATALOGUE,
         startingWith(entry),
         recordModules(moduleIds),
         viteSingleFile({ removeViteModuleLoader: true }),

@@ -8,15 +8,17 @@ import { MAX_PLAYGROUND_EVENTS, renderPlayground } from '../../report/index.ts';
 import { compileSource, PROTOCOLS, runScenario } from '../../scenario/index.ts';
 import type { ScenarioDocument } from '../../search/index.ts';
 import { isBundled, selectScenarios } from '../inputs/find-scenarios.ts';
+import { resolveCodeFile } from '../inputs/module-argument.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { print, printStderr } from '../io/output.ts';
 import { catchSignals } from '../io/signals.ts';
 import { openInBrowser, writePage } from '../report/page-files.ts';
 import { collectPlayground } from '../report/playground-data.ts';
-import { runsInBrowser, toPlaygroundDocument } from '../report/playground-run.ts';
+import { toPlaygroundDocument } from '../report/playground-run.ts';
 import { describeHashMismatch } from '../runs/hash-mismatch.ts';
 import { openRun } from '../runs/open-run.ts';
-import { resolveRunFolder } from '../runs/run-folder.ts';
+import { readRunFolder, resolveRunFolder } from '../runs/run-folder.ts';
+import { needsCode } from '../runs/service-files.ts';
 
 export interface UiOptions {
   readonly seed?: string;
@@ -33,10 +35,10 @@ const MAX_PORT = 65_535;
 
 /** Implements `splitbrain ui`, which serves or exports the playground. Returns the exit code. */
 export async function ui(paths: readonly string[], options: UiOptions): Promise<number> {
-const opensRun = options.seed !== undefined || options.set !== undefined || paths.some(isRun);
-const start = opensRun ? { start: [prepareRun(paths, options)] } : {};
-const named = opensRun ? [] : selectScenarios(paths);
-const render = (): string => renderPlayground({ ...collectPlayground(named), ...start });
+  const opensRun = options.seed !== undefined || options.set !== undefined || paths.some(isRun);
+  const start = opensRun ? { start: [prepareRun(paths, options)] } : {};
+  const named = opensRun ? [] : selectScenarios(paths);
+  const render = (): string => renderPlayground({ ...collectPlayground(named), ...start });
   if (options.export !== undefined) {
     const file = join(options.export, 'index.html');
     writePage(file, render(), 'playground', '--export');
@@ -63,19 +65,39 @@ function isRun(arg: string): boolean {
   return selectScenarios([arg]).some(({ file }) => isBundled(file));
 }
 
+/** This command loads none of the user's code, so it cannot compile a scenario that needs any. */
+function usesOwnCode(arg: string): boolean {
+  const folder = resolveRunFolder(arg);
+  if (existsSync(join(folder, 'run.json')))
+    return (readRunFolder(folder).record.modules ?? []).length > 0;
+  return (
+    resolveCodeFile(arg) !== null || selectScenarios([arg]).some(({ file }) => needsCode(file))
+  );
+}
+
 /** Returns the scenario that the page opens, after checking that the page can repeat the run. */
 function prepareRun(args: readonly string[], options: UiOptions): ScenarioDocument {
   if (args.length !== 1)
-    throw new CommandError(`got ${args.length} runs: expected one, such as \`splitbrain ui default-faults --seed 27\``);
+    throw new CommandError(
+      `got ${args.length} runs: expected one, such as \`splitbrain ui default-faults --seed 27\``,
+    );
+  if (usesOwnCode(args[0]!))
+    throw new CommandError(
+      'the playground runs only built-in protocols: use `splitbrain report` for this run',
+    );
   const opened = openRun(args[0]!, options.seed, options);
-  if (!runsInBrowser(opened))
-    throw new CommandError('the playground runs only built-in protocols: use `splitbrain report` for this run');
   const document = toPlaygroundDocument(opened);
   const { scenario } = compileSource(document, 'scenario', PROTOCOLS);
-  const result = runScenario(scenario, { seed: opened.seed, ...(scenario.maxEvents > MAX_PLAYGROUND_EVENTS && { untilEvent: MAX_PLAYGROUND_EVENTS }) });
+  const result = runScenario(scenario, {
+    seed: opened.seed,
+    ...(scenario.maxEvents > MAX_PLAYGROUND_EVENTS && { untilEvent: MAX_PLAYGROUND_EVENTS }),
+  });
   if (result.events >= MAX_PLAYGROUND_EVENTS)
-    throw new CommandError(`this run exceeds the playground's limit of ${MAX_PLAYGROUND_EVENTS} events: use \`splitbrain report\``);
-  if (opened.hash !== null && opened.hash !== result.hash) printStderr(describeHashMismatch(opened, result));
+    throw new CommandError(
+      `this run exceeds the playground's limit of ${MAX_PLAYGROUND_EVENTS} events: use \`splitbrain report\``,
+    );
+  if (opened.hash !== null && opened.hash !== result.hash)
+    printStderr(describeHashMismatch(opened, result));
   print(`Run         ${scenario.name}, seed ${opened.seed}, trace ${result.hash}`);
   return document;
 }

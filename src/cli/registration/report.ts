@@ -43,7 +43,12 @@ export function addUi(program: Command, setExit: SetExit): void {
   program
     .command('ui')
     .description('Open a playground in which you watch the built-in protocols and inject faults.')
-    .argument('[files...]', 'a run to open (last, last-failed, a run folder, a bundled scenario, or a file with --seed or --set), or scenario files and folders to list in addition to those in scenarios/').addOption(seedOption()).addOption(setOption())
+    .argument(
+      '[files...]',
+      'a run to open (last, last-failed, a run folder, a bundled scenario, or a file with --seed or --set), or scenario files and folders to list in addition to those in scenarios/',
+    )
+    .addOption(seedOption())
+    .addOption(setOption())
     .option('--port <n>', 'port on 127.0.0.1 (default: 7480, or a free one)', parseWholeNumber)
     .option('--no-open', 'do not open a browser')
     .addOption(

@@ -10,7 +10,7 @@ import {
   findStory,
   formatProtocolOption,
   formatSharedScenarioArgument,
-MAX_PLAYGROUND_EVENTS,
+  MAX_PLAYGROUND_EVENTS,
   quoteShellArgument,
   RunProbe,
   sharedPath,
@@ -108,10 +108,14 @@ function collectReportData(
     shrinkCommand: failed ? shrinkCommand(opened) : '',
     ...extra,
   });
-const overrides = listOverrides(opened);
-const run = overrides.length === 0 ? data : { ...data, head: { ...data.head, overrides } };
-// The simulator triples the size of a report, so only an unexpected failure gets it unasked.
-return { opened, result, data: run.head.outcome === 'failed' ? withPlayground(run, opened) : run };
+  const overrides = listOverrides(opened);
+  const run = overrides.length === 0 ? data : { ...data, head: { ...data.head, overrides } };
+  // The simulator triples the size of a report, so only an unexpected failure gets it unasked.
+  return {
+    opened,
+    result,
+    data: run.head.outcome === 'failed' ? withPlayground(run, opened) : run,
+  };
 }
 
 function withPlayground(data: RunData, opened: OpenedRun): RunData {
@@ -256,9 +260,9 @@ function shrinkCommand({ folder, scenario, seed }: OpenedRun): string {
 }
 
 function createLiveData(opened: OpenedRun): LiveData {
-const { scenario, scenarioText, seed, schedule } = opened;
-return {
-overrides: listOverrides(opened),
+  const { scenario, scenarioText, seed, schedule } = opened;
+  return {
+    overrides: listOverrides(opened),
     scenarioText,
     scenarioFile: formatSharedScenarioArgument(scenario.name, scenario.file),
     scenarioWord: formatSharedScenarioArgument(scenario.name, scenario.file),

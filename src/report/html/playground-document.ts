@@ -18,10 +18,23 @@ interface RunInputs {
  * Returns a scenario whose default run is the given one, so that the playground can open it.
  * @param changes How the run differs from the one that the scenario's claim describes.
  */
-export function createPlaygroundDocument({ scenarioText, seed, schedule }: RunInputs, file: string, changes: readonly string[]): ScenarioDocument {
+export function createPlaygroundDocument(
+  { scenarioText, seed, schedule }: RunInputs,
+  file: string,
+  changes: readonly string[],
+): ScenarioDocument {
   const { document, scenario } = compileSource(scenarioText, file, PROTOCOLS);
-  const hasOwnFaults = schedule === null || canonicalJson(schedule) === canonicalJson(runScenario(scenario, { seed, untilEvent: 0 }).schedule);
-  const exact = withoutSuiteTag(hasOwnFaults ? document : withExplicitFaults(omit(document, 'faults'), schedule));
+  const hasOwnFaults =
+    schedule === null ||
+    canonicalJson(schedule) ===
+      canonicalJson(runScenario(scenario, { seed, untilEvent: 0 }).schedule);
+  const exact = withoutSuiteTag(
+    hasOwnFaults ? document : withExplicitFaults(omit(document, 'faults'), schedule),
+  );
   if (changes.length === 0) return { ...exact, seed };
-  return { ...omit(exact, 'claim', 'baseline'), seed, title: `${document.name}, ${changes.join(', ')}` };
+  return {
+    ...omit(exact, 'claim', 'baseline'),
+    seed,
+    title: `${document.name}, ${changes.join(', ')}`,
+  };
 }

@@ -28,8 +28,10 @@ export class PageMissingError extends Error {
  * template.
  */
 export function renderReport(report: ReportData): string {
-const needsSimulator = report.live !== null || report.runs.some(({ head }) => head.playground !== undefined);
-  return fillTemplate(needsSimulator ? 'playground.html' : 'report.html',
+  const needsSimulator =
+    report.live !== null || report.runs.some(({ head }) => head.playground !== undefined);
+  return fillTemplate(
+    needsSimulator ? 'playground.html' : 'report.html',
     packReport(report),
     report.title,
   );

@@ -14,8 +14,8 @@ import { showFailure } from './view/failure.ts';
 
 inflate(decodeBase64(document.getElementById('data')!.textContent.trim()))
   .then((bytes) => {
-// The playground's data is a JSON object, and that of a report starts with a length.
-if (bytes[0] !== '{'.charCodeAt(0)) startReport(unpackReport(bytes));
-else startPlayground(JSON.parse(new TextDecoder().decode(bytes)) as PlaygroundData);
+    // The playground's data is a JSON object, and that of a report starts with a length.
+    if (bytes[0] !== '{'.charCodeAt(0)) startReport(unpackReport(bytes));
+    else startPlayground(JSON.parse(new TextDecoder().decode(bytes)) as PlaygroundData);
   })
   .catch(showFailure);

@@ -48,13 +48,18 @@ export function startPage(report: ReportData, openPlayground?: () => void): Stor
 }
 
 /** Mounts all views of a report. */
-export function mountViews(report: ReportData, store: Store, theme: Theme, openPlayground?: () => void): void {
+export function mountViews(
+  report: ReportData,
+  store: Store,
+  theme: Theme,
+  openPlayground?: () => void,
+): void {
   const copy = (text: string): void => {
     void copyText(text);
   };
   const help = mountHelp();
   const actions = {
-openPlayground,
+    openPlayground,
     help: help.open,
     closeHelp: help.close,
     copyReproduce: () => {

@@ -17,9 +17,18 @@ class LiveControls {
   readonly #engine = new Engine();
   readonly #live: LiveData;
   readonly #store: Store;
-  readonly #seed = h('input', { type: 'text', 'aria-label': 'Seed', size: 14, spellcheck: 'false' });
+  readonly #seed = h('input', {
+    type: 'text',
+    'aria-label': 'Seed',
+    size: 14,
+    spellcheck: 'false',
+  });
   readonly #faults = h('span', { class: 'bar', role: 'group', 'aria-label': 'Faults' });
-  readonly #status = h('span', { role: 'status', 'data-testid': 'live-status' }, 'Change the seed or the faults, then press run.');
+  readonly #status = h(
+    'span',
+    { role: 'status', 'data-testid': 'live-status' },
+    'Change the seed or the faults, then press run.',
+  );
   /** The seed whose faults are listed. */
   #listedSeed: string | null = null;
   /** The engine runs one job at a time, and one key press can ask for two. */
@@ -32,17 +41,30 @@ class LiveControls {
 
   mount(box: HTMLElement): void {
     const seed = this.#seed;
-    const list = (): void => { this.#enqueue(() => this.#listFaults(seed.value)); };
-    const run = (): void => { this.#enqueue(() => this.#run(seed.value)); };
+    const list = (): void => {
+      this.#enqueue(() => this.#listFaults(seed.value));
+    };
+    const run = (): void => {
+      this.#enqueue(() => this.#run(seed.value));
+    };
     const next = (): void => {
       seed.value = /^\d+$/.test(seed.value) ? String(BigInt(seed.value) + 1n) : `${seed.value}+`;
       run();
     };
     seed.value = this.#live.seed;
     seed.addEventListener('change', list);
-    seed.addEventListener('keydown', ({ key }) => { if (key === 'Enter') run(); });
-    replace(box, h('strong', {}, 'Run again'), h('label', {}, 'seed ', seed), this.#faults,
-      h('button', { id: 'live-run', onclick: run }, '▶ run'), h('button', { onclick: next }, 'next seed'), this.#status);
+    seed.addEventListener('keydown', ({ key }) => {
+      if (key === 'Enter') run();
+    });
+    replace(
+      box,
+      h('strong', {}, 'Run again'),
+      h('label', {}, 'seed ', seed),
+      this.#faults,
+      h('button', { id: 'live-run', onclick: run }, '▶ run'),
+      h('button', { onclick: next }, 'next seed'),
+      this.#status,
+    );
     box.hidden = false;
     list();
   }
@@ -54,7 +76,8 @@ class LiveControls {
 
   #enqueue(work: () => Promise<void>): void {
     this.#queue = this.#queue.then(work).catch((error: unknown) => {
-      if (!(error instanceof Cancellation)) this.#status.textContent = `✗ ${(error as Error).message}`;
+      if (!(error instanceof Cancellation))
+        this.#status.textContent = `✗ ${(error as Error).message}`;
     });
   }
 
@@ -62,8 +85,17 @@ class LiveControls {
     if (seed === this.#listedSeed) return;
     const faults = await this.#engine.call('listFaults', { live: this.#live, seed });
     this.#listedSeed = seed;
-    replace(this.#faults, ...faults.map(({ id, text }) =>
-      h('label', { title: text }, h('input', { type: 'checkbox', checked: true, 'data-fault': id }), ` ${escapeControls(id)}`)));
+    replace(
+      this.#faults,
+      ...faults.map(({ id, text }) =>
+        h(
+          'label',
+          { title: text },
+          h('input', { type: 'checkbox', checked: true, 'data-fault': id }),
+          ` ${escapeControls(id)}`,
+        ),
+      ),
+    );
   }
 
   async #run(seed: string): Promise<void> {

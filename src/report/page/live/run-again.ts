@@ -33,32 +33,54 @@ export const LIVE_JOBS = {
     return findSchedule(input).map((fault) => ({ id: fault.id, text: describeFault(fault) }));
   },
 
-  hashSeeds({ live, seeds }: { readonly live: LiveData; readonly seeds: readonly string[] }): string[] {
+  hashSeeds({
+    live,
+    seeds,
+  }: {
+    readonly live: LiveData;
+    readonly seeds: readonly string[];
+  }): string[] {
     const { scenario, schedule } = compile(live);
     return seeds.map((seed) => runScenario(scenario, { seed, schedule }).hash);
   },
 
   /** Runs a seed without the listed faults. */
-  runAgain({ live, seed, without }: SeedInput & { readonly without: readonly string[] }): PackedRun {
+  runAgain({
+    live,
+    seed,
+    without,
+  }: SeedInput & { readonly without: readonly string[] }): PackedRun {
     const { scenario, schedule: embedded } = compile(live);
     const { scenarioText, scenarioFile, overrides = [] } = live;
     const probe = new RunProbe();
-    const schedule = without.length === 0 ? embedded : findSchedule({ live, seed }).filter(({ id }) => !without.includes(id));
+    const schedule =
+      without.length === 0
+        ? embedded
+        : findSchedule({ live, seed }).filter(({ id }) => !without.includes(id));
     const result = runScenario(scenario, { seed, schedule, trace: 'full', prepare: probe.attach });
     const reproduce = formatReplayCommand(live.scenarioWord, seed, without, result.hash);
     const change = without.length > 0 ? `Without ${without.join(' and ')}` : `With seed ${seed}`;
     const isOriginal = without.length === 0 && seed === live.seed;
     const shown = isOriginal ? result : withoutExpectations(result, change);
     const data = addCause(collectRun(shown, probe, { reproduce }), shown, { maxMs: MAX_RERUN_MS });
-    const document = createPlaygroundDocument({ scenarioText, seed, schedule }, scenarioFile, [...overrides, ...without.map((id) => `without ${id}`)]);
+    const document = createPlaygroundDocument({ scenarioText, seed, schedule }, scenarioFile, [
+      ...overrides,
+      ...without.map((id) => `without ${id}`),
+    ]);
     const playground = isOriginal ? document : { ...document, edited: true };
     return packRun({ ...data, head: { ...data.head, overrides, playground } });
   },
 };
 
-function compile({ scenarioText, scenarioFile, scheduleText }: LiveData): { readonly scenario: Scenario; readonly schedule: readonly Fault[] | null } {
+function compile({ scenarioText, scenarioFile, scheduleText }: LiveData): {
+  readonly scenario: Scenario;
+  readonly schedule: readonly Fault[] | null;
+} {
   const scenario = compileScenario(scenarioText, scenarioFile, PROTOCOLS);
-  return { scenario, schedule: scheduleText === null ? null : parseSchedule(scheduleText, 'schedule.json', scenario) };
+  return {
+    scenario,
+    schedule: scheduleText === null ? null : parseSchedule(scheduleText, 'schedule.json', scenario),
+  };
 }
 
 /** Returns the embedded schedule if there is one, or else the scripted and random faults. */

@@ -54,10 +54,18 @@ export function mountHeader(
       head.bug === null
         ? null
         : h('span', { class: 'fact' }, 'planted bug ', h('code', {}, head.bug)),
-...(head.overrides ?? []).map((override) => h('span', { class: 'fact' }, h('code', {}, escapeControls(override)))),
+      ...(head.overrides ?? []).map((override) =>
+        h('span', { class: 'fact' }, h('code', {}, escapeControls(override))),
+      ),
       report.runs.length > 1 ? renderRunPicker(report, store) : null,
       h('span', { class: 'gap' }),
-head.playground !== undefined && actions.openPlayground !== undefined && h('button', { id: 'open-playground', onclick: actions.openPlayground }, '▶ Open in the playground'),
+      head.playground !== undefined &&
+        actions.openPlayground !== undefined &&
+        h(
+          'button',
+          { id: 'open-playground', onclick: actions.openPlayground },
+          '▶ Open in the playground',
+        ),
       head.reproduce === ''
         ? null
         : h(

@@ -64,7 +64,7 @@ const EXAMPLE_VALUES: Readonly<Record<string, unknown>> = {
 };
 
 export const JOBS = {
-...LIVE_JOBS,
+  ...LIVE_JOBS,
 
   run(source: Source): { readonly setup: Setup; readonly run: PackedRun; readonly runMs: number } {
     const startMs = performance.now();
@@ -103,7 +103,7 @@ export const JOBS = {
         requests: listRequests(scenario),
         bugs: scenario.subject.bugs.map(({ id, mutation, needs }) => ({ id, mutation, needs })),
       },
-run: packRun(data),
+      run: packRun(data),
       runMs,
     };
   },
@@ -202,4 +202,3 @@ function listRequests({ subject, config, script, workload }: Scenario): Operatio
       };
     });
 }
-

@@ -15,7 +15,7 @@ export function openScenario(
   source: Source,
   { setup, run, runMs }: ReturnType<typeof JOBS.run>,
 ): OpenScenario {
-return { ...setup, source, run: unpackRun(run), runMs };
+  return { ...setup, source, run: unpackRun(run), runMs };
 }
 
 export function unpackRun({ head, rows, payloads, states, deltas }: PackedRun): OpenRun {

@@ -10,7 +10,13 @@ export interface PackedRun extends Pick<RunData, 'head' | 'rows'> {
 }
 
 export function packRun({ head, rows, payloads, states }: RunData): PackedRun {
-  return { head, rows, states: omit(states, 'deltas'), payloads: toJson(payloads), deltas: toJson(states.deltas) };
+  return {
+    head,
+    rows,
+    states: omit(states, 'deltas'),
+    payloads: toJson(payloads),
+    deltas: toJson(states.deltas),
+  };
 }
 
 function toJson({ count, at }: ValueList): string {

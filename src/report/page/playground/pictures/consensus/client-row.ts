@@ -54,7 +54,7 @@ function describeOperation(
   return { text, tone: status === 'ok' ? 'good' : 'unsure' };
 }
 
-export function formatResult({ f, status, output, error }: OperationData): string {
+function formatResult({ f, status, output, error }: OperationData): string {
   if (status === 'ok') return f === 'read' ? JSON.stringify(output ?? null) : t('success');
   if (status === 'info') return t('not acknowledged');
   return f === 'cas' && (error ?? 'compare').startsWith('compare')

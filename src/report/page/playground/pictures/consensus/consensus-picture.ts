@@ -15,7 +15,7 @@ import { listEvents } from './events.ts';
 import { drawFlights } from './flights.ts';
 import { drawColumnTitles, drawTerms } from './header.ts';
 import { renderLegend } from './legend.ts';
-import { HEADER_PX, layOutScene, type Row, type Scene } from './scene.ts';
+import { chooseZoom, HEADER_PX, layOutScene, type Row, type Scene } from './scene.ts';
 import { drawServer } from './server-row.ts';
 import { drawBox, drawText } from './shapes.ts';
 
@@ -32,19 +32,30 @@ export function createConsensusPicture(subject: Subject): LivePicture | null {
     label: t('Servers and logs'),
     events: listEvents(cluster),
     draw(host, frame) {
-      const scene = layOutScene(cluster, subject, frame);
-      const picture = drawScene(scene);
+      const zoom = chooseZoom(subject, frame);
+      const scene = layOutScene(cluster, subject, {
+        ...frame,
+        widthPx: frame.widthPx / zoom,
+        heightPx: frame.heightPx / zoom,
+      });
+      const picture = drawScene(scene, zoom);
       replace(host, h('div', { class: 'consensus' }, picture, renderLegend(scene, picture)));
     },
   };
 }
 
-function drawScene(scene: Scene): SVGElement {
+function drawScene(scene: Scene, zoom: number): SVGElement {
   const { frame, rows } = scene;
   const height = rows.reduce((sum, { heightPx }) => sum + heightPx, HEADER_PX);
   return svg(
     'svg',
-    { width: frame.widthPx, height, role: 'group', 'aria-label': t('Servers and logs') },
+    {
+      width: frame.widthPx * zoom,
+      height: height * zoom,
+      viewBox: `0 0 ${frame.widthPx} ${height}`,
+      role: 'group',
+      'aria-label': t('Servers and logs'),
+    },
     ...drawTerms(scene),
     ...drawColumnTitles(scene),
     ...drawAreas(scene),

@@ -1,16 +1,14 @@
-import { formatRequest } from '../../../../../history/index.ts';
 import { explainRefusal } from '../../../model/vote-label.ts';
-import { chooseMoments } from '../../../opening/logs/choose-moments.ts';
+import { chooseMoments, findViolationEnd } from '../../../opening/logs/choose-moments.ts';
 import type { Moment, MomentKind } from '../../../opening/logs/moment.ts';
 import { findStaleRead } from '../../../opening/logs/stale-read.ts';
 import { t, translate } from '../../../texts/translate.ts';
 import type { PictureEvent } from '../live-picture.ts';
-import { formatResult } from './client-row.ts';
 import type { Cluster } from './cluster.ts';
 
 const MAX_MOMENTS = 8;
-/** In a run with more operations or refusals, a single one says little. */
-const MAX_SCRIPTED = 6;
+/** In a run with more refusals, a single one says little. */
+const MAX_REFUSALS = 6;
 /** The lesson has its own steps for these. */
 const SKIPPED: readonly MomentKind[] = [
   'start',
@@ -21,11 +19,11 @@ const SKIPPED: readonly MomentKind[] = [
   'leader-crash',
 ];
 
-/** Returns the elections, commits, refusals and results that tell the story of a run. */
+/** Returns the elections, commits and refusals that tell the story of a run. */
 export function listEvents(cluster: Cluster): PictureEvent[] {
   const { model } = cluster;
   const requiredUs = new Set(model.data.head.moments?.map(({ timeUs }) => timeUs));
-  return [...listLogEvents(cluster), ...listRefusalEvents(cluster), ...listResults(cluster)]
+  return [...listLogEvents(cluster), ...listRefusalEvents(cluster)]
     .filter(({ timeUs }) => !requiredUs.has(timeUs))
     .sort((a, b) => a.timeUs - b.timeUs);
 }
@@ -35,8 +33,12 @@ function listLogEvents({ model, history }: Cluster): PictureEvent[] {
   const moments = chooseMoments(model, history, MAX_MOMENTS).filter(
     ({ kind }) => !SKIPPED.includes(kind),
   );
+  // A run without key events or a violation shows its point in the final logs.
+  const isAboutOutcome =
+    (model.data.head.moments ?? []).length === 0 && findViolationEnd(model) < 0;
   const decisive = read === null ? [] : [history.describeCommit(read.missed), read.moment];
   const isEssential = (moment: Moment): boolean =>
+    (moment.kind === 'end' && isAboutOutcome) ||
     decisive.includes(moment) ||
     moment.row === history.loss?.commit.row ||
     moment.row === history.loss?.row;
@@ -52,7 +54,7 @@ function listLogEvents({ model, history }: Cluster): PictureEvent[] {
 }
 
 function listRefusalEvents({ model, refusals }: Cluster): PictureEvent[] {
-  if (refusals.length > MAX_SCRIPTED) return [];
+  if (refusals.length > MAX_REFUSALS) return [];
   return refusals.slice(0, 1).flatMap(({ row, voter, candidate }) => {
     const reason = explainRefusal(model, row);
     if (reason === null) return [];
@@ -63,20 +65,4 @@ function listRefusalEvents({ model, refusals }: Cluster): PictureEvent[] {
     });
     return [{ row, timeUs: model.timeUs(row), text }];
   });
-}
-
-function listResults({ model }: Cluster): PictureEvent[] {
-  const { operations, culprit } = model.data.head;
-  if (operations.length > MAX_SCRIPTED) return [];
-  return operations
-    .filter(({ completeRow, index }) => completeRow >= 0 && index !== culprit)
-    .map((operation) => ({
-      row: operation.completeRow,
-      timeUs: model.timeUs(operation.completeRow),
-      text: t('The result of "{request}" for {client}: {result}', {
-        client: model.names[operation.node]!,
-        request: formatRequest(operation),
-        result: formatResult(operation),
-      }),
-    }));
 }

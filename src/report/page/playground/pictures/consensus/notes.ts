@@ -82,7 +82,7 @@ export function findProgress(
   { leader }: Snapshot,
   replica: Replica,
 ): { readonly next: number; readonly match: number } | null {
-  if (leader === undefined || replica.role === 'leader') return null;
+  if (leader?.term !== replica.term || replica.role === 'leader') return null;
   const [next, match] = ['nextIndex', 'matchIndex'].map(
     (field) =>
       (leader.fields[field] as Record<string, number> | undefined)?.[model.names[replica.node]!],

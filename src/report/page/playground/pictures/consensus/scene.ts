@@ -45,10 +45,24 @@ const MAX_CELL_PX = 120;
 const LEGEND_PX = 42;
 const CLIENT_PX = 25;
 const MIN_SERVER_PX = 46;
+/** The height from which a row has room for the time that is left on its timer. */
+export const ROOMY_SERVER_PX = 58;
+const ROOMY_WIDTH_PX = 1_000;
 const MAX_SERVER_PX = 84;
 const MAX_CLIENTS = 5;
 
 const longestLogs = new WeakMap<RunModel, number>();
+
+/** Returns by how much a picture can grow on a large screen. Compared runs grow alike. */
+export function chooseZoom({ runs }: Subject, { widthPx, heightPx }: Frame): number {
+  const neededPx = runs.map(({ model }) =>
+    model.data.head.nodes.reduce(
+      (sum, { kind }) => sum + (kind === 'server' ? ROOMY_SERVER_PX : CLIENT_PX),
+      HEADER_PX + LEGEND_PX,
+    ),
+  );
+  return Math.max(1, Math.min(widthPx / ROOMY_WIDTH_PX, heightPx / Math.max(...neededPx)));
+}
 
 export function layOutScene(cluster: Cluster, { runs }: Subject, frame: Frame): Scene {
   const snapshot = cluster.at(frame.timeUs);
@@ -96,7 +110,7 @@ function layOutRows(cluster: Cluster, { replicas, moment }: Snapshot, frame: Fra
   const freePx = frame.heightPx - HEADER_PX - LEGEND_PX;
   const room = Math.floor((freePx - servers.length * MIN_SERVER_PX) / CLIENT_PX);
   const clients = chooseClients(cluster, moment.row, Math.max(1, Math.min(MAX_CLIENTS, room)));
-  const sharePx = Math.floor((freePx - clients.length * CLIENT_PX) / servers.length);
+  const sharePx = Math.round((freePx - clients.length * CLIENT_PX) / servers.length);
   const serverPx = Math.max(MIN_SERVER_PX, Math.min(MAX_SERVER_PX, sharePx));
   const areas = listAreas(cluster.model, frame.timeUs);
   const nodes = [...servers, ...clients];

@@ -11,7 +11,7 @@ import { conflictsWith } from '../../../opening/logs/snapshot.ts';
 import { svg } from '../../../opening/svg.ts';
 import { t, translate } from '../../../texts/translate.ts';
 import { describeServer, findProgress } from './notes.ts';
-import { NODE_RADIUS_PX, WIDE_CELL_PX, type Row, type Scene } from './scene.ts';
+import { NODE_RADIUS_PX, ROOMY_SERVER_PX, WIDE_CELL_PX, type Row, type Scene } from './scene.ts';
 import { drawBox, drawText, getTermClass, measurePx } from './shapes.ts';
 
 const CELL_HEIGHT_PX = 22;
@@ -70,7 +70,7 @@ function drawIdentity(
       transform: `rotate(-90 ${nodeX} ${centerY})`,
     }),
   );
-  if (heightPx >= 58 && timer.leftUs < MAX_COUNTDOWN_US)
+  if (heightPx >= ROOMY_SERVER_PX && timer.leftUs < MAX_COUNTDOWN_US)
     shapes.push(
       drawText(x, centerY + 22, `${Math.ceil(timer.leftUs / 1_000)} ms`, 'countdown-text'),
     );
@@ -107,7 +107,9 @@ function drawCell(
     : conflictsWith(snapshot.leader, replica, index)
       ? 'log-conflict'
       : '';
-  const label = cellPx < WIDE_CELL_PX ? String(term) : `${term}: ${abbreviateCommand(command)}`;
+  const detailed = `${term}: ${abbreviateCommand(command)}`;
+  const label =
+    cellPx >= WIDE_CELL_PX && measurePx(detailed) <= cellPx - 5 ? detailed : String(term);
   return [
     svg(
       'g',

@@ -1,0 +1,94 @@
+import { expect, it, vi } from 'vitest';
+
+import { Cluster as MonitoredCluster } from '../../../../src/protocols/consensus/raft/ghost/cluster.ts';
+import { explainCause } from '../../../../src/report/page/model/explain-cause.ts';
+import { labelMessage } from '../../../../src/report/page/model/message-label.ts';
+import { getApplied, getEntryTerm } from '../../../../src/report/page/opening/logs/replicas.ts';
+import { RAFT } from '../../../../src/report/page/opening/logs/vocabulary.ts';
+import { listFlights } from '../../../../src/report/page/playground/moment.ts';
+import { Cluster } from '../../../../src/report/page/playground/pictures/consensus/cluster.ts';
+import { compileSource, PROTOCOLS, runScenario } from '../../../../src/scenario/index.ts';
+import { Kind, RandomStream } from '../../../../src/sim/index.ts';
+import { applyRandomActions, open, openBundled } from './random-actions.ts';
+
+/** Repeats a run up to an event, and returns the running servers as its monitor sees them. */
+function readMonitor(document, untilEvent: number) {
+  const started = vi.spyOn(MonitoredCluster.prototype, 'started');
+  const { scenario } = compileSource(document, 'scenario', PROTOCOLS);
+  runScenario(scenario, { seed: scenario.defaultSeed, untilEvent });
+  const { running } = started.mock.contexts[0] as MonitoredCluster;
+  started.mockRestore();
+  return running
+    .filter((server) => server !== undefined)
+    .map(({ id, role, currentTerm, commitIndex, lastApplied, log }) => [
+      id,
+      role === 'leader',
+      currentTerm,
+      commitIndex,
+      lastApplied,
+      log.compactedIndex + 1,
+      log.slice(log.compactedIndex + 1, log.size).map(({ term }) => term),
+    ]);
+}
+
+it.each(['raft/leader-fail-reelect', 'raft/figure8-bug', 'raft/consensus-agreement'])(
+  'shows the leaders and logs of the monitor after random actions in %s',
+  (name) => {
+    const random = new RandomStream(name, 'test/playground/moments');
+    for (const {
+      document,
+      run: { model },
+    } of applyRandomActions(name, 1, 5)) {
+      const cluster = new Cluster(model, RAFT);
+      for (let sample = 0; sample < 4; sample += 1) {
+        const { moment, replicas } = cluster.at(model.timeUs(random.below(model.count)));
+        const shown = replicas
+          .filter(({ isDown }) => !isDown)
+          .map((replica) => [
+            replica.node,
+            replica.role === 'leader',
+            replica.term,
+            replica.commit,
+            getApplied(replica),
+            replica.first,
+            replica.entries.map(getEntryTerm),
+          ]);
+        expect(shown).toEqual(readMonitor(document, model.row(moment.row).event));
+      }
+    }
+  },
+);
+
+it('runs an election timer down to the moment at which it fires', () => {
+  const { model } = openBundled('raft/consensus-agreement').run;
+  const row = model.data.rows.kind.findIndex(
+    (kind, index) => kind === Kind.TIMER && model.payload(index) === 'election',
+  );
+  const { node, timeUs } = model.row(row);
+  expect(new Cluster(model, RAFT).readTimer(node, timeUs - 500)?.leftUs).toBe(500);
+});
+
+it('labels a refused vote with its reason', () => {
+  const { model } = openBundled('raft/vote-uptodate').run;
+  expect(
+    listFlights(model, 330_000)
+      .map(({ row }) => labelMessage(model, row))
+      .join(),
+  ).toMatch(/refused.*shorter/);
+});
+
+it.each([
+  ['raft/leader-read-local', /replaced it/],
+  ['raft/figure8-bug', /still elected/],
+  ['raft/split-brain-double-vote', /both counted/],
+  ['replication/async-replica-stale', /lagged behind/],
+])('names the cause of %s', (name, cause) => {
+  expect(explainCause(openBundled(name).run)).toMatch(cause);
+});
+
+it('names a new leader that has applied nothing, and no cause if the run passes', () => {
+  const { document, run } = openBundled('raft/default-faults');
+  const failed = open({ document: { ...document, seed: '27', config: { reads: 'leaderLocal' } } });
+  expect(explainCause(failed.run)).toMatch(/^n3 .* new leader.* nothing applied/);
+  expect(explainCause(run)).toBeNull();
+});
