@@ -31,7 +31,7 @@ function readMonitor(document, untilEvent: number) {
     ]);
 }
 
-it.each(['raft/leader-fail-reelect', 'raft/figure8-bug', 'raft/consensus-agreement'])(
+it.each(['leader-fail-reelect', 'figure8-bug', 'consensus-agreement'])(
   'shows the leaders and logs of the monitor after random actions in %s',
   (name) => {
     const random = new RandomStream(name, 'test/playground/moments');
@@ -60,7 +60,7 @@ it.each(['raft/leader-fail-reelect', 'raft/figure8-bug', 'raft/consensus-agreeme
 );
 
 it('runs an election timer down to the moment at which it fires', () => {
-  const { model } = openBundled('raft/consensus-agreement').run;
+  const { model } = openBundled('consensus-agreement').run;
   const row = model.data.rows.kind.findIndex(
     (kind, index) => kind === Kind.TIMER && model.payload(index) === 'election',
   );
@@ -69,7 +69,7 @@ it('runs an election timer down to the moment at which it fires', () => {
 });
 
 it('labels a refused vote with its reason', () => {
-  const { model } = openBundled('raft/vote-uptodate').run;
+  const { model } = openBundled('vote-uptodate').run;
   expect(
     listFlights(model, 330_000)
       .map(({ row }) => labelMessage(model, row))
@@ -78,16 +78,18 @@ it('labels a refused vote with its reason', () => {
 });
 
 it.each([
-  ['raft/leader-read-local', /replaced it/],
-  ['raft/figure8-bug', /still elected/],
-  ['raft/split-brain-double-vote', /both counted/],
-  ['replication/async-replica-stale', /lagged behind/],
+  ['leader-read-local', /replaced it/],
+  ['figure8-bug', /still elected/],
+  ['ack-before-sync', /restarted without/],
+  ['failover-loses-writes', /acknowledged.*still elected/],
+  ['split-brain-double-vote', /both counted/],
+  ['async-replica-stale', /lagged behind/],
 ])('names the cause of %s', (name, cause) => {
   expect(explainCause(openBundled(name).run)).toMatch(cause);
 });
 
 it('names a new leader that has applied nothing, and no cause if the run passes', () => {
-  const { document, run } = openBundled('raft/default-faults');
+  const { document, run } = openBundled('default-faults');
   const failed = open({ document: { ...document, seed: '27', config: { reads: 'leaderLocal' } } });
   expect(explainCause(failed.run)).toMatch(/^n3 .* new leader.* nothing applied/);
   expect(explainCause(run)).toBeNull();

@@ -17,9 +17,12 @@ export function explainLogs(
   const read = findStaleRead(model, history);
   const { loss } = history;
   if (read !== null) return explainRead(model, read, vocabulary);
+  const { properties, told: primary } = model.data.head;
+  // This property is checked at the end of the run, long after the loss.
+  const isLoss =
+    loss !== null && (loss.row === row || properties[primary]!.name === 'acknowledged-kept');
   return (
-    explainTwoLeaders(model, row) ??
-    (loss?.row === row ? explainLoss(model, history, loss, vocabulary) : null)
+    explainTwoLeaders(model, row) ?? (isLoss ? explainLoss(model, history, loss, vocabulary) : null)
   );
 }
 
@@ -50,7 +53,10 @@ function explainRead(
       '{name} served the read of {key} as {role} of {term}, but {other} had replaced it in {otherTerm} and accepted "{write}".',
       values,
     );
-  if (findEntry(server, missed.index) !== missed.entry)
+  const isMissing = findEntry(server, missed.index) !== missed.entry;
+  if (isMissing && missed.node === server.node)
+    return t('{name} accepted "{write}", lost it, and then served the read of {key}.', values);
+  if (isMissing)
     return t(
       '{name} became {role} without "{write}", which {other} had already accepted, and then served the read of {key}.',
       values,
@@ -71,7 +77,7 @@ function explainRead(
 function explainLoss(
   { names }: RunModel,
   history: LogHistory,
-  { commit, node, kind, rival }: Loss,
+  { commit, row, node, kind, rival }: Loss,
   vocabulary: Vocabulary,
 ): string {
   const describe = (entry: string): string =>
@@ -98,7 +104,14 @@ function explainLoss(
     kind === 'elected'
       ? t('{name} was still elected with {entry} there, which will overwrite it.', values)
       : t('{name} later had {entry} there.', values);
-  return `${first} ${second}`;
+  const restarted = history.restartLosses
+    .filter((lost) => lost.commit === commit && lost.row <= row)
+    .map((lost) => names[lost.node]!);
+  const middle =
+    restarted.length === 0
+      ? []
+      : [t('{names} restarted without it.', { names: [...new Set(restarted)].join(', ') })];
+  return [first, ...middle, second].join(' ');
 }
 
 /** Applies if a server's second vote gave a term its second leader by `lastRow`. */

@@ -11,7 +11,7 @@ import {
   type Replica,
   type ReplicaChange,
 } from './replicas.ts';
-import { formatRange, PRIMARY, RAFT, type Vocabulary } from './vocabulary.ts';
+import { formatRange, PAXOS, PRIMARY, RAFT, type Vocabulary } from './vocabulary.ts';
 
 const MAX_NAMES = 3;
 
@@ -42,6 +42,8 @@ export interface Loss {
 export class LogHistory {
   readonly moments: Moment[] = [];
   readonly commits = new Map<number, Commit>();
+  /** The committed entries that a server had before a crash, but not after it. */
+  readonly restartLosses: Pick<Loss, 'commit' | 'row' | 'node'>[] = [];
   /** The first loss. */
   loss: Loss | null = null;
   /** Whether the servers start with different logs. */
@@ -66,6 +68,7 @@ export class LogHistory {
     this.#replay.advanceTo(model.count, (change) => {
       this.#trackRole(change);
       this.#trackVotes(change);
+      this.#trackRestart(change);
       this.#trackLog(change);
       this.#trackCommit(change);
     });
@@ -114,7 +117,7 @@ export class LogHistory {
       if (this.moments.length === 0) this.moments.push({ kind: 'start', row, caption: 'Start' });
     } else if (replica.role === before.role && replica.term === before.term) return;
     else if (replica.role === 'leader') this.#trackElection(change);
-    else if (replica.role === 'primary') this.#add('elected', change, `becomes primary in ${term}`);
+    else if (replica.role === 'primary') this.#trackElection(change);
     else if (replica.isDown) this.#trackCrash(change);
     else if (replica.role === 'candidate')
       this.#add('campaign', change, `starts an election for ${term}`);
@@ -154,16 +157,25 @@ export class LogHistory {
   #trackElection(change: ReplicaChange): void {
     const { replica, row } = change;
     const { term, node } = replica;
-    const text = `is ${this.#termsWithLeader.has(term) ? 'also ' : ''}elected for ${this.#vocabulary.term} ${term}`;
+    const verb =
+      this.#vocabulary === PRIMARY
+        ? 'becomes primary'
+        : `is ${this.#termsWithLeader.has(term) ? 'also ' : ''}elected`;
+    const text = `${verb} for ${this.#vocabulary.term} ${term}`;
     this.#termsWithLeader.add(term);
     this.#openElections.delete(term);
     // A Paxos leader learns the chosen values after its election.
-    const commit = this.#vocabulary === RAFT ? this.#findMissingCommit(replica) : undefined;
+    const commit = this.#vocabulary === PAXOS ? undefined : this.#findMissingCommit(replica);
     if (commit === undefined) {
       this.#add('elected', change, text);
       return;
     }
-    this.#add('loss', change, `${text} without committed index ${commit.index}`, commit.index);
+    this.#add(
+      'loss',
+      change,
+      `${text} without ${this.#vocabulary.committed} index ${commit.index}`,
+      commit.index,
+    );
     this.loss ??= { commit, row, node, kind: 'elected', rival: findEntry(replica, commit.index) };
   }
 
@@ -203,6 +215,14 @@ export class LogHistory {
       caption,
       term,
     });
+  }
+
+  #trackRestart({ row, replica: { node }, before, discarded }: ReplicaChange): void {
+    if (!before.isDown || this.#vocabulary !== RAFT) return;
+    for (const [index, entry] of discarded) {
+      const commit = this.commits.get(index);
+      if (commit?.entry === entry) this.restartLosses.push({ commit, row, node });
+    }
   }
 
   #trackLog(change: ReplicaChange): void {

@@ -5,10 +5,8 @@ export const CONSENSUS: Readonly<Record<string, string>> = {
   epoch: '纪元',
   index: '索引',
   slot: '槽位',
-  committed: '已提交',
   chosen: '已选定',
   acknowledged: '已确认',
-  applied: '已应用',
   leader: '领导者',
   follower: '跟随者',
   candidate: '候选人',
@@ -16,8 +14,6 @@ export const CONSENSUS: Readonly<Record<string, string>> = {
   learner: '学习者',
   'non-member': '非成员',
   inert: '不参与',
-  down: '宕机',
-  paused: '已暂停',
   'time →': '时间 →',
   'no leader': '无领导者',
   '{name} leads': '{name} 领导',
@@ -36,7 +32,6 @@ export const CONSENSUS: Readonly<Record<string, string>> = {
   'in a snapshot': '已并入快照',
   heartbeat: '心跳',
   'logs match': '日志匹配',
-  rejected: '已拒绝',
   success: '成功',
   failed: '失败',
   'not acknowledged': '未获确认',
@@ -131,4 +126,10 @@ export const CONSENSUS: Readonly<Record<string, string>> = {
   'End: all {count} logs are identical': '结束：{count} 份日志完全相同',
   'End: {names} is behind': '结束：{names} 仍然落后',
   'End: {names} are behind': '结束：{names} 仍然落后',
+  '{name} accepted "{write}", lost it, and then served the read of {key}.':
+    '{name} 接受了“{write}”却将其丢失，随后响应了对 {key} 的读取。',
+  '{names} restarted without it.': '{names} 重启后丢失了该条目。',
+  '{first} has {count} votes, {second} has {other}':
+    '{first} 得 {count} 票，{second} 得 {other} 票',
+  '{first} has 1 vote, {second} has {other}': '{first} 得 1 票，{second} 得 {other} 票',
 };
