@@ -60,10 +60,10 @@ export function* findFailure(
     if (run < TOLERATED_RUNS || assumptions.length === 0) continue;
     const assumption =
       assumptions[Math.floor((run - TOLERATED_RUNS) / RUNS_PER_ASSUMPTION) % assumptions.length]!;
-    const harsher = withDocument(subject, {
-      ...(randomized[0] ?? written),
-      ...assumption.createFaults(seed),
-    });
+    const base = (run % 2 === 0 ? randomized[0] : undefined) ?? written;
+    const added = assumption.createFaults(seed);
+    const faults = [...(base.faults ?? []), ...(added.faults ?? [])];
+    const harsher = withDocument(subject, { ...base, ...added, faults });
     if (!isValid(harsher)) continue;
     const broken = findOwnViolation(harsher, seed);
     yield broken === undefined ? null : { subject: harsher, seed, failure: broken, assumption };

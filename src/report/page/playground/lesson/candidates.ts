@@ -1,12 +1,17 @@
 // The events of one run at which a lesson could stop.
 
 import { Kind } from '../../../../sim/index.ts';
-import { formatSeconds } from '../../../text/format.ts';
 import type { RunModel } from '../../model/run-model.ts';
-import { translate } from '../../texts/translate.ts';
+import { t, translate } from '../../texts/translate.ts';
 import { isReaderFault } from '../actions.ts';
 import type { PictureEvent } from '../pictures/live-picture.ts';
-import { describeFaultEnd, describeFaultStart, describeOperation } from './describe-event.ts';
+import {
+  describeFaultEnd,
+  describeFaultStart,
+  describeMoment,
+  describeOperation,
+} from './describe-event.ts';
+import { listQuotedMoments } from './topics.ts';
 import { isConsistency, listViolations, type Violation } from './violations.ts';
 
 /** Lower ranks become steps first. */
@@ -22,7 +27,7 @@ export interface Candidate {
 }
 
 /** With more faults or operations than this, none of them is the story by itself. */
-const MAX_TELLING_FAULTS = 3;
+export const MAX_TELLING_FAULTS = 4;
 const MAX_TELLING_OPERATIONS = 8;
 const MAX_FILLERS = 40;
 
@@ -33,22 +38,18 @@ export function listCandidates(
   quotes: readonly string[],
   isAvoided: (violation: Violation) => boolean,
 ): Candidate[] {
-  const isQuoted = (timeUs: number, text: string): boolean =>
-    quotes.some((quote) => `${formatSeconds(timeUs)} ${text}`.includes(quote));
   const violations = listViolations(model);
   const shown = new Set([
     violations[0],
-    violations.find(({ timeUs, property }) => isQuoted(timeUs, property.sentence)) ??
+    violations.find(({ property }) => quotes.some((quote) => property.sentence.includes(quote))) ??
       violations.find(isAvoided),
   ]);
   const { moments = [] } = model.data.head;
-  const quoted = quotes.map((quote) =>
-    moments.find(({ timeUs, text }) => `${formatSeconds(timeUs)} ${text}`.includes(quote)),
-  );
+  const quoted = listQuotedMoments(model, quotes);
   const required = moments.map((moment) => ({
     timeUs: moment.timeUs,
     row: moment.row,
-    text: translate(moment.text.replace(/ \(first of \d+\)$/, '')),
+    text: describeMoment(moment),
     rank: quoted.includes(moment) ? RANK.decisive : RANK.required,
   }));
   // A required event already describes its instant, in the words that the index quotes.
@@ -100,8 +101,11 @@ function listFaults(model: RunModel): Candidate[] {
   const faults = model.data.head.faults.filter(
     ({ startUs, kind, effect }) => startUs !== null && kind !== 'fire-timer' && effect > 0,
   );
-  const rank = faults.length > MAX_TELLING_FAULTS ? RANK.helpful : RANK.essential;
-  return faults.flatMap((fault) => {
+  const { healUs } = model.data.head;
+  const areMany = faults.length > MAX_TELLING_FAULTS;
+  const events = faults.flatMap((fault): Candidate[] => {
+    const isVisible = describeFaultEnd(model, fault) !== null;
+    const rank = areMany ? (isVisible ? RANK.required : RANK.filler) : RANK.essential;
     const { startUs, endUs, startRow, endRow } = fault;
     const start = {
       timeUs: startUs!,
@@ -110,9 +114,19 @@ function listFaults(model: RunModel): Candidate[] {
       rank: isReaderFault(fault) ? RANK.essential : rank,
     };
     const text = describeFaultEnd(model, fault);
-    if (text === null || endUs === null || endUs === model.data.head.healUs) return [start];
+    if (text === null || endUs === null || endUs === healUs) return [start];
     return [start, { timeUs: endUs, row: endRow, text, rank: rank + 1 }];
   });
+  if (!areMany || healUs === null || model.data.head.moments?.length !== 0) return events;
+  return [
+    ...events,
+    {
+      timeUs: healUs,
+      row: model.count,
+      text: t('All faults end, and the system recovers if it can'),
+      rank: RANK.required,
+    },
+  ];
 }
 
 function listOperations(model: RunModel, violation: Violation | undefined): Candidate[] {

@@ -1,11 +1,14 @@
 // The last step of a lesson, which says what its runs showed.
 
+import { formatSeconds } from '../../../text/format.ts';
 import { buildHeadline } from '../../model/headline.ts';
 import { t, translate } from '../../texts/translate.ts';
 import { findHorizonUs } from '../actions.ts';
 import type { OpenScenario } from '../engine/open-scenario.ts';
+import { MAX_TELLING_FAULTS } from './candidates.ts';
+import { describeMoment } from './describe-event.ts';
 import { mergeLines, type Line } from './steps.ts';
-import { findMetric, putTopicsFirst } from './topics.ts';
+import { findMetric, listQuotedMoments, putTopicsFirst } from './topics.ts';
 import { listPassed, listViolations } from './violations.ts';
 
 const MAX_LINES = 4;
@@ -38,7 +41,29 @@ export function conclude(
   const verdicts = merge((scenario) =>
     describeVerdict(scenario, scenarios, topics, findings.length > 0),
   );
-  return [...findings.slice(0, Math.max(2, MAX_LINES - verdicts.length)), ...verdicts];
+  const lines = [...findings.slice(0, Math.max(2, MAX_LINES - verdicts.length)), ...verdicts];
+  const reminders = merge((scenario) =>
+    (isOver(scenario) ? listReminders(scenario, quotes) : []).map((text) => ({ text })),
+  );
+  return [...reminders.slice(0, Math.max(0, MAX_LINES - 1 - lines.length)), ...lines];
+}
+
+/** Repeats the decisive events, or sums up a run with too many faults to tell. */
+function listReminders({ run: { model } }: OpenScenario, quotes: readonly string[]): string[] {
+  const { faults, operations } = model.data.head;
+  const decisive = listQuotedMoments(model, quotes);
+  if (decisive.length > 0)
+    return decisive.map((moment) => `${formatSeconds(moment.timeUs)}: ${describeMoment(moment)}`);
+  const count = faults.filter(({ effect, kind }) => effect > 0 && kind !== 'fire-timer').length;
+  if (count <= MAX_TELLING_FAULTS || operations.length === 0) return [];
+  const succeeded = operations.filter(({ status }) => status === 'ok').length;
+  return [
+    t('The run had {count} faults, and {succeeded} of {total} operations succeeded.', {
+      count,
+      succeeded,
+      total: operations.length,
+    }),
+  ];
 }
 
 function describeMetric(scenarios: readonly OpenScenario[], name: string): string | null {
@@ -115,16 +140,7 @@ function describeVerdict(
   if (horizonUs < Infinity)
     return [{ text: t('No check has failed so far. Your faults last until you end them.') }];
   if (status !== 'holds') return [{ text: translate(summary) }];
-  if (hasFindings) return [];
-  // The title is checked by `require:`, which an edit may no longer meet.
-  return [
-    {
-      text:
-        'name' in scenario.source && model.data.head.title !== ''
-          ? t('{title}. Every check passed.', { title: translate(model.data.head.title) })
-          : t('Every check passed.'),
-    },
-  ];
+  return hasFindings ? [] : [{ text: t('Every check passed.') }];
 }
 
 /** Lists the properties that hold in this run, but that a compared one has violated by then. */

@@ -43,3 +43,8 @@ export function describeOperation({ names }: RunModel, data: OperationData): str
     `${names[data.node]!} ${formatRequest(operation, MAX_VALUE_LENGTH)}: ${formatOutcome(operation, MAX_VALUE_LENGTH)}`,
   );
 }
+
+/** Describes an event of `require:`. */
+export function describeMoment({ text }: { readonly text: string }): string {
+  return translate(text.replace(/ \(first of \d+\)$/, ''));
+}

@@ -36,6 +36,20 @@ export function describeDifference(
     return new Set(values).size > 1 ? `${translate(name)} ${values.join(' → ')}` : [];
   });
   const effect = [...measured.slice(0, 1), ...avoided.slice(0, 1)].join(', ');
+  const [{ path, values } = { path: [], values: [] }] = differences;
+  const buggy = values.findIndex((value) => value !== undefined);
+  if (
+    differences.length === 1 &&
+    path[0] === 'bug' &&
+    values.length === 2 &&
+    values.includes(undefined) &&
+    effect !== ''
+  )
+    return t('Only {run} has the planted bug {bug}: {effect}.', {
+      run: getLetter(buggy),
+      bug: String(values[buggy]),
+      effect,
+    });
   if (settings === '') return t('The runs have the same settings.');
   return effect === ''
     ? t('The runs differ in {settings}.', { settings })

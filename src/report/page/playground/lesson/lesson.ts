@@ -104,10 +104,14 @@ function introduce(scenario: OpenScenario): string {
 /** States and the metrics of a workload are complete at the end of the fault phase. */
 function findSettledUs(scenario: OpenScenario, topics: readonly string[]): number {
   const { finalStates, document, durationUs, run } = scenario;
+  const hasViolation = listViolations(run.model).length > 0;
+  if (document.nemesis !== undefined && !hasViolation) return run.model.endUs;
   const isMeasured =
     document.workload !== undefined &&
     topics.some((name) => findMetric(scenario, name) !== undefined);
-  return finalStates.length > 0 || isMeasured || findHorizonUs(scenario) < Infinity
+  return (finalStates.length > 0 && !hasViolation) ||
+    isMeasured ||
+    findHorizonUs(scenario) < Infinity
     ? Math.min(durationUs - 1, run.model.endUs)
     : 0;
 }

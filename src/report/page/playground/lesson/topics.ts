@@ -2,7 +2,9 @@
 // what to show.
 
 import { displayName } from '../../../../util/index.ts';
-import type { MetricData } from '../../../html/report-data.ts';
+import type { MetricData, RunHead } from '../../../html/report-data.ts';
+import { formatSeconds } from '../../../text/format.ts';
+import type { RunModel } from '../../model/run-model.ts';
 import type { OpenScenario } from '../engine/open-scenario.ts';
 import { isConsistency } from './violations.ts';
 
@@ -38,7 +40,9 @@ export function listTopics(
         verdict === 'violated' && quotes.some((quote) => sentence.includes(quote)),
     )
     .map(({ name }) => displayName(name));
-  if (quoted.length + shown.length > 0) return [...new Set([...quoted, ...shown])];
+  const isAboutEvents =
+    quotes.length > 0 && scenarios.every(({ document }) => document.workload === undefined);
+  if (quoted.length + shown.length > 0 || isAboutEvents) return [...new Set([...quoted, ...shown])];
   const differs = (name: string): boolean =>
     new Set(scenarios.map((scenario) => findMetric(scenario, name)?.value)).size > 1;
   const required = new Set(
@@ -67,5 +71,18 @@ export function putTopicsFirst<T extends { readonly name: string }>(
 ): T[] {
   return items.toSorted(
     (a, b) => Number(topics.includes(b.name)) - Number(topics.includes(a.name)),
+  );
+}
+
+/** Returns the first required event that each quote matches. */
+export function listQuotedMoments(
+  { data }: RunModel,
+  quotes: readonly string[],
+): NonNullable<RunHead['moments']> {
+  return quotes.flatMap(
+    (quote) =>
+      data.head.moments?.find(({ timeUs, text }) =>
+        `${formatSeconds(timeUs)} ${text}`.includes(quote),
+      ) ?? [],
   );
 }
