@@ -122,9 +122,16 @@ function describeRequest(model: RunModel, row: number): string {
     return '';
   for (let at = model.previous[row]!; at >= 0; at = model.previous[at]!) {
     if (kind[at] === Kind.SEND) return 'the client retries';
-    if (kind[at] === Kind.INVOKE) return model.describe(at).replace(/^.*?: /, '');
+    if (kind[at] === Kind.INVOKE) return describeOperation(model, at);
   }
   return '';
+}
+
+function describeOperation(model: RunModel, row: number): string {
+const { f, key, value } = readFields(model, row);
+const { to, amount } = Object(value) as { readonly to?: string; readonly amount?: number };
+if (f === 'transfer' && to !== undefined && amount !== undefined) return `transfer ${amount} from ${String(key)} to ${to}`;
+return f === 'audit' ? f : model.describe(row).replace(/^.*?: /, '');
 }
 
 /** Lists the balances that changed in the events of the transaction. */
@@ -134,7 +141,9 @@ function listBalanceChanges({ model, states }: OpenRun, rows: readonly number[])
   const deliveries = rows
     .map((row) => model.outcomeRow[row]!)
     .filter((row) => kind[row] === Kind.DELIVER);
-  const starts = [...rows, ...deliveries].map((row) => model.findEventStart(row));
+// The commit of another transaction can pass a row lock on to this one in the same event.
+const isForeign = (row: number): boolean => kind[row] === Kind.DELIVER && 'gid' in readFields(model, row) && !rows.includes(cause[row]!);
+  const starts = [...rows, ...deliveries].map((row) => model.findEventStart(row)).filter((row) => !isForeign(row));
   // A node changes an account, and says so only once the change is on its disk.
   const writes = starts
     .filter((row) => kind[row] === Kind.SYNCED && cause[row]! >= 0)
@@ -243,9 +252,10 @@ function findAccounts(
       [rows[0]!, model.count - 1].some((row) => 'credited' in states.at(id, row).fields),
     ) ?? -1;
   for (const row of rows) {
-    const { changes, debit, credit, effect, account } = readFields(model, row);
+    const { changes, debit, credit, effect, account, reads } = readFields(model, row);
     add(peer[row]!, head.nodes[node[row]!]!.kind === 'server' ? (changes ?? debit) : debit);
     if (typeof account === 'string') add(peer[row]!, [{ account }]);
+if (Array.isArray(reads) && head.nodes[node[row]!]!.kind === 'server') add(peer[row]!, reads.map((name: unknown) => ({ account: name })));
     add(payee, credit ?? effect);
   }
   return accounts;

@@ -40,7 +40,7 @@ function tryMerge(step: Step, target: Step, between: readonly Step[]): boolean {
   const same = target.arrows.find(({ from, to }) => from === arrow!.from && to === arrow!.to);
   if (same !== undefined) {
     // A repetition belongs to the same round for as long as no state has changed.
-    const isSameRound = between.every(({ kind }) => kind !== 'state');
+    const isSameRound = between.every(({ kind }) => kind !== 'state' && kind !== 'result');
     if (isSameRound) same.count += 1;
     return isSameRound;
   }

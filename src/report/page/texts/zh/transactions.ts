@@ -1,4 +1,7 @@
 export const TRANSACTIONS: Readonly<Record<string, string>> = {
+'nothing yet': '尚无数据',
+'transfer {amount} from {from} to {to}': '从 {from} 向 {to} 转账 {amount}',
+audit: '对账',
   Sequence: '时序图',
   client: '客户端',
   blocked: '被阻塞',
@@ -15,8 +18,8 @@ export const TRANSACTIONS: Readonly<Record<string, string>> = {
   '↓ time': '↓ 时间',
   '⇢ in flight': '⇢ 传输中',
   '✕ lost': '✕ 丢失',
-  '{node} commits the change, but has not yet sent its message.':
-    '{node} 提交了变更，但还没有发出消息。',
+  '{node} commits the change, and crashes before it can send its message.':
+    '{node} 提交了变更，还没来得及发出消息就崩溃了。',
   '{node} finds the change already committed, and never sends its message.':
     '{node} 发现变更已提交，消息再也没有发出。',
   '{message} from {from} never reaches {to}.': '{from} 发出的 {message} 没有到达 {to}。',
@@ -96,7 +99,9 @@ export const TRANSACTIONS: Readonly<Record<string, string>> = {
   'arrives {time} after it was sent': '发出 {time} 后才到达',
   'lost (node down)': '丢失（节点宕机）',
   'lost (partition)': '丢失（网络分区）',
-  'lost (fault {id})': '丢失（故障 {id}）',
+  'dropped by the fault': '因故障丢失',
+'attempt {number}': '第 {number} 次尝试',
+'after waiting for a row lock': '等到行锁之后',
   '{node} restarts': '{node} 重启',
   '{property} is violated': '违反了 {property}',
 };

@@ -43,6 +43,8 @@ export const createLiveLocks: CreateLivePicture = ({ run, runs }) => {
     [t('waits for it'), 'tile amber'],
     ...service.legend,
   ];
+if (!locks.isCrowded && locks.locks.some(({ overlaps }) => overlaps.length > 0)) legend.unshift([t('two holders'), 'outline red']);
+if (locks.locks.length > 1) legend.push([t('showing one of {count} locks', { count: locks.locks.length })]);
   if (!locks.isCrowded) legend.push([t('● write')], [t('┅ fault')]);
   return {
     kind: 'state',
@@ -73,7 +75,7 @@ function createRedlock(locks: LockModel): Service {
       ...listExpiries(locks, leases, attempts),
       ...(locks.isCrowded ? [] : listVoteEvents(locks, [...attempts.values()])),
     ],
-    legend: locks.isCrowded ? [] : [[t('→ vote for the latest attempt'), 'green']],
+    legend: locks.isCrowded ? [] : [[t('→ vote'), 'green']],
     draw(sketch, heightPx) {
       drawRedlock(sketch, { locks, leases, attempts }, heightPx);
     },

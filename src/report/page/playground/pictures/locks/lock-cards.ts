@@ -12,7 +12,8 @@ export const MAX_CLIENT_PX = 270;
 export const MIN_NAMED_PX = 34;
 const MAX_PITCH_PX = 100;
 
-export function getClientColor({ role, isMistaken }: ClientState): string {
+export function getClientColor({ role, hold, wait, isMistaken }: ClientState): string {
+if (hold !== undefined && hold.fromUs === hold.toUs && hold.fromUs === wait?.toUs) return 'red';
   return isMistaken ? 'red' : { holder: 'blue', waiter: 'amber', idle: '' }[role];
 }
 
@@ -24,6 +25,7 @@ function describeClient({ role, hold, wait, isMistaken }: ClientState): string {
   if (wait === undefined) return t('holds no lock');
   const { key, isGranted } = wait;
   if (role === 'waiter') return t('waits for lock {key}', { key });
+if (isGranted && hold?.fromUs === hold?.toUs) return t('took {key} with no validity', { key });
   return isGranted ? t('no longer holds {key}', { key }) : t('did not get lock {key}', { key });
 }
 
@@ -97,12 +99,12 @@ export function drawResource(sketch: Sketch, locks: LockModel, y: number): void 
   >;
   const write = writes.findLast(({ atUs }) => atUs <= timeUs);
   const classes = write?.outcome === 'refused' ? 'green' : write && isUnsafe(write) ? 'red' : '';
-  const token = maxToken > 0 ? t('highest token {token}', { token: maxToken }) : t('no token seen');
+  const token = maxToken > 0 ? ` · ${t('highest token {token}', { token: maxToken })}` : '';
   sketch.card(splitRow(sketch.row(y, 44), 1, 2 * MAX_CLIENT_PX)[0]!, {
     node: locks.resource,
     role: 'resource',
     classes,
-    title: `${model.names[locks.resource]!} · ${key} = ${value} · ${token}`,
+    title: `${model.names[locks.resource]!} · ${key} = ${value}${token}`,
     lines: [
       write === undefined
         ? [t('the resource that the lock protects'), 'muted']

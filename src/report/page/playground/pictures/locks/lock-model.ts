@@ -40,7 +40,8 @@ export class LockModel {
   readonly locks: readonly LockActivity[];
   readonly holds: ReadonlyMap<number, readonly Hold[]>;
   readonly waits: ReadonlyMap<number, readonly Wait[]>;
-  /** The members from here on leave out the final reads. */
+readonly #busiest: LockActivity | undefined;
+  /** The locks that are shown at some time. From here on, the final reads are left out. */
   readonly requested: readonly LockActivity[];
   readonly grantsUs: readonly number[];
   readonly notificationsUs: readonly number[];
@@ -61,7 +62,8 @@ export class LockModel {
     this.locks = groupByLock(data);
     this.holds = groupByClient(this.locks.flatMap(({ holds }) => holds));
     this.waits = groupByClient(this.locks.flatMap(({ waits }) => waits));
-    this.requested = groupByLock(own);
+this.#busiest = data.waits.length > MAX_FOLLOWED_REQUESTS ? this.locks.reduce((a, b) => (b.waits.length > a.waits.length ? b : a)) : undefined;
+    this.requested = groupByLock(own).filter(({ key }) => key === (this.#busiest?.key ?? key));
     this.grantsUs = own.holds.map(({ fromUs }) => fromUs);
     this.startUs = own.waits[0]?.fromUs ?? 0;
     const endUs = Math.max(head.healUs ?? Infinity, this.grantsUs.at(-1) ?? 0);
@@ -76,8 +78,7 @@ export class LockModel {
   /** Returns the lock that the picture shows: the one requested last, or the busiest. */
   findLock(timeUs: number): LockActivity | undefined {
     const waits = this.run.model.data.head.locks?.waits ?? [];
-    if (waits.length > MAX_FOLLOWED_REQUESTS)
-      return this.locks.reduce((a, b) => (b.waits.length > a.waits.length ? b : a));
+    if (this.#busiest !== undefined) return this.#busiest;
     const wait = waits.findLast(({ fromUs }) => fromUs <= timeUs) ?? waits[0];
     return this.locks.find(({ key }) => key === wait?.key);
   }

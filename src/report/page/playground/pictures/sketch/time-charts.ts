@@ -25,8 +25,8 @@ export function drawTimeAxis(
   const lengthUs = 1.04 * (Math.max(fromUs + 1_000, timeUs, ...stepsUs) - fromUs);
   const toX = (us: number): number => plot.x + (plot.width * Math.max(0, us - fromUs)) / lengthUs;
   const bottom = plot.y + plot.height;
-  const ticks = findRoundTicks(fromUs, fromUs + lengthUs, Math.max(3, plot.width / PX_PER_TICK));
-  const stepUs = ticks.length > 1 ? ticks[1]! - ticks[0]! : 1_000;
+  const ticks = findRoundTicks(fromUs, fromUs + lengthUs, Math.max(4, plot.width / PX_PER_TICK));
+  const stepUs = ticks.length > 1 ? ticks[1]! - ticks[0]! : (ticks[0] ?? 1_000);
   for (const us of ticks) {
     const x = toX(us);
     sketch.path(`M${x} ${plot.y}V${bottom}`, 'rule');

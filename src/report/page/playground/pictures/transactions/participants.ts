@@ -109,7 +109,7 @@ function describeClient(
     (operation.completeRow < 0 || timeUs < model.timeUs(operation.completeRow))
   )
     lines.push(
-      [operation.f === 'audit' ? operation.f : `${operation.f} ${String(operation.key)}`],
+      [operation.f === 'audit' ? t('audit') : `${operation.f} ${String(operation.key)}`],
       [
         t('waited {time}', { time: formatLength({ fromUs: operation.invokeUs!, toUs: timeUs }) }),
         'muted',
@@ -145,6 +145,8 @@ function describeServer(
     [translate(outcome ?? SHORT_ROLES[look.role] ?? look.role), classes || 'muted'],
   ];
   const held = describeHoldings(fields);
+  // The label of these roles lists the versions that they have.
+if (['source', 'receiver'].includes(look.role)) held.push([look.label || t('nothing yet')]);
   if (waiters.length > 0) held.push([t('blocks {clients}', { clients: waiters.join(' ') }), 'red']);
   lines.push(
     ...balances.slice(0, Math.max(1, 3 - held.length)).map((entry): Line => [entry.join(' = ')]),
