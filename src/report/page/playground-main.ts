@@ -5,6 +5,7 @@ import './style/opening.css';
 import './style/playground.css';
 import './style/desk.css';
 import './style/stage.css';
+import './style/sketch.css';
 import { unpackReport } from '../html/container.ts';
 import type { PlaygroundData } from '../html/playground-data.ts';
 import { decodeBase64, inflate } from './data/unpack-text.ts';

@@ -43,7 +43,7 @@ export function findTransactions(model: RunModel): Transaction[] {
   /** The request that each attempt belongs to. */
   const requests = new Map<string, string>();
   const calls = new Map<string, number>();
-const lastVersions = new Map<unknown, string[]>();
+  const lastVersions = new Map<unknown, string[]>();
   const lastMarks = new Map<number, number>();
   for (let row = 0; row < model.count; row += 1) {
     if (kind[row] !== Kind.SEND && kind[row] !== Kind.MARK) continue;
@@ -51,9 +51,9 @@ const lastVersions = new Map<unknown, string[]>();
     const isMessage = kind[row] === Kind.SEND;
     if (isMessage && call[row]! > 0) calls.set(`${node[row]!} ${call[row]!}`, row);
     const asked = isMessage ? calls.get(`${peer[row]!} ${-call[row]!}`) : undefined;
-const { key, version } = fields;
-if (version !== undefined) lastVersions.set(key, listIds({ key, version }));
-// An alert names only a key, and means the version that was sent last.
+    const { key, version } = fields;
+    if (version !== undefined) lastVersions.set(key, listIds({ key, version }));
+    // An alert names only a key, and means the version that was sent last.
     const own = (isMessage ? undefined : lastVersions.get(key ?? '')) ?? listIds(fields);
     // A consumer acknowledges an offset, which stands for the message that it handled last.
     const source = asked ?? ('offset' in fields ? lastMarks.get(node[row]!) : undefined);

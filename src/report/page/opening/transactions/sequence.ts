@@ -128,10 +128,11 @@ function describeRequest(model: RunModel, row: number): string {
 }
 
 function describeOperation(model: RunModel, row: number): string {
-const { f, key, value } = readFields(model, row);
-const { to, amount } = Object(value) as { readonly to?: string; readonly amount?: number };
-if (f === 'transfer' && to !== undefined && amount !== undefined) return `transfer ${amount} from ${String(key)} to ${to}`;
-return f === 'audit' ? f : model.describe(row).replace(/^.*?: /, '');
+  const { f, key, value } = readFields(model, row);
+  const { to, amount } = Object(value) as { readonly to?: string; readonly amount?: number };
+  if (f === 'transfer' && to !== undefined && amount !== undefined)
+    return `transfer ${amount} from ${String(key)} to ${to}`;
+  return f === 'audit' ? f : model.describe(row).replace(/^.*?: /, '');
 }
 
 /** Lists the balances that changed in the events of the transaction. */
@@ -141,9 +142,12 @@ function listBalanceChanges({ model, states }: OpenRun, rows: readonly number[])
   const deliveries = rows
     .map((row) => model.outcomeRow[row]!)
     .filter((row) => kind[row] === Kind.DELIVER);
-// The commit of another transaction can pass a row lock on to this one in the same event.
-const isForeign = (row: number): boolean => kind[row] === Kind.DELIVER && 'gid' in readFields(model, row) && !rows.includes(cause[row]!);
-  const starts = [...rows, ...deliveries].map((row) => model.findEventStart(row)).filter((row) => !isForeign(row));
+  // The commit of another transaction can pass a row lock on to this one in the same event.
+  const isForeign = (row: number): boolean =>
+    kind[row] === Kind.DELIVER && 'gid' in readFields(model, row) && !rows.includes(cause[row]!);
+  const starts = [...rows, ...deliveries]
+    .map((row) => model.findEventStart(row))
+    .filter((row) => !isForeign(row));
   // A node changes an account, and says so only once the change is on its disk.
   const writes = starts
     .filter((row) => kind[row] === Kind.SYNCED && cause[row]! >= 0)
@@ -255,7 +259,11 @@ function findAccounts(
     const { changes, debit, credit, effect, account, reads } = readFields(model, row);
     add(peer[row]!, head.nodes[node[row]!]!.kind === 'server' ? (changes ?? debit) : debit);
     if (typeof account === 'string') add(peer[row]!, [{ account }]);
-if (Array.isArray(reads) && head.nodes[node[row]!]!.kind === 'server') add(peer[row]!, reads.map((name: unknown) => ({ account: name })));
+    if (Array.isArray(reads) && head.nodes[node[row]!]!.kind === 'server')
+      add(
+        peer[row]!,
+        reads.map((name: unknown) => ({ account: name })),
+      );
     add(payee, credit ?? effect);
   }
   return accounts;

@@ -68,13 +68,18 @@ export function drawHolds(
     );
     for (const lease of leases)
       if (lease.node === node)
-        row.drawBar(lease, 'tile color-0', (time) => [t('{key} stored for {time}', { key: lease.key, time })]);
+        row.drawBar(lease, 'tile color-0', (time) => [
+          t('{key} stored for {time}', { key: lease.key, time }),
+        ]);
     row.drawLocks(locks, node);
     row.drawFaults(node);
   }
-for (const { fromUs, toUs } of locks.locks.flatMap(({ overlaps }) => overlaps))
-if (fromUs <= sketch.frame.timeUs)
-sketch.rect({ ...plot, x: toX(fromUs) - 4, width: toX(toUs) - toX(fromUs) + 8 }, 'outline red');
+  for (const { fromUs, toUs } of locks.locks.flatMap(({ overlaps }) => overlaps))
+    if (fromUs <= sketch.frame.timeUs)
+      sketch.rect(
+        { ...plot, x: toX(fromUs) - 4, width: toX(toUs) - toX(fromUs) + 8 },
+        'outline red',
+      );
 }
 
 class StripRow {

@@ -43,8 +43,10 @@ export const createLiveLocks: CreateLivePicture = ({ run, runs }) => {
     [t('waits for it'), 'tile amber'],
     ...service.legend,
   ];
-if (!locks.isCrowded && locks.locks.some(({ overlaps }) => overlaps.length > 0)) legend.unshift([t('two holders'), 'outline red']);
-if (locks.locks.length > 1) legend.push([t('showing one of {count} locks', { count: locks.locks.length })]);
+  if (!locks.isCrowded && locks.locks.some(({ overlaps }) => overlaps.length > 0))
+    legend.unshift([t('two holders'), 'outline red']);
+  if (locks.locks.length > 1)
+    legend.push([t('showing one of {count} locks', { count: locks.locks.length })]);
   if (!locks.isCrowded) legend.push([t('● write')], [t('┅ fault')]);
   return {
     kind: 'state',

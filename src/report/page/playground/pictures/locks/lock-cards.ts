@@ -13,7 +13,7 @@ export const MIN_NAMED_PX = 34;
 const MAX_PITCH_PX = 100;
 
 export function getClientColor({ role, hold, wait, isMistaken }: ClientState): string {
-if (hold !== undefined && hold.fromUs === hold.toUs && hold.fromUs === wait?.toUs) return 'red';
+  if (hold !== undefined && hold.fromUs === hold.toUs && hold.fromUs === wait?.toUs) return 'red';
   return isMistaken ? 'red' : { holder: 'blue', waiter: 'amber', idle: '' }[role];
 }
 
@@ -25,7 +25,7 @@ function describeClient({ role, hold, wait, isMistaken }: ClientState): string {
   if (wait === undefined) return t('holds no lock');
   const { key, isGranted } = wait;
   if (role === 'waiter') return t('waits for lock {key}', { key });
-if (isGranted && hold?.fromUs === hold?.toUs) return t('took {key} with no validity', { key });
+  if (isGranted && hold?.fromUs === hold?.toUs) return t('took {key} with no validity', { key });
   return isGranted ? t('no longer holds {key}', { key }) : t('did not get lock {key}', { key });
 }
 

@@ -39,22 +39,25 @@ export function listLockEvents({
     .filter(({ isGranted }) => isGranted)
     .sort((a, b) => a.toUs - b.toUs)
     .slice(0, isCrowded ? 1 : MAX_EVENTS_OF_A_KIND);
-const isTold = (us: number): boolean => run.model.data.head.moments?.some(({ timeUs }) => timeUs === us) === true;
+  const isTold = (us: number): boolean =>
+    run.model.data.head.moments?.some(({ timeUs }) => timeUs === us) === true;
   const writes = requested.flatMap((lock) => lock.writes);
   const notable = writes.find(
     ({ outcome, overwrites }) => outcome !== 'applied' || overwrites !== undefined,
   );
   const told = new Set([isCrowded ? undefined : (notable?.overwrites ?? writes[0]), notable]);
   const events: PictureEvent[] = [
-    ...grants.filter(({ toUs }) => !isTold(toUs)).map((wait) => ({
-isEssential: wait === grants[0] && !isCrowded,
-      timeUs: wait.toUs,
-      text: t('{client} acquires lock {key} after waiting {time}.', {
-        client: names[wait.client]!,
-        key: wait.key,
-        time: formatLength(wait),
-      }),
-    })),
+    ...grants
+      .filter(({ toUs }) => !isTold(toUs))
+      .map((wait) => ({
+        isEssential: wait === grants[0] && !isCrowded,
+        timeUs: wait.toUs,
+        text: t('{client} acquires lock {key} after waiting {time}.', {
+          client: names[wait.client]!,
+          key: wait.key,
+          time: formatLength(wait),
+        }),
+      })),
     ...writes
       .filter((write) => told.has(write))
       .map((write) => ({
@@ -143,7 +146,8 @@ export function listQueueEvents(locks: LockModel, { znodes, peak }: QueueModel):
   const events = listLargestWakeup(locks);
   if (
     peak.znode !== undefined &&
-    peak.length > 1 && peak.znode.key === locks.findLock(peak.znode.fromUs)?.key &&
+    peak.length > 1 &&
+    peak.znode.key === locks.findLock(peak.znode.fromUs)?.key &&
     peak.znode.fromUs < (locks.run.model.data.head.healUs ?? Infinity)
   )
     events.push({

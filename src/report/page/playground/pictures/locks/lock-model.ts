@@ -40,7 +40,7 @@ export class LockModel {
   readonly locks: readonly LockActivity[];
   readonly holds: ReadonlyMap<number, readonly Hold[]>;
   readonly waits: ReadonlyMap<number, readonly Wait[]>;
-readonly #busiest: LockActivity | undefined;
+  readonly #busiest: LockActivity | undefined;
   /** The locks that are shown at some time. From here on, the final reads are left out. */
   readonly requested: readonly LockActivity[];
   readonly grantsUs: readonly number[];
@@ -62,7 +62,10 @@ readonly #busiest: LockActivity | undefined;
     this.locks = groupByLock(data);
     this.holds = groupByClient(this.locks.flatMap(({ holds }) => holds));
     this.waits = groupByClient(this.locks.flatMap(({ waits }) => waits));
-this.#busiest = data.waits.length > MAX_FOLLOWED_REQUESTS ? this.locks.reduce((a, b) => (b.waits.length > a.waits.length ? b : a)) : undefined;
+    this.#busiest =
+      data.waits.length > MAX_FOLLOWED_REQUESTS
+        ? this.locks.reduce((a, b) => (b.waits.length > a.waits.length ? b : a))
+        : undefined;
     this.requested = groupByLock(own).filter(({ key }) => key === (this.#busiest?.key ?? key));
     this.grantsUs = own.holds.map(({ fromUs }) => fromUs);
     this.startUs = own.waits[0]?.fromUs ?? 0;

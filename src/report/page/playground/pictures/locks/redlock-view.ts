@@ -44,8 +44,8 @@ export function drawRedlock(sketch: Sketch, redlock: Redlock, heightPx: number):
     );
     const box = clients[index]!;
     const { role, wait, hold } = locks.readClient(client, timeUs);
-const isReleased = role === 'idle' && wait?.isGranted === true && hold?.fromUs !== timeUs;
-if (attempt === begun.at(-1) && !isReleased)
+    const isReleased = role === 'idle' && wait?.isGranted === true && hold?.fromUs !== timeUs;
+    if (attempt === begun.at(-1) && !isReleased)
       for (const vote of votes) {
         const position = locks.servers.indexOf(vote.node);
         const port = { y: box.y, x: box.x + (box.width * (position + 0.5)) / servers.length };

@@ -1,7 +1,6 @@
 // Overview: The drawing parts that the pictures of locks and transactions share: texts, arrows and
 // node cards in `sketch.ts`, and charts over the lesson's time axis in `time-charts.ts`.
 
-import '../../../style/sketch.css';
 import type { RunModel } from '../../../model/run-model.ts';
 import { fitText, measureTextPx, svg, svgButton } from '../../../opening/svg.ts';
 import { t } from '../../../texts/translate.ts';

@@ -146,7 +146,7 @@ function describeServer(
   ];
   const held = describeHoldings(fields);
   // The label of these roles lists the versions that they have.
-if (['source', 'receiver'].includes(look.role)) held.push([look.label || t('nothing yet')]);
+  if (['source', 'receiver'].includes(look.role)) held.push([look.label || t('nothing yet')]);
   if (waiters.length > 0) held.push([t('blocks {clients}', { clients: waiters.join(' ') }), 'red']);
   lines.push(
     ...balances.slice(0, Math.max(1, 3 - held.length)).map((entry): Line => [entry.join(' = ')]),

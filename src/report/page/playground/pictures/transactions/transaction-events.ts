@@ -29,10 +29,15 @@ export function listTransactionEvents(transactions: TransactionModel): PictureEv
 function describeStep(model: RunModel, { kind, row, label, arrows }: Step): PictureEvent[] {
   const [timeUs, node] = [model.timeUs(row), model.names[model.getActor(row)] ?? ''];
   if (label === INTERRUPTED_COMMIT) {
-const crash = model.data.head.faults.find(({ startRow, targets }) => startRow > row && targets.includes(model.getActor(row)))?.startRow ?? row;
-const text = t('{node} commits the change, and crashes before it can send its message.', { node });
-return [{ timeUs: model.timeUs(crash), row: crash, text, isEssential: true }];
-}
+    const crash =
+      model.data.head.faults.find(
+        ({ startRow, targets }) => startRow > row && targets.includes(model.getActor(row)),
+      )?.startRow ?? row;
+    const text = t('{node} commits the change, and crashes before it can send its message.', {
+      node,
+    });
+    return [{ timeUs: model.timeUs(crash), row: crash, text, isEssential: true }];
+  }
   if (label === UNSENT_MESSAGE)
     return [
       {

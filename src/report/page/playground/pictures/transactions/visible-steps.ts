@@ -23,24 +23,29 @@ export function listPastSteps(model: RunModel, steps: readonly Step[], row: numb
         ? [{ ...step, kind: 'message', remark: '' }]
         : [step];
     })
-    .filter((step) => step.row <= row).map((step) => annotate(model, step));
+    .filter((step) => step.row <= row)
+    .map((step) => annotate(model, step));
   return mergeSteps(past.sort((a, b) => a.row - b.row).slice(-MAX_MERGED_STEPS));
 }
 
 /** Says why a message comes when it does: it is a retry, or its sender has waited for a row lock. */
 function annotate(model: RunModel, step: Step): Step {
-const { attempt, gid } = readFields(model, step.row);
-const remarks = [step.remark.replace(/lost \(fault [^)]*\)/, 'dropped by the fault')];
-if (typeof attempt === 'number') remarks.unshift(`attempt ${attempt}`);
-if (step.label === 'WorkReply' && (readFields(model, model.findEventStart(step.row))['gid'] ?? gid) !== gid) remarks.push('after waiting for a row lock');
-return { ...step, remark: remarks.filter(Boolean).join(', ') };
+  const { attempt, gid } = readFields(model, step.row);
+  const remarks = [step.remark.replace(/lost \(fault [^)]*\)/, 'dropped by the fault')];
+  if (typeof attempt === 'number') remarks.unshift(`attempt ${attempt}`);
+  if (
+    step.label === 'WorkReply' &&
+    (readFields(model, model.findEventStart(step.row))['gid'] ?? gid) !== gid
+  )
+    remarks.push('after waiting for a row lock');
+  return { ...step, remark: remarks.filter(Boolean).join(', ') };
 }
 
 /** Leaves out acknowledgements first, then repetitions and other messages, the oldest first. */
 export function fitSteps(steps: readonly Step[], count: number): Step[] {
   const weigh = ({ kind, label, remark }: Step, index: number): number => {
     if (index >= steps.length - RECENT_ROWS) return 4;
-if (remark.includes('row lock')) return 3;
+    if (remark.includes('row lock')) return 3;
     if (kind === 'message' && ROUTINE_MESSAGE.test(label)) return 0;
     if (index < steps.length - 3 * count) return 1;
     if (kind !== 'message' || /arrives|flight|twice/.test(remark) || /\b(refused|no)$/.test(label))
