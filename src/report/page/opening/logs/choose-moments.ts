@@ -16,6 +16,7 @@ const WEIGHTS: Readonly<Record<MomentKind, number>> = {
   'split-vote': 65,
   repair: 62,
   elected: 60,
+  lag: 55,
   'leader-crash': 50,
   partition: 48,
   'not-elected': 45,

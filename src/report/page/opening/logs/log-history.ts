@@ -100,7 +100,7 @@ export class LogHistory {
     // A client registers its session before its first request.
     if (command === 'register') return false;
     if (command === 'no-op') return kind !== 'append';
-    if (this.#model.data.head.operations.length <= MAX_SCRIPTED_OPERATIONS) return true;
+    if (isScripted(this.#model)) return true;
     const { size } = this.#seen;
     return this.#seen.add(`${kind} ${term}`).size > size;
   }
@@ -327,6 +327,10 @@ export class LogHistory {
       ? formatCount(copies, 'server')
       : `${copies} of ${this.serverCount} servers`;
   }
+}
+
+export function isScripted({ data }: RunModel): boolean {
+  return data.head.operations.length <= MAX_SCRIPTED_OPERATIONS;
 }
 
 /** States whether the logs agree at the end of a run. */

@@ -12,6 +12,7 @@ import type { DrawContext, Picture } from '../picture.ts';
 import { fitText, measureTextPx } from '../svg.ts';
 import { chooseMoments, findViolationEnd } from './choose-moments.ts';
 import { explainLogs } from './explain-logs.ts';
+import { describeLag, findLargestLag } from './lag.ts';
 import { findStaleRead } from './stale-read.ts';
 import { LogHistory } from './log-history.ts';
 import {
@@ -72,6 +73,7 @@ class LogPicture implements Picture {
     this.#history = new LogHistory(model, vocabulary);
     const rows = this.#history.serverCount > MAX_SERVERS_FOR_TWO_ROWS ? 1 : 2;
     const read = findStaleRead(model, this.#history);
+    if (vocabulary === PRIMARY) this.#history.moments.push(...findLargestLag(model));
     if (read !== null) this.#history.moments.push(read.moment);
     this.#snapshots = takeSnapshots(model, chooseMoments(model, this.#history, rows * MAX_COLUMNS));
     this.explanation = explainLogs(model, this.#history, vocabulary);
@@ -80,7 +82,7 @@ class LogPicture implements Picture {
       for (const replica of snapshot.replicas) {
         const state =
           vocabulary === PRIMARY
-            ? describeLag(snapshot, replica)
+            ? describeLag(snapshot.replicas, replica)
             : describeValue(replica, read?.key);
         const notes = [
           replica.isDown ? '' : state,
@@ -257,11 +259,6 @@ class LogPicture implements Picture {
       h('span', {}, 'Select a snapshot to see it in the timeline.'),
     );
   }
-}
-
-function describeLag({ replicas }: Snapshot, replica: Replica): string {
-  const lag = Math.max(...replicas.map(getLastIndex)) - getLastIndex(replica);
-  return lag === 0 ? '' : `${lag} behind`;
 }
 
 /** Returns the value of the key that a stale read asked for. */

@@ -11,6 +11,7 @@ export type MomentKind =
   | 'old-commit'
   | 'discard'
   | 'repair'
+  | 'lag'
   | 'leader-crash'
   | 'crash'
   | 'partition'

@@ -33,7 +33,6 @@ export const CONSENSUS: Readonly<Record<string, string>> = {
   heartbeat: '心跳',
   'logs match': '日志匹配',
   success: '成功',
-  failed: '失败',
   'not acknowledged': '未获确认',
   'value did not match': '值不匹配',
   '{request}: waiting for {ms} ms': '{request}：已等待 {ms} ms',
@@ -132,4 +131,6 @@ export const CONSENSUS: Readonly<Record<string, string>> = {
   '{first} has {count} votes, {second} has {other}':
     '{first} 得 {count} 票，{second} 得 {other} 票',
   '{first} has 1 vote, {second} has {other}': '{first} 得 1 票，{second} 得 {other} 票',
+  '{name} restarts, and has to apply its log again': '{name} 重启，需要重新应用日志',
+  'its values differ from those of {name}': '其数据与 {name} 不一致',
 };

@@ -1,5 +1,10 @@
 import { explainRefusal } from '../../../model/vote-label.ts';
-import { getLastIndex, type Replica } from '../../../opening/logs/replicas.ts';
+import {
+  getApplied,
+  getLastIndex,
+  listValues,
+  type Replica,
+} from '../../../opening/logs/replicas.ts';
 import type { Snapshot } from '../../../opening/logs/snapshot.ts';
 import { t } from '../../../texts/translate.ts';
 import type { Cluster } from './cluster.ts';
@@ -25,10 +30,30 @@ export function describeServer(
       }),
     };
   return (
+    describeDivergence(cluster, snapshot, replica) ??
     countVotes(replica) ??
     describeVote(cluster, snapshot, replica) ??
     describeProgress(cluster, snapshot, replica)
   );
+}
+
+function describeDivergence(
+  { model }: Cluster,
+  { replicas }: Snapshot,
+  replica: Replica,
+): Note | null {
+  const other = replicas.find(
+    (peer) =>
+      !peer.isDown &&
+      getApplied(peer) === getApplied(replica) &&
+      listValues(peer).join() !== listValues(replica).join(),
+  );
+  return other === undefined
+    ? null
+    : {
+        tone: 'bad',
+        text: t('its values differ from those of {name}', { name: model.names[other.node]! }),
+      };
 }
 
 function countVotes({ role, fields: { votes, quorum } }: Replica): Note | null {
