@@ -45,7 +45,8 @@ it(
         if (bench.error !== '' || bench.scenario === previous) return bench.error;
         const { model } = bench.scenario.run;
         bench.player.seek(model.timeUs(model.count >> 1));
-        // The report below the stage is drawn after the next frame.
+        for (const { kind } of bench.lesson.pictures[0]) bench.set({ view: kind, hasReport: true });
+        // The report below the lesson is drawn after the next frame.
         await new Promise(requestAnimationFrame);
         await pause();
         return window.__r.facts().hash === model.data.head.hash

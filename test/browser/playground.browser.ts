@@ -65,9 +65,9 @@ const toLink = (value: unknown): string =>
 
 describe('a reader of the playground', () => {
   it('deposes a Raft leader and gets a stale read', async () => {
-    await open();
-    await saveScreenshot('benchmarks/screenshots/playground-start.png');
+    await open('', { reducedMotion: true });
     await reader.choose('Get a stale read');
+    await reader.press('Messages');
     await reader.goTo(0.6);
     await reader.nodes('leader').click();
     await reader.press('Cut');
@@ -75,35 +75,36 @@ describe('a reader of the playground', () => {
     await reader.goTo(2);
     expect(await reader.nodes('leader').count()).toBe(2);
     await reader.send('c2', 'read');
-    expect(await reader.read('verdicts')).toMatch(/linearizable.*2\.0\d\d s/s);
-    await reader.goTo(2.015);
-    await saveScreenshot('docs/guides/playground.png');
+    expect(await reader.read('verdicts')).not.toContain('violated');
+    await reader.press('Next');
+    expect(await reader.read('verdicts')).toContain('violated');
+    expect(await reader.read('caption')).toContain('Goal');
     expect([await countActions(), await saveAndReplay()]).toEqual([3, ['linearizable']]);
   });
 
   it('makes two clients hold a RedLock', async () => {
-    await open();
+    await open('', { reducedMotion: true });
     await reader.choose('Give one RedLock');
+    await reader.press('Messages');
     await reader.goTo(0.5);
     await reader.nodes('holder').click();
     await reader.press('Pause');
     await reader.send('c2', 'increment');
-    await reader.press(/^Go to/);
-    await saveScreenshot('benchmarks/screenshots/playground-lock.png');
+    await reader.press('Next');
     expect(await reader.nodes('holder').count()).toBe(2);
     expect(await countActions()).toBe(2);
     expect(await saveAndReplay()).toContain('mutual-exclusion-belief');
   });
 
   it('blocks 2PC by killing its coordinator, and frees it with a restart', async () => {
-    await open();
+    await open('', { reducedMotion: true });
     await reader.choose('Block two-phase commit');
+    await reader.press('Messages');
     await reader.goTo(0.295);
     await reader.nodes('collecting votes').click();
     await reader.press('Kill');
     await reader.send('c2', 'read');
     await reader.goTo(0.898);
-    await saveScreenshot('benchmarks/screenshots/playground-transaction.png');
     expect(await reader.nodes('in doubt').count()).toBe(3);
     expect(await reader.nodes('read x').innerText()).toContain('waiting');
     expect([await countActions(), await saveAndReplay()]).toEqual([2, []]);
@@ -114,11 +115,12 @@ describe('a reader of the playground', () => {
 
   it('drops a message, shares the result as a link, and undoes it, with the keyboard', async () => {
     await open('#run=playground-2pc&at=91000');
+    await reader.press('Messages');
     const { page } = reader;
     const original = await reader.readHash();
-    await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('Shift+ArrowRight');
     expect(await reader.readTime()).toBe(0.101);
-    await page.keyboard.press('ArrowLeft');
+    await page.keyboard.press('Shift+ArrowLeft');
     await reader.field('Vote yes from n2 to n1').press('Enter');
     await page.getByRole('button', { name: 'Drop', exact: true }).press('Space');
     await reader.settle();
@@ -135,11 +137,74 @@ describe('a reader of the playground', () => {
     expect(changed).not.toBe(original);
   });
 
-  it('plays to the end, and moves the cursor of the report', async () => {
-    await open('#run=playground-2pc');
-    await reader.field('Speed').selectOption('64×');
-    await reader.field('Play').waitFor();
-    expect(await reader.readTime()).toBeGreaterThan(2);
+  it('plays the ten steps of a lesson within 30 seconds', async () => {
+    await open('#run=figure7-all&at=0', { clock: true });
+    await reader.page.clock.pauseAt(Date.now() + 60_000);
+    await reader.page.keyboard.press('Space');
+    for (let elapsedMs = 0; elapsedMs < 30_000; elapsedMs += 250)
+      await reader.page.clock.fastForward(250);
+    expect(await reader.read('caption')).toContain('10 / 10');
+  });
+
+  it('tells a bug from its fix, and fixes the bug with a setting', async () => {
+    await open('#run=kleppmann-gc-pause&run=kleppmann-gc-pause-fenced&step=10');
+    await saveScreenshot('docs/guides/playground.png');
+    const listBadges = (): Promise<string[]> =>
+      reader.page
+        .locator('header .verdict .badge:first-child')
+        .evaluateAll((all) => all.map(({ classList }) => classList[1]));
+    expect(await listBadges()).toEqual(['broken', 'holds']);
+    expect(await reader.read('lead')).toMatch(/fence.*no-lost-update/);
+    await reader.press('Take over');
+    await reader.field('fence').selectOption('quorum-max-writeback');
+    await reader.settle();
+    expect(await reader.page.getByTestId('verdicts').first().innerText()).not.toContain(
+      'no-lost-update',
+    );
+    expect(await reader.read('claim')).toContain('RedLock');
+  });
+
+  it('splits two servers off in one step, and Space then plays', async () => {
+    await open('#run=playground-raft&at=600000', { reducedMotion: true });
+    for (const name of ['n1', 'n2']) await reader.page.getByRole('checkbox', { name }).check();
+    await reader.press('Split off');
+    await reader.page.keyboard.press('Space');
+    await expect.poll(() => reader.readTime(), { timeout: 20_000 }).toBeGreaterThan(0.601);
+    expect(await countActions()).toBe(1);
+    await reader.goTo(99);
+    await reader.press('Messages');
+    expect(await reader.page.locator('.stage [data-area="0"]').count()).toBe(2);
+    await reader.press('Shortcuts');
+    expect(await reader.page.getByRole('dialog').innerText()).toContain('Ctrl+Z');
+  });
+
+  it('has one column on a phone', async () => {
+    await open('', { width: 390, height: 844, reducedMotion: true });
+    for (const hash of ['#lang=en', '#run=zk-queue&run=zk-herd', '#run=playground-raft']) {
+      await reader.follow(hash);
+      expect(await reader.page.evaluate('document.documentElement.scrollWidth')).toBe(390);
+    }
+    const { y, width } = await reader.page.getByTestId('picture').boundingBox();
+    expect([y < 300, width > 340]).toEqual([true, true]);
+  });
+
+  it('presents a picture with a large caption', async () => {
+    await open('#run=figure7-all&step=5', { width: 1024, height: 768 });
+    await reader.press('Present');
+    const caption = reader.page.getByTestId('caption');
+    const { y, height } = await caption.boundingBox();
+    expect(y + height).toBeLessThanOrEqual(768);
+    expect(
+      await caption.evaluate((element) => parseFloat(getComputedStyle(element).fontSize)),
+    ).toBeGreaterThanOrEqual(24);
+    await reader.page.keyboard.press('Escape');
+    expect(await reader.field('Play').isVisible()).toBe(true);
+  });
+
+  it('moves the cursor of the full report', async () => {
+    await open('#run=playground-2pc&at=0');
+    await reader.press('Full report');
+    await reader.page.getByTestId('opening').waitFor();
     await reader.goTo(0.07);
     await expect.poll(() => callHook(reader.page, 'timeOf(__r.state().cursor)')).toBe(70_000);
     await reader.page
@@ -152,6 +217,7 @@ describe('a reader of the playground', () => {
 
   it('switches a planted bug on, and finds its failure', async () => {
     await open('#run=tcc-defaults&at=0');
+    await reader.press('Take over');
     await reader.page.getByRole('button', { name: 'Find a failure' }).click();
     await reader.press('Stop searching');
     await reader.field('Planted bug').selectOption('empty-rollback-refused');
@@ -163,13 +229,13 @@ describe('a reader of the playground', () => {
 
   it('searches the guide in Chinese, and opens a pair side by side', async () => {
     await open();
-    await reader.choose('中文');
+    await reader.press('中文');
     await reader.page.getByRole('searchbox').fill('缓存雪崩');
     expect(await reader.read('results')).toContain('load/avalanche');
     await reader.page.getByRole('searchbox').fill('');
     await reader.choose('cap-triangle-available · cap-triangle-consistent');
     const boxes = await Promise.all(
-      (await reader.page.locator('.stage').all()).map((one) => one.boundingBox()),
+      (await reader.page.getByTestId('picture').all()).map((one) => one.boundingBox()),
     );
     expect(boxes.map(({ y }) => y)).toEqual([boxes[0]!.y, boxes[0]!.y]);
   });
@@ -178,6 +244,7 @@ describe('a reader of the playground', () => {
     await open('', { reducedMotion: true });
     await reader.choose(MARKUP);
     expect(await reader.read('verdicts')).toContain(MARKUP);
+    await reader.press('Take over');
     await reader.field('Value').fill('{"to":"y"}');
     await reader.press('Send');
     expect([await reader.read('error'), await countActions()]).toEqual([
@@ -206,6 +273,7 @@ describe('a reader of the playground', () => {
       expect(await reader.read('error')).toContain(message);
     }
     await reader.follow(toLink([raft]));
+    await reader.press('Messages');
     expect(await reader.nodes('follower').count()).toBeGreaterThan(0);
   });
 
@@ -218,11 +286,13 @@ describe('a reader of the playground', () => {
       for (const hash of [
         '#',
         '#run=playground-2pc&at=95000',
+        '#run=figure7-all&step=5',
+        '#run=cascade-with-breaker&step=3',
         '#run=showcase&run=kleppmann-gc-pause&at=1600000',
       ]) {
         await reader.follow(hash);
         const problems = await reader.page.evaluate(
-          'axe.run("#top, #guide, #desk, #summary").then(({ violations }) => violations.map(({ id, nodes }) => `${id} ${nodes[0].html}`))',
+          'axe.run("#top, #guide, #desk").then(({ violations }) => violations.map(({ id, nodes }) => `${id} ${nodes[0].html}`))',
         );
         expect([
           problems,
@@ -233,29 +303,4 @@ describe('a reader of the playground', () => {
       expect([await reader.readTime(), await reader.field('Play').count()]).toEqual([0, 1]);
     },
   );
-
-  it('sees the effect of an action in about the time of one run', async () => {
-    await open('#run=default-faults&at=1000000');
-    const ratios: number[] = [];
-    for (let count = 0; count < 7; count += 1) {
-      ratios.push(
-        await reader.page.evaluate(async () => {
-          const drawn = new Promise((resolve) =>
-            new MutationObserver(resolve).observe(document.getElementById('stages')!, {
-              childList: true,
-            }),
-          );
-          const startMs = performance.now();
-          [...document.querySelectorAll<HTMLElement>('#controls button')]
-            .find((one) => /^Res/.test(one.textContent))!
-            .click();
-          await drawn;
-          return (performance.now() - startMs) / window.__playground.scenario.runMs;
-        }),
-      );
-      await reader.settle();
-    }
-    console.log(`action / run: ${ratios.map((ratio) => ratio.toFixed(2)).join(' ')}`);
-    expect(Math.min(...ratios)).toBeLessThan(2);
-  });
 });

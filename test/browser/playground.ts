@@ -49,7 +49,7 @@ export class Reader {
   }
 
   async press(name: string | RegExp): Promise<void> {
-    await this.page.locator('#desk').getByRole('button', { name, exact: true }).click();
+    await this.page.locator('#screen').getByRole('button', { name, exact: true }).click();
     await this.settle();
   }
 
@@ -62,6 +62,7 @@ export class Reader {
     return Number(await this.field('Time in seconds').inputValue());
   }
 
+  /** Returns the cards of the picture "Messages". */
   nodes(text: string): Locator {
     return this.page.locator('.stage .node', { hasText: text });
   }

@@ -2,29 +2,42 @@ import { readFileSync } from 'node:fs';
 
 import { expect, test } from 'vitest';
 
-import { Edit } from '../../../src/report/page/playground/actions.ts';
+import { CONSISTENCIES } from '../../../src/checker/index.ts';
 import { JOBS } from '../../../src/report/page/playground/engine/jobs.ts';
-import { openScenario } from '../../../src/report/page/playground/engine/open-scenario.ts';
 import {
   findRowAt,
   listCuts,
   listFlights,
   listHolds,
 } from '../../../src/report/page/playground/moment.ts';
-import { compileScenario, PROTOCOLS, runScenario } from '../../../src/scenario/index.ts';
+import {
+  compileScenario,
+  compileSource,
+  PROTOCOLS,
+  runScenario,
+} from '../../../src/scenario/index.ts';
 import { listScenarioFiles } from '../../../src/search/index.ts';
 import { Kind, RandomStream } from '../../../src/sim/index.ts';
 import { IS_FULL_RUN } from '../../support/full-run.ts';
+import { act, actRandomly, open, openBundled } from './playground/random-actions.ts';
 
 const FILES = listScenarioFiles();
 const SAMPLE = FILES.filter(
   ({ name }, index) => !name.includes('throughput') && index % (IS_FULL_RUN ? 3 : 70) === 0,
 );
 
-const open = (source) => openScenario(source, JOBS.run(source));
-const readText = (name: string): string =>
-  readFileSync(FILES.find((one) => one.name === name)!.file, 'utf8');
-const openBundled = (name: string) => open({ name, text: readText(name) });
+/** The invariants, the consistency levels and the declarations of the compiled scenario. */
+function listChecks({ document, run }): string[] {
+  const { scenario } = compileSource(document, 'scenario', PROTOCOLS);
+  const wanted = [
+    ...scenario.subject.invariants.map(({ name }) => name),
+    ...CONSISTENCIES,
+    ...Object.keys(scenario.declared),
+  ];
+  return run.model.data.head.properties
+    .map(({ name }) => name)
+    .filter((name) => wanted.includes(name));
+}
 
 function listMessagesBefore({ run: { model } }, timeUs: number): string[] {
   const { kind } = model.data.rows;
@@ -34,28 +47,13 @@ function listMessagesBefore({ run: { model } }, timeUs: number): string[] {
 }
 
 test.for(SAMPLE)(
-  'random actions on $name keep the past, and replay from the saved file',
+  'random actions on $name keep the past and every check, and replay from the saved file',
   ({ name, file }) => {
     const random = new RandomStream(name, 'test/playground/actions');
     let scenario = open({ name, text: readFileSync(file, 'utf8') });
     for (let count = 0; count < 4; count += 1) {
-      const { model } = scenario.run;
-      const timeUs = model.timeUs(random.below(model.count));
-      const [node, ...peers] = random.shuffle([...model.names.keys()]);
-      const [flight] = listFlights(model, timeUs).filter(({ isLost }) => !isLost);
-      const { f, key, value } = random.pick(scenario.requests);
-      const client = model.data.head.nodes.find(({ kind }) => kind === 'client')?.name ?? 'c1';
-      const edit = new Edit(scenario, timeUs);
-      random.pick([
-        () => edit.hold(random.pick(['kill', 'pause']), node),
-        () => edit.release(node),
-        () => peers.length > 0 && edit.cut(node, peers.slice(0, 2)),
-        () => edit.heal(node, peers.slice(0, 2)),
-        () => flight && edit.intercept(flight, random.pick([null, 100_000])),
-        () => edit.request({ client, do: f, key, ...(value !== null && { value }) }),
-      ])();
-      const next = open({ document: edit.document });
-      const pastUs = Math.min(flight?.startUs ?? timeUs, scenario.durationUs);
+      const { next, pastUs } = actRandomly(scenario, random);
+      expect(listChecks(next)).toEqual(expect.arrayContaining(listChecks(scenario)));
       expect(listMessagesBefore(next, pastUs)).toEqual(listMessagesBefore(scenario, pastUs));
       scenario = next;
     }
@@ -65,10 +63,6 @@ test.for(SAMPLE)(
     );
   },
 );
-
-function act(scenario, timeUs: number, change: (edit: Edit) => Edit) {
-  return open({ document: change(new Edit(scenario, timeUs)).document });
-}
 
 test('healing one link of a partition leaves the others cut', () => {
   const cut = act(openBundled('playground-raft'), 1_000_000, (edit) => edit.cut(0, [1, 2]));

@@ -3,9 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
 import { buildHeadline } from '../../../src/report/page/model/headline.ts';
-import { Edit } from '../../../src/report/page/playground/actions.ts';
 import { JOBS } from '../../../src/report/page/playground/engine/jobs.ts';
-import { openScenario } from '../../../src/report/page/playground/engine/open-scenario.ts';
 import { formatDataLink, parseLink } from '../../../src/report/page/playground/link.ts';
 import {
   compileScenario,
@@ -17,6 +15,7 @@ import {
 } from '../../../src/scenario/index.ts';
 import { listScenarioFiles } from '../../../src/search/index.ts';
 import { IS_FULL_RUN } from '../../support/full-run.ts';
+import { act, open, openBundled } from './playground/random-actions.ts';
 
 const SOURCES = listScenarioFiles().map(({ name, file }) => ({
   name,
@@ -35,11 +34,7 @@ const VIOLATING = SOURCES.filter(({ text }) => /^[^#\n]*: violated\b/m.test(text
   ({ name }, index) => IS_FULL_RUN || index % 60 === 0 || ALWAYS.includes(name),
 );
 
-const open = (source) => openScenario(source, JOBS.run(source));
-const openBundled = (name: string) => open(SOURCES.find((one) => one.name === name));
 const getHead = ({ run }) => run.model.data.head;
-const act = (scenario, timeUs: number, change: (edit: Edit) => Edit) =>
-  open({ document: change(new Edit(scenario, timeUs)).document });
 const listVerdicts = (scenario): string[] =>
   getHead(scenario).properties.flatMap(({ name, verdict, notJudged }) =>
     notJudged === undefined ? `${name} ${verdict}` : [],

@@ -29,6 +29,7 @@ export interface Candidate {
 /** With more faults or operations than this, none of them is the story by itself. */
 export const MAX_TELLING_FAULTS = 4;
 const MAX_TELLING_OPERATIONS = 8;
+const MAX_EXAMPLE_FAULTS = 3;
 const MAX_FILLERS = 40;
 
 /** @param isAvoided Whether a compared run does not have this violation. */
@@ -39,94 +40,89 @@ export function listCandidates(
   isAvoided: (violation: Violation) => boolean,
 ): Candidate[] {
   const violations = listViolations(model);
-  const shown = new Set([
-    violations[0],
+  const telling =
     violations.find(({ property }) => quotes.some((quote) => property.sentence.includes(quote))) ??
-      violations.find(isAvoided),
-  ]);
-  const { moments = [] } = model.data.head;
-  const quoted = listQuotedMoments(model, quotes);
-  const required = moments.map((moment) => ({
-    timeUs: moment.timeUs,
-    row: moment.row,
-    text: describeMoment(moment),
-    rank: quoted.includes(moment) ? RANK.decisive : RANK.required,
-  }));
-  // A required event already describes its instant, in the words that the index quotes.
-  const isRequired = (row: number): boolean =>
-    required.some((moment) => moment.row === model.findEventStart(row));
-  const offered = events
-    .filter(({ row }) => row === undefined || !isRequired(row))
-    .map(({ timeUs, text, row = model.count, isEssential }) => ({
+    violations.find(isAvoided);
+  const shown = violations
+    .filter((violation, index) => index === 0 || violation === telling)
+    .map(({ timeUs, property }) => ({
       timeUs,
-      text,
-      row,
-      rank: isEssential === true ? RANK.essential : RANK.helpful,
+      row: model.count + 1,
+      text: translate(property.sentence),
+      rank: RANK.decisive,
+      isViolation: true,
     }));
-  const isEssential = ({ row }: Candidate): boolean =>
-    events.some(
-      (event) =>
-        event.isEssential === true &&
-        event.row !== undefined &&
-        model.findEventStart(event.row) === row,
-    );
-  const plain = [
-    ...listFaults(model),
-    ...listOperations(model, violations[0]),
-    ...listMarks(model),
-  ].map((candidate) => ({
-    ...candidate,
-    text: offered.find(({ row }) => row === candidate.row)?.text ?? candidate.text,
+  const required = listRequired(model, events, quotes);
+  // A violation or a required event already describes its instant, in the words of the index.
+  const isNew = ({ timeUs, row }: Candidate): boolean =>
+    shown.every((violation) => violation.timeUs !== timeUs) &&
+    required.every((moment) => moment.row !== model.findEventStart(row));
+  const offered = events.map(({ timeUs, text, row = model.count, isEssential }) => ({
+    timeUs,
+    text,
+    row,
+    rank: isEssential === true ? RANK.essential : RANK.helpful,
   }));
-  return [
-    ...violations
-      .filter((violation) => shown.has(violation))
-      .map(({ timeUs, property }) => ({
-        timeUs,
-        row: model.count + 1,
-        text: translate(property.sentence),
-        rank: RANK.decisive,
-        isViolation: true,
-      })),
-    ...required.map((moment) =>
-      isEssential(moment) ? { ...moment, rank: Math.min(moment.rank, RANK.essential) } : moment,
-    ),
-    ...offered,
-    ...plain.filter(({ row, rank }) => rank < RANK.filler || !isRequired(row)),
-  ];
+  const reword = (candidate: Candidate): Candidate => ({
+    ...candidate,
+    text: events.find(({ row }) => row === candidate.row)?.text ?? candidate.text,
+  });
+  const plain = [...listOperations(model, violations[0]), ...listMarks(model)].map(reword);
+  const story = [...shown, ...required, ...[...offered, ...plain].filter(isNew)];
+  const lastUs = Math.max(
+    0,
+    ...story.filter(({ rank }) => rank < RANK.filler).map(({ timeUs }) => timeUs),
+  );
+  return [...story, ...listFaults(model, lastUs).map(reword)];
 }
 
-function listFaults(model: RunModel): Candidate[] {
-  // A timer that the scenario fires is shown by what it sets off.
-  const faults = model.data.head.faults.filter(
-    ({ startUs, kind, effect }) => startUs !== null && kind !== 'fire-timer' && effect > 0,
+function listRequired(
+  model: RunModel,
+  events: readonly PictureEvent[],
+  quotes: readonly string[],
+): Candidate[] {
+  const quoted = listQuotedMoments(model, quotes);
+  const essentialRows = events.flatMap(({ isEssential, row }) =>
+    isEssential === true && row !== undefined ? model.findEventStart(row) : [],
   );
-  const { healUs } = model.data.head;
-  const areMany = faults.length > MAX_TELLING_FAULTS;
-  const events = faults.flatMap((fault): Candidate[] => {
-    const isVisible = describeFaultEnd(model, fault) !== null;
-    const rank = areMany ? (isVisible ? RANK.required : RANK.filler) : RANK.essential;
-    const { startUs, endUs, startRow, endRow } = fault;
-    const start = {
-      timeUs: startUs!,
-      row: startRow,
-      text: describeFaultStart(model, fault),
-      rank: isReaderFault(fault) ? RANK.essential : rank,
+  return (model.data.head.moments ?? []).map((moment) => {
+    const rank = essentialRows.includes(moment.row) ? RANK.essential : RANK.required;
+    return {
+      ...moment,
+      text: describeMoment(moment),
+      rank: quoted.includes(moment) ? RANK.decisive : rank,
     };
-    const text = describeFaultEnd(model, fault);
-    if (text === null || endUs === null || endUs === healUs) return [start];
-    return [start, { timeUs: endUs, row: endRow, text, rank: rank + 1 }];
   });
-  if (!areMany || healUs === null || model.data.head.moments?.length !== 0) return events;
-  return [
-    ...events,
-    {
-      timeUs: healUs,
-      row: model.count,
-      text: t('All faults end, and the system recovers if it can'),
-      rank: RANK.required,
-    },
-  ];
+}
+
+/** @param lastUs The end of the story. A fault that ends later explains nothing. */
+function listFaults(model: RunModel, lastUs: number): Candidate[] {
+  const { healUs, faults: all, moments = [] } = model.data.head;
+  // A timer that the scenario fires is shown by what it sets off.
+  const faults = all.filter(
+    (fault) =>
+      fault.startUs !== null &&
+      (isReaderFault(fault) || (fault.kind !== 'fire-timer' && fault.effect > 0)),
+  );
+  const areMany = faults.length > MAX_TELLING_FAULTS;
+  const examples = faults
+    .filter((fault) => describeFaultEnd(model, fault) !== null)
+    .slice(0, MAX_EXAMPLE_FAULTS);
+  const events = faults.flatMap((fault): Candidate[] => {
+    const { startUs, endUs, startRow, endRow } = fault;
+    const amongMany = examples.includes(fault) ? RANK.required : RANK.filler;
+    const rank = areMany && !isReaderFault(fault) ? amongMany : RANK.essential;
+    const start = { timeUs: startUs!, row: startRow, text: describeFaultStart(model, fault), rank };
+    const text = describeFaultEnd(model, fault);
+    if (text === null || endUs === null || endUs === healUs || endUs > lastUs) return [start];
+    return [
+      start,
+      { timeUs: endUs, row: endRow, text, rank: areMany ? RANK.filler : RANK.required },
+    ];
+  });
+  if (!areMany || healUs === null || moments.length > 0) return events;
+  const text = t('All faults end, and the system recovers if it can');
+  return [...events, { timeUs: healUs, row: model.count, text, rank: RANK.required }];
 }
 
 function listOperations(model: RunModel, violation: Violation | undefined): Candidate[] {

@@ -53,7 +53,9 @@ function listReminders({ run: { model } }: OpenScenario, quotes: readonly string
   const { faults, operations } = model.data.head;
   const decisive = listQuotedMoments(model, quotes);
   if (decisive.length > 0)
-    return decisive.map((moment) => `${formatSeconds(moment.timeUs)}: ${describeMoment(moment)}`);
+    return decisive
+      .toSorted((a, b) => a.row - b.row)
+      .map((moment) => `${formatSeconds(moment.timeUs)}: ${describeMoment(moment)}`);
   const count = faults.filter(({ effect, kind }) => effect > 0 && kind !== 'fire-timer').length;
   if (count <= MAX_TELLING_FAULTS || operations.length === 0) return [];
   const succeeded = operations.filter(({ status }) => status === 'ok').length;

@@ -22,7 +22,7 @@ export function describeDifference(
 ): string {
   const protocol = differences.find(({ path }) => path[0] === 'protocol');
   const shown = protocol === undefined ? differences.slice(0, MAX_SETTINGS) : [protocol];
-  const more = differences.length > shown.length ? ', …' : '';
+  const more = differences.length > shown.length ? ` (+${differences.length - shown.length})` : '';
   const settings = shown.map(formatDifference).join(', ') + more;
   const avoided = scenarios.flatMap((scenario, run) =>
     listAvoided(scenario, scenarios, topics)
@@ -58,6 +58,8 @@ export function describeDifference(
 
 function formatDifference({ path, values }: Difference): string {
   const name = path.filter((key) => key !== 'config' && key !== 'tiers').join('.');
+  if (name === 'topology.servers' && values.every(Array.isArray))
+    return `${name} (${values.map(({ length }) => length).join(' → ')})`;
   if (values.some((value) => Array.isArray(value) && value.some(isMapping))) return name;
   const format = (value: unknown): string =>
     value === undefined

@@ -39,9 +39,12 @@ export function createLesson(scenarios: readonly OpenScenario[], claim: Claim | 
   const quotes = claim?.quotes ?? [];
   const topics = listTopics(scenarios, quotes);
   const runs = scenarios.map(({ run }) => run);
+  const own = runs.some(({ model }) => model.data.head.locks !== undefined)
+    ? ['state', 'load']
+    : ['load', 'state'];
   const order = isAboutHistory(scenarios, quotes)
     ? ['load', 'history', 'state', 'messages']
-    : ['load', 'state', 'messages', 'history'];
+    : [...own, 'messages', 'history'];
   const pictures = runs.map((run) =>
     [...listPictures({ run, runs, topics }), createMessagePicture(run)].sort(
       (a, b) => order.indexOf(a.kind) - order.indexOf(b.kind),
@@ -103,17 +106,26 @@ function introduce(scenario: OpenScenario): string {
 
 /** States and the metrics of a workload are complete at the end of the fault phase. */
 function findSettledUs(scenario: OpenScenario, topics: readonly string[]): number {
-  const { finalStates, document, durationUs, run } = scenario;
-  const hasViolation = listViolations(run.model).length > 0;
-  if (document.nemesis !== undefined && !hasViolation) return run.model.endUs;
+  const {
+    finalStates,
+    document,
+    durationUs,
+    run: { model },
+  } = scenario;
+  const endUs = Math.min(durationUs - 1, model.endUs);
+  if (findHorizonUs(scenario) < Infinity) return endUs;
   const isMeasured =
     document.workload !== undefined &&
     topics.some((name) => findMetric(scenario, name) !== undefined);
-  return (finalStates.length > 0 && !hasViolation) ||
-    isMeasured ||
-    findHorizonUs(scenario) < Infinity
-    ? Math.min(durationUs - 1, run.model.endUs)
-    : 0;
+  if (listViolations(model).length > 0 && !isMeasured) return 0;
+  if (document.nemesis !== undefined) return model.endUs;
+  if (finalStates.length > 0) return endUs;
+  if (document.workload === undefined) return 0;
+  const sent = model.data.head.operations.filter(({ invokeUs }) => invokeUs! < durationUs);
+  return Math.min(
+    endUs,
+    sent.reduce((lastUs, { completeUs }) => Math.max(lastUs, completeUs ?? 0), 0),
+  );
 }
 
 /** A starter pauses where the reader has to act, and at its goal. */

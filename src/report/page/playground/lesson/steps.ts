@@ -27,7 +27,7 @@ interface RunEvent extends Candidate {
 /** The conclusion is the tenth step. */
 const MAX_KEY_EVENTS = 9;
 /** An event of each rank is added only to a lesson with fewer steps than this. */
-const MAX_STEPS_BY_RANK = [MAX_KEY_EVENTS, MAX_KEY_EVENTS, MAX_KEY_EVENTS, 7, 3];
+const MAX_STEPS_BY_RANK = [MAX_KEY_EVENTS, MAX_KEY_EVENTS, MAX_KEY_EVENTS, 8, 4];
 
 /** Events of compared runs can share a step if they are this close, as a share of the lesson's time. */
 const MAX_GAP_SHARE = 0.01;

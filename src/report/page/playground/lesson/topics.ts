@@ -6,7 +6,7 @@ import type { MetricData, RunHead } from '../../../html/report-data.ts';
 import { formatSeconds } from '../../../text/format.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import type { OpenScenario } from '../engine/open-scenario.ts';
-import { isConsistency } from './violations.ts';
+import { isConsistency, listViolations } from './violations.ts';
 
 const MAX_REQUIRED_METRICS = 2;
 const ABOUT_AVAILABILITY = /requests served|operations succeeded/;
@@ -41,7 +41,11 @@ export function listTopics(
     )
     .map(({ name }) => displayName(name));
   const isAboutEvents =
-    quotes.length > 0 && scenarios.every(({ document }) => document.workload === undefined);
+    quotes.length > 0 &&
+    scenarios.every(
+      ({ document, run }) =>
+        document.workload === undefined || listQuotedMoments(run.model, quotes).length > 0,
+    );
   if (quoted.length + shown.length > 0 || isAboutEvents) return [...new Set([...quoted, ...shown])];
   const differs = (name: string): boolean =>
     new Set(scenarios.map((scenario) => findMetric(scenario, name)?.value)).size > 1;
@@ -58,7 +62,19 @@ export function isAboutHistory(
   scenarios: readonly OpenScenario[],
   quotes: readonly string[],
 ): boolean {
-  if (quotes.length > 0) return quotes.every((quote) => ABOUT_OPERATIONS.test(quote));
+  // Lag explains a stale read from a replica better than the order of operations does.
+  const isAboutLag = scenarios.every(
+    ({ document, run }) =>
+      document.protocol === 'replication' &&
+      listViolations(run.model)
+        .map(({ name }) => name)
+        .join() === 'linearizable',
+  );
+  if (quotes.length > 0)
+    return (
+      (!isAboutLag || quotes.some((quote) => isConsistency(quote.split(' ')[0]!))) &&
+      quotes.every((quote) => ABOUT_OPERATIONS.test(quote))
+    );
   return scenarios.some(({ document: { properties = {} } }) => {
     const levels = Object.entries(properties).filter(([name]) => isConsistency(name));
     return levels.length > 1 && levels.some(([, verdict]) => verdict === 'violated');

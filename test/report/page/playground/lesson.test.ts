@@ -1,0 +1,74 @@
+import { expect, test } from 'vitest';
+
+import { createLesson } from '../../../../src/report/page/playground/lesson/lesson.ts';
+import { listViolations } from '../../../../src/report/page/playground/lesson/violations.ts';
+import { listAreas, listHolds } from '../../../../src/report/page/playground/moment.ts';
+import { SWITCHES } from '../../../../src/report/page/playground/settings.ts';
+import { compileSource, PROTOCOLS } from '../../../../src/scenario/index.ts';
+import { act, open, openBundled } from './random-actions.ts';
+
+const teach = (...scenarios) => createLesson(scenarios, undefined);
+const hasViolation = ({ steps }): boolean =>
+  steps.some(({ lines }) => lines.some(({ isViolation }) => isViolation));
+
+test.for(['playground-raft', 'playground-redlock', 'playground-2pc'])(
+  'the goal of %s is reached only by its last task',
+  (name) => {
+    let scenario = openBundled(name);
+    for (const [index, task] of teach(scenario).checklist.tasks.entries()) {
+      if (task.act === undefined) continue;
+      const { checklist, steps } = teach(scenario);
+      expect(checklist.doneUs.indexOf(Infinity)).toBe(index);
+      const { timeUs } = steps.at(-1);
+      scenario = act(scenario, timeUs, (edit) => task.act(edit, scenario.run, timeUs));
+    }
+    expect(teach(scenario).checklist.doneUs).not.toContain(Infinity);
+  },
+);
+
+test('a fault lasts until the reader ends it', () => {
+  const killed = act(openBundled('playground-2pc'), 291_000, (edit) => edit.hold('kill', 0));
+  const longer = act(killed, teach(killed).horizonUs, (edit) => edit.extend(5_000_000));
+  expect(teach(longer).horizonUs).toBeGreaterThan(7_000_000);
+  expect(listHolds(longer.run.model, teach(longer).horizonUs, 0)).toHaveLength(1);
+  expect(teach(act(longer, 3_000_000, (edit) => edit.release(0))).horizonUs).toBe(Infinity);
+});
+
+test('a partition has two areas, and a timeout starts an election', () => {
+  const split = act(openBundled('playground-raft'), 600_000, (edit) => edit.split([0, 1]));
+  expect(listAreas(split.run.model, 700_000)).toEqual([
+    [0, 1],
+    [2, 3, 4],
+  ]);
+  const { model, states } = act(split, 610_000, (edit) => edit.timeOut(4)).run;
+  expect(states.at(4, model.firstAt(611_000)).look.role).toBe('candidate');
+});
+
+test('the verdict and the steps follow the run after a change of a setting', () => {
+  const stale = openBundled('leader-read-local');
+  expect(
+    [700_000, 800_000].map((timeUs) => listViolations(stale.run.model, timeUs).length > 0),
+  ).toEqual([false, true]);
+  const fixed = open({
+    document: stale.settings.find(({ name }) => name === 'reads').choices.get('readIndex'),
+  });
+  expect([teach(stale), teach(fixed)].map(hasViolation)).toEqual([true, false]);
+});
+
+test('the number of servers leaves the protected resource last', () => {
+  const { choices } = openBundled('playground-redlock').settings.find(
+    ({ name }) => name === 'servers',
+  );
+  expect(choices.get('3').topology.servers).toEqual(['r1', 'r2', 'r3', 'store']);
+  expect(choices.get('7').topology.servers.slice(-2)).toEqual(['r7', 'store']);
+});
+
+test.for(Object.keys(SWITCHES))(
+  'the first value of each setting of %s is its default',
+  (protocol) => {
+    const resolve = (config) =>
+      compileSource({ protocol, duration: '1s', config }, 'a', PROTOCOLS).scenario.config;
+    for (const [key, [first]] of Object.entries(SWITCHES[protocol].config))
+      expect(resolve({ [key]: first })).toEqual(resolve({}));
+  },
+);
