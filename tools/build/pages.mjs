@@ -24,15 +24,6 @@ const WITHOUT_MODULE_URL = {
     handler: (code) => code.replaceAll('import.meta.url', 'undefined'),
   },
 };
-/** The static report shares sentences with the playground, but shows them only in English. */
-const WITHOUT_CATALOGUE = {
-  name: 'without-catalogue',
-  enforce: 'pre',
-  transform: {
-    filter: { id: /texts\/catalogue\.ts$/ },
-    handler: () => 'export const CHINESE = new Map();',
-  },
-};
 
 /** Writes the pages to dist/page. Returns the ids of the bundled modules. */
 export async function buildPages(root) {
@@ -50,7 +41,6 @@ export async function buildPages(root) {
       logLevel: 'warn',
       plugins: [
         WITHOUT_MODULE_URL,
-        entry === './main.ts' && WITHOUT_CATALOGUE,
         startingWith(entry),
         recordModules(moduleIds),
         viteSingleFile({ removeViteModuleLoader: true }),

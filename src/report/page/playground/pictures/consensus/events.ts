@@ -26,11 +26,9 @@ const SKIPPED: readonly MomentKind[] = [
 
 /** Returns the elections, commits and refusals that tell the story of a run. */
 export function listEvents(cluster: Cluster): PictureEvent[] {
-  const { model } = cluster;
-  const requiredUs = new Set(model.data.head.moments?.map(({ timeUs }) => timeUs));
-  return [...listLogEvents(cluster), ...listSplitVote(cluster), ...listRefusalEvents(cluster)]
-    .filter(({ timeUs }) => !requiredUs.has(timeUs))
-    .sort((a, b) => a.timeUs - b.timeUs);
+  return [...listLogEvents(cluster), ...listSplitVote(cluster), ...listRefusalEvents(cluster)].sort(
+    (a, b) => a.timeUs - b.timeUs,
+  );
 }
 
 function listLogEvents({ model, history }: Cluster): PictureEvent[] {
