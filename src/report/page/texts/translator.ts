@@ -11,8 +11,10 @@ interface Pattern {
 
 export const PLACEHOLDER = /\{(\w+)\}/g;
 /** These placeholders stand for prose, even if it is one word. In others, one word is a name. */
-const PROSE_NAME = /^(?:text|reason|role|outcome|state|property|request)\d?$/;
+const PROSE_NAME = /^(?:text|reason|role|outcome|state|property|request|command)\d?$/;
 const NUMBER_NAME = /^(?:n|count|time)\d?$/;
+/** A list is separated by spaces, so it may be any words without punctuation. */
+const LIST_NAME = /^list\d?$/;
 const QUOTED_OR_MEASURED = /"[^"]*(?:"|…|\.{3})|\d (?:[mµu]?s|min|h|[kKM]?i?B)\b/g;
 
 /** Bounds the work for one sentence, which may contain a user's text. */
@@ -93,7 +95,9 @@ export class Translator {
 
   #translatePart(name: string, part: string): string | null {
     if (NUMBER_NAME.test(name)) return /^[-+#]?\d/.test(part) && isData(part) ? part : null;
-    return !PROSE_NAME.test(name) && isData(part) ? part : this.#translateProse(part);
+    if (LIST_NAME.test(name)) return /^[\w .…>-]+$/.test(part) || isData(part) ? part : null;
+    const joined = part.replace(/ and (?=[\w-]+$)/, ', ');
+    return !PROSE_NAME.test(name) && isData(joined) ? joined : this.#translateProse(part);
   }
 }
 
@@ -111,7 +115,7 @@ function isData(part: string): boolean {
   const rest = part
     .replaceAll(QUOTED_OR_MEASURED, '0')
     .replaceAll(/\[[^[\]]*\]|\{[^{}]*\}/g, '0')
-    .replaceAll(/, | (?:[=|/+→]|->) |(?<=\d) (?=[a-z]+\d)/g, '');
+    .replaceAll(/, | (?:[=|/+→]|->) /g, '');
   return !/[ "]|[,:;]$/.test(rest);
 }
 

@@ -46,4 +46,8 @@ export const STATUS: Readonly<Record<string, string>> = {
   'A holder is never paused for longer than its lease.': '持有者的暂停不会比租约更长。',
   'Without fencing, a write reaches the resource before its client gives up on it.':
     '不使用 fencing token 时，写入会在客户端放弃它之前到达资源。',
+  'non-deterministic': '非确定性',
+  violated: '被违反',
+  inconclusive: '无法判定',
+  passed: '通过',
 };
