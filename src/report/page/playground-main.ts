@@ -5,6 +5,8 @@ import './style/opening.css';
 import './style/playground.css';
 import './style/desk.css';
 import './style/stage.css';
+import './style/flow-pictures.css';
+import './style/consensus-picture.css';
 import './style/sketch.css';
 import { unpackReport } from '../html/container.ts';
 import type { PlaygroundData } from '../html/playground-data.ts';

@@ -63,6 +63,11 @@ const EXAMPLE_VALUES: Readonly<Record<string, unknown>> = {
   append: 'a',
 };
 
+const LEVEL_STATEMENTS = {
+  sequential: "One order of all operations respects each client's order, but not always real time.",
+  'weak-causal': 'No client sees a write without the writes that led to it.',
+};
+
 export const JOBS = {
   ...LIVE_JOBS,
 
@@ -182,10 +187,9 @@ function listValidSettings(document: ScenarioDocument, { servers }: Scenario): S
 function listStatements({ subject }: Scenario): Record<string, string> {
   const own = subject.invariants.map(({ name, statement }) => [name, statement] as const);
   return Object.fromEntries(
-    [...Object.entries(BUILT_IN_DESCRIPTIONS), ...own].map(([name, text]) => [
-      displayName(name),
-      text,
-    ]),
+    [...Object.entries({ ...BUILT_IN_DESCRIPTIONS, ...LEVEL_STATEMENTS }), ...own].map(
+      ([name, text]) => [displayName(name), text],
+    ),
   );
 }
 

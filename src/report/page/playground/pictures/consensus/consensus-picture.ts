@@ -2,7 +2,6 @@
 // replays the recorded states, `events.ts` offers the steps of a lesson, `scene.ts` lays out a
 // frame, and the other files draw its parts.
 
-import '../../../style/consensus-picture.css';
 import { groupBy } from '../../../../../util/index.ts';
 import { PAXOS, RAFT, type Vocabulary } from '../../../opening/logs/vocabulary.ts';
 import { svg } from '../../../opening/svg.ts';

@@ -2,7 +2,6 @@
 
 import type { RunModel } from '../../../model/run-model.ts';
 import { svg } from '../../../opening/svg.ts';
-import '../../../style/flow-pictures.css';
 import { h, isolateText } from '../../../view/dom.ts';
 import type { Frame } from '../live-picture.ts';
 
