@@ -57,7 +57,6 @@ export const HISTORIES: Readonly<Record<string, string>> = {
     '图中显示 {count} 个操作中的 {shown} 个，结论涵盖全部操作。',
   'No request has been sent yet.': '尚未发出任何请求。',
   'time → (not to scale)': '时间 →（未按比例）',
-  failed: '失败',
   unknown: '未知',
   stale: '旧值',
   'read {key}': '读 {key}',
@@ -72,11 +71,10 @@ export const HISTORIES: Readonly<Record<string, string>> = {
   succeeded: '成功',
   Requests: '请求',
   'median write: {time}': '写入延迟中位数：{time}',
-  'What each replica would return': '各副本此刻会返回的值',
   'Side: {nodes}': '分区：{nodes}',
   '{count} behind': '落后 {count} 次写入',
-  '{client} writes {key} = {value}, which is acknowledged after {time} and visible on {count} of {total} replicas.':
-    '{client} 写入 {key} = {value}，{time} 后得到确认，此时 {total} 个副本中有 {count} 个可以读到它。',
+  '{client} writes {key} = {value}, which is acknowledged after {time}, when {count} of {total} replicas have received it.':
+    '{client} 写入 {key} = {value}，{time} 后得到确认，此时 {total} 个副本中有 {count} 个已收到它。',
   'Every replica now shows {key} = {value}: the inconsistency window of this write lasted {time}.':
     '现在每个副本都能读到 {key} = {value}：这次写入的不一致窗口持续了 {time}。',
   'Since the fault began, no request has failed: {served} were served, with {stale} stale reads.':
@@ -88,4 +86,5 @@ export const HISTORIES: Readonly<Record<string, string>> = {
     '一次写入通常耗时 {time}，有 {stale} 次读取返回了旧值。',
   Replicas: '副本',
   'Lag in writes': '落后的写入数',
+  'Values on each replica': '各副本上的值',
 };

@@ -32,8 +32,6 @@ export const LOAD: Readonly<Record<string, string>> = {
   'Entries examined by sweeps': '定时清理检查过的条目',
   'Load per second': '每秒负载',
   'capacity {rate}': '容量 {rate}',
-  'The clients send {rate} requests per second; {percent}% succeed, and a response takes about {time}.':
-    '客户端每秒发出 {rate} 个请求，{percent}% 成功，响应约需 {time}。',
   'The cache answers {percent}% of the lookups, and {rate} requests per second reach a database.':
     '缓存应答了 {percent}% 的查找，每秒有 {rate} 个请求到达数据库。',
   '{node} gets {rate} requests per second, and its configured capacity is {capacity}.':
@@ -122,4 +120,15 @@ export const LOAD: Readonly<Record<string, string>> = {
   '{count} rows per table': '每张表 {count} 行',
   'full scan': '全表扫描',
   'index lookup': '索引查找',
+  'Before the traffic starts, {count} entries have been loaded into {cache}.':
+    '流量到来之前，{count} 个条目已加载到 {cache}。',
+  'The requests of {users} go to {cache} first, which starts empty.':
+    '{users} 的请求先查 {cache}，而它起初是空的。',
+  'Many entries reach their TTL together: within about {time}, {count} lookups find an expired one.':
+    '大量条目同时过期：约 {time} 内有 {count} 次查找遇到了过期条目。',
+  '{cache} is full and evicts entries, although it holds the only copy of recent writes.':
+    '{cache} 已满并开始淘汰条目，而最近的写入只保存在它这里。',
+  '{cache} is full and evicts entries.': '{cache} 已满，开始淘汰条目。',
+  'The clients send {rate} requests per second; {percent}% succeed, typically in {time}.':
+    '客户端每秒发出 {rate} 个请求，{percent}% 成功，通常耗时 {time}。',
 };

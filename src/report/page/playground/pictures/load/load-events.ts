@@ -2,6 +2,7 @@ import { SERIES } from '../../../../../protocols/index.ts';
 import { groupBy } from '../../../../../util/index.ts';
 import type { OperationData } from '../../../../html/report-data.ts';
 import type { LoadData } from '../../../../load/load-data.ts';
+import type { OpenRun } from '../../../app/open-run.ts';
 import type { RunModel } from '../../../model/run-model.ts';
 import { hasUnequalKeys, MIN_QUEUE_LENGTH } from '../../../opening/load/charts.ts';
 import { findMax, formatLatency, formatRounded } from '../../../opening/load/load-format.ts';
@@ -13,12 +14,14 @@ import {
   listWithResult,
 } from '../history/operations.ts';
 import type { PictureEvent } from '../live-picture.ts';
+import { listCacheEvents } from './cache-events.ts';
 import { listBinEnds } from './chart-catalogue.ts';
 import { listMarkEvents } from './mark-events.ts';
 import { getSuccessPercent, readPoints, type Traffic } from './traffic.ts';
 
 /** Lists the turning points of a run, and describes its state early, halfway and at the end. */
 export function listLoadEvents(
+  run: OpenRun,
   traffic: Traffic,
   load: LoadData,
   topics: readonly string[],
@@ -43,9 +46,10 @@ export function listLoadEvents(
     ...describeAt(Math.min(endUs, startUs + traffic.windowUs), describeClients),
     ...describeAt((startUs + endUs) / 2, describeBackend),
     ...describeAt((startUs + 3 * endUs) / 4, (_, timeUs) => describeWork(model, topics, timeUs)),
+    ...listCacheEvents(run, startUs),
     ...findOverload(traffic, load, startUs),
     ...listBacklogEvents(model),
-    ...listFirstFailures(operations),
+    ...listFirstFailures(operations, endsUs),
     ...listResultEvents(model, listWithResult(operations, 'stale').slice(0, 1)),
     ...(system === undefined ? [] : listMarkEvents(model)),
     { timeUs: endUs, text: describeTotals(operations, load, endUs), isEssential: true },
@@ -54,10 +58,10 @@ export function listLoadEvents(
 
 function describeClients(traffic: Traffic, timeUs: number): string | null {
   const ended = traffic.listEnded(timeUs);
-  const medianUs = findMedianLatencyUs(ended);
+  const medianUs = findMedianLatencyUs(ended.filter(({ status }) => status === 'ok'));
   if (medianUs === null) return null;
   return t(
-    'The clients send {rate} requests per second; {percent}% succeed, and a response takes about {time}.',
+    'The clients send {rate} requests per second; {percent}% succeed, typically in {time}.',
     {
       rate: formatRounded(traffic.getOfferedRate(timeUs)),
       percent: getSuccessPercent(ended),
@@ -187,11 +191,16 @@ function listBacklogEvents({ data, names }: RunModel): PictureEvent[] {
   ];
 }
 
-function listFirstFailures(operations: readonly OperationData[]): PictureEvent[] {
+/** Each event comes at the end of its bin, where the charts show it. */
+function listFirstFailures(
+  operations: readonly OperationData[],
+  endsUs: readonly number[],
+): PictureEvent[] {
   return [...groupBy(listWithResult(operations, 'failed'), ({ error }) => error).values()].flatMap(
     ([first]) => {
       const text = describeFailure(first!);
-      return text === null ? [] : { timeUs: first!.completeUs!, text };
+      const timeUs = endsUs.find((endUs) => endUs > first!.completeUs!);
+      return text === null || timeUs === undefined ? [] : { timeUs, text };
     },
   );
 }

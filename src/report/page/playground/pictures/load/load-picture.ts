@@ -68,7 +68,7 @@ export function createLoadPicture(subject: Subject): LivePicture | null {
     events:
       load === undefined
         ? listResultEvents(model, operations)
-        : listLoadEvents(traffic, load, topics),
+        : listLoadEvents(run, traffic, load, topics),
     draw: (host, frame) => {
       surface.update(host, frame, frame.timeUs, (root) => {
         fill(root, frame);

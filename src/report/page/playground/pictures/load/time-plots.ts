@@ -16,7 +16,7 @@ import { h } from '../../../view/dom.ts';
 import type { Frame } from '../live-picture.ts';
 
 const MIN_CHART_PX = 54;
-const MAX_CHART_PX = 130;
+const MAX_CHART_PX = 160;
 const TICK_DISTANCE_PX = 60;
 
 /** Draws plots on one time axis, up to the cursor. A click on a plot moves the cursor. */
@@ -111,6 +111,6 @@ function drawLiveCaption(chart: Chart): HTMLElement {
   if (chart.lines[0]?.label !== '') return drawCaption(chart);
   const caption = drawCaption({ ...chart, lines: [] });
   const value = chart.lines[0].values.at(-1) ?? null;
-  if (value !== null) caption.append(h('span', {}, formatValue(value, chart.unit)));
+  caption.append(h('span', {}, value === null ? '–' : formatValue(value, chart.unit)));
   return caption;
 }

@@ -73,7 +73,7 @@ export class Traffic {
     timeUs: number,
   ): Item[] {
     const [from, to] = [timeUs - this.windowUs, timeUs].map((edgeUs) =>
-      countLeading(sorted, (item) => getTimeUs(item) <= edgeUs),
+      countLeading(sorted, (item) => getTimeUs(item) < edgeUs),
     );
     return sorted.slice(from, to);
   }

@@ -38,7 +38,7 @@ export function drawReplicaCards(
         );
       const title =
         nodes === rest
-          ? t('What each replica would return')
+          ? t('Values on each replica')
           : t('Side: {nodes}', { nodes: nodes.map((node) => model.names[node]!).join(' ') });
       return h(
         'div',

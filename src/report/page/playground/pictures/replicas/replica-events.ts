@@ -15,7 +15,7 @@ import {
   MAX_BARS,
 } from '../history/operations.ts';
 import type { PictureEvent } from '../live-picture.ts';
-import { readReplicas } from './replica-model.ts';
+import { readReplicas, type ReplicaState } from './replica-model.ts';
 
 /** The search for a write that reaches every replica is limited to this many writes and changes. */
 const MAX_WRITES = 8;
@@ -68,27 +68,36 @@ function followTypicalWrite(run: OpenRun, writes: readonly OperationData[]): Pic
   const write =
     candidates.find((candidate) => findSpread(run, candidate).length > 0) ?? candidates[0];
   if (write === undefined) return [];
+  const replicas = listStores(run, write.completeUs!);
+  const logged = ` ${String(write.key)} ${JSON.stringify(write.input)}`;
   const text = t(
-    '{client} writes {key} = {value}, which is acknowledged after {time} and visible on {count} of {total} replicas.',
+    '{client} writes {key} = {value}, which is acknowledged after {time}, when {count} of {total} replicas have received it.',
     {
       client: run.model.names[write.node]!,
       key: String(write.key),
       value: formatStored(write.input),
       time: formatLatency(getLatencyUs(write)),
-      ...countCopies(run, write, write.completeUs!),
+      count: replicas.filter(
+        (replica) =>
+          showsWrite(replica, write) || replica.log.some((entry) => entry.endsWith(logged)),
+      ).length,
+      total: replicas.length,
     },
   );
-  return [{ timeUs: write.completeUs!, row: write.completeRow, text }, ...findSpread(run, write)];
+  // A lag that no client observes is no inconsistency window.
+  const hasWindow = listWithResult(run.model.data.head.operations, 'stale').length > 0;
+  return [
+    { timeUs: write.completeUs!, row: write.completeRow, text },
+    ...(hasWindow ? findSpread(run, write) : []),
+  ];
 }
 
-function countCopies(
-  run: OpenRun,
-  { key, input }: OperationData,
-  timeUs: number,
-): { count: number; total: number } {
-  const replicas = readReplicas(run, timeUs).filter(({ role }) => role !== 'master');
-  const holders = replicas.filter(({ values }) => isSameJson(values?.[String(key)] ?? null, input));
-  return { count: holders.length, total: replicas.length };
+function listStores(run: OpenRun, timeUs: number): ReplicaState[] {
+  return readReplicas(run, timeUs).filter(({ role }) => role !== 'master');
+}
+
+function showsWrite({ values }: ReplicaState, { key, input }: OperationData): boolean {
+  return isSameJson(values?.[String(key)] ?? null, input);
 }
 
 /** Finds the end of a write's inconsistency window, if it has one. */
@@ -97,10 +106,7 @@ function findSpread(run: OpenRun, write: OperationData): PictureEvent[] {
   const first = countLeading(rows, (row) => row <= write.completeRow);
   const timeUs = [write.completeRow, ...rows.subarray(first, first + MAX_CHANGES)]
     .map((row) => run.model.timeUs(row))
-    .find((changeUs) => {
-      const { count, total } = countCopies(run, write, changeUs);
-      return count === total;
-    });
+    .find((changeUs) => listStores(run, changeUs).every((replica) => showsWrite(replica, write)));
   if (timeUs === undefined || timeUs === write.completeUs) return [];
   const values = {
     key: String(write.key),

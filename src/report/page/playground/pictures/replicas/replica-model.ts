@@ -1,4 +1,5 @@
 import { isSameJson } from '../../../../../history/index.ts';
+import { LOG_FIELD } from '../../../../../protocols/index.ts';
 import { isRecord } from '../../../../../util/index.ts';
 import type { OperationData } from '../../../../html/report-data.ts';
 import type { Fields } from '../../../../html/state-delta.ts';
@@ -13,6 +14,8 @@ export interface ReplicaState {
   readonly role: string;
   /** The values that a read would return, by key. Null if the server is down or stores none. */
   readonly values: Fields | null;
+  /** The writes that it has received, including those that it does not show yet. */
+  readonly log: readonly string[];
   /** The number of acknowledged writes that it does not show, if the monitor measures that. */
   readonly lag: number | null;
 }
@@ -32,6 +35,7 @@ export function readReplicas(run: OpenRun, timeUs: number): ReplicaState[] {
       node,
       role: readRole(run, node, timeUs),
       values: isRecord(values) ? values : null,
+      log: (fields[LOG_FIELD] ?? []) as readonly string[],
       lag: points === undefined ? null : readPoints(points, timeUs),
     };
   });

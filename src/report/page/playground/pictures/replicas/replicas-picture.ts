@@ -60,8 +60,12 @@ export function createReplicasPicture({ run, runs }: Subject): LivePicture | nul
   };
 }
 
+/** Includes the last responses, but not the reads after the recovery. */
 function findWorkloadEndUs({ model }: OpenRun): number {
-  return Math.max(1, model.data.head.healUs ?? model.endUs);
+  const { healUs, operations } = model.data.head;
+  const endUs = healUs ?? model.endUs;
+  const started = operations.filter(({ invokeUs }) => invokeUs! < endUs);
+  return Math.max(1, endUs, findMax(started.map(({ completeUs }) => completeUs)));
 }
 
 /** Returns no chart unless all compared runs measure the lag. */
