@@ -87,4 +87,9 @@ export const HISTORIES: Readonly<Record<string, string>> = {
   Replicas: '副本',
   'Lag in writes': '落后的写入数',
   'Values on each replica': '各副本上的值',
+  '{client} switches from {before}, which is down, to {server}; its request succeeds after {time}.':
+    '{before} 已宕机，{client} 切换到 {server}，请求在 {time} 后成功。',
+  'Since the fault began, {served} requests were served and {failed} have failed.':
+    '故障开始以来，{served} 个请求得到处理，{failed} 个失败。',
+  'A typical write took {time}.': '一次写入通常耗时 {time}。',
 };

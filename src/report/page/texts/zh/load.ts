@@ -64,7 +64,7 @@ export const LOAD: Readonly<Record<string, string>> = {
     '打开的熔断器在 {time} 内拒绝了对 {key} 的请求，没有线程需要等待。',
   'Of {count} completed requests, {percent}% have succeeded.':
     '已完成的 {count} 个请求中，{percent}% 成功。',
-  'The success rate differs by feature: {rates}.': '各功能的成功率不同：{rates}。',
+  'The success rate of each feature: {rates}.': '各功能的成功率：{rates}。',
   Tiers: '系统分层',
   Load: '负载',
   '{node} opens its circuit breaker for {tier} ({evidence}), and now rejects such calls at once.':
@@ -131,4 +131,6 @@ export const LOAD: Readonly<Record<string, string>> = {
   '{cache} is full and evicts entries.': '{cache} 已满，开始淘汰条目。',
   'The clients send {rate} requests per second; {percent}% succeed, typically in {time}.':
     '客户端每秒发出 {rate} 个请求，{percent}% 成功，通常耗时 {time}。',
+  'level: {level}': '级别：{level}',
+  fault: '故障',
 };

@@ -4,7 +4,7 @@ import { findOrder } from '../../../model/orders/find-order.ts';
 import type { Objection } from '../../../model/orders/levels.ts';
 import type { LevelVerdict } from '../../../model/orders/prefix-verdicts.ts';
 import { t } from '../../../texts/translate.ts';
-import { toLetter, type BarOptions } from './operation-bars.ts';
+import type { BarOptions } from './operation-bars.ts';
 import { formatOperation, formatStored } from './operations.ts';
 
 export interface Explanation extends Pick<BarOptions, 'order' | 'isCycle' | 'rejected'> {
@@ -27,8 +27,8 @@ export function explainLevel(problem: OrderProblem, { verdict }: LevelVerdict): 
     order: cycle.map(({ from }) => from.index),
     isCycle: true,
     text: t('No valid order exists, because the arrows form a cycle:'),
-    reasons: cycle.map(({ reason }, at) =>
-      describeConstraint(reason, { a: toLetter(at), b: toLetter((at + 1) % cycle.length) }),
+    reasons: cycle.map(({ reason, from, to }) =>
+      describeConstraint(reason, { a: `#${from.index}`, b: `#${to.index}` }),
     ),
   };
 }

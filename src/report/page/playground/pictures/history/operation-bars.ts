@@ -19,16 +19,19 @@ export interface BarOptions {
 
 interface Box extends Point {
   readonly widthPx: number;
+  readonly heightPx: number;
 }
 
 const NAME_PX = 52;
-const BAR_PX = 38;
+/** A tall bar has room for a value on two lines. */
+const [BAR_PX, TALL_BAR_PX] = [38, 52];
+const MAX_LABEL_PX = 96;
 const GAP_PX = 24;
 const AXIS_PX = 22;
-const [MIN_ROW_PX, MAX_ROW_PX] = [48, 92];
+const [MIN_ROW_PX, MAX_ROW_PX] = [48, 124];
 /** A narrower picture scrolls. */
-const MIN_SCALE = 0.8;
-const MAX_SCALE = 1.6;
+const MIN_SCALE = 0.7;
+const MAX_SCALE = 2.2;
 
 /** Draws a row of bars for each client. The axis keeps the order of events, not their distances. */
 export function drawOperationBars(
@@ -44,12 +47,13 @@ export function drawOperationBars(
     MIN_ROW_PX,
     Math.min(MAX_ROW_PX, (options.heightPx - AXIS_PX) / rows.length),
   );
+  const heightPx = rowPx >= TALL_BAR_PX + GAP_PX / 2 ? TALL_BAR_PX : BAR_PX;
   const extents = layOut(operations, options.widthPx - NAME_PX);
   const boxes = new Map(
     operations.map(({ index, process }): [number, Box] => {
       const [startPx, endPx] = extents.get(index)!;
       const y = (rows.findIndex(([other]) => other === process) + 0.5) * rowPx + 4;
-      return [index, { x: (startPx + endPx) / 2, y, widthPx: endPx - startPx }];
+      return [index, { x: (startPx + endPx) / 2, y, widthPx: endPx - startPx, heightPx }];
     }),
   );
   const width = Math.floor(Math.max(options.widthPx - NAME_PX, ...[...extents.values()].flat()));
@@ -94,9 +98,10 @@ function listLabels(operation: OperationData): string[] {
     failed: failure,
     pending: '…',
   };
+  const note = notes[getResult(operation)];
   return [
     formatAction(operation),
-    `${formatArgument(operation)} ${notes[getResult(operation)]}`.trim(),
+    `${formatArgument(operation)}${note === '' ? '' : ` (${note})`}`.trim(),
   ];
 }
 
@@ -123,7 +128,9 @@ function layOut(
     if (isEnd)
       x = Math.max(
         x,
-        ...listLabels(operation).map((label) => startPx + measureTextPx(label, true) + GAP_PX),
+        ...listLabels(operation).map(
+          (label) => startPx + Math.min(MAX_LABEL_PX, measureTextPx(label, true)) + GAP_PX,
+        ),
       );
     extents.set(operation.index, [startPx, x]);
   }
@@ -133,7 +140,7 @@ function layOut(
 
 function drawBar(
   operation: OperationData,
-  { x, y, widthPx }: Box,
+  { x, y, widthPx, heightPx }: Box,
   frame: Frame,
   { order = [], isCycle = false, rejected, pick }: BarOptions,
 ): HTMLElement {
@@ -143,7 +150,7 @@ function drawBar(
     'button',
     {
       class: `op-bar is-${getResult(operation)}${index === rejected ? ' is-rejected' : ''}`,
-      style: `left:${x - widthPx / 2}px;top:${y - BAR_PX / 2}px;width:${widthPx}px;height:${BAR_PX}px`,
+      style: `left:${x - widthPx / 2}px;top:${y - heightPx / 2}px;width:${widthPx}px;height:${heightPx}px`,
       title: escapeControls(`#${index} ${formatOperation(operation)}`),
       'data-operation': index,
       'data-focus': `operation ${index}`,
@@ -153,14 +160,9 @@ function drawBar(
       },
     },
     place >= 0 &&
-      h('b', { class: isCycle ? 'is-cycle' : null }, isCycle ? toLetter(place) : String(place + 1)),
-    ...listLabels(operation).map(isolateText),
+      h('b', { class: isCycle ? 'is-cycle' : null }, isCycle ? `#${index}` : String(place + 1)),
+    h('span', {}, ...listLabels(operation).map(isolateText)),
   );
-}
-
-/** The operations of a cycle get letters, because numbers would suggest an order. */
-export function toLetter(place: number): string {
-  return String.fromCharCode('A'.charCodeAt(0) + place);
 }
 
 function drawArrows(
@@ -169,20 +171,22 @@ function drawArrows(
 ): SVGElement[] {
   return (isCycle ? order : order.slice(0, -1)).map((index, at) => {
     const [from, to] = [boxes.get(index)!, boxes.get(order[(at + 1) % order.length]!)!];
-    const [dx, dy] = [to.x - from.x, to.y - from.y];
-    // A bend keeps the arrow that closes a cycle apart from the others.
-    const bend = dx < 0 ? 64 / Math.hypot(dx, dy) : 0;
-    const via = { x: from.x + dx / 2 + dy * bend, y: from.y + dy / 2 - dx * bend };
-    const [start, end] =
-      bend === 0
-        ? [findBorder(from, to), findBorder(to, from)]
-        : [findBorder(from, via), findBorder(to, via)];
-    return drawArrow([start, bend === 0 ? start : via, end], isCycle ? 'is-cycle' : 'is-order');
+    const via = findDetour(from, to, order.length === 2 && isCycle);
+    const [start, end] = [findBorder(from, via ?? to), findBorder(to, via ?? from)];
+    return drawArrow([start, via ?? start, end], isCycle ? 'is-cycle' : 'is-order');
   });
 }
 
-function findBorder({ x, y, widthPx }: Box, toward: Point): Point {
+/** An arrow that leads back in time bends around the bars and arrows that lead forward. */
+function findDetour(from: Box, to: Box, hasReverse: boolean): Point | null {
+  if (to.x >= from.x) return null;
+  if (to.y === from.y) return { x: (from.x + to.x) / 2, y: from.y + 1.4 * from.heightPx };
+  const isFar = from.x - to.x > from.widthPx + to.widthPx;
+  return isFar || hasReverse ? { x: from.x, y: to.y } : null;
+}
+
+function findBorder({ x, y, widthPx, heightPx }: Box, toward: Point): Point {
   const [dx, dy] = [toward.x - x, toward.y - y];
-  const part = Math.min((widthPx / 2 + 2) / Math.abs(dx), (BAR_PX / 2 + 2) / Math.abs(dy));
+  const part = Math.min((widthPx / 2 + 2) / Math.abs(dx), (heightPx / 2 + 2) / Math.abs(dy));
   return { x: x + dx * part, y: y + dy * part };
 }

@@ -74,7 +74,7 @@ export function formatOperation(operation: OperationData): string {
   return `${formatAction(operation)} ${formatArgument(operation)}`.trim();
 }
 
-export function describeResult({ names }: RunModel, operation: OperationData): string {
+function describeResult({ names }: RunModel, operation: OperationData): string {
   const values = {
     client: names[operation.node] ?? operation.process,
     key: formatKey(operation.key ?? ''),
@@ -98,7 +98,10 @@ export function listResultEvents(
   model: RunModel,
   operations: readonly OperationData[],
 ): PictureEvent[] {
-  const ended = operations.filter(({ completeUs }) => completeUs !== null);
+  // The violation has a sentence of its own.
+  const ended = operations.filter(
+    ({ completeUs, index }) => completeUs !== null && index !== model.data.head.culprit,
+  );
   const [firstStale] = listWithResult(ended, 'stale');
   return [...groupBy(ended, ({ completeUs }) => completeUs!)].map(([timeUs, group]) => {
     const operation = group.find((other) => getResult(other) !== 'ok') ?? group[0]!;

@@ -18,7 +18,7 @@ const TOPIC_CHARTS: readonly (readonly [RegExp, ...ChartName[]])[] = [
   [/thread|in-flight|concurrency|breaker/, 'requests', 'threads'],
   [/latency|^pages-/, 'latency'],
   [/^queued/, 'queue'],
-  [/^stale/, 'stale'],
+  [/^stale|^promises-kept$|^linearizable$/, 'stale'],
   [/^data-reads|absent-key/, 'reads', 'hits'],
   [/^computations$/, 'computations'],
   [/^expired-in-memory$/, 'expired'],
@@ -54,15 +54,20 @@ export function chooseCharts(subject: Subject): Chart[] {
   return charts.map((chart) => resample(chart, model.data.head.load!.bins, getSharedBins(subject)));
 }
 
+/** Whether some run serves one feature much better than another. */
+export function comparesKeys(runs: Subject['runs']): boolean {
+  return runs.flatMap(({ model }) => model.data.head.load ?? []).some(hasUnequalKeys);
+}
+
 function rankCharts({ runs, topics }: Subject): Set<ChartName> {
   const heads = runs.map(({ model }) => model.data.head);
   const required = heads.flatMap(({ figures = [] }) =>
     figures.filter(({ isRequired }) => isRequired),
   );
-  const hasKeys = heads.some(({ load }) => load !== undefined && hasUnequalKeys(load));
   return new Set<ChartName>([
+    ...findCharts(topics).slice(0, 1),
+    ...(comparesKeys(runs) ? (['keys'] as const) : []),
     ...findCharts(topics),
-    ...(hasKeys ? (['keys'] as const) : []),
     ...(topics.length > 0 ? (['hits'] as const) : []),
     ...findCharts(required.map(({ name }) => displayName(name))),
     ...(['requests', 'load', 'hits', 'latency'] as const),

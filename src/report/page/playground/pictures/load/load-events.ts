@@ -2,9 +2,8 @@ import { SERIES } from '../../../../../protocols/index.ts';
 import { groupBy } from '../../../../../util/index.ts';
 import type { OperationData } from '../../../../html/report-data.ts';
 import type { LoadData } from '../../../../load/load-data.ts';
-import type { OpenRun } from '../../../app/open-run.ts';
 import type { RunModel } from '../../../model/run-model.ts';
-import { hasUnequalKeys, MIN_QUEUE_LENGTH } from '../../../opening/load/charts.ts';
+import { MIN_QUEUE_LENGTH } from '../../../opening/load/charts.ts';
 import { findMax, formatLatency, formatRounded } from '../../../opening/load/load-format.ts';
 import { t } from '../../../texts/translate.ts';
 import {
@@ -13,18 +12,18 @@ import {
   listResultEvents,
   listWithResult,
 } from '../history/operations.ts';
-import type { PictureEvent } from '../live-picture.ts';
+import type { PictureEvent, Subject } from '../live-picture.ts';
 import { listCacheEvents } from './cache-events.ts';
 import { listBinEnds } from './chart-catalogue.ts';
+import { comparesKeys } from './choose-charts.ts';
 import { listMarkEvents } from './mark-events.ts';
 import { getSuccessPercent, readPoints, type Traffic } from './traffic.ts';
 
 /** Lists the turning points of a run, and describes its state early, halfway and at the end. */
 export function listLoadEvents(
-  run: OpenRun,
+  { run, runs, topics }: Subject,
   traffic: Traffic,
   load: LoadData,
-  topics: readonly string[],
 ): PictureEvent[] {
   const { model } = traffic;
   const { operations, system } = model.data.head;
@@ -52,7 +51,11 @@ export function listLoadEvents(
     ...listFirstFailures(operations, endsUs),
     ...listResultEvents(model, listWithResult(operations, 'stale').slice(0, 1)),
     ...(system === undefined ? [] : listMarkEvents(model)),
-    { timeUs: endUs, text: describeTotals(operations, load, endUs), isEssential: true },
+    {
+      timeUs: endUs,
+      text: describeTotals(operations, comparesKeys(runs) ? load.keys : [], endUs),
+      isEssential: true,
+    },
   ].sort((a, b) => a.timeUs - b.timeUs);
 }
 
@@ -234,17 +237,17 @@ function describeFailure(operation: OperationData): string | null {
 
 function describeTotals(
   operations: readonly OperationData[],
-  load: LoadData,
+  keys: LoadData['keys'],
   timeUs: number,
 ): string {
   const ended = operations.filter(({ completeUs }) => (completeUs ?? Infinity) <= timeUs);
-  if (!hasUnequalKeys(load))
+  if (keys.length === 0)
     return t('Of {count} completed requests, {percent}% have succeeded.', {
       count: ended.length,
       percent: getSuccessPercent(ended),
     });
-  const rates = load.keys.map(
+  const rates = keys.map(
     ({ key }) => `${key} ${getSuccessPercent(ended.filter((operation) => operation.key === key))}%`,
   );
-  return t('The success rate differs by feature: {rates}.', { rates: rates.sort().join(', ') });
+  return t('The success rate of each feature: {rates}.', { rates: rates.sort().join(', ') });
 }

@@ -25,7 +25,7 @@ const MIN_DIAGRAM_PX = 92;
 const THREE_CHARTS = { widthPx: 520, heightPx: 275 };
 
 export function createLoadPicture(subject: Subject): LivePicture | null {
-  const { run, runs, topics } = subject;
+  const { run, runs } = subject;
   const { model } = run;
   const { load, system, operations } = model.data.head;
   if (load === undefined && system === undefined) return null;
@@ -68,7 +68,7 @@ export function createLoadPicture(subject: Subject): LivePicture | null {
     events:
       load === undefined
         ? listResultEvents(model, operations)
-        : listLoadEvents(run, traffic, load, topics),
+        : listLoadEvents(subject, traffic, load),
     draw: (host, frame) => {
       surface.update(host, frame, frame.timeUs, (root) => {
         fill(root, frame);

@@ -4,7 +4,7 @@ import type { TierData } from '../../../../load/tiers-probe.ts';
 import { formatNumber } from '../../../../text/format.ts';
 import type { OpenRun } from '../../../app/open-run.ts';
 import { MIN_QUEUE_LENGTH } from '../../../opening/load/charts.ts';
-import { t } from '../../../texts/translate.ts';
+import { t, translate } from '../../../texts/translate.ts';
 import { findRowAt } from '../../moment.ts';
 import { readPoints, type Traffic } from './traffic.ts';
 
@@ -50,6 +50,9 @@ export function readTier(
       isAlarming: waiting >= MIN_QUEUE_LENGTH,
     },
     config.cache !== null && describeHits(tier, traffic.getHitPercent(timeUs, nodes)),
+    config.levels !== null && {
+      text: t('level: {level}', { level: translate(findLevel(servers)) }),
+    },
     (config.levels !== null || config.optional !== null) &&
       describeShedding(tier, servers, traffic, timeUs),
     role === 'cache' && { text: t('entries: {count}', { count: sum(servers, 'entries') }) },
@@ -87,20 +90,22 @@ function describeHits({ name, config }: TierData, percent: number | null): Gauge
   return { text, isAlarming: percent !== null && percent < 50 };
 }
 
+function findLevel(servers: readonly Fields[]): string {
+  const levels = servers.map(({ level }) => level).filter((level) => typeof level === 'string');
+  return levels.find((level) => level !== 'normal') ?? 'normal';
+}
+
 function describeShedding(
   tier: TierData,
   servers: readonly Fields[],
   traffic: Traffic,
   timeUs: number,
 ): Gauge {
-  const raised = servers
-    .map(({ level }) => level)
-    .find((level) => typeof level === 'string' && level !== 'normal');
   // A busy service also sheds its optional keys at the normal level.
   const isBusy =
     tier.config.levels === null &&
     traffic.listEnded(timeUs).some(({ error }) => error === 'optional');
-  const level = raised ?? (isBusy ? 'notice' : 'normal');
+  const level = isBusy ? 'notice' : findLevel(servers);
   return { text: describeService(tier, level), isAlarming: level !== 'normal' };
 }
 

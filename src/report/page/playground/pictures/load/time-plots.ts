@@ -12,6 +12,7 @@ import {
 } from '../../../opening/load/draw-chart.ts';
 import { createFrame, drawTimeAxis } from '../../../opening/load/load-picture.ts';
 import { svg } from '../../../opening/svg.ts';
+import { t } from '../../../texts/translate.ts';
 import { h } from '../../../view/dom.ts';
 import type { Frame } from '../live-picture.ts';
 
@@ -42,6 +43,11 @@ export class TimePlots {
       lines: chart.lines.map((line) => ({ ...line, values: line.values.slice(0, past) })),
     }));
     const captions = shown.map(drawLiveCaption);
+    const hasFault = this.#model.data.head.faults.some(({ startUs }) => startUs !== null);
+    if (hasFault)
+      (parent.querySelector('.load-caption') ?? captions[0])?.append(
+        h('span', {}, h('i', { class: 'is-fault' }), t('fault')),
+      );
     const tickCount = Math.max(2, (this.axis.rightPx - this.axis.leftPx) / TICK_DISTANCE_PX);
     parent.append(
       ...captions,

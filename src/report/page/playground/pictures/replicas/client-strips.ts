@@ -11,7 +11,7 @@ import type { Frame } from '../live-picture.ts';
 import { readRole } from '../load/node-role.ts';
 import { drawNodeName } from '../load/parts.ts';
 import type { TimePlots } from '../load/time-plots.ts';
-import { findWriteLatencyUs } from './replica-events.ts';
+import { findWriteLatencyUs, hasMeasuredReads } from './replica-events.ts';
 
 /** The top and the height of a bar, as fractions of its strip. Results differ in more than color. */
 const SHAPES: Readonly<Record<Result, readonly [number, number]>> = {
@@ -32,16 +32,18 @@ export function drawRequestLegend(operations: readonly OperationData[]): HTMLEle
   const latencyUs = findWriteLatencyUs(operations);
   return h(
     'div',
-    { class: 'load-caption replica-legend' },
+    { class: 'load-caption' },
     h('b', {}, t('Requests')),
-    ...labels.map(([result, label]) =>
-      h(
-        'span',
-        {},
-        h('i', { class: `is-${result}` }),
-        `${groups.get(result)?.length ?? 0} ${label}`,
+    ...labels
+      .filter(([result]) => result !== 'stale' || hasMeasuredReads(operations))
+      .map(([result, label]) =>
+        h(
+          'span',
+          {},
+          h('i', { class: `is-${result}` }),
+          `${groups.get(result)?.length ?? 0} ${label}`,
+        ),
       ),
-    ),
     h(
       'b',
       {},

@@ -6,7 +6,7 @@ import { listAreas } from '../../moment.ts';
 import { formatStored } from '../history/operations.ts';
 import type { Frame } from '../live-picture.ts';
 import { drawNodeName } from '../load/parts.ts';
-import { isOutdated, readReplicas, type ReplicaState } from './replica-model.ts';
+import { findResponder, isOutdated, readReplicas, type ReplicaState } from './replica-model.ts';
 
 const MAX_KEYS = 3;
 
@@ -20,6 +20,8 @@ export function drawReplicaCards(
   const recentFirst = [...operations.toReversed(), ...model.data.head.operations];
   const keys = [...new Set(recentFirst.map(({ key }) => String(key)))].slice(0, MAX_KEYS).sort();
   const replicas = readReplicas(run, frame.timeUs);
+  const succeeded = operations.filter(({ status }) => status === 'ok');
+  const latest = [...new Map(succeeded.map((operation) => [operation.node, operation])).values()];
   const areas = listAreas(model, frame.timeUs);
   const rest = replicas.map(({ node }) => node).filter((node) => !areas.flat().includes(node));
   const groups = [...areas, rest]
@@ -34,6 +36,7 @@ export function drawReplicaCards(
             replica.role,
             frame,
             ...drawDetails(replica, keys, operations),
+            replica.values !== null && drawClients(run, replica.node, latest),
           ),
         );
       const title =
@@ -51,6 +54,18 @@ export function drawReplicaCards(
       );
     });
   return h('div', { class: 'replica-areas' }, ...groups);
+}
+
+/** Names the clients whose latest response came from a server. */
+function drawClients(run: OpenRun, server: number, latest: readonly OperationData[]): HTMLElement {
+  const clients = latest
+    .filter((operation) => findResponder(run, operation) === server)
+    .map(({ node }) => run.model.names[node]!);
+  return h(
+    'span',
+    { class: 'replica-value flow-note' },
+    clients.length > 0 && isolateText(`⇄ ${clients.sort().join(' ')}`),
+  );
 }
 
 function drawDetails(

@@ -15,7 +15,8 @@ import {
   MAX_BARS,
 } from '../history/operations.ts';
 import type { PictureEvent } from '../live-picture.ts';
-import { readReplicas, type ReplicaState } from './replica-model.ts';
+import { readRole } from '../load/node-role.ts';
+import { findResponder, readReplicas, type ReplicaState } from './replica-model.ts';
 
 /** The search for a write that reaches every replica is limited to this many writes and changes. */
 const MAX_WRITES = 8;
@@ -44,6 +45,7 @@ export function listReplicaEvents(run: OpenRun, endUs: number): PictureEvent[] {
       writes.filter(({ completeUs }) => completeUs! < (fault?.startUs ?? endUs)),
     ),
     ...listResultEvents(model, firsts).map((event) => ({ ...event, isEssential: true })),
+    ...findSwitch(run),
     fault === undefined
       ? {
           timeUs: endUs,
@@ -124,6 +126,34 @@ function findSpread(run: OpenRun, write: OperationData): PictureEvent[] {
   ];
 }
 
+/** Finds the first client that another server answers because its own is down. */
+function findSwitch(run: OpenRun): PictureEvent[] {
+  const { names, data } = run.model;
+  const servers = new Map<number, number>();
+  for (const operation of data.head.operations.filter(({ status }) => status === 'ok')) {
+    const [before = -1, server] = [servers.get(operation.node), findResponder(run, operation)];
+    servers.set(operation.node, server);
+    const timeUs = operation.completeUs!;
+    if (
+      Math.min(before, server) < 0 ||
+      before === server ||
+      readRole(run, before, timeUs) !== 'down'
+    )
+      continue;
+    const text = t(
+      '{client} switches from {before}, which is down, to {server}; its request succeeds after {time}.',
+      {
+        client: names[operation.node]!,
+        before: names[before]!,
+        server: names[server]!,
+        time: formatLatency(getLatencyUs(operation)),
+      },
+    );
+    return [{ timeUs, text, isEssential: true }];
+  }
+  return [];
+}
+
 function describeFaultPeriod({ names }: RunModel, operations: readonly OperationData[]): string {
   const [failures, stale] = [
     listWithResult(operations, 'failed'),
@@ -135,6 +165,11 @@ function describeFaultPeriod({ names }: RunModel, operations: readonly Operation
     failed: failures.length,
     clients: [...new Set(failures.map(({ node }) => names[node]!))].sort().join(', '),
   };
+  if (!hasMeasuredReads(operations))
+    return t(
+      'Since the fault began, {served} requests were served and {failed} have failed.',
+      values,
+    );
   return failures.length === 0
     ? t(
         'Since the fault began, no request has failed: {served} were served, with {stale} stale reads.',
@@ -144,6 +179,11 @@ function describeFaultPeriod({ names }: RunModel, operations: readonly Operation
         'Since the fault began, {failed} requests of {clients} have failed; {served} were served, with {stale} stale reads.',
         values,
       );
+}
+
+/** Staleness is measured only for reads whose writer is known. */
+export function hasMeasuredReads(operations: readonly OperationData[]): boolean {
+  return operations.some(({ staleUs }) => staleUs !== undefined);
 }
 
 export function findWriteLatencyUs(operations: readonly OperationData[]): number | null {
@@ -158,7 +198,8 @@ function describeTotals(operations: readonly OperationData[]): string {
     stale: listWithResult(operations, 'stale').length,
     time: formatLatency(latencyUs ?? 0),
   };
-  return latencyUs === null
-    ? t('No write has been acknowledged.')
+  if (latencyUs === null) return t('No write has been acknowledged.');
+  return !hasMeasuredReads(operations)
+    ? t('A typical write took {time}.', values)
     : t('A typical write took {time}, and {stale} reads returned a stale value.', values);
 }

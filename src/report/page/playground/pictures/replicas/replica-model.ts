@@ -1,5 +1,6 @@
 import { isSameJson } from '../../../../../history/index.ts';
 import { LOG_FIELD } from '../../../../../protocols/index.ts';
+import { Kind } from '../../../../../sim/index.ts';
 import { isRecord } from '../../../../../util/index.ts';
 import type { OperationData } from '../../../../html/report-data.ts';
 import type { Fields } from '../../../../html/state-delta.ts';
@@ -39,6 +40,13 @@ export function readReplicas(run: OpenRun, timeUs: number): ReplicaState[] {
       lag: points === undefined ? null : readPoints(points, timeUs),
     };
   });
+}
+
+/** Returns the server whose response completed an operation, or -1. */
+export function findResponder({ model }: OpenRun, { status, completeRow }: OperationData): number {
+  const { cause, kind, node } = model.data.rows;
+  const send = status === 'ok' ? cause[model.findEventStart(completeRow)]! : -1;
+  return kind[send] === Kind.SEND ? node[send]! : -1;
 }
 
 /** Whether an acknowledged write started after the write of this value had ended. */
