@@ -39,6 +39,24 @@ export function listWriters(
   );
 }
 
+/** Lists the increments that a read may have observed, after the write that they built on. */
+function listIncrements(
+  read: OperationData,
+  operations: readonly OperationData[],
+): OperationData[] {
+  const earlier = operations.filter(
+    ({ key, status, invoke }) =>
+      key === read.key && status !== 'fail' && invoke < (read.complete ?? Infinity),
+  );
+  const base = listWrites(read.key, earlier).findLast(
+    ({ complete }) => (complete ?? Infinity) < read.invoke,
+  );
+  const increments = earlier.filter(
+    (other) => isIncrement(other) && (other.complete ?? Infinity) > (base?.invoke ?? -1),
+  );
+  return base === undefined || increments.length === 0 ? increments : [base, ...increments];
+}
+
 /** Returns the operations with these indexes, and the latest writer of each value that they read. */
 export function addWriters(
   indexes: readonly number[],
@@ -50,6 +68,8 @@ export function addWriters(
       ({ invoke }) => invoke < (read.complete ?? Infinity),
     );
     if (writer !== undefined) found.add(writer);
+    else if (getObserved(read) !== undefined)
+      for (const part of listIncrements(read, operations)) found.add(part);
   }
   return [...found].sort((a, b) => a.index - b.index);
 }

@@ -9,6 +9,8 @@ import { formatOperation, formatStored } from './operations.ts';
 
 export interface Explanation extends Pick<BarOptions, 'order' | 'isCycle' | 'rejected'> {
   readonly text: string;
+  /** The operations depend on others that are not shown, so the reader cannot order them. */
+  readonly isPartial?: boolean;
   readonly reasons?: readonly string[];
 }
 
@@ -18,7 +20,8 @@ export function explainLevel(problem: OrderProblem, { verdict }: LevelVerdict): 
     return { text: t('The checker has no verdict for these operations.') };
   if (verdict === 'holds') {
     const order = findOrder(problem);
-    if (order === null) return { text: t('A valid order exists, but it is too long to draw.') };
+    if (order === null)
+      return { isPartial: true, text: t('A valid order exists, but it is too long to draw.') };
     return { order, text: t('The numbers show a valid order.') };
   }
   const cycle = findCycle(problem);

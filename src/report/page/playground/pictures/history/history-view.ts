@@ -49,11 +49,12 @@ export class HistoryView {
   #fill(root: HTMLElement, state: HistoryState, frame: Frame): void {
     const level = this.#chosen ?? this.#topic ?? state.weakestViolated ?? 'linearizable';
     const problem = buildLevelProblem(state.shown, this.#model.data.head.model!, level);
-    const own = this.#order?.filter((index) => problem.calls.has(index));
-    const explanation =
-      own === undefined
-        ? explainLevel(problem, state.verdicts.get(level)!)
-        : explainOwnOrder(problem, own);
+    const answer = explainLevel(problem, state.verdicts.get(level)!);
+    const own =
+      answer.isPartial === true
+        ? undefined
+        : this.#order?.filter((index) => problem.calls.has(index));
+    const explanation = own === undefined ? answer : explainOwnOrder(problem, own);
     const isWide = frame.widthPx >= MIN_WIDE_PX;
     const ladder = h(
       'div',
@@ -104,7 +105,7 @@ export class HistoryView {
   }
 
   #drawExplanation(
-    { text, reasons = [] }: Explanation,
+    { text, reasons = [], isPartial = false }: Explanation,
     { shown, count }: HistoryState,
     rule: Level | null,
   ): HTMLElement {
@@ -128,7 +129,7 @@ export class HistoryView {
         { class: 'flow-note' },
         h(
           'button',
-          { 'data-focus': 'own order', onclick },
+          { 'data-focus': 'own order', hidden: isPartial, onclick },
           this.#order === null ? t('Try your own order') : t('Show the answer'),
         ),
         shown.length < count &&

@@ -23,7 +23,7 @@ interface Box extends Point {
 }
 
 const NAME_PX = 52;
-/** A tall bar has room for a value on two lines. */
+/** A tall bar has room for its request on two lines. */
 const [BAR_PX, TALL_BAR_PX] = [38, 52];
 const MAX_LABEL_PX = 96;
 const GAP_PX = 24;

@@ -44,7 +44,9 @@ export function listLoadEvents(
   return [
     ...describeAt(Math.min(endUs, startUs + traffic.windowUs), describeClients),
     ...describeAt((startUs + endUs) / 2, describeBackend),
-    ...describeAt((startUs + 3 * endUs) / 4, (_, timeUs) => describeWork(model, topics, timeUs)),
+    ...describeAt((startUs + 3 * endUs) / 4, (_, timeUs) =>
+      describeWork(model, topics, timeUs),
+    ).map((event) => ({ ...event, isEssential: true })),
     ...listCacheEvents(run, startUs),
     ...findOverload(traffic, load, startUs),
     ...listBacklogEvents(model),

@@ -117,6 +117,8 @@ function drawLiveCaption(chart: Chart): HTMLElement {
   if (chart.lines[0]?.label !== '') return drawCaption(chart);
   const caption = drawCaption({ ...chart, lines: [] });
   const value = chart.lines[0].values.at(-1) ?? null;
-  caption.append(h('span', {}, value === null ? '–' : formatValue(value, chart.unit)));
+  // The diagram has the current hit rate, which it averages over a longer time.
+  if (chart.unit !== 'percent')
+    caption.append(h('span', {}, value === null ? '–' : formatValue(value, chart.unit)));
   return caption;
 }

@@ -5,7 +5,7 @@ import type { OperationData } from '../../../../html/report-data.ts';
 import { binHitRate, SECOND_US } from '../../../../load/load-series.ts';
 import type { RunModel } from '../../../model/run-model.ts';
 
-const REQUEST_TYPES = ['Read', 'Write', 'Get', 'Set'];
+const REQUEST_TYPES = ['Read', 'Write', 'Get', 'Set', 'Replicate'];
 /** Rates are averaged over this fraction of the run. */
 const WINDOW_FRACTION = 0.05;
 
