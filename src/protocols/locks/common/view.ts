@@ -28,7 +28,7 @@ function formatCounters(cells: ResourceNode['cells']): string {
  * its lock, so `isBelieved` decides whether it is still a holder.
  */
 export function workerLane<Lock extends HeldLock>(
-  { current }: LockWorker<Lock>,
+  { current }: Pick<LockWorker<Lock>, 'current'>,
   isBelieved: (lock: Lock) => boolean,
 ): LaneState {
   if (current === null) return { tone: 'rest', role: 'idle', label: '', fields: {} };

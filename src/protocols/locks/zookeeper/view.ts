@@ -12,8 +12,11 @@ import type { ZnodeTree } from './server/znode-tree.ts';
 export const { view, lane } = combineViews([
   resourceView,
   defineView(ZookeeperClient, {
-    lane: ({ session, worker }) => {
-      const state = workerLane(worker, ({ phase }) => phase === 'holding');
+    lane: ({ session, worker, recipe }) => {
+      // The recipe may hold a lock that the worker has not been given, as during a downgrade.
+      const lock = recipe.findHeld();
+      const current = lock === undefined ? worker.current : { key: lock.key, lock };
+      const state = workerLane({ current }, ({ phase }) => phase === 'holding');
       return { ...state, fields: { session: session.id, ...state.fields } };
     },
   }),

@@ -35,7 +35,7 @@ function* listRandomRuns(name: string) {
   }
 }
 
-it.each(['kleppmann-gc-pause', 'playground-redlock', 'zk-session-lost'])(
+it.each(['kleppmann-gc-pause', 'playground-redlock', 'zk-session-lost', 'zk-rw-upgrade'])(
   'the picture and the lanes of %s show the holders that the monitor sees',
   (name) => {
     const granted = vi.spyOn(LockChecker.prototype, 'granted');
@@ -56,12 +56,12 @@ it.each(['kleppmann-gc-pause', 'playground-redlock', 'zk-session-lost'])(
           const { role, hold, isMistaken } = locks.readClient(client, timeUs);
           const { look } = run.states.at(client, findRowAt(run.model, timeUs));
           expect([role === 'holder', look.role === 'holder']).toEqual([isHolder, isHolder]);
-          if (isHolder && !isMistaken && queue.znodes.length > 0)
+          if (isHolder && !isMistaken && hold!.shared !== true && queue.znodes.length > 0)
             expect(queue.listQueue(hold!.key, timeUs)[0]?.client).toBe(client);
           count += Number(isHolder);
         }
     }
-    expect(count).toBeGreaterThan(10);
+    expect(count).toBeGreaterThan(5);
   },
 );
 

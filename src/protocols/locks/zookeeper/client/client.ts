@@ -5,13 +5,14 @@ import type { ZookeeperClasses } from '../classes.ts';
 import type { ZookeeperConfig } from '../config.ts';
 import type { Closed, WatchEvent } from '../messages.ts';
 import type { ZookeeperMonitor } from '../monitor.ts';
-import type { Contender } from './recipe.ts';
+import type { Contender, Recipe } from './recipe.ts';
 import type { ZkSession } from './session.ts';
 
 /** A client that runs a {@link LockWorker} on a ZooKeeper lock recipe. */
 export class ZookeeperClient implements ClientProgram {
   readonly #context: ClientContext<ZookeeperConfig, ZookeeperMonitor>;
   readonly session: ZkSession;
+  readonly recipe: Recipe;
   readonly worker: LockWorker<Contender>;
 
   constructor(
@@ -27,6 +28,7 @@ export class ZookeeperClient implements ClientProgram {
     const service: LockService<Contender> =
       config.lock === 'semaphore' ? new classes.semaphore(ofRecipe, recipe) : recipe;
     const locks = config.reenter ? new classes.reentrant(service) : service;
+    this.recipe = recipe;
     this.worker = new LockWorker(env, config, servers.at(-1)!, locks);
   }
 

@@ -77,6 +77,10 @@ export abstract class Recipe implements LockService<Contender> {
 
   abstract acquire(key: string, then: (lock: Contender | null) => void): void;
 
+  findHeld(): Contender | undefined {
+    return [...this.contenders].find(({ phase }) => phase === 'holding');
+  }
+
   isHeld(lock: Contender): boolean {
     return lock.phase === 'holding';
   }

@@ -222,7 +222,8 @@ function listDisturbances(
     .map(({ startRow, id, action }) =>
       createStep('fault', startRow, { label: `Fault ${id}: ${action}` }),
     );
-  for (let row = firstRow; row <= lastRow; row += 1)
+  const lastRestartRow = head.faults.length <= FEW_FAULTS ? model.count - 1 : lastRow;
+  for (let row = firstRow; row <= lastRestartRow; row += 1)
     if (rows.kind[row] === Kind.START && rows.a[row]! > 1 && nodes.includes(rows.node[row]!))
       steps.push(createStep('fault', row, { label: `${model.names[rows.node[row]!]!} restarts` }));
   const violated = head.properties[head.told];

@@ -1,5 +1,6 @@
 // The events of a lock service that a lesson may stop at.
 
+import { compareText } from '../../../../../util/index.ts';
 import { formatLength, type Write } from '../../../opening/locks/lock-activity.ts';
 import { t } from '../../../texts/translate.ts';
 import type { PictureEvent } from '../live-picture.ts';
@@ -99,7 +100,7 @@ export function listExpiries(
     const { client } = attempts.get(value)!;
     const values = {
       client: names[client]!,
-      nodes: [...new Set(group.map(({ node }) => names[node]!))].sort().join(', '),
+      nodes: [...new Set(group.map(({ node }) => names[node]!))].sort(compareText).join(', '),
     };
     const text =
       locks.readClient(client, toUs).role === 'holder'

@@ -21,7 +21,8 @@ interface Redlock {
   readonly attempts: ReadonlyMap<string, Attempt>;
 }
 
-const OWNER_COLORS = 4;
+/** Without amber, which means waiting. */
+const OWNER_COLORS = ['color-0', 'color-2', 'color-3'];
 const MIN_WORDY_PX = 100;
 
 /** Draws the Redis nodes, the votes, the clients and the resource from top to bottom. */
@@ -90,7 +91,7 @@ function drawServer(
   }
   const owner = attempts.get(lease.value)?.client ?? -1;
   const client = model.names[owner] ?? '?';
-  const classes = `color-${Math.max(0, locks.clients.indexOf(owner)) % OWNER_COLORS}`;
+  const classes = OWNER_COLORS[locks.clients.indexOf(owner) % OWNER_COLORS.length] ?? 'muted';
   const leftUs = getRemainingUs(model, lease, timeUs);
   const time = formatLeft(leftUs);
   sketch.card(box, {

@@ -33,6 +33,8 @@ export const LINE_PX = 17;
 /** The width of a text here, relative to the 12 px text that `measureTextPx` measures. */
 const TEXT_SCALE = 13 / 12;
 const STRONG_SCALE = 1.24;
+/** A narrower card shows an outage only by its color and border. */
+const MIN_STATUS_PX = 80;
 const GAP_PX = 8;
 const AREA_COLORS = 4;
 
@@ -183,7 +185,11 @@ export class Sketch {
         [name, 'strong'],
         [status, 'strong red'],
       ]);
-    else this.lines(box, [[`${name} · ${status}`, 'strong red'], ...lines]);
+    else
+      this.lines(box, [
+        [box.width < MIN_STATUS_PX ? name : `${name} · ${status}`, 'strong red'],
+        ...lines,
+      ]);
   }
 
   /** Writes the entries that fit into the last line. The sides of a partition come first. */

@@ -4,7 +4,7 @@ import { UNSENT_MESSAGE } from '../../../opening/transactions/interrupted-commit
 import type { Step } from '../../../opening/transactions/step.ts';
 import { translate } from '../../../texts/translate.ts';
 import { listOutages } from '../sketch/outage.ts';
-import { getTop, measurePx, splitRow, type Box, type Sketch } from '../sketch/sketch.ts';
+import { getTop, LINE_PX, measurePx, splitRow, type Box, type Sketch } from '../sketch/sketch.ts';
 import type { Participant } from './participants.ts';
 
 export const ROW_PX = 24;
@@ -12,6 +12,9 @@ export const HEAD_PX = 102;
 const TIME_PX = 62;
 /** A narrower picture has no column of times. */
 const MIN_TIMED_PX = 500;
+/** A narrower card has only a name, and the servers' states are listed above the cards. */
+const MIN_CARD_PX = 78;
+const NAME_PX = 24;
 const NOTE_COLORS: Readonly<Record<string, string>> = {
   balance: 'green',
   ok: 'green',
@@ -27,6 +30,10 @@ const NOTE_COLORS: Readonly<Record<string, string>> = {
   torn: 'red',
   [UNSENT_MESSAGE]: 'red',
 };
+
+function formatTime(timeUs: number): string {
+  return timeUs < 100e6 ? formatSeconds(timeUs) : `${Math.round(timeUs / 1e6)} s`;
+}
 
 function translateRemark(remark: string): string {
   return remark
@@ -56,25 +63,55 @@ export class SequenceView {
 
   draw(steps: readonly Step[], bottom: number): void {
     const sketch = this.#sketch;
+    const isNarrow = this.#cards[0]!.width < MIN_CARD_PX;
     const latestUs = sketch.model.timeUs(steps.at(-1)?.row ?? 0);
     for (const [index, participant] of this.#participants.entries()) {
       const card = this.#cards[index]!;
       sketch.tint(participant.node, { ...card, height: bottom - card.y - 6 });
       this.#drawLifeline(participant.node, steps, bottom);
-      sketch.card(card, participant);
+      sketch.card(
+        isNarrow ? { ...card, y: card.y + card.height - NAME_PX, height: NAME_PX } : card,
+        participant,
+      );
     }
+    if (isNarrow) this.#listStates();
     for (const [index, step] of steps.entries()) {
       const y = HEAD_PX + (index + 0.5) * ROW_PX;
       const timeUs = sketch.model.timeUs(step.row);
       if (this.#leftPx > 0)
         sketch.text({ x: this.#leftPx - 4, y }, [
-          formatSeconds(timeUs),
+          formatTime(timeUs),
           timeUs === latestUs ? 'right pink' : 'right muted',
         ]);
       if (step.arrows.length > 0) this.#drawMessage(step, y);
       else if (step.notes.size > 0) this.#drawNotes(step, y);
       else this.#drawBanner(step, y);
     }
+  }
+
+  #listStates(): void {
+    const servers = this.#participants.filter(({ role }) => role !== 'client');
+    for (const [index, { node, lines, classes }] of servers
+      .slice(-Math.floor((HEAD_PX - NAME_PX) / LINE_PX))
+      .entries()) {
+      const state = lines.map(([text]) => text).join(', ');
+      this.#sketch.text({ x: 4, y: (index + 0.6) * LINE_PX }, [
+        `${this.#sketch.model.names[node]!}: ${state}`,
+        classes,
+      ]);
+    }
+  }
+
+  /** Notes that are too wide for their lanes share one box, which names their nodes. */
+  #placeNotes(notes: Step['notes']): (readonly [x: number, text: string])[] {
+    const placed = [...notes].map(([node, note]) => [this.#x(node), translate(note)] as const);
+    if (notes.size === 1 || placed.every(([, text]) => measurePx(text) <= this.#cards[0]!.width))
+      return placed;
+    const names = [...notes.keys()].map((node) => this.#sketch.model.names[node]!);
+    const texts = new Set(placed.map(([, text]) => text));
+    return [
+      [(placed[0]![0] + placed.at(-1)![0]) / 2, `${names.join(' ')}: ${[...texts].join(', ')}`],
+    ];
   }
 
   #x(node: number): number {
@@ -139,11 +176,11 @@ export class SequenceView {
   #drawNotes({ label, notes, remark }: Step, y: number): void {
     const sketch = this.#sketch;
     const { widthPx } = sketch.frame;
-    const maxPx = notes.size > 1 ? this.#cards[0]!.width + 6 : widthPx - this.#leftPx - 4;
-    const edges = [...notes].flatMap(([node, note]) => {
-      const text = translate(note);
+    const placed = this.#placeNotes(notes);
+    const maxPx = placed.length > 1 ? this.#cards[0]!.width + 6 : widthPx - this.#leftPx - 4;
+    const edges = placed.flatMap(([x, text]) => {
       const width = Math.min(maxPx, measurePx(text) + 14);
-      const box = { x: this.#clamp(this.#x(node) - width / 2, width), y: y - 9, width, height: 19 };
+      const box = { x: this.#clamp(x - width / 2, width), y: y - 9, width, height: 19 };
       sketch.rect(box, `tile ${NOTE_COLORS[label] ?? 'muted'}`);
       sketch.lines(box, [[text]]);
       return [box.x - 6, box.x + width + 6];
