@@ -29,10 +29,16 @@ export const FAULTS: Readonly<Record<string, string>> = {
   'wipe the disk of {nodes}': '清空 {nodes} 的磁盘',
   'stall the disk of {nodes}': '使 {nodes} 的磁盘卡住',
   'fill the disk of {nodes}': '写满 {nodes} 的磁盘',
-  'inject disk errors on {nodes}': '向 {nodes} 注入磁盘错误',
   'slow down the disk of {nodes} {n}x': '使 {nodes} 的磁盘耗时变为 {n} 倍',
   'fire timer {timer} on {nodes}': '触发 {nodes} 的计时器 {timer}',
   'kill {nodes}': '杀死 {nodes}',
   'pause {nodes}': '暂停 {nodes}',
   'isolate {nodes}': '隔离 {nodes}',
+  'fail fsync calls on {nodes}': '使 {nodes} 刷盘失败',
+  'restore the disk of {nodes} to its state at {time}': '把 {nodes} 的磁盘恢复到 {time} 时的状态',
+  'drop {type} #{n} {text}': '丢弃{text}第 {n} 条 {type}',
+  'deliver {type} #{n} {text} at {time}': '到 {time} 才投递{text}第 {n} 条 {type}',
+  'repeatedly isolate {nodes} ({time} off, {time2} on)':
+    '反复隔离 {nodes}（断开 {time}，连通 {time2}）',
+  'cut power to {nodes}': '切断 {nodes} 的电源',
 };

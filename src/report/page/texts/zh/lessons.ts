@@ -56,4 +56,8 @@ export const LESSONS: Readonly<Record<string, string>> = {
   'Watch the participants prepare the second order': '观察参与者为第二笔订单完成准备',
   'Kill the coordinator n1 before the votes arrive': '在投票到达之前杀死协调者 n1',
   'Read x with c2': '用 c2 读取 x',
+  'All faults end, and the system recovers if it can': '所有故障结束，系统开始尝试恢复',
+  'The run had {count} faults, and {succeeded} of {total} operations succeeded.':
+    '本次运行发生了 {count} 个故障，{total} 个操作中有 {succeeded} 个成功。',
+  'Only {run} has the planted bug {bug}: {effect}.': '只有 {run} 植入了缺陷 {bug}：{effect}。',
 };

@@ -58,4 +58,9 @@ export const LOCK_MARKS: Readonly<Record<string, string>> = {
   '{node} reconnects': '{node} 重新连接',
   'considers its session lost': '认定会话已丢失',
   '{node} considers its session lost': '{node} 认定会话已丢失',
+  '{node}: waits for lock {key} with revision {n} and watches revision {n2}':
+    '{node} 以修订号 {n} 排队等待锁 {key}，并监听修订号 {n2}',
+  '{node}: acquired lock {key} with revision {n}': '{node} 凭修订号 {n} 获得锁 {key}',
+  '{node}: waits for lock {key} with znode {n} and watches znode {n2}':
+    '{node} 以 znode {n} 排队等待锁 {key}，并监听 znode {n2}',
 };

@@ -112,9 +112,10 @@ export const TRANSACTION_MARKS: Readonly<Record<string, string>> = {
   '{node} restarts (pending notifications: {n})': '{node} 重启（待发通知：{n} 条）',
   'applies a change': '应用变更',
   '{node} applies version {n} of {key} after a call': '{node} 收到通知后应用 {key} 的版本 {n}',
-  '{node} applies version {n} of {key} after a query': '{node} 主动查询后应用 {key} 的版本 {n}',
   'ignores a duplicate': '忽略重复的通知',
   '{node} ignores a duplicate of version {n} of {key}': '{node} 忽略 {key} 版本 {n} 的重复通知',
   'ignores an outdated version': '忽略过时的版本',
   '{node} ignores the outdated version {n} of {key}': '{node} 忽略 {key} 的过时版本 {n}',
+  '{node} applies version {n} of {key} after a reconciliation':
+    '{node} 对账后应用 {key} 的版本 {n}',
 };
