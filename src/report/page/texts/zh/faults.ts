@@ -40,5 +40,4 @@ export const FAULTS: Readonly<Record<string, string>> = {
   'deliver {type} #{n} {text} at {time}': '到 {time} 才投递{text}第 {n} 条 {type}',
   'repeatedly isolate {nodes} ({time} off, {time2} on)':
     '反复隔离 {nodes}（断开 {time}，连通 {time2}）',
-  'cut power to {nodes}': '切断 {nodes} 的电源',
 };

@@ -53,4 +53,5 @@ export const OPERATIONS: Readonly<Record<string, string>> = {
   '{text} (term={n})': '{text}（任期 {n}）',
   '{text} (first of {n})': '{text}（共 {n} 次，这是第一次）',
   '{text} (last of {n})': '{text}（共 {n} 次，这是最后一次）',
+  failed: '失败',
 };
