@@ -10,6 +10,8 @@ import { buildSequence, type Sequence } from './sequence.ts';
 import { mergeSteps, type Step } from './step.ts';
 
 const MAX_STEPS = 44;
+/** A run with so few is about its transactions, even if it has audits. */
+const FEW_TRANSACTIONS = 3;
 const MAX_CHOICES = 200;
 const ROW_PX = 23;
 const HEAD_PX = 50;
@@ -23,7 +25,7 @@ export const createTransactionPicture: CreatePicture = (run) => {
   const all = run.model.data.head.bank === undefined ? [] : findTransactions(run.model);
   if (all.length === 0) return null;
   const [audit] =
-    run.model.data.head.violationRow < 0
+    all.length > FEW_TRANSACTIONS && run.model.data.head.violationRow < 0
       ? listFeaturedAudits(run.model, findRequests(run.model, all))
       : [];
   const chosen =
