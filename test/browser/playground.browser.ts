@@ -114,7 +114,7 @@ describe('a reader of the playground', () => {
   });
 
   it('drops a message, shares the result as a link, and undoes it, with the keyboard', async () => {
-    await open('#run=playground-2pc&at=91000');
+    await open('#run=playground-2pc&at=91000', { reducedMotion: true });
     await reader.press('Messages');
     const { page } = reader;
     const original = await reader.readHash();

@@ -71,8 +71,7 @@ const LEVEL_STATEMENTS = {
 export const JOBS = {
   ...LIVE_JOBS,
 
-  run(source: Source): { readonly setup: Setup; readonly run: PackedRun; readonly runMs: number } {
-    const startMs = performance.now();
+  run(source: Source): { readonly setup: Setup; readonly run: PackedRun } {
     // The command line compiles the saved file in the same way, which gives the same hash.
     const { document, scenario } =
       'text' in source
@@ -94,7 +93,6 @@ export const JOBS = {
     const data = collectRun(result, probe, {
       reproduce: formatReplayCommand(file, seed, [], result.hash),
     });
-    const runMs = performance.now() - startMs;
     const editable = markEdited(withExplicitFaults(document, result.schedule));
     return {
       setup: {
@@ -109,7 +107,6 @@ export const JOBS = {
         bugs: scenario.subject.bugs.map(({ id, mutation, needs }) => ({ id, mutation, needs })),
       },
       run: packRun(data),
-      runMs,
     };
   },
 

@@ -7,15 +7,13 @@ import type { PackedRun } from './pack-run.ts';
 export interface OpenScenario extends Setup {
   readonly source: Source;
   readonly run: OpenRun;
-  /** The time that the worker needed for the run. */
-  readonly runMs: number;
 }
 
 export function openScenario(
   source: Source,
-  { setup, run, runMs }: ReturnType<typeof JOBS.run>,
+  { setup, run }: ReturnType<typeof JOBS.run>,
 ): OpenScenario {
-  return { ...setup, source, run: unpackRun(run), runMs };
+  return { ...setup, source, run: unpackRun(run) };
 }
 
 export function unpackRun({ head, rows, payloads, states, deltas }: PackedRun): OpenRun {

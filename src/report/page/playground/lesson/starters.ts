@@ -123,7 +123,13 @@ function createBlockedCommit(): Starter {
     tasks: [
       {
         text: t('Watch the participants prepare the second order'),
-        findTimesUs: (run) => listMarksUs(run, 'prepared').slice(-1),
+        findTimesUs(run) {
+          const { operations, healUs } = run.model.data.head;
+          const untilUs = Math.min(operations[1]?.completeUs ?? Infinity, healUs ?? Infinity);
+          return listMarksUs(run, 'prepared')
+            .filter((timeUs) => timeUs < untilUs)
+            .slice(-1);
+        },
       },
       {
         text: t('Kill the coordinator n1 before the votes arrive'),
