@@ -150,7 +150,7 @@ function drawBar(
     'button',
     {
       class: `op-bar is-${getResult(operation)}${index === rejected ? ' is-rejected' : ''}`,
-      style: `left:${x - widthPx / 2}px;top:${y - heightPx / 2}px;width:${widthPx}px;height:${heightPx}px`,
+      style: `left:${x - widthPx / 2}px;top:${y - heightPx / 2}px;width:${widthPx}px;height:${heightPx}px;white-space:${heightPx > BAR_PX ? 'normal' : 'nowrap'}`,
       title: escapeControls(`#${index} ${formatOperation(operation)}`),
       'data-operation': index,
       'data-focus': `operation ${index}`,
@@ -171,18 +171,21 @@ function drawArrows(
 ): SVGElement[] {
   return (isCycle ? order : order.slice(0, -1)).map((index, at) => {
     const [from, to] = [boxes.get(index)!, boxes.get(order[(at + 1) % order.length]!)!];
-    const via = findDetour(from, to, order.length === 2 && isCycle);
+    const via = findDetour(from, to, order.length === 2 && isCycle, [...boxes.values()]);
     const [start, end] = [findBorder(from, via ?? to), findBorder(to, via ?? from)];
     return drawArrow([start, via ?? start, end], isCycle ? 'is-cycle' : 'is-order');
   });
 }
 
 /** An arrow that leads back in time bends around the bars and arrows that lead forward. */
-function findDetour(from: Box, to: Box, hasReverse: boolean): Point | null {
+function findDetour(from: Box, to: Box, hasReverse: boolean, boxes: readonly Box[]): Point | null {
   if (to.x >= from.x) return null;
   if (to.y === from.y) return { x: (from.x + to.x) / 2, y: from.y + 1.4 * from.heightPx };
   const isFar = from.x - to.x > from.widthPx + to.widthPx;
-  return isFar || hasReverse ? { x: from.x, y: to.y } : null;
+  if (!isFar && !hasReverse) return null;
+  const isBlocked = boxes.some(({ x, y }) => y === to.y && to.x < x && x < from.x);
+  if (isBlocked) return hasReverse ? { x: to.x, y: from.y } : null;
+  return { x: from.x, y: to.y };
 }
 
 function findBorder({ x, y, widthPx, heightPx }: Box, toward: Point): Point {

@@ -1,5 +1,5 @@
 import { SERIES } from '../../../../../protocols/index.ts';
-import { groupBy } from '../../../../../util/index.ts';
+import { compareText, groupBy } from '../../../../../util/index.ts';
 import type { OperationData } from '../../../../html/report-data.ts';
 import type { LoadData } from '../../../../load/load-data.ts';
 import type { RunModel } from '../../../model/run-model.ts';
@@ -251,5 +251,7 @@ function describeTotals(
   const rates = keys.map(
     ({ key }) => `${key} ${getSuccessPercent(ended.filter((operation) => operation.key === key))}%`,
   );
-  return t('The success rate of each feature: {rates}.', { rates: rates.sort().join(', ') });
+  return t('The success rate of each feature: {rates}.', {
+    rates: rates.sort(compareText).join(', '),
+  });
 }

@@ -59,7 +59,8 @@ export function createLoadPicture(subject: Subject): LivePicture | null {
     new TimePlots(model, getSharedBins(subject), frame).appendCharts(
       root,
       charts.slice(0, count),
-      count,
+      // Compared runs keep the same charts, even if one has less room.
+      runs.length > 1 ? count : 1,
     );
   };
   return {

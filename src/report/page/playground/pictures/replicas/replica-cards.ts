@@ -1,3 +1,4 @@
+import { compareText } from '../../../../../util/index.ts';
 import type { OperationData } from '../../../../html/report-data.ts';
 import type { OpenRun } from '../../../app/open-run.ts';
 import { t, translate } from '../../../texts/translate.ts';
@@ -18,7 +19,9 @@ export function drawReplicaCards(
 ): HTMLElement {
   const { model } = run;
   const recentFirst = [...operations.toReversed(), ...model.data.head.operations];
-  const keys = [...new Set(recentFirst.map(({ key }) => String(key)))].slice(0, MAX_KEYS).sort();
+  const keys = [...new Set(recentFirst.map(({ key }) => String(key)))]
+    .slice(0, MAX_KEYS)
+    .sort(compareText);
   const replicas = readReplicas(run, frame.timeUs);
   const succeeded = operations.filter(({ status }) => status === 'ok');
   const latest = [...new Map(succeeded.map((operation) => [operation.node, operation])).values()];
@@ -64,7 +67,7 @@ function drawClients(run: OpenRun, server: number, latest: readonly OperationDat
   return h(
     'span',
     { class: 'replica-value flow-note' },
-    clients.length > 0 && isolateText(`⇄ ${clients.sort().join(' ')}`),
+    clients.length > 0 && isolateText(`⇄ ${clients.sort(compareText).join(' ')}`),
   );
 }
 

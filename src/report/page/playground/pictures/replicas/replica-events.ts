@@ -1,5 +1,5 @@
 import { isQuery, isSameJson } from '../../../../../history/index.ts';
-import { countLeading } from '../../../../../util/index.ts';
+import { compareText, countLeading } from '../../../../../util/index.ts';
 import type { OperationData } from '../../../../html/report-data.ts';
 import type { OpenRun } from '../../../app/open-run.ts';
 import type { RunModel } from '../../../model/run-model.ts';
@@ -163,7 +163,7 @@ function describeFaultPeriod({ names }: RunModel, operations: readonly Operation
     served: listWithResult(operations, 'ok').length + stale,
     stale,
     failed: failures.length,
-    clients: [...new Set(failures.map(({ node }) => names[node]!))].sort().join(', '),
+    clients: [...new Set(failures.map(({ node }) => names[node]!))].sort(compareText).join(', '),
   };
   if (!hasMeasuredReads(operations))
     return t(
