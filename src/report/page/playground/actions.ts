@@ -15,24 +15,6 @@ type Step = NonNullable<ScenarioDocument['script']>[number];
 /** The least time that the fault phase continues after an action. */
 const MARGIN_US = 1_000_000;
 
-/** Whether an action added this fault. The id tells, because it survives in files and links. */
-export function isReaderFault({ id = '' }: { readonly id?: string | undefined }): boolean {
-  return /^(?:kill|pause|cut|remaining|restart|drop|delay|timeout)-\d+$/.test(id);
-}
-
-function isOpenEnded(fault: FaultEntry): boolean {
-  return (
-    isReaderFault(fault) && fault.kind !== 'fire-timer' && !('until' in fault || 'for' in fault)
-  );
-}
-
-/** Returns the last time before the simulator would end a fault of the reader, or Infinity. */
-export function findHorizonUs({ document, durationUs }: OpenScenario): number {
-  return document.edited === true && document.faults?.some(isOpenEnded) === true
-    ? durationUs - 1
-    : Infinity;
-}
-
 /** One change of a scenario, at a moment of its run. */
 export class Edit {
   /** All events up to the reader's moment have happened, so the action comes just after it. */

@@ -2,7 +2,7 @@ import { EXPECTATIONS_MET } from '../../../../scenario/index.ts';
 import { buildHeadline } from '../../model/headline.ts';
 import { t, translate } from '../../texts/translate.ts';
 import { escapeControls, h } from '../../view/dom.ts';
-import { findHorizonUs } from '../actions.ts';
+import { findHorizonUs } from '../reader-faults.ts';
 import type { OpenScenario } from '../engine/open-scenario.ts';
 import { listAvoided } from '../lesson/conclusion.ts';
 import { findMetric, putTopicsFirst } from '../lesson/topics.ts';

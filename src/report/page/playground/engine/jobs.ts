@@ -29,7 +29,7 @@ import { formatCount, formatNumber } from '../../../text/format.ts';
 import { LIVE_JOBS } from '../../live/run-again.ts';
 import { packRun, type PackedRun } from './pack-run.ts';
 import { groupByState } from '../../../text/key-events.ts';
-import { isReaderFault } from '../actions.ts';
+import { isReaderFault } from '../reader-faults.ts';
 import { listSettings, type Setting } from '../settings.ts';
 
 /** The text of a listed scenario with its name, or a scenario that the reader has changed. */

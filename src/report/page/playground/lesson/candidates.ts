@@ -3,7 +3,7 @@
 import { Kind } from '../../../../sim/index.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import { t, translate } from '../../texts/translate.ts';
-import { isReaderFault } from '../actions.ts';
+import { isReaderFault } from '../reader-faults.ts';
 import type { PictureEvent } from '../pictures/live-picture.ts';
 import {
   describeFaultEnd,

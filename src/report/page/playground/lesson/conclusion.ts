@@ -3,7 +3,7 @@
 import { formatSeconds } from '../../../text/format.ts';
 import { buildHeadline } from '../../model/headline.ts';
 import { t, translate } from '../../texts/translate.ts';
-import { findHorizonUs } from '../actions.ts';
+import { findHorizonUs } from '../reader-faults.ts';
 import type { OpenScenario } from '../engine/open-scenario.ts';
 import { MAX_TELLING_FAULTS } from './candidates.ts';
 import { describeMoment } from './describe-event.ts';

@@ -4,7 +4,7 @@
 import type { Claim } from '../../../html/playground-data.ts';
 import { explainCause } from '../../model/explain-cause.ts';
 import { translate } from '../../texts/translate.ts';
-import { findHorizonUs } from '../actions.ts';
+import { findHorizonUs } from '../reader-faults.ts';
 import type { OpenScenario } from '../engine/open-scenario.ts';
 import { listPictures } from '../pictures/list-pictures.ts';
 import type { LivePicture } from '../pictures/live-picture.ts';
