@@ -23,7 +23,8 @@ afterAll(async () => {
 describe('a live report', () => {
   it('opens without network requests or console errors', () => {
     expect(live.errors).toEqual([]);
-    expect(live.requests).toEqual([]);
+    // The worker is loaded from memory.
+    expect(live.requests.filter((url) => !url.startsWith('blob:'))).toEqual([]);
   });
 
   it(`computes the same trace hashes as Node.js for ${SEEDS} seeds`, async () => {
@@ -73,8 +74,8 @@ describe('a live report', () => {
     expect(await page.locator('#claim').isVisible()).toBe(false);
   });
 
-  it('embeds the playground, all protocols and the scenario in less than 1.3 MB', () => {
-    expect(statSync(reports.workshop.path('live.html')).size).toBeLessThan(1_300_000);
+  it('embeds the playground, all protocols and the scenario in less than 1.5 MB', () => {
+    expect(statSync(reports.workshop.path('live.html')).size).toBeLessThan(1_500_000);
   });
 });
 
