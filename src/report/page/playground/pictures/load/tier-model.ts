@@ -13,7 +13,7 @@ export interface Gauge {
   readonly isAlarming?: boolean;
 }
 
-export interface TierState {
+interface TierState {
   /** The callees whose circuit breaker is not closed. */
   readonly blocked: readonly string[];
   readonly gauges: readonly Gauge[];

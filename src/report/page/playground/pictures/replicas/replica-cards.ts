@@ -72,15 +72,20 @@ function drawClients(run: OpenRun, server: number, latest: readonly OperationDat
 }
 
 function drawDetails(
-  { role, values, lag }: ReplicaState,
+  { role, values, lag, log }: ReplicaState,
   keys: readonly string[],
   operations: readonly OperationData[],
 ): (HTMLElement | false)[] {
   const title = h('span', {}, translate(role));
   if (values === null) return [title];
+  // Such a replica only waits to hear that its latest writes were acknowledged.
+  const hasAllWrites = log.length > 0 && lag === 0;
   const entries = keys.map((key) => {
     const value = Object.hasOwn(values, key) ? (values[key] ?? null) : null;
-    return { text: `${key} = ${formatStored(value)}`, isStale: isOutdated(key, value, operations) };
+    return {
+      text: `${key} = ${formatStored(value)}`,
+      isStale: !hasAllWrites && isOutdated(key, value, operations),
+    };
   });
   const hasStale = entries.some(({ isStale }) => isStale);
   const status = (lag ?? 0) > 0 ? t('{count} behind', { count: lag! }) : hasStale ? t('stale') : '';

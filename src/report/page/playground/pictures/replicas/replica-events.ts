@@ -16,7 +16,7 @@ import {
 } from '../history/operations.ts';
 import type { PictureEvent } from '../live-picture.ts';
 import { readRole } from '../load/node-role.ts';
-import { findResponder, readReplicas, type ReplicaState } from './replica-model.ts';
+import { findResponder, listWorkload, readReplicas, type ReplicaState } from './replica-model.ts';
 
 /** The search for a write that reaches every replica is limited to this many writes and changes. */
 const MAX_WRITES = 8;
@@ -24,7 +24,8 @@ const MAX_CHANGES = 60;
 
 export function listReplicaEvents(run: OpenRun, endUs: number): PictureEvent[] {
   const { model } = run;
-  const { operations, faults } = model.data.head;
+  const { faults } = model.data.head;
+  const operations = listWorkload(run);
   const writes = listWithResult(operations, 'ok').filter(({ f }) => f === 'write');
   if (operations.length <= MAX_BARS)
     return [

@@ -42,6 +42,12 @@ export function readReplicas(run: OpenRun, timeUs: number): ReplicaState[] {
   });
 }
 
+/** Leaves out the reads that the simulator sends after the workload, as the metrics do. */
+export function listWorkload({ model }: OpenRun): OperationData[] {
+  const { operations, healUs } = model.data.head;
+  return operations.filter(({ invokeUs }) => invokeUs! < (healUs ?? Infinity));
+}
+
 /** Returns the server whose response completed an operation, or -1. */
 export function findResponder({ model }: OpenRun, { status, completeRow }: OperationData): number {
   const { cause, kind, node } = model.data.rows;

@@ -16,7 +16,7 @@ import { TimePlots } from '../load/time-plots.ts';
 import { drawClientStrips, drawRequestLegend } from './client-strips.ts';
 import { drawReplicaCards } from './replica-cards.ts';
 import { listReplicaEvents } from './replica-events.ts';
-import { LAG_SERIES } from './replica-model.ts';
+import { LAG_SERIES, listWorkload } from './replica-model.ts';
 
 const BIN_COUNT = 400;
 const AXIS_PX = 20;
@@ -29,11 +29,12 @@ export function createReplicasPicture({ run, runs }: Subject): LivePicture | nul
   const endUs = findMax(runs.map(findWorkloadEndUs));
   const bins = { fromUs: 0, stepUs: endUs / BIN_COUNT, count: BIN_COUNT };
   const charts = chartLag(run, runs, bins);
+  const workload = listWorkload(run);
   const surface = new Surface();
   const fill = (root: HTMLElement, frame: Frame): void => {
-    const operations = listOperationsAt(head.operations, frame.timeUs);
+    const operations = listOperationsAt(workload, frame.timeUs);
     root.append(drawReplicaCards(run, operations, frame));
-    if (operations.length <= MAX_BARS && head.operations.length <= 2 * MAX_BARS) {
+    if (operations.length <= MAX_BARS && workload.length <= 2 * MAX_BARS) {
       root.append(
         drawOperationBars(model, operations, frame, {
           widthPx: frame.widthPx,
@@ -51,7 +52,7 @@ export function createReplicasPicture({ run, runs }: Subject): LivePicture | nul
   return {
     kind: 'state',
     label: t('Replicas'),
-    events: listReplicaEvents(run, findWorkloadEndUs(run)).sort((a, b) => a.timeUs - b.timeUs),
+    events: listReplicaEvents(run, endUs).sort((a, b) => a.timeUs - b.timeUs),
     draw: (host, frame) => {
       surface.update(host, frame, frame.timeUs, (root) => {
         fill(root, frame);
@@ -61,11 +62,9 @@ export function createReplicasPicture({ run, runs }: Subject): LivePicture | nul
 }
 
 /** Includes the last responses, but not the reads after the recovery. */
-function findWorkloadEndUs({ model }: OpenRun): number {
-  const { healUs, operations } = model.data.head;
-  const endUs = healUs ?? model.endUs;
-  const started = operations.filter(({ invokeUs }) => invokeUs! < endUs);
-  return Math.max(1, endUs, findMax(started.map(({ completeUs }) => completeUs)));
+function findWorkloadEndUs(run: OpenRun): number {
+  const endUs = run.model.data.head.healUs ?? run.model.endUs;
+  return Math.max(1, endUs, findMax(listWorkload(run).map(({ completeUs }) => completeUs)));
 }
 
 /** Returns no chart unless all compared runs measure the lag. */
