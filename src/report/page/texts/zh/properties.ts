@@ -24,7 +24,7 @@ export const PROPERTIES: Readonly<Record<string, string>> = {
   'consumed-in-the-end': '消息最终被消费',
   converges: '最终收敛',
   'copies-agree': '副本一致',
-  coverage: '通知无遗漏',
+  coverage: '有请求成功',
   'decision-once': '只决定一次',
   'deterministic-apply': '状态机确定性',
   'downgrade-keeps-the-write': '锁降级保留写入',
@@ -213,4 +213,153 @@ export const PROPERTIES: Readonly<Record<string, string>> = {
     '一把锁的 fencing token 按授予顺序严格递增。',
   'The resource never rejects the highest token that was issued.':
     '资源从不拒绝已发放的最大 token。',
+  'Log indexes are contiguous, and entry terms never decrease or exceed the current term.':
+    '日志索引连续，条目的任期不递减，也不超过当前任期。',
+  'A command that a client retries within its session takes effect only once.':
+    '客户端在会话内重试的命令只生效一次。',
+  'Entries are applied once each, in order and without gaps.': '条目按顺序应用，不重复也不跳过。',
+  'On every server, compacted index <= applied index <= commit index <= last index.':
+    '每台服务器上都有：压缩索引 ≤ 应用索引 ≤ 提交索引 ≤ 最后索引。',
+  'A running server never lowers its commit index.': '运行中的服务器从不降低提交索引。',
+  'An entry that a leader commits is durable on a majority.':
+    '领导者提交的条目已在多数派上持久化。',
+  "A vote, an acknowledgement or a leader's own entry counts only after it is synced to disk.":
+    '选票、确认和领导者自己的条目，刷盘之后才算数。',
+  'A restarted server recovers everything that was durable.':
+    '服务器重启后恢复全部已持久化的内容。',
+  "A leader's match index for a member reflects only that member's acknowledgements in the current term.":
+    '领导者为某个成员记录的 matchIndex 只反映它在当前任期的确认。',
+  'No message carries a term that its sender has not reached.':
+    '消息不会携带发送方尚未进入的任期。',
+  'A snapshot contains the state, sessions, term and membership as of its last index.':
+    '快照包含截至其最后索引的状态、会话、任期和成员配置。',
+  'Installing a snapshot never rolls back the state machine or discards matching later entries.':
+    '安装快照不会回退状态机，也不会丢弃其后匹配的条目。',
+  'A server uses the latest membership in its log.': '服务器采用自己日志中最新的成员配置。',
+  'A leader makes one membership change at a time, after committing in its term, by one voter or by joint consensus.':
+    '领导者在本任期有过提交之后才变更成员，每次一项：增减一个投票成员，或使用联合共识。',
+  'Only voters start elections.': '只有投票成员会发起选举。',
+  'A leader steps down once a membership that excludes it is committed.':
+    '不含领导者的成员配置一经提交，领导者就退位。',
+  'The numbers of uncommitted, unacknowledged and compactable entries stay within their limits.':
+    '未提交、未确认和可压缩的条目数都不超过上限。',
+  'On a healed network, no log index is rejected and no snapshot chunk is resent indefinitely.':
+    '网络恢复后，不会无休止地拒绝同一索引或重发快照分块。',
+  'In an idle, fault-free cluster, a leader that reaches every member keeps its term.':
+    '集群空闲且无故障时，能联系到所有成员的领导者保持任期不变。',
+  'On a healed network, a leadership transfer eventually succeeds.':
+    '网络恢复后，领导权转移最终会成功。',
+  "No client removes another client's lock, and each lock value is used only once.":
+    '客户端不会删除其他客户端的锁，每个锁值只用一次。',
+  'A lock key always has a TTL, and it is never longer than the configured one.':
+    '锁的键总是带有 TTL，且不长于配置值。',
+  'A running server removes an expired lock within one active expiry cycle.':
+    '运行中的服务器在一个主动过期周期内删除过期的锁。',
+  'With fair: true, a queued waiter that keeps retrying is never overtaken by a later one.':
+    '使用公平锁时，持续重试的排队者不会被后来者超越。',
+  'A node stores either all or none of the keys that are locked together.':
+    '一起加锁的多个键，节点要么全部保存，要么都不保存。',
+  'With wait: notify, a client waits only if a node rejected its attempt after accepting its subscription.':
+    '使用通知唤醒时，只有节点先接受订阅、再拒绝加锁，客户端才会等待。',
+  'With extend: auto, a holder extends its lock at most maxExtensions times.':
+    '自动续期时，持有者最多续期 maxExtensions 次。',
+  'A contender acquires the lock only if no conflicting znode was committed before its own.':
+    '只有不存在更早提交且与之冲突的 znode 时，竞争者才获得锁。',
+  'Queued contenders acquire the lock in the order of their znodes.':
+    '排队的竞争者按各自 znode 的顺序获得锁。',
+  "A session never deletes another session's znode from a queue.":
+    '会话从不删除队列中其他会话的 znode。',
+  'A contender is notified when it reaches the head of the queue.': '竞争者到达队首时会收到通知。',
+  'No znode stays in a queue after its client has abandoned it while the session is alive.':
+    '会话存活期间，被客户端放弃的 znode 不会留在队列中。',
+  'A writer holds a read-write lock exclusively.': '写者独占读写锁。',
+  "No later holder writes between a downgrading client's write and its release of the read lock.":
+    '从降级的客户端写入到它释放读锁，其间没有后来的持有者写入。',
+  'Revocation requests go only to holders, never to waiters.':
+    '撤销请求只发给持有者，不发给等待者。',
+  'A semaphore never has more holders than permits.': '信号量的持有者从不多于许可数。',
+  'The leader expires a session only after a full timeout without contact.':
+    '失联满一个超时周期后，领导者才让会话过期。',
+  'The leader expires a session at most one tick after its timeout.':
+    '领导者最迟在超时后的一个时钟周期内让会话过期。',
+  'No ephemeral znode outlives the transaction that closes its session, on any server.':
+    '在任何服务器上，临时节点都随关闭其会话的事务一起删除。',
+  'A client receives a watch event before any response that shows the changed state.':
+    '客户端先收到监听事件，再收到反映新状态的响应。',
+  'A client never sees an older state than it has already seen, on any server.':
+    '无论连接哪台服务器，客户端都不会看到比此前更旧的状态。',
+  'No transaction is confirmed at one branch and cancelled at another.':
+    '事务不会在一个分支上确认、在另一个分支上取消。',
+  "A branch's Try, Confirm and Cancel each take effect at most once.":
+    '一个分支的 Try、Confirm 和 Cancel 各自最多生效一次。',
+  'No Try reserves after its branch was cancelled, even by an empty rollback.':
+    '分支取消之后（包括空回滚），Try 不再预留资源。',
+  'Confirm and Cancel change amounts only where a Try has reserved.':
+    'Confirm 和 Cancel 只改动 Try 预留过的数额。',
+  'Money and goods are conserved, counting reservations and pending confirms, and no account is overdrawn.':
+    '计入预留和待确认的部分后，资金与货物总量守恒，且没有账户透支。',
+  'A transaction is decided once, and is confirmed only if every branch has reserved.':
+    '事务只决定一次，且只有所有分支都已预留才会确认。',
+  'No Try is sent before its branch registration is synced to disk.':
+    '分支登记刷盘之后才发送 Try。',
+  'Decisions and responses are sent only after they are synced to disk.':
+    '决定和响应刷盘之后才发送。',
+  'After the faults are healed, every transaction is confirmed or cancelled at every branch.':
+    '故障修复后，每个事务在所有分支上都得到确认或取消。',
+  "All resource managers end a transaction with the same outcome, which matches the coordinator's decision.":
+    '所有资源管理器以相同的结果结束事务，且与协调者的决定一致。',
+  'A transaction commits only if every resource manager has voted yes or read-only.':
+    '只有每个资源管理器都投了赞成票或只读票，事务才提交。',
+  'A transaction aborts only after a no vote, a failure, a timeout or a crash.':
+    '只有出现反对票、失败、超时或崩溃，事务才回滚。',
+  'A durable decision never changes, even across restarts.':
+    '已持久化的决定永不改变，重启后也是如此。',
+  'Votes, decisions and acknowledgements are sent only after they are synced to disk.':
+    '投票、决定和确认刷盘之后才发送。',
+  'A participant that voted yes ends its branch only on receiving the decision, apart from heuristics.':
+    '除启发式决定外，投了赞成票的参与者收到决定后才结束分支。',
+  'A prepared branch holds its locks until the decision, even across restarts.':
+    '已准备的分支持有锁直到决定到来，重启后也是如此。',
+  'No Prepare is sent for a decided transaction, and no participant votes yes on a branch that has ended.':
+    '不会为已决定的事务发送准备请求，参与者也不会为已结束的分支投赞成票。',
+  'The outcome that a coordinator presumes for an unknown transaction is the actual outcome.':
+    '协调者为未知事务推定的结果就是实际结果。',
+  'A coordinator forgets a transaction only when no participant can still inquire about it.':
+    '只有不再有参与者可能询问时，协调者才清除事务记录。',
+  'A heuristic outcome is reported before it is forgotten.': '启发式结果先上报，再清除。',
+  'No heuristic outcome differs from the decision.': '启发式结果不会与决定相悖。',
+  'Money and goods are conserved at all times, counting unapplied committed branches, and no account is overdrawn.':
+    '计入已提交但未应用的分支后，资金与货物总量始终守恒，且没有账户透支。',
+  'An audit sees a consistent state of all accounts, never half of a transfer.':
+    '对账看到的是所有账户的一致状态，不会只看到转账的一半。',
+  'A branch that votes to commit acquired its locks before the coordinator accepted its work.':
+    '投票提交的分支，在协调者接受其执行结果之前就已获得锁。',
+  'A request that a client retries is committed at most once.': '客户端重试的请求最多提交一次。',
+  'Transaction ids are unique, even across restarts.': '事务标识唯一，重启后也是如此。',
+  'After the faults are healed, every resource manager learns and acknowledges every decision.':
+    '故障修复后，每个资源管理器都会得知并确认每项决定。',
+  "One order of all operations respects each client's order, but not always real time.":
+    '所有操作可以排成一个顺序，它符合每个客户端自己的顺序，但未必符合真实时间。',
+  'No client sees a write without the writes that led to it.':
+    '客户端看到某次写入时，一定也能看到导致它的那些写入。',
+  "All operations have one order that respects each client's order. Reads may be stale.":
+    '所有操作可以排成一个符合各客户端自身顺序的序列，读取可能返回旧值。',
+  'Reads respect causal order. Clients may order concurrent writes differently.':
+    '读取遵守因果顺序，各客户端看到的并发写入顺序可以不同。',
+  'Reads respect causal order, and all clients see one order of all writes.':
+    '读取遵守因果顺序，且所有客户端看到的写入顺序相同。',
+  'Reads respect causal order. A client may alternate between concurrent writes.':
+    '读取遵守因果顺序，客户端可能交替读到并发写入的值。',
+  "Each client's writes are seen in the order in which it made them.":
+    '每个客户端的写入都按发出的顺序被看到。',
+  "A client that sees a write also sees what the write's client had read.":
+    '看到某次写入的客户端，也能看到写入者此前读到的内容。',
+  'A client that sees a write also sees the earlier writes of the same client.':
+    '看到某次写入的客户端，也能看到同一写入者更早的写入。',
+  'A client never sees an older state than before.': '客户端不会看到比此前更旧的状态。',
+  'A client sees its own writes.': '客户端能看到自己的写入。',
+  'All reads agree once writes stop.': '写入停止后，所有读取的结果一致。',
+  'quorum-commits': '多数派持续提交',
+  ends: '运行正常结束',
+  'bug-acts': '缺陷已触发',
 };
