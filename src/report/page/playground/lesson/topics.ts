@@ -75,10 +75,13 @@ export function isAboutHistory(
       (!isAboutLag || quotes.some((quote) => isConsistency(quote.split(' ')[0]!))) &&
       quotes.every((quote) => ABOUT_OPERATIONS.test(quote))
     );
-  return scenarios.some(({ document: { properties = {} } }) => {
-    const levels = Object.entries(properties).filter(([name]) => isConsistency(name));
-    return levels.length > 1 && levels.some(([, verdict]) => verdict === 'violated');
-  });
+  return scenarios.some(
+    ({ document: { properties = {} }, run }) =>
+      Object.keys(properties).some((name) => /sequential|causal/.test(name)) &&
+      listViolations(run.model).some(
+        ({ property }) => isConsistency(property.name) && property.declared === 'violated',
+      ),
+  );
 }
 
 export function putTopicsFirst<T extends { readonly name: string }>(
