@@ -62,5 +62,5 @@ test('ui opens a seed and its recorded run with the same trace hash', async () =
       stdout: expect.stringContaining(hash!),
       stderr: '',
     });
-  expect((await workshop.cli(['ui', '--seed', '1', '--export', 'site'])).code).toBe(2);
+  expect((await workshop.cli(['ui', '--seed', '1', '--export', 'site'])).code).toBe(64);
 });

@@ -115,7 +115,7 @@ export function getApplied({ fields, commit }: Replica): number {
 export function listValues({ fields }: Replica): string[] {
   return Object.keys(fields)
     .filter((name) => name.startsWith(VALUE_FIELD_PREFIX) && fields[name] !== undefined)
-    .sort()
+    .sort((a, b) => (a < b ? -1 : 1))
     .map((name) => `${name.slice(VALUE_FIELD_PREFIX.length)}=${fields[name] as string | number}`);
 }
 
