@@ -271,7 +271,7 @@ const bugs = [
     holds: (part) => leaseEndsWithTheKey(part),
   }),
   plant({
-    bug: 'a success rate of 90 to 95% causes no degradation',
+    bug: 'nothing degrades between 90 and 95% success',
     correct: Degradation,
     broken: class extends Degradation {
       protected override levelOf(reading: Parameters<Degradation['levelOf']>[0]): DegradationLevel {

@@ -9,7 +9,7 @@ import ts from 'typescript';
 const MIN_WORDS = 5;
 /** Share of a text's words that must be in phrases of the product. */
 const MIN_SHARE = 0.5;
-/** Emulated servers repeat the real servers' messages, and compat holds released files. */
+/** Emulated servers and the catalogue repeat other messages, and compat holds released files. */
 const SKIPPED =
   /^(src\/(redis|report\/page\/texts)|test\/(compat|conformance|lint|redis))$|node_modules$/;
 /** A comment with these words exempts the statement or table row below it. */

@@ -58,6 +58,11 @@ export class Workbench {
     this.#data = data;
   }
 
+  /** A playground that a report has opened knows only that report's run. */
+  get hasGuide(): boolean {
+    return this.#data.scenarios.length > 0;
+  }
+
   get isConcluded(): boolean {
     return this.lesson.checklist === null && this.player.stop === this.lesson.steps.length - 1;
   }

@@ -13,7 +13,7 @@ export function createTopBar(
   theme: Theme,
   switchLanguage: () => void,
 ): HTMLElement[] {
-  const home = h('a', { href: `#lang=${getLanguage()}`, class: 'home' });
+  const home = h('a', { href: `#lang=${getLanguage()}`, class: 'home', hidden: !bench.hasGuide });
   const compare = h('a');
   const status = h('span', { role: 'status', class: 'gap', 'data-testid': 'status' });
   const error = h('pre', { role: 'alert', 'data-testid': 'error' });

@@ -1,6 +1,8 @@
 // The events of one run at which a lesson could stop.
 
 import { Kind } from '../../../../sim/index.ts';
+import { groupBy } from '../../../../util/index.ts';
+import { formatDuration } from '../../../text/format.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import { t, translate } from '../../texts/translate.ts';
 import { isReaderFault } from '../reader-faults.ts';
@@ -58,7 +60,8 @@ export function listCandidates(
     shown.every((violation) => violation.timeUs !== timeUs) &&
     required.every((moment) => moment.row !== model.findEventStart(row));
   const offered = events.map(({ timeUs, text, row = model.count, isEssential }) => ({
-    timeUs,
+    // A summary of the fault phase is shown with the faults that it describes.
+    timeUs: timeUs - Number(timeUs === model.data.head.healUs && row === model.count),
     text,
     row,
     rank: isEssential === true ? RANK.essential : RANK.helpful,
@@ -122,7 +125,26 @@ function listFaults(model: RunModel, lastUs: number): Candidate[] {
   });
   if (!areMany || healUs === null || moments.length > 0) return events;
   const text = t('All faults end, and the system recovers if it can');
-  return [...events, { timeUs: healUs, row: model.count, text, rank: RANK.required }];
+  return [
+    ...events,
+    { timeUs: healUs, row: model.count, text, rank: RANK.required },
+    ...listRecovery(model, healUs),
+  ];
+}
+
+/** Returns the moment at which every client has been served again, if there is one. */
+function listRecovery(model: RunModel, healUs: number): Candidate[] {
+  const served = [...groupBy(model.data.head.operations, ({ node }) => node).values()].map(
+    (operations) =>
+      operations.find(({ status, completeUs }) => status === 'ok' && completeUs! >= healUs)
+        ?.completeUs ?? Infinity,
+  );
+  const timeUs = Math.max(...served);
+  if (!Number.isFinite(timeUs)) return [];
+  const text = t('{duration} after the faults, every client has had a result again', {
+    duration: formatDuration(timeUs - healUs),
+  });
+  return [{ timeUs, row: model.count, text, rank: RANK.required }];
 }
 
 function listOperations(model: RunModel, violation: Violation | undefined): Candidate[] {

@@ -50,22 +50,14 @@ export function conclude(
 
 /** Repeats the decisive events, or sums up a run with too many faults to tell. */
 function listReminders({ run: { model } }: OpenScenario, quotes: readonly string[]): string[] {
-  const { faults, operations } = model.data.head;
+  const { faults } = model.data.head;
   const decisive = listQuotedMoments(model, quotes);
   if (decisive.length > 0)
     return decisive
       .toSorted((a, b) => a.row - b.row)
       .map((moment) => `${formatSeconds(moment.timeUs)}: ${describeMoment(moment)}`);
   const count = faults.filter(({ effect, kind }) => effect > 0 && kind !== 'fire-timer').length;
-  if (count <= MAX_TELLING_FAULTS || operations.length === 0) return [];
-  const succeeded = operations.filter(({ status }) => status === 'ok').length;
-  return [
-    t('The run had {count} faults, and {succeeded} of {total} operations succeeded.', {
-      count,
-      succeeded,
-      total: operations.length,
-    }),
-  ];
+  return count > MAX_TELLING_FAULTS ? [t('The run had {count} faults.', { count })] : [];
 }
 
 function describeMetric(scenarios: readonly OpenScenario[], name: string): string | null {

@@ -3,6 +3,7 @@
 import { formatOutcome, formatRequest } from '../../../../history/index.ts';
 import { getFaultDefinition } from '../../../../sim/index.ts';
 import type { FaultData, OperationData } from '../../../html/report-data.ts';
+import { formatDuration } from '../../../text/format.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import { t, translate } from '../../texts/translate.ts';
 
@@ -14,7 +15,7 @@ function listNames({ names }: RunModel, nodes: readonly number[]): string {
 
 export function describeFaultStart(
   model: RunModel,
-  { kind, targets, sides, action }: FaultData,
+  { kind, targets, sides, action, startUs, endUs }: FaultData,
 ): string {
   const nodes = listNames(model, targets);
   if (sides.length > 1)
@@ -24,6 +25,11 @@ export function describeFaultStart(
   if (kind === 'kill') return t('A crash takes down {nodes}', { nodes });
   if (kind === 'power-loss') return t('A power loss takes down {nodes}', { nodes });
   if (kind === 'pause') return t('A pause freezes {nodes}, while time goes on', { nodes });
+  if (endUs !== null && endUs > startUs! && endUs !== model.data.head.healUs)
+    return t('A fault of {duration} starts: {action}', {
+      duration: formatDuration(endUs - startUs!),
+      action: translate(action),
+    });
   return t('A fault starts: {action}', { action: translate(action) });
 }
 

@@ -20,10 +20,7 @@ export function describeDifference(
   differences: readonly Difference[],
   topics: readonly string[],
 ): string {
-  const protocol = differences.find(({ path }) => path[0] === 'protocol');
-  const shown = protocol === undefined ? differences.slice(0, MAX_SETTINGS) : [protocol];
-  const more = differences.length > shown.length ? ` (+${differences.length - shown.length})` : '';
-  const settings = shown.map(formatDifference).join(', ') + more;
+  const settings = differences.map(formatDifference).join(', ');
   const avoided = scenarios.flatMap((scenario, run) =>
     listAvoided(scenario, scenarios, topics)
       .slice(0, 1)
@@ -51,6 +48,14 @@ export function describeDifference(
       effect,
     });
   if (settings === '') return t('The runs have the same settings.');
+  // No single one of many settings is known to be the cause.
+  if (differences.length > MAX_SETTINGS)
+    return effect === ''
+      ? ''
+      : t('The systems differ in {count} settings: {effect}.', {
+          count: differences.length,
+          effect,
+        });
   return effect === ''
     ? t('The runs differ in {settings}.', { settings })
     : t('Changing {settings} has this effect: {effect}.', { settings, effect });
@@ -63,7 +68,7 @@ function formatDifference({ path, values }: Difference): string {
   if (values.some((value) => Array.isArray(value) && value.some(isMapping))) return name;
   const format = (value: unknown): string =>
     value === undefined
-      ? t('not set')
+      ? t('the default')
       : clip(
           JSON.stringify(value).replaceAll('"', '').replaceAll(/[,:]/g, '$& '),
           MAX_VALUE_LENGTH,

@@ -28,7 +28,11 @@ export const LESSONS: Readonly<Record<string, string>> = {
   'The runs have the same settings.': '各次运行的设置相同。',
   'The runs differ in {settings}.': '各次运行的区别在于 {settings}。',
   'Changing {settings} has this effect: {effect}.': '修改 {settings} 的效果：{effect}。',
-  'not set': '未设置',
+  'the default': '默认值',
+  'The systems differ in {count} settings: {effect}.': '这些系统有 {count} 项设置不同：{effect}。',
+  'A fault of {duration} starts: {action}': '持续 {duration} 的故障开始：{action}',
+  '{duration} after the faults, every client has had a result again':
+    '故障结束 {duration} 后，每个客户端都再次得到了结果',
   'Get a stale read from Raft': '让 Raft 返回过期数据',
   'Cut the leader off, write through its successor, then read from the old one.':
     '隔离领导者，通过新领导者写入，再从旧领导者读取。',
@@ -57,7 +61,6 @@ export const LESSONS: Readonly<Record<string, string>> = {
   'Kill the coordinator n1 before the votes arrive': '在投票到达之前杀死协调者 n1',
   'Read x with c2': '用 c2 读取 x',
   'All faults end, and the system recovers if it can': '所有故障结束，系统开始尝试恢复',
-  'The run had {count} faults, and {succeeded} of {total} operations succeeded.':
-    '本次运行发生了 {count} 个故障，{total} 个操作中有 {succeeded} 个成功。',
+  'The run had {count} faults.': '本次运行发生了 {count} 个故障。',
   'Only {run} has the planted bug {bug}: {effect}.': '只有 {run} 植入了缺陷 {bug}：{effect}。',
 };
