@@ -1,4 +1,4 @@
-// What protocols assume of their environment, and the faults that break each assumption.
+// The assumptions of protocols, and the faults that break each.
 
 import { writeDuration, type Scenario } from '../../scenario/index.ts';
 import { NEMESIS_GENERATORS, RandomStream, type FaultKind } from '../../sim/index.ts';

@@ -15,7 +15,7 @@ export function prefersReducedMotion(): boolean {
   return matchMedia('(prefers-reduced-motion: reduce)').matches;
 }
 
-/** What the player moves through. */
+/** The runs and the stops that the player moves through. */
 interface Course {
   readonly runs: readonly OpenRun[];
   /** In order. Several stops can have the same time. */

@@ -46,7 +46,7 @@ export interface Setup {
   readonly requests: readonly OperationRequest[];
   readonly bugs: readonly Pick<BugDefinition, 'id' | 'mutation' | 'needs'>[];
   readonly settings: readonly Setting[];
-  /** What each property states, by its displayed name. */
+  /** The statement of each property, by its displayed name. */
   readonly statements: Readonly<Record<string, string>>;
   /** The events of `require:` that did not occur, and the states that it mentions. */
   readonly absentEvents: readonly string[];

@@ -18,7 +18,7 @@ import { listPassed, listViolations } from './violations.ts';
 
 export interface Lesson {
   readonly heading: string;
-  /** What a single run is about, beyond its heading. */
+  /** The sentence below the heading of a single run. */
   readonly lead: string;
   readonly topics: readonly string[];
   /** The pictures of each run. The lesson opens on the first. */

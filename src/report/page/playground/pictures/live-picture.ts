@@ -15,7 +15,7 @@ export interface PictureEvent {
   readonly isEssential?: boolean;
 }
 
-/** What a picture shows. It is the same for all frames. */
+/** The input of a picture that is the same for all frames. */
 export interface Subject {
   readonly run: OpenRun;
   /** The runs that are shown together, including this one. Their pictures use the same scales. */
