@@ -57,7 +57,10 @@ export class Translator {
     const bare = text.replace(/(?<!\.)\.$/, '');
     const initial = bare.charAt(0);
     const spellings = new Set([initial, initial.toLowerCase(), initial.toUpperCase()]);
-    const found = this.#find([...spellings].map((letter) => letter + bare.slice(1)));
+    // A single word keeps its case, which tells the message `Confirm` from the outcome `confirm`.
+    const found = this.#find(
+      bare.includes(' ') ? [...spellings].map((letter) => letter + bare.slice(1)) : [bare],
+    );
     return found?.replace(/。?$/, bare === text ? '' : '。') ?? null;
   }
 

@@ -88,6 +88,7 @@ describe('translate', () => {
   it.each([
     '',
     'constructor',
+    'Confirm',
     'Raft in action',
     'c1 increment x: failed (gremlins)',
     'My own server restarts',

@@ -136,4 +136,7 @@ export const METRICS: Readonly<Record<string, string>> = {
   'mean duration of a reservation': '预留的平均持续时间',
   'longest duration of a reservation': '预留的最长持续时间',
   'median time that an operation waited for its lock': '操作等待锁的时间中位数',
+  notifications: '通知数',
+  messages: '消息数',
+  commits: '提交数',
 };
