@@ -19,6 +19,11 @@ export function collectNotices(moduleIds) {
   );
 }
 
+/** Returns the names of the packages in the result of {@link collectNotices}. */
+export function listNoticedPackages(notices) {
+  return notices.split(SEPARATOR).map((notice) => notice.split(' ', 1)[0]);
+}
+
 function formatNotice(folder, files) {
   const { name, version } = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8'));
   const texts = new Set([readLicence(folder), ...files.flatMap(readLicenceHeader)]);

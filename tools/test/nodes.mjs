@@ -7,9 +7,13 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-import { readGivenBinaries } from './node-binaries.mjs';
+import {
+  installProgram,
+  listOtherReleases,
+  NoBinaryError,
+  readGivenBinaries,
+} from './node-binaries.mjs';
 
-const WANTED = ['20.19', '22', '24', '26'];
 const RUNS = [
   ['default-faults', '1'],
   ['default-faults', '2'],
@@ -28,23 +32,6 @@ const root = join(dirname(fileURLToPath(import.meta.url)), '../..');
 const cli = join(root, 'bin/splitbrain.js');
 const folder = mkdtempSync(join(tmpdir(), 'splitbrain-nodes-'));
 process.once('exit', () => rmSync(folder, { recursive: true, force: true }));
-
-class NoBinaryError extends Error {}
-
-/** Installs the newest release of a major or minor version, and returns the path of its binary. */
-function fetchNode(version) {
-  const prefix = join(folder, version);
-  const channel = ['--channel', 'conda-forge', '--override-channels'];
-  const args = ['create', '--yes', '--quiet', '--prefix', prefix, ...channel, `nodejs=${version}`];
-  const { error, stderr } = spawnSync('micromamba', args, { encoding: 'utf8', timeout: 300_000 });
-  const binary = join(prefix, process.platform === 'win32' ? 'node.exe' : 'bin/node');
-  if (existsSync(binary)) return binary;
-  const complaint = error?.message ?? stderr.trim().split('\n').slice(-3).join('; ');
-  throw new NoBinaryError(
-    `cannot get Node ${version}: 'micromamba ${args.join(' ')}' failed.\n  It said: ${complaint}\n` +
-      `  Nothing was compared for it. Install micromamba, then run 'npm run test:nodes' again.`,
-  );
-}
 
 const versionOf = (binary) => execFileSync(binary, ['--version'], { encoding: 'utf8' }).trim();
 
@@ -72,10 +59,9 @@ function main() {
   const missing = [];
   const given = readGivenBinaries();
   for (const binary of given ?? []) nodes.push({ name: versionOf(binary), binary });
-  for (const version of given === null ? WANTED : []) {
-    if (process.version.startsWith(`v${version.split('.')[0]}.`)) continue;
+  for (const version of given === null ? listOtherReleases() : []) {
     try {
-      const binary = fetchNode(version);
+      const binary = installProgram(folder, `nodejs=${version}`, 'node');
       nodes.push({ name: versionOf(binary), binary });
     } catch (error) {
       if (!(error instanceof NoBinaryError)) throw error;

@@ -1,0 +1,61 @@
+// One step for each case of the bug benchmarks. It fails if the result is worse than the one in the
+// benchmark's README.
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { listBugNames } from '../../benchmarks/runner/bugs.mjs';
+import { ROOT, runScript } from './command.mjs';
+
+const MISSED_BUGS = ['grpc-js-2090', 'grpc-js-2097'];
+const KNOWN_RACE_VERDICTS = {
+  'buggy/directus-schedule': 'passed',
+  'buggy/etherpad-disconnect': 'inconclusive',
+  'buggy/parse-class': 'passed',
+  'fixed/etherpad-disconnect': 'inconclusive',
+  'fixed/librechat-credits': 'failed',
+  'fixed/node-red-settings': 'inconclusive',
+  'correct/resumable-uploads': 'inconclusive',
+  'correct/webhook-deliveries': 'failed',
+  'correct/wiki-revisions': 'inconclusive',
+};
+
+function measure(log, script, ...args) {
+  runScript(log, script, ...args, '--json', `${log}.json`);
+  return JSON.parse(readFileSync(`${log}.json`, 'utf8')).results;
+}
+
+export function listBugSteps() {
+  return listBugNames().map((name) => ({
+    name: `bugs/${name}`,
+    run(log) {
+      const { found } = measure(log, 'bench:bugs', name, '--profiles', 'auto').find(
+        ({ bug }) => bug === name,
+      );
+      if (found === null && !MISSED_BUGS.includes(name))
+        throw new Error('the bug is no longer found');
+      return { notes: found === null ? ['known miss'] : [] };
+    },
+  }));
+}
+
+export function listRaceSteps() {
+  return ['buggy', 'fixed', 'correct'].flatMap((variant) =>
+    readdirSync(join(ROOT, 'benchmarks/races', variant === 'correct' ? 'correct' : 'bugs'))
+      .flatMap((file) => /^(.+)\.sim\.mjs$/.exec(file)?.[1] ?? [])
+      .map((name) => ({
+        name: `races/${variant}/${name}`,
+        run: (log) => checkRace(log, variant, name),
+      })),
+  );
+}
+
+function checkRace(log, variant, name) {
+  const { verdict } = measure(log, 'bench:races', name, '--only', variant).find(
+    (result) => result.name === name,
+  );
+  const wanted = variant === 'buggy' ? 'failed' : 'passed';
+  if (verdict === wanted) return {};
+  if (verdict !== KNOWN_RACE_VERDICTS[`${variant}/${name}`])
+    throw new Error(`the verdict is "${verdict}", not "${wanted}"`);
+  return { notes: [`known shortfall: the verdict is "${verdict}"`] };
+}
