@@ -5,7 +5,7 @@ import { CommandError, EXIT_MEANINGS } from './io/exit-codes.ts';
 /** The headings of `splitbrain help --all`, each with its commands and their one-line summaries. */
 const GROUPS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'Getting started:': {
-    init: 'create a first scenario or simulation test',
+    init: 'write a simulation of your project, or an example',
     run: 'run scenarios once and print the results',
     fuzz: 'run scenarios with many seeds and shrink the failures',
     replay: 'reproduce a run exactly from its seed or saved files',

@@ -17,7 +17,7 @@ afterEach(() => {
 it('writes a simulation, its test and package.json, and prints the next commands', async () => {
   const { code, stdout } = await shop.cli(['init']);
   expect(code).toBe(0);
-  expect(stdout).toContain('npm install --save-dev splitbrain vitest');
+  expect(stdout).toMatch(/npm install --save-dev \.\/splitbrain-\S+\.tgz vitest/);
   expect(stdout).toContain('npx vitest run simulation/order-numbers.test.ts');
   expect(JSON.parse(readFileSync(shop.path('package.json'), 'utf8'))).toMatchObject({
     type: 'module',
@@ -108,7 +108,11 @@ paths:
 it('writes a simulation of a project that runs without edits, and checks the statuses', async () => {
   writeFiles(shop.folder, NOTES);
   const { stdout } = await shop.cli(['init']);
-  expect(stdout).toMatchSnapshot();
+  // The path of the checkout is in the next steps, and sets the width of their table.
+  const [summary, next] = stdout.split('Next:');
+  expect(
+    `${summary}Next:${next.replace(/(?<=--ignore-scripts ).*?(?= {3})/, 'ROOT').replaceAll(/ {3,}/g, '   ')}`,
+  ).toMatchSnapshot();
   expect(shop.spawned(['fuzz', '--seeds', '3', '--workers', '0']).stdout).toContain(
     '3 passed, 0 failed',
   );

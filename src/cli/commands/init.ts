@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { dirname, join, relative, resolve } from 'node:path';
 
-import { quoteShellArgument } from '../../report/index.ts';
+import { packageVersion, quoteShellArgument } from '../../report/index.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { readText } from '../inputs/find-scenarios.ts';
 import { readProject, type Project, type Runner } from '../init/project.ts';
@@ -21,7 +21,7 @@ import { createFile } from '../init/write-files.ts';
 import { EXAMPLE_FOLDER } from '../inputs/default-scenarios.ts';
 import { print, printLines } from '../io/output.ts';
 import { PROJECT_SCENARIOS } from '../runs/service-files.ts';
-import { formatTable, visible } from '../../util/index.ts';
+import { formatTable, packagePath, visible } from '../../util/index.ts';
 
 export interface InitOptions extends ChosenFiles {
   readonly example?: boolean;
@@ -108,10 +108,6 @@ function finishProject(folder: string, written: WrittenSimulation): void {
   const needsInstall =
     readProject(folder).packages?.includes('splitbrain') !== true &&
     findUp(INSTALLED, folder) === null;
-  const installs = [
-    ...(needsInstall ? ['npm install --save-dev splitbrain'] : []),
-    ...written.installs,
-  ];
   if (!hasRecordings && sources !== null) offerRecordings(sources);
   const steps: (readonly [command: string, meaning: string])[] = isUsable
     ? [
@@ -125,7 +121,8 @@ function finishProject(folder: string, written: WrittenSimulation): void {
       ];
   printNextSteps([
     ...listFolderChange(folder),
-    ...installs.map((command) => [command, 'the simulation needs it'] as const),
+    ...listInstallSteps(needsInstall ? ['splitbrain'] : []),
+    ...written.installs.map((command) => [command, 'the simulation needs it'] as const),
     ...steps,
   ]);
 }
@@ -156,13 +153,24 @@ function initExample(folder: string): void {
     ['npx splitbrain report last-failed --open', 'view the failing run in a browser'],
     ['npx splitbrain fuzz', 'search for failures without a test runner'],
   ];
-  const missing = listMissingPackages(project);
-  if (missing.length > 0)
-    commands.unshift([
-      `npm install --save-dev ${missing.join(' ')}`,
-      'install the missing packages',
-    ]);
-  printNextSteps([...listFolderChange(folder), ...commands]);
+  printNextSteps([
+    ...listFolderChange(folder),
+    ...listInstallSteps(listMissingPackages(project)),
+    ...commands,
+  ]);
+}
+
+/** splitbrain is in no registry, so the copy that is running is packed. */
+function listInstallSteps(missing: readonly string[]): (readonly [string, string])[] {
+  if (missing.length === 0) return [];
+  const packages = missing.map((name) =>
+    name === 'splitbrain' ? `./splitbrain-${packageVersion()}.tgz` : name,
+  );
+  const pack = `npm pack --silent --ignore-scripts ${quoteShellArgument(resolve(packagePath('.')))}`;
+  return [
+    ...(missing.includes('splitbrain') ? [[pack, 'pack this copy of splitbrain'] as const] : []),
+    [`npm install --save-dev ${packages.join(' ')}`, 'install the missing packages'],
+  ];
 }
 
 function printNextSteps(commands: readonly (readonly [command: string, meaning: string])[]): void {
