@@ -27,7 +27,6 @@ beforeEach(() => {
   for (const part of ['bin', 'dist', 'docs', 'examples', 'scenarios', 'package.json'])
     cpSync(join(ROOT, part), join(installed, part), { recursive: true });
   writeFileSync(join(folder, 'package.json'), '{ "devDependencies": { "splitbrain": "*" } }');
-  symlinkSync(join(ROOT, 'node_modules/zod'), join(packages, 'zod'));
   symlinkSync('../splitbrain/bin/splitbrain.js', join(packages, '.bin/splitbrain'));
 });
 afterEach(() => {

@@ -49,7 +49,7 @@ export class Installed {
       symlinkSync(join(from, name), join(modules, name));
     };
     for (const name of readdirSync(TOOLS)) if (!name.startsWith('.')) link(TOOLS, name);
-    for (const name of ['vitest', 'zod']) link(join(ROOT, 'node_modules'), name);
+    link(join(ROOT, 'node_modules'), 'vitest');
     const commands = join(modules, '.bin');
     mkdirSync(commands);
     for (const [name, file] of Object.entries(COMMANDS))

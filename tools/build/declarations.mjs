@@ -8,6 +8,7 @@ import { dts } from 'rolldown-plugin-dts';
 
 import { DeclarationFiles, resolveImport } from './declaration-files.mjs';
 import { API_ENTRIES } from './entries.mjs';
+import { expandSchemaTypes } from './schema-types.mjs';
 
 /** Writes the declarations to `dist`. */
 export async function buildDeclarations(root) {
@@ -24,7 +25,8 @@ export async function bundleDeclarations(root) {
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-declarations-'));
   try {
     emitDeclarations(root, folder);
-    return await bundleFolder(folder, new DeclarationFiles(folder, join(root, 'src')));
+    const files = await bundleFolder(folder, new DeclarationFiles(folder, join(root, 'src')));
+    return new Map([...files].map(([name, text]) => [name, expandSchemaTypes(root, text)]));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
