@@ -1,6 +1,6 @@
 import { capitalizeUnlessName } from '../../../../util/index.ts';
 import { formatSeconds } from '../../../text/format.ts';
-import { t } from '../../texts/translate.ts';
+import { getLanguage, t } from '../../texts/translate.ts';
 import { escapeControls, h, replace } from '../../view/dom.ts';
 import { button, setEnabled } from '../controls/widgets.ts';
 import type { Checklist } from '../lesson/starters.ts';
@@ -47,6 +47,9 @@ function renderStep({
     ...run.model.names,
     ...Object.keys(statements),
   ]);
+  // A Latin word that starts a Chinese sentence is always a name.
+  const capitalize = (text: string): string =>
+    getLanguage() === 'en' ? capitalizeUnlessName(text, names) : text;
   const position = `${stop + 1} / ${steps.length} · ${isConcluded ? t('What the run showed') : formatSeconds(step.timeUs)}`;
   return [
     h('span', { class: 'count' }, position),
@@ -55,7 +58,7 @@ function renderStep({
         'p',
         { class: isViolation === true ? 'bad' : null },
         ...(runs.length < scenarios.length ? runs.map(renderLetter) : []),
-        escapeControls(capitalizeUnlessName(text, names).replaceAll(' -> ', ' → ')),
+        escapeControls(capitalize(text).replaceAll(' -> ', ' → ')),
       ),
     ),
   ];

@@ -1,7 +1,7 @@
 import { formatRequest } from '../../../../../history/index.ts';
 import { countLeading } from '../../../../../util/index.ts';
 import type { OperationData } from '../../../../html/report-data.ts';
-import { t } from '../../../texts/translate.ts';
+import { t, translate } from '../../../texts/translate.ts';
 import { NODE_RADIUS_PX, type Row, type Scene } from './scene.ts';
 import { drawBox, drawText, measurePx } from './shapes.ts';
 
@@ -44,7 +44,7 @@ function describeOperation(
   operation: OperationData,
 ): { readonly text: string; readonly tone: string } {
   const { completeRow, invokeRow, index, status } = operation;
-  const request = formatRequest(operation);
+  const request = translate(formatRequest(operation));
   const isOpen = completeRow < 0 || completeRow > snapshot.moment.row;
   const endUs = isOpen ? Math.min(frame.timeUs, model.endUs) : model.timeUs(completeRow);
   const ms = Math.round((endUs - model.timeUs(invokeRow)) / 1_000);

@@ -107,14 +107,14 @@ function drawCell(
     : conflictsWith(snapshot.leader, replica, index)
       ? 'log-conflict'
       : '';
-  const detailed = `${term}: ${abbreviateCommand(command)}`;
+  const detailed = `${term}: ${translate(abbreviateCommand(command))}`;
   const label =
     cellPx >= WIDE_CELL_PX && measurePx(detailed) <= cellPx - 5 ? detailed : String(term);
   return [
     svg(
       'g',
       {},
-      svg('title', {}, command),
+      svg('title', {}, translate(command)),
       drawFrame(`${isCommitted ? 'log-committed' : 'log-pending'} ${getTermClass(term)} ${mark}`),
       drawLabel(label, isCommitted ? 'on-hue' : ''),
       !replica.isDown &&

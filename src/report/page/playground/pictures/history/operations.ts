@@ -2,7 +2,7 @@ import { canonicalJson, formatKey, isQuery } from '../../../../../history/index.
 import { groupBy } from '../../../../../util/index.ts';
 import type { OperationData } from '../../../../html/report-data.ts';
 import type { RunModel } from '../../../model/run-model.ts';
-import { t } from '../../../texts/translate.ts';
+import { t, translate } from '../../../texts/translate.ts';
 import { clip } from '../../../view/dom.ts';
 import type { PictureEvent } from '../live-picture.ts';
 
@@ -60,7 +60,7 @@ export function formatStored(value: unknown): string {
 export function formatAction(operation: OperationData): string {
   const key = formatKey(operation.key ?? '');
   if (isQuery(operation)) return t('read {key}', { key });
-  return operation.f === 'write' ? t('write {key}', { key }) : `${operation.f} ${key}`;
+  return operation.f === 'write' ? t('write {key}', { key }) : translate(`${operation.f} ${key}`);
 }
 
 export function formatArgument(operation: OperationData): string {

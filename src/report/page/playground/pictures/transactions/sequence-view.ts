@@ -154,7 +154,9 @@ export class SequenceView {
       sketch.dot({ x: progress < 1 ? start + progress * (end - start) : start, y }, 3, color);
     }
     const count = Math.max(...arrows.map((arrow) => arrow.count));
-    const text = [count > 1 ? `${label} ×${count}` : label, translateRemark(remark)]
+    // A bare message type stays as it is, even if a button has the same name.
+    const name = label.includes(' ') ? translate(label) : label;
+    const text = [count > 1 ? `${name} ×${count}` : name, translateRemark(remark)]
       .filter(Boolean)
       .join(' · ');
     const left = Math.min(...arrows.flatMap(({ from, to }) => [this.#x(from), this.#x(to)]));
