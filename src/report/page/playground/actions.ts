@@ -106,7 +106,7 @@ export class Edit {
       kind: 'fire-timer',
       target: this.#names([node]),
       timer: 'election',
-    } as FaultEntry);
+    });
   }
 
   heal(node: number, peers: readonly number[]): this {
