@@ -7,7 +7,6 @@ import {
   readFileSync,
   rmSync,
   statSync,
-  symlinkSync,
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -25,19 +24,16 @@ function listInstalledFiles(): Record<string, number> {
   return Object.fromEntries(names.map((name) => [name, statSync(join(installed, name)).mtimeMs]));
 }
 
-/** Recreates the layout of `npm install splitbrain`: the package next to its dependencies. */
+/** Recreates the layout of an installed package. */
 beforeAll(() => {
   project = mkdtempSync(join(tmpdir(), 'splitbrain-installed-'));
   const installed = join(project, 'node_modules', 'splitbrain');
   mkdirSync(installed, { recursive: true });
-  const { dependencies, files } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as {
-    readonly dependencies: Readonly<Record<string, string>>;
+  const { files } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8')) as {
     readonly files: readonly string[];
   };
   for (const part of [...files, 'package.json'])
     cpSync(join(ROOT, part), join(installed, part), { recursive: true });
-  for (const name of Object.keys(dependencies))
-    symlinkSync(join(ROOT, 'node_modules', name), join(project, 'node_modules', name));
   filesAfterInstall = listInstalledFiles();
 });
 afterAll(() => {
