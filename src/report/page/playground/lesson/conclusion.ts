@@ -134,7 +134,7 @@ function describeVerdict(
   if (horizonUs < Infinity)
     return [{ text: t('No check has failed so far. Your faults last until you end them.') }];
   if (status !== 'holds') return [{ text: translate(summary) }];
-  return hasFindings ? [] : [{ text: t('Every check passed.') }];
+  return hasFindings ? [] : [{ text: t('No check failed.') }];
 }
 
 /** Lists the properties that hold in this run, but that a compared one has violated by then. */

@@ -15,7 +15,7 @@ export const LESSONS: Readonly<Record<string, string>> = {
   'No check has failed so far. Your faults last until you end them.':
     '目前没有检查失败。你注入的故障会一直持续，直到你结束它。',
   '{title}. Every check passed.': '{title}。所有检查均已通过。',
-  'Every check passed.': '所有检查均已通过。',
+  'No check failed.': '没有检查失败。',
   'The network splits into {sides}': '网络分裂为 {sides}',
   'A crash takes down {nodes}': '{nodes} 崩溃',
   'A power loss takes down {nodes}': '{nodes} 断电',
