@@ -72,3 +72,20 @@ test.for(Object.keys(SWITCHES))(
       expect(resolve({ [key]: first })).toEqual(resolve({}));
   },
 );
+
+test('an open fault does not hide a violation that is found after the faults', () => {
+  const leaking = openBundled('tcc-seed-cancel-only-succeeded');
+  expect(hasViolation(teach(act(leaking, 1_000_000, (edit) => edit.hold('pause', 3))))).toBe(true);
+});
+
+test("the result of the reader's request is a step, even in a full lesson", () => {
+  const asked = act(openBundled('figure7-all'), 500_000, (edit) =>
+    edit.request({ client: 'c1', do: 'write', key: 'x', value: 42 }),
+  );
+  const [{ completeUs }] = asked.run.model.data.head.operations;
+  expect(
+    teach(asked)
+      .steps.slice(0, -1)
+      .map(({ timeUs }) => timeUs),
+  ).toContain(completeUs);
+});

@@ -1,10 +1,12 @@
 // The events of one run at which a lesson could stop.
 
+import { parseDurationUs } from '../../../../scenario/index.ts';
 import { Kind } from '../../../../sim/index.ts';
 import { groupBy } from '../../../../util/index.ts';
 import { formatDuration } from '../../../text/format.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import { t, translate } from '../../texts/translate.ts';
+import type { OpenScenario } from '../engine/open-scenario.ts';
 import { isReaderFault } from '../reader-faults.ts';
 import type { PictureEvent } from '../pictures/live-picture.ts';
 import {
@@ -77,6 +79,28 @@ export function listCandidates(
     ...story.filter(({ rank }) => rank < RANK.filler).map(({ timeUs }) => timeUs),
   );
   return [...story, ...listFaults(model, lastUs).map(reword)];
+}
+
+/** Lists the results of the requests that the reader has sent. */
+export function listReaderResults({
+  document: { script = [] },
+  run: { model },
+}: OpenScenario): PictureEvent[] {
+  return script.flatMap(({ id = '', at, client, do: name }) => {
+    if (!/^request-\d+$/.test(id) || at === undefined) return [];
+    const operation = model.data.head.operations.find(
+      ({ node, f, invokeUs }) =>
+        model.names[node] === client && f === name && invokeUs! >= parseDurationUs(at),
+    );
+    if (operation === undefined || operation.completeRow < 0) return [];
+    const row = operation.completeRow;
+    return {
+      timeUs: model.timeUs(row),
+      row,
+      text: describeOperation(model, operation),
+      isEssential: true,
+    };
+  });
 }
 
 function listRequired(

@@ -131,6 +131,17 @@ function describeVerdict(
         }),
       },
     ];
+  // Some checks decide only after the faults, and an action must not hide them.
+  const [later] = listViolations(model);
+  if (later !== undefined)
+    return [
+      {
+        isViolation: true,
+        text: t('If all faults ended now, the rest of the run would violate {property}.', {
+          property: translate(later.name),
+        }),
+      },
+    ];
   if (horizonUs < Infinity)
     return [{ text: t('No check has failed so far. Your faults last until you end them.') }];
   if (status !== 'holds') return [{ text: translate(summary) }];

@@ -9,7 +9,7 @@ import type { OpenScenario } from '../engine/open-scenario.ts';
 import { listPictures } from '../pictures/list-pictures.ts';
 import type { LivePicture } from '../pictures/live-picture.ts';
 import { createMessagePicture } from '../stage/stage.ts';
-import { listCandidates } from './candidates.ts';
+import { listCandidates, listReaderResults } from './candidates.ts';
 import { conclude } from './conclusion.ts';
 import { createChecklist, type Checklist } from './starters.ts';
 import { chooseSteps, type Step } from './steps.ts';
@@ -64,8 +64,11 @@ export function createLesson(scenarios: readonly OpenScenario[], claim: Claim | 
   if (checklist !== null) return { ...lesson, steps: listPauses(checklist) };
   const passed = runs.flatMap(({ model }) => listPassed(model));
   const candidates = runs.map(({ model }, run) =>
-    listCandidates(model, pictures[run]![0]!.events, quotes, (violation) =>
-      passed.includes(violation.name),
+    listCandidates(
+      model,
+      [...pictures[run]![0]!.events, ...listReaderResults(scenarios[run]!)],
+      quotes,
+      (violation) => passed.includes(violation.name),
     ).filter(({ timeUs }) => timeUs <= horizonUs),
   );
   const steps = chooseSteps(

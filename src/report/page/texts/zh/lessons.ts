@@ -14,7 +14,6 @@ export const LESSONS: Readonly<Record<string, string>> = {
   '{property} is violated: {evidence}': '违反了“{property}”：{evidence}',
   'No check has failed so far. Your faults last until you end them.':
     '目前没有检查失败。你注入的故障会一直持续，直到你结束它。',
-  '{title}. Every check passed.': '{title}。所有检查均已通过。',
   'No check failed.': '没有检查失败。',
   'The network splits into {sides}': '网络分裂为 {sides}',
   'A crash takes down {nodes}': '{nodes} 崩溃',
@@ -28,6 +27,8 @@ export const LESSONS: Readonly<Record<string, string>> = {
   'The runs have the same settings.': '各次运行的设置相同。',
   'The runs differ in {settings}.': '各次运行的区别在于 {settings}。',
   'Changing {settings} has this effect: {effect}.': '修改 {settings} 的效果：{effect}。',
+  'If all faults ended now, the rest of the run would violate {property}.':
+    '如果现在结束所有故障，后续运行将违反“{property}”。',
   'the default': '默认值',
   'The systems differ in {count} settings: {effect}.': '这些系统有 {count} 项设置不同：{effect}。',
   'A fault of {duration} starts: {action}': '持续 {duration} 的故障开始：{action}',
