@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync, rmSync } from 'node:fs';
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { fieldsOf, flagsOf } from '../../tools/compat/surface.mjs';
@@ -77,6 +77,13 @@ describe.each(RELEASES)('files stored by %s', (release) => {
       ),
     );
     expect((JSON.parse(stdout) as { tally: { runs: number } }).tally.runs).toBe(6);
+    writeFileSync(join(folder, 'resumed.json'), stdout);
+    const merged = await cli(['merge', 'resumed.json', 'shard-2.json', '--json']);
+    expect(JSON.parse(stdout).hasUnknownInputs).toBe(true);
+    expect(JSON.parse(merged.stdout)).toMatchObject({
+      hasUnknownInputs: true,
+      tally: { runs: 12 },
+    });
   });
 
   it('reproduces the failures of a corpus', async () => {

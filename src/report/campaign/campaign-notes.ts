@@ -10,7 +10,7 @@ export function listCampaignCaveats({
     ...(replacedWorkers > 0 ? [describeReplacedWorkers(replacedWorkers)] : []),
     ...(hasUnknownInputs
       ? [
-          'Some results come from an earlier version of splitbrain, which did not record the code that ran. If the code has changed since, run these seeds again.',
+          'Some results come from another version of splitbrain, so they may be about other code or checks. To be sure, run these seeds again.',
         ]
       : []),
   ];

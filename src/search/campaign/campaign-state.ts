@@ -30,7 +30,7 @@ export interface CampaignHeader {
    * version wrote the file.
    */
   readonly inputBase?: string;
-  /** Some seeds were run by a version that did not record their inputs. */
+  /** Some seeds were run by another version, or by one that did not record their inputs. */
   readonly hasUnknownInputs?: true;
 }
 
@@ -143,13 +143,16 @@ export class CampaignState {
     const header = formerDigests.includes(written.digest)
       ? { ...written, digest: this.#header.digest }
       : written;
-    const differing = (['digest', 'seeds', 'shard', 'splitbrain'] as const).filter(
+    const differing = (['digest', 'seeds', 'shard'] as const).filter(
       (key) => header[key] !== this.#header[key],
     );
     if (differing.length > 0)
       throw new CampaignError(
         `${path} belongs to another campaign (${differing.map((key) => `${key} ${String(header[key])}, now ${String(this.#header[key])}`).join('; ')}). Run without --resume to start over, or use that campaign's options.`,
       );
+    this.hasUnknownInputs =
+      lines.length > 0 &&
+      (written.hasUnknownInputs === true || written.splitbrain !== this.#header.splitbrain);
     this.#readInputs(path, written, lines);
     for (const { ranges, tally } of dropOverlappingLines(lines)) {
       for (const [from, to] of ranges) this.done.add(from, to);
@@ -160,7 +163,7 @@ export class CampaignState {
   #readInputs(path: string, written: CampaignHeader, lines: readonly Line[]): void {
     const base = this.#header.inputBase;
     if (base === undefined || lines.length === 0) return;
-    this.hasUnknownInputs = written.inputBase === undefined || written.hasUnknownInputs === true;
+    this.hasUnknownInputs ||= written.inputBase === undefined;
     for (const { inputs = {} } of lines)
       mergeFingerprints(this.inputs, relocateFingerprints(inputs, written.inputBase ?? base, base));
     const changes = findChangedInputs(this.inputs, base);

@@ -107,7 +107,7 @@ export interface CampaignResult {
   readonly replacedWorkers?: number;
   /** The user's files that the runs depend on. Missing if no user code ran. */
   readonly inputs?: InputFingerprints;
-  /** True if some results come from an older version, which did not record the code that ran. */
+  /** True if some results come from another version, so that other code may have run. */
   readonly hasUnknownInputs?: boolean;
   /** The runs of services that represent buckets, except for resumed ones. @internal */
   readonly failedRuns?: readonly KeptRun[];

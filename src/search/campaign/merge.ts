@@ -106,11 +106,10 @@ export function mergeShards(shards: readonly ShardFile[]): MergedShards {
   const tally = emptyTally();
   const seen: ShardFile[] = [];
   for (const { file, result } of shards) {
-    for (const key of ['digest', 'splitbrain'] as const)
-      if (result[key] !== first[key])
-        throw new CampaignError(
-          `${file} and ${firstFile} come from different campaigns: ${key} ${result[key]} and ${first[key]}`,
-        );
+    if (result.digest !== first.digest)
+      throw new CampaignError(
+        `${file} and ${firstFile} come from different campaigns: digest ${result.digest} and ${first.digest}`,
+      );
     for (const earlier of seen) requireSameCode(earlier, { file, result });
     const other = findOverlap(seen, result);
     if (other !== null)
@@ -142,12 +141,14 @@ function mergeInputs(
   results: readonly ShardResult[],
 ): Pick<CampaignResult, 'inputs' | 'hasUnknownInputs'> {
   const known = results.map(({ inputs }) => inputs).filter((inputs) => inputs !== undefined);
-  if (known.length === 0) return {};
+  const isMixed = results.some(
+    ({ hasUnknownInputs, splitbrain }) =>
+      hasUnknownInputs === true || splitbrain !== results[0]!.splitbrain,
+  );
+  if (known.length === 0) return isMixed ? { hasUnknownInputs: true } : {};
   return {
     inputs: Object.assign({}, ...known) as InputFingerprints,
-    hasUnknownInputs:
-      known.length < results.length ||
-      results.some(({ hasUnknownInputs }) => hasUnknownInputs === true),
+    hasUnknownInputs: isMixed || known.length < results.length,
   };
 }
 
