@@ -1,5 +1,6 @@
 // Users write every kind of fault under `faults`. Searches, the shrinker and stored files keep the
 // scheduled faults (`faults`) apart from the profile (`nemesis`), which is also the older spelling.
+import { isAutoProfile } from '../../sim/index.ts';
 import { CHECK_NAMES } from '../model/resilience-checks.ts';
 import type { Problems } from './problems.ts';
 import type { ScenarioFile } from './schema.ts';
@@ -90,8 +91,9 @@ export function prepareChange(
   const { list, profile } = separate(document['faults'] as WrittenSpec['faults']);
   if (key === 'faults' && inner === undefined) {
     const wanted = separate(value as WrittenSpec['faults']);
-    // If nothing is scheduled, an empty list can only be meant to replace the profile.
-    const clearsProfile = wanted.list?.length === 0 && (list ?? []).length === 0;
+    // A simulation writes `faults: 'auto'`, which its document stores as `nemesis`.
+    const clearsProfile =
+      wanted.list?.length === 0 && isAutoProfile(document['nemesis'] as WrittenSpec['nemesis']);
     if (wanted.profile !== undefined || clearsProfile) delete document['nemesis'];
     return path;
   }

@@ -283,6 +283,7 @@ describe('simulate()', () => {
 test.each<[Record<string, unknown>, string, unknown, object, string]>([
   [{ nemesis: 'crashes' }, 'faults', 'default', {}, 'faults'],
   [{ nemesis: 'crashes' }, 'faults', [], { nemesis: 'crashes' }, 'faults'],
+  [{ nemesis: 'auto' }, 'faults', [], {}, 'faults'],
   [{ faults: 'crashes' }, 'nemesis', 'default', { nemesis: 'crashes' }, 'nemesis'],
   [{ faults: 'crashes' }, 'faults.from', '1s', { faults: { profile: 'crashes' } }, 'faults.from'],
   [{ nemesis: {} }, 'faults.from', '1s', { nemesis: {} }, 'nemesis.from'],
