@@ -109,9 +109,10 @@ describe('splitbrain run', () => {
     expect(history.length).toBeGreaterThan(0);
   });
 
-  it('reports an invalid file before running, and runs the others', async () => {
+  it('reports an invalid file before running, and runs the others', () => {
     shop.write('wrong.yaml', 'name: wrong\n');
-    const { code, stdout, stderr } = await shop.cli(['run', 'stale.yaml', 'wrong.yaml']);
+    // The message lists the protocols, to which other test files add in this process.
+    const { code, stdout, stderr } = shop.spawned(['run', 'stale.yaml', 'wrong.yaml']);
     expect(code).toBe(64);
     expect(stdout).toEqual(matchMessage('1 passed', '0 failed', '0 inconclusive'));
     expect(stderr).toEqual(matchMessage('wrong.yaml:1:1: protocol', 'fix:'));
