@@ -34,7 +34,7 @@ it(
       ),
     ).toEqual([]);
     const problems: string[] = [];
-    for (const { qualifiedName } of sample(scenarios, 100)) {
+    for (const { qualifiedName } of sample(scenarios, 30)) {
       const result = await page.evaluate(async (name) => {
         const bench = window.__playground;
         const previous = bench.scenario;

@@ -13,6 +13,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
 import { requireBuild } from './cli.ts';
+import { IS_FULL_RUN } from '../support/full-run.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 
@@ -42,13 +43,17 @@ function commandsOf(page: string): string[] {
     .filter((line) => !/^npm install|--open/.test(line));
 }
 
+/** Starting npm takes as long as many of the commands. */
+const withoutNpx = (command: string): string =>
+  IS_FULL_RUN ? command : command.replace('npx ', 'node_modules/.bin/');
+
 /** Runs the commands of a guide, and returns their output. An exit code above 1 fails the test. */
 function follow(page: string): { readonly command: string; readonly code: number; text: string }[] {
   const env: NodeJS.ProcessEnv = { ...process.env, NO_COLOR: '1', npm_config_offline: 'true' };
   // Otherwise node:test would treat the nested test run as its own child.
   delete env['NODE_TEST_CONTEXT'];
   return commandsOf(page).map((command) => {
-    const { status, stdout, stderr } = spawnSync('bash', ['-c', command], {
+    const { status, stdout, stderr } = spawnSync('bash', ['-c', withoutNpx(command)], {
       cwd: folder,
       env,
       encoding: 'utf8',
