@@ -12,10 +12,10 @@ const KNOWN_RACE_VERDICTS = {
   'buggy/etherpad-disconnect': 'inconclusive',
   'buggy/parse-class': 'passed',
   'fixed/etherpad-disconnect': 'inconclusive',
-  'fixed/librechat-credits': 'failed',
+  'fixed/librechat-credits': 'violated',
   'fixed/node-red-settings': 'inconclusive',
   'correct/resumable-uploads': 'inconclusive',
-  'correct/webhook-deliveries': 'failed',
+  'correct/webhook-deliveries': 'violated',
   'correct/wiki-revisions': 'inconclusive',
 };
 
@@ -53,7 +53,7 @@ function checkRace(log, variant, name) {
   const { verdict } = measure(log, 'bench:races', name, '--only', variant).find(
     (result) => result.name === name,
   );
-  const wanted = variant === 'buggy' ? 'failed' : 'passed';
+  const wanted = variant === 'buggy' ? 'violated' : 'passed';
   if (verdict === wanted) return {};
   if (verdict !== KNOWN_RACE_VERDICTS[`${variant}/${name}`])
     throw new Error(`the verdict is "${verdict}", not "${wanted}"`);
