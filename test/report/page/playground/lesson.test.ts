@@ -89,3 +89,9 @@ test("the result of the reader's request is a step, even in a full lesson", () =
       .map(({ timeUs }) => timeUs),
   ).toContain(completeUs);
 });
+
+test('the lesson of a failing seed does not go on to the recovery', () => {
+  const { document, durationUs } = openBundled('default-faults');
+  const failed = open({ document: { ...document, seed: '27', config: { reads: 'leaderLocal' } } });
+  expect(teach(failed).steps.at(-1).timeUs).toBeLessThan(durationUs);
+});

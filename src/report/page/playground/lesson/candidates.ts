@@ -148,6 +148,8 @@ function listFaults(model: RunModel, lastUs: number): Candidate[] {
     ];
   });
   if (!areMany || healUs === null || moments.length > 0) return events;
+  // The recovery would lead away from an earlier violation.
+  if (listViolations(model, healUs).length > 0) return events;
   const text = t('All faults end, and the system recovers if it can');
   return [
     ...events,
