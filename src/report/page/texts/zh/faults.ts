@@ -1,4 +1,4 @@
-/** What a fault does, and to whom. */
+/** The actions and targets of faults. */
 export const FAULTS: Readonly<Record<string, string>> = {
   '{nodes} (the {role})': '{nodes}（{role}）',
   followers: '跟随者',

@@ -1,4 +1,4 @@
-// What all lock services have in common. It comes from the timeline that the checks keep.
+// The state that all lock services share. It comes from the timeline that the checks keep.
 
 import { Kind } from '../../../../../sim/index.ts';
 import { getOrCreate, groupBy } from '../../../../../util/index.ts';

@@ -1,4 +1,4 @@
-// What the card above each lifeline says: the node's phase, balances, locks and reservations.
+// The card above each lifeline: the node's phase, balances, locks and reservations.
 
 import { Kind } from '../../../../../sim/index.ts';
 import type { Fields } from '../../../../html/state-delta.ts';
