@@ -13,6 +13,9 @@ const ISOLATED = [
   'test/checker/workloads/growth.long.test.ts',
 ];
 
+/** At full size, this file is too long for one step of `npm run release:check`. */
+const RENAMING = ['test/renaming/renaming.long.test.ts'];
+
 /** `npm run test:long`: searches, sweeps over many seeds, oracles, processes and real servers. */
 export default mergeConfig(shared, {
   test: {
@@ -26,9 +29,10 @@ export default mergeConfig(shared, {
         test: {
           name: 'all',
           include: ['test/**/*.long.test.ts'],
-          exclude: [...configDefaults.exclude, ...ISOLATED],
+          exclude: [...configDefaults.exclude, ...ISOLATED, ...RENAMING],
         },
       },
+      { extends: true, test: { name: 'renaming', include: RENAMING } },
       { extends: true, test: { name: 'isolated', include: ISOLATED, isolate: true } },
     ],
   },

@@ -15,7 +15,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-it('resumes with the steps that have not passed, and succeeds only when all have run', async () => {
+it('resumes with the steps that have not passed, and succeeds only when all ran on one source', async () => {
   const calls: string[] = [];
   const steps = ['a', 'b', 'c'].map((name) => ({
     name,
@@ -23,10 +23,33 @@ it('resumes with the steps that have not passed, and succeeds only when all have
       if (calls.push(name) === 2) throw new Error('broken');
     },
   }));
-  const run = async (names: string) =>
-    summarize(await runSteps(steps, folder, (name) => names.includes(name), String)).exitCode;
-  expect([await run('ab'), await run('ab'), await run('abc')]).toEqual([1, 2, 0]);
-  expect(calls).toEqual(['a', 'b', 'b', 'c']);
+  const run = async (names: string, source: string) => {
+    const options = { folder, source, jobs: 1, print: String };
+    await runSteps(
+      steps.filter(({ name }) => names.includes(name)),
+      options,
+    );
+    return summarize(steps, options).exitCode;
+  };
+  expect([await run('ab', 'old'), await run('ab', 'old')]).toEqual([1, 2]);
+  expect([await run('ac', 'new'), await run('abc', 'new')]).toEqual([2, 0]);
+  expect(calls).toEqual(['a', 'b', 'b', 'c', 'a', 'b']);
+});
+
+it('runs as many steps together as it may, and a measurement alone', async () => {
+  const running = new Set();
+  const seen: string[] = [];
+  const steps = ['a', 'b', 'c', 'M', 'd'].map((name) => ({
+    name,
+    runsAlone: name === 'M',
+    async run() {
+      seen.push([...running.add(name)].join(''));
+      await new Promise(setImmediate);
+      running.delete(name);
+    },
+  }));
+  await runSteps(steps, { folder, source: '', jobs: 2, print: String });
+  expect(seen).toEqual(['a', 'ab', 'bc', 'M', 'd']);
 });
 
 it('reuses no result after a change to a tracked or an untracked file', () => {

@@ -28,6 +28,7 @@ const SLOW_FILES = [
   'e2e/documented-commands',
   'e2e/progress',
   'e2e/experiments',
+  'renaming/renaming',
   'bundled/every-seed',
   'bundled/declared.long',
 ];

@@ -19,18 +19,17 @@ const KNOWN_RACE_VERDICTS = {
   'correct/wiki-revisions': 'inconclusive',
 };
 
-function measure(log, script, ...args) {
-  runScript(log, script, ...args, '--json', `${log}.json`);
+async function measure(log, script, ...args) {
+  await runScript(log, script, ...args, '--json', `${log}.json`);
   return JSON.parse(readFileSync(`${log}.json`, 'utf8')).results;
 }
 
 export function listBugSteps() {
   return listBugNames().map((name) => ({
     name: `bugs/${name}`,
-    run(log) {
-      const { found } = measure(log, 'bench:bugs', name, '--profiles', 'auto').find(
-        ({ bug }) => bug === name,
-      );
+    async run(log) {
+      const results = await measure(log, 'bench:bugs', name, '--profiles', 'auto');
+      const { found } = results.find(({ bug }) => bug === name);
       if (found === null && !MISSED_BUGS.includes(name))
         throw new Error('the bug is no longer found');
       return { notes: found === null ? ['known miss'] : [] };
@@ -49,10 +48,9 @@ export function listRaceSteps() {
   );
 }
 
-function checkRace(log, variant, name) {
-  const { verdict } = measure(log, 'bench:races', name, '--only', variant).find(
-    (result) => result.name === name,
-  );
+async function checkRace(log, variant, name) {
+  const results = await measure(log, 'bench:races', name, '--only', variant);
+  const { verdict } = results.find((result) => result.name === name);
   const wanted = variant === 'buggy' ? 'violated' : 'passed';
   if (verdict === wanted) return {};
   if (verdict !== KNOWN_RACE_VERDICTS[`${variant}/${name}`])

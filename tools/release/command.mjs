@@ -1,21 +1,23 @@
-import { spawnSync } from 'node:child_process';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
 import { closeSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 export const ROOT = join(import.meta.dirname, '../..');
 
 /** Runs a command with its output in `log`, and returns the lines. Throws if it fails. */
-export function runLogged(log, [program, ...args], env = {}) {
+export async function runLogged(log, [program, ...args], env = {}) {
   const output = openSync(log, 'w');
-  const { status, signal, error } = spawnSync(program, args, {
+  const child = spawn(program, args, {
     cwd: ROOT,
     env: { ...process.env, ...env },
     stdio: ['ignore', output, output],
   });
   closeSync(output);
+  const [status, signal] = await once(child, 'close');
   if (status !== 0)
     throw new Error(
-      `\`${[program, ...args].join(' ')}\` ended with ${error?.message ?? signal ?? `exit code ${status}`}`,
+      `\`${[program, ...args].join(' ')}\` ended with ${signal ?? `exit code ${status}`}`,
     );
   return readFileSync(log, 'utf8').trimEnd().split('\n');
 }

@@ -1,21 +1,27 @@
-// The test suites at full size. The long one is divided, so that an interruption loses little.
+// The test suites at full size. They are divided, so that an interruption loses little.
 import { spawnSync } from 'node:child_process';
 import { delimiter, dirname, join } from 'node:path';
 
 import { installProgram, listOtherReleases } from '../test/node-binaries.mjs';
 import { ROOT, runLogged, runScript } from './command.mjs';
 
-const LONG_SHARDS = 20;
+const LONG = ['--config', 'test/long.config.ts'];
+const TIMING = [
+  'test/conformance/etcd/etcd-timing.long.test.ts',
+  'test/conformance/zookeeper/zookeeper-real.long.test.ts',
+];
 const PROGRAMS = join(ROOT, '.cache/release/programs');
-const REPORTERS = ['--reporter=default', '--reporter=./test/support/ci-reporter.ts'];
+const REPORTERS = ['--reporter=verbose', '--reporter=./test/support/ci-reporter.ts'];
 
-function runTests(log, args, { node = process.execPath, env = {} } = {}) {
-  const lines = runLogged(
+async function runTests(log, args, { node = process.execPath, env = {} } = {}) {
+  const lines = await runLogged(
     log,
     [node, 'node_modules/vitest/vitest.mjs', 'run', ...args, ...REPORTERS],
     {
       SPLITBRAIN_TEST_FULL: '1',
+      VITEST_MAX_WORKERS: '1',
       CONFORMANCE: 'compare',
+      MONGOD: findMongod(),
       PATH: `${dirname(node)}${delimiter}${process.env.PATH}`,
       ...env,
     },
@@ -32,29 +38,42 @@ function findMongod() {
     : installProgram(PROGRAMS, 'mongodb=8.3', 'mongod');
 }
 
+/** Returns `count` steps. `run` also gets the part, such as `3/20`. */
+function divide(group, count, run) {
+  return Array.from({ length: count }, (_, index) => ({
+    name: `${group}/${index + 1}`,
+    run: (log) => run(log, `${index + 1}/${count}`),
+  }));
+}
+
 export function listTestSteps() {
   const releases = listOtherReleases();
-  const shards = Array.from({ length: LONG_SHARDS }, (_, index) => index + 1);
   return [
-    {
-      name: 'hashes',
-      run: (log) => ({
-        notes: runScript(log, 'test:nodes', ...releases.map(installNode)).slice(-1),
-      }),
-    },
     { name: 'quick', run: (log) => runTests(log, []) },
+    ...divide('long', 20, (log, part) =>
+      runTests(log, [...LONG, `--shard=${part}`, '--project=!renaming']),
+    ),
+    ...divide('renaming', 5, (log, part) =>
+      runTests(log, [...LONG, '--project=renaming'], { env: { SPLITBRAIN_TEST_PART: part } }),
+    ),
     { name: 'browser', run: (log) => runTests(log, ['--config', 'test/browser/vitest.config.ts']) },
     ...releases.map((version) => ({
       name: `node/${version}`,
       run: (log) =>
         runTests(log, ['--config', 'test/releases.config.ts'], { node: installNode(version) }),
     })),
-    ...shards.map((shard) => ({
-      name: `long/${shard}`,
-      run: (log) =>
-        runTests(log, ['--config', 'test/long.config.ts', `--shard=${shard}/${LONG_SHARDS}`], {
-          env: { MONGOD: findMongod() },
-        }),
-    })),
+    {
+      name: 'hashes',
+      run: async (log) => ({
+        notes: (await runScript(log, 'test:nodes', ...releases.map(installNode))).slice(-1),
+      }),
+    },
   ];
 }
+
+/** The other comparisons with real servers are part of the long tests. */
+export const TIMING_STEP = {
+  name: 'timing',
+  runsAlone: true,
+  run: (log) => runTests(log, [...LONG, ...TIMING], { env: { CONFORMANCE: 'timing' } }),
+};
