@@ -69,7 +69,9 @@ it('opens the report of a race on its two operations', async () => {
   expect(Number(toS) - Number(fromS)).toBeLessThan(1);
   expect(await page.locator('#inspector h2').innerText()).toContain('POST /charges');
   await page.evaluate(AXE);
-  const { violations } = await page.evaluate<{ violations: { id: string }[] }>('axe.run()');
+  const { violations } = await page.evaluate<{ violations: { id: string }[] }>(
+    'axe.run({ resultTypes: ["violations"] })',
+  );
   expect(violations.map(({ id }) => id)).toEqual([]);
   expect(errors).toEqual([]);
 });

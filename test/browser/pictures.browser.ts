@@ -38,7 +38,7 @@ async function openPicture(scenario: string, ...flags: readonly string[]): Promi
 async function findAxeViolations(page: Page): Promise<string[]> {
   await page.evaluate(AXE);
   return page.evaluate(
-    'axe.run("#summary").then(({ violations }) => violations.map(({ id, nodes }) => `${id} ${nodes[0].html}`))',
+    'axe.run("#summary", { resultTypes: ["violations"] }).then(({ violations }) => violations.map(({ id, nodes }) => `${id} ${nodes[0].html}`))',
   );
 }
 

@@ -292,7 +292,7 @@ describe('a reader of the playground', () => {
       ]) {
         await reader.follow(hash);
         const problems = await reader.page.evaluate(
-          'axe.run("#top, #guide, #desk").then(({ violations }) => violations.map(({ id, nodes }) => `${id} ${nodes[0].html}`))',
+          'axe.run("#top, #guide, #desk", { resultTypes: ["violations"] }).then(({ violations }) => violations.map(({ id, nodes }) => `${id} ${nodes[0].html}`))',
         );
         expect([
           problems,

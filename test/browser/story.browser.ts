@@ -49,7 +49,9 @@ describe('the report of a service failure', () => {
     expect(text).toContain('disk \\u202e');
     expect(await story.locator('img').count()).toBe(0);
     await page.evaluate(AXE);
-    const { violations } = await page.evaluate<{ violations: { id: string }[] }>('axe.run()');
+    const { violations } = await page.evaluate<{ violations: { id: string }[] }>(
+      'axe.run({ resultTypes: ["violations"] })',
+    );
     expect(violations.map(({ id }) => id)).toEqual([]);
     expect(errors).toEqual([]);
   });

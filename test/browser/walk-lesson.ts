@@ -4,7 +4,7 @@ import type { Workbench } from '../../src/report/page/playground/workbench.ts';
 
 declare const __playground: Workbench;
 
-/** What the reader sees at one step. */
+/** The page at one step. */
 export interface Screen {
   readonly timeUs: number;
   readonly heading: string;
@@ -18,7 +18,7 @@ interface TimedText {
   readonly text: string;
 }
 
-/** What the simulator reported of a run. Nothing here comes from the lesson. */
+/** The simulator's report of a run. Nothing here comes from the lesson. */
 export interface RunFacts {
   readonly moments: readonly TimedText[];
   /** A violation that only the end of the run reveals has no time. */

@@ -136,7 +136,7 @@ export class Sketch {
       );
   }
 
-  /** Tints the surroundings of a box in the color of the node's side of a partition. */
+  /** Tints the area around a box in the color of the node's side of a partition. */
   tint(node: number, { x, y, width, height }: Box): void {
     const area = this.#areas.findIndex((nodes) => nodes.includes(node));
     if (area < 0) return;
