@@ -43,6 +43,26 @@ function listSmallestSizes(protocol, config) {
   return accepted.filter((servers) => servers <= accepted[0] + 1);
 }
 
+/** Faults can make every operation of a run fail. At most one run in twelve may be lost that way. */
+function expectToPass(scenario, label) {
+  const seeds = listSeeds(scaled(24));
+  const unexercised = [];
+  for (const seed of seeds) {
+    const result = runScenario(scenario, { seed });
+    const { outcome } = evaluate(result);
+    if (outcome === 'passed') continue;
+    const properties = result.properties.filter(({ name }) => name !== 'coverage');
+    expect(
+      [outcome, evaluate({ ...result, properties }).outcome],
+      `${label}, seed ${seed}`,
+    ).toEqual(['inconclusive', 'passed']);
+    unexercised.push(seed);
+  }
+  expect(unexercised.length, `${label}, seeds ${unexercised.join()}`).toBeLessThanOrEqual(
+    seeds.length / 12,
+  );
+}
+
 it('has a scenario for every built-in protocol', () => {
   expect(new Set(subjects.map(({ document }) => document.protocol))).toEqual(
     new Set(shippedProtocols().map(({ name }) => name)),
@@ -70,10 +90,7 @@ describe.each(subjects)('$document.protocol', (subject) => {
       ]) {
         const changed = { ...document, config, disk, topology: { servers, clients } };
         const scenario = compileDocument(withDocument(subject, changed));
-        for (const seed of listSeeds(scaled(24))) {
-          const { outcome } = evaluate(runScenario(scenario, { seed }));
-          expect(outcome, `${servers} servers, ${clients} clients, seed ${seed}`).toBe('passed');
-        }
+        expectToPass(scenario, `${servers} servers, ${clients} clients`);
       }
   });
 
