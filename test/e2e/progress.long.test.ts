@@ -1,6 +1,6 @@
-import { spawn } from 'node:child_process';
+import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -83,7 +83,7 @@ function start(shop: Workshop, line: string) {
   };
   const waitFor = (text: string): Promise<void> =>
     expect.poll(() => output.stderr, POLL).toContain(text);
-  return { output, status, send, waitFor };
+  return { group: child.pid!, output, status, send, waitFor };
 }
 
 function listLeftovers(shop: Workshop): string[] {
@@ -92,13 +92,12 @@ function listLeftovers(shop: Workshop): string[] {
 }
 
 /** A container without an init process keeps an orphan that has ended as a zombie. */
-function isRunning(pid: number): boolean {
-  try {
-    process.kill(pid, 0);
-    return !existsSync('/proc') || !readFileSync(`/proc/${pid}/stat`, 'utf8').includes(') Z ');
-  } catch {
-    return false;
-  }
+function listRunning(group: number): number[] {
+  return execFileSync('ps', ['-A', '-o', 'pid,pgid,stat'], { encoding: 'utf8' })
+    .split('\n')
+    .map((line) => line.trim().split(/\s+/))
+    .filter(([, pgid, state]) => Number(pgid) === group && !state.startsWith('Z'))
+    .map(([pid]) => Number(pid));
 }
 
 describe('progress in a log', () => {
@@ -141,13 +140,15 @@ describe.each([
     'ends %s and its endless compiler',
     async (command) => {
       const shop = createProject();
-      const { send, waitFor } = start(shop, `${command} typed.sim.mjs`);
+      const { group, send, waitFor } = start(shop, `${command} typed.sim.mjs`);
       const readPid = (): number => Number(readFileSync(shop.path('compiler.pid'), 'utf8'));
       await waitFor('compiling TypeScript');
       await expect.poll(readPid, POLL).toBeGreaterThan(0);
+      expect(listRunning(group)).toContain(readPid());
       expect(await send(signal)).toBe(code);
-      await expect.poll(() => isRunning(readPid()), POLL).toBe(false);
-      await expect.poll(() => listLeftovers(shop), POLL).toEqual([]);
+      // Each worker of a campaign may have started a compiler.
+      await expect.poll(() => listRunning(group), POLL).toEqual([]);
+      expect(listLeftovers(shop)).toEqual([]);
     },
   );
 
