@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
 import { checkAuditReports } from '../../tools/release/audit.mjs';
+import { checkBug } from '../../tools/release/benchmark-steps.mjs';
 import { hashSource, runSteps, summarize } from '../../tools/release/progress.mjs';
 
 let folder = '';
@@ -75,4 +76,12 @@ it('fails for an advisory of a bundled package, and never passes without a repor
   expect(() => checkAuditReports([report], ['eslint'])).toThrow('eslint');
   expect(checkAuditReports([{ statusCode: 405 }], ['yaml']).status).toBe('skipped');
   expect(() => checkAuditReports([{ statusCode: 503 }], ['yaml'])).toThrow('network');
+});
+
+it('fails for a missed bug, and for an untraced failure or an error of its fixed release', () => {
+  const check = (fixed, found = {}) => checkBug({ bug: 'ky-230', found, fixed });
+  expect(check({ failures: [{ explanation: 'another bug' }] }).notes).toEqual([]);
+  expect(() => check(null, null)).toThrow('found');
+  expect(() => check({ failures: [{ explanation: null, sentence: 'hangs' }] })).toThrow('hangs');
+  expect(() => check({ divergences: 1 })).toThrow('divergences');
 });

@@ -29,12 +29,30 @@ export function listBugSteps() {
     name: `bugs/${name}`,
     async run(log) {
       const results = await measure(log, 'bench:bugs', name, '--profiles', 'auto');
-      const { found } = results.find(({ bug }) => bug === name);
-      if (found === null && !MISSED_BUGS.includes(name))
-        throw new Error('the bug is no longer found');
-      return { notes: found === null ? ['known miss'] : [] };
+      return checkBug(results.find(({ bug }) => bug === name));
     },
   }));
+}
+
+/** A failure of the fixed release may be a false alarm, until the manifest traces it to a cause. */
+export function checkBug({ bug, found, fixed }) {
+  if (found === null && !MISSED_BUGS.includes(bug)) throw new Error('the bug is no longer found');
+  const { failures = [], errors = 0, divergences = 0, inconclusive = 0 } = fixed ?? {};
+  const untraced = failures.find(({ explanation }) => explanation === null);
+  if (untraced !== undefined)
+    throw new Error(
+      `trace this failure of the fixed release, in seed ${untraced.run}: ${untraced.sentence}`,
+    );
+  if (errors + divergences > 0)
+    throw new Error(
+      `the fixed release could not be checked: ${JSON.stringify({ errors, divergences })}`,
+    );
+  return {
+    notes: [
+      ...(found === null ? ['known miss'] : []),
+      ...(inconclusive > 0 ? [`inconclusive runs of the fixed release: ${inconclusive}`] : []),
+    ],
+  };
 }
 
 export function listRaceSteps() {
