@@ -15,6 +15,7 @@ test.for<[string, string, string[]]>([
   ['late-key-retry-refunds', 'requests-atomic', EXPERIMENTS],
   ['late-key-race', 'requests-linearizable', EXPERIMENTS],
   ['late-key-race-check-out', 'requests-linearizable', EXPERIMENTS],
+  ['late-key-race-error-field', 'requests-linearizable', EXPERIMENTS],
   ['blind-retry', 'done-once', THREE_SEEDS],
   ['blind-retry-request-id', 'done-once', THREE_SEEDS],
   ['lasting-outage', 'requests-recover', THREE_SEEDS],

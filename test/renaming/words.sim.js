@@ -24,11 +24,11 @@ const postWithKeys = (keys) =>
   );
 
 /** A service that calls the route `TARGET` of a bank. */
-function pay(file, TARGET, check, client) {
+function pay(file, TARGET, check, client, env = {}) {
   return {
     services: {
       bank: http({ [`POST ${TARGET}`]: { status: 201, body: {} } }),
-      api: { entry: locate(file), dependsOn: ['bank'], env: { TARGET } },
+      api: { entry: locate(file), dependsOn: ['bank'], env: { TARGET, ...env } },
     },
     client,
     checks: { [check]: true },
@@ -37,7 +37,7 @@ function pay(file, TARGET, check, client) {
 
 const forgetKey = (path) => pay('forgotten-key', path, 'requests-atomic', postWithKeys(KEYS));
 const checkUnpaid = (path) => pay('unpaid-check', path, 'requests-linearizable', postTimes(1));
-const storeKeyLate = (path, check) => pay('late-key', path, check, postWithKeys(['a']));
+const storeKeyLate = (path, check, env) => pay('late-key', path, check, postWithKeys(['a']), env);
 
 const retryBlindly = (TRACE_HEADER) => ({
   services: {
@@ -97,6 +97,9 @@ const definitions = {
   'late-key-retry-refunds': storeKeyLate('/v1/refunds', 'requests-atomic'),
   'late-key-race': storeKeyLate('/v1/checkout', 'requests-linearizable'),
   'late-key-race-check-out': storeKeyLate('/v1/check-out', 'requests-linearizable'),
+  'late-key-race-error-field': storeKeyLate('/v1/checkout', 'requests-linearizable', {
+    BODY: '{"error_code":485}',
+  }),
   'blind-retry': retryBlindly('x-trace-id'),
   'blind-retry-request-id': retryBlindly('x-request-id'),
   'lasting-outage': stayBroken('500', { error: 'cannot get an order number' }),

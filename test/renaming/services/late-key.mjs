@@ -15,7 +15,7 @@ const server = createServer(async (request, response) => {
   } catch {
     response.statusCode = 502;
   }
-  response.end('{}');
+  response.end(process.env.BODY ?? '{}');
 });
 server.listen(3000);
 process.once('SIGTERM', () => server.close(() => process.exit()));

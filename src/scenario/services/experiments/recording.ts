@@ -9,7 +9,7 @@ import type { World } from '../../run/world.ts';
 import { observeBaseline, type BaselineNode } from '../auto/baseline.ts';
 import { CheckPhase, PhaseAborted } from '../resilience/check-phase.ts';
 import { findRecordedRequest } from '../resilience/recorded-request.ts';
-import { hasSucceeded } from '../resilience/service-state.ts';
+import { hasErrorStatus, hasSucceeded } from '../resilience/service-state.ts';
 import { Background, type Tail } from './background.ts';
 import { findRoot } from '../systematic/call-roles.ts';
 import { getStepKey, isDataCall } from './call-relations.ts';
@@ -98,6 +98,7 @@ function record(scenario: Scenario): Recording {
     own.filter((call) => background.servesClient(call)),
     findRoot,
   );
+  const successfulRoutes = new Set(sent.filter(hasSucceeded).map(getRoute));
   const counts = new Map<string, number>();
   const requests = sent.flatMap((call) => {
     const made = byRoot.get(call) ?? [];
@@ -109,14 +110,20 @@ function record(scenario: Scenario): Recording {
       ({ node, event }) =>
         node === call.to && event >= call.sent.event && event <= (call.answered?.event ?? 0),
     ).length;
+    const hasWrites = commitCount > 0 || listLastCalls(made).some(isWrite);
+    // A guess from the body may choose among a route's requests, but not exclude a route that writes.
+    const isAccepted =
+      hasWrites && !successfulRoutes.has(request.route)
+        ? !hasErrorStatus(call)
+        : hasSucceeded(call);
     return {
       ...request,
       ...parseRequest(request.bytes),
       nth: counts.get(request.route)!,
       call,
       atUs: start.atUs - originUs,
-      ...classify(call, made, commitCount),
-      isUsable: !call.expectsResponse || isPromptSuccess(call, tail),
+      ...classify(call, listLastCalls(made), hasWrites),
+      isUsable: !call.expectsResponse || (isAccepted && isPrompt(call, tail)),
       calls: made,
       commitCount,
     };
@@ -153,21 +160,23 @@ function findReplayable(
   return request && { ...request, route: getRoute(call) };
 }
 
-function isPromptSuccess(call: Call, { fromUs: endUs }: Tail): boolean {
+function isPrompt(call: Call, { fromUs: endUs }: Tail): boolean {
   const receivedUs = call.received?.atUs ?? Infinity;
-  return hasSucceeded(call) && receivedUs < Math.min(call.sent.atUs + MAX_RESPONSE_US, endUs);
+  return receivedUs < Math.min(call.sent.atUs + MAX_RESPONSE_US, endUs);
+}
+
+/** A call to another service has the effect of the calls that this one makes. */
+function listLastCalls(calls: readonly Call[]): Call[] {
+  return calls.filter((call) => calls.every(({ parent }) => parent !== call));
 }
 
 /** The method, or the type of a GraphQL operation, decides only what the calls cannot show. */
 function classify(
   request: Call,
-  calls: readonly Call[],
-  commitCount: number,
+  last: readonly Call[],
+  hasWrites: boolean,
 ): Pick<Sample, 'isRead' | 'isWrite'> {
   const isSafe = request.effect === 'read';
-  // A call to another service has the effect of the calls that this one makes.
-  const last = calls.filter((call) => calls.every(({ parent }) => parent !== call));
-  const hasWrites = commitCount > 0 || last.some(isWrite);
   if (!request.expectsResponse) return { isWrite: hasWrites, isRead: false };
   const onlyReads =
     last.some(({ effect, protocol }) => effect === 'read' && protocol !== 'http') &&
