@@ -10,7 +10,6 @@ export default mergeConfig(shared, {
   test: {
     testTimeout: 120_000,
     hookTimeout: 120_000,
-    coverage: { provider: 'v8', include: ['src/**/*.ts'], thresholds: { lines: 90 } },
     projects: [
       {
         extends: true,

@@ -2,7 +2,7 @@ import { configDefaults, mergeConfig } from 'vitest/config';
 
 import shared from './support/shared-config.ts';
 
-const ISOLATED = [
+export const ISOLATED = [
   // It interrupts programs at any point. Node.js may then refuse new async hooks until the process
   // ends, and `AsyncLocalStorage` needs them.
   'test/services/runtime/watchdog.long.test.ts',

@@ -37,7 +37,13 @@ const STEPS = [
   { ...check('package', ['npx', 'publint', '--strict']), runsAlone: true },
   { name: 'audit', run: auditBundledPackages },
   ...listTestSteps(),
-  check('coverage'),
+  {
+    name: 'coverage',
+    async run(log) {
+      const lines = await runLogged(log, ['npm', 'run', 'coverage'], { VITEST_MAX_WORKERS: '1' });
+      return { notes: lines.filter((line) => line.startsWith('Lines ')) };
+    },
+  },
   ...listBugSteps(),
   ...listRaceSteps(),
   TIMING_STEP,

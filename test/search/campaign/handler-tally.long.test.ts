@@ -10,6 +10,7 @@ import { listHandlers } from '../../../src/search/campaign/handler-tally.ts';
 import { mergeShards, parseShardResult } from '../../../src/search/campaign/merge.ts';
 import { parseSeeds } from '../../../src/search/campaign/seeds.ts';
 import type { Subject } from '../../../src/search/documents/document.ts';
+import { isCoverageEnabled } from '../../../src/services/runtime/processes.ts';
 import { define } from '../../scenario/lifecycle/support.ts';
 import type { Definition } from '../../scenario/service-runs.ts';
 import { createProject } from '../../services/runtime/modules/temporary-project.ts';
@@ -89,7 +90,8 @@ describe('the error handlers of a campaign', () => {
   });
 
   it.each([
-    ['auto', {}, true],
+    // The probes would disturb a coverage tool.
+    ['auto', {}, !isCoverageEnabled()],
     ['auto', { errorHandlers: false }, false],
     ['default', {}, false],
   ] as const)('with the profile %s and %j are recorded: %s', async (faults, plan, isRecorded) => {

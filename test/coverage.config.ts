@@ -1,0 +1,39 @@
+import { configDefaults, mergeConfig } from 'vitest/config';
+
+import quick from '../vitest.config.ts';
+import { ISOLATED } from './long.config.ts';
+
+/** These mostly run the built package or a copy of the source, which coverage does not see. */
+const UNSEEN = [
+  'test/{benchmarks,compat,discovery,e2e,examples,experiments,packages}/**',
+  'test/{release,renaming,runners,specs}/**',
+  'test/checker/mutation/**',
+  'test/search/campaign/{cli,heap}.long.test.ts',
+];
+
+/** `npm run coverage`: the quick tests, and the long tests that import the source. */
+export default mergeConfig(quick, {
+  test: {
+    testTimeout: 600_000,
+    coverage: {
+      provider: 'v8',
+      include: ['src/**/*.ts'],
+      // The pages run in a browser.
+      exclude: ['src/report/page/**'],
+      reporter: ['text-summary', 'html', 'json-summary'],
+      reportOnFailure: true,
+      // Code that runs only in commands, worker threads or services counts as not covered.
+      thresholds: { lines: 86 },
+    },
+    projects: [
+      {
+        extends: true,
+        test: {
+          name: 'long',
+          include: ['test/**/*.long.test.ts'],
+          exclude: [...configDefaults.exclude, ...ISOLATED, ...UNSEEN],
+        },
+      },
+    ],
+  },
+});
