@@ -110,8 +110,9 @@ function record(scenario: Scenario): Recording {
       ({ node, event }) =>
         node === call.to && event >= call.sent.event && event <= (call.answered?.event ?? 0),
     ).length;
-    const hasWrites = commitCount > 0 || listLastCalls(made).some(isWrite);
-    // A guess from the body may choose among a route's requests, but not exclude a route that writes.
+    const leafCalls = listLeafCalls(made);
+    const hasWrites = commitCount > 0 || leafCalls.some(isWrite);
+    // `hasSucceeded` guesses from the body, so it must not exclude a whole route that writes.
     const isAccepted =
       hasWrites && !successfulRoutes.has(request.route)
         ? !hasErrorStatus(call)
@@ -122,7 +123,7 @@ function record(scenario: Scenario): Recording {
       nth: counts.get(request.route)!,
       call,
       atUs: start.atUs - originUs,
-      ...classify(call, listLastCalls(made), hasWrites),
+      ...classify(call, leafCalls, hasWrites),
       isUsable: !call.expectsResponse || (isAccepted && isPrompt(call, tail)),
       calls: made,
       commitCount,
@@ -166,21 +167,21 @@ function isPrompt(call: Call, { fromUs: endUs }: Tail): boolean {
 }
 
 /** A call to another service has the effect of the calls that this one makes. */
-function listLastCalls(calls: readonly Call[]): Call[] {
+function listLeafCalls(calls: readonly Call[]): Call[] {
   return calls.filter((call) => calls.every(({ parent }) => parent !== call));
 }
 
 /** The method, or the type of a GraphQL operation, decides only what the calls cannot show. */
 function classify(
   request: Call,
-  last: readonly Call[],
+  leafCalls: readonly Call[],
   hasWrites: boolean,
 ): Pick<Sample, 'isRead' | 'isWrite'> {
   const isSafe = request.effect === 'read';
   if (!request.expectsResponse) return { isWrite: hasWrites, isRead: false };
   const onlyReads =
-    last.some(({ effect, protocol }) => effect === 'read' && protocol !== 'http') &&
-    last.every(({ effect }) => effect === 'read' || effect === 'none');
+    leafCalls.some(({ effect, protocol }) => effect === 'read' && protocol !== 'http') &&
+    leafCalls.every(({ effect }) => effect === 'read' || effect === 'none');
   return { isWrite: hasWrites || !isSafe, isRead: isSafe || (onlyReads && !hasWrites) };
 }
 
