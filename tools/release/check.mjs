@@ -25,14 +25,17 @@ const measure = (name, ...args) => ({
 const STEPS = [
   ...['typecheck', 'lint', 'format:check'].map((name) => check(name)),
   // Otherwise, the first steps for races would all install these at the same time.
-  check('install', [
-    'npm',
-    'ci',
-    '--prefix=benchmarks/races/services',
-    '--ignore-scripts',
-    '--engine-strict=false',
-    '--no-audit',
-  ]),
+  {
+    runsAlone: true,
+    ...check('install', [
+      'npm',
+      'ci',
+      '--prefix=benchmarks/races/services',
+      '--ignore-scripts',
+      '--engine-strict=false',
+      '--no-audit',
+    ]),
+  },
   // The tests wait for this step, so the steps above do not see the files that tests write.
   { ...check('package', ['npx', 'publint', '--strict']), runsAlone: true },
   { name: 'audit', run: auditBundledPackages },
