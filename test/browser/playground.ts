@@ -28,9 +28,12 @@ export class Reader {
   /** Waits until the page has finished its run. */
   async settle(): Promise<void> {
     await waitForRedraw(this.page);
-    await this.page
-      .locator('#desk[aria-busy=false]')
-      .waitFor({ state: 'attached', timeout: 100_000 });
+    // This checks in every frame. A locator soon checks only twice a second.
+    await this.page.waitForFunction(
+      () => document.querySelector('#desk[aria-busy=false]') !== null,
+      undefined,
+      { timeout: 100_000 },
+    );
     await waitForRedraw(this.page);
   }
 

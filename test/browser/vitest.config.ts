@@ -1,16 +1,14 @@
-import { defineConfig } from 'vitest/config';
+import { mergeConfig } from 'vitest/config';
+
+import shared from '../support/shared-config.ts';
 
 /**
  * Browser tests of the report (`npm run test:browser`). They are separate because they need
  * Chromium.
  */
-export default defineConfig({
+export default mergeConfig(shared, {
   test: {
     include: ['test/browser/**/*.browser.ts'],
-    pool: 'forks',
-    // A missing or obsolete snapshot fails. `npm run test:update` regenerates them.
-    update: 'none',
-    maxWorkers: 2,
     // The command line remembers the services that it loaded, whose folder each test file deletes.
     isolate: true,
     testTimeout: 120_000,

@@ -12,7 +12,7 @@ const SOURCE = join(import.meta.dirname, '../../src');
  */
 const loadsNatively = process.argv.includes('run') && !process.argv.includes('--coverage');
 
-/** The settings that the quick, the long and the service tests share. */
+/** The settings that all suites share. */
 export default defineConfig({
   plugins: [snapshotFields(SOURCE)],
   test: {

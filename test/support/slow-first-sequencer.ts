@@ -9,6 +9,7 @@ const SLOW_FILES = [
   'conformance/replication/',
   'runners/first-test',
   '-real.long',
+  'discovery/loop.long',
   'compat/stored-files',
   'runtime/watchdog',
   'packages/project-guide',
@@ -31,6 +32,8 @@ const SLOW_FILES = [
   'renaming/renaming',
   'bundled/every-seed',
   'bundled/declared.long',
+  'browser/lessons',
+  'browser/playground',
 ];
 
 function rank({ moduleId }: TestSpecification): number {
