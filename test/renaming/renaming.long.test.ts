@@ -108,6 +108,9 @@ function fuzzCopy(suite: Suite, name: string, words: string): Promise<Verdicts> 
 /** `SPLITBRAIN_TEST_PART=3/5` selects every fifth service, starting with the third. */
 const [PART, PARTS] = (process.env['SPLITBRAIN_TEST_PART'] ?? '1/1').split('/').map(Number);
 
+/** At full size, two whole plans of `order-saga` take over seven minutes beside other tests. */
+const TIMEOUT_MS = 1_800_000;
+
 describe.for(Object.entries(SUITES))('%s', ([, suite]) => {
   const pairs = [...suite.buggy, ...suite.correct]
     .filter((_, index) => index % PARTS === PART - 1)
@@ -115,7 +118,7 @@ describe.for(Object.entries(SUITES))('%s', ([, suite]) => {
   const originals = new Map<string, Verdicts>();
 
   for (const pair of sample(pairs, suite.sampleSize))
-    test(pair, async () => {
+    test(pair, { timeout: TIMEOUT_MS }, async () => {
       const [name, words] = pair.split(' in ') as [string, string];
       if (!originals.has(name)) originals.set(name, await fuzzCopy(suite, name, 'original'));
       const original = originals.get(name)!;
