@@ -19,6 +19,7 @@ export {
 export {
   AmbientAccessError,
   RandomStream,
+  DAMAGED_RECORD,
   TORN_RECORD,
   type CallResult,
   type Capacity,

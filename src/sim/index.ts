@@ -33,6 +33,7 @@ export { EPOCH_MS, NodeClock } from './engine/clock.ts';
 export { Digester } from './engine/digest.ts';
 export { firstDivergence, type Divergence } from './engine/divergence.ts';
 export {
+  DAMAGED_RECORD,
   TORN_RECORD,
   type CallResult,
   type Disk,

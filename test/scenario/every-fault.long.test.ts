@@ -47,6 +47,7 @@ const SAMPLES: Readonly<Record<keyof KeyValues, unknown>> = {
 const OTHER_SAMPLES: Record<string, Partial<Record<keyof KeyValues, unknown>>> = {
   to: { target: 'servers', node: 'n2' },
   except: { 'message types': ['RequestVote'] },
+  file: { text: 'log-0' },
 };
 
 function withFault(fault: object): Scenario {

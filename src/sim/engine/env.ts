@@ -62,6 +62,12 @@ export type DiskError = 'io-error';
 export const TORN_RECORD: unique symbol = Symbol('torn record');
 
 /**
+ * An unreadable record that cannot be a torn write, because it was written atomically or a later
+ * write proves that it had been synced. Only the fault `disk-damage` produces one.
+ */
+export const DAMAGED_RECORD: unique symbol = Symbol('damaged record');
+
+/**
  * The disk of a node, which holds named files of immutable records. A write goes to the page cache,
  * so the process sees it at once and it survives a process kill. It is certain to survive a power
  * loss only after a later sync has completed.

@@ -5,7 +5,7 @@
 
 import type { Disk, NodeId } from '../engine/env.ts';
 import { DISK_LOST, DISK_RESTORED, POWER_LOSS, SYNCED } from '../engine/event-kind.ts';
-import type { DiskProvider } from '../engine/ports.ts';
+import { ProcessExit, type DiskProvider } from '../engine/ports.ts';
 import type { RandomStream } from '../engine/random.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import {
@@ -38,6 +38,8 @@ export interface DiskFault {
   stalled: boolean;
   /** Whether the volume has no free space. */
   isFull?: boolean;
+  /** Called after a process has handled a sync that this fault failed, even if it has ended. */
+  readonly onFailureHandled?: () => void;
   readonly effect: { count: number };
 }
 
@@ -63,6 +65,7 @@ interface PendingSync {
   readonly epoch: number;
   readonly through: number;
   readonly fails: boolean;
+  readonly failedBy: DiskFault | null;
 }
 
 /** A fault that is injected just before a node's nth disk change. */
@@ -144,7 +147,12 @@ export class DiskArray implements DiskProvider {
         this.#beginSync(node, unit, token, incarnation);
       },
       (change, file) => {
-        if (unit.triggers.length > 0) this.changes(node, `${change} ${file}`.trimEnd());
+        if (unit.triggers.length === 0) return;
+        this.changes(node, `${change} ${file}`.trimEnd());
+        // The rest of a protocol's handler would report steps to its monitor that never happened.
+        // The servers behind TCP sockets have no monitor, and their handlers run on without effect.
+        if (host.isDown && host.sockets === undefined)
+          throw new ProcessExit('the process has ended');
       },
     );
   }
@@ -254,7 +262,7 @@ export class DiskArray implements DiskProvider {
   /** Samples the outcome and latency of a blocking sync. */
   syncVolumeNow(node: NodeId): { readonly fails: boolean; readonly latencyUs: number } {
     const unit = this.#unit(node);
-    return { fails: this.#drawFailure(unit), latencyUs: this.#drawLatencyUs(unit) };
+    return { fails: this.#drawFailure(unit) !== null, latencyUs: this.#drawLatencyUs(unit) };
   }
 
   /** Whether a write that needs space fails now. Each call counts as an effect of those faults. */
@@ -310,26 +318,27 @@ export class DiskArray implements DiskProvider {
     incarnation: number,
     onEnd: PendingSync['onEnd'] = null,
   ): void {
-    const fails = this.#drawFailure(unit);
+    const failedBy = this.#drawFailure(unit);
     const latencyUs = this.#drawLatencyUs(unit);
     const { epoch, disk } = unit;
     // A volume sync does not cover the record files.
     const through = onEnd === null ? disk.written() : 0;
-    const sync = { token, incarnation, epoch, through, fails, onEnd };
+    const sync = { token, incarnation, epoch, through, fails: failedBy !== null, failedBy, onEnd };
     unit.pending.push(sync);
     unit.lastEndUs = Math.max(unit.lastEndUs, this.#simulation.hosts[node]!.nowUs + latencyUs);
     this.#scheduleEnd(node, sync, unit.lastEndUs);
   }
 
-  #drawFailure({ faults: faults, faultStream }: DiskUnit): boolean {
-    if (faults.length === 0) return false;
-    let fails = false;
-    for (const { failSyncPpm, effect } of faults)
-      if (failSyncPpm > 0 && faultStream.chance(failSyncPpm)) {
-        fails = true;
-        effect.count += 1;
+  /** Returns a fault that fails the next sync, or null. */
+  #drawFailure({ faults, faultStream }: DiskUnit): DiskFault | null {
+    if (faults.length === 0) return null;
+    let failedBy: DiskFault | null = null;
+    for (const fault of faults)
+      if (fault.failSyncPpm > 0 && faultStream.chance(fault.failSyncPpm)) {
+        failedBy = fault;
+        fault.effect.count += 1;
       }
-    return fails;
+    return failedBy;
   }
 
   #drawLatencyUs({ faults: faults, latencyStream }: DiskUnit): number {
@@ -383,5 +392,6 @@ export class DiskArray implements DiskProvider {
     simulation.record(SYNCED, node, -1, sync.token, sync.fails ? 1 : 0, error);
     simulation.observer?.onSynced?.(node, error);
     host.synced(sync.token, error);
+    sync.failedBy?.onFailureHandled?.();
   }
 }

@@ -1,4 +1,4 @@
-import { TORN_RECORD, type Disk } from '../engine/env.ts';
+import { DAMAGED_RECORD, TORN_RECORD, type Disk } from '../engine/env.ts';
 import { INNER_STATE, type WithInnerState } from '../engine/inner-state.ts';
 import { CHECK_INVARIANTS, invariant } from '../engine/invariant.ts';
 import type { RandomStream } from '../engine/random.ts';
@@ -20,6 +20,10 @@ interface WriteOperation {
   readonly kind: 'append' | 'truncate' | 'put' | 'remove';
   readonly record: unknown;
   readonly length: number;
+  /** The number of earlier writes to the disk. */
+  readonly sequence: number;
+  /** How many of those had been synced, which a real log would store in the record's header. */
+  readonly syncedBefore: number;
 }
 
 type Files = Map<string, unknown[]>;
@@ -38,10 +42,18 @@ export class NodeDisk implements WithInnerState {
   /** The total number of writes. Write number `k` is `#pending[k - #settled]`. */
   #written = 0;
   #settled = 0;
+  /** The durable writes of which no later durable write proves that they were synced. */
+  #tail: WriteOperation[] = [];
   isNew = true;
 
   [INNER_STATE](): unknown {
-    return [this.#cached, this.#durable, this.#pending];
+    const pending = this.#pending.map(({ file, kind, record, length }) => [
+      file,
+      kind,
+      record,
+      length,
+    ]);
+    return [this.#cached, this.#durable, pending];
   }
 
   /** Returns the total number of writes so far, all of which a sync that starts now covers. */
@@ -59,7 +71,14 @@ export class NodeDisk implements WithInnerState {
   }
 
   write(kind: WriteOperation['kind'], file: string, record: unknown, length: number): void {
-    const operation: WriteOperation = { file, kind, record, length };
+    const operation: WriteOperation = {
+      file,
+      kind,
+      record,
+      length,
+      sequence: this.#written,
+      syncedBefore: this.#settled,
+    };
     this.#written += 1;
     this.#pending.push(operation);
     apply(this.#cached, operation);
@@ -74,6 +93,37 @@ export class NodeDisk implements WithInnerState {
     );
   }
 
+  #persist(operation: WriteOperation): void {
+    apply(this.#durable, operation);
+    const tail = this.#tail;
+    tail.push(operation);
+    if (operation.record === undefined || operation.record === TORN_RECORD) return;
+    while (tail[0]!.sequence < operation.syncedBefore) tail.shift();
+  }
+
+  /** Returns the names of the durable files. */
+  listDurable(): string[] {
+    return [...this.#durable.keys()];
+  }
+
+  /** Counts the records at the start of a durable file in which damage differs from a torn write. */
+  countProvenSynced(file: string): number {
+    let unproven = 0;
+    for (const operation of this.#tail) {
+      if (operation.file !== file || operation.kind === 'truncate') continue;
+      unproven = operation.kind === 'append' ? unproven + 1 : 0;
+    }
+    return Math.max(0, this.readDurable(file).length - unproven);
+  }
+
+  /** Makes a durable record unreadable. The page cache hides that until the next power loss. */
+  damage(file: string, index: number): void {
+    if (CHECK_INVARIANTS)
+      invariant(index < this.readDurable(file).length, 'disk: damaged index < durable length');
+    this.#durable.get(file)![index] =
+      index < this.countProvenSynced(file) ? DAMAGED_RECORD : TORN_RECORD;
+  }
+
   /** Makes the first `through` writes durable. */
   settle(through: number): void {
     if (CHECK_INVARIANTS) this.#checkInvariants(through);
@@ -81,7 +131,7 @@ export class NodeDisk implements WithInnerState {
     if (count <= 0) return;
     this.isNew = false;
     const pending = this.#pending;
-    for (let index = 0; index < count; index += 1) apply(this.#durable, pending[index]!);
+    for (let index = 0; index < count; index += 1) this.#persist(pending[index]!);
     if (count < pending.length) pending.splice(0, count);
     // Pop one by one, because truncating the array would free memory that the next write
     // reallocates.
@@ -98,7 +148,7 @@ export class NodeDisk implements WithInnerState {
     const count = through - this.#settled;
     if (count <= 0) return;
     for (const operation of this.#pending.splice(0, count))
-      if (operation.kind === 'append') apply(this.#durable, { ...operation, record: TORN_RECORD });
+      if (operation.kind === 'append') this.#persist({ ...operation, record: TORN_RECORD });
     this.#settled = through;
   }
 
@@ -114,9 +164,9 @@ export class NodeDisk implements WithInnerState {
         if (stream.chance(500_000)) {
           // An append keeps its position in the file, so earlier lost appends become torn records.
           for (let hole = kind === 'append' ? (holes.get(file) ?? 0) : 0; hole > 0; hole -= 1)
-            apply(this.#durable, { ...operation, record: TORN_RECORD });
+            this.#persist({ ...operation, record: TORN_RECORD });
           holes.delete(file);
-          apply(this.#durable, operation);
+          this.#persist(operation);
           lost -= 1;
         } else if (kind === 'append') {
           holes.set(file, (holes.get(file) ?? 0) + 1);
@@ -124,11 +174,11 @@ export class NodeDisk implements WithInnerState {
       }
     } else if (pending.length > 0) {
       const surviving = survival === 'none' ? 0 : stream.below(pending.length + 1);
-      for (let index = 0; index < surviving; index += 1) apply(this.#durable, pending[index]!);
+      for (let index = 0; index < surviving; index += 1) this.#persist(pending[index]!);
       lost -= surviving;
       const cut = pending[surviving];
       if (cut?.kind === 'append' && tornPpm > 0 && stream.chance(tornPpm))
-        apply(this.#durable, { ...cut, record: TORN_RECORD });
+        this.#persist({ ...cut, record: TORN_RECORD });
     }
     this.#settled = this.#written;
     this.#pending = [];
@@ -161,6 +211,7 @@ export class NodeDisk implements WithInnerState {
   replaceBy(copy: DiskCopy): void {
     this.#cached = copyFiles(copy);
     this.#durable = copyFiles(copy);
+    this.#tail = [];
     this.#pending = [];
     this.#settled = this.#written;
   }

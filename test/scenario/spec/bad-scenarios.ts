@@ -165,6 +165,7 @@ const KEYS: readonly BadScenario[] = [
         'power-loss-at-write',
         'fire-timer',
         'disk-loss',
+        'disk-damage',
         'disk-restore',
         'slow-disk',
         'stalled-disk',

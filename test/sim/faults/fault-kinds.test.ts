@@ -52,6 +52,7 @@ const EFFECTIVE_FAULTS: readonly (readonly [string, FaultAction, targets: number
   ['stop', { kind: 'stop', target: LEADER }, 1],
   ['power-loss', { kind: 'power-loss', target: { kind: 'majority' } }, 3],
   ['disk-loss', { kind: 'disk-loss', target: nodes('n3') }, 1],
+  ['disk-damage', { kind: 'disk-damage', target: nodes('n3') }, 1],
   ['disk-restore', { kind: 'disk-restore', target: nodes('n3'), copiedAtUs: 100_000 }, 1],
   ['pause', { kind: 'pause', target: LEADER }, 1],
   ['slow-disk', { kind: 'slow-disk', target: nodes('n3'), factor: 9 }, 1],

@@ -5,7 +5,7 @@ import { Primaries, type Call } from '../../../sim/index.ts';
 import { displayName } from '../../../util/index.ts';
 import type { CheckPhase } from './check-phase.ts';
 
-const DISK_FAULTS: readonly string[] = ['disk-loss', 'disk-restore'];
+const DISK_FAULTS: readonly string[] = ['disk-loss', 'disk-damage', 'disk-restore'];
 
 /** The faults that can make a server lose data, by its `losesDataOn`. @own The kinds of fault */
 const ERASING_FAULTS = {

@@ -1,6 +1,6 @@
 import type { DiskFault } from '../../storage/disk-array.ts';
-import { defineFault, RANDOM_SERVER } from '../fault-definition.ts';
-import { requiredKey, optionalKey } from '../fault-keys.ts';
+import { defineFault, RANDOM_SERVER, SERVERS } from '../fault-definition.ts';
+import { omittableKey, requiredKey, optionalKey } from '../fault-keys.ts';
 import { keepDown, NO_OP, applyToTargets, takeDown, type TargetNode } from '../node-faults.ts';
 
 const TARGET = requiredKey('target', 'target', 'the nodes whose disks are affected');
@@ -22,6 +22,40 @@ export const DISKS = {
     format: ({ target }) => `wipe the disk of ${target}`,
     describePast: ({ target }) => `wiped the disk of ${target}`,
     holdsTargets: true,
+    nemesisEntries: {
+      'disk-loss': {
+        description: 'one server restarts with an empty disk',
+        draw: () => ({ target: RANDOM_SERVER }),
+      },
+    },
+  }),
+  'disk-damage': defineFault({
+    description:
+      'the machine loses power, and one record that a protocol or a simulated server had synced becomes unreadable',
+    on: 'disk',
+    keys: {
+      target: TARGET,
+      file: omittableKey('text', 'file', 'the file to damage; default: a random one'),
+      nth: omittableKey(
+        'count',
+        'nth',
+        'the synced record to damage, counted from the end of the file; default: a random one that cannot be mistaken for a torn write',
+      ),
+    },
+    atOnce: true,
+    takesDown: true,
+    seenInLane: true,
+    begin: ({ target, file, nth }, context) =>
+      applyToTargets(target, context, (hit) => damageRecord(hit, file, nth)),
+    format: ({ target }) => `damage a synced record on ${target}`,
+    describePast: ({ target }, _action, { targets, details }) =>
+      `damaged ${(targets.length === 1 ? details : undefined) ?? 'a synced record'} on ${target}`,
+    nemesisEntries: {
+      'disk-damage': {
+        description: 'one server restarts with a synced record that is unreadable',
+        draw: () => ({ target: RANDOM_SERVER }),
+      },
+    },
   }),
   'disk-restore': defineFault({
     description: 'the machine goes down and its disk is restored from a backup',
@@ -96,16 +130,31 @@ export const DISKS = {
     takesDown: true,
     begin: ({ target, failPpm }, context) =>
       applyToTargets(target, context, (hit) => {
-        const end = addDiskFault(hit, { failSyncPpm: failPpm });
+        const fault = { hasEnded: false };
+        const restart = (): void => {
+          if (fault.hasEnded && hit.host.status === 'down' && !hit.holds.down.isHeld(hit.node))
+            context.world.simulation.start(hit.node);
+        };
+        // An fsync that is in flight reports its error after the fault has ended.
+        const end = addDiskFault(hit, { failSyncPpm: failPpm, onFailureHandled: restart });
         return () => {
           end();
-          if (hit.host.status === 'down' && !hit.holds.down.isHeld(hit.node))
-            context.world.simulation.start(hit.node);
+          fault.hasEnded = true;
+          restart();
         };
       }),
     format: ({ target }) => `fail fsync calls on ${target}`,
     describePast: ({ target }) => `injected disk errors on ${target}`,
     effectUnit: () => ['fsync', 'failed'],
+    nemesisEntries: {
+      'failed-sync': {
+        description: 'some or all fsync calls fail, on one server or on all',
+        draw: (stream) => ({
+          target: stream.pick([RANDOM_SERVER, SERVERS]),
+          failPpm: stream.pick([200_000, 1_000_000]),
+        }),
+      },
+    },
   }),
   'full-disk': defineFault({
     description:
@@ -119,6 +168,28 @@ export const DISKS = {
     effectUnit: () => ['write', 'failed'],
   }),
 };
+
+/** The node stays up if it has no such record. */
+function damageRecord(hit: TargetNode, onlyFile?: string, nthLast?: number): () => void {
+  const { world, node, stream, effect } = hit;
+  const disk = world.disks.diskOf(node);
+  const files = (onlyFile === undefined ? disk.listDurable() : [onlyFile]).filter((file) =>
+    nthLast === undefined
+      ? disk.countProvenSynced(file) > 0
+      : disk.readDurable(file).length >= nthLast,
+  );
+  if (files.length === 0) return NO_OP;
+  const file = stream.pick(files);
+  const index =
+    nthLast === undefined
+      ? stream.below(disk.countProvenSynced(file))
+      : disk.readDurable(file).length - nthLast;
+  disk.damage(file, index);
+  effect.count += 1;
+  effect.details = `record ${index + 1} of ${file}`;
+  world.disks.powerLoss(node);
+  return keepDown(hit);
+}
 
 function addDiskFault(
   { world, node, effect }: TargetNode,
