@@ -9,7 +9,7 @@ import { ROOT, runLogged, runScript } from './command.mjs';
 import { hashSource, runSteps, summarize } from './progress.mjs';
 import { listTestSteps, TIMING_STEP } from './test-steps.mjs';
 
-const PREVIOUS_RELEASE = 'ad21711c';
+const PREVIOUS_RELEASE = '3cc5bcb3';
 
 const check = (name, command = ['npm', 'run', '--silent', name]) => ({
   name,
