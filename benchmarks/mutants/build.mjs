@@ -1,0 +1,51 @@
+// Bundles the simulator and the suites of a checkout into one file. The checkout stays unchanged.
+import { createHash } from 'node:crypto';
+import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { rolldown } from 'rolldown';
+
+import { SKIP_LAYER_INDEXES } from '../../tools/build/bundle.mjs';
+import { SUITES } from './sources.mjs';
+
+export const CACHE = join(import.meta.dirname, '.cache');
+
+/** `files` replaces the text of some source files. Returns the bundle's path and hash. */
+export async function buildSimulator(checkout, files = new Map()) {
+  const readSuite = (name) => readFileSync(join(checkout, `scenarios/core/${name}.yaml`), 'utf8');
+  const suites = Object.fromEntries(SUITES.map((name) => [name, readSuite(name)]));
+  const input = join(checkout, 'src/benchmark-entry.js');
+  const texts = new Map([...files].map(([file, text]) => [join(checkout, file), text]));
+  texts.set(
+    input,
+    `export { DEFAULT_PLAN, readSubject, SeedRunner } from './search/index.ts';
+     export { listFailures } from './search/campaign/signature.ts';
+     export { getOutcome, runScenario } from './scenario/index.ts';
+     export { EXTENSION_POINTS } from './scenario/extend/extension-points.ts';
+     export { defineProtocol, getProtocolOptions } from './protocols/index.ts';
+     export const SUITE_TEXTS = ${JSON.stringify(suites)};`,
+  );
+  const build = await rolldown({
+    ...SKIP_LAYER_INDEXES,
+    input,
+    cwd: checkout,
+    platform: 'node',
+    logLevel: 'silent',
+    plugins: [
+      { name: 'texts', resolveId: (id) => (id === input ? id : null), load: (id) => texts.get(id) },
+    ],
+  });
+  const { output } = await build.generate({
+    keepNames: true,
+    codeSplitting: false,
+    comments: false,
+  });
+  await build.close();
+  const hash = createHash('sha256').update(output[0].code).digest('hex').slice(0, 16);
+  const path = join(CACHE, `${hash}.mjs`);
+  mkdirSync(CACHE, { recursive: true });
+  // Another measurement may be loading the same bundle.
+  writeFileSync(`${path}.${process.pid}`, output[0].code);
+  renameSync(`${path}.${process.pid}`, path);
+  return { path, hash };
+}

@@ -1,0 +1,70 @@
+// Measures which bugs the standard suites find. See README.md.
+import { execSync } from 'node:child_process';
+import { existsSync, realpathSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { InvalidArgumentError, program } from 'commander';
+
+import { measurePlanted } from './planted.mjs';
+import { compareResults, readResults } from './results.mjs';
+
+const HERE = import.meta.dirname;
+
+function parseCount(text) {
+  if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError('Expected a positive integer.');
+  return Number(text);
+}
+
+function addMeasurement(name, defaultSeeds) {
+  return program
+    .command(name, { isDefault: name === 'sample' })
+    .option('--checkout <folder>', 'the checkout to measure', join(HERE, '../..'))
+    .option('--first-seed <n>', 'the first seed of each suite', parseCount, 1)
+    .option('--seeds <n>', 'the number of seeds of each suite', parseCount, defaultSeeds)
+    .option('--workers <n>', 'the number of processes', parseCount, 1)
+    .option('--out <file>', 'the result file');
+}
+
+function resolveOptions({ checkout, firstSeed, seeds, ...options }) {
+  return {
+    ...options,
+    checkout: realpathSync(checkout),
+    seeds: Array.from({ length: seeds }, (_, index) => firstSeed + index),
+    range: `${firstSeed}..${firstSeed + seeds - 1}`,
+  };
+}
+
+function installInstrumenters() {
+  if (!existsSync(join(HERE, 'node_modules')))
+    execSync('npm ci --ignore-scripts --no-audit --no-fund', { cwd: HERE, stdio: 'inherit' });
+}
+
+addMeasurement('sample', 1000)
+  .description('run the suites on a sample of mechanical mutants')
+  .option('--sample-seed <text>', 'the seed that selects the sample', '1')
+  .option('--count <n>', 'the size of the sample', parseCount, 100)
+  .action(async (options) => {
+    installInstrumenters();
+    const { measureMutants } = await import('./mutants.mjs');
+    await measureMutants(resolveOptions(options));
+  });
+addMeasurement('planted', 300)
+  .description('run the suites on the planted bugs, without their setups')
+  .argument('[names...]', 'suites, bugs or suite/bug (default: all)')
+  .option('--no-mechanism-checks', 'check each bug as a rule that a user has changed')
+  .action((names, options) => measurePlanted(names, resolveOptions(options)));
+addMeasurement('branches', 1000)
+  .description('list the branches that the suites never take')
+  .action(async (options) => {
+    installInstrumenters();
+    const { listUntakenBranches } = await import('./branches.mjs');
+    await listUntakenBranches(resolveOptions(options));
+  });
+program
+  .command('compare <before> <after>')
+  .description('list the bugs that only one of two result files found')
+  .action((before, after) => {
+    console.log(compareResults(readResults(before).rows, readResults(after).rows));
+  });
+
+await program.parseAsync().catch((error) => program.error(`error: ${error.message}`));

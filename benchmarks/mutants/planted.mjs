@@ -1,0 +1,40 @@
+// Runs the plain suites on the planted bugs, without their setups.
+import { join } from 'node:path';
+
+import { buildSimulator, CACHE } from './build.mjs';
+import { formatRow, formatSummary, openResults } from './results.mjs';
+import { SUITES } from './sources.mjs';
+import { distribute } from './suite-runner.mjs';
+
+export async function measurePlanted(names, options) {
+  const { checkout, seeds, range, mechanismChecks, workers, out } = options;
+  const bundle = await buildSimulator(checkout);
+  const bugs = await selectBugs(bundle, names);
+  const results = openResults(
+    out ?? join(CACHE, `planted-${bundle.hash}-${range}-${mechanismChecks}.jsonl`),
+    { build: bundle.hash, seeds: range, mechanismChecks },
+  );
+  await distribute(bugs, bundle, workers, async ({ name, suite, bug }, runner) => {
+    if (!results.find(name)) {
+      const row = await runner.search(seeds.map((seed) => ({ suite, bug, mechanismChecks, seed })));
+      if (row.seed !== undefined) await runner.runCorrect(suite, row.seed);
+      results.add({ name, ...row });
+    }
+    console.log(formatRow(results.find(name)));
+  });
+  console.log(formatSummary(bugs.map(({ name }) => results.find(name))));
+}
+
+async function selectBugs(bundle, names) {
+  const bugs = [];
+  await distribute(SUITES, bundle, 1, async (suite, runner) => {
+    const reply = await runner.call('listBugs', suite);
+    if (reply.failure) throw new Error(`cannot load the suite ${suite}: ${reply.failure.error}`);
+    bugs.push(...reply.map((bug) => ({ name: `${suite}/${bug}`, suite, bug })));
+  });
+  const matches = (bug, name) => Object.values(bug).includes(name);
+  const unknown = names.find((name) => !bugs.some((bug) => matches(bug, name)));
+  if (unknown !== undefined)
+    throw new Error(`no suite or planted bug "${unknown}": see \`splitbrain list --bugs\``);
+  return bugs.filter((bug) => names.length === 0 || names.some((name) => matches(bug, name)));
+}
