@@ -122,6 +122,7 @@ export {
   affectsClients,
   AUTO_PROFILE,
   isAutoProfile,
+  fillBag,
   LONG_KINDS,
   NEMESIS_GENERATORS,
   NEMESIS_KINDS,
@@ -201,3 +202,5 @@ export type { ConnectionObserver, SocketOwner, TcpEnd, TcpFailure } from './tcp/
 export type { TcpListener } from './tcp/tcp-listener.ts';
 export type { TcpMachine } from './tcp/tcp-machine.ts';
 export { KEEP_ALIVE_DEFAULTS, LIBUV_PROBES, type KeepAlive } from './tcp/tcp-options.ts';
+export type { AimOptions } from './faults/aimed/strikes.ts';
+export { DISK_CHANGES } from './engine/ports.ts';

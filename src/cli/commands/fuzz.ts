@@ -106,7 +106,11 @@ const DEFAULT_SEEDS = '100';
 /** Implements `splitbrain fuzz`, which runs a campaign. Returns the exit code. */
 export async function fuzz(names: readonly string[], options: FuzzOptions): Promise<number> {
   checkChangedOption(options);
-  const entries = withChanges(selectScenarios(withDefaultScenarios(names)), options.set);
+  const entries = withChanges(
+    selectScenarios(withDefaultScenarios(names)),
+    options.set,
+    options.swarm,
+  );
   const subjects = entries.map(({ file }) => readSubject(readSource(file), file));
   const changes = findChanges(options, subjects);
   const signals = catchSignals();

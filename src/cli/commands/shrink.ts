@@ -158,7 +158,7 @@ export function openFailure(
   const entries = selectScenarios([arg]);
   if (entries.length > 1)
     throw new CommandError(`"${arg}" matches ${entries.length} scenarios; name one of them`);
-  const { file } = withChanges(entries, options.set)[0]!;
+  const { file } = withChanges(entries, options.set, options.swarm)[0]!;
   const subject = readSubject(readSource(file), file);
   const seed = options.seed ?? subject.document.seed ?? '1';
   const plan = { ...DEFAULT_PLAN, swarm: options.swarm ?? false, strategy: options.strategy };

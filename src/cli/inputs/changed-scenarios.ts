@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { dirname, join } from 'node:path';
 import { parse } from 'yaml';
 
-import { isSuite, withoutSuiteTag, type ScenarioDocument } from '../../search/index.ts';
+import { isSuite, type ScenarioDocument } from '../../search/index.ts';
 import {
   compileServicesFile,
   findStandardWord,
@@ -17,7 +17,6 @@ import {
 import { isMapping, readTextFile } from '../../util/index.ts';
 import { recordOrigin } from '../../report/index.ts';
 import { CommandError } from '../io/exit-codes.ts';
-import { printStderr } from '../io/output.ts';
 import { loadScenario, readSource, type ScenarioEntry } from './find-scenarios.ts';
 import { writeScenarioFile } from '../runs/scenario-files.ts';
 import { RESOLVED_FOLDER, listServiceFiles } from '../runs/service-files.ts';
@@ -67,12 +66,13 @@ export function parseSweep(over: string): { readonly key: string; readonly value
 export function withChanges(
   entries: readonly ScenarioEntry[],
   written: readonly string[] = [],
+  swarm = false,
 ): readonly ScenarioEntry[] {
   if (written.length === 0) return entries;
   return entries.map(({ file, ...names }) => {
     // Load the original first, so that its errors are reported with its own line numbers.
     loadScenario(file);
-    return { ...names, file: writeChanged(file, written) };
+    return { ...names, file: writeChanged(file, written, swarm) };
   });
 }
 
@@ -82,7 +82,7 @@ export function definesServices(file: string): boolean {
 }
 
 /** Writes a copy of a scenario with the overrides applied, and returns the copy's path. */
-export function writeChanged(file: string, written: readonly string[]): string {
+export function writeChanged(file: string, written: readonly string[], swarm = false): string {
   const hasServicesKey = definesServices(file);
   const document = (
     hasServicesKey
@@ -90,40 +90,18 @@ export function writeChanged(file: string, written: readonly string[]): string {
       : readCompletedDocument(readSource(file), file, PROTOCOLS)
   ) as ScenarioDocument;
   const changes = written.map(parseChange);
-  for (const change of changes)
-    applyChange(document, { ...change, path: prepareChange(document, change.path, change.value) });
+  const keys = changes.map((change) =>
+    applyChange(document, { ...change, path: prepareChange(document, change.path, change.value) }),
+  );
+  const pins = (swarm || isSuite(document)) && { pinned: [...(document.pinned ?? []), ...keys] };
   const digest = createHash('sha256').update(written.join('\n')).digest('hex').slice(0, 8);
   const changed = join(RESOLVED_FOLDER, `${document.name}-${digest}.yaml`);
   const runnable = hasServicesKey
     ? withServices(document, changes, file)
-    : pinSuiteIfVaried(document, changes);
+    : { ...document, ...pins };
   writeScenarioFile(changed, runnable, { head: [`${file} with ${written.join(', ')}`] });
   recordOrigin(changed, { file, overrides: written });
   return changed;
-}
-
-/** The keys of a suite that no seed replaces. */
-const KEPT_BY_SUITES: readonly string[] = [
-  'protocol',
-  'bug',
-  'config',
-  'duration',
-  'properties',
-  'maxEvents',
-  'seed',
-];
-
-/** A suite would replace a changed topology, network or load, so it then runs as it is written. */
-function pinSuiteIfVaried(
-  document: ScenarioDocument,
-  changes: readonly Change[],
-): ScenarioDocument {
-  const varied = changes.find(({ path }) => !KEPT_BY_SUITES.includes(path[0]!));
-  if (varied === undefined || !isSuite(document)) return document;
-  printStderr(
-    `note: with --set ${varied.text}, every run of ${document.name} has the same settings, topology and links`,
-  );
-  return withoutSuiteTag(document);
 }
 
 /**
@@ -170,10 +148,12 @@ function parseChange(written: string): Change {
   }
 }
 
+/** Returns the key that it changed, as the document spells it. */
 function applyChange(
   document: Record<string, unknown>,
   { path, value, text: written }: Change,
-): void {
+): string {
+  const names: string[] = [];
   let container: object = document;
   for (const [depth, key] of path.entries()) {
     const name = Array.isArray(container)
@@ -184,7 +164,9 @@ function applyChange(
     const isLast = depth === path.length - 1;
     Object.defineProperty(container, name, { value: isLast ? value : next, ...DATA_PROPERTY });
     container = next;
+    names.push(name);
   }
+  return names.join('.');
 }
 
 /** Returns the standard key, because the document has already been respelled. */

@@ -107,7 +107,7 @@ export function openRun(
   const entries = selectScenarios([arg]);
   if (entries.length > 1)
     throw new CommandError(`"${arg}" matches ${entries.length} scenarios; name one of them`);
-  const { file } = withChanges(entries, set)[0]!;
+  const { file } = withChanges(entries, set, swarm)[0]!;
   const plan = { ...DEFAULT_PLAN, swarm: swarm ?? false, strategy: strategy ?? 'random' };
   const scenario = loadScenario(file);
   if (isGenerated || isSuite(scenario)) return openGenerated(file, seed, plan);

@@ -138,6 +138,8 @@ function describeTrigger(trigger: Trigger): string {
       const to = trigger.to === null ? '' : ` to ${trigger.to}`;
       return `${trigger.type}${from}${to} is ${trigger.on}${formatOccurrence(trigger.nth)}`;
     }
+    case 'disk':
+      return `${trigger.node ?? 'a node'} calls disk.${trigger.change}(${trigger.file ?? ''})${formatOccurrence(trigger.nth)}`;
     case 'request': {
       const to = trigger.to === null ? '' : ` to ${trigger.to}`;
       const from = trigger.from === null ? '' : ` from ${trigger.from}`;

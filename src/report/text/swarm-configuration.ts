@@ -7,6 +7,7 @@ const RANDOMIZED_KEYS = [
   'network',
   'disk',
   'ties',
+  'duration',
   'liveness',
   'workload',
   'faults',

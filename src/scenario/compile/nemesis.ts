@@ -9,7 +9,7 @@ import {
 import type { Problems } from '../spec/problems.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
-import { parseDurationUs } from '../spec/units.ts';
+import { parseDurationUs, parsePercentPpm } from '../spec/units.ts';
 import { adviseAdding } from './target.ts';
 
 /**
@@ -79,7 +79,7 @@ export function compileNemesis(
       `the profile includes ${clientKind}, but there are no clients`,
       `use only fault kinds that target servers, or ${adviseAdding('clients')}`,
     );
-  for (const key of ['gap', 'for'] as const)
+  for (const key of ['gap', 'for', 'aimed'] as const)
     if (entry[key] !== undefined && SHORT_KINDS.every((kind) => !weights[kind]))
       problems.add(
         ['nemesis', key],
@@ -102,15 +102,22 @@ export function compileNemesis(
     );
   const profile = { weights, gapMinUs, gapMaxUs, forMinUs, forMaxUs };
   const hasOwnWeights = entry.weights !== undefined;
-  return { profile, ...(isAuto && { isAuto }), hasOwnWeights, fromUs, untilUs };
+  const aimed = entry.aimed !== undefined && { aimedPpm: parsePercentPpm(entry.aimed) };
+  return { profile, ...(isAuto && { isAuto }), ...aimed, hasOwnWeights, fromUs, untilUs };
 }
 
-/** Reports the settings that cannot be combined with the profile `auto`. */
+/** Reports the settings that cannot be combined with services or the profile `auto`. */
 export function checkAutoProfile(
   nemesis: ScenarioFile['nemesis'],
   hasServices: boolean,
   problems: Pick<Problems, 'add'>,
 ): void {
+  if (hasServices && typeof nemesis === 'object' && nemesis.aimed !== undefined)
+    problems.add(
+      ['nemesis', 'aimed'],
+      '`aimed` follows the messages of a protocol, and services send requests instead',
+      'remove it: the profile `auto` aims its faults at requests',
+    );
   if (!isAutoProfile(nemesis)) return;
   if (!hasServices)
     problems.add(

@@ -1,6 +1,8 @@
 import {
   affectsClients,
   countShare,
+  createLatencySampler,
+  fillBag,
   findMissingTopology,
   generateLongFaults,
   generateSchedule,
@@ -9,7 +11,10 @@ import {
   RANDOM_SERVER,
   RandomStream,
   replaceLeader,
+  SHORT_KINDS,
+  type AimOptions,
   type Fault,
+  type FaultAction,
   type NemesisKind,
   type Simulation,
   type TargetSelector,
@@ -20,12 +25,24 @@ import { getSystemTimes } from './system-times.ts';
 import { displayName } from '../../util/index.ts';
 import { omitSetupNodes } from '../model/subject.ts';
 
+/** The faults that are known before a run, and how it draws further ones. */
+export interface FaultSchedule {
+  readonly faults: Fault[];
+  readonly aim?: AimOptions;
+  readonly aimsAtOnDemandMarks?: boolean;
+}
+
+/** The share of the timed faults that a run with aimed faults keeps. They provoke the rare steps. */
+const TIMED_SHARES_PPM = [0, 0, 250_000, 500_000];
+/** Marks that a protocol emits only on demand slow a run down. */
+const ON_DEMAND_MARKS_PPM = 200_000;
+
 /**
  * Returns the scenario's scheduled faults, followed by the random faults generated from the seed.
  */
-export function createFaultSchedule(scenario: Scenario, simulation: Simulation): readonly Fault[] {
+export function createFaultSchedule(scenario: Scenario, simulation: Simulation): FaultSchedule {
   const { faults: scheduled, nemesis, durationUs } = scenario;
-  if (nemesis === null) return scheduled;
+  if (nemesis === null) return { faults: [...scheduled] };
   // These streams are separate from the run's streams, so replaying the generated schedule gives
   // the same trace hash.
   const createStream = (name: string): RandomStream =>
@@ -36,19 +53,48 @@ export function createFaultSchedule(scenario: Scenario, simulation: Simulation):
   const { subject, config, servers } = scenario;
   const roles = listProtocolRoles(subject, config, servers);
   const times = getSystemTimes(scenario);
+  const taken = new Set(scheduled.map((fault) => fault.id));
+  const expendable = pickExpendableDisk(scenario, createStream('disk'));
+  const adapt = (drawn: Fault): Fault => {
+    const id = taken.has(drawn.id) ? `drawn-${drawn.id}` : drawn.id;
+    const action = replaceLeader(confineDataLoss(drawn.action, expendable), selectCentral(roles));
+    const fault = { ...drawn, id, action };
+    return roles.quorum.length < servers.length ? widenShare(fault, servers) : fault;
+  };
   const short = generateSchedule(profile, fromUs, untilUs, createStream('schedule'), omitted);
   const long = generateLongFaults(profile, fromUs, untilUs, times, createStream('long'), omitted);
-  const generated = [...short, ...long.map((fault) => aimAtHolder(fault, roles))]
-    .map((fault) => ({ ...fault, action: replaceLeader(fault.action, selectCentral(roles)) }))
-    .map((fault) => (roles.quorum.length < servers.length ? widenShare(fault, servers) : fault));
-  if (scheduled.length === 0) return generated;
-  const taken = new Set(scheduled.map((fault) => fault.id));
-  return [
+  const combine = (timed: readonly Fault[]): Fault[] => [
     ...scheduled,
-    ...generated.map((fault) =>
-      taken.has(fault.id) ? { ...fault, id: `drawn-${fault.id}` } : fault,
-    ),
+    ...[...timed, ...long.map((fault) => aimAtHolder(fault, roles))].map(adapt),
   ];
+  const stream = createStream('aimed');
+  const bag = fillBag(profile, SHORT_KINDS).filter((kind) => !omitted.includes(kind));
+  if (bag.length === 0 || !stream.chance(nemesis.aimedPpm ?? 0)) return { faults: combine(short) };
+  const [drawMessageUs, drawSyncUs] = [scenario.network.latency, scenario.disk.syncLatency].map(
+    createLatencySampler,
+  );
+  const drawHopUs = (): number => drawMessageUs!(stream) + drawSyncUs!(stream);
+  const keptPpm = stream.pick(TIMED_SHARES_PPM);
+  return {
+    faults: combine(short.filter(() => stream.chance(keptPpm))),
+    aim: { profile, bag, fromUs, untilUs, stream, drawHopUs, adapt },
+    aimsAtOnDemandMarks: stream.chance(ON_DEMAND_MARKS_PPM),
+  };
+}
+
+function pickExpendableDisk(
+  { subject, config, servers }: Scenario,
+  stream: RandomStream,
+): string | null {
+  const names = subject.campaign?.expendableDisks?.(config as never, servers);
+  return names === undefined ? null : stream.pick(names.length > 0 ? names : servers);
+}
+
+/** A quorum survives the loss of one disk, but not of one after the other. */
+function confineDataLoss(action: FaultAction, server: string | null): FaultAction {
+  if (server === null || (action.kind !== 'disk-loss' && action.kind !== 'disk-damage'))
+    return action;
+  return { ...action, target: { kind: 'nodes', names: [server] } };
 }
 
 /** An outage of a client matters most while it holds a lock. */

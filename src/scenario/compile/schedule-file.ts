@@ -1,6 +1,7 @@
 import { z } from 'zod';
 
 import {
+  DISK_CHANGES,
   FAULT_DEFINITIONS,
   getFaultDefinition,
   type Fault,
@@ -29,6 +30,13 @@ const trigger = z.discriminatedUnion('kind', [
     from: z.string().nullable(),
     to: z.string().nullable(),
     on: z.enum(['sent', 'delivered']),
+    nth,
+  }),
+  z.strictObject({
+    kind: z.literal('disk'),
+    change: z.enum(DISK_CHANGES),
+    file: z.string().nullable(),
+    node: z.string().nullable(),
     nth,
   }),
   z.strictObject({

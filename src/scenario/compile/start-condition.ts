@@ -126,6 +126,18 @@ export class StartConditionCompiler {
         nth: entry.nth ?? 1,
       };
     }
+    if ('disk' in entry) {
+      const { disk: change, file = null, nth = 1 } = entry;
+      if (change === 'sync' && file !== null)
+        this.#problems.add([...path, 'file'], 'a sync covers the whole disk', 'remove `file`');
+      if (names.serviceNodes.includes(entry.node ?? ''))
+        this.#problems.add(
+          [...path, 'node'],
+          'can never fire: a service writes through `node:fs`, not `env.disk`',
+          'use kind: kill-at-write or power-loss-at-write',
+        );
+      return { kind: 'disk', change, file, node: node('node', entry.node), nth };
+    }
     if ('request' in entry) {
       const nodeOrService = (key: 'from' | 'to', name: string | undefined): string | null =>
         name !== undefined && names.servers.some((server) => matchesNodeName(server, name))

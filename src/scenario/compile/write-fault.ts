@@ -53,6 +53,13 @@ function toTriggerEntry(trigger: Trigger): NonNullable<MomentEntry['when']> {
         ...(trigger.on === 'sent' ? {} : { on: trigger.on }),
         ...nth(trigger.nth),
       };
+    case 'disk':
+      return {
+        disk: trigger.change,
+        ...named('file', trigger.file),
+        ...named('node', trigger.node),
+        ...nth(trigger.nth),
+      };
     case 'request':
       return {
         request: trigger.request,

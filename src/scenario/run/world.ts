@@ -26,7 +26,7 @@ import {
   type TraceLevel,
 } from '../../sim/index.ts';
 import type { ClientDriver } from './client-driver.ts';
-import { createFaultSchedule } from '../compile/random-faults.ts';
+import { createFaultSchedule, type FaultSchedule } from '../compile/random-faults.ts';
 import { DelayMonitor } from '../monitors/delay-monitor.ts';
 import { Exemptions } from '../monitors/exemptions.ts';
 import type { HistoryFollower } from '../monitors/history-follower.ts';
@@ -82,6 +82,7 @@ export class World {
   readonly stations: ReadonlyMap<NodeId, Station>;
   readonly servers: readonly NodeId[];
   readonly drivers: readonly ClientDriver[];
+  /** Aimed faults are added while the run proceeds. */
   readonly schedule: readonly Fault[];
   readonly faults: FaultEngine;
   /** The servers that are healed after the fault phase, or null if all are. */
@@ -181,7 +182,12 @@ export class World {
     this.supervisor = this.#createSupervisor();
     this.#observe();
     this.#setClocks();
-    this.schedule = options.schedule ?? createFaultSchedule(scenario, simulation);
+    const { faults, aim, aimsAtOnDemandMarks }: FaultSchedule =
+      options.schedule === null
+        ? createFaultSchedule(scenario, simulation)
+        : { faults: [...options.schedule] };
+    this.schedule = faults;
+    if (aimsAtOnDemandMarks === true) this.#needsOnDemandMarks = true;
     this.core = selectQuorumCore(scenario, options.seed);
     this.#hub.expect(listMoments(scenario, this.schedule));
     this.faults = this.createFaultEngine(this.schedule);
@@ -191,6 +197,7 @@ export class World {
         this.supervisor === null ? simulation.hosts : this.drivers.map(({ host }) => host);
       for (const host of waiting) simulation.start(host.id);
       this.faults.arm();
+      if (aim !== undefined) this.faults.aim(aim, faults);
       clients.start();
     });
   }
@@ -449,6 +456,9 @@ export class World {
         partners?.onMessage(to, from);
         if (hasRequiredEvents)
           required.onMessage('delivered', nameOf(from), nameOf(to), message.type, message);
+      },
+      onDiskChange: (node, change, file) => {
+        hub.onDiskChange(node, change, file);
       },
       onEvent: (event) => {
         hub.onEvent(event);

@@ -219,6 +219,12 @@ export const scenarioSchema = z
       )
       .optional(),
     tags: z.array(z.string()).describe('keywords for `splitbrain list`').optional(),
+    pinned: z
+      .array(z.string())
+      .describe(
+        'keys that a suite or --swarm does not vary, such as `network.loss`; --set adds its own',
+      )
+      .optional(),
     edited: z
       .boolean()
       .describe(

@@ -2,6 +2,7 @@ import { z } from 'zod';
 
 import {
   AUTO_PROFILE,
+  DISK_CHANGES,
   FAULT_DEFINITIONS,
   NEMESIS_KINDS,
   NEMESIS_PROFILES,
@@ -59,7 +60,7 @@ const link = {
 
 export const markFilter = {
   mark: z.string().describe('the name of a mark: an event that a node emits, such as `leader`'),
-  node: nodeName.describe('the node that emits the mark').optional(),
+  node: nodeName.describe('the node on which it happens').optional(),
   where: z
     .record(z.string(), z.union([z.string(), z.number(), z.boolean()]))
     .describe('field values that the mark must have')
@@ -76,7 +77,7 @@ const STAGE =
 const EDGE = 'started or ended for a fault; invoked or completed for an operation';
 const TRIGGER_EXPECTED =
   'expected one trigger: {mark, node?, where?, nth?}, {message, from?, to?, on?, nth?}, ' +
-  '{request, from?, to?, on?, nth?, ...}, {event}, ' +
+  '{disk, file?, node?, nth?}, {request, from?, to?, on?, nth?, ...}, {event}, ' +
   '{fault, is: started|ended} or {operation, is: invoked|completed, nth?}';
 const nth = count.describe('fire on the n-th occurrence; default 1').optional();
 const trigger = z
@@ -90,6 +91,12 @@ const trigger = z
         message: messageType,
         ...endpoints,
         on: z.enum(['sent', 'delivered']).describe(STAGE).optional(),
+        nth,
+      }),
+      z.strictObject({
+        disk: z.enum(DISK_CHANGES).describe('a call of this method of `env.disk`'),
+        file: z.string().describe('the file that is written').optional(),
+        node: markFilter.node,
         nth,
       }),
       z.strictObject({
@@ -184,6 +191,11 @@ const profile = z.strictObject({
     .optional(),
   gap: durationRange.describe('range of the time between two random faults').optional(),
   for: durationRange.describe('range of the duration of a random fault').optional(),
+  aimed: percent
+    .describe(
+      'share of the runs in which the short faults strike just after marks, messages and disk writes; default 0%',
+    )
+    .optional(),
   from: duration.describe('earliest start of a random fault; default 0s').optional(),
   until: duration
     .describe('latest start of a random fault; default: the end of the fault phase')

@@ -71,7 +71,7 @@ export function resolveDefaultProfile<Spec extends StoredFaults>(
   return { ...spec, nemesis: { ...entry, profile: hasServices ? 'services' : 'nodes' } };
 }
 
-const PROFILE_KEYS: Path = ['profile', 'weights', 'gap', 'for', 'from', 'until'];
+const PROFILE_KEYS: Path = ['profile', 'weights', 'gap', 'for', 'aimed', 'from', 'until'];
 
 /**
  * Prepares a document for a change at `path`, so that the change reaches the profile under

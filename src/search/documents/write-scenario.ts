@@ -18,6 +18,7 @@ const KEY_ORDER: readonly string[] = [
   'source',
   'baseline',
   'tags',
+  'pinned',
   'edited',
   'seed',
   'protocol',

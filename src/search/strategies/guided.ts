@@ -7,11 +7,10 @@ import {
   type RunResult,
 } from '../../scenario/index.ts';
 import { RandomStream } from '../../sim/index.ts';
-import type { ScenarioDocument, Subject } from '../documents/document.ts';
+import { getRunSubject, type ScenarioDocument, type Subject } from '../documents/document.ts';
 import { withEffectiveFaults } from '../documents/explicit.ts';
 import type { AbstractStates } from './abstract-states.ts';
 import { withPortableRequire } from './portable-require.ts';
-import { triggeredFault } from './swarm.ts';
 import { omit } from '../../util/index.ts';
 
 /** A run to try. */
@@ -39,7 +38,7 @@ export type RunCoverage = Pick<AbstractStates, 'seen' | 'nearMisses'>;
 /**
  * Coverage-guided fuzzing of fault schedules. A run that reaches a new abstract state or near miss
  * joins the pool with its faults made explicit. Later runs mutate it: they move, stretch, repeat or
- * remove a fault, copy one from another run, add one at a protocol event, or change the seed. The
+ * remove a fault, copy one from another run, or change the seed. The
  * search is sequential, because each choice depends on the earlier runs.
  */
 export class GuidedSearch {
@@ -72,7 +71,7 @@ export class GuidedSearch {
     this.#runs += 1;
     const seed = fixedSeed ?? `${this.#name}-${this.#runs}`;
     if (this.#pool.length === 0 || this.#stream.chance(FRESH_PPM))
-      return { document: this.#generate(seed), seed };
+      return { document: this.#withAimedFaults(this.#generate(seed)), seed };
     const parent = this.#choose();
     const document = this.#mutate(parent.document);
     const keepsSeed = this.#stream.chance(500_000) && fixedSeed === null;
@@ -93,15 +92,12 @@ export class GuidedSearch {
       this.#pool = this.#pool.sort((a, b) => b.novelty - a.novelty).slice(0, POOL_SIZE >> 1);
   }
 
-  /**
-   * Generates a fault that is triggered by a protocol event, such as an election or the n-th
-   * message of a type.
-   */
-  #createTriggeredFault(): FaultEntry[] {
-    const { document, protocols } = this.#subject;
-    const { marks = [], messageTypes = [] } = protocols[document.protocol] ?? {};
-    if (marks.length + messageTypes.length === 0) return [];
-    return [triggeredFault(document, marks, messageTypes, this.#stream, 'tied')];
+  /** Mutations only rearrange faults, so those at protocol events come from the fresh runs. */
+  #withAimedFaults(document: ScenarioDocument): ScenarioDocument {
+    const { nemesis } = document;
+    if (typeof nemesis !== 'string' || getRunSubject(this.#subject).kind === 'services')
+      return document;
+    return { ...document, nemesis: { profile: nemesis, aimed: '50%' } };
   }
 
   #choose(): Entry {
@@ -135,7 +131,7 @@ export class GuidedSearch {
     );
     const replaced = (other: FaultEntry): FaultEntry[] =>
       faults.map((one, index) => (index === at ? other : one));
-    switch (fault === undefined ? stream.pick([4, 6]) : stream.below(7)) {
+    switch (fault === undefined ? 4 : stream.below(6)) {
       case 0:
         return faults.filter((_one, index) => index !== at);
       case 1:
@@ -146,8 +142,6 @@ export class GuidedSearch {
         return replaced(stretchFault(fault!, stream));
       case 4:
         return donors.length === 0 ? [...faults] : [...faults, stream.pick(donors)];
-      case 6:
-        return [...faults, ...this.#createTriggeredFault()];
       default:
         return replaced(shiftFault(fault!, stream, durationUs));
     }

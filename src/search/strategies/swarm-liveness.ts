@@ -10,8 +10,10 @@ import {
   type LatencyEntry,
 } from '../../scenario/index.ts';
 import type { ProtocolDefinition } from '../../protocols/index.ts';
+import type { RandomStream } from '../../sim/index.ts';
 import { omit } from '../../util/index.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
+import { losesData } from './swarm-faults.ts';
 
 /**
  * Keeps the liveness settings that apply to any configuration. The `duringFaults` bound depends on
@@ -24,11 +26,28 @@ export function getPortableLiveness({
   return { liveness: typeof liveness === 'object' ? omit(liveness, 'duringFaults') : liveness };
 }
 
+/** Chooses the servers that must recover: all, a quorum, or none if one may stop for good. */
+export function drawLiveness(
+  document: ScenarioDocument,
+  protocol: ProtocolDefinition | undefined,
+  stream: RandomStream,
+): Pick<ScenarioDocument, 'liveness'> {
+  const { config = {}, topology } = document;
+  if (!losesData(document))
+    return stream.chance(500_000)
+      ? getPortableLiveness(document)
+      : healQuorumCore(document, config, protocol);
+  const servers = expandNames(topology.servers, 'n');
+  const parsed = protocol?.parseConfig(config, servers.length) as never;
+  const needsEveryDisk = protocol?.campaign?.expendableDisks?.(parsed, servers).length === 0;
+  return needsEveryDisk ? { liveness: 'none' } : getPortableLiveness(document);
+}
+
 /**
  * Heals only a quorum core. This is skipped if the configuration would exempt
  * the protocol from that check.
  */
-export function healQuorumCore(
+function healQuorumCore(
   { liveness, topology }: ScenarioDocument,
   config: Readonly<Record<string, unknown>>,
   protocol: ProtocolDefinition | undefined,

@@ -109,6 +109,10 @@ export interface Watchdog {
   watch(simulation: Simulation, part: () => boolean): boolean;
 }
 
+/** The methods of {@link Disk} that change it. */
+export const DISK_CHANGES = ['append', 'truncate', 'put', 'remove', 'sync'] as const;
+export type DiskChange = (typeof DISK_CHANGES)[number];
+
 /** Hooks for observing a run. Each is optional and has no cost when omitted. */
 export interface SimulationObserver {
   /** Called when a node calls `env.mark()`. */
@@ -123,6 +127,8 @@ export interface SimulationObserver {
   onSend?(from: NodeId, to: NodeId, message: Message): void;
   /** Called just before a message is passed to its receiver. */
   onDeliver?(from: NodeId, to: NodeId, message: Message): void;
+  /** Called just before a node changes its disk. For a sync, `file` is empty. */
+  onDiskChange?(node: NodeId, change: DiskChange, file: string): void;
   /** Called just before a node is notified that a sync has completed. */
   onSynced?(node: NodeId, error: DiskError | null): void;
   /** Called after each event, when all of its effects have been applied. */

@@ -5,6 +5,8 @@
 
 import type { NodeId } from '../engine/env.ts';
 import { FAULT_END, FAULT_START } from '../engine/event-kind.ts';
+import { AimedNemesis } from './aimed/aimed-nemesis.ts';
+import type { AimOptions } from './aimed/strikes.ts';
 import {
   FaultBegun,
   type Fault,
@@ -75,6 +77,24 @@ export class FaultEngine {
   /** Schedules the faults that {@link prepare} did not schedule. */
   arm(): void {
     this.#schedule(this.#faults.filter(({ fault }) => !isInitialNetworkFault(fault)));
+  }
+
+  /**
+   * Starts to draw aimed faults, and adds them to `schedule`. Call it right after {@link arm}. They
+   * go to the front, because they fire before the other triggers, and must do so in a replay too.
+   */
+  aim(options: AimOptions, schedule: Fault[]): void {
+    const { simulation } = this.#world;
+    let count = 0;
+    this.#hub.listener = new AimedNemesis(this.#world, options, (fault, delayUs) => {
+      const running = createPendingFault(fault);
+      schedule.splice(count, 0, fault);
+      this.#faults.splice(count, 0, running);
+      count += 1;
+      simulation.control(simulation.nowUs + delayUs, `fault ${fault.id}`, () => {
+        this.#begin(running);
+      });
+    });
   }
 
   #schedule(faults: readonly RunningFault[]): void {

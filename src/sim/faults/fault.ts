@@ -1,3 +1,4 @@
+import type { DiskChange } from '../engine/ports.ts';
 import type { Cuts } from '../network/partition.ts';
 import type { FaultAction, FaultKind } from './fault-kinds.ts';
 import type { Shutdown, BrokenConnection } from './fault-definition.ts';
@@ -31,6 +32,13 @@ export type Trigger =
       readonly from: string | null;
       readonly to: string | null;
       readonly on: 'sent' | 'delivered';
+      readonly nth: number;
+    }
+  | {
+      readonly kind: 'disk';
+      readonly change: DiskChange;
+      readonly file: string | null;
+      readonly node: string | null;
       readonly nth: number;
     }
   | (RequestWindow & {

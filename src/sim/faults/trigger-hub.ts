@@ -1,6 +1,6 @@
 import type { Call } from '../calls/call.ts';
 import type { Message, NodeId } from '../engine/env.ts';
-import type { SimulationObserver } from '../engine/ports.ts';
+import type { DiskChange, SimulationObserver } from '../engine/ports.ts';
 import type { Simulation } from '../engine/simulation.ts';
 import type { Moment, Trigger } from './fault.ts';
 import { RequestTriggers } from './request-triggers.ts';
@@ -11,15 +11,24 @@ interface PendingTrigger {
   readonly action: () => void;
 }
 
+/** Sees each step that could fire a trigger, before the waiting triggers do. */
+export interface TriggerListener {
+  onMark(node: NodeId, name: string, detail: object): void;
+  onMessage(on: 'sent' | 'delivered', from: NodeId, to: NodeId, message: Message): void;
+  onDiskChange(node: NodeId, change: DiskChange, file: string): void;
+}
+
 /**
  * Observes a run and fires each trigger once. A hook returns immediately if no trigger is waiting
  * for it.
  */
 export class TriggerHub implements SimulationObserver {
+  listener: TriggerListener | null = null;
   readonly #simulation: Simulation;
   readonly #marks: PendingTrigger[] = [];
   readonly #sends: PendingTrigger[] = [];
   readonly #deliveries: PendingTrigger[] = [];
+  readonly #diskChanges: PendingTrigger[] = [];
   readonly #requests: RequestTriggers;
   readonly #events: PendingTrigger[] = [];
   readonly #faults: PendingTrigger[] = [];
@@ -55,6 +64,8 @@ export class TriggerHub implements SimulationObserver {
         return this.#marks;
       case 'message':
         return trigger.on === 'sent' ? this.#sends : this.#deliveries;
+      case 'disk':
+        return this.#diskChanges;
       case 'event':
         return this.#events;
       case 'fault':
@@ -65,6 +76,7 @@ export class TriggerHub implements SimulationObserver {
   }
 
   onMark(node: NodeId, name: string, detail: Readonly<Record<string, unknown>>): void {
+    this.listener?.onMark(node, name, detail);
     if (this.#marks.length === 0) return;
     this.#notify(this.#marks, (trigger) => {
       if (trigger.kind !== 'mark' || trigger.mark !== name) return false;
@@ -74,10 +86,12 @@ export class TriggerHub implements SimulationObserver {
   }
 
   onSend(from: NodeId, to: NodeId, message: Message): void {
+    this.listener?.onMessage('sent', from, to, message);
     if (this.#sends.length > 0) this.#onMessage(this.#sends, from, to, message);
   }
 
   onDeliver(from: NodeId, to: NodeId, message: Message): void {
+    this.listener?.onMessage('delivered', from, to, message);
     if (this.#deliveries.length > 0) this.#onMessage(this.#deliveries, from, to, message);
   }
 
@@ -89,6 +103,19 @@ export class TriggerHub implements SimulationObserver {
         trigger.type === message.type &&
         (trigger.from === null || trigger.from === this.#simulation.nameOf(from)) &&
         (trigger.to === null || trigger.to === this.#simulation.nameOf(to)),
+    );
+  }
+
+  onDiskChange(node: NodeId, change: DiskChange, file: string): void {
+    this.listener?.onDiskChange(node, change, file);
+    if (this.#diskChanges.length === 0) return;
+    this.#notify(
+      this.#diskChanges,
+      (trigger) =>
+        trigger.kind === 'disk' &&
+        trigger.change === change &&
+        (trigger.file === null || trigger.file === file) &&
+        (trigger.node === null || trigger.node === this.#simulation.nameOf(node)),
     );
   }
 

@@ -147,6 +147,7 @@ export class DiskArray implements DiskProvider {
         this.#beginSync(node, unit, token, incarnation);
       },
       (change, file) => {
+        this.#simulation.observer?.onDiskChange?.(node, change, file);
         if (unit.triggers.length === 0) return;
         this.changes(node, `${change} ${file}`.trimEnd());
         // The rest of a protocol's handler would report steps to its monitor that never happened.

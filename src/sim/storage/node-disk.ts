@@ -1,6 +1,7 @@
 import { DAMAGED_RECORD, TORN_RECORD, type Disk } from '../engine/env.ts';
 import { INNER_STATE, type WithInnerState } from '../engine/inner-state.ts';
 import { CHECK_INVARIANTS, invariant } from '../engine/invariant.ts';
+import type { DiskChange } from '../engine/ports.ts';
 import type { RandomStream } from '../engine/random.ts';
 
 /** Determines which unsynced writes survive a power loss. */
@@ -248,14 +249,14 @@ export class IncarnationDisk implements Disk {
   readonly #disk: NodeDisk;
   readonly #isCurrent: () => boolean;
   readonly #sync: (token: number) => void;
-  readonly #beforeChange: (change: string, file: string) => void;
+  readonly #beforeChange: (change: DiskChange, file: string) => void;
 
   /** `beforeChange` is called before each change, and may kill the process. */
   constructor(
     disk: NodeDisk,
     isCurrent: () => boolean,
     sync: (token: number) => void,
-    beforeChange: (change: string, file: string) => void,
+    beforeChange: (change: DiskChange, file: string) => void,
   ) {
     this.#disk = disk;
     this.#isCurrent = isCurrent;
@@ -263,7 +264,7 @@ export class IncarnationDisk implements Disk {
     this.#beforeChange = beforeChange;
   }
 
-  #mayChange(change: string, file: string): boolean {
+  #mayChange(change: DiskChange, file: string): boolean {
     if (!this.#isCurrent()) return false;
     this.#beforeChange(change, file);
     return this.#isCurrent();

@@ -61,5 +61,5 @@ export function validateClientConfig({
 
 /** Without sessions, a copy of a request is executed again. */
 export function listFatalCopies({ sessions }: ClientConfig): readonly string[] {
-  return sessions ? [] : ['late-copy-clients'];
+  return sessions ? [] : ['duplicate-clients'];
 }

@@ -1,4 +1,5 @@
 import type { CampaignHints } from '../../kit/protocol.ts';
+import type { RaftConfig } from './config.ts';
 import { nearMisses } from './near-misses.ts';
 
 const PARTITIONS = ['isolate-leader', 'halves', 'bridge', 'one-way', 'drop', 'clog'];
@@ -20,7 +21,7 @@ const LEASE = {
 export const campaign: CampaignHints = {
   small: { sessions: false },
   nearMisses,
-  elections: { mark: 'leader', timer: 'election', config: { reads: 'readIndex' } },
+  elections: { timer: 'election', config: { reads: 'readIndex' } },
   variants: [
     // Slow backtracking only suits short logs, so it is never combined with reads through the log.
     [
@@ -31,7 +32,8 @@ export const campaign: CampaignHints = {
       { reads: 'log' },
     ],
     [{}, { preVote: true }, { preVote: true, checkQuorum: true }, { stickyLeader: true }],
-    [{}, { snapshotEvery: 8 }, { snapshotEvery: 25, snapshotChunk: 4 }],
+    [{}, { snapshotEvery: 8 }, { snapshotEvery: 25 }],
+    [{}, { snapshotChunk: 4 }],
     [
       {},
       {},
@@ -40,12 +42,30 @@ export const campaign: CampaignHints = {
       { learners: 1 },
     ],
     [{}, {}, { transferEvery: '400ms' }],
-    [{}, { entriesPerAppend: 1 }, { pipeline: false }, { inflightEntries: 4 }],
+    [{}, { entriesPerAppend: 1 }, { entriesPerAppend: 1 }, { entriesPerAppend: 3 }],
+    [{}, {}, { pipeline: false }, { inflightEntries: 4 }],
     [{}, { requests: 'forward' }],
     [{}, {}, { sessionExpiry: '1s' }],
     [{}, { batch: '5ms' }],
     [{}, { syncsInFlight: 4 }],
   ],
+  suiteVariants: [
+    [{}, {}, { electionTimeout: ['150ms', '200ms'], heartbeat: '30ms' }],
+    [{}, {}, {}, { voters: 3 }],
+    [{}, {}, { autoLeave: false }],
+    [{}, {}, {}, { uncommittedEntries: 4 }],
+    [{}, {}, {}, {}, { sessions: false }],
+    [{}, {}, { operationTimeout: '500ms' }, { attemptTimeout: '500ms' }],
+    [{}, {}, { retryBackoff: '5ms' }],
+  ],
+  // The operator could shrink the voters to a set whose majority needs the lost server.
+  expendableDisks: ({ voters, reconfigureEveryUs, reconfigure }: RaftConfig, servers) =>
+    voters >= 3 && reconfigureEveryUs === 0 && reconfigure.length === 0 ? servers : [],
+  unvaried: {
+    quorum: 'only a majority is accepted',
+    logs: 'it sets up a scripted situation, and faults produce divergent logs anyway',
+    reconfigure: 'it scripts the changes that `reconfigureEvery` draws at random',
+  },
   focuses: [
     {
       name: 'membership x partition x crash',

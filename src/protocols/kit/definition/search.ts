@@ -69,6 +69,14 @@ export interface CampaignHints {
    * own `config:`, or does not compile with it.
    */
   readonly suiteVariants?: CampaignHints['variants'];
+  /** The `config:` keys that a suite never varies and the faults that it never draws, with reasons. */
+  readonly unvaried?: Readonly<Record<string, string>>;
+  /**
+   * The servers of which any one may lose its disk, without harm to safety or liveness. If the list
+   * is empty, a suite only damages a disk, and checks safety alone in those runs.
+   * @defaultValue A suite neither wipes nor damages a disk.
+   */
+  readonly expendableDisks?: (config: never, servers: readonly string[]) => readonly string[];
   /** Combinations of features and nemesis faults that are likely to expose bugs. */
   readonly focuses: readonly {
     readonly name: string;
@@ -77,10 +85,10 @@ export interface CampaignHints {
     /** True if the bugs need operations that wait for each other: many clients on few keys. */
     readonly isContended?: boolean;
   }[];
-  /** Lets a swarm campaign devote some runs to failovers and early elections. */
+  /** Lets a swarm campaign devote some runs to early elections. */
   readonly elections?: {
-    /** The mark that a new leader emits. */
-    readonly mark: string;
+    /** @deprecated Not needed: faults are aimed at every mark, including that of a new leader. */
+    readonly mark?: string;
     /** The timer that makes a follower start an election. */
     readonly timer: string;
     /** A `config:` fragment under which that timer may safely fire early, so without leases. */

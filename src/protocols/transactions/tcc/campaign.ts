@@ -9,7 +9,13 @@ export const campaign: CampaignHints = {
     [{}, { tryTimeout: '40ms' }],
     [{}, {}, { statementErrorPercent: 10 }],
     [{}, { attemptTimeout: '150ms', operationTimeout: '1s' }],
+    [{}, { retry: '30ms', retryMax: '200ms' }],
+    [{}, { alertAfter: 1 }],
+    [{}, {}, { balance: 10 }],
+    [{}, {}, { stock: 5 }],
   ],
+  expendableDisks: () => [],
+  unvaried: { 'disk-loss': 'no log or row has a second copy' },
   focuses: [],
 };
 

@@ -1,0 +1,163 @@
+// The faults of a swarm run: which kinds it draws, how often, and whether it aims them.
+
+import type { CampaignHints, ProtocolDefinition } from '../../protocols/index.ts';
+import {
+  expandNames,
+  omitUntolerated,
+  parseDurationUs,
+  toRunSubject,
+  writeDuration,
+  type FaultEntry,
+} from '../../scenario/index.ts';
+import {
+  affectsClients,
+  findMissingTopology,
+  isAutoProfile,
+  LONG_KINDS,
+  NEMESIS_KINDS,
+  NEMESIS_PROFILES,
+  SHORT_KINDS,
+  type NemesisKind,
+  type RandomStream,
+} from '../../sim/index.ts';
+import type { ScenarioDocument } from '../documents/document.ts';
+import { isSuite } from '../documents/suite.ts';
+
+type Weights = Partial<Record<NemesisKind, number>>;
+type Nemesis = Exclude<ScenarioDocument['nemesis'], string | undefined>;
+
+/** The kinds that destroy synced data. They need `expendableDisks`. */
+const DATA_LOSS: readonly NemesisKind[] = ['disk-loss', 'disk-damage'];
+const DATA_LOSS_PPM = 150_000;
+const AIMED_PPM = 700_000;
+const THEME_PPM = 700_000;
+const MAX_EARLY_ELECTIONS = 30;
+
+const OUTAGES: readonly NemesisKind[] = ['isolate-one', 'isolate-leader', 'kill-one'];
+/** Kinds that work together against any protocol. A strike seldom draws them from a wide mix. */
+const THEMES: readonly (readonly NemesisKind[])[] = [
+  OUTAGES,
+  OUTAGES,
+  OUTAGES,
+  ['kill-one', 'power-loss-one', 'stalled-disk'],
+  ['kill-one', 'power-loss-one', 'kill-at-write', 'power-loss-at-write', 'failed-sync'],
+  ['clog', 'pause-one', 'one-way', 'one-way-clients', 'duplicate', 'duplicate-clients'],
+  ['clock-step', 'clock-jump', 'clock-step-client', 'pause-client', 'clog-client'],
+];
+
+/**
+ * Draws the profile of random faults for a generated scenario.
+ * @param focus The kinds that the protocol suggests for this run, if it has a focus.
+ */
+export function drawNemesis(
+  document: ScenarioDocument,
+  protocol: ProtocolDefinition | undefined,
+  focus: readonly string[] | null,
+  stream: RandomStream,
+): Pick<ScenarioDocument, 'nemesis'> {
+  const { nemesis } = document;
+  if (nemesis === undefined) return {};
+  const settings = typeof nemesis === 'string' ? { profile: nemesis } : nemesis;
+  if (isAutoProfile(settings)) return { nemesis: settings };
+  const base =
+    settings.weights ?? listAllowed(document, settings, protocol, stream.chance(DATA_LOSS_PPM));
+  const canAim = protocol !== undefined && toRunSubject(protocol).kind !== 'services';
+  const isAimed = canAim && stream.chance(AIMED_PPM);
+  const theme = isAimed && stream.chance(THEME_PPM) ? stream.pick(THEMES) : focus;
+  const short = drawWeights(base, SHORT_KINDS, theme && [...theme, ...DATA_LOSS], stream);
+  const hasLongFocus = LONG_KINDS.some((kind) => focus?.includes(kind));
+  const long = drawWeights(base, LONG_KINDS, hasLongFocus ? focus : null, stream);
+  const gapMs = stream.pick(isAimed ? [40, 80, 150] : [60, 150, 400]);
+  const forMs = stream.pick(isAimed ? [60, 150, 200] : [60, 200, 600]);
+  return {
+    nemesis: {
+      ...settings,
+      weights: { ...short, ...long },
+      ...(Object.keys(short).length > 0 && {
+        gap: [`${gapMs}ms`, `${gapMs * 4}ms`],
+        for: [`${forMs}ms`, `${forMs * 4}ms`],
+        ...(isAimed && { aimed: settings.aimed ?? '100%' }),
+      }),
+    },
+  };
+}
+
+/** Returns whether the random faults of a document may destroy synced data. */
+export function losesData({ nemesis }: ScenarioDocument): boolean {
+  return typeof nemesis === 'object' && DATA_LOSS.some((kind) => nemesis.weights?.[kind]);
+}
+
+/**
+ * Returns the kinds of the profile that can act and that the configuration is designed to tolerate.
+ * In a suite, the profile `default` stands for every kind.
+ */
+function listAllowed(
+  document: ScenarioDocument,
+  { profile = 'default' }: Nemesis,
+  protocol: ProtocolDefinition | undefined,
+  mayLoseData: boolean,
+): Weights {
+  const { weights } = NEMESIS_PROFILES[profile]!;
+  if (protocol === undefined) return weights;
+  const names = expandNames(document.topology.servers, 'n');
+  const config = protocol.parseConfig(document.config ?? {}, names.length);
+  const fatal = protocol.fatal?.(config) ?? [];
+  if (toRunSubject(protocol).kind !== 'protocol') return omitUntolerated(weights, fatal);
+  const isIndependent = protocol.hasIndependentServers?.(config) ?? false;
+  const size = { servers: names.length, linked: names.length, isIndependent };
+  const hasClients = expandNames(document.topology.clients, 'c').length > 0;
+  const impossible = NEMESIS_KINDS.filter((kind) =>
+    affectsClients(kind) ? !hasClients : findMissingTopology(kind, size) !== null,
+  );
+  const disks = protocol.campaign?.expendableDisks?.(config as never, names);
+  const losses =
+    !mayLoseData || disks === undefined ? DATA_LOSS : disks.length === 0 ? ['disk-loss'] : [];
+  const all = Object.fromEntries(NEMESIS_KINDS.map((kind) => [kind, weights[kind] ?? 1]));
+  const isWidened = isSuite(document) && profile === 'default';
+  return omitUntolerated(isWidened ? all : weights, [...fatal, ...impossible, ...losses]);
+}
+
+/** Gives new weights to the kinds in focus, or else to a random half. If none remains, all do. */
+function drawWeights(
+  base: Weights,
+  kinds: readonly NemesisKind[],
+  focus: readonly string[] | null,
+  stream: RandomStream,
+): Weights {
+  const allowed = kinds.filter((kind) => (base[kind] ?? 0) > 0);
+  const weights: Weights = {};
+  for (const kind of allowed) {
+    const [on, weight] = [stream.chance(500_000), stream.between(1, 8)];
+    if (focus === null ? on : focus.includes(kind)) weights[kind] = weight;
+  }
+  if (Object.keys(weights).length > 0) return weights;
+  return Object.fromEntries(allowed.map((kind) => [kind, base[kind]]));
+}
+
+/**
+ * Makes followers campaign against a live leader. With idle clients the candidate is up to date,
+ * and its votes race with the next write (sofastack/sofa-jraft#882).
+ */
+export function drawEarlyElections(
+  { timer }: NonNullable<CampaignHints['elections']>,
+  { duration }: ScenarioDocument,
+  stream: RandomStream,
+): FaultEntry[] {
+  const durationUs = parseDurationUs(duration);
+  const faults: FaultEntry[] = [];
+  const drawGapUs = (): number => 1_000 * stream.between(50, 250);
+  for (
+    let atUs = drawGapUs();
+    atUs < durationUs && faults.length < MAX_EARLY_ELECTIONS;
+    atUs += drawGapUs()
+  )
+    faults.push({
+      id: `election-${faults.length + 1}`,
+      at: writeDuration(atUs),
+      kind: 'fire-timer',
+      target: 'follower',
+      timer,
+      mayMiss: true,
+    });
+  return faults;
+}

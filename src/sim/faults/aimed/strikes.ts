@@ -1,0 +1,93 @@
+import type { NodeId } from '../../engine/env.ts';
+import type { RandomStream } from '../../engine/random.ts';
+import type { Fault, FaultAction } from '../fault.ts';
+import type { FaultWorld } from '../fault-world.ts';
+import { NEMESIS_GENERATORS, type NemesisKind, type NemesisProfile } from '../nemesis-profile.ts';
+import type { TargetSelector } from '../target-selector.ts';
+
+/** What the aimed faults of one run are drawn from. */
+export interface AimOptions {
+  readonly profile: NemesisProfile;
+  /** The kinds that can act on the topology, each as many times as its weight. */
+  readonly bag: readonly NemesisKind[];
+  readonly fromUs: number;
+  readonly untilUs: number;
+  readonly stream: RandomStream;
+  /** Draws the time for one message and one fsync. */
+  drawHopUs(): number;
+  /** Applies the rules that hold for every random fault of the scenario. */
+  adapt(fault: Fault): Fault;
+}
+
+/** How a run strikes one kind of step. It keeps to it, because many bugs need a repetition. */
+export interface Tactic {
+  /** The faults of one strike, which follow each other closely. */
+  readonly kinds: readonly NemesisKind[];
+  /** `peer` is the other end of a message, and `any` keeps the target of the fault's kind. */
+  readonly victim: 'actor' | 'peer' | 'any';
+  /** A brief fault ends before any timeout, and a lasting one only at the heal. */
+  readonly length: 'brief' | 'usual' | 'mixed' | 'lasting';
+}
+
+type StrikeFault = Pick<Fault, 'end' | 'action'> & { readonly delayUs: number };
+
+const FAULTS_PER_STRIKE = [1, 1, 1, 2, 3, 4];
+const VICTIMS = ['actor', 'actor', 'actor', 'actor', 'peer', 'any'] as const;
+const LENGTHS = ['usual', 'usual', 'usual', 'usual', 'brief', 'brief', 'mixed', 'lasting'] as const;
+const MAX_HOPS = [0, 0, 1, 2, 4, 8];
+
+export function drawTactic({ stream, bag }: AimOptions): Tactic {
+  return {
+    kinds: Array.from({ length: stream.pick(FAULTS_PER_STRIKE) }, () => stream.pick(bag)),
+    victim: stream.pick(VICTIMS),
+    length: stream.pick(LENGTHS),
+  };
+}
+
+/**
+ * Draws the faults of one strike, in the order of their delays. Each starts just after the start or
+ * the end of the previous one, so a second crash hits the recovery from the first.
+ */
+export function drawStrike(
+  { kinds, victim, length }: Tactic,
+  nodes: readonly NodeId[],
+  world: FaultWorld,
+  options: AimOptions,
+): StrikeFault[] {
+  const { stream, profile } = options;
+  const drawHopsUs = (): number => stream.between(0, stream.pick(MAX_HOPS) * options.drawHopUs());
+  const victims = { actor: nodes, peer: nodes.toReversed(), any: [] }[victim];
+  let nextUs = 0;
+  return kinds.map((kind) => {
+    const delayUs = nextUs + drawHopsUs();
+    const action = aimAction(NEMESIS_GENERATORS.get(kind)!.draw(stream), victims, world, stream);
+    const isBrief = length === 'brief' || (length === 'mixed' && stream.chance(500_000));
+    const usualUs = stream.between(profile.forMinUs, profile.forMaxUs);
+    const forUs = isBrief ? Math.min(usualUs, 1 + options.drawHopUs() + drawHopsUs()) : usualUs;
+    const isCrash = action.kind === 'kill' || action.kind === 'power-loss';
+    nextUs = isCrash ? delayUs + forUs + 1 : delayUs;
+    const isLasting = length === 'lasting' && (isCrash || action.kind === 'isolate');
+    return { delayUs, action, end: isLasting ? null : { forUs } };
+  });
+}
+
+/** Replaces the server or client that an action would pick with the first such victim. */
+function aimAction(
+  action: FaultAction,
+  victims: readonly NodeId[],
+  { servers, clients, simulation }: FaultWorld,
+  stream: RandomStream,
+): FaultAction {
+  const fields = Object.entries(action).map(([field, value]: [string, unknown]) => {
+    const kind = (value as TargetSelector | null)?.kind;
+    const pool =
+      kind === 'random-clients' ? clients : kind === 'role' || kind === 'random' ? servers : [];
+    const node = victims.find((victim) => pool.includes(victim));
+    if (node === undefined) return [field, value] as const;
+    // Clients that reach only a deposed server keep asking it.
+    const takesClients = action.kind === 'isolate' && pool === servers && stream.chance(250_000);
+    const nodes = [node, ...(takesClients ? clients.filter(() => stream.chance(500_000)) : [])];
+    return [field, { kind: 'nodes', names: nodes.map((id) => simulation.nameOf(id)) }] as const;
+  });
+  return Object.fromEntries(fields) as FaultAction;
+}
