@@ -108,7 +108,7 @@ export class RedisNode implements NodeProgram {
     this.#env = env;
     this.#options = options;
     this.#observer = observer;
-    this.#aof = new AppendOnlyFile(env, options.aof);
+    this.#aof = this.createAppendOnlyFile(env, options.aof);
     this.store = new RedisStore(
       (effect, before) => {
         this.#onChange(effect, before);
@@ -141,6 +141,10 @@ export class RedisNode implements NodeProgram {
     this.#neighbour = options.neighbour === null ? null : new Neighbour(env, options.neighbour);
     this.replication =
       options.replication === null ? null : new Replication(env, options.replication, this.store);
+  }
+
+  protected createAppendOnlyFile(env: NodeEnv, mode: AofMode): AppendOnlyFile {
+    return new AppendOnlyFile(env, mode);
   }
 
   onStart(): void {

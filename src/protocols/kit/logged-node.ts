@@ -1,4 +1,12 @@
-import type { DiskError, Message, NodeEnv, NodeId, NodeProgram } from '../../sim/index.ts';
+import {
+  readUndamaged,
+  type Disk,
+  type DiskError,
+  type Message,
+  type NodeEnv,
+  type NodeId,
+  type NodeProgram,
+} from '../../sim/index.ts';
 import { StableLog, type LogObserver } from './stable-log.ts';
 
 const GENERATIONS_PER_INCARNATION = 1_000_000;
@@ -44,6 +52,11 @@ export abstract class LoggedNode<R> implements NodeProgram {
     if (this.log.synced(token, error)) this.#restart();
   }
 
+  /** A server whose log is damaged stops, because it cannot know what it has promised. */
+  protected readLog(disk: Disk, file: string): readonly unknown[] {
+    return readUndamaged(disk, file);
+  }
+
   /** Returns the initial records of a new log. */
   protected firstRecords(): readonly R[] {
     return [];
@@ -62,12 +75,16 @@ export abstract class LoggedNode<R> implements NodeProgram {
 
   #restart(): void {
     this.ready = false;
-    this.log.recover(this.firstRecords(), (records) => {
-      this.generation += 1;
-      this.replay(records);
-      this.ready = true;
-      this.resume();
-    });
+    this.log.recover(
+      this.firstRecords(),
+      (records) => {
+        this.generation += 1;
+        this.replay(records);
+        this.ready = true;
+        this.resume();
+      },
+      (disk, file) => this.readLog(disk, file),
+    );
   }
 }
 

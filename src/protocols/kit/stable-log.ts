@@ -1,4 +1,11 @@
-import { TORN_RECORD, type Disk, type DiskError } from '../../sim/index.ts';
+import {
+  CHECK_INVARIANTS,
+  dropTornTail,
+  invariant,
+  readUndamaged,
+  type Disk,
+  type DiskError,
+} from '../../sim/index.ts';
 
 /** Receives the events of a node's log. Positions count records from 1 within one incarnation. */
 export interface LogObserver<R> {
@@ -18,7 +25,7 @@ export interface LogObserver<R> {
  * file, then rename it) and fsyncs it before the owner acts. This is necessary because the records
  * may exist only in the page cache, even after a failed fsync. A failed fsync also triggers
  * recovery: it reports its error only once and the data may be lost, so the owner must discard its
- * volatile state and restart from the disk.
+ * volatile state and restart from the disk. If a synced record is damaged, the process exits.
  */
 export class StableLog<R> {
   readonly #disk: Disk;
@@ -38,14 +45,17 @@ export class StableLog<R> {
   /**
    * Reads the log, or uses `first` if there is none. Calls `ready` once the records are durable.
    */
-  recover(first: readonly R[], ready: (records: readonly R[]) => void): void {
-    const found = this.#disk.read(this.#file);
-    const records: R[] = found.length === 0 ? [...first] : [];
-    for (const record of found) {
-      if (record === TORN_RECORD) break;
-      if (isCheckpoint<R>(record)) records.push(...record.checkpoint);
-      else records.push(record as R);
-    }
+  recover(
+    first: readonly R[],
+    ready: (records: readonly R[]) => void,
+    read: typeof readUndamaged = readUndamaged,
+  ): void {
+    const found = read(this.#disk, this.#file);
+    const [head, ...appended] = dropTornTail(found);
+    if (CHECK_INVARIANTS)
+      invariant(head === undefined || isCheckpoint(head), 'stable log: first record = checkpoint');
+    const base = found.length === 0 ? first : isCheckpoint<R>(head) ? head.checkpoint : [];
+    const records = base.concat(appended as R[]);
     this.rewrite(records, () => {
       ready(records);
     });

@@ -1,4 +1,5 @@
 import {
+  readUndamaged,
   TORN_RECORD,
   type Message,
   type NodeEnv,
@@ -63,7 +64,7 @@ export class Database implements NodeProgram {
   }
 
   onStart(): void {
-    for (const record of this.env.disk.read(ROWS))
+    for (const record of readUndamaged(this.env.disk, ROWS))
       if (record !== TORN_RECORD) this.apply(record as Written);
     // The first boot has nothing to recover, so it need not wait for the fsync.
     this.isOpen = this.env.incarnation === 1;

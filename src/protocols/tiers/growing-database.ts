@@ -1,5 +1,11 @@
 import { Placement } from '../../resilience/index.ts';
-import type { Message, NodeEnv, NodeId, Task } from '../../sim/index.ts';
+import {
+  readUndamaged,
+  type Message,
+  type NodeEnv,
+  type NodeId,
+  type Task,
+} from '../../sim/index.ts';
 import type { TierConfig } from './config.ts';
 import { Database } from './database.ts';
 import {
@@ -49,8 +55,8 @@ export class GrowingDatabase extends Database {
 
   override onStart(): void {
     const { disk } = this.env;
-    for (const key of disk.read(GIVEN) as readonly string[]) this.#handedOver.add(key);
-    for (const key of disk.read(TAKEN) as readonly string[]) this.#taken.add(key);
+    for (const key of readUndamaged(disk, GIVEN) as readonly string[]) this.#handedOver.add(key);
+    for (const key of readUndamaged(disk, TAKEN) as readonly string[]) this.#taken.add(key);
     super.onStart();
   }
 

@@ -3,7 +3,14 @@ import {
   REDELIVERY_PRESETS,
   type RedeliveryOptions,
 } from '../../resilience/index.ts';
-import type { Message, NodeEnv, NodeId, NodeProgram, Task } from '../../sim/index.ts';
+import {
+  readUndamaged,
+  type Message,
+  type NodeEnv,
+  type NodeId,
+  type NodeProgram,
+  type Task,
+} from '../../sim/index.ts';
 import { hashKey } from '../../util/index.ts';
 import type { TierConfig } from './config.ts';
 import type { DirectSource } from './direct-source.ts';
@@ -76,7 +83,9 @@ export class Queue implements NodeProgram {
   }
 
   onStart(): void {
-    for (const write of this.selectRedeliveries(this.#env.disk.read(FILE) as readonly Write[]))
+    for (const write of this.selectRedeliveries(
+      readUndamaged(this.#env.disk, FILE) as readonly Write[],
+    ))
       this.#take(write);
     // The first boot has nothing to recover, so it need not wait for the fsync.
     this.#isOpen = this.#env.incarnation === 1;

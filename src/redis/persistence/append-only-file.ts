@@ -1,6 +1,12 @@
 // Overview: Redis durability: the append-only file, snapshots and asynchronous replication.
 
-import { TORN_RECORD, type DiskError, type NodeEnv } from '../../sim/index.ts';
+import {
+  dropTornTail,
+  readUndamaged,
+  type Disk,
+  type DiskError,
+  type NodeEnv,
+} from '../../sim/index.ts';
 import type { Effect } from '../store.ts';
 
 /**
@@ -28,7 +34,8 @@ const MAX_POSTPONE_S = 2;
  * anyway, such as a key expiry.
  *
  * The rules follow `flushAppendOnlyFile` and `writeCommandsDeniedByDiskError` in Redis 7.0, and
- * were observed on Redis 7.0.15 with a slow and a failing fdatasync.
+ * were observed on Redis 7.0.15 with a slow and a failing fdatasync. Rewriting the file at startup
+ * and after a failed fsync is this model's addition.
  */
 export class AppendOnlyFile {
   readonly #env: NodeEnv;
@@ -70,12 +77,32 @@ export class AppendOnlyFile {
    */
   load(): readonly Effect[] {
     if (this.#mode === 'off') return [];
-    const records = this.#env.disk.read(FILE);
-    const torn = records.indexOf(TORN_RECORD);
-    if (torn >= 0) this.#env.disk.truncate(FILE, torn);
+    const effects = this.#rewrite();
+    // A killed process may have left changes that no fsync covers, and a reply could reveal them.
+    this.#dirty = this.#mode === 'always' && effects.length > 0;
     if (this.#mode === 'everysec') this.#env.setTimer(FLUSH_TIMER, FLUSH_EVERY_US);
-    const whole = (torn >= 0 ? records.slice(0, torn) : records) as readonly (readonly Effect[])[];
-    return whole.flat();
+    return effects;
+  }
+
+  /** Like Redis, refuses to start from a file that is damaged before its tail. */
+  protected readFile(disk: Disk, file: string): readonly unknown[] {
+    return readUndamaged(disk, file);
+  }
+
+  /**
+   * After a failed fsync, the page cache has records that the disk lacks. Appending to that file
+   * would put synced records behind a hole, so it is replaced.
+   */
+  protected replaceFile(disk: Disk, file: string, effects: readonly Effect[]): void {
+    disk.put(file, effects);
+  }
+
+  #rewrite(): readonly Effect[] {
+    const { disk } = this.#env;
+    const records = this.readFile(disk, FILE);
+    const effects = (dropTornTail(records) as readonly (readonly Effect[])[]).flat();
+    if (records.length > 0) this.replaceFile(disk, FILE, effects);
+    return effects;
   }
 
   /**
@@ -128,6 +155,7 @@ export class AppendOnlyFile {
     this.#syncing = false;
     if (this.#mode !== 'always') {
       this.rejectsWrites = error !== null;
+      if (error !== null) this.#rewrite();
       return;
     }
     if (error !== null) this.#env.exit('a sync failed, and appendfsync is always');

@@ -1,4 +1,4 @@
-import type { DiskError, NodeEnv } from '../../sim/index.ts';
+import { readUndamaged, type DiskError, type NodeEnv } from '../../sim/index.ts';
 import type { Effect } from '../store.ts';
 import { listItems, type StoredValue, type Value } from '../value.ts';
 
@@ -68,7 +68,7 @@ export class Snapshots {
   }
 
   load(): readonly Effect[] {
-    const [entries = []] = this.#env.disk.read(FILE) as readonly Entries[];
+    const [entries = []] = readUndamaged(this.#env.disk, FILE) as readonly Entries[];
     return entries.map(([key, { value, deadlineMs }, database]) => ({
       op: 'set',
       key,

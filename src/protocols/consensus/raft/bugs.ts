@@ -8,6 +8,7 @@ import { membershipBugs } from './bugs/membership.ts';
 import { readBugs } from './bugs/reads.ts';
 import { recoveryBugs } from './bugs/recovery.ts';
 import { replicationBugs } from './bugs/replication.ts';
+import { restartBugs } from './bugs/restart.ts';
 import { snapshotBugs } from './bugs/snapshots.ts';
 import { setups } from './bugs/setups.ts';
 import type { RaftClasses } from './node.ts';
@@ -23,6 +24,7 @@ const planted: readonly PlantedBug<RaftClasses>[] = [
   ...clientBugs,
   ...edgeBugs,
   ...recoveryBugs,
+  ...restartBugs,
 ];
 
 /** Each bug overrides one rule of the correct implementation. */

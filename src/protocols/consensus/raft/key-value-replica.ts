@@ -52,12 +52,13 @@ export class KeyValueReplica extends Raft {
   // --- Requests from clients, operators and forwarding servers ---
 
   override step(from: NodeId, message: RaftMessage, replyTo = 0): void {
+    if (!this.acceptsMessage(message.type)) return;
     switch (message.type) {
       case 'ClientRequest':
-        if (!this.inert) this.serve({ from, replyTo, ticket: 0 }, message);
+        this.serve({ from, replyTo, ticket: 0 }, message);
         break;
       case 'ForwardRequest':
-        if (!this.inert) this.serve({ from, replyTo, ticket: message.ticket }, message.request);
+        this.serve({ from, replyTo, ticket: message.ticket }, message.request);
         break;
       case 'ForwardReply':
         this.onForwardReply(message);

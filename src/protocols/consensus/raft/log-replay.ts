@@ -6,6 +6,8 @@ import type { Snapshot } from './storage.ts';
 export interface SegmentHeader {
   readonly baseIndex: number;
   readonly baseTerm: number;
+  /** The boot count of the process that wrote the segment. */
+  readonly boot: number;
 }
 
 export type SegmentRecord = SegmentHeader | Entry | typeof TORN_RECORD;
@@ -19,6 +21,7 @@ export class LogReplay {
   readonly #snapshot: Snapshot | null;
   #baseIndex = 0;
   #baseTerm = 0;
+  #boot = 0;
   #started = false;
   #entries: Entry[] = [];
 
@@ -28,7 +31,9 @@ export class LogReplay {
 
   segment(records: readonly SegmentRecord[]): void {
     const header = records[0]!;
-    if (header === TORN_RECORD || 'index' in header || !this.#follows(header)) return;
+    if (header === TORN_RECORD || 'index' in header || this.isStale(header)) return;
+    this.#boot = header.boot;
+    if (!this.#follows(header)) return;
     this.#started = true;
     for (let i = 1; i < records.length; i += 1) {
       const record = records[i]!;
@@ -36,16 +41,28 @@ export class LogReplay {
     }
   }
 
+  /**
+   * A power loss can drop one segment and keep the next. A later process then fills the gap, and the
+   * segment after it holds older entries than its number suggests.
+   */
+  protected isStale({ boot }: SegmentHeader): boolean {
+    return boot < this.#boot;
+  }
+
+  /**
+   * A segment that starts within the snapshot needs no predecessor. The segment before it may belong
+   * to an installed snapshot that a power loss dropped.
+   */
+  protected mayRestartLog({ baseIndex }: SegmentHeader, snapshot: Snapshot): boolean {
+    return baseIndex <= snapshot.lastIncludedIndex;
+  }
+
   /** Returns true if a segment with this header continues the replayed log or starts a new one. */
   #follows(header: SegmentHeader): boolean {
     const { baseIndex, baseTerm } = header;
     if (this.#started && this.#termAt(baseIndex) === baseTerm) return true;
     const snapshot = this.#snapshot;
-    const onSnapshot =
-      snapshot !== null &&
-      baseIndex === snapshot.lastIncludedIndex &&
-      baseTerm === snapshot.lastIncludedTerm;
-    if (this.#started && !onSnapshot) return false;
+    if (this.#started && (snapshot === null || !this.mayRestartLog(header, snapshot))) return false;
     this.#baseIndex = baseIndex;
     this.#baseTerm = baseTerm;
     this.#entries = [];

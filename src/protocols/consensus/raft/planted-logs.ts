@@ -57,7 +57,7 @@ function isLog(value: unknown): value is number[] {
  */
 export function plantLog(disk: Disk, logs: readonly LogTerms[], server: number): void {
   disk.put('state', { term: Math.max(...logs.flat(), 0), votedFor: null });
-  disk.append('log-0', { baseIndex: 0, baseTerm: 0 } satisfies SegmentHeader);
+  disk.append('log-0', { baseIndex: 0, baseTerm: 0, boot: 0 } satisfies SegmentHeader);
   const terms = logs[server] ?? [];
   for (const [i, term] of terms.entries())
     disk.append('log-0', {

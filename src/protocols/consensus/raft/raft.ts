@@ -1,4 +1,6 @@
 import {
+  CHECK_INVARIANTS,
+  invariant,
   INNER_STATE,
   type DiskError,
   type NodeId,
@@ -187,7 +189,7 @@ export abstract class Raft implements RaftView, WithInnerState {
   }
 
   protected createStore(): RaftStore {
-    return new RaftStore(this.port.disk, this.id, this.observer);
+    return new RaftStore(this.port, this.observer);
   }
 
   /**
@@ -214,6 +216,8 @@ export abstract class Raft implements RaftView, WithInnerState {
     }
     for (let i = 0; i < found.entries.length; i += 1) {
       const entry = found.entries[i]!;
+      if (CHECK_INVARIANTS)
+        invariant(entry.index === this.log.lastIndex + 1, 'raft recovery: index = last index + 1');
       this.log.append(entry);
       if (entry.membership !== null) this.memberships.add(entry.index, entry.membership);
     }
@@ -236,7 +240,16 @@ export abstract class Raft implements RaftView, WithInnerState {
     return this.port.incarnation === 1 || this.port.disk.isNew === true;
   }
 
+  /**
+   * A server that lost its disk ignores every message. Even a reply would make it save a term, and
+   * the disk would look intact at the next start.
+   */
+  protected acceptsMessage(_type: RaftMessage['type']): boolean {
+    return !this.inert;
+  }
+
   step(from: NodeId, message: PeerMessage): void {
+    if (!this.acceptsMessage(message.type)) return;
     switch (message.type) {
       case 'AppendEntries':
         this.onAppendEntries(from, message);
@@ -318,7 +331,6 @@ export abstract class Raft implements RaftView, WithInnerState {
   // --- AppendEntries, receiver implementation (Figure 2, §5.3) ---
 
   protected onAppendEntries(from: NodeId, request: AppendEntries): void {
-    if (this.inert) return;
     if (this.isStale(request.term)) {
       this.reject(from, request, 0, this.log.lastIndex + 1);
       return;
@@ -440,7 +452,7 @@ export abstract class Raft implements RaftView, WithInnerState {
   // --- RequestVote, receiver implementation (Figure 2, §5.2, §5.4.1) ---
 
   protected onRequestVote(from: NodeId, request: RequestVote): void {
-    if (this.inert || this.protectsLeader(request)) return;
+    if (this.protectsLeader(request)) return;
     this.observeTerm(request.term);
     const granted = this.mayGrantVote(request);
     if (granted) this.grantVote(request);
@@ -1308,7 +1320,6 @@ export abstract class Raft implements RaftView, WithInnerState {
 
   /** Receiver implementation of InstallSnapshot (Raft Figure 13). */
   protected onInstallSnapshot(from: NodeId, request: InstallSnapshot): void {
-    if (this.inert) return;
     if (this.isStale(request.term)) {
       this.replyToSnapshot(from, request, 0, false);
       return;
@@ -1441,7 +1452,6 @@ export abstract class Raft implements RaftView, WithInnerState {
 
   /** Replies without changing the term, the vote or the election timer. */
   protected onRequestPreVote(from: NodeId, request: RequestPreVote): void {
-    if (this.inert) return;
     this.sendWhenDurable(from, {
       type: 'RequestPreVoteReply',
       term: this.currentTerm,

@@ -1,8 +1,17 @@
-import { INNER_STATE, TORN_RECORD, type Disk, type NodeId } from '../../../sim/index.ts';
+import {
+  CHECK_INVARIANTS,
+  invariant,
+  readUndamaged,
+  INNER_STATE,
+  TORN_RECORD,
+  type Disk,
+  type NodeId,
+} from '../../../sim/index.ts';
 import type { Entry } from './entry.ts';
 import { LogReplay, type SegmentRecord } from './log-replay.ts';
 import type { Membership } from './membership.ts';
 import type { DiskObserver } from './observer.ts';
+import type { RaftPort } from './port.ts';
 
 /** The state machine and log metadata as of `lastIncludedIndex` (Raft §7). */
 export interface Snapshot {
@@ -24,7 +33,7 @@ export interface Recovered {
   readonly used: boolean;
 }
 
-interface HardState {
+export interface HardState {
   readonly term: number;
   readonly votedFor: NodeId | null;
 }
@@ -46,7 +55,8 @@ interface SnapshotFile {
  * replacement is durable.
  */
 export class RaftStore {
-  readonly #disk: Disk;
+  protected readonly disk: Disk;
+  readonly #boot: number;
   readonly #id: NodeId;
   readonly #observer: DiskObserver | null;
   #firstSegment = 0;
@@ -71,35 +81,55 @@ export class RaftStore {
     ];
   }
 
-  constructor(disk: Disk, id: NodeId, observer: DiskObserver | null) {
-    this.#disk = disk;
+  constructor(
+    { disk, id, incarnation }: Pick<RaftPort, 'disk' | 'id' | 'incarnation'>,
+    observer: DiskObserver | null,
+  ) {
+    this.disk = disk;
+    this.#boot = incarnation;
     this.#id = id;
     this.#observer = observer;
   }
 
-  /** Reads back all intact state. */
+  /** Reads back all synced state, and any later writes that fit it. Exits if it finds damage. */
   recover(): Recovered {
     const state = this.#last('state') as HardState | undefined;
     const file = this.#last('snapshot') as SnapshotFile | undefined;
     this.#snapshot = file?.snapshot ?? null;
     this.#firstSegment = file?.firstSegment ?? 0;
-    const replay = new LogReplay(this.#snapshot);
+    const replay = this.createReplay(this.#snapshot);
     this.#segment = this.#firstSegment;
     for (;;) {
-      const records = this.#disk.read(`log-${this.#segment}`) as readonly SegmentRecord[];
+      const records = this.readFile(`log-${this.#segment}`) as readonly SegmentRecord[];
       if (records.length === 0) break;
       replay.segment(records);
       this.#segment += 1;
     }
     const entries = replay.entries();
     this.#rewrite(entries);
+    const lastTerm = entries.at(-1)?.term ?? this.#snapshot?.lastIncludedTerm ?? 0;
     return {
-      term: state?.term ?? 0,
-      votedFor: state?.votedFor ?? null,
+      ...this.reconcileTerm(state ?? { term: 0, votedFor: null }, lastTerm),
       snapshot: this.#snapshot,
       entries,
       used: state !== undefined,
     };
+  }
+
+  protected readFile(file: string): readonly unknown[] {
+    return readUndamaged(this.disk, file);
+  }
+
+  protected createReplay(snapshot: Snapshot | null): LogReplay {
+    return new LogReplay(snapshot);
+  }
+
+  /**
+   * Restores `last log term <= currentTerm`. A power loss can keep an entry and lose the write of its
+   * term, and the server would then follow a deposed leader. It cannot have sent a vote in that term.
+   */
+  protected reconcileTerm(state: HardState, lastLogTerm: number): HardState {
+    return lastLogTerm > state.term ? { term: lastLogTerm, votedFor: null } : state;
   }
 
   /**
@@ -111,12 +141,12 @@ export class RaftStore {
     const base = this.#snapshot;
     if (base !== null) this.#putSnapshotFile();
     this.#beginSegment(base?.lastIncludedIndex ?? 0, base?.lastIncludedTerm ?? 0);
-    for (let i = 0; i < entries.length; i += 1) this.#disk.append(this.#segmentFile, entries[i]);
+    for (let i = 0; i < entries.length; i += 1) this.disk.append(this.#segmentFile, entries[i]);
     if (this.#segment === old) return;
     const fresh = this.#segment;
     this.#segmentEnds = new Array<number>(fresh - old).fill(Number.MAX_SAFE_INTEGER);
     const dropOld = (): void => {
-      if (this.#firstSegment < fresh) this.#dropBefore(fresh);
+      if (this.#firstSegment < fresh) this.#putSnapshotAndDrop(fresh);
     };
     this.#next = dropOld;
   }
@@ -126,12 +156,12 @@ export class RaftStore {
    * the vote.
    */
   saveHardState(term: number, votedFor: NodeId | null): void {
-    this.#disk.put('state', { term, votedFor } satisfies HardState);
+    this.disk.put('state', { term, votedFor } satisfies HardState);
     this.#observer?.wroteHardState(this.#id, term, votedFor);
   }
 
   append(entry: Entry): void {
-    this.#disk.append(this.#segmentFile, entry);
+    this.disk.append(this.#segmentFile, entry);
     this.#observer?.wroteEntry(this.#id, entry);
   }
 
@@ -175,11 +205,13 @@ export class RaftStore {
     this.#afterSync.push(this.#next);
     this.#next = null;
     this.#observer?.syncIssued(this.#id);
-    this.#disk.sync(token);
+    this.disk.sync(token);
   }
 
   /** Must be called when an fsync has succeeded, before any message that depends on it is sent. */
   synced(): void {
+    if (CHECK_INVARIANTS)
+      invariant(this.#afterSync.length > 0, 'raft store: ended fsyncs <= started fsyncs');
     this.#observer?.syncDone(this.#id);
     this.#afterSync.shift()?.();
   }
@@ -187,12 +219,12 @@ export class RaftStore {
   #beginSegment(baseIndex: number, baseTerm: number): void {
     const file = `log-${this.#segment}`;
     this.#segmentFile = file;
-    this.#disk.remove(file);
-    this.#disk.append(file, { baseIndex, baseTerm } satisfies SegmentRecord);
+    this.disk.remove(file);
+    this.disk.append(file, { baseIndex, baseTerm, boot: this.#boot } satisfies SegmentRecord);
   }
 
   #putSnapshotFile(): void {
-    this.#disk.put('snapshot', {
+    this.disk.put('snapshot', {
       snapshot: this.#snapshot,
       firstSegment: this.#firstSegment,
     } satisfies SnapshotFile);
@@ -203,9 +235,14 @@ export class RaftStore {
     const from = this.#firstSegment;
     this.#segmentEnds.splice(0, segment - from);
     this.#firstSegment = segment;
+    if (CHECK_INVARIANTS)
+      invariant(
+        this.#segmentEnds.length === this.#segment - segment,
+        'raft store: closed segments = current - first',
+      );
     this.#putSnapshotFile();
     this.whenDurable(() => {
-      for (let i = from; i < segment; i += 1) this.#disk.remove(`log-${i}`);
+      for (let i = from; i < segment; i += 1) this.disk.remove(`log-${i}`);
     });
   }
 
@@ -222,13 +259,8 @@ export class RaftStore {
     this.#next = both;
   }
 
-  #dropBefore(segment: number): void {
-    this.#segmentEnds = this.#segmentEnds.slice(segment - this.#firstSegment);
-    this.#putSnapshotAndDrop(segment);
-  }
-
   #last(file: string): unknown {
-    const record = this.#disk.read(file).at(-1);
+    const record = this.readFile(file).at(-1);
     return record === TORN_RECORD ? undefined : record;
   }
 }

@@ -1,4 +1,5 @@
 import {
+  readUndamaged,
   SequenceMap,
   TORN_RECORD,
   type DiskError,
@@ -50,7 +51,7 @@ export class ResourceNode implements NodeProgram {
   }
 
   onStart(): void {
-    const records = this.env.disk.read(FILE);
+    const records = readUndamaged(this.env.disk, FILE);
     const torn = records.indexOf(TORN_RECORD);
     if (torn >= 0) this.env.disk.truncate(FILE, torn);
     const readable = torn >= 0 ? records.slice(0, torn) : records;

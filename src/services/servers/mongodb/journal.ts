@@ -1,4 +1,4 @@
-import { TORN_RECORD, type DiskError, type NodeEnv } from '../../../sim/index.ts';
+import { readUndamaged, TORN_RECORD, type DiskError, type NodeEnv } from '../../../sim/index.ts';
 import type { OplogEntry } from './oplog.ts';
 
 const FILE = 'journal';
@@ -31,9 +31,9 @@ export class Journal {
   /** Returns the journal's entries, oldest first, and truncates a torn tail. */
   load(): readonly OplogEntry[] {
     const { disk } = this.#env;
-    const [vote] = disk.read(VOTE_FILE);
+    const [vote] = readUndamaged(disk, VOTE_FILE);
     if (typeof vote === 'number') this.votedTerm = vote;
-    const records = disk.read(FILE) as readonly (OplogEntry | typeof TORN_RECORD)[];
+    const records = readUndamaged(disk, FILE) as readonly (OplogEntry | typeof TORN_RECORD)[];
     const torn = records.findIndex(
       (record, at) => record === TORN_RECORD || record.index !== at + 1,
     );

@@ -1,4 +1,5 @@
 import {
+  readUndamaged,
   TORN_RECORD,
   type DiskError,
   type NodeEnv,
@@ -52,7 +53,7 @@ export class Journal {
   }
 
   load(): readonly Entry[] {
-    const records = this.#env.disk.read(FILE);
+    const records = readUndamaged(this.#env.disk, FILE);
     const torn = records.indexOf(TORN_RECORD);
     const whole = torn === -1 ? records : records.slice(0, torn);
     if (torn !== -1) this.#env.disk.truncate(FILE, torn);

@@ -1,4 +1,4 @@
-import type { NodeEnv } from '../../../sim/index.ts';
+import { readUndamaged, type NodeEnv } from '../../../sim/index.ts';
 
 /** Configuration files that Redis rewrites and syncs, such as redis.conf and sentinel.conf. */
 export class ConfigFiles {
@@ -13,7 +13,7 @@ export class ConfigFiles {
   }
 
   read<Contents>(file: string): Contents | undefined {
-    return this.#env.disk.read(file)[0] as Contents | undefined;
+    return readUndamaged(this.#env.disk, file)[0] as Contents | undefined;
   }
 
   write(file: string, contents: unknown): void {

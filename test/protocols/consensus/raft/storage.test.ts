@@ -99,6 +99,7 @@ class Harness {
   base: { index: number; term: number } = { index: 0, term: 0 };
   log: Entry[] = [];
   term = 1;
+  boots = 0;
   /** The log as of the last fsync. All of it must survive, unless it was truncated since. */
   durable: Entry[] = [];
   durableBase = 0;
@@ -126,7 +127,7 @@ class Harness {
       },
       sync: () => undefined,
     };
-    this.store = new RaftStore(port, 0, null);
+    this.store = new RaftStore({ disk: port, id: 0, incarnation: (this.boots += 1) }, null);
     const found = this.store.recover();
     this.base = {
       index: found.snapshot?.lastIncludedIndex ?? 0,

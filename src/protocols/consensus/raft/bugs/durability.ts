@@ -29,7 +29,7 @@ class ForgetfulStore extends RaftStore {
 
 class VoteLostOnDisk extends KeyValueReplica {
   protected override createStore(): RaftStore {
-    return new ForgetfulStore(this.port.disk, this.id, this.observer);
+    return new ForgetfulStore(this.port, this.observer);
   }
 }
 

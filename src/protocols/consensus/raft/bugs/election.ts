@@ -311,7 +311,7 @@ export const electionBugs: readonly PlantedBug<RaftClasses>[] = [
     id: 'wiped-server-votes',
     mutation: 'A server that lost its disk rejoins as if it had never voted.',
     source: 'classic; RethinkDB 2.2.3 (aphyr 330) similar',
-    caughtBy: ['one-vote-a-term', 'leader-completeness', 'term-monotonic'],
+    caughtBy: ['one-vote-a-term', 'leader-completeness', 'term-monotonic', 'recovery-is-faithful'],
     needs: ['disk loss'],
     rarity: 'medium',
     classes: { core: WipedServerVotes },

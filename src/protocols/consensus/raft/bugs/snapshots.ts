@@ -88,7 +88,7 @@ class HastyStore extends RaftStore {
 
 class LogCutBeforeSnapshotDurable extends KeyValueReplica {
   protected override createStore(): RaftStore {
-    return new HastyStore(this.port.disk, this.id, this.observer);
+    return new HastyStore(this.port, this.observer);
   }
 }
 

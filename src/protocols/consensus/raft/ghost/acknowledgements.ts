@@ -66,10 +66,15 @@ export class Acknowledgements {
   }
 
   /** Checks that a restarted server has recovered everything that was durable. */
-  restarted(node: RaftView): void {
+  restarted(node: RaftView, usedDisk: boolean): void {
     this.#highestTermSeen[node.id] = node.currentTerm;
     const disk = this.#disks[node.id]!;
-    if (disk.lost) return;
+    if (disk.lost) {
+      if (usedDisk) this.#reportLostState(node, 'its whole disk, which it now treats as intact');
+      return;
+    }
+    if (!node.inert && node.currentTerm < node.log.lastTerm)
+      this.#reportLostState(node, `term ${node.log.lastTerm}, which its last entry has`);
     const name = this.#reporter.name(node.id);
     const sent = this.#highestTermSent[node.id] ?? 0;
     if (node.currentTerm < sent)

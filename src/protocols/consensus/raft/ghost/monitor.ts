@@ -172,7 +172,7 @@ export class RaftMonitor implements RaftObserver {
   started(node: RaftView, snapshot: Snapshot | null, stateHash: number, usedDisk: boolean): void {
     const disk = this.#disks[node.id]!;
     if (!usedDisk && disk.term + disk.lastIndex > 0) disk.wipe();
-    this.#acknowledgements.restarted(node);
+    this.#acknowledgements.restarted(node, usedDisk);
     disk.restarted(node.log);
     this.#committed.restarted(node);
     this.#memberships.reset(node, snapshot?.membership ?? null);

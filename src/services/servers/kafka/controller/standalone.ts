@@ -1,3 +1,4 @@
+import { readUndamaged } from '../../../../sim/index.ts';
 import type { BrokerContext } from '../broker-context.ts';
 import type { Outcome } from '../errors.ts';
 import { applyChange } from './apply-change.ts';
@@ -15,7 +16,7 @@ export class StandaloneController implements Controller {
   constructor(context: BrokerContext) {
     const { id, env } = context;
     this.#context = context;
-    const [saved] = env.disk.read(FILE) as readonly Metadata[];
+    const [saved] = readUndamaged(env.disk, FILE) as readonly Metadata[];
     this.metadata = saved ?? {
       brokers: [{ id, incarnation: 0, epoch: 0, state: 'fenced' }],
       topics: [],

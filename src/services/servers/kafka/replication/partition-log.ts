@@ -1,4 +1,10 @@
-import { CHECK_INVARIANTS, invariant, TORN_RECORD, type Disk } from '../../../../sim/index.ts';
+import {
+  readUndamaged,
+  CHECK_INVARIANTS,
+  invariant,
+  TORN_RECORD,
+  type Disk,
+} from '../../../../sim/index.ts';
 import { countLeading } from '../../../../util/index.ts';
 import type { BrokerId } from '../broker-context.ts';
 import type { TopicConfig } from '../topic-config.ts';
@@ -59,7 +65,7 @@ export class PartitionLog {
   constructor(disk: Disk, file: string) {
     this.#disk = disk;
     this.#file = file;
-    const writes = disk.read(file) as readonly (Write | typeof TORN_RECORD)[];
+    const writes = readUndamaged(disk, file) as readonly (Write | typeof TORN_RECORD)[];
     for (const write of writes) {
       if (write === TORN_RECORD || write.offset > this.endOffset) break;
       this.#apply(write);

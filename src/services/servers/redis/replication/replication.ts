@@ -3,6 +3,7 @@
 // Nothing here decides a failover: Sentinel, the cluster or `member.ts` call `promote` and `follow`.
 
 import {
+  readUndamaged,
   CHECK_INVARIANTS,
   IncarnationEnv,
   invariant,
@@ -138,7 +139,9 @@ export class Replication {
         for (const node of this.settings.replicas) this.#replicas.add(node, FIRST_LINK, 0);
       return;
     }
-    const [saved] = this.#env.disk.read(POSITION_FILE) as readonly (Position | undefined)[];
+    const [saved] = readUndamaged(this.#env.disk, POSITION_FILE) as readonly (
+      Position | undefined
+    )[];
     if (saved !== undefined) {
       this.#env.disk.remove(POSITION_FILE);
       this.backlog = new Backlog(saved.offset);

@@ -1,0 +1,130 @@
+import { readDamageAsTorn } from '../../../../sim/index.ts';
+import type { PlantedBug } from '../../../kit/protocol.ts';
+import { KeyValueReplica } from '../key-value-replica.ts';
+import { LogReplay, type SegmentHeader } from '../log-replay.ts';
+import type { RaftMessage } from '../messages.ts';
+import type { RaftClasses } from '../node.ts';
+import { RaftStore, type HardState, type Snapshot } from '../storage.ts';
+
+class StaleSegmentReplay extends LogReplay {
+  protected override isStale(): boolean {
+    return false;
+  }
+}
+
+export class StaleSegmentStore extends RaftStore {
+  protected override createReplay(snapshot: Snapshot | null): LogReplay {
+    return new StaleSegmentReplay(snapshot);
+  }
+}
+
+class OrphanSegmentReplay extends LogReplay {
+  protected override mayRestartLog(header: SegmentHeader, snapshot: Snapshot): boolean {
+    return (
+      header.baseIndex === snapshot.lastIncludedIndex &&
+      header.baseTerm === snapshot.lastIncludedTerm
+    );
+  }
+}
+
+export class OrphanSegmentStore extends RaftStore {
+  protected override createReplay(snapshot: Snapshot | null): LogReplay {
+    return new OrphanSegmentReplay(snapshot);
+  }
+}
+
+export class TermBehindLogStore extends RaftStore {
+  protected override reconcileTerm(state: HardState): HardState {
+    return state;
+  }
+}
+
+class DamageIgnoringStore extends RaftStore {
+  protected override readFile(file: string): readonly unknown[] {
+    return readDamageAsTorn(this.disk, file);
+  }
+}
+
+function withStore(Store: typeof RaftStore): Partial<RaftClasses> {
+  return {
+    core: class extends KeyValueReplica {
+      protected override createStore(): RaftStore {
+        return new Store(this.port, this.observer);
+      }
+    },
+  };
+}
+
+class WipedServerRejoins extends KeyValueReplica {
+  protected override acceptsMessage(type: RaftMessage['type']): boolean {
+    return super.acceptsMessage(type) || type.endsWith('Reply') || type === 'ReadIndexRequest';
+  }
+}
+
+class IgnoresFailedFsync extends KeyValueReplica {
+  protected override syncEnded(): void {
+    super.syncEnded(null);
+  }
+}
+
+const LOST_STATE = ['recovery-is-faithful', 'term-monotonic', 'leader-completeness'];
+
+/** Bugs in the recovery from crashes and disk faults. */
+export const restartBugs: readonly PlantedBug<RaftClasses>[] = [
+  {
+    id: 'replays-stale-segment',
+    mutation: 'Recovery replays a log segment from before a power loss over newer entries.',
+    source: 'an earlier version of this implementation',
+    caughtBy: LOST_STATE,
+    needs: ['unsynced: subset', 'several restarts within one fsync'],
+    rarity: 'hard',
+    classes: withStore(StaleSegmentStore),
+  },
+  {
+    id: 'orphan-segment-hides-log',
+    mutation:
+      'The segment of a snapshot that a power loss dropped makes recovery skip newer segments.',
+    source: 'an earlier version of this implementation',
+    caughtBy: LOST_STATE,
+    needs: ['snapshots', 'syncsInFlight', 'two power losses'],
+    rarity: 'hard',
+    classes: withStore(OrphanSegmentStore),
+  },
+  {
+    id: 'term-behind-log',
+    mutation: 'A server restarts in an earlier term than that of its last entry.',
+    source: 'an earlier version of this implementation',
+    caughtBy: ['recovery-is-faithful'],
+    needs: ['unsynced: subset', 'power loss'],
+    rarity: 'medium',
+    classes: withStore(TermBehindLogStore),
+  },
+  {
+    id: 'wiped-server-rejoins',
+    mutation:
+      'A server that lost its disk saves the term of a late reply, and takes part after its next restart.',
+    source: 'an earlier version of this implementation',
+    caughtBy: LOST_STATE,
+    needs: ['disk loss', 'crash'],
+    rarity: 'hard',
+    classes: { core: WipedServerRejoins },
+  },
+  {
+    id: 'ignores-damage',
+    mutation: 'Recovery treats a damaged record as a torn write, and continues with a shorter log.',
+    source: 'Alagappan et al. 2018, Protocol-Aware Recovery for Consensus-Based Storage',
+    caughtBy: LOST_STATE,
+    needs: ['disk damage'],
+    rarity: 'easy',
+    classes: withStore(DamageIgnoringStore),
+  },
+  {
+    id: 'ignores-failed-fsync',
+    mutation: 'A failed fsync counts as successful.',
+    source: 'Rebello et al. 2020, Can Applications Recover from fsync Failures?',
+    caughtBy: LOST_STATE,
+    needs: ['failed fsync', 'power loss'],
+    rarity: 'medium',
+    classes: { core: IgnoresFailedFsync },
+  },
+];
