@@ -18,7 +18,7 @@ export type { Effect } from './store.ts';
 export type { Call } from './scripts/scripts.ts';
 export { parseEvalArgs, NO_SCRIPT } from './scripts/script-commands.ts';
 export type { ScriptCommands, EvalRequest } from './scripts/script-commands.ts';
-export { AppendOnlyFile } from './persistence/append-only-file.ts';
+export { AppendOnlyFile, type AofMode } from './persistence/append-only-file.ts';
 export { Snapshots } from './persistence/snapshots.ts';
 export {
   FILE_FAILING,

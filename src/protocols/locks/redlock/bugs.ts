@@ -4,6 +4,7 @@ import { extensionBugs } from './bugs/extension.ts';
 import { fencingBugs } from './bugs/fencing.ts';
 import { fairBugs } from './bugs/fair.ts';
 import { releaseBugs } from './bugs/release.ts';
+import { storageBugs } from './bugs/storage.ts';
 import { serverBugs } from './bugs/server.ts';
 import { timeBugs } from './bugs/time.ts';
 import { setBugs } from './bugs/sets.ts';
@@ -21,6 +22,7 @@ export const bugs: readonly PlantedBug<RedlockClasses>[] = [
   ...extensionBugs,
   ...fencingBugs,
   ...serverBugs,
+  ...storageBugs,
   ...fairBugs,
   ...waitingBugs,
   ...setBugs,

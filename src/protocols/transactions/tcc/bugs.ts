@@ -1,5 +1,6 @@
 import type { PlantedBug } from '../../kit/protocol.ts';
 import { storeBugs } from './bugs/store-bugs.ts';
+import { storageBugs } from './bugs/storage-bugs.ts';
 import { coordinatorBugs } from './bugs/coordinator-bugs.ts';
 import { serviceBugs } from './bugs/service-bugs.ts';
 import type { ServerClasses } from './node.ts';
@@ -9,4 +10,5 @@ export const bugs: readonly PlantedBug<ServerClasses>[] = [
   ...storeBugs,
   ...serviceBugs,
   ...coordinatorBugs,
+  ...storageBugs,
 ];

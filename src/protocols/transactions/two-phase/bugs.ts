@@ -1,4 +1,5 @@
 import type { PlantedBug } from '../../kit/protocol.ts';
+import { storageBugs } from './bugs/storage-bugs.ts';
 import { coordinatorBugs } from './bugs/coordinator-bugs.ts';
 import { lateMessageBugs } from './bugs/late-message-bugs.ts';
 import { participantBugs } from './bugs/participant-bugs.ts';
@@ -30,6 +31,7 @@ class NoTimeoutParticipant extends Participant {
 /** Each bug overrides one rule of the correct implementation. */
 export const bugs: readonly PlantedBug<CommitClasses>[] = [
   ...coordinatorBugs,
+  ...storageBugs,
   ...participantBugs,
   ...lateMessageBugs,
   {

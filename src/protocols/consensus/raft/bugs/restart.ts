@@ -1,5 +1,6 @@
 import { readDamageAsTorn } from '../../../../sim/index.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
+import { IGNORES_DAMAGE, IGNORES_FAILED_FSYNC } from '../../../kit/storage-bugs.ts';
 import { KeyValueReplica } from '../key-value-replica.ts';
 import { LogReplay, type SegmentHeader } from '../log-replay.ts';
 import type { RaftMessage } from '../messages.ts';
@@ -109,22 +110,6 @@ export const restartBugs: readonly PlantedBug<RaftClasses>[] = [
     rarity: 'hard',
     classes: { core: WipedServerRejoins },
   },
-  {
-    id: 'ignores-damage',
-    mutation: 'Recovery treats a damaged record as a torn write, and continues with a shorter log.',
-    source: 'Alagappan et al. 2018, Protocol-Aware Recovery for Consensus-Based Storage',
-    caughtBy: LOST_STATE,
-    needs: ['disk damage'],
-    rarity: 'easy',
-    classes: withStore(DamageIgnoringStore),
-  },
-  {
-    id: 'ignores-failed-fsync',
-    mutation: 'A failed fsync counts as successful.',
-    source: 'Rebello et al. 2020, Can Applications Recover from fsync Failures?',
-    caughtBy: LOST_STATE,
-    needs: ['failed fsync', 'power loss'],
-    rarity: 'medium',
-    classes: { core: IgnoresFailedFsync },
-  },
+  { ...IGNORES_DAMAGE, caughtBy: LOST_STATE, classes: withStore(DamageIgnoringStore) },
+  { ...IGNORES_FAILED_FSYNC, caughtBy: LOST_STATE, classes: { core: IgnoresFailedFsync } },
 ];
