@@ -54,6 +54,7 @@ export {
   type FigureSeries,
   type InvariantDefinition,
   type InvariantViolation,
+  type ViolationEvidence,
   type MarkTexts,
   type MetricDefinition,
   type MonitorContext,

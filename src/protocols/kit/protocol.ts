@@ -6,6 +6,7 @@ export type {
   EndedRun,
   InvariantDefinition,
   InvariantViolation,
+  ViolationEvidence,
   SkippedCheck,
   ProtocolChecks,
   WitnessVerdict,

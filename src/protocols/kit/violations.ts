@@ -21,6 +21,14 @@ export function createViolation(
   );
 }
 
+/** Adds the measurement that explains a violation, if there is one. */
+export function withBrokenAssumption(
+  brokenAssumption: string | null,
+  violation: InvariantViolation,
+): InvariantViolation {
+  return brokenAssumption === null ? violation : Object.assign(violation, { brokenAssumption });
+}
+
 /** Formats its text lazily, because pending work is listed often and is usually only counted. */
 class LazyViolation implements InvariantViolation {
   readonly invariant: string;
@@ -49,7 +57,7 @@ class LazyViolation implements InvariantViolation {
   }
 }
 
-/** Reports only the first violation of each invariant. Later ones are usually its consequences. */
+/** Reports only the first unexcused violation of each invariant. Later ones usually follow from it. */
 export class ViolationReporter {
   readonly #report: ReportViolation;
   readonly #nameOf: (id: NodeId) => string;
@@ -70,9 +78,11 @@ export class ViolationReporter {
     nodes: readonly NodeId[],
     message: FactOrText,
     evidence: readonly FactOrText[] = [],
+    brokenAssumption: string | null = null,
   ): void {
     if (this.#reported.has(invariant)) return;
-    this.#reported.add(invariant);
-    this.#report(createViolation(invariant, nodes, message, evidence));
+    const violation = createViolation(invariant, nodes, message, evidence);
+    if (this.#report(withBrokenAssumption(brokenAssumption, violation)) !== 'excused')
+      this.#reported.add(invariant);
   }
 }

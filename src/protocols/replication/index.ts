@@ -61,7 +61,8 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
     consistency: getConsistency,
     invariants,
     listDelayBounds,
-    findExemption: (monitor, property) => monitor.findExemption(property),
+    findExemption: (monitor, property, _faults, _isUnreliable, evidence = {}) =>
+      monitor.findExemption(property, evidence),
     listSkipped: ({ writes, antiEntropyUs }) =>
       writes === 'quorum' && antiEntropyUs === 0
         ? [
@@ -87,7 +88,11 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
     createLaneReader: lane,
     markTexts,
   },
-  search: { monitorState: { ignored: ['config', '#config', '#windows'] } },
+  search: {
+    monitorState: {
+      ignored: ['config', '#config', '#windows', '#unsettledUs', '#firstFailoverUs'],
+    },
+  },
 });
 
 function listDelayBounds({ deletedKeptUs }: StoreConfig): readonly DelayBound[] {

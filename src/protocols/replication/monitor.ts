@@ -1,4 +1,9 @@
-import type { FigureSeries, InvariantViolation, MetricValues } from '../kit/protocol.ts';
+import type {
+  FigureSeries,
+  InvariantViolation,
+  ViolationEvidence,
+  MetricValues,
+} from '../kit/protocol.ts';
 
 export const METRICS = {
   'window-median': {
@@ -30,8 +35,8 @@ export interface StoreMonitor {
   unfinished(): readonly InvariantViolation[];
   /** Runs the checks that apply at the end of the run. */
   ended(): void;
-  /** Returns the reason why this configuration may violate the property, or null. */
-  findExemption(property: string): string | null;
+  /** Returns the reason why this configuration may have this violation, or null. */
+  findExemption(property: string, evidence: ViolationEvidence): string | null;
   measure(): ReplicaMetrics;
   /**
    * Returns each replica's lag over time, as the number of acknowledged writes that it does not

@@ -77,6 +77,14 @@ const byName: Readonly<Record<string, Script>> = {
     call('SET', key, formatFloat(maximum));
     return maximum;
   },
+  /** Raises the counter to the given token and returns it, or returns 0 if it is not higher. */
+  'claim-token': (call, [key], [token]) => {
+    const current = luaNumber((call('GET', key!) as string | null) ?? '0');
+    const next = luaNumber(token);
+    if (current === null || next === null || next <= current) return 0;
+    call('SET', key!, token!);
+    return next;
+  },
   /** Runs SET NX PX, and returns the remaining TTL in ms if the key exists. Args: value, ttl ms. */
   'try-acquire': (call, [key], [value, ttlMs]) =>
     call('SET', key!, value!, 'NX', 'PX', ttlMs!) ?? call('PTTL', key!),

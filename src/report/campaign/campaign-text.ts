@@ -113,7 +113,11 @@ function formatPass({ tally }: CampaignResult, style: Style): string {
   const hasViolations = Object.values(tally.verdicts).some(
     ({ violated }) => violated !== undefined,
   );
-  const text = `no ${hasViolations ? 'unexpected ' : ''}violation in ${formatCount(tally.runs, 'run')}`;
+  const runs = formatCount(tally.runs, 'run');
+  const text =
+    tally.exemptions === undefined
+      ? `no ${hasViolations ? 'unexpected ' : ''}violation in ${runs}`
+      : `only ${hasViolations ? 'expected or ' : ''}excused violations in ${runs}`;
   return paint(style, 'green', `${getVerdictSign(style, 'holds')} ${text}`);
 }
 

@@ -30,6 +30,7 @@ export function serializeRun(
       verdict: property.procedure === 'none' ? getVerdictLabel(property) : property.verdict,
       judged: property.notJudged === undefined,
       ...(property.notJudged === undefined ? {} : { notJudged: property.notJudged }),
+      ...(property.excused && { excused: true }),
       declared: property.declared,
       ...(property.anomaly === undefined ? {} : { anomaly: property.anomaly }),
       ...(property.reasons === undefined ? {} : { reasons: property.reasons }),

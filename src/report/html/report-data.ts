@@ -97,6 +97,8 @@ export interface PropertyData {
   readonly declared: 'holds' | 'violated';
   /** The reason why the property was not checked. Absent if it was checked. */
   readonly notJudged?: string;
+  /** Set if the property was violated only under a broken assumption, which `notJudged` names. */
+  readonly excused?: true;
   readonly sentence: string;
   readonly because: readonly string[];
   readonly operations: readonly number[];

@@ -250,14 +250,17 @@ function describeOutcome({ properties, unsupported }: RunResult, outcome: RunOut
       .join(', ');
   const violated = properties.filter(({ verdict }) => verdict === 'violated');
   return violated.length === 0
-    ? formatPassedCount(
-        properties.filter((property) => getVerdictLabel(property) === 'holds').length,
-      )
+    ? formatPassedCount(properties)
     : `expected failure: ${violated.map(({ name }) => displayName(name)).join(', ')} violated`;
 }
 
-const formatPassedCount = (count: number): string =>
-  count === 1 ? '1 property passed' : `all ${count} properties passed`;
+function formatPassedCount(properties: readonly PropertyResult[]): string {
+  const count = properties.filter((property) => getVerdictLabel(property) === 'holds').length;
+  const excused = properties.filter((property) => property.excused).length;
+  if (excused > 0)
+    return `${formatCount(excused, 'property', 'properties')} excused, ${count} passed`;
+  return count === 1 ? '1 property passed' : `all ${count} properties passed`;
+}
 
 function listNames(properties: readonly PropertyResult[]): string {
   if (properties.length > MAX_NAMED) return '';
@@ -282,11 +285,11 @@ function formatOthersPassed(
  * know.
  */
 function formatUncheckedProperties(properties: readonly PropertyResult[], style: Style): string[] {
-  return properties.flatMap(({ name, notJudged, procedure }) =>
+  return properties.flatMap(({ name, notJudged, procedure, excused }) =>
     notJudged === undefined || procedure !== 'none'
       ? []
       : wrap(
-          `${displayName(name).replace(/izable$/, 'izability')} not checked: ${notJudged}`,
+          `${displayName(name).replace(/izable$/, 'izability')} ${formatUnchecked({ procedure, excused })}: ${notJudged}`,
           getTextWidth(style, WIDTH) - 4,
           '',
         ).map((line) => `    ${line}`),

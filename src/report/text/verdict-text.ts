@@ -1,4 +1,4 @@
-import { ASSERTION_SITE, NO_EXCEPTIONS, type PropertyResult } from '../../scenario/index.ts';
+import { ASSERTION_SITE, NO_EXCEPTIONS } from '../../scenario/index.ts';
 import { displayName } from '../../util/index.ts';
 
 const ASSERTION_FAILED = 'assertion failed';
@@ -20,8 +20,15 @@ export function formatFailureName(signature: string, message: string): string {
     : displayName(signature);
 }
 
-/** `skipped` means that the property does not apply, `not checked` that this run was exempt. */
-export function formatUnchecked({ procedure }: Pick<PropertyResult, 'procedure'>): string {
+/** `skipped` means that the property does not apply, `not checked` that this run could not test it. */
+export function formatUnchecked({
+  procedure,
+  excused,
+}: {
+  readonly procedure: string;
+  readonly excused?: true | undefined;
+}): string {
+  if (excused) return 'excused';
   if (procedure === 'mechanism') return 'differs';
   return procedure === 'none' ? 'not checked' : 'skipped';
 }

@@ -92,7 +92,7 @@ export function skip(reason: string): CheckResult {
   return { verdict: 'holds', notJudged: reason, procedure: 'none' };
 }
 
-/** Returns a "not checked" result with the reason if the property is exempt, and null otherwise. */
+/** Returns the result of a property whose violations were excused, or null if it had none. */
 export function reportExempt(world: World, property: string): CheckResult | null {
   const reason = world.exemptions.reasons.get(property);
   return reason === undefined
@@ -100,7 +100,8 @@ export function reportExempt(world: World, property: string): CheckResult | null
     : {
         verdict: 'holds',
         notJudged: reason,
-        sentence: `not checked: ${reason}`,
+        excused: true,
+        sentence: `excused: ${reason}`,
         procedure: 'none',
       };
 }

@@ -96,9 +96,9 @@ function checkInvariants(world: World): Findings {
   return invariants.map(({ name }) => [name, checkInvariant(world, name)] as const);
 }
 
-/** Adds to each violation the bounds on delay that the protocol assumes and the run exceeded. */
-function nameBrokenAssumptions({ delays }: World, findings: Findings): Findings {
-  const broken = delays?.listBroken() ?? [];
+/** Adds to each violation the assumptions about delays and disks that the run broke. */
+function nameBrokenAssumptions({ delays, exemptions }: World, findings: Findings): Findings {
+  const broken = [...(delays?.listBroken() ?? []), ...exemptions.listBroken()];
   if (broken.length === 0) return findings;
   return findings.map(([name, result]) => {
     if (result?.anomaly === undefined) return [name, result];

@@ -3,10 +3,10 @@ import type { History } from '../../history/index.ts';
 import { getModel } from '../../protocols/index.ts';
 import { listRecordingNodes, withClientNames } from '../run/client-names.ts';
 import { listCheckedLevels, listGuaranteedLevels } from '../model/consistency-levels.ts';
+import { excuseAnomalies } from './excused-anomalies.ts';
 import { checkLevels } from './level-checks.ts';
 import { canInferModel, createUncheckedNote, checkWithInferredModel } from './infer-model.ts';
 import {
-  reportExempt,
   isUntested,
   skip,
   reportNoSuccess,
@@ -49,8 +49,12 @@ export function checkHistoryLevels(world: World, history: History): Findings {
   if (noSuccess !== null)
     return [...levels.map((level) => [level, noSuccess] as const), ...unguaranteed];
   const named = withClientNames(history, listRecordingNodes(scenario));
-  const checkWith = (chosen: string | Model): Map<Consistency, CheckResult> =>
-    checkLevels(named, { model: chosen, levels, quietAfter: world.quietAfter });
+  const { quietAfter } = world;
+  let usedModel: string | Model | null = model;
+  const checkWith = (chosen: string | Model): Map<Consistency, CheckResult> => {
+    usedModel = chosen;
+    return checkLevels(named, { model: chosen, levels, quietAfter });
+  };
   const verdicts =
     model === null ? checkWithInferredModel(history, levels, checkWith, limits) : checkWith(model);
   const findings = levels.map((level) => {
@@ -60,7 +64,10 @@ export function checkHistoryLevels(world: World, history: History): Findings {
     if (isUntested(result) && scenario.declared[level] !== undefined)
       return [level, { verdict: 'holds', procedure: 'no answer that could be wrong' }] as const;
     if (result.verdict !== 'violated') return [level, result] as const;
-    if (world.exemptions.tryExempt(level)) return [level, reportExempt(world, level)] as const;
+    const remaining = excuseAnomalies(world, level, named, result, (rest) =>
+      checkLevels(rest, { model: usedModel!, levels: [level], quietAfter }).get(level)!,
+    );
+    if (remaining !== result) return [level, remaining] as const;
     const event = level === LINEARIZABLE ? world.historyViolationEvent : null;
     return [level, { ...result, event }] as const;
   });

@@ -1,50 +1,59 @@
-import type { InvariantViolation } from '../../protocols/index.ts';
-import type { FaultEngine } from '../../sim/index.ts';
+import { because, fact, type Fact } from '../../checker/index.ts';
+import type { InvariantViolation, ViolationEvidence } from '../../protocols/index.ts';
+import type { FaultEngine, FaultReport, NodeId, Simulation } from '../../sim/index.ts';
+import { addToGroup } from '../../util/index.ts';
 import type { Scenario } from '../model/scenario.ts';
+import { BROKEN_ASSUMPTION } from './delay-monitor.ts';
 
 /** The parts of `World` that decide whether a violation is exempt. */
 interface ExemptionContext {
   readonly scenario: Scenario;
   readonly monitor: unknown;
+  readonly simulation: Pick<Simulation, 'nameOf' | 'hosts' | 'trace'>;
   readonly faults: Pick<FaultEngine, 'reports'>;
 }
 
 /**
- * Tracks the violations that correct code is allowed to have under this protocol, configuration and
- * faults. An exempt property is reported as not checked: it neither fails the run nor passes. A
+ * Decides for each violation whether correct code may have it, because the run broke an assumption.
+ * A property whose violations were all excused neither fails the run nor passes. A
  * property that the scenario declares `violated` is never exempt, nor is one of an edited scenario.
  * @internal
  */
 export class Exemptions {
-  /** The reason for each exemption, by property name. */
+  /** The reason for the first excused violation, by property name. */
   readonly reasons = new Map<string, string>();
   /** The same for the properties that were not exempted, because the scenario is edited. */
   readonly withheld = new Map<string, string>();
   /** The first violation of each mechanism check that a changed rule caused, by property name. */
   readonly differences = new Map<string, string>();
   readonly #world: ExemptionContext;
+  readonly #restartEvents = new Map<NodeId, number[]>();
 
   constructor(world: ExemptionContext) {
     this.#world = world;
   }
 
-  /**
-   * Call this when a property has just been violated. Returns true, and records why, if it is
-   * exempt.
-   */
-  tryExempt(property: string): boolean {
+  /** Returns true, and records why, if this one violation is excused. */
+  tryExempt(property: string, evidence: ViolationEvidence = {}): boolean {
+    const { declared, isEdited } = this.#world.scenario;
+    if (declared[property] === 'violated') return false;
+    const reason = this.#blameRestore(evidence) ?? this.#askProtocol(property, evidence);
+    if (reason === null) return false;
+    const reasons = isEdited === true ? this.withheld : this.reasons;
+    if (!reasons.has(property)) reasons.set(property, reason);
+    return isEdited !== true;
+  }
+
+  #askProtocol(property: string, evidence: ViolationEvidence): string | null {
     const { scenario, monitor, faults } = this.#world;
-    if (this.tryExemptAfterRestore(property)) return true;
-    if (scenario.declared[property] === 'violated' || monitor === null) return false;
-    if (this.reasons.has(property)) return true;
+    if (monitor === null) return null;
     const kinds = new Set(
       faults.reports().flatMap(({ kind, effect }) => (effect > 0 ? [kind as string] : [])),
     );
     if (scenario.mayLose === true) kinds.add('messages');
     const { duplicatePpm = 0, reorderPpm = 0 } = scenario.network;
     const isUnreliable = scenario.mayLose === true || duplicatePpm > 0 || reorderPpm > 0;
-    const reason = scenario.subject.excuse?.(monitor, property, [...kinds], isUnreliable) ?? null;
-    return reason !== null && this.#grant(property, reason);
+    return scenario.subject.excuse?.(monitor, property, [...kinds], isUnreliable, evidence) ?? null;
   }
 
   /**
@@ -60,26 +69,50 @@ export class Exemptions {
     return true;
   }
 
-  /**
-   * Exempts the property if a disk was restored from a backup. The node has then lost votes and
-   * entries that it acknowledged, which no protocol tolerates.
-   */
-  tryExemptAfterRestore(property: string): boolean {
-    const { scenario, faults } = this.#world;
-    if (scenario.declared[property] === 'violated') return false;
-    const restored = faults
-      .reports()
-      .find(({ kind, effect }) => kind === 'disk-restore' && effect > 0);
-    if (restored === undefined) return false;
-    return this.#grant(
-      property,
-      `the disk of ${restored.targets.join(', ')} was restored from a backup (${restored.id}), which lost acknowledged writes`,
+  /** Names the restored disks, which may or may not have caused a violation. */
+  listBroken(): Fact[] {
+    return this.#listRestores().map((restore) =>
+      because(
+        BROKEN_ASSUMPTION,
+        fact`Broken assumption: A disk keeps what was synced. Here ${describeRestore(restore)}.`,
+      ),
     );
   }
 
-  #grant(property: string, reason: string): boolean {
-    const isGranted = this.#world.scenario.isEdited !== true;
-    (isGranted ? this.reasons : this.withheld).set(property, reason);
-    return isGranted;
+  /** Call this before a node's program is created. */
+  onNodeStart(node: NodeId): void {
+    const { hosts, trace } = this.#world.simulation;
+    if (hosts[node]!.incarnation > 1) addToGroup(this.#restartEvents, node, trace.events);
   }
+
+  /**
+   * A restore explains what its node lacks while it recovers from the backup. No later violation can
+   * be traced to it, so those fail the run, unless the scenario exists to show the damage.
+   */
+  #blameRestore({ violation }: ViolationEvidence): string | null {
+    if (violation === undefined) return null;
+    const { scenario, simulation } = this.#world;
+    const expectsDamage = Object.values(scenario.declared).includes('violated');
+    const isRecovering = (node: NodeId, { startEvent }: FaultReport): boolean =>
+      this.#restartEvents.get(node)?.find((event) => event >= startEvent!) ===
+      simulation.trace.events;
+    const restore = this.#listRestores().find((one) =>
+      violation.nodes.some(
+        (node) =>
+          one.targets.includes(simulation.nameOf(node)) &&
+          (expectsDamage || isRecovering(node, one)),
+      ),
+    );
+    return restore === undefined ? null : describeRestore(restore);
+  }
+
+  #listRestores(): FaultReport[] {
+    return this.#world.faults
+      .reports()
+      .filter(({ kind, effect }) => kind === 'disk-restore' && effect > 0);
+  }
+}
+
+function describeRestore({ targets, id }: FaultReport): string {
+  return `the disk of ${targets.join(', ')} was restored from a backup (${id}), which lost acknowledged writes`;
 }

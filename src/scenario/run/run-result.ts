@@ -30,6 +30,8 @@ export interface PropertyResult {
   readonly declared: Declared;
   /** The reason why the property was skipped. It is missing if the property was checked. */
   readonly notJudged?: string;
+  /** Set if the property was violated only under a broken assumption, which `notJudged` names. */
+  readonly excused?: true;
   /** The violation as structured data. Failures are grouped by its `kind`. */
   readonly anomaly?: Anomaly;
   /** The explanation as structured data. */

@@ -227,19 +227,17 @@ export class World {
       this.servers,
       config,
       (id) => simulation.nameOf(id),
-      (violation) => {
-        this.#reportViolation(violation);
-      },
+      (violation) => this.#reportViolation(violation),
       () => simulation.elapsedUs,
       simulation.streams.seed,
     );
   }
 
-  #reportViolation(violation: InvariantViolation, isOverdue = false): void {
-    if (this.#ignoresViolations) return;
-    if (this.violations.some(({ invariant }) => invariant === violation.invariant)) return;
-    if (this.exemptions.tryExempt(violation.invariant)) return;
-    if (this.exemptions.tryAllowDifference(violation)) return;
+  #reportViolation(violation: InvariantViolation, isOverdue = false): 'excused' | null {
+    if (this.#ignoresViolations) return null;
+    if (this.violations.some(({ invariant }) => invariant === violation.invariant)) return null;
+    if (this.exemptions.tryExempt(violation.invariant, { violation })) return 'excused';
+    if (this.exemptions.tryAllowDifference(violation)) return null;
     const { simulation } = this;
     this.violations.push({
       ...violation,
@@ -250,6 +248,7 @@ export class World {
       ...(isOverdue && { isOverdue }),
     });
     if (this.isStoppedByViolation) simulation.stop();
+    return null;
   }
 
   /**
@@ -359,8 +358,9 @@ export class World {
     const common = { config, servers, monitor, bug };
     const isNamed = (mark: string): boolean => isMarkNamed(mark, scenario, this.schedule);
     for (const name of scenario.servers) {
-      const host: NodeHost = simulation.addNode(name, (env) =>
-        subject.createServer({
+      const host: NodeHost = simulation.addNode(name, (env) => {
+        this.exemptions.onNodeStart(env.id);
+        return subject.createServer({
           env,
           ...common,
           keyNames: scenario.workload?.keyNames,
@@ -370,8 +370,8 @@ export class World {
             },
           }),
           ...(driver !== null && { record: driver.record }),
-        }),
-      );
+        });
+      });
       const driver = this.#clients.addDriver(host);
     }
     for (const name of scenario.clients) {

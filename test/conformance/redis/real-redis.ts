@@ -35,6 +35,8 @@ const LUA: ReadonlyMap<string, string> = new Map(
       "local v = redis.call('get', KEYS[1]); if v and v ~= ARGV[1] then return 0 end; redis.call('set', KEYS[1], ARGV[1], 'PX', ARGV[2]); return 1",
     fence:
       "local n = math.max(tonumber(redis.call('get', KEYS[1]) or '0'), tonumber(ARGV[1])); redis.call('set', KEYS[1], n); return n",
+    'claim-token':
+      "local c, n = tonumber(redis.call('get', KEYS[1]) or '0'), tonumber(ARGV[1]); if not c or not n or n <= c then return 0 end; redis.call('set', KEYS[1], ARGV[1]); return n",
     'try-acquire':
       "return redis.call('set', KEYS[1], ARGV[1], 'NX', 'PX', ARGV[2]) or redis.call('pttl', KEYS[1])",
     'release-and-tell':

@@ -103,7 +103,13 @@ function stringCommand(
         ['EVAL', 'release-all', '2', ...keys, value],
       ]);
     case 15:
-      return ['EVAL', 'fence', '1', `${key}:token`, stream.pick(['1', '5', '12'])];
+      return [
+        'EVAL',
+        stream.pick(['fence', 'claim-token']),
+        '1',
+        `${key}:token`,
+        stream.pick(['1', '5', '12']),
+      ];
     default:
       return stream.pick([
         ['PERSIST', key],

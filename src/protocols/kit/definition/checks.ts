@@ -1,5 +1,5 @@
 import type { Anomaly, Consistency, Fact, Model, ModelName } from '../../../checker/index.ts';
-import type { History } from '../../../history/index.ts';
+import type { History, Operation } from '../../../history/index.ts';
 import type {
   FaultReport,
   NodeFailure,
@@ -49,8 +49,9 @@ export interface ProtocolChecks<Config = unknown, Monitor = unknown> {
   /** The monitor's own verdict on linearizability. The history checker must not contradict it. */
   witness?(monitor: Monitor): WitnessVerdict;
   /**
-   * Called when a property is violated. Returns why correct code may violate it in this run, or
-   * null to report the violation. `faults` lists the kinds of fault that have taken effect, and
+   * Called for each violation. Returns why correct code may have this one, or null to report it.
+   * An excused violation does not end the run, and the next one is decided separately.
+   * `faults` lists the kinds of fault that have taken effect, and
    * includes `messages` if the links are lossy.
    * @param isUnreliable Whether the links lose, duplicate or reorder messages even after the faults.
    */
@@ -59,6 +60,7 @@ export interface ProtocolChecks<Config = unknown, Monitor = unknown> {
     property: string,
     faults: readonly string[],
     isUnreliable?: boolean,
+    evidence?: ViolationEvidence,
   ): string | null;
   /** Lists the invariants that were not checked under this configuration. */
   listSkipped?(config: Config, monitor: Monitor): readonly SkippedCheck[];
@@ -68,6 +70,14 @@ export interface ProtocolChecks<Config = unknown, Monitor = unknown> {
    * @defaultValue The protocol is safe under any delay.
    */
   listDelayBounds?(config: Config): readonly DelayBound[];
+}
+
+/** What one violation involves. It is empty for `liveness`. */
+export interface ViolationEvidence {
+  /** For an invariant: what the monitor reported. */
+  readonly violation?: InvariantViolation;
+  /** For a consistency level: the operations of the counterexample. */
+  readonly operations?: readonly Operation[];
 }
 
 /** A bound on delay without which a protocol is not safe. */
@@ -114,6 +124,8 @@ export interface InvariantViolation {
   readonly anomaly?: Anomaly;
   /** `because` as structured data. */
   readonly reasons?: readonly Fact[];
+  /** The measurement that exceeded an assumed bound and explains this violation, for `findExemption`. */
+  readonly brokenAssumption?: string | null;
 }
 
 /** An invariant that was not checked. */

@@ -41,8 +41,8 @@ export interface MonitorContext<Config = unknown> {
   readonly seed: string | undefined;
 }
 
-/** Reports a violation. The runner adds the time and the event. */
-export type ReportViolation = (violation: InvariantViolation) => void;
+/** Reports a violation. The runner adds the time and the event, and returns `'excused'` if it is. */
+export type ReportViolation = (violation: InvariantViolation) => unknown;
 
 /** `healed`: all faults have ended. `idle`: nothing is pending and clients have stopped. */
 export type RunPhase = 'healed' | 'idle';

@@ -1,7 +1,7 @@
 import type { NodeId } from '../../../sim/index.ts';
 import { fact } from '../../../checker/index.ts';
 import { getOrCreate } from '../../../util/index.ts';
-import { createViolation } from '../../kit/violations.ts';
+import { createViolation, withBrokenAssumption } from '../../kit/violations.ts';
 import type { ArrivedWrite, HeldLockSpan, LockTimeline } from '../../kit/lock-timeline.ts';
 import type { ReportViolation } from '../../kit/protocol.ts';
 import { LockUsage } from './lock-usage.ts';
@@ -29,6 +29,14 @@ export function excludes(held: Grant, grant: Grant): boolean {
   return held.id !== grant.continues && !(held.shared === true && grant.shared === true);
 }
 
+/** Each method returns the measurement that explains one violation, or null. */
+export interface LockAssumptions {
+  /** The client of `grant` believes in it now, although the service has ended it. */
+  explainBelief?(grant: Grant): string | null;
+  /** `grant` has an unused token that is lower than that of the earlier grant `highest`. */
+  explainTokenOrder?(grant: Grant, highest: Grant): string | null;
+}
+
 interface TrackedGrant extends Grant {
   readonly shared: boolean;
   readonly order: number;
@@ -43,6 +51,7 @@ interface KeyState {
   readonly believers: TrackedGrant[];
   grants: number;
   lastToken: number;
+  readonly grantsByToken: Map<number, Grant>;
   /** The writes that the resource has applied, apart from those that it lost in a crash. */
   readonly applied: { readonly writer: TrackedGrant; readonly value: number }[];
   value: number;
@@ -68,6 +77,7 @@ export class LockChecker {
   readonly #report: ReportViolation;
   readonly #checksBelief: boolean;
   readonly #getGrantEndUs: (grant: Grant) => number | null;
+  readonly #assumptions: LockAssumptions;
   readonly #keys = new Map<string, KeyState>();
   readonly #grants = new Map<string, TrackedGrant>();
   readonly #holds: HeldLockSpan[] = [];
@@ -83,6 +93,7 @@ export class LockChecker {
     report: ReportViolation,
     checkBelief: boolean,
     supportEndUs: (grant: Grant) => number | null,
+    assumptions: LockAssumptions = {},
   ) {
     this.usage = new LockUsage(nowUs);
     this.#nowUs = nowUs;
@@ -90,6 +101,7 @@ export class LockChecker {
     this.#report = report;
     this.#checksBelief = checkBelief;
     this.#getGrantEndUs = supportEndUs;
+    this.#assumptions = assumptions;
   }
 
   /**
@@ -123,35 +135,54 @@ export class LockChecker {
       readWrites: null,
     };
     this.#holds.push(span);
-    const other = state.believers.find((believer) => excludes(believer, grant));
-    if (other !== undefined && this.#checksBelief)
-      this.#report(
-        createViolation(
-          'mutual-exclusion-belief',
-          [other.client, tracked.client],
-          fact`${this.#name(tracked)} acquired lock ${grant.key} while ${this.#name(other)} still believed it held the lock.`,
-          [
-            fact`${this.#name(other)} acquired it at ${formatMs(other.sinceUs)} and has not learned that it lost it.`,
-            fact`${this.#name(tracked)} acquired it at ${formatMs(tracked.sinceUs)}.`,
-          ],
-        ),
-      );
-    if (isValid && grant.token !== null && grant.token <= state.lastToken)
-      this.#report(
-        createViolation(
-          'token-monotone',
-          [grant.client],
-          fact`lock ${grant.key} was granted with fencing token ${grant.token} after token ${state.lastToken}.`,
-          [
-            fact`A resource that has seen token ${state.lastToken} will reject ${this.#name(tracked)}.`,
-          ],
-        ),
-      );
-    if (grant.token !== null) state.lastToken = Math.max(state.lastToken, grant.token);
+    if (this.#checksBelief)
+      for (const other of state.believers)
+        if (excludes(other, grant)) this.#reportTwoBelievers(other, tracked);
+    if (token !== null) {
+      if (isValid && token <= state.lastToken) this.#reportToken(grant, token, state);
+      state.lastToken = Math.max(state.lastToken, token);
+      state.grantsByToken.set(token, tracked);
+    }
     const index = findBeliever(state.believers, id);
     state.believers[index < 0 ? state.believers.length : index] = tracked;
     this.#grants.set(grant.id, tracked);
     this.usage.granted(client, key, new Set(state.believers.map((one) => one.client)).size);
+  }
+
+  #reportTwoBelievers(other: TrackedGrant, tracked: TrackedGrant): void {
+    const violation = createViolation(
+      'mutual-exclusion-belief',
+      [other.client, tracked.client],
+      fact`${this.#name(tracked)} acquired lock ${tracked.key} while ${this.#name(other)} still believed it held the lock.`,
+      [
+        fact`${this.#name(other)} acquired it at ${formatMs(other.sinceUs)} and has not learned that it lost it.`,
+        fact`${this.#name(tracked)} acquired it at ${formatMs(tracked.sinceUs)}.`,
+      ],
+    );
+    const cause = this.#explainBelief(other) ?? this.#explainBelief(tracked);
+    this.#report(withBrokenAssumption(cause, violation));
+  }
+
+  #explainBelief(grant: Grant): string | null {
+    return this.#assumptions.explainBelief?.(grant) ?? null;
+  }
+
+  /** Nothing excuses a token that is issued twice. */
+  #reportToken(grant: Grant, token: number, { lastToken, grantsByToken }: KeyState): void {
+    const highest = grantsByToken.get(lastToken);
+    const violation = createViolation(
+      'token-monotone',
+      [grant.client],
+      fact`lock ${grant.key} was granted with fencing token ${token} after token ${lastToken}.`,
+      [
+        token === lastToken
+          ? fact`The resource cannot tell two holders of one token apart, and accepts the writes of both.`
+          : fact`A resource that has seen token ${lastToken} will reject ${this.#name(grant)}.`,
+      ],
+    );
+    const isReordered = highest !== undefined && !grantsByToken.has(token);
+    const cause = isReordered ? this.#assumptions.explainTokenOrder?.(grant, highest) : null;
+    this.#report(withBrokenAssumption(cause ?? null, violation));
   }
 
   /**
@@ -192,17 +223,20 @@ export class LockChecker {
     this.metrics.overrunUs = Math.max(this.metrics.overrunUs, overrunUs);
     if (overrunUs > 0 && this.#checksBelief)
       this.#report(
-        createViolation(
-          'belief-within-grant',
-          [tracked.client],
-          fact`${this.#name(tracked)} believed it held lock ${tracked.key} for ${formatMs(overrunUs)} after the service had ended the grant.`,
-          [
-            fact`It acquired the lock at ${formatMs(tracked.sinceUs)}.`,
-            fact`The service ended the grant at ${formatMs(supportEndUs)}.`,
-            ...(tracked.span.beliefEndUs === null
-              ? [fact`The client still believed it held the lock when the run ended.`]
-              : []),
-          ],
+        withBrokenAssumption(
+          this.#explainBelief(tracked),
+          createViolation(
+            'belief-within-grant',
+            [tracked.client],
+            fact`${this.#name(tracked)} believed it held lock ${tracked.key} for ${formatMs(overrunUs)} after the service had ended the grant.`,
+            [
+              fact`It acquired the lock at ${formatMs(tracked.sinceUs)}.`,
+              fact`The service ended the grant at ${formatMs(supportEndUs)}.`,
+              ...(tracked.span.beliefEndUs === null
+                ? [fact`The client still believed it held the lock when the run ended.`]
+                : []),
+            ],
+          ),
         ),
       );
   }
@@ -279,7 +313,7 @@ export class LockChecker {
     if (tracked === undefined) return;
     const lastWriter = state.applied.at(-1)?.writer ?? null;
     const foreign = tracked.readWrites !== null && state.applied.length > tracked.readWrites;
-    const harmful = lastWriter !== null && (foreign || tracked.order < lastWriter.order);
+    const harmful = lastWriter !== null && (foreign || isOlder(tracked, lastWriter));
     const outcome = harmful ? 'harmful' : 'applied';
     this.#writes.push({
       client: tracked.client,
@@ -319,6 +353,7 @@ export class LockChecker {
       believers: [],
       grants: 0,
       lastToken: -1,
+      grantsByToken: new Map(),
       applied: [],
       value: 0,
     }));
@@ -327,6 +362,11 @@ export class LockChecker {
   #name({ client }: Grant): string {
     return this.#nameOf(client);
   }
+}
+
+/** Concurrent holders may learn of their grants in either order, so a higher token is never older. */
+function isOlder(grant: TrackedGrant, other: TrackedGrant): boolean {
+  return grant.order < other.order && (grant.token ?? 0) <= (other.token ?? 0);
 }
 
 function findBeliever(believers: readonly TrackedGrant[], id: string): number {

@@ -25,7 +25,7 @@ import { bugs, findObstacle } from './bugs.ts';
 import { RedlockClient } from './client/client.ts';
 import { campaign } from './campaign.ts';
 import { configTable, type RedlockConfig } from './config.ts';
-import { findExemption, invariants } from './invariants.ts';
+import { invariants } from './invariants.ts';
 import { RedlockMonitor } from './monitor.ts';
 import { resolveConfig, validateLockKey } from './parse-config.ts';
 import { lane, view } from './view.ts';
@@ -79,7 +79,10 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
     onNodeChange: (monitor, node, change) => {
       monitor.changed(node, change);
     },
-    onPhase: enterLockPhase,
+    onPhase: (monitor, phase) => {
+      enterLockPhase(monitor, phase);
+      if (phase === 'healed') monitor.assumptions.healed();
+    },
     onEnd: endLocks,
   },
   nodes: {
@@ -87,6 +90,9 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
     createServer({ env, config, servers, monitor }, { redis, resource }) {
       if (env.id === servers.at(-1))
         return new resource(env, config.resourceChecks, monitor?.checker ?? null);
+      monitor?.assumptions.registerClock(env.id, () =>
+        config.serverClock === 'wall' ? env.wallUs() : env.monotonicUs(),
+      );
       const replication = config.failover
         ? {
             pair: [servers[0]!, servers[1]!] as const,
@@ -115,7 +121,10 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
   checks: {
     model: 'counter',
     invariants,
-    findExemption,
+    findExemption: (monitor, property, _faults, isUnreliable = false, evidence = {}) =>
+      property === 'liveness'
+        ? monitor.explainLiveness(isUnreliable)
+        : (evidence.violation?.brokenAssumption ?? null),
     listSkipped,
     listDelayBounds: (config) =>
       listLockDelayBounds(config, { setting: 'ttl', maxUs: config.ttlUs }),

@@ -1,7 +1,5 @@
 import { lockInvariants } from '../common/index.ts';
 import type { InvariantDefinition } from '../../kit/protocol.ts';
-import type { RedlockMonitor } from './monitor.ts';
-import { getFaultDefinition, type FaultKind } from '../../../sim/index.ts';
 
 /** The RedLock invariants that `monitor.ts` checks, and those that all lock services share. */
 export const invariants: readonly InvariantDefinition[] = [
@@ -67,23 +65,3 @@ export const invariants: readonly InvariantDefinition[] = [
     source: 'Redis documentation, Distributed Locks with Redis: extending the lock',
   },
 ];
-
-/**
- * Liveness assumes that releases arrive, once and in order. The validity calculation assumes that
- * clocks stay within the drift margin. Mutual exclusion with a live holder is always checked.
- */
-export function findExemption(
-  { hasReplacedDeadHolder }: RedlockMonitor,
-  property: string,
-  faults: readonly string[],
-  isUnreliable = false,
-): string | null {
-  if (property === 'liveness' && isUnreliable)
-    return 'RedLock has no bound on recovery while links lose, duplicate or reorder messages: each key that misses its release blocks a server for the ttl, and the retries leave more such keys';
-  const clockFaults = faults.filter((kind) => getFaultDefinition(kind as FaultKind).on === 'clock');
-  const needsClocks =
-    property === 'validity-at-return' ||
-    (property === 'mutual-exclusion-grant' && hasReplacedDeadHolder);
-  if (clockFaults.length === 0 || !needsClocks) return null;
-  return `RedLock assumes that clocks stay within its drift margin, and in this run they did not (${clockFaults.join(', ')}; Redis documentation, Distributed Locks with Redis: safety argument)`;
-}

@@ -1,11 +1,12 @@
 import type { NodeChange, NodeId } from '../../../sim/index.ts';
 import { fact } from '../../../checker/index.ts';
 import { getOrCreate } from '../../../util/index.ts';
-import { createViolation } from '../../kit/violations.ts';
+import { createViolation, withBrokenAssumption } from '../../kit/violations.ts';
 import { formatMs, LockChecker, type Grant } from '../common/index.ts';
 import type { MonitorContext, ReportViolation } from '../../kit/protocol.ts';
 import type { ObservedKey, RedisObserver, Reply } from '../../../redis/index.ts';
 import { getDriftMarginUs, getQuorum, type RedlockConfig } from './config.ts';
+import { RedlockAssumptions } from './assumptions.ts';
 import { ClientTime } from './client-time.ts';
 import { KeyLifetimes, findQuorumValue } from './key-lifetimes.ts';
 import { ExpiryWindow } from './expiry-window.ts';
@@ -25,6 +26,8 @@ interface AttemptRecord {
   /** The keys that the attempt locks together. */
   readonly keys: readonly string[];
   extensions: number;
+  readonly beganUs: number;
+  grantedUs: number | null;
   ended: Timestamp | null;
   /** The time at which the attempt's client crashed. */
   died: Timestamp | null;
@@ -61,8 +64,9 @@ export class RedlockMonitor implements RedisObserver {
   readonly expiryWindow: ExpiryWindow;
   /** True once a server has expired a lock whose holder had neither released it nor crashed. */
   hasExpiredLock = false;
-  /** True if the latest grant that ended too early was that of a crashed client. */
-  hasReplacedDeadHolder = false;
+  readonly assumptions: RedlockAssumptions;
+  readonly #isFenced: boolean;
+  readonly #nodeTimeoutUs: number;
   readonly #nowUs: () => number;
   readonly #nameOf: (id: NodeId) => string;
   readonly #report: ReportViolation;
@@ -90,9 +94,18 @@ export class RedlockMonitor implements RedisObserver {
   readonly #promising = new Map<readonly string[], (Promised | undefined)[]>();
   #grants: GrantRecord[] = [];
 
-  constructor({ servers, config, nameOf, report, nowUs }: MonitorContext<RedlockConfig>) {
-    this.checker = new LockChecker(nowUs, nameOf, report, config.judgeBelief, (grant) =>
-      this.#getGrantEndUs(grant),
+  constructor(context: MonitorContext<RedlockConfig>) {
+    const { servers, config, nameOf, report, nowUs } = context;
+    this.assumptions = new RedlockAssumptions(context);
+    this.#isFenced = config.resourceChecks;
+    this.#nodeTimeoutUs = config.nodeTimeoutUs;
+    this.checker = new LockChecker(
+      nowUs,
+      nameOf,
+      report,
+      config.judgeBelief,
+      (grant) => this.#getGrantEndUs(grant),
+      { explainTokenOrder: (grant, highest) => this.#explainTokenOrder(grant.id, highest.id) },
     );
     this.fairOrder = new FairOrder(config, nameOf, report, nowUs, (value) => this.#goneUs(value));
     this.#nowUs = nowUs;
@@ -126,6 +139,7 @@ export class RedlockMonitor implements RedisObserver {
     monotonicUs: () => number,
   ): void {
     this.#clientTime.registerClock(client, monotonicUs);
+    this.assumptions.registerClock(client, monotonicUs);
     const earlier = this.#attempts.get(value);
     if (earlier !== undefined)
       this.#report(
@@ -140,6 +154,8 @@ export class RedlockMonitor implements RedisObserver {
       client,
       keys,
       extensions: 0,
+      beganUs: this.#nowUs(),
+      grantedUs: null,
       ended: null,
       died: null,
       releasedOn: new Array<boolean>(this.#nodes.length).fill(false),
@@ -180,6 +196,8 @@ export class RedlockMonitor implements RedisObserver {
   /** A multi-resource lock counts as one grant for each key. */
   granted(grant: Grant, votes: number, validityUs: number): void {
     const value = grant.id;
+    const attempt = this.#attempts.get(value);
+    if (attempt !== undefined) attempt.grantedUs = this.#nowUs();
     const keys = this.#keysOf(value);
     for (let index = 0; index < keys.length; index += 1) {
       const key = keys[index]!;
@@ -195,16 +213,21 @@ export class RedlockMonitor implements RedisObserver {
     const remainingUs = this.#keyLifetimes.remainingUs(grant.key, value, this.#nodes, this.#quorum);
     if (validityUs <= 0 || validityUs > remainingUs)
       this.#report(
-        createViolation(
-          'validity-at-return',
-          [grant.client],
-          fact`${this.#nameOf(grant.client)} acquired lock ${grant.key} with ${formatMs(validityUs)} of validity, while a majority stores it for ${formatMs(remainingUs)}.`,
-          [fact`The validity must be above 0 and must not exceed the remaining TTL on a majority.`],
+        withBrokenAssumption(
+          this.#explainValidity(grant.key, value, validityUs),
+          createViolation(
+            'validity-at-return',
+            [grant.client],
+            fact`${this.#nameOf(grant.client)} acquired lock ${grant.key} with ${formatMs(validityUs)} of validity, while a majority stores it for ${formatMs(remainingUs)}.`,
+            [
+              fact`The validity must be above 0 and must not exceed the remaining TTL on a majority.`,
+            ],
+          ),
         ),
       );
     this.#grants = this.#grants.filter((one) => this.#validUntilUs(one) > this.#nowUs());
-    const other = this.#grants.find((one) => one.key === grant.key && one.id !== grant.id);
-    if (other !== undefined) this.#reportOverlap(other, grant);
+    for (const other of this.#grants)
+      if (other.key === grant.key && other.id !== grant.id) this.#reportOverlap(other, grant);
     const { id, key, client } = grant;
     this.#grants.push({ id, key, client, value, needed: Math.min(this.#quorum, votes) });
     this.checker.granted(grant);
@@ -278,7 +301,11 @@ export class RedlockMonitor implements RedisObserver {
   stored(node: NodeId, key: string, copy: ObservedKey, by: NodeId | null): void {
     if (key.startsWith('fence:')) return;
     this.#keyLifetimes.began(node, copy.value);
-    if (by === null) return;
+    if (by === null) {
+      this.assumptions.recovered(node, copy.value);
+      return;
+    }
+    this.assumptions.stored(node, copy.value, by);
     this.fairOrder.granted(key, copy.value);
     if (copy.remainingMs === null)
       this.#report(
@@ -311,6 +338,7 @@ export class RedlockMonitor implements RedisObserver {
     overdueMs: number,
   ): void {
     if (key.startsWith('fence:')) return;
+    this.assumptions.removed(node, value);
     this.#keyLifetimes.ended(node, value, why === 'expired' ? overdueMs : 0);
     const attempt = this.#attempts.get(value);
     if (attempt === undefined) return;
@@ -402,18 +430,65 @@ export class RedlockMonitor implements RedisObserver {
     return this.#attempts.get(value)?.keys ?? [];
   }
 
+  /** Clocks explain an overstated validity only if it would have been right without their gain. */
+  #explainValidity(key: string, value: string, validityUs: number): string | null {
+    const shortened = this.assumptions.listShortened(value, 'clientUs');
+    const dueUs = this.#nodes.map(
+      (node) =>
+        shortened.findLast(({ server }) => server === node)?.dueUs ??
+        this.#keyLifetimes.remainingUs(key, value, [node], 1),
+    );
+    if (validityUs <= 0 || validityUs > findQuorumValue(this.#quorum, dueUs)) return null;
+    return shortened[0]?.reason ?? null;
+  }
+
+  /** Without fencing, two live holders are a failure whatever the clocks did. */
+  #explainOverlap(other: GrantRecord, value: string): string | null {
+    if (!this.#isFenced && this.#attempts.get(other.value)!.died === null) return null;
+    return this.#explainDoubleVote(other.value, value);
+  }
+
+  /** Only concurrent attempts can return their tokens out of order. */
+  #explainTokenOrder(value: string, highest: string): string | null {
+    const isConcurrent =
+      this.#attempts.get(value)!.beganUs <= this.#attempts.get(highest)!.grantedUs!;
+    return isConcurrent ? this.#explainDoubleVote(highest, value) : null;
+  }
+
+  #explainDoubleVote(one: string, other: string): string | null {
+    return (
+      this.assumptions.explainTakeover(one, other) ?? this.assumptions.explainTakeover(other, one)
+    );
+  }
+
+  /** On reliable links, a release that was sent and had no effect is a bug. */
+  explainLiveness(isUnreliable: boolean): string | null {
+    return this.assumptions.explainBlocking(
+      (node, value) =>
+        this.#keysOf(value).some((key) => this.#keyLifetimes.holdsValue(node, key, value)),
+      (node, value) => {
+        const attempt = this.#attempts.get(value);
+        if (!isUnreliable || attempt?.ended == null || !this.#wasReleaseSent(attempt, node))
+          return null;
+        return attempt.ended.atUs + this.#releaseUs + this.#nodeTimeoutUs;
+      },
+    );
+  }
+
   #reportOverlap(other: GrantRecord, grant: Grant): void {
     const leftUs = this.#validUntilUs(other) - this.#nowUs();
-    this.hasReplacedDeadHolder = this.#attempts.get(other.value)!.died !== null;
     this.#report(
-      createViolation(
-        'mutual-exclusion-grant',
-        [other.client, grant.client],
-        fact`${this.#nameOf(grant.client)} was granted lock ${grant.key} although the grant of ${this.#nameOf(other.client)} should have lasted another ${formatMs(leftUs)}.`,
-        [
-          fact`${other.needed} ${other.needed === 1 ? 'node' : 'nodes'} had promised it to ${this.#nameOf(other.client)} until then, allowing for clock drift.`,
-          fact`${other.needed === 1 ? 'That node' : 'At least one of them'} granted it to another client within that time.`,
-        ],
+      withBrokenAssumption(
+        this.#explainOverlap(other, getLockValue(grant.id)),
+        createViolation(
+          'mutual-exclusion-grant',
+          [other.client, grant.client],
+          fact`${this.#nameOf(grant.client)} was granted lock ${grant.key} although the grant of ${this.#nameOf(other.client)} should have lasted another ${formatMs(leftUs)}.`,
+          [
+            fact`${other.needed} ${other.needed === 1 ? 'node' : 'nodes'} had promised it to ${this.#nameOf(other.client)} until then, allowing for clock drift.`,
+            fact`${other.needed === 1 ? 'That node' : 'At least one of them'} granted it to another client within that time.`,
+          ],
+        ),
       ),
     );
   }

@@ -52,6 +52,7 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
     create: (context) => new ZookeeperMonitor(context),
     onNodeChange: (monitor, node, change) => {
       if (change === 'crash') monitor.crashed(node);
+      else if (change === 'resume') monitor.assumptions.resumed(node);
     },
     onPhase: enterLockPhase,
     onEnd: (monitor) => {
@@ -90,7 +91,8 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
   checks: {
     model: 'counter',
     invariants,
-    findExemption,
+    findExemption: (_monitor, _property, faults, _isUnreliable, evidence) =>
+      faults.length === 0 ? null : (evidence?.violation?.brokenAssumption ?? null),
     listSkipped,
     listDelayBounds: (config) =>
       listLockDelayBounds(config, { setting: 'sessionTimeout', maxUs: config.sessionTimeoutUs }),
@@ -139,8 +141,8 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
         'releaseLog',
         'hasExpiredLock',
         '#holders',
-        'hasExpiredConfirmedSession',
-        'clientSessions',
+        'assumptions',
+        '#assumptions',
       ],
     },
   },
@@ -151,17 +153,6 @@ export { ZookeeperServer } from './server/server.ts';
 export type { ZookeeperConfig } from './config.ts';
 export type { Closed, WatchEvent, ZkMessage, ZkReply } from './messages.ts';
 export type { Operation, OperationResult, Stat } from './server/txn.ts';
-
-/** A follower answers pings itself, whether or not the leader hears of them. */
-function findExemption(
-  monitor: ZookeeperMonitor,
-  property: string,
-  faults: readonly string[],
-): string | null {
-  const isBelief = property === 'belief-within-grant' || property === 'mutual-exclusion-belief';
-  if (!isBelief || !monitor.hasExpiredConfirmedSession || faults.length === 0) return null;
-  return 'a holder assumes that the leader hears of the pings that its server answers, and in this run its session expired although they were answered';
-}
 
 /**
  * Recovery waits for the sessions of crashed clients, whose timeouts a new leader restarts. A

@@ -10,6 +10,7 @@ import {
   ServiceMachine,
   type Entry,
 } from '../../consensus/raft/index.ts';
+import { SessionAssumptions } from './assumptions.ts';
 import type { ZookeeperConfig } from './config.ts';
 import { HerdChecker } from './herd-checker.ts';
 import type { WatchEvent } from './messages.ts';
@@ -65,9 +66,7 @@ export class ZookeeperMonitor {
   readonly queueLog = new QueueLog();
   /** True once the end of a session has deleted the znode of a holder that had not crashed. */
   hasExpiredLock = false;
-  /** True if a holder could not know of its session's end, as a server had just confirmed it. */
-  hasExpiredConfirmedSession = false;
-  readonly clientSessions = new Map<NodeId, { isConfirmed(session: number): boolean }>();
+  readonly assumptions: SessionAssumptions;
   readonly #nowUs: () => number;
   readonly #report: ReportViolation;
   readonly #tree: ZnodeTree;
@@ -83,12 +82,14 @@ export class ZookeeperMonitor {
 
   constructor({ servers, config, nameOf, report, nowUs }: MonitorContext<ZookeeperConfig>) {
     const members = servers.slice(0, -1);
+    this.assumptions = new SessionAssumptions(config, nameOf);
     this.checker = new LockChecker(
       nowUs,
       nameOf,
       report,
       config.judgeBelief,
       ({ id }) => this.#goneUs.get(id) ?? null,
+      this.assumptions,
     );
     this.raft = new RaftMonitor(
       members,
@@ -145,15 +146,10 @@ export class ZookeeperMonitor {
   }
 
   #endGrant(grantId: string, txn: Txn): void {
-    const holder = this.#holders.get(grantId);
-    this.#holders.delete(grantId);
-    if (holder === undefined || txn.op !== 'closeSession') return;
-    this.hasExpiredLock = true;
-    this.#recordIfConfirmed(holder, txn.session);
-  }
-
-  #recordIfConfirmed(holder: NodeId, closedSession: number): void {
-    this.hasExpiredConfirmedSession ||= this.clientSessions.get(holder)!.isConfirmed(closedSession);
+    const isHeld = this.#holders.delete(grantId);
+    if (txn.op !== 'closeSession') return;
+    this.hasExpiredLock ||= isHeld;
+    this.assumptions.grantEnded(grantId, txn.session);
   }
 
   #checkClosed(session: number, tree: ZnodeTree): void {
@@ -178,7 +174,6 @@ export class ZookeeperMonitor {
     // A client may learn of a grant after the service has ended it. The belief checks cover that
     // case.
     if (isValid) this.queues.granted(grant);
-    else for (const session of this.#closed.keys()) this.#recordIfConfirmed(grant.client, session);
     this.checker.granted(grant, isValid);
     this.releaseLog.granted(grant.id, grant.key);
     this.#holders.set(grant.id, grant.client);

@@ -1,7 +1,12 @@
 import type { NodeId } from '../../../sim/index.ts';
 import { fact } from '../../../checker/index.ts';
 import { createViolation, ViolationReporter } from '../../kit/violations.ts';
-import type { FigureSeries, InvariantViolation, MonitorContext } from '../../kit/protocol.ts';
+import type {
+  FigureSeries,
+  InvariantViolation,
+  MonitorContext,
+  ViolationEvidence,
+} from '../../kit/protocol.ts';
 import type { StoreConfig } from '../config.ts';
 import { quantile, type ReplicaMetrics, type StoreMonitor } from '../monitor.ts';
 import { SESSION_GUARANTEES } from '../consistency.ts';
@@ -11,9 +16,6 @@ import { Windows } from './windows.ts';
 
 const isSessionGuarantee = (property: string): boolean =>
   (SESSION_GUARANTEES as readonly string[]).includes(property);
-
-/** Invariants that every configuration must satisfy. */
-const NEVER_EXEMPT = ['one-primary', 'same-order', 'copies-agree'];
 
 /**
  * Checks the logs of primary-based and chain replication after every event, and measures
@@ -33,6 +35,9 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
   #epoch = 0;
   /** Number of times that a different server became primary. */
   #failovers = 0;
+  #firstFailoverUs = Infinity;
+  /** For each key, when a write to it was first discarded, or was not on every replica at a takeover. */
+  readonly #unsettledUs = new Map<unknown, number>();
 
   readonly config: StoreConfig;
   readonly servers: readonly NodeId[];
@@ -56,6 +61,7 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
 
   lacks(replica: NodeId, entries: readonly Entry[]): void {
     this.#logs.get(replica)!.splice(-entries.length);
+    for (const entry of entries) this.#recordUnsettled(entry);
   }
 
   recovered(replica: NodeId, entries: readonly Entry[]): void {
@@ -83,7 +89,13 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
     // A deposed primary has returned in an old epoch, which is not a failover.
     if (epoch < this.#epoch) return;
     const before = this.#primaries.get(this.#epoch);
-    if (before !== undefined && before !== primary) this.#failovers += 1;
+    if (before !== undefined && before !== primary) {
+      this.#failovers += 1;
+      this.#firstFailoverUs = Math.min(this.#firstFailoverUs, this.#nowUs());
+    }
+    const logs = [...this.#logs.values()];
+    for (const [entry, length] of this.#positions)
+      if (logs.some((log) => log[length - 1] !== entry)) this.#recordUnsettled(entry);
     this.#epoch = epoch;
     const lost = this.#findLostWrites(primary);
     if (lost.length === 0) return;
@@ -98,16 +110,27 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
 
   ended(): void {}
 
+  #recordUnsettled({ key }: Entry): void {
+    if (!this.#unsettledUs.has(key)) this.#unsettledUs.set(key, this.#nowUs());
+  }
+
   /**
-   * Exemptions apply only after a second epoch has begun, because nothing can be lost before that.
+   * An anomaly is excused if a takeover before its end put a write to one of its keys at risk, or
+   * left a deposed primary serving.
    */
-  findExemption(property: string): string | null {
+  findExemption(property: string, { operations = [] }: ViolationEvidence): string | null {
+    const { config, servers } = this;
     // Chain replication keeps all guarantees under failures.
-    if (this.config.writes === 'chain' || NEVER_EXEMPT.includes(property)) return null;
-    if (this.config.reads === 'session' && isSessionGuarantee(property)) return null;
-    if (this.#primaries.size < 2) return null;
-    const findRisk = property === 'acknowledged-kept' ? findDataLossRisk : findFailoverRisk;
-    return findRisk(this.config, this.servers.length);
+    if (config.writes === 'chain' || this.#primaries.size < 2) return null;
+    if (property === 'acknowledged-kept') return findDataLossRisk(config, servers.length);
+    if (config.reads === 'session' && isSessionGuarantee(property)) return null;
+    const endUs = Math.max(...operations.map((one) => one.completeTimeUs || one.invokeTimeUs));
+    const hasTwoPrimaries =
+      (!config.fenced || config.oldPrimaryServesUs > 0) && this.#firstFailoverUs <= endUs;
+    const isUnsettled = operations.some(
+      ({ key }) => (this.#unsettledUs.get(key) ?? Infinity) <= endUs,
+    );
+    return hasTwoPrimaries || isUnsettled ? findFailoverRisk(config, servers.length) : null;
   }
 
   unfinished(): readonly InvariantViolation[] {
@@ -163,7 +186,7 @@ function sameLog(one: readonly Entry[], other: readonly Entry[]): boolean {
 
 /**
  * Returns the reason why this configuration may lose acknowledged writes or expose unsafe ones in a
- * failover, or null if it cannot. The text follows "not checked:" in reports.
+ * failover, or null if it cannot. The text follows "excused:" in reports.
  */
 function findFailoverRisk(config: StoreConfig, servers: number): string | null {
   return findDataLossRisk(config, servers) ?? findDirtyReadRisk(config);

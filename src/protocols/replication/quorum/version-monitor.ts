@@ -2,7 +2,12 @@ import type { NodeId } from '../../../sim/index.ts';
 import { fact } from '../../../checker/index.ts';
 import { addToGroup } from '../../../util/index.ts';
 import { createViolation, ViolationReporter } from '../../kit/violations.ts';
-import type { FigureSeries, InvariantViolation, MonitorContext } from '../../kit/protocol.ts';
+import type {
+  FigureSeries,
+  InvariantViolation,
+  MonitorContext,
+  ViolationEvidence,
+} from '../../kit/protocol.ts';
 import type { StoreConfig } from '../config.ts';
 import { quantile, type ReplicaMetrics, type StoreMonitor } from '../monitor.ts';
 import type { VersionObserver } from './observer.ts';
@@ -35,6 +40,8 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
   readonly #sums = new Map<NodeId, Map<string, number>>();
   /** For each key, the newest tombstone that a replica has dropped. */
   readonly #forgotten = new Map<string, Stored>();
+  /** For each key, the newest version that a replica had before a restart and not after it. */
+  readonly #lostInRestart = new Map<string, Stored>();
 
   constructor({ servers, config, nameOf, report, nowUs }: MonitorContext<StoreConfig>) {
     this.#servers = servers;
@@ -82,7 +89,11 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
   }
 
   recovered(replica: NodeId, all: readonly Stored[]): void {
-    this.#replicas.set(replica, new Map(all.map((stored) => [stored.key, stored])));
+    const kept = new Map(all.map((stored) => [stored.key, stored]));
+    for (const [key, had] of this.#replicas.get(replica)!)
+      if (isNewer(had, kept.get(key)) && isNewer(had, this.#lostInRestart.get(key)))
+        this.#lostInRestart.set(key, had);
+    this.#replicas.set(replica, kept);
   }
 
   added(stored: Stored, amount: number): void {
@@ -147,15 +158,20 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
         'acknowledged-kept',
         [],
         fact`An acknowledged write to ${key} (${formatStored(newest)}) was lost: the final state is an older version (${formatStored(left)}).`,
+        [],
+        this.#explainLoss(newest),
       );
     }
   }
 
-  findExemption(property: string): string | null {
+  #explainLoss(write: Stored): string | null {
     const { flush } = this.#config;
-    if (property === 'acknowledged-kept' && flush !== 'always')
-      return `writes are acknowledged before they are synced to disk (flush: ${flush})`;
-    return null;
+    if (flush === 'always' || isNewer(write, this.#lostInRestart.get(write.key))) return null;
+    return `a replica lost the write in a restart, and writes are acknowledged before they are synced to disk (flush: ${flush})`;
+  }
+
+  findExemption(_property: string, { violation }: ViolationEvidence): string | null {
+    return violation?.brokenAssumption ?? null;
   }
 
   measure(): ReplicaMetrics {

@@ -64,9 +64,12 @@ export class ThreePhaseCoordinator extends Coordinator {
   protected override timeout(purpose: string, gid: string): void {
     const transaction = this.transactions.get(gid);
     if (transaction === undefined) return;
-    if (purpose === 'preCommit' && transaction.state === 'preCommitting')
+    if (purpose === 'preCommit' && transaction.state === 'preCommitting') {
+      const acked = this.#acked.get(gid) ?? [];
+      const silent = transaction.participants.filter((node) => !acked.includes(node));
+      this.observer?.presumedCrashed?.(this.env.id, gid, silent, this.config.voteTimeoutUs);
       this.acksOverdue(transaction);
-    else if (purpose === 'poll' && transaction.state === 'recovering')
+    } else if (purpose === 'poll' && transaction.state === 'recovering')
       this.#pollParticipants(transaction);
     else super.timeout(purpose, gid);
   }

@@ -10,7 +10,7 @@ import { CommitClient, decisionWaits, METRICS, search } from '../two-phase/index
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition, RecoveryContext, Wait } from '../../kit/protocol.ts';
 import { bugs } from './bugs.ts';
-import { findExemption, invariants } from './invariants.ts';
+import { invariants, isCrashOnly } from './invariants.ts';
 import { configTable, resolveConfig, type ThreePhaseConfig } from './config.ts';
 import { messageTypes } from './messages.ts';
 import { ThreePhaseMonitor } from './monitor.ts';
@@ -29,7 +29,10 @@ export const threePhase: ProtocolDefinition<ThreePhaseConfig, ThreePhaseMonitor>
   },
   nodes: {
     classes: CORRECT,
-    createServer,
+    createServer(context, classes) {
+      context.monitor?.started(context.env.id);
+      return createServer(context, classes);
+    },
     createClient: (context) => new CommitClient(context),
     messageTypes,
     marks: [
@@ -48,14 +51,20 @@ export const threePhase: ProtocolDefinition<ThreePhaseConfig, ThreePhaseMonitor>
   checks: {
     ...bankChecks,
     invariants,
-    findExemption: (_monitor, property, faults) => findExemption(property, faults),
+    findExemption: (monitor, property, faults) =>
+      faults.every(isCrashOnly) ? null : monitor.findExemption(property),
     listSkipped: (_config, monitor) => monitor.listUnchecked(),
   },
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },
   report: { view, createLaneReader: lane, markTexts },
-  search,
+  search: {
+    ...search,
+    monitorState: {
+      ignored: [...search.monitorState!.ignored, '#asked', '#falseSuspicions', '#ending'],
+    },
+  },
 });
 
 /** Without the coordinator, the participants take turns running the termination protocol. */

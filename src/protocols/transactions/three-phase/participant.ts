@@ -171,6 +171,7 @@ export class ThreePhaseParticipant extends Participant {
     const poll = this.#polls.get(gid);
     if (poll === undefined) return;
     this.env.cancelTimer(`poll:${gid}`);
+    this.observer?.presumedCrashed?.(this.env.id, gid, poll.silent, this.#pollUs);
     if (poll.preCommitting) {
       this.#end(gid, 'commit');
       return;

@@ -28,6 +28,13 @@ export class Poll {
     return this.states.size === this.#polled.length;
   }
 
+  /** The servers whose reply or acknowledgement is missing. */
+  get silent(): readonly NodeId[] {
+    return this.preCommitting
+      ? this.withState('uncertain').filter((node) => !this.acked.has(node))
+      : this.#polled.filter((node) => !this.states.has(node));
+  }
+
   withState(standing: ParticipantState): readonly NodeId[] {
     return [...this.states].flatMap(([node, other]) => (other === standing ? [node] : []));
   }

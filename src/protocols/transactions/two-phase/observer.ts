@@ -23,6 +23,8 @@ export interface CommitObserver {
    * released.
    */
   applied(node: NodeId, gid: string): void;
+  /** Three-phase commit: `by` has stopped waiting for the `silent` servers. */
+  presumedCrashed?(by: NodeId, gid: string, silent: readonly NodeId[], timeoutUs: number): void;
   /** Called when a resource manager has rebuilt its state from its log. */
   recovered(node: NodeId, manager: ResourceManager): void;
   /** Called when a branch or read requests a row lock. `holder` is null if the row is free. */

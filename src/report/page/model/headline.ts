@@ -39,6 +39,11 @@ export function buildHeadline(head: RunHead): Headline {
   }
   if (reported !== undefined)
     return { status: 'shown', sign: '✗', badge: 'expected failure', summary: message };
+  const excused = head.properties.find((property) => property.excused);
+  if (excused !== undefined) {
+    const summary = `${displayName(excused.name)} was violated and excused: ${excused.notJudged!}.`;
+    return { status: 'holds', sign: '✓', badge: 'excused', summary };
+  }
   return { status: 'holds', sign: '✓', badge: 'passed', summary: describePassingRun(head) };
 }
 

@@ -93,7 +93,7 @@ function renderChecks(model: RunModel): HTMLElement[] {
     h(
       'ul',
       { class: 'properties', 'data-testid': 'properties' },
-      ...properties.map(({ name, verdict, declared, notJudged, procedure }) =>
+      ...properties.map(({ name, verdict, declared, notJudged, procedure, excused }) =>
         notJudged === undefined
           ? h(
               'li',
@@ -104,7 +104,7 @@ function renderChecks(model: RunModel): HTMLElement[] {
               'li',
               { class: 'not-judged' },
               escapeControls(
-                `– ${displayName(name)} ${formatUnchecked({ procedure })}: ${notJudged}`,
+                `– ${displayName(name)} ${formatUnchecked({ procedure, excused })}: ${notJudged}`,
               ),
             ),
       ),

@@ -27,6 +27,8 @@ export class Disturbance {
   readonly #cluster: Cluster;
   readonly #nowUs: () => number;
   #last: { readonly by: NodeId; readonly atUs: number } | null = null;
+  /** The non-voters whose term has exceeded the cluster's. Any other deposes no leader. */
+  readonly #ahead = new Set<NodeId>();
 
   constructor(
     reporter: ViolationReporter,
@@ -51,8 +53,9 @@ export class Disturbance {
     const { membership, currentTerm } =
       this.#cluster.leader() ?? this.#cluster.maxCommitted() ?? node;
     const campaigns = type === 'RequestVote' || node.currentTerm > currentTerm;
-    if (campaigns && !isVoter(membership, node.id))
-      this.#last = { by: node.id, atUs: this.#nowUs() };
+    if (!campaigns || isVoter(membership, node.id)) return;
+    if (node.currentTerm > currentTerm) this.#ahead.add(node.id);
+    if (this.#ahead.has(node.id)) this.#last = { by: node.id, atUs: this.#nowUs() };
   }
 
   /** Returns the reason why the cluster need not stabilize, or null if it must. */

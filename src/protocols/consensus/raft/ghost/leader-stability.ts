@@ -81,7 +81,7 @@ export class LeaderStability {
   }
 
   #reportTermChange(node: RaftView, before: RaftView, settledTerm: number): void {
-    this.#settledTerm = null;
+    this.#settledTerm = node.currentTerm;
     this.#reporter.violated(
       'terms-settle',
       [node.id, before.id],

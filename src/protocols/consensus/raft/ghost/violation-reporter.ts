@@ -6,7 +6,7 @@ import type { ReportViolation } from '../../../kit/protocol.ts';
 import { describeEntry, type Entry } from '../entry.ts';
 
 /**
- * Reports only the first violation of each invariant, because later ones are usually its
+ * Reports only the first unexcused violation of each invariant, because later ones are usually its
  * consequences.
  */
 export class ViolationReporter {
@@ -46,7 +46,7 @@ export class ViolationReporter {
     reasons: readonly FactOrText[],
   ): void {
     if (this.#reported.has(invariant)) return;
-    this.#reported.add(invariant);
-    this.#report(createViolation(invariant, nodes, message, reasons));
+    if (this.#report(createViolation(invariant, nodes, message, reasons)) !== 'excused')
+      this.#reported.add(invariant);
   }
 }

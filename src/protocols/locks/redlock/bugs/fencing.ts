@@ -1,3 +1,4 @@
+import type { RedisRequest } from '../../../../redis/index.ts';
 import { ResourceNode } from '../../common/index.ts';
 import { RedLock } from '../client/redlock.ts';
 import type { RedlockClasses } from '../classes.ts';
@@ -28,6 +29,12 @@ class TokenNotWrittenBack extends RedLock {
   }
 }
 
+class TokenAcceptedTwice extends RedLock {
+  protected override writeBackRequest(counter: string, token: number): RedisRequest {
+    return { type: 'Fence', command: ['EVALSHA', 'fence', '1', counter, String(token)] };
+  }
+}
+
 export const fencingBugs: readonly PlantedBug<RedlockClasses>[] = [
   {
     id: 'resource-forgets-token',
@@ -55,6 +62,15 @@ export const fencingBugs: readonly PlantedBug<RedlockClasses>[] = [
     needs: ['fence: quorum-max-writeback'],
     rarity: 'easy',
     classes: { lock: TokenNotWrittenBack },
+  },
+  {
+    id: 'token-accepted-twice',
+    mutation: 'counts a write-back as a vote although another client stored the same token first',
+    source: 'derived',
+    caughtBy: ['token-monotone'],
+    needs: ['fence: quorum-max-writeback', 'a clock jump between the read and the write-back'],
+    rarity: 'medium',
+    classes: { lock: TokenAcceptedTwice },
   },
   {
     id: 'tokens-ignored',

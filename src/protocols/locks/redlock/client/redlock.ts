@@ -27,6 +27,7 @@ interface TokenPorts {
   /** Sends a command with an integer reply to node 0. `then` receives null on a timeout. */
   readonly requestInteger: (request: RedisRequest, then: (value: number | null) => void) => void;
   readonly writesBack: () => boolean;
+  readonly writeBackRequest: (counter: string, token: number) => RedisRequest;
 }
 
 type Then = (token: number | null) => void;
@@ -89,6 +90,7 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
         env.spawn(this.#caller.requestInteger(request, then));
       },
       writesBack: () => this.writesTokenBack(),
+      writeBackRequest: (counter, token) => this.writeBackRequest(counter, token),
     };
     this.waiting = new (config.wait === 'notify' ? Notified : Polling)({
       callAll: (options) => {
@@ -359,7 +361,8 @@ function singleNodeToken(ports: TokenPorts, key: string, then: Then): void {
 function quorumToken(ports: TokenPorts, key: string, then: Then): void {
   ports.callAll({
     request: () => ({ type: 'Get', command: ['GET', fenceKey(key)] }),
-    isYes: () => true,
+    // An error says nothing about the counter.
+    isYes: (reply) => reply === null || typeof reply === 'string',
     then: (ballot) => {
       const token =
         1 +
@@ -372,9 +375,8 @@ function quorumToken(ports: TokenPorts, key: string, then: Then): void {
 }
 
 function writeBack(ports: TokenPorts, key: string, token: number, then: Then): void {
-  const command = ['EVALSHA', 'fence', '1', fenceKey(key), String(token)];
   ports.callAll({
-    request: () => ({ type: 'Fence', command }),
+    request: () => ports.writeBackRequest(fenceKey(key), token),
     isYes: (reply) => reply === token,
     then: (written) => {
       then(ports.isWon(written) ? token : null);

@@ -276,6 +276,14 @@ export class RedLockRules {
 
   // --- Fencing ---
 
+  /**
+   * A node accepts each token once, so at most one client gets a majority for it, even while two
+   * hold the lock (Kleppmann 2016: tokens must increase strictly).
+   */
+  protected writeBackRequest(counter: string, token: number): RedisRequest {
+    return createScriptRequest('Fence', 'claim-token', [counter], [String(token)]);
+  }
+
   /** A majority must store a token before it is used, or the next holder might not see it. */
   protected writesTokenBack(): boolean {
     return true;

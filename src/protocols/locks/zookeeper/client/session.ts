@@ -89,7 +89,6 @@ export class ZkSession {
     this.#connection = (env.incarnation - 1) * CONNECTIONS_PER_INCARNATION;
     this.#server = env.random('server').below(servers.length);
     monitor?.underWay.clientStarts(env.id, this);
-    monitor?.clientSessions.set(env.id, this);
   }
 
   /** Null while the client is disconnected or is restoring its watches. */
@@ -97,11 +96,6 @@ export class ZkSession {
     const number = this.#connection;
     if (!this.#isConnected() || this.#restoring === number) return null;
     return { session: this.id, server: this.#address(), number, received: this.#received };
-  }
-
-  /** Returns whether a server has confirmed this session within its timeout. */
-  isConfirmed(session: number): boolean {
-    return this.id === session && this.env.monotonicUs() - this.aliveSinceUs < this.timeoutUs;
   }
 
   start(): void {
@@ -375,6 +369,7 @@ export class ZkSession {
   }
 
   #heard(): void {
+    this.#monitor?.assumptions.clientHeard(this.env, this.id, this.aliveSinceUs);
     this.#loop.heard();
     this.#runLoop();
   }

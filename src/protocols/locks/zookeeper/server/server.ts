@@ -128,10 +128,13 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
         if (this.isNewForward(request)) this.#submit(from, request);
         break;
       case 'Touch':
+        this.#recordReceipt(request.session);
         this.#onTouch(caller, request.session);
         break;
       default:
         this.replica.step(from, message as PeerMessage);
+        if (this.replica.leaderId === from || this.replica.role === 'leader')
+          this.#monitor?.assumptions.peerHeard(this.env);
     }
   }
 
@@ -142,7 +145,10 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
     }
     this.env.setTimer(TICK, this.sessions.untilTickUs());
     if (!this.sessions.lead()) return;
-    for (const session of this.sessions.takeExpired()) this.expire(session);
+    for (const session of this.sessions.takeExpired()) {
+      this.#monitor?.assumptions.expiring(this.env, session);
+      this.expire(session);
+    }
   }
 
   onSynced(_token: number, error: DiskError | null): void {
@@ -274,6 +280,8 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
     }
     if (request.type !== 'Ping' && !this.isNew(connection, caller.replyTo)) return;
     connection.received(received);
+    this.#monitor?.assumptions.served(this.env, session, this.replica.leaderId);
+    this.#recordReceipt(session);
     this.#touch(session);
     const on: Caller = { from: caller.from, replyTo: caller.replyTo, opens: null, on: connection };
     if (request.type === 'Write')
@@ -406,6 +414,10 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
   }
 
   // --- Sessions ---
+
+  #recordReceipt(session: number): void {
+    if (this.replica.leadsUpToDate) this.#monitor?.assumptions.leaderReceived(this.env, session);
+  }
 
   #touch(session: number): void {
     const { leaderId } = this.replica;

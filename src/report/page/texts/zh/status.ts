@@ -40,6 +40,7 @@ export const STATUS: Readonly<Record<string, string>> = {
   '{property} was expected to fail, but passed in this run.':
     '预期“{property}”会被违反，但它在本次运行中成立。',
   '{property} passed.': '“{property}”检查通过。',
+  excused: '已豁免',
   'All {n} properties passed.': '全部 {n} 项性质均成立。',
   'the disk of {nodes} was restored from a backup ({id}), which lost acknowledged writes':
     '{nodes} 的磁盘从备份恢复（{id}），已确认的写入因此丢失',

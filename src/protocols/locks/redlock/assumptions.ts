@@ -1,0 +1,172 @@
+import type { NodeId } from '../../../sim/index.ts';
+import { getOrCreate } from '../../../util/index.ts';
+import type { MonitorContext } from '../../kit/protocol.ts';
+import { formatMs } from '../common/index.ts';
+import { getDriftMarginUs, type RedlockConfig } from './config.ts';
+
+/** Redis reads its clock in whole milliseconds. */
+const ROUNDING_US = 1_000;
+
+/** One instant in true time, on a server's expiry clock and on a client's monotonic clock. */
+interface Readings {
+  readonly trueUs: number;
+  readonly serverUs: number;
+  readonly clientUs: number;
+}
+
+/** A lock value on one server, from the time at which its TTL was last set. */
+interface Copy {
+  readonly value: string;
+  readonly server: NodeId;
+  readonly client: NodeId;
+  readonly from: Readings;
+  /** In true time. A renewal does not change it. */
+  readonly firstStoredUs: number;
+  until: Readings | null;
+}
+
+/** A copy whose server's clock gained more than the drift margin while it was stored. */
+interface ShortenedCopy {
+  readonly server: NodeId;
+  /** The TTL that would remain without that gain. */
+  readonly dueUs: number;
+  readonly reason: string;
+}
+
+/**
+ * Measures what RedLock assumes about each copy of a lock: the clock of its server stays within the
+ * drift margin, and its release arrives (Redis documentation, Distributed Locks with Redis).
+ */
+export class RedlockAssumptions {
+  readonly #nowUs: () => number;
+  readonly #nameOf: (id: NodeId) => string;
+  readonly #ttlUs: number;
+  readonly #marginUs: number;
+  readonly #clocks = new Map<NodeId, () => number>();
+  /** Keyed by lock value, oldest first. A late duplicate can store a value again. */
+  readonly #copies = new Map<string, Copy[]>();
+  #healedUs = 0;
+
+  constructor({ config, nameOf, nowUs }: MonitorContext<RedlockConfig>) {
+    this.#nowUs = nowUs;
+    this.#nameOf = nameOf;
+    this.#ttlUs = config.ttlUs;
+    this.#marginUs = getDriftMarginUs(config);
+  }
+
+  registerClock(node: NodeId, readUs: () => number): void {
+    this.#clocks.set(node, readUs);
+  }
+
+  healed(): void {
+    this.#healedUs = this.#nowUs();
+  }
+
+  stored(server: NodeId, value: string, client: NodeId): void {
+    const copies = getOrCreate(this.#copies, value, () => []);
+    const renewed = copies.findIndex((copy) => copy.server === server && copy.until === null);
+    const from = this.#read(server, client);
+    const firstStoredUs = copies[renewed]?.firstStoredUs ?? from.trueUs;
+    copies[renewed < 0 ? copies.length : renewed] = {
+      value,
+      server,
+      client,
+      from,
+      firstStoredUs,
+      until: null,
+    };
+  }
+
+  /** A crash may undo a removal that was not synced. */
+  recovered(server: NodeId, value: string): void {
+    const copy = this.#findLatest(server, value);
+    if (copy !== undefined) copy.until = null;
+  }
+
+  removed(server: NodeId, value: string): void {
+    const copy = this.#findLatest(server, value);
+    if (copy !== undefined) copy.until ??= this.#read(server, copy.client);
+  }
+
+  /** Lists the copies of a lock that aged too fast, against true time or their client's clock. */
+  listShortened(value: string, reference: 'trueUs' | 'clientUs'): ShortenedCopy[] {
+    return (this.#copies.get(value) ?? []).flatMap((copy) => {
+      const { server, client, from } = copy;
+      const gainUs = this.#measureGainUs(copy, reference);
+      if (gainUs <= Math.max(0, this.#marginUs - ROUNDING_US)) return [];
+      const dueUs = from[reference] + this.#ttlUs - this.#read(server, client)[reference];
+      return [{ server, dueUs, reason: this.#describeGain(copy, gainUs) }];
+    });
+  }
+
+  /** Finds a server that stored `next` while, but for its clock, it would still have had `value`. */
+  explainTakeover(value: string, next: string): string | null {
+    const successors = this.#copies.get(next) ?? [];
+    const shortened = [
+      ...this.listShortened(value, 'trueUs'),
+      ...this.listShortened(value, 'clientUs'),
+    ];
+    const taken = shortened.find(({ server, dueUs }) =>
+      successors.some(
+        (copy) => copy.server === server && copy.firstStoredUs < this.#nowUs() + dueUs,
+      ),
+    );
+    return taken?.reason ?? null;
+  }
+
+  /**
+   * Explains a missed liveness bound if, for longer than a TTL and for most of the time since the
+   * heal, servers were blocked by copies that the bound does not allow for.
+   */
+  explainBlocking(
+    isStored: (server: NodeId, value: string) => boolean,
+    findMissedReleaseUs: (server: NodeId, value: string) => number | null,
+  ): string | null {
+    const spans = [...this.#copies.values()].flat().flatMap((copy) => {
+      const { server, value, from, until } = copy;
+      if (until === null && !isStored(server, value)) return [];
+      const untilUs = until?.trueUs ?? this.#nowUs();
+      const gainUs = this.#measureGainUs(copy, 'trueUs');
+      if (-gainUs > this.#marginUs)
+        return [{ fromUs: from.trueUs, untilUs, reason: this.#describeGain(copy, gainUs) }];
+      const releasedUs = findMissedReleaseUs(server, value);
+      if (releasedUs === null) return [];
+      const reason = `a release from ${this.#nameOf(copy.client)} to ${this.#nameOf(server)} was lost or overtaken`;
+      return [{ fromUs: Math.max(releasedUs, from.trueUs), untilUs, reason }];
+    });
+    let coveredUs = this.#healedUs;
+    let blockedUs = 0;
+    let longest = { addedUs: 0, reason: '' };
+    for (const { fromUs, untilUs, reason } of spans.sort((a, b) => a.fromUs - b.fromUs)) {
+      const addedUs = untilUs - Math.max(fromUs, coveredUs);
+      if (addedUs <= 0) continue;
+      blockedUs += addedUs;
+      coveredUs = untilUs;
+      if (addedUs > longest.addedUs) longest = { addedUs, reason };
+    }
+    if (blockedUs <= Math.max(this.#ttlUs, (this.#nowUs() - this.#healedUs) / 2)) return null;
+    return `abandoned keys blocked servers for ${formatMs(blockedUs)} after the heal, with a ttl of ${formatMs(this.#ttlUs)}: ${longest.reason}`;
+  }
+
+  #measureGainUs({ server, client, from, until }: Copy, reference: keyof Readings): number {
+    const to = until ?? this.#read(server, client);
+    return to.serverUs - from.serverUs - (to[reference] - from[reference]);
+  }
+
+  #describeGain({ server, client }: Copy, gainUs: number): string {
+    return `the clock of ${this.#nameOf(server)} ${gainUs > 0 ? 'gained' : 'lost'} ${formatMs(Math.abs(gainUs))} while it stored the lock of ${this.#nameOf(client)}, and the drift margin is ${formatMs(this.#marginUs)}`;
+  }
+
+  #findLatest(server: NodeId, value: string): Copy | undefined {
+    return this.#copies.get(value)?.findLast((copy) => copy.server === server);
+  }
+
+  #read(server: NodeId, client: NodeId): Readings {
+    const trueUs = this.#nowUs();
+    return {
+      trueUs,
+      serverUs: this.#clocks.get(server)?.() ?? trueUs,
+      clientUs: this.#clocks.get(client)?.() ?? trueUs,
+    };
+  }
+}
