@@ -29,7 +29,7 @@ const SOURCES = [
 const EXCLUDED = [
   // Monitors and planted bugs.
   '**/{bugs,ghost}/**',
-  '**/{bugs,ghost,monitor,observer,ledger,cost-meter,near-misses,*invariants,*exemption*}.ts',
+  '**/{bugs,ghost,monitor,observer,ledger,cost-meter,near-misses,assumptions,*invariants,*exemption*}.ts',
   // Definitions, settings and test drivers.
   '**/{index,campaign,*config,membership-steps,planted-logs,operator}.ts',
   'protocols/**/node.ts',

@@ -87,20 +87,17 @@ export class Exemptions {
 
   /**
    * A restore explains what its node lacks while it recovers from the backup. No later violation can
-   * be traced to it, so those fail the run, unless the scenario exists to show the damage.
+   * be traced to it, so those fail the run.
    */
   #blameRestore({ violation }: ViolationEvidence): string | null {
     if (violation === undefined) return null;
-    const { scenario, simulation } = this.#world;
-    const expectsDamage = Object.values(scenario.declared).includes('violated');
+    const { simulation } = this.#world;
     const isRecovering = (node: NodeId, { startEvent }: FaultReport): boolean =>
       this.#restartEvents.get(node)?.find((event) => event >= startEvent!) ===
       simulation.trace.events;
     const restore = this.#listRestores().find((one) =>
       violation.nodes.some(
-        (node) =>
-          one.targets.includes(simulation.nameOf(node)) &&
-          (expectsDamage || isRecovering(node, one)),
+        (node) => one.targets.includes(simulation.nameOf(node)) && isRecovering(node, one),
       ),
     );
     return restore === undefined ? null : describeRestore(restore);

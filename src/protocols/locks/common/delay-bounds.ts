@@ -7,7 +7,7 @@ interface LockConfig extends Pick<WorkerConfig, 'resourceTimeoutUs'> {
 }
 
 /** Only fencing protects the resource from a paused holder, and nothing protects its belief. */
-function assumesShortPauses({ resourceChecks, judgeBelief }: LockConfig): boolean {
+export function reliesOnLeases({ resourceChecks, judgeBelief }: LockConfig): boolean {
   return !resourceChecks || judgeBelief;
 }
 
@@ -26,13 +26,10 @@ export function listLockDelayBounds(
     maxUs: config.resourceTimeoutUs,
     types: ['ResourceWrite'],
   };
-  return [
-    ...(assumesShortPauses(config) ? [pause] : []),
-    ...(config.resourceChecks ? [] : [write]),
-  ];
+  return [...(reliesOnLeases(config) ? [pause] : []), ...(config.resourceChecks ? [] : [write])];
 }
 
 /** Lists the random faults that would exceed those bounds. */
 export function listFatalPauses(config: LockConfig): readonly string[] {
-  return assumesShortPauses(config) ? ['long-pause-client'] : [];
+  return reliesOnLeases(config) ? ['long-pause-client'] : [];
 }

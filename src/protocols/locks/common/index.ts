@@ -4,7 +4,7 @@
 // lock) and of effect (which writes the resource applies). Each protocol checks its service's
 // grants itself.
 
-export { listFatalPauses, listLockDelayBounds } from './delay-bounds.ts';
+export { listFatalPauses, listLockDelayBounds, reliesOnLeases } from './delay-bounds.ts';
 export { createRaftSection, ensembleRows, validateEnsembleSize } from './ensemble.ts';
 export { lockInvariants } from './invariants.ts';
 export { excludes, formatMs, LockChecker } from './lock-checker.ts';

@@ -15,6 +15,10 @@ const SHORT_LEASE = {
   driftPpm: 250_000,
 };
 const LONG_SECTIONS = { hold: ['5ms', '1200ms'] };
+/** Only fencing protects the resource, so holders are paused and clocks jump beyond the leases. */
+const FENCING_ONLY = { ...SHORT_LEASE, judgeBelief: false, serverClock: 'wall', driftPpm: 10_000 };
+/** A server that may have lost its keys stays silent until they would have expired. */
+const DELAYED_RESTART = { restartDelay: '15s' };
 
 export const campaign: CampaignHints = {
   variants: [],
@@ -25,13 +29,42 @@ export const campaign: CampaignHints = {
       { ...SHORT_LEASE, ...LONG_SECTIONS },
       { ...SHORT_LEASE, ...LONG_SECTIONS, extend: 'watchdog', onLoss: 'abort' },
       { ...SHORT_LEASE, ...LONG_SECTIONS, extend: 'auto', extendThreshold: '300ms' },
-      // Only fencing protects the resource, so holders are also paused beyond their leases.
-      { ...SHORT_LEASE, judgeBelief: false },
-      { ...SHORT_LEASE, ...LONG_SECTIONS, judgeBelief: false, check: 'none' },
+      { ...SHORT_LEASE, ...LONG_SECTIONS, extend: 'auto', maxExtensions: 1, holds: { c1: '2s' } },
+      FENCING_ONLY,
+      { ...FENCING_ONLY, ...LONG_SECTIONS, check: 'none' },
+      { ...FENCING_ONLY, fence: 'single-node-incr', gap: '20ms', resourceTimeout: '200ms' },
+      {
+        ...FENCING_ONLY,
+        ...LONG_SECTIONS,
+        extend: 'watchdog',
+        onLoss: 'abort',
+        lookEvery: '100ms',
+      },
+      { ...DELAYED_RESTART, aof: 'everysec' },
+      { ...DELAYED_RESTART, save: '1 1', saveTime: '50ms' },
     ],
     [{}, { nodeTimeout: '120ms' }],
     [{}, {}, { contact: 'sequential' }],
-    [{}, {}, { wait: 'notify' }],
+    [
+      {},
+      {},
+      {},
+      { wait: 'notify' },
+      { wait: 'notify', newsWithin: '300ms' },
+      { alsoLocks: { x: ['y'] } },
+      { lockAtLeast: '50ms' },
+      { fair: true, allowEven: true, fairWait: '1s' },
+    ],
+    [{}, {}, { allowEven: true }],
+    [{}, {}, { retryCount: 2, driftConst: '10ms' }, { retryCount: -1, activeExpiry: '300ms' }],
+    // The other application's keys fill the memory at times, and a full server rejects locks.
+    [
+      {},
+      {},
+      {},
+      {},
+      { maxmemory: '2kb', neighbourWrites: '500ms', neighbourValue: '4kb', neighbourTtl: '50ms' },
+    ],
   ],
   focuses: [],
   // A lost release blocks all contenders until the lock expires.

@@ -15,6 +15,7 @@ import {
   LOCK_METRICS,
   lockWorkload,
   measureLocks,
+  reliesOnLeases,
   resourceMessageTypes,
   sectionWaits,
 } from '../common/index.ts';
@@ -45,6 +46,8 @@ const RESTARTS = [
   'kill-minority',
   'power-loss-one',
   'power-loss-majority',
+  'kill-at-write',
+  'power-loss-at-write',
 ];
 
 const METRICS = {
@@ -159,6 +162,10 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
     ],
     fatalFaults: (config) => [
       ...(config.persistenceChosen ? [] : RESTARTS),
+      // A jump ends a lease early. Fencing protects the resource, but not the holder's belief.
+      ...(config.serverClock === 'wall' && reliesOnLeases(config) ? ['clock-jump'] : []),
+      // A server without its disk has forgotten its locks and its token counters.
+      'disk-loss',
       ...listFatalPauses(config),
     ],
     hasIndependentServers: (config) => !config.failover,

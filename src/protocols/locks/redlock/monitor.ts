@@ -166,6 +166,14 @@ export class RedlockMonitor implements RedisObserver {
   /** Records that the client has counted the votes. `won` is true if it takes the lock. */
   decided(value: string, votes: number, validityUs: number, won: boolean): void {
     const client = this.#attempts.get(value)?.client;
+    // The nodes have granted the lock, even if the client then fails to get a token.
+    if (won && client !== undefined && this.#isFenced)
+      for (const [index, key] of this.#keysOf(value).entries())
+        this.#recordGrant(
+          { id: createGrantId(value, key, index === 0), key, client },
+          value,
+          votes,
+        );
     if (won || client === undefined || votes < this.#quorum || validityUs <= 0) return;
     this.#report(
       createViolation(
@@ -225,12 +233,16 @@ export class RedlockMonitor implements RedisObserver {
           ),
         ),
       );
+    if (!this.#isFenced) this.#recordGrant(grant, value, votes);
+    this.checker.granted(grant);
+  }
+
+  #recordGrant(grant: Omit<Grant, 'token'>, value: string, votes: number): void {
     this.#grants = this.#grants.filter((one) => this.#validUntilUs(one) > this.#nowUs());
     for (const other of this.#grants)
       if (other.key === grant.key && other.id !== grant.id) this.#reportOverlap(other, grant);
     const { id, key, client } = grant;
     this.#grants.push({ id, key, client, value, needed: Math.min(this.#quorum, votes) });
-    this.checker.granted(grant);
   }
 
   releaseSent(value: string, node: NodeId): void {
@@ -475,7 +487,7 @@ export class RedlockMonitor implements RedisObserver {
     );
   }
 
-  #reportOverlap(other: GrantRecord, grant: Grant): void {
+  #reportOverlap(other: GrantRecord, grant: Omit<Grant, 'token'>): void {
     const leftUs = this.#validUntilUs(other) - this.#nowUs();
     this.#report(
       withBrokenAssumption(

@@ -11,17 +11,31 @@ export const campaign: CampaignHints = {
     [
       {},
       { lock: 'read-write' },
+      { lock: 'read-write', downgrade: true, holdReads: false },
+      { lock: 'semaphore', permits: 1 },
       SHORT_SESSION,
       { ...SHORT_SESSION, ...LONG_SECTIONS },
-      { ...SHORT_SESSION, ...LONG_SECTIONS },
+      { ...SHORT_SESSION, ...LONG_SECTIONS, onSuspended: 'deadline' },
+      { ...SHORT_SESSION, holds: { c1: '4s' } },
       // Only fencing protects the resource, so holders are also paused beyond their sessions.
-      { ...SHORT_SESSION, judgeBelief: false },
+      {
+        ...SHORT_SESSION,
+        judgeBelief: false,
+        check: 'none',
+        gap: '20ms',
+        resourceTimeout: '200ms',
+      },
       { ...SHORT_SESSION, ...LONG_SECTIONS, judgeBelief: false, onSuspended: 'keep' },
     ],
     [{}, { electionTimeout: ['200ms', '400ms'], heartbeat: '60ms' }],
     [{}, { snapshotEvery: 10 }],
     [{}, {}, { cleanParent: true }, { reenter: true }],
     [{}, {}, { retryWhenGone: true }],
+    [{}, {}, {}, { watchWith: 'exists' }],
+    [{}, {}, {}, {}, { acquireTimeout: '2s' }, { revokeAfter: '300ms' }],
+    // The sequence counters overflow after a few contenders.
+    [{}, {}, {}, { firstSequence: 0x7fff_fffa }],
+    [{}, {}, {}, { weakEnsemble: true }],
   ],
   focuses: [
     {
