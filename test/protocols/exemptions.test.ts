@@ -1,8 +1,9 @@
 import { describe, expect, it } from 'vitest';
 
+import { formatRun, PLAIN } from '../../src/report/index.ts';
 import type { RunResult } from '../../src/scenario/run/run-result.ts';
 import { matchMessage } from '../message.ts';
-import { runText, violatedOf } from './run-text.ts';
+import { excusedOf, runText, violatedOf } from './run-text.ts';
 
 function getMessage({ properties }: RunResult, name: string): string {
   return properties.find((property) => property.name === name)!.sentence;
@@ -49,6 +50,32 @@ nemesis: default
   it('a property that the scenario expects to fail is still checked', () => {
     const run = runText(`${PARTITIONED}properties: { agreement: violated }`, '32');
     expect(violatedOf(run)).toContain('agreement');
+  });
+});
+
+describe('a disk that is restored from a backup', () => {
+  const RESTORED = `protocol: raft
+topology: { servers: [a, b, c], clients: [c1, c2] }
+network: { latency: 5ms }
+duration: 4s
+script:
+  - { at: 500ms, client: c1, do: write, key: x, value: 1 }
+  - { at: 1500ms, client: c2, do: write, key: x, value: 2 }
+  - { at: 3s, client: c1, do: read, key: x }
+faults:
+  - { at: 10ms, kind: fire-timer, target: a, timer: election }
+  - { at: 1s, kind: partition, groups: [[a, c1], [b, c, c2]] }
+  - { at: 700ms, for: 10ms, kind: disk-restore, target: c, to: 400ms }
+`;
+
+  it('excuses what its node lacks at the restart, and the headline says so', () => {
+    const run = runText(RESTORED);
+    expect([violatedOf(run), excusedOf(run)]).toEqual([[], ['recovery-is-faithful']]);
+    expect(formatRun(run, PLAIN, false)[0]).toContain('excused');
+  });
+
+  it('does not excuse a later bug', () => {
+    expect(violatedOf(runText(`${RESTORED}bug: local-leader-read`))).toContain('reads-are-fresh');
   });
 });
 

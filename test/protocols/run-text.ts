@@ -13,3 +13,8 @@ export function runText(lines: string, seed = '1'): RunResult {
 export function violatedOf({ properties }: RunResult): readonly string[] {
   return properties.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
 }
+
+/** Returns the names of the properties whose violations were all excused. */
+export function excusedOf({ properties }: RunResult): readonly string[] {
+  return properties.filter(({ excused }) => excused).map(({ name }) => name);
+}

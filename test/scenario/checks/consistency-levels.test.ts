@@ -85,6 +85,19 @@ describe('consistency levels that a protocol guarantees', () => {
     expect(getOutcome(result.properties)).toBe('passed');
   });
 
+  it('is checked again after an excused anomaly', () => {
+    const seen: number[][] = [];
+    const result = runWithGuarantees(['read-your-writes'], ['bug: stale', WORKLOAD], {
+      excuse: (_monitor, _property, _faults, _isUnreliable, { operations }) =>
+        seen.push(operations.map(({ index }) => index)) === 1 ? 'only the first' : null,
+    });
+    expect(seen[1]).not.toEqual(seen[0]);
+    expect(property(result, 'read-your-writes')).toMatchObject({
+      verdict: 'violated',
+      operations: seen[1],
+    });
+  });
+
   it('can be exempted by the protocol', () => {
     const result = runWithGuarantees(['read-your-writes'], ['bug: stale', WORKLOAD], {
       excuse: (_monitor, broken) => (broken === 'read-your-writes' ? 'it is a toy' : null),

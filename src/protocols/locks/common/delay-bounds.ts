@@ -1,7 +1,10 @@
 import type { DelayBound } from '../../kit/protocol.ts';
 import type { WorkerConfig } from './worker.ts';
 
-interface LockConfig extends Pick<WorkerConfig, 'resourceTimeoutUs'> {
+/** Two of the longest pauses that a suite draws for `pause-client`, back to back. */
+const MAX_SHORT_PAUSE_US = 4_800_000;
+
+interface LockConfig extends Pick<WorkerConfig, 'resourceTimeoutUs' | 'holdUs'> {
   readonly resourceChecks: boolean;
   readonly judgeBelief: boolean;
 }
@@ -30,6 +33,11 @@ export function listLockDelayBounds(
 }
 
 /** Lists the random faults that would exceed those bounds. */
-export function listFatalPauses(config: LockConfig): readonly string[] {
-  return reliesOnLeases(config) ? ['long-pause-client'] : [];
+export function listFatalDelays(config: LockConfig, leaseUs: number): readonly string[] {
+  if (!reliesOnLeases(config)) return [];
+  return [
+    'long-pause-client',
+    ...(leaseUs - config.holdUs[1] < MAX_SHORT_PAUSE_US ? ['pause-client'] : []),
+    ...(config.resourceChecks ? [] : ['clog-client']),
+  ];
 }

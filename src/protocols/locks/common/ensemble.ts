@@ -3,6 +3,9 @@ import type { ConfigOf } from '../../kit/config/config-table.ts';
 import { electionTimeout } from '../../kit/election-timeout.ts';
 import { ConfigError } from '../../kit/protocol.ts';
 
+/** Without snapshots, every restart would apply the whole log again. */
+export const ENTRIES_PER_SNAPSHOT = 1_000;
+
 /** Config keys for a lock service that is replicated with Raft. */
 export const ensembleRows = {
   electionTimeout: electionTimeout(
@@ -30,6 +33,7 @@ export function createRaftSection({
     sessions: false,
     checkQuorum: true,
     preVote: true,
+    snapshotEvery: ENTRIES_PER_SNAPSHOT,
   };
 }
 

@@ -4,8 +4,13 @@
 // lock) and of effect (which writes the resource applies). Each protocol checks its service's
 // grants itself.
 
-export { listFatalPauses, listLockDelayBounds, reliesOnLeases } from './delay-bounds.ts';
-export { createRaftSection, ensembleRows, validateEnsembleSize } from './ensemble.ts';
+export { listFatalDelays, listLockDelayBounds, reliesOnLeases } from './delay-bounds.ts';
+export {
+  createRaftSection,
+  ensembleRows,
+  ENTRIES_PER_SNAPSHOT,
+  validateEnsembleSize,
+} from './ensemble.ts';
 export { lockInvariants } from './invariants.ts';
 export { excludes, formatMs, LockChecker } from './lock-checker.ts';
 export type { Grant } from './lock-checker.ts';

@@ -49,6 +49,8 @@ interface TrackedGrant extends Grant {
 interface KeyState {
   /** The grants that clients believe they hold, in grant order. */
   readonly believers: TrackedGrant[];
+  /** The grants that have read, in ascending order of `readWrites`. */
+  readonly readers: TrackedGrant[];
   grants: number;
   lastToken: number;
   readonly grantsByToken: Map<number, Grant>;
@@ -276,15 +278,18 @@ export class LockChecker {
     for (const [key, state] of this.#keys) {
       state.value = values.get(key)?.value ?? 0;
       while ((state.applied.at(-1)?.value ?? 0) > state.value) state.applied.pop();
+      const { readers, applied } = state;
+      for (let i = readers.length - 1; i >= 0 && readers[i]!.readWrites! > applied.length; i -= 1)
+        readers[i]!.readWrites = applied.length;
     }
-    for (const tracked of this.#grants.values())
-      if (tracked.readWrites !== null)
-        tracked.readWrites = Math.min(tracked.readWrites, this.#key(tracked.key).applied.length);
   }
 
   resourceRead(key: string, id: string): void {
     const tracked = this.#grants.get(id);
-    if (tracked !== undefined) tracked.readWrites ??= this.#key(key).applied.length;
+    if (tracked?.readWrites !== null) return;
+    const { readers, applied } = this.#key(key);
+    tracked.readWrites = applied.length;
+    readers.push(tracked);
   }
 
   /** Checks that a request rejected as stale did not come from the newest holder. */
@@ -351,6 +356,7 @@ export class LockChecker {
   #key(key: string): KeyState {
     return getOrCreate(this.#keys, key, () => ({
       believers: [],
+      readers: [],
       grants: 0,
       lastToken: -1,
       grantsByToken: new Map(),

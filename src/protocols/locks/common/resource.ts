@@ -8,7 +8,7 @@ import {
   type NodeId,
   type NodeProgram,
 } from '../../../sim/index.ts';
-import { getOrCreate } from '../../../util/index.ts';
+import { getOrCreate, groupBy } from '../../../util/index.ts';
 import type { LockChecker } from './lock-checker.ts';
 import type { ResourceRead, ResourceReply, ResourceWrite } from './resource-messages.ts';
 
@@ -29,6 +29,11 @@ interface PendingReply {
 }
 
 const FILE = 'resource.log';
+/**
+ * A restart keeps this many records of each key. The last has its value and its highest token, and
+ * the others recognize duplicates of recent writes.
+ */
+const MAX_KEPT_RECORDS = 1_000;
 
 /**
  * The resource that the lock protects: one counter per key, on a separate server. With fencing, it
@@ -55,7 +60,7 @@ export class ResourceNode implements NodeProgram {
     const torn = records.indexOf(TORN_RECORD);
     if (torn >= 0) this.env.disk.truncate(FILE, torn);
     const readable = torn >= 0 ? records.slice(0, torn) : records;
-    const whole = (readable as readonly (LogRecord | readonly LogRecord[])[]).flat();
+    const whole = compact((readable as readonly (LogRecord | readonly LogRecord[])[]).flat());
     for (const record of whole) this.recover(record);
     // After a failed fsync, records can be read from the page cache although no later fsync would
     // write them. Rewriting the file makes them durable.
@@ -125,4 +130,11 @@ export class ResourceNode implements NodeProgram {
     });
     this.env.disk.sync(token);
   }
+}
+
+function compact(records: readonly LogRecord[]): readonly LogRecord[] {
+  if (records.length <= MAX_KEPT_RECORDS) return records;
+  return [...groupBy(records, ({ key }) => key).values()].flatMap((own) =>
+    own.slice(-MAX_KEPT_RECORDS),
+  );
 }

@@ -10,7 +10,7 @@ import {
   endLocks,
   enterLockPhase,
   getLockTimeline,
-  listFatalPauses,
+  listFatalDelays,
   listLockDelayBounds,
   listSkipped,
   LOCK_METRICS,
@@ -118,7 +118,7 @@ export const etcd: ProtocolDefinition<EtcdConfig, EtcdMonitor> = defineProtocol(
       // two fsyncs.
       answersWithinUs: ({ requestTimeoutUs }: EtcdConfig) => Math.floor(requestTimeoutUs / 3),
     },
-    fatalFaults: listFatalPauses,
+    fatalFaults: (config) => listFatalDelays(config, config.ttlUs),
     monitorState: { ignored: ['#config', 'usage'] },
   },
 });

@@ -17,6 +17,13 @@ const SHORT_LEASE = {
 const LONG_SECTIONS = { hold: ['5ms', '1200ms'] };
 /** Only fencing protects the resource, so holders are paused and clocks jump beyond the leases. */
 const FENCING_ONLY = { ...SHORT_LEASE, judgeBelief: false, serverClock: 'wall', driftPpm: 10_000 };
+/** Contenders retry so often that one takes a lock as soon as it expires. */
+const FENCING_ONLY_CONTENDED = {
+  ...FENCING_ONLY,
+  retryDelay: '20ms',
+  retryJitter: '15ms',
+  nodeTimeout: '400ms',
+};
 /** A server that may have lost its keys stays silent until they would have expired. */
 const DELAYED_RESTART = { restartDelay: '15s' };
 
@@ -31,6 +38,8 @@ export const campaign: CampaignHints = {
       { ...SHORT_LEASE, ...LONG_SECTIONS, extend: 'auto', extendThreshold: '300ms' },
       { ...SHORT_LEASE, ...LONG_SECTIONS, extend: 'auto', maxExtensions: 1, holds: { c1: '2s' } },
       FENCING_ONLY,
+      FENCING_ONLY_CONTENDED,
+      FENCING_ONLY_CONTENDED,
       { ...FENCING_ONLY, ...LONG_SECTIONS, check: 'none' },
       { ...FENCING_ONLY, fence: 'single-node-incr', gap: '20ms', resourceTimeout: '200ms' },
       {
@@ -53,7 +62,6 @@ export const campaign: CampaignHints = {
       { wait: 'notify', newsWithin: '300ms' },
       { alsoLocks: { x: ['y'] } },
       { lockAtLeast: '50ms' },
-      { fair: true, allowEven: true, fairWait: '1s' },
     ],
     [{}, {}, { allowEven: true }],
     [{}, {}, { retryCount: 2, driftConst: '10ms' }, { retryCount: -1, activeExpiry: '300ms' }],
@@ -66,6 +74,14 @@ export const campaign: CampaignHints = {
       { maxmemory: '2kb', neighbourWrites: '500ms', neighbourValue: '4kb', neighbourTtl: '50ms' },
     ],
   ],
+  unvaried: {
+    replication: 'a failover loses locks and tokens by design: see the scenario failover-async',
+    replicationDelay: 'it needs replication: async',
+    failoverAfter: 'it needs replication: async',
+    maxmemoryPolicy: 'every other policy may evict a lock: see the scenario redis-evicts-locks',
+    'disk-loss': 'a server without its disk has forgotten its locks and its token counters',
+  },
+  expendableDisks: () => [],
   focuses: [],
   // A lost release blocks all contenders until the lock expires.
   stallUs: ({ ttlUs, redis, retryDelayUs }: RedlockConfig) =>

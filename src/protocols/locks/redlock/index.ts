@@ -9,7 +9,7 @@ import {
   endLocks,
   enterLockPhase,
   getLockTimeline,
-  listFatalPauses,
+  listFatalDelays,
   listLockDelayBounds,
   listSkipped,
   LOCK_METRICS,
@@ -44,6 +44,7 @@ const RESTARTS = [
   'kill-leader',
   'kill-one',
   'kill-minority',
+  'stop-one',
   'power-loss-one',
   'power-loss-majority',
   'kill-at-write',
@@ -93,6 +94,7 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
     createServer({ env, config, servers, monitor }, { redis, resource }) {
       if (env.id === servers.at(-1))
         return new resource(env, config.resourceChecks, monitor?.checker ?? null);
+      monitor?.expiryWindow.awake(env.id);
       monitor?.assumptions.registerClock(env.id, () =>
         config.serverClock === 'wall' ? env.wallUs() : env.monotonicUs(),
       );
@@ -166,7 +168,7 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
       ...(config.serverClock === 'wall' && reliesOnLeases(config) ? ['clock-jump'] : []),
       // A server without its disk has forgotten its locks and its token counters.
       'disk-loss',
-      ...listFatalPauses(config),
+      ...listFatalDelays(config, config.ttlUs),
     ],
     hasIndependentServers: (config) => !config.failover,
   },

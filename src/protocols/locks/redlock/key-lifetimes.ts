@@ -23,6 +23,8 @@ export class KeyLifetimes {
   readonly #peeks: (Peek | undefined)[] = [];
   /** Keyed by lock value. */
   readonly #lifetimes = new Map<string, Lifetime>();
+  /** The values that have begun and not ended, indexed by node. */
+  readonly #stored: (Set<string> | undefined)[] = [];
   /** The time at which each node's wall clock last jumped. */
   readonly #steppedUs = new Map<NodeId, number>();
 
@@ -41,6 +43,7 @@ export class KeyLifetimes {
 
   ended(node: NodeId, value: string, overdueMs: number): void {
     const { beginsUs, endsUs } = this.#getLifetime(value);
+    this.#stored[node]?.delete(value);
     endsUs[node] ??= Math.max(beginsUs[node] ?? 0, this.#overdueSinceUs(node, overdueMs));
   }
 
@@ -48,13 +51,12 @@ export class KeyLifetimes {
     const { beginsUs, endsUs } = this.#getLifetime(value);
     beginsUs[node] = this.#nowUs();
     endsUs[node] = undefined;
+    (this.#stored[node] ??= new Set()).add(value);
   }
 
   /** Records a restart. Keys that the node does not recover end now. */
   restarted(node: NodeId): void {
-    this.#lifetimes.forEach(({ beginsUs, endsUs }, value) => {
-      if (beginsUs[node] !== undefined && endsUs[node] === undefined) this.ended(node, value, 0);
-    });
+    for (const value of this.#stored[node] ?? []) this.ended(node, value, 0);
   }
 
   /** Returns whether the node holds `value` under `key` and it is unexpired on the node's clock. */

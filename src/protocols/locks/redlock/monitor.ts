@@ -1,6 +1,6 @@
 import type { NodeChange, NodeId } from '../../../sim/index.ts';
 import { fact } from '../../../checker/index.ts';
-import { getOrCreate } from '../../../util/index.ts';
+import { addToGroup, getOrCreate } from '../../../util/index.ts';
 import { createViolation, withBrokenAssumption } from '../../kit/violations.ts';
 import { formatMs, LockChecker, type Grant } from '../common/index.ts';
 import type { MonitorContext, ReportViolation } from '../../kit/protocol.ts';
@@ -84,6 +84,8 @@ export class RedlockMonitor implements RedisObserver {
   /** Null unless `alsoLocks` is set. */
   readonly #lockSets: LockSets | null;
   readonly #attempts = new Map<string, AttemptRecord>();
+  /** The attempts of each client since its last crash. */
+  readonly #valuesByClient = new Map<NodeId, string[]>();
   /** The command that a server is executing. */
   #command: readonly string[] = [];
   /**
@@ -150,6 +152,7 @@ export class RedlockMonitor implements RedisObserver {
           [fact`A lock value must be unique to its attempt.`],
         ),
       );
+    addToGroup(this.#valuesByClient, client, value);
     this.#attempts.set(value, {
       client,
       keys,
@@ -295,8 +298,9 @@ export class RedlockMonitor implements RedisObserver {
   crashed(node: NodeId): void {
     this.#clientTime.resumed(node);
     this.#orphans.crashed(node);
-    for (const attempt of this.#attempts.values())
-      if (attempt.client === node) attempt.died ??= this.#getTimestamp(node);
+    for (const value of this.#valuesByClient.get(node) ?? [])
+      this.#attempts.get(value)!.died ??= this.#getTimestamp(node);
+    this.#valuesByClient.delete(node);
     this.checker.crashed(node);
   }
 
@@ -305,7 +309,6 @@ export class RedlockMonitor implements RedisObserver {
   started(node: NodeId, peek: (key: string) => ObservedKey | null): void {
     this.#orphans.started(node);
     this.fairOrder.restarted();
-    this.expiryWindow.awake(node);
     this.#keyLifetimes.started(node, peek);
     this.#keyLifetimes.restarted(node);
   }

@@ -37,6 +37,13 @@ export const campaign: CampaignHints = {
     [{}, {}, {}, { firstSequence: 0x7fff_fffa }],
     [{}, {}, {}, { weakEnsemble: true }],
   ],
+  unvaried: {
+    watch: 'watch: all violates no-herd by design',
+    guid: 'without it, a lost response leaves a znode that blocks the queue by design',
+    guaranteedDelete: 'without it, a lost delete leaves a znode that blocks the queue by design',
+  },
+  // The last server is the resource, which has no replica.
+  expendableDisks: (_config, servers) => (servers.length > 3 ? servers.slice(0, -1) : []),
   focuses: [
     {
       name: 'late requests x restart',

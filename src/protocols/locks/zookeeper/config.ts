@@ -8,7 +8,7 @@ import {
   computedDefault,
 } from '../../kit/config/config-rows.ts';
 import type { ConfigOf } from '../../kit/config/config-table.ts';
-import { ensembleRows, checkRows, workerRows } from '../common/index.ts';
+import { ensembleRows, ENTRIES_PER_SNAPSHOT, checkRows, workerRows } from '../common/index.ts';
 import type { ReplicaConfig } from './server/replica.ts';
 
 export const configTable = {
@@ -18,7 +18,10 @@ export const configTable = {
     "Time without contact after which a client's session expires; 2 to 20 ticks.",
   ),
   ...ensembleRows,
-  snapshotEvery: count(0, 'Number of applied log entries between snapshots; 0 disables snapshots.'),
+  snapshotEvery: count(
+    ENTRIES_PER_SNAPSHOT,
+    'Number of applied log entries between snapshots; 0 disables snapshots.',
+  ),
   lock: choice(
     ['mutex', 'read-write', 'semaphore'],
     'Lock recipe; with read-write, the `read` operation takes the read lock.',

@@ -8,7 +8,7 @@ import {
   endLocks,
   enterLockPhase,
   getLockTimeline,
-  listFatalPauses,
+  listFatalDelays,
   listLockDelayBounds,
   listSkipped,
   LOCK_METRICS,
@@ -128,7 +128,7 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
     goals: [
       { name: 'expired lock of a live holder', isReached: (monitor) => monitor.hasExpiredLock },
     ],
-    fatalFaults: listFatalPauses,
+    fatalFaults: (config) => listFatalDelays(config, config.sessionTimeoutUs),
     monitorState: {
       ignored: [
         '#config',

@@ -73,6 +73,7 @@ const WHERE: Readonly<Record<string, readonly [string, readonly [string, string]
   'resource-forgets-token': ['resource-forgets-token', [], 1],
   'tokens-as-text': ['redlock-faults', [], 10],
   'token-not-written-back': ['redlock-faults', [], 1],
+  'token-accepted-twice': ['../../test/protocols/locks/redlock/token-race', [], 1],
   'tokens-ignored': ['kleppmann-gc-pause-unchecked', [], 1],
   'restart-forgets': ['restart-always-power-loss', [], 1],
   'answer-before-fsync': ['restart-always-answers-early', [], 1],

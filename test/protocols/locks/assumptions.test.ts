@@ -1,0 +1,104 @@
+import { readFileSync } from 'node:fs';
+import { describe, expect, it } from 'vitest';
+
+import { defineProtocol, getProtocolOptions } from '../../../src/protocols/index.ts';
+import { RedLock } from '../../../src/protocols/locks/redlock/client/redlock.ts';
+import { ZookeeperServer } from '../../../src/protocols/locks/zookeeper/index.ts';
+import { compileScenario } from '../../../src/scenario/compile/compile.ts';
+import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
+import { runScenario } from '../../../src/scenario/runner/run.ts';
+import { excusedOf, runText, violatedOf } from '../run-text.ts';
+
+function runChanged(name: string, classes: object, lines: string, seed = '1') {
+  const { nodes, ...options } = getProtocolOptions(PROTOCOLS[name]!);
+  const changed = defineProtocol({
+    ...options,
+    nodes: { ...nodes, classes: { ...nodes.classes, ...classes } },
+  });
+  return runScenario(
+    compileScenario(`protocol: ${name}\n${lines}`, 't.yaml', { [name]: changed }),
+    { seed },
+  );
+}
+
+describe('RedLock under clock faults', () => {
+  const withFault = (fault: string) => `topology: { servers: 4, clients: 2 }
+network: { latency: 5ms }
+duration: 2s
+script:
+  - { at: 100ms, client: c1, do: increment, key: x }
+  - { at: 1s, client: c2, do: increment, key: x }
+faults: [{ ${fault} }]`;
+  const STEP = 'at: 107ms, kind: clock-step, target: [n1, n2], by: 2s';
+
+  class SecondClientOverstates extends RedLock {
+    protected override driftUs(): number {
+      return this.env.name === 'c2' ? -super.driftUs() : super.driftUs();
+    }
+  }
+
+  it('excuses the validity of a lock whose servers jumped', () => {
+    const run = runChanged('redlock', {}, withFault(STEP));
+    expect([violatedOf(run), excusedOf(run)]).toEqual([[], ['validity-at-return']]);
+  });
+
+  it.each([
+    ['a drift of the resource', 'at: 0ms, kind: clock-drift, target: n4, ppm: 500000'],
+    ['a drift within the margin', 'at: 0ms, kind: clock-drift, target: [n1, n2, n3], ppm: 1000'],
+    ['an earlier, excused violation', STEP],
+    ['a jump without which it is wrong too', STEP.replace('107ms', '1007ms')],
+  ])('reports an overstated validity despite %s', (_, fault) => {
+    const run = runChanged('redlock', { lock: SecondClientOverstates }, withFault(fault));
+    expect(run.properties).toContainEqual(
+      expect.objectContaining({ name: 'validity-at-return', verdict: 'violated', nodes: ['c2'] }),
+    );
+  });
+
+  const RACE = readFileSync(new URL('redlock/token-race.yaml', import.meta.url), 'utf8');
+
+  it('gives a token to only one of two holders', () => {
+    expect(violatedOf(runText(RACE))).toEqual(['mutual-exclusion-grant']);
+  });
+
+  it('never excuses a token that was issued twice', () => {
+    const run = runText(RACE.replace(/^properties.*/m, 'bug: token-accepted-twice'));
+    expect([violatedOf(run), excusedOf(run)]).toEqual([
+      ['token-monotone'],
+      ['mutual-exclusion-grant', 'validity-at-return'],
+    ]);
+  });
+});
+
+describe('a ZooKeeper session that expires while its server responds', () => {
+  const withFault = (fault: string) => `topology: { servers: [z1, z2, z3, store], clients: 2 }
+config: { tick: 200ms, sessionTimeout: 1500ms, fence: czxid, holds: { c1: 5s } }
+network: { latency: 2ms }
+duration: 7s
+script:
+  - { at: 700ms, client: c1, do: increment, key: x }
+  - { at: 1s, client: c2, do: increment, key: x }
+faults: [{ at: 1200ms, mayMiss: true, ${fault} }]`;
+  const runSeeds = (classes: object, fault: string) =>
+    ['1', '2', '3', '4', '5', '6'].map((seed) =>
+      runChanged('zookeeper', classes, withFault(fault), seed),
+    );
+
+  it('is excused if the news for the leader was lost', () => {
+    const runs = runSeeds({}, 'kind: messages, types: [Touch], drop: 100%');
+    expect(runs.flatMap(violatedOf)).toEqual([]);
+    expect(runs.flatMap(excusedOf)).toContain('belief-within-grant');
+  });
+
+  it('is a failure if the server keeps serving without contact with a leader', () => {
+    class KeepsItsLeader extends ZookeeperServer {
+      override onTimer(name: string): void {
+        if (name !== 'election' || this.replica.leaderId === null) super.onTimer(name);
+      }
+    }
+    const ISOLATE = 'kind: isolate, target: z1';
+    expect(runSeeds({}, ISOLATE).flatMap(violatedOf)).toEqual([]);
+    expect(runSeeds({ server: KeepsItsLeader }, ISOLATE).flatMap(violatedOf)).toContain(
+      'belief-within-grant',
+    );
+  });
+});
