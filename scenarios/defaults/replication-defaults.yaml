@@ -4,7 +4,7 @@ title: Asynchronous primary-backup replication with the default configuration an
 claim: >
   The correct implementation passes every check with its default configuration, under any faults
   that the default nemesis injects. Guarantees that this configuration loses in a failover are
-  reported as not checked, not as violations.
+  reported as excused, not as failures.
 tags: [defaults]
 protocol: replication
 topology: { servers: 3, clients: 3 }
