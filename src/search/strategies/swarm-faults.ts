@@ -30,15 +30,12 @@ type Nemesis = Exclude<ScenarioDocument['nemesis'], string | undefined>;
 const DATA_LOSS: readonly NemesisKind[] = ['disk-loss', 'disk-damage'];
 const DATA_LOSS_PPM = 150_000;
 const AIMED_PPM = 700_000;
-const THEME_PPM = 700_000;
+const THEME_PPM = 500_000;
 const MAX_EARLY_ELECTIONS = 30;
 
-const OUTAGES: readonly NemesisKind[] = ['isolate-one', 'isolate-leader', 'kill-one'];
 /** Kinds that work together against any protocol. A strike seldom draws them from a wide mix. */
 const THEMES: readonly (readonly NemesisKind[])[] = [
-  OUTAGES,
-  OUTAGES,
-  OUTAGES,
+  ['isolate-one', 'kill-one'],
   ['kill-one', 'power-loss-one', 'stalled-disk'],
   ['kill-one', 'power-loss-one', 'kill-at-write', 'power-loss-at-write', 'failed-sync'],
   ['clog', 'pause-one', 'one-way', 'one-way-clients', 'duplicate', 'duplicate-clients'],
@@ -68,11 +65,15 @@ export function drawNemesis(
   const hasLongFocus = LONG_KINDS.some((kind) => focus?.includes(kind));
   const long = drawWeights(base, LONG_KINDS, hasLongFocus ? focus : null, stream);
   const gapMs = stream.pick(isAimed ? [40, 80, 150] : [60, 150, 400]);
-  const forMs = stream.pick(isAimed ? [60, 150, 200] : [60, 200, 600]);
+  const forMs = stream.pick(isAimed ? [100, 150, 200] : [60, 200, 600]);
   return {
     nemesis: {
       ...settings,
-      weights: { ...short, ...long },
+      weights: {
+        ...(isAimed && (base['isolate-one'] ?? 0) > 0 && { 'isolate-one': 1 }),
+        ...short,
+        ...long,
+      },
       ...(Object.keys(short).length > 0 && {
         gap: [`${gapMs}ms`, `${gapMs * 4}ms`],
         for: [`${forMs}ms`, `${forMs * 4}ms`],

@@ -197,7 +197,9 @@ function swarmTopology(
   return {
     servers:
       free && typeof servers === 'number'
-        ? (findAcceptedSize(protocol, config, min.servers ?? usualServers) ?? servers)
+        ? (findAcceptedSize(protocol, config, min.servers ?? usualServers) ??
+          findAcceptedSize(protocol, config, 1) ??
+          servers)
         : servers,
     ...(clients === undefined
       ? {}

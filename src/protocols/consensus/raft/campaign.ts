@@ -42,7 +42,7 @@ export const campaign: CampaignHints = {
       { learners: 1 },
     ],
     [{}, {}, { transferEvery: '400ms' }],
-    [{}, { entriesPerAppend: 1 }, { entriesPerAppend: 1 }, { entriesPerAppend: 3 }],
+    [{}, { entriesPerAppend: 1 }, { entriesPerAppend: 1 }, { entriesPerAppend: 2 }],
     [{}, {}, { pipeline: false }, { inflightEntries: 4 }],
     [{}, { requests: 'forward' }],
     [{}, {}, { sessionExpiry: '1s' }],

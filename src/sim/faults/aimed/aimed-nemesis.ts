@@ -4,40 +4,52 @@
 // Each is an ordinary triggered fault, so the resulting schedule replays and shrinks like any other.
 
 import type { Message, NodeId } from '../../engine/env.ts';
-import type { RandomStream } from '../../engine/random.ts';
 import type { DiskChange } from '../../engine/ports.ts';
 import type { Fault, Trigger } from '../fault.ts';
 import type { FaultWorld } from '../fault-world.ts';
 import type { TriggerListener } from '../trigger-hub.ts';
-import { drawStrike, drawTactic, type AimOptions, type Tactic } from './strikes.ts';
+import { drawStrike, drawTactic, RELAY, type AimOptions, type Tactic } from './strikes.ts';
 
-/** One kind of step, such as "a rejected vote is sent". */
+type StepTrigger = Extract<Trigger, { readonly kind: 'mark' | 'message' | 'disk' }>;
+
+/** One kind of step, such as "a granted vote is sent". */
 interface Step {
+  /** Fires at the next occurrence after it starts to wait. */
+  readonly next: Trigger;
   count: number;
-  /** The run aims at this step while its share of attention exceeds this random number. */
-  readonly thresholdPpm: number;
-  tactic?: Tactic;
+  /** The node that last took the step, and the other end of its message. */
+  nodes: readonly NodeId[];
 }
 
-/** The share of runs that aim at a rare mark, and at a rare message or disk write. */
+/** A series of strikes at one step. A rest follows, in which the consequences can show. */
+interface Attack {
+  readonly step: Step;
+  readonly tactic: Tactic;
+  strikesLeft: number;
+}
+
+/** A mark names a step that the protocol's author finds important, so many attacks aim at one. */
 const MARK_PPM = 300_000;
-const OTHER_PPM = 60_000;
-/** A step that occurs more often than this in a run gets a quarter of that attention. */
-const MAX_RARE_COUNT = 20;
-const MAX_FAULTS = 60;
+const RELAY_PPM = 500_000;
+/** The chance of a strike at a step that is new to the run, because it may never recur. */
+const NEW_STEP_PPM = 20_000;
+const STRIKES_PER_ATTACK = [2, 3, 5, 8];
+/** Steps that occur more often than this count as equally frequent. */
+const MAX_RANKED_COUNT = 20;
+const MAX_FAULTS = 200;
 
 /** @internal */
 export class AimedNemesis implements TriggerListener {
   readonly #world: FaultWorld;
   readonly #options: AimOptions;
-  readonly #stream: RandomStream;
   readonly #inject: (fault: Fault, delayUs: number) => void;
+  /** In the order of their first occurrence. */
   readonly #steps = new Map<string, Step>();
   /** The occurrences so far, as a trigger counts them. */
   readonly #occurrences = new Map<string, number>();
-  /** Multiplies all attention. It grows while nothing is struck, so that no run stays quiet. */
-  #reach = 1;
-  #quietSinceUs: number;
+  #attack: Attack | null = null;
+  #nextAttackUs: number;
+  #nextStrikeUs = 0;
   #faults = 0;
 
   /** @param inject Receives each fault at the moment at which its trigger fires. */
@@ -48,33 +60,43 @@ export class AimedNemesis implements TriggerListener {
   ) {
     this.#world = world;
     this.#options = options;
-    this.#stream = options.stream;
     this.#inject = inject;
-    this.#quietSinceUs = options.fromUs;
+    // The run is only watched at first, to learn which steps are rare.
+    const spanMs = Math.floor((options.untilUs - options.fromUs) / 1_000);
+    this.#nextAttackUs = options.fromUs + 1_000 * options.stream.between(spanMs >> 4, spanMs >> 3);
   }
 
   onMark(node: NodeId, mark: string, detail: object): void {
-    const nth = this.#count(`mark ${mark}`);
-    const step = this.#select(`mark ${mark}${listFlags(detail)}`, MARK_PPM);
-    if (step !== null)
-      this.#strike(step, { kind: 'mark', mark, node: null, where: {}, nth }, [node]);
+    const name = `mark ${mark}`;
+    const when = { kind: 'mark', mark, node: null, where: {}, nth: this.#count(name) } as const;
+    this.#observe(name + listFlags(detail), when, [node]);
   }
 
   onMessage(on: 'sent' | 'delivered', from: NodeId, to: NodeId, message: Message): void {
     const { type } = message;
-    const nth = this.#count(`${on} ${type}`);
-    const step = this.#select(`${on} ${type}${listFlags(message)}`, OTHER_PPM);
-    if (step === null) return;
-    const trigger = { kind: 'message', type, from: null, to: null, on, nth } as const;
-    this.#strike(step, trigger, on === 'sent' ? [from, to] : [to, from]);
+    const name = `${on} ${type}`;
+    const when = {
+      kind: 'message',
+      type,
+      from: null,
+      to: null,
+      on,
+      nth: this.#count(name),
+    } as const;
+    this.#observe(name + listFlags(message), when, on === 'sent' ? [from, to] : [to, from]);
   }
 
   onDiskChange(node: NodeId, change: DiskChange, file: string): void {
-    const nth = this.#count(`${change} ${file}`);
+    const name = `${change} ${file}`;
+    const when = {
+      kind: 'disk',
+      change,
+      file: file || null,
+      node: null,
+      nth: this.#count(name),
+    } as const;
     // The segments of a log differ only in their numbers.
-    const step = this.#select(`${change} ${file.replace(/\d+/, '')}`, OTHER_PPM);
-    if (step !== null)
-      this.#strike(step, { kind: 'disk', change, file: file || null, node: null, nth }, [node]);
+    this.#observe(name.replace(/\d+/, ''), when, [node]);
   }
 
   #count(name: string): number {
@@ -83,43 +105,78 @@ export class AimedNemesis implements TriggerListener {
     return nth;
   }
 
-  /** Returns the step if this occurrence of it is to be struck. */
-  #select(name: string, sharePpm: number): Step | null {
-    const { fromUs, untilUs, profile } = this.#options;
+  #observe(name: string, when: StepTrigger, nodes: readonly NodeId[]): void {
+    const { fromUs, untilUs, stream } = this.#options;
     const nowUs = this.#world.simulation.elapsedUs;
-    if (nowUs < fromUs || nowUs >= untilUs || this.#faults >= MAX_FAULTS) return null;
     let step = this.#steps.get(name);
     if (step === undefined)
-      this.#steps.set(name, (step = { count: 0, thresholdPpm: this.#stream.below(1_000_000) }));
+      this.#steps.set(name, (step = { next: { ...when, nth: 1 }, count: 0, nodes }));
     step.count += 1;
-    if (nowUs - this.#quietSinceUs > profile.gapMaxUs) {
-      this.#reach *= 2;
-      this.#quietSinceUs = nowUs;
-    }
-    const attentionPpm = (this.#reach * sharePpm) / (step.count > MAX_RARE_COUNT ? 4 : 1);
-    if (attentionPpm <= step.thresholdPpm) return null;
-    // A rare step is struck every time, and a frequent one about once in each gap.
-    const intervalUs = (nowUs - fromUs) / step.count;
-    return this.#stream.between(0, profile.gapMaxUs) <= intervalUs ? step : null;
+    step.nodes = nodes;
+    if (nowUs < fromUs || nowUs >= untilUs || this.#faults >= MAX_FAULTS) return;
+    if (nowUs >= this.#nextAttackUs) this.#beginAttack(when, nowUs);
+    else if (step === this.#attack?.step) this.#continueAttack(this.#attack, when, nowUs);
+    else if (step.count === 1 && stream.chance(NEW_STEP_PPM))
+      this.#strike(drawTactic(this.#options), when, nodes, null);
   }
 
-  /** @param nodes The node that took the step, and the other end of its message. */
-  #strike(step: Step, when: Trigger, nodes: readonly NodeId[]): void {
+  #beginAttack(when: Trigger, nowUs: number): void {
+    const { stream, profile, bag } = this.#options;
+    const isRelay = bag.includes('isolate-one') && stream.chance(RELAY_PPM);
+    const step = this.#pickStep(isRelay || stream.chance(MARK_PPM));
+    const tactic = isRelay ? RELAY : drawTactic(this.#options);
+    this.#attack = { step, tactic, strikesLeft: stream.pick(STRIKES_PER_ATTACK) };
+    this.#nextAttackUs = nowUs + profile.forMaxUs + profile.gapMaxUs;
+    // A rare step, such as an election, tends to recur when the node that last took it fails.
+    if (step.count * profile.gapMinUs < nowUs) this.#strike(tactic, when, step.nodes, null);
+  }
+
+  #continueAttack(attack: Attack, when: Trigger, nowUs: number): void {
+    if (nowUs < this.#nextStrikeUs) return;
+    const { stream, profile } = this.#options;
+    attack.strikesLeft -= 1;
+    if (attack.strikesLeft === 0) this.#attack = null;
+    const endUs = this.#strike(attack.tactic, when, attack.step.nodes, attack.step.next);
+    this.#nextStrikeUs = nowUs + stream.between(0, profile.gapMinUs);
+    this.#nextAttackUs = endUs + stream.between(profile.gapMinUs, profile.gapMaxUs);
+  }
+
+  /** Prefers rare steps, and late ones, because an attack on an early step prevents those. */
+  #pickStep(prefersMarks: boolean): Step {
+    const { stream } = this.#options;
+    const all = [...this.#steps.values()];
+    const marks = all.filter(({ next }) => next.kind === 'mark');
+    const steps = marks.length > 0 && prefersMarks ? marks : all;
+    const weights = steps.map(
+      ({ count }, index) => (index + 1) * Math.ceil(MAX_RANKED_COUNT / count),
+    );
+    let left = stream.below(weights.reduce((sum, weight) => sum + weight, 0));
+    return steps[weights.findIndex((weight) => (left -= weight) < 0)]!;
+  }
+
+  /** Returns the time at which the last of its faults ends, apart from those that last. */
+  #strike(tactic: Tactic, when: Trigger, nodes: readonly NodeId[], next: Trigger | null): number {
     const nowUs = this.#world.simulation.elapsedUs;
-    step.tactic ??= drawTactic(this.#options);
-    this.#quietSinceUs = nowUs;
-    this.#reach = 1;
+    let endUs = nowUs;
     for (const { delayUs, end, action } of drawStrike(
-      step.tactic,
+      tactic,
       nodes,
+      next,
       this.#world,
       this.#options,
     )) {
-      if (nowUs + delayUs >= this.#options.untilUs) return;
+      if (nowUs + delayUs >= this.#options.untilUs) break;
       this.#faults += 1;
       const id = `aimed${this.#faults}`;
       this.#inject(this.#options.adapt({ id, start: { when, delayUs }, end, action }), delayUs);
+      endUs = Math.max(
+        endUs,
+        nowUs +
+          delayUs +
+          (end !== null && 'forUs' in end ? end.forUs : this.#options.profile.forMaxUs / 2),
+      );
     }
+    return endUs;
   }
 }
 

@@ -1,6 +1,6 @@
 import type { NodeId } from '../../engine/env.ts';
 import type { RandomStream } from '../../engine/random.ts';
-import type { Fault, FaultAction } from '../fault.ts';
+import type { Fault, FaultAction, FaultEnd, Trigger } from '../fault.ts';
 import type { FaultWorld } from '../fault-world.ts';
 import { NEMESIS_GENERATORS, type NemesisKind, type NemesisProfile } from '../nemesis-profile.ts';
 import type { TargetSelector } from '../target-selector.ts';
@@ -25,22 +25,30 @@ export interface Tactic {
   readonly kinds: readonly NemesisKind[];
   /** `peer` is the other end of a message, and `any` keeps the target of the fault's kind. */
   readonly victim: 'actor' | 'peer' | 'any';
-  /** A brief fault ends before any timeout, and a lasting one only at the heal. */
-  readonly length: 'brief' | 'usual' | 'mixed' | 'lasting';
+  /** A brief fault ends before any timeout, and one of a relay after the step recurs. */
+  readonly length: 'brief' | 'usual' | 'mixed' | 'relay';
 }
 
-type StrikeFault = Pick<Fault, 'end' | 'action'> & { readonly delayUs: number };
+interface StrikeFault {
+  readonly delayUs: number;
+  readonly end: FaultEnd;
+  readonly action: FaultAction;
+}
 
-const FAULTS_PER_STRIKE = [1, 1, 1, 2, 3, 4];
-const VICTIMS = ['actor', 'actor', 'actor', 'actor', 'peer', 'any'] as const;
-const LENGTHS = ['usual', 'usual', 'usual', 'usual', 'brief', 'brief', 'mixed', 'lasting'] as const;
-const MAX_HOPS = [0, 0, 1, 2, 4, 8];
+/**
+ * Cuts off each node that takes the step, until another has taken it too. Every one of them is left
+ * with a state that no other node has seen.
+ */
+export const RELAY: Tactic = { kinds: ['isolate-one'], victim: 'actor', length: 'relay' };
+
+const MAX_FAULTS_PER_STRIKE = 4;
+const MAX_HOPS = [0, 0, 0, 0, 1, 2, 6];
 
 export function drawTactic({ stream, bag }: AimOptions): Tactic {
   return {
-    kinds: Array.from({ length: stream.pick(FAULTS_PER_STRIKE) }, () => stream.pick(bag)),
-    victim: stream.pick(VICTIMS),
-    length: stream.pick(LENGTHS),
+    kinds: Array.from({ length: stream.between(1, MAX_FAULTS_PER_STRIKE) }, () => stream.pick(bag)),
+    victim: stream.pick(['actor', 'actor', 'peer', 'any'] as const),
+    length: stream.pick(['usual', 'usual', 'brief', 'brief', 'mixed'] as const),
   };
 }
 
@@ -51,6 +59,7 @@ export function drawTactic({ stream, bag }: AimOptions): Tactic {
 export function drawStrike(
   { kinds, victim, length }: Tactic,
   nodes: readonly NodeId[],
+  next: Trigger | null,
   world: FaultWorld,
   options: AimOptions,
 ): StrikeFault[] {
@@ -66,8 +75,9 @@ export function drawStrike(
     const forUs = isBrief ? Math.min(usualUs, 1 + options.drawHopUs() + drawHopsUs()) : usualUs;
     const isCrash = action.kind === 'kill' || action.kind === 'power-loss';
     nextUs = isCrash ? delayUs + forUs + 1 : delayUs;
-    const isLasting = length === 'lasting' && (isCrash || action.kind === 'isolate');
-    return { delayUs, action, end: isLasting ? null : { forUs } };
+    if (length === 'relay' && next !== null)
+      return { delayUs, action, end: { until: { when: next, delayUs: profile.forMinUs } } };
+    return { delayUs, action, end: { forUs } };
   });
 }
 
