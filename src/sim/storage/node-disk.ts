@@ -11,8 +11,8 @@ export type UnsyncedSurvival =
   /** A random prefix survives, as on a disk that writes in order. */
   | 'prefix'
   /**
-   * Each write survives independently, as on a disk that reorders. A lost append before a surviving
-   * one leaves a hole.
+   * Each write or each file survives independently, as on a disk that reorders. A lost append before
+   * a surviving one leaves a hole.
    */
   | 'subset';
 
@@ -160,9 +160,10 @@ export class NodeDisk implements WithInnerState {
     let lost = pending.length;
     if (survival === 'subset') {
       const holes = new Map<string, number>();
+      const wholeFiles = drawWholeFiles(pending, stream);
       for (const operation of pending) {
         const { file, kind } = operation;
-        if (stream.chance(500_000)) {
+        if (wholeFiles?.has(file) ?? stream.chance(500_000)) {
           // An append keeps its position in the file, so earlier lost appends become torn records.
           for (let hole = kind === 'append' ? (holes.get(file) ?? 0) : 0; hole > 0; hole -= 1)
             this.#persist({ ...operation, record: TORN_RECORD });
@@ -216,6 +217,16 @@ export class NodeDisk implements WithInnerState {
     this.#pending = [];
     this.#settled = this.#written;
   }
+}
+
+/**
+ * The kernel writes back file by file, so it often keeps all writes to one and none to another.
+ * Returns the files that survive whole, or null if each write has its own chance.
+ */
+function drawWholeFiles(pending: readonly WriteOperation[], stream: RandomStream): Set<string> | null {
+  const files = [...new Set(pending.map(({ file }) => file))];
+  if (files.length < 2 || stream.chance(333_333)) return null;
+  return new Set(files.filter(() => stream.chance(500_000)));
 }
 
 function copyFiles(files: DiskCopy): Files {

@@ -163,6 +163,7 @@ const KEYS: readonly BadScenario[] = [
         'power-loss',
         'kill-at-write',
         'power-loss-at-write',
+        'crash-loop',
         'fire-timer',
         'disk-loss',
         'disk-damage',

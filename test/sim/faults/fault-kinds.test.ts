@@ -51,6 +51,7 @@ const EFFECTIVE_FAULTS: readonly (readonly [string, FaultAction, targets: number
   ['kill', { kind: 'kill', target: LEADER }, 1],
   ['stop', { kind: 'stop', target: LEADER }, 1],
   ['power-loss', { kind: 'power-loss', target: { kind: 'majority' } }, 3],
+  ['crash-loop', { kind: 'crash-loop', target: nodes('n3'), restarts: 2 }, 1],
   ['disk-loss', { kind: 'disk-loss', target: nodes('n3') }, 1],
   ['disk-damage', { kind: 'disk-damage', target: nodes('n3') }, 1],
   ['disk-restore', { kind: 'disk-restore', target: nodes('n3'), copiedAtUs: 100_000 }, 1],

@@ -214,6 +214,29 @@ export const PROCESSES = {
       },
     },
   }),
+  'crash-loop': defineFault({
+    description:
+      'the process is killed again as soon as it has started, before any fsync completes, and then the machine loses power',
+    on: 'process',
+    keys: {
+      target: TARGET,
+      restarts: optionalKey('count', 'restarts', 'the number of starts before the power loss', 2),
+    },
+    takesDown: true,
+    seenInLane: true,
+    begin: ({ target, restarts }, context) =>
+      applyToTargets(target, context, (hit) => beginCrashLoop(hit, restarts)),
+    format: ({ target, restarts }) => `restart ${target} ${restarts}x, then cut its power`,
+    describePast: ({ target, restarts }, _action, { effect }) =>
+      effect > 0 ? `restarted ${target} ${restarts}x, then cut its power` : describeHeldDown(target),
+    holdsTargets: true,
+    nemesisEntries: {
+      'crash-loop': {
+        description: 'one server crashes 1 to 4 times during its recovery, the last time by a power loss',
+        draw: (stream) => ({ target: RANDOM_SERVER, restarts: stream.between(1, 4) }),
+      },
+    },
+  }),
   pause: defineFault({
     description: 'the process is suspended while its clocks keep running, as in a long GC pause',
     on: 'process',
@@ -283,6 +306,29 @@ export const PROCESSES = {
     describePast: ({ target }) => `ended a sleep or timeout on ${target}`,
   }),
 };
+
+/** Each process lives for 1 µs, so the writes of all the recoveries are unsynced at the end. */
+function beginCrashLoop(hit: TargetNode, restarts: number): () => void {
+  const { simulation, disks } = hit.world;
+  const loop = { hasEnded: false, release: NO_OP };
+  const crash = (left: number): void => {
+    if (loop.hasEnded) return;
+    if (left === 0) {
+      loop.release = takeDown(hit, () => disks.powerLoss(hit.node));
+      return;
+    }
+    hit.host.crash('process-kill');
+    simulation.start(hit.node);
+    simulation.control(simulation.nowUs + 1, `next crash of ${hit.host.name}`, () => {
+      crash(left - 1);
+    });
+  };
+  crash(restarts);
+  return () => {
+    loop.hasEnded = true;
+    loop.release();
+  };
+}
 
 /** Takes back what the process sent at this instant, as if it had died just before. */
 function unsend({ world, node, request, effect }: TargetNode): void {

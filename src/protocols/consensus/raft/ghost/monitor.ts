@@ -338,6 +338,12 @@ export class RaftMonitor implements RaftObserver {
   }
 
   wroteHardState(id: NodeId, term: number, votedFor: NodeId | null): void {
+    if (this.#recovery.cluster.running[id]?.inert === true)
+      this.#reporter.violated(
+        'recovery-is-faithful',
+        [id],
+        fact`${this.#reporter.name(id)} saved term ${term} after it lost its disk, so its next restart will treat the disk as intact.`,
+      );
     this.#disks[id]!.wroteState(term, votedFor);
   }
 
