@@ -18,6 +18,7 @@ export interface Service<Change, Outcome> {
  * A log command: a change, and a ticket that identifies the server and request that submitted it.
  */
 export interface Logged<Change> {
+  /** Empty if the leader made the change without a request. */
   readonly ticket: string;
   readonly change: Change;
 }
@@ -100,6 +101,15 @@ export abstract class ServiceReplica<
     this.propose({ command: logged, membership: null });
     this.syncWrites();
     return true;
+  }
+
+  /**
+   * Like {@link submit}, but drops a client's change while too many entries are uncommitted (etcd:
+   * MaxUncommittedEntriesSize). An expiry must bypass that limit, because no client retries it.
+   */
+  submitRequest(logged: Logged<Change>): boolean {
+    const hasRoom = this.log.lastIndex - this.commitIndex < this.config.uncommittedEntries;
+    return hasRoom && this.submit(logged);
   }
 
   /** Rewrites and syncs the hard state. Calling this periodically detects a stalled disk. */

@@ -106,7 +106,7 @@ export class EtcdServer implements NodeProgram, ReplicaListener<LoggedChange, Ou
         this.#watch({ from, replyTo }, request.key);
         break;
       case 'ForwardProposal':
-        this.replica.submit({ ticket: request.ticket, change: request.change });
+        this.replica.submitRequest({ ticket: request.ticket, change: request.change });
         break;
       default:
         this.replica.step(from, message as PeerMessage);
@@ -173,7 +173,7 @@ export class EtcdServer implements NodeProgram, ReplicaListener<LoggedChange, Ou
     const ticket = `${this.env.id}.${this.env.incarnation}.${this.#tickets}`;
     this.#waiting.set(ticket, caller);
     const forward: ForwardProposal = { type: 'ForwardProposal', ticket, change };
-    if (leaderId === this.env.id) this.replica.submit({ ticket, change });
+    if (leaderId === this.env.id) this.replica.submitRequest({ ticket, change });
     else this.env.send(leaderId, forward);
   }
 

@@ -4,6 +4,7 @@ import type { RaftConfig } from '../config.ts';
 import type { Entry } from '../entry.ts';
 import type { AppendEntries } from '../messages.ts';
 import type { RaftView } from '../observer.ts';
+import type { Logged } from '../service-replica.ts';
 import type { ViolationReporter } from './violation-reporter.ts';
 
 /** Allowance above the configured limit for entries that bypass it (no-ops and memberships). */
@@ -31,6 +32,8 @@ export class Resources {
   /** Checks that a leader accepts no command beyond its limit of uncommitted entries. */
   appended(node: RaftView, entry: Entry): void {
     if (entry.command === null || node.role !== 'leader') return;
+    // A service adds at most one expiry for each session or lease, so those are bounded already.
+    if ((entry.command as Partial<Logged<unknown>>).ticket === '') return;
     const uncommitted = entry.index - node.commitIndex;
     if (uncommitted <= this.#config.uncommittedEntries + SLACK_ENTRIES) return;
     this.#reportExceeded(

@@ -326,7 +326,7 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
     if (txn.op !== 'createSession') {
       if (this.hasMoved(this.sessions.ownerOf(txn.session, from), from)) return;
     }
-    this.replica.submit({ ticket, change: txn });
+    this.replica.submitRequest({ ticket, change: txn });
   }
 
   applied(entry: Entry, { ticket, change: txn }: Logged<Txn>, outcome: TxnOutcome): void {
