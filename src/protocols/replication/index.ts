@@ -74,7 +74,11 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
           ]
         : [],
   },
-  liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
+  liveness: {
+    recovery,
+    listPending: (monitor) => monitor.unfinished(),
+    countBacklog: (monitor) => monitor.countBacklog?.() ?? 0,
+  },
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure(), series },
   bugs: { planted: bugs },
   report: {

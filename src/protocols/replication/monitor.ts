@@ -33,6 +33,8 @@ export type ReplicaMetrics = MetricValues<typeof METRICS>;
 /** Checks and measures the replicas under any replication scheme. */
 export interface StoreMonitor {
   unfinished(): readonly InvariantViolation[];
+  /** Counts the writes that the replicas of a log lack. */
+  countBacklog?(): number;
   /** Runs the checks that apply at the end of the run. */
   ended(): void;
   /** Returns the reason why this configuration may have this violation, or null. */

@@ -84,7 +84,11 @@ export const tiers: ProtocolDefinition<TiersConfig, TiersMonitor> = defineProtoc
     },
     invariants,
   },
-  liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
+  liveness: {
+    recovery,
+    listPending: (monitor) => monitor.unfinished(),
+    countBacklog: (monitor) => monitor.countBacklog(),
+  },
   metrics: {
     definitions: METRICS,
     measure: (monitor) => monitor.measure(),

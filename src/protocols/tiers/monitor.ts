@@ -190,6 +190,10 @@ export class TiersMonitor {
     return writes.length > 0 ? writes : this.scaling.unfinished();
   }
 
+  countBacklog(): number {
+    return this.writes.countBacklog() + this.scaling.countBacklog();
+  }
+
   breakerOpened(): void {
     this.#openings += 1;
   }

@@ -78,4 +78,8 @@ export class PendingWrites {
       ),
     ];
   }
+
+  countBacklog(): number {
+    return this.#acknowledged.size;
+  }
 }

@@ -27,6 +27,9 @@ export class LivenessPhase {
   readonly #mustConverge: boolean;
   readonly #keys: readonly string[];
   #begunUs = 0;
+  #backlog = 0;
+  /** The time at which the backlog last shrank. */
+  #progressUs = 0;
   /** Virtual µs from the heal to the last response. Null while a client is still waiting. */
   servedAfterUs: number | null = null;
   begun = false;
@@ -49,14 +52,37 @@ export class LivenessPhase {
     const { simulation } = this.#world;
     this.begun = true;
     this.#begunUs = simulation.nowUs;
-    simulation.control(simulation.nowUs + this.boundUs, 'end of liveness phase', () => {
-      this.#afterRestarts(() => {
-        if (!this.#settled) this.#expire();
-      });
-    });
+    this.#progressUs = simulation.nowUs;
+    this.#sampleBacklog();
+    this.#scheduleExpiry();
     this.#readAll(() => {
       this.#finish();
     });
+  }
+
+  #scheduleExpiry(): void {
+    const { simulation } = this.#world;
+    simulation.control(this.#progressUs + this.boundUs, 'end of liveness phase', () => {
+      this.#afterRestarts(() => {
+        if (this.#settled) return;
+        this.#sampleBacklog();
+        if (simulation.nowUs < this.#progressUs + this.boundUs) this.#scheduleExpiry();
+        else this.#expire();
+      });
+    });
+  }
+
+  /**
+   * Within the first bound, the backlog may still grow as servers restart and requests arrive.
+   * After it, only a new minimum is progress, so a livelock cannot extend the phase forever.
+   */
+  #sampleBacklog(): void {
+    const { scenario, monitor, simulation } = this.#world;
+    if (scenario.extendsLiveness !== true || monitor === null) return;
+    const backlog = scenario.subject.countBacklog?.(monitor) ?? this.#world.unfinished().length;
+    if (backlog < this.#backlog) this.#progressUs = simulation.nowUs;
+    else if (simulation.nowUs >= this.#begunUs + this.boundUs) return;
+    this.#backlog = backlog;
   }
 
   /** Makes each client read each key, retrying until the read succeeds. */
@@ -83,6 +109,7 @@ export class LivenessPhase {
       return;
     }
     driver.submit({ f: 'read', key: this.#keys[index]!, value: null }, null, (outcome) => {
+      if (outcome.type !== 'ok') this.#sampleBacklog();
       this.#read(driver, outcome.type === 'ok' ? index + 1 : index, then);
     });
   }
@@ -125,6 +152,7 @@ export class LivenessPhase {
     if (!isRecovering && this.#world.unfinished().length === 0) then();
     else
       simulation.control(simulation.nowUs + POLL_INTERVAL_US, 'unfinished work', () => {
+        this.#sampleBacklog();
         this.#whenFinished(then);
       });
   }
@@ -178,8 +206,9 @@ export class LivenessPhase {
     const { core, scenario } = this.#world;
     const bound = formatDuration(this.boundUs);
     const healed = core === null ? '' : ` of ${formatQuorumCore(core, scenario.servers)}`;
+    const extended = (this.servedAfterUs ?? 0) > this.boundUs ? ' without progress' : '';
     if (this.servedAfterUs !== null)
-      return `every client was served within ${formatDuration(this.servedAfterUs)} of the heal${healed} (bound ${bound})`;
+      return `every client was served within ${formatDuration(this.servedAfterUs)} of the heal${healed} (bound ${bound}${extended})`;
     const waiting = this.waiting().join(', ');
     return core === null
       ? `${waiting} could not complete a read within ${bound} after all faults were healed`

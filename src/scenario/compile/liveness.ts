@@ -22,12 +22,12 @@ type LivenessEntry = Exclude<ScenarioFile['liveness'], string | undefined>;
  */
 export function compileLiveness(
   entry: ScenarioFile['liveness'],
-  protocol: ProtocolDefinition,
+  protocol: RunSubject,
   config: unknown,
   servers: readonly string[],
   recovery: RecoveryBound,
   problems: Problems,
-): Pick<Scenario, 'livenessUs' | 'heal'> {
+): Pick<Scenario, 'livenessUs' | 'extendsLiveness' | 'heal'> {
   if (entry === 'none') return { livenessUs: null, heal: { kind: 'all' } };
   const stated = typeof entry === 'object' ? entry.within : entry;
   const livenessUs = stated === undefined ? recovery.boundUs : parseDurationUs(stated);
@@ -41,7 +41,17 @@ export function compileLiveness(
     typeof entry === 'object'
       ? compileHeal(entry, protocol, config, servers, problems)
       : ({ kind: 'all' } as const);
-  return { livenessUs, heal };
+  const extend = typeof entry === 'object' ? entry.extend : undefined;
+  const hasBacklog =
+    protocol.kind !== 'services' &&
+    (protocol.countBacklog !== undefined || protocol.unfinished !== undefined);
+  if (extend === true && !hasBacklog)
+    problems.add(
+      ['liveness', 'extend'],
+      `${protocol.name} reports no backlog that could extend the bound`,
+      'remove `extend`, and raise `within`',
+    );
+  return { livenessUs, extendsLiveness: hasBacklog && (extend ?? stated === undefined), heal };
 }
 
 function compileHeal(

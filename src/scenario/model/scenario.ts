@@ -133,6 +133,8 @@ export interface Scenario {
   readonly durationUs: number;
   /** The liveness bound, or null if there is no liveness phase. */
   readonly livenessUs: number | null;
+  /** Whether that bound starts again whenever the protocol's backlog shrinks. */
+  readonly extendsLiveness?: boolean;
   /** The recovery time that this configuration may need. It is the default of `livenessUs`. */
   readonly recovery?: RecoveryBound;
   readonly heal: HealPlan;

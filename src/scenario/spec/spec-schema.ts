@@ -217,6 +217,12 @@ const liveness = z.union(
       within: duration
         .describe('the time bound; default: derived from the configuration')
         .optional(),
+      extend: z
+        .boolean()
+        .describe(
+          "true: the bound starts again whenever a protocol's backlog shrinks; default: true without `within`",
+        )
+        .optional(),
       heal: z
         .union(
           [z.literal('all'), z.literal('quorum-core'), z.array(nodeName).min(1)],
@@ -238,7 +244,7 @@ const liveness = z.union(
         .optional(),
     }),
   ],
-  'expected a duration such as 5s, none, or {within?, heal?, left?, duringFaults?}',
+  'expected a duration such as 5s, none, or {within?, extend?, heal?, left?, duringFaults?}',
 );
 
 const ROUTES = "expected a list of routes, such as ['DELETE /users/:id']";

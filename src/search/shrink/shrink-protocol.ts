@@ -38,7 +38,11 @@ const shrinkCore: Pass = (document, trials) => {
     const smallerDocument = { ...current, liveness: smaller };
     if (trials.fails(smallerDocument)) current = smallerDocument;
   };
-  attempt(liveness.within ?? undefined);
+  attempt(
+    liveness.extend === undefined
+      ? liveness.within
+      : omit(liveness, 'heal', 'left', 'duringFaults'),
+  );
   for (const name of Object.keys(liveness.left ?? {})) {
     const now = current.liveness;
     if (typeof now !== 'object') break;

@@ -87,6 +87,9 @@ export function adjustLivenessBound(
   const within = writeDuration(
     Math.max(neededUs, stated === undefined ? 0 : parseDurationUs(stated)),
   );
+  // The generated load and settings may leave a larger backlog than the stated bound allows for.
+  if (protocol.countBacklog !== undefined || protocol.unfinished !== undefined)
+    return { liveness: { extend: true, ...(typeof liveness === 'object' && liveness), within } };
   return { liveness: typeof liveness === 'object' ? { ...liveness, within } : within };
 }
 

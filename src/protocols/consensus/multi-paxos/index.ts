@@ -129,6 +129,7 @@ export const multiPaxos: ProtocolDefinition<PaxosConfig, PaxosMonitor> = defineP
   liveness: {
     recovery,
     listPending: (monitor) => monitor.unfinished(),
+    countBacklog: (monitor) => monitor.countBacklog(),
     quorumCore: {
       suffices: (_config, servers, core) =>
         servers.filter((id) => core.includes(id)).length > servers.length >> 1,

@@ -111,6 +111,7 @@ export const raft: ProtocolDefinition<RaftConfig, RaftMonitor> = defineProtocol(
   liveness: {
     recovery,
     listPending: (monitor) => monitor.unfinished(),
+    countBacklog: (monitor) => monitor.countBacklog(),
     quorumCore: {
       suffices: ({ voters }, servers, core) =>
         servers.slice(0, voters).filter((id) => core.includes(id)).length > voters >> 1,

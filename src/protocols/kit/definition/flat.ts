@@ -58,6 +58,7 @@ export const FLAT_NAMES = {
   liveness: {
     recovery: 'recovery',
     listPending: 'unfinished',
+    countBacklog: 'countBacklog',
     readsAfterPending: 'readsAfterPending',
     quorumCore: 'core',
   },

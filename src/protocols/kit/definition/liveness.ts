@@ -23,6 +23,12 @@ export interface ProtocolLiveness<Config = unknown, Monitor = unknown> {
    */
   listPending?(monitor: Monitor): readonly InvariantViolation[];
   /**
+   * Counts the units of work that remain, such as the log entries that replicas lack. The default
+   * liveness bound starts again whenever this number falls.
+   * @defaultValue The length of `listPending`.
+   */
+  countBacklog?(monitor: Monitor): number;
+  /**
    * Whether the clients read every key once more when no work is pending. Set it if an operation
    * completes before all of its effects are visible.
    * @defaultValue false

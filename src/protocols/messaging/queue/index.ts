@@ -68,7 +68,11 @@ export const messaging: ProtocolDefinition<MessagingConfig, MessagingMonitor> = 
     validateValue: validateTwoLedgerValue,
   },
   checks: { invariants, listDelayBounds, ...historyChecks },
-  liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
+  liveness: {
+    recovery,
+    listPending: (monitor) => monitor.unfinished(),
+    countBacklog: (monitor) => monitor.countBacklog(),
+  },
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },
   report: { view, createLaneReader: lane, markTexts },

@@ -147,6 +147,12 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
     ];
   }
 
+  countBacklog(): number {
+    const lengths = [...this.#logs.values()].map((log) => log.length);
+    const longest = Math.max(...lengths);
+    return lengths.reduce((sum, length) => sum + longest - length, 0);
+  }
+
   measure(): ReplicaMetrics {
     const primary = this.#primaries.get(this.#epoch);
     const { closedUs } = this.#windows;

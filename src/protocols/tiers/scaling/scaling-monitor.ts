@@ -100,6 +100,10 @@ export class ScalingMonitor {
     });
   }
 
+  countBacklog(): number {
+    return [...this.#replicas.values()].reduce((sum, { missing }) => sum + missing.size, 0);
+  }
+
   series(): FigureSeries {
     return this.#limits.series();
   }

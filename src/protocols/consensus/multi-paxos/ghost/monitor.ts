@@ -64,6 +64,10 @@ export class PaxosMonitor implements PaxosObserver {
     return this.#recovery.unfinished();
   }
 
+  countBacklog(): number {
+    return this.#recovery.countBacklog();
+  }
+
   crashed(id: NodeId): void {
     this.#recovery.crashed(id);
     this.statistics.crashed(id);

@@ -85,6 +85,14 @@ export class Recovery {
       );
   }
 
+  /** Counts the slots that the servers have yet to learn. */
+  countBacklog(): number {
+    const running = this.#running.filter((node) => node !== undefined);
+    const last = Math.max(...running.map(({ chosenUpTo }) => chosenUpTo));
+    const open = findLeader(running)?.openSlots ?? 0;
+    return running.reduce((sum, { chosenUpTo }) => sum + last + open - chosenUpTo, 0);
+  }
+
   /** Describes the state of each running server. */
   #states(): Fact[] {
     return this.#running.flatMap((node) =>

@@ -86,6 +86,25 @@ export class Cluster {
     return best;
   }
 
+  /** Counts the entries and snapshot records that members have yet to find, store and apply. */
+  countBacklog(): number {
+    const source = this.leader() ?? this.maxCommitted();
+    if (source === null) return 0;
+    const { log, membership } = source;
+    let count = 0;
+    for (const node of this.running) {
+      if (node === undefined || !isMember(membership, node.id)) continue;
+      count += Math.max(0, log.lastIndex - node.lastApplied);
+      const progress = source.role === 'leader' ? source.progress[node.id] : undefined;
+      if (progress === undefined || node === source) continue;
+      count += log.lastIndex - progress.matchIndex;
+      if (progress.mode === 'probe') count += progress.nextIndex - progress.matchIndex;
+      if (progress.snapshot !== null)
+        count += progress.snapshot.records.length - progress.snapshotReceived;
+    }
+    return count;
+  }
+
   /** Describes the state of each running server. */
   states(): string[] {
     return this.running.flatMap((node) =>

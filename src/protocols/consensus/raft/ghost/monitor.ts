@@ -155,6 +155,10 @@ export class RaftMonitor implements RaftObserver {
     return this.#recovery.unfinished();
   }
 
+  countBacklog(): number {
+    return this.#recovery.cluster.countBacklog();
+  }
+
   /** Returns the reason why correct code may violate this property in this run, or null. */
   findExemption(property: string): string | null {
     return this.#recovery.findExemption(property);

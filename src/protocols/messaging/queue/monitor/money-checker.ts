@@ -253,6 +253,10 @@ export class MoneyChecker {
     return this.#cachedViolations.violations;
   }
 
+  countBacklog(): number {
+    return this.#owed.size;
+  }
+
   /** Creates the violation for the oldest such key. */
   #createViolations(lost: string, messages: ReadonlySet<string>): CachedViolations {
     const { key, credit, credits } = [...this.#owed].reduce((a, b) =>

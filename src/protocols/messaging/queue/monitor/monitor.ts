@@ -305,6 +305,10 @@ export class MessagingMonitor implements MessagingObserver {
     const lost = this.#config.mode === 'outbox' ? 'every-row-sent' : 'no-loss';
     return this.#money.unfinished(lost, this.#deliveries.state.known);
   }
+
+  countBacklog(): number {
+    return this.#money.countBacklog();
+  }
 }
 
 function keyedName(record: ProducerRecord | ConsumerRecord): RecordName {
