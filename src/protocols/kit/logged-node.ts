@@ -18,9 +18,11 @@ export const FIRST_GENERATION = 1;
  * A server whose state comes from a write-ahead log. It starts serving once the log has been read
  * and is durable. After a failed fsync it recovers from the disk, as it does after a crash.
  */
-export abstract class LoggedNode<R> implements NodeProgram {
+export abstract class LoggedNode<R, S = never> implements NodeProgram {
   readonly env: NodeEnv;
-  protected readonly log: StableLog<R>;
+  protected readonly log: StableLog<R, S>;
+  /** The state before the records that `replay` receives. It is on disk, so never modify it. */
+  protected summary: S | undefined;
   /** False during recovery, when the node ignores messages and timers. */
   protected ready = false;
   /**
@@ -62,6 +64,8 @@ export abstract class LoggedNode<R> implements NodeProgram {
     return [];
   }
 
+  /** Folds records into a new summary, so that a restart does not replay the whole run. */
+  protected summarize?(previous: S | undefined, records: readonly R[]): S;
   /** Discards all volatile state and rebuilds it from the log. Must not send messages. */
   protected abstract replay(records: readonly R[]): void;
   /** Called after recovery to resume the work that was in progress. */
@@ -77,13 +81,14 @@ export abstract class LoggedNode<R> implements NodeProgram {
     this.ready = false;
     this.log.recover(
       this.firstRecords(),
-      (records) => {
+      (records, summary) => {
+this.summary = summary;
         this.generation += 1;
         this.replay(records);
         this.ready = true;
         this.resume();
       },
-      (disk, file) => this.readLog(disk, file),
+      { read: this.readLog.bind(this), summarize: this.summarize?.bind(this) },
     );
   }
 }

@@ -15,6 +15,10 @@ export class ShadowLog<R> implements LogObserver<R> {
   readonly #onDurable: (record: R) => void;
   readonly #onAppended: (record: R) => void;
   readonly #onRecovered: (records: readonly R[]) => void;
+  readonly #onResumed: ((records: readonly R[]) => void) | undefined;
+  /** The records of the last recovery, and those that have become durable since. */
+  #recovered: readonly R[] = [];
+  #synced: R[] = [];
   readonly #durable = new Map<RecordName[0], Set<RecordName[1]>>();
   /** Records of this incarnation that are not durable yet, oldest first. */
   #pending: { readonly record: R; readonly position: number }[] = [];
@@ -29,9 +33,15 @@ export class ShadowLog<R> implements LogObserver<R> {
       readonly onAppended?: (record: R) => void;
       readonly onDurable?: (record: R) => void;
       readonly onRecovered?: (records: readonly R[]) => void;
+      /**
+       * Replaces `onRecovered` if no durable record was lost, and receives only the records since the
+       * previous recovery. `onDurable` is not repeated for the earlier ones.
+       */
+      readonly onResumed?: (records: readonly R[]) => void;
     },
   ) {
     this.#nameOf = nameOf;
+    this.#onResumed = hooks.onResumed;
     this.#onAppended = hooks.onAppended ?? ignore;
     this.#onDurable = hooks.onDurable ?? ignore;
     this.#onRecovered = hooks.onRecovered ?? ignore;
@@ -53,11 +63,18 @@ export class ShadowLog<R> implements LogObserver<R> {
   }
 
   logRecovered(records: readonly R[]): void {
+    const known = this.#recovered.length;
+    const isIntact = containsAt(records, this.#recovered, 0) && containsAt(records, this.#synced, known);
+    const added = isIntact ? records.slice(known) : records;
+    this.#recovered = records;
+    this.#synced = [];
     this.#pending = [];
-    this.#durable.clear();
-    for (const record of records) this.#add(record);
-    this.#onRecovered(records);
-    for (const record of records) this.#onDurable(record);
+    if (!isIntact) this.#durable.clear();
+    for (const record of added) this.#add(record);
+    const onResumed = isIntact ? this.#onResumed : undefined;
+    const reported = onResumed === undefined ? records : added;
+    (onResumed ?? this.#onRecovered)(reported);
+    for (const record of reported) this.#onDurable(record);
   }
 
   logAppended(record: R, position: number): void {
@@ -74,10 +91,16 @@ export class ShadowLog<R> implements LogObserver<R> {
     const pending = this.#pending;
     while (pending.length > 0 && pending[0]!.position <= position) {
       const { record } = pending.shift()!;
+      this.#synced.push(record);
       this.#add(record);
       this.#onDurable(record);
     }
   }
+}
+
+function containsAt<R>(records: readonly R[], part: readonly R[], offset: number): boolean {
+  for (let i = 0; i < part.length; i += 1) if (records[offset + i] !== part[i]) return false;
+  return true;
 }
 
 function ignore(): void {

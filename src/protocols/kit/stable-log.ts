@@ -18,6 +18,16 @@ export interface LogObserver<R> {
   logDurable(position: number): void;
 }
 
+interface RecoveryRules<R, S> {
+  readonly read?: typeof readUndamaged;
+  readonly summarize?: ((previous: S | undefined, records: readonly R[]) => S) | undefined;
+}
+
+/** A new summary copies the owner's tables, so a longer log gets one less often. */
+function getReplayLimit(length: number): number {
+  return Math.max(200, 8 * Math.sqrt(length));
+}
+
 /**
  * A write-ahead log in one file on the simulated disk. A record is durable only after `force`.
  *
@@ -27,7 +37,7 @@ export interface LogObserver<R> {
  * recovery: it reports its error only once and the data may be lost, so the owner must discard its
  * volatile state and restart from the disk. If a synced record is damaged, the process exits.
  */
-export class StableLog<R> {
+export class StableLog<R, S = never> {
   readonly #disk: Disk;
   readonly #file: string;
   readonly #observer: LogObserver<R> | null;
@@ -43,32 +53,39 @@ export class StableLog<R> {
   }
 
   /**
-   * Reads the log, or uses `first` if there is none. Calls `ready` once the records are durable.
+   * Reads the log, or uses `first` if there is none. Once that is durable, calls `ready` with the
+   * records that the summary does not cover.
    */
   recover(
     first: readonly R[],
-    ready: (records: readonly R[]) => void,
-    read: typeof readUndamaged = readUndamaged,
+    ready: (records: readonly R[], summary: S | undefined) => void,
+    { read = readUndamaged, summarize }: RecoveryRules<R, S> = {},
   ): void {
     const found = read(this.#disk, this.#file);
-    const [head, ...appended] = dropTornTail(found);
+    const [head, ...appended] = dropTornTail(found) as [Checkpoint<R, S>?, ...R[]];
     if (CHECK_INVARIANTS)
-      invariant(head === undefined || isCheckpoint(head), 'stable log: first record = checkpoint');
-    const base = found.length === 0 ? first : isCheckpoint<R>(head) ? head.checkpoint : [];
-    const records = base.concat(appended as R[]);
-    this.rewrite(records, () => {
-      ready(records);
+      invariant(head === undefined || 'checkpoint' in head, 'stable log: first record = checkpoint');
+    const records = (head?.checkpoint ?? (found.length === 0 ? first : [])).concat(appended);
+    let summary = head?.summary;
+    if (summarize !== undefined && records.length - (summary?.count ?? 0) > getReplayLimit(records.length))
+      summary = { count: records.length, state: summarize(summary?.state, records.slice(summary?.count)) };
+    const checkpoint = { checkpoint: records, ...(summary && { summary }) };
+    this.#replace(checkpoint, () => {
+      ready(records.slice(checkpoint.summary?.count), checkpoint.summary?.state);
     });
   }
 
   /** Replaces the whole log and calls `then` once it is durable. Pending fsyncs never call back. */
   rewrite(records: readonly R[], then: () => void): void {
-    const snapshot = [...records];
+    this.#replace({ checkpoint: [...records] }, then);
+  }
+
+  #replace(head: Checkpoint<R, S>, then: () => void): void {
     this.#waiting = [];
-    this.#disk.put(this.#file, { checkpoint: snapshot } satisfies Checkpoint<R>);
+    this.#disk.put(this.#file, head);
     this.#appended = 0;
     this.#sync(0, () => {
-      this.#observer?.logRecovered(snapshot);
+      this.#observer?.logRecovered(head.checkpoint);
       then();
     });
   }
@@ -119,10 +136,8 @@ interface Force {
   readonly then: () => void;
 }
 
-interface Checkpoint<R> {
+interface Checkpoint<R, S> {
   readonly checkpoint: readonly R[];
-}
-
-function isCheckpoint<R>(record: unknown): record is Checkpoint<R> {
-  return typeof record === 'object' && record !== null && 'checkpoint' in record;
+  /** The owner's state after the first `count` records. */
+  readonly summary?: { readonly count: number; readonly state: S };
 }

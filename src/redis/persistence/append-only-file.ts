@@ -21,6 +21,7 @@ const FLUSH_TIMER = 'aof-flush';
 const FLUSH_EVERY_US = 100_000;
 /** Maximum time in seconds for which `everysec` buffers changes while an fsync is in progress. */
 const MAX_POSTPONE_S = 2;
+const MIN_COMPACTED_EFFECTS = 200;
 
 /**
  * Redis' append-only file (AOF).
@@ -35,7 +36,7 @@ const MAX_POSTPONE_S = 2;
  *
  * The rules follow `flushAppendOnlyFile` and `writeCommandsDeniedByDiskError` in Redis 7.0, and
  * were observed on Redis 7.0.15 with a slow and a failing fdatasync. Rewriting the file at startup
- * and after a failed fsync is this model's addition.
+ * is this model's addition.
  */
 export class AppendOnlyFile {
   readonly #env: NodeEnv;
@@ -79,7 +80,7 @@ export class AppendOnlyFile {
     if (this.#mode === 'off') return [];
     const effects = this.#rewrite();
     // A killed process may have left changes that no fsync covers, and a reply could reveal them.
-    this.#dirty = this.#mode === 'always' && effects.length > 0;
+    this.#dirty = this.#mode === 'always' && this.#env.disk.read(FILE).length > 0;
     if (this.#mode === 'everysec') this.#env.setTimer(FLUSH_TIMER, FLUSH_EVERY_US);
     return effects;
   }
@@ -100,7 +101,7 @@ export class AppendOnlyFile {
   #rewrite(): readonly Effect[] {
     const { disk } = this.#env;
     const records = this.readFile(disk, FILE);
-    const effects = (dropTornTail(records) as readonly (readonly Effect[])[]).flat();
+    const effects = compact((dropTornTail(records) as readonly (readonly Effect[])[]).flat());
     if (records.length > 0) this.replaceFile(disk, FILE, effects);
     return effects;
   }
@@ -155,7 +156,6 @@ export class AppendOnlyFile {
     this.#syncing = false;
     if (this.#mode !== 'always') {
       this.rejectsWrites = error !== null;
-      if (error !== null) this.#rewrite();
       return;
     }
     if (error !== null) this.#env.exit('a sync failed, and appendfsync is always');
@@ -204,4 +204,16 @@ export class AppendOnlyFile {
   #nowS(): number {
     return Math.floor(this.#env.wallUs() / 1_000_000);
   }
+}
+
+/** Keeps the last value of each key, so that a restart does not replay the whole run. */
+function compact(effects: readonly Effect[]): readonly Effect[] {
+  if (effects.length < MIN_COMPACTED_EFFECTS) return effects;
+  const live = new Map<string, Effect>();
+  for (const effect of effects) {
+    const name = `${effect.database ?? 0} ${effect.key}`;
+    if (effect.op === 'del') live.delete(name);
+    else live.set(name, effect);
+  }
+  return [...live.values()];
 }

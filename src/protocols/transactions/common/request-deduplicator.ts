@@ -23,14 +23,16 @@ export class RequestDeduplicator<Outcome extends string> {
   /** Prefix of the transaction ids of this incarnation. */
   readonly #prefix: string;
   #sequence = 0;
+  #ended: ReadonlyMap<string, Outcome> | undefined;
 
   constructor(env: NodeEnv) {
     this.#env = env;
     this.#prefix = `${env.name}.${env.incarnation}.`;
   }
 
-  /** Forgets all requests, before they are rebuilt from the log after a restart. */
-  clear(): void {
+  /** Forgets all requests but those that `ended` before a checkpoint. The log has the others. */
+  clear(ended?: ReadonlyMap<string, Outcome>): void {
+    this.#ended = ended;
     this.#requests.clear();
   }
 
@@ -49,7 +51,8 @@ export class RequestDeduplicator<Outcome extends string> {
    */
   register(from: NodeId, request: string, replyTo: number): string | null {
     const caller = { from, replyTo };
-    const known = this.#requests.get(request);
+    const outcome = this.#ended?.get(request);
+    const known: Request<Outcome> | undefined = outcome === undefined ? this.#requests.get(request) : { outcome, callers: [] };
     if (known === undefined) {
       this.#requests.set(request, { outcome: null, callers: [caller] });
       this.#sequence += 1;

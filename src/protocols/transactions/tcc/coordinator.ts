@@ -27,11 +27,18 @@ export interface GlobalTransaction {
   readonly secondTimer: string;
 }
 
+interface Summary {
+  /** The outcomes of the completed transactions, by request. */
+  readonly ended: ReadonlyMap<string, TccOutcome>;
+  /** The records of the other transactions. */
+  readonly open: readonly CoordinatorRecord[];
+}
+
 /**
  * TCC coordinator. It persists the branches before the first Try, makes exactly one durable
  * decision, and retries the second phase until it succeeds.
  */
-export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
+export class TccCoordinator extends LoggedNode<CoordinatorRecord, Summary> {
   protected readonly config: TccConfig;
   protected readonly services: readonly NodeId[];
   protected readonly observer: TccObserver | null;
@@ -51,10 +58,23 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord> {
     this.#requests = new RequestDeduplicator(env);
   }
 
+  protected override summarize(previous: Summary | undefined, added: readonly CoordinatorRecord[]): Summary {
+    const records = [...(previous?.open ?? []), ...added];
+    const done = new Set(records.filter(({ kind }) => kind === 'done').map(({ gid }) => gid));
+    const requests = new Map<string, string>();
+    const ended = new Map(previous?.ended);
+    for (const record of records) {
+      const { kind, gid } = record;
+      if (kind === 'registered') requests.set(gid, record.request);
+      else if (kind !== 'done' && done.has(gid)) ended.set(requests.get(gid)!, kind);
+    }
+    return { ended, open: records.filter(({ gid }) => !done.has(gid)) };
+  }
+
   protected override replay(records: readonly CoordinatorRecord[]): void {
     this.globals.clear();
-    this.#requests.clear();
-    for (const record of records) {
+    this.#requests.clear(this.summary?.ended);
+    for (const record of [...(this.summary?.open ?? []), ...records]) {
       const { kind, gid } = record;
       const global = this.globals.get(gid);
       if (kind === 'registered') {

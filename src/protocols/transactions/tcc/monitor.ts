@@ -12,7 +12,7 @@ import { type RecordName, ShadowLog } from '../../kit/shadow-log.ts';
 import type { TccConfig } from './config.ts';
 import type { TccMessage, Try } from './messages.ts';
 import type { TccObserver } from './observer.ts';
-import type { CoordinatorRecord, FenceState, ServiceRecord, TccOutcome } from './records.ts';
+import type { CoordinatorRecord, ServiceRecord, TccOutcome } from './records.ts';
 import type { Effect, ReservationStore } from './reservation-store.ts';
 
 /** Counts how often each effect has happened in one branch. */
@@ -50,13 +50,6 @@ interface ServiceState {
   drift: Readonly<Sums> | null;
 }
 
-const EFFECT_OF: Readonly<Record<FenceState, Effect | null>> = {
-  tried: 'reserve',
-  confirmed: 'confirm',
-  cancelled: 'release',
-  suspended: null,
-};
-
 export const METRICS = {
   messages: MESSAGES,
   'forced-writes': FORCED_WRITES,
@@ -87,6 +80,8 @@ export class TccMonitor implements TccObserver {
   /** Open transactions whose decision is Confirm. */
   readonly #confirming: Ghost[] = [];
   readonly #services: ServiceState[] = [];
+  /** For each service, the transactions that it has worked on since its last recovery. */
+  readonly #changed = new Map<NodeId, string[]>();
 
   constructor({ servers, config, nameOf, report, nowUs }: MonitorContext<TccConfig>) {
     this.#coordinator = servers[0]!;
@@ -104,6 +99,7 @@ export class TccMonitor implements TccObserver {
         if (kind === 'confirm' || kind === 'cancel') this.#decided(gid, kind);
         else if (kind === 'done') this.#done(gid);
       },
+      onResumed: () => undefined,
       onAppended: ({ kind, gid }) => {
         if (kind === 'done') this.#done(gid);
       },
@@ -117,30 +113,33 @@ export class TccMonitor implements TccObserver {
     if (known !== undefined) return known;
     const log = new ShadowLog<ServiceRecord>(identifyRecord, {
       onAppended: ({ kind, gid }) => {
+        this.#changed.get(node)!.push(gid);
         if (kind === 'cancelled' || kind === 'suspended')
           getBranch(this.#ghosts.get(gid), node, gid).cancelled = true;
       },
-      onRecovered: (records) => {
-        this.#recount(node, records);
+      onRecovered: () => {
+        this.#recount(node, this.#ghosts.keys());
+      },
+      onResumed: () => {
+        this.#recount(node, this.#changed.get(node)!);
       },
     });
     this.logs.set(node, log);
+    this.#changed.set(node, []);
     return log;
   }
 
   /** Recounts a service's effects from its recovered log, because a crash may have undone some. */
-  #recount(node: NodeId, records: readonly ServiceRecord[]): void {
-    for (const { branches } of this.#ghosts.values())
-      removeItem(
-        branches,
-        branches.find((branch) => branch.node === node),
-      );
-    for (const { kind, gid } of records) {
+  #recount(node: NodeId, gids: Iterable<string>): void {
+    const log = this.logs.get(node)!;
+    for (const gid of gids) {
       const branch = getBranch(this.#ghosts.get(gid), node, gid);
-      const effect = EFFECT_OF[kind];
-      if (effect !== null) branch[effect] += 1;
-      branch.cancelled ||= kind === 'cancelled' || kind === 'suspended';
+      branch.reserve = Number(log.isDurable('tried', gid));
+      branch.confirm = Number(log.isDurable('confirmed', gid));
+      branch.release = Number(log.isDurable('cancelled', gid));
+      branch.cancelled = branch.release > 0 || log.isDurable('suspended', gid);
     }
+    this.#changed.set(node, []);
   }
 
   began(gid: string, _request: string, shares: readonly OwnerChanges[]): void {
@@ -210,6 +209,7 @@ export class TccMonitor implements TccObserver {
     this.#services.find((entry) => entry.node === node)!.drift = null;
     const ghost = this.#ghosts.get(gid);
     const branch = getBranch(ghost, node, gid);
+    this.#changed.get(node)?.push(gid);
     const times = (branch[effect] += 1);
     if (times > 1)
       this.#reporter.violated(

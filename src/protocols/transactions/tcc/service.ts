@@ -13,7 +13,7 @@ import type {
 } from './messages.ts';
 import type { TccObserver } from './observer.ts';
 import type { FenceState, ServiceRecord } from './records.ts';
-import { type Effect, ReservationStore, type Step } from './reservation-store.ts';
+import { type Effect, ReservationStore, type Step, type StoreSummary } from './reservation-store.ts';
 
 const CLEAN_EVERY_US = 1_000_000;
 
@@ -34,7 +34,7 @@ export const SERVICE_MARKS: readonly string[] = [
 ];
 
 /** A service with accounts. Each call is one local transaction, acknowledged once it is durable. */
-export class Service extends LoggedNode<ServiceRecord> {
+export class Service extends LoggedNode<ServiceRecord, StoreSummary> {
   protected readonly config: TccConfig;
   protected readonly observer: TccObserver | null;
   store: ReservationStore;
@@ -43,6 +43,7 @@ export class Service extends LoggedNode<ServiceRecord> {
    * restart.
    */
   readonly #ended = new RowAges();
+  #recoveredUs = 0;
 
   constructor(env: NodeEnv, config: TccConfig, observer: TccObserver | null) {
     super(env, observer?.serviceLog(env.id) ?? null);
@@ -65,11 +66,23 @@ export class Service extends LoggedNode<ServiceRecord> {
     });
   }
 
+  #rebuildStore(summary: StoreSummary | undefined, records: readonly ServiceRecord[]): ReservationStore {
+    const store = this.#newStore();
+    if (summary !== undefined) store.restore(summary);
+    for (const { kind, gid, changes } of records) store.redo(kind, gid, changes);
+    return store;
+  }
+
+  protected override summarize(previous: StoreSummary | undefined, records: readonly ServiceRecord[]): StoreSummary {
+    const { available, frozen, fence } = this.#rebuildStore(previous, records);
+    return { available, frozen, fence: fence.toMap() };
+  }
+
   protected override replay(records: readonly ServiceRecord[]): void {
-    this.store = this.#newStore();
-    for (const { kind, gid, changes } of records) this.store.redo(kind, gid, changes);
+    this.store = this.#rebuildStore(this.summary, records);
+    this.#recoveredUs = this.env.monotonicUs();
     this.#ended.clear();
-    for (const [gid, state] of this.store.fence)
+    for (const [gid, state] of this.store.fence.recent)
       if (state !== 'tried') this.#ended.written(gid, this.env.monotonicUs());
     this.observer?.recovered(this.env.id, this.store);
   }
@@ -112,7 +125,9 @@ export class Service extends LoggedNode<ServiceRecord> {
 
   protected override timeout(purpose: string, gid: string): void {
     if (purpose === 'clean') {
-      this.#ended.clean(this.store.fence, this.env.monotonicUs() - this.retentionUs());
+      const oldUs = this.env.monotonicUs() - this.retentionUs();
+      if (this.#recoveredUs < oldUs) this.store.fence.base = undefined;
+      this.#ended.clean(this.store.fence.recent, oldUs);
       this.env.setTimer('clean', CLEAN_EVERY_US);
     } else if (purpose === 'expire') this.expire(gid);
   }
