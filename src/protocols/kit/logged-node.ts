@@ -82,7 +82,7 @@ export abstract class LoggedNode<R, S = never> implements NodeProgram {
     this.log.recover(
       this.firstRecords(),
       (records, summary) => {
-this.summary = summary;
+        this.summary = summary;
         this.generation += 1;
         this.replay(records);
         this.ready = true;

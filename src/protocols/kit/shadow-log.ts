@@ -64,7 +64,8 @@ export class ShadowLog<R> implements LogObserver<R> {
 
   logRecovered(records: readonly R[]): void {
     const known = this.#recovered.length;
-    const isIntact = containsAt(records, this.#recovered, 0) && containsAt(records, this.#synced, known);
+    const isIntact =
+      containsAt(records, this.#recovered, 0) && containsAt(records, this.#synced, known);
     const added = isIntact ? records.slice(known) : records;
     this.#recovered = records;
     this.#synced = [];

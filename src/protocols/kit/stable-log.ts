@@ -64,11 +64,20 @@ export class StableLog<R, S = never> {
     const found = read(this.#disk, this.#file);
     const [head, ...appended] = dropTornTail(found) as [Checkpoint<R, S>?, ...R[]];
     if (CHECK_INVARIANTS)
-      invariant(head === undefined || 'checkpoint' in head, 'stable log: first record = checkpoint');
+      invariant(
+        head === undefined || 'checkpoint' in head,
+        'stable log: first record = checkpoint',
+      );
     const records = (head?.checkpoint ?? (found.length === 0 ? first : [])).concat(appended);
     let summary = head?.summary;
-    if (summarize !== undefined && records.length - (summary?.count ?? 0) > getReplayLimit(records.length))
-      summary = { count: records.length, state: summarize(summary?.state, records.slice(summary?.count)) };
+    if (
+      summarize !== undefined &&
+      records.length - (summary?.count ?? 0) > getReplayLimit(records.length)
+    )
+      summary = {
+        count: records.length,
+        state: summarize(summary?.state, records.slice(summary?.count)),
+      };
     const checkpoint = { checkpoint: records, ...(summary && { summary }) };
     this.#replace(checkpoint, () => {
       ready(records.slice(checkpoint.summary?.count), checkpoint.summary?.state);

@@ -10,6 +10,11 @@ export const IGNORES_DAMAGE: Description = {
   source: 'classic',
   needs: ['disk damage'],
   rarity: 'easy',
+  setup: {
+    faults: [{ id: 'damage', at: '1s', for: '50ms', kind: 'disk-damage', target: 'random 1' }],
+    // The correct server stops, and the work that needs it cannot finish.
+    breaks: ['liveness', 'termination', 'every-transaction-ends', 'no-lost-reservation'],
+  },
 };
 
 export const IGNORES_FAILED_FSYNC: Description = {

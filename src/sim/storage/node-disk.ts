@@ -223,7 +223,10 @@ export class NodeDisk implements WithInnerState {
  * The kernel writes back file by file, so it often keeps all writes to one and none to another.
  * Returns the files that survive whole, or null if each write has its own chance.
  */
-function drawWholeFiles(pending: readonly WriteOperation[], stream: RandomStream): Set<string> | null {
+function drawWholeFiles(
+  pending: readonly WriteOperation[],
+  stream: RandomStream,
+): Set<string> | null {
   const files = [...new Set(pending.map(({ file }) => file))];
   if (files.length < 2 || stream.chance(333_333)) return null;
   return new Set(files.filter(() => stream.chance(500_000)));

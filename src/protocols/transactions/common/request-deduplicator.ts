@@ -52,7 +52,8 @@ export class RequestDeduplicator<Outcome extends string> {
   register(from: NodeId, request: string, replyTo: number): string | null {
     const caller = { from, replyTo };
     const outcome = this.#ended?.get(request);
-    const known: Request<Outcome> | undefined = outcome === undefined ? this.#requests.get(request) : { outcome, callers: [] };
+    const known: Request<Outcome> | undefined =
+      outcome === undefined ? this.#requests.get(request) : { outcome, callers: [] };
     if (known === undefined) {
       this.#requests.set(request, { outcome: null, callers: [caller] });
       this.#sequence += 1;

@@ -58,7 +58,10 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord, Summary> {
     this.#requests = new RequestDeduplicator(env);
   }
 
-  protected override summarize(previous: Summary | undefined, added: readonly CoordinatorRecord[]): Summary {
+  protected override summarize(
+    previous: Summary | undefined,
+    added: readonly CoordinatorRecord[],
+  ): Summary {
     const records = [...(previous?.open ?? []), ...added];
     const done = new Set(records.filter(({ kind }) => kind === 'done').map(({ gid }) => gid));
     const requests = new Map<string, string>();

@@ -13,7 +13,12 @@ import type {
 } from './messages.ts';
 import type { TccObserver } from './observer.ts';
 import type { FenceState, ServiceRecord } from './records.ts';
-import { type Effect, ReservationStore, type Step, type StoreSummary } from './reservation-store.ts';
+import {
+  type Effect,
+  ReservationStore,
+  type Step,
+  type StoreSummary,
+} from './reservation-store.ts';
 
 const CLEAN_EVERY_US = 1_000_000;
 
@@ -66,14 +71,20 @@ export class Service extends LoggedNode<ServiceRecord, StoreSummary> {
     });
   }
 
-  #rebuildStore(summary: StoreSummary | undefined, records: readonly ServiceRecord[]): ReservationStore {
+  #rebuildStore(
+    summary: StoreSummary | undefined,
+    records: readonly ServiceRecord[],
+  ): ReservationStore {
     const store = this.#newStore();
     if (summary !== undefined) store.restore(summary);
     for (const { kind, gid, changes } of records) store.redo(kind, gid, changes);
     return store;
   }
 
-  protected override summarize(previous: StoreSummary | undefined, records: readonly ServiceRecord[]): StoreSummary {
+  protected override summarize(
+    previous: StoreSummary | undefined,
+    records: readonly ServiceRecord[],
+  ): StoreSummary {
     const { available, frozen, fence } = this.#rebuildStore(previous, records);
     return { available, frozen, fence: fence.toMap() };
   }

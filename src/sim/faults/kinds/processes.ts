@@ -228,11 +228,14 @@ export const PROCESSES = {
       applyToTargets(target, context, (hit) => beginCrashLoop(hit, restarts)),
     format: ({ target, restarts }) => `restart ${target} ${restarts}x, then cut its power`,
     describePast: ({ target, restarts }, _action, { effect }) =>
-      effect > 0 ? `restarted ${target} ${restarts}x, then cut its power` : describeHeldDown(target),
+      effect > 0
+        ? `restarted ${target} ${restarts}x, then cut its power`
+        : describeHeldDown(target),
     holdsTargets: true,
     nemesisEntries: {
       'crash-loop': {
-        description: 'one server crashes 1 to 4 times during its recovery, the last time by a power loss',
+        description:
+          'one server crashes 1 to 4 times during its recovery, the last time by a power loss',
         draw: (stream) => ({ target: RANDOM_SERVER, restarts: stream.between(1, 4) }),
       },
     },

@@ -1,10 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 
+import { storageBugs } from '../../../../src/protocols/locks/redlock/bugs/storage.ts';
 import { redlock } from '../../../../src/protocols/locks/redlock/index.ts';
 import { compileScenario } from '../../../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../../src/scenario/model/registry.ts';
 import { runScenario } from '../../../../src/scenario/runner/run.ts';
+
+/** storage-faults.test.ts exposes the others. */
+const bugs = redlock.bugs.filter(({ id }) => !storageBugs.some((bug) => bug.id === id));
 
 const FOLDER = new URL('../../../../scenarios/redlock/', import.meta.url);
 
@@ -92,15 +96,12 @@ const WHERE: Readonly<Record<string, readonly [string, readonly [string, string]
 };
 
 it('every planted bug has a scenario that exposes it', () => {
-  expect(new Set(Object.keys(WHERE))).toEqual(new Set(redlock.bugs.map(({ id }) => id)));
+  expect(new Set(Object.keys(WHERE))).toEqual(new Set(bugs.map(({ id }) => id)));
 });
 
-it.each(redlock.bugs.map(({ id }) => id))(
-  '%s is caught by one of its caughtBy properties',
-  (bug) => {
-    const [file, changes, seeds] = WHERE[bug]!;
-    const found = caught(bug, file, changes, seeds);
-    const named = redlock.bugs.find(({ id }) => id === bug)!.caughtBy;
-    expect(found.filter((name) => named.includes(name))).not.toEqual([]);
-  },
-);
+it.each(bugs.map(({ id }) => id))('%s is caught by one of its caughtBy properties', (bug) => {
+  const [file, changes, seeds] = WHERE[bug]!;
+  const found = caught(bug, file, changes, seeds);
+  const named = redlock.bugs.find(({ id }) => id === bug)!.caughtBy;
+  expect(found.filter((name) => named.includes(name))).not.toEqual([]);
+});

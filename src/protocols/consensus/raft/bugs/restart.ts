@@ -68,6 +68,14 @@ class IgnoresFailedFsync extends KeyValueReplica {
   }
 }
 
+const repeat = (fault: object, fromMs: number): Readonly<Record<string, unknown>>[] =>
+  [0, 400, 800, 1_200].map((ms) => ({
+    id: `fault-${fromMs + ms}`,
+    at: `${fromMs + ms}ms`,
+    mayMiss: true,
+    ...fault,
+  }));
+
 const LOST_STATE = ['recovery-is-faithful', 'term-monotonic', 'leader-completeness'];
 
 /** Bugs in the recovery from crashes and disk faults. */
@@ -80,6 +88,15 @@ export const restartBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['unsynced: subset', 'several restarts within one fsync'],
     rarity: 'hard',
     classes: withStore(StaleSegmentStore),
+    setup: {
+      servers: 3,
+      unsynced: 'subset',
+      faults: [
+        ...repeat({ kind: 'isolate', target: 'leader', for: '60ms' }, 350),
+        ...repeat({ kind: 'crash-loop', target: 'leader', restarts: 4, for: '300ms' }, 400),
+        { id: 'restart', at: '1900ms', kind: 'kill', target: 'servers', for: '10ms' },
+      ],
+    },
   },
   {
     id: 'orphan-segment-hides-log',
@@ -90,6 +107,7 @@ export const restartBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['snapshots', 'syncsInFlight', 'two power losses'],
     rarity: 'hard',
     classes: withStore(OrphanSegmentStore),
+    setup: { unsynced: 'subset', config: { snapshotEvery: 4, syncsInFlight: 4 }, byScript: true },
   },
   {
     id: 'term-behind-log',
@@ -99,6 +117,13 @@ export const restartBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['unsynced: subset', 'power loss'],
     rarity: 'medium',
     classes: withStore(TermBehindLogStore),
+    setup: {
+      unsynced: 'subset',
+      faults: [
+        { id: 'stall', at: '50ms', kind: 'stalled-disk', target: 'n1', for: '600ms' },
+        { id: 'outage', at: '600ms', kind: 'power-loss', target: 'n1', for: '10ms' },
+      ],
+    },
   },
   {
     id: 'wiped-server-rejoins',
@@ -109,6 +134,9 @@ export const restartBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['disk loss', 'crash'],
     rarity: 'hard',
     classes: { core: WipedServerRejoins },
+    setup: {
+      faults: [{ id: 'wipe', at: '800ms', kind: 'disk-loss', target: 'leader', for: '1ms' }],
+    },
   },
   { ...IGNORES_DAMAGE, caughtBy: LOST_STATE, classes: withStore(DamageIgnoringStore) },
   { ...IGNORES_FAILED_FSYNC, caughtBy: LOST_STATE, classes: { core: IgnoresFailedFsync } },

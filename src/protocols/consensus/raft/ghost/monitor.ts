@@ -347,6 +347,7 @@ export class RaftMonitor implements RaftObserver {
         'recovery-is-faithful',
         [id],
         fact`${this.#reporter.name(id)} saved term ${term} after it lost its disk, so its next restart will treat the disk as intact.`,
+        [],
       );
     this.#disks[id]!.wroteState(term, votedFor);
   }

@@ -16,9 +16,13 @@ class IgnoresFailedFsync extends Service {
   }
 }
 
-const caughtBy = ['conservation', 'no-lost-reservation', 'one-outcome'];
+const caughtBy = ['conservation', 'balances-explained', 'one-outcome'];
 
 export const storageBugs: readonly PlantedBug<ServerClasses>[] = [
   { ...IGNORES_DAMAGE, caughtBy, classes: { service: IgnoresDamage } },
-  { ...IGNORES_FAILED_FSYNC, caughtBy, classes: { service: IgnoresFailedFsync } },
+  {
+    ...IGNORES_FAILED_FSYNC,
+    caughtBy: [...caughtBy, 'no-lost-reservation'],
+    classes: { service: IgnoresFailedFsync },
+  },
 ];

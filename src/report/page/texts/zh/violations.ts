@@ -35,6 +35,8 @@ export const VIOLATIONS: Readonly<Record<string, string>> = {
     '{node} 重启时丢失了持久状态：任期 {n}，投票给 {other}。',
   '{node} lost durable state in a restart: the log up to index {n}.':
     '{node} 重启时丢失了持久状态：截至索引 {n} 的日志。',
+  '{node} lost durable state in a restart: term {n}, which its last entry has.':
+    '{node} 重启时丢失了持久状态：其最后一个条目所属的任期 {n}。',
   'no server': '无',
   '{node} acknowledged index {n} to {other} in term {n2} before syncing the entry to disk.':
     '{node} 在任期 {n2} 尚未刷盘就向 {other} 确认了索引 {n}。',
