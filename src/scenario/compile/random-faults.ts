@@ -14,12 +14,12 @@ import {
   SHORT_KINDS,
   type AimOptions,
   type Fault,
-  type FaultAction,
   type NemesisKind,
   type Simulation,
   type TargetSelector,
 } from '../../sim/index.ts';
 import type { Scenario } from '../model/scenario.ts';
+import { confineDataLoss } from './data-loss.ts';
 import { listProtocolRoles, type ProtocolRoles } from './protocol-roles.ts';
 import { getSystemTimes } from './system-times.ts';
 import { displayName } from '../../util/index.ts';
@@ -54,11 +54,11 @@ export function createFaultSchedule(scenario: Scenario, simulation: Simulation):
   const roles = listProtocolRoles(subject, config, servers);
   const times = getSystemTimes(scenario);
   const taken = new Set(scheduled.map((fault) => fault.id));
-  const expendable = pickExpendableDisk(scenario, createStream('disk'));
+  const confine = confineDataLoss(scenario, createStream('disk'));
   const adapt = (drawn: Fault): Fault => {
     const id = taken.has(drawn.id) ? `drawn-${drawn.id}` : drawn.id;
-    const action = replaceLeader(confineDataLoss(drawn.action, expendable), selectCentral(roles));
-    const fault = { ...drawn, id, action };
+    const action = replaceLeader(drawn.action, selectCentral(roles));
+    const fault = confine({ ...drawn, id, action });
     return roles.quorum.length < servers.length ? widenShare(fault, servers) : fault;
   };
   const short = generateSchedule(profile, fromUs, untilUs, createStream('schedule'), omitted);
@@ -77,24 +77,18 @@ export function createFaultSchedule(scenario: Scenario, simulation: Simulation):
   const keptPpm = stream.pick(TIMED_SHARES_PPM);
   return {
     faults: combine(short.filter(() => stream.chance(keptPpm))),
-    aim: { profile, bag, fromUs, untilUs, stream, drawHopUs, adapt },
+    aim: {
+      profile,
+      bag,
+      fromUs,
+      untilUs,
+      stream,
+      drawHopUs,
+      adapt,
+      healsAll: scenario.heal.kind === 'all',
+    },
     aimsAtOnDemandMarks: stream.chance(ON_DEMAND_MARKS_PPM),
   };
-}
-
-function pickExpendableDisk(
-  { subject, config, servers }: Scenario,
-  stream: RandomStream,
-): string | null {
-  const names = subject.campaign?.expendableDisks?.(config as never, servers);
-  return names === undefined ? null : stream.pick(names.length > 0 ? names : servers);
-}
-
-/** A quorum survives the loss of one disk, but not of one after the other. */
-function confineDataLoss(action: FaultAction, server: string | null): FaultAction {
-  if (server === null || (action.kind !== 'disk-loss' && action.kind !== 'disk-damage'))
-    return action;
-  return { ...action, target: { kind: 'nodes', names: [server] } };
 }
 
 /** An outage of a client matters most while it holds a lock. */

@@ -30,14 +30,16 @@ type Nemesis = Exclude<ScenarioDocument['nemesis'], string | undefined>;
 const DATA_LOSS: readonly NemesisKind[] = ['disk-loss', 'disk-damage'];
 const DATA_LOSS_PPM = 150_000;
 const AIMED_PPM = 700_000;
-const THEME_PPM = 500_000;
+const THEME_PPM = 600_000;
 const MAX_EARLY_ELECTIONS = 30;
 
-/** Kinds that work together against any protocol. A strike seldom draws them from a wide mix. */
+/** Kinds that work together against any protocol. A wide mix seldom combines them. */
 const THEMES: readonly (readonly NemesisKind[])[] = [
   ['isolate-one', 'kill-one'],
-  ['kill-one', 'power-loss-one', 'stalled-disk'],
-  ['kill-one', 'power-loss-one', 'kill-at-write', 'power-loss-at-write', 'failed-sync'],
+  ['crash-loop'],
+  ['crash-loop'],
+  ['failed-sync', 'power-loss-one', 'power-loss-majority'],
+  ['kill-one', 'power-loss-one', 'kill-at-write', 'power-loss-at-write', 'stalled-disk'],
   ['clog', 'pause-one', 'one-way', 'one-way-clients', 'duplicate', 'duplicate-clients'],
   ['clock-step', 'clock-jump', 'clock-step-client', 'pause-client', 'clog-client'],
 ];
@@ -60,7 +62,7 @@ export function drawNemesis(
     settings.weights ?? listAllowed(document, settings, protocol, stream.chance(DATA_LOSS_PPM));
   const canAim = protocol !== undefined && toRunSubject(protocol).kind !== 'services';
   const isAimed = canAim && stream.chance(AIMED_PPM);
-  const theme = isAimed && stream.chance(THEME_PPM) ? stream.pick(THEMES) : focus;
+  const theme = focus === null && canAim && stream.chance(THEME_PPM) ? stream.pick(THEMES) : focus;
   const short = drawWeights(base, SHORT_KINDS, theme && [...theme, ...DATA_LOSS], stream);
   const hasLongFocus = LONG_KINDS.some((kind) => focus?.includes(kind));
   const long = drawWeights(base, LONG_KINDS, hasLongFocus ? focus : null, stream);

@@ -10,7 +10,6 @@ import {
   type LatencyEntry,
 } from '../../scenario/index.ts';
 import type { ProtocolDefinition } from '../../protocols/index.ts';
-import type { RandomStream } from '../../sim/index.ts';
 import { omit } from '../../util/index.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
 import { losesData } from './swarm-faults.ts';
@@ -30,13 +29,11 @@ export function getPortableLiveness({
 export function drawLiveness(
   document: ScenarioDocument,
   protocol: ProtocolDefinition | undefined,
-  stream: RandomStream,
+  wantsCore: boolean,
 ): Pick<ScenarioDocument, 'liveness'> {
   const { config = {}, topology } = document;
   if (!losesData(document))
-    return stream.chance(500_000)
-      ? getPortableLiveness(document)
-      : healQuorumCore(document, config, protocol);
+    return !wantsCore ? getPortableLiveness(document) : healQuorumCore(document, config, protocol);
   const servers = expandNames(topology.servers, 'n');
   const parsed = protocol?.parseConfig(config, servers.length) as never;
   const needsEveryDisk = protocol?.campaign?.expendableDisks?.(parsed, servers).length === 0;

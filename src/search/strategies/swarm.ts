@@ -32,6 +32,8 @@ const SMALLEST_TOPOLOGY_PPM = 100_000;
 const EARLY_ELECTIONS_PPM = 100_000;
 /** The share of runs whose clients may pause for longer than a usual election timeout. */
 const IDLE_PPM = 100_000;
+/** The share of runs that heal only a quorum, if the protocol has one. */
+const QUORUM_CORE_PPM = 400_000;
 const MAX_CLIENTS = 6;
 /** The shares of a suite's runs that are long, and that have many clients. */
 const LONG_PPM = 10_000;
@@ -69,12 +71,13 @@ function drawDocument({ document, protocols }: Subject, seed: string): ScenarioD
   const streams: Streams = (purpose) => new RandomStream(seed, `campaign/swarm/${purpose}`);
   const protocol = protocols[document.protocol];
   const focus = pickFocus(protocol?.campaign, streams('focus'));
+  const wantsCore = streams('liveness').chance(QUORUM_CORE_PPM);
   const steps: ((current: ScenarioDocument) => Partial<ScenarioDocument>)[] = [
-    () => drawSystem(document, protocol, focus, streams),
+    () => drawSystem(document, protocol, focus, wantsCore, streams),
     (current) => drawElections(current, document, protocol, streams('elections')),
     (current) => omitFatalCopies(current, protocol),
     (current) => drawNemesis(current, protocol, focus?.kinds ?? null, streams('nemesis')),
-    (current) => drawLiveness(current, protocol, streams('liveness')),
+    (current) => drawLiveness(current, protocol, wantsCore),
     (current) => adjustLivenessBound(current, protocol),
   ];
   return steps.reduce(
@@ -87,12 +90,17 @@ function drawSystem(
   document: ScenarioDocument,
   protocol: ProtocolDefinition | undefined,
   focus: CampaignHints['focuses'][number] | null,
+  wantsCore: boolean,
   streams: Streams,
 ): Partial<ScenarioDocument> {
   const [shape, edges, settings] = [streams('shape'), streams('edges'), streams('config')];
   const { variants = [], suiteVariants = [] } = protocol?.campaign ?? {};
   const groups = [...variants, ...(isSuite(document) ? suiteVariants : [])];
-  const fragments = [...groups.map((group) => settings.pick(group)), focus?.config ?? {}];
+  const drawn = groups.map((group) => settings.pick(group));
+  const fragments = [
+    ...drawn.filter((one) => !wantsCore || !rulesOutCore(one, protocol)),
+    focus?.config ?? {},
+  ];
   const config = applyFragments(document, fragments, protocol);
   const isSmallest = edges.chance(SMALLEST_TOPOLOGY_PPM);
   const hasSlowDisks = edges.chance(isSmallest ? 500_000 : 50_000);
@@ -144,11 +152,23 @@ function drawElections(
   };
 }
 
+/** Returns whether a quorum need not recover alone under these settings, but must by default. */
+function rulesOutCore(fragment: ConfigInput, protocol: ProtocolDefinition | undefined): boolean {
+  const isExcused = (config: ConfigInput): boolean => {
+    const servers = findAcceptedSize(protocol, config, 3);
+    return (
+      servers !== undefined &&
+      protocol!.core!.excuse!(protocol!.parseConfig(config, servers)) !== null
+    );
+  };
+  return protocol?.core?.excuse !== undefined && isExcused(fragment) && !isExcused({});
+}
+
 function pickFocus(
   hints: CampaignHints | undefined,
   stream: RandomStream,
 ): CampaignHints['focuses'][number] | null {
-  if (hints === undefined || hints.focuses.length === 0 || stream.chance(500_000)) return null;
+  if (hints === undefined || hints.focuses.length === 0 || stream.chance(600_000)) return null;
   return stream.pick(hints.focuses);
 }
 

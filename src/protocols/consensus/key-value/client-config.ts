@@ -59,7 +59,11 @@ export function validateClientConfig({
     );
 }
 
-/** Without sessions, a copy of a request is executed again. */
-export function listFatalCopies({ sessions }: ClientConfig): readonly string[] {
-  return sessions ? [] : ['duplicate-clients'];
+/** Without sessions, a copy of a request is executed again, also if a server forwarded it. */
+export function listFatalCopies({
+  sessions,
+  requests,
+}: Pick<ConfigOf<typeof clientOptions>, 'sessions' | 'requests'>): readonly string[] {
+  if (sessions) return [];
+  return requests === 'forward' ? ['duplicate-clients', 'duplicate'] : ['duplicate-clients'];
 }

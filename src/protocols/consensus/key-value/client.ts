@@ -121,6 +121,7 @@ export class StoreClient implements ClientProgram {
         this.#leader = this.context.config.followerReads ? null : server;
         return true;
       case 'sessionExpired':
+        this.mayHaveHappened ||= this.mayHaveAppliedCopy();
         this.#session = 0;
         return true;
       case 'unknown':
@@ -137,6 +138,11 @@ export class StoreClient implements ClientProgram {
 
   /** A server does not remember what it rejected, so as a leader it would accept a late copy. */
   protected mayAcceptCopy(): boolean {
+    return true;
+  }
+
+  /** An expired session forgets its results, so the reply may be for a copy of an applied request. */
+  protected mayHaveAppliedCopy(): boolean {
     return true;
   }
 
@@ -162,7 +168,6 @@ export class StoreClient implements ClientProgram {
       case 'compare':
         return { type: 'fail', error: 'compare' };
       case 'sessionExpired':
-        // The first attempt may have taken effect before the session expired.
         return this.mayHaveHappened && changes
           ? { type: 'info', error: 'session expired' }
           : { type: 'fail', error: 'session expired' };

@@ -151,7 +151,11 @@ export class Witness {
     const command = entry.command as Command;
     this.#recordValue(command.key, index, value);
     const witnessed = this.#takeProposal(index, term);
-    if (witnessed === undefined) return;
+    if (witnessed === undefined) {
+      if (command.session === 0 && command.f !== 'read' && command.f !== 'register')
+        this.#firstMismatch ??= fact`a command without a session took effect after its operation had ended`;
+      return;
+    }
     if (witnessed.logIndex > 0) {
       if (command.session === 0) this.#recordDuplicate(witnessed);
       // A session answers a duplicate from its cache, so the command took effect at its first

@@ -8,7 +8,7 @@ import type { DiskChange } from '../../engine/ports.ts';
 import type { Fault, Trigger } from '../fault.ts';
 import type { FaultWorld } from '../fault-world.ts';
 import type { TriggerListener } from '../trigger-hub.ts';
-import { drawStrike, drawTactic, RELAY, type AimOptions, type Tactic } from './strikes.ts';
+import { drawStrike, drawTactic, RELAY, SIEGE, type AimOptions, type Tactic } from './strikes.ts';
 
 type StepTrigger = Extract<Trigger, { readonly kind: 'mark' | 'message' | 'disk' }>;
 
@@ -30,6 +30,7 @@ interface Attack {
 
 /** A mark names a step that the protocol's author finds important, so many attacks aim at one. */
 const MARK_PPM = 300_000;
+/** The share of attacks that cut off the nodes which emit a mark, one after the other. */
 const RELAY_PPM = 500_000;
 /** The chance of a strike at a step that is new to the run, because it may never recur. */
 const NEW_STEP_PPM = 20_000;
@@ -121,10 +122,12 @@ export class AimedNemesis implements TriggerListener {
   }
 
   #beginAttack(when: Trigger, nowUs: number): void {
-    const { stream, profile, bag } = this.#options;
+    const { stream, profile, bag, healsAll } = this.#options;
     const isRelay = bag.includes('isolate-one') && stream.chance(RELAY_PPM);
     const step = this.#pickStep(isRelay || stream.chance(MARK_PPM));
-    const tactic = isRelay ? RELAY : drawTactic(this.#options);
+    const tactic = isRelay
+      ? stream.pick([RELAY, healsAll ? RELAY : SIEGE])
+      : drawTactic(this.#options);
     this.#attack = { step, tactic, strikesLeft: stream.pick(STRIKES_PER_ATTACK) };
     this.#nextAttackUs = nowUs + profile.forMaxUs + profile.gapMaxUs;
     // A rare step, such as an election, tends to recur when the node that last took it fails.

@@ -1,6 +1,7 @@
 import type { NodeId } from '../../engine/env.ts';
 import type { RandomStream } from '../../engine/random.ts';
 import type { Fault, FaultAction, FaultEnd, Trigger } from '../fault.ts';
+import { getFaultDefinition } from '../fault-kinds.ts';
 import type { FaultWorld } from '../fault-world.ts';
 import { NEMESIS_GENERATORS, type NemesisKind, type NemesisProfile } from '../nemesis-profile.ts';
 import type { TargetSelector } from '../target-selector.ts';
@@ -12,6 +13,8 @@ export interface AimOptions {
   readonly bag: readonly NemesisKind[];
   readonly fromUs: number;
   readonly untilUs: number;
+  /** False if only a quorum is healed after the faults. */
+  readonly healsAll: boolean;
   readonly stream: RandomStream;
   /** Draws the time for one message and one fsync. */
   drawHopUs(): number;
@@ -26,7 +29,7 @@ export interface Tactic {
   /** `peer` is the other end of a message, and `any` keeps the target of the fault's kind. */
   readonly victim: 'actor' | 'peer' | 'any';
   /** A brief fault ends before any timeout, and one of a relay after the step recurs. */
-  readonly length: 'brief' | 'usual' | 'mixed' | 'relay';
+  readonly length: 'brief' | 'usual' | 'mixed' | 'relay' | 'lasting';
 }
 
 interface StrikeFault {
@@ -40,6 +43,9 @@ interface StrikeFault {
  * with a state that no other node has seen.
  */
 export const RELAY: Tactic = { kinds: ['isolate-one'], victim: 'actor', length: 'relay' };
+
+/** Keeps those states apart until the heal, when a bare quorum has to reconcile them. */
+export const SIEGE: Tactic = { ...RELAY, length: 'lasting' };
 
 const MAX_FAULTS_PER_STRIKE = 4;
 const MAX_HOPS = [0, 0, 0, 0, 1, 2, 6];
@@ -73,8 +79,9 @@ export function drawStrike(
     const isBrief = length === 'brief' || (length === 'mixed' && stream.chance(500_000));
     const usualUs = stream.between(profile.forMinUs, profile.forMaxUs);
     const forUs = isBrief ? Math.min(usualUs, 1 + options.drawHopUs() + drawHopsUs()) : usualUs;
-    const isCrash = action.kind === 'kill' || action.kind === 'power-loss';
+    const isCrash = getFaultDefinition(action.kind).takesDown === true;
     nextUs = isCrash ? delayUs + forUs + 1 : delayUs;
+    if (length === 'lasting') return { delayUs, action, end: null };
     if (length === 'relay' && next !== null)
       return { delayUs, action, end: { until: { when: next, delayUs: profile.forMinUs } } };
     return { delayUs, action, end: { forUs } };

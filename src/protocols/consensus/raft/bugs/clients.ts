@@ -59,6 +59,12 @@ class RejectionIsFinal extends StoreClient {
   }
 }
 
+class ExpiryIsFinal extends StoreClient {
+  protected override mayHaveAppliedCopy(): boolean {
+    return false;
+  }
+}
+
 class TransferNeverTimesOut extends KeyValueReplica {
   protected override transferTimedOut(): void {
     // Bug: the leader waits forever for the target to take over.
@@ -188,6 +194,16 @@ export const clientBugs: readonly PlantedBug<RaftClasses>[] = [
     needs: ['no leader for a whole operation', 'a late copy of the request'],
     rarity: 'hard',
     classes: { client: RejectionIsFinal },
+  },
+  {
+    id: 'expiry-is-failure',
+    mutation:
+      'A client reports a write as failed when its session has expired, although a copy was applied before.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['failures-have-no-effect', 'linearizable'],
+    needs: ['sessionExpiry', 'a lost reply', 'a late copy of the request'],
+    rarity: 'hard',
+    classes: { client: ExpiryIsFinal },
   },
   {
     id: 'history-tells-otherwise',

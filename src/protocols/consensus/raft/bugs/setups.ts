@@ -112,6 +112,20 @@ export const setups: Readonly<Record<string, BugSetup>> = {
   },
   // Healing every server hides this bug, so its scenario heals only a quorum core.
   'commit-needs-everyone': { byScript: true },
+  'expiry-is-failure': {
+    config: { sessionExpiry: '50ms' },
+    faults: [
+      {
+        id: 'copies',
+        at: '1ms',
+        kind: 'late',
+        from: 'clients',
+        duplicate: '100%',
+        delay: ['60ms', '150ms'],
+      },
+      { id: 'no-replies', at: '1ms', kind: 'messages', to: 'clients', drop: '20%' },
+    ],
+  },
   'rejection-is-failure': {
     byScript: true,
     servers: 3,
