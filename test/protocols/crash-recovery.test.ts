@@ -36,6 +36,11 @@ describe("Raft's store", () => {
         ['append A', 'append A', 'snapshot', SYNC],
       ],
     },
+    {
+      Bug: OrphanSegmentStore,
+      error: 'lost entries',
+      processes: [['install'], ['append A', SYNC]],
+    },
   ])('survives the crashes that expose $Bug.name', ({ Bug, error, ...bounds }) => {
     expect(enumerateCrashes(createStoreSubject(RaftStore, 4), bounds)).toBeGreaterThan(100);
     expect(() => enumerateCrashes(createStoreSubject(Bug, 4), bounds)).toThrow(error);

@@ -50,19 +50,18 @@ export class LogReplay {
   }
 
   /**
-   * A segment that starts within the snapshot needs no predecessor. The segment before it may belong
-   * to an installed snapshot that a power loss dropped.
+   * A segment that starts at index 0 or within the snapshot needs no predecessor. The segment before
+   * it may belong to a snapshot that a power loss dropped.
    */
-  protected mayRestartLog({ baseIndex }: SegmentHeader, snapshot: Snapshot): boolean {
-    return baseIndex <= snapshot.lastIncludedIndex;
+  protected mayRestartLog({ baseIndex }: SegmentHeader, snapshot: Snapshot | null): boolean {
+    return baseIndex <= (snapshot?.lastIncludedIndex ?? 0);
   }
 
   /** Returns true if a segment with this header continues the replayed log or starts a new one. */
   #follows(header: SegmentHeader): boolean {
     const { baseIndex, baseTerm } = header;
     if (this.#started && this.#termAt(baseIndex) === baseTerm) return true;
-    const snapshot = this.#snapshot;
-    if (this.#started && (snapshot === null || !this.mayRestartLog(header, snapshot))) return false;
+    if (this.#started && !this.mayRestartLog(header, this.#snapshot)) return false;
     this.#baseIndex = baseIndex;
     this.#baseTerm = baseTerm;
     this.#entries = [];

@@ -20,9 +20,9 @@ export class StaleSegmentStore extends RaftStore {
 }
 
 class OrphanSegmentReplay extends LogReplay {
-  protected override mayRestartLog(header: SegmentHeader, snapshot: Snapshot): boolean {
+  protected override mayRestartLog(header: SegmentHeader, snapshot: Snapshot | null): boolean {
     return (
-      header.baseIndex === snapshot.lastIncludedIndex &&
+      header.baseIndex === snapshot?.lastIncludedIndex &&
       header.baseTerm === snapshot.lastIncludedTerm
     );
   }
