@@ -34,6 +34,8 @@ export interface FaultSchedule {
 
 /** The share of the timed faults that a run with aimed faults keeps. They provoke the rare steps. */
 const TIMED_SHARES_PPM = [0, 0, 250_000, 500_000];
+/** A user's protocol has no standard suite, so the named profiles aim in this share of its runs. */
+const OWN_PROTOCOL_AIMED_PPM = 500_000;
 /** Marks that a protocol emits only on demand slow a run down. */
 const ON_DEMAND_MARKS_PPM = 200_000;
 
@@ -67,9 +69,12 @@ export function createFaultSchedule(scenario: Scenario, simulation: Simulation):
     ...scheduled,
     ...[...timed, ...long.map((fault) => aimAtHolder(fault, roles))].map(adapt),
   ];
+  const isOwn = subject.kind === 'protocol' && !subject.isBuiltIn && subject.basedOn === undefined;
+  const { aimedPpm = isOwn && nemesis.hasOwnWeights !== true ? OWN_PROTOCOL_AIMED_PPM : 0 } =
+    nemesis;
   const stream = createStream('aimed');
   const bag = fillBag(profile, SHORT_KINDS).filter((kind) => !omitted.includes(kind));
-  if (bag.length === 0 || !stream.chance(nemesis.aimedPpm ?? 0)) return { faults: combine(short) };
+  if (bag.length === 0 || !stream.chance(aimedPpm)) return { faults: combine(short) };
   const [drawMessageUs, drawSyncUs] = [scenario.network.latency, scenario.disk.syncLatency].map(
     createLatencySampler,
   );

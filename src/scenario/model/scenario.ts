@@ -157,7 +157,7 @@ export interface Scenario {
     readonly isAuto?: boolean;
     /** True if the scenario lists the fault kinds itself, rather than naming a profile. */
     readonly hasOwnWeights?: boolean;
-    /** The share of the runs whose short faults are aimed. Defaults to 0. */
+    /** The share of the runs whose short faults are aimed, if the scenario sets it. */
     readonly aimedPpm?: number;
     readonly fromUs: number;
     /** The latest start of a random fault. Defaults to the end of the fault phase. */

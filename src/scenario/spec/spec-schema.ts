@@ -193,7 +193,7 @@ const profile = z.strictObject({
   for: durationRange.describe('range of the duration of a random fault').optional(),
   aimed: percent
     .describe(
-      'share of the runs in which the short faults strike just after marks, messages and disk writes; default 0%',
+      'share of the runs in which the short faults strike just after marks, messages and disk writes; default: 50% for a protocol of your own without `weights`, otherwise 0%',
     )
     .optional(),
   from: duration.describe('earliest start of a random fault; default 0s').optional(),

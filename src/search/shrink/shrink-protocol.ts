@@ -23,7 +23,7 @@ import {
 } from './passes.ts';
 import { runFinalTrial } from './final-trial.ts';
 import { nameTargets, roundTimes } from './simplify.ts';
-import { resolveDependencies } from './untangle.ts';
+import { resolveDependencies, resolveFragileTriggers } from './untangle.ts';
 import type { Trial, Trials } from './trials.ts';
 
 /**
@@ -95,6 +95,7 @@ const MAX_ROUNDS = 8;
 const PASSES: readonly Pass[] = [
   withoutAnyFault,
   resolveDependencies,
+  resolveFragileTriggers,
   shrinkDuration,
   shrinkCore,
   shrinkConfiguration,

@@ -34,6 +34,29 @@ export const resolveDependencies: Pass = (document, trials) => {
   return current;
 };
 
+/** A trigger on a later occurrence than this one is no more telling than a time. */
+const MAX_TELLING_NTH = 5;
+
+/**
+ * Gives aimed faults the times at which they started. A trigger on the 200th message would
+ * move with every operation that is removed.
+ */
+export const resolveFragileTriggers: Pass = (document, trials) => {
+  const isFragile = ({ when }: MomentEntry): boolean =>
+    when !== undefined && 'nth' in when && (when.nth ?? 1) > MAX_TELLING_NTH;
+  const { faults = [] } = document;
+  const trial = faults.some(isFragile) ? trials.run(document) : null;
+  if (trial === null) return document;
+  const timed = faults.map((fault) => {
+    const startUs = trial.result.faults.find(({ id }) => id === fault.id)?.startUs ?? null;
+    if (!isFragile(fault) || startUs === null) return fault;
+    // One microsecond later, so that it still follows the event that triggered it.
+    return { ...omit(fault, 'when', 'after'), at: writeDuration(startUs + 1) };
+  });
+  const resolved = { ...document, faults: timed };
+  return trials.fails(resolved) ? resolved : document;
+};
+
 function waitsForAnother({ when }: MomentEntry): boolean {
   return when !== undefined && ('fault' in when || 'operation' in when);
 }

@@ -51,8 +51,6 @@ export const campaign: CampaignHints = {
     [{}, { syncsInFlight: 4 }],
   ],
   suiteVariants: [
-    // A read through the log needs a session, and would never complete on slow links.
-    [{}, {}, {}, {}, {}, {}, {}, { reads: 'readIndex', sessionExpiry: '50ms' }],
     [{}, {}, { electionTimeout: ['150ms', '200ms'], heartbeat: '30ms' }],
     [{}, {}, {}, { voters: 3 }],
     [{}, {}, {}, {}, { autoLeave: false }],
@@ -105,11 +103,19 @@ export const campaign: CampaignHints = {
       config: {
         reads: 'readIndex',
         sessions: true,
-        sessionExpiry: '50ms',
+        sessionExpiry: '60ms',
         attemptTimeout: '500ms',
         operationTimeout: '2s',
       },
       kinds: ['late-copy-clients', 'drop-clients', 'delay-clients', 'duplicate-clients'],
+      network: {
+        latency: ['500us', '2ms'],
+        duplicate: '40%',
+        reorder: '20%',
+        reorderBy: '150ms',
+        loss: '5%',
+      },
+      isContended: true,
     },
     { name: 'order of messages', config: {}, kinds: ['reorder', 'duplicate', 'delay', 'drop'] },
   ],

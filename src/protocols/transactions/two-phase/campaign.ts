@@ -23,7 +23,11 @@ export const campaign: CampaignHints = {
     [{}, {}, { stock: 5 }],
   ],
   expendableDisks: () => [],
-  unvaried: { 'disk-loss': 'no log or row has a second copy' },
+  unvaried: {
+    heuristic: 'a heuristic decision gives up the atomicity that the suite checks',
+    heuristicTimeout: 'it applies only to heuristic decisions',
+    'disk-loss': 'no log or row has a second copy',
+  },
   focuses: [
     {
       name: 'copies x restart',

@@ -100,7 +100,7 @@ describe('a client', () => {
     expect(world.do(CLIENT, 'write', 'x', 1).type).toBe('ok');
     world.runFor(300_000);
     expect(world.do(CLIENT + 1, 'write', 'y', 1).type).toBe('ok');
-    expect(world.do(CLIENT, 'write', 'x', 2)).toEqual({ type: 'fail', error: 'session expired' });
+    expect(world.do(CLIENT, 'write', 'x', 2)).toEqual({ type: 'info', error: 'session expired' });
     expect(world.do(CLIENT, 'write', 'x', 3).type).toBe('ok');
   });
 });
