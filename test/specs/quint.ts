@@ -14,7 +14,7 @@ export type Step = readonly [name: string, ...args: unknown[]];
 /** A value of a sum type. Arrays become lists, and other objects become records. */
 export const variant = (tag: string, value?: unknown) => ({ tag, value });
 
-/** A rule of a specification, and the text that replaces it. */
+/** An expression and its replacement. If it occurs twice, quote it in its context: `f(«x»)`. */
 export type Weakening = readonly [rule: string, replacement: string];
 
 export class Specification {
@@ -22,13 +22,16 @@ export class Specification {
   readonly #definitions = new Map();
   readonly #ids = load('idGenerator').newIdGenerator();
 
-  constructor(file: string, weakening?: Weakening) {
+  /** Parsing is slow, so each weakening is put behind a switch: see {@link weaken}. */
+  constructor(file: string, weakenings: readonly Weakening[] = []) {
     let text = readFileSync(new URL(file, import.meta.url), 'utf8');
-    if (weakening !== undefined) {
-      if (text.split(weakening[0]).length !== 2)
-        throw new Error(`${file} must contain "${weakening[0]}" exactly once`);
-      text = text.replace(...weakening);
+    for (const [index, [place, replacement]] of weakenings.entries()) {
+      const [before, rule, after] = place.includes('«') ? place.split(/[«»]/) : ['', place, ''];
+      const parts = text.split(before + rule + after);
+      if (parts.length !== 2) throw new Error(`${file} must contain "${place}" exactly once`);
+      text = parts.join(`${before}(if (WEAKENED == ${index}) ${replacement} else ${rule})${after}`);
     }
+    text = text.replace(/}\s*$/, `pure val WEAKENED = ${weakenings.length} }`);
     const path = { normalizedPath: file, toSourceName: () => file };
     this.#parsed = load('parsing/quintParserFrontend').parse(this.#ids, file, path, text);
     if (this.#parsed.errors.length > 0)
@@ -42,31 +45,20 @@ export class Specification {
     return this.#describe(load('quintAnalyzer').analyzeModules(table, modules)[0]);
   }
 
-  /**
-   * Takes `walks` random walks from `init` by `step`. Calls `visit` in each state with a function
-   * that evaluates a predicate, and stops when it returns true.
-   */
-  simulate(
-    walks: number,
-    length: number,
-    visit: (holds: (name: string) => boolean) => boolean,
-  ): void {
-    const perform = this.#start();
-    for (let walk = 0; walk < walks; walk += 1) {
-      perform(['init']);
-      for (let count = 0; count < length; count += 1)
-        if (perform(['step']) && visit((name) => perform([name]))) return;
-    }
+  /** Selects the weakening that applies from the next {@link start}. */
+  weaken(index: number): this {
+    this.#definitions.get('WEAKENED').expr.value = BigInt(index);
+    return this;
   }
 
   /** Returns the index of the first step that is disabled or false, or -1 if there is none. */
   findRejected(trace: readonly Step[]): number {
-    const perform = this.#start();
+    const perform = this.start();
     return trace.findIndex((step) => !perform(step));
   }
 
   /** Returns a function that takes an action or evaluates a predicate, in a state of its own. */
-  #start(): (step: Step) => boolean {
+  start(): (step: Step) => boolean {
     const { buildDef, Builder } = load('runtime/impl/builder');
     const { Context } = load('runtime/impl/Context');
     const builder = new Builder(this.#parsed.table, false);

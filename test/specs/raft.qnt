@@ -353,6 +353,20 @@ module raft {
     else any { diskStep, deliveryStep, leaderStep }
   }
 
+  // --- Steps of the directed runs, which name a message by its link and term ---
+
+  action deliverFrom(messages: Set[Message], i: int, j: int, term: int): bool = {
+    nondet m = messages.filter(one => one.src == i and one.dst == j and one.term == term).oneOf()
+    receive(m)
+  }
+
+  action deliver(i: int, j: int): bool = deliverFrom(inFlight, i, j, servers.get(i).memory.term)
+  action deliverLate(i: int, j: int, term: int): bool = deliverFrom(inFlight, i, j, term)
+  action deliverAgain(i: int, j: int, term: int): bool = deliverFrom(network, i, j, term)
+  action kill(i: int): bool = restart(i, servers.get(i).memory)
+  action losePower(i: int): bool = restart(i, servers.get(i).disk)
+  def isBeforeTerm(i: int, term: int): bool = servers.get(i).memory.term < term
+
   // --- Invariants: Figure 3, and linearizable reads ---
 
   val electionSafety = history.leaders.map(leader => leader.term).size() == history.leaders.size()

@@ -1,6 +1,7 @@
 // Translates a run of the built-in two-phase commit to the actions and observations of
 // two-phase-commit.qnt, as one trace for each client request. It listens in place of the monitor.
 
+import type { Begin } from '../../src/protocols/transactions/two-phase/messages.ts';
 import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
 import { getOrCreate } from '../../src/util/index.ts';
 import { variant, type Step } from './quint.ts';
@@ -17,12 +18,11 @@ interface Request {
 
 /** Returns the message of the specification, or null if safety does not depend on the message. */
 function toBody({ type, vote, outcome }) {
-  if (type === 'OnePhase' || vote === 'readOnly')
-    throw new Error('two-phase-commit.qnt needs onePhase: false and readOnlyVote: false');
-  if (type === 'Prepare') return variant('Prepare');
+  if (type === 'Prepare' || type === 'OnePhase') return variant(type);
+  if (type === 'Vote' && vote === 'readOnly') return variant('ReadOnly');
   if (type === 'Vote' && vote === 'yes') return variant('Yes');
   if (type === 'Decision') return variant(outcome === 'commit' ? 'Commit' : 'Abort');
-  return type === 'Ack' && outcome === 'commit' ? variant('Ack') : null;
+  return type === 'Ack' ? variant(outcome === 'commit' ? 'Ack' : 'Refused') : null;
 }
 
 /** Returns the action that writes a record, or null if the specification has no such record. */
@@ -32,6 +32,7 @@ function toAction(node: number, kind: string, tx: number): Step | null {
   return (
     {
       prepared: ['prepare', tx, node],
+      onePhase: ['commitAlone', tx, node],
       commit: ['commitBranch', tx, node],
       abort: ['abortBranch', tx, node, true],
     }[kind] ?? null
@@ -41,7 +42,9 @@ function toAction(node: number, kind: string, tx: number): Step | null {
 export function recordTwoPhaseCommit(run: Run): Step[][] {
   const requests = new Map<string, Request>();
   const byGid = new Map<string, Request>();
+  const undecided = new Map<string, 'writing' | 'reading' | 'delegated'>();
   let size = 0;
+  let votesReadOnly = false;
 
   const getRequest = (id: string): Request =>
     getOrCreate(requests, id, () => ({
@@ -94,10 +97,17 @@ export function recordTwoPhaseCommit(run: Run): Step[][] {
       const request = getRequest(id);
       request.gids.push(gid);
       byGid.set(gid, request);
-      add(gid, (tx) => ['begin', tx, new Set(work.map(({ node }) => node))]);
+      const readers = work.filter(({ changes }) => votesReadOnly && changes.length === 0);
+      const toNodes = (shares) => new Set(shares.map(({ node }) => node));
+      undecided.set(gid, readers.length === work.length ? 'reading' : 'writing');
+      add(gid, (tx) => ['begin', tx, toNodes(work), toNodes(readers)]);
     },
     decided(_node, gid: string, outcome: string) {
-      if (outcome === 'abort') add(gid, (tx) => ['decideAbort', tx]);
+      const state = undecided.get(gid);
+      undecided.delete(gid);
+      if (state === 'delegated' || (state === 'reading' && outcome === 'commit'))
+        add(gid, (tx) => ['release', tx]);
+      else if (outcome === 'abort') add(gid, (tx) => ['decideAbort', tx]);
     },
     resolved(node: number, gid: string, outcome: string) {
       add(gid, (tx) =>
@@ -105,6 +115,13 @@ export function recordTwoPhaseCommit(run: Run): Step[][] {
       );
     },
     sending(from: number, to: number, message) {
+      const { type, gid } = message;
+      // A resource manager has reported that an earlier copy committed, so this one is dropped.
+      if (type === 'BeginReply' && undecided.delete(gid)) add(gid, (tx) => ['decideAbort', tx]);
+      if (type === 'OnePhase' && undecided.get(gid) !== 'delegated') {
+        undecided.set(gid, 'delegated');
+        add(gid, (tx) => ['delegate', tx, to]);
+      }
       const body = toBody(message);
       if (body !== null)
         add(message.gid, (tx) => ['send', tx, from === COORDINATOR ? to : from, body]);
@@ -115,6 +132,7 @@ export function recordTwoPhaseCommit(run: Run): Step[][] {
   function createServer(context) {
     const { id } = context.env;
     size = context.servers.length;
+    votesReadOnly = context.config.readOnlyVote;
     const node = PROTOCOLS.commit!.createServer({ ...context, monitor });
     return intercept(node, {
       onMessage(from, message) {
@@ -126,16 +144,17 @@ export function recordTwoPhaseCommit(run: Run): Step[][] {
 
   /** An answer counts once the client has recorded it. The id of a request ends with its token. */
   function createClient(context) {
-    const ids = new Map<string, string>();
+    const begins = new Map<string, Begin>();
     const env = intercept(context.env, {
-      call(_to, { type, request }) {
-        if (type === 'Begin') ids.set(request.split('/').at(-1), request);
+      call(_to, message) {
+        if (message.type === 'Begin') begins.set(message.request.split('/').at(-1), message);
       },
     });
     const complete = (token: number, outcome): void => {
-      const id = ids.get(String(token));
-      if (id !== undefined && outcome.type !== 'info')
-        getRequest(id).trace.push(['answer', outcome.type === 'ok']);
+      const begin = begins.get(String(token));
+      // An audit may fail after it has committed, because it changes nothing.
+      if (begin && (outcome.type === 'ok' || (outcome.type === 'fail' && begin.changes.length > 0)))
+        getRequest(begin.request).trace.push(['answer', outcome.type === 'ok']);
       context.complete(token, outcome);
     };
     return PROTOCOLS.commit!.createClient({ ...context, env, complete });

@@ -1,14 +1,17 @@
 import { checkSpecification } from './check-specification.ts';
+import { variant } from './quint.ts';
 import { recordTwoPhaseCommit } from './record-two-phase-commit.ts';
+import { COMMIT_RUNS } from './two-phase-commit-runs.ts';
 
-const createScenario = (faults: string): string => `
-topology: { servers: 4, clients: 3 }
+const createScenario = (faults: string, servers = 4): string => `
+topology: { servers: ${servers}, clients: 3 }
 duration: 2s
-config: { onePhase: false, readOnlyVote: false }
-workload: { mix: { transfer: 3, order: 1 }, think: [50ms, 200ms] }
+workload: { mix: { transfer: 3, order: 1, audit: 1 }, think: [50ms, 200ms] }
 faults: ${faults}`;
 
 const FUZZED = createScenario('default');
+const TWO_PHASES_ONLY = `${FUZZED}\nconfig: { onePhase: false, readOnlyVote: false }`;
+const ONE_MANAGER = createScenario('default', 2);
 const LOSSY = createScenario('[{ at: 0ms, kind: messages, types: [Vote, Decision], drop: 40% }]');
 
 /** The first copy of a request arrives after its retry has aborted. */
@@ -30,20 +33,168 @@ checkSpecification({
   file: 'two-phase-commit.qnt',
   invariants: ['atomicity', 'atMostOnce', 'failureHasNoEffect', 'successIsDurable'],
   witnesses: ['endedTransaction', 'committedRetry'],
-  walks: 80,
+  walks: 20,
   walkLength: 40,
+  directedRuns: COMMIT_RUNS,
   weakenings: [
-    ['a commit after one vote', 'atomicity', ['t.replies == t.participants', 't.replies != Set()']],
-    ['a transaction for every copy of a request', 'atMostOnce', ['    isRequestNew,\n', '']],
     [
-      'a commit that is forgotten early',
+      't.replies == t.participants',
+      't.replies != Set()',
+      'atomicity',
+      'two writers, no prepare, coordinator power loss',
+    ],
+    [
+      't.participants == t.replies',
+      'true',
+      'atomicity',
+      'two writers, no prepare, coordinator power loss',
+    ],
+    [
+      '«transactions.get(tx).phase == Unknown» and',
+      'true',
+      'atMostOnce',
+      'two writers, no prepare sync, participant power loss',
+    ],
+    [
+      'and «not(isLogged(COORDINATOR, tx, CommitRecord))»',
+      'true',
+      'atMostOnce',
+      'two writers, no prepare sync, participant power loss',
+    ],
+    [
+      'not(answers.contains(false))',
+      'true',
+      'failureHasNoEffect',
+      'two writers, no prepare sync, abort',
+    ],
+    [
+      '= «isDurable(rm, tx, PrepareRecord)»',
+      'isLogged(rm, tx, PrepareRecord)',
+      'atomicity',
+      'two writers, no prepare sync, coordinator power loss',
+    ],
+    [
+      '= «isDurable(COORDINATOR, tx, CommitRecord)»',
+      'isLogged(COORDINATOR, tx, CommitRecord)',
       'successIsDurable',
-      ['t.participants == t.replies', 'true'],
+      'two writers, no decision sync, coordinator power loss',
+    ],
+    [
+      '= «isDurable(rm, tx, CommitRecord)»',
+      'isLogged(rm, tx, CommitRecord)',
+      'atomicity',
+      'two writers, no commit sync, participant power loss',
+    ],
+    [
+      '= «isDurable(rm, tx, AbortRecord)»',
+      'isLogged(rm, tx, AbortRecord)',
+      'failureHasNoEffect',
+      'one phase, no commit, lost abort',
+    ],
+    [
+      'transactions.get(tx).readers.contains(rm)',
+      'true',
+      'successIsDurable',
+      'two writers, no decision, coordinator power loss',
+    ],
+    [
+      'Abort => «transactions.get(tx).phase == Unknown»',
+      'true',
+      'atomicity',
+      'two writers, no prepare, coordinator power loss',
+    ],
+    [
+      'wasSent(tx, rm, Commit)',
+      'true',
+      'atomicity',
+      'two writers, no prepare, coordinator power loss',
+    ],
+    [
+      'wasSent(tx, rm, Abort)',
+      'true',
+      'atomicity',
+      'two writers, no prepare, coordinator power loss',
+    ],
+    ['branch != Committed', 'true', 'atomicity', 'two writers, no commit, abort'],
+    ['body == Ack', 'true', 'atomicity', 'two writers, no prepare, coordinator power loss'],
+    [
+      '«t.phase == Active», atCoordinator',
+      'true',
+      'successIsDurable',
+      'two writers, no decision sync, timeout',
+    ],
+    [
+      'has(records, tx, CommitRecord)',
+      'false',
+      'atomicity',
+      'two writers, no commit, coordinator power loss',
+    ],
+    [
+      'has(records, key._1, PrepareRecord)',
+      'false',
+      'atomicity',
+      'two writers, no prepare sync, abort after a restart',
+    ],
+    [
+      'committedAlone != Set()',
+      'true',
+      'successIsDurable',
+      'two writers, no prepare, coordinator power loss',
+    ],
+    [
+      'tx => «not(isLogged(COORDINATOR, tx, CommitRecord))»',
+      'true',
+      'failureHasNoEffect',
+      'two writers, no decision sync, abort',
+    ],
+    [
+      'wasSent(m.tx, m.rm, Refused)',
+      'true',
+      'failureHasNoEffect',
+      'one phase, no commit, lost abort',
+    ],
+    [
+      't.participants == Set(rm)',
+      'true',
+      'atomicity',
+      'two writers, no prepare, coordinator power loss',
+    ],
+    [
+      '«t.phase == Active»,\n      haveAllVoted',
+      'true',
+      'successIsDurable',
+      'two writers, no decision, timeout',
+    ],
+    [
+      '«branches.get((tx, rm)) == Working»,\n    wasSent(tx, rm, OnePhase)',
+      'true',
+      'failureHasNoEffect',
+      'one phase, no commit, abort',
+    ],
+    [
+      '«wasSent(tx, rm, OnePhase)»,',
+      'true',
+      'atomicity',
+      'two writers, no prepare, coordinator power loss',
+    ],
+    [
+      'has(records, key._1, AbortRecord)',
+      'false',
+      'failureHasNoEffect',
+      'one phase, no commit, abort',
+    ],
+    [
+      'not(isLogged(rm, other, CommitRecord))',
+      'true',
+      'atMostOnce',
+      'one phase, no delegation, participant power loss',
     ],
   ],
   record: recordTwoPhaseCommit,
   runs: [
-    ...Array.from({ length: 20 }, (_, index) => ({ scenario: FUZZED, seed: index + 1 })),
+    ...Array.from({ length: 12 }, (_, index) => ({ scenario: FUZZED, seed: index + 1 })),
+    ...[1, 2, 3, 4].map((seed) => ({ scenario: TWO_PHASES_ONLY, seed })),
+    ...[1, 2, 3, 4].map((seed) => ({ scenario: ONE_MANAGER, seed })),
     // The scenarios of the planted bugs must be accepted without them.
     ...[LOSSY, LATE_REQUEST_AND_RESTART].map((scenario) => ({ scenario, seed: 1 })),
   ],
@@ -51,6 +202,8 @@ checkSpecification({
     ['answer', true],
     ['answer', false],
     ['forget'],
+    ['commitAlone'],
+    ['send', 1, 1, variant('ReadOnly')],
     ['abortBranch'],
     ['restart', 0, 1],
     ['restart', 1, 1],
@@ -68,6 +221,8 @@ checkSpecification({
     ['yes-before-record', 'send', FUZZED],
     ['yes-on-failed-work', 'send', FUZZED],
     ['ack-before-durable', 'send', FUZZED],
+    ['one-phase-with-two', 'delegate', FUZZED],
+    ['one-phase-visible-early', 'isCommitted', ONE_MANAGER],
     ['request-outlives-restart', 'decideCommit', LATE_REQUEST_AND_RESTART],
   ],
   incident: {
@@ -75,7 +230,7 @@ checkSpecification({
     scenario: LATE_REQUEST,
     seed: 1,
     step: 'decideCommit',
-    weakening: ['not(answers.contains(false))', 'true'],
+    rule: 'not(answers.contains(false))',
     invariant: 'failureHasNoEffect',
   },
 });
