@@ -12,8 +12,10 @@ import {
 import {
   affectsClients,
   findMissingTopology,
+  getFaultDefinition,
   isAutoProfile,
   LONG_KINDS,
+  NEMESIS_GENERATORS,
   NEMESIS_KINDS,
   NEMESIS_PROFILES,
   SHORT_KINDS,
@@ -26,6 +28,12 @@ import { isSuite } from '../documents/suite.ts';
 type Weights = Partial<Record<NemesisKind, number>>;
 type Nemesis = Exclude<ScenarioDocument['nemesis'], string | undefined>;
 
+/** The nodes of a protocol have no sockets, and handle no signals. */
+export const PROTOCOL_KINDS: readonly NemesisKind[] = NEMESIS_KINDS.filter(
+  (kind) =>
+    kind !== 'stop-one' &&
+    getFaultDefinition(NEMESIS_GENERATORS.get(kind)!.faultKind).on !== 'sockets',
+);
 /** The kinds that destroy synced data. They need `expendableDisks`. */
 const DATA_LOSS: readonly NemesisKind[] = ['disk-loss', 'disk-damage'];
 const DATA_LOSS_PPM = 150_000;
@@ -115,7 +123,7 @@ function listAllowed(
   const disks = protocol.campaign?.expendableDisks?.(config as never, names);
   const losses =
     !mayLoseData || disks === undefined ? DATA_LOSS : disks.length === 0 ? ['disk-loss'] : [];
-  const all = Object.fromEntries(NEMESIS_KINDS.map((kind) => [kind, weights[kind] ?? 1]));
+  const all = Object.fromEntries(PROTOCOL_KINDS.map((kind) => [kind, weights[kind] ?? 1]));
   const isWidened = isSuite(document) && profile === 'default';
   return omitUntolerated(isWidened ? all : weights, [...fatal, ...impossible, ...losses]);
 }

@@ -114,7 +114,7 @@ function drawSystem(
       clients: isCrowded ? CROWD_CLIENTS : isContended ? MAX_CLIENTS : undefined,
     }),
     ...(isLong && { duration: writeDuration(LONG_FACTOR * parseDurationUs(document.duration)) }),
-    network: swarmNetwork(document, isSuite(document) ? focus?.network : undefined, shape),
+    network: swarmNetwork(document, shape),
     disk: {
       ...document.disk,
       sync: hasSlowDisks ? '20ms' : shape.pick(['500us', '2ms', '10ms']),
@@ -246,7 +246,6 @@ function findAcceptedSize(
 
 function swarmNetwork(
   document: ScenarioDocument,
-  focused: object | undefined,
   stream: RandomStream,
 ): ScenarioDocument['network'] {
   // An idle phase requires a network without random faults, so keep the original one.
@@ -264,7 +263,6 @@ function swarmNetwork(
     loss: stream.pick(['0%', '0%', '1%', '5%']),
     duplicate: stream.pick(['0%', '0%', '2%', '10%']),
     reorder: stream.pick(['0%', '0%', '5%']),
-    ...focused,
   };
   // FIFO links model connections, which never duplicate or reorder messages.
   return document.network?.fifo === true ? { ...network, duplicate: '0%', reorder: '0%' } : network;

@@ -3,6 +3,7 @@
 
 import type { RandomStream } from '../engine/random.ts';
 import type { Fault, FaultAction } from './fault.ts';
+import { CLIENTS, SERVERS } from './fault-definition.ts';
 import {
   fillBag,
   LONG_KINDS,
@@ -65,6 +66,20 @@ export function generateLongFaults(
     if (omitted.includes(kind)) continue;
     const bounded = exceptBounded(action, longUs + 2 * profile.forMaxUs, times);
     faults.push({ id, start: { atUs }, end: { forUs }, action: bounded }, ...restarts);
+    // A copy of a request matters most while its client still waits for the response.
+    if (kind === 'late-copy-clients' && (profile.weights['drop-clients'] ?? 0) > 0) {
+      const drop = {
+        ...NEMESIS_GENERATORS.get('drop-clients')!.draw(stream),
+        from: SERVERS,
+        to: CLIENTS,
+      };
+      faults.push({
+        id: `${id}-drop`,
+        start: { atUs },
+        end: { forUs },
+        action: drop as FaultAction,
+      });
+    }
   }
   return faults;
 }

@@ -7,7 +7,8 @@ import {
   withDocument,
 } from '../../../src/search/documents/document.ts';
 import { applySwarm } from '../../../src/search/strategies/swarm.ts';
-import { findMissingTopology, NEMESIS_KINDS } from '../../../src/sim/index.ts';
+import { PROTOCOL_KINDS } from '../../../src/search/strategies/swarm-faults.ts';
+import { findMissingTopology } from '../../../src/sim/index.ts';
 
 function readSuite(name: string, more = '') {
   const text = readFileSync(
@@ -37,7 +38,7 @@ describe.each(['raft', 'redlock', 'zookeeper', '2pc', 'tcc'])('the suite %s', (n
       ...Object.keys(protocol.configKeys).filter(
         (key) => countValues(documents, `config.${key}`) === 1,
       ),
-      ...NEMESIS_KINDS.filter(
+      ...PROTOCOL_KINDS.filter(
         (kind) =>
           findMissingTopology(kind, { servers: 5, linked: 5, isIndependent }) === null &&
           documents.every(({ nemesis }) => nemesis.weights[kind] === undefined),

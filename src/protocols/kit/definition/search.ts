@@ -82,8 +82,6 @@ export interface CampaignHints {
     readonly name: string;
     readonly config: Readonly<Record<string, unknown>>;
     readonly kinds: readonly string[];
-    /** Keys of `network:` that replace the generated ones in a suite. */
-    readonly network?: Readonly<Record<string, unknown>>;
     /** True if the bugs need operations that wait for each other: many clients on few keys. */
     readonly isContended?: boolean;
   }[];

@@ -95,7 +95,7 @@ describe('a client', () => {
     expect(world.simulation.nowUs - sentUs).toBeLessThan(100_000);
   });
 
-  it('opens a new session after its session expires', () => {
+  it('reports an unknown outcome when its session has expired, and opens a new one', () => {
     const world = startCluster({ config: { sessionExpiry: '100ms' }, clients: 2 });
     expect(world.do(CLIENT, 'write', 'x', 1).type).toBe('ok');
     world.runFor(300_000);
