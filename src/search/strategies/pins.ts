@@ -14,6 +14,10 @@ export function isPinned(document: ScenarioDocument, ...key: readonly string[]):
   return listPaths(document).some((path) => path.every((name, depth) => name === key[depth]));
 }
 
+export function pinsFaults(document: ScenarioDocument): boolean {
+  return listPaths(document).some(([key]) => key === 'nemesis');
+}
+
 /** Gives each pinned key of a generated scenario the value that it has in the original. */
 export function restorePins(
   generated: ScenarioDocument,

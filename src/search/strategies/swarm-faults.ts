@@ -1,14 +1,7 @@
 // The faults of a swarm run: which kinds it draws, how often, and whether it aims them.
 
-import type { CampaignHints, ProtocolDefinition } from '../../protocols/index.ts';
-import {
-  expandNames,
-  omitUntolerated,
-  parseDurationUs,
-  toRunSubject,
-  writeDuration,
-  type FaultEntry,
-} from '../../scenario/index.ts';
+import type { ProtocolDefinition } from '../../protocols/index.ts';
+import { expandNames, omitUntolerated, toRunSubject } from '../../scenario/index.ts';
 import {
   affectsClients,
   findMissingTopology,
@@ -39,7 +32,6 @@ const DATA_LOSS: readonly NemesisKind[] = ['disk-loss', 'disk-damage'];
 const DATA_LOSS_PPM = 150_000;
 const AIMED_PPM = 700_000;
 const THEME_PPM = 600_000;
-const MAX_EARLY_ELECTIONS = 30;
 
 /** Kinds that work together against any protocol. A wide mix seldom combines them. */
 const THEMES: readonly (readonly NemesisKind[])[] = [
@@ -143,32 +135,4 @@ function drawWeights(
   }
   if (Object.keys(weights).length > 0) return weights;
   return Object.fromEntries(allowed.map((kind) => [kind, base[kind]]));
-}
-
-/**
- * Makes followers campaign against a live leader. With idle clients the candidate is up to date,
- * and its votes race with the next write (sofastack/sofa-jraft#882).
- */
-export function drawEarlyElections(
-  { timer }: NonNullable<CampaignHints['elections']>,
-  { duration }: ScenarioDocument,
-  stream: RandomStream,
-): FaultEntry[] {
-  const durationUs = parseDurationUs(duration);
-  const faults: FaultEntry[] = [];
-  const drawGapUs = (): number => 1_000 * stream.between(50, 250);
-  for (
-    let atUs = drawGapUs();
-    atUs < durationUs && faults.length < MAX_EARLY_ELECTIONS;
-    atUs += drawGapUs()
-  )
-    faults.push({
-      id: `election-${faults.length + 1}`,
-      at: writeDuration(atUs),
-      kind: 'fire-timer',
-      target: 'follower',
-      timer,
-      mayMiss: true,
-    });
-  return faults;
 }

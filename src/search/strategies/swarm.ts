@@ -18,9 +18,10 @@ import {
   type Subject,
 } from '../documents/document.ts';
 import { isSuite, withoutSuiteTag } from '../documents/suite.ts';
-import { isPinned, restorePins } from './pins.ts';
+import { isPinned, pinsFaults, restorePins } from './pins.ts';
 import { withPortableRequire } from './portable-require.ts';
-import { drawEarlyElections, drawNemesis } from './swarm-faults.ts';
+import { drawDoubleFailover, drawEarlyElections } from './swarm-elections.ts';
+import { drawNemesis } from './swarm-faults.ts';
 import { adjustLivenessBound, drawLiveness } from './swarm-liveness.ts';
 import { omit, ScenarioError } from '../../util/index.ts';
 
@@ -28,8 +29,8 @@ type Streams = (purpose: string) => RandomStream;
 
 /** The share of runs with the fewest servers that the protocol accepts, where quorums degenerate. */
 const SMALLEST_TOPOLOGY_PPM = 100_000;
-/** The share of runs whose election timers fire early, if the protocol allows it. */
-const EARLY_ELECTIONS_PPM = 100_000;
+/** The share of runs that test elections, if the protocol has them. */
+const ELECTION_PPM = 150_000;
 /** The share of runs whose clients may pause for longer than a usual election timeout. */
 const IDLE_PPM = 100_000;
 /** The share of runs that heal only a quorum, if the protocol has one. */
@@ -42,16 +43,20 @@ const LONG_FACTOR = 10;
 const CROWD_CLIENTS = 16;
 const MAX_DRAWS = 30;
 
-/**
- * Swarm testing (Groce et al. 2012; TigerBeetle's VOPR). Randomizes the topology, links, disks,
- * workload, features and fault mix, except for the keys that the scenario pins.
- */
-export function swarmDocument(subject: Subject, seed: string): ScenarioDocument {
-  if (subject.document.pinned === undefined) return drawDocument(subject, seed);
-  // A pinned value rules out some of the others, as one server rules out a learner.
-  for (let draw = 1; draw <= MAX_DRAWS; draw += 1)
+/** Returns the swarm configuration for a seed. Without `swarm`, only a suite is changed. */
+export function applySwarm(subject: Subject, seed: string, swarm: boolean): ScenarioDocument {
+  if (!swarm && !isSuite(subject.document)) return subject.document;
+  return omit(withoutSuiteTag(drawValidDocument(subject, seed)), 'pinned');
+}
+
+/** A pinned value rules out some of the others, as one server rules out a learner. */
+function drawValidDocument(subject: Subject, seed: string): ScenarioDocument {
+  const draw = (name: string): ScenarioDocument =>
+    drawElectionRun(subject, name) ?? swarmDocument(subject, name);
+  if (subject.document.pinned === undefined) return draw(seed);
+  for (let attempt = 1; attempt <= MAX_DRAWS; attempt += 1)
     try {
-      const document = drawDocument(subject, draw === 1 ? seed : `${seed}/${draw}`);
+      const document = draw(attempt === 1 ? seed : `${seed}/${attempt}`);
       compileDocument(withDocument(subject, document));
       return document;
     } catch (error) {
@@ -60,29 +65,33 @@ export function swarmDocument(subject: Subject, seed: string): ScenarioDocument 
   return subject.document;
 }
 
-/** Returns the swarm configuration for a seed. Without `swarm`, only a suite is changed. */
-export function applySwarm(subject: Subject, seed: string, swarm: boolean): ScenarioDocument {
-  if (!swarm && !isSuite(subject.document)) return subject.document;
-  return omit(withoutSuiteTag(swarmDocument(subject, seed)), 'pinned');
-}
-
-/** Each step depends on the ones before it, so it must see their pinned values. */
-function drawDocument({ document, protocols }: Subject, seed: string): ScenarioDocument {
+/**
+ * Swarm testing (Groce et al. 2012; TigerBeetle's VOPR). Randomizes the topology, links, disks,
+ * workload, features and fault mix, except for the keys that the scenario pins.
+ */
+export function swarmDocument({ document, protocols }: Subject, seed: string): ScenarioDocument {
   const streams: Streams = (purpose) => new RandomStream(seed, `campaign/swarm/${purpose}`);
   const protocol = protocols[document.protocol];
   const focus = pickFocus(protocol?.campaign, streams('focus'));
   const wantsCore = streams('liveness').chance(QUORUM_CORE_PPM);
-  const steps: ((current: ScenarioDocument) => Partial<ScenarioDocument>)[] = [
+  return applySteps(withPortableRequire(document), document, [
     () => drawSystem(document, protocol, focus, wantsCore, streams),
-    (current) => drawElections(current, document, protocol, streams('elections')),
     (current) => omitFatalCopies(current, protocol),
     (current) => drawNemesis(current, protocol, focus?.kinds ?? null, streams('nemesis')),
     (current) => drawLiveness(current, protocol, wantsCore),
     (current) => adjustLivenessBound(current, protocol),
-  ];
+  ]);
+}
+
+/** Each step depends on the ones before it, so it must see their pinned values. */
+function applySteps(
+  start: ScenarioDocument,
+  original: ScenarioDocument,
+  steps: readonly ((current: ScenarioDocument) => Partial<ScenarioDocument>)[],
+): ScenarioDocument {
   return steps.reduce(
-    (current, step) => restorePins({ ...current, ...step(current) }, document),
-    withPortableRequire(document),
+    (current, step) => restorePins({ ...current, ...step(current) }, original),
+    start,
   );
 }
 
@@ -128,28 +137,38 @@ function drawSystem(
   };
 }
 
-/** Adds early elections to a few runs, on fast links, unless the scenario selects its own faults. */
-function drawElections(
-  { workload, network, disk }: ScenarioDocument,
-  original: ScenarioDocument,
-  protocol: ProtocolDefinition | undefined,
-  stream: RandomStream,
-): Partial<ScenarioDocument> {
+/**
+ * Replaces the random faults with an election pattern, on fast links and disks. Returns null for
+ * most seeds, and for a scenario that selects its own faults.
+ */
+function drawElectionRun({ document, protocols }: Subject, seed: string): ScenarioDocument | null {
+  const protocol = protocols[document.protocol];
   const hints = protocol?.campaign?.elections;
-  const { nemesis, faults = [] } = original;
-  if (hints === undefined || workload === undefined || nemesis === undefined) return {};
-  if (faults.length > 0 || (typeof nemesis === 'object' && nemesis.weights)) return {};
-  if (!stream.chance(EARLY_ELECTIONS_PPM)) return {};
-  const config = applyFragments(original, [hints.config], protocol);
-  if (Object.entries(hints.config).some(([key, value]) => config[key] !== value)) return {};
-  return {
-    config,
-    topology: swarmTopology(original, config, protocol, stream, { servers: 3 }),
-    network: { ...network, latency: ['500us', '2ms'] },
-    disk: { ...disk, sync: '500us' },
-    workload: { ...workload, think: ['20ms', '200ms'] },
-    faults: drawEarlyElections(hints, original, stream),
-  };
+  const { workload, nemesis, faults = [] } = document;
+  if (hints === undefined || workload === undefined || nemesis === undefined) return null;
+  if (faults.length > 0 || (typeof nemesis === 'object' && nemesis.weights) || pinsFaults(document))
+    return null;
+  const stream = new RandomStream(seed, 'campaign/swarm/elections');
+  if (!stream.chance(ELECTION_PPM)) return null;
+  const config = applyFragments(document, [hints.config], protocol);
+  if (Object.entries(hints.config).some(([key, value]) => config[key] !== value)) return null;
+  const pattern = stream.chance(400_000)
+    ? drawDoubleFailover(hints, stream)
+    : drawEarlyElections(hints, document, stream);
+  // No operation can succeed during a double failover, so `okDuringFaults` does not apply.
+  const generated = applySteps(omit(document, 'nemesis', 'require'), document, [
+    () => ({
+      config,
+      topology: swarmTopology(document, config, protocol, stream, { servers: 3 }),
+      network: { ...document.network, latency: ['500us', '2ms'] },
+      disk: { ...document.disk, sync: '500us' },
+      workload: { ...workload, think: pattern.think },
+      faults: pattern.faults,
+    }),
+    (current) => drawLiveness(current, protocol, true),
+    (current) => adjustLivenessBound(current, protocol),
+  ]);
+  return expandNames(generated.topology.servers, 'n').length < 3 ? null : generated;
 }
 
 /** Returns whether a quorum need not recover alone under these settings, but must by default. */

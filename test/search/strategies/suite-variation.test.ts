@@ -41,7 +41,7 @@ describe.each(['raft', 'redlock', 'zookeeper', '2pc', 'tcc'])('the suite %s', (n
       ...PROTOCOL_KINDS.filter(
         (kind) =>
           findMissingTopology(kind, { servers: 5, linked: 5, isIndependent }) === null &&
-          documents.every(({ nemesis }) => nemesis.weights[kind] === undefined),
+          documents.every(({ nemesis }) => nemesis?.weights[kind] === undefined),
       ),
     ];
     expect(missing.sort()).toEqual(Object.keys(protocol.campaign.unvaried).sort());

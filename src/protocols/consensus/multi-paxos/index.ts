@@ -66,7 +66,7 @@ const CRASHES = ['kill-leader', 'kill-one', 'power-loss-one', 'power-loss-majori
 const campaign: CampaignHints = {
   small: { sessions: false },
   nearMisses,
-  elections: { timer: 'election', config: {} },
+  elections: { mark: 'leader', timer: 'election', config: {} },
   variants: [
     [{}, {}, { reads: 'log' }],
     [{}, { requests: 'forward' }],

@@ -21,7 +21,7 @@ const LEASE = {
 export const campaign: CampaignHints = {
   small: { sessions: false },
   nearMisses,
-  elections: { timer: 'election', config: { reads: 'readIndex' } },
+  elections: { mark: 'leader', timer: 'election', config: { reads: 'readIndex' } },
   variants: [
     // Slow backtracking only suits short logs, so it is never combined with reads through the log.
     [

@@ -85,10 +85,10 @@ export interface CampaignHints {
     /** True if the bugs need operations that wait for each other: many clients on few keys. */
     readonly isContended?: boolean;
   }[];
-  /** Lets a swarm campaign devote some runs to early elections. */
+  /** Lets a swarm campaign devote some runs to failovers and early elections. */
   readonly elections?: {
-    /** @deprecated Not needed: faults are aimed at every mark, including that of a new leader. */
-    readonly mark?: string;
+    /** The mark that a new leader emits. */
+    readonly mark: string;
     /** The timer that makes a follower start an election. */
     readonly timer: string;
     /** A `config:` fragment under which that timer may safely fire early, so without leases. */
