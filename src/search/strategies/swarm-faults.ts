@@ -1,6 +1,6 @@
 // The faults of a swarm run: which kinds it draws, how often, and whether it aims them.
 
-import type { ProtocolDefinition } from '../../protocols/index.ts';
+import type { CampaignHints, ProtocolDefinition } from '../../protocols/index.ts';
 import { expandNames, omitUntolerated, toRunSubject } from '../../scenario/index.ts';
 import {
   affectsClients,
@@ -46,12 +46,12 @@ const THEMES: readonly (readonly NemesisKind[])[] = [
 
 /**
  * Draws the profile of random faults for a generated scenario.
- * @param focus The kinds that the protocol suggests for this run, if it has a focus.
+ * @param focus What the protocol suggests for this run, if it has a focus.
  */
 export function drawNemesis(
   document: ScenarioDocument,
   protocol: ProtocolDefinition | undefined,
-  focus: readonly string[] | null,
+  focus: CampaignHints['focuses'][number] | null,
   stream: RandomStream,
 ): Pick<ScenarioDocument, 'nemesis'> {
   const { nemesis } = document;
@@ -62,17 +62,19 @@ export function drawNemesis(
     settings.weights ?? listAllowed(document, settings, protocol, stream.chance(DATA_LOSS_PPM));
   const canAim = protocol !== undefined && toRunSubject(protocol).kind !== 'services';
   const isAimed = canAim && stream.chance(AIMED_PPM);
-  const theme = focus === null && canAim && stream.chance(THEME_PPM) ? stream.pick(THEMES) : focus;
+  const theme = focus?.kinds ?? (canAim && stream.chance(THEME_PPM) ? stream.pick(THEMES) : null);
   const short = drawWeights(base, SHORT_KINDS, theme && [...theme, ...DATA_LOSS], stream);
-  const hasLongFocus = LONG_KINDS.some((kind) => focus?.includes(kind));
-  const long = drawWeights(base, LONG_KINDS, hasLongFocus ? focus : null, stream);
+  const hasLongFocus = LONG_KINDS.some((kind) => theme?.includes(kind));
+  const long = drawWeights(base, LONG_KINDS, hasLongFocus ? theme : null, stream);
+  // Aimed isolations test the most, but leave too few operations for a contended run.
+  const isolates = isAimed && focus?.isContended !== true && (base['isolate-one'] ?? 0) > 0;
   const gapMs = stream.pick(isAimed ? [40, 80, 150] : [60, 150, 400]);
   const forMs = stream.pick(isAimed ? [100, 150, 200] : [60, 200, 600]);
   return {
     nemesis: {
       ...settings,
       weights: {
-        ...(isAimed && (base['isolate-one'] ?? 0) > 0 && { 'isolate-one': 1 }),
+        ...(isolates && { 'isolate-one': 1 }),
         ...short,
         ...long,
       },

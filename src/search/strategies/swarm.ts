@@ -77,7 +77,7 @@ export function swarmDocument({ document, protocols }: Subject, seed: string): S
   return applySteps(withPortableRequire(document), document, [
     () => drawSystem(document, protocol, focus, wantsCore, streams),
     (current) => omitFatalCopies(current, protocol),
-    (current) => drawNemesis(current, protocol, focus?.kinds ?? null, streams('nemesis')),
+    (current) => drawNemesis(current, protocol, focus, streams('nemesis')),
     (current) => drawLiveness(current, protocol, wantsCore),
     (current) => adjustLivenessBound(current, protocol),
   ]);

@@ -66,22 +66,27 @@ export function generateLongFaults(
     if (omitted.includes(kind)) continue;
     const bounded = exceptBounded(action, longUs + 2 * profile.forMaxUs, times);
     faults.push({ id, start: { atUs }, end: { forUs }, action: bounded }, ...restarts);
-    // A copy of a request matters most while its client still waits for the response.
-    if (kind === 'late-copy-clients' && (profile.weights['drop-clients'] ?? 0) > 0) {
-      const drop = {
-        ...NEMESIS_GENERATORS.get('drop-clients')!.draw(stream),
-        from: SERVERS,
-        to: CLIENTS,
-      };
-      faults.push({
-        id: `${id}-drop`,
-        start: { atUs },
-        end: { forUs },
-        action: drop as FaultAction,
-      });
-    }
+    const loss = drawResponseLoss(profile, action, stream);
+    if (loss !== null)
+      faults.push({ id: `${id}-drop`, start: { atUs }, end: { forUs }, action: loss });
   }
   return faults;
+}
+
+/**
+ * Drops responses while copies of requests are late, if the profile drops any. A copy matters most
+ * while its client still waits.
+ */
+function drawResponseLoss(
+  { weights }: NemesisProfile,
+  late: FaultAction,
+  stream: RandomStream,
+): FaultAction | null {
+  const copiesRequests =
+    late.kind === 'late' && late.from.kind === 'clients' && late.duplicatePpm > 0;
+  if (!copiesRequests || (weights['drop-clients'] ?? 0) === 0) return null;
+  const drop = NEMESIS_GENERATORS.get('drop-clients')!.draw(stream);
+  return { ...drop, from: SERVERS, to: CLIENTS } as FaultAction;
 }
 
 /**

@@ -17,6 +17,9 @@ const LEASE = {
   clockDriftPpm: 250_000,
 };
 
+/** A read through the log would need one of these sessions, and never complete on slow links. */
+const SHORT_SESSIONS = { reads: 'readIndex', sessions: true, sessionExpiry: '40ms' };
+
 /** Options that swarm testing varies, and the faults that are most likely to break each feature. */
 export const campaign: CampaignHints = {
   small: { sessions: false },
@@ -42,7 +45,13 @@ export const campaign: CampaignHints = {
       { learners: 1 },
     ],
     [{}, {}, { transferEvery: '400ms' }],
-    [{}, { entriesPerAppend: 1 }, { entriesPerAppend: 1 }, { entriesPerAppend: 2 }],
+    [
+      {},
+      { entriesPerAppend: 1 },
+      { entriesPerAppend: 1 },
+      { entriesPerAppend: 1 },
+      { entriesPerAppend: 2 },
+    ],
     // One entry for each round trip would be less than the clients' retries add.
     [{}, {}, {}, {}, { pipeline: false, entriesPerAppend: 64 }, { inflightEntries: 4 }],
     [{}, { requests: 'forward' }],
@@ -100,14 +109,9 @@ export const campaign: CampaignHints = {
     },
     {
       name: 'session expiry x copies',
-      config: {
-        reads: 'readIndex',
-        sessions: true,
-        sessionExpiry: '100ms',
-        attemptTimeout: '500ms',
-        operationTimeout: '2s',
-      },
-      kinds: ['late-copy-clients', 'drop-clients', 'delay-clients', 'duplicate-clients'],
+      config: SHORT_SESSIONS,
+      kinds: ['late-copy-clients', 'drop-clients', 'duplicate-clients', 'reorder-clients'],
+      isContended: true,
     },
     { name: 'order of messages', config: {}, kinds: ['reorder', 'duplicate', 'delay', 'drop'] },
   ],
