@@ -5,25 +5,30 @@ import type { Scenario } from '../model/scenario.ts';
 const QUICK_RESTART_US = 100;
 
 /**
- * Returns a function that moves every random loss of synced data to one server: a quorum survives
- * the loss of one disk, but not of one after the other. The first such fault chooses that server.
+ * Returns a function that allows one random loss of synced data, on an expendable server, and turns
+ * the others into kills: a quorum survives the loss of one disk, but not of two.
  */
 export function confineDataLoss(
   { subject, config, servers }: Scenario,
   stream: RandomStream,
 ): (fault: Fault) => Fault {
   const expendable = subject.campaign?.expendableDisks?.(config as never, servers);
-  let server: string | undefined;
+  let hasLostData = false;
   return (fault) => {
     const { action } = fault;
     if (expendable === undefined || (action.kind !== 'disk-loss' && action.kind !== 'disk-damage'))
       return fault;
-    const allowed = expendable.length > 0 ? expendable : servers;
-    const wanted = action.target.kind === 'nodes' ? action.target.names : [];
-    server ??= wanted.find((name) => allowed.includes(name)) ?? stream.pick(allowed);
+    const { target } = action;
+    if (hasLostData) return { ...fault, action: { kind: 'kill', target } };
+    hasLostData = true;
+    const candidates = target.kind === 'nodes' ? target.names : servers;
+    const isAllowed =
+      expendable.length === 0 || candidates.every((name) => expendable.includes(name));
     return {
       ...fault,
-      action: { ...action, target: { kind: 'nodes', names: [server] } },
+      action: isAllowed
+        ? action
+        : { ...action, target: { kind: 'nodes', names: [stream.pick(expendable)] } },
       ...(stream.chance(700_000) && { end: { forUs: QUICK_RESTART_US } }),
     };
   };

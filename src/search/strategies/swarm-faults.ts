@@ -31,7 +31,7 @@ export const PROTOCOL_KINDS: readonly NemesisKind[] = NEMESIS_KINDS.filter(
 const DATA_LOSS: readonly NemesisKind[] = ['disk-loss', 'disk-damage'];
 const DATA_LOSS_PPM = 150_000;
 const AIMED_PPM = 700_000;
-const THEME_PPM = 600_000;
+const THEME_PPM = 700_000;
 
 /** Kinds that work together against any protocol. A wide mix seldom combines them. */
 const THEMES: readonly (readonly NemesisKind[])[] = [
@@ -39,6 +39,7 @@ const THEMES: readonly (readonly NemesisKind[])[] = [
   ['crash-loop'],
   ['crash-loop'],
   ['failed-sync', 'power-loss-one', 'power-loss-majority'],
+  ['failed-sync', 'power-loss-majority'],
   ['kill-one', 'power-loss-one', 'kill-at-write', 'power-loss-at-write', 'stalled-disk'],
   ['clog', 'pause-one', 'one-way', 'one-way-clients', 'duplicate', 'duplicate-clients'],
   ['clock-step', 'clock-jump', 'clock-step-client', 'pause-client', 'clog-client'],
@@ -53,13 +54,16 @@ export function drawNemesis(
   protocol: ProtocolDefinition | undefined,
   focus: CampaignHints['focuses'][number] | null,
   stream: RandomStream,
-): Pick<ScenarioDocument, 'nemesis'> {
+): Pick<ScenarioDocument, 'nemesis' | 'disk'> {
   const { nemesis } = document;
   if (nemesis === undefined) return {};
   const settings = typeof nemesis === 'string' ? { profile: nemesis } : nemesis;
   if (isAutoProfile(settings)) return { nemesis: settings };
-  const base =
-    settings.weights ?? listAllowed(document, settings, protocol, stream.chance(DATA_LOSS_PPM));
+  // A run loses data only once, so it needs only one of these kinds.
+  const loss = stream.chance(DATA_LOSS_PPM)
+    ? stream.pick([...DATA_LOSS, 'disk-loss'] as const)
+    : null;
+  const base = settings.weights ?? listAllowed(document, settings, protocol, loss);
   const canAim = protocol !== undefined && toRunSubject(protocol).kind !== 'services';
   const isAimed = canAim && stream.chance(AIMED_PPM);
   const theme = focus?.kinds ?? (canAim && stream.chance(THEME_PPM) ? stream.pick(THEMES) : null);
@@ -71,10 +75,13 @@ export function drawNemesis(
   const gapMs = stream.pick(isAimed ? [40, 80, 150] : [60, 150, 400]);
   const forMs = stream.pick(isAimed ? [100, 150, 200] : [60, 200, 600]);
   return {
+    // A crash loop adds little on a disk that writes in order.
+    ...('crash-loop' in short && { disk: { ...document.disk, unsynced: 'subset' } }),
     nemesis: {
       ...settings,
       weights: {
         ...(isolates && { 'isolate-one': 1 }),
+        ...Object.fromEntries(DATA_LOSS.filter((kind) => base[kind]).map((kind) => [kind, 4])),
         ...short,
         ...long,
       },
@@ -100,7 +107,7 @@ function listAllowed(
   document: ScenarioDocument,
   { profile = 'default' }: Nemesis,
   protocol: ProtocolDefinition | undefined,
-  mayLoseData: boolean,
+  loss: NemesisKind | null,
 ): Weights {
   const { weights } = NEMESIS_PROFILES[profile]!;
   if (protocol === undefined) return weights;
@@ -115,8 +122,8 @@ function listAllowed(
     affectsClients(kind) ? !hasClients : findMissingTopology(kind, size) !== null,
   );
   const disks = protocol.campaign?.expendableDisks?.(config as never, names);
-  const losses =
-    !mayLoseData || disks === undefined ? DATA_LOSS : disks.length === 0 ? ['disk-loss'] : [];
+  const drawn = loss !== null && disks?.length === 0 ? 'disk-damage' : loss;
+  const losses = DATA_LOSS.filter((kind) => disks === undefined || kind !== drawn);
   const all = Object.fromEntries(PROTOCOL_KINDS.map((kind) => [kind, weights[kind] ?? 1]));
   const isWidened = isSuite(document) && profile === 'default';
   return omitUntolerated(isWidened ? all : weights, [...fatal, ...impossible, ...losses]);

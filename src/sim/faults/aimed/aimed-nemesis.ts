@@ -8,7 +8,15 @@ import type { DiskChange } from '../../engine/ports.ts';
 import type { Fault, Trigger } from '../fault.ts';
 import type { FaultWorld } from '../fault-world.ts';
 import type { TriggerListener } from '../trigger-hub.ts';
-import { drawStrike, drawTactic, RELAY, SIEGE, type AimOptions, type Tactic } from './strikes.ts';
+import {
+  CRASH_LOOP,
+  drawStrike,
+  drawTactic,
+  RELAY,
+  SIEGE,
+  type AimOptions,
+  type Tactic,
+} from './strikes.ts';
 
 type StepTrigger = Extract<Trigger, { readonly kind: 'mark' | 'message' | 'disk' }>;
 
@@ -37,6 +45,8 @@ const NEW_STEP_PPM = 20_000;
 const STRIKES_PER_ATTACK = [2, 3, 5, 8];
 /** Steps that occur more often than this count as equally frequent. */
 const MAX_RANKED_COUNT = 20;
+/** So many fsyncs of each combination of writes are struck for certain. */
+const SURE_SPLITS = 2;
 const MAX_FAULTS = 200;
 
 /** @internal */
@@ -48,6 +58,8 @@ export class AimedNemesis implements TriggerListener {
   readonly #steps = new Map<string, Step>();
   /** The occurrences so far, as a trigger counts them. */
   readonly #occurrences = new Map<string, number>();
+  /** For each node, the kinds of its writes since its last fsync. */
+  readonly #unsynced: Set<string>[] = [];
   #attack: Attack | null = null;
   #nextAttackUs: number;
   #nextStrikeUs = 0;
@@ -97,7 +109,29 @@ export class AimedNemesis implements TriggerListener {
       nth: this.#count(name),
     } as const;
     // The segments of a log differ only in their numbers.
-    this.#observe(name.replace(/\d+/, ''), when, [node]);
+    const kind = name.replace(/\d+/, '');
+    this.#observe(kind, when, [node]);
+    const unsynced = (this.#unsynced[node] ??= new Set());
+    if (change !== 'sync') unsynced.add(kind);
+    else {
+      if (unsynced.size > 1) this.#splitWrites([...unsynced].join(), when, node);
+      unsynced.clear();
+    }
+  }
+
+  /** One fsync for several kinds of write is not atomic. Rare combinations are struck most. */
+  #splitWrites(combination: string, when: Trigger, node: NodeId): void {
+    const { bag, stream } = this.#options;
+    const count = this.#count(combination);
+    if (!bag.includes('crash-loop') || !this.#mayStrike()) return;
+    if (stream.below(count * count) < SURE_SPLITS ** 2)
+      this.#strike(CRASH_LOOP, when, [node], null);
+  }
+
+  #mayStrike(): boolean {
+    const { fromUs, untilUs } = this.#options;
+    const nowUs = this.#world.simulation.elapsedUs;
+    return nowUs >= fromUs && nowUs < untilUs && this.#faults < MAX_FAULTS;
   }
 
   #count(name: string): number {
@@ -107,14 +141,14 @@ export class AimedNemesis implements TriggerListener {
   }
 
   #observe(name: string, when: StepTrigger, nodes: readonly NodeId[]): void {
-    const { fromUs, untilUs, stream } = this.#options;
+    const { stream } = this.#options;
     const nowUs = this.#world.simulation.elapsedUs;
     let step = this.#steps.get(name);
     if (step === undefined)
       this.#steps.set(name, (step = { next: { ...when, nth: 1 }, count: 0, nodes }));
     step.count += 1;
     step.nodes = nodes;
-    if (nowUs < fromUs || nowUs >= untilUs || this.#faults >= MAX_FAULTS) return;
+    if (!this.#mayStrike()) return;
     if (nowUs >= this.#nextAttackUs) this.#beginAttack(when, nowUs);
     else if (step === this.#attack?.step) this.#continueAttack(this.#attack, when, nowUs);
     else if (step.count === 1 && stream.chance(NEW_STEP_PPM))

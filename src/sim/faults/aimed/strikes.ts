@@ -47,6 +47,9 @@ export const RELAY: Tactic = { kinds: ['isolate-one'], victim: 'actor', length: 
 /** Keeps those states apart until the heal, when a bare quorum has to reconcile them. */
 export const SIEGE: Tactic = { ...RELAY, length: 'lasting' };
 
+/** Cuts the power before the node's writes are durable, and after it has recovered from them. */
+export const CRASH_LOOP: Tactic = { kinds: ['crash-loop'], victim: 'actor', length: 'mixed' };
+
 const MAX_FAULTS_PER_STRIKE = 4;
 const MAX_HOPS = [0, 0, 0, 0, 1, 2, 6];
 

@@ -1,5 +1,10 @@
 import type { DiskFault } from '../../storage/disk-array.ts';
-import { defineFault, RANDOM_SERVER, SERVERS } from '../fault-definition.ts';
+import {
+  defineFault,
+  pickLeaderOrRandomServer,
+  RANDOM_SERVER,
+  SERVERS,
+} from '../fault-definition.ts';
 import { omittableKey, requiredKey, optionalKey } from '../fault-keys.ts';
 import { keepDown, NO_OP, applyToTargets, takeDown, type TargetNode } from '../node-faults.ts';
 
@@ -25,7 +30,7 @@ export const DISKS = {
     nemesisEntries: {
       'disk-loss': {
         description: 'one server restarts with an empty disk',
-        draw: () => ({ target: RANDOM_SERVER }),
+        draw: (stream) => ({ target: pickLeaderOrRandomServer(stream) }),
       },
     },
   }),
