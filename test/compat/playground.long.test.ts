@@ -1,23 +1,30 @@
-import { existsSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
+import { collectPlayground } from '../../src/cli/report/playground-data.ts';
 import { JOBS } from '../../src/report/page/playground/engine/jobs.ts';
 import { parseLink } from '../../src/report/page/playground/link.ts';
 import { listScenarioFiles } from '../../src/search/index.ts';
-import { readRecorded, RELEASES } from './release.ts';
+import { listReleasesWith, readPacked, readRecorded } from './release.ts';
 
 const LISTED = listScenarioFiles().map(({ qualifiedName, file }) => ({
   name: qualifiedName,
   text: readFileSync(file, 'utf8'),
 }));
 
-const WITH_PLAYGROUND = RELEASES.filter((release) =>
-  existsSync(join(import.meta.dirname, release, 'playground.json')),
-);
+it.each(listReleasesWith('lessons.json.gz'))('opens the lesson links of %s', async (release) => {
+  const { guides, scenarios } = collectPlayground([]);
+  const lessons = guides.zh.flatMap(({ claims }) => claims.map((claim) => claim.scenarios.join()));
+  const links = readPacked<string[]>(release, 'lessons');
+  expect(links).not.toEqual([]);
+  for (const link of links) {
+    const { sources } = await parseLink(link, scenarios);
+    expect(lessons).toContain(sources.map(({ name }) => name.split('/').at(-1)).join());
+  }
+});
 
 // Each entry is a bundled scenario after five actions, as the release saved and shared it.
-describe.each(WITH_PLAYGROUND)('the playground of %s', (release) => {
+describe.each(listReleasesWith('playground.json'))('the playground of %s', (release) => {
   describe.each(readRecorded(release, 'playground.json'))('$name', (saved) => {
     it('opens the link to the bundled scenario', async () => {
       const { sources } = await parseLink(saved.runLink, LISTED);

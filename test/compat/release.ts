@@ -12,6 +12,11 @@ export const RELEASES = readdirSync(HERE, { withFileTypes: true })
   .filter((entry) => entry.isDirectory())
   .map(({ name }) => name);
 
+/** Lists the releases whose record has this file. Earlier ones lack the feature. */
+export function listReleasesWith(file: string): string[] {
+  return RELEASES.filter((release) => existsSync(join(HERE, release, file)));
+}
+
 export function readPacked<T>(release: string, name: string): T {
   return JSON.parse(
     gunzipSync(readFileSync(join(HERE, release, `${name}.json.gz`))).toString(),

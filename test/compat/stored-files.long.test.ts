@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { fieldsOf, flagsOf } from '../../tools/compat/surface.mjs';
 import { BIN, cliIn, requireBuild, type CliResult } from '../e2e/cli.ts';
-import { readPacked, readPrograms, RELEASES, createProject } from './release.ts';
+import { readPacked, readPrograms, readRecorded, RELEASES, createProject } from './release.ts';
 
 interface CommandLine {
   readonly flags: Readonly<Record<string, readonly string[]>>;
@@ -79,11 +79,10 @@ describe.each(RELEASES)('files stored by %s', (release) => {
     expect((JSON.parse(stdout) as { tally: { runs: number } }).tally.runs).toBe(6);
     writeFileSync(join(folder, 'resumed.json'), stdout);
     const merged = await cli(['merge', 'resumed.json', 'shard-2.json', '--json']);
-    expect(JSON.parse(stdout).hasUnknownInputs).toBe(true);
-    expect(JSON.parse(merged.stdout)).toMatchObject({
-      hasUnknownInputs: true,
-      tally: { runs: 12 },
-    });
+    const knowsInputs = 'inputs' in readRecorded<object>(release, 'files/shard-2.json');
+    for (const output of [stdout, merged.stdout])
+      expect(JSON.parse(output).hasUnknownInputs).toBe(knowsInputs ? undefined : true);
+    expect(JSON.parse(merged.stdout).tally.runs).toBe(12);
   });
 
   it('reproduces the failures of a corpus', async () => {

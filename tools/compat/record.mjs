@@ -76,6 +76,7 @@ for (const folder of SOURCE_FOLDERS)
   cpSync(join(checkout, folder), join(workshop, folder), { recursive: true });
 run('run', 'with-servers.yaml');
 run('run', 'default-faults', 'redlock-faults', 'zk-faults', '2pc-nemesis', 'showcase');
+run('run', 'core', '--seed', '3');
 for (const part of [1, 2])
   writeFileSync(
     join(workshop, `shard-${part}.json`),
@@ -157,6 +158,27 @@ pack('scenarios', { schema, protocols, bugs, builtIn, invariants, files });
 const dist = join(checkout, 'dist');
 const { import: values, require: required } = listExports(checkout);
 pack('library', { values, required, files: textsOf(dist, '.d.ts', reachable(dist)) });
+
+// Records the link of each lesson, which is a row of the scenario index.
+const index = readFileSync(join(checkout, 'docs/reference/scenario-index.md'), 'utf8');
+pack(
+  'lessons',
+  [...index.matchAll(/^\| .+? \| `splitbrain run ([^`]+)`/gm)].map(
+    ([, names], claim) => `#run=${names.replaceAll(' ', '&run=')}&claim=${claim + 1}&lang=zh`,
+  ),
+);
+
+// Records a project after `init`, which a later `init` continues.
+const project = join(workshop, 'greeter');
+mkdirSync(project);
+writeFileSync(join(project, 'package.json'), '{ "scripts": { "start": "node server.js" } }');
+writeFileSync(
+  join(project, 'server.js'),
+  "require('node:http').createServer((_, response) => response.end('hello')).listen(3000);",
+);
+writeFileSync(join(project, 'requests.http'), 'GET http://localhost:3000/greeting\n');
+run('init', 'greeter', '--requests', 'greeter/requests.http');
+pack('init', textsOf(project, ''));
 rmSync(workshop, { recursive: true });
 
 function historyOf(scenario) {
