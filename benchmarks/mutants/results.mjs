@@ -33,7 +33,7 @@ export function formatRow(row) {
   const { name, outcome, property, error, seed, runs, inconclusiveRuns, cpuMs } = row;
   const detail = isFound(row)
     ? `${property ?? error ?? outcome}, seed ${seed}`
-    : `${runs} runs, ${inconclusiveRuns} inconclusive`;
+    : `${runs} runs${inconclusiveRuns > 0 ? `, ${inconclusiveRuns} inconclusive` : ''}`;
   return `${outcome.padEnd(12)} ${name}  (${detail}, ${cpuMs} ms)`;
 }
 
