@@ -54,6 +54,18 @@ faults: [{ ${fault} }]`;
     );
   });
 
+  it('expects no expiry cycle from a restarted server whose clock is frozen', () => {
+    const run = runText(`protocol: redlock
+topology: { servers: 4, clients: 1 }
+config: { aof: always, ttl: 1s, hold: 500ms }
+duration: 3s
+script: [{ at: 100ms, client: c1, do: increment, key: x }]
+faults:
+  - { at: 200ms, until: 2s, kind: kill, target: n1 }
+  - { at: 2s, for: 500ms, kind: clock-freeze, target: n1 }`);
+    expect(violatedOf(run)).toEqual([]);
+  });
+
   const RACE = readFileSync(new URL('redlock/token-race.yaml', import.meta.url), 'utf8');
 
   it('gives a token to only one of two holders', () => {

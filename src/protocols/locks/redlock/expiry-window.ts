@@ -19,8 +19,9 @@ export class ExpiryWindow {
   readonly #nowUs: () => number;
   readonly #nameOf: (id: NodeId) => string;
   readonly #report: ReportViolation;
-  /** The time since which each server has run without interruption. */
+  /** The time since which each server has run without interruption, on its own clock. */
   readonly #awakeUs = new Map<NodeId, number>();
+  readonly #clocks = new Map<NodeId, () => number>();
 
   constructor(
     { redis, failover }: RedlockConfig,
@@ -35,16 +36,26 @@ export class ExpiryWindow {
     this.#report = report;
   }
 
+  /** A server whose clock is frozen runs no cycles, so its uptime is read from that clock. */
+  started(node: NodeId, monotonicUs: () => number): void {
+    this.#clocks.set(node, monotonicUs);
+    this.awake(node);
+  }
+
+  #readClockUs(node: NodeId): number {
+    return (this.#clocks.get(node) ?? this.#nowUs)();
+  }
+
   /** Records that the server has started or resumed after a pause. */
   awake(node: NodeId): void {
-    this.#awakeUs.set(node, this.#nowUs());
+    this.#awakeUs.set(node, this.#readClockUs(node));
   }
 
   expired(node: NodeId, key: string, overdueMs: number): void {
     const lateUs = overdueMs * 1_000;
     this.lateUs = Math.max(this.lateUs, lateUs);
-    // Allow twice the window, because the clocks that time the server's cycle may be slow.
-    const wasAwake = this.#nowUs() - 2 * this.#windowUs >= (this.#awakeUs.get(node) ?? 0);
+    // The first cycle after an interruption finds the keys that expired during it.
+    const wasAwake = this.#readClockUs(node) - 2 * this.#windowUs >= (this.#awakeUs.get(node) ?? 0);
     if (lateUs <= this.#windowUs || !wasAwake) return;
     this.#report(
       createViolation(

@@ -94,7 +94,7 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
     createServer({ env, config, servers, monitor }, { redis, resource }) {
       if (env.id === servers.at(-1))
         return new resource(env, config.resourceChecks, monitor?.checker ?? null);
-      monitor?.expiryWindow.awake(env.id);
+      monitor?.expiryWindow.started(env.id, () => env.monotonicUs());
       monitor?.assumptions.registerClock(env.id, () =>
         config.serverClock === 'wall' ? env.wallUs() : env.monotonicUs(),
       );

@@ -37,7 +37,7 @@ export class ThreePhaseMonitor extends CommitMonitor {
 
   /** A false suspicion excuses the disagreement on its own transaction, and the wrong balances. */
   findExemption(property: string): string | null {
-    if (property === 'conservation' || property === 'linearizable') return this.#splitCause;
+    if (['conservation', 'isolation', 'linearizable'].includes(property)) return this.#splitCause;
     if (property !== 'agreement') return null;
     const cause = this.#falseSuspicions.get(this.#ending) ?? null;
     this.#splitCause ??= cause;
