@@ -17,13 +17,6 @@ const SHORT_LEASE = {
 const LONG_SECTIONS = { hold: ['5ms', '1200ms'] };
 /** Only fencing protects the resource, so holders are paused and clocks jump beyond the leases. */
 const FENCING_ONLY = { ...SHORT_LEASE, judgeBelief: false, serverClock: 'wall', driftPpm: 10_000 };
-/** Contenders retry so often that one takes a lock as soon as it expires. */
-const FENCING_ONLY_CONTENDED = {
-  ...FENCING_ONLY,
-  retryDelay: '20ms',
-  retryJitter: '15ms',
-  nodeTimeout: '400ms',
-};
 /** A server that may have lost its keys stays silent until they would have expired. */
 const DELAYED_RESTART = { restartDelay: '15s' };
 
@@ -38,8 +31,6 @@ export const campaign: CampaignHints = {
       { ...SHORT_LEASE, ...LONG_SECTIONS, extend: 'auto', extendThreshold: '300ms' },
       { ...SHORT_LEASE, ...LONG_SECTIONS, extend: 'auto', maxExtensions: 1, holds: { c1: '2s' } },
       FENCING_ONLY,
-      FENCING_ONLY_CONTENDED,
-      FENCING_ONLY_CONTENDED,
       { ...FENCING_ONLY, ...LONG_SECTIONS, check: 'none' },
       { ...FENCING_ONLY, fence: 'single-node-incr', gap: '20ms', resourceTimeout: '200ms' },
       {
@@ -62,6 +53,7 @@ export const campaign: CampaignHints = {
       { wait: 'notify', newsWithin: '300ms' },
       { alsoLocks: { x: ['y'] } },
       { lockAtLeast: '50ms' },
+      { fair: true, allowEven: true, fairWait: '2s' },
     ],
     [{}, {}, { allowEven: true }],
     [{}, {}, { retryCount: 2, driftConst: '10ms' }, { retryCount: -1, activeExpiry: '300ms' }],
@@ -82,7 +74,37 @@ export const campaign: CampaignHints = {
     'disk-loss': 'a server without its disk has forgotten its locks and its token counters',
   },
   expendableDisks: () => [],
-  focuses: [],
+  focuses: [
+    {
+      name: 'fencing x clock jumps',
+      // Patient clients overlap with the contender that takes their lock as soon as it expires.
+      config: {
+        ...FENCING_ONLY,
+        ttl: '2s',
+        nodeTimeout: '800ms',
+        retryDelay: '40ms',
+        retryJitter: '30ms',
+        hold: ['5ms', '200ms'],
+        allowEven: true,
+        wait: 'poll',
+        fair: false,
+      },
+      kinds: ['clock-jump', 'delay-clients', 'clog-client'],
+      isContended: true,
+    },
+    {
+      name: 'lost holders',
+      config: {},
+      kinds: [
+        'long-pause-client',
+        'long-isolate-client',
+        'delay-clients',
+        'clock-drift-client',
+        'clock-step-client',
+        'kill-one',
+      ],
+    },
+  ],
   // A lost release blocks all contenders until the lock expires.
   stallUs: ({ ttlUs, redis, retryDelayUs }: RedlockConfig) =>
     ttlUs + redis.activeExpiryUs + retryDelayUs,

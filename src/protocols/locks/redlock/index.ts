@@ -44,6 +44,7 @@ const RESTARTS = [
   'kill-leader',
   'kill-one',
   'kill-minority',
+  'crash-loop',
   'stop-one',
   'power-loss-one',
   'power-loss-majority',
