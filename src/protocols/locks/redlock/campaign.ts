@@ -17,12 +17,22 @@ const SHORT_LEASE = {
 const LONG_SECTIONS = { hold: ['5ms', '1200ms'] };
 /** Only fencing protects the resource, so holders are paused and clocks jump beyond the leases. */
 const FENCING_ONLY = { ...SHORT_LEASE, judgeBelief: false, serverClock: 'wall', driftPpm: 10_000 };
+/** A contender takes a lock as soon as it expires, while its patient holder still awaits a token. */
+const RACING = {
+  ...FENCING_ONLY,
+  nodeTimeout: '400ms',
+  retryDelay: '20ms',
+  retryJitter: '20ms',
+  allowEven: true,
+};
 /** A server that may have lost its keys stays silent until they would have expired. */
 const DELAYED_RESTART = { restartDelay: '15s' };
 
 export const campaign: CampaignHints = {
   variants: [],
   suiteVariants: [
+    [{}, {}, { retryCount: 2, driftConst: '10ms' }, { retryCount: -1, activeExpiry: '300ms' }],
+    [{}, { nodeTimeout: '120ms' }],
     [
       {},
       SHORT_LEASE,
@@ -31,6 +41,19 @@ export const campaign: CampaignHints = {
       { ...SHORT_LEASE, ...LONG_SECTIONS, extend: 'auto', extendThreshold: '300ms' },
       { ...SHORT_LEASE, ...LONG_SECTIONS, extend: 'auto', maxExtensions: 1, holds: { c1: '2s' } },
       FENCING_ONLY,
+      RACING,
+      RACING,
+      RACING,
+      // Waiters that give up on lossy links would fill the queue faster than fairWait drains it.
+      { ...SHORT_LEASE, fair: true, allowEven: true, fairWait: '1s', retryCount: -1 },
+      // The other application's keys fill the memory at times, and a full server rejects locks.
+      {
+        ...SHORT_LEASE,
+        maxmemory: '2kb',
+        neighbourWrites: '500ms',
+        neighbourValue: '4kb',
+        neighbourTtl: '50ms',
+      },
       { ...FENCING_ONLY, ...LONG_SECTIONS, check: 'none' },
       { ...FENCING_ONLY, fence: 'single-node-incr', gap: '20ms', resourceTimeout: '200ms' },
       {
@@ -43,7 +66,6 @@ export const campaign: CampaignHints = {
       { ...DELAYED_RESTART, aof: 'everysec' },
       { ...DELAYED_RESTART, save: '1 1', saveTime: '50ms' },
     ],
-    [{}, { nodeTimeout: '120ms' }],
     [{}, {}, { contact: 'sequential' }],
     [
       {},
@@ -53,20 +75,11 @@ export const campaign: CampaignHints = {
       { wait: 'notify', newsWithin: '300ms' },
       { alsoLocks: { x: ['y'] } },
       { lockAtLeast: '50ms' },
-      { fair: true, allowEven: true, fairWait: '2s' },
     ],
     [{}, {}, { allowEven: true }],
-    [{}, {}, { retryCount: 2, driftConst: '10ms' }, { retryCount: -1, activeExpiry: '300ms' }],
-    // The other application's keys fill the memory at times, and a full server rejects locks.
-    [
-      {},
-      {},
-      {},
-      {},
-      { maxmemory: '2kb', neighbourWrites: '500ms', neighbourValue: '4kb', neighbourTtl: '50ms' },
-    ],
   ],
   unvaried: {
+    resourceChecks: 'it must agree with fence, which is varied',
     replication: 'a failover loses locks and tokens by design: see the scenario failover-async',
     replicationDelay: 'it needs replication: async',
     failoverAfter: 'it needs replication: async',
@@ -77,19 +90,8 @@ export const campaign: CampaignHints = {
   focuses: [
     {
       name: 'fencing x clock jumps',
-      // Patient clients overlap with the contender that takes their lock as soon as it expires.
-      config: {
-        ...FENCING_ONLY,
-        ttl: '2s',
-        nodeTimeout: '800ms',
-        retryDelay: '40ms',
-        retryJitter: '30ms',
-        hold: ['5ms', '200ms'],
-        allowEven: true,
-        wait: 'poll',
-        fair: false,
-      },
-      kinds: ['clock-jump', 'delay-clients', 'clog-client'],
+      config: {},
+      kinds: ['clock-jump-all', 'reorder-clients', 'clog-client'],
       isContended: true,
     },
     {

@@ -130,9 +130,10 @@ export class FairOrder {
   queued(queue: string, values: readonly string[]): void {
     // This is called for every deleted key, and most of them are not queues.
     if (values.length === 0 && !this.#queues.has(queue)) return;
+    const kept = new Set(values);
     for (const value of this.#queues.get(queue) ?? []) {
       const goneUs = this.#goneUs(value);
-      if (goneUs !== null && !values.includes(value))
+      if (goneUs !== null && !kept.has(value))
         this.#deadWaiterUs = Math.max(this.#deadWaiterUs, this.#nowUs() - goneUs);
     }
     for (const value of values) {
@@ -144,9 +145,13 @@ export class FairOrder {
     this.#queues.set(queue, values);
   }
 
+  listQueued(): readonly string[] {
+    return [...this.#queues.values()].flat();
+  }
+
   /** Returns the longest time that a departed waiter was in a queue, including current entries. */
   maxDeadWaiterUs(): number {
-    const open = [...this.#queues.values()].flat().flatMap((value) => {
+    const open = this.listQueued().flatMap((value) => {
       const goneUs = this.#goneUs(value);
       return goneUs === null ? [] : [this.#nowUs() - goneUs];
     });

@@ -45,6 +45,7 @@ const RESTARTS = [
   'kill-one',
   'kill-minority',
   'crash-loop',
+  'disk-damage',
   'stop-one',
   'power-loss-one',
   'power-loss-majority',
@@ -166,7 +167,9 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
     fatalFaults: (config) => [
       ...(config.persistenceChosen ? [] : RESTARTS),
       // A jump ends a lease early. Fencing protects the resource, but not the holder's belief.
-      ...(config.serverClock === 'wall' && reliesOnLeases(config) ? ['clock-jump'] : []),
+      ...(config.serverClock === 'wall' && reliesOnLeases(config)
+        ? ['clock-jump', 'clock-jump-all']
+        : []),
       // A server without its disk has forgotten its locks and its token counters.
       'disk-loss',
       ...listFatalDelays(config, config.ttlUs),

@@ -478,16 +478,20 @@ export class RedlockMonitor implements RedisObserver {
 
   /** On reliable links, a release that was sent and had no effect is a bug. */
   explainLiveness(isUnreliable: boolean): string | null {
-    return this.assumptions.explainBlocking(
-      (node, value) =>
-        this.#keysOf(value).some((key) => this.#keyLifetimes.holdsValue(node, key, value)),
-      (node, value) => {
-        const attempt = this.#attempts.get(value);
-        if (!isUnreliable || attempt?.ended == null || !this.#wasReleaseSent(attempt, node))
-          return null;
-        return attempt.ended.atUs + this.#releaseUs + this.#nodeTimeoutUs;
-      },
-    );
+    const findMissedReleaseUs = (node: NodeId, value: string): number | null => {
+      const attempt = this.#attempts.get(value);
+      if (!isUnreliable || attempt?.ended == null || !this.#wasReleaseSent(attempt, node))
+        return null;
+      return attempt.ended.atUs + this.#releaseUs + this.#nodeTimeoutUs;
+    };
+    const departed = this.fairOrder
+      .listQueued()
+      .filter((value) => (findMissedReleaseUs(0, value) ?? Infinity) < this.#nowUs());
+    if (departed.length > 0)
+      return `the links lost or reordered the release of ${departed.length} of the queued waiters, and each blocks its queue for fairWait`;
+    const isStored = (node: NodeId, value: string): boolean =>
+      this.#keysOf(value).some((key) => this.#keyLifetimes.holdsValue(node, key, value));
+    return this.assumptions.explainBlocking(isStored, findMissedReleaseUs);
   }
 
   #reportOverlap(other: GrantRecord, grant: Omit<Grant, 'token'>): void {

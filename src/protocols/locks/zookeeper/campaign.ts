@@ -38,6 +38,7 @@ export const campaign: CampaignHints = {
     [{}, {}, {}, { weakEnsemble: true }],
   ],
   unvaried: {
+    resourceChecks: 'it must agree with fence, which is varied',
     watch: 'watch: all violates no-herd by design',
     guid: 'without it, a lost response leaves a znode that blocks the queue by design',
     guaranteedDelete: 'without it, a lost delete leaves a znode that blocks the queue by design',
