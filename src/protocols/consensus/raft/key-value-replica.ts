@@ -52,7 +52,7 @@ export class KeyValueReplica extends Raft {
   // --- Requests from clients, operators and forwarding servers ---
 
   override step(from: NodeId, message: RaftMessage, replyTo = 0): void {
-    if (!this.acceptsMessage(message.type)) return;
+    if (!this.acceptsMessages()) return;
     switch (message.type) {
       case 'ClientRequest':
         this.serve({ from, replyTo, ticket: 0 }, message);

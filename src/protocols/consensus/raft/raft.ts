@@ -244,12 +244,12 @@ export abstract class Raft implements RaftView, WithInnerState {
    * A server that lost its disk ignores every message. Even a reply would make it save a term, and
    * the disk would look intact at the next start.
    */
-  protected acceptsMessage(_type: RaftMessage['type']): boolean {
+  protected acceptsMessages(): boolean {
     return !this.inert;
   }
 
   step(from: NodeId, message: PeerMessage): void {
-    if (!this.acceptsMessage(message.type)) return;
+    if (!this.acceptsMessages()) return;
     switch (message.type) {
       case 'AppendEntries':
         this.onAppendEntries(from, message);

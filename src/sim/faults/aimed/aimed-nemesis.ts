@@ -124,7 +124,7 @@ export class AimedNemesis implements TriggerListener {
     const { bag, stream } = this.#options;
     const count = this.#count(combination);
     if (!bag.includes('crash-loop') || !this.#mayStrike()) return;
-    if (stream.below(count * count) < SURE_SPLITS ** 2)
+    if (stream.below(count * count) < SURE_SPLITS * SURE_SPLITS)
       this.#strike(CRASH_LOOP, when, [node], null);
   }
 

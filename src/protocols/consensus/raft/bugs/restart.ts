@@ -1,4 +1,4 @@
-import { readDamageAsTorn } from '../../../../sim/index.ts';
+import { readDamageAsTorn, type NodeId } from '../../../../sim/index.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
 import { IGNORES_DAMAGE, IGNORES_FAILED_FSYNC } from '../../../kit/storage-bugs.ts';
 import { KeyValueReplica } from '../key-value-replica.ts';
@@ -57,8 +57,13 @@ function withStore(Store: typeof RaftStore): Partial<RaftClasses> {
 }
 
 class WipedServerRejoins extends KeyValueReplica {
-  protected override acceptsMessage(type: RaftMessage['type']): boolean {
-    return super.acceptsMessage(type) || type.endsWith('Reply') || type === 'ReadIndexRequest';
+  protected override acceptsMessages(): boolean {
+    return true;
+  }
+
+  override step(from: NodeId, message: RaftMessage, replyTo?: number): void {
+    if (!this.inert || message.type.endsWith('Reply') || message.type === 'ReadIndexRequest')
+      super.step(from, message, replyTo);
   }
 }
 
