@@ -79,9 +79,10 @@ describe.each(RELEASES)('files stored by %s', (release) => {
     expect((JSON.parse(stdout) as { tally: { runs: number } }).tally.runs).toBe(6);
     writeFileSync(join(folder, 'resumed.json'), stdout);
     const merged = await cli(['merge', 'resumed.json', 'shard-2.json', '--json']);
-    const knowsInputs = 'inputs' in readRecorded<object>(release, 'files/shard-2.json');
+    const { splitbrain } = readRecorded<{ splitbrain: string }>(release, 'files/shard-2.json');
+    const isSameVersion = splitbrain === JSON.parse(stdout).splitbrain;
     for (const output of [stdout, merged.stdout])
-      expect(JSON.parse(output).hasUnknownInputs).toBe(knowsInputs ? undefined : true);
+      expect(JSON.parse(output).hasUnknownInputs).toBe(isSameVersion ? undefined : true);
     expect(JSON.parse(merged.stdout).tally.runs).toBe(12);
   });
 

@@ -227,7 +227,7 @@ export const RAFT_RUNS: Record<string, DirectedRun> = {
     deliver(B, A, 1);
     failOver(B, C);
   }),
-  'progress of an earlier term': run(({ elect, write, replicate, failOver }) => {
+  'inherited matchIndex': run(({ elect, write, replicate, failOver }) => {
     elect(A, [B, C]);
     write(A, 2);
     replicate(A, B, 0, 2);
@@ -270,7 +270,7 @@ export const RAFT_RUNS: Record<string, DirectedRun> = {
     read(B);
     replicate(B, C, 0, 0);
   }),
-  'rounds of an earlier term': run(({ attempt, elect, replicate, lead, exchange, read }) => {
+  'inherited rounds': run(({ attempt, elect, replicate, lead, exchange, read }) => {
     elect(A, [B]);
     attempt('startRound', A);
     replicate(A, C, 0, 0);
