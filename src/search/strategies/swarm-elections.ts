@@ -2,7 +2,12 @@
 // candidate that was cut off is always behind, and a leader soon repairs logs that have diverged.
 
 import type { CampaignHints } from '../../protocols/index.ts';
-import { parseDurationUs, writeDuration, type FaultEntry } from '../../scenario/index.ts';
+import {
+  expandNames,
+  parseDurationUs,
+  writeDuration,
+  type FaultEntry,
+} from '../../scenario/index.ts';
 import type { RandomStream } from '../../sim/index.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
 
@@ -65,4 +70,42 @@ export function drawEarlyElections(
       mayMiss: true,
     });
   return { think: ['20ms', '200ms'], faults };
+}
+
+/**
+ * Lets one server lead twice, with a restart in between, while copies of all messages arrive late.
+ * It is then cut off together with some clients, which keep using it while the others move on.
+ */
+export function drawReelection(
+  { timer }: ElectionHints,
+  { duration, topology }: ScenarioDocument,
+  stream: RandomStream,
+): ElectionPattern {
+  const [leader, ...followers] = stream.shuffle(expandNames(topology.servers, 'n'));
+  const clients = stream.shuffle(expandNames(topology.clients ?? 0, 'c'));
+  const near = clients.splice(0, clients.length >> 1);
+  const quarterMs = Math.floor(parseDurationUs(duration) / 4_000);
+  const restartMs = stream.between(quarterMs, 2 * quarterMs);
+  const downMs = stream.between(1, 20);
+  const faults: Omit<FaultEntry, 'id'>[] = [
+    { at: '1ms', kind: 'fire-timer', target: leader!, timer },
+    { at: '1ms', kind: 'late', duplicate: '50%', delay: ['0s', `${quarterMs}ms`] },
+    { at: `${restartMs}ms`, for: `${downMs}ms`, kind: 'kill', target: leader! },
+    { at: `${restartMs + downMs + 10}ms`, kind: 'fire-timer', target: leader!, timer },
+    {
+      at: `${restartMs + stream.between(50, quarterMs)}ms`,
+      kind: 'partition',
+      groups: [
+        [leader!, ...near],
+        [...followers, ...clients],
+      ],
+    },
+  ];
+  return {
+    think: stream.pick([
+      ['1ms', '30ms'],
+      ['20ms', '200ms'],
+    ] as [string, string][]),
+    faults: faults.map((fault, index) => ({ id: `again-${index + 1}`, ...fault, mayMiss: true })),
+  };
 }

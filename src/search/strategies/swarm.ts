@@ -20,7 +20,7 @@ import {
 import { isSuite, withoutSuiteTag } from '../documents/suite.ts';
 import { isPinned, pinsFaults, restorePins } from './pins.ts';
 import { withPortableRequire } from './portable-require.ts';
-import { drawDoubleFailover, drawEarlyElections } from './swarm-elections.ts';
+import { drawDoubleFailover, drawEarlyElections, drawReelection } from './swarm-elections.ts';
 import { drawNemesis } from './swarm-faults.ts';
 import { adjustLivenessBound, drawLiveness } from './swarm-liveness.ts';
 import { omit, ScenarioError } from '../../util/index.ts';
@@ -30,11 +30,12 @@ type Streams = (purpose: string) => RandomStream;
 /** The share of runs with the fewest servers that the protocol accepts, where quorums degenerate. */
 const SMALLEST_TOPOLOGY_PPM = 100_000;
 /** The share of runs that test elections, if the protocol has them. */
-const ELECTION_PPM = 150_000;
+const ELECTION_PPM = 200_000;
+const MIN_REELECTION_US = 1_000_000;
 /** The share of runs whose clients may pause for longer than a usual election timeout. */
 const IDLE_PPM = 100_000;
 /** The share of runs that heal only a quorum, if the protocol has one. */
-const QUORUM_CORE_PPM = 400_000;
+const QUORUM_CORE_PPM = 250_000;
 const MAX_CLIENTS = 6;
 /** The shares of a suite's runs that are long, and that have many clients. */
 const LONG_PPM = 10_000;
@@ -152,14 +153,20 @@ function drawElectionRun({ document, protocols }: Subject, seed: string): Scenar
   if (!stream.chance(ELECTION_PPM)) return null;
   const config = applyFragments(document, [hints.config], protocol);
   if (Object.entries(hints.config).some(([key, value]) => config[key] !== value)) return null;
-  const pattern = stream.chance(400_000)
-    ? drawDoubleFailover(hints, stream)
-    : drawEarlyElections(hints, document, stream);
+  const drawn = swarmTopology(document, config, protocol, stream, { servers: 3 });
+  const sized = restorePins({ ...document, topology: drawn }, document);
+  if (expandNames(sized.topology.servers, 'n').length < 3) return null;
+  const pattern = stream.pick([
+    () => drawDoubleFailover(hints, stream),
+    () => drawEarlyElections(hints, sized, stream),
+    ...(parseDurationUs(document.duration) < MIN_REELECTION_US
+      ? []
+      : [() => drawReelection(hints, sized, stream)]),
+  ])();
   // No operation can succeed during a double failover, so `okDuringFaults` does not apply.
-  const generated = applySteps(omit(document, 'nemesis', 'require'), document, [
+  return applySteps(omit(sized, 'nemesis', 'require'), document, [
     () => ({
       config,
-      topology: swarmTopology(document, config, protocol, stream, { servers: 3 }),
       network: { ...document.network, latency: ['500us', '2ms'] },
       disk: { ...document.disk, sync: '500us' },
       workload: { ...workload, think: pattern.think },
@@ -168,7 +175,6 @@ function drawElectionRun({ document, protocols }: Subject, seed: string): Scenar
     (current) => drawLiveness(current, protocol, true),
     (current) => adjustLivenessBound(current, protocol),
   ]);
-  return expandNames(generated.topology.servers, 'n').length < 3 ? null : generated;
 }
 
 /** Returns whether a quorum need not recover alone under these settings, but must by default. */

@@ -1,4 +1,5 @@
 import type { CampaignHints, CoverageGoal } from '../../kit/protocol.ts';
+import type { CommitConfig } from './config.ts';
 import type { CommitMonitor } from './monitor.ts';
 
 /** A long wait for locks lets a transaction outlive the restart of one of its participants. */
@@ -13,15 +14,16 @@ export const campaign: CampaignHints = {
     [{}, {}, { termination: 'cooperative' }, { termination: 'wait' }],
     [{}, {}, { coordinators: 2 }],
     [{}, {}, { groupCommit: '5ms' }],
-    [{}, PATIENT],
+    [{}, {}, PATIENT, PATIENT, { voteTimeout: '25ms' }],
     [{}, { attemptTimeout: '150ms', operationTimeout: '1s' }],
     [{}, { recoveryPeriod: '300ms', orphanSafety: '400ms' }],
     [{}, {}, { txTimeout: '250ms' }],
     [{}, { decisionRetry: '30ms', decisionRetryMax: '200ms' }],
     [{}, { inquiryTimeout: '50ms' }],
-    [{}, {}, { balance: 10 }],
-    [{}, {}, { stock: 5 }],
+    [{}, {}, {}, { balance: 30 }],
+    [{}, {}, {}, { stock: 10 }],
   ],
+  answersWithinUs: ({ voteTimeoutUs }: CommitConfig) => voteTimeoutUs,
   expendableDisks: () => [],
   unvaried: {
     heuristic: 'a heuristic decision gives up the atomicity that the suite checks',

@@ -220,6 +220,6 @@ export class AimedNemesis implements TriggerListener {
 /** A rejection is often far rarer than an acceptance of the same type, so flags tell steps apart. */
 function listFlags(fields: object): string {
   let flags = '';
-  for (const name in fields) if (fields[name as never] === true) flags += ` ${name}`;
+  for (const name of Object.keys(fields)) if (fields[name as never] === true) flags += ` ${name}`;
   return flags;
 }
