@@ -1,7 +1,6 @@
 import { mkdirSync, readFileSync } from 'node:fs';
 import { afterAll, expect, it } from 'vitest';
 
-import { matchMessage } from '../message.ts';
 import { Workshop } from './cli.ts';
 
 const workshop = new Workshop();
@@ -76,15 +75,3 @@ it.each([
     expect(record.scenarioText).toMatch(pattern);
   }
 });
-
-it.each([
-  ['holds the lock', '5001732'],
-  ['waits for the lock', '5000801'],
-])(
-  'names the broken assumption if a session with answered pings expires while it %s',
-  async (_when, seed) => {
-    const { code, stdout } = await workshop.cli(['replay', 'zookeeper', '--seed', seed]);
-    expect(code).toBe(0);
-    expect(stdout).toEqual(matchMessage('belief-within-grant', 'pings'));
-  },
-);

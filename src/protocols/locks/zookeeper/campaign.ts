@@ -16,7 +16,8 @@ export const campaign: CampaignHints = {
       SHORT_SESSION,
       { ...SHORT_SESSION, ...LONG_SECTIONS },
       { ...SHORT_SESSION, ...LONG_SECTIONS, onSuspended: 'deadline' },
-      { ...SHORT_SESSION, holds: { c1: '4s' } },
+      // The timeout must outlast the reconnection that one lost message costs.
+      { ...SHORT_SESSION, holds: { c1: '4s' }, acquireTimeout: '3s' },
       // Only fencing protects the resource, so holders are also paused beyond their sessions.
       {
         ...SHORT_SESSION,
@@ -32,7 +33,7 @@ export const campaign: CampaignHints = {
     [{}, {}, { cleanParent: true }, { reenter: true }],
     [{}, {}, { retryWhenGone: true }],
     [{}, {}, {}, { watchWith: 'exists' }],
-    [{}, {}, {}, {}, { acquireTimeout: '2s' }, { revokeAfter: '300ms' }],
+    [{}, {}, {}, {}, { revokeAfter: '300ms' }],
     // The sequence counters overflow after a few contenders.
     [{}, {}, {}, { firstSequence: 0x7fff_fffa }],
     [{}, {}, {}, { weakEnsemble: true }],
