@@ -28,6 +28,8 @@ it('`core` runs the five suites, also beside a source folder of that name', asyn
 
 it.each([
   ['raft', 'stale-round-echoed'],
+  ['raft', 'expiry-is-failure'],
+  ['raft', 'term-behind-log'],
   ['2pc', 'abort-forgotten'],
   ['2pc', 'work-outlives-restart'],
   ['tcc', 'confirm-needs-fence-row'],
@@ -39,6 +41,20 @@ it.each([
     const { runs } = await runJson(`${command} ${target} --seed ${buckets[0].seed} --json`);
     expect(runs[0].hash).toBe(buckets[0].hash);
   }
+});
+
+it("`fuzz raft` finds Figure 8 in a user's rule, with a safety check", () => {
+  workshop.write(
+    'old-terms.mjs',
+    `import { extendProtocol } from 'splitbrain';
+export const oldTerms = extendProtocol('raft', {
+  name: 'old-terms',
+  subclass: (Raft) => class extends Raft { mayCommitByCounting() { return true; } },
+});`,
+  );
+  const line = `fuzz raft --protocol old-terms.mjs --set protocol=old-terms --seeds 100 --bail ${QUIET}`;
+  const { buckets } = JSON.parse(workshop.spawned(line.split(' ')).stdout);
+  expect(buckets[0].property).toBe('leader-completeness');
 });
 
 it('`fuzz zookeeper` finds a client that ignores the loss of its session', () => {

@@ -23,6 +23,8 @@ const STABILITY_PROPERTIES = ['leader-within-bound', 'logs-converge', 'terms-set
 interface Repetition {
   what: string;
   count: number;
+  /** Whether the leader has sent a request since the last reply. A backlog of old ones counts once. */
+  isAskedAgain: boolean;
 }
 
 /**
@@ -75,6 +77,8 @@ export class Recovery {
     if (!this.#leaderSeen) this.#awaitLeader(this.#healedUs);
     this.#stability.sending(node, message);
     const { type } = message;
+    if (type === 'AppendEntries' || type === 'InstallSnapshot')
+      this.#repetition(to, node.id).isAskedAgain = true;
     if (type === 'AppendEntries') this.#convergence.addressed(to, message);
     else if (type === 'AppendEntriesReply') {
       this.#convergence.replied(node.id, to);
@@ -112,12 +116,14 @@ export class Recovery {
   }
 
   #repetition(node: NodeId, to: NodeId): Repetition {
-    return ((this.#repeated[node] ??= [])[to] ??= { what: '', count: 0 });
+    return ((this.#repeated[node] ??= [])[to] ??= { what: '', count: 0, isAskedAgain: false });
   }
 
   #isRepeated(node: NodeId, to: NodeId, what: string): boolean {
     const repetition = this.#repetition(node, to);
-    repetition.count = repetition.what === what ? repetition.count + 1 : 1;
+    repetition.count =
+      repetition.what === what ? repetition.count + Number(repetition.isAskedAgain) : 1;
+    repetition.isAskedAgain = false;
     repetition.what = what;
     return repetition.count > MAX_REPEATS;
   }

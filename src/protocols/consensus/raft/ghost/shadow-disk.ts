@@ -35,9 +35,14 @@ export class ShadowDisk {
   /** Indexed by log index. */
   readonly #entries: (Entry | undefined)[] = [];
   #pending: Write[] = [];
+  /**
+   * The entries after this index were being replaced at an earlier crash. One recovery may miss those
+   * writes and the next find them, until an fsync has completed.
+   */
+  #replacedAfter = Infinity;
 
   [INNER_STATE](): unknown {
-    return [this.#entries, this.#pending];
+    return [this.#entries, this.#pending, this.#replacedAfter];
   }
 
   wroteState(term: number, votedFor: NodeId | null): void {
@@ -61,6 +66,7 @@ export class ShadowDisk {
   }
 
   syncDone(): void {
+    this.#replacedAfter = Infinity;
     const pending = this.#pending;
     let i = 0;
     for (; i < pending.length; i += 1) {
@@ -105,7 +111,7 @@ export class ShadowDisk {
    * replaced by a snapshot at the crash, and those unsynced writes may have reached the disk.
    */
   mustRecover(): number {
-    let minIndex = this.lastIndex;
+    let minIndex = Math.min(this.lastIndex, this.#replacedAfter);
     for (const write of this.#pending)
       if (typeof write === 'number') minIndex = Math.min(minIndex, write - 1);
       else if (write !== null && 'kind' in write && write.kind === 'snapshot' && !write.keepsSuffix)
@@ -117,6 +123,7 @@ export class ShadowDisk {
    * Records that a restart recovered `log`. Anything beyond the durable part still needs an fsync.
    */
   restarted(log: RaftLog): void {
+    if (this.mustRecover() < this.lastIndex) this.#replacedAfter = this.mustRecover();
     this.#pending = [];
     let index = Math.max(this.covered, log.compactedIndex) + 1;
     const end = Math.min(this.lastIndex, log.lastIndex);
