@@ -27,6 +27,13 @@ export const campaign: CampaignHints = {
         resourceTimeout: '200ms',
       },
       { ...SHORT_SESSION, ...LONG_SECTIONS, judgeBelief: false, onSuspended: 'keep' },
+      {
+        ...SHORT_SESSION,
+        judgeBelief: false,
+        check: 'none',
+        sessionTimeout: '600ms',
+        hold: ['5ms', '1s'],
+      },
     ],
     [{}, { electionTimeout: ['200ms', '400ms'], heartbeat: '60ms' }],
     [{}, { snapshotEvery: 10 }],
@@ -51,6 +58,11 @@ export const campaign: CampaignHints = {
       name: 'late requests x restart',
       config: {},
       kinds: ['late-clients', 'late-copy-clients', 'kill-one', 'kill-leader', 'isolate-one'],
+    },
+    {
+      name: 'late forwards x moved sessions',
+      config: {},
+      kinds: ['late', 'clog', 'drop-clients', 'one-way-clients'],
     },
     {
       name: 'lost holders',
