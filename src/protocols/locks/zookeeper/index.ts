@@ -161,7 +161,10 @@ export type { Operation, OperationResult, Stat } from './server/txn.ts';
  */
 function recovery(config: ZookeeperConfig, context: RecoveryContext): readonly Wait[] {
   const { sessionTimeoutUs, tickUs } = config;
-  const sessions = countLeaseExpirations(context, WRITE_HOPS, sessionTimeoutUs / context.servers);
+  // A semaphore takes a mutex and then a lease, and a lost message can stall either.
+  const queues = config.lock === 'semaphore' && context.mayLose ? 2 : 1;
+  const sessions =
+    queues * countLeaseExpirations(context, WRITE_HOPS, sessionTimeoutUs / context.servers);
   return [
     electionWait(config.raft),
     wait('sessionTimeout', sessionTimeoutUs, 2 + sessions),
