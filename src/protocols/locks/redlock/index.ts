@@ -185,7 +185,9 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
 function recovery(config: RedlockConfig, context: RecoveryContext): readonly Wait[] {
   const { redis, failover, fair, contact, nodes } = config;
   const locks = countLeaseExpirations(context, 2, config.nodeTimeoutUs);
-  const attempts = ATTEMPTS * countFinalReads(context);
+  // A quorum token takes two more rounds, and a lost message in any of them fails the attempt.
+  const rounds = context.mayLose && config.fence === 'quorum-max-writeback' ? 3 : 1;
+  const attempts = rounds * ATTEMPTS * countFinalReads(context);
   return [
     wait('ttl', config.ttlUs, locks),
     // Each final read and each current holder keeps the lock for this long, and the last client
