@@ -50,9 +50,9 @@ export function checkHistoryLevels(world: World, history: History): Findings {
     return [...levels.map((level) => [level, noSuccess] as const), ...unguaranteed];
   const named = withClientNames(history, listRecordingNodes(scenario));
   const { quietAfter } = world;
-  let usedModel: string | Model | null = model;
+  const used: { model: string | Model | null } = { model };
   const checkWith = (chosen: string | Model): Map<Consistency, CheckResult> => {
-    usedModel = chosen;
+    used.model = chosen;
     return checkLevels(named, { model: chosen, levels, quietAfter });
   };
   const verdicts =
@@ -65,7 +65,7 @@ export function checkHistoryLevels(world: World, history: History): Findings {
       return [level, { verdict: 'holds', procedure: 'no answer that could be wrong' }] as const;
     if (result.verdict !== 'violated') return [level, result] as const;
     const remaining = excuseAnomalies(world, level, named, result, (rest) =>
-      checkLevels(rest, { model: usedModel!, levels: [level], quietAfter }).get(level)!,
+      checkLevels(rest, { model: used.model!, levels: [level], quietAfter }).get(level)!,
     );
     if (remaining !== result) return [level, remaining] as const;
     const event = level === LINEARIZABLE ? world.historyViolationEvent : null;
