@@ -1,6 +1,6 @@
 import type { RandomStream } from '../../engine/random.ts';
 import type { TargetSelector } from '../target-selector.ts';
-import { defineFault, RANDOM_SERVER, RANDOM_CLIENT } from '../fault-definition.ts';
+import { defineFault, RANDOM_SERVER, RANDOM_CLIENT, SERVERS } from '../fault-definition.ts';
 import { omittableKey, requiredKey } from '../fault-keys.ts';
 import { NO_OP, applyToTargets, type TargetNode } from '../node-faults.ts';
 
@@ -79,6 +79,11 @@ export const CLOCKS = {
         description:
           'the wall clock of one server jumps by up to an hour, as after a VM suspend or a wrong time zone',
         draw: generateStep(RANDOM_SERVER, 3_600_000_000),
+      },
+      'clock-jump-all': {
+        description:
+          'the wall clocks of all servers jump forward by up to a minute, as after a correction of their time source',
+        draw: (stream) => ({ target: SERVERS, byUs: stream.between(1, 60_000_000) }),
       },
       'clock-step-client': {
         description: 'the wall clock of one client jumps forward or back by up to 2 s',
