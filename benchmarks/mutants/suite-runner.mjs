@@ -4,6 +4,9 @@ import { fork } from 'node:child_process';
 /** The watchdog's signal, and V8's when the heap is full. */
 const HANG_SIGNALS = ['SIGALRM', 'SIGABRT'];
 
+/** A mutant can make every run end at the event limit, which is slow and only inconclusive. */
+const MAX_SEARCH_CPU_MS = 90_000;
+
 export class SuiteRunner {
   #args;
   #child = null;
@@ -43,6 +46,10 @@ export class SuiteRunner {
         break;
       }
       if (reply.isInconclusive) inconclusiveRuns += 1;
+      if (cpuMs > MAX_SEARCH_CPU_MS) {
+        found = { outcome: 'abandoned' };
+        break;
+      }
     }
     return { ...found, runs, inconclusiveRuns, cpuMs: Math.round(cpuMs) };
   }
