@@ -69,6 +69,18 @@ export const campaign: CampaignHints = {
       config: {},
       kinds: ['long-isolate-client', 'long-pause-client', 'isolate-leader', 'pause-one', 'drop'],
     },
+    {
+      name: 'fencing x stalled holders',
+      config: {
+        ...SHORT_SESSION,
+        sessionTimeout: '600ms',
+        judgeBelief: false,
+        check: 'none',
+        hold: ['5ms', '200ms'],
+      },
+      kinds: ['long-pause-client', 'pause-client', 'clog-client'],
+      isContended: true,
+    },
   ],
   // Opening a session takes two round trips (client to server, server to server) within the
   // connect timeout. Acquiring takes those two for the create and one for the list, within the
