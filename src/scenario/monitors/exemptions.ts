@@ -87,18 +87,22 @@ export class Exemptions {
 
   /**
    * A restore explains what its node lacks while it recovers from the backup. No later violation can
-   * be traced to it, so those fail the run.
+   * be traced to it, so those fail the run, unless the scenario is there to show the lost writes.
    */
   #blameRestore({ violation }: ViolationEvidence): string | null {
     if (violation === undefined) return null;
-    const { simulation } = this.#world;
+    const { simulation, scenario } = this.#world;
+    const showsLoss = scenario.bug === null && scenario.declared['linearizable'] === 'violated';
     const isRecovering = (node: NodeId, { startEvent }: FaultReport): boolean =>
       this.#restartEvents.get(node)?.find((event) => event >= startEvent!) ===
       simulation.trace.events;
-    const restore = this.#listRestores().find((one) =>
-      violation.nodes.some(
-        (node) => one.targets.includes(simulation.nameOf(node)) && isRecovering(node, one),
-      ),
+    const restore = this.#listRestores().find(
+      (one) =>
+        (showsLoss && violation.nodes.length === 0) ||
+        violation.nodes.some(
+          (node) =>
+            one.targets.includes(simulation.nameOf(node)) && (showsLoss || isRecovering(node, one)),
+        ),
     );
     return restore === undefined ? null : describeRestore(restore);
   }
