@@ -98,10 +98,9 @@ export class Exemptions {
       simulation.trace.events;
     const restore = this.#listRestores().find(
       (one) =>
-        (showsLoss && violation.nodes.length === 0) ||
+        showsLoss ||
         violation.nodes.some(
-          (node) =>
-            one.targets.includes(simulation.nameOf(node)) && (showsLoss || isRecovering(node, one)),
+          (node) => one.targets.includes(simulation.nameOf(node)) && isRecovering(node, one),
         ),
     );
     return restore === undefined ? null : describeRestore(restore);
