@@ -84,7 +84,7 @@ export const campaign: CampaignHints = {
     },
     {
       name: 'joint membership x partition x crash',
-      config: { reconfigureEvery: '150ms', membershipChange: 'joint' },
+      config: { reconfigureEvery: '100ms', membershipChange: 'joint', autoLeave: true },
       kinds: [...PARTITIONS, ...CRASHES],
     },
     {

@@ -66,7 +66,8 @@ export const campaign: CampaignHints = {
     },
     {
       name: 'lost holders',
-      config: {},
+      config: { ...SHORT_SESSION, ...LONG_SECTIONS, judgeBelief: true, onSuspended: '' },
+      isContended: true,
       kinds: ['long-isolate-client', 'long-pause-client', 'isolate-leader', 'pause-one', 'drop'],
     },
     {
