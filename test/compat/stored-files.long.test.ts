@@ -116,7 +116,9 @@ describe.each(RELEASES)('files stored by %s', (release) => {
   });
 
   it.each(json)('prints every field that a program may read: $args', async ({ args, fields }) => {
-    const key = [STORED.test(args[0]!) ? release : '', ...args].join(' ');
+    // Fuzzing the stored scenario sets the `last-failed` that the next command reads.
+    const isStored = STORED.test(args[0]!) || args[1] === 'votes-twice.yaml';
+    const key = [isStored ? release : '', ...args].join(' ');
     const now =
       printedFields.get(key) ?? withoutData(fieldsOf(JSON.parse((await cli(args)).stdout)));
     printedFields.set(key, now);

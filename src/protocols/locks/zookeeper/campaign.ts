@@ -66,9 +66,14 @@ export const campaign: CampaignHints = {
     },
     {
       name: 'lost holders',
-      config: { ...SHORT_SESSION, ...LONG_SECTIONS, judgeBelief: true, onSuspended: '' },
+      config: {
+        ...SHORT_SESSION,
+        hold: ['2s', '3s'],
+        judgeBelief: true,
+        onSuspended: 'assume-lost',
+      },
+      kinds: ['long-isolate-client', 'isolate-client', 'isolate-leader', 'pause-one'],
       isContended: true,
-      kinds: ['long-isolate-client', 'long-pause-client', 'isolate-leader', 'pause-one', 'drop'],
     },
     {
       name: 'fencing x stalled holders',

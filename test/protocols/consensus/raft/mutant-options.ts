@@ -23,7 +23,7 @@ function compileFaults(faults: unknown, servers: number): readonly Fault[] {
     name: 'zoo',
     title: 'the faults of a bug',
     protocol: 'raft',
-    topology: { servers },
+    topology: { servers, clients: 1 },
     duration: '10s',
     faults,
   };
