@@ -4,7 +4,7 @@
 import { TORN_RECORD, type Disk, type DiskError } from '../../src/sim/engine/env.ts';
 import { ProcessExit } from '../../src/sim/engine/ports.ts';
 
-export interface Process {
+interface Process {
   /** A step returns false, before it changes anything, if it is not possible now. */
   readonly steps: Readonly<Record<string, () => unknown>>;
   onSynced(token: number, error: DiskError | null): void;

@@ -41,6 +41,8 @@ export class QueueChecker {
   >();
   /** The watch that each contender has set, keyed by the contender's path. */
   readonly #watching = new Map<string, string>();
+  /** The contender that last asked for each watch. */
+  readonly #requesters = new Map<string, string>();
   /** Watches of contenders that have given up. Clients never remove them. */
   readonly #stale = new Set<string>();
   /** Watches that holders set on their own znodes to detect revocation. */
@@ -178,7 +180,11 @@ export class QueueChecker {
       isWaitedFor(queue, queue.indexOf(name), nameOf(path)),
     );
     for (const name of watchers) this.#watching.set(`${folder}/${name}`, watch);
-    if (watchers.length === 0) this.#reportWatch(folder, sessionNodes[0]!, nameOf(path));
+    if (watchers.length > 0) return;
+    // A late request may be from a contender that gave up, and whose client has queued again.
+    const requester = this.#requesters.get(watch);
+    if (requester !== undefined && !this.#contenders.has(requester)) this.#stale.add(watch);
+    else this.#reportWatch(folder, sessionNodes[0]!, nameOf(path));
   }
 
   #reportWatch(folder: string, name: string, target: string): void {
@@ -200,6 +206,10 @@ export class QueueChecker {
   }
 
   // --- Events from clients ---
+
+  watchRequested(contender: string, session: number, path: string): void {
+    this.#requesters.set(`${session} ${path}`, contender);
+  }
 
   createBegan(client: NodeId, prefix: string): void {
     const prefixes = this.#pendingCreates.get(client) ?? new Set();

@@ -180,6 +180,11 @@ export class LockRecipe extends RevocableRecipe {
       }
       if (all || (again && !this.watchesAgain())) return;
       this.#markWatch(contender, blocker);
+      this.monitor?.queues.watchRequested(
+        contender.path,
+        contender.session,
+        `${folder}/${blocker}`,
+      );
       if (yield* this.watch(`${folder}/${blocker}`, onEvent)) return;
     }
   }
