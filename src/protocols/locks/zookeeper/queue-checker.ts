@@ -143,9 +143,9 @@ export class QueueChecker {
     if (list && !isQueue(path)) return;
     if (tree.czxid(path) === null) this.leakedWatches += 1;
     const sessionNodes = this.#order.listForSession(tree, folder, session);
-    if (sessionNodes.length === 0) return;
-    if (list) this.#reportWatch(folder, sessionNodes[0]!, 'the whole queue');
-    else this.#checkWatch(session, path, sessionNodes, tree);
+    if (!list) this.#checkWatch(session, path, sessionNodes, tree);
+    else if (sessionNodes.length > 0)
+      this.#reportWatch(folder, sessionNodes[0]!, 'the whole queue');
   }
 
   /**

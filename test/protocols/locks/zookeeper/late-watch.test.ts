@@ -23,3 +23,8 @@ faults:
 it('does not blame a contender for the late watch of an earlier one', () => {
   expect(violatedOf(runText(LATE_WATCH))).toEqual([]);
 });
+
+it('does not count the late watch of a client that has left the queue as a herd', () => {
+  const text = LATE_WATCH.replace(/.*1960ms.*\n/, '').replace('1920ms', '2400ms');
+  expect(violatedOf(runText(text))).toEqual([]);
+});
