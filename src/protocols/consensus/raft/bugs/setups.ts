@@ -113,7 +113,7 @@ export const setups: Readonly<Record<string, BugSetup>> = {
   // Healing every server hides this bug, so its scenario heals only a quorum core.
   'commit-needs-everyone': { byScript: true },
   'expiry-is-failure': {
-    config: { sessionExpiry: '50ms' },
+    config: { sessionExpiry: '50ms', attemptTimeout: '200ms' },
     faults: [
       {
         id: 'copies',
