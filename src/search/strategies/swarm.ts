@@ -42,6 +42,8 @@ const LONG_PPM = 10_000;
 const CROWD_PPM = 15_000;
 const LONG_FACTOR = 10;
 const CROWD_CLIENTS = 16;
+/** Many clients that retry quickly would reach the default limit before the liveness bound. */
+const MAX_LARGE_RUN_EVENTS = 10_000_000;
 const MAX_DRAWS = 30;
 
 /** Returns the swarm configuration for a seed. Without `swarm`, only a suite is changed. */
@@ -124,6 +126,7 @@ function drawSystem(
       clients: isCrowded ? CROWD_CLIENTS : isContended ? MAX_CLIENTS : undefined,
     }),
     ...(isLong && { duration: writeDuration(LONG_FACTOR * parseDurationUs(document.duration)) }),
+    ...((isLong || isCrowded) && { maxEvents: document.maxEvents ?? MAX_LARGE_RUN_EVENTS }),
     network: swarmNetwork(document, shape),
     disk: {
       ...document.disk,
