@@ -18,6 +18,7 @@ import {
   type Simulation,
   type TargetSelector,
 } from '../../sim/index.ts';
+import { isBasedOnBuiltIn } from '../model/registry.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { confineDataLoss } from './data-loss.ts';
 import { listProtocolRoles, type ProtocolRoles } from './protocol-roles.ts';
@@ -69,7 +70,7 @@ export function createFaultSchedule(scenario: Scenario, simulation: Simulation):
     ...scheduled,
     ...[...timed, ...long.map((fault) => aimAtHolder(fault, roles))].map(adapt),
   ];
-  const isOwn = subject.kind === 'protocol' && !subject.isBuiltIn && subject.basedOn === undefined;
+  const isOwn = subject.kind === 'protocol' && !isBasedOnBuiltIn(subject);
   const { aimedPpm = isOwn && nemesis.hasOwnWeights !== true ? OWN_PROTOCOL_AIMED_PPM : 0 } =
     nemesis;
   const stream = createStream('aimed');

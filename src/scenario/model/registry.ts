@@ -29,6 +29,14 @@ export function isBuiltIn(protocol: ProtocolDefinition): boolean {
   return PROTOCOLS[protocol.name] === protocol && !files.has(protocol.name);
 }
 
+/** Returns true for a built-in protocol, and for a copy or an extension of one. */
+export function isBasedOnBuiltIn({
+  name,
+  basedOn,
+}: Pick<ProtocolDefinition, 'name' | 'basedOn'>): boolean {
+  return Object.hasOwn(PROTOCOL_LOADERS, basedOn ?? name);
+}
+
 /** Returns the file that a protocol was loaded from, or null for a built-in one. */
 export function getProtocolFile(name: string): string | null {
   return files.get(name) ?? null;
