@@ -7,7 +7,7 @@ export const endings: Readonly<Record<string, string>> = {
       console.log('beforeExit', code);
       if (more-- > 0) setTimeout(() => console.log('more'), 5);
     });
-    setTimeout(() => console.log('never'), 50).unref();
+    setTimeout(() => console.log('never'), 60_000).unref();
     setInterval(() => {}, 5).unref();`,
   'an unreferenced server': `
     const server = require('net').createServer().listen(0, () => {
