@@ -11,7 +11,7 @@ interface Process {
 }
 
 export interface Subject<Model> {
-  /** What the process has promised. Replace its fields, because it is copied shallowly. */
+  /** The promises of the process. Replace its fields, because it is copied shallowly. */
   readonly model: Model;
   /** Recovers, and throws if the result breaks a promise. */
   start(disk: Disk, model: Model): Process;

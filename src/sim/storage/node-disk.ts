@@ -221,7 +221,7 @@ export class NodeDisk implements WithInnerState {
 
 /**
  * The kernel writes back file by file, so it often keeps all writes to one and none to another.
- * Returns the files that survive whole, or null if each write has its own chance.
+ * Returns the files that survive whole, or null if each write survives independently.
  */
 function drawWholeFiles(
   pending: readonly WriteOperation[],

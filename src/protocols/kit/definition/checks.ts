@@ -72,7 +72,7 @@ export interface ProtocolChecks<Config = unknown, Monitor = unknown> {
   listDelayBounds?(config: Config): readonly DelayBound[];
 }
 
-/** What one violation involves. It is empty for `liveness`. */
+/** The evidence for one violation. It is empty for `liveness`. */
 export interface ViolationEvidence {
   /** For an invariant: what the monitor reported. */
   readonly violation?: InvariantViolation;

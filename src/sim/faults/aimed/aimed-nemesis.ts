@@ -36,7 +36,7 @@ interface Attack {
   strikesLeft: number;
 }
 
-/** A mark names a step that the protocol's author finds important, so many attacks aim at one. */
+/** The share of attacks that aim at a mark, a step that the protocol singles out as important. */
 const MARK_PPM = 300_000;
 /** The share of attacks that cut off the nodes which emit a mark, one after the other. */
 const RELAY_PPM = 500_000;
@@ -45,7 +45,7 @@ const NEW_STEP_PPM = 20_000;
 const STRIKES_PER_ATTACK = [2, 3, 5, 8];
 /** Steps that occur more often than this count as equally frequent. */
 const MAX_RANKED_COUNT = 20;
-/** So many fsyncs of each combination of writes are struck for certain. */
+/** The number of fsyncs of each combination of writes that are always struck. */
 const SURE_SPLITS = 2;
 const MAX_FAULTS = 200;
 

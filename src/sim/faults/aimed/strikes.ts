@@ -6,7 +6,7 @@ import type { FaultWorld } from '../fault-world.ts';
 import { NEMESIS_GENERATORS, type NemesisKind, type NemesisProfile } from '../nemesis-profile.ts';
 import type { TargetSelector } from '../target-selector.ts';
 
-/** What the aimed faults of one run are drawn from. */
+/** The inputs for drawing the aimed faults of one run. */
 export interface AimOptions {
   readonly profile: NemesisProfile;
   /** The kinds that can act on the topology, each as many times as its weight. */
