@@ -1,7 +1,7 @@
 // Terminal text, exports and the HTML report.
 
 export { serializeCampaign } from './campaign/campaign-json.ts';
-export { describeReplacedWorkers } from './campaign/campaign-notes.ts';
+export { describeReplacedWorkers, describeSkipped } from './campaign/campaign-notes.ts';
 export { formatProgressDisplay, formatProgressLine } from './campaign/campaign-progress.ts';
 export { formatBucket, formatShrinkCommand } from './campaign/bucket-text.ts';
 export { formatCampaign, formatCampaignSummary } from './campaign/campaign-text.ts';

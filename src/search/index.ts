@@ -23,6 +23,9 @@ export {
   mergeCoverage,
   type CoverageTally,
 } from './campaign/coverage-tally.ts';
+export type { Omission } from './campaign/omissions.ts';
+export type { PropertyOutcome, ScenarioResult } from './campaign/scenario-results.ts';
+export { countRuns } from './campaign/scenario-tally.ts';
 export { listGoals } from './campaign/goal-tally.ts';
 export { listExemptions } from './campaign/exemption-tally.ts';
 export { formatDivergence } from './campaign/divergence.ts';
@@ -63,10 +66,9 @@ export { listBuckets, type Bucket, type Tally, type VerdictCounts } from './camp
 export { explainEmptyPlan } from './campaign/unexercised-experiments.ts';
 export {
   countMarks,
-  countOutcomes,
-  countRuns,
   evaluateCampaign,
   listMissedGoals,
+  type CampaignEvaluation,
   type CampaignVerdict,
 } from './campaign/verdict.ts';
 export {

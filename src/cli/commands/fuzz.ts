@@ -48,6 +48,7 @@ import { withChanges } from '../inputs/changed-scenarios.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { readKnownFailures } from '../inputs/corpus-files.ts';
 import { readText, selectScenarios, readSource } from '../inputs/find-scenarios.ts';
+import { listModuleOmissions } from '../inputs/user-code.ts';
 import { printRun } from './run.ts';
 import { generateBucketScenario, saveFailure, type SavedFailure } from '../runs/save-failure.ts';
 import {
@@ -136,6 +137,7 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
     timeMs: options.time ?? null,
     shard: options.shard === undefined ? null : parseShard(options.shard, env),
     changes,
+    omissions: listModuleOmissions(withDefaultScenarios(names)),
     stateFile: file,
     resume: options.resume ?? false,
     bail: options.bail ?? false,
@@ -157,22 +159,24 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
   }).catch(async (error: unknown) => {
     progress.clear();
     signals.release();
-    // A service that cannot start ends the campaign, or leaves it with an empty plan.
+    // A service that cannot start leaves the campaign with an empty plan.
     const mayBeStartup = error instanceof CampaignError && options.json !== true;
-    const run = mayBeStartup ? await findStartupFailure(subjects) : null;
-    if (run === null) throw error;
-    const command = `npx splitbrain run ${quoteShellArgument(sharedPath(run.scenario.file!))}`;
-    printRun(run, options, command);
+    if (!mayBeStartup || !(await printStartupFailure(subjects, options))) throw error;
     return null;
   });
   if (result === null) return EXIT.violated;
   progress.clear();
-  events?.end(result, evaluateCampaign(result, requireCoverage).verdict);
+  const evaluation = evaluateCampaign(result, requireCoverage);
+  events?.end(result, evaluation);
   // After --bail, a failure that is missing may only have been left for a later seed.
   const comparison =
     previous === null || result.ended === 'bail' ? null : compareCampaigns(previous, result);
   // These files come first, because shrinking is slow and the job may be killed.
   const ciError = tryReportToCi(result, options, requireCoverage);
+  if (result.failsAtStartup === true && ciError === null) {
+    signals.release();
+    if (await printStartupFailure(subjects, options)) return exitForCampaign(evaluation);
+  }
   const background = new Background(signals.signal);
   const saved = options.files ? await trySaveFailure(result, background, signals.hold) : null;
   const isSaved = saved !== null && !(saved instanceof CommandError);
@@ -211,8 +215,20 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
     return signals.exitCode();
   }
   return result.stateError === null && writeError === null
-    ? exitForCampaign(result, requireCoverage)
+    ? exitForCampaign(evaluation)
     : EXIT.internal;
+}
+
+/** Prints the run in which a service fails to start. Returns false if there is none. */
+async function printStartupFailure(
+  subjects: readonly Subject[],
+  options: FuzzOptions,
+): Promise<boolean> {
+  const run = await findStartupFailure(subjects);
+  if (run === null) return false;
+  const command = `npx splitbrain run ${quoteShellArgument(sharedPath(run.scenario.file!))}`;
+  printRun(run, options, command);
+  return true;
 }
 
 /** After a signal, saving the failing run gets only this much time. */

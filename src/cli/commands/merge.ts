@@ -1,9 +1,8 @@
-import { mergeShards, parseShardResult } from '../../search/index.ts';
+import { evaluateCampaign, mergeShards, parseShardResult } from '../../search/index.ts';
 import { formatCampaign, formatJunitXml, serializeCampaign } from '../../report/index.ts';
 import { exitForCampaign } from '../io/campaign-exit.ts';
-import { EXIT } from '../io/exit-codes.ts';
 import { readText } from '../inputs/find-scenarios.ts';
-import { print, printLines, getStdoutStyle, printStderr } from '../io/output.ts';
+import { print, printLines, getStdoutStyle } from '../io/output.ts';
 import { readEach } from '../inputs/read-each.ts';
 import { writeOutputFile } from '../runs/scenario-files.ts';
 
@@ -22,16 +21,27 @@ export interface MergeOptions {
  */
 export function merge(files: readonly string[], options: MergeOptions): number {
   const requireCoverage = options.requireCoverage ?? false;
-  const { read: shards, codes } = readEach(files, (file) => ({
+  const {
+    read: shards,
+    unread,
+    codes,
+  } = readEach(files, (file) => ({
     file,
     result: parseShardResult(readText(file), file),
   }));
   if (shards.length === 0) return Math.max(...codes);
-  const { result, missing, unfinished } = mergeShards(shards);
+  const result = mergeShards(shards, unread);
+  const evaluation = evaluateCampaign(result, requireCoverage);
+  const listOmitted = (wanted: 'shard' | 'seed'): string[] =>
+    evaluation.omissions.filter(({ kind }) => kind === wanted).map(({ name }) => name);
   if (options.json === true)
     print(
       JSON.stringify(
-        { ...serializeCampaign(result, requireCoverage), missing, unfinished },
+        {
+          ...serializeCampaign(result, requireCoverage),
+          missing: listOmitted('shard'),
+          unfinished: listOmitted('seed'),
+        },
         null,
         2,
       ),
@@ -46,10 +56,5 @@ export function merge(files: readonly string[], options: MergeOptions): number {
     );
   if (options.junit !== undefined)
     writeOutputFile(options.junit, formatJunitXml(result, requireCoverage));
-  if (missing.length > 0) printStderr(`incomplete: shards ${missing.join(', ')} are missing`);
-  if (unfinished.length > 0)
-    printStderr(`incomplete: ${unfinished.join(', ')} stopped before all seeds had run`);
-  const exit = exitForCampaign(result, requireCoverage);
-  if (codes.length > 0 && exit !== EXIT.violated) return Math.max(...codes);
-  return exit === EXIT.ok && missing.length + unfinished.length > 0 ? EXIT.inconclusive : exit;
+  return exitForCampaign(evaluation);
 }

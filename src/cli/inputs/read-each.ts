@@ -1,8 +1,9 @@
 import { exitForError } from '../io/exit-for-error.ts';
 
 /** The files that were read, and an exit code for each file that could not be. */
-export interface ReadFiles<T> {
+export interface ReadFiles<File, T> {
   readonly read: readonly T[];
+  readonly unread: readonly File[];
   readonly codes: readonly number[];
 }
 
@@ -10,14 +11,16 @@ export interface ReadFiles<T> {
 export function readEach<File, T>(
   files: readonly File[],
   readOne: (file: File) => T,
-): ReadFiles<T> {
+): ReadFiles<File, T> {
   const read: T[] = [];
+  const unread: File[] = [];
   const codes: number[] = [];
   for (const file of files)
     try {
       read.push(readOne(file));
     } catch (error) {
+      unread.push(file);
       codes.push(exitForError(error));
     }
-  return { read, codes };
+  return { read, unread, codes };
 }

@@ -5,6 +5,7 @@ import {
   getUserModule,
   listUserModules,
   resolveScenarioName,
+  type Omission,
   type UserModule,
 } from '../../search/index.ts';
 import { getProtocolFile, type Scenario, type ScenarioSource } from '../../scenario/index.ts';
@@ -61,6 +62,11 @@ export function selectModuleScenarios(argument: string): readonly ModuleScenario
     );
   }
   return [{ file: `${file}:${name}`, name }];
+}
+
+/** Lists the tests and hooks that do not run, in the modules that the arguments select as a whole. */
+export function listModuleOmissions(args: readonly string[]): Omission[] {
+  return [...new Set(args.flatMap((argument) => getUserModule(argument)?.omissions ?? []))];
 }
 
 /** A command resolves an argument several times, but should warn about it only once. */

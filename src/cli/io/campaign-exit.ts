@@ -1,8 +1,8 @@
-import { evaluateCampaign, type CampaignResult } from '../../search/index.ts';
+import type { CampaignEvaluation } from '../../search/index.ts';
 import { EXIT } from './exit-codes.ts';
 
-export function exitForCampaign(result: CampaignResult, requireCoverage: boolean): number {
-  switch (evaluateCampaign(result, requireCoverage).verdict) {
+export function exitForCampaign({ verdict, omissions }: CampaignEvaluation): number {
+  switch (verdict) {
     case 'nondeterministic':
       return EXIT.nondeterministic;
     case 'violated':
@@ -10,7 +10,7 @@ export function exitForCampaign(result: CampaignResult, requireCoverage: boolean
     case 'error':
       return EXIT.internal;
     case 'inconclusive':
-      return EXIT.inconclusive;
+      return omissions.some(({ kind }) => kind === 'file') ? EXIT.usage : EXIT.inconclusive;
     case 'passed':
       return EXIT.ok;
   }

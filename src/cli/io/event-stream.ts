@@ -1,12 +1,11 @@
 import { appendFileSync } from 'node:fs';
 
 import {
-  countOutcomes,
   listBuckets,
   type Bucket,
   type CampaignProgress,
   type CampaignResult,
-  type CampaignVerdict,
+  type CampaignEvaluation,
   type Subject,
 } from '../../search/index.ts';
 import { writeOutputFile } from '../runs/scenario-files.ts';
@@ -40,12 +39,11 @@ export class EventStream {
     this.#write({ event: 'progress', seeds: done, passed, failed, inconclusive, elapsedMs });
   }
 
-  end(result: CampaignResult, verdict: CampaignVerdict): void {
+  end(result: CampaignResult, { verdict, counts, omissions: notRun }: CampaignEvaluation): void {
     const { tally, ended, elapsedMs } = result;
     for (const bucket of listBuckets(tally)) this.#reportFailure(bucket);
     const { runs } = tally;
-    const counts = countOutcomes(result);
-    this.#write({ event: 'campaign.end', ended, verdict, runs, ...counts, elapsedMs });
+    this.#write({ event: 'campaign.end', ended, verdict, runs, ...counts, notRun, elapsedMs });
   }
 
   #reportFailure({ scenario, signature, property, seed, sentence }: Bucket): void {

@@ -1,11 +1,13 @@
 import {
   hasScenarioPerSeed,
   writeScenario,
+  type Omission,
   type ScenarioDocument,
   type Tally,
 } from '../../search/index.ts';
 import {
   addCause,
+  describeSkipped,
   formatProtocolOption,
   listCampaignNotes,
   quoteShellArgument,
@@ -48,6 +50,7 @@ interface FuzzFile {
   readonly format: string;
   readonly verdict: string;
   readonly reasons: readonly string[];
+  readonly notRun?: readonly Omission[];
   readonly seeds: number;
   readonly passed: number;
   readonly failed: number;
@@ -115,10 +118,14 @@ export function buildCampaignReport(file: string): ReportParts {
   const { coverage, tally } = fuzz;
   return {
     data: {
-      title: `campaign: ${fuzz.failed} of ${fuzz.seeds} failed - splitbrain`,
+      title: `campaign: ${fuzz.failed > 0 ? `${fuzz.failed} of ${fuzz.seeds} failed` : fuzz.verdict} - splitbrain`,
       runs,
       campaign: {
-        text: [...fuzz.reasons, ...listCampaignNotes(tally).map((note) => `Note: ${note}`)],
+        text: [
+          ...fuzz.reasons,
+          ...describeSkipped(fuzz.notRun ?? []),
+          ...listCampaignNotes(tally).map((note) => `Note: ${note}`),
+        ],
         seeds: fuzz.seeds,
         passed: fuzz.passed,
         failed: fuzz.failed,

@@ -4,23 +4,25 @@ import {
   COVERAGE,
   isCheckName,
   isExperimentCheck,
-  listEnabledChecks,
-  listExperimentChecks,
   listUnsuccessful,
   NO_EXCEPTIONS,
   SERVICE_INVARIANTS,
 } from '../../scenario/index.ts';
 import {
   countRuns,
+  isSuite,
   listExemptions,
   listGoals,
   listRoutes,
+  type CampaignEvaluation,
   type CampaignResult,
+  type Omission,
   type VerdictCounts,
 } from '../../search/index.ts';
 import { displayName, groupBy } from '../../util/index.ts';
 import { formatCount, visible, wrapAfterLabel } from '../text/format.ts';
 import { describeUncalledRoutes } from '../text/route-lines.ts';
+import { formatSuiteLines } from './suite-lines.ts';
 
 const WIDTH = 100;
 const LABEL_WIDTH = 15;
@@ -33,7 +35,54 @@ interface Row {
   readonly counts: VerdictCounts;
 }
 
-export function formatCampaignCoverage(result: CampaignResult): string[] {
+/**
+ * A suite varies its settings, so not every property applies to every run. It gets one
+ * line, and the details only with `isVerbose`.
+ */
+export function formatCampaignCoverage(
+  result: CampaignResult,
+  { scenarios, omissions }: CampaignEvaluation,
+  isVerbose: boolean,
+): string[] {
+  const suites = scenarios.filter(
+    ({ operations }, index) =>
+      operations !== undefined && isSuite(result.subjects[index]!.document),
+  );
+  const detailed = scenarios
+    .filter((one) => isVerbose || !suites.includes(one))
+    .map(({ name }) => name);
+  // Checks, plans and the end of the campaign have lines of their own.
+  const skipped = omissions.filter(
+    ({ kind, isIntended }) =>
+      isIntended === true &&
+      kind !== 'check' &&
+      kind !== 'plan' &&
+      (kind !== 'seed' || result.ended === 'complete'),
+  );
+  const lines: readonly LabelledTexts[] = [
+    ...(detailed.length === 0 ? [] : listDetails(result, detailed)),
+    [
+      'not run',
+      [...describeOmittedChecks(result, omissions), ...skipped.map(({ reason }) => reason)],
+    ],
+    ['not exercised', describeFailingRoutes(result)],
+    ['never called', describeUncalled(result)],
+    ['excused', describeExemptions(result, detailed)],
+  ];
+  return [
+    ...formatSuiteLines(result.tally, suites),
+    ...lines.flatMap(([label, texts]) =>
+      texts.flatMap((text) =>
+        wrapAfterLabel(`  ${label.padEnd(LABEL_WIDTH)}`, visible(text), WIDTH),
+      ),
+    ),
+  ];
+}
+
+type LabelledTexts = readonly [label: string, texts: readonly string[]];
+
+/** Lists the totals of the campaign, and the properties of `scenarios` that some runs left out. */
+function listDetails(result: CampaignResult, scenarios: readonly string[]): LabelledTexts[] {
   const { tally } = result;
   const rows = Object.entries(tally.verdicts).map(([key, counts]): Row => {
     const slash = key.indexOf('/');
@@ -41,7 +90,8 @@ export function formatCampaignCoverage(result: CampaignResult): string[] {
   });
   // An exemption has a line of its own, with the reason.
   const unexplained = rows.filter(
-    ({ scenario, property }) => tally.exemptions?.[`${scenario}/${property}`] === undefined,
+    ({ scenario, property }) =>
+      scenarios.includes(scenario) && tally.exemptions?.[`${scenario}/${property}`] === undefined,
   );
   const never = unexplained.filter(({ counts }) => isNeverChecked(counts));
   const partly = unexplained.filter(({ counts }) =>
@@ -50,7 +100,7 @@ export function formatCampaignCoverage(result: CampaignResult): string[] {
   const hasOnlyServiceChecks =
     Object.keys(tally.operations).length === 0 &&
     isOnlyServices([...new Set(rows.map(({ property }) => property))]);
-  const lines: readonly (readonly [label: string, texts: readonly string[]])[] = [
+  return [
     ['scenarios', nameScenarios(result)],
     ['exercised', [describeExercised(result, rows)]],
     [
@@ -61,15 +111,8 @@ export function formatCampaignCoverage(result: CampaignResult): string[] {
       'skipped',
       describeRows(result, never, 'not checked in any run (`splitbrain run -v` shows why)'),
     ],
-    ['not run', describeOmittedChecks(result)],
     ['not checked', hasOnlyServiceChecks ? ['responses: the clients do not call `record()`'] : []],
-    ['not exercised', describeFailingRoutes(result)],
-    ['never called', describeUncalled(result)],
-    ['excused', describeExemptions(result)],
   ];
-  return lines.flatMap(([label, texts]) =>
-    texts.flatMap((text) => wrapAfterLabel(`  ${label.padEnd(LABEL_WIDTH)}`, visible(text), WIDTH)),
-  );
 }
 
 /** Returns true if the property was skipped or exempt in every run. */
@@ -145,22 +188,11 @@ function describeRows(
   return [`${groups.join('; ')}: ${ending}`];
 }
 
-/** Names the checks that are on, but belong to a kind of run that the campaign did not have. */
-function describeOmittedChecks(result: CampaignResult): string[] {
-  const { subjects, tally } = result;
-  const rows = subjects.flatMap(({ document }) =>
-    [...listEnabledChecks(document), ...listExperimentChecks(document.checks)]
-      .map((property) => ({ scenario: document.name, property, counts: {} }))
-      .filter(({ scenario, property }) => !(`${scenario}/${property}` in tally.verdicts))
-      // The line of the experiments has their counts.
-      .filter(({ scenario, property }) => tally.experiments?.[scenario]?.[property] === undefined),
-  );
-  const hasVerdicts = Object.keys(tally.verdicts).length > 0;
-  return describeRows(
-    result,
-    hasVerdicts ? rows : [],
-    'on, but this selection of runs has none that checks it',
-  );
+function describeOmittedChecks(result: CampaignResult, omissions: readonly Omission[]): string[] {
+  const rows = omissions
+    .filter(({ kind }) => kind === 'check')
+    .map(({ scenario, name }) => ({ scenario: scenario!, property: name, counts: {} }));
+  return describeRows(result, rows, 'on, but this selection of runs has none that checks it');
 }
 
 function describeUncalled({ tally, subjects }: CampaignResult): string[] {
@@ -178,8 +210,12 @@ function describeFailingRoutes({ tally, subjects }: CampaignResult): string[] {
   });
 }
 
-function describeExemptions({ tally, subjects }: CampaignResult): string[] {
-  const groups = groupBy(listExemptions(tally), ({ scenario, reason }) => `${scenario} ${reason}`);
+function describeExemptions(
+  { tally, subjects }: CampaignResult,
+  scenarios: readonly string[],
+): string[] {
+  const exemptions = listExemptions(tally).filter(({ scenario }) => scenarios.includes(scenario));
+  const groups = groupBy(exemptions, ({ scenario, reason }) => `${scenario} ${reason}`);
   return [...groups.values()].map((own) => {
     const { scenario, seed, reason } = own[0]!;
     const runs = formatCount(countRuns(tally, scenario), 'run');

@@ -1,5 +1,4 @@
 import {
-  countOutcomes,
   evaluateCampaign,
   listBuckets,
   listExemptions,
@@ -51,13 +50,21 @@ export function serializeCampaign(
   comparison: CampaignComparison | null = null,
 ): Record<string, unknown> {
   const { tally, header, plan } = result;
-  const { verdict, reasons, missed } = evaluateCampaign(result, requireCoverage);
+  const {
+    verdict,
+    reasons,
+    missed,
+    counts: outcomes,
+    scenarios,
+    omissions,
+  } = evaluateCampaign(result, requireCoverage);
   return {
     format: 'splitbrain-fuzz/1',
     splitbrain: header.splitbrain,
     scenarios: header.scenarios,
     seedRange: header.seeds,
     shard: header.shard,
+    ...(result.shardedSeeds !== undefined && { shardedSeeds: result.shardedSeeds }),
     digest: header.digest,
     subjects: result.subjects.map((subject) => ({
       file: subject.file,
@@ -69,12 +76,14 @@ export function serializeCampaign(
     ...(result.selection !== undefined && { changed: result.selection }),
     verdict,
     reasons,
+    ran: scenarios,
+    notRun: omissions,
     unsupported: tally.unsupported ?? [],
     notes: tally.notes ?? [],
     exemptions: listExemptions(tally),
     ended: result.ended,
     seeds: tally.runs,
-    ...countOutcomes(result),
+    ...outcomes,
     vacuous: tally.vacuous,
     errors: tally.errorCount,
     verified: tally.verified,

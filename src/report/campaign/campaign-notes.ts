@@ -1,4 +1,4 @@
-import { isSuite, type CampaignResult } from '../../search/index.ts';
+import { isSuite, type CampaignResult, type Omission } from '../../search/index.ts';
 import { toRunSubject } from '../../scenario/index.ts';
 
 /** Returns the caveats that concern the campaign itself, as opposed to its runs. */
@@ -36,4 +36,11 @@ export function suggestSwarm({ plan, subjects, tally }: CampaignResult): string[
   return [
     'Every run used the settings of its scenario. Add --swarm to vary the topology, network, load and features too: some bugs need idle clients or a bare majority.',
   ];
+}
+
+/** Describes what the user chose to leave out. The other omissions are reasons for the verdict. */
+export function describeSkipped(omissions: readonly Omission[]): string[] {
+  return omissions.flatMap(({ isIntended, reason }) =>
+    isIntended === true ? `Skipped: ${reason}` : [],
+  );
 }

@@ -3,12 +3,12 @@
 // (`kill-table.ts`). The modules only format results that `src/search` has computed.
 
 import {
-  countOutcomes,
   evaluateCampaign,
   listBuckets,
   listExperimentCoverage,
   listPlanCoverage,
   type CampaignComparison,
+  type CampaignEvaluation,
   type CampaignResult,
   type PlanCoverage,
 } from '../../search/index.ts';
@@ -31,7 +31,7 @@ import {
 import { formatNotes, listCampaignNotes } from '../text/note-lines.ts';
 import { projectPath } from '../reproduce.ts';
 import { quoteShellArgument } from '../replay-command.ts';
-import { displayName } from '../../util/index.ts';
+import { displayName, groupBy } from '../../util/index.ts';
 
 const MAX_NAMED_RUNS = 5;
 
@@ -63,7 +63,7 @@ export function formatCampaign(
 }
 
 /**
- * Formats what a campaign exercised, what it left out, and its verdict. The last line is always
+ * Formats what a campaign exercised, what it left out, and its verdict. The last line starts with
  * `N passed, N failed, N inconclusive`.
  */
 export function formatCampaignSummary(
@@ -81,7 +81,7 @@ export function formatCampaignSummary(
   const hasRuns = result.selection === undefined || result.seedsAsked > 0;
   const lines: string[] = [];
   if (hasRuns && isVerbose) lines.push(...formatCampaignTables(result, style), '');
-  if (hasRuns) lines.push(...formatCampaignCoverage(result));
+  if (hasRuns) lines.push(...formatCampaignCoverage(result, outcome, isVerbose));
   lines.push(...formatSelection(result), ...formatPlans(result), ...formatExperiments(result));
   lines.push(...formatMetricTable(result));
   if (comparison !== null && isVerbose) lines.push(...formatComparison(comparison));
@@ -105,7 +105,7 @@ export function formatCampaignSummary(
   const more = result.tally.divergenceCount - result.tally.divergences.length;
   if (more > 0) lines.push(`    and ${more} more non-deterministic runs`);
   if (result.ended !== 'complete') lines.push('', `  ${formatEndReason(result, hasState)}`);
-  lines.push('', formatOutcomeCounts(result));
+  lines.push('', formatOutcomeCounts(result, outcome));
   return lines;
 }
 
@@ -121,11 +121,25 @@ function formatPass({ tally }: CampaignResult, style: Style): string {
   return paint(style, 'green', `${getVerdictSign(style, 'holds')} ${text}`);
 }
 
-export function formatOutcomeCounts(result: Pick<CampaignResult, 'tally' | 'subjects'>): string {
-  const { tally } = result;
-  const errors = tally.errorCount === 0 ? '' : `, ${tally.errorCount} not checked`;
-  const { passed, failed, inconclusive } = countOutcomes(result);
-  return `${passed} passed, ${failed} failed, ${inconclusive} inconclusive${errors}`;
+/** `2 passed, 0 failed, 0 inconclusive, 3 shards not run`. */
+export function formatOutcomeCounts(
+  { tally }: CampaignResult,
+  { counts, omissions }: CampaignEvaluation,
+): string {
+  const parts = [
+    `${counts.passed} passed, ${counts.failed} failed, ${counts.inconclusive} inconclusive`,
+  ];
+  if (tally.errorCount > 0) parts.push(`${tally.errorCount} not checked`);
+  if (tally.divergenceCount > 0) parts.push(`${tally.divergenceCount} non-deterministic`);
+  const missing = omissions.filter((one) => one.isIntended !== true);
+  for (const [kind, own] of groupBy(missing, (one) => one.kind)) {
+    const isUnknown = kind === 'seed' && own.some(({ count }) => count === undefined);
+    const total = own.reduce((sum, { count = 1 }) => sum + count, 0);
+    parts.push(
+      `${isUnknown ? 'some seeds' : formatCount(total, kind)} ${kind === 'file' ? 'unreadable' : 'not run'}`,
+    );
+  }
+  return parts.join(', ');
 }
 
 function formatVerdictSign(verdict: string, style: Style): string {

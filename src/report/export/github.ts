@@ -1,5 +1,6 @@
 import { evaluateCampaign, listBuckets, type CampaignResult } from '../../search/index.ts';
 import { formatBucketCommand } from '../campaign/bucket-text.ts';
+import { describeSkipped } from '../campaign/campaign-notes.ts';
 import { formatOutcomeCounts } from '../campaign/campaign-text.ts';
 import { describeSelection } from '../campaign/change-selection.ts';
 import { listCampaignNotes } from '../text/note-lines.ts';
@@ -34,8 +35,8 @@ export function formatGithubAnnotations(
   });
   if (buckets.length > shown)
     lines.push(`::error::${buckets.length - shown} more distinct failures are in the job summary`);
-  const { reasons, verdict } = evaluateCampaign(result, requireCoverage);
-  if (buckets.length === 0 && verdict !== 'passed')
+  const { campaignReasons: reasons, verdict } = evaluateCampaign(result, requireCoverage);
+  if (reasons.length > 0)
     lines.push(`::error title=${verdict}::${escapeWorkflowMessage(reasons.join('\n'))}`);
   return lines;
 }
@@ -58,14 +59,15 @@ function repositoryPath(file: string): string | null {
 /** Returns the Markdown for the job summary. */
 export function formatGithubSummary(result: CampaignResult, requireCoverage: boolean): string {
   const { tally, header } = result;
-  const { reasons } = evaluateCampaign(result, requireCoverage);
+  const evaluation = evaluateCampaign(result, requireCoverage);
+  const reasons = [...evaluation.reasons, ...describeSkipped(evaluation.omissions)];
   const selected = result.selection === undefined ? [] : describeSelection(result.selection);
   const rows = listBuckets(tally).map(
     (bucket) =>
       `| ${escapeMarkdown(formatFailureName(bucket.signature, bucket.sentence))} | ${escapeMarkdown(bucket.scenario)} | ${bucket.count} | ${escapeMarkdown(bucket.seed)} | ${formatMarkdownCode(formatBucketCommand(result, bucket, sharedPath))} |`,
   );
   return [
-    `### splitbrain fuzz: ${formatOutcomeCounts(result)}`,
+    `### splitbrain fuzz: ${formatOutcomeCounts(result, evaluation)}`,
     '',
     `Seeds ${escapeMarkdown(header.seeds)}${header.shard === null ? '' : `, shard ${header.shard}`}; determinism check: ${tally.verified} runs repeated, ${tally.divergenceCount} diverged.`,
     '',

@@ -3,12 +3,19 @@ import {
   evaluateCampaign,
   listBuckets,
   type CampaignResult,
-  type VerdictCounts,
+  type Omission,
+  type PropertyOutcome,
+  type ScenarioResult,
 } from '../../search/index.ts';
 import { formatBucketCommand } from '../campaign/bucket-text.ts';
 import { listCampaignNotes } from '../text/note-lines.ts';
 import { sharedPath } from '../reproduce.ts';
 import { displayName } from '../../util/index.ts';
+
+interface TestCase extends PropertyOutcome {
+  /** The body of a failure. */
+  readonly details?: string;
+}
 
 /**
  * Writes JUnit XML with a suite for each scenario, a case for each property, and one case for the
@@ -17,19 +24,19 @@ import { displayName } from '../../util/index.ts';
  */
 export function formatJunitXml(result: CampaignResult, requireCoverage: boolean): string {
   const { tally, header, elapsedMs } = result;
-  const suites = header.scenarios.map((scenario) => formatSuite(result, scenario));
-  const { campaignReasons } = evaluateCampaign(result, requireCoverage);
-  const bad = campaignReasons.length > 0;
+  const { campaignReasons, scenarios, omissions } = evaluateCampaign(result, requireCoverage);
+  const suites = scenarios.map((scenario) => formatScenario(result, scenario));
   const notes = listCampaignNotes(tally).map((note) => `Note: ${note}`);
+  const campaign: TestCase = {
+    name: 'deterministic, checked and covered',
+    outcome: campaignReasons.length > 0 ? 'failed' : 'passed',
+    reason: campaignReasons.join('; '),
+    details: campaignReasons.join('\n'),
+  };
   suites.push(
-    `  <testsuite name="campaign" tests="1" failures="${bad ? 1 : 0}" errors="0" skipped="0" time="0.000">\n` +
-      `    <testcase classname="campaign" name="deterministic, checked and covered" time="0.000">` +
-      (bad
-        ? `\n      <failure message="${attribute(campaignReasons[0]!)}">${text(campaignReasons.join('\n'))}</failure>\n    `
-        : '') +
-      '</testcase>\n' +
-      (notes.length === 0 ? '' : `    <system-out>${text(notes.join('\n'))}</system-out>\n`) +
-      '  </testsuite>',
+    formatSuite('campaign', [campaign, ...omissions.map(toSkippedCase)], 0, {
+      after: notes.length === 0 ? [] : [`    <system-out>${text(notes.join('\n'))}</system-out>`],
+    }),
   );
   return (
     `<?xml version="1.0" encoding="UTF-8"?>\n` +
@@ -39,52 +46,59 @@ export function formatJunitXml(result: CampaignResult, requireCoverage: boolean)
   );
 }
 
-function formatSuite(result: CampaignResult, scenario: string): string {
-  const { tally, header, elapsedMs } = result;
-  const properties = Object.entries(tally.verdicts).filter(([name]) =>
-    name.startsWith(`${scenario}/`),
-  );
-  const buckets = listBuckets(tally).filter((bucket) => bucket.scenario === scenario);
-  // Every scenario runs the same seeds and every run checks all properties, so the time is divided
-  // evenly.
-  const suiteMs = elapsedMs / header.scenarios.length;
-  const caseTime = seconds(suiteMs / Math.max(1, properties.length));
-  let skipped = 0;
-  const cases = properties.map(([name, verdicts]) => {
-    const property = name.slice(scenario.length + 1);
-    const failed = buckets.filter((bucket) => bucket.property === property);
-    const open = `    <testcase classname="${attribute(scenario)}" name="${attribute(property)}" time="${caseTime}">`;
-    if (failed.length > 0) {
-      const body = failed
-        .map(
-          (bucket) =>
-            `${displayName(bucket.signature)}: ${bucket.count} runs\n${bucket.sentence}\nshortest: seed ${bucket.seed}, trace ${bucket.hash}\nReproduce   ${formatBucketCommand(result, bucket, sharedPath)}`,
-        )
-        .join('\n\n');
-      return `${open}\n      <failure message="${attribute(failed[0]!.sentence)}">${text(body)}</failure>\n    </testcase>`;
-    }
-    const reason = getSkipReason(verdicts);
-    if (reason === null) return `${open}</testcase>`;
-    skipped += 1;
-    return `${open}\n      <skipped message="${reason}"/>\n    </testcase>`;
-  });
-  const failures = new Set(buckets.map(({ property }) => property)).size;
-  return (
-    `  <testsuite name="${attribute(scenario)}" tests="${cases.length}" failures="${failures}" errors="0" skipped="${skipped}" time="${seconds(suiteMs)}">\n` +
-    `    <properties>\n      <property name="seeds" value="${attribute(header.seeds)}"/>\n` +
-    `      <property name="runs" value="${tally.runs}"/>\n    </properties>\n` +
-    `${cases.join('\n')}\n  </testsuite>`
-  );
+function toSkippedCase({ kind, name, scenario, reason }: Omission): TestCase {
+  const label = scenario === undefined ? name : `${scenario}/${displayName(name)}`;
+  return { name: `${kind} ${label}`, outcome: 'skipped', reason };
 }
 
-/** Returns null if at least one run checked the property. */
-function getSkipReason(verdicts: VerdictCounts): string | null {
-  const { holds = 0, notJudged = 0, violated = 0, inconclusive = 0 } = verdicts;
-  if (holds === notJudged && notJudged > 0) return 'not checked in any run';
-  if (holds + violated > 0) return null;
-  return inconclusive > 0
-    ? 'inconclusive in every run that exercised it'
-    : 'not exercised in any run';
+function formatScenario(result: CampaignResult, scenario: ScenarioResult): string {
+  const { tally, header, elapsedMs } = result;
+  const { name, runs, protocol, properties } = scenario;
+  const buckets = listBuckets(tally).filter((bucket) => bucket.scenario === name);
+  const cases = properties.map((property): TestCase => ({
+    ...property,
+    name: displayName(property.name),
+    details: buckets
+      .filter((bucket) => bucket.property === property.name)
+      .map(
+        (bucket) =>
+          `${displayName(bucket.signature)}: ${bucket.count} runs\n${bucket.sentence}\nshortest: seed ${bucket.seed}, trace ${bucket.hash}\nReproduce   ${formatBucketCommand(result, bucket, sharedPath)}`,
+      )
+      .join('\n\n'),
+  }));
+  const facts = Object.entries({ seeds: header.seeds, runs: String(runs), protocol }).map(
+    ([key, value]) => `      <property name="${key}" value="${attribute(value)}"/>`,
+  );
+  // Runs and checks are not timed separately, so the time is divided evenly.
+  return formatSuite(name, cases, elapsedMs / header.scenarios.length, {
+    before: ['    <properties>', ...facts, '    </properties>'],
+  });
+}
+
+function formatSuite(
+  suite: string,
+  cases: readonly TestCase[],
+  elapsedMs: number,
+  { before = [], after = [] }: Partial<Record<'before' | 'after', readonly string[]>>,
+): string {
+  const count = (wanted: TestCase['outcome']): number =>
+    cases.filter(({ outcome }) => outcome === wanted).length;
+  const elements = cases.map(({ name, outcome, reason = '', details = '' }) => {
+    const open = `    <testcase classname="${attribute(suite)}" name="${attribute(name)}" time="${seconds(elapsedMs / cases.length)}">`;
+    if (outcome === 'passed') return `${open}</testcase>`;
+    const body =
+      outcome === 'failed'
+        ? `<failure message="${attribute(reason)}">${text(details)}</failure>`
+        : `<skipped message="${attribute(reason)}"/>`;
+    return `${open}\n      ${body}\n    </testcase>`;
+  });
+  return [
+    `  <testsuite name="${attribute(suite)}" tests="${cases.length}" failures="${count('failed')}" errors="0" skipped="${count('skipped') + count('inconclusive')}" time="${seconds(elapsedMs)}">`,
+    ...before,
+    ...elements,
+    ...after,
+    '  </testsuite>',
+  ].join('\n');
 }
 
 function seconds(ms: number): string {

@@ -7,6 +7,7 @@ import { createHash } from 'node:crypto';
 import { once } from 'node:events';
 
 import type { BlockingRunner } from '../../scenario/index.ts';
+import { groupBy } from '../../util/index.ts';
 import { compileDocument, type Subject } from '../documents/document.ts';
 import { countRemainingInLineage } from '../strategies/lineage.ts';
 import { createPool, workerCount, type Pool } from '../pool/pool.ts';
@@ -19,6 +20,7 @@ import {
   type ChangeSelection,
 } from './changed-runs.ts';
 import { requireServices } from './handler-tally.ts';
+import { listOmittedSeeds, type Omission } from './omissions.ts';
 import { limitToPlans, requirePlans, resolveStrategy } from './planned-runs.ts';
 import { DEFAULT_PLAN, type RunPlan } from './seed-runner.ts';
 import { CampaignState, type CampaignHeader } from './campaign-state.ts';
@@ -61,7 +63,9 @@ export interface CampaignOptions {
   readonly onPlanned?: (runCounts: readonly number[]) => void;
   /** Converts failed runs in this thread for {@link CampaignResult.failedRuns}. @internal */
   readonly keepRun?: TaskContext['keepRun'];
-  /** Throws a CampaignError as soon as a service fails at start-up. @internal */
+  /** What was asked for, and is not among the subjects. @internal */
+  readonly omissions?: readonly Omission[];
+  /** Ends the campaign as soon as a service fails at start-up. @internal */
   readonly stopsAtStartupFailure?: boolean;
   /** Called a few times per second. */
   readonly onProgress?: (progress: CampaignProgress) => void;
@@ -111,6 +115,12 @@ export interface CampaignResult {
   readonly hasUnknownInputs?: boolean;
   /** The runs of services that represent buckets, except for resumed ones. @internal */
   readonly failedRuns?: readonly KeptRun[];
+  /** The seeds, shards, files, tests and hooks that did not run. @internal */
+  readonly omissions?: readonly Omission[];
+  /** For a shard, the seeds of all shards together. @internal */
+  readonly shardedSeeds?: string;
+  /** True if the campaign ended because a service throws as soon as it starts. @internal */
+  readonly failsAtStartup?: boolean;
 }
 
 /**
@@ -130,6 +140,7 @@ const PROGRESS_MS = 250;
 export async function runCampaign(options: CampaignOptions): Promise<CampaignResult> {
   const { subjects } = options;
   if (subjects.length === 0) throw new CampaignError('a campaign needs at least one scenario');
+  requireDistinctNames(subjects);
   for (const subject of subjects) compileDocument(subject);
   if (options.plan?.errorHandlers === true) requireServices(subjects);
   const strategy = resolveStrategy(options.plan ?? {}, subjects, options.seeds);
@@ -203,7 +214,6 @@ async function runOnPool(
   const dispatcher = new Dispatcher(options, seeds, stateStore, pool, limit);
   dispatcher.selectedRuns = selectedRuns;
   await dispatcher.run();
-  if (dispatcher.failsAtStartup) throw new CampaignError('a service throws as soon as it starts');
   return {
     header,
     subjects: options.subjects,
@@ -222,7 +232,27 @@ async function runOnPool(
     ...(header.inputBase === undefined ? {} : { inputs: stateStore.inputs }),
     hasUnknownInputs: stateStore.hasUnknownInputs,
     failedRuns: dispatcher.failedRuns,
+    omissions: [
+      ...(options.omissions ?? []),
+      ...listOmittedSeeds(seeds.text, dispatcher.ended, seeds.count - stateStore.done.size),
+    ],
+    ...(shard !== null && { shardedSeeds: describeSeeds(options.seeds) }),
+    failsAtStartup: dispatcher.failsAtStartup,
   };
+}
+
+/** Leaves out the path of a file of seeds, which may differ between machines. */
+function describeSeeds({ isNumbered, text, count }: SeedList): string {
+  return isNumbered === true ? text : `a list of ${count}`;
+}
+
+/** The tally is keyed by name, so the runs of one scenario would count for the other. */
+function requireDistinctNames(subjects: readonly Subject[]): void {
+  for (const [name, [first, second]] of groupBy(subjects, ({ document }) => document.name))
+    if (second !== undefined)
+      throw new CampaignError(
+        `${first!.file} and ${second.file} are both named ${name}, so their results would be mixed up. Change one \`name\`, or run them separately`,
+      );
 }
 
 /** Returns the run that represents a bucket, if the campaign has kept it. */
@@ -446,7 +476,8 @@ class Dispatcher {
     if (this.ended !== 'complete') return;
     if (part.failsAtStartup === true && this.#options.stopsAtStartupFailure === true) {
       this.failsAtStartup = true;
-      this.ended = 'interrupted';
+      this.ended = 'bail';
+      this.#add(part);
       this.#stop();
       return;
     }

@@ -5,6 +5,7 @@ import type { RecordedSubject, ScenarioDocument } from '../documents/document.ts
 import type { CampaignResult } from './campaign.ts';
 import { findDifferingInputs, formatInputList, type InputFingerprints } from './campaign-inputs.ts';
 import { countSelectedRuns } from './changed-runs.ts';
+import { listOmittedSeeds, type Omission } from './omissions.ts';
 import { DEFAULT_PLAN } from './seed-runner.ts';
 import { STRATEGIES, CampaignError, parseShard } from './seeds.ts';
 import { emptyTally, mergeTally, type Tally } from './tally.ts';
@@ -59,7 +60,12 @@ const shardResult = z.looseObject({
     )
     .optional(),
   changed: changeSelection.optional(),
-  ended: z.string(),
+  shardedSeeds: z.string().optional(),
+  notRun: z
+    .array(z.looseObject({ kind: z.string(), name: z.string(), reason: z.string() }))
+    .optional(),
+  missing: z.array(z.string()).optional(),
+  ended: z.enum(['complete', 'time', 'interrupted', 'state-file', 'bail']),
   elapsedMs: z.number(),
   workers: z.number(),
   replacedWorkers: z.number().optional(),
@@ -70,14 +76,6 @@ const shardResult = z.looseObject({
 
 /** The fields of the `fuzz --json` output that merging needs. */
 export type ShardResult = z.infer<typeof shardResult>;
-
-export interface MergedShards {
-  readonly result: CampaignResult;
-  /** The shards for which no file was given, such as `3/8`. */
-  readonly missing: readonly string[];
-  /** The files of shards that stopped before running all their seeds. */
-  readonly unfinished: readonly string[];
-}
 
 /** @throws CampaignError if the text is not the output of `fuzz --json`. */
 export function parseShardResult(text: string, file: string): ShardResult {
@@ -99,9 +97,13 @@ export function parseShardResult(text: string, file: string): ShardResult {
 
 /**
  * Sums the results of disjoint shards.
+ * @param unreadable The files that were named too, but could not be read.
  * @throws CampaignError if they overlap, or come from different campaigns or different code.
  */
-export function mergeShards(shards: readonly ShardFile[]): MergedShards {
+export function mergeShards(
+  shards: readonly ShardFile[],
+  unreadable: readonly string[] = [],
+): CampaignResult {
   const { result: first, file: firstFile } = shards[0]!;
   const tally = emptyTally();
   const seen: ShardFile[] = [];
@@ -116,17 +118,54 @@ export function mergeShards(shards: readonly ShardFile[]): MergedShards {
       throw new CampaignError(
         `${file} and ${other} overlap: both contain ${result.shard === null ? '' : `shard ${result.shard}, `}seeds ${result.seedRange}. Each seed may be counted only once`,
       );
+    for (const earlier of seen) requireSameSeeds(earlier, { file, result });
     seen.push({ file, result });
     mergeTally(tally, result.tally as unknown as Tally);
   }
   const results = shards.map(({ result }) => result);
-  return {
-    result: buildMergedResult(results, tally),
-    missing: listMissingShards(results),
-    unfinished: shards
-      .filter(({ result }) => ['interrupted', 'state-file', 'bail'].includes(result.ended))
-      .map(({ file }) => file),
-  };
+  const omissions = [
+    ...listMissingShards(results).map(omitShard),
+    ...unreadable.map((name): Omission => ({
+      kind: 'file',
+      name,
+      reason: `${name} could not be read, so its runs are missing`,
+    })),
+    ...shards.flatMap(listShardOmissions),
+  ];
+  // Every shard reports the same tests and hooks.
+  const distinct = new Map(omissions.map((one) => [`${one.name} ${one.reason}`, one]));
+  return { ...buildMergedResult(results, tally), omissions: [...distinct.values()] };
+}
+
+function omitShard(name: string): Omission {
+  return { kind: 'shard', name, reason: `shard ${name} is missing: pass its result too` };
+}
+
+/** The other kinds follow from the merged tally, in which one shard makes up for another. */
+const INHERITED_KINDS: readonly string[] = ['shard', 'file', 'test', 'hook'];
+
+/** Lists what one result left out. It may itself be the result of a merge. */
+function listShardOmissions({ file, result }: ShardFile): Omission[] {
+  const { seedRange, ended, tally, missing = [] } = result;
+  if (ended === 'time' && tally.runs === 0)
+    return [{ kind: 'seed', name: file, reason: `${file}: no run finished within the time limit` }];
+  // Older versions recorded only how the campaign ended.
+  const omissions = (result.notRun as Omission[] | undefined) ?? [
+    ...listOmittedSeeds(seedRange, ended, Infinity),
+    ...missing.map(omitShard),
+  ];
+  return omissions.flatMap((omission) => {
+    if (omission.kind !== 'seed') return INHERITED_KINDS.includes(omission.kind) ? omission : [];
+    return { ...omission, name: file, reason: `${file}: ${omission.reason}` };
+  });
+}
+
+function requireSameSeeds(one: ShardFile, other: ShardFile): void {
+  const [a, b] = [one.result.shardedSeeds, other.result.shardedSeeds];
+  if (a !== undefined && b !== undefined && a !== b)
+    throw new CampaignError(
+      `${one.file} and ${other.file} are shards of different seeds (${a} and ${b}), so some seeds did not run. Give every shard the same --seeds`,
+    );
 }
 
 function requireSameCode(one: ShardFile, other: ShardFile): void {
@@ -204,21 +243,21 @@ function findOverlap(seen: readonly ShardFile[], result: ShardResult): string | 
     ({ result: one }) =>
       one.seedRange === result.seedRange ||
       (one.shard !== null && one.shard === result.shard) ||
-      rangesOverlap(parseRange(one.seedRange), parseRange(result.seedRange)),
+      parseRanges(one.seedRange).some((a) =>
+        parseRanges(result.seedRange).some((b) => a[0] <= b[1] && b[0] <= a[1]),
+      ),
   );
   return other?.file ?? null;
 }
 
 type Bounds = readonly [first: bigint, last: bigint];
 
-/** Parses a numeric range. Returns null for a list of seeds. */
-function parseRange(key: string): Bounds | null {
-  const match = /^(\d+)\.\.(\d+)$/.exec(key);
-  return match === null ? null : [BigInt(match[1]!), BigInt(match[2]!)];
-}
-
-function rangesOverlap(a: Bounds | null, b: Bounds | null): boolean {
-  return a !== null && b !== null && a[0] <= b[1] && b[0] <= a[1];
+/** Parses the numeric ranges, of which a merged result has several. A list of seeds has none. */
+function parseRanges(text: string): Bounds[] {
+  return text.split(' ').flatMap((range): Bounds[] => {
+    const match = /^(\d+)\.\.(\d+)$/.exec(range);
+    return match === null ? [] : [[BigInt(match[1]!), BigInt(match[2]!)]];
+  });
 }
 
 function listMissingShards(results: readonly ShardResult[]): string[] {

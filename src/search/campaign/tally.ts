@@ -16,6 +16,7 @@ import { mergeHandlers, type HandlerTally } from './handler-tally.ts';
 import { isKnown, type KnownFailure } from './known-failure.ts';
 import { addLimits, mergeLimits, type LimitTally } from './limit-tally.ts';
 import { measurePlanProgress, mergePlanProgress, type PlanTally } from './plan-tally.ts';
+import { addScenarioCounts, type ScenarioTally } from './scenario-tally.ts';
 import type { RunReport } from './seed-runner.ts';
 import { compareSeeds } from './seeds.ts';
 import { isIndependent, type Failure } from './signature.ts';
@@ -76,7 +77,14 @@ export interface RunError {
  * associative, so the result does not depend on workers, shards or resuming.
  */
 export interface Tally
-  extends LimitTally, HandlerTally, CoverageTally, PlanTally, ExperimentTally, ExemptionTally {
+  extends
+    LimitTally,
+    HandlerTally,
+    CoverageTally,
+    PlanTally,
+    ExperimentTally,
+    ExemptionTally,
+    ScenarioTally {
   runs: number;
   passed: number;
   failed: number;
@@ -147,6 +155,7 @@ export function hasFailure({ failed, divergenceCount, errorCount }: Tally): bool
 export function addError(tally: Tally, error: RunError): void {
   tally.runs += 1;
   tally.errorCount += 1;
+  addScenarioCounts(tally, error.scenario, { runs: 1 });
   addExamples(tally.errors, [error], formatRunName);
 }
 
@@ -155,6 +164,7 @@ export function addOutOfMemory(tally: Tally, run: RunError): void {
     ...emptyTally(),
     runs: 1,
     inconclusive: 1,
+    scenarios: { [run.scenario]: { runs: 1, undecided: 1 } },
     outOfMemory: { runs: 1, first: [run] },
   });
 }
@@ -163,6 +173,7 @@ export function addOutOfMemory(tally: Tally, run: RunError): void {
 export function addUndecided(tally: Tally, error: RunError): void {
   tally.runs += 1;
   tally.inconclusive += 1;
+  addScenarioCounts(tally, error.scenario, { runs: 1, undecided: 1 });
   addExamples(tally.undecided, [error], formatRunName);
 }
 
@@ -196,6 +207,12 @@ export function addReport(
   for (const failure of violations.filter(isExpected))
     addBucket((tally.known ??= {}), createBucket(scenario, report, failure));
   const unexpected = violations.filter((failure) => !isExpected(failure));
+  addScenarioCounts(tally, scenario, {
+    runs: 1,
+    excused: Number(result.world.exemptions.reasons.size > 0),
+    operations: [...result.operations.values()].reduce((sum, { ok }) => sum + ok, 0),
+    faults: result.faults.filter(({ effect }) => effect > 0).length,
+  });
   if (unexpected.length > 0) {
     tally.failed += 1;
     for (const failure of unexpected)
@@ -203,6 +220,7 @@ export function addReport(
         addBucket(tally.buckets, createBucket(scenario, report, failure));
   } else if (undecided !== undefined) {
     tally.inconclusive += 1;
+    addScenarioCounts(tally, scenario, { runs: 0, undecided: 1 });
     const { name, sentence } = undecided;
     addExamples(
       tally.undecided,
@@ -211,7 +229,10 @@ export function addReport(
     );
   } else {
     tally.passed += 1;
-    if (getOutcome(properties) === 'inconclusive') tally.vacuous += 1;
+    if (getOutcome(properties) === 'inconclusive') {
+      tally.vacuous += 1;
+      addScenarioCounts(tally, scenario, { runs: 0, vacuous: 1 });
+    }
   }
   if (report.divergence !== null) {
     tally.divergenceCount += 1;
@@ -295,6 +316,8 @@ export function mergeTally(total: Tally, part: Tally): void {
     total.outOfMemory.runs += part.outOfMemory.runs;
     addExamples(total.outOfMemory.first, part.outOfMemory.first, formatRunName);
   }
+  for (const [name, counts] of Object.entries(part.scenarios ?? {}))
+    addScenarioCounts(total, name, counts);
   mergeLimits(total, part);
   mergeCoverage(total, part);
   mergeHandlers(total, part);

@@ -13,17 +13,18 @@ import type { CampaignResult } from './campaign.ts';
 import { listCoverageGaps } from './coverage-tally.ts';
 import { countOrdinaryRuns } from './experiment-tally.ts';
 import { listGoals } from './goal-tally.ts';
+import { listOmissions, type Omission } from './omissions.ts';
+import { listScenarioResults, type ScenarioResult } from './scenario-results.ts';
+import { countRuns, isExperimentRow } from './scenario-tally.ts';
 import { UNANSWERED } from './seed-runner.ts';
 import type { Tally } from './tally.ts';
 import { listUnexercisedExperimentChecks } from './unexercised-experiments.ts';
 import { displayName } from '../../util/index.ts';
 
-type Evaluated = Pick<CampaignResult, 'tally' | 'subjects'> &
-  Partial<Pick<CampaignResult, 'selection' | 'seedsAsked' | 'ended' | 'header' | 'plan'>>;
-
 /** The possible results of a campaign, worst first. */
 export type CampaignVerdict = 'nondeterministic' | 'violated' | 'error' | 'inconclusive' | 'passed';
 
+/** What a campaign was asked for, what it ran, and its verdict. Every output is read from this. */
 export interface CampaignEvaluation {
   readonly verdict: CampaignVerdict;
   /** One message for each problem. */
@@ -32,35 +33,80 @@ export interface CampaignEvaluation {
   readonly campaignReasons: readonly string[];
   /** Coverage goals that no run reached. They affect the verdict only if coverage is required. */
   readonly missed: readonly string[];
+  readonly counts: Readonly<Record<'passed' | 'failed' | 'inconclusive', number>>;
+  readonly scenarios: readonly ScenarioResult[];
+  readonly omissions: readonly Omission[];
 }
 
 /**
- * Computes a campaign's verdict. If no run exercised a property, the campaign is inconclusive and
- * does not pass.
+ * Computes a campaign's verdict. If no run exercised a property, or something that was asked for did
+ * not run, the campaign is inconclusive and does not pass.
  */
-export function evaluateCampaign(result: Evaluated, requireCoverage: boolean): CampaignEvaluation {
-  const { tally } = result;
+export function evaluateCampaign(
+  result: CampaignResult,
+  requireCoverage: boolean,
+): CampaignEvaluation {
+  const { tally, stateError } = result;
   // No change affects the plan, or other shards have all the selected runs.
-  if (result.selection !== undefined && result.seedsAsked === 0)
-    return { verdict: 'passed', reasons: [], campaignReasons: [], missed: [] };
-  const missed = [...listMissedGoals(result), ...(requireCoverage ? listRouteGoals(result) : [])];
-  const notFound = listMissingViolations(result).map(
-    ({ scenario, property }) =>
-      `${scenario}: ${displayName(property)} is expected to fail, but no run violated it`,
-  );
-  const vacuous = describeUnexercised(result);
-  const first = [...tally.divergences, ...notFound];
+  const needsRuns = result.selection === undefined || result.seedsAsked > 0;
+  const missed = needsRuns
+    ? [...listMissedGoals(result), ...(requireCoverage ? listRouteGoals(result) : [])]
+    : [];
+  const notFound = listMissingViolations(result);
+  const omissions = listOmissions(result);
+  const untested = [
+    ...omissions.filter(({ isIntended }) => isIntended !== true).map(({ reason }) => reason),
+    ...(needsRuns ? describeUnexercised(result) : []),
+    ...(requireCoverage ? missed.map((goal) => `coverage goal missed: ${goal}`) : []),
+  ];
+  const first = [
+    ...tally.divergences,
+    ...notFound.map(
+      ({ scenario, property }) =>
+        `${scenario}: ${displayName(property)} is expected to fail, but no run violated it`,
+    ),
+  ];
   const failed =
     tally.failed > 0 ? [`${tally.failed} of ${tally.runs} runs violate a property`] : [];
-  const rest: string[] = [];
+  const rest = [...describeUndecided(tally), ...untested];
+  if (stateError !== null && rest.length === 0) rest.push('the state file could not be written');
+  return {
+    verdict: pickVerdict(),
+    reasons: [...first, ...failed, ...rest],
+    campaignReasons: [...first, ...rest],
+    missed,
+    counts: countOutcomes(result),
+    scenarios: listScenarioResults(result, {
+      missingViolations: notFound.map(
+        ({ scenario, property }) => `${scenario}/${resolvePropertyName(property)}`,
+      ),
+      unexercised: [
+        ...listUnexercised(result).map(([name]) => name),
+        ...listUnexercisedExperimentChecks(result).map((one) => `${one.scenario}/${one.check}`),
+      ],
+    }),
+    omissions,
+  };
+
+  function pickVerdict(): CampaignVerdict {
+    if (tally.divergenceCount > 0) return 'nondeterministic';
+    if (tally.failed > 0 || notFound.length > 0) return 'violated';
+    if (tally.errorCount > 0 || stateError !== null) return 'error';
+    return tally.inconclusive > 0 || untested.length > 0 ? 'inconclusive' : 'passed';
+  }
+}
+
+/** Describes the runs that ended without a verdict. */
+function describeUndecided(tally: Tally): string[] {
+  const reasons: string[] = [];
   for (const { scenario, seed, name, message } of tally.errors)
-    rest.push(`${scenario} seed ${seed} could not be checked: ${name}: ${message}`);
+    reasons.push(`${scenario} seed ${seed} could not be checked: ${name}: ${message}`);
   const { unsupported = [] } = tally;
   for (const { feature, runs, scenario, seed, message } of unsupported)
-    rest.push(
+    reasons.push(
       `${runs} of ${tally.runs} runs used ${feature}, which splitbrain does not simulate. First in ${scenario} seed ${seed}: ${message}`,
     );
-  rest.push(...describeOutOfMemory(tally));
+  reasons.push(...describeOutOfMemory(tally));
   const undecided = tally.inconclusive - (tally.outOfMemory?.runs ?? 0);
   const open = tally.undecided.find(({ name }) => name !== FULLY_SIMULATED);
   if (undecided > 0 && (open !== undefined || unsupported.length === 0)) {
@@ -68,24 +114,9 @@ export function evaluateCampaign(result: Evaluated, requireCoverage: boolean): C
       open === undefined
         ? 'Raise maxEvents, or make the history easier to check (fewer clients, more keys)'
         : `${open.scenario} seed ${open.seed}, ${displayName(open.name)}: ${open.message}`;
-    rest.push(`${undecided} of ${tally.runs} runs were inconclusive. ${example}`);
+    reasons.push(`${undecided} of ${tally.runs} runs were inconclusive. ${example}`);
   }
-  rest.push(...vacuous);
-  if (requireCoverage) rest.push(...missed.map((goal) => `coverage goal missed: ${goal}`));
-  return {
-    verdict: pickVerdict(),
-    reasons: [...first, ...failed, ...rest],
-    campaignReasons: [...first, ...rest],
-    missed,
-  };
-
-  function pickVerdict(): CampaignVerdict {
-    if (tally.divergenceCount > 0) return 'nondeterministic';
-    if (tally.failed > 0 || notFound.length > 0) return 'violated';
-    if (tally.errorCount > 0) return 'error';
-    const untested = vacuous.length > 0 || (requireCoverage && missed.length > 0);
-    return tally.inconclusive > 0 || untested ? 'inconclusive' : 'passed';
-  }
+  return reasons;
 }
 
 function describeOutOfMemory({ outOfMemory, runs }: Tally): string[] {
@@ -104,11 +135,15 @@ function listMissingViolations({
   subjects,
   selection,
   ended,
-}: Evaluated): { scenario: string; property: string }[] {
+  omissions = [],
+}: CampaignResult): { scenario: string; property: string }[] {
   // A run that ran out of memory might have shown the violation.
   if (tally.runs === 0 || tally.outOfMemory !== undefined) return [];
-  // So might a seed after the first failure.
-  if (ended === 'bail') return [];
+  // So might a seed after the first failure, or one that is missing.
+  const lacksSeeds = omissions.some(
+    ({ kind, isIntended }) => (kind === 'seed' || kind === 'shard') && isIntended !== true,
+  );
+  if (ended === 'bail' || lacksSeeds) return [];
   // So might a run that the changes did not select.
   const complete = subjects.filter((_, index) => {
     const plan = selection?.plans[index];
@@ -137,9 +172,7 @@ function listMissingViolations({
  * Counts outcomes as `run` does. If no run had an expected violation, all runs of that scenario
  * count as failed. If no run exercised a property, they count as inconclusive.
  */
-export function countOutcomes(
-  result: Evaluated,
-): Record<'passed' | 'failed' | 'inconclusive', number> {
+function countOutcomes(result: CampaignResult): CampaignEvaluation['counts'] {
   const { tally } = result;
   const failedScenarios = new Set(listMissingViolations(result).map(({ scenario }) => scenario));
   if (failedScenarios.size > 0) {
@@ -174,7 +207,7 @@ export function countOutcomes(
 }
 
 /** Lists the suites with a goal that no run reached. */
-function listUnexercisedSuites({ tally, subjects }: Evaluated): string[] {
+function listUnexercisedSuites({ tally, subjects }: CampaignResult): string[] {
   const unreached = listGoals(tally).filter(({ runs }) => runs === 0);
   return subjects.flatMap(({ document }) =>
     isSuite(document) && unreached.some(({ scenario }) => scenario === document.name)
@@ -189,31 +222,13 @@ function countPassedRuns(tally: Tally, scenario: string): number {
   return countRuns(tally, scenario) - failed.reduce((sum, { count }) => sum + count, 0);
 }
 
-/** Counts the runs of a scenario that have verdicts. */
-export function countRuns({ verdicts }: Tally, scenario: string): number {
-  const rows = Object.entries(verdicts).filter(([name]) => name.startsWith(`${scenario}/`));
-  const ordinary = rows.find(([name]) => !isExperimentRow(name));
-  return rows
-    .filter((row) => row === ordinary || isExperimentRow(row[0]))
-    .map(
-      ([, { holds = 0, violated = 0, inconclusive = 0, vacuous = 0 }]) =>
-        holds + violated + inconclusive + vacuous,
-    )
-    .reduce((sum, count) => sum + count, 0);
-}
-
-/** @param name A key of `Tally.verdicts`. */
-function isExperimentRow(name: string): boolean {
-  return isExperimentCheck(name.slice(name.indexOf('/') + 1));
-}
-
 /** @param name A key of `Tally.verdicts`. */
 function isCheckRow(name: string): boolean {
   return isCheckName(name.slice(name.indexOf('/') + 1));
 }
 
 /** Lists the properties that no run exercised, as `scenario/property` with the number of runs. */
-function listUnexercised({ tally, selection }: Evaluated): [name: string, runs: number][] {
+function listUnexercised({ tally, selection }: CampaignResult): [name: string, runs: number][] {
   // A failure ends the checks early, and the changes may select no run to which a check applies.
   const maySkipChecks =
     tally.failed > 0 ||
@@ -231,7 +246,7 @@ function listUnexercised({ tally, selection }: Evaluated): [name: string, runs: 
   return [...runs];
 }
 
-function describeUnexercised(result: Evaluated): string[] {
+function describeUnexercised(result: CampaignResult): string[] {
   const { tally, subjects } = result;
   if (tally.runs === 0) return ['no run finished'];
   const gaps = listCoverageGaps(tally);
@@ -310,7 +325,7 @@ export function listMissedGoals({
 }
 
 /** `skippedRoutes` declares that its routes are untested, so they are goals only on request. */
-function listRouteGoals({ tally, subjects }: Evaluated): string[] {
+function listRouteGoals({ tally, subjects }: CampaignResult): string[] {
   return subjects.flatMap(({ document: { name, skippedRoutes } }) =>
     listUncalledRoutes(skippedRoutes, tally.routes?.[name]?.counts ?? []).map(
       (route) => `no client of ${name} called ${route}`,

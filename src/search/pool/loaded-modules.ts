@@ -1,6 +1,7 @@
 import { resolve } from 'node:path';
 
 import type { ScenarioSource } from '../../scenario/index.ts';
+import type { Omission } from '../campaign/omissions.ts';
 
 /** Matches `queue.ts`, or `queue.ts:two-workers` to select one of the module's scenarios. */
 export const MODULE_ARGUMENT: RegExp = /^(.+\.[cm]?[jt]sx?)(?::(.+))?$/;
@@ -18,6 +19,8 @@ export interface UserModule {
   readonly planted: ReadonlyMap<string, object>;
   /** The name of each exported simulation, by the name of its export. */
   readonly exports: ReadonlyMap<string, string>;
+  /** The tests and hooks of the file that its scenarios do not run. */
+  readonly omissions?: readonly Omission[];
 }
 
 // Modules and their protocols are loaded per thread. This registry is separate from the loader,

@@ -18,6 +18,7 @@ import { searchForBug, type BugSearchTask } from '../mutants/bug-search.ts';
 import { listCodeFiles } from '../campaign/campaign-inputs.ts';
 import { selectChangedRuns, type Changes, type PlanSelection } from '../campaign/changed-runs.ts';
 import { SeedRunner, type RunPlan, type RunReport } from '../campaign/seed-runner.ts';
+import { addScenarioCounts } from '../campaign/scenario-tally.ts';
 import { PairCoverage } from '../campaign/pair-coverage.ts';
 import {
   addError,
@@ -235,6 +236,7 @@ function addThrown(tally: Tally, scenario: string, seed: string, error: Error): 
   const topFrame = (error.stack ?? '').split('\n')[1]?.trim() ?? '';
   if (error instanceof AmbientAccessError) {
     tally.runs += 1;
+    addScenarioCounts(tally, scenario, { runs: 1 });
     tally.divergenceCount += 1;
     tally.divergences.push(`${scenario} seed ${seed}: ${error.message}`);
     return;

@@ -86,7 +86,7 @@ describe('the error handlers of a campaign', () => {
       shards.push({ file: 'shard', result: parseShardResult(JSON.stringify(json), 'shard') });
     }
     const { errorHandlers } = (await fuzz(subject)).tally;
-    expect(mergeShards(shards).result.tally.errorHandlers).toEqual(errorHandlers);
+    expect(mergeShards(shards).tally.errorHandlers).toEqual(errorHandlers);
   });
 
   it.each([

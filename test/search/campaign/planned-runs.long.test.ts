@@ -82,7 +82,7 @@ describe('a campaign with `faults: auto`', () => {
       );
       shards.push({ file: String(index), result: parseShardResult(JSON.stringify(json), 'shard') });
     }
-    expect(mergeShards(shards).result.tally).toEqual(whole.tally);
+    expect(mergeShards(shards).tally).toEqual(whole.tally);
   });
 
   it('plans nothing with the random strategy, for a list of seeds, or for another profile', async () => {

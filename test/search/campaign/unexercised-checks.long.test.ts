@@ -5,7 +5,7 @@ import { formatCampaign } from '../../../src/report/campaign/campaign-text.ts';
 import { PLAIN } from '../../../src/report/text/format.ts';
 import { runCampaign, type CampaignOptions } from '../../../src/search/campaign/campaign.ts';
 import { parseSeeds } from '../../../src/search/campaign/seeds.ts';
-import { countOutcomes, evaluateCampaign } from '../../../src/search/campaign/verdict.ts';
+import { evaluateCampaign } from '../../../src/search/campaign/verdict.ts';
 import { createSimTest, type SimTestOptions } from '../../../src/testing/sim-test.ts';
 import { define } from '../../scenario/lifecycle/support.ts';
 import { sendAll, withApi, type Client, type Definition } from '../../scenario/service-runs.ts';
@@ -27,7 +27,7 @@ async function search(definition: Definition, seeds = '2', options: Partial<Camp
   const result = await runCampaign({ subjects, seeds: parseSeeds(seeds), workers: 0, ...options });
   const text = formatCampaign(result, PLAIN).join(' ').replaceAll(/\s+/g, ' ');
   const required = evaluateCampaign(result, true);
-  return { ...evaluateCampaign(result, false), ...countOutcomes(result), text, required };
+  return { ...evaluateCampaign(result, false), ...required.counts, text, required };
 }
 
 describe('a check that is on and examined nothing', () => {

@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
 
-import { countOutcomes, parseSeeds, readSubject, runCampaign } from '../../../src/search/index.ts';
+import {
+  evaluateCampaign,
+  parseSeeds,
+  readSubject,
+  runCampaign,
+} from '../../../src/search/index.ts';
 
 test('the runs of a suite that never reached a goal count as inconclusive', async () => {
   const text = 'name: short\nprotocol: raft\ntags: [swarm-suite]\nduration: 1s\nfaults: default\n';
@@ -9,7 +14,10 @@ test('the runs of a suite that never reached a goal count as inconclusive', asyn
     seeds: parseSeeds('2'),
   });
   const count = (runs: number) =>
-    countOutcomes({ ...result, tally: { ...result.tally, goals: { short: { goal: runs } } } });
+    evaluateCampaign(
+      { ...result, tally: { ...result.tally, goals: { short: { goal: runs } } } },
+      false,
+    ).counts;
   expect([count(0), count(1)]).toEqual([
     { passed: 0, failed: 0, inconclusive: 2 },
     { passed: 2, failed: 0, inconclusive: 0 },

@@ -1,0 +1,27 @@
+import { getProtocolFile } from '../../scenario/index.ts';
+import { listGoals, type ScenarioResult, type Tally } from '../../search/index.ts';
+import { formatTable } from '../../util/index.ts';
+import { formatCount, formatNumber, visible } from '../text/format.ts';
+
+/** Formats one line for each suite, with its runs and what they exercised. */
+export function formatSuiteLines(tally: Tally, suites: readonly ScenarioResult[]): string[] {
+  if (suites.length === 0) return [];
+  const rows = suites.map((suite) => {
+    const { name, protocol, runs, operations = 0, faults = 0 } = suite;
+    const counts = listGoals(tally)
+      .filter(({ scenario }) => scenario === name)
+      .map(({ goal, runs: reached }) => `${goal} in ${formatNumber(reached)}`);
+    for (const kind of ['excused', 'undecided', 'vacuous'] as const) {
+      const count = suite[kind] ?? 0;
+      if (count > 0) counts.push(`${formatNumber(count)} ${kind}`);
+    }
+    return [
+      getProtocolFile(protocol) === null ? name : `${name} (${protocol})`,
+      formatCount(runs, 'run'),
+      formatCount(operations, 'operation'),
+      formatCount(faults, 'fault'),
+      counts.join(', '),
+    ].map((cell) => visible(cell));
+  });
+  return formatTable(rows, { indent: 2 });
+}

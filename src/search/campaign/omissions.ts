@@ -1,0 +1,112 @@
+// Compares what a campaign was asked for with what it ran.
+
+import { listEnabledChecks, listExperimentChecks } from '../../scenario/index.ts';
+import { displayName } from '../../util/index.ts';
+import type { Subject } from '../documents/document.ts';
+import type { CampaignResult } from './campaign.ts';
+import { listExperimentCoverage } from './experiment-tally.ts';
+import { listPlanCoverage } from './plan-tally.ts';
+import { countScenario } from './scenario-tally.ts';
+
+/** Something that was asked for and did not run. */
+export interface Omission {
+  readonly kind: 'seed' | 'shard' | 'file' | 'scenario' | 'check' | 'plan' | 'test' | 'hook';
+  readonly name: string;
+  /** Says what did not run, and why. */
+  readonly reason: string;
+  /** The number of seeds, if it is known. */
+  readonly count?: number | undefined;
+  /** The scenario that a check or a plan belongs to. */
+  readonly scenario?: string;
+  /** True if the user chose to leave it out. Any other omission keeps the result from passing. */
+  readonly isIntended?: boolean | undefined;
+}
+
+/** Lists the omissions that the campaign recorded, and those that follow from its tally. */
+export function listOmissions(result: CampaignResult): Omission[] {
+  const { omissions = [], subjects, tally } = result;
+  if (tally.runs === 0) return [...omissions];
+  return [
+    ...omissions,
+    ...subjects.flatMap((subject) =>
+      countScenario(tally, subject.document.name).runs === 0
+        ? omitScenario(result, subject)
+        : listOmittedChecks(result, subject),
+    ),
+    ...listUnfinishedPlans(result),
+  ];
+}
+
+const END_CAUSES: Readonly<Record<Exclude<CampaignResult['ended'], 'complete'>, string>> = {
+  time: 'the time limit was reached',
+  interrupted: 'the campaign was interrupted',
+  'state-file': 'the state file could not be written',
+  bail: 'the campaign stopped at the first failure',
+};
+
+/**
+ * Returns the omission of a campaign that ended before its last seed.
+ * @param left The number of seeds that did not run, or Infinity if there is no last seed.
+ */
+export function listOmittedSeeds(
+  name: string,
+  ended: CampaignResult['ended'],
+  left: number,
+): Omission[] {
+  const isBounded = left !== Infinity;
+  if (ended === 'complete' || left === 0 || (ended === 'time' && !isBounded)) return [];
+  return [
+    {
+      kind: 'seed',
+      name,
+      reason: `${isBounded ? left : 'some'} of the seeds ${name} did not run: ${END_CAUSES[ended]}`,
+      ...(isBounded && { count: left }),
+      isIntended: ended === 'time' || ended === 'bail',
+    },
+  ];
+}
+
+function omitScenario(
+  { header, selection }: CampaignResult,
+  { document: { name } }: Subject,
+): Omission {
+  const reason = `${name} did not run: none of its planned runs was selected`;
+  // Other shards have its runs, or no change affects it.
+  return {
+    kind: 'scenario',
+    name,
+    reason,
+    isIntended: header.shard !== null || selection !== undefined,
+  };
+}
+
+/** Lists the checks that are on, but belong to a kind of run that the campaign did not have. */
+function listOmittedChecks({ tally }: CampaignResult, { document }: Subject): Omission[] {
+  const { name: scenario } = document;
+  if (Object.keys(tally.verdicts).length === 0) return [];
+  return [...listEnabledChecks(document), ...listExperimentChecks(document.checks)]
+    .filter((name) => !(`${scenario}/${name}` in tally.verdicts))
+    .filter((name) => tally.experiments?.[scenario]?.[name] === undefined)
+    .map((name) => ({
+      kind: 'check',
+      name,
+      scenario,
+      reason: `${scenario}/${displayName(name)} is on, but this selection of runs has none that checks it`,
+      isIntended: true,
+    }));
+}
+
+function listUnfinishedPlans({ tally, selection }: CampaignResult): Omission[] {
+  return [
+    ...listPlanCoverage(tally, selection).map((plan) => ({ ...plan, name: 'systematic runs' })),
+    ...listExperimentCoverage(tally, selection).map((plan) => ({ ...plan, name: 'experiments' })),
+  ]
+    .filter(({ remaining }) => remaining > 0)
+    .map(({ name, scenario, remaining }) => ({
+      kind: 'plan',
+      name,
+      scenario,
+      reason: `${remaining} of the ${name} of ${scenario} did not run`,
+      isIntended: true,
+    }));
+}

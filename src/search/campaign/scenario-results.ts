@@ -1,0 +1,78 @@
+import { displayName } from '../../util/index.ts';
+import type { CampaignResult } from './campaign.ts';
+import { countScenario, type ScenarioCounts } from './scenario-tally.ts';
+import { listBuckets, type Bucket, type Tally, type VerdictCounts } from './tally.ts';
+
+/** The outcome of one property over all runs of a scenario. */
+export interface PropertyOutcome {
+  readonly name: string;
+  readonly outcome: 'passed' | 'failed' | 'inconclusive' | 'skipped';
+  /** Missing if it passed. */
+  readonly reason?: string;
+}
+
+/** What ran for one scenario of a campaign. */
+export interface ScenarioResult extends Readonly<ScenarioCounts> {
+  readonly name: string;
+  readonly protocol: string;
+  readonly properties: readonly PropertyOutcome[];
+}
+
+/** The findings about all runs together, each as `scenario/property`. */
+interface CampaignFindings {
+  readonly missingViolations: readonly string[];
+  readonly unexercised: readonly string[];
+}
+
+export function listScenarioResults(
+  { tally, subjects }: CampaignResult,
+  findings: CampaignFindings,
+): ScenarioResult[] {
+  const keys = [
+    ...new Set([
+      ...Object.keys(tally.verdicts),
+      ...findings.missingViolations,
+      ...findings.unexercised,
+    ]),
+  ];
+  return subjects.map(({ document: { name, protocol } }) => {
+    const counts = countScenario(tally, name);
+    const properties = keys
+      .filter((key) => key.startsWith(`${name}/`))
+      .map((key) => ({
+        name: key.slice(name.length + 1),
+        ...decideProperty(tally, key, findings),
+      }));
+    return { name, protocol, ...counts, properties };
+  });
+}
+
+function decideProperty(
+  tally: Tally,
+  key: string,
+  { missingViolations, unexercised }: CampaignFindings,
+): Omit<PropertyOutcome, 'name'> {
+  const isOwn = ({ scenario, property }: Bucket): boolean => `${scenario}/${property}` === key;
+  const failure = listBuckets(tally).find(isOwn);
+  if (failure !== undefined) return { outcome: 'failed', reason: failure.sentence };
+  if (missingViolations.includes(key))
+    return { outcome: 'failed', reason: 'expected to fail, but no run violated it' };
+  const known = listBuckets({ buckets: tally.known ?? {} }).find(isOwn);
+  if (known !== undefined)
+    return { outcome: 'skipped', reason: `known failure: ${displayName(known.signature)}` };
+  if (unexercised.includes(key))
+    return { outcome: 'inconclusive', reason: 'not exercised in any run' };
+  return decideByCounts(tally.verdicts[key]!, tally.inconclusive);
+}
+
+function decideByCounts(
+  { holds = 0, notJudged = 0, violated = 0, inconclusive = 0 }: VerdictCounts,
+  undecidedRuns: number,
+): Omit<PropertyOutcome, 'name'> {
+  // Without undecided runs, a property is inconclusive only because a violation ended the run.
+  if (inconclusive > 0 && undecidedRuns > 0)
+    return { outcome: 'inconclusive', reason: `inconclusive in ${inconclusive} of the runs` };
+  return holds - notJudged + violated > 0
+    ? { outcome: 'passed' }
+    : { outcome: 'skipped', reason: 'not checked in any run' };
+}

@@ -1,0 +1,55 @@
+import { isExperimentCheck } from '../../scenario/index.ts';
+import type { Tally } from './tally.ts';
+
+/** What the runs of one scenario exercised. A missing count is 0, or unknown in older results. */
+export interface ScenarioCounts {
+  runs: number;
+  /** Number of runs that were inconclusive. */
+  undecided?: number;
+  /** Number of runs without a violation that did not exercise some property. */
+  vacuous?: number;
+  /** Number of runs with an excused violation. */
+  excused?: number;
+  /** Number of successful operations. */
+  operations?: number;
+  /** Number of faults that had an effect. */
+  faults?: number;
+}
+
+export interface ScenarioTally {
+  /** Keyed by the scenario's name. Older versions did not count their runs here. */
+  scenarios?: Record<string, ScenarioCounts>;
+}
+
+export function addScenarioCounts(tally: ScenarioTally, name: string, added: ScenarioCounts): void {
+  const scenarios = (tally.scenarios ??= {});
+  const sum = Object.hasOwn(scenarios, name) ? scenarios[name]! : (scenarios[name] = { runs: 0 });
+  for (const key of Object.keys(added) as (keyof ScenarioCounts)[])
+    sum[key] = (sum[key] ?? 0) + added[key]!;
+}
+
+/** Returns the counts of a scenario. If some runs come from an older version, only `runs` is known. */
+export function countScenario(tally: Tally, name: string): ScenarioCounts {
+  const { scenarios = {} } = tally;
+  const counted = Object.values(scenarios).reduce((sum, { runs }) => sum + runs, 0);
+  if (counted !== tally.runs) return { runs: countRuns(tally, name) };
+  return Object.hasOwn(scenarios, name) ? scenarios[name]! : { runs: 0 };
+}
+
+/** Counts the runs of a scenario that have verdicts. */
+export function countRuns({ verdicts }: Tally, scenario: string): number {
+  const rows = Object.entries(verdicts).filter(([name]) => name.startsWith(`${scenario}/`));
+  const ordinary = rows.find(([name]) => !isExperimentRow(name));
+  return rows
+    .filter((row) => row === ordinary || isExperimentRow(row[0]))
+    .map(
+      ([, { holds = 0, violated = 0, inconclusive = 0, vacuous = 0 }]) =>
+        holds + violated + inconclusive + vacuous,
+    )
+    .reduce((sum, count) => sum + count, 0);
+}
+
+/** @param name A key of `Tally.verdicts`. */
+export function isExperimentRow(name: string): boolean {
+  return isExperimentCheck(name.slice(name.indexOf('/') + 1));
+}
