@@ -7,7 +7,7 @@ export class Assumptions {
    * The number of operations recorded without an invocation. If it is not 0, no operation has one.
    */
   startless = 0;
-  /** Processes that invoked another operation after an `info`. */
+  /** @deprecated Always empty: continuing after an `info` needs no assumption. */
   readonly wentOn = new Set<number | string>();
 
   sentences(): string[] {
@@ -16,13 +16,6 @@ export class Assumptions {
       notes.push(
         "The history has no invocations, so each operation is assumed to start at any time after its process's previous one completed.",
       );
-    const [first] = this.wentOn;
-    if (first !== undefined) {
-      const more = this.wentOn.size > 1 ? ` and ${this.wentOn.size - 1} more` : '';
-      notes.push(
-        `Process ${first}${more} continued after an operation with an unknown outcome. That operation may have taken effect at any later time.`,
-      );
-    }
     return notes;
   }
 }

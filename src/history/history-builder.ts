@@ -9,7 +9,7 @@ import { NameTable } from './name-table.ts';
 import { reorderColumns, orderByTimestamps, type EventTimes } from './formats/positions-by-time.ts';
 
 const NOTHING_OPEN = -1;
-const DEAD = -2;
+const ENDED_UNKNOWN = -2;
 /** Small, because many runs record few operations or none. */
 const INITIAL_CAPACITY = 16;
 /**
@@ -39,7 +39,7 @@ function growColumn<A extends Column>(array: A, length: number): A {
 
 /**
  * Builds a `History` event by event. It enforces that a process has one open operation at a time,
- * that each completion follows an invocation, and that a process does nothing after an `info`.
+ * and that each completion follows an invocation. A process may continue after an `info`.
  */
 export class HistoryBuilder {
   readonly values: ValueTable;
@@ -49,10 +49,8 @@ export class HistoryBuilder {
   readonly #functions = new NameTable<string>();
   readonly #errors = new NameTable<string>(['']);
   readonly #keys = new KeyTable();
-  /** For each process, its open operation, NOTHING_OPEN, or DEAD after an `info`. */
+  /** For each process, its open operation, NOTHING_OPEN, or ENDED_UNKNOWN after an `info`. */
   #open: number[] = [];
-  /** For each process, its latest operation that ended with `info`. */
-  #unknown: number[] = [];
   /**
    * The rounding error of each event's time (see `Timestamp`). Allocated only when one is not zero.
    */
@@ -96,7 +94,7 @@ export class HistoryBuilder {
   /**
    * Records an invocation and returns the operation's index. `key` and `value` are plain data, or
    * `undefined` if there is none.
-   * @throws HistoryError if the process has an open operation, or its last one ended with `info`.
+   * @throws HistoryError if the process has an open operation.
    */
   invoke(
     process: number | string,
@@ -166,8 +164,7 @@ export class HistoryBuilder {
     column?: number,
   ): number {
     const open = this.#open[p] ?? NOTHING_OPEN;
-    if (open !== NOTHING_OPEN)
-      this.#throwInvalidInvoke(p, open, this.#functions.names[f]!, line, column);
+    if (open >= 0) this.#throwInvalidInvoke(p, open, this.#functions.names[f]!, line, column);
     if (this.#count === this.#capacity) this.#grow(Math.max(NEXT_CAPACITY, 2 * this.#capacity));
     const index = this.#count++;
     this.#open[p] = index;
@@ -246,8 +243,8 @@ export class HistoryBuilder {
         column,
         `process ${this.#processes.names[p]!} completes an operation that it never invoked`,
         'an "invoke" of this process before its "ok", "fail" or "info"',
-        index === DEAD
-          ? 'Its last operation already ended with "info". Give the client a new process number after an info.'
+        index === ENDED_UNKNOWN
+          ? 'Its last operation already ended with "info". Remove that line if the response did arrive.'
           : 'Add the missing invoke line, or remove this line.',
       );
     this.#output[index] = valueCode;
@@ -255,11 +252,7 @@ export class HistoryBuilder {
     if (status !== INFO) this.#complete[index] = this.#position++;
     this.#completeTime[index] = timeUs;
     this.#completeLine[index] = line;
-    this.#open[p] = NOTHING_OPEN;
-    if (status === INFO) {
-      this.#open[p] = DEAD;
-      this.#unknown[p] = index;
-    }
+    this.#open[p] = status === INFO ? ENDED_UNKNOWN : NOTHING_OPEN;
     return index;
   }
 
@@ -292,28 +285,17 @@ export class HistoryBuilder {
 
   /** Whether the process can invoke an operation without any error or assumption. */
   isFree(p: number): boolean {
-    return this.assumptions.startless === 0 && (this.#open[p] ?? NOTHING_OPEN) === NOTHING_OPEN;
+    return this.assumptions.startless === 0 && (this.#open[p] ?? NOTHING_OPEN) < 0;
   }
 
   /** Whether the process's last operation ended with `info`, so that it may still be running. */
   endedUnknown(process: number | string): boolean {
-    return this.#open[this.processIndex(process)] === DEAD;
+    return this.#open[this.processIndex(process)] === ENDED_UNKNOWN;
   }
 
-  /**
-   * Lets a process continue after an `info`, for recorders that reuse process numbers. The
-   * unfinished operation may still take effect, so it moves to a new process. With `sameOwner` it
-   * stays, which locks require.
-   */
-  goOn(process: number | string, sameOwner: boolean): void {
-    const p = this.processIndex(process);
-    this.#open[p] = NOTHING_OPEN;
-    this.assumptions.wentOn.add(process);
-    if (sameOwner) return;
-    const name = typeof process === 'number' ? `c${process}?` : `${process}?`;
-    let own = name;
-    for (let i = 2; this.#processes.find(own) !== undefined; i++) own = `${name}${i}`;
-    this.#process[this.#unknown[p]!] = this.processIndex(own);
+  /** @deprecated A process can continue after an `info` without this call. */
+  goOn(process: number | string, _sameOwner?: boolean): void {
+    this.#open[this.processIndex(process)] = NOTHING_OPEN;
   }
 
   /**
@@ -411,14 +393,6 @@ export class HistoryBuilder {
 
   #throwInvalidInvoke(p: number, open: number, f: string, line: number, column?: number): never {
     const process = this.#processes.names[p]!;
-    if (open === DEAD)
-      throw this.#errorAt(
-        line,
-        column,
-        `process ${process} invokes ${f} after its operation ended with "info"`,
-        'no further operations from a process after an "info" (unknown outcome)',
-        'Give the client a new process number after an info, because its old operation may still be running.',
-      );
     const where = this.#invokeLine[open]! > 0 ? ` (line ${this.#invokeLine[open]!})` : '';
     throw this.#errorAt(
       line,

@@ -28,7 +28,9 @@ export const STATUS_NAMES: readonly Status[] = ['ok', 'fail', 'info'];
 /**
  * A history in columns, with one entry per operation in invocation order. `invoke` and `complete`
  * are positions in a total order of events: `a` precedes `b` in real time if and only if
- * `complete[a] < invoke[b]`.
+ * `complete[a] < invoke[b]`. `a` precedes `b` in program order if they have the same process,
+ * `a < b`, and the outcome of `a` is known. So an operation with an unknown outcome may take effect
+ * after its client's later operations, but never before its earlier ones.
  */
 export interface HistoryColumns {
   /** An index into `processes`. */

@@ -59,12 +59,13 @@ describe('a history builder', () => {
     );
   });
 
-  it('rejects an event from a process after its info', () => {
+  it('lets a process continue after an info, but not complete that operation again', () => {
     const builder = new HistoryBuilder();
     builder.invoke(3, 'read', undefined, undefined);
     builder.complete(3, 'info');
-    expect(() => builder.invoke(3, 'read', undefined, undefined)).toThrow(matchMessage());
     expect(() => builder.complete(3, 'ok')).toThrow(matchMessage('"info"'));
+    builder.invoke(3, 'read', undefined, undefined);
+    expect(builder.build().operations()).toMatchObject([{ process: 3 }, { process: 3 }]);
   });
 
   it('makes operations that touch concurrent when ordering by time', () => {

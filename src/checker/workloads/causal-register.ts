@@ -48,6 +48,10 @@ export const causalRegister: Workload = {
     let ambiguous: Operation | undefined;
     let isWriteSeen = false;
     for (const op of operations) {
+      const past = known.get(op.process);
+      // A write with an unknown outcome follows what its client had seen, but nothing follows it.
+      if (op.f === 'write' && op.status === 'info' && past?.write !== undefined)
+        graph.require(past.write, op, [past.op, op]);
       if (!isOk(op) || (op.f !== 'write' && hasNoResult(op))) continue;
       const id = toIdentity(valueOf(op));
       const sources =

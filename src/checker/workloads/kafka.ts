@@ -163,18 +163,20 @@ function checkProducers(
     .map((send) => ({ ...send, offset: logs.get(send.key)!.findOffset(send) }))
     .filter(({ offset }) => offset !== undefined);
   return [...groupByValue(sends, ({ op, key }) => [op.process, key]).values()].flatMap(
-    (ofProcess) =>
-      ofProcess.flatMap((next, at) => {
-        const before = ofProcess[at - 1];
+    (ofProcess) => {
+      // A send that timed out may still arrive after the producer's next one.
+      let acknowledged: (typeof sends)[number] | undefined;
+      return ofProcess.flatMap((next, at) => {
+        const before = ofProcess[at - 1]?.op === next.op ? ofProcess[at - 1] : acknowledged;
+        if (isOk(next.op)) acknowledged = next;
         if (before === undefined || before.offset! <= next.offset!) return [];
-        // A send that timed out may still arrive after the producer's next one.
-        if (before.op !== next.op && !isOk(before.op)) return [];
         return createFinding(
           'nonmonotonic send',
           listIndices([before.op, next.op]),
           fact`One producer sent ${formatValue(before.value)} (${formatId(before.op)}) and then ${formatValue(next.value)} (${formatId(next.op)}) to key ${next.key}, but they have the offsets ${toParameter(before.offset!)} and ${toParameter(next.offset!)}.`,
         );
-      }),
+      });
+    },
   );
 }
 

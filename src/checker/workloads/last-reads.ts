@@ -26,7 +26,7 @@ export function findLastReads(
 }
 
 /**
- * After an unknown outcome, a client continues as a new process. Returns the processes that ended
+ * After an unknown outcome, Jepsen gives a client a new process. Returns the processes that ended
  * that way before a new one began to read.
  */
 function findReplacedProcesses(

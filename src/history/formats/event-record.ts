@@ -36,11 +36,6 @@ export interface EventOptions {
 
 const TYPES: readonly unknown[] = ['invoke', 'ok', 'fail', 'info'];
 const NEMESIS = 'nemesis';
-/**
- * Lock operations must stay with their process, because the process that acquires a lock also
- * releases it.
- */
-export const LOCK_OPERATIONS: readonly string[] = ['acquire', 'release', 'lock', 'unlock'];
 
 /**
  * Validates and records one event. Returns false for a nemesis event, which is not part of the
@@ -101,8 +96,6 @@ export function recordEvent(
         'The start of the file may be missing. Remove the completions that have no invocation, or add the missing lines.',
       );
     const value = f === 'txn' ? normalizeTransaction(split.value) : split.value;
-    if (options.assume === true && builder.endedUnknown(process))
-      builder.goOn(process, LOCK_OPERATIONS.includes(f));
     const index = builder.invoke(process, f, split.key, value, event.timeUs, line, column);
     if (event.restUs) builder.refineTime(index, false, event.restUs);
     if (event.final === true) builder.markFinal(index);
@@ -119,7 +112,6 @@ export function recordEvent(
         'a name in "f"',
         FIX_F,
       );
-    if (builder.endedUnknown(process)) builder.goOn(process, LOCK_OPERATIONS.includes(name));
     builder.completeAlone(process, name, split.key, inferArgument(name, split.value), line);
   }
   const open = builder.openFunction(process);

@@ -3,7 +3,7 @@ import { isRecord } from '../../util/index.ts';
 import { canonicalJson } from '../canonical-json.ts';
 import { startsWithCsvHeader, CsvRows } from './csv/csv-rows.ts';
 import { convertEtcdRequest, isEtcdRequest } from './etcd-operations.ts';
-import { LOCK_OPERATIONS, recordEvent, type EventOptions } from './event-record.ts';
+import { recordEvent, type EventOptions } from './event-record.ts';
 import type { Dialect } from '../history.ts';
 import type { HistoryBuilder } from '../history-builder.ts';
 import { HistoryError } from '../history-error.ts';
@@ -198,6 +198,9 @@ export class PorcupineJsonReader {
     record(status, output, returnUs, error);
   }
 }
+
+/** These stay with their process, because the process that acquires a lock also releases it. */
+const LOCK_OPERATIONS: readonly string[] = ['acquire', 'release', 'lock', 'unlock'];
 
 /** Matches numbers that may have too many digits for a double. */
 const LONG_NUMBER = /\d{16}|[\d.]{18}/;

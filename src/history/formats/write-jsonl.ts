@@ -35,18 +35,23 @@ export function* jsonlLines(history: History): Generator<string, void, undefined
  * Lists the events of a history in order, each encoded as `2 * operation`, plus 1 for a completion.
  */
 export function listEventsInOrder(history: History): Int32Array {
-  const { status, invoke, complete, completeLine, completeTimeUs, error } = history.columns;
+  const { process, status, invoke, complete, completeLine, completeTimeUs, error } =
+    history.columns;
   const events = new Int32Array(2 * history.length);
+  const ends = Float64Array.from(complete);
+  const nextInvoke = new Map<number, number>();
   let count = 0;
-  for (let i = 0; i < history.length; i++) {
+  for (let i = history.length - 1; i >= 0; i--) {
     events[count++] = 2 * i;
+    const next = nextInvoke.get(process[i]!);
+    nextInvoke.set(process[i]!, invoke[i]!);
+    // An `info` event does not bound when the operation took effect, so it is written as late as
+    // possible: before the next invocation of its process, or at the end of the file.
+    if (status[i] === INFO && next !== undefined) ends[i] = next - 0.5;
     const ended = completeLine[i]! > 0 || error[i] !== 0 || !Number.isNaN(completeTimeUs[i]!);
-    if (status[i] !== INFO || ended) events[count++] = 2 * i + 1;
+    if (status[i] !== INFO || ended || next !== undefined) events[count++] = 2 * i + 1;
   }
-  // An `info` event does not bound when the operation took effect, so it is written at the end of
-  // the file.
-  const at = (event: number): number =>
-    (event & 1) === 0 ? invoke[event >> 1]! : complete[event >> 1]!;
+  const at = (event: number): number => ((event & 1) === 0 ? invoke : ends)[event >> 1]!;
   return events.subarray(0, count).sort((a, b) => at(a) - at(b) || a - b);
 }
 

@@ -119,7 +119,7 @@ export class StoreClient implements ClientProgram {
         case 'lost':
           // The application starts a new session, which the history records as a new process.
           this.#seen = null;
-          return { type: 'info', error: 'what this session has seen was lost' };
+          return { type: 'info', error: 'what this session has seen was lost', endsSession: true };
         case 'refused':
           this.#serves[kind] = ask === server ? null : ask;
           // A session read falls back to the primary if the replica is lagging.

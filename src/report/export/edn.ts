@@ -1,4 +1,5 @@
 import { INFO, listEventsInOrder, type History, type Operation } from '../../history/index.ts';
+import { listRecordingNodes } from '../../scenario/index.ts';
 import { describeStartedFault } from '../text/describe-fault.ts';
 import { collectSpans, type FaultSpan } from '../trace/fault-spans.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
@@ -10,8 +11,8 @@ interface Entry {
 
 /**
  * Writes a Jepsen history with one map per event, times in nanoseconds, and faults as nemesis
- * operations. As in the run itself, a timeout is `:info` and never `:fail`, and a process with an
- * unknown outcome never acts again. Values become `jepsen.independent` tuples if there are several
+ * operations. As in the run itself, a timeout is `:info` and never `:fail`.
+ * Values become `jepsen.independent` tuples if there are several
  * keys or if the operations need a key. The first line holds the options for `splitbrain check`.
  */
 export function* exportEdn(run: RecordedRun): Generator<string> {
@@ -42,38 +43,60 @@ function needsKeys(functions: readonly string[]): boolean {
  */
 function* entriesInOrder(run: RecordedRun, tupled: boolean): Generator<Entry> {
   const { history } = run.result;
-  const floating = nemesisEntries(run);
-  const ordered: number[] = [];
-  for (const event of listEventsInOrder(history)) {
-    const isInfo = (event & 1) === 1 && history.columns.status[event >> 1] === INFO;
-    if (isInfo) floating.push(clientEntry(history, event, tupled));
-    else ordered.push(event);
-  }
+  const processes = renumberProcesses(history, listRecordingNodes(run.result.scenario).length);
+  const events = Array.from(listEventsInOrder(history), (event) => ({
+    ...clientEntry(history, event, processes[event >> 1]!, tupled),
+    isInfo: (event & 1) === 1 && history.columns.status[event >> 1] === INFO,
+  }));
+  const floating = [...nemesisEntries(run), ...events.filter(({ isInfo }) => isInfo)];
   floating.sort((a, b) => a.timeUs - b.timeUs);
+  // An unknown outcome is in both lists, and keeps the earlier of its two positions.
+  const merged = new Set<Entry>();
   let next = 0;
-  for (const event of ordered) {
-    const entry = clientEntry(history, event, tupled);
-    while (next < floating.length && floating[next]!.timeUs < entry.timeUs) yield floating[next++]!;
-    yield entry;
+  for (const entry of events) {
+    while (next < floating.length && floating[next]!.timeUs < entry.timeUs)
+      merged.add(floating[next++]!);
+    merged.add(entry);
   }
-  yield* floating.slice(next);
+  for (const entry of floating.slice(next)) merged.add(entry);
+  yield* merged;
 }
 
-function clientEntry(history: History, event: number, tupled: boolean): Entry {
+/**
+ * Returns the `:process` of each operation. Jepsen's checkers require a new number after an
+ * `:info`. As in Jepsen, the number modulo `clients` identifies the client.
+ */
+function renumberProcesses({ columns }: History, clients: number): number[] {
+  const current = columns.processes.map(Number);
+  const used = new Set(current);
+  return Array.from(columns.process, (process, index) => {
+    const number = current[process]!;
+    if (columns.status[index] === INFO) {
+      while (used.has(current[process]!)) current[process]! += clients;
+      used.add(current[process]!);
+    }
+    return number;
+  });
+}
+
+function clientEntry(history: History, event: number, process: number, tupled: boolean): Entry {
   const operation = history.operation(event >> 1);
   const isInvoke = (event & 1) === 0;
   return {
     timeUs: isInvoke ? operation.invokeTimeUs : operation.completeTimeUs,
-    fields: formatFields(operation, isInvoke, tupled),
+    fields: [
+      `:process ${process}`,
+      ...formatFields(operation, isInvoke, tupled),
+      ...(process === operation.process ? [] : [`:original-process ${operation.process}`]),
+    ],
   };
 }
 
 /** As in Jepsen's clients, a response without a value repeats the value of the request. */
 function formatFields(operation: Operation, isInvoke: boolean, tupled: boolean): string[] {
-  const { process, status, f, key, input, output, error } = operation;
+  const { status, f, key, input, output, error } = operation;
   const value = (isInvoke ? input : (output ?? input)) ?? null;
   return [
-    `:process ${writeEdn(process)}`,
     `:type :${isInvoke ? 'invoke' : status}`,
     `:f ${keyword(f)}`,
     `:value ${writeEdn(tupled ? [key ?? null, value] : value)}`,

@@ -46,8 +46,8 @@ const RETRY_US = 10_000;
 
 /**
  * Makes one client node perform operations, up to its concurrency limit, and records them in the
- * history. After an unknown outcome the client continues under a new process number, as in Jepsen:
- * the old operation stays pending forever.
+ * history. A client keeps its process number after a timeout. It takes another only for concurrent
+ * operations, and after an outcome that ends its session.
  * @internal
  */
 export class ClientDriver {
@@ -164,7 +164,7 @@ export class ClientDriver {
       outcome.error ?? undefined,
     );
     if (outcome.place !== undefined) this.#history.putAt(index, outcome.place);
-    if (outcome.type !== 'info') this.#freeProcesses.push(process);
+    if (outcome.endsSession !== true) this.#freeProcesses.push(process);
     this.#updateLastSeen(operation, outcome);
     this.#listener.onComplete(this.host, id, operation, outcome, process);
   }
@@ -199,7 +199,7 @@ export class ClientDriver {
   /** Completes the pending operations of a crashed client with an unknown outcome. */
   onCrash(): void {
     for (const [token] of this.#pending.entries())
-      this.complete(token, { type: 'info', error: CLIENT_CRASHED });
+      this.complete(token, { type: 'info', error: CLIENT_CRASHED, endsSession: true });
   }
 
   #scheduleNext(delayUs: number): void {

@@ -8,7 +8,7 @@ export function listRecordingNodes(scenario: Scenario): readonly string[] {
 
 /**
  * Returns the client that a process number belongs to. Client i starts as process i, and adds
- * `clients.length` after each unknown outcome.
+ * `clients.length` for each further session.
  */
 export function getClientName(process: number | string, clients: readonly string[]): string {
   const name = typeof process === 'number' ? clients[process % clients.length] : undefined;

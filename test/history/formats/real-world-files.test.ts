@@ -186,7 +186,7 @@ describe('an incomplete history', () => {
       event('ok', 'read', '1'),
     ].join('\n');
     expect(verdictOf(text, { dialect: { initial: 0 } })).toBe('holds');
-    expect(parseHistory(text).notes).toEqual([matchMessage()]);
+    expect(parseHistory(text).notes).toEqual([]);
   });
 });
 

@@ -4,7 +4,7 @@
 // represents the causal order with vector clocks, and path-finder.ts extracts the proof of a
 // violation.
 
-import { HappensBefore } from './happens-before.ts';
+import { ALL_READERS, HappensBefore, WITHOUT_CLOCKS } from './happens-before.ts';
 import { KeyWriters } from './key-writers.ts';
 import { NO_VALUE } from './memory.ts';
 import { PathFinder } from './path-finder.ts';
@@ -71,10 +71,9 @@ export class CausalOrder {
    * satisfy CC.
    */
   checkConvergence(): Violation | undefined {
-    const convergent = new HappensBefore(this.execution);
+    const convergent = new HappensBefore(this.execution, ALL_READERS, WITHOUT_CLOCKS);
     this.forEachOverwrite((read, write, writer) => {
-      if (!this.relation.reaches(write, writer))
-        convergent.derive({ from: write, to: writer, read, rule: 'write-before-writer' });
+      convergent.derive({ from: write, to: writer, read, rule: 'write-before-writer' });
       return true;
     });
     if (convergent.derived.length === 0 || convergent.settle()) return undefined;
@@ -88,29 +87,15 @@ export class CausalOrder {
   }
 
   /**
-   * Calls `visit(read, write, writer)` for each read and, for each process, that process's last
-   * write to the key in the read's causal past, unless it is `writer`. Earlier writes follow by
-   * program order. Stops when `visit` returns false.
+   * Calls `visit(read, write, writer)` for each read and each write that competes with its
+   * `writer`. Stops when `visit` returns false.
    */
   forEachOverwrite(visit: (read: number, write: number, writer: number) => boolean): void {
     const { memory, from } = this.execution;
-    const { clocks } = this.relation;
-    const { processes } = memory;
     for (let step = 0; step < memory.steps; step += 1) {
       if (memory.read[step] === NO_VALUE) continue;
-      const writer = from[step]!;
-      const key = memory.key[step]!;
-      const readerProcess = memory.process[step]!;
-      const end = this.writers.endRun(key);
-      for (let run = this.writers.firstRun(key); run < end; run += 1) {
-        const p = this.writers.getProcess(run);
-        // A compare-and-set does not have its own write in its causal past.
-        const count = clocks[step * processes + p]! - Number(p === readerProcess);
-        if (count <= 0) continue;
-        const write = this.writers.lastWithin(run, count);
-        if (write < 0 || write === writer) continue;
-        if (!visit(step, write, writer)) return;
-      }
+      for (const write of this.relation.listCompetingWrites(step, this.writers))
+        if (!visit(step, write, from[step]!)) return;
     }
   }
 

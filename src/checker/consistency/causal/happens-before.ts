@@ -1,3 +1,6 @@
+import { precedes } from '../program-order.ts';
+import { ClockPool, ZERO_CLOCK } from './clock-pool.ts';
+import type { KeyWriters } from './key-writers.ts';
 import type { Execution } from './reads-from.ts';
 
 /**
@@ -18,34 +21,39 @@ export interface DerivedEdge {
 /** Values for the `reader` of a {@link HappensBefore}: include every reads-from edge, or none. */
 export const ALL_READERS = -1;
 export const NO_READER = -2;
-/** An empty clock array, for a relation that is only tested for cycles. */
-export const WITHOUT_CLOCKS = (): Int32Array => new Int32Array(0);
+/** For a relation that is only tested for cycles. */
+export const WITHOUT_CLOCKS = null;
 
 /**
  * A happens-before relation made of program order, selected reads-from edges and derived edges.
- * Each step has a vector clock: `clocks[step * processes + p]` counts the steps of process p that
- * precede or equal `step`.
+ * Each step has a vector clock. Its entry for a chain is 1 plus the chain's last step that precedes
+ * the step. The entry for the step's own chain is implicit, so most steps share a clock.
  */
 export class HappensBefore {
   readonly execution: Execution;
-  readonly clocks: Int32Array;
+  readonly #pool: ClockPool | null;
+  readonly #clocks: Int32Array;
   /** The derived edges in order of discovery. Each depends only on earlier ones. */
   readonly derived: DerivedEdge[] = [];
   readonly #derivedInto: Int32Array;
   readonly #nextDerived: number[] = [];
-  /** The process whose reads-from edges are included, or ALL_READERS, or NO_READER. */
   readonly #reader: number;
   readonly #done: Uint8Array;
 
   /**
-   * @param reader The process whose reads create edges, ALL_READERS (the causal order) or
-   * NO_READER.
-   * @param clocks The initial vector clocks. The array is modified in place.
+   * @param reader The last step of the session whose reads create edges, ALL_READERS (the causal
+   * order) or NO_READER.
+   * @param pool Stores the clocks. `settle()` clears it.
    */
-  constructor(execution: Execution, reader = ALL_READERS, clocks?: Int32Array) {
-    const { steps, processes } = execution.memory;
+  constructor(
+    execution: Execution,
+    reader = ALL_READERS,
+    pool: ClockPool | null = new ClockPool(execution.memory.chains),
+  ) {
+    const { steps } = execution.memory;
     this.execution = execution;
-    this.clocks = clocks ?? new Int32Array(steps * processes);
+    this.#pool = pool;
+    this.#clocks = new Int32Array(pool === null ? 0 : steps);
     this.#done = new Uint8Array(steps);
     this.#derivedInto = new Int32Array(steps).fill(-1);
     this.#reader = reader;
@@ -53,9 +61,31 @@ export class HappensBefore {
 
   /** Whether `a` precedes or equals `b` according to the current clocks. */
   reaches(a: number, b: number): boolean {
-    const { processes, process, firstStep } = this.execution.memory;
-    const p = process[a]!;
-    return this.clocks[b * processes + p]! > a - firstStep[p]!;
+    const { chain } = this.execution.memory;
+    return chain[a] === chain[b] ? a <= b : a < this.#pool!.get(this.#clocks[b]!, chain[a]!);
+  }
+
+  /**
+   * Lists the writes to the key of `read` that precede it, but not the write that it returned. Only
+   * the last of each chain is listed, because the others precede that one.
+   */
+  listCompetingWrites(read: number, writers: KeyWriters): number[] {
+    const { memory, from } = this.execution;
+    const pool = this.#pool!;
+    const writer = from[read]!;
+    const clock = this.#clocks[read]!;
+    const own = memory.chain[read]!;
+    const chains = pool.listGreater(clock, writer < 0 ? ZERO_CLOCK : this.#clocks[writer]!);
+    if (!chains.includes(own))
+      chains.splice(chains.findLastIndex((chain) => chain < own) + 1, 0, own);
+    const writes: number[] = [];
+    for (const chain of chains) {
+      const run = writers.findRun(memory.key[read]!, chain);
+      if (run < 0) continue;
+      const write = writers.lastBefore(run, chain === own ? read : pool.get(clock, chain));
+      if (write >= 0 && (writer < 0 || !this.reaches(write, writer))) writes.push(write);
+    }
+    return writes;
   }
 
   /**
@@ -63,7 +93,8 @@ export class HappensBefore {
    */
   getWriter(step: number): number {
     const reader = this.#reader;
-    if (reader !== ALL_READERS && this.execution.memory.process[step] !== reader) return -1;
+    if (reader !== ALL_READERS && step !== reader && !precedes(this.execution.memory, step, reader))
+      return -1;
     const writer = this.execution.from[step]!;
     return writer >= 0 ? writer : -1;
   }
@@ -81,65 +112,55 @@ export class HappensBefore {
 
   /** Recomputes all clocks in one topological pass. Returns false if the relation has a cycle. */
   settle(): boolean {
-    const { steps, processes, firstStep } = this.execution.memory;
-    const { clocks } = this;
-    const cursor = firstStep.slice(0, processes);
+    const { steps, previous } = this.execution.memory;
+    this.#pool?.clear();
+    this.#clocks.fill(ZERO_CLOCK);
     const done = this.#done.fill(0);
-    /** For each step, the first process that is blocked on it. `nextWaiter` links the others. */
+    /** For each step, the first step that is blocked on it. `nextWaiter` links the others. */
     const waiters = new Int32Array(steps).fill(-1);
-    const nextWaiter = new Int32Array(processes).fill(-1);
-    const ready: number[] = Array.from({ length: processes }, (_, p) => p);
+    const nextWaiter = new Int32Array(steps);
+    const ready: number[] = [];
     let finished = 0;
-    while (ready.length > 0) {
-      const p = ready.pop()!;
-      const end = firstStep[p + 1]!;
-      let step = cursor[p]!;
-      while (step < end) {
-        const blocker = this.#findBlocker(step, done);
-        if (blocker >= 0) {
-          nextWaiter[p] = waiters[blocker]!;
-          waiters[blocker] = p;
-          break;
-        }
-        if (step > firstStep[p]!) this.#join(step, step - 1);
-        const writer = this.getWriter(step);
-        if (writer >= 0) this.#join(step, writer);
-        for (let e = this.#derivedInto[step]!; e >= 0; e = this.#nextDerived[e]!)
-          this.#join(step, this.derived[e]!.from);
-        if (clocks.length > 0) clocks[step * processes + p] = step - firstStep[p]! + 1;
-        done[step] = 1;
-        finished += 1;
-        for (let w = waiters[step]!; w >= 0; w = nextWaiter[w]!) ready.push(w);
-        step += 1;
+    for (let next = 0; next < steps || ready.length > 0;) {
+      const step = ready.pop() ?? next++;
+      const blocker = this.#findBlocker(step, done);
+      if (blocker >= 0) {
+        nextWaiter[step] = waiters[blocker]!;
+        waiters[blocker] = step;
+        continue;
       }
-      cursor[p] = step;
+      if (previous[step]! >= 0) this.#join(step, previous[step]!);
+      const writer = this.getWriter(step);
+      if (writer >= 0) this.#join(step, writer);
+      for (let e = this.#derivedInto[step]!; e >= 0; e = this.#nextDerived[e]!)
+        this.#join(step, this.derived[e]!.from);
+      done[step] = 1;
+      finished += 1;
+      for (let w = waiters[step]!; w >= 0; w = nextWaiter[w]!) ready.push(w);
     }
     return finished === steps;
   }
 
-  /** Whether all predecessors of `step`, apart from its program-order one, are marked in `done`. */
+  /** Whether all predecessors of `step` are marked in `done`. */
   predecessorsIn(step: number, done: Uint8Array): boolean {
     return this.#findBlocker(step, done) < 0;
   }
 
   /** Returns a step that lies on a cycle. Call it only after `settle()` returned false. */
   findStepOnCycle(): number {
-    const { firstStep, process } = this.execution.memory;
     const seen = new Set<number>();
     let step = this.#done.indexOf(0);
     while (!seen.has(step)) {
       seen.add(step);
-      const previous = step > firstStep[process[step]!]! ? step - 1 : -1;
-      step =
-        previous >= 0 && this.#done[previous] === 0
-          ? previous
-          : this.#findBlocker(step, this.#done);
+      step = this.#findBlocker(step, this.#done);
     }
     return step;
   }
 
-  /** Returns a predecessor of `step` that is not done, ignoring program order, or -1. */
+  /** Returns a predecessor of `step` that is not done, or -1. */
   #findBlocker(step: number, done: Uint8Array): number {
+    const previous = this.execution.memory.previous[step]!;
+    if (previous >= 0 && done[previous] === 0) return previous;
     const writer = this.getWriter(step);
     if (writer >= 0 && done[writer] === 0) return writer;
     for (let e = this.#derivedInto[step]!; e >= 0; e = this.#nextDerived[e]!) {
@@ -150,12 +171,11 @@ export class HappensBefore {
   }
 
   #join(into: number, from: number): void {
-    const { processes } = this.execution.memory;
-    const { clocks } = this;
-    if (clocks.length === 0) return;
-    let a = into * processes;
-    let b = from * processes;
-    for (const end = a + processes; a < end; a += 1, b += 1)
-      if (clocks[b]! > clocks[a]!) clocks[a] = clocks[b]!;
+    const pool = this.#pool;
+    if (pool === null) return;
+    const { chain } = this.execution.memory;
+    const joined = pool.join(this.#clocks[into]!, this.#clocks[from]!);
+    this.#clocks[into] =
+      chain[into] === chain[from] ? joined : pool.raise(joined, chain[from]!, from + 1);
   }
 }

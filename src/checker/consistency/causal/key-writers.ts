@@ -1,23 +1,21 @@
 import { NO_VALUE, type Memory } from './memory.ts';
 
 /**
- * An index of writes by key and process, for finding the latest earlier write by binary search. A
- * "run" is the writes of one process to one key, in program order.
+ * An index of writes by key and chain, for finding the latest earlier write by binary search. A
+ * "run" is the writes of one chain to one key, in program order.
  */
 export class KeyWriters {
-  /** The writes, sorted by key, then by process, then by program order. */
+  /** The writes, sorted by key, then by chain, then by program order. */
   readonly #steps: Int32Array;
   /** Run i occupies `#steps[#runStart[i]] .. #steps[#runStart[i + 1] - 1]`. */
   readonly #runStart: Int32Array;
-  readonly #runProcess: Int32Array;
+  readonly #runChain: Int32Array;
   /** Key k has the runs `#keyRuns[k] .. #keyRuns[k + 1] - 1`. */
   readonly #keyRuns: Int32Array;
-  readonly #memory: Memory;
   readonly #runOf: Int32Array;
 
   constructor(memory: Memory) {
-    this.#memory = memory;
-    const { steps, keys, key, write, process } = memory;
+    const { steps, keys, key, write, chain } = memory;
     const offsets = new Int32Array(keys + 1);
     let writes = 0;
     for (let step = 0; step < steps; step += 1) {
@@ -27,23 +25,25 @@ export class KeyWriters {
     }
     for (let k = 0; k < keys; k += 1) offsets[k + 1]! += offsets[k]!;
     this.#steps = new Int32Array(writes);
-    for (let step = 0; step < steps; step += 1) {
-      if (write[step] === NO_VALUE) continue;
-      const index = offsets[key[step]!]!;
-      this.#steps[index] = step;
-      offsets[key[step]!] = index + 1;
-    }
+    const optional = new Int32Array(memory.chains - memory.processes);
+    const add = (step: number): void => {
+      if (write[step] !== NO_VALUE) this.#steps[offsets[key[step]!]!++] = step;
+    };
+    for (let step = 0; step < steps; step += 1)
+      if (memory.optional[step] === 1) optional[chain[step]! - memory.processes] = step;
+      else add(step);
+    for (const step of optional) add(step);
     const runStart: number[] = [];
-    const runProcess: number[] = [];
+    const runChain: number[] = [];
     this.#keyRuns = new Int32Array(keys + 1);
     let index = 0;
     for (let k = 0; k < keys; k += 1) {
       this.#keyRuns[k] = runStart.length;
       for (let last = -1; index < offsets[k]!; index += 1) {
-        const p = process[this.#steps[index]!]!;
+        const p = chain[this.#steps[index]!]!;
         if (p === last) continue;
         runStart.push(index);
-        runProcess.push(p);
+        runChain.push(p);
         last = p;
       }
     }
@@ -51,18 +51,18 @@ export class KeyWriters {
     this.#keyRuns[keys] = runStart.length;
     runStart.push(writes);
     this.#runStart = Int32Array.from(runStart);
-    this.#runProcess = Int32Array.from(runProcess);
-    for (let run = 0; run < runProcess.length; run += 1)
+    this.#runChain = Int32Array.from(runChain);
+    for (let run = 0; run < runChain.length; run += 1)
       for (let at = runStart[run]!; at < runStart[run + 1]!; at += 1)
         this.#runOf[this.#steps[at]!] = run;
   }
 
-  /** The number of (key, process) pairs that have a write. */
+  /** The number of (key, chain) pairs that have a write. */
   get runs(): number {
-    return this.#runProcess.length;
+    return this.#runChain.length;
   }
 
-  /** Returns the run (the key and process) to which a write belongs. */
+  /** Returns the run (the key and chain) to which a write belongs. */
   getRun(write: number): number {
     return this.#runOf[write]!;
   }
@@ -76,15 +76,25 @@ export class KeyWriters {
     return this.#keyRuns[key + 1]!;
   }
 
-  getProcess(run: number): number {
-    return this.#runProcess[run]!;
+  getChain(run: number): number {
+    return this.#runChain[run]!;
   }
 
-  /**
-   * Returns the last write of the run that is among the first `count` steps of its process, or -1.
-   */
-  lastWithin(run: number, count: number): number {
-    const bound = this.#memory.firstStep[this.#runProcess[run]!]! + count;
+  /** Returns the run of a key and a chain, or -1. */
+  findRun(key: number, chain: number): number {
+    let low = this.firstRun(key);
+    let high = this.endRun(key);
+    while (low < high) {
+      const middle = (low + high) >> 1;
+      if (this.#runChain[middle] === chain) return middle;
+      if (this.#runChain[middle]! < chain) low = middle + 1;
+      else high = middle;
+    }
+    return -1;
+  }
+
+  /** Returns the last write of the run whose step is less than `bound`, or -1. */
+  lastBefore(run: number, bound: number): number {
     let low = this.#runStart[run]!;
     let high = this.#runStart[run + 1]!;
     const start = low;

@@ -1,4 +1,5 @@
 import { getOrCreate } from '../../../util/index.ts';
+import { linkSteps, type ProgramOrder } from '../program-order.ts';
 
 /** The entry in `read` or `write` for a step that does not read or does not write. */
 export const NO_VALUE = -1;
@@ -9,24 +10,21 @@ export const NO_VALUE = -1;
  * compare-and-set). Keys and values are small integers.
  *
  * `toMemory` omits failed operations and reads with an unknown outcome. A write with an unknown
- * outcome is an `optional` step, and is always the last of its process.
+ * outcome is an `optional` step.
  */
-export interface Memory {
-  readonly steps: number;
-  readonly processes: number;
+export interface Memory extends ProgramOrder {
   readonly keys: number;
   /**
-   * The first step of each process, followed by the total number of steps: `processes + 1` entries.
+   * Splits program order into totally ordered chains, which index vector clocks. Chain p has the
+   * completed steps of process p, and each optional step is a further chain.
    */
-  readonly firstStep: Int32Array;
-  readonly process: Int32Array;
+  readonly chain: Int32Array;
+  readonly chains: number;
   readonly key: Int32Array;
   /** The value that each step read, or NO_VALUE. */
   readonly read: Int32Array;
   /** The value that each step wrote, or NO_VALUE. */
   readonly write: Int32Array;
-  /** 1 for a step that may or may not have taken effect. */
-  readonly optional: Uint8Array;
   /** The index of each step's operation in the history. */
   readonly operation: Int32Array;
   /**
@@ -67,6 +65,8 @@ export function groupByProcess(columns: MemoryColumns, initial: number): Memory 
     processes: processIds.count,
     keys: keyIds.count,
     firstStep,
+    chain: new Int32Array(steps),
+    chains: processIds.count,
     process: new Int32Array(steps),
     key: new Int32Array(steps),
     read: new Int32Array(steps),
@@ -82,6 +82,7 @@ export function groupByProcess(columns: MemoryColumns, initial: number): Memory 
     const step = cursor[process]!;
     cursor[process] = step + 1;
     memory.process[step] = process;
+    memory.chain[step] = columns.optional[row] === 1 ? memory.chains++ : process;
     memory.key[step] = keyIds.ids[row]!;
     memory.read[step] = columns.read[row]!;
     memory.write[step] = columns.write[row]!;
@@ -90,7 +91,23 @@ export function groupByProcess(columns: MemoryColumns, initial: number): Memory 
     memory.invoke[step] = columns.invoke[row]!;
     memory.complete[step] = columns.complete[row]!;
   }
-  return memory;
+  return { ...memory, previous: linkSteps(memory.process, memory.optional) };
+}
+
+/**
+ * Returns the last step of each session: a sequence in program order whose reads need one common
+ * explanation. A process has one, and each of its optional compare-and-sets ends another.
+ */
+export function listSessionEnds({ steps, previous, optional, read }: Memory): number[] {
+  const isEnd = new Uint8Array(steps);
+  const ends: number[] = [];
+  for (let step = 0; step < steps; step += 1) {
+    if (optional[step] === 1 && read[step] === NO_VALUE) continue;
+    isEnd[step] = 1;
+    if (previous[step]! >= 0) isEnd[previous[step]!] = 0;
+  }
+  for (let step = 0; step < steps; step += 1) if (isEnd[step] === 1) ends.push(step);
+  return ends;
 }
 
 /** Returns a copy with only the steps for which `keep` is true. Operation indices are preserved. */

@@ -94,7 +94,7 @@ export class PathFinder {
   }
 
   #search(from: number, to: number, limit: number): Map<number, Arrival> | undefined {
-    const { process, firstStep } = this.#relation.execution.memory;
+    const { process, firstStep, optional } = this.#relation.execution.memory;
     const arrivals = new Map<number, Arrival>();
     /**
      * For each process, the earliest step reached by program order. All later steps have been
@@ -116,6 +116,7 @@ export class PathFinder {
         for (const index of this.#derivedFrom.get(step) ?? [])
           if (index < limit && arrive(this.#relation.derived[index]!.to, step, index, next))
             return arrivals;
+        if (optional[step] === 1) continue;
         const p = process[step]!;
         const end = Math.min(firstStep[p + 1]!, reachedFrom.get(p) ?? Infinity);
         for (let later = step + 1; later < end; later += 1)

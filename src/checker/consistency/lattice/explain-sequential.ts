@@ -39,13 +39,16 @@ export function explainSequential(
   const all = [...operations, ...context].sort((a, b) => a - b);
   const programOrder = (all.length > MAX_ORDERED ? [] : all).flatMap((index, at): Fact[] => {
     const op = history.operation(index);
-    const next = all.slice(at + 1).find((other) => history.operation(other).process === op.process);
-    return next === undefined
+    const previous = all.slice(0, at).findLast((earlier) => {
+      const { process, status } = history.operation(earlier);
+      return process === op.process && status !== 'info';
+    });
+    return previous === undefined
       ? []
       : [
           because(
             'program',
-            fact`#${index} comes before #${next}: ${formatClient(op)} issued them in this order.`,
+            fact`#${previous} comes before #${index}: ${formatClient(op)} issued them in this order.`,
           ),
         ];
   });

@@ -76,6 +76,11 @@ function findRemovableSteps(memory: Memory, start: number, end: number): Set<num
  */
 export function restrictToViolation({ memory, from }: Execution, violation: Violation): Memory {
   const keep = new Set(listSteps(violation));
-  for (const step of keep) if (from[step]! >= 0) keep.add(from[step]!);
+  for (const step of keep) {
+    if (from[step]! >= 0) keep.add(from[step]!);
+    // An optional compare-and-set took effect only if another step read its value.
+    if (memory.optional[step] === 0 || memory.read[step] === NO_VALUE) continue;
+    for (let at = from.indexOf(step); at >= 0; at = from.indexOf(step, at + 1)) keep.add(at);
+  }
   return restrict(memory, (step) => keep.has(step));
 }

@@ -1,7 +1,7 @@
 import type { HappensBefore } from '../causal/happens-before.ts';
 import { NO_VALUE } from '../causal/memory.ts';
 import { INITIAL } from '../causal/reads-from.ts';
-import { type Frame } from './specification-search.ts';
+import { OrderPrefix } from './order-prefix.ts';
 import { StateSet } from './state-set.ts';
 
 export type SearchResult =
@@ -23,7 +23,7 @@ export type SearchResult =
  */
 export class FrontierSearch {
   readonly #relation: HappensBefore;
-  readonly #cursor: Int32Array;
+  readonly #prefix: OrderPrefix;
   /** For each key, the write whose value it currently holds, or INITIAL. */
   readonly #current: Int32Array;
   /**
@@ -36,7 +36,6 @@ export class FrontierSearch {
    * For each write, the earliest completion among it and its reads. Writes are tried in this order.
    */
   readonly #settled: Int32Array;
-  readonly #placed: Uint8Array;
   readonly #trail: Int32Array;
   /** For each trail entry, the previous value of `#current` for its key, to undo the step. */
   readonly #held: Int32Array;
@@ -45,12 +44,11 @@ export class FrontierSearch {
   constructor(relation: HappensBefore) {
     const { memory, from } = relation.execution;
     this.#relation = relation;
-    this.#cursor = memory.firstStep.slice(0, memory.processes);
+    this.#prefix = new OrderPrefix(memory);
     this.#current = new Int32Array(memory.keys).fill(INITIAL);
     this.#unread = new Int32Array(memory.steps);
     this.#unreadInitial = new Int32Array(memory.keys);
     this.#settled = memory.complete.slice();
-    this.#placed = new Uint8Array(memory.steps);
     this.#trail = new Int32Array(memory.steps);
     this.#held = new Int32Array(memory.steps);
     for (let step = 0; step < memory.steps; step += 1) {
@@ -69,9 +67,10 @@ export class FrontierSearch {
    * states.
    */
   search(stateLimit: number): SearchResult {
-    const { steps, processes, keys } = this.#relation.execution.memory;
-    const failed = new StateSet(processes + keys);
-    const frames: Frame[] = [];
+    const { steps } = this.#relation.execution.memory;
+    const failed = new StateSet(this.#state().length);
+    // Candidates are listed again on backtracking: with many processes they would fill the memory.
+    const frames: { readonly placed: number; next: number }[] = [];
     let longest = 0;
     let known = false;
     for (;;) {
@@ -80,13 +79,13 @@ export class FrontierSearch {
         longest = Math.max(longest, this.#depth);
         if (this.#depth === steps)
           return { kind: 'witness', order: this.#trail.slice(), states: failed.size };
-        known = failed.has(this.#state());
+        known = failed.size > 0 && failed.has(this.#state());
       }
-      if (!known) frames.push({ placed: this.#depth, candidates: this.#listCandidates(), next: 0 });
+      if (!known) frames.push({ placed: this.#depth, next: 0 });
       const frame = frames.at(-1);
       if (frame === undefined) return { kind: 'refuted', states: failed.size };
       this.#undoTo(frame.placed);
-      const step = frame.candidates[frame.next];
+      const step = this.#listCandidates()[frame.next];
       // A frame with no candidates left is a dead end, so the search backtracks to its parent.
       known = step === undefined;
       if (step !== undefined) {
@@ -106,8 +105,8 @@ export class FrontierSearch {
       progress = false;
       for (let p = 0; p < memory.processes; p += 1) {
         for (;;) {
-          const step = this.#cursor[p]!;
-          if (step >= memory.firstStep[p + 1]! || memory.write[step] !== NO_VALUE) break;
+          const step = this.#prefix.heads[p]!;
+          if (step < 0 || memory.write[step] !== NO_VALUE) break;
           if (!this.#isEnabled(step)) break;
           this.#place(step);
           progress = true;
@@ -118,16 +117,9 @@ export class FrontierSearch {
 
   #listCandidates(): number[] {
     const { memory } = this.#relation.execution;
-    const candidates: number[] = [];
-    for (let p = 0; p < memory.processes; p += 1) {
-      const step = this.#cursor[p]!;
-      if (
-        step < memory.firstStep[p + 1]! &&
-        memory.write[step] !== NO_VALUE &&
-        this.#isEnabled(step)
-      )
-        candidates.push(step);
-    }
+    const candidates = this.#prefix
+      .listReady()
+      .filter((step) => memory.write[step] !== NO_VALUE && this.#isEnabled(step));
     const settled = this.#settled;
     return candidates.sort((a, b) => settled[a]! - settled[b]! || a - b);
   }
@@ -142,7 +134,7 @@ export class FrontierSearch {
       const unread = held === INITIAL ? this.#unreadInitial[key]! : this.#unread[held]!;
       if (unread > Number(reads)) return false;
     }
-    return this.#relation.predecessorsIn(step, this.#placed);
+    return this.#relation.predecessorsIn(step, this.#prefix.placed);
   }
 
   #place(step: number): void {
@@ -151,8 +143,7 @@ export class FrontierSearch {
     this.#trail[this.#depth] = step;
     this.#held[this.#depth] = this.#current[key]!;
     this.#depth += 1;
-    this.#placed[step] = 1;
-    this.#cursor[memory.process[step]!]! += 1;
+    this.#prefix.place(step);
     if (memory.read[step] !== NO_VALUE) {
       if (from[step] === INITIAL) this.#unreadInitial[key]! -= 1;
       else this.#unread[from[step]!]! -= 1;
@@ -166,8 +157,7 @@ export class FrontierSearch {
       this.#depth -= 1;
       const step = this.#trail[this.#depth]!;
       const key = memory.key[step]!;
-      this.#placed[step] = 0;
-      this.#cursor[memory.process[step]!]! -= 1;
+      this.#prefix.undo(step);
       if (memory.read[step] !== NO_VALUE) {
         if (from[step] === INITIAL) this.#unreadInitial[key]! += 1;
         else this.#unread[from[step]!]! += 1;
@@ -177,9 +167,6 @@ export class FrontierSearch {
   }
 
   #state(): Int32Array {
-    const state = new Int32Array(this.#cursor.length + this.#current.length);
-    state.set(this.#cursor);
-    state.set(this.#current, this.#cursor.length);
-    return state;
+    return this.#prefix.encode(this.#current);
   }
 }

@@ -1,6 +1,6 @@
 import { IMPOSSIBLE } from '../../linearizability/search/machine.ts';
-import type { ModelProblem } from './sequential-problems.ts';
-import { mapStepsToProcesses } from './specification-search.ts';
+import { OrderPrefix } from './order-prefix.ts';
+import type { SequentialProblem } from './specification-search.ts';
 
 /**
  * Verifies the order that the store reported in `positions`, indexed by operation. If it respects
@@ -8,13 +8,12 @@ import { mapStepsToProcesses } from './specification-search.ts';
  * otherwise, which is not a violation.
  */
 export function verifyReportedOrder(
-  problem: ModelProblem,
+  problem: SequentialProblem,
   positions: Float64Array,
 ): readonly number[] | null {
-  const { steps, processes, firstStep, objects, operation } = problem;
+  const { steps, optional, objects, operation } = problem;
   const states = Int32Array.from({ length: objects }, (_, object) => problem.initialState(object));
-  const cursor = firstStep.slice(0, processes);
-  const processOf = mapStepsToProcesses(problem);
+  const prefix = new OrderPrefix(problem);
   const order: number[] = [];
   /**
    * Appends a step to the order. Returns false if it is not next in its process or its result is
@@ -23,19 +22,19 @@ export function verifyReportedOrder(
   const place = (step: number): boolean => {
     const object = problem.objectOf(step);
     const state = problem.after(states[object]!, step);
-    if (state === IMPOSSIBLE || cursor[processOf[step]!] !== step) return false;
+    if (state === IMPOSSIBLE || !prefix.isReady(step)) return false;
     states[object] = state;
-    cursor[processOf[step]!] = step + 1;
+    prefix.place(step);
     order.push(operation[step]!);
     return true;
   };
   const all = Array.from({ length: steps }, (_, step) => step);
-  const unknown = all.filter((step) => problem.isOptional(step));
+  const unknown = all.filter((step) => optional[step] === 1);
   /** Places an operation with an unknown outcome if `step` observed its effect. */
   const placeUnknownFor = (step: number): boolean => {
     const object = problem.objectOf(step);
     const cause = unknown.find((one) => {
-      if (cursor[processOf[one]!] !== one || problem.objectOf(one) !== object) return false;
+      if (!prefix.isReady(one) || problem.objectOf(one) !== object) return false;
       const state = problem.after(states[object]!, one);
       return state !== IMPOSSIBLE && problem.after(state, step) !== IMPOSSIBLE;
     });
@@ -43,7 +42,7 @@ export function verifyReportedOrder(
   };
   const getPosition = (step: number): number => positions[operation[step]!]!;
   const known = all
-    .filter((step) => !problem.isOptional(step))
+    .filter((step) => optional[step] === 0)
     .sort(
       (a, b) =>
         getPosition(a) - getPosition(b) ||

@@ -52,18 +52,15 @@ export function saturate(execution: Execution, workLimit: number): Saturated {
  */
 function apply(relation: HappensBefore, writers: KeyWriters, read: number): void {
   const { memory, from } = relation.execution;
-  const { processes, process } = memory;
   const writer = from[read]!;
   const key = memory.key[read]!;
-  const readerProcess = process[read]!;
+  if (writer !== INITIAL)
+    for (const write of relation.listCompetingWrites(read, writers))
+      if (!relation.reaches(write, writer))
+        relation.derive({ from: write, to: writer, read, rule: 'write-before-writer' });
   const end = writers.endRun(key);
   for (let run = writers.firstRun(key); run < end; run += 1) {
-    const p = writers.getProcess(run);
-    const count = relation.clocks[read * processes + p]! - Number(p === readerProcess);
-    const write = count > 0 ? writers.lastWithin(run, count) : -1;
-    if (write >= 0 && writer !== INITIAL && write !== writer && !relation.reaches(write, writer))
-      relation.derive({ from: write, to: writer, read, rule: 'write-before-writer' });
-    // Vector clocks only grow along a process, so the writes that follow `writer` form a suffix of
+    // Vector clocks only grow along a chain, so the writes that follow `writer` form a suffix of
     // the run.
     const overwrite = writers.firstWhere(
       run,

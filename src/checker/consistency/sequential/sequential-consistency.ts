@@ -45,7 +45,6 @@ export function checkSequentialMemory(
   if (resolution.kind === 'ambiguous')
     return search(
       createMemoryProblem(memory),
-      (step) => memory.operation[step]!,
       'search over values (a value was written twice)',
       budget,
     );
@@ -84,7 +83,7 @@ export function checkSequentialMemory(
  * histories.
  */
 function tryGreedyOrder(execution: Execution): SequentialOutcome | undefined {
-  const relation = new HappensBefore(execution, ALL_READERS, WITHOUT_CLOCKS());
+  const relation = new HappensBefore(execution, ALL_READERS, WITHOUT_CLOCKS);
   const result = new FrontierSearch(relation).search(1);
   if (result.kind !== 'witness') return undefined;
   const order = Array.from(result.order, (step) => execution.memory.operation[step]!);
@@ -99,19 +98,22 @@ export function checkSequentialObjects(
 ): SequentialOutcome {
   const problem = createModelProblem(history, tasks);
   const procedure = 'search over the states of all objects';
-  return search(problem, (step) => problem.operation[step]!, procedure, budget);
+  return search(problem, procedure, budget);
 }
 
 function search(
   problem: SequentialProblem,
-  operationOf: (step: number) => number,
   procedure: string,
   budget: SequentialBudget,
 ): SequentialOutcome {
   const result = searchSpecification(problem, budget.searchStates);
   switch (result.kind) {
     case 'witness':
-      return { verdict: 'holds', procedure, order: result.order.map(operationOf) };
+      return {
+        verdict: 'holds',
+        procedure,
+        order: result.order.map((step) => problem.operation[step]!),
+      };
     case 'refuted':
       return { verdict: 'violated', procedure, proof: undefined };
     case 'budget':

@@ -2,7 +2,7 @@ import { canonicalJson, OK, type History } from '../../../history/index.ts';
 import { shrink } from '../../explain/shrink.ts';
 import type { Specification } from '../../models/specification.ts';
 import { IMPOSSIBLE } from '../../linearizability/search/machine.ts';
-import type { ModelProblem } from './sequential-problems.ts';
+import type { SequentialProblem } from './specification-search.ts';
 
 export interface SequentialCore {
   readonly operations: readonly number[];
@@ -26,7 +26,7 @@ const BY_ELEMENT: readonly string[] = ['queue', 'stack', 'set'];
  */
 export function findSequentialCore(
   history: History,
-  problem: ModelProblem,
+  problem: SequentialProblem,
   model: string | Specification,
   isSuspect: (operation: number) => boolean,
 ): SequentialCore | undefined {
@@ -45,7 +45,7 @@ export function findSequentialCore(
   };
   const start: number[] = [];
   for (let step = 0; step < problem.steps; step++)
-    if (!problem.isOptional(step) && isSuspect(problem.operation[step]!)) start.push(step);
+    if (problem.optional[step] === 0 && isSuspect(problem.operation[step]!)) start.push(step);
   if (start.length === 0 || !fails(new Set(start))) return undefined;
   undecided = 0;
   const core = shrink(start, fails, () => left > 0);
@@ -60,7 +60,7 @@ export function findSequentialCore(
  * updates of unrelated elements cannot.
  */
 function listRelevantSteps(
-  problem: ModelProblem,
+  problem: SequentialProblem,
   required: ReadonlySet<number>,
   elements: readonly (ReadonlySet<string> | undefined)[] | undefined,
 ): readonly (readonly number[])[] {
@@ -94,39 +94,46 @@ function listElements(history: History, operation: number): ReadonlySet<string> 
  * exceeds `maxStates`.
  */
 function refutes(
-  problem: ModelProblem,
+  problem: SequentialProblem,
   required: ReadonlySet<number>,
-  steps: readonly (readonly number[])[],
+  relevant: readonly (readonly number[])[],
   maxStates: number,
 ): { readonly refuted: boolean | undefined; readonly states: number } {
-  const { processes, objects } = problem;
-  const ends = steps.map((ofProcess) => ofProcess.findLastIndex((step) => required.has(step)) + 1);
-  const start = new Int32Array(processes + objects);
+  const { objects, optional } = problem;
+  // Each optional step advances separately, once its process has passed the steps before it.
+  const steps = [
+    ...relevant.map((ofProcess) => ofProcess.filter((step) => optional[step] === 0)),
+    ...relevant.flat().flatMap((step) => (optional[step] === 1 ? [[step]] : [])),
+  ];
+  const chains = steps.length;
+  const ends = steps.map((ofChain) => ofChain.findLastIndex((step) => required.has(step)) + 1);
+  const start = new Int32Array(chains + objects);
   for (let object = 0; object < objects; object++)
-    start[processes + object] = problem.initialState(object);
+    start[chains + object] = problem.initialState(object);
   const open = [start];
   const seen = new Set<string>([start.join()]);
-  const visit = (from: Int32Array, process: number, object: number, state: number): void => {
+  const visit = (from: Int32Array, chain: number, object: number, state: number): void => {
     const next = from.slice();
-    next[process]! += 1;
-    next[processes + object] = state;
+    next[chain]! += 1;
+    next[chains + object] = state;
     const name = next.join();
     if (seen.has(name)) return;
     seen.add(name);
     open.push(next);
   };
   for (let at = open.pop(); at !== undefined; at = open.pop()) {
-    if (ends.every((end, process) => at[process]! >= end))
-      return { refuted: false, states: seen.size };
+    if (ends.every((end, chain) => at[chain]! >= end)) return { refuted: false, states: seen.size };
     if (seen.size > maxStates) return { refuted: undefined, states: seen.size };
-    for (const [process, ofProcess] of steps.entries()) {
-      const step = ofProcess[at[process]!];
+    for (const [chain, ofChain] of steps.entries()) {
+      const step = ofChain[at[chain]!];
       if (step === undefined) continue;
+      const process = problem.process[step]!;
+      if ((steps[process]![at[process]!] ?? Infinity) < step) continue;
       const object = problem.objectOf(step);
-      const state = at[processes + object]!;
-      if (!required.has(step)) visit(at, process, object, state);
+      const state = at[chains + object]!;
+      if (!required.has(step) && optional[step] === 0) visit(at, chain, object, state);
       const after = problem.after(state, step);
-      if (after !== IMPOSSIBLE) visit(at, process, object, after);
+      if (after !== IMPOSSIBLE) visit(at, chain, object, after);
     }
   }
   return { refuted: true, states: seen.size };

@@ -1,15 +1,15 @@
 import { IMPOSSIBLE } from '../../linearizability/search/machine.ts';
+import type { ProgramOrder } from '../program-order.ts';
+import { OrderPrefix } from './order-prefix.ts';
 import { StateSet } from './state-set.ts';
 
 /**
  * The input of the search for a sequential order: steps grouped by process, each on one object, and
  * a transition function. Objects and states are integers.
  */
-export interface SequentialProblem {
-  readonly steps: number;
-  readonly processes: number;
-  /** The first step of each process, followed by the total number of steps. */
-  readonly firstStep: Int32Array;
+export interface SequentialProblem extends ProgramOrder {
+  /** The index in the history of each step's operation. */
+  readonly operation: Int32Array;
   readonly objects: number;
   objectOf(step: number): number;
   initialState(object: number): number;
@@ -20,8 +20,10 @@ export interface SequentialProblem {
   after(state: number, step: number): number;
   /** Whether the step is read-only. */
   isPure(step: number): boolean;
-  /** Whether the step has an unknown outcome. Such a step is always the last of its process. */
-  isOptional(step: number): boolean;
+  /** For a register, the one state in which the step is possible. Otherwise NO_VALUE. */
+  readOf(step: number): number;
+  /** For a register, the state that the step stores. Otherwise NO_VALUE. */
+  writeOf(step: number): number;
   /**
    * The event position of the invocation. With `endOf`, it guides the search, but no verdict
    * depends on either.
@@ -37,7 +39,7 @@ export type SearchResult =
 
 const SEVERAL = -1;
 
-export interface Frame {
+interface Frame {
   /** The number of steps that were already ordered at this choice point. */
   readonly placed: number;
   readonly candidates: readonly number[];
@@ -52,13 +54,12 @@ export interface Frame {
  * cached.
  */
 export function searchSpecification(problem: SequentialProblem, stateLimit: number): SearchResult {
-  const { firstStep, processes, objects } = problem;
-  const cursor = firstStep.slice(0, processes);
+  const { objects } = problem;
+  const prefix = new OrderPrefix(problem);
   const states = Int32Array.from({ length: objects }, (_, object) => problem.initialState(object));
-  const processOf = mapStepsToProcesses(problem);
   const order: number[] = [];
   const before: number[] = [];
-  const failed = new StateSet(processes + objects);
+  const failed = new StateSet(prefix.encode(states).length);
   const frames: Frame[] = [];
   let longest = 0;
 
@@ -68,20 +69,19 @@ export function searchSpecification(problem: SequentialProblem, stateLimit: numb
     order.push(step);
     before.push(states[object]!);
     states[object] = state;
-    cursor[processOf[step]!]! += 1;
+    prefix.place(step);
   };
   const undoTo = (depth: number): void => {
     while (order.length > depth) {
       const step = order.pop()!;
       states[problem.objectOf(step)] = before.pop()!;
-      cursor[processOf[step]!]! -= 1;
+      prefix.undo(step);
     }
   };
-  const heads = (): number[] => Array.from(cursor).filter((step, p) => step < firstStep[p + 1]!);
   const placeReads = (): void => {
     for (let progress = true; progress;) {
       progress = false;
-      for (const step of heads()) {
+      for (const step of prefix.listReady()) {
         if (!problem.isPure(step)) continue;
         const state = after(step);
         if (state === IMPOSSIBLE) continue;
@@ -91,7 +91,7 @@ export function searchSpecification(problem: SequentialProblem, stateLimit: numb
     }
   };
   const values = new SeenStates(problem);
-  const isLeft = (step: number): boolean => step >= cursor[processOf[step]!]!;
+  const isLeft = (step: number): boolean => prefix.placed[step] === 0;
   /** Returns the steps that can come next, the most likely first. */
   const candidatesAmong = (left: readonly number[]): number[] =>
     left
@@ -114,21 +114,15 @@ export function searchSpecification(problem: SequentialProblem, stateLimit: numb
       })
       .sort((a, b) => Number(a.missed) - Number(b.missed) || a.end - b.end || a.step - b.step)
       .map(({ step }) => step);
-  const current = (): Int32Array => {
-    const vector = new Int32Array(processes + objects);
-    vector.set(cursor);
-    vector.set(states, processes);
-    return vector;
-  };
 
   for (let known = false; ;) {
     if (!known) {
       placeReads();
       longest = Math.max(longest, order.length);
-      const left = heads();
-      if (left.every((step) => problem.isOptional(step)))
+      const left = prefix.listReady();
+      if (left.every((step) => problem.optional[step] === 1))
         return { kind: 'witness', order: [...order], states: failed.size };
-      known = failed.has(current());
+      known = failed.has(prefix.encode(states));
       if (!known) {
         frames.push({ placed: order.length, candidates: candidatesAmong(left), next: 0 });
       }
@@ -144,21 +138,10 @@ export function searchSpecification(problem: SequentialProblem, stateLimit: numb
       place(step, after(step));
       continue;
     }
-    failed.add(current());
+    failed.add(prefix.encode(states));
     frames.pop();
     if (failed.size >= stateLimit) return { kind: 'budget', states: failed.size, longest };
   }
-}
-
-/** Maps each step to its process. */
-export function mapStepsToProcesses({
-  steps,
-  processes,
-  firstStep,
-}: SequentialProblem): Int32Array {
-  const processOf = new Int32Array(steps);
-  for (let p = 0; p < processes; p += 1) processOf.fill(p, firstStep[p], firstStep[p + 1]);
-  return processOf;
 }
 
 /**

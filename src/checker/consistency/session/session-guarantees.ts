@@ -12,20 +12,21 @@ import {
   type DerivedEdge,
 } from '../causal/happens-before.ts';
 import { KeyWriters } from '../causal/key-writers.ts';
-import { NO_VALUE } from '../causal/memory.ts';
+import { listSessionEnds, NO_VALUE } from '../causal/memory.ts';
 import { PathFinder } from '../causal/path-finder.ts';
 import { INITIAL, type Execution } from '../causal/reads-from.ts';
 import type { Edge, Violation } from '../causal/violation.ts';
+import { listStepsThrough } from '../program-order.ts';
 import { findVisibilityPath, type SessionGuarantee } from './visibility-path.ts';
 
 /**
  * Calls `require(read, write)` for each read of a session and each write to its key that must be
- * visible to it. Only the latest such write of each process is needed.
+ * visible to it. Only the latest such write of each chain is needed.
  */
 type Requirements = (
   execution: Execution,
   writers: KeyWriters,
-  session: number,
+  session: readonly number[],
   require: (read: number, write: number) => void,
 ) => void;
 
@@ -48,7 +49,8 @@ export function checkSessionGuarantee(
   if (nothing !== undefined) return nothing;
   const writers = new KeyWriters(execution.memory);
   const sessions: DerivedEdge[][] = [];
-  for (let session = 0; session < execution.memory.processes; session += 1) {
+  for (const last of listSessionEnds(execution.memory)) {
+    const session = listStepsThrough(execution.memory, last);
     const edges: DerivedEdge[] = [];
     let lost: Violation | undefined;
     requirements[guarantee](execution, writers, session, (read, write) => {
@@ -63,7 +65,7 @@ export function checkSessionGuarantee(
         edges.push({ from: write, to: writer, read, rule: 'write-before-writer' });
     });
     if (lost !== undefined) return lost;
-    if (edges.length > 0 || session === 0) sessions.push(edges);
+    if (edges.length > 0 || sessions.length === 0) sessions.push(edges);
   }
   // Try one write order for all sessions first. Sessions are checked separately only if that fails.
   if (findCycle(execution, guarantee, sessions.flat()) === undefined) return undefined;
@@ -80,7 +82,7 @@ function findCycle(
   edges: readonly DerivedEdge[],
 ): Edge[] | undefined {
   const readers = guarantee === 'writes-follow-reads' ? ALL_READERS : NO_READER;
-  const order = new HappensBefore(execution, readers, WITHOUT_CLOCKS());
+  const order = new HappensBefore(execution, readers, WITHOUT_CLOCKS);
   for (const edge of edges) order.derive(edge);
   if (order.settle()) return undefined;
   return new PathFinder(order).findShortCycle(order.findStepOnCycle(), (edge) =>
@@ -91,11 +93,11 @@ function findCycle(
 function requireOwnWrites(
   { memory }: Execution,
   _writers: KeyWriters,
-  session: number,
+  session: readonly number[],
   require: (read: number, write: number) => void,
 ): void {
   const last = new Map<number, number>();
-  for (let step = memory.firstStep[session]!; step < memory.firstStep[session + 1]!; step += 1) {
+  for (const step of session) {
     const lastWrite = last.get(memory.key[step]!);
     if (memory.read[step] !== NO_VALUE && lastWrite !== undefined) require(step, lastWrite);
     if (memory.write[step] !== NO_VALUE) last.set(memory.key[step]!, step);
@@ -105,11 +107,11 @@ function requireOwnWrites(
 function requireEarlierReads(
   { memory, from }: Execution,
   _writers: KeyWriters,
-  session: number,
+  session: readonly number[],
   require: (read: number, write: number) => void,
 ): void {
   const last = new Map<number, number>();
-  for (let step = memory.firstStep[session]!; step < memory.firstStep[session + 1]!; step += 1) {
+  for (const step of session) {
     if (memory.read[step] === NO_VALUE) continue;
     // Only the most recently read write is needed, because it was itself required to follow the
     // earlier ones.
@@ -122,25 +124,22 @@ function requireEarlierReads(
 function requireEarlierWrites(
   { memory, from }: Execution,
   writers: KeyWriters,
-  session: number,
+  session: readonly number[],
   require: (read: number, write: number) => void,
 ): void {
-  const { firstStep, process, key } = memory;
-  /**
-   * For each process, the number of its steps that precede its latest write that this session has
-   * read.
-   */
-  const before = new Int32Array(memory.processes);
-  for (let step = firstStep[session]!; step < firstStep[session + 1]!; step += 1) {
+  const { process, key } = memory;
+  /** For each process, its latest write that this session has read. */
+  const before = new Int32Array(memory.chains);
+  for (const step of session) {
     if (memory.read[step] === NO_VALUE) continue;
     const writer = from[step]!;
     if (writer >= 0) {
       const p = process[writer]!;
-      before[p] = Math.max(before[p]!, writer - firstStep[p]!);
+      before[p] = Math.max(before[p]!, writer);
     }
     const end = writers.endRun(key[step]!);
     for (let run = writers.firstRun(key[step]!); run < end; run += 1) {
-      const write = writers.lastWithin(run, before[writers.getProcess(run)]!);
+      const write = writers.lastBefore(run, before[writers.getChain(run)]!);
       if (write >= 0) require(step, write);
     }
   }
@@ -149,29 +148,36 @@ function requireEarlierWrites(
 function requireWritersReads(
   { memory, from }: Execution,
   writers: KeyWriters,
-  session: number,
+  session: readonly number[],
   require: (read: number, write: number) => void,
 ): void {
   const { firstStep, process, key } = memory;
   /** For each process, the number of its steps that have been scanned for reads. */
   const searched = new Int32Array(memory.processes);
-  /** For each key and writing process, the latest write that must be visible. */
+  /** For each key and chain, the latest write that must be visible. */
   const latest = new Int32Array(writers.runs).fill(-1);
   const reached: number[] = [];
+  const followed = new Set<number>();
+  const follow = (step: number): void => {
+    const source = from[step]!;
+    if (source < 0) return;
+    const run = writers.getRun(source);
+    latest[run] = Math.max(latest[run]!, source);
+    reached.push(source);
+  };
   const search = (): void => {
     for (let write = reached.pop(); write !== undefined; write = reached.pop()) {
       const p = process[write]!;
       for (let step = firstStep[p]! + searched[p]!; step <= write; step += 1) {
         searched[p] = step - firstStep[p]! + 1;
-        const source = from[step]!;
-        if (source < 0) continue;
-        const run = writers.getRun(source);
-        latest[run] = Math.max(latest[run]!, source);
-        reached.push(source);
+        if (memory.optional[step] === 0) follow(step);
       }
+      if (memory.optional[write] === 0 || followed.has(write)) continue;
+      followed.add(write);
+      follow(write);
     }
   };
-  for (let step = firstStep[session]!; step < firstStep[session + 1]!; step += 1) {
+  for (const step of session) {
     if (memory.read[step] === NO_VALUE) continue;
     if (from[step]! >= 0) {
       reached.push(from[step]!);

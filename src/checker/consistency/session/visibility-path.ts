@@ -1,5 +1,6 @@
 import { INITIAL, type Execution } from '../causal/reads-from.ts';
 import type { Edge } from '../causal/violation.ts';
+import { precedes } from '../program-order.ts';
 
 /**
  * The four session guarantees of Terry, Demers, Petersen, Spreitzer, Theimer and Welch ("Session
@@ -35,9 +36,7 @@ export function findVisibilityPath(
       return findPathThroughRead(execution, read, (seen) => (seen === write ? [] : undefined));
     case 'monotonic-writes':
       return findPathThroughRead(execution, read, (seen) =>
-        execution.memory.process[seen] === execution.memory.process[write] && seen > write
-          ? [program(write, seen)]
-          : undefined,
+        precedes(execution.memory, write, seen) ? [program(write, seen)] : undefined,
       );
     case 'writes-follow-reads':
       return findPathThroughRead(execution, read, (seen) => findReadChain(execution, write, seen));
@@ -53,8 +52,7 @@ function findPathThroughRead(
   read: number,
   reach: (seen: number) => Edge[] | undefined,
 ): Edge[] {
-  const first = memory.firstStep[memory.process[read]!]!;
-  for (let earlier = read; earlier >= first; earlier -= 1) {
+  for (let earlier = read; earlier >= 0; earlier = memory.previous[earlier]!) {
     if (from[earlier]! <= INITIAL) continue;
     const path = reach(from[earlier]!);
     if (path === undefined) continue;
@@ -74,24 +72,25 @@ function findReadChain(
   write: number,
   seen: number,
 ): Edge[] | undefined {
-  const { firstStep, process } = memory;
   /**
    * For each write reached by the backward search, the read that returned it and the write that
    * followed that read.
    */
   const origin = new Map<number, { read: number; next: number }>();
-  /** For each process, the first step whose reads-from edge has not been followed yet. */
-  const followed = new Map<number, number>();
+  /** The steps whose reads-from edge has been followed. */
+  const followed = new Set<number>();
   const queue = [seen];
   for (const next of queue) {
-    const start = followed.get(process[next]!) ?? firstStep[process[next]!]!;
-    for (let read = start; read <= next; read += 1) {
+    const steps: number[] = [];
+    for (let step = next; step >= 0 && !followed.has(step); step = memory.previous[step]!)
+      steps.push(step);
+    for (const read of steps.reverse()) {
+      followed.add(read);
       const source = from[read]!;
       if (source < 0 || origin.has(source)) continue;
       origin.set(source, { read, next });
       queue.push(source);
     }
-    followed.set(process[next]!, Math.max(start, next + 1));
     if (origin.has(write)) break;
   }
   if (!origin.has(write)) return undefined;

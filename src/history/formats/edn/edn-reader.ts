@@ -136,7 +136,8 @@ export class EdnReader {
   }
 
   #resolveProcess(event: Record<string, unknown>): unknown {
-    if ('process' in event) return event['process'];
+    // Our export follows Jepsen and renumbers a process after an `info`, but keeps the original.
+    if ('process' in event) return event['original-process'] ?? event['process'];
     if (event['type'] === 'invoke' || this.#builder.length === 0 || this.#builder.startless)
       this.#anonymous++;
     return this.#anonymous - 1;

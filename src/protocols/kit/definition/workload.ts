@@ -55,6 +55,8 @@ export interface Outcome {
   readonly error?: string;
   /** The position in the store's total order, if known. The checker tries that order first. */
   readonly place?: number;
+  /** The client lost its session, so its later operations need not follow its earlier ones. */
+  readonly endsSession?: boolean;
 }
 
 /** The reason why an operation or a key is invalid, and the fix. */

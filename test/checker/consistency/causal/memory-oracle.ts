@@ -16,16 +16,19 @@ export type OracleModel =
   | 'monotonic-writes'
   | 'writes-follow-reads';
 
+type Steps = Pick<Memory, 'steps' | 'process' | 'key' | 'read' | 'write' | 'optional' | 'initial'>;
+
 interface Op {
   readonly process: number;
   readonly key: number;
   readonly read: number | undefined;
   readonly write: number | undefined;
-  /** A bit mask of the earlier operations of the same process. */
+  readonly isUnknown: boolean;
+  /** A bit mask of the earlier completed operations of the same process. */
   before: number;
 }
 
-export function oracle(memory: Memory, model: OracleModel): boolean {
+export function oracle(memory: Steps, model: OracleModel): boolean {
   const optional: number[] = [];
   for (let step = 0; step < memory.steps; step += 1)
     if (memory.optional[step] === 1) optional.push(step);
@@ -36,14 +39,14 @@ export function oracle(memory: Memory, model: OracleModel): boolean {
   return false;
 }
 
-function listOps(memory: Memory, absent: ReadonlySet<number>): Op[] {
+function listOps(memory: Steps, absent: ReadonlySet<number>): Op[] {
   const ops: Op[] = [];
   for (let step = 0; step < memory.steps; step += 1) {
     if (absent.has(step)) continue;
     const process = memory.process[step]!;
     let before = 0;
     ops.forEach((op, index) => {
-      if (op.process === process) before |= 1 << index;
+      if (op.process === process && !op.isUnknown) before |= 1 << index;
     });
     const value = (code: number): number | undefined => (code === NO_VALUE ? undefined : code);
     ops.push({
@@ -51,6 +54,7 @@ function listOps(memory: Memory, absent: ReadonlySet<number>): Op[] {
       key: memory.key[step]!,
       read: value(memory.read[step]!),
       write: value(memory.write[step]!),
+      isUnknown: memory.optional[step] === 1,
       before,
     });
   }
@@ -68,16 +72,14 @@ function satisfiesModel(ops: readonly Op[], initial: number, model: OracleModel)
         () => true,
       );
     case 'PRAM':
-      return processes(ops).every((p) => {
-        const relevant = ops.flatMap((op, i) =>
-          op.process === p || op.write !== undefined ? [i] : [],
-        );
+      return sessions(ops).every((p) => {
+        const relevant = ops.flatMap((op, i) => (has(p, i) || op.write !== undefined ? [i] : []));
         return serialization(
           ops,
           initial,
           relevant,
           ops.map((op) => op.before),
-          (i) => ops[i]!.process === p,
+          (i) => has(p, i),
         );
       });
     case 'CC':
@@ -92,7 +94,11 @@ function satisfiesModel(ops: readonly Op[], initial: number, model: OracleModel)
   }
 }
 
-const processes = (ops: readonly Op[]): number[] => [...new Set(ops.map((op) => op.process))];
+const has = (set: number, index: number): boolean => ((set >> index) & 1) === 1;
+
+/** Returns the maximal sets of operations that program order orders totally, as bit masks. */
+const sessions = (ops: readonly Op[]): number[] =>
+  ops.flatMap((op, i) => (ops.some(({ before }) => has(before, i)) ? [] : [op.before | (1 << i)]));
 
 /**
  * Whether some order of `members` respects the `before` bit masks and explains every read selected
@@ -138,8 +144,7 @@ function causal(ops: readonly Op[], initial: number, model: 'CC' | 'CM' | 'CCv')
       return value === op.read;
     }
     const members = ops.flatMap((_, i) => ((past[index]! >> i) & 1 ? [i] : []));
-    const own = (i: number): boolean =>
-      i === index || (model === 'CM' && ops[i]!.process === op.process);
+    const own = (i: number): boolean => i === index || (model === 'CM' && has(op.before, i));
     return serialization(ops, initial, [...members, index], past, own);
   };
   const place = (placed: number): boolean => {
@@ -177,8 +182,7 @@ function session(ops: readonly Op[], initial: number, model: OracleModel): boole
   const from = new Array<number>(ops.length).fill(-2);
   const reads = ops.flatMap((op, i) => (op.read === undefined ? [] : [i]));
   const assign = (next: number): boolean => {
-    if (next === reads.length)
-      return processes(ops).every((p) => sessionOrder(ops, from, p, model));
+    if (next === reads.length) return sessions(ops).every((p) => sessionOrder(ops, from, p, model));
     const r = reads[next]!;
     const writers = ops.flatMap((op, i) =>
       i !== r && op.key === ops[r]!.key && op.write === ops[r]!.read ? [i] : [],
@@ -214,7 +218,7 @@ function sessionOrder(
     return new Set(first);
   });
   const visible = ops.map((op, r) => {
-    if (op.process !== p || op.read === undefined) return new Set<number>();
+    if (!has(p, r) || op.read === undefined) return new Set<number>();
     const seen = ops.flatMap((other, i) =>
       other.read !== undefined && (i === r || precedes(i, r)) && from[i]! >= 0 ? [from[i]!] : [],
     );
@@ -238,7 +242,7 @@ function sessionOrder(
   const order: number[] = [];
   const consistent = (): boolean =>
     ops.every((op, r) => {
-      if (op.process !== p || op.read === undefined) return true;
+      if (!has(p, r) || op.read === undefined) return true;
       const candidates = order.filter(
         (w) => ops[w]!.key === op.key && (visible[r]!.has(w) || w === from[r]),
       );

@@ -52,7 +52,6 @@ function buildMemory(steps: readonly MemoryStep[], initial: number): Memory {
  */
 export function randomMemory(random: RandomStream, options: RandomMemoryOptions): Memory {
   const steps: MemoryStep[] = [];
-  const dead = new Set<number>();
   let fresh = 1;
   const written: number[][] = Array.from({ length: options.keys }, () => [INITIAL_VALUE]);
   const plans: {
@@ -64,7 +63,6 @@ export function randomMemory(random: RandomStream, options: RandomMemoryOptions)
   }[] = [];
   for (let operation = 0; operation < options.steps; operation += 1) {
     const process = random.below(options.processes);
-    if (dead.has(process)) continue;
     const key = random.below(options.keys);
     const kind = random.chance(options.cas * 1000)
       ? 'cas'
@@ -72,7 +70,6 @@ export function randomMemory(random: RandomStream, options: RandomMemoryOptions)
         ? 'write'
         : 'read';
     const optional = kind !== 'read' && random.chance(options.optional * 1000);
-    if (optional) dead.add(process);
     const value = kind === 'read' ? NO_VALUE : options.unique ? fresh++ : random.below(3);
     if (kind !== 'read') written[key]!.push(value);
     plans.push({ process, key, kind, optional, value });

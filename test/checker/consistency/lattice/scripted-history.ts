@@ -75,7 +75,7 @@ export function subHistory(history: History, operations: readonly number[]): His
     .map((index) => history.operation(index))
     .flatMap((op) => [
       { at: op.invoke, op, ends: false },
-      { at: op.complete, op, ends: true },
+      { at: op.status === 'info' ? op.invoke : op.complete, op, ends: true },
     ])
     .sort((a, b) => a.at - b.at);
   for (const { op, ends } of events)

@@ -16,18 +16,20 @@ const COMPARISONS = Number(process.env['SPLITBRAIN_ORACLE_HISTORIES'] ?? 4_000);
  */
 function explains(memory: Memory, order: readonly number[]): boolean {
   const held = new Map<number, number>();
-  const next = memory.firstStep.slice();
+  const placed = new Set<number>();
   for (const operation of order) {
     const step = memory.operation.indexOf(operation);
-    if (next[memory.process[step]!] !== step) return false;
-    next[memory.process[step]!] = step + 1;
+    for (let earlier = memory.firstStep[memory.process[step]!]!; earlier < step; earlier += 1)
+      if (memory.optional[earlier] === 0 && !placed.has(earlier)) return false;
+    if (placed.has(step)) return false;
+    placed.add(step);
     const key = memory.key[step]!;
     if (memory.read[step] !== NO_VALUE && (held.get(key) ?? memory.initial) !== memory.read[step])
       return false;
     if (memory.write[step] !== NO_VALUE) held.set(key, memory.write[step]!);
   }
   for (let step = 0; step < memory.steps; step += 1)
-    if (memory.optional[step] === 0 && step >= next[memory.process[step]!]!) return false;
+    if (memory.optional[step] === 0 && !placed.has(step)) return false;
   return true;
 }
 

@@ -26,7 +26,10 @@ export function createCausalReplay(initial: unknown): Replay {
     const needsWriter = observed !== undefined && !isSameJson(observed, initial);
     const writers = [...listWriters(operation, writes), ...(needsWriter ? [] : [undefined])];
     if (writers.length === 0) return { rule: 'unwritten' };
-    const previous = placed.findLast(({ process }) => process === operation.process);
+    const previous = placed.findLast(
+      ({ process, invoke, complete }) =>
+        process === operation.process && complete !== null && invoke < operation.invoke,
+    );
     const choices = alternatives.flatMap((pasts) =>
       writers.map((writer) => {
         const past = (pasts.get(previous) ?? 0n) | (pasts.get(writer) ?? 0n) | toBit(operation);

@@ -108,6 +108,7 @@ function buildPrefix(operations: readonly OperationData[], lastPosition: number)
     const { process, f, key, input, output, status, error, invoke } = operation;
     if (position === invoke) builder.invoke(process, f, key, input);
     else builder.complete(process, status, output, NaN, error);
+    if (operation.complete === null) builder.complete(process, 'info');
   }
   return builder.build();
 }

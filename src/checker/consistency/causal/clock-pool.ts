@@ -1,0 +1,101 @@
+/** The clock whose entries are all 0. */
+export const ZERO_CLOCK = 0;
+
+const MAX_BITS_PER_LEVEL = 4;
+
+/**
+ * Stores immutable vector clocks as tries that share their equal parts. A clock is the offset of
+ * its root. Timeouts give a history thousands of entries, of which few change at a time, so an
+ * operation costs time and memory only for the entries in which its clocks differ.
+ */
+export class ClockPool {
+  readonly #bits: number;
+  readonly #width: number;
+  readonly #rootShift: number;
+  #nodes: Int32Array;
+  #used: number;
+
+  constructor(entries: number) {
+    const bits = 32 - Math.clz32(Math.max(1, entries - 1));
+    const levels = Math.ceil(bits / MAX_BITS_PER_LEVEL);
+    this.#bits = Math.ceil(bits / levels);
+    this.#width = 1 << this.#bits;
+    this.#rootShift = (levels - 1) * this.#bits;
+    this.#nodes = new Int32Array(16 * this.#width);
+    this.#used = this.#width;
+  }
+
+  /** Invalidates every clock except ZERO_CLOCK. */
+  clear(): void {
+    this.#used = this.#width;
+  }
+
+  get(clock: number, entry: number): number {
+    let node = clock;
+    for (let shift = this.#rootShift; shift >= 0; shift -= this.#bits)
+      node = this.#nodes[node + ((entry >> shift) & (this.#width - 1))]!;
+    return node;
+  }
+
+  /** Returns the clock with an entry raised to at least `value`. */
+  raise(clock: number, entry: number, value: number, shift = this.#rootShift): number {
+    const slot = (entry >> shift) & (this.#width - 1);
+    const old = this.#nodes[clock + slot]!;
+    const raised =
+      shift === 0 ? Math.max(old, value) : this.raise(old, entry, value, shift - this.#bits);
+    if (raised === old) return clock;
+    const copy = this.#allocate();
+    const nodes = this.#nodes;
+    for (let at = 0; at < this.#width; at += 1) nodes[copy + at] = nodes[clock + at]!;
+    nodes[copy + slot] = raised;
+    return copy;
+  }
+
+  /** Returns the entrywise maximum. */
+  join(a: number, b: number, shift = this.#rootShift): number {
+    if (a === b || b === ZERO_CLOCK) return a;
+    if (a === ZERO_CLOCK) return b;
+    const joined = this.#allocate();
+    let equalsA = true;
+    let equalsB = true;
+    for (let slot = 0; slot < this.#width; slot += 1) {
+      const x = this.#nodes[a + slot]!;
+      const y = this.#nodes[b + slot]!;
+      const value = shift === 0 || x === y ? Math.max(x, y) : this.join(x, y, shift - this.#bits);
+      this.#nodes[joined + slot] = value;
+      equalsA &&= value === x;
+      equalsB &&= value === y;
+    }
+    if (!equalsA && !equalsB) return joined;
+    this.#used = joined;
+    // Of two equal nodes the older one wins, so that all clocks come to share it.
+    if (equalsA && equalsB) return Math.min(a, b);
+    return equalsA ? a : b;
+  }
+
+  /** Lists the entries that are greater in `a` than in `b`, in ascending order. */
+  listGreater(a: number, b: number): number[] {
+    const entries: number[] = [];
+    const visit = (x: number, y: number, shift: number, first: number): void => {
+      for (let slot = 0; slot < this.#width; slot += 1) {
+        const left = this.#nodes[x + slot]!;
+        const right = this.#nodes[y + slot]!;
+        if (left === right || left === 0) continue;
+        if (shift > 0) visit(left, right, shift - this.#bits, first + (slot << shift));
+        else if (left > right) entries.push(first + slot);
+      }
+    };
+    visit(a, b, this.#rootShift, 0);
+    return entries;
+  }
+
+  #allocate(): number {
+    if (this.#used === this.#nodes.length) {
+      const larger = new Int32Array(2 * this.#used);
+      larger.set(this.#nodes);
+      this.#nodes = larger;
+    }
+    this.#used += this.#width;
+    return this.#used - this.#width;
+  }
+}
