@@ -26,7 +26,8 @@ const reply: (message: WorkerReply) => void = replyToParent;
 async function start(): Promise<void> {
   AmbientGuard.keepInstalled();
   forwardPhases();
-  for (const file of modules) await loadUserModule(file);
+  // The main thread has already accepted these files.
+  for (const file of modules) await loadUserModule(file, () => undefined);
   const performer = new TaskPerformer({
     subjects: subjects.map((subject) => ({ ...subject, protocols: PROTOCOLS })),
     plan,

@@ -1,33 +1,39 @@
 import type { Expanded, ParsedSpec, ServiceNodes } from '../scenario/index.ts';
+import { slugify } from '../util/index.ts';
 import type { SimTestOptions } from './sim-test.ts';
 import type { SimWorld } from './sim-world.ts';
 
 /** The arguments of a `simTest` call. */
 export interface DeclaredTest extends Pick<ParsedSpec, 'spec' | 'numeric'> {
+  /** The title, with a number if an earlier test of the file has the same one. */
   readonly name: string;
+  readonly scenarioName: string;
   readonly options: Omit<Expanded<SimTestOptions>, keyof ServiceNodes> & ServiceNodes;
   readonly body: (sim: SimWorld) => Promise<void>;
 }
 
-let collected: DeclaredTest[] | null = null;
-
-/** Loads a test file without running it, and returns the tests that it declared. */
-export async function collectTests(read: () => Promise<unknown>): Promise<DeclaredTest[]> {
-  const found: DeclaredTest[] = [];
-  collected = found;
-  try {
-    await read();
-  } finally {
-    collected = null;
-  }
-  return found;
-}
+/** The name is also used for the directory of the test's saved runs. */
+const MAX_NAME_LENGTH = 60;
 
 /**
- * Records the test if {@link collectTests} is active. If this returns true, the test must not be
- * registered with a runner.
+ * Gives the tests of one file distinct names. A runner and the command line assign the same ones,
+ * so a saved run finds its test.
  */
-export function collectIfActive(test: DeclaredTest): boolean {
-  collected?.push(test);
-  return collected !== null;
+export class TestNames {
+  readonly #titles = new Set<string>();
+  readonly #slugs = new Set<string>();
+
+  assign(title: string): Pick<DeclaredTest, 'name' | 'scenarioName'> {
+    return {
+      name: takeUnused(this.#titles, title, ' #'),
+      scenarioName: takeUnused(this.#slugs, slugify(title, MAX_NAME_LENGTH) || 'test', '-'),
+    };
+  }
+}
+
+function takeUnused(taken: Set<string>, base: string, separator: string): string {
+  let name = base;
+  for (let count = 2; taken.has(name); count += 1) name = `${base}${separator}${count}`;
+  taken.add(name);
+  return name;
 }

@@ -20,8 +20,9 @@ import {
 } from '../scenario/index.ts';
 import { EndlessEventError, firstDivergence, onNextMacrotask, type RunNote } from '../sim/index.ts';
 import { formatDivergence } from '../search/index.ts';
-import { collectIfActive, type DeclaredTest } from './declared-test.ts';
+import { TestNames, type DeclaredTest } from './declared-test.ts';
 import { explainSeed, type ExplainedSeed } from './explain-seed.ts';
+import { TestCollection } from './modules/test-collection.ts';
 import { NotExercisedError, type SimWorld } from './sim-world.ts';
 import { TestCoverage } from './test-coverage.ts';
 import { TestExperiments, type TestExperiment } from './test-experiments.ts';
@@ -125,14 +126,14 @@ const SIM_TEST: EntryPoint = {
 };
 
 function declareTest(
-  name: string,
+  names: Pick<DeclaredTest, 'name' | 'scenarioName'>,
   options: SimTestOptions,
   body: DeclaredTest['body'],
 ): DeclaredTest {
   const { spec, numeric, problems } = parseSpec(SIM_TEST, options);
   const stored = expandCompose(toStoredDefinition(options, problems), problems);
   const test = {
-    name,
+    ...names,
     options: { ...stored, ...createServiceNodes(stored, stored.notes) },
     spec,
     numeric,
@@ -161,14 +162,22 @@ export type SeedFormatter = (failed: FailedSeed) => string;
  */
 export function createSimTest(
   register: RegisterTest,
-  format: SeedFormatter,
+  formatFailure: SeedFormatter,
   env: Environment,
 ): (name: string, options: SimTestOptions, body: (sim: SimWorld) => Promise<void>) => void {
+  const namesByFile = new Map<string, TestNames>();
   return function simTest(name, options, body) {
     const declared = captureCallSite(simTest);
-    const declaration = declareTest(name, options, body);
-    if (collectIfActive(declaration)) return;
+    const collection = TestCollection.active;
+    if (collection !== null) {
+      collection.addSimTest(declareTest(collection.names.assign(name), options, body));
+      return;
+    }
     const file = findUserFile(declared) ?? name;
+    if (!namesByFile.has(file)) namesByFile.set(file, new TestNames());
+    const declaration = declareTest(namesByFile.get(file)!.assign(name), options, body);
+    // The runner knows the test by its title, without a number.
+    const format: SeedFormatter = (failed) => formatFailure({ ...failed, name });
     const timeoutMs = options.timeoutMs ?? DEFAULT_TIMEOUT_MS;
     const test = async (): Promise<void> => {
       await waitForServices();

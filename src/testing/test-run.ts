@@ -22,7 +22,6 @@ import {
   type RunResult,
   type Scenario,
   type SimulatedRun,
-  type SimulationModule,
   followUpServices,
   SERVICE_RECOVERS,
   type Experiment,
@@ -213,6 +212,9 @@ function deliverRun(test: DeclaredTest, world: SimWorld, result: RunResult): Sim
   }
 }
 
+/** Throws if the outcome of a resumed body cannot be trusted. */
+type CheckEnd = (hasReturned: boolean) => void;
+
 /**
  * Inverts control so that a test can be run like any scenario, for example by the shrinker. The
  * body executes up to `sim.run()` before the run starts, and is resumed when the run ends.
@@ -221,10 +223,13 @@ class ResumableTestBody implements TestRun {
   readonly world: SimWorld;
   readonly #nodes: readonly string[];
   #resume: (run: SimulatedRun) => void = () => undefined;
-  #error: unknown = null;
+  #error: Error | null = null;
+  #hasReturned = false;
+  readonly #checkEnd: CheckEnd | undefined;
 
   /** @throws Error if the body awaits anything before it calls `sim.run()`. */
-  constructor({ name, options, body }: DeclaredTest, seed: string) {
+  constructor({ name, options, body }: DeclaredTest, seed: string, checkEnd?: CheckEnd) {
+    this.#checkEnd = checkEnd;
     this.#nodes = listNodeNames(options.nodes);
     this.world = new SimWorld(
       seed,
@@ -234,9 +239,13 @@ class ResumableTestBody implements TestRun {
         }),
       options,
     );
-    body(this.world).catch((error: unknown) => {
-      this.#error = error;
-    });
+    void Promise.resolve(body(this.world))
+      .catch((error: unknown) => {
+        this.#error = toError(error);
+      })
+      .then(() => {
+        this.#hasReturned = true;
+      });
     if (!this.world.hasRun)
       throw new Error(`${name}: the test body must not await anything before \`sim.run(...)\``);
   }
@@ -246,6 +255,7 @@ class ResumableTestBody implements TestRun {
     if (run.failures.length > 0 || run.unsupported.length > 0) return [];
     this.#resume({ ...run, nodes: this.#nodes, always: this.world.listRules(), broken: null });
     runPromiseJobs();
+    this.#checkEnd?.(this.#hasReturned);
     return this.#error === null ? [] : [toAssertionViolation(this.#error)];
   }
 }
@@ -254,8 +264,7 @@ class ResumableTestBody implements TestRun {
  * Converts a failed assertion to a violation. Its kind includes the line number, so that different
  * assertions count as different failures.
  */
-function toAssertionViolation(thrown: unknown): InvariantViolation {
-  const error = toError(thrown);
+function toAssertionViolation(error: Error): InvariantViolation {
   const frames = listUserFrames(error).filter((one) => !one.includes('node_modules'));
   const [frame] = frames;
   return {
@@ -272,22 +281,16 @@ function toAssertionViolation(thrown: unknown): InvariantViolation {
 }
 
 /** Converts a test to a scenario and its protocol. `file` is the file that declares the test. */
-export function createTestSubject(test: DeclaredTest, world: SimWorld, file: string): Subject {
+export function createTestSubject(test: DeclaredTest, world: SimWorld, file: string, checkEnd?: CheckEnd): Subject {
   const protocol = createTestServices(
     test,
     world.listRules(),
-    (seed) => new ResumableTestBody(test, seed),
+    (seed) => new ResumableTestBody(test, seed, checkEnd),
   );
   return { document: writeTestDocument(test, world), file, protocols: { [test.name]: protocol } };
 }
 
-/** Runs the body up to `sim.run()`, and returns what it plans for seed 1. */
-export function planTestBody(test: DeclaredTest): SimWorld {
-  return new ResumableTestBody(test, '1').world;
-}
-
-/** Converts a test to a simulation, with the faults that its body plans for seed 1. */
-export function createTestSimulation(test: DeclaredTest, file: string): SimulationModule {
-  const { document, protocols } = createTestSubject(test, planTestBody(test), file);
-  return { scenario: document, protocol: protocols[test.name]! };
+/** Runs the body up to `sim.run()`, and returns what it plans for a seed. */
+export function planTestBody(test: DeclaredTest, seed = '1'): SimWorld {
+  return new ResumableTestBody(test, seed).world;
 }

@@ -15,14 +15,11 @@ import {
   type Scenario,
   type ScenarioFile,
 } from '../scenario/index.ts';
-import { slugify } from '../util/index.ts';
 import type { DeclaredTest } from './declared-test.ts';
 import { SimWorld } from './sim-world.ts';
 import { createTestServices } from './test-services.ts';
 import { getFaultDefinition, type Fault } from '../sim/index.ts';
 
-/** The name is also used for the directory of the test's saved runs. */
-const MAX_NAME_LENGTH = 60;
 const BODY = { name: 'sim.at() or sim.when()', keys: {}, advice: {}, olderKeys: [] };
 
 /**
@@ -47,8 +44,7 @@ export function compileTest(test: DeclaredTest, world: SimWorld): Scenario {
 /** Returns the same run as a document, whose protocol has the name of the test. */
 export function writeTestDocument(test: DeclaredTest, world: SimWorld): ScenarioFile {
   const { document, numeric } = planRun(test, world);
-  const name = slugify(test.name, MAX_NAME_LENGTH) || 'test';
-  return { ...writeNumericSpec(document, numeric), name };
+  return { ...writeNumericSpec(document, numeric), name: test.scenarioName };
 }
 
 function planRun(

@@ -13,8 +13,9 @@ process.setSourceMapsEnabled(true);
 const reply: (message: JobReply) => void = replyToParent;
 
 async function start(): Promise<void> {
+  // The main thread has already accepted these files.
   for (const file of (workerData as { readonly modules: readonly string[] }).modules)
-    await loadUserModule(file);
+    await loadUserModule(file, () => undefined);
   parentPort!.on('message', runJob);
 }
 

@@ -8,6 +8,7 @@ import { readTextFile, ScenarioError } from '../../util/index.ts';
 import { resolveCodeFile } from './module-argument.ts';
 import { listCampaignCodeFiles, describeMissingCode } from './recorded-code.ts';
 import { CommandError } from '../io/exit-codes.ts';
+import { printStderr } from '../io/output.ts';
 import { selectModuleScenarios, recordLoadFailure } from './user-code.ts';
 import { detectResultKind } from './result-file.ts';
 import { resolveRecordedPath, resolveRunFolder } from '../runs/run-folder.ts';
@@ -28,7 +29,12 @@ export async function loadUserCode(
   const recorded = args.flatMap((argument) => listRecordedModules(argument, protocols));
   const named = args.flatMap((argument) => resolveCodeFile(argument) ?? []);
   const overrides = protocols.map((argument) => resolveCodeFile(argument) ?? argument);
-  for (const file of [...overrides, ...recorded, ...named]) await loadUserModule(file);
+  for (const file of [...overrides, ...named]) await loadUserModule(file);
+  // The recorded hash shows whether a feature of the test runner mattered.
+  for (const file of recorded)
+    await loadUserModule(file, (message) => {
+      printStderr(`warning: ${message}`);
+    });
   // Rejects `--protocol file:export` with an export that does not exist.
   for (const argument of protocols)
     if (!overrides.includes(argument)) selectModuleScenarios(argument);

@@ -1,13 +1,15 @@
 import { existsSync } from 'node:fs';
-import { register } from 'node:module';
+import { createRequire, register } from 'node:module';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 import { withoutDeprecationWarnings } from '../../node-internals/host/index.ts';
-import { AmbientGuard } from '../../sim/index.ts';
+import { AmbientGuard, ignoreRejections } from '../../sim/index.ts';
+import { isInstalled } from '../../services/runtime/index.ts';
 import { openImportChannel, recordWhileLoading } from '../../search/index.ts';
-import { packageUrl, workerUrl } from '../../util/index.ts';
+import { packagePath, packageUrl, toError, workerUrl } from '../../util/index.ts';
 import { isProgramFile } from './program-file.ts';
+import { INSTANCE_PARAMETER } from './runner-exports.ts';
 import { listUserFrames } from '../user-frames.ts';
 
 /**
@@ -31,10 +33,11 @@ export type Exported = Readonly<Record<string, unknown>>;
 const importedFiles = new Set<string>();
 
 /**
- * Imports a user's TypeScript or JavaScript file without a build step.
+ * Imports a user's TypeScript or JavaScript file without a build step. Each `instance` above 0
+ * evaluates the file and the project's modules that it imports again.
  * @throws ModuleError
  */
-export async function importFile(path: string): Promise<Exported> {
+export async function importFile(path: string, instance = 0): Promise<Exported> {
   const file = resolve(path);
   if (!existsSync(file)) throw new ModuleError(path, 'no such file');
   if (isProgramFile(file))
@@ -45,13 +48,31 @@ export async function importFile(path: string): Promise<Exported> {
   if (importedFiles.size === 0) registerModuleHooks();
   importedFiles.add(file);
   AmbientGuard.prepare();
-  try {
-    return (await recordWhileLoading(() => import(pathToFileURL(file).href))) as Exported;
-  } catch (error) {
-    const { name, message } = error as Error;
-    const frames = listUserFrames(error as Error).slice(0, 5);
-    throw new ModuleError(path, [`failed to load. ${name}: ${message}`, ...frames].join('\n'));
+  const url = pathToFileURL(file);
+  if (instance > 0) {
+    url.searchParams.set(INSTANCE_PARAMETER, String(instance));
+    const { cache } = createRequire(file);
+    for (const cached of Object.keys(cache))
+      if (!isInstalled(cached) && !cached.startsWith(packagePath('dist/'))) Reflect.deleteProperty(cache, cached);
   }
+  try {
+    return (await recordWhileLoading(() => import(url.href).catch(rethrowOnce))) as Exported;
+  } catch (error) {
+    throw toLoadError(path, error);
+  }
+}
+
+/** Node.js also reports the exception of an imported CommonJS file as an unhandled rejection. */
+function rethrowOnce(error: unknown): never {
+  ignoreRejections((reason) => reason === error);
+  throw error;
+}
+
+export function toLoadError(path: string, thrown: unknown): ModuleError {
+  if (thrown instanceof ModuleError) return thrown;
+  const error = toError(thrown);
+  const frames = listUserFrames(error).slice(0, 5);
+  return new ModuleError(path, [`failed to load. ${error.name}: ${error.message}`, ...frames].join('\n'));
 }
 
 /**

@@ -13,6 +13,7 @@ import {
   Transpiler,
 } from '../../services/runtime/index.ts';
 import { readTextFile } from '../../util/index.ts';
+import { INSTANCE_PARAMETER, RUNNER_EXPORTS } from './runner-exports.ts';
 
 const TYPED = /\.([cm]?)tsx?$/;
 const MODULE_SYNTAX = /^\s*(?:import\s*(?:[\w*{'"]|type\s)|export\s*[\w*{])/m;
@@ -22,24 +23,13 @@ const MODULE_SYNTAX = /^\s*(?:import\s*(?:[\w*{'"]|type\s)|export\s*[\w*{])/m;
  * the real runner.
  */
 const STUB_PARAMETER = 'stand-in-for';
-const IGNORED: readonly string[] = [
-  'test',
-  'it',
-  'bench',
-  'before',
-  'after',
-  'beforeEach',
-  'afterEach',
-  'beforeAll',
-  'afterAll',
-];
-/** For each test runner, the extra source of its stub: the exports that work outside the runner. */
+/** For each test runner, the source that loads the exports that work outside it as `real`. */
 const RUNNERS: Readonly<Record<string, string>> = {
-  vitest: "export * from 'vitest';",
-  'node:test': "export * from 'node:test'; export default ignored;",
-  '@jest/globals':
-    "import own from 'expect'; export const expect = own.expect ?? own; export { ignored as jest };",
-  'bun:test': 'export { ignoredExpect as expect, ignored as mock, ignored as spyOn };',
+  vitest: "import * as real from 'vitest'; export * from 'vitest';",
+  'node:test': "import * as real from 'node:test';",
+  '@jest/globals': "import own from 'expect'; const real = { expect: own.expect ?? own };",
+  'bun:test': 'const real = {};',
+  mocha: 'const real = {};',
 };
 
 /** The URLs of this package's entry points, indexed by import specifier. */
@@ -59,11 +49,22 @@ export function initialize(data: {
   ({ entries: entryUrls, loadedUrls } = data);
 }
 
+/** A module of the project belongs to the same instance as its importer. */
+export const resolve: ResolveHook = async (specifier, context, next) => {
+  const resolved = await resolveSource(specifier, context, next);
+  const instance = URL.parse(context.parentURL ?? '')?.searchParams.get(INSTANCE_PARAMETER) ?? null;
+  const url = new URL(resolved.url);
+  const isShared = specifier in entryUrls || url.protocol !== 'file:' || url.pathname.includes('/node_modules/');
+  if (instance === null || isShared || url.searchParams.has(STUB_PARAMETER)) return resolved;
+  url.searchParams.set(INSTANCE_PARAMETER, instance);
+  return { ...resolved, url: url.href };
+};
+
 /**
  * Resolves imports to TypeScript sources, and `splitbrain` to the running copy so that its classes
  * are identical.
  */
-export const resolve: ResolveHook = (specifier, context, next) => {
+const resolveSource: ResolveHook = (specifier, context, next) => {
   const entry = entryUrls[specifier];
   if (entry !== undefined) return { url: entry, shortCircuit: true };
   const { parentURL = '' } = context;
@@ -119,9 +120,10 @@ export const load: LoadHook = async (url, context, next) => {
  */
 function createRunnerStub(runner: string): string {
   return [
-    `import { group, ignored, ignoredExpect } from ${JSON.stringify(entryUrls['stand-ins'])};`,
-    `export { ${IGNORED.map((name) => `ignored as ${name}`).join(', ')} };`,
-    'export { group as describe, group as suite };',
+    `import { loadRunnerApi } from ${JSON.stringify(entryUrls['stand-ins'])};`,
     RUNNERS[runner],
+    `const api = loadRunnerApi(${JSON.stringify(runner)}, real);`,
+    `export const { ${RUNNER_EXPORTS.join(', ')} } = api;`,
+    'export default api.default;',
   ].join('\n');
 }

@@ -2,55 +2,56 @@ import { createRequire } from 'node:module';
 
 import { overrideRequire } from '../../node-internals/host/index.ts';
 import { createSimTest } from '../sim-test.ts';
-import { group, ignored, ignoredExpect } from './runner-stand-ins.ts';
-
-/** The globals that test runners provide in addition to `describe` and `expect`. */
-const IGNORED = ['test', 'it', 'beforeAll', 'beforeEach', 'afterAll', 'afterEach', 'jest', 'vi'];
+import type { Runner } from './runner-declarations.ts';
+import { createRunnerApi, getLoadedRunners, loadRunnerApi, type RunnerApi } from './runner-stand-ins.ts';
+import { RUNNER_GLOBALS } from './runner-exports.ts';
 
 /**
- * Stubs a test runner's API so that a test file can be loaded without running. The stubs are
- * installed as globals, unless those exist, and in `require`, which bypasses module hooks. Call the
- * returned function after loading to restore `require`.
+ * Installs a test runner's API as globals, unless those exist, and in `require`, which bypasses
+ * module hooks. Call the returned function after loading to restore `require`.
  */
 export function stubTestRunners(file: string): () => void {
-  const runner = {
-    describe: group,
-    suite: group,
-    ...Object.fromEntries(IGNORED.map((name) => [name, ignored])),
-  };
   const require = createRequire(file);
-  for (const [name, value] of Object.entries(runner)) define(globalThis, name, () => value);
-  define(globalThis, 'expect', () => loadExpect(require));
-  const adapter = {
+  const getGlobal = (name: string): unknown => {
+    // Every runner but Mocha has an entry point, which has imported the runner's module by now.
+    const api = [...getLoadedRunners().values()].at(-1);
+    return (api ?? createRunnerApi('mocha', name === 'expect' ? loadExpect(require) : {}))[name];
+  };
+  for (const name of RUNNER_GLOBALS) defineGlobal(name, () => getGlobal(name));
+  const load = (runner: Runner): RunnerApi =>
+    loadRunnerApi(runner, runner === 'node:test' ? { mock: process.getBuiltinModule('node:test').mock } : loadExpect(require));
+  const createAdapter = (runner: Runner): object => ({
     simTest: createSimTest(
       () => undefined,
       () => '',
       {},
     ),
-    campaign: ignored,
-  };
-  const modules: Readonly<Record<string, unknown>> = {
-    'splitbrain/jest': adapter,
-    'splitbrain/node-test': adapter,
-    'splitbrain/bun': adapter,
-    'node:test': Object.assign(() => undefined, runner),
-    '@jest/globals': define({ ...runner }, 'expect', () => loadExpect(require)),
-  };
-  return overrideRequire(modules);
+    campaign: load(runner)['test'],
+  });
+  return overrideRequire({
+    'splitbrain/jest': () => createAdapter('@jest/globals'),
+    'splitbrain/node-test': () => createAdapter('node:test'),
+    'splitbrain/bun': () => createAdapter('bun:test'),
+    'node:test': () => load('node:test')['default'],
+    '@jest/globals': () => load('@jest/globals'),
+    mocha: () => load('mocha'),
+  });
 }
 
-/**
- * Returns the project's `expect` package if it is installed, so that assertions after the run are
- * still checked.
- */
-function loadExpect(require: NodeJS.Require): unknown {
+/** Returns the exports of the project's `expect` package, which Jest installs. */
+function loadExpect(require: NodeJS.Require): RunnerApi {
   try {
-    return (require('expect') as { readonly expect: unknown }).expect;
+    require.resolve('expect');
   } catch {
-    return ignoredExpect;
+    return {};
   }
+  return require('expect') as RunnerApi;
 }
 
-function define(on: object, name: string, get: () => unknown): object {
-  return name in on ? on : Object.defineProperty(on, name, { configurable: true, get });
+function defineGlobal(name: string, get: () => unknown): void {
+  if (name in globalThis) return;
+  const set = (value: unknown): void => {
+    Object.defineProperty(globalThis, name, { value, writable: true });
+  };
+  Object.defineProperty(globalThis, name, { configurable: true, get, set });
 }

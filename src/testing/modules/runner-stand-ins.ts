@@ -1,40 +1,71 @@
-// Stubs for a test runner's functions, used while a file is loaded only to collect its `simTest`s.
+// The module of a test runner, as a file sees it when the command line loads it.
 
 import { ignoredAssertions } from '../../util/index.ts';
+import { createDeclarations, type Runner } from './runner-declarations.ts';
+import { createUnsupported, restrict, type Callable } from './unsupported-features.ts';
 
-type Anything = (...parts: unknown[]) => unknown;
+export type RunnerApi = Readonly<Record<string, unknown>>;
 
-/** A no-op that supports any call and property access: `test`, `test.each(...)`, `beforeAll`. */
-export const ignored: Anything = new Proxy(() => undefined, {
-  get: (_target, key) => (key === 'then' || typeof key === 'symbol' ? undefined : ignored),
-  apply: () => ignored,
-});
-
-/** Like {@link ignored}, but counts its calls. */
-export const ignoredExpect: Anything = new Proxy(ignored, {
-  apply: () => {
-    ignoredAssertions.count += 1;
-    return ignored;
+/** Replaces an `expect` that cannot be loaded without its runner. */
+export const ignoredExpect: Callable = new Proxy(
+  createUnsupported("this runner's `expect` (node:assert works)"),
+  {
+    apply: (stub) => {
+      ignoredAssertions.count += 1;
+      return stub();
+    },
   },
-});
+);
 
-/**
- * Like {@link ignored}, but calls its function arguments, because a `describe` block may contain a
- * `simTest`.
- */
-export const group: Anything = new Proxy(() => undefined, {
-  get: (_target, key) => (key === 'then' || typeof key === 'symbol' ? undefined : group),
-  apply: (_target, _self, parts: unknown[]) => {
-    for (const part of parts) if (typeof part === 'function') runGroup(part as Anything);
-    return group;
-  },
-});
+/** The members of `expect` and its matchers that need the runner's current test. */
+const NEEDS_TEST = /^(?:assertions|hasAssertions|soft|poll|to\w+Snapshot)$/;
+const UNSUPPORTED = ['aroundAll', 'aroundEach', 'onTestFinished', 'onTestFailed', 'inject', 'bench', 'spyOn'];
 
-/** Runs a `describe` block, and ignores errors from features that only the real runner has. */
-function runGroup(block: Anything): void {
-  try {
-    block();
-  } catch {
-    // The tests that the block declared before the error are kept.
-  }
+const loaded = new Map<Runner, RunnerApi>();
+
+/** Returns the runners whose modules were imported, with the most recent one last. */
+export function getLoadedRunners(): ReadonlyMap<Runner, RunnerApi> {
+  return loaded;
+}
+
+/** `real` has the exports of the runner's own module, if that loads outside the runner. */
+export function loadRunnerApi(runner: Runner, real: RunnerApi): RunnerApi {
+  const api = createRunnerApi(runner, real);
+  loaded.delete(runner);
+  loaded.set(runner, api);
+  return api;
+}
+
+export function createRunnerApi(runner: Runner, real: RunnerApi): RunnerApi {
+  const declarations = createDeclarations(runner);
+  const vi = pickMethods('vi', real['vi'], ['fn', 'spyOn', 'mocked', 'isMockFunction', 'clearAllMocks']);
+  const mock = pickMethods('mock', real['mock'], ['fn', 'method']);
+  const api = {
+    ...Object.fromEntries(UNSUPPORTED.map((name) => [name, createUnsupported(name)])),
+    ...declarations,
+    expect: real['expect'] === undefined ? ignoredExpect : restrictExpect(real['expect'] as Callable),
+    vi,
+    vitest: vi,
+    mock,
+    jest: restrict('jest', { setTimeout: () => undefined }),
+  };
+  // In node:test, `test` is the module itself. In Vitest, it has the hooks as members.
+  return { ...api, default: Object.assign(declarations['test']!, api) };
+}
+
+function pickMethods(name: string, owner: unknown, keys: readonly string[]): object {
+  if (owner === undefined) return createUnsupported(name);
+  const methods = owner as Readonly<Record<string, Callable>>;
+  return restrict(name, Object.fromEntries(keys.map((key) => [key, methods[key]!.bind(owner)])));
+}
+
+function restrictExpect(expect: Callable): Callable {
+  const get = (target: object, key: string | symbol): unknown =>
+    typeof key === 'string' && NEEDS_TEST.test(key)
+      ? createUnsupported(`expect.${key}`)
+      : Reflect.get(target, key);
+  return new Proxy(expect, {
+    get,
+    apply: (_target, _self, args: unknown[]) => new Proxy(expect(...args) as object, { get }),
+  });
 }

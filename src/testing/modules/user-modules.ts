@@ -20,29 +20,32 @@ import {
   type SimulationModule,
 } from '../../scenario/index.ts';
 import { getValueAt, readTextFile } from '../../util/index.ts';
-import { collectTests, type DeclaredTest } from '../declared-test.ts';
-import { createTestSimulation } from '../test-run.ts';
-import { stubTestRunners } from './runner-globals.ts';
-import { has, importFile, ModuleError, listExportedValues, type Exported } from './import-file.ts';
+import { has, ModuleError, listExportedValues, type Exported } from './import-file.ts';
+import { loadTestFile, type TestFile } from './test-file.ts';
+import { describeUnsupported } from './unsupported-features.ts';
 import { getUserModule, registerUserModule, type UserModule } from '../../search/index.ts';
 
 /**
  * Imports a TypeScript or JavaScript file and registers the protocols that it exports, so that
  * scenarios can use them. Its `scenarios` export may hold scenarios as objects or YAML text. A YAML
  * file with `services` is loaded as a module too, whose one simulation has those services.
+ * @param warn If given, a test file that needs its runner is loaded anyway, and this gets the reason.
  * @throws ModuleError
  */
-export async function loadUserModule(path: string): Promise<UserModule> {
+export async function loadUserModule(path: string, warn?: (message: string) => void): Promise<UserModule> {
   const file = resolve(path);
   const known = getUserModule(file);
   if (known !== undefined) return known;
-  const { exported, tests } = /\.ya?ml$/i.test(file)
-    ? { exported: { default: compileServicesFile(readTextFile(file), path) }, tests: [] }
-    : await importTests(path);
+  const { exported, simulations: tests, omissions, unsupported } = await loadFile(path);
+  if (unsupported.length > 0) {
+    const error = new ModuleError(path, describeUnsupported(unsupported));
+    if (warn === undefined) throw error;
+    warn(error.message);
+  }
   const values = listExportedValues(exported);
   const simulations = [
     ...values.filter((value) => isSimulation(value)),
-    ...tests.map((test) => createTestSimulation(test, file)),
+    ...tests,
   ];
   const subjects = new Set(simulations.map(({ protocol }) => protocol));
   const exportedProtocols = new Set(values.filter((value) => isProtocol(value)));
@@ -64,7 +67,13 @@ export async function loadUserModule(path: string): Promise<UserModule> {
     scenarios: listScenarios(path, exported, simulations),
     planted: listPlantedBugs(simulations),
     exports: listExportedSimulations(exported),
+    omissions,
   };
+  if (module.protocols.length === 0 && omissions.some(({ isIntended }) => isIntended === true))
+    throw new ModuleError(
+      path,
+      ['no simTest is left to run', ...omissions.map(({ reason }) => reason)].join('\n  '),
+    );
   if (module.protocols.length === 0)
     throw new ModuleError(
       path,
@@ -76,19 +85,10 @@ export async function loadUserModule(path: string): Promise<UserModule> {
   return module;
 }
 
-async function importTests(
-  path: string,
-): Promise<{ readonly exported: Exported; readonly tests: readonly DeclaredTest[] }> {
-  let exported: Exported = {};
-  const tests = await collectTests(async () => {
-    const end = stubTestRunners(resolve(path));
-    try {
-      exported = await importFile(path);
-    } finally {
-      end();
-    }
-  });
-  return { exported, tests };
+async function loadFile(path: string): Promise<TestFile> {
+  if (!/\.ya?ml$/i.test(path)) return loadTestFile(path);
+  const exported = { default: compileServicesFile(readTextFile(resolve(path)), path) };
+  return { exported, simulations: [], omissions: [], unsupported: [] };
 }
 
 /**

@@ -1,0 +1,127 @@
+// Loads a file's `simTest`s as simulations. A campaign interleaves the runs of several tests, so
+// if there are hooks, each test gets its own instance of the project's modules for them to set up.
+
+import { resolve } from 'node:path';
+import { setImmediate } from 'node:timers/promises';
+import { isDeepStrictEqual } from 'node:util';
+
+import { SetupError, type SimulationModule } from '../../scenario/index.ts';
+import type { Omission } from '../../search/index.ts';
+import type { DeclaredTest } from '../declared-test.ts';
+import type { SimWorld } from '../sim-world.ts';
+import { createTestSubject, planTestBody } from '../test-run.ts';
+import { importFile, ModuleError, toLoadError, type Exported } from './import-file.ts';
+import { listUnsupportedSettings } from './runner-config.ts';
+import { stubTestRunners } from './runner-globals.ts';
+import { getLoadedRunners } from './runner-stand-ins.ts';
+import { TestCollection } from './test-collection.ts';
+import { applyHooks, hasHooks } from './test-hooks.ts';
+import { describeUnsupported, recordUnsupported, takeUnsupported } from './unsupported-features.ts';
+
+export interface TestFile {
+  readonly exported: Exported;
+  readonly simulations: readonly SimulationModule[];
+  readonly omissions: readonly Omission[];
+  /** The features because of which the tests may behave differently than in their runner. */
+  readonly unsupported: readonly string[];
+}
+
+/** A scenario has one plan for all seeds. The plans of this many seeds are compared. */
+const COMPARED_SEEDS = 20;
+
+/** @throws ModuleError */
+export async function loadTestFile(path: string): Promise<TestFile> {
+  const hostGlobals = new Set(Object.keys(globalThis));
+  try {
+    const { exported, collection } = await collect(path, 0);
+    const hasTests = collection.simTests.length > 0;
+    if (hasTests) checkSettings(path);
+    const tests = await prepareTests(path, collection, hostGlobals);
+    const simulations: SimulationModule[] = [];
+    for (const test of tests) simulations.push(createSimulation(test, await plan(test), path));
+    const unsupported = takeUnsupported();
+    return { exported, simulations, omissions: collection.listOmitted(), unsupported };
+  } catch (error) {
+    // A missing feature is the likely cause of the error.
+    const failure = toLoadError(path, error);
+    if (getLoadedRunners().size > 0) checkSettings(path);
+    const unsupported = takeUnsupported();
+    if (unsupported.length > 0) failure.message += `\n${path}: ${describeUnsupported(unsupported)}`;
+    throw failure;
+  }
+}
+
+async function collect(
+  path: string,
+  instance: number,
+): Promise<{ readonly exported: Exported; readonly collection: TestCollection }> {
+  const collection = new TestCollection();
+  const restore = stubTestRunners(resolve(path));
+  try {
+    return { exported: await collection.collect(() => importFile(path, instance)), collection };
+  } finally {
+    restore();
+  }
+}
+
+function checkSettings(path: string): void {
+  const runners = [...getLoadedRunners().keys()];
+  for (const runner of runners.length > 0 ? runners : (['mocha'] as const))
+    for (const setting of listUnsupportedSettings(runner, resolve(path))) recordUnsupported(setting);
+}
+
+let instanceCount = 0;
+
+async function prepareTests(path: string, collection: TestCollection, hostGlobals: ReadonlySet<string>): Promise<DeclaredTest[]> {
+  const selected = collection.listSelected();
+  const isIsolated = selected.some(({ block }) => hasHooks(block));
+  const tests: DeclaredTest[] = [];
+  for (const [index, first] of selected.entries()) {
+    const before = readSharedState(hostGlobals);
+    // Even the first test needs a new instance, because other files share the original modules.
+    const own = isIsolated ? (await collect(path, ++instanceCount)).collection.listSelected()[index] : first;
+    if (own?.test.name !== first.test.name)
+      throw new ModuleError(path, describeUnsupported(['hooks in a file that declares other tests when it is loaded again']));
+    tests.push(await applyHooks(own));
+    const after = readSharedState(hostGlobals);
+    for (const key of index === 0 ? [] : [...before.keys(), ...after.keys()])
+      if (!Object.is(before.get(key), after.get(key)))
+        recordUnsupported(`a different value of ${key} for each test`);
+  }
+  return tests;
+}
+
+/** Returns the variables that all instances of the modules share. */
+function readSharedState(hostGlobals: ReadonlySet<string>): Map<string, unknown> {
+  const state = new Map<string, unknown>();
+  for (const [key, value] of Object.entries(process.env)) state.set(`process.env.${key}`, value);
+  for (const key of Object.keys(globalThis))
+    if (!hostGlobals.has(key)) state.set(`globalThis.${key}`, Reflect.get(globalThis, key));
+  return state;
+}
+
+/** If the body throws before `sim.run()`, this rejects with that error. */
+async function plan(test: DeclaredTest): Promise<SimWorld> {
+  let returned = Promise.resolve();
+  try {
+    return planTestBody({ ...test, body: (sim) => (returned = test.body(sim)) });
+  } catch (error) {
+    await Promise.race([returned, setImmediate()]);
+    throw error;
+  }
+}
+
+function createSimulation(test: DeclaredTest, world: SimWorld, path: string): SimulationModule {
+  const readPlan = (sim: SimWorld): unknown => [sim.faults, sim.durationUs, sim.listRules()];
+  for (let seed = 2; seed <= COMPARED_SEEDS; seed += 1)
+    if (!isDeepStrictEqual(readPlan(world), readPlan(planTestBody(test, String(seed)))))
+      recordUnsupported(`faults, rules or a duration that depend on the seed ("${test.name}")`);
+  const { document, protocols } = createTestSubject(test, world, resolve(path), (hasReturned) => {
+    if (!hasReturned)
+      recordUnsupported('waiting for real timers or I/O after sim.run(), in the body or in a hook');
+    const unsupported = takeUnsupported();
+    if (unsupported.length > 0)
+      throw new SetupError(`${test.name}: ${describeUnsupported(unsupported)}`);
+  });
+  return { scenario: document, protocol: protocols[test.name]! };
+}

@@ -1,0 +1,43 @@
+import type { DeclaredTest } from '../declared-test.ts';
+import type { Block, CollectedTest, Hook } from './test-collection.ts';
+import { recordUnsupported } from './unsupported-features.ts';
+
+export function hasHooks({ path }: Block): boolean {
+  return path.some((block) => block.beforeAll.length + block.beforeEach.length + block.afterEach.length > 0);
+}
+
+/**
+ * Runs the hooks that precede a test. Any run can be a worker's last, so the returned test runs
+ * `afterEach` after each one, and then `beforeEach` for the next. `afterAll` cannot be repeated.
+ */
+export async function applyHooks({ test, block: { path } }: CollectedTest): Promise<DeclaredTest> {
+  if (path.some(({ afterAll }) => afterAll.length > 0))
+    recordUnsupported('afterAll (or `after`), because no worker sees all runs');
+  if ((await runHooks(path.flatMap((block) => block.beforeAll))).length > 0)
+    recordUnsupported('a cleanup function that beforeAll returns');
+  const beforeEach = path.flatMap((block) => block.beforeEach);
+  const afterEach = path.toReversed().flatMap((block) => block.afterEach);
+  let cleanups = await runHooks(beforeEach);
+  if (afterEach.length + cleanups.length === 0) return test;
+  return {
+    ...test,
+    body: async (sim) => {
+      await test.body(sim);
+      try {
+        await runHooks([...afterEach, ...cleanups]);
+      } finally {
+        cleanups = await runHooks(beforeEach);
+      }
+    },
+  };
+}
+
+/** Returns the cleanup functions of the hooks, last first. */
+async function runHooks(hooks: readonly Hook[]): Promise<Hook[]> {
+  const cleanups: Hook[] = [];
+  for (const hook of hooks) {
+    const result = await hook();
+    if (typeof result === 'function') cleanups.unshift(result as Hook);
+  }
+  return cleanups;
+}
