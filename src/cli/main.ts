@@ -21,6 +21,8 @@ export async function main(args: readonly string[]): Promise<void> {
       throw error;
     }).then((code) => process.exit(code));
   });
+  const { redirectUserOutput } = await import('./io/user-output.ts');
+  redirectUserOutput();
   process.exitCode = await run(args);
 }
 

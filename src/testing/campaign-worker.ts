@@ -3,7 +3,7 @@ import { parentPort, workerData } from 'node:worker_threads';
 
 import { toSavedRun } from '../report/index.ts';
 import { PROTOCOLS, SetupError } from '../scenario/index.ts';
-import { AmbientGuard } from '../sim/index.ts';
+import { AmbientGuard, NodeOutput } from '../sim/index.ts';
 import {
   BLOCKING_STEP,
   forwardPhases,
@@ -25,6 +25,7 @@ const reply: (message: WorkerReply) => void = replyToParent;
 
 async function start(): Promise<void> {
   AmbientGuard.keepInstalled();
+  NodeOutput.isEchoed = false;
   forwardPhases();
   // The main thread has already accepted these files.
   for (const file of modules) await loadUserModule(file, () => undefined);

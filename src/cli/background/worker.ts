@@ -2,6 +2,7 @@
 
 import { parentPort, workerData } from 'node:worker_threads';
 
+import { NodeOutput } from '../../sim/index.ts';
 import { loadUserModule } from '../../testing/index.ts';
 import { serializeError, type JobMessage, type JobReply } from './background.ts';
 import { JOBS } from './jobs.ts';
@@ -13,6 +14,7 @@ process.setSourceMapsEnabled(true);
 const reply: (message: JobReply) => void = replyToParent;
 
 async function start(): Promise<void> {
+  NodeOutput.isEchoed = false;
   // The main thread has already accepted these files.
   for (const file of (workerData as { readonly modules: readonly string[] }).modules)
     await loadUserModule(file, () => undefined);

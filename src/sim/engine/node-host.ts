@@ -208,12 +208,16 @@ export class NodeHost {
     this.#hasReplacedProcess = false;
     this.onUncaught = undefined;
     this.ownGlobals = undefined;
+    const { guard } = this.simulation;
+    const { runningNode } = guard;
+    guard.runningNode = this.id;
     try {
       this.program = this.#factory(this.#beginIncarnation());
       this.#trackIfAsync('onStart', this.program.onStart?.());
     } catch (error) {
       this.fail(error);
     }
+    guard.runningNode = runningNode;
   }
 
   #beginIncarnation(): IncarnationEnv {
@@ -421,7 +425,9 @@ export class NodeHost {
 
   /** Runs `action` as code of this node, so that an exception in it crashes the node. */
   act(action: () => void): void {
-    const { realm } = this.simulation;
+    const { realm, guard } = this.simulation;
+    const { runningNode } = guard;
+    guard.runningNode = this.id;
     const outer = AmbientGuard.programGlobals;
     realm?.switchTo?.(this.ownGlobals ?? null);
     try {
@@ -430,6 +436,7 @@ export class NodeHost {
     } catch (error) {
       this.fail(error);
     }
+    guard.runningNode = runningNode;
     if (outer !== null) realm?.switchTo?.(outer);
   }
 

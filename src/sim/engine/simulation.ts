@@ -28,6 +28,7 @@ import {
 import { onNextMacrotask, runPromiseJobs } from './promise-jobs.ts';
 import { RandomStreams, type RandomStream } from './random.ts';
 import { RunContext } from './run-context.ts';
+import { NodeOutput } from '../guard/node-output.ts';
 import { RunGuard, type Realm } from '../guard/run-guard.ts';
 import type { RunningTask } from './tasks.ts';
 import type { NamedTimer } from './timers.ts';
@@ -178,6 +179,7 @@ export class Simulation {
       (reason, promise) => {
         this.hosts[this.#currentNode]?.fail(reason, 'unhandledRejection', promise);
       },
+      (options.guard ?? true) === true ? new NodeOutput(this) : null,
     );
     this.on(START, (slot) => {
       this.#onStart(slot);
@@ -442,6 +444,7 @@ export class Simulation {
   #runUntilAsyncWait(limits: RunLimits): boolean {
     const isDue = this.#loop(limits);
     if (!this.asyncWoken) return isDue;
+    this.guard.runningNode = this.#currentNode;
     if (!runPromiseJobs())
       throw new Error(
         `${this.firstAsync ?? 'a task'} is async, so it would only continue after the run has ended. Use \`await simulateAsync(...)\` instead of ` +
@@ -457,7 +460,7 @@ export class Simulation {
    * stopped for the watchdog.
    */
   #loop(limits: RunLimits): boolean {
-    const { queue, trace, watchdog } = this;
+    const { queue, trace, watchdog, guard } = this;
     const handlers = this.#handlers;
     const untilUs = limits.untilUs ?? Infinity;
     const maxEvents = limits.maxEvents ?? Infinity;
@@ -475,13 +478,14 @@ export class Simulation {
       this.nowUs = atUs;
       const slot = queue.pop();
       this.#lastSlot = slot;
-      this.#currentNode = queue.node[slot]!;
+      this.#currentNode = guard.runningNode = queue.node[slot]!;
       if (this.#storesRows) trace.beginDispatch(queue.cause[slot]!);
       const kind = queue.kind[slot]!;
       if (kind === DELIVER) onDeliver(slot);
       else if (kind === TIMER) onTimer(slot);
       else handlers[kind]!(slot);
       queue.release(slot);
+      guard.runningNode = -1;
       // A cancelled timer or an unneeded timeout is popped from the queue but does not count as an
       // event.
       if (this.observer !== null && trace.events !== before) this.observer.onEvent?.(trace.events);

@@ -1,5 +1,6 @@
 import { suspendStrictRejections } from '../../node-internals/host/index.ts';
 import { AmbientAccessError, AmbientGuard } from './guard.ts';
+import type { NodeOutput } from './node-output.ts';
 import { ignoreRejections, listenToRejections } from '../engine/promise-jobs.ts';
 
 /**
@@ -27,6 +28,9 @@ export class RunGuard {
    * installing it.
    */
   staysInstalled = false;
+  /** The node whose code is running, or -1. */
+  runningNode = -1;
+  readonly #output: NodeOutput | null;
   readonly #guard: AmbientGuard | null;
   readonly #onRejection: (reason: unknown, promise: unknown) => void;
   /** Null while the guard is not installed. */
@@ -41,7 +45,9 @@ export class RunGuard {
   constructor(
     guard: AmbientGuard | null,
     onRejection: (reason: unknown, promise: unknown) => void,
+    output: NodeOutput | null = null,
   ) {
+    this.#output = output;
     this.#guard = guard;
     this.#onRejection = onRejection;
   }
@@ -57,6 +63,7 @@ export class RunGuard {
       part();
       isDone = true;
     } finally {
+      this.runningNode = -1;
       if (!isDone || !this.staysInstalled) this.uninstall();
     }
     this.check();
@@ -71,6 +78,7 @@ export class RunGuard {
 
   #install(realm: Realm | null): void {
     if (this.staysInstalled && this.#stopListening !== null) return;
+    this.#output?.install();
     this.#guard?.install();
     this.#stopListening = listenToRejections((reason, promise) => {
       // The guard has already recorded an `AmbientAccessError` and will fail the run with it.
@@ -88,6 +96,7 @@ export class RunGuard {
     if (this.#stopListening === null) return;
     this.#realm?.leave();
     this.#guard?.uninstall();
+    this.#output?.uninstall();
     this.#resumeStrictRejections?.();
     this.#stopListening();
     this.#stopListening = null;

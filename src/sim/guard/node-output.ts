@@ -1,0 +1,73 @@
+import { Replacements } from '../../util/index.ts';
+import { PRINT } from '../engine/event-kind.ts';
+import type { Simulation } from '../engine/simulation.ts';
+import { Trace } from '../engine/trace.ts';
+
+/** The other methods of `console` print through these, or through the streams. */
+const CONSOLE_METHODS = ['log', 'info', 'debug', 'warn', 'error'] as const;
+
+/**
+ * Records what a node writes to the host's console, stdout or stderr in the trace. The lines are
+ * not hashed, so adding one keeps the run.
+ * @internal
+ */
+export class NodeOutput {
+  /** Whether the lines are also printed. The command line shows them in its timeline instead. */
+  static isEchoed = true;
+  readonly #simulation: Simulation;
+  readonly #replacements = new Replacements();
+  #isEchoing = false;
+
+  constructor(simulation: Simulation) {
+    this.#simulation = simulation;
+  }
+
+  install(): void {
+    const host = (globalThis as { readonly process?: Partial<NodeJS.Process> }).process;
+    if (host?.getBuiltinModule === undefined) return;
+    const { format } = host.getBuiltinModule('node:util');
+    for (const method of CONSOLE_METHODS) {
+      const print = console[method].bind(console);
+      this.#replacements.setValue(console, method, (...args: unknown[]) => {
+        if (this.#isFromNode) this.#record(format(...args), print);
+        else print(...args);
+      });
+    }
+    for (const stream of [host.stdout!, host.stderr!]) {
+      const write = stream.write.bind(stream) as (...args: unknown[]) => boolean;
+      this.#replacements.setValue(stream, 'write', (chunk: string | Uint8Array, ...rest: unknown[]) => {
+        if (!this.#isFromNode) return write(chunk, ...rest);
+        const text = typeof chunk === 'string' ? chunk : new TextDecoder().decode(chunk);
+        this.#record(text.replace(/\n$/, ''), (line) => write(`${line}\n`));
+        rest.find((arg): arg is (error: null) => void => typeof arg === 'function')?.(null);
+        return true;
+      });
+    }
+  }
+
+  uninstall(): void {
+    this.#replacements.undo();
+  }
+
+  get #isFromNode(): boolean {
+    return this.#simulation.guard.runningNode >= 0 && !this.#isEchoing;
+  }
+
+  #record(text: string, echo: (line: string) => void): void {
+    const simulation = this.#simulation;
+    const { trace, nowUs: timeUs, elapsedUs } = simulation;
+    const node = simulation.guard.runningNode;
+    for (const line of text.split('\n')) {
+      if (trace.level === 'full') simulation.observer?.onLog?.(node, line);
+      const digest = simulation.digester.ofString(line);
+      Trace.recordUnhashed(trace, { timeUs, kind: PRINT, node, digest, payload: line });
+      if (!NodeOutput.isEchoed) continue;
+      this.#isEchoing = true;
+      try {
+        echo(`[${simulation.nameOf(node)} ${(elapsedUs / 1e6).toFixed(6)}s] ${line}`);
+      } finally {
+        this.#isEchoing = false;
+      }
+    }
+  }
+}
