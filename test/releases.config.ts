@@ -22,6 +22,7 @@ export default mergeConfig(shared, {
     include: [
       'test/node-internals/**/*.test.ts',
       'test/services/runtime/**/*.test.ts',
+      'test/runners/node-release.long.test.ts',
       'test/packages/packages.long.test.ts',
     ],
     exclude: [

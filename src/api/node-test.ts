@@ -4,22 +4,12 @@ import { test } from 'node:test';
 import {
   campaignWith,
   formatRerunCommand,
+  listLoaderFlags,
   simTestWith,
   type CampaignTest,
   type SimTest,
   type TestRunnerAdapter,
 } from '../testing/index.ts';
-
-/**
- * Returns the Node.js flags that load the tests, such as `--import tsx`, without the `--test*`
- * flags.
- */
-function listLoaderFlags(): string[] {
-  return process.execArgv.filter((arg, index, all) => {
-    const option = arg.startsWith('-') ? arg : all[index - 1];
-    return option?.startsWith('--test') !== true;
-  });
-}
 
 const adapter: TestRunnerAdapter = {
   register: (name, body, timeout) => {
@@ -27,7 +17,7 @@ const adapter: TestRunnerAdapter = {
   },
   rerun: (name) =>
     formatRerunCommand(
-      ['node', ...listLoaderFlags(), '--test', '--test-name-pattern'],
+      ['node', ...listLoaderFlags(process.execArgv), '--test', '--test-name-pattern'],
       name,
       // `node --test` runs each test file in its own process.
       process.argv[1],

@@ -3,7 +3,7 @@
 export { serializeCampaign } from './campaign/campaign-json.ts';
 export { describeReplacedWorkers, describeSkipped } from './campaign/campaign-notes.ts';
 export { formatProgressDisplay, formatProgressLine } from './campaign/campaign-progress.ts';
-export { formatBucket, formatShrinkCommand } from './campaign/bucket-text.ts';
+export { formatBucket, formatShrinkCommand, selectGeneration } from './campaign/bucket-text.ts';
 export { formatCampaign, formatCampaignSummary } from './campaign/campaign-text.ts';
 export {
   createViolationNotes,
@@ -47,18 +47,17 @@ export { createPlaygroundDocument, MAX_PLAYGROUND_EVENTS } from './html/playgrou
 export { RunProbe } from './html/run-probe.ts';
 export { SourceLocationRecorder, type RowLocations } from './html/source-locations.ts';
 export { packageVersion } from './package-version.ts';
-export { quoteShellArgument } from './replay-command.ts';
+export { formatCommand, formatReplayCommand, quoteShellArgument, type RunSelector } from './replay-command.ts';
 export {
-  formatProtocolOption,
   formatScenarioArgument,
   formatSharedScenarioArgument,
   projectPath,
   findOrigin,
   recordOrigin,
   reproduceCommand,
-  reproduceFolderCommand,
+  selectScenario,
   sharedPath,
-  sharedReproduceCommand,
+  type PathFormatter,
 } from './reproduce.ts';
 export {
   getRunFolder,

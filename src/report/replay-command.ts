@@ -1,17 +1,34 @@
 import { visible } from '../util/index.ts';
 import { SHORT_HASH_DIGITS } from './text/format.ts';
 
-/** Returns the command that replays a run. `scenario` is a scenario name or path. */
-export function formatReplayCommand(
-  scenario: string,
-  seed: string,
-  without: readonly string[],
-  hash: string,
-): string {
-  const args = [scenario, '--seed', seed];
-  if (without.length > 0) args.push('--without', ...without);
-  args.push('--expect', hash.slice(0, SHORT_HASH_DIGITS));
-  return `npx splitbrain replay ${args.map(quoteShellArgument).join(' ')}`;
+/** The arguments that select a scenario, or one of its runs, on the command line. */
+export interface RunSelector {
+  /** The name of a bundled scenario, or a path from the working directory. */
+  readonly target: string;
+  readonly seed?: string | undefined;
+  /** A suite generates a scenario for each seed even if this is false. */
+  readonly swarm?: boolean | undefined;
+  readonly strategy?: string | undefined;
+  readonly set?: readonly string[] | undefined;
+  readonly protocol?: string | undefined;
+}
+
+/** Options by their long name. A list repeats its option, and false or undefined omits it. */
+export type CommandOptions = Readonly<Record<string, string | number | boolean | readonly string[] | undefined>>;
+
+/** Builds a command for the user to paste into a shell. */
+export function formatCommand(name: string, { target, seed, swarm, strategy, set, protocol }: RunSelector, options: CommandOptions = {}): string {
+  const all: CommandOptions = { seed, swarm, strategy, set, protocol, ...options };
+  const args = Object.entries(all).flatMap(([key, value]) => {
+    if (value === undefined || value === false) return [];
+    return value === true ? [`--${key}`] : [value].flat().flatMap((item) => [`--${key}`, String(item)]);
+  });
+  return `npx splitbrain ${name} ${[target, ...args].map(quoteShellArgument).join(' ')}`;
+}
+
+/** Returns the command that replays a run and verifies its hash. */
+export function formatReplayCommand(run: RunSelector, hash: string, options: CommandOptions = {}): string {
+  return formatCommand('replay', run, { ...options, expect: hash.slice(0, SHORT_HASH_DIGITS) });
 }
 
 /**

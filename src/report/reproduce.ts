@@ -5,38 +5,44 @@
 
 import { getProtocolFile, isSelfContained, type RunResult } from '../scenario/index.ts';
 import { isInside, nodePath, packagePath, realPath } from '../util/index.ts';
-import { formatReplayCommand, quoteShellArgument } from './replay-command.ts';
+import { formatReplayCommand, type CommandOptions, type RunSelector } from './replay-command.ts';
 
 /**
- * Returns the one-line command that reproduces this run from the working directory. `without` lists
- * the faults that were omitted from the run.
+ * Returns the command that reproduces this run in any checkout of the project. `options` are those
+ * of `replay` that changed the run.
  */
 export function reproduceCommand(
-  result: RunResult,
-  without: readonly string[] = [],
+  { scenario: { name, file, subject }, seed, hash }: RunResult,
+  options: CommandOptions = {},
   formatPath: PathFormatter = projectPath,
 ): string {
-  const { name, subject } = result.scenario;
-  const { file, overrides } = findOrigin(result.scenario.file);
-  const argument = formatScenarioArgument(name, file, formatPath);
-  return (
-    formatReplayCommand(argument, result.seed, without, result.hash) +
-    formatSetOptions(overrides) +
-    formatProtocolOption(subject.name, file, formatPath)
-  );
+  return formatReplayCommand({ ...selectScenario(name, file, subject.name, formatPath), seed }, hash, options);
 }
 
-/** The file that the user named, and the `key=value` overrides that `--set` applied to it. */
-interface Origin {
+/** Selects a scenario without naming a file that a command derived from it. */
+export function selectScenario(name: string, path: string | null, protocol: string, formatPath: PathFormatter = projectPath): RunSelector {
+  const { file, overrides, swarm, strategy } = findOrigin(path);
+  return {
+    target: formatScenarioArgument(name, file, formatPath),
+    swarm,
+    strategy,
+    set: overrides,
+    protocol: findProtocolArgument(protocol, file, formatPath),
+  };
+}
+
+/** The file that the user named, and the options that derived another scenario from it. */
+export interface Origin extends Pick<RunSelector, 'swarm' | 'strategy'> {
   readonly file: string | null;
+  /** The values of `--set`. */
   readonly overrides: readonly string[];
 }
 
 const origins = new Map<string | null, Origin>();
 
 /**
- * Records that `--set` wrote `copy`. Commands then name the original and repeat the overrides,
- * because the copy does not exist on another machine.
+ * Records how `copy` was derived. Commands then name the original and repeat the options, because
+ * the copy does not exist on another machine.
  */
 export function recordOrigin(copy: string, origin: Origin): void {
   origins.set(copy, origin);
@@ -46,34 +52,24 @@ export function findOrigin(file: string | null): Origin {
   return origins.get(file) ?? { file, overrides: [] };
 }
 
-/** Returns the `--set` options, each with a leading space. */
-export function formatSetOptions(overrides: readonly string[] = []): string {
-  return overrides.map((override) => ` --set ${quoteShellArgument(override)}`).join('');
-}
-
 /**
  * Like {@link reproduceCommand}, for files that are shared: it reveals no directories of this
  * machine.
  */
 export function sharedReproduceCommand(result: RunResult): string {
-  return reproduceCommand(result, [], sharedPath);
+  return reproduceCommand(result, {}, sharedPath);
 }
 
 /**
- * Returns the `--protocol` option for a user-defined protocol. Returns an empty string for a
+ * Returns the value of `--protocol` for a user-defined protocol. Returns undefined for a
  * built-in protocol, and for a scenario that is defined in the protocol's file or names it under
  * `protocolFile`.
  */
-export function formatProtocolOption(
-  protocol: string,
-  file: string | null,
-  formatPath: PathFormatter = projectPath,
-): string {
+function findProtocolArgument(protocol: string, file: string | null, formatPath: PathFormatter): string | undefined {
   const code = getProtocolFile(protocol);
-  if (code === null) return '';
-  if (file !== null && (isInFile(code, file) || isSelfContained(nodePath().resolve(file))))
-    return '';
-  return ` --protocol ${quoteShellArgument(formatPath(code))}`;
+  if (code === null) return undefined;
+  const isFound = file !== null && (isInFile(code, file) || isSelfContained(nodePath().resolve(file)));
+  return isFound ? undefined : formatPath(code);
 }
 
 /**
@@ -83,11 +79,6 @@ export function formatProtocolOption(
 export function isInFile(code: string, scenarioFile: string): boolean {
   const file = nodePath().resolve(scenarioFile);
   return file === code || file.startsWith(`${code}:`);
-}
-
-/** Returns the command that replays a saved run with the schedule in its directory. */
-export function reproduceFolderCommand(folder: string): string {
-  return `npx splitbrain replay ${quoteShellArgument(projectPath(folder))}`;
 }
 
 /**

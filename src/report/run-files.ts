@@ -9,7 +9,7 @@ import { getOutcome, listRecordingNodes, type RunResult } from '../scenario/inde
 import { isInside, maskData, maskSecrets, realPath } from '../util/index.ts';
 import { packageVersion } from './package-version.ts';
 import { toSafeFileName, POINTERS } from './safe-file-name.ts';
-import { projectPath } from './reproduce.ts';
+import { findOrigin, formatScenarioArgument, projectPath, type Origin } from './reproduce.ts';
 import { serializeRun } from './export/run-json.ts';
 
 /** The directory of saved runs, relative to the working directory. */
@@ -22,6 +22,8 @@ export interface RunRecord {
   readonly splitbrain: string;
   readonly node: string;
   readonly scenarioFile: string | null;
+  /** Set if `scenarioFile` was derived. Its `file` is a path or the name of a bundled scenario. */
+  readonly origin?: Origin;
   /** The text of the scenario, so that a replay does not depend on the original file. */
   readonly scenarioText: string;
   /** The digest of the original text, if `scenarioText` has masked secrets. */
@@ -81,10 +83,12 @@ export function writeRunFiles(
   const folder = getRunFolder(data);
   const schedule = maskData(data.schedule);
   const maskedText = maskSecrets(scenarioText);
+  const origin = findOrigin(scenarioFile);
   const record: RunRecord = {
     splitbrain: packageVersion(),
     node: process.version,
     scenarioFile: scenarioFile === null ? null : toStoredPath(scenarioFile),
+    ...(origin.file !== scenarioFile && { origin: maskData({ ...origin, file: formatScenarioArgument(data.scenarioName, origin.file) }) }),
     scenarioText: maskedText,
     ...(maskedText !== scenarioText && { scenarioDigest: hashJson(scenarioText) }),
     seed,

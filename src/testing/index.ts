@@ -10,6 +10,7 @@ export { importFile, ModuleError } from './modules/import-file.ts';
 export { loadProtocolFile } from './modules/protocol-file.ts';
 export { withProtocolFile } from './modules/protocol-path.ts';
 export { loadUserModule } from './modules/user-modules.ts';
+export { listLoaderFlags } from './node-flags.ts';
 export {
   campaignWith,
   formatRerunCommand,

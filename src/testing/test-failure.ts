@@ -11,6 +11,7 @@ import { BrokenRule } from './sim-world.ts';
 import { listUserFrames } from './user-frames.ts';
 import { formatDuration, getProtocolFile, PROTOCOLS, type RunResult } from '../scenario/index.ts';
 import {
+  formatCommand,
   formatFailureName,
   formatRunParts,
   formatShrunkRun,
@@ -125,7 +126,7 @@ function saveRun(run: RunResult, { document }: Subject, modules: readonly string
     const copy = { ...run, scenario, figures: run.figures };
     const folder = writeRunFiles(toSavedRun(copy), writeScenario(document), modules);
     return [
-      `  Inspect     npx splitbrain report ${quoteShellArgument(folder)}`,
+      `  Inspect     ${formatCommand('report', { target: folder })}`,
       '              (replay -v, show, diff and export also accept this path, or last-failed)',
     ];
   } catch (error) {

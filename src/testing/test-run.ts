@@ -250,6 +250,10 @@ class ResumableTestBody implements TestRun {
       throw new Error(`${name}: the test body must not await anything before \`sim.run(...)\``);
   }
 
+  get goals(): ReadonlyMap<string, boolean> {
+    return this.world.goals;
+  }
+
   end(run: EndedRun): readonly InvariantViolation[] {
     // In these cases `sim.run()` would throw, so the rest of the body does not run.
     if (run.failures.length > 0 || run.unsupported.length > 0) return [];

@@ -134,7 +134,7 @@ describe.each([
 
     project.move(`${kind}, moved`);
     expectReproduced(project.paste(reproduce));
-    expectReproduced(project.paste(commandAfter('Reproduce', shrink)));
+    expectReproduced(project.paste(commandAfter('Inspect', shrink)));
     expect(project.cli('report fuzz.json -o report.html').code).toBe(0);
     expect(reportCommand(project.read('report.html'))).toBe(reproduce);
     expect(project.paste(`${commandAfter('Save', shrink)} --name ids`).code).toBe(0);

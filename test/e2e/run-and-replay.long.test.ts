@@ -184,7 +184,7 @@ describe('splitbrain replay', () => {
     expect(edited.code).toBe(0);
     expect(edited.stderr).toEqual(matchMessage('schedule.json'));
     expect(runOf(edited.stdout).hash).not.toBe(hash);
-    expect(runOf(edited.stdout).reproduce).toBe(`npx splitbrain replay ${folder}`);
+    expect(runOf(edited.stdout).reproduce).toContain(`npx splitbrain replay ${folder} --expect`);
     writeFileSync(file, '[{ "id": "f1" }]');
     const broken = await shop.cli(['replay', 'last']);
     expect(broken.code).toBe(64);

@@ -33,6 +33,7 @@ export interface CorpusOptions {
 
 export interface CorpusAddOptions extends CorpusOptions {
   readonly seed?: string;
+  readonly set?: readonly string[];
   readonly swarm?: boolean;
   readonly strategy: Strategy;
   readonly name?: string;
@@ -76,6 +77,7 @@ function addEntry(
     arg.endsWith('.yaml') &&
     existsSync(arg) &&
     !isGenerated &&
+    options.set === undefined &&
     seed === opened.subject.document.seed;
   writeCorpusScenario(
     scenarioFile,

@@ -16,7 +16,9 @@ import {
 } from '../../search/index.ts';
 import {
   createViolationNotes,
+  formatCommand,
   formatExploration,
+  selectScenario,
   serializeExploration,
 } from '../../report/index.ts';
 import { displayName, slugify } from '../../util/index.ts';
@@ -75,12 +77,25 @@ export async function exploreCommand(
       writeCounterexample(world, violation, index, options),
     ),
   );
-  const summary = { world, end, reached, elapsedMs, files };
+  const command = options.out === undefined ? formatExploreCommand(world, options) : undefined;
+  const summary = { world, end, reached, elapsedMs, files, command };
   if (options.json === true) print(JSON.stringify(serializeExploration(summary), null, 2));
   else printLines(formatExploration(summary, getStdoutStyle(options)));
   if (end === 'interrupted') return signals.exitCode();
   if (end === 'violated') return EXIT.violated;
   return end === 'covered' ? EXIT.ok : EXIT.inconclusive;
+}
+
+function formatExploreCommand(
+  { subject: { document, file } }: SmallWorld,
+  { bounds, servers, clients, bug, order, all, states, time, seed }: ExploreCommandOptions,
+): string {
+  // `explore` has no `--set`. `--protocol` implies the only override that it can have.
+  const scenario = { ...selectScenario(document.name, file, document.protocol), set: [], seed };
+  return formatCommand('explore', scenario, {
+    bounds, servers, clients: clients !== 1 && clients, bug, order: order !== 'bfs' && order,
+    ...(all === true && { all, states, time: time && `${time}ms` }),
+  });
 }
 
 function createWorld(name: string, options: ExploreCommandOptions): SmallWorld {

@@ -36,9 +36,7 @@ import {
   formatShrunkFailure,
   formatSwarmConfiguration,
   packageVersion,
-  quoteShellArgument,
   serializeCampaign,
-  sharedPath,
   toSavedRun,
 } from '../../report/index.ts';
 import { Background } from '../background/background.ts';
@@ -65,7 +63,6 @@ import { appendSummary, writeResolved, writeOutputFile } from '../runs/scenario-
 import { findStartupFailure } from '../runs/startup-failure.ts';
 import { EventStream } from '../io/event-stream.ts';
 import { catchSignals } from '../io/signals.ts';
-import { formatShrunkArguments } from './shrink.ts';
 import { omitUnprovenFaults, shrinkBucket, type ShrunkBucket } from './shrink-buckets.ts';
 import { displayName } from '../../util/index.ts';
 
@@ -226,8 +223,7 @@ async function printStartupFailure(
 ): Promise<boolean> {
   const run = await findStartupFailure(subjects);
   if (run === null) return false;
-  const command = `npx splitbrain run ${quoteShellArgument(sharedPath(run.scenario.file!))}`;
-  printRun(run, options, command);
+  printRun(run, options);
   return true;
 }
 
@@ -288,7 +284,8 @@ async function reportFailures(
         : null;
     if (shrunk !== null) all.push(shrunk);
     show([
-      ...(shrunk === null ? formatShrinkCommand(result, bucket) : formatShrunk(shrunk, options)),
+      ...(shrunk === null ? [] : formatShrunk(shrunk, options)),
+      ...formatShrinkCommand(result, bucket),
       '',
     ]);
   }
@@ -305,7 +302,7 @@ function formatShrunk({ shrunk, file, story }: ShrunkBucket, options: FuzzOption
   return [
     ...formatShrunkFailure(shrunk, getStdoutStyle(options), story, options.verbose === true),
     `  Written to  ${file}`,
-    `  Reproduce   npx splitbrain replay ${formatShrunkArguments(shrunk, file)}`,
+    '              (replay, report and corpus add accept this file)',
   ];
 }
 

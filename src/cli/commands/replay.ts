@@ -1,8 +1,7 @@
 import type { Strategy } from '../../search/index.ts';
 import {
+  formatReplayCommand,
   replayStory,
-  reproduceCommand,
-  reproduceFolderCommand,
   serializeRun,
   toFailedRun,
 } from '../../report/index.ts';
@@ -13,6 +12,7 @@ import { suggestDiffCommand, describeHashMismatch } from '../runs/hash-mismatch.
 import { openRun, type OpenedRun } from '../runs/open-run.ts';
 import { print, printLines, getStdoutStyle, getStdoutWidth, printStderr } from '../io/output.ts';
 import { omitFaults } from '../runs/schedule-without.ts';
+import { selectRun } from '../runs/select-run.ts';
 import { runSession } from '../step/session.ts';
 import { Stepper } from '../step/stepper.ts';
 import { recordVerified } from '../runs/verified-run.ts';
@@ -38,6 +38,7 @@ export function replay(arg: string, options: ReplayOptions): number {
     seed: opened.seed,
     schedule: resolveSchedule(opened, options.without ?? []),
     trace: options.verbose === true ? 'full' : 'off',
+    stopAtViolation: options.stopAtViolation ?? false,
     ...(options.until === undefined ? {} : { untilEvent: options.until }),
   };
   const runOnce = (): RunResult => runScenario(opened.scenario, runOptions);
@@ -49,11 +50,8 @@ export function replay(arg: string, options: ReplayOptions): number {
     options,
     () => (story === null ? runOnce() : result).hash,
   );
-  const without = options.without ?? [];
-  const reproduce =
-    opened.keptOnlyIn === null
-      ? reproduceCommand(result, without)
-      : reproduceFolderCommand(opened.keptOnlyIn);
+  const { without, until } = options;
+  const reproduce = formatReplayCommand(selectRun(opened), result.hash, { without, until, 'stop-at-violation': options.stopAtViolation });
   if (options.json === true)
     print(
       JSON.stringify(

@@ -52,6 +52,7 @@ async function buildReport(args: readonly string[], options: ReportOptions): Pro
   if (second !== undefined) {
     if (options.live === true || options.shrink === true || options.set !== undefined)
       throw new CommandError('--live, --set and --shrink apply only to the report of a single run');
+    rejectRunFlags(options, 'two runs', ['swarm', 'strategy']);
     return buildComparisonReport(first, second, options);
   }
   if (isFile(first) && resolveCodeFile(first) === null) {
@@ -73,8 +74,8 @@ async function buildReport(args: readonly string[], options: ReportOptions): Pro
   return buildRunReport(first, options);
 }
 
-function rejectRunFlags(options: ReportOptions, subject: string): void {
-  const flag = (['seed', 'live', 'shrink'] as const).find((name) => options[name] !== undefined);
+function rejectRunFlags(options: ReportOptions, subject: string, flags: readonly (keyof ReportOptions)[] = ['seed', 'live', 'shrink', 'swarm', 'strategy']): void {
+  const flag = flags.find((name) => options[name] !== undefined);
   if (flag !== undefined)
     throw new CommandError(`--${flag} has no effect on the report of ${subject}: remove it`);
 }

@@ -6,6 +6,7 @@ import {
   formatTimeline,
   getTextWidth,
   replayStory,
+  reproduceCommand,
   toSavedRun,
   serializeRun,
   toFailedRun,
@@ -22,13 +23,14 @@ import {
 } from '../../scenario/index.ts';
 import { isSuite } from '../../search/index.ts';
 import { withChanges } from '../inputs/changed-scenarios.ts';
-import { CommandError, exitFor, formatSummary } from '../io/exit-codes.ts';
+import { CommandError, EXIT, exitFor, formatSummary } from '../io/exit-codes.ts';
 import { isBundled, loadScenario, readText, selectScenarios } from '../inputs/find-scenarios.ts';
 import { print, printLines, getStdoutStyle, printStderr } from '../io/output.ts';
 import { ProgressPrinter } from '../io/progress.ts';
 import { withDefaultScenarios } from '../inputs/default-scenarios.ts';
 import { openGenerated } from '../runs/open-run.ts';
 import { printComparison } from '../runs/print-comparison.ts';
+import { listModuleOmissions } from '../inputs/user-code.ts';
 import { readEach } from '../inputs/read-each.ts';
 import { writeRunFolder } from '../runs/run-folder.ts';
 import { catchSignals, hasBeenInterrupted, type CaughtSignals } from '../io/signals.ts';
@@ -109,7 +111,12 @@ export async function run(names: readonly string[], options: RunCommandOptions):
     batch.report(hasStory ? await onNextMacrotask(replay) : null);
   }
   signals.release();
-  return batch.finish();
+  const code = batch.finish();
+  const omissions = listModuleOmissions(names);
+  for (const { reason, isIntended } of omissions)
+    printStderr(`${isIntended === true ? 'note:' : '? INCONCLUSIVE '} ${reason}`);
+  const isPartial = omissions.some(({ isIntended }) => isIntended !== true);
+  return code === EXIT.ok && isPartial ? EXIT.inconclusive : code;
 }
 
 /** The finished runs of one command, and their output. */
@@ -148,9 +155,13 @@ class RunBatch {
   report(story: FailureStory | null): void {
     const result = this.#results.at(-1)!;
     this.#stories.push(story);
-    if (this.#options.json !== true) printRun(result, this.#options, undefined, story);
+    if (this.#options.json !== true) printRun(result, this.#options, this.#reproduce(result), story);
     // After one write error, skip the remaining run folders. The results do not depend on them.
     if (this.#options.files !== false) this.#writeError ??= tryWriteRunFolder(result);
+  }
+
+  #reproduce(result: RunResult): string {
+    return reproduceCommand(result, { 'stop-at-violation': this.#options.stopAtViolation });
   }
 
   /** Prints the summary and returns the exit code. */
@@ -160,7 +171,7 @@ class RunBatch {
     const outcomes = results.map((result) => getOutcome(result.properties));
     const interrupted = this.#signals.signal.aborted;
     if (options.json === true) {
-      const runs = results.map((run, index) => serializeRun(run, undefined, this.#stories[index]));
+      const runs = results.map((run, index) => serializeRun(run, this.#reproduce(run), this.#stories[index]));
       print(JSON.stringify({ runs }, null, 2));
     } else if (options.quiet !== true && !interrupted) printComparison(results, options);
     if (interrupted) printStderr(`Interrupted after ${results.length} of ${this.#total} runs.`);

@@ -13,11 +13,12 @@ import {
 } from '../../search/index.ts';
 import {
   createShrinkNotes,
-  formatProtocolOption,
+  formatCommand,
   formatShrinkResult,
-  projectPath,
-  quoteShellArgument,
+  selectGeneration,
+  selectScenario,
   serializeShrinkResult,
+  type RunSelector,
 } from '../../report/index.ts';
 import { isExperiment } from '../../scenario/index.ts';
 import type { Fault } from '../../sim/index.ts';
@@ -32,6 +33,7 @@ import { displayName, omit, slugify } from '../../util/index.ts';
 import { ProgressPrinter } from '../io/progress.ts';
 import { readRunFolder, resolveRunFolder } from '../runs/run-folder.ts';
 import { writeScenarioFile } from '../runs/scenario-files.ts';
+import { selectRun } from '../runs/select-run.ts';
 import { catchSignals } from '../io/signals.ts';
 
 export interface ShrinkCommandOptions {
@@ -63,7 +65,7 @@ const DEFAULT_TIME_MS = 45_000;
  * returns 130 or 143.
  */
 export async function shrinkCommand(arg: string, options: ShrinkCommandOptions): Promise<number> {
-  const opened = openFailure(arg, options);
+  const { selector, ...opened } = openFailure(arg, options);
   const signals = catchSignals();
   const progress = new ProgressPrinter('auto', options.json === true);
   const background = new Background(signals.signal);
@@ -95,18 +97,22 @@ export async function shrinkCommand(arg: string, options: ShrinkCommandOptions):
     printLines(formatShrinkResult(shrunk, getStdoutStyle(options), story));
     print('');
     print(`  Written to  ${file}`);
-    const args = formatShrunkArguments(shrunk, file);
-    print(`  Reproduce   npx splitbrain replay ${args}`);
-    print(`  Save        npx splitbrain corpus add ${args}`);
+    printLines(formatNextSteps(shrunk, file, selector, options));
   }
   if (abortedBy === 'interrupted')
     printStderr('interrupted: this is the smallest run found so far');
   return interrupted ? signals.exitCode() : EXIT.violated;
 }
 
-/** Formats the command-line arguments that select a shrunk scenario file. */
-export function formatShrunkArguments({ document }: ShrunkRun, file: string): string {
-  return quoteShellArgument(projectPath(file)) + formatProtocolOption(document.protocol, file);
+/** A fresh clone lacks the default file, so the first command then writes it again. */
+function formatNextSteps({ document }: ShrunkRun, file: string, original: RunSelector, { out, signature, runs, time }: ShrinkCommandOptions): string[] {
+  const written = selectScenario(document.name, file, document.protocol);
+  const replay = formatCommand('replay', written);
+  const shrink = formatCommand('shrink', original, { signature, runs, time: time && `${time}ms` });
+  return [
+    ...(out === undefined ? [`  Reproduce   ${shrink}`, `  Inspect     ${replay}`] : [`  Reproduce   ${replay}`]),
+    `  Save        ${formatCommand('corpus add', written)}`,
+  ];
 }
 
 /** Writes the shrunk scenario under a new name and returns the file's path. */
@@ -136,24 +142,26 @@ function createShrunkName({ subject, failure, seed, runName = seed }: ShrunkRun)
 export function openFailure(
   arg: string,
   options: Pick<ShrinkCommandOptions, 'seed' | 'set' | 'swarm' | 'strategy'>,
-): OpenedFailure {
+): OpenedFailure & { readonly selector: RunSelector } {
   const folder = resolveRunFolder(arg);
   if (isRunFolder(folder)) {
     if (options.seed !== undefined)
       throw new CommandError('--seed applies only to scenarios: a run folder already has a seed');
     const { record } = readRunFolder(folder);
-    const { scenario, seed, schedule, hash } = openRun(
+    const opened = openRun(
       arg,
       undefined,
       options.set && { set: options.set },
     );
+    const { scenario, seed, schedule, hash } = opened;
+    const selector = selectRun(opened);
     const subject = readSubject(record.scenarioText, record.scenarioFile ?? folder);
-    if (!isExperiment(scenario, seed)) return { subject, seed, schedule };
+    if (!isExperiment(scenario, seed)) return { subject, seed, schedule, selector };
     if (hash === null)
       throw new CommandError(
         'an experiment chooses its own faults, so an edited schedule cannot be kept: restore schedule.json',
       );
-    return { subject, seed, schedule: null };
+    return { subject, seed, schedule: null, selector };
   }
   const entries = selectScenarios([arg]);
   if (entries.length > 1)
@@ -163,7 +171,9 @@ export function openFailure(
   const seed = options.seed ?? subject.document.seed ?? '1';
   const plan = { ...DEFAULT_PLAN, swarm: options.swarm ?? false, strategy: options.strategy };
   const generated = withDocument(subject, generateDocument(subject, seed, plan));
-  return { subject: generated, seed, schedule: null };
+  const { name, protocol } = subject.document;
+  const selector = { ...selectScenario(name, file, protocol), ...selectGeneration(plan), seed };
+  return { subject: generated, seed, schedule: null, selector };
 }
 
 function isRunFolder(path: string): boolean {

@@ -297,6 +297,7 @@ function addCorpus(program: Command, setExit: SetExit): void {
     .description('Save each failing run as a scenario file and an expected result.')
     .argument('<run...>', 'a shrunk scenario file, last-failed, a run folder, or a scenario')
     .addOption(seedOption())
+    .addOption(setOption())
     .addOption(swarmOption())
     .addOption(strategyOption())
     .option('--name <name>', "name of the entry (default: the scenario's name)")

@@ -21,6 +21,7 @@ export function addReplay(program: Command, setExit: SetExit): void {
     .addOption(setOption())
     .option('--step', 'open the interactive debugger, which steps forwards and backwards')
     .option('--until <event>', 'stop after this event; with --step, start there', parseWholeNumber)
+    .option('--stop-at-violation', 'repeat a run that was made with this option')
     .addOption(swarmOption())
     .addOption(strategyOption())
     .option('--without <id...>', 'omit these faults, which changes the trace hash')

@@ -3,7 +3,7 @@ import { Option, type Command } from 'commander';
 import type { UiOptions } from '../commands/ui.ts';
 import type { ReportOptions } from '../report/run-report.ts';
 import { onNextMacrotask } from '../../sim/index.ts';
-import { parseWholeNumber, seedOption, setOption, type SetExit } from './options.ts';
+import { parseWholeNumber, seedOption, setOption, strategyOption, swarmOption, type SetExit } from './options.ts';
 
 export function addReport(program: Command, setExit: SetExit): void {
   program
@@ -15,6 +15,8 @@ export function addReport(program: Command, setExit: SetExit): void {
     )
     .addOption(seedOption())
     .addOption(setOption())
+    .addOption(swarmOption())
+    .addOption(strategyOption().default(undefined))
     .option('-o, --out <file>', 'output file (default: in the run folder or .splitbrain/reports/)')
     .option(
       '--live',

@@ -3,17 +3,18 @@ import {
   writeScenario,
   type Omission,
   type ScenarioDocument,
+  type Strategy,
   type Tally,
 } from '../../search/index.ts';
 import {
   addCause,
   describeSkipped,
-  formatProtocolOption,
+  formatCommand,
   listCampaignNotes,
-  quoteShellArgument,
-  sharedPath,
+  selectGeneration,
   type CampaignData,
   type RunData,
+  type RunSelector,
 } from '../../report/index.ts';
 import {
   describeMissingCode,
@@ -56,7 +57,7 @@ interface FuzzFile {
   readonly failed: number;
   readonly inconclusive: number;
   readonly swarm?: boolean;
-  readonly strategy?: string;
+  readonly strategy?: Strategy;
   readonly subjects: readonly (SubjectSource & { readonly document: ScenarioDocument })[];
   readonly buckets: readonly {
     readonly signature: string;
@@ -218,9 +219,13 @@ function traceBucket(
   // The claim describes a run that passes.
   const document = omit(shrunk?.document ?? subject.document, 'claim');
   const opened = openSubject({ ...subject, document }, seed);
+  const run = selectRecorded(fuzz, subject, bucket.seed);
   const { data, result } = traceRun(opened, {
     property: bucket.property,
-    ...(shrunk !== undefined && { reproduce: formatShrunkCommand(shrunk), shrinkCommand: '' }),
+    // The shrunk file exists only where the campaign ran.
+    ...(shrunk === undefined
+      ? { reproduce: bucket.reproduce, shrinkCommand: formatCommand('report', run, { shrink: true }) }
+      : { reproduce: formatCommand('shrink', run, { signature: bucket.signature }), shrinkCommand: '' }),
   });
   if (result.hash !== hash)
     return {
@@ -229,7 +234,7 @@ function traceBucket(
   return { data: addCause(data, result, { maxMs: MAX_RERUN_MS }), note: '' };
 }
 
-function formatShrunkCommand({ file, document, hash }: ShrunkEntry): string {
-  const protocol = formatProtocolOption(document!.protocol, file, sharedPath);
-  return `npx splitbrain replay ${quoteShellArgument(sharedPath(file))}${protocol} --expect ${hash.slice(0, 8)}`;
+function selectRecorded({ swarm = false, strategy = 'random' }: FuzzFile, { file, recorded }: SubjectSource, seed: string): RunSelector {
+  const { word: target = file, set, protocol } = recorded ?? {};
+  return { target, seed, set, protocol: protocol?.file, ...selectGeneration({ swarm, strategy }) };
 }

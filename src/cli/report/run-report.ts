@@ -8,13 +8,12 @@ import {
   collectExperiment,
   collectRun,
   findStory,
-  formatProtocolOption,
+  formatCommand,
+  formatReplayCommand,
   formatSharedScenarioArgument,
   MAX_PLAYGROUND_EVENTS,
-  quoteShellArgument,
   RunProbe,
   sharedPath,
-  sharedReproduceCommand,
   SourceLocationRecorder,
   type LiveData,
   type ReportData,
@@ -32,6 +31,8 @@ import { firstDivergence } from '../../sim/index.ts';
 import { Background } from '../background/background.ts';
 import { describeHashMismatch } from '../runs/hash-mismatch.ts';
 import { openRun, type OpenedRun } from '../runs/open-run.ts';
+import type { Strategy } from '../../search/index.ts';
+import { selectRun } from '../runs/select-run.ts';
 import { listOverrides, runsInBrowser, toPlaygroundDocument } from './playground-run.ts';
 import { shrinkSchedule } from './shrunk-schedule.ts';
 
@@ -101,7 +102,7 @@ function collectReportData(
     getOutcome(result.properties) !== 'inconclusive' &&
     result.properties.some(({ verdict }) => verdict === 'violated');
   const data = collectRun(result, probe, {
-    reproduce: formatReproduceCommand(opened, result),
+    reproduce: formatReplayCommand(selectRun(opened, sharedPath), result.hash),
     places,
     story: extra.nondeterminism === undefined ? findStory(result, extra.property) : null,
     experiment: extra.nondeterminism === undefined ? collectExperiment(result) : null,
@@ -244,24 +245,15 @@ export function findDivergenceData(
   };
 }
 
-function formatReproduceCommand({ keptOnlyIn }: OpenedRun, result: RunResult): string {
-  return keptOnlyIn === null
-    ? sharedReproduceCommand(result)
-    : `npx splitbrain replay ${quoteShellArgument(sharedPath(keptOnlyIn))}`;
-}
-
-function shrinkCommand({ folder, scenario, seed }: OpenedRun): string {
-  const what =
-    folder === null
-      ? `${quoteShellArgument(formatSharedScenarioArgument(scenario.name, scenario.file))} --seed ${quoteShellArgument(seed)}` +
-        formatProtocolOption(scenario.subject.name, scenario.file, sharedPath)
-      : quoteShellArgument(sharedPath(folder));
-  return `npx splitbrain report ${what} --shrink`;
+function shrinkCommand(opened: OpenedRun): string {
+  return formatCommand('report', selectRun(opened, sharedPath), { shrink: true });
 }
 
 function createLiveData(opened: OpenedRun): LiveData {
   const { scenario, scenarioText, seed, schedule } = opened;
+  const run = selectRun(opened, sharedPath);
   return {
+    run,
     overrides: listOverrides(opened),
     scenarioText,
     scenarioFile: formatSharedScenarioArgument(scenario.name, scenario.file),
@@ -276,6 +268,8 @@ function toSafeFileName(text: string): string {
 }
 
 export interface ReportOptions {
+  readonly swarm?: boolean;
+  readonly strategy?: Strategy;
   readonly seed?: string;
   readonly set?: readonly string[];
   readonly out?: string;

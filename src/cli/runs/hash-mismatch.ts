@@ -1,13 +1,8 @@
-import {
-  formatProtocolOption,
-  formatScenarioArgument,
-  packageVersion,
-  projectPath,
-  quoteShellArgument,
-} from '../../report/index.ts';
+import { formatCommand, packageVersion, projectPath, quoteShellArgument } from '../../report/index.ts';
 import { getUsedHostVariables } from '../../project/index.ts';
 import { runScenario, type RunResult } from '../../scenario/index.ts';
 import type { OpenedRun } from './open-run.ts';
+import { selectRun } from './select-run.ts';
 import { listScenarioModules } from '../inputs/user-code.ts';
 
 /**
@@ -31,15 +26,16 @@ export function describeHashMismatch(
 }
 
 /** Names the command that runs the seed twice and shows where the two runs diverge. */
-export function suggestDiffCommand({ scenario, seed, keptOnlyIn }: OpenedRun): string {
-  const { name, file, subject } = scenario;
+export function suggestDiffCommand(opened: OpenedRun): string {
+  const { scenario, seed, keptOnlyIn } = opened;
+  const run = selectRun(opened);
+  // `diff` cannot derive its first run, so it needs the derived file.
+  const isDerived = run.swarm === true || run.strategy !== undefined || run.set?.length !== 0;
   const command =
     keptOnlyIn === null
-      ? [formatScenarioArgument(name, file), '--seed', seed, '--other-seed', seed]
-          .map(quoteShellArgument)
-          .join(' ') + formatProtocolOption(subject.name, file)
-      : [keptOnlyIn, keptOnlyIn].map((folder) => quoteShellArgument(projectPath(folder))).join(' ');
-  return `To find the first event that differs, run: npx splitbrain diff ${command}`;
+      ? formatCommand('diff', isDerived ? { target: projectPath(scenario.file!), seed } : run, { 'other-seed': seed })
+      : `${formatCommand('diff', run)} ${quoteShellArgument(run.target)}`;
+  return `To find the first event that differs, run: ${command}`;
 }
 
 function describeLikelyChange({

@@ -1,8 +1,10 @@
 import {
+  findOrigin,
+  formatCommand,
   formatComparison,
-  formatScenarioArgument,
   MAX_COMPARED_RUNS,
   quoteShellArgument,
+  selectScenario,
 } from '../../report/index.ts';
 import type { RunResult, Scenario } from '../../scenario/index.ts';
 import { describeNotFound, listSettingDifferences, parseUnchecked } from '../../search/index.ts';
@@ -30,7 +32,7 @@ export function printComparison(
   if (lines.length > 0) printLines(['', ...lines, '']);
 }
 
-function suggestBaseline({ name, file, baseline }: Scenario): void {
+function suggestBaseline({ name, file, baseline, subject }: Scenario): void {
   if (baseline === undefined) return;
   const known = listAllScenarios();
   if (matchScenarios(baseline, known).length === 0) {
@@ -38,6 +40,8 @@ function suggestBaseline({ name, file, baseline }: Scenario): void {
     printStderr(`warning: ${file!}: baseline: ${describeNotFound(baseline, names)}`);
     return;
   }
-  const names = [baseline, isBundled(file!) ? name : formatScenarioArgument(name, file)];
-  print(`  Compare   npx splitbrain run ${names.map(quoteShellArgument).join(' ')}`);
+  // `--set` would apply to the baseline too, so the scenarios are compared as they are written.
+  const original = findOrigin(file).file!;
+  const run = isBundled(original) ? { target: name } : selectScenario(name, original, subject.name);
+  print(`  Compare   ${formatCommand(`run ${quoteShellArgument(baseline)}`, run)}`);
 }

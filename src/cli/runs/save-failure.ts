@@ -13,7 +13,7 @@ import type { Background } from '../background/background.ts';
 import { toSubjectData } from '../background/jobs.ts';
 import { loadScenario, readSource, readText } from '../inputs/find-scenarios.ts';
 import { writeRunFolder } from './run-folder.ts';
-import { writeResolved } from './scenario-files.ts';
+import { writeGenerated } from './scenario-files.ts';
 
 /** The failing run that a campaign saved, and its folder. */
 export interface SavedFailure {
@@ -44,7 +44,7 @@ export async function saveFailure(
   if (isGenerated) {
     const document = await generateBucketScenario(result, bucket, background);
     if (document === null) return null;
-    file = writeResolved(document);
+    file = writeGenerated(document, file, plan);
   }
   const loaded = loadScenario(file);
   const repeat = async (): Promise<SavedRun | null> => {

@@ -4,16 +4,13 @@ import {
   generatesScenarios,
   type Bucket,
   type CampaignResult,
-  type Subject,
+  type RunPlan,
 } from '../../search/index.ts';
 import { displayName } from '../../util/index.ts';
-import { quoteShellArgument } from '../replay-command.ts';
+import { formatCommand, formatReplayCommand, type RunSelector } from '../replay-command.ts';
 import {
   projectPath,
-  findOrigin,
-  formatProtocolOption,
-  formatSetOptions,
-  formatScenarioArgument,
+  selectScenario,
   type PathFormatter,
 } from '../reproduce.ts';
 import {
@@ -22,7 +19,6 @@ import {
   getVerdictSign,
   visible,
   wrapAfterLabel,
-  SHORT_HASH_DIGITS,
   type Style,
 } from '../text/format.ts';
 import { formatFailureName } from '../text/verdict-text.ts';
@@ -46,7 +42,7 @@ export function formatBucket(result: CampaignResult, bucket: Bucket, style: Styl
     `  Reproduce   ${formatBucketCommand(result, bucket)}`,
     ...(isExperiment(bucket)
       ? [
-          `  Save        npx splitbrain corpus add ${formatRunArguments(result, bucket, projectPath)}`,
+          `  Save        ${formatCommand('corpus add', selectBucket(result, bucket))}`,
         ]
       : []),
   ];
@@ -79,7 +75,7 @@ export function formatBucketCommand(
   bucket: Bucket,
   formatPath: PathFormatter = projectPath,
 ): string {
-  return `npx splitbrain replay ${formatRunArguments(result, bucket, formatPath)} --expect ${bucket.hash.slice(0, SHORT_HASH_DIGITS)}`;
+  return formatReplayCommand(selectBucket(result, bucket, formatPath), bucket.hash);
 }
 
 /** Formats the line with the command that shrinks a failure. An experiment needs none. */
@@ -88,56 +84,24 @@ export function formatShrinkCommand(result: CampaignResult, bucket: Bucket): str
   const { buckets, failed } = result.tally;
   // A run that violates several invariants is in several buckets.
   const isAmbiguous = Object.values(buckets).reduce((sum, { count }) => sum + count, 0) > failed;
-  const option = isAmbiguous
-    ? ` --signature ${quoteShellArgument(displayName(bucket.signature))}`
-    : '';
-  return [
-    `  Shrink      npx splitbrain shrink ${formatRunArguments(result, bucket, projectPath)}${option}`,
-  ];
+  const signature = isAmbiguous && displayName(bucket.signature);
+  return [`  Shrink      ${formatCommand('shrink', selectBucket(result, bucket), { signature })}`];
 }
 
-function formatRunArguments(
-  { plan, subjects }: CampaignResult,
-  { scenario, seed }: Bucket,
-  formatPath: PathFormatter,
-): string {
+function selectBucket(result: CampaignResult, { scenario, seed }: Bucket, formatPath: PathFormatter = projectPath): RunSelector {
+  return { ...selectSubject(result, scenario, formatPath), ...selectGeneration(result.plan), seed };
+}
+
+/** Returns the options that decide which scenario a seed generates. */
+export function selectGeneration({ swarm, strategy }: Pick<RunPlan, 'swarm' | 'strategy'>): Pick<RunSelector, 'swarm' | 'strategy'> {
+  return { swarm, strategy: generatesScenarios(strategy) ? strategy : undefined };
+}
+
+export function selectSubject({ subjects }: Pick<CampaignResult, 'subjects'>, scenario: string, formatPath: PathFormatter = projectPath): RunSelector {
   const subject = subjects.find(({ document }) => document.name === scenario);
-  const { word, option } = getScenarioArguments(scenario, subject, formatPath);
-  const flags = [
-    ...(plan.swarm ? ['--swarm'] : []),
-    ...(generatesScenarios(plan.strategy) ? ['--strategy', plan.strategy] : []),
-  ];
-  return (
-    [quoteShellArgument(word), '--seed', quoteShellArgument(seed), ...flags].join(' ') + option
-  );
-}
-
-/**
- * Returns the command-line argument that identifies a scenario, and any option that it needs (with
- * a leading space).
- */
-export function getScenarioArguments(
-  scenario: string,
-  subject: Subject | undefined,
-  formatPath: PathFormatter,
-): { readonly word: string; readonly option: string } {
-  const { file, overrides } = findOrigin(subject?.file ?? null);
-  const protocol = subject?.document.protocol ?? '';
-  if (subject?.recorded !== undefined) {
-    // The campaign ran on another machine. The paths that it recorded are valid in every checkout
-    // of the project.
-    const { word, set, protocol: recordedProtocol } = subject.recorded;
-    return {
-      word,
-      option:
-        formatSetOptions(set) +
-        (recordedProtocol?.file === undefined
-          ? ''
-          : ` --protocol ${quoteShellArgument(recordedProtocol.file)}`),
-    };
-  }
-  return {
-    word: formatScenarioArgument(scenario, file, formatPath),
-    option: formatSetOptions(overrides) + formatProtocolOption(protocol, file, formatPath),
-  };
+  if (subject?.recorded === undefined)
+    return selectScenario(scenario, subject?.file ?? null, subject?.document.protocol ?? '', formatPath);
+  // The campaign ran on another machine. The paths that it recorded are valid in every checkout.
+  const { word, set, protocol } = subject.recorded;
+  return { target: word, set, protocol: protocol?.file };
 }

@@ -12,7 +12,7 @@ import {
   type CampaignResult,
   type PlanCoverage,
 } from '../../search/index.ts';
-import { formatBucket, formatShrinkCommand, getScenarioArguments } from './bucket-text.ts';
+import { formatBucket, formatShrinkCommand, selectSubject } from './bucket-text.ts';
 import { formatCampaignCoverage } from './campaign-coverage.ts';
 import { listCampaignCaveats, suggestSwarm } from './campaign-notes.ts';
 import { formatCampaignTables, formatComparison } from './campaign-tables.ts';
@@ -29,8 +29,7 @@ import {
   type Style,
 } from '../text/format.ts';
 import { formatNotes, listCampaignNotes } from '../text/note-lines.ts';
-import { projectPath } from '../reproduce.ts';
-import { quoteShellArgument } from '../replay-command.ts';
+import { formatCommand } from '../replay-command.ts';
 import { displayName, groupBy } from '../../util/index.ts';
 
 const MAX_NAMED_RUNS = 5;
@@ -171,15 +170,14 @@ function formatSelection({ selection, seedsAsked, header }: CampaignResult): str
 }
 
 function formatPlans({ tally, subjects, selection }: CampaignResult): string[] {
-  const mode = selection === undefined ? '--strategy systematic' : `--changed ${selection.commit}`;
+  const mode = selection === undefined ? { strategy: 'systematic' } : { changed: selection.commit };
   return listPlanCoverage(tally, selection).flatMap((coverage) => {
-    const subject = subjects.find(({ document }) => document.name === coverage.scenario);
-    const { word, option } = getScenarioArguments(coverage.scenario, subject, projectPath);
+    const command = formatCommand('fuzz', selectSubject({ subjects }, coverage.scenario), mode);
     return [
       '',
       ...formatPlanCoverage(
         coverage,
-        `${quoteShellArgument(word)}${option} ${mode}`,
+        command,
         subjects.length > 1,
       ),
     ];
@@ -187,12 +185,10 @@ function formatPlans({ tally, subjects, selection }: CampaignResult): string[] {
 }
 
 function formatExperiments({ tally, subjects, selection }: CampaignResult): string[] {
-  const mode = selection === undefined ? '--strategy experiments' : `--changed ${selection.commit}`;
+  const mode = selection === undefined ? { strategy: 'experiments' } : { changed: selection.commit };
   return listExperimentCoverage(tally, selection).flatMap((coverage) => {
-    const subject = subjects.find(({ document }) => document.name === coverage.scenario);
-    const { word, option } = getScenarioArguments(coverage.scenario, subject, projectPath);
-    const planArguments = `${quoteShellArgument(word)}${option} ${mode}`;
-    return ['', ...formatExperimentCoverage(coverage, planArguments, subjects.length > 1)];
+    const command = formatCommand('fuzz', selectSubject({ subjects }, coverage.scenario), mode);
+    return ['', ...formatExperimentCoverage(coverage, command, subjects.length > 1)];
   });
 }
 
@@ -220,11 +216,11 @@ function formatKnownFailures({ tally, plan: { known = [] } }: CampaignResult): s
 
 /**
  * Describes how much of a systematic plan a campaign covered, and how to run the rest.
- * @param planArguments The command-line arguments that select the scenario and its planned runs.
+ * @param command The `fuzz` command that selects the scenario and its planned runs.
  */
 function formatPlanCoverage(
   coverage: PlanCoverage,
-  planArguments: string,
+  command: string,
   showsName: boolean,
 ): string[] {
   const { covered, faultPoints, coveredCallSites, callSites, notInjected } = coverage;
@@ -240,7 +236,7 @@ function formatPlanCoverage(
   }
   if (coverage.remainingSeeds !== null)
     lines.push(
-      `    ${coverage.remaining} left: npx splitbrain fuzz ${planArguments} --seeds ${coverage.remainingSeeds}`,
+      `    ${coverage.remaining} left: ${command} --seeds ${coverage.remainingSeeds}`,
     );
   return lines;
 }

@@ -6,11 +6,11 @@ const WIDTH = 100;
 
 /**
  * Describes how many of a scenario's experiments a campaign covered, and how to run the rest.
- * @param planArguments The command-line arguments that select the scenario and its experiments.
+ * @param command The `fuzz` command that selects the scenario and its experiments.
  */
 export function formatExperimentCoverage(
   coverage: ExperimentCoverage,
-  planArguments: string,
+  command: string,
   showsName: boolean,
 ): string[] {
   const { planned, covered, checks, notCarriedOut, remaining, remainingSeeds } = coverage;
@@ -31,7 +31,7 @@ export function formatExperimentCoverage(
   }
   if (remainingSeeds !== null)
     lines.push(
-      `    ${remaining} left: npx splitbrain fuzz ${planArguments} --seeds ${remainingSeeds}`,
+      `    ${remaining} left: ${command} --seeds ${remainingSeeds}`,
     );
   return lines;
 }

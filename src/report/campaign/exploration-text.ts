@@ -6,8 +6,8 @@ import {
   type SmallWorld,
 } from '../../search/index.ts';
 import { formatCount, paint, getVerdictSign, wrapMessage, type Style } from '../text/format.ts';
-import { projectPath, formatProtocolOption } from '../reproduce.ts';
-import { quoteShellArgument } from '../replay-command.ts';
+import { selectScenario } from '../reproduce.ts';
+import { formatCommand } from '../replay-command.ts';
 import { displayName } from '../../util/index.ts';
 
 /** The result of a finished exploration. */
@@ -18,6 +18,8 @@ export interface ExplorationReport {
   readonly elapsedMs: number;
   /** The scenario file that was written for each violation. */
   readonly files: readonly string[];
+  /** The command that writes the files again, if they are not in a place that the user chose. */
+  readonly command?: string | undefined;
 }
 
 const WIDTH = 100;
@@ -33,7 +35,7 @@ export function formatExploration(report: ExplorationReport, style: Style): stri
     '',
   ];
   for (const [index, violation] of reached.violations.entries())
-    lines.push(...formatViolation(violation, files[index]!, document.protocol, style), '');
+    lines.push(...formatViolation(violation, files[index]!, report, style), '');
   lines.push(
     `  ${formatCount(reached.states, 'distinct state')}, ${formatCount(reached.transitions, 'step')}, longest path ${formatCount(reached.depth, 'step')}`,
     ...formatCutoffs(reached).map((line) => `  ${line}`),
@@ -47,10 +49,12 @@ export function formatExploration(report: ExplorationReport, style: Style): stri
 function formatViolation(
   violation: ExploredViolation,
   file: string,
-  protocol: string,
+  { world, command }: ExplorationReport,
   style: Style,
 ): string[] {
   const { property, sentence, path } = violation;
+  const { name, protocol } = world.subject.document;
+  const run = `${formatCommand('run', selectScenario(name, file, protocol))} -v`;
   return [
     paint(
       style,
@@ -59,7 +63,7 @@ function formatViolation(
     ),
     ...wrapMessage(sentence, WIDTH - 2).map((line) => `  ${line}`),
     `  Written to  ${file}`,
-    `  Reproduce   npx splitbrain run ${quoteShellArgument(projectPath(file))} -v${formatProtocolOption(protocol, file)}`,
+    ...(command === undefined ? [`  Reproduce   ${run}`] : [`  Reproduce   ${command}`, `  Inspect     ${run}`]),
   ];
 }
 

@@ -18,7 +18,7 @@ export function* exportMarkdown(run: RecordedRun, options: ExportOptions): Gener
   const command =
     scenarioText === null
       ? sharedReproduceCommand(result)
-      : formatReplayCommand(file, options.seed ?? result.seed, [], result.hash);
+      : formatReplayCommand({ target: file, seed: options.seed ?? result.seed }, result.hash);
   yield `# ${escapeMarkdown(result.scenario.name)}: ${escapeMarkdown(result.scenario.title)}\n\n`;
   yield* writeCodeBlock('text', `${formatRun(result, PLAIN, false, command).join('\n')}\n`);
   yield '\n## What happened\n\n';

@@ -7,13 +7,13 @@ import {
 } from '../../scenario/index.ts';
 import type { FailureStory } from '../story/story.ts';
 import { listEvidence } from '../text/evidence-lines.ts';
-import { projectPath, reproduceCommand } from '../reproduce.ts';
+import { reproduceCommand } from '../reproduce.ts';
 import { drawEvidence } from '../text/experiment-table.ts';
 
 /** Converts a run to the JSON format in docs/reference/output.md. Seeds and hashes are strings. */
 export function serializeRun(
   result: RunResult,
-  reproduce: string = reproduceCommand(result, [], projectPath),
+  reproduce: string = reproduceCommand(result),
   story: FailureStory | null = null,
 ): Record<string, unknown> {
   const services = summarizeServices(result.world.simulation);

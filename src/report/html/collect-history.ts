@@ -2,7 +2,7 @@ import type { History } from '../../history/index.ts';
 import { isStoreModel } from '../../scenario/index.ts';
 import { PLAIN, getVerdictSign, wrap } from '../text/format.ts';
 import { formatOperations } from '../text/operation-lines.ts';
-import { quoteShellArgument } from '../replay-command.ts';
+import { formatCommand } from '../replay-command.ts';
 import { formatVerdict } from '../text/verdict-text.ts';
 import { collectOperations } from './operation-data.ts';
 import { collectOrders, listOmissions, collectModel } from './order-data.ts';
@@ -66,7 +66,7 @@ export function collectHistory(
       healUs: null,
       nodes,
       text: formatHistorySummary(history, name, result, core),
-      reproduce: `npx splitbrain check ${quoteShellArgument(path)}${model === null ? '' : ` --model ${model}`}`,
+      reproduce: formatCommand('check', { target: path }, { model: model ?? undefined }),
       properties: [
         {
           name: result.consistency,

@@ -6,6 +6,7 @@ import type {
   RaceSteps,
   RunOutcome,
 } from '../../scenario/index.ts';
+import type { RunSelector } from '../replay-command.ts';
 import type { FigureSeries, LaneTone, LockTimeline } from '../../protocols/index.ts';
 import type { ScenarioDocument } from '../../search/index.ts';
 import type { Status } from '../../history/index.ts';
@@ -438,6 +439,7 @@ export interface LiveData {
   readonly scenarioFile: string;
   /** The argument that names the scenario on the command line. */
   readonly scenarioWord: string;
+  readonly run?: RunSelector;
   readonly overrides?: readonly string[];
   readonly seed: string;
   /** The fault schedule that was passed to the run, or null if it used the scenario's own. */

@@ -26,6 +26,8 @@ export class RuleMonitor implements RunningSimulation {
   running: ReadonlyMap<string, NodeProgram> = new Map();
   /** The monitor of the service invariants, or null if there are no services. */
   readonly services: ServiceMonitor | null;
+  /** Whether this run has satisfied each `sim.sometimes()` condition of a test. */
+  goals?: ReadonlyMap<string, boolean> | undefined;
   readonly #always: Readonly<Record<string, Rule>>;
   readonly #eventually: Readonly<Record<string, Rule>>;
   /** Each node's program: null while it is down, and undefined before it first starts. */

@@ -7,6 +7,7 @@ import {
   COVERAGE,
   describeFailingRoutes,
   isSometimes,
+  RuleMonitor,
   isUserInvariant,
   listFailingRoutes,
   listRestartedServices,
@@ -79,6 +80,9 @@ export function measureCoverage(
     aspects[`${scenario}/${name}`] =
       example === null ? { tested: 1, untested: 0 } : { tested: 0, untested: 1, example };
   };
+  const { monitor } = result.world;
+  if (monitor instanceof RuleMonitor)
+    for (const [goal, isReached] of monitor.goals ?? []) count(goal, isReached ? null : [NEVER_TRUE]);
   for (const property of properties) {
     const { name, verdict, notJudged, sentence, because } = property;
     if (result.scenario.requiredChecks?.some((check) => check === name) === true)

@@ -5,7 +5,7 @@ import { collectRun } from '../../html/collect-run.ts';
 import { createPlaygroundDocument } from '../../html/playground-document.ts';
 import type { LiveData } from '../../html/report-data.ts';
 import { RunProbe } from '../../html/run-probe.ts';
-import { formatReplayCommand } from '../../replay-command.ts';
+import { formatReplayCommand, type RunSelector } from '../../replay-command.ts';
 import {
   compileScenario,
   EXPECTATIONS_MET,
@@ -58,7 +58,7 @@ export const LIVE_JOBS = {
         ? embedded
         : findSchedule({ live, seed }).filter(({ id }) => !without.includes(id));
     const result = runScenario(scenario, { seed, schedule, trace: 'full', prepare: probe.attach });
-    const reproduce = formatReplayCommand(live.scenarioWord, seed, without, result.hash);
+    const reproduce = formatReplayCommand(selectRun(live, seed), result.hash, { without });
     const change = without.length > 0 ? `Without ${without.join(' and ')}` : `With seed ${seed}`;
     const isOriginal = without.length === 0 && seed === live.seed;
     const shown = isOriginal ? result : withoutExpectations(result, change);
@@ -97,4 +97,11 @@ function withoutExpectations(result: RunResult, change: string): RunResult {
   const isViolated = properties.some(({ verdict }) => verdict === 'violated');
   const title = `${change}, there is ${isViolated ? 'a' : 'no'} violation.`;
   return { ...result, properties, scenario: { ...result.scenario, title, claim: '' } };
+}
+
+/** Another seed would generate another scenario, so only the generated file repeats that run. */
+function selectRun({ run, seed: ownSeed, scenarioWord }: SeedInput['live'], seed: string): RunSelector {
+  if (run !== undefined && seed === ownSeed) return run;
+  const isFixed = run?.seed !== undefined && run.swarm === undefined;
+  return { ...(isFixed ? run : { target: scenarioWord }), seed };
 }

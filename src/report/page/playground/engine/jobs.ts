@@ -91,7 +91,7 @@ export const JOBS = {
       );
     const file = 'text' in source ? source.name : `${document.name}.yaml`;
     const data = collectRun(result, probe, {
-      reproduce: formatReplayCommand(file, seed, [], result.hash),
+      reproduce: formatReplayCommand({ target: file, seed }, result.hash),
     });
     const editable = markEdited(withExplicitFaults(document, result.schedule));
     return {
