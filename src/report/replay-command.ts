@@ -14,20 +14,32 @@ export interface RunSelector {
 }
 
 /** Options by their long name. A list repeats its option, and false or undefined omits it. */
-export type CommandOptions = Readonly<Record<string, string | number | boolean | readonly string[] | undefined>>;
+export type CommandOptions = Readonly<
+  Record<string, string | number | boolean | readonly string[] | undefined>
+>;
 
 /** Builds a command for the user to paste into a shell. */
-export function formatCommand(name: string, { target, seed, swarm, strategy, set, protocol }: RunSelector, options: CommandOptions = {}): string {
+export function formatCommand(
+  name: string,
+  { target, seed, swarm, strategy, set, protocol }: RunSelector,
+  options: CommandOptions = {},
+): string {
   const all: CommandOptions = { seed, swarm, strategy, set, protocol, ...options };
   const args = Object.entries(all).flatMap(([key, value]) => {
     if (value === undefined || value === false) return [];
-    return value === true ? [`--${key}`] : [value].flat().flatMap((item) => [`--${key}`, String(item)]);
+    return value === true
+      ? [`--${key}`]
+      : [value].flat().flatMap((item) => [`--${key}`, String(item)]);
   });
   return `npx splitbrain ${name} ${[target, ...args].map(quoteShellArgument).join(' ')}`;
 }
 
 /** Returns the command that replays a run and verifies its hash. */
-export function formatReplayCommand(run: RunSelector, hash: string, options: CommandOptions = {}): string {
+export function formatReplayCommand(
+  run: RunSelector,
+  hash: string,
+  options: CommandOptions = {},
+): string {
   return formatCommand('replay', run, { ...options, expect: hash.slice(0, SHORT_HASH_DIGITS) });
 }
 

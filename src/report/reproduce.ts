@@ -16,11 +16,20 @@ export function reproduceCommand(
   options: CommandOptions = {},
   formatPath: PathFormatter = projectPath,
 ): string {
-  return formatReplayCommand({ ...selectScenario(name, file, subject.name, formatPath), seed }, hash, options);
+  return formatReplayCommand(
+    { ...selectScenario(name, file, subject.name, formatPath), seed },
+    hash,
+    options,
+  );
 }
 
 /** Selects a scenario without naming a file that a command derived from it. */
-export function selectScenario(name: string, path: string | null, protocol: string, formatPath: PathFormatter = projectPath): RunSelector {
+export function selectScenario(
+  name: string,
+  path: string | null,
+  protocol: string,
+  formatPath: PathFormatter = projectPath,
+): RunSelector {
   const { file, overrides, swarm, strategy } = findOrigin(path);
   return {
     target: formatScenarioArgument(name, file, formatPath),
@@ -65,10 +74,15 @@ export function sharedReproduceCommand(result: RunResult): string {
  * built-in protocol, and for a scenario that is defined in the protocol's file or names it under
  * `protocolFile`.
  */
-function findProtocolArgument(protocol: string, file: string | null, formatPath: PathFormatter): string | undefined {
+function findProtocolArgument(
+  protocol: string,
+  file: string | null,
+  formatPath: PathFormatter,
+): string | undefined {
   const code = getProtocolFile(protocol);
   if (code === null) return undefined;
-  const isFound = file !== null && (isInFile(code, file) || isSelfContained(nodePath().resolve(file)));
+  const isFound =
+    file !== null && (isInFile(code, file) || isSelfContained(nodePath().resolve(file)));
   return isFound ? undefined : formatPath(code);
 }
 

@@ -88,7 +88,9 @@ export function writeRunFiles(
     splitbrain: packageVersion(),
     node: process.version,
     scenarioFile: scenarioFile === null ? null : toStoredPath(scenarioFile),
-    ...(origin.file !== scenarioFile && { origin: maskData({ ...origin, file: formatScenarioArgument(data.scenarioName, origin.file) }) }),
+    ...(origin.file !== scenarioFile && {
+      origin: maskData({ ...origin, file: formatScenarioArgument(data.scenarioName, origin.file) }),
+    }),
     scenarioText: maskedText,
     ...(maskedText !== scenarioText && { scenarioDigest: hashJson(scenarioText) }),
     seed,

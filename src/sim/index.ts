@@ -82,7 +82,12 @@ export {
   type Transport,
   type Watchdog,
 } from './engine/ports.ts';
-export { ignoreRejections, isCreatingProbe, onNextMacrotask, runPromiseJobs } from './engine/promise-jobs.ts';
+export {
+  ignoreRejections,
+  isCreatingProbe,
+  onNextMacrotask,
+  runPromiseJobs,
+} from './engine/promise-jobs.ts';
 export { RandomStream, RandomStreams } from './engine/random.ts';
 export type { ContextKey } from './engine/run-context.ts';
 export { SequenceMap } from './engine/sequence-map.ts';

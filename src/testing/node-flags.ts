@@ -26,5 +26,7 @@ export function listLoaderFlags(execArgv: readonly string[]): string[] {
 
 function toPortablePath(value: string): string {
   const path = value.startsWith('file:') ? fileURLToPath(value) : value;
-  return isAbsolute(path) && isInside(process.cwd(), path) ? `./${relative(process.cwd(), path)}` : value;
+  return isAbsolute(path) && isInside(process.cwd(), path)
+    ? `./${relative(process.cwd(), path)}`
+    : value;
 }

@@ -285,7 +285,12 @@ function toAssertionViolation(error: Error): InvariantViolation {
 }
 
 /** Converts a test to a scenario and its protocol. `file` is the file that declares the test. */
-export function createTestSubject(test: DeclaredTest, world: SimWorld, file: string, checkEnd?: CheckEnd): Subject {
+export function createTestSubject(
+  test: DeclaredTest,
+  world: SimWorld,
+  file: string,
+  checkEnd?: CheckEnd,
+): Subject {
   const protocol = createTestServices(
     test,
     world.listRules(),

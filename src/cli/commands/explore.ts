@@ -93,7 +93,11 @@ function formatExploreCommand(
   // `explore` has no `--set`. `--protocol` implies the only override that it can have.
   const scenario = { ...selectScenario(document.name, file, document.protocol), set: [], seed };
   return formatCommand('explore', scenario, {
-    bounds, servers, clients: clients !== 1 && clients, bug, order: order !== 'bfs' && order,
+    bounds,
+    servers,
+    clients: clients !== 1 && clients,
+    bug,
+    order: order !== 'bfs' && order,
     ...(all === true && { all, states, time: time && `${time}ms` }),
   });
 }

@@ -1,10 +1,5 @@
 import type { Strategy } from '../../search/index.ts';
-import {
-  formatReplayCommand,
-  replayStory,
-  serializeRun,
-  toFailedRun,
-} from '../../report/index.ts';
+import { formatReplayCommand, replayStory, serializeRun, toFailedRun } from '../../report/index.ts';
 import { getOutcome, runScenario, type RunOptions, type RunResult } from '../../scenario/index.ts';
 import type { Fault } from '../../sim/index.ts';
 import { CommandError, EXIT, exitFor, formatSummary } from '../io/exit-codes.ts';
@@ -51,7 +46,11 @@ export function replay(arg: string, options: ReplayOptions): number {
     () => (story === null ? runOnce() : result).hash,
   );
   const { without, until } = options;
-  const reproduce = formatReplayCommand(selectRun(opened), result.hash, { without, until, 'stop-at-violation': options.stopAtViolation });
+  const reproduce = formatReplayCommand(selectRun(opened), result.hash, {
+    without,
+    until,
+    'stop-at-violation': options.stopAtViolation,
+  });
   if (options.json === true)
     print(
       JSON.stringify(

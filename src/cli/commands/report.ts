@@ -74,7 +74,11 @@ async function buildReport(args: readonly string[], options: ReportOptions): Pro
   return buildRunReport(first, options);
 }
 
-function rejectRunFlags(options: ReportOptions, subject: string, flags: readonly (keyof ReportOptions)[] = ['seed', 'live', 'shrink', 'swarm', 'strategy']): void {
+function rejectRunFlags(
+  options: ReportOptions,
+  subject: string,
+  flags: readonly (keyof ReportOptions)[] = ['seed', 'live', 'shrink', 'swarm', 'strategy'],
+): void {
   const flag = flags.find((name) => options[name] !== undefined);
   if (flag !== undefined)
     throw new CommandError(`--${flag} has no effect on the report of ${subject}: remove it`);

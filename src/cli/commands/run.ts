@@ -155,7 +155,8 @@ class RunBatch {
   report(story: FailureStory | null): void {
     const result = this.#results.at(-1)!;
     this.#stories.push(story);
-    if (this.#options.json !== true) printRun(result, this.#options, this.#reproduce(result), story);
+    if (this.#options.json !== true)
+      printRun(result, this.#options, this.#reproduce(result), story);
     // After one write error, skip the remaining run folders. The results do not depend on them.
     if (this.#options.files !== false) this.#writeError ??= tryWriteRunFolder(result);
   }
@@ -171,7 +172,9 @@ class RunBatch {
     const outcomes = results.map((result) => getOutcome(result.properties));
     const interrupted = this.#signals.signal.aborted;
     if (options.json === true) {
-      const runs = results.map((run, index) => serializeRun(run, this.#reproduce(run), this.#stories[index]));
+      const runs = results.map((run, index) =>
+        serializeRun(run, this.#reproduce(run), this.#stories[index]),
+      );
       print(JSON.stringify({ runs }, null, 2));
     } else if (options.quiet !== true && !interrupted) printComparison(results, options);
     if (interrupted) printStderr(`Interrupted after ${results.length} of ${this.#total} runs.`);

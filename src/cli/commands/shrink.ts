@@ -105,12 +105,19 @@ export async function shrinkCommand(arg: string, options: ShrinkCommandOptions):
 }
 
 /** A fresh clone lacks the default file, so the first command then writes it again. */
-function formatNextSteps({ document }: ShrunkRun, file: string, original: RunSelector, { out, signature, runs, time }: ShrinkCommandOptions): string[] {
+function formatNextSteps(
+  { document }: ShrunkRun,
+  file: string,
+  original: RunSelector,
+  { out, signature, runs, time }: ShrinkCommandOptions,
+): string[] {
   const written = selectScenario(document.name, file, document.protocol);
   const replay = formatCommand('replay', written);
   const shrink = formatCommand('shrink', original, { signature, runs, time: time && `${time}ms` });
   return [
-    ...(out === undefined ? [`  Reproduce   ${shrink}`, `  Inspect     ${replay}`] : [`  Reproduce   ${replay}`]),
+    ...(out === undefined
+      ? [`  Reproduce   ${shrink}`, `  Inspect     ${replay}`]
+      : [`  Reproduce   ${replay}`]),
     `  Save        ${formatCommand('corpus add', written)}`,
   ];
 }
@@ -148,11 +155,7 @@ export function openFailure(
     if (options.seed !== undefined)
       throw new CommandError('--seed applies only to scenarios: a run folder already has a seed');
     const { record } = readRunFolder(folder);
-    const opened = openRun(
-      arg,
-      undefined,
-      options.set && { set: options.set },
-    );
+    const opened = openRun(arg, undefined, options.set && { set: options.set });
     const { scenario, seed, schedule, hash } = opened;
     const selector = selectRun(opened);
     const subject = readSubject(record.scenarioText, record.scenarioFile ?? folder);

@@ -3,7 +3,14 @@ import { Option, type Command } from 'commander';
 import type { UiOptions } from '../commands/ui.ts';
 import type { ReportOptions } from '../report/run-report.ts';
 import { onNextMacrotask } from '../../sim/index.ts';
-import { parseWholeNumber, seedOption, setOption, strategyOption, swarmOption, type SetExit } from './options.ts';
+import {
+  parseWholeNumber,
+  seedOption,
+  setOption,
+  strategyOption,
+  swarmOption,
+  type SetExit,
+} from './options.ts';
 
 export function addReport(program: Command, setExit: SetExit): void {
   program

@@ -224,8 +224,14 @@ function traceBucket(
     property: bucket.property,
     // The shrunk file exists only where the campaign ran.
     ...(shrunk === undefined
-      ? { reproduce: bucket.reproduce, shrinkCommand: formatCommand('report', run, { shrink: true }) }
-      : { reproduce: formatCommand('shrink', run, { signature: bucket.signature }), shrinkCommand: '' }),
+      ? {
+          reproduce: bucket.reproduce,
+          shrinkCommand: formatCommand('report', run, { shrink: true }),
+        }
+      : {
+          reproduce: formatCommand('shrink', run, { signature: bucket.signature }),
+          shrinkCommand: '',
+        }),
   });
   if (result.hash !== hash)
     return {
@@ -234,7 +240,11 @@ function traceBucket(
   return { data: addCause(data, result, { maxMs: MAX_RERUN_MS }), note: '' };
 }
 
-function selectRecorded({ swarm = false, strategy = 'random' }: FuzzFile, { file, recorded }: SubjectSource, seed: string): RunSelector {
+function selectRecorded(
+  { swarm = false, strategy = 'random' }: FuzzFile,
+  { file, recorded }: SubjectSource,
+  seed: string,
+): RunSelector {
   const { word: target = file, set, protocol } = recorded ?? {};
   return { target, seed, set, protocol: protocol?.file, ...selectGeneration({ swarm, strategy }) };
 }

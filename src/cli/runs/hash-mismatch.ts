@@ -1,4 +1,9 @@
-import { formatCommand, packageVersion, projectPath, quoteShellArgument } from '../../report/index.ts';
+import {
+  formatCommand,
+  packageVersion,
+  projectPath,
+  quoteShellArgument,
+} from '../../report/index.ts';
 import { getUsedHostVariables } from '../../project/index.ts';
 import { runScenario, type RunResult } from '../../scenario/index.ts';
 import type { OpenedRun } from './open-run.ts';
@@ -33,7 +38,9 @@ export function suggestDiffCommand(opened: OpenedRun): string {
   const isDerived = run.swarm === true || run.strategy !== undefined || run.set?.length !== 0;
   const command =
     keptOnlyIn === null
-      ? formatCommand('diff', isDerived ? { target: projectPath(scenario.file!), seed } : run, { 'other-seed': seed })
+      ? formatCommand('diff', isDerived ? { target: projectPath(scenario.file!), seed } : run, {
+          'other-seed': seed,
+        })
       : `${formatCommand('diff', run)} ${quoteShellArgument(run.target)}`;
   return `To find the first event that differs, run: ${command}`;
 }

@@ -141,7 +141,8 @@ function openFolder(folder: string, seed: string | undefined): OpenedRun {
     printStderr(`note: ${file} has changed since the run; using the recorded scenario`);
   const read = compileScenario(scenarioText, file, PROTOCOLS);
   const scenario = { ...read, file: relocateScenarioFile(file, read.subject.name) };
-  if (origin !== undefined) recordOrigin(scenario.file, { ...origin, file: resolveRecordedPath(folder, origin.file!) });
+  if (origin !== undefined)
+    recordOrigin(scenario.file, { ...origin, file: resolveRecordedPath(folder, origin.file!) });
   return {
     ...UNRECORDED,
     scenario,

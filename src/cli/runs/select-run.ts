@@ -1,4 +1,9 @@
-import { projectPath, selectScenario, type PathFormatter, type RunSelector } from '../../report/index.ts';
+import {
+  projectPath,
+  selectScenario,
+  type PathFormatter,
+  type RunSelector,
+} from '../../report/index.ts';
 import type { OpenedRun } from './open-run.ts';
 
 /** Selects a run by its scenario and seed, or by its folder if they do not determine it. */
@@ -7,5 +12,8 @@ export function selectRun(
   formatPath: PathFormatter = projectPath,
 ): RunSelector {
   if (keptOnlyIn !== null) return { target: formatPath(keptOnlyIn) };
-  return { ...selectScenario(scenario.name, scenario.file, scenario.subject.name, formatPath), seed };
+  return {
+    ...selectScenario(scenario.name, scenario.file, scenario.subject.name, formatPath),
+    seed,
+  };
 }

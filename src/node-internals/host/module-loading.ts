@@ -6,7 +6,8 @@ type Load = (request: string, ...rest: readonly unknown[]) => unknown;
 export function overrideRequire(overrides: Readonly<Record<string, () => unknown>>): () => void {
   const internal = Module as unknown as { _load: Load };
   const load = internal._load;
-  internal._load = (request, ...rest) => Object.hasOwn(overrides, request) ? overrides[request]!() : load.call(Module, request, ...rest);
+  internal._load = (request, ...rest) =>
+    Object.hasOwn(overrides, request) ? overrides[request]!() : load.call(Module, request, ...rest);
   return () => {
     internal._load = load;
   };

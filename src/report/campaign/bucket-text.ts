@@ -8,11 +8,7 @@ import {
 } from '../../search/index.ts';
 import { displayName } from '../../util/index.ts';
 import { formatCommand, formatReplayCommand, type RunSelector } from '../replay-command.ts';
-import {
-  projectPath,
-  selectScenario,
-  type PathFormatter,
-} from '../reproduce.ts';
+import { projectPath, selectScenario, type PathFormatter } from '../reproduce.ts';
 import {
   wrapMessage,
   paint,
@@ -41,9 +37,7 @@ export function formatBucket(result: CampaignResult, bucket: Bucket, style: Styl
     paint(style, 'dim', `  ${facts}`),
     `  Reproduce   ${formatBucketCommand(result, bucket)}`,
     ...(isExperiment(bucket)
-      ? [
-          `  Save        ${formatCommand('corpus add', selectBucket(result, bucket))}`,
-        ]
+      ? [`  Save        ${formatCommand('corpus add', selectBucket(result, bucket))}`]
       : []),
   ];
 }
@@ -88,19 +82,35 @@ export function formatShrinkCommand(result: CampaignResult, bucket: Bucket): str
   return [`  Shrink      ${formatCommand('shrink', selectBucket(result, bucket), { signature })}`];
 }
 
-function selectBucket(result: CampaignResult, { scenario, seed }: Bucket, formatPath: PathFormatter = projectPath): RunSelector {
+function selectBucket(
+  result: CampaignResult,
+  { scenario, seed }: Bucket,
+  formatPath: PathFormatter = projectPath,
+): RunSelector {
   return { ...selectSubject(result, scenario, formatPath), ...selectGeneration(result.plan), seed };
 }
 
 /** Returns the options that decide which scenario a seed generates. */
-export function selectGeneration({ swarm, strategy }: Pick<RunPlan, 'swarm' | 'strategy'>): Pick<RunSelector, 'swarm' | 'strategy'> {
+export function selectGeneration({
+  swarm,
+  strategy,
+}: Pick<RunPlan, 'swarm' | 'strategy'>): Pick<RunSelector, 'swarm' | 'strategy'> {
   return { swarm, strategy: generatesScenarios(strategy) ? strategy : undefined };
 }
 
-export function selectSubject({ subjects }: Pick<CampaignResult, 'subjects'>, scenario: string, formatPath: PathFormatter = projectPath): RunSelector {
+export function selectSubject(
+  { subjects }: Pick<CampaignResult, 'subjects'>,
+  scenario: string,
+  formatPath: PathFormatter = projectPath,
+): RunSelector {
   const subject = subjects.find(({ document }) => document.name === scenario);
   if (subject?.recorded === undefined)
-    return selectScenario(scenario, subject?.file ?? null, subject?.document.protocol ?? '', formatPath);
+    return selectScenario(
+      scenario,
+      subject?.file ?? null,
+      subject?.document.protocol ?? '',
+      formatPath,
+    );
   // The campaign ran on another machine. The paths that it recorded are valid in every checkout.
   const { word, set, protocol } = subject.recorded;
   return { target: word, set, protocol: protocol?.file };

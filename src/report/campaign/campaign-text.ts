@@ -173,19 +173,13 @@ function formatPlans({ tally, subjects, selection }: CampaignResult): string[] {
   const mode = selection === undefined ? { strategy: 'systematic' } : { changed: selection.commit };
   return listPlanCoverage(tally, selection).flatMap((coverage) => {
     const command = formatCommand('fuzz', selectSubject({ subjects }, coverage.scenario), mode);
-    return [
-      '',
-      ...formatPlanCoverage(
-        coverage,
-        command,
-        subjects.length > 1,
-      ),
-    ];
+    return ['', ...formatPlanCoverage(coverage, command, subjects.length > 1)];
   });
 }
 
 function formatExperiments({ tally, subjects, selection }: CampaignResult): string[] {
-  const mode = selection === undefined ? { strategy: 'experiments' } : { changed: selection.commit };
+  const mode =
+    selection === undefined ? { strategy: 'experiments' } : { changed: selection.commit };
   return listExperimentCoverage(tally, selection).flatMap((coverage) => {
     const command = formatCommand('fuzz', selectSubject({ subjects }, coverage.scenario), mode);
     return ['', ...formatExperimentCoverage(coverage, command, subjects.length > 1)];
@@ -218,11 +212,7 @@ function formatKnownFailures({ tally, plan: { known = [] } }: CampaignResult): s
  * Describes how much of a systematic plan a campaign covered, and how to run the rest.
  * @param command The `fuzz` command that selects the scenario and its planned runs.
  */
-function formatPlanCoverage(
-  coverage: PlanCoverage,
-  command: string,
-  showsName: boolean,
-): string[] {
+function formatPlanCoverage(coverage: PlanCoverage, command: string, showsName: boolean): string[] {
   const { covered, faultPoints, coveredCallSites, callSites, notInjected } = coverage;
   const name = showsName ? `${coverage.scenario}: ` : '';
   const lines = [
@@ -235,8 +225,6 @@ function formatPlanCoverage(
     lines.push(...wrapAfterLabel('    ', text, WIDTH));
   }
   if (coverage.remainingSeeds !== null)
-    lines.push(
-      `    ${coverage.remaining} left: ${command} --seeds ${coverage.remainingSeeds}`,
-    );
+    lines.push(`    ${coverage.remaining} left: ${command} --seeds ${coverage.remainingSeeds}`);
   return lines;
 }

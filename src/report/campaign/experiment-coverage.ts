@@ -30,8 +30,6 @@ export function formatExperimentCoverage(
     lines.push(...wrapAfterLabel('    ', text, WIDTH));
   }
   if (remainingSeeds !== null)
-    lines.push(
-      `    ${remaining} left: ${command} --seeds ${remainingSeeds}`,
-    );
+    lines.push(`    ${remaining} left: ${command} --seeds ${remainingSeeds}`);
   return lines;
 }

@@ -63,7 +63,9 @@ function formatViolation(
     ),
     ...wrapMessage(sentence, WIDTH - 2).map((line) => `  ${line}`),
     `  Written to  ${file}`,
-    ...(command === undefined ? [`  Reproduce   ${run}`] : [`  Reproduce   ${command}`, `  Inspect     ${run}`]),
+    ...(command === undefined
+      ? [`  Reproduce   ${run}`]
+      : [`  Reproduce   ${command}`, `  Inspect     ${run}`]),
   ];
 }
 

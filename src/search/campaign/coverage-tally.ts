@@ -82,7 +82,8 @@ export function measureCoverage(
   };
   const { monitor } = result.world;
   if (monitor instanceof RuleMonitor)
-    for (const [goal, isReached] of monitor.goals ?? []) count(goal, isReached ? null : [NEVER_TRUE]);
+    for (const [goal, isReached] of monitor.goals ?? [])
+      count(goal, isReached ? null : [NEVER_TRUE]);
   for (const property of properties) {
     const { name, verdict, notJudged, sentence, because } = property;
     if (result.scenario.requiredChecks?.some((check) => check === name) === true)

@@ -35,13 +35,17 @@ export class NodeOutput {
     }
     for (const stream of [host.stdout!, host.stderr!]) {
       const write = stream.write.bind(stream) as (...args: unknown[]) => boolean;
-      this.#replacements.setValue(stream, 'write', (chunk: string | Uint8Array, ...rest: unknown[]) => {
-        if (!this.#isFromNode) return write(chunk, ...rest);
-        const text = typeof chunk === 'string' ? chunk : new TextDecoder().decode(chunk);
-        this.#record(text.replace(/\n$/, ''), (line) => write(`${line}\n`));
-        rest.find((arg): arg is (error: null) => void => typeof arg === 'function')?.(null);
-        return true;
-      });
+      this.#replacements.setValue(
+        stream,
+        'write',
+        (chunk: string | Uint8Array, ...rest: unknown[]) => {
+          if (!this.#isFromNode) return write(chunk, ...rest);
+          const text = typeof chunk === 'string' ? chunk : new TextDecoder().decode(chunk);
+          this.#record(text.replace(/\n$/, ''), (line) => write(`${line}\n`));
+          rest.find((arg): arg is (error: null) => void => typeof arg === 'function')?.(null);
+          return true;
+        },
+      );
     }
   }
 

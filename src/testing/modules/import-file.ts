@@ -53,7 +53,8 @@ export async function importFile(path: string, instance = 0): Promise<Exported> 
     url.searchParams.set(INSTANCE_PARAMETER, String(instance));
     const { cache } = createRequire(file);
     for (const cached of Object.keys(cache))
-      if (!isInstalled(cached) && !cached.startsWith(packagePath('dist/'))) Reflect.deleteProperty(cache, cached);
+      if (!isInstalled(cached) && !cached.startsWith(packagePath('dist/')))
+        Reflect.deleteProperty(cache, cached);
   }
   try {
     return (await recordWhileLoading(() => import(url.href).catch(rethrowOnce))) as Exported;
@@ -72,7 +73,10 @@ export function toLoadError(path: string, thrown: unknown): ModuleError {
   if (thrown instanceof ModuleError) return thrown;
   const error = toError(thrown);
   const frames = listUserFrames(error).slice(0, 5);
-  return new ModuleError(path, [`failed to load. ${error.name}: ${error.message}`, ...frames].join('\n'));
+  return new ModuleError(
+    path,
+    [`failed to load. ${error.name}: ${error.message}`, ...frames].join('\n'),
+  );
 }
 
 /**

@@ -54,7 +54,8 @@ export const resolve: ResolveHook = async (specifier, context, next) => {
   const resolved = await resolveSource(specifier, context, next);
   const instance = URL.parse(context.parentURL ?? '')?.searchParams.get(INSTANCE_PARAMETER) ?? null;
   const url = new URL(resolved.url);
-  const isShared = specifier in entryUrls || url.protocol !== 'file:' || url.pathname.includes('/node_modules/');
+  const isShared =
+    specifier in entryUrls || url.protocol !== 'file:' || url.pathname.includes('/node_modules/');
   if (instance === null || isShared || url.searchParams.has(STUB_PARAMETER)) return resolved;
   url.searchParams.set(INSTANCE_PARAMETER, instance);
   return { ...resolved, url: url.href };

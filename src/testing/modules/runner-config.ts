@@ -19,21 +19,45 @@ interface ConfigFormat {
 const FORMATS: Readonly<Record<Runner, ConfigFormat>> = {
   vitest: {
     files: /^vite(?:st)?\.(?:config|workspace)\./,
-    keys: ['setupFiles', 'globalSetup', 'env', 'define', 'alias', 'hooks', 'mockReset', 'restoreMocks'],
+    keys: [
+      'setupFiles',
+      'globalSetup',
+      'env',
+      'define',
+      'alias',
+      'hooks',
+      'mockReset',
+      'restoreMocks',
+    ],
     script: /\bvitest\b/,
   },
   '@jest/globals': {
     files: /^jest\.config\./,
     manifestKey: 'jest',
-    keys: ['setupFiles', 'setupFilesAfterEnv', 'globalSetup', 'globalTeardown', 'globals', 'moduleNameMapper', 'automock', 'fakeTimers'],
+    keys: [
+      'setupFiles',
+      'setupFilesAfterEnv',
+      'globalSetup',
+      'globalTeardown',
+      'globals',
+      'moduleNameMapper',
+      'automock',
+      'fakeTimers',
+    ],
     script: /\bjest\b/,
   },
   'node:test': { keys: [], script: /\s--test\b/ },
   'bun:test': { files: /^bunfig\.toml$/, keys: ['preload', 'define'], script: /\bbun test\b/ },
-  mocha: { files: /^\.mocharc\./, manifestKey: 'mocha', keys: ['require', 'file'], script: /\bmocha\b/ },
+  mocha: {
+    files: /^\.mocharc\./,
+    manifestKey: 'mocha',
+    keys: ['require', 'file'],
+    script: /\bmocha\b/,
+  },
 };
 
-const FILE_FLAG = /\s(-[rc]|--(?:config|import|require|file|preload|env-file|test-global-setup|setupFiles\w*))[ =]['"]?([^\s'"]+)/g;
+const FILE_FLAG =
+  /\s(-[rc]|--(?:config|import|require|file|preload|env-file|test-global-setup|setupFiles\w*))[ =]['"]?([^\s'"]+)/g;
 const LOCAL_IMPORT = /(?:from|require\()\s*['"](\.[^'"]+)['"]/g;
 
 /** Searches the folders from the test file's up to the root of its repository. */
@@ -45,14 +69,18 @@ export function listUnsupportedSettings(runner: Runner, testFile: string): strin
     if (hasManifest) found.push(...searchManifest(format, join(folder, 'package.json')));
     if (hasManifest || folder === process.cwd())
       for (const name of readdirSync(folder))
-        if (format.files?.test(name) === true) found.push(...searchConfig(format, join(folder, name)));
+        if (format.files?.test(name) === true)
+          found.push(...searchConfig(format, join(folder, name)));
     if (existsSync(join(folder, '.git')) || (hasManifest && folder === process.cwd())) break;
   }
   return found;
 }
 
 function searchManifest(format: ConfigFormat, file: string): string[] {
-  const manifest = JSON.parse(readTextFile(file)) as Record<string, Record<string, string> | undefined>;
+  const manifest = JSON.parse(readTextFile(file)) as Record<
+    string,
+    Record<string, string> | undefined
+  >;
   const settings = manifest[format.manifestKey ?? ''] ?? {};
   const flags = Object.values(manifest['scripts'] ?? {})
     .filter((script) => format.script.test(script))
@@ -60,9 +88,14 @@ function searchManifest(format: ConfigFormat, file: string): string[] {
     .flatMap(([, flag, value]) => {
       const named = findSourceFile(DISK, resolve(dirname(file), value!));
       if (named === null) return [];
-      return flag === '-c' || flag === '--config' ? searchConfig(format, named) : [describeSetting(`${flag!} ${value!}`, file)];
+      return flag === '-c' || flag === '--config'
+        ? searchConfig(format, named)
+        : [describeSetting(`${flag!} ${value!}`, file)];
     });
-  return [...format.keys.filter((key) => key in settings).map((key) => describeSetting(key, file)), ...flags];
+  return [
+    ...format.keys.filter((key) => key in settings).map((key) => describeSetting(key, file)),
+    ...flags,
+  ];
 }
 
 function searchConfig({ keys }: ConfigFormat, entry: string): string[] {

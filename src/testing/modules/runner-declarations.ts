@@ -52,7 +52,8 @@ function getCollection(name: string): TestCollection | null {
 }
 
 function withModifiers(name: string, mode: Mode, declare: Declare): Callable {
-  const derive = (next: Mode): Callable => withModifiers(name, mode === 'skip' ? mode : next, declare);
+  const derive = (next: Mode): Callable =>
+    withModifiers(name, mode === 'skip' ? mode : next, declare);
   const forRows =
     (spreads: boolean) =>
     (table: readonly unknown[], ...cells: unknown[]) =>

@@ -6,7 +6,14 @@ export const RUNNER_GLOBALS: readonly string[] = [
 ];
 
 /** The exports of a runner's module that `runner-stand-ins.ts` replaces. */
-export const RUNNER_EXPORTS: readonly string[] = [...RUNNER_GLOBALS, 'vitest', 'mock', 'spyOn', 'inject', 'bench'];
+export const RUNNER_EXPORTS: readonly string[] = [
+  ...RUNNER_GLOBALS,
+  'vitest',
+  'mock',
+  'spyOn',
+  'inject',
+  'bench',
+];
 
 /** The URL parameter that gives a test its own instance of the project's modules. */
 export const INSTANCE_PARAMETER = 'sim-test';

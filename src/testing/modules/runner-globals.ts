@@ -3,7 +3,12 @@ import { createRequire } from 'node:module';
 import { overrideRequire } from '../../node-internals/host/index.ts';
 import { createSimTest } from '../sim-test.ts';
 import type { Runner } from './runner-declarations.ts';
-import { createRunnerApi, getLoadedRunners, loadRunnerApi, type RunnerApi } from './runner-stand-ins.ts';
+import {
+  createRunnerApi,
+  getLoadedRunners,
+  loadRunnerApi,
+  type RunnerApi,
+} from './runner-stand-ins.ts';
 import { RUNNER_GLOBALS } from './runner-exports.ts';
 
 /**
@@ -19,7 +24,12 @@ export function stubTestRunners(file: string): () => void {
   };
   for (const name of RUNNER_GLOBALS) defineGlobal(name, () => getGlobal(name));
   const load = (runner: Runner): RunnerApi =>
-    loadRunnerApi(runner, runner === 'node:test' ? { mock: process.getBuiltinModule('node:test').mock } : loadExpect(require));
+    loadRunnerApi(
+      runner,
+      runner === 'node:test'
+        ? { mock: process.getBuiltinModule('node:test').mock }
+        : loadExpect(require),
+    );
   const createAdapter = (runner: Runner): object => ({
     simTest: createSimTest(
       () => undefined,

@@ -19,7 +19,15 @@ export const ignoredExpect: Callable = new Proxy(
 
 /** The members of `expect` and its matchers that need the runner's current test. */
 const NEEDS_TEST = /^(?:assertions|hasAssertions|soft|poll|to\w+Snapshot)$/;
-const UNSUPPORTED = ['aroundAll', 'aroundEach', 'onTestFinished', 'onTestFailed', 'inject', 'bench', 'spyOn'];
+const UNSUPPORTED = [
+  'aroundAll',
+  'aroundEach',
+  'onTestFinished',
+  'onTestFailed',
+  'inject',
+  'bench',
+  'spyOn',
+];
 
 const loaded = new Map<Runner, RunnerApi>();
 
@@ -38,12 +46,19 @@ export function loadRunnerApi(runner: Runner, real: RunnerApi): RunnerApi {
 
 export function createRunnerApi(runner: Runner, real: RunnerApi): RunnerApi {
   const declarations = createDeclarations(runner);
-  const vi = pickMethods('vi', real['vi'], ['fn', 'spyOn', 'mocked', 'isMockFunction', 'clearAllMocks']);
+  const vi = pickMethods('vi', real['vi'], [
+    'fn',
+    'spyOn',
+    'mocked',
+    'isMockFunction',
+    'clearAllMocks',
+  ]);
   const mock = pickMethods('mock', real['mock'], ['fn', 'method']);
   const api = {
     ...Object.fromEntries(UNSUPPORTED.map((name) => [name, createUnsupported(name)])),
     ...declarations,
-    expect: real['expect'] === undefined ? ignoredExpect : restrictExpect(real['expect'] as Callable),
+    expect:
+      real['expect'] === undefined ? ignoredExpect : restrictExpect(real['expect'] as Callable),
     vi,
     vitest: vi,
     mock,
@@ -64,7 +79,7 @@ function restrictExpect(expect: Callable): Callable {
     typeof key === 'string' && NEEDS_TEST.test(key)
       ? createUnsupported(`expect.${key}`)
       : Reflect.get(target, key);
-  return new Proxy(expect, {
+  return new Proxy<Callable>(expect, {
     get,
     apply: (_target, _self, args: unknown[]) => new Proxy(expect(...args) as object, { get }),
   });

@@ -67,21 +67,31 @@ async function collect(
 function checkSettings(path: string): void {
   const runners = [...getLoadedRunners().keys()];
   for (const runner of runners.length > 0 ? runners : (['mocha'] as const))
-    for (const setting of listUnsupportedSettings(runner, resolve(path))) recordUnsupported(setting);
+    for (const setting of listUnsupportedSettings(runner, resolve(path)))
+      recordUnsupported(setting);
 }
 
 let instanceCount = 0;
 
-async function prepareTests(path: string, collection: TestCollection, hostGlobals: ReadonlySet<string>): Promise<DeclaredTest[]> {
+async function prepareTests(
+  path: string,
+  collection: TestCollection,
+  hostGlobals: ReadonlySet<string>,
+): Promise<DeclaredTest[]> {
   const selected = collection.listSelected();
   const isIsolated = selected.some(({ block }) => hasHooks(block));
   const tests: DeclaredTest[] = [];
   for (const [index, first] of selected.entries()) {
     const before = readSharedState(hostGlobals);
     // Even the first test needs a new instance, because other files share the original modules.
-    const own = isIsolated ? (await collect(path, ++instanceCount)).collection.listSelected()[index] : first;
+    const own = isIsolated
+      ? (await collect(path, ++instanceCount)).collection.listSelected()[index]
+      : first;
     if (own?.test.name !== first.test.name)
-      throw new ModuleError(path, describeUnsupported(['hooks in a file that declares other tests when it is loaded again']));
+      throw new ModuleError(
+        path,
+        describeUnsupported(['hooks in a file that declares other tests when it is loaded again']),
+      );
     tests.push(await applyHooks(own));
     const after = readSharedState(hostGlobals);
     for (const key of index === 0 ? [] : [...before.keys(), ...after.keys()])

@@ -3,7 +3,9 @@ import type { Block, CollectedTest, Hook } from './test-collection.ts';
 import { recordUnsupported } from './unsupported-features.ts';
 
 export function hasHooks({ path }: Block): boolean {
-  return path.some((block) => block.beforeAll.length + block.beforeEach.length + block.afterEach.length > 0);
+  return path.some(
+    (block) => block.beforeAll.length + block.beforeEach.length + block.afterEach.length > 0,
+  );
 }
 
 /**

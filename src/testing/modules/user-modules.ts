@@ -32,7 +32,10 @@ import { getUserModule, registerUserModule, type UserModule } from '../../search
  * @param warn If given, a test file that needs its runner is loaded anyway, and this gets the reason.
  * @throws ModuleError
  */
-export async function loadUserModule(path: string, warn?: (message: string) => void): Promise<UserModule> {
+export async function loadUserModule(
+  path: string,
+  warn?: (message: string) => void,
+): Promise<UserModule> {
   const file = resolve(path);
   const known = getUserModule(file);
   if (known !== undefined) return known;
@@ -43,10 +46,7 @@ export async function loadUserModule(path: string, warn?: (message: string) => v
     warn(error.message);
   }
   const values = listExportedValues(exported);
-  const simulations = [
-    ...values.filter((value) => isSimulation(value)),
-    ...tests,
-  ];
+  const simulations = [...values.filter((value) => isSimulation(value)), ...tests];
   const subjects = new Set(simulations.map(({ protocol }) => protocol));
   const exportedProtocols = new Set(values.filter((value) => isProtocol(value)));
   const protocols = [

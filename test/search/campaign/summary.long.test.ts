@@ -54,7 +54,10 @@ describe('the summary of fuzz', () => {
   it('follows each failure with its shrunk form, whose command fails too', async () => {
     const { stdout } = await cli('fuzz stuck.yaml --seeds 1 -j 0 --no-state --shrink-runs 5');
     expect(stdout.match(/✗ stuck/g)).toHaveLength(1);
-    const commands = [/Reproduce +npx splitbrain (.*)/.exec(stdout)![1]!, `replay ${/Written to +(.*)/.exec(stdout)![1]!}`];
+    const commands = [
+      /Reproduce +npx splitbrain (.*)/.exec(stdout)![1]!,
+      `replay ${/Written to +(.*)/.exec(stdout)![1]!}`,
+    ];
     for (const command of commands) expect((await cli(command)).code).toBe(1);
   });
 

@@ -100,7 +100,10 @@ function withoutExpectations(result: RunResult, change: string): RunResult {
 }
 
 /** Another seed would generate another scenario, so only the generated file repeats that run. */
-function selectRun({ run, seed: ownSeed, scenarioWord }: SeedInput['live'], seed: string): RunSelector {
+function selectRun(
+  { run, seed: ownSeed, scenarioWord }: SeedInput['live'],
+  seed: string,
+): RunSelector {
   if (run !== undefined && seed === ownSeed) return run;
   const isFixed = run?.seed !== undefined && run.swarm === undefined;
   return { ...(isFixed ? run : { target: scenarioWord }), seed };

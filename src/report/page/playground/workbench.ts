@@ -229,7 +229,10 @@ export class Workbench {
       const file = `${document.name}.yaml`;
       deliver(file, await this.#engine.call('format', document));
       this.status = t('Saved. To repeat it: {command}', {
-        command: formatReplayCommand({ target: file, seed: run.model.data.head.seed }, run.model.data.head.hash),
+        command: formatReplayCommand(
+          { target: file, seed: run.model.data.head.seed },
+          run.model.data.head.hash,
+        ),
       });
     });
   }

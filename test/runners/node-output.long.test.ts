@@ -1,0 +1,60 @@
+import { afterAll, expect, it } from 'vitest';
+
+import { Workshop } from '../e2e/cli.ts';
+import { cloneProject, FUZZ } from './project.ts';
+
+const workshop = new Workshop();
+afterAll(() => {
+  workshop.remove();
+});
+
+const shell = cloneProject(workshop, {
+  'chatty.sim.mjs': `import { simulation } from 'splitbrain';
+    const { log } = console;
+    log('loading');
+    export const node = (env) => ({
+      async onStart() {
+        await env.sleepAsync(150_000);
+        if (process.env.QUIET) return;
+        console.log('%s says log', env.name);
+        log(env.name, 'says captured');
+        process.stdout.write(env.name + ' says stdout\\n');
+        process.stderr.write(Buffer.from(env.name + ' says stderr'));
+      },
+    });
+    export default simulation({ name: 'chatty', nodes: { n: [node, 2] },
+      always: { checked: () => { console.log('checking'); return true; } } });`,
+  'library.mjs': `import { simulateAsync } from 'splitbrain';
+    import { node } from './chatty.sim.mjs';
+    await simulateAsync({ seed: '1', nodes: { n: [node, 2] } });
+    console.log('after');`,
+});
+
+it('keeps the output of modules, rules and nodes in a worker out of --json', () => {
+  const { code, stderr } = shell(
+    `${FUZZ} -j 1 chatty.sim.mjs --json > 1.json && splitbrain merge 1.json`,
+  );
+  expect(stderr).toMatch(/loading[^]*checking/);
+  expect(code).toBe(0);
+});
+
+it('shows the lines of a node in the timeline, with its name and the time', () => {
+  const { stdout } = shell('splitbrain show chatty.sim.mjs --timeline');
+  expect(stdout.match(/150.*(n\d) .*\1 says/g), stdout).toHaveLength(8);
+  expect(stdout).not.toMatch(/loading|checking/);
+});
+
+it('gives the same run with and without the lines', () => {
+  const [loud, quiet] = ['', '1'].map((value) => {
+    const { stdout } = shell(`QUIET=${value} splitbrain run chatty.sim.mjs --json`);
+    return (JSON.parse(stdout) as { runs: [{ hash: string }] }).runs[0].hash;
+  });
+  expect(loud).toHaveLength(16);
+  expect(loud).toBe(quiet);
+});
+
+it('prints the lines with the name and the time outside the command line', () => {
+  const { stdout, stderr } = shell('node library.mjs');
+  expect((stdout + stderr).match(/^\[(n\d) 0\.150000s\] \1 says/gm)).toHaveLength(8);
+  expect(stdout).toMatch(/^after$/m);
+});

@@ -1,0 +1,63 @@
+import { afterAll, expect, it } from 'vitest';
+
+import { Workshop } from '../e2e/cli.ts';
+import { cloneProject, listCommands } from './project.ts';
+
+const workshop = new Workshop();
+afterAll(() => {
+  workshop.remove();
+});
+
+const FILES = {
+  'my nodes.mjs': `import { simulation } from 'splitbrain';
+    const node = (env) => ({ onStart: () => env.setTimer('t', 1000), onTimer() { throw new Error('bad'); } });
+    export default simulation({ name: 'mine', nodes: { n: [node, 2] } });`,
+  "it's mine.yaml": '{ name: own, protocol: mine, duration: 1s }',
+};
+const SUITE = 'raft --seed 1 --set bug=half-is-enough';
+const OWN = `"$PWD/it's mine.yaml" --protocol "$PWD/my nodes.mjs" --set duration=2s`;
+const MAX_COMMAND_LENGTH = 160;
+
+interface Run {
+  readonly hash: string;
+  readonly reproduce: string;
+}
+
+const parseRun = (json: string): Run => (JSON.parse(json) as { runs: [Run] }).runs[0];
+
+it.each([
+  `run ${SUITE}`,
+  `run ${SUITE} > /dev/null; splitbrain replay last --until 40`,
+  'replay showcase --until 50',
+  'run showcase --stop-at-violation',
+  'replay default-faults --seed 2 --swarm --strategy pct --set duration=2s',
+  'replay default-faults --without f1 f2',
+  `fuzz ${OWN} --seeds 1 -j 0 --no-shrink > /dev/null; splitbrain replay last-failed`,
+])('the command of `%s` gives the same hash in a fresh clone', (line) => {
+  const { hash, reproduce } = parseRun(
+    cloneProject(workshop, FILES)(`splitbrain ${line} --json`).stdout,
+  );
+  expect(reproduce).not.toMatch(/my project|\.splitbrain/);
+  expect(reproduce.length).toBeLessThan(MAX_COMMAND_LENGTH);
+  const again = cloneProject(workshop, FILES)(`${reproduce} --json`);
+  expect(again.code, again.stderr).toBeLessThan(3);
+  expect(parseRun(again.stdout)).toMatchObject({ hash, reproduce });
+});
+
+it.each([
+  `fuzz ${OWN} --seeds 1 -j 0`,
+  `fuzz ${OWN} --seeds 1 -j 0 --no-shrink --json > 1.json; splitbrain merge 1.json`,
+  `run ${OWN} > /dev/null; splitbrain shrink last-failed --runs 5`,
+  'explore default-faults --servers 2 --bug half-is-enough',
+])('the commands of `%s` work in a fresh clone, in their order', (line) => {
+  const { stdout, stderr } = cloneProject(workshop, FILES)(`splitbrain ${line}`);
+  const commands = listCommands(stdout);
+  expect(commands.length, stderr).toBeGreaterThan(0);
+  const clone = cloneProject(workshop, FILES);
+  for (const command of commands) {
+    expect(command).not.toContain('my project');
+    expect(command.length).toBeLessThan(MAX_COMMAND_LENGTH);
+    const again = clone(command);
+    expect(again.code, `${command}\n${again.stderr}`).toBe(command.includes('corpus add') ? 0 : 1);
+  }
+});

@@ -1,0 +1,115 @@
+import { afterAll, expect, it } from 'vitest';
+
+import { Workshop } from '../e2e/cli.ts';
+import { Installed } from './installed.ts';
+import {
+  CHECK,
+  cloneProject,
+  FUZZ,
+  HOOK_FAILURES,
+  HOOKS,
+  listCommands,
+  listFailures,
+} from './project.ts';
+
+const workshop = new Workshop();
+afterAll(() => {
+  workshop.remove();
+});
+
+const VITEST = `import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
+import { simTest } from 'splitbrain/vitest';`;
+const ROWS = `
+describe.each([{ max: 5 }, { max: 2 }])('$max', ({ max }) => { check('object', () => max); });
+describe.each([[1, 1], [1, 2]])('%i', (a, b) => { check('array', () => a + b); });
+describe.each\`
+  a | b
+  \${2} | \${2}
+  \${0} | \${2}
+\`('$a', ({ a, b }) => { check('table', () => a + b); });
+simTest('expects', options, async (sim) => { await sim.run('1s'); expect(sim.nodes('n')).not.toHaveLength(1); });
+simTest('equals', options, async (sim) => { await sim.run('1s'); expect([1]).toEqual([expect.any(Number)]); });`;
+const FAILURES = [...HOOK_FAILURES, 'object-2', 'array', 'table-2', 'expects'];
+
+it('fuzz fails the same tests as Vitest, and replay opens the run that Vitest saved', () => {
+  const shell = cloneProject(workshop, {
+    'state.ts': 'export const state: object = {};',
+    'a.test.ts': `${VITEST} import { state } from './state'; ${HOOKS} ${ROWS}
+      describe.skipIf(true)('off', () => { check('off', () => 0); });
+      describe.for([[1, 4]])('for', (row) => { check('for', () => row[1]); });
+      describe('async', async () => { const max = declaredLater; await sleep(); check('same', () => max); });
+      const declaredLater = 1;`,
+  });
+  const expected = [...FAILURES, 'same-3'].sort();
+  expect(listFailures(shell('vitest run'))).toEqual(expected);
+  expect(shell('splitbrain replay last-failed').stdout).toMatch(/✗ same-3[^]*verified/);
+  expect(listFailures(shell(`${FUZZ} -j 1 a.test.ts`))).toEqual(expected);
+});
+
+it('fuzz fails the same tests as Jest', ({ onTestFinished }) => {
+  const installed = new Installed();
+  onTestFinished(() => {
+    installed.remove();
+  });
+  const project = installed.project('jest', {
+    'package.json': '{}',
+    'state.js': 'module.exports = {};',
+    'a.test.js': `const { simTest } = require('splitbrain/jest'); const state = require('./state'); ${HOOKS} ${ROWS}`,
+  });
+  for (const line of ['jest', `${FUZZ} -j 0 a.test.js`]) {
+    const { code, text } = installed.run(project, line);
+    expect(listFailures({ code, stdout: text, stderr: '' }), text).toEqual(FAILURES.toSorted());
+  }
+});
+
+const PASSES = "check('passes', () => 5);";
+const afterRun = (code: string): string =>
+  `simTest('t', options, async (sim) => { await sim.run('1s'); ${code} });`;
+
+it.each([
+  [
+    0,
+    'no violation',
+    `let limit; beforeEach(() => { limit = 5; return () => { limit = 0; }; }); check('t', () => limit);`,
+  ],
+  [0, 'other', `check('other', () => 0); describe.only('d', () => { ${PASSES} });`],
+  [1, 'left open', `afterEach(async () => { throw new Error('left open'); }); ${PASSES}`],
+  [2, 'plain', `test('plain', () => {}); ${PASSES}`],
+  [2, 'rare', afterRun("sim.sometimes('rare', () => false);")],
+  [64, 'bad block', `${PASSES} describe('d', async () => { throw new Error('bad block'); });`],
+  [64, 'bad hook', `${PASSES} beforeAll(() => { throw new Error('bad hook'); });`],
+  [64, 'bad body', `simTest('t', options, async () => { throw new Error('bad body'); });`],
+  [64, 'real timers', afterRun('await sleep(); expect(1).toBe(2);')],
+  [64, 'expect.assertions', afterRun('expect.assertions(1);')],
+])('fuzz exits with %i and prints "%s"', (code, text, source) => {
+  const result = cloneProject(workshop, { 'a.test.mjs': VITEST + CHECK + source })(
+    `${FUZZ} -j 0 a.test.mjs`,
+  );
+  expect(result.stdout + result.stderr).toContain(text);
+  expect(result.code).toBe(code);
+});
+
+it('names every feature that needs the runner, but still opens a run that the runner saved', () => {
+  const shell = cloneProject(workshop, {
+    'vitest.config.mjs': "export default { test: { setupFiles: ['./setup.mjs'] } };",
+    'setup.mjs': '',
+    'a.test.mjs': `${VITEST} ${CHECK}
+      vi.mock('./setup.mjs'); afterAll(() => {}); beforeEach(({ task }) => {}); test.extend({});
+      describe.each([1, 2])('%i', (max) => { beforeEach(() => { process.env.MAX = max; }); check('t', () => max); });
+      simTest('varies', options, (sim) => sim.run(sim.seed + 's'));`,
+  });
+  const { code, stderr } = shell(`${FUZZ} a.test.mjs`);
+  for (const feature of [
+    'setupFiles',
+    'vi.mock',
+    'afterAll',
+    'parameter of beforeEach',
+    'test.extend',
+    'process.env.MAX',
+    'depend on the seed',
+  ])
+    expect(stderr).toContain(feature);
+  expect(code).toBe(64);
+  const [inspect] = listCommands(shell('vitest run').stderr, 'Inspect');
+  expect(shell(inspect!).code).toBe(0);
+});
