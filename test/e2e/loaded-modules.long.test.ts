@@ -1,23 +1,23 @@
-import { execFileSync, spawnSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 
 const COMMAND = join(import.meta.dirname, '..', '..', 'bin', 'splitbrain.js');
-const PRINT_MODULES = `data:text/javascript,process.on('exit', () => console.log(process.moduleLoadList.join()))`;
+const PRINT_MODULES = `data:text/javascript,process.on('exit', () => console.error(process.moduleLoadList.join()))`;
 
 const loadedBy = (...args: string[]) =>
-  execFileSync(process.execPath, ['--import', PRINT_MODULES, COMMAND, ...args, '--no-files'], {
+  spawnSync(process.execPath, ['--import', PRINT_MODULES, COMMAND, ...args, '--no-files'], {
     cwd: tmpdir(),
     encoding: 'utf8',
-  });
+  }).stderr;
 
 /** Prints the URL of every script that V8 has compiled. */
 const PRINT_SCRIPTS = `data:text/javascript,import { Session } from 'node:inspector';
   process.on('exit', () => {
     const session = new Session();
     session.connect();
-    session.on('Debugger.scriptParsed', ({ params }) => console.log(params.url));
+    session.on('Debugger.scriptParsed', ({ params }) => console.error(params.url));
     session.post('Debugger.enable');
   })`;
 const LARGE_CHUNKS = ['checker', 'kit', 'services', 'sucrase'];
@@ -28,7 +28,7 @@ it.each([
   ['check', [HISTORY], ['checker']],
   ['run', ['showcase', '--no-files'], ['checker', 'kit']],
 ])('splitbrain %s loads only the large chunks that it needs', (command, args, expected) => {
-  const { stdout } = spawnSync(
+  const { stderr } = spawnSync(
     process.execPath,
     ['--import', PRINT_SCRIPTS, COMMAND, command, ...args],
     {
@@ -36,8 +36,8 @@ it.each([
       encoding: 'utf8',
     },
   );
-  expect(stdout).toContain('/dist/cli/main.js');
-  expect(LARGE_CHUNKS.filter((name) => stdout.includes(`/dist/chunks/${name}-`))).toEqual(expected);
+  expect(stderr).toContain('/dist/cli/main.js');
+  expect(LARGE_CHUNKS.filter((name) => stderr.includes(`/dist/chunks/${name}-`))).toEqual(expected);
 });
 
 // Only the guard loads HTTP/2, so it shows whether the guarded modules were loaded.

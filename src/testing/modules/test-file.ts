@@ -7,6 +7,7 @@ import { isDeepStrictEqual } from 'node:util';
 
 import { SetupError, type SimulationModule } from '../../scenario/index.ts';
 import type { Omission } from '../../search/index.ts';
+import { toError } from '../../util/index.ts';
 import type { DeclaredTest } from '../declared-test.ts';
 import type { SimWorld } from '../sim-world.ts';
 import { createTestSubject, planTestBody } from '../test-run.ts';
@@ -38,8 +39,12 @@ export async function loadTestFile(path: string): Promise<TestFile> {
     if (hasTests) checkSettings(path);
     const tests = await prepareTests(path, collection, hostGlobals);
     const simulations: SimulationModule[] = [];
-    for (const test of tests) simulations.push(createSimulation(test, await plan(test), path));
-    const unsupported = takeUnsupported();
+    for (const test of tests) {
+      const world = await plan(test);
+      if (world !== null) simulations.push(createSimulation(test, world, path));
+    }
+    const used = takeUnsupported();
+    const unsupported = hasTests ? used : [];
     return { exported, simulations, omissions: collection.listOmitted(), unsupported };
   } catch (error) {
     // A missing feature is the likely cause of the error.
@@ -110,14 +115,16 @@ function readSharedState(hostGlobals: ReadonlySet<string>): Map<string, unknown>
   return state;
 }
 
-/** If the body throws before `sim.run()`, this rejects with that error. */
-async function plan(test: DeclaredTest): Promise<SimWorld> {
+/** Returns null if the body does not reach `sim.run()`. A saved run of another test still opens. */
+async function plan(test: DeclaredTest): Promise<SimWorld | null> {
   let returned = Promise.resolve();
   try {
     return planTestBody({ ...test, body: (sim) => (returned = test.body(sim)) });
   } catch (error) {
-    await Promise.race([returned, setImmediate()]);
-    throw error;
+    // The body's own error says more than that it did not call `sim.run()`.
+    const cause = await Promise.race([returned, setImmediate()]).then(() => error, toError);
+    recordUnsupported(`"${test.name}", which stops before sim.run() (${toError(cause).message})`);
+    return null;
   }
 }
 
