@@ -7,6 +7,7 @@ import { compileScenario, PROTOCOLS } from '../scenario/index.ts';
 import { readSubject, type Subject } from '../search/index.ts';
 import { packagePath } from '../util/index.ts';
 import { benchChecker } from './checker/checker-bench.ts';
+import { benchLevels } from './checker/levels-bench.ts';
 import { benchConsensus } from './consensus/compare.ts';
 import { benchLocks } from './locks/bench-locks.ts';
 import { benchCampaign } from './speed/campaign-bench.ts';
@@ -50,6 +51,7 @@ export const BENCHMARKS: Readonly<Record<string, Benchmark>> = {
   services: { run: runServices },
   load: { run: ({ quick }) => benchLoad(quick ? 100_000 : 1_000_000) },
   checker: { run: ({ quick, historyFiles }) => benchChecker(quick, historyFiles) },
+  levels: { run: ({ quick }) => benchLevels(quick) },
   stores: { run: runStores, format: () => STORE_MATRIX_LEGEND },
   shootout: { run: runShootout, format: formatShootout },
 };

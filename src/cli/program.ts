@@ -378,7 +378,7 @@ function addBench(program: Command): void {
     )
     .argument(
       '<bench>',
-      'engine, raft, load, services, checker, campaign, shrink, consensus, locks, shootout or stores',
+      'engine, raft, load, services, checker, levels, campaign, shrink, consensus, locks, shootout or stores',
     )
     .addOption(jsonOption())
     .option('--quick', 'do about a tenth of the work')

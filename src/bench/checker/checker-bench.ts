@@ -44,12 +44,12 @@ export function benchChecker(quick: boolean, logs: readonly string[]): Metrics {
     if (!quick || transactions < MILLION / 10) record(name, runCase(name));
   for (const name of ['cc-ccv-100k-p20', 'all-models-100k-p10']) record(name, runCase(name));
   const sizes = quick ? ['1000', '10000'] : ['1000', '10000', '100000'];
-  for (const one of run<Growth[]>(['objects', ...sizes])) {
+  for (const one of runInProcess<Growth[]>(['objects', ...sizes])) {
     metrics[`${one.name}-${one.operations}.seconds`] = one.seconds;
     metrics[`${one.name}-${one.operations}.definite`] = one.definite ? 1 : 0;
   }
   if (logs.length > 0) {
-    const { milliseconds } = run<EtcdResult>(['etcd', ...logs]);
+    const { milliseconds } = runInProcess<EtcdResult>(['etcd', ...logs]);
     metrics['etcd-logs.count'] = logs.length;
     metrics['etcd-logs.medianMs'] = median(milliseconds);
     metrics['etcd-logs.maxMs'] = Math.max(...milliseconds);
@@ -58,10 +58,11 @@ export function benchChecker(quick: boolean, logs: readonly string[]): Metrics {
 }
 
 function runCase(name: string, file?: string): CheckerCaseResult {
-  return run(file === undefined ? [name] : [name, file]);
+  return runInProcess(file === undefined ? [name] : [name, file]);
 }
 
-function run<Result>(args: readonly string[]): Result {
+/** Runs checker-case.ts with these arguments in a fresh process. */
+export function runInProcess<Result>(args: readonly string[]): Result {
   return JSON.parse(
     execFileSync(process.execPath, [CASE, ...args], { encoding: 'utf8' }),
   ) as Result;

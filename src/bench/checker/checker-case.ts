@@ -4,8 +4,9 @@ import { listCheckerBenchCases, runCheckerBench } from './run-checker-bench.ts';
 import { listTransactionBenchCases } from './transaction-bench.ts';
 import { generateHistory } from './generate-history.ts';
 import { measureObjectGrowth } from './object-growth.ts';
-import { check, checkAll } from '../../checker/index.ts';
+import { check, checkAll, type Consistency } from '../../checker/index.ts';
 import { readHistory } from '../../history/index.ts';
+import { processCpuSeconds } from '../../util/index.ts';
 
 /**
  * The result of one case of `bench checker`. Each case has its own process, so that its memory use
@@ -37,6 +38,20 @@ async function measureEtcd(files: readonly string[]): Promise<EtcdResult> {
   return { milliseconds: best };
 }
 
+/** The cost of reading a history and checking one level. */
+export interface LevelResult {
+  readonly verdict: string;
+  readonly cpuSeconds: number;
+  readonly maxResidentMib: number;
+}
+
+async function measureLevel(file: string, level: Consistency): Promise<LevelResult> {
+  const begin = processCpuSeconds();
+  const { history } = await readHistory(file);
+  const { verdict } = checkAll(history, { only: [level] }).verdicts[0]!;
+  return { verdict, cpuSeconds: processCpuSeconds() - begin, maxResidentMib: maxResidentMib() };
+}
+
 const seconds = (): number => performance.now() / 1000;
 
 async function measure(name: string, file: string | undefined): Promise<CheckerCaseResult> {
@@ -63,7 +78,11 @@ async function measure(name: string, file: string | undefined): Promise<CheckerC
       seed: 1,
     });
     begin = seconds();
-    const report = checkAll(history, all ? {} : { only: ['weak-causal', 'causal-convergence'] });
+    // The history is linearizable, which would settle the levels that this case measures.
+    const report = checkAll(
+      history,
+      all ? {} : { only: ['weak-causal', 'causal-convergence'], independently: true },
+    );
     verdict = report.verdicts.find((one) => one.verdict !== 'not judged')?.verdict ?? 'not judged';
   } else {
     const [found] = listCheckerBenchCases().filter((candidate) => candidate.name === name);
@@ -87,5 +106,7 @@ function maxResidentMib(): number {
 const [, , name, ...files] = process.argv;
 if (name === 'objects')
   process.stdout.write(JSON.stringify([...measureObjectGrowth(seconds, files.map(Number))]));
+else if (name === 'level')
+  process.stdout.write(JSON.stringify(await measureLevel(files[0]!, files[1] as Consistency)));
 else if (name === 'etcd') process.stdout.write(JSON.stringify(await measureEtcd(files)));
 else if (name !== undefined) process.stdout.write(JSON.stringify(await measure(name, files[0])));

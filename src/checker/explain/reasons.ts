@@ -1,4 +1,5 @@
 import { canonicalJson, isQuery, type History, type Operation } from '../../history/index.ts';
+import { toAppendBase } from '../models/kv-store.ts';
 import { because, fact, type Fact } from '../verdict/fact.ts';
 import type { ValueSources } from './value-sources.ts';
 
@@ -277,8 +278,10 @@ function listElements(output: unknown): readonly unknown[] {
 
 /** Counts the occurrences of a substring or a list element in the result of a read. */
 function countOccurrences(output: unknown, element: unknown): number {
-  if (typeof output === 'string')
-    return typeof element === 'string' && element !== '' ? output.split(element).length - 1 : 0;
+  if (typeof output === 'string') {
+    const text = toAppendBase(element);
+    return text === '' ? 0 : output.split(text).length - 1;
+  }
   const name = canonicalJson(element);
   return listElements(output).filter((other) => canonicalJson(other) === name).length;
 }

@@ -21,6 +21,8 @@ import { checkCounter } from './monitors/counter-monitor.ts';
 import { findFifoViolation } from './monitors/queue-monitor.ts';
 import { findLifoViolation } from './monitors/nesting.ts';
 import { checkAppendOnly } from './monitors/append-only-monitor.ts';
+import type { MonitorResult } from './monitors/put-take-pairs.ts';
+import { verifyReportedLinearization } from './reported-linearization.ts';
 import { subTask } from './search/search-task.ts';
 import { DEFAULT_BUDGET, type Budget } from './search/budget.ts';
 import { portfolioSearch } from './search/portfolio.ts';
@@ -68,6 +70,30 @@ export function checkLinearizable(
   };
 }
 
+/** Whether a linearization is found within the budget. Spends nothing on explaining a violation. */
+export function proveLinearizable(recorded: History, requested: Model, budget: Budget): boolean {
+  const { history, searched } = prepareModel(recorded, requested);
+  let left = budget.configurations;
+  const hasOrder = ({ task }: ObjectTask): boolean => {
+    if (verifyReportedLinearization(history, task) !== null) return true;
+    const { outcome, work } = portfolioSearch(task, { ...budget, configurations: left });
+    left -= work;
+    return outcome === 'linearizable';
+  };
+  if (isRegisterModel(searched)) {
+    const registers = compileRegisters(history, searched, history.dialect);
+    const { violation, undecided } = checkZones(history.columns, registers);
+    if (violation !== undefined) return false;
+    return compileRegisterTasks(history, registers, new Set(undecided.keys())).every(hasOrder);
+  }
+  const prove = (model: Model): boolean =>
+    compileModelTasks(history, model, history.dialect).every((object) => {
+      const outcome = runMonitor(history, model, object.op)?.outcome ?? 'not-judged';
+      return outcome === 'not-judged' ? hasOrder(object) : outcome === 'linearizable';
+    });
+  return searched instanceof Specification ? searched.checkWithSymmetry(prove) : prove(searched);
+}
+
 function checkWithModel(history: History, model: Model, options: CheckOptions): Verdict {
   validateFunctions(history, model);
   const budget: Budget = { ...DEFAULT_BUDGET, ...options.budget };
@@ -94,7 +120,7 @@ function checkWithModel(history: History, model: Model, options: CheckOptions): 
   }
   if (options.witness === true) recordZoneOrders(history, registers, zones, builder);
   const tasks = compileRegisterTasks(history, registers, new Set(zones.undecided.keys()));
-  return searchAll(tasks, budget, options, builder);
+  return searchAll(history, tasks, budget, options, builder);
 }
 
 /**
@@ -120,18 +146,10 @@ function checkObjects(
   options: CheckOptions,
   builder: VerdictBuilder,
 ): Verdict {
-  const container = DISCIPLINES.get(model);
   const left: ObjectTask[] = [];
   for (const object of tasks) {
     const { op } = object;
-    const finding =
-      options.witness === true
-        ? undefined
-        : container === undefined
-          ? model === counter
-            ? checkCounter(history, op, history.dialect.initial)
-            : checkAppendOnly(model, history, op)
-          : checkContainer(history, op, container.kind, container.discipline);
+    const finding = options.witness === true ? undefined : runMonitor(history, model, op);
     if (finding === undefined || finding.outcome === 'not-judged') {
       if (finding !== undefined) builder.recordFallback(finding.because);
       left.push(object);
@@ -148,10 +166,20 @@ function checkObjects(
     const task = subTask(object.task, finding.operations);
     return builder.violatedFor({ name: object.name, op: task.op, task });
   }
-  return searchAll(left, budget, options, builder);
+  return searchAll(history, left, budget, options, builder);
+}
+
+function runMonitor(history: History, model: Model, op: Int32Array): MonitorResult | undefined {
+  const container = DISCIPLINES.get(model);
+  if (container !== undefined)
+    return checkContainer(history, op, container.kind, container.discipline);
+  return model === counter
+    ? checkCounter(history, op, history.dialect.initial)
+    : checkAppendOnly(model, history, op);
 }
 
 function searchAll(
+  history: History,
   tasks: readonly ObjectTask[],
   budget: Budget,
   options: CheckOptions,
@@ -159,6 +187,12 @@ function searchAll(
 ): Verdict {
   let left = budget.configurations;
   for (const object of tasks) {
+    const reported = verifyReportedLinearization(history, object.task);
+    if (reported !== null) {
+      builder.recordProcedure('verifying the order that the store reported');
+      if (options.witness === true) builder.recordOrder(reported);
+      continue;
+    }
     const result = portfolioSearch(
       object.task,
       { ...budget, configurations: left },

@@ -34,6 +34,12 @@ function isReadAs(state: unknown, output: unknown): boolean {
   return isSum && count !== undefined ? numericsMatch(state, count) : isSameJson(state, output);
 }
 
+/** Returns the text that `append` extends: "" for null, and the JSON of any other non-string. */
+export function toAppendBase(value: unknown): string {
+  if (value === null || value === undefined) return '';
+  return typeof value === 'string' ? value : canonicalJson(value);
+}
+
 const BLIND: readonly string[] = ['put', 'write', 'w', 'set', 'delete'];
 
 /**
@@ -59,7 +65,7 @@ export const appendStore: Model = {
       case 'r':
         return call.output === undefined || isReadAs(state, call.output) ? state : undefined;
       case 'append':
-        return `${typeof state === 'string' ? state : ''}${call.input as string}`;
+        return `${toAppendBase(state)}${call.input as string}`;
       case 'add':
         return addNumerics(toCount(state) ?? 0, toNumeric(call.input)!);
       case 'delete':
@@ -142,8 +148,11 @@ function specializeAppendStore(model: Model, calls: readonly Call[]): Model {
     if (call.f === 'cas' && Array.isArray(call.input)) note(call.input[0]);
   }
   const texts = [...seen].sort((a, b) => (a < b ? -1 : 1));
+  const hasAdd = calls.some(({ f }) => f === 'add');
   const merge = (state: unknown): unknown => {
     if (typeof state !== 'string' || state === '') return state;
+    // An `add` can observe digits that no read returned.
+    if (hasAdd && /^[-\d.]+$/.test(state)) return state;
     const count = countLeading(texts, (text) => text < state);
     return texts[count]?.startsWith(state) === true ? state : UNSEEN;
   };

@@ -8,12 +8,14 @@ import {
   hasDataType,
   isWorkloadOnly,
   scaleBudgets,
+  suggestInitial,
   type Consistency,
   type Model,
   type ModelVerdict,
   type Verdict,
 } from '../../checker/index.ts';
 import {
+  canonicalJson,
   HISTORY_FORMATS,
   HistoryError,
   JsonParser,
@@ -28,7 +30,7 @@ import { CommandError, EXIT, exitFor, formatSummary } from '../io/exit-codes.ts'
 import { print, printStderr } from '../io/output.ts';
 import { catchSignals, hasBeenInterrupted } from '../io/signals.ts';
 import { basename, dirname, join } from 'node:path';
-import { formatVerdict } from '../../report/index.ts';
+import { formatVerdict, quoteShellArgument } from '../../report/index.ts';
 
 export interface CheckCommandOptions {
   readonly consistency?: readonly string[];
@@ -101,7 +103,9 @@ export async function checkFiles(
       if (await hasBeenInterrupted(signals.signal)) break;
       const known: ModelVerdict[] = [];
       const verdicts = signals.hold(() =>
-        checkHistory(asInItsRun(history, file), requested, known),
+        checkHistory(asInItsRun(history, file), requested, known).map((verdict) =>
+          withInitialHint(verdict, history, requested),
+        ),
       );
       if (verdicts === null) interruptedFile = file;
       for (const checkedVerdict of verdicts?.value ?? known) {
@@ -160,6 +164,29 @@ function asInItsRun(history: History, file: string): History {
 function withNotes(verdict: AnyVerdict, notes: readonly string[]): AnyVerdict {
   if (notes.length === 0) return verdict;
   return Object.assign({}, verdict, { evidence: [...notes, ...(verdict.evidence ?? [])] });
+}
+
+/** Names the `--initial` that would explain a violation. The verdict itself does not change. */
+function withInitialHint(
+  verdict: AnyVerdict,
+  history: History,
+  options: ResolvedOptions,
+): AnyVerdict {
+  if (verdict.verdict !== 'violated' || options.initial !== undefined) return verdict;
+  // A custom model may give any meaning to its values, and workloads have their own defaults.
+  if (typeof options.model === 'object' || verdict.consistency === 'invariant') return verdict;
+  const level = options.consistency === undefined ? {} : { consistency: [verdict.consistency] };
+  const initial = suggestInitial(
+    history,
+    options.independent,
+    verdict,
+    (value) =>
+      checkHistory(history, { ...options, ...level, initial: canonicalJson(value) }, [])[0]!,
+  );
+  if (initial === undefined) return verdict;
+  const json = canonicalJson(initial);
+  const hint = `If the initial value is ${json}, pass --initial ${quoteShellArgument(json)}.`;
+  return { ...verdict, explanation: `${verdict.explanation}\n\n  ${hint}` };
 }
 
 /** Distinguishes an error in one file from an invalid option, which would affect every file. */

@@ -1,3 +1,5 @@
+import { toAppendBase } from '../../checker/index.ts';
+
 /** Returns the value of a key after an operation, or null if a compare-and-set did not match. */
 export function applyOperation(
   f: string,
@@ -8,7 +10,7 @@ export function applyOperation(
     case 'write':
       return { value };
     case 'append':
-      return { value: asText(current) + asText(value) };
+      return { value: toAppendBase(current) + (typeof value === 'string' ? value : '') };
     case 'delete':
       return { value: null };
     case 'add':
@@ -20,11 +22,6 @@ export function applyOperation(
     default:
       throw new Error(`the key-value store has no operation ${f}`);
   }
-}
-
-/** Treats a non-string value as empty, like the checker's `kv` model. */
-function asText(value: unknown): string {
-  return typeof value === 'string' ? value : '';
 }
 
 function sameValue(a: unknown, b: unknown): boolean {

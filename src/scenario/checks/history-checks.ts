@@ -1,5 +1,5 @@
 import { READS, type Consistency, type Model } from '../../checker/index.ts';
-import type { History } from '../../history/index.ts';
+import { History } from '../../history/index.ts';
 import { getModel } from '../../protocols/index.ts';
 import { listRecordingNodes, withClientNames } from '../run/client-names.ts';
 import { listCheckedLevels, listGuaranteedLevels } from '../model/consistency-levels.ts';
@@ -48,12 +48,19 @@ export function checkHistoryLevels(world: World, history: History): Findings {
   const noSuccess = reportNoSuccess(history);
   if (noSuccess !== null)
     return [...levels.map((level) => [level, noSuccess] as const), ...unguaranteed];
-  const named = withClientNames(history, listRecordingNodes(scenario));
+  const place = world.listWitnessedPositions() ?? history.columns.place;
+  const ordered = new History({ ...history.columns, place }, history.dialect);
+  const named = withClientNames(ordered, listRecordingNodes(scenario));
   const { quietAfter } = world;
   const used: { model: string | Model | null } = { model };
   const checkWith = (chosen: string | Model): Map<Consistency, CheckResult> => {
     used.model = chosen;
-    return checkLevels(named, { model: chosen, levels, quietAfter });
+    return checkLevels(named, {
+      model: chosen,
+      levels,
+      declared: Object.keys(scenario.declared),
+      quietAfter,
+    });
   };
   const verdicts =
     model === null ? checkWithInferredModel(history, levels, checkWith, limits) : checkWith(model);

@@ -28,6 +28,8 @@ const RUN_BUDGET = { saturationWork: 5_000_000, searchStates: 5_000, pairingWork
 export interface LevelsQuery {
   readonly model: string | Model;
   readonly levels: readonly Consistency[];
+  /** The properties that the scenario names. A level among them that cannot be checked is undecided. */
+  readonly declared?: readonly string[];
   /**
    * The number of history events before the reads that must agree, or null if there are no such
    * reads.
@@ -41,13 +43,15 @@ export interface LevelsQuery {
  */
 export function checkLevels(
   history: History,
-  { model, levels, quietAfter }: LevelsQuery,
+  { model, levels, declared = [], quietAfter }: LevelsQuery,
 ): Map<Consistency, CheckResult> {
   const found = new Map<Consistency, CheckResult>();
   if (levels.includes(LINEARIZABLE)) {
-    const verdict = toCheckResult(check(history, { model }));
+    const checked = check(history, { model });
+    const verdict = toCheckResult(checked);
     found.set(LINEARIZABLE, verdict);
-    if (verdict.verdict === 'holds') {
+    // Transactions and workloads have other default checks, which imply none of these levels.
+    if (verdict.verdict === 'holds' && checked.consistency === LINEARIZABLE) {
       const procedure = `implied by ${LINEARIZABLE}`;
       const implied = verdict.notJudged === undefined ? { ...verdict, procedure } : verdict;
       for (const level of levels) if (IMPLIED_LEVELS.has(level)) found.set(level, implied);
@@ -63,7 +67,10 @@ export function checkLevels(
     memoryBudget: RUN_BUDGET,
     ...(quietAfter === null ? {} : { quietFrom: quietAfter - 1 }),
   });
-  for (const verdict of verdicts) found.set(verdict.consistency, toLevelResult(verdict));
+  for (const verdict of verdicts) {
+    const level = verdict.consistency;
+    found.set(level, toLevelResult(verdict, level !== CONVERGENCE && declared.includes(level)));
+  }
   return found;
 }
 
@@ -71,9 +78,10 @@ function skipped(reason: string): CheckResult {
   return { verdict: 'holds', notJudged: reason, procedure: 'not asked' };
 }
 
-function toLevelResult(modelVerdict: ModelVerdict): CheckResult {
+function toLevelResult(modelVerdict: ModelVerdict, isRequired: boolean): CheckResult {
   const { verdict, anomaly, reasons, core, procedure, summary, reason = '' } = modelVerdict;
-  if (verdict === 'not judged') return skipped(reason);
+  if (verdict === 'not judged')
+    return isRequired ? { verdict: 'inconclusive', sentence: summary, procedure } : skipped(reason);
   if (anomaly !== undefined)
     return { verdict, ...renderViolation(anomaly, reasons), operations: core, procedure };
   if (verdict === 'holds')

@@ -32,6 +32,8 @@ export class Clients implements DriverListener {
   /** The drivers of the client nodes. */
   readonly drivers: ClientDriver[] = [];
   readonly operations = new Map<string, OperationCount>();
+  /** The request of each operation in the history. Kept only for a protocol with a witness. */
+  readonly requests: OperationRequest[] = [];
   readonly peers: RequestPeers | null;
   readonly follower: HistoryFollower | null;
   /** The event at which `follower` found a violation, or null. */
@@ -156,6 +158,7 @@ export class Clients implements DriverListener {
     process: number,
     recordedValue: unknown,
   ): void {
+    if (this.#world.scenario.subject.witness !== undefined) this.requests.push(operation);
     this.peers?.onInvoke(client.id, this.history.length - 1);
     this.follower?.invoke(process, operation, recordedValue);
     this.#trigger(id, operation, 'invoke');

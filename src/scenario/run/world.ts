@@ -308,6 +308,16 @@ export class World {
     return this.scenario.subject.witness?.(this.monitor) ?? null;
   }
 
+  /**
+   * Returns the position that the witness gives each operation of the history, or NaN.
+   * @internal
+   */
+  listWitnessedPositions(): Float64Array | undefined {
+    const positions = this.witness()?.positions;
+    if (positions === undefined) return undefined;
+    return new Float64Array(this.#clients.requests.map((request) => positions.get(request) ?? NaN));
+  }
+
   /** Runs the monitor's final checks. Call this when the run ends, even if it ends early. */
   end(): void {
     const { monitor } = this;

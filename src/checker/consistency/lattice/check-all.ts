@@ -12,6 +12,7 @@ import {
   measureInconsistencyWindow,
   type InconsistencyWindow,
 } from '../convergence/inconsistency-window.ts';
+import { toMemory } from '../causal/memory-of-history.ts';
 import { mayBeQueue, MODEL_NAMES, findModelEntry } from '../../model-table.ts';
 import { findModel, selectVariant } from '../../models/catalogue.ts';
 import type { Model } from '../../models/model.ts';
@@ -35,12 +36,13 @@ import {
 import type { Verdict } from '../../verdict/verdict.ts';
 import { getDataType } from '../../workloads/catalogue.ts';
 import { CONSISTENCIES, type Consistency } from './consistency.ts';
-import { applyImplications } from './implications.ts';
+import { applyImplications, followsFromLinearizable } from './implications.ts';
 import { DEFAULT_MEMORY_BUDGET, type MemoryBudget } from '../../work-budgets.ts';
 import { toStoredCasFail } from '../../../util/index.ts';
 import { MemoryVerdicts } from './memory-verdicts.ts';
 import type { ModelVerdict } from './model-verdict.ts';
 import { checkSequential } from './sequential-verdict.ts';
+import { settleByTotalOrder } from './total-order.ts';
 import { TransactionVerdicts, createTransactionVerdictFactory } from './transaction-verdicts.ts';
 import { VerdictFactory } from './verdict-factory.ts';
 
@@ -186,7 +188,9 @@ export function checkAll(
   const verdicts = applyImplications(
     new Map(parts.verdicts.map((verdict) => [verdict.consistency, verdict])),
     parts.factory,
+    (level) => followsFromLinearizable(read, level, options.quietFrom),
   );
+  let window: InconsistencyWindow | undefined;
   return {
     operations: history.length,
     model: parts.model,
@@ -194,14 +198,25 @@ export function checkAll(
       warnOfUnusedOptions(complete(verdicts.get(name)!), parts.model, options),
     ),
     anomalies: parts.anomalies,
-    window: parts.window,
+    // Measured on first use, because it can take longer than the checks.
+    get window() {
+      return (window ??= measureWindow(read, model));
+    },
   };
+}
+
+function measureWindow(history: History, model: Model | string): InconsistencyWindow | undefined {
+  if (typeof model === 'string' || !isRegisterModel(model)) return undefined;
+  const reading = toMemory(history);
+  return reading.kind === 'memory'
+    ? measureInconsistencyWindow(history, reading.memory)
+    : undefined;
 }
 
 /** Reports a verdict to `onVerdict` and returns it unchanged. */
 type ReportVerdict = (verdict: ModelVerdict) => ModelVerdict;
 
-type Parts = Omit<LatticeReport, 'operations'> & { readonly factory: VerdictFactory };
+type Parts = Omit<LatticeReport, 'operations' | 'window'> & { readonly factory: VerdictFactory };
 
 const isIsolationLevel = (name: Consistency): name is IsolationLevel =>
   (ISOLATION_LEVELS as readonly string[]).includes(name);
@@ -235,7 +250,7 @@ function checkIsolationLevels(
     if (analysis.kind === 'not judged') return factory.notChecked(name, analysis.reason);
     return report(checker!.check(name));
   });
-  return { model, factory, verdicts, anomalies: checker?.anomalies ?? [], window: undefined };
+  return { model, factory, verdicts, anomalies: checker?.anomalies ?? [] };
 }
 
 function checkObjectModels(
@@ -265,7 +280,6 @@ function checkObjectModels(
         ...others.map((consistency) => factory.notChecked(consistency, model)),
       ],
       anomalies: [],
-      window: undefined,
     };
   if (others.includes('linearizable'))
     verdicts.push(
@@ -279,14 +293,19 @@ function checkObjectModels(
         ),
       ),
     );
-  // A linearization is also a sequential order, so no second search is needed.
-  const linearized =
-    verdicts.at(-1)?.consistency === 'linearizable' && verdicts.at(-1)?.verdict === 'holds';
-  const skipped = linearized && options.independently !== true;
-  const left = skipped ? others.filter((consistency) => consistency !== 'sequential') : others;
-  if (skipped && others.includes('sequential'))
-    verdicts.push(report(factory.holds('sequential', 'implication from linearizable')));
   const budget = { ...DEFAULT_MEMORY_BUDGET, ...options.memoryBudget };
+  if (options.independently !== true) {
+    const query = {
+      history,
+      model,
+      linearizable: verdicts.find(({ consistency }) => consistency === 'linearizable'),
+      linearizableBudget: options.linearizableBudget,
+      searchStates: budget.searchStates,
+    };
+    verdicts.push(...settleByTotalOrder(query, others, factory).map(report));
+  }
+  const left = others.filter((level) => !verdicts.some(({ consistency }) => consistency === level));
+  if (left.length === 0) return { model: name, factory, verdicts, anomalies: [] };
   const memory = isRegisterModel(model)
     ? MemoryVerdicts.of(history, model, budget, options.independently ?? false)
     : `this model is supported for registers and key-value stores, not for ${name}`;
@@ -296,11 +315,9 @@ function checkObjectModels(
       factory,
       verdicts: [...verdicts, ...memory.check(left, options.quietFrom, report)],
       anomalies: [],
-      window: measureInconsistencyWindow(history, memory.memory),
     };
   const { history: parsed, searched } = prepareModel(history, model);
   for (const consistency of left) {
-    if (consistency === 'linearizable') continue;
     verdicts.push(
       consistency === 'sequential'
         ? checkSequential({
@@ -309,12 +326,11 @@ function checkObjectModels(
             tasks: compileModelTasks(parsed, searched, parsed.dialect),
             budget,
             factory,
-            independently: options.independently ?? false,
           })
         : factory.notChecked(consistency, memory),
     );
   }
-  return { model: name, factory, verdicts, anomalies: [], window: undefined };
+  return { model: name, factory, verdicts, anomalies: [] };
 }
 
 /** Returns the requested or detected model, or a string that explains why there is none. */

@@ -91,17 +91,14 @@ function toOutcome(checker: ExecutionChecker, model: MemoryModel, tried: number)
 /** Checks one execution against several models, computing the causal order only once. */
 class ExecutionChecker {
   readonly execution: Execution;
-  /**
-   * The requested models, whose verdicts may imply each other. Empty if each is checked
-   * independently.
-   */
+  /** The models that are tried first, because they imply others. CCv is cheap enough to always be. */
   readonly #others: readonly MemoryModel[];
   readonly #known = new Map<MemoryModel, Violation | undefined>();
   #causal: CausalOrder | undefined;
 
   constructor(execution: Execution, requested: readonly MemoryModel[], independently: boolean) {
     this.execution = execution;
-    this.#others = independently ? [] : requested;
+    this.#others = independently ? [] : [...requested, 'CCv'];
   }
 
   violation(model: MemoryModel): Violation | undefined {

@@ -1,3 +1,5 @@
+import { INFO, type History } from '../../../history/index.ts';
+import { isProgramOrderInRealTime } from '../program-order.ts';
 import { CONSISTENCIES, IMPLICATIONS, type Consistency } from './consistency.ts';
 import type { ModelVerdict } from './model-verdict.ts';
 import type { VerdictFactory } from './verdict-factory.ts';
@@ -26,6 +28,22 @@ export function impliedBy(strong: Consistency): readonly Consistency[] {
 }
 
 /**
+ * Whether linearizability implies a weaker level for this history. Real time must order each
+ * client's operations, and no write may take effect after the caller's point of quiescence.
+ */
+export function followsFromLinearizable(
+  history: History,
+  level: Consistency,
+  quietFrom: number | undefined,
+): boolean {
+  const mayChangeLate =
+    level === 'quiescent-convergence' &&
+    quietFrom !== undefined &&
+    history.columns.status.includes(INFO);
+  return !mayChangeLate && isProgramOrderInRealTime(history);
+}
+
+/**
  * Propagates verdicts. If a model passes, so do the weaker ones. If a model is violated, so are the
  * stronger ones, which also adopt its counterexample if that is smaller.
  * @throws LatticeContradiction if two verdicts contradict each other.
@@ -33,6 +51,7 @@ export function impliedBy(strong: Consistency): readonly Consistency[] {
 export function applyImplications(
   verdicts: ReadonlyMap<Consistency, ModelVerdict>,
   factory: VerdictFactory,
+  isBelowLinearizable: (level: Consistency) => boolean = () => true,
 ): Map<Consistency, ModelVerdict> {
   const result = new Map(verdicts);
   // The closure is transitive, because the caller may not have requested the intermediate models.
@@ -43,6 +62,7 @@ export function applyImplications(
     const stronger = result.get(strong);
     const weaker = result.get(weak);
     if (stronger === undefined || weaker === undefined) continue;
+    if (strong === 'linearizable' && !isBelowLinearizable(weak)) continue;
     if (stronger.verdict === 'holds' && weaker.verdict === 'violated')
       throw new LatticeContradiction(stronger, weaker);
     if (stronger.verdict === 'holds' && weaker.verdict === 'inconclusive')

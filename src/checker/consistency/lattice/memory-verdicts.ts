@@ -93,12 +93,10 @@ export class MemoryVerdicts {
     report: (verdict: ModelVerdict) => ModelVerdict,
   ): ModelVerdict[] {
     const models = requested.flatMap((name) => POLYNOMIAL.get(name) ?? []);
-    const outcomes = checkMemoryModels(
-      this.memory,
-      models,
-      this.#budget.pairingWork,
-      this.#independently,
-    );
+    const outcomes =
+      models.length === 0
+        ? new Map<MemoryModel, MemoryOutcome>()
+        : checkMemoryModels(this.memory, models, this.#budget.pairingWork, this.#independently);
     return requested.flatMap((name): ModelVerdict[] => {
       const model = POLYNOMIAL.get(name);
       if (model !== undefined) return [report(this.#toVerdict(name, model, outcomes.get(model)!))];
@@ -221,7 +219,6 @@ export class MemoryVerdicts {
       tasks: compileRegisterTasks(this.#history, registers, new Set(registers.object)),
       budget: this.#budget,
       factory: this.#factory,
-      independently: this.#independently,
     });
   }
 

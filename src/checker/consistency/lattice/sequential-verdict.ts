@@ -11,7 +11,6 @@ import {
 import { findSequentialCore, type SequentialCore } from '../sequential/sequential-core.ts';
 import { createModelProblem } from '../sequential/sequential-problems.ts';
 import { explainSequential } from './explain-sequential.ts';
-import { verifyReportedOrder } from '../sequential/reported-order.ts';
 import type { ModelVerdict } from './model-verdict.ts';
 import { createNoOrderAnomaly, type VerdictFactory } from './verdict-factory.ts';
 
@@ -23,26 +22,16 @@ export interface SequentialInput {
   readonly tasks: readonly ObjectTask[];
   readonly budget: SequentialBudget;
   readonly factory: VerdictFactory;
-  /** Searches for an order even if linearizability already implies the verdict. */
-  readonly independently: boolean;
 }
 
 /**
  * Checks sequential consistency for any data type. The search over interleavings is exponential, so
- * cheap checks run first: a linearizable history is sequentially consistent, and a counterexample
- * to linearizability often violates sequential consistency too.
+ * it first tries the counterexample to linearizability, which often violates this level too.
  */
 export function checkSequential(input: SequentialInput): ModelVerdict {
-  const { history, model, tasks, budget, factory, independently } = input;
+  const { history, model, tasks, budget, factory } = input;
   const kind = model instanceof Specification ? model : model.name;
-  const { place } = history.columns;
-  const stated =
-    place === undefined ? null : verifyReportedOrder(createModelProblem(history, tasks), place);
-  if (stated !== null)
-    return factory.holds('sequential', 'verifying the order that the store reported', stated);
   const strict = check(history, { model, budget: STRICT_BUDGET });
-  if (strict.verdict === 'holds' && !independently)
-    return factory.holds('sequential', `implication from linearizable (${strict.procedure})`);
   const problem = createModelProblem(history, tasks);
   const suspects = new Set([...strict.core, ...strict.context]);
   const violated = (procedure: string, found: SequentialCore): ModelVerdict => {

@@ -16,7 +16,8 @@ export function checkAppendString(
 ): MonitorResult {
   const { f, functions, input, output, invoke, complete } = history.columns;
   const { values } = history;
-  const start = typeof history.dialect.initial === 'string' ? history.dialect.initial : '';
+  const start = history.dialect.initial ?? '';
+  if (typeof start !== 'string') return undecided('the initial value is not a string');
   const pieces = new Map<string, number>();
   const readers: number[] = [];
   // Collect all operations before rejecting a read, because a later one may have written what it

@@ -79,6 +79,10 @@ export class Witness {
    */
   readonly #proposals: (Proposal | undefined)[] = [];
   readonly #changes = new Map<string, Change[]>();
+  /** The log index of each operation. The history checker verifies this order before it searches. */
+  readonly #positions = new Map<OperationRequest, number>();
+  /** Operations that timed out, by session and sequence number. */
+  readonly #timedOut = new Map<string, OperationRequest>();
   #floor = 0;
   #explained = 0;
   /** The first response that the log order does not explain. */
@@ -150,6 +154,8 @@ export class Witness {
     const { index, term } = entry;
     const command = entry.command as Command;
     this.#recordValue(command.key, index, value);
+    if (this.#timedOut.size > 0 && result.status !== 'sessionExpired')
+      this.#locateTimedOut(command, index);
     const witnessed = this.#takeProposal(index, term);
     if (witnessed === undefined) {
       if (command.session === 0 && command.f !== 'read' && command.f !== 'register')
@@ -165,12 +171,23 @@ export class Witness {
     if (result.status === 'sessionExpired') return;
     witnessed.logIndex = index;
     witnessed.result = result;
+    this.#locate(witnessed.operation, index);
     if (index <= witnessed.floor)
       this.#reportMismatch(
         'answers-follow-the-log',
         fact`${describe(witnessed)} took effect at index ${index}, but index ${witnessed.floor} had already been acknowledged to a client when it began.`,
       );
     if (witnessed.failed && result.status === 'ok') this.#reportFailedWriteApplied(witnessed);
+  }
+
+  /** A leader may propose a request after its client gave up, so there is no proposal to match. */
+  #locateTimedOut(command: Command, index: number): void {
+    const operation = this.#timedOut.get(toCommandId(command));
+    if (operation !== undefined) this.#locate(operation, index);
+  }
+
+  #locate(operation: OperationRequest, index: number): void {
+    if (!this.#positions.has(operation)) this.#positions.set(operation, index);
   }
 
   /**
@@ -191,8 +208,12 @@ export class Witness {
   /** Checks the outcome that the client received. */
   completed(witnessed: WitnessedOperation, request: ClientRequest | null, outcome: Outcome): void {
     if (request !== null) this.#byRequest.delete(request);
-    if (outcome.type === 'info') return;
     const { operation } = witnessed;
+    if (outcome.type === 'info') {
+      if (request !== null && request.session !== 0)
+        this.#timedOut.set(toCommandId(request), operation);
+      return;
+    }
     const compared = outcome.type === 'fail' && outcome.error === 'compare';
     if (outcome.type === 'fail' && !compared) this.#failed(witnessed);
     else if (operation.f === 'read') this.#read(witnessed, outcome.value ?? null);
@@ -238,6 +259,7 @@ export class Witness {
     this.#refute(witnessed, key, value);
     const logIndex = this.#findIndex(key, value, witnessed.floor);
     if (logIndex !== null) {
+      this.#positions.set(witnessed.operation, logIndex);
       this.#explain(logIndex);
       return;
     }
@@ -291,8 +313,13 @@ export class Witness {
     return {
       verdict: 'proved',
       sentence: `the log order explains all ${this.#explained} responses`,
+      positions: this.#positions,
     };
   }
+}
+
+function toCommandId({ session, sequence }: Pick<Command, 'session' | 'sequence'>): string {
+  return `${session} ${sequence}`;
 }
 
 function describe({ operation: { f, key, value } }: WitnessedOperation): string {

@@ -9,6 +9,7 @@ import type {
   UnsupportedFeature,
 } from '../../../sim/index.ts';
 import type { RunPhase } from './monitor.ts';
+import type { OperationRequest } from './workload.ts';
 
 /**
  * The safety properties: a model for the client history, and invariants for the monitor.
@@ -142,6 +143,11 @@ export interface WitnessVerdict {
   /** `proved`: that order is valid. `refuted`: no order is. `open`: another order might be. */
   readonly verdict: 'proved' | 'refuted' | 'open';
   readonly sentence: string;
+  /**
+   * The position in that order of each request that was passed to `perform()`. Unlike
+   * `Outcome.place`, it can include operations that took effect after a timeout.
+   */
+  readonly positions?: ReadonlyMap<OperationRequest, number>;
 }
 
 /** The results of a finished run. */

@@ -86,7 +86,10 @@ describe('the hierarchy of consistency models', () => {
         const together = checkAll(history).verdicts;
         for (const [index, verdict] of alone.entries()) {
           seen.add(`${verdict.consistency} ${verdict.verdict}`);
-          expect(together[index]!.verdict, verdict.consistency).toBe(verdict.verdict);
+          // A sequential order also settles the levels that do not cover a failed comparison.
+          if (verdict.verdict === 'not judged' && together[index]!.verdict === 'holds')
+            expect(alone[1]).toMatchObject({ consistency: 'sequential', verdict: 'holds' });
+          else expect(together[index]!.verdict, verdict.consistency).toBe(verdict.verdict);
           expect(verdict.verdict).not.toBe('inconclusive');
           if (verdict.verdict === 'violated')
             expect(verdict.summary, verdict.explanation).not.toBe('');
@@ -240,7 +243,12 @@ describe('a model that cannot be checked gives the reason', () => {
     builder.complete(0, 'fail', [5, 6], NaN, 'compare');
     const verdicts = listVerdicts(builder.build());
     expect(verdicts['sequential']).toBe('holds: ');
-    expect(verdicts['weak-causal']).toEqual(matchMessage(1, '#0'));
+    expect(verdicts['weak-causal']).toBe('holds: ');
+    const [alone] = checkAll(builder.build(), {
+      only: ['weak-causal'],
+      independently: true,
+    }).verdicts;
+    expect(`${alone!.verdict}: ${alone!.reason!}`).toEqual(matchMessage(1, '#0'));
   });
 
   test('transactions whose reads have an ambiguous writer', () => {
@@ -277,7 +285,11 @@ describe('a model that cannot be checked gives the reason', () => {
     const budget = { memoryBudget: { pairingWork: 1 } };
     // If c0 had read x from c1, it would also have to see y.
     const own = ['c0 write x 1', 'c1 write y 5', 'c1 write x 1', 'c0 read x 1', 'c0 read y null'];
-    const undecided = checkAll(scriptHistory(...own), { ...budget, only: ['weak-causal'] });
+    const undecided = checkAll(scriptHistory(...own), {
+      ...budget,
+      independently: true,
+      only: ['weak-causal'],
+    });
     expect(undecided.verdicts[0]).toMatchObject({ verdict: 'inconclusive' });
     expect(undecided.verdicts[0]!.reason).toEqual(matchMessage('#3', 1));
   });
