@@ -69,3 +69,65 @@ it('treats a file name after -c as a history file', () => {
   });
   expect(() => separateFiles([], { ...options, consistency: ['causal'] })).toThrow(matchMessage());
 });
+
+type Step = readonly [op: string, key: string | undefined, value: unknown];
+
+function checkSteps(steps: readonly Step[], consistency?: readonly string[]): Promise<Captured> {
+  const lines = steps.map(([op, key, value], at) =>
+    JSON.stringify({ client: 1, op, key, value, start: 2 * at, end: 2 * at + 1 }),
+  );
+  writeFileSync(path('steps.jsonl'), lines.join('\n'));
+  return check(['steps.jsonl'], consistency);
+}
+
+it.each([
+  ['38 ', 0],
+  ['8 ', 1],
+])(
+  'keeps a number that a string is appended to: a read of %j exits with %i',
+  async (read, code) => {
+    const steps: Step[] = [
+      ['write', 'x', 3],
+      ['append', 'x', '8 '],
+      ['read', 'x', read],
+    ];
+    expect((await checkSteps(steps)).code).toBe(code);
+  },
+);
+
+const write: Step = ['write', 'a', 1];
+const read = (key: string, value: unknown): Step => ['read', key, value];
+
+it.each<[string, Step[], string | undefined]>([
+  ['reads of 0', [write, read('b', 0), read('c', 0)], '0'],
+  ['a read of an empty string', [write, read('b', '')], `'""'`],
+  ['a compare-and-set from 0', [['cas', 'a', [0, 1]], read('a', 1)], '0'],
+  ['reads of different values', [write, read('b', 0), read('c', 5)], undefined],
+  ['reads of 0 and null', [write, read('b', 0), read('c', null)], undefined],
+  ['a read of 0 after a write', [write, read('a', 0)], undefined],
+])('suggests --initial only if it explains %s', async (_, steps, initial) => {
+  for (const levels of [undefined, ['causal'], ['sequential']]) {
+    const { code, stdout } = await checkSteps(steps, levels);
+    expect(code).toBe(1);
+    expect(/--initial (.*)\./.exec(stdout)?.[1]).toBe(initial);
+  }
+});
+
+it.each<[string, Step[]]>([
+  [
+    'transactions',
+    [
+      [
+        'txn',
+        undefined,
+        [
+          ['r', 'x', 5],
+          ['w', 'x', 1],
+        ],
+      ],
+    ],
+  ],
+  ['a counter', [read('a', 5), ['add', 'a', 1], read('a', 6)]],
+])('suggests --initial for %s', async (_, steps) => {
+  expect((await checkSteps(steps)).stdout).toContain('--initial 5');
+});
