@@ -66,24 +66,27 @@ export class HappensBefore {
   }
 
   /**
-   * Lists the writes to the key of `read` that precede it, but not the write that it returned. Only
-   * the last of each chain is listed, because the others precede that one.
+   * Lists the writes to the key of `step` that precede it, but not the write `base`, which by
+   * default is the one that it read. Only the last of each chain is listed: the others precede it.
    */
-  listCompetingWrites(read: number, writers: KeyWriters): number[] {
-    const { memory, from } = this.execution;
+  listCompetingWrites(
+    step: number,
+    writers: KeyWriters,
+    base = this.execution.from[step]!,
+  ): number[] {
+    const { memory } = this.execution;
     const pool = this.#pool!;
-    const writer = from[read]!;
-    const clock = this.#clocks[read]!;
-    const own = memory.chain[read]!;
-    const chains = pool.listGreater(clock, writer < 0 ? ZERO_CLOCK : this.#clocks[writer]!);
+    const clock = this.#clocks[step]!;
+    const own = memory.chain[step]!;
+    const chains = pool.listGreater(clock, base < 0 ? ZERO_CLOCK : this.#clocks[base]!);
     if (!chains.includes(own))
       chains.splice(chains.findLastIndex((chain) => chain < own) + 1, 0, own);
     const writes: number[] = [];
     for (const chain of chains) {
-      const run = writers.findRun(memory.key[read]!, chain);
+      const run = writers.findRun(memory.key[step]!, chain);
       if (run < 0) continue;
-      const write = writers.lastBefore(run, chain === own ? read : pool.get(clock, chain));
-      if (write >= 0 && (writer < 0 || !this.reaches(write, writer))) writes.push(write);
+      const write = writers.lastBefore(run, chain === own ? step : pool.get(clock, chain));
+      if (write >= 0 && (base < 0 || !this.reaches(write, base))) writes.push(write);
     }
     return writes;
   }

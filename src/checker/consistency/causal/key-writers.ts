@@ -105,20 +105,4 @@ export class KeyWriters {
     }
     return low === start ? -1 : this.#steps[low - 1]!;
   }
-
-  /**
-   * Finds the first write of the run for which `holds` is true, or -1. The predicate must be
-   * monotonic.
-   */
-  firstWhere(run: number, holds: (step: number) => boolean): number {
-    let low = this.#runStart[run]!;
-    const end = this.#runStart[run + 1]!;
-    let high = end;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if (holds(this.#steps[middle]!)) high = middle;
-      else low = middle + 1;
-    }
-    return low === end ? -1 : this.#steps[low]!;
-  }
 }

@@ -25,6 +25,9 @@ export interface SequentialBudget {
   readonly searchStates: number;
 }
 
+/** Each greedy step looks at every chain, so beyond this saturation finds a violation sooner. */
+const MAX_GREEDY_CHAINS = 200;
+
 export const DEFAULT_SEQUENTIAL_BUDGET: SequentialBudget = {
   saturationWork: 20_000_000,
   searchStates: 200_000,
@@ -49,7 +52,8 @@ export function checkSequentialMemory(
       budget,
     );
   const { execution } = resolution;
-  const greedy = tryGreedyOrder(execution);
+  const greedy =
+    execution.memory.chains > MAX_GREEDY_CHAINS ? undefined : tryGreedyOrder(execution);
   if (greedy !== undefined) return greedy;
   const { relation, violation } = saturate(execution, budget.saturationWork);
   if (violation !== undefined)
