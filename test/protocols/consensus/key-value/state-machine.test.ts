@@ -31,14 +31,14 @@ describe('the key-value state machine', () => {
     expect(machine.read('x')).toBe(2);
   });
 
-  it('appends to a string, and replaces a value of any other type', () => {
+  it('appends to a string, and to the text of any other value', () => {
     const machine = new KeyValueMachine(0);
     machine.apply(entry('append', 'a'));
     machine.apply(entry('append', 'b'));
     expect(machine.read('x')).toBe('ab');
     machine.apply(entry('write', 7));
     machine.apply(entry('append', 'c'));
-    expect(machine.read('x')).toBe('c');
+    expect(machine.read('x')).toBe('7c');
   });
 
   it('throws on an unknown operation', () => {
