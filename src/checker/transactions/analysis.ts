@@ -3,7 +3,7 @@ import type { Dependencies } from './dependency.ts';
 import { analyseLists, WHOLE_HISTORY } from './list-append.ts';
 import { collectLists } from './list-reads.ts';
 import { analyseRegisters } from './rw-register.ts';
-import { parseTransactions, type Transaction } from './transaction.ts';
+import { hasSetValues, parseTransactions, type Transaction } from './transaction.ts';
 import { TransactionFormatter } from './transaction-formatter.ts';
 
 export type TransactionAnalysis =
@@ -21,9 +21,18 @@ export type TransactionAnalysis =
  * impossible.
  * @throws HistoryError if a transaction has the wrong shape.
  */
-export function analyseTransactions(history: History): TransactionAnalysis {
-  const reading = parseTransactions(history);
+export function analyseTransactions(
+  history: History,
+  reading = parseTransactions(history),
+): TransactionAnalysis {
   if (reading.kind === 'not transactions') return { kind: 'not judged', reason: reading.reason };
+  if (hasSetValues(history, reading.transactions))
+    return {
+      kind: 'not judged',
+      reason:
+        'the transactions write single elements and read collections, so their keys are sets, ' +
+        'for which the levels sequential and causal can be checked',
+    };
   return analyse(history, reading.kind, reading.transactions);
 }
 
@@ -68,11 +77,11 @@ export function analyse(
       (b === undefined
         ? `${written} (${formatter.name(a)}) although it is the initial value`
         : `${written} twice (${formatter.name(b)}, ${formatter.name(a)})`) +
-      ', so the writer of a read is ambiguous; write each value to a key only once, and never write the initial value',
+      ', so the writer of a read is ambiguous; write each value to a key only once, and never write the initial value, or check the level causal',
   };
 }
 
-function getInitialList({ dialect, values }: History): number[] {
+export function getInitialList({ dialect, values }: History): number[] {
   const { initial } = dialect;
   return Array.isArray(initial) ? initial.map((element) => values.intern(element)) : [];
 }

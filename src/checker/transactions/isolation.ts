@@ -1,6 +1,6 @@
 import { NEVER } from '../../history/index.ts';
 import type { AnomalyName } from './anomaly.ts';
-import { buildAdjacency, findComponents, createDigraph, type Digraph } from './components.ts';
+import { createDigraph, findShortCycle } from './components.ts';
 import { findCycles, type Cycle } from './cycles.ts';
 import type { Dependencies, Dependency, DependencyType } from './dependency.ts';
 import { buildEventGraph } from './event-graph.ts';
@@ -222,44 +222,4 @@ export class IsolationChecker {
     const operations = [...involved].map((id) => transactions[id]!.operation);
     return { verdict: 'violated', procedure, operations };
   }
-}
-
-/**
- * Finds a short cycle: the shortest one through a node of the smallest non-trivial strongly
- * connected component.
- */
-function findShortCycle(
-  graph: Digraph,
-): { readonly nodes: readonly number[]; readonly edges: readonly number[] } | undefined {
-  const { component, cyclic } = findComponents(graph);
-  if (!cyclic) return undefined;
-  const sizes = new Int32Array(graph.nodes);
-  for (const one of component) sizes[one]! += 1;
-  let start = -1;
-  for (let node = 0; node < graph.nodes; node += 1) {
-    const size = sizes[component[node]!]!;
-    if (size > 1 && (start < 0 || size < sizes[component[start]!]!)) start = node;
-  }
-  const out = buildAdjacency(graph.nodes, graph.from);
-  const over = new Int32Array(graph.nodes).fill(-1);
-  const queue = [start];
-  for (const node of queue) {
-    if (over[start] !== -1) break;
-    for (let at = out.start[node]!; at < out.start[node + 1]!; at += 1) {
-      const edge = out.edges[at]!;
-      const next = graph.to[edge]!;
-      if (component[next] !== component[start] || over[next] !== -1) continue;
-      over[next] = edge;
-      queue.push(next);
-    }
-  }
-  const nodes: number[] = [];
-  const edges: number[] = [];
-  for (let node = start; nodes.length === 0 || node !== start;) {
-    const edge = over[node]!;
-    edges.push(edge);
-    node = graph.from[edge]!;
-    nodes.push(node);
-  }
-  return { nodes, edges };
 }

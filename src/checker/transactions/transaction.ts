@@ -108,6 +108,20 @@ export function parseTransactions(history: History): ParsedTransactions {
   return { kind: lists ? 'list-append' : 'rw-register', transactions };
 }
 
+/** Whether the keys are sets: every write is one element, and every read a collection or null. */
+export function hasSetValues({ values, dialect }: History, all: readonly Transaction[]): boolean {
+  const initial = values.intern(dialect.initial);
+  let readsCollection = false;
+  for (const { steps } of all)
+    for (const { f, value } of steps) {
+      if (f === 'append' || typeof value !== 'number') return false;
+      if (f === 'read' && (value === NULL_VALUE || value === initial)) continue;
+      if (Array.isArray(values.decode(value)) !== (f === 'read')) return false;
+      readsCollection ||= f === 'read';
+    }
+  return readsCollection;
+}
+
 /** Some Jepsen histories omit `:f`, so an empty name also counts as a transaction. */
 const isTransaction = (name: string): boolean => name === 'txn' || name === '';
 

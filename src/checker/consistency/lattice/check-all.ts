@@ -24,9 +24,8 @@ import { readValues } from '../../recognition/read-values.ts';
 import { listAssumptions } from '../../recognition/ignored-nil-reads.ts';
 import { requireTransactionSupport } from '../../recognition/suggest-model.ts';
 import type { Budget } from '../../linearizability/search/budget.ts';
-import { analyseTransactions } from '../../transactions/analysis.ts';
 import type { Anomaly } from '../../transactions/anomaly.ts';
-import { ISOLATION_LEVELS, type IsolationLevel } from '../../transactions/isolation.ts';
+import { observeSets } from '../../transactions/causal/observe-sets.ts';
 import { findUntested, type Untested } from '../../verdict/untested.ts';
 import {
   validateOptionNames,
@@ -35,6 +34,7 @@ import {
 } from '../../validate-options.ts';
 import type { Verdict } from '../../verdict/verdict.ts';
 import { getDataType } from '../../workloads/catalogue.ts';
+import { canDecide, CAUSAL_RULES, checkObserved } from './causal-verdicts.ts';
 import { CONSISTENCIES, type Consistency } from './consistency.ts';
 import { applyImplications, followsFromLinearizable } from './implications.ts';
 import { DEFAULT_MEMORY_BUDGET, type MemoryBudget } from '../../work-budgets.ts';
@@ -43,7 +43,7 @@ import { MemoryVerdicts } from './memory-verdicts.ts';
 import type { ModelVerdict } from './model-verdict.ts';
 import { checkSequential } from './sequential-verdict.ts';
 import { settleByTotalOrder } from './total-order.ts';
-import { TransactionVerdicts, createTransactionVerdictFactory } from './transaction-verdicts.ts';
+import { isIsolationLevel, TransactionLevels } from './transaction-levels.ts';
 import { VerdictFactory } from './verdict-factory.ts';
 
 /** The options of `checkAll()`. */
@@ -218,9 +218,6 @@ type ReportVerdict = (verdict: ModelVerdict) => ModelVerdict;
 
 type Parts = Omit<LatticeReport, 'operations' | 'window'> & { readonly factory: VerdictFactory };
 
-const isIsolationLevel = (name: Consistency): name is IsolationLevel =>
-  (ISOLATION_LEVELS as readonly string[]).includes(name);
-
 const isTransactionModel = (model: string | Model): boolean =>
   typeof model === 'string' && findModelEntry(model)?.kind === 'transactions';
 
@@ -230,27 +227,15 @@ function checkIsolationLevels(
   options: CheckAllOptions,
   report: ReportVerdict,
 ): Parts {
-  const analysis = analyseTransactions(history);
-  const model = analysis.kind === 'not judged' ? 'transactions' : analysis.kind;
+  const { pairingWork } = { ...DEFAULT_MEMORY_BUDGET, ...options.memoryBudget };
+  const levels = new TransactionLevels(history, pairingWork, options.transactionWork);
+  const { model, factory } = levels;
   validateOptions(history, model, options);
-  const factory =
-    analysis.kind === 'not judged'
-      ? new VerdictFactory(history, model)
-      : createTransactionVerdictFactory(history, analysis);
-  const checker =
-    analysis.kind === 'not judged'
-      ? undefined
-      : new TransactionVerdicts(history, analysis, options.transactionWork);
   const verdicts = requested.map((name) => {
-    if (!isIsolationLevel(name))
-      return factory.notChecked(
-        name,
-        'this model applies to single operations, but the history contains transactions',
-      );
-    if (analysis.kind === 'not judged') return factory.notChecked(name, analysis.reason);
-    return report(checker!.check(name));
+    const verdict = levels.check(name);
+    return verdict.verdict === 'not judged' ? verdict : report(verdict);
   });
-  return { model, factory, verdicts, anomalies: checker?.anomalies ?? [] };
+  return { model, factory, verdicts, anomalies: levels.anomalies };
 }
 
 function checkObjectModels(
@@ -267,7 +252,7 @@ function checkObjectModels(
     .map((level) =>
       factory.notChecked(
         level,
-        'this isolation level applies to transactions, but the history contains single operations',
+        'this isolation level applies to transactions, but the history contains single operations; check linearizable or sequential',
       ),
     );
   const others = requested.filter((consistency) => !isIsolationLevel(consistency));
@@ -308,7 +293,7 @@ function checkObjectModels(
   if (left.length === 0) return { model: name, factory, verdicts, anomalies: [] };
   const memory = isRegisterModel(model)
     ? MemoryVerdicts.of(history, model, budget, options.independently ?? false)
-    : `this model is supported for registers and key-value stores, not for ${name}`;
+    : `this level cannot be decided for these operations of the model ${name}`;
   if (typeof memory !== 'string')
     return {
       model: name,
@@ -317,7 +302,16 @@ function checkObjectModels(
       anomalies: [],
     };
   const { history: parsed, searched } = prepareModel(history, model);
+  const isSet = name === 'set' && !(model instanceof Specification);
+  const decidable = isSet ? 'linearizable, sequential or causal' : 'linearizable or sequential';
   for (const consistency of left) {
+    const rule = isSet ? CAUSAL_RULES[consistency] : undefined;
+    const observed = rule && observeSets(parsed, searched);
+    if (rule !== undefined && canDecide(observed!, rule)) {
+      const query = { level: consistency, rule, factory, pairingWork: budget.pairingWork };
+      verdicts.push(report(checkObserved(observed!, query)));
+      continue;
+    }
     verdicts.push(
       consistency === 'sequential'
         ? checkSequential({
@@ -327,7 +321,7 @@ function checkObjectModels(
             budget,
             factory,
           })
-        : factory.notChecked(consistency, memory),
+        : factory.notChecked(consistency, `${memory}; check ${decidable}`),
     );
   }
   return { model: name, factory, verdicts, anomalies: [] };

@@ -12,13 +12,14 @@ import {
 import { TransactionCores, type Analysed } from '../../transactions/transaction-core.ts';
 import { TransactionFormatter } from '../../transactions/transaction-formatter.ts';
 import { keepCommitted } from '../../transactions/uncommitted.ts';
+import type { Consistency } from './consistency.ts';
 import type { ModelVerdict } from './model-verdict.ts';
 import { createNoOrderAnomaly, VerdictFactory } from './verdict-factory.ts';
 
 /** Creates a verdict factory that lists each transaction with its micro-operations. */
 export function createTransactionVerdictFactory(
   history: History,
-  analysis: Analysed,
+  analysis: { readonly kind: string; readonly all: Analysed['all'] },
 ): VerdictFactory {
   const formatter = new TransactionFormatter(history, analysis.all);
   return new VerdictFactory(history, analysis.kind, (operations) => formatter.lines(operations));
@@ -62,7 +63,9 @@ export class TransactionVerdicts {
     return this.#anomalies;
   }
 
-  check(level: IsolationLevel): ModelVerdict {
+  check(level: IsolationLevel | 'sequential'): ModelVerdict {
+    // Both mean one serial order that respects the order of each client.
+    if (level === 'sequential') return this.#checkLevel('strong-session-serializable', level);
     if (level !== 'read-uncommitted') return this.#checkLevel(level);
     const { all, kind } = this.#analysis;
     const committed = keepCommitted(all);
@@ -73,20 +76,21 @@ export class TransactionVerdicts {
     return { ...alone.#checkLevel(level), anomalies: this.anomalies };
   }
 
-  #checkLevel(level: IsolationLevel): ModelVerdict {
+  #checkLevel(level: IsolationLevel, name: Consistency = level): ModelVerdict {
     const outcome = this.#checker.check(level);
     switch (outcome.verdict) {
       case 'holds':
-        return { ...this.#factory.holds(level, outcome.procedure), anomalies: this.anomalies };
+        return { ...this.#factory.holds(name, outcome.procedure), anomalies: this.anomalies };
       case 'inconclusive':
-        return this.#factory.inconclusive(level, outcome.procedure, outcome.reason);
+        return this.#factory.inconclusive(name, outcome.procedure, outcome.reason);
       case 'violated':
-        return this.#violated(level, outcome);
+        return this.#violated(level, name, outcome);
     }
   }
 
   #violated(
     level: IsolationLevel,
+    name: Consistency,
     { procedure, operations }: Extract<IsolationOutcome, { verdict: 'violated' }>,
   ): ModelVerdict {
     this.#cores ??= new TransactionCores(this.#history, this.#analysis);
@@ -108,12 +112,12 @@ export class TransactionVerdicts {
     );
     return {
       ...this.#factory.violated(
-        level,
+        name,
         procedure,
         { operations: listed, minimal: core?.minimal ?? false },
         anomaly?.anomaly ??
           createNoOrderAnomaly(
-            fact`versions lets these ${listed.length} transactions satisfy ${level}`,
+            fact`versions lets these ${listed.length} transactions satisfy ${name}`,
           ),
         anomaly?.reasons ?? [tried],
       ),
