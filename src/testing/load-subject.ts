@@ -5,9 +5,10 @@ import {
   compileServicesFile,
   hasServices,
   prepareChange,
+  prepareStoredChange,
   waitForServices,
 } from '../scenario/index.ts';
-import { readTextFile } from '../util/index.ts';
+import { mapValues, readTextFile } from '../util/index.ts';
 import {
   describeMismatch,
   describeUnknownScenario,
@@ -41,12 +42,12 @@ export async function loadSubject(
   options: SubjectOptions,
 ): Promise<Subject> {
   const { change, protocols } = options;
-  const changed = (subject: Subject): Subject =>
+  const changed = (subject: Subject, text?: string): Subject =>
     change === undefined
       ? subject
-      : readSubject(mergeChange(subject.document, change), subject.file, subject.protocols);
+      : readSubject(mergeChange(subject.document, change, text), subject.file, subject.protocols);
   if (typeof scenario === 'string' && scenario.includes('\n'))
-    return changed(readSubject(scenario, options.file ?? 'scenario', protocols));
+    return changed(readSubject(scenario, options.file ?? 'scenario', protocols), scenario);
   const argument = typeof scenario === 'string' ? scenario : fileURLToPath(scenario);
   const [, program, wanted] = MODULE_ARGUMENT.exec(argument) ?? [];
   if (program !== undefined) return changed(await loadModuleSubject(program, wanted));
@@ -55,15 +56,20 @@ export async function loadSubject(
   if (hasServices(text))
     return change === undefined
       ? loadModuleSubject(path)
-      : loadChangedServices(mergeChange(parseUnchecked(text), change), path);
+      : loadChangedServices(mergeChange(parseUnchecked(text), change, text), path);
   if (protocols === undefined) await loadProtocolFile(path);
-  return changed(readSubject(text, options.file ?? path, protocols));
+  return changed(readSubject(text, options.file ?? path, protocols), text);
 }
 
-function mergeChange(document: object, change: object): object {
+/** @param text The YAML source, if there is one. Its own `nemesis` outlasts a new list of faults. */
+function mergeChange(document: object, change: object, text = '{}'): object {
   const merged: Record<string, unknown> = { ...document };
-  for (const [key, value] of Object.entries(change)) prepareChange(merged, [key], value);
-  return { ...merged, ...change };
+  const hasOwnProfileKey = 'nemesis' in parseUnchecked(text);
+  const values = mapValues({ ...change } as Record<string, unknown>, (value, key) => {
+    prepareChange(merged, [key], value);
+    return hasOwnProfileKey ? value : prepareStoredChange(merged, key, value);
+  });
+  return { ...merged, ...values };
 }
 
 /** Resolves a name as the command line does. */

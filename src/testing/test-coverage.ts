@@ -7,6 +7,7 @@ import {
   isUserInvariant,
   listNotesForSum,
   listWarnings,
+  LIVENESS,
   UNCHECKED_HISTORY,
   type Experiment,
   type RunResult,
@@ -59,6 +60,7 @@ export class TestCoverage {
     const properties = result.properties.filter(
       (property) =>
         isUserInvariant(property) ||
+        property.name === LIVENESS ||
         // Without services, the body's assertions define what the run has to achieve.
         (property.name === COVERAGE
           ? 'services' in options

@@ -8,6 +8,7 @@ import {
   getPlan,
   isCheckName,
   isUserInvariant,
+  LIVENESS,
   listNodeNames,
   matchRunName,
   observeBaseline,
@@ -200,8 +201,9 @@ async function simulateFor(
 
 function deliverRun(test: DeclaredTest, world: SimWorld, result: RunResult): SimulatedRun {
   const violation =
-    result.properties.find((one) => isUserInvariant(one) && one.verdict === 'violated') ??
-    (test.options.model === undefined ? null : findConsistencyViolation(result));
+    result.properties.find(
+      (one) => (isUserInvariant(one) || one.name === LIVENESS) && one.verdict === 'violated',
+    ) ?? (test.options.model === undefined ? null : findConsistencyViolation(result));
   if (violation !== null)
     world.wrongAnswers = { rule: violation.name, message: violation.sentence };
   try {

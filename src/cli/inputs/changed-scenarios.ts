@@ -8,11 +8,13 @@ import {
   findStandardWord,
   listKeysAt,
   prepareChange,
+  prepareStoredChange,
   PROTOCOLS,
   readCompletedDocument,
   relocateServices,
   SYNONYMS,
   takeFaultId,
+  toRunSubject,
 } from '../../scenario/index.ts';
 import { isMapping, readTextFile } from '../../util/index.ts';
 import { recordOrigin } from '../../report/index.ts';
@@ -89,7 +91,17 @@ export function writeChanged(file: string, written: readonly string[], swarm = f
       ? parse(readTextFile(file))
       : readCompletedDocument(readSource(file), file, PROTOCOLS)
   ) as ScenarioDocument;
-  const changes = written.map(parseChange);
+  const isStored =
+    !hasServicesKey &&
+    typeof readSource(file) !== 'string' &&
+    toRunSubject(PROTOCOLS[document.protocol]!).kind !== 'protocol';
+  const changes = written
+    .map(parseChange)
+    .map((change) =>
+      isStored
+        ? { ...change, value: prepareStoredChange(document, change.path.join('.'), change.value) }
+        : change,
+    );
   const keys = changes.map((change) =>
     applyChange(document, { ...change, path: prepareChange(document, change.path, change.value) }),
   );

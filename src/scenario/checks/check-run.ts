@@ -206,6 +206,11 @@ function checkLiveness(
   truncated: boolean,
 ): CheckResult | null {
   const { scenario } = world;
+  if (liveness?.clients?.isDecided === true) {
+    const result = liveness.clients.check();
+    const isExempt = result?.verdict === 'violated' && world.exemptions.tryExempt(LIVENESS);
+    return isExempt ? reportExempt(world, LIVENESS) : result;
+  }
   if (liveness === null || world.readers.length === 0) return null;
   if (liveness.servedAfterUs !== null)
     return { verdict: 'holds', sentence: liveness.describe(), procedure: 'bound after heal' };

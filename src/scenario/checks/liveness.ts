@@ -1,6 +1,7 @@
 import { getModel, keyName } from '../../protocols/index.ts';
 import type { ClientDriver } from '../run/client-driver.ts';
 import { listCheckedLevels, CONVERGENCE } from '../model/consistency-levels.ts';
+import { ClientProgress } from './client-progress.ts';
 import { checkLevels } from './level-checks.ts';
 import { formatQuorumCore } from '../run/healing.ts';
 import { formatDuration } from '../spec/units.ts';
@@ -32,6 +33,8 @@ export class LivenessPhase {
   #progressUs = 0;
   /** Virtual µs from the heal to the last response. Null while a client is still waiting. */
   servedAfterUs: number | null = null;
+  /** Replaces the reads if the scenario watches its clients. Null until the phase begins. */
+  clients: ClientProgress | null = null;
   begun = false;
   #settled = false;
 
@@ -55,14 +58,20 @@ export class LivenessPhase {
     this.#progressUs = simulation.nowUs;
     this.#sampleBacklog();
     this.#scheduleExpiry();
-    this.#readAll(() => {
-      this.#finish();
-    });
+    const read = (): void => {
+      this.#readAll(() => {
+        this.#finish();
+      });
+    };
+    if (this.#world.scenario.watchesClients === true)
+      this.clients = new ClientProgress(this.#world, this.boundUs, read);
+    else read();
   }
 
   #scheduleExpiry(): void {
     const { simulation } = this.#world;
     simulation.control(this.#progressUs + this.boundUs, 'end of liveness phase', () => {
+      this.clients?.expire();
       this.#afterRestarts(() => {
         if (this.#settled) return;
         this.#sampleBacklog();

@@ -1,6 +1,7 @@
-import type { RunNote, Simulation } from '../../sim/index.ts';
+import type { NodeHost, RunNote, Simulation } from '../../sim/index.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { ServicesSubject } from '../model/subject.ts';
+import type { Attempts } from '../run/client-driver.ts';
 import type { FollowUps, NextStep } from '../run/follow-up.ts';
 import type { RunOptions } from '../run/run-options.ts';
 import type { RunResult } from '../run/run-result.ts';
@@ -19,6 +20,8 @@ export interface ServiceChecks {
   chooseFaults(scenario: Scenario, options: RunOptions): RunOptions;
   /** Starts recording, before the first event. It never changes the run. */
   observe(world: World): void;
+  /** Counts the outcomes of a client's HTTP requests. Returns null for any other node. */
+  countAttempts(host: NodeHost): (Attempts & { readonly hasFinished: boolean }) | null;
   /**
    * Calls `then` once the restarted services listen again, or have had the time to.
    * @param awaitRestarts Waits for the processes that crash in the meantime.

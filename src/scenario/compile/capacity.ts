@@ -10,7 +10,7 @@ import type { Names } from './target.ts';
 /** Compiles the `capacity` section to one capacity for each server and each node that it names. */
 export function compileCapacity(
   { nodes: named = {}, ...common }: CapacityEntry,
-  { servers, clients }: Names,
+  { servers, clients, serviceNodes = [] }: Names,
   protocol: ProtocolDefinition,
   problems: Problems,
 ): Readonly<Record<string, Capacity>> {
@@ -36,6 +36,13 @@ export function compileCapacity(
       capacities.set(name, { service: null, ...shared, ...station });
     }
   }
+  const unaffected = serviceNodes.filter((name) => capacities.has(name));
+  if (unaffected.length > 0)
+    problems.warn(
+      ['capacity'],
+      `has no effect on ${unaffected.join(', ')}: it limits messages, and a service uses sockets`,
+      'simulate processing time with a timer in the service',
+    );
   return Object.fromEntries(capacities);
 }
 

@@ -58,12 +58,18 @@ export function compileChecks(
 }
 
 function checkExperiments(
-  { checks, experiment, faults = [], nemesis }: ScenarioFile,
+  { checks, experiment, acceptedDifferences = [], faults = [], nemesis }: ScenarioFile,
   clients: readonly string[],
   problems: Pick<Problems, 'add' | 'warn'>,
 ): void {
   const name = experiment?.check ?? listExperimentChecks(checks)[0];
   const key = experiment === undefined ? 'checks' : 'experiment';
+  if (name === undefined && acceptedDifferences.length > 0)
+    problems.warn(
+      ['acceptedDifferences'],
+      'has no effect: requests-linearizable and requests-atomic are both off',
+      'turn one on under `checks`, or remove `acceptedDifferences`',
+    );
   if (name !== undefined && clients.length === 0)
     problems.add(
       [key],

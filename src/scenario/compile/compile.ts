@@ -295,6 +295,9 @@ class Compilation {
       maxEvents,
       workload: compileWorkload(file.workload, clients, durationUs, this.#problems),
       script: steps,
+      ...(subject.kind === 'protocol' &&
+        clients.length > 0 &&
+        (file.workload ?? file.script) === undefined && { hasIdleClients: true }),
       faults,
       mayMiss: new Set(entries.filter((fault) => fault.mayMiss).map((fault) => fault.id)),
       nemesis: compileNemesis(

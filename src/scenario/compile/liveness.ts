@@ -8,6 +8,7 @@ import {
   MAX_HEALTHY_LOSS_PPM,
 } from '../model/scenario.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
+import { DEFAULT_LIVENESS } from '../spec/stated-liveness.ts';
 import { parseDurationUs, writeDuration } from '../spec/units.ts';
 import { getMaxLatencyUs, type DiskOptions, type LinkProfile } from '../../sim/index.ts';
 import type { RunSubject } from '../model/subject.ts';
@@ -27,7 +28,7 @@ export function compileLiveness(
   servers: readonly string[],
   recovery: RecoveryBound,
   problems: Problems,
-): Pick<Scenario, 'livenessUs' | 'extendsLiveness' | 'heal'> {
+): Pick<Scenario, 'livenessUs' | 'extendsLiveness' | 'watchesClients' | 'heal'> {
   if (entry === 'none') return { livenessUs: null, heal: { kind: 'all' } };
   const stated = typeof entry === 'object' ? entry.within : entry;
   const livenessUs = stated === undefined ? recovery.boundUs : parseDurationUs(stated);
@@ -51,7 +52,18 @@ export function compileLiveness(
       `${protocol.name} reports no backlog that could extend the bound`,
       'remove `extend`, and raise `within`',
     );
-  return { livenessUs, extendsLiveness: hasBacklog && (extend ?? stated === undefined), heal };
+  const isUnchecked =
+    protocol.kind === 'protocol'
+      ? !protocol.operations.includes('read') &&
+        !protocol.isBuiltIn &&
+        protocol.basedOn === undefined
+      : entry !== DEFAULT_LIVENESS;
+  return {
+    ...(stated !== undefined && isUnchecked && { watchesClients: true }),
+    livenessUs,
+    extendsLiveness: hasBacklog && (extend ?? stated === undefined),
+    heal,
+  };
 }
 
 function compileHeal(

@@ -11,8 +11,7 @@ import type { Problems } from '../spec/problems.ts';
 import {
   createDocument,
   parseSpec,
-  SIMULATION_DEFAULTS,
-  type CompleteSpec,
+  withSimulationDefaults,
   type EntryPoint,
 } from './program-spec.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
@@ -145,8 +144,7 @@ export function createSimulation(
     checkKeys(`simulation(): bugs.${id}`, bug, BUG_KEYS);
     checkKeys(`simulation(): bugs.${id}.nodes`, bug.nodes, definition.nodes);
   }
-  const complete = { ...SIMULATION_DEFAULTS, ...spec } as CompleteSpec;
-  const document = createDocument(definition, complete, problems);
+  const document = createDocument(definition, withSimulationDefaults(spec), problems);
   const own = createServicesSubject(definition);
   const subject = {
     ...own,

@@ -7,6 +7,7 @@ import type { RunNote } from '../../sim/index.ts';
 import { compileSpec } from '../compile/compile.ts';
 import { listClientNames, listNodeNames } from '../model/node-source.ts';
 import type { Scenario } from '../model/scenario.ts';
+import { DEFAULT_LIVENESS, toStatedLiveness } from '../spec/stated-liveness.ts';
 import { toStoredNames } from '../spec/stored-names.ts';
 import {
   applyNumericSpec,
@@ -44,7 +45,13 @@ export interface ParsedSpec {
 
 export type CompleteSpec = WrittenSpec & { readonly duration: string };
 
-export const SIMULATION_DEFAULTS = { duration: '5s', liveness: '10s' } as const;
+export const SIMULATION_DEFAULTS = { duration: '5s', liveness: DEFAULT_LIVENESS } as const;
+
+/** Applies the defaults of simulation() and services files. */
+export function withSimulationDefaults(spec: WrittenSpec): CompleteSpec {
+  const liveness = toStatedLiveness(spec.liveness) ?? DEFAULT_LIVENESS;
+  return { ...SIMULATION_DEFAULTS, ...spec, liveness } as CompleteSpec;
+}
 
 const strictSpec = z.strictObject(specShape);
 
@@ -79,11 +86,7 @@ export function parseSpec(entry: EntryPoint, options: unknown): ParsedSpec {
  */
 export function withProgramDefaults(spec: WrittenSpec, eventualRules: object): CompleteSpec {
   const continues = spec.idle !== undefined || Object.keys(eventualRules).length > 0;
-  return {
-    ...SIMULATION_DEFAULTS,
-    ...(!continues && { liveness: 'none' }),
-    ...spec,
-  } as CompleteSpec;
+  return withSimulationDefaults({ ...(!continues && { liveness: 'none' }), ...spec });
 }
 
 /** The nodes of a program, under the name of their protocol. */

@@ -62,6 +62,10 @@ export class RuleMonitor implements RunningSimulation {
     return this.#nowUs();
   }
 
+  get hasEventualRules(): boolean {
+    return Object.keys(this.#eventually).length > 0;
+  }
+
   nodes<T extends NodeProgram = NodeProgram>(name: string): T[] {
     return findPrograms<T>(this.running, name);
   }
@@ -98,7 +102,7 @@ export class RuleMonitor implements RunningSimulation {
 
   unfinished(): InvariantViolation[] {
     const serviceViolations = this.services?.unfinished(this.#healedUs) ?? [];
-    if (Object.keys(this.#eventually).length === 0) return serviceViolations;
+    if (!this.hasEventualRules) return serviceViolations;
     // Nodes that were down restart at the time of the heal, but after this check.
     const starting = this.nowUs === this.#healedUs && this.running.size < this.#nameOf.size;
     const broken = this.#findViolations(

@@ -9,6 +9,7 @@ import type { RunResult } from '../run/run-result.ts';
 import type { World } from '../run/world.ts';
 import { listServiceNotes } from '../services/activity/service-notes.ts';
 import { createAutoSchedule } from '../services/auto/auto-schedule.ts';
+import { countAttempts } from '../services/checks/client-attempts.ts';
 import { awaitPorts } from '../services/checks/former-ports.ts';
 import {
   checkExitsAfterRestart,
@@ -28,6 +29,7 @@ export const SERVICE_CHECKS: ServiceChecks = {
   startExperiment,
   chooseFaults,
   observe: observeForChecks,
+  countAttempts,
   awaitPorts,
   finish: finishServices,
   isFinishing,

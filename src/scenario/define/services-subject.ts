@@ -62,6 +62,7 @@ export function createServicesSubject(definition: ServicesDefinition): CheckedSu
     kind: watched === undefined ? 'nodes' : 'services',
     isBuiltIn: false,
     needsTrace: watched !== undefined,
+    hasEventualChecks: (monitor) => monitor?.hasEventualRules === true,
     serviceNodes: [...(watched?.programs ?? [])],
     setupNodes,
     hasCalendar: definition.hasCalendar ?? false,

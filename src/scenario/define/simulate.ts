@@ -2,7 +2,7 @@ import type { EndedRun } from '../../protocols/index.ts';
 import { factText } from '../../checker/index.ts';
 import type { NodeProgram, TraceLevel } from '../../sim/index.ts';
 import { checkKeys, mapValues, type KeySet } from '../../util/index.ts';
-import { ENDS, FAULTS_TOOK_EFFECT } from '../model/property-names.ts';
+import { ENDS, FAULTS_TOOK_EFFECT, LIVENESS } from '../model/property-names.ts';
 import type { NodeSources } from '../model/node-source.ts';
 import { addMapView, type OlderSpec } from '../compile/older-spellings.ts';
 import { checkRules, type Rule, type Rules, type RunningSimulation } from '../spec/rules.ts';
@@ -151,10 +151,22 @@ function compileOptions(options: SimulateOptions): Scenario {
 /** Adds a note for each setting that had no effect, and for a run that `maxEvents` cut short. */
 function finishRun(result: RunResult): SimulatedRun {
   const caveats = result.properties
-    .filter(({ name, verdict }) => [ENDS, FAULTS_TOOK_EFFECT].includes(name) && verdict !== 'holds')
+    .filter(
+      ({ name, verdict }) =>
+        [ENDS, FAULTS_TOOK_EFFECT, LIVENESS].includes(name) && verdict !== 'holds',
+    )
     .map(({ name, sentence: message }) => ({ kind: name, message: message }));
   const notes = [...result.notes, ...listWarnings(result.scenario), ...caveats];
-  return { ...toSimulatedRun(result), notes };
+  const run = { ...toSimulatedRun(result), notes };
+  const liveness = result.properties.find(({ name }) => name === LIVENESS);
+  if (liveness?.verdict !== 'violated') return run;
+  const stuck = {
+    name: LIVENESS,
+    sentence: liveness.sentence,
+    event: run.events,
+    timeUs: run.virtualUs,
+  };
+  return { ...run, always: [...run.always, LIVENESS], broken: run.broken ?? stuck };
 }
 
 /** Converts a scenario's result to the result of {@link simulate}. */

@@ -49,6 +49,8 @@ interface SubjectInterface<Monitor> extends Omit<
   listRecordingNodes(topology: Topology): readonly string[];
   /** Lists the nodes that a partition splits. The others reach both sides. */
   listLinkedNodes(topology: Topology): readonly string[];
+  /** Whether it has rules or pending work of its own that must finish within the liveness bound. */
+  hasEventualChecks(monitor: Monitor | null): boolean;
   createRoles(hosts: readonly NodeHost[]): NodeRoles;
   /**
    * Starts the nodes in order, and restarts them. Call it after the nodes have been added, and
@@ -99,6 +101,7 @@ function convertDefinition(definition: ProtocolDefinition): RunSubject {
     definition,
     isBuiltIn: isBuiltIn(definition),
     needsTrace,
+    hasEventualChecks: () => hooks.unfinished !== undefined,
     serviceNodes: [],
     hasCalendar: false,
     httpMocks: [],

@@ -1,3 +1,4 @@
+import { READS } from '../../checker/index.ts';
 import type { HistoryBuilder } from '../../history/index.ts';
 import type { ClientProgram, OperationRequest, Outcome, Recorder } from '../../protocols/index.ts';
 import { COMPLETE, INVOKE, SequenceMap, type NodeHost, type Simulation } from '../../sim/index.ts';
@@ -27,6 +28,15 @@ export interface DriverListener {
     outcome: Outcome,
     process: number,
   ): void;
+}
+
+/** The outcomes of a client's operations or requests so far. @internal */
+export interface Attempts {
+  readonly served: number;
+  /** Definite refusals, which a working system can give too. */
+  readonly refused: number;
+  readonly failed: number;
+  readonly isWaiting: boolean;
 }
 
 interface Job {
@@ -71,6 +81,7 @@ export class ClientDriver {
     this.#next();
   };
   #token = 0;
+  readonly #outcomes = { served: 0, refused: 0, failed: 0 };
   /** The calls of `#next` that wait for the client. They share one timer, however many arrive. */
   #deferredCount = 0;
 
@@ -101,6 +112,10 @@ export class ClientDriver {
   /** True if no operation is pending or queued. */
   get idle(): boolean {
     return this.#pending.size === 0 && this.#queue.length === 0;
+  }
+
+  get attempts(): Attempts {
+    return { ...this.#outcomes, isWaiting: this.#pending.size > 0 };
   }
 
   /** Starts generating operations from `source`. */
@@ -165,6 +180,9 @@ export class ClientDriver {
     );
     if (outcome.place !== undefined) this.#history.putAt(index, outcome.place);
     if (outcome.endsSession !== true) this.#freeProcesses.push(process);
+    if (outcome.type === 'ok') this.#outcomes.served += 1;
+    else if (outcome.type === 'fail' && !READS.includes(operation.f)) this.#outcomes.refused += 1;
+    else this.#outcomes.failed += 1;
     this.#updateLastSeen(operation, outcome);
     this.#listener.onComplete(this.host, id, operation, outcome, process);
   }

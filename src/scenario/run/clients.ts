@@ -91,6 +91,10 @@ export class Clients implements DriverListener {
     return driver;
   }
 
+  get recorders(): readonly ClientDriver[] {
+    return [...this.#driversByNode.values()];
+  }
+
   /** Schedules the script and the workload. */
   start(): void {
     const { scenario, simulation, faults } = this.#world;

@@ -296,6 +296,11 @@ export class World {
     return kind === 'protocol' && operations.includes('read') ? this.drivers : [];
   }
 
+  /** The drivers of all nodes that can record operations, which may include servers. @internal */
+  get recorders(): readonly ClientDriver[] {
+    return this.#clients.recorders;
+  }
+
   /** Notifies the monitor of a new phase, unless part of the cluster stays faulty. */
   enter(phase: RunPhase): void {
     if (this.monitor !== null && this.core === null)

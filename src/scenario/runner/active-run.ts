@@ -55,7 +55,7 @@ export class ActiveRun {
     if (!world.required.idle) world.noteStates();
     for (const station of world.stations.values()) station.endMeasurement();
     world.heal();
-    world.stopWorkload();
+    if (this.#liveness === null || this.#scenario.watchesClients !== true) world.stopWorkload();
     if (this.#liveness === null) finishRun(world);
     else this.#liveness.begin();
   }

@@ -280,7 +280,7 @@ export const scenarioSchema = z
     ),
     workload: workload
       .describe(
-        'randomly generated client operations, or `default`; a file without `script` has the default workload, unless it sets name, title, topology and duration',
+        'randomly generated client operations, or `default`; a file without `script` has the default workload, unless it sets name, title, topology and duration, in which case idle clients make the run inconclusive',
       )
       .optional(),
     script: z.array(step).describe('scripted client operations').optional(),

@@ -23,7 +23,7 @@ export interface SimulationSpec {
   readonly duration?: string | undefined;
   /**
    * The time that the system may take to recover after `duration`, or `'none'` to end the run
-   * there.
+   * there. If it is set, each client that keeps trying must also be served within that time.
    * @defaultValue `'10s'`. In `simulate()` and `simTest()` it is `'none'`, unless they have
    * `eventually` rules or `idle`.
    */

@@ -323,7 +323,7 @@ export const specShape = {
   duration: duration.describe('length of the fault phase; default 5s').optional(),
   liveness: liveness
     .describe(
-      'time within which every client must be served after the faults end; none skips this phase',
+      'time within which every client must be served after the faults end; none skips this phase; without final reads, as for services, the clients are checked only if it is set',
     )
     .optional(),
   idle: duration

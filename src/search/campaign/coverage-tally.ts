@@ -11,6 +11,7 @@ import {
   isUserInvariant,
   listFailingRoutes,
   listRestartedServices,
+  LIVENESS,
   mergeRoutes,
   REQUESTS_RECOVER,
   ServiceActivity,
@@ -90,6 +91,7 @@ export function measureCoverage(
       count(name, explainUnexamined(property));
     if (verdict !== 'vacuous' && verdict !== 'holds') continue;
     const reasons = verdict === 'vacuous' ? [sentence, ...because] : null;
+    if (name === LIVENESS) count(name, reasons);
     if (isUserInvariant(property))
       count(name, isSometimes(property) && notJudged !== undefined ? [NEVER_TRUE] : reasons);
     // The runs without a restart must not hide that nothing works after one.

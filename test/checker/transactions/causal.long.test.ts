@@ -62,10 +62,12 @@ function generate(random: RandomStream, { type, isSingle = false, repeats = fals
         () => past.toReversed(),
         () => past.filter(() => random.below(2) === 0),
         () => all.filter(() => random.below(2) === 0),
-      ][random.below(isSingle ? 4 : 8)]?.() ?? past;
+      ][random.below(isSingle || type === 'register' ? 4 : 8)]?.() ?? past;
     const results = execute(type, drawView(), next);
     for (const at of next.steps.keys())
-      next.steps[at] = (random.below(8) === 0 ? execute(type, drawView(), next) : results)[at]!;
+      next.steps[at] = (
+        random.below(type === 'register' ? 3 : 8) === 0 ? execute(type, drawView(), next) : results
+      )[at]!;
     if (next.status !== 'fail') pasts.set(next, past);
   }
   return all;
@@ -134,7 +136,7 @@ describe('causal and sequential consistency, compared with a brute force', () =>
         expect(isCausal(type, restrict(all, core.toSpliced(at, 1))), label).toBe(true);
     }
     console.log(name, counts);
-    expect(counts.violations).toBeGreaterThan(histories / 4);
+    expect(counts.violations).toBeGreaterThan(histories * (repeats ? 0.2 : 0.27));
     expect(counts.sequential).toBeGreaterThan(histories / 5);
     expect(counts.onlyCausal).toBeGreaterThan(0);
   });

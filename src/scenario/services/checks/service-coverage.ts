@@ -21,13 +21,18 @@ import {
 } from '../activity/service-activity.ts';
 import { quoteLogLine } from '../activity/service-notes.ts';
 import { countRequests, formatRequestCounts } from './service-summary.ts';
-import { findRedirectedWrites, findUncalledServices, findUnhandled } from './unhandled-requests.ts';
+import {
+  findRedirectedWrites,
+  findUncalledServices,
+  findUnhandled,
+  hasOwnChecks,
+} from './unhandled-requests.ts';
 import type { World } from '../../run/world.ts';
 import { canFaultsExplain } from '../../checks/history-checks.ts';
 
 /** One thing that a run of services has to achieve before its pass means anything. */
 export interface CoverageCheck {
-  readonly name: 'requests' | 'handlers' | 'writes' | 'reads' | 'services' | 'routes';
+  readonly name: 'requests' | 'handlers' | 'writes' | 'reads' | 'services' | 'work' | 'routes';
   /** The reason why the run did not achieve it, or null if it did. */
   readonly gap: { readonly reason: string; readonly advice: readonly string[] } | null;
 }
@@ -43,6 +48,7 @@ export function checkServiceCoverage(world: World): CoverageCheck[] | null {
   if (!activity.setup.hasClients)
     return [
       ...checkExits(activity, Infinity),
+      ...checkAnyWork(world, activity),
       ...checkRequests(world, activity, toServices),
       ...checkHandlers(world, activity, toServices),
       ...checkRoutes(world),
@@ -50,7 +56,9 @@ export function checkServiceCoverage(world: World): CoverageCheck[] | null {
   const reachesServices = hasAttempts(toServices);
   const traffic = reachesServices ? toServices : activity.collectTraffic();
   return [
-    ...(reachesServices ? [] : checkExits(activity, Infinity)),
+    ...(reachesServices
+      ? []
+      : [...checkExits(activity, Infinity), ...checkAnyWork(world, activity)]),
     ...checkRequests(world, activity, traffic),
     ...checkHandlers(world, activity, toServices),
     ...checkWrites(world, activity, traffic),
@@ -107,6 +115,25 @@ function checkExits(activity: ServiceActivity, untilUs: number): CoverageCheck[]
     adviseOnDeclaring([activity.getServiceName(id!)]),
   ];
   return [{ name: 'services', gap: { reason, advice } }];
+}
+
+/**
+ * A script may do its job and exit. If every service exits without a connection, and no rule
+ * examines what it left, the run could not have found a bug.
+ */
+function checkAnyWork(world: World, activity: ServiceActivity): CoverageCheck[] {
+  const services = [...activity.services.values()];
+  if (services.length === 0 || world.history.length > 0 || hasOwnChecks(world)) return [];
+  const didNothing = ({ exits, connections }: NodeActivity): boolean =>
+    exits.length > 0 && connections.length === 0;
+  if (!services.every(didNothing)) return [{ name: 'work', gap: null }];
+  const names = services.map(({ machine }) => machine.host.name).join(', ');
+  const { code, lastLogLine } = services[0]!.exits[0]!;
+  const reason = `${names} exited with code ${code} without making or receiving a connection, so nothing was tested.${quoteLogLine(lastLogLine)}`;
+  const advice = [
+    'A service has no standard input. Let it listen on a port and add a client, or check its work with `invariants`.',
+  ];
+  return [{ name: 'work', gap: { reason, advice } }];
 }
 
 function checkRoutes(world: World): CoverageCheck[] {

@@ -19,26 +19,26 @@ const FIX_REDIRECT =
   'Send the request to its new location, add the header or the login that the service expects, or turn the redirect off under `env`.';
 
 /** Returns a gap if services listen, but nothing gave them any work. No client has called them. */
-export function findUncalledServices(
-  { history, scenario }: World,
-  activity: ServiceActivity,
-): Gap | null {
+export function findUncalledServices(world: World, activity: ServiceActivity): Gap | null {
   const services = [...activity.services.values()];
   const listener = services.find(({ machine }) => machine.lastPort !== null);
-  if (listener === undefined || history.length > 0) return null;
-  const hasOwnChecks = scenario.subject.invariants.some(({ name }) =>
-    SERVICE_INVARIANTS.every((builtIn) => builtIn.name !== name),
-  );
+  if (listener === undefined || world.history.length > 0) return null;
   // A service may take its work from a queue, or from a timer whose results an invariant checks.
   const hasOtherWork = activity.setup.hasClients
     ? activity.collectTraffic().otherConnections > 0 || hasSilentConnection(activity)
-    : hasOwnChecks || services.some(({ connections }) => connections.length > 0);
+    : hasOwnChecks(world) || services.some(({ connections }) => connections.length > 0);
   if (hasOtherWork) return null;
   const name = activity.getServiceName(listener.machine.host.id);
   return {
     reason: `${name} listens on a port but received no request, so no handler ran.`,
     advice: [`Send requests from a client, such as \`await http.get('${name}', '/')\`.`],
   };
+}
+
+export function hasOwnChecks({ scenario }: World): boolean {
+  return scenario.subject.invariants.some(({ name }) =>
+    SERVICE_INVARIANTS.every((builtIn) => builtIn.name !== name),
+  );
 }
 
 /** In some protocols only the server sends data. */
