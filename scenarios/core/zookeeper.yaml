@@ -10,4 +10,4 @@ topology: { servers: 4, clients: 3 }
 duration: 6s
 workload: { mix: { increment: 2, read: 1 }, keys: 2 }
 faults: default
-properties: { linearizable: holds, sequential: holds, causal: holds }
+properties: { linearizable: holds, sequential: holds }

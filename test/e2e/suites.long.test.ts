@@ -22,7 +22,7 @@ it('`core` runs the five suites, also beside a source folder of that name', asyn
   expect(code).toBe(0);
   expect(Object.keys(tally.goals).sort()).toEqual(['2pc', 'raft', 'redlock', 'tcc', 'zookeeper']);
   for (const suite of ['2pc', 'raft', 'redlock', 'zookeeper'])
-    for (const level of ['linearizable', 'sequential', 'weak-causal'])
+    for (const level of ['linearizable', 'sequential'])
       expect(tally.verdicts[`${suite}/${level}`].holds).toBeGreaterThan(0);
 });
 

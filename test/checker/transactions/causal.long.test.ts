@@ -135,7 +135,6 @@ describe('causal and sequential consistency, compared with a brute force', () =>
       for (const at of core.keys())
         expect(isCausal(type, restrict(all, core.toSpliced(at, 1))), label).toBe(true);
     }
-    console.log(name, counts);
     expect(counts.violations).toBeGreaterThan(histories * (repeats ? 0.2 : 0.27));
     expect(counts.sequential).toBeGreaterThan(histories / 5);
     expect(counts.onlyCausal).toBeGreaterThan(0);

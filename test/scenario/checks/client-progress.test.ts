@@ -68,7 +68,7 @@ describe('a stated liveness bound', () => {
       shrink: false,
     };
     simTest('stuck', options, async (sim) => void (await sim.run()));
-    await expect(run()).rejects.toThrow('liveness');
+    await expect(run()).rejects.toThrow('client1');
   });
 
   test('applies to nodes that record operations', () => {

@@ -33,7 +33,7 @@ const ofNodes = simulation({
   name: 'nodes',
   nodes: { n: [createGossiper, 3], client: [createGossiper, 2] },
   clients: ['client'],
-  eventually: { 'some time has passed': (sim) => sim.nowUs > 700_000 },
+  eventually: { early: (sim) => sim.nowUs > 615_000, late: (sim) => sim.nowUs > 625_000 },
 });
 const ofServices = simulation({
   name: 'services',
@@ -109,7 +109,7 @@ const KEYS: Record<string, [value: unknown, context?: object]> = {
   'network.reorderBy': ['50ms', { network: { reorder: '20%' } }],
   'network.fifo': [true, { network: { latency: ['1ms', '50ms'] } }],
   'network.bytesPerSecond': [50_000],
-  'network.queueBytes': [100, { network: { bytesPerSecond: 5_000 } }],
+  'network.queueBytes': [100, { network: { bytesPerSecond: 1_000 } }],
   'network.links': [[{ from: 'client1', to: 'n1', latency: '30ms' }]],
   'disk.sync': ['30ms'],
   'disk.unsynced': ['none', outage],
