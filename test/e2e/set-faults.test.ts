@@ -1,0 +1,24 @@
+import { afterAll, expect, it } from 'vitest';
+
+import { Workshop } from './cli.ts';
+
+const workshop = new Workshop();
+afterAll(() => {
+  workshop.remove();
+});
+
+workshop.write(
+  'idle.sim.mjs',
+  `import { simulation } from 'splitbrain';
+export default simulation({ name: 'idle', nodes: { n: [() => ({}), 3] }, faults: 'default' });`,
+);
+
+it('--set faults=[...] replaces the random faults of a simulation', () => {
+  const change = 'faults=[{at: 1s, kind: kill, target: n1, for: 300ms}]';
+  const { stdout } = workshop.spawned(['run', 'idle.sim.mjs', '--json', '--set', change]);
+  expect(JSON.parse(stdout).faults).toHaveLength(1);
+});
+
+it('--set liveness asks for a check, even with the default bound', () => {
+  expect(workshop.spawned(['run', 'idle.sim.mjs', '--set', 'liveness=10s']).code).toBe(2);
+});
