@@ -17,7 +17,8 @@ import type { RunCommandOptions } from './commands/run.ts';
 import { onNextMacrotask } from '../sim/index.ts';
 import { addHelp, HELP_STYLE } from './help.ts';
 import { exitForError } from './io/exit-for-error.ts';
-import { checkFlagCombinations } from './inputs/flag-combinations.ts';
+import { checkFlagCombinations, getCommandPath } from './inputs/flag-combinations.ts';
+import { setChosenProtocol } from './inputs/protocol-option.ts';
 import { EXIT } from './io/exit-codes.ts';
 import { print, printStderr } from './io/output.ts';
 import { endProgress, ProgressPrinter, type ProgressMode } from './io/progress.ts';
@@ -27,6 +28,7 @@ import {
   jsonOption,
   seedOption,
   setOption,
+  parsePositiveNumber,
   parseWholeNumber,
   type SetExit,
 } from './registration/options.ts';
@@ -68,26 +70,29 @@ export function createProgram(setExit: SetExit): Command {
     .version(packageVersion(), '-V, --version')
     .configureHelp(HELP_STYLE)
     .addOption(
-      new Option('--protocol <file>', 'load a protocol from a TypeScript or JavaScript file')
+      new Option(
+        '--protocol <file>',
+        "load a protocol from a TypeScript or JavaScript file, and run it in place of the scenario's if no scenario names it",
+      )
         .argParser((file: string, before: readonly string[]) => [...before, file])
         .default([], 'none'),
     )
     .hook('preAction', async (_, command) => {
       checkFlagCombinations(command);
+      setChosenProtocol(null);
       // Shows the phases of a command that has no progress of its own.
       const { quiet, json, progress: mode = 'auto' } = command.opts<ProgressFlags>();
       const progress = new ProgressPrinter(quiet === true ? 'none' : mode, json === true);
       // `init` receives the entry file of a service, which must not be loaded here.
       if (command.name() === 'init') return;
       // These commands need none of the user's code.
-      if (['merge', 'help', 'ui'].includes(command.name())) return;
+      if (['check', 'help', 'ui'].includes(command.name())) return;
+      const { protocol } = program.opts<{ readonly protocol: readonly string[] }>();
+      if (command.name() === 'merge' && protocol.length === 0) return;
       const runsCorpus = ['verify', 'prune'].includes(command.name());
       const usesDefault = ['run', 'fuzz'].includes(command.name()) && command.args.length === 0;
       const named = usesDefault ? listDefaultScenarios() : command.args;
       const args = runsCorpus ? [command.opts<{ readonly dir: string }>().dir] : named;
-      const { protocol } = program.opts<{ readonly protocol: readonly string[] }>();
-      // `check` reads recorded histories, so the user's scenarios are irrelevant to it.
-      if (command.name() === 'check' && protocol.length === 0) return;
       const hasLocalCode = needsCode(PROJECT_SCENARIOS);
       if (protocol.length === 0 && !hasLocalCode && !args.some(mayNeedCode)) return;
       progress.show('loading your code...');
@@ -97,6 +102,13 @@ export function createProgram(setExit: SetExit): Command {
         await import('./inputs/load-changed.ts');
       await loadChangedScenarios(args, command.opts());
       progress.clear();
+      if (protocol.length === 0) return;
+      const { applyProtocolOption } = await import('./inputs/protocol-use.ts');
+      applyProtocolOption(protocol, {
+        command: getCommandPath(command),
+        args,
+        options: command.opts(),
+      });
     })
     .exitOverride()
     .configureOutput({
@@ -341,7 +353,7 @@ function addSweep(program: Command, setExit: SetExit): void {
     )
     .requiredOption('--metric <name...>', 'metrics to compare (see `splitbrain list --metrics`)')
     .addOption(aliasOption('--figure <name...>', '--metric'))
-    .option('--seeds <n>', 'runs per value; the median is reported', parseWholeNumber, 5)
+    .option('--seeds <n>', 'runs per value; the median is reported', parsePositiveNumber, 5)
     .addOption(setOption())
     .addOption(jsonOption())
     .addHelpText(

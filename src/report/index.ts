@@ -8,9 +8,14 @@ export { formatCampaign, formatCampaignSummary } from './campaign/campaign-text.
 export {
   createViolationNotes,
   formatExploration,
+  getExplorationOutcome,
   serializeExploration,
 } from './campaign/exploration-text.ts';
-export { formatKillTable, isFound, serializeMutationResults } from './campaign/kill-table.ts';
+export {
+  formatKillTable,
+  getMutationOutcome,
+  serializeMutationResults,
+} from './campaign/kill-table.ts';
 export { formatLikelihood } from './campaign/likelihood-text.ts';
 export {
   createShrinkNotes,

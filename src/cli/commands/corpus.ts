@@ -9,16 +9,24 @@ import {
   withPlannedFaults,
   type Expectation,
   type Expected,
+  type Omission,
   type Strategy,
 } from '../../search/index.ts';
+import type { RunOutcome } from '../../scenario/index.ts';
 import { Background } from '../background/background.ts';
 import { toSubjectData, type VerifiedEntry } from '../background/jobs.ts';
-import { listCorpusFiles, readExpectation, type CorpusFile } from '../inputs/corpus-files.ts';
+import {
+  listCorpusFiles,
+  listIncompleteEntries,
+  readExpectation,
+  type CorpusFile,
+} from '../inputs/corpus-files.ts';
 import { writeCorpusScenario } from '../runs/corpus-scenario.ts';
-import { CommandError, EXIT } from '../io/exit-codes.ts';
+import { CommandError, EXIT, exitFor, formatSummary } from '../io/exit-codes.ts';
 import { readText, readSource } from '../inputs/find-scenarios.ts';
 import { print, printLines, printStderr } from '../io/output.ts';
 import { ProgressPrinter } from '../io/progress.ts';
+import { listProtocolOverrides } from '../inputs/protocol-option.ts';
 import { readEach } from '../inputs/read-each.ts';
 import { writeOutputFile } from '../runs/scenario-files.ts';
 import { catchSignals } from '../io/signals.ts';
@@ -74,6 +82,7 @@ function addEntry(
   const before = existsSync(expectFile) ? readExpectation({ expectFile }) : null;
   const isGenerated = options.swarm === true || options.strategy !== 'random' || planned !== null;
   const keepsText =
+    listProtocolOverrides().length === 0 &&
     arg.endsWith('.yaml') &&
     existsSync(arg) &&
     !isGenerated &&
@@ -111,7 +120,7 @@ export function listCorpus(options: CorpusOptions): number {
   return unreadCode;
 }
 
-const INCONCLUSIVE: readonly string[] = ['stale', 'not simulated'];
+const INCONCLUSIVE: readonly string[] = ['stale', 'not simulated', 'not checked'];
 
 /**
  * Implements `corpus verify`. The exit code is 1 if an entry is not as expected, 2 if one is
@@ -126,21 +135,43 @@ export async function verifyCorpus(options: CorpusOptions): Promise<number> {
         printLines([`${row.asExpected ? 'ok  ' : 'NOT '} ${name}: ${row.status}. ${row.sentence}`]);
     },
   );
-  const inconclusive = rows.filter(({ status }) => INCONCLUSIVE.includes(status)).length;
-  if (isText) {
-    const good = rows.filter(({ asExpected }) => asExpected).length;
-    print(
-      `${good} passed, ${rows.length - good - inconclusive} failed, ${inconclusive} inconclusive${unread > 0 ? `, ${unread} unreadable` : ''}`,
-    );
-  } else print(JSON.stringify({ entries: rows }, null, 2));
+  const omit = (kind: Omission['kind'], name: string, cause: string): Omission => ({
+    kind,
+    name,
+    reason: `${name} did not run: ${cause}`,
+  });
+  const notRun = [
+    ...unread.map(({ name }) => omit('file', name, 'it could not be read')),
+    ...listIncompleteEntries(options.dir).map((file) =>
+      omit(
+        'scenario',
+        file,
+        'it has no .expect.json. Restore that file, or move the scenario out of the corpus',
+      ),
+    ),
+    ...files
+      .slice(rows.length)
+      .map(({ name }) => omit('scenario', name, 'the command was interrupted')),
+  ];
+  const outcomes = rows.map(getEntryOutcome);
+  const isComplete = notRun.length === 0 && !outcomes.includes('inconclusive');
+  const outcome = outcomes.includes('failed') ? 'failed' : isComplete ? 'passed' : 'inconclusive';
+  if (isText)
+    printLines([
+      ...notRun.map(({ reason }) => `NOT  ${reason}`),
+      formatSummary(outcomes) + (notRun.length > 0 ? `, ${notRun.length} not run` : ''),
+    ]);
+  else print(JSON.stringify({ entries: rows, notRun, outcome }, null, 2));
   if (signalCode !== null) {
     printStderr(`interrupted after ${rows.length} of ${files.length} entries`);
     return signalCode;
   }
-  if (unread > 0) return unreadCode;
-  if (rows.some(({ asExpected, status }) => !asExpected && !INCONCLUSIVE.includes(status)))
-    return EXIT.violated;
-  return inconclusive > 0 ? EXIT.inconclusive : EXIT.ok;
+  return unread.length > 0 ? unreadCode : exitFor([outcome]);
+}
+
+function getEntryOutcome({ asExpected, status }: Row): RunOutcome {
+  if (asExpected) return 'passed';
+  return INCONCLUSIVE.includes(status) ? 'inconclusive' : 'failed';
 }
 
 /** Implements `corpus prune`, which removes stale entries. If interrupted, it removes nothing. */
@@ -168,9 +199,13 @@ export async function pruneCorpus(options: CorpusOptions): Promise<number> {
 function readEntries<T>(
   dir: string,
   read: (file: CorpusFile) => T,
-): { readonly entries: readonly T[]; readonly unread: number; readonly unreadCode: number } {
-  const { read: entries, codes } = readEach(listCorpusFiles(dir), read);
-  return { entries, unread: codes.length, unreadCode: Math.max(EXIT.ok, ...codes) };
+): {
+  readonly entries: readonly T[];
+  readonly unread: readonly CorpusFile[];
+  readonly unreadCode: number;
+} {
+  const { read: entries, unread, codes } = readEach(listCorpusFiles(dir), read);
+  return { entries, unread, unreadCode: Math.max(EXIT.ok, ...codes) };
 }
 
 type Row = { readonly name: string } & VerifiedEntry;
@@ -183,7 +218,7 @@ async function verifyAll(
   readonly rows: readonly Row[];
   /** The readable entries, in the same order as `rows`. */
   readonly files: readonly CorpusFile[];
-  readonly unread: number;
+  readonly unread: readonly CorpusFile[];
   readonly unreadCode: number;
   readonly signalCode: number | null;
 }> {

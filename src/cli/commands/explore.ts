@@ -19,11 +19,13 @@ import {
   formatCommand,
   formatExploration,
   selectScenario,
+  getExplorationOutcome,
   serializeExploration,
 } from '../../report/index.ts';
 import { displayName, slugify } from '../../util/index.ts';
 import { onNextMacrotask } from '../../sim/index.ts';
-import { CommandError, EXIT } from '../io/exit-codes.ts';
+import { CommandError, exitFor } from '../io/exit-codes.ts';
+import { withChanges } from '../inputs/changed-scenarios.ts';
 import { selectScenarios, readSource } from '../inputs/find-scenarios.ts';
 import { print, printLines, getStdoutStyle } from '../io/output.ts';
 import { ProgressPrinter } from '../io/progress.ts';
@@ -82,8 +84,7 @@ export async function exploreCommand(
   if (options.json === true) print(JSON.stringify(serializeExploration(summary), null, 2));
   else printLines(formatExploration(summary, getStdoutStyle(options)));
   if (end === 'interrupted') return signals.exitCode();
-  if (end === 'violated') return EXIT.violated;
-  return end === 'covered' ? EXIT.ok : EXIT.inconclusive;
+  return exitFor([getExplorationOutcome(summary)]);
 }
 
 function formatExploreCommand(
@@ -106,7 +107,7 @@ function createWorld(name: string, options: ExploreCommandOptions): SmallWorld {
   const entries = selectScenarios([name]);
   if (entries.length > 1)
     throw new CommandError(`"${name}" matches ${entries.length} scenarios; name one of them`);
-  const { file } = entries[0]!;
+  const { file } = withChanges(entries)[0]!;
   const read = readSubject(readSource(file), file);
   const subject: Subject =
     options.bug === undefined
@@ -119,6 +120,18 @@ function createWorld(name: string, options: ExploreCommandOptions): SmallWorld {
   });
   const { scenario } = world.exploration;
   const { servers } = scenario;
+  if (
+    options.servers !== undefined &&
+    options.servers !== servers.length &&
+    scenario.subject.kind !== 'protocol'
+  )
+    throw new CommandError(
+      `--servers has no effect on ${read.document.name}, which defines its own nodes: remove it`,
+    );
+  if (options.clients > Math.max(1, scenario.clients.length))
+    throw new CommandError(
+      `--clients ${options.clients}: only ${scenario.clients.length} would run. Each needs a request in --bounds and a client in the scenario`,
+    );
   if (servers.length > MAX_SERVERS)
     throw new CommandError(
       `${read.document.name} has ${servers.length} servers, which is too many to explore. ${scenario.subject.kind === 'protocol' ? 'Pass --servers 3' : `Use at most ${MAX_SERVERS}`}`,

@@ -8,11 +8,11 @@ import { formatStrategiesTable } from '../../bench/index.ts';
 import {
   describeReplacedWorkers,
   formatKillTable,
-  isFound,
+  getMutationOutcome,
   serializeMutationResults,
 } from '../../report/index.ts';
 import { PROTOCOLS } from '../../scenario/index.ts';
-import { CommandError, EXIT } from '../io/exit-codes.ts';
+import { CommandError, exitFor } from '../io/exit-codes.ts';
 import { listAllScenarios, readSource } from '../inputs/find-scenarios.ts';
 import { print, printLines, getStdoutStyle, printStderr } from '../io/output.ts';
 import { resolveProtocolNames } from '../inputs/user-code.ts';
@@ -90,8 +90,7 @@ export async function mutantsCommand(
     printStderr('interrupted: the table shows only the finished searches');
     return signals.exitCode();
   }
-  if (result.correct.falseAlarms > 0) return EXIT.violated;
-  return result.bugs.every(isFound) && result.abortedSearches === 0 ? EXIT.ok : EXIT.inconclusive;
+  return exitFor([getMutationOutcome(result)]);
 }
 
 /** Loads every scenario. Invalid files are skipped, because other commands report them. */

@@ -1,9 +1,9 @@
 import type { Figure } from '../../protocols/index.ts';
-import { formatMetric, runScenario } from '../../scenario/index.ts';
+import { formatMetric, isFailure, runScenario } from '../../scenario/index.ts';
 import { listOverrideSets, parseSweep, withChanges } from '../inputs/changed-scenarios.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { loadScenario, selectScenarios } from '../inputs/find-scenarios.ts';
-import { print } from '../io/output.ts';
+import { print, printStderr } from '../io/output.ts';
 import { ProgressPrinter } from '../io/progress.ts';
 import { displayName, formatTable, toStoredName } from '../../util/index.ts';
 
@@ -20,6 +20,8 @@ interface Step {
   readonly value: string;
   /** The median of each metric over the seeds. A metric that no run measured is missing. */
   readonly figures: ReadonlyMap<string, Figure>;
+  /** Number of runs with an unexpected violation or without a verdict. They may have ended early. */
+  readonly notPassed: number;
 }
 
 /**
@@ -29,6 +31,8 @@ interface Step {
 export function sweep(name: string, flags: SweepOptions): number {
   const options = { ...flags, metric: flags.metric.map((metric) => toStoredName(metric)) };
   const { key, values } = parseSweep(options.over);
+  if (options.set?.some((change) => change.startsWith(`${key}=`)) === true)
+    throw new CommandError(`--set ${key} has no effect together with --over ${key}: remove it`);
   const entries = selectScenarios([name]);
   if (entries.length > 1)
     throw new CommandError(`"${name}" matches ${entries.length} scenarios; name one of them`);
@@ -37,7 +41,7 @@ export function sweep(name: string, flags: SweepOptions): number {
   const steps = values.map((value, index): Step => {
     progress.show(`${key} ${value}, ${index + 1} of ${values.length}`);
     const [entry] = withChanges(entries, changes[index]);
-    return { value, figures: measureMedians(entry!.file, options) };
+    return { value, ...measureMedians(entry!.file, options) };
   });
   progress.clear();
   const unknown = options.metric.find((figure) => steps.every((step) => !step.figures.has(figure)));
@@ -46,36 +50,51 @@ export function sweep(name: string, flags: SweepOptions): number {
       `--metric ${displayName(unknown)}: no run measured it. \`splitbrain list --metrics\` lists the names`,
     );
   if (options.json === true) {
-    const plain = steps.map(({ value, figures: metrics }) => ({
+    const plain = steps.map(({ value, figures: metrics, notPassed }) => ({
       value,
+      notPassed,
       figures: [...metrics.values()],
     }));
     print(JSON.stringify({ scenario: name, key, steps: plain }, null, 2));
   } else for (const line of formatSweep(key, steps, options.metric)) print(line);
+  for (const { value, notPassed } of steps)
+    if (notPassed > 0)
+      printStderr(
+        `warning: with ${key}=${value}, ${notPassed} of ${options.seeds} runs failed or were inconclusive, so their metrics may cover only a part of the run`,
+      );
   return 0;
 }
 
-function measureMedians(
-  file: string,
-  { seeds, metric }: SweepOptions,
-): ReadonlyMap<string, Figure> {
+function measureMedians(file: string, { seeds, metric }: SweepOptions): Omit<Step, 'value'> {
   const scenario = loadScenario(file);
   const measured = new Map<string, Figure[]>();
+  let notPassed = 0;
   for (let seed = 1; seed <= seeds; seed += 1) {
-    const { figures: metrics, unsupported } = runScenario(scenario, { seed: String(seed) });
+    const {
+      figures: metrics,
+      unsupported,
+      properties,
+    } = runScenario(scenario, { seed: String(seed) });
     // Metrics from a run that stopped early would be misleading.
     if (unsupported[0] !== undefined)
       throw new CommandError(`seed ${seed}: ${unsupported[0].message}`, EXIT.inconclusive);
+    if (
+      properties.some(
+        (one) => one.verdict === 'inconclusive' || (one.verdict === 'violated' && isFailure(one)),
+      )
+    )
+      notPassed += 1;
     for (const one of metrics)
       if (metric.includes(one.name))
         measured.set(one.name, [...(measured.get(one.name) ?? []), one]);
   }
-  return new Map(
+  const figures = new Map(
     [...measured].map(([name, all]) => {
       const sorted = all.toSorted((a, b) => a.value - b.value);
       return [name, sorted[(sorted.length - 1) >> 1]!];
     }),
   );
+  return { figures, notPassed };
 }
 
 function formatSweep(key: string, steps: readonly Step[], metrics: readonly string[]): string[] {

@@ -20,6 +20,7 @@ import { isMapping, readTextFile } from '../../util/index.ts';
 import { recordOrigin } from '../../report/index.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { loadScenario, readSource, type ScenarioEntry } from './find-scenarios.ts';
+import { listProtocolOverrides } from './protocol-option.ts';
 import { writeScenarioFile } from '../runs/scenario-files.ts';
 import { RESOLVED_FOLDER, listServiceFiles } from '../runs/service-files.ts';
 
@@ -67,13 +68,21 @@ export function parseSweep(over: string): { readonly key: string; readonly value
  */
 export function withChanges(
   entries: readonly ScenarioEntry[],
-  written: readonly string[] = [],
+  set: readonly string[] = [],
   swarm = false,
 ): readonly ScenarioEntry[] {
+  const written = [...listProtocolOverrides(), ...set];
   if (written.length === 0) return entries;
+  const originals = new Map<string, string>();
   return entries.map(({ file, ...names }) => {
     // Load the original first, so that its errors are reported with its own line numbers.
-    loadScenario(file);
+    const { name } = loadScenario(file);
+    // The copies are named after their scenarios, so one would replace the other.
+    if (originals.has(name))
+      throw new CommandError(
+        `${originals.get(name)!} and ${file} are both named ${name}, so --set cannot tell them apart. Change one \`name\`, or run them separately`,
+      );
+    originals.set(name, file);
     return { ...names, file: writeChanged(file, written, swarm) };
   });
 }
@@ -145,7 +154,7 @@ function withServices(
 }
 
 /** @throws CommandError unless the text is `key=value`. */
-function parseChange(written: string): Change {
+export function parseChange(written: string): Change {
   const [, path, value] = /^([^=]+)=(.*)$/s.exec(written) ?? [];
   if (path === undefined || value === undefined || path.split('.').includes(''))
     throw new CommandError(

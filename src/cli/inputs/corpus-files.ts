@@ -9,6 +9,7 @@ import {
   type ScenarioDocument,
 } from '../../search/index.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
+import { listServiceFiles, listYamlFiles } from '../runs/service-files.ts';
 import { readText, readSource } from './find-scenarios.ts';
 
 /** The two files of a corpus entry. */
@@ -38,6 +39,14 @@ export function listCorpusFiles(dir: string): CorpusFile[] {
     const scenarioFile = expectFile.replace(/\.expect\.json$/, '.yaml');
     return { name: basename(file, '.expect.json'), scenarioFile, expectFile };
   });
+}
+
+/** Lists the scenarios of a corpus that lack their `.expect.json`. A services file is no entry. */
+export function listIncompleteEntries(dir: string): string[] {
+  const services = listServiceFiles(dir);
+  return listYamlFiles(dir).filter(
+    (file) => !services.includes(file) && !existsSync(file.replace(/\.ya?ml$/i, '.expect.json')),
+  );
 }
 
 export function readExpectation({ expectFile }: Pick<CorpusFile, 'expectFile'>): Expectation {

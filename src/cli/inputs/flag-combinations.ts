@@ -8,7 +8,11 @@ const OVERRIDES: Readonly<Record<string, Readonly<Record<string, readonly string
   show: {
     '--why': ['--timeline', '--event', '--around', '--op', '--from', '--to', '--node', '--kind'],
   },
-  fuzz: { '--no-shrink': ['--shrink-runs'], '--no-state': ['--resume'], '--json': ['--verbose'] },
+  fuzz: {
+    '--no-shrink': ['--shrink-runs', '--shrink-time'],
+    '--no-state': ['--resume'],
+    '--json': ['--verbose'],
+  },
   merge: { '--json': ['--verbose'] },
   mutants: { '--compare': ['--strategy'] },
   list: {
@@ -29,11 +33,37 @@ const EXPORT_FLAGS: Readonly<Record<string, readonly string[]>> = {
   '--compare-without': ['shiviz'],
 };
 
+/** The commands that run no protocol of the user. */
+const WITHOUT_PROTOCOL: readonly string[] = [
+  'init',
+  'check',
+  'ui',
+  'doctor',
+  'selfcheck',
+  'bench',
+  'completion',
+  'corpus list',
+];
+
+/** Returns the words that name a command, such as `corpus verify`. */
+export function getCommandPath(command: Command): string {
+  const { parent } = command;
+  return parent?.parent ? `${parent.name()} ${command.name()}` : command.name();
+}
+
 /**
  * Rejects a flag that the command would ignore because of another flag.
  * @throws CommandError
  */
 export function checkFlagCombinations(command: Command): void {
+  const path = getCommandPath(command);
+  if (
+    WITHOUT_PROTOCOL.includes(path) &&
+    command.getOptionValueSourceWithGlobals('protocol') === 'cli'
+  )
+    throw new CommandError(
+      `--protocol has no effect on \`${path}\`: remove it, or run the protocol with \`run\`, \`fuzz\` or \`report\``,
+    );
   const passed = listPassedFlags(command);
   for (const [flag, ignored] of Object.entries(OVERRIDES[command.name()] ?? {})) {
     const other = ignored.find((name) => passed.includes(name));

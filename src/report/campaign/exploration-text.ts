@@ -5,6 +5,7 @@ import {
   type ScenarioNotes,
   type SmallWorld,
 } from '../../search/index.ts';
+import type { RunOutcome } from '../../scenario/index.ts';
 import { formatCount, paint, getVerdictSign, wrapMessage, type Style } from '../text/format.ts';
 import { selectScenario } from '../reproduce.ts';
 import { formatCommand } from '../replay-command.ts';
@@ -23,6 +24,12 @@ export interface ExplorationReport {
 }
 
 const WIDTH = 100;
+
+/** A violation counts however the search ended, and a search without a step checked nothing. */
+export function getExplorationOutcome({ end, reached }: ExplorationReport): RunOutcome {
+  if (reached.violations.length > 0) return 'failed';
+  return end === 'covered' && reached.transitions > 0 ? 'passed' : 'inconclusive';
+}
 
 /** Formats the states visited, the violations found, and whether the search was exhaustive. */
 export function formatExploration(report: ExplorationReport, style: Style): string[] {
@@ -84,7 +91,7 @@ function formatCutoffs({ ends, cutByDepth, cutByMessages, frontier }: ExplorePro
 
 function formatConclusion({ end, reached }: ExplorationReport, style: Style): string {
   const found = reached.violations.length;
-  if (reached.transitions === 0)
+  if (reached.transitions === 0 && end === 'covered')
     return 'nothing was checked: these bounds allow no step. Widen --bounds';
   switch (end) {
     case 'covered':
@@ -132,6 +139,7 @@ export function serializeExploration(report: ExplorationReport): Record<string, 
     servers: world.exploration.scenario.servers.length,
     clients: world.exploration.scenario.clients.length,
     bounds: world.exploration.bounds,
+    outcome: getExplorationOutcome(report),
     end,
     covered: reached.frontier === 0 && (end === 'covered' || end === 'violated'),
     ...counts,

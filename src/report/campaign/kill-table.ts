@@ -1,10 +1,18 @@
 import type { MutantResult, MutationTestResult, SearchSummary } from '../../search/index.ts';
+import type { RunOutcome } from '../../scenario/index.ts';
 import { paint, getVerdictSign, type Style } from '../text/format.ts';
 import { displayName, formatTable } from '../../util/index.ts';
 
 /** Returns whether a search or the bug's dedicated scenario detected it. */
-export function isFound(bug: MutantResult): boolean {
+function isFound(bug: MutantResult): boolean {
   return bug.hunts.some(({ foundIn }) => foundIn > 0) || (bug.scripted?.by ?? null) !== null;
+}
+
+/** A false alarm fails. A bug that was not found, or a run that could not be checked, is inconclusive. */
+export function getMutationOutcome({ bugs, correct, interrupted }: MutationTestResult): RunOutcome {
+  if (correct.falseAlarms > 0) return 'failed';
+  const isComplete = !interrupted && correct.errors.length === 0;
+  return isComplete && bugs.length > 0 && bugs.every(isFound) ? 'passed' : 'inconclusive';
 }
 
 /**
@@ -108,6 +116,7 @@ export function serializeMutationResults(result: MutationTestResult): Record<str
       };
     }),
     correct: result.correct,
+    outcome: getMutationOutcome(result),
     interrupted: result.interrupted,
     elapsedMs: Math.round(result.elapsedMs),
   };

@@ -49,7 +49,8 @@ const expectation = z.strictObject({
  */
 export type Expectation = z.infer<typeof expectation>;
 
-type CorpusStatus = 'still failing' | 'fixed' | 'stale' | 'changed' | 'not simulated';
+type CorpusStatus =
+  'still failing' | 'fixed' | 'stale' | 'changed' | 'not simulated' | 'not checked';
 
 export interface CorpusVerdict {
   readonly status: CorpusStatus;
@@ -146,6 +147,8 @@ export function verifyEntry(subject: Subject, recorded: Expectation): CorpusVerd
       false,
       result.unsupported.map(({ message }) => message).join(' '),
     );
+  const unchecked = findUncheckedReason(recorded, result);
+  if (unchecked !== null) return verdict('not checked', false, unchecked);
   const noViolation =
     violations.length === 0 ? 'nothing is violated' : 'only expected violations occur';
   const staleReason = findStaleReason(recorded, result);
@@ -166,6 +169,15 @@ export function verifyEntry(subject: Subject, recorded: Expectation): CorpusVerd
       ? `${evidence}, and ${noViolation}`
       : `${evidence}, and ${noViolation}. If you fixed the bug, set "expected": "holds" in the entry's .expect.json. If it is a planted bug, find out why it was missed`,
   );
+}
+
+/** Returns why the run cannot show that the recorded violation is gone, or null. */
+function findUncheckedReason({ property }: Expectation, { properties }: RunResult): string | null {
+  const undecided = properties.find(({ verdict }) => verdict === 'inconclusive');
+  if (undecided !== undefined)
+    return `${displayName(undecided.name)} is inconclusive: ${undecided.sentence}`;
+  if (properties.some(({ name }) => name === property)) return null;
+  return `The run no longer checks ${displayName(property)}. Restore the check, or remove the entry`;
 }
 
 function summarizeFaults(result: RunResult): Expectation['faults'] {

@@ -169,6 +169,10 @@ function selectBugs({ protocols, names, bugs }: MutationTestOptions): Target[] {
       throw new CampaignError(
         `unknown protocol "${name}": ${suggest(name, Object.keys(protocols))}`,
       );
+  if (names.length > 0 && names.every((name) => protocols[name]!.bugs.length === 0))
+    throw new CampaignError(
+      `there is no planted bug to search for in ${names.join(', ')}: declare \`bugs\`, or use \`splitbrain fuzz\``,
+    );
   const targets = Object.values(protocols)
     .filter(({ name }) => names.length === 0 || names.includes(name))
     .flatMap(({ name, bugs: matching }) =>
