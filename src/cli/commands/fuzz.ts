@@ -104,6 +104,8 @@ const DEFAULT_SEEDS = '100';
 /** Implements `splitbrain fuzz`, which runs a campaign. Returns the exit code. */
 export async function fuzz(names: readonly string[], options: FuzzOptions): Promise<number> {
   checkChangedOption(options);
+  if (options.set?.some((change) => change.startsWith('seed=')) === true)
+    throw new CommandError('--set seed has no effect on `fuzz`: choose the seeds with --seeds');
   const entries = withChanges(
     selectScenarios(withDefaultScenarios(names)),
     options.set,

@@ -1,5 +1,6 @@
 import { isSuite, type CampaignResult, type Omission } from '../../search/index.ts';
-import { toRunSubject } from '../../scenario/index.ts';
+import { toRunSubject, UNTESTED_HISTORY } from '../../scenario/index.ts';
+import { listCampaignNotes } from '../text/note-lines.ts';
 
 /** Returns the caveats that concern the campaign itself, as opposed to its runs. */
 export function listCampaignCaveats({
@@ -43,4 +44,14 @@ export function describeSkipped(omissions: readonly Omission[]): string[] {
   return omissions.flatMap(({ isIntended, reason }) =>
     isIntended === true ? `Skipped: ${reason}` : [],
   );
+}
+
+/** Lists the notes of the runs. That a suite generated some runs without a read is only a detail. */
+export function listRunNotes({ tally, subjects }: CampaignResult, isVerbose: boolean): string[] {
+  const isBrief = !isVerbose && subjects.every(({ document }) => isSuite(document));
+  const notes = (tally.notes ?? []).filter(
+    ({ kind, runs }) =>
+      !isBrief || kind !== UNTESTED_HISTORY || runs >= tally.runs / subjects.length,
+  );
+  return listCampaignNotes({ ...tally, notes });
 }

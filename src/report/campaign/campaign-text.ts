@@ -14,7 +14,7 @@ import {
 } from '../../search/index.ts';
 import { formatBucket, formatShrinkCommand, selectSubject } from './bucket-text.ts';
 import { formatCampaignCoverage } from './campaign-coverage.ts';
-import { listCampaignCaveats, suggestSwarm } from './campaign-notes.ts';
+import { listCampaignCaveats, listRunNotes, suggestSwarm } from './campaign-notes.ts';
 import { formatCampaignTables, formatComparison } from './campaign-tables.ts';
 import { describeSelection } from './change-selection.ts';
 import { formatExperimentCoverage } from './experiment-coverage.ts';
@@ -28,7 +28,7 @@ import {
   wrapAfterLabel,
   type Style,
 } from '../text/format.ts';
-import { formatNotes, listCampaignNotes } from '../text/note-lines.ts';
+import { formatNotes } from '../text/note-lines.ts';
 import { formatCommand } from '../replay-command.ts';
 import { displayName, groupBy } from '../../util/index.ts';
 
@@ -90,7 +90,7 @@ export function formatCampaignSummary(
   }
   lines.push(...formatHandlerCoverage(tally));
   lines.push(...formatKnownFailures(result));
-  const notes = [...listCampaignNotes(tally), ...listCampaignCaveats(result)];
+  const notes = [...listRunNotes(result, isVerbose), ...listCampaignCaveats(result)];
   if (outcome.verdict === 'passed') notes.push(...suggestSwarm(result));
   if (notes.length > 0) lines.push('', ...formatNotes(notes, style));
   if (outcome.reasons.length > 0) {

@@ -9,9 +9,10 @@ function isFound(bug: MutantResult): boolean {
 }
 
 /** A false alarm fails. A bug that was not found, or a run that could not be checked, is inconclusive. */
-export function getMutationOutcome({ bugs, correct, interrupted }: MutationTestResult): RunOutcome {
+export function getMutationOutcome(result: MutationTestResult): RunOutcome {
+  const { bugs, correct, interrupted, abortedSearches, uncheckedRuns } = result;
   if (correct.falseAlarms > 0) return 'failed';
-  const isComplete = !interrupted && correct.errors.length === 0;
+  const isComplete = !interrupted && abortedSearches + uncheckedRuns === 0;
   return isComplete && bugs.length > 0 && bugs.every(isFound) ? 'passed' : 'inconclusive';
 }
 

@@ -13,7 +13,8 @@ export function formatSuiteLines(tally: Tally, suites: readonly ScenarioResult[]
       .map(({ goal, runs: reached }) => `${goal} in ${formatNumber(reached)}`);
     for (const kind of ['excused', 'undecided', 'vacuous'] as const) {
       const count = suite[kind] ?? 0;
-      if (count > 0) counts.push(`${formatNumber(count)} ${kind}`);
+      if (count > 0)
+        counts.push(`${formatNumber(count)} ${kind === 'vacuous' ? 'partly exercised' : kind}`);
     }
     return [
       getProtocolFile(protocol) === null ? name : `${name} (${protocol})`,

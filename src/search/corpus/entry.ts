@@ -172,7 +172,12 @@ export function verifyEntry(subject: Subject, recorded: Expectation): CorpusVerd
 }
 
 /** Returns why the run cannot show that the recorded violation is gone, or null. */
-function findUncheckedReason({ property }: Expectation, { properties }: RunResult): string | null {
+function findUncheckedReason(
+  { property }: Expectation,
+  { properties, experiment }: RunResult,
+): string | null {
+  // An experiment that could not be carried out is stale.
+  if (experiment !== undefined) return null;
   const undecided = properties.find(({ verdict }) => verdict === 'inconclusive');
   if (undecided !== undefined)
     return `${displayName(undecided.name)} is inconclusive: ${undecided.sentence}`;

@@ -85,6 +85,8 @@ export interface MutationTestResult {
   readonly interrupted: boolean;
   /** Number of searches that exhausted the heap of a new worker. */
   readonly abortedSearches: number;
+  /** Number of runs of the correct code that threw, and so could raise no alarm. */
+  readonly uncheckedRuns: number;
   readonly replacedWorkers: number;
   readonly elapsedMs: number;
 }
@@ -137,6 +139,7 @@ export async function runMutationTests(options: MutationTestOptions): Promise<Mu
     correct: summarizeCorrectCode(parts),
     interrupted: options.signal?.aborted ?? false,
     abortedSearches: parts.filter(({ isAborted }) => isAborted === true).length,
+    uncheckedRuns: parts.flatMap(({ task, errors }) => (task.bug === null ? errors : [])).length,
     replacedWorkers: pool.replacedWorkers,
     elapsedMs: performance.now() - startMs,
   };

@@ -94,8 +94,10 @@ describe('a full disk', () => {
       ];
       const full = shop.spawned(args);
       expect(full.code).toBe(70);
-      expect(full.stdout).toEqual(matchMessage(60, 'ENOSPC'));
-      expect(full.stdout.trimEnd()).toMatch(/\d+ passed, 0 failed, 0 inconclusive$/);
+      expect(full.stdout).toMatch(/60 seeds.*ENOSPC/);
+      expect(full.stdout.trimEnd()).toMatch(
+        /\d+ passed, 0 failed, 0 inconclusive(, \d+ seeds? not run)?$/,
+      );
       writeFileSync(`${folder}/filler`, '');
       const resumed = shop.spawned([...args, '--resume', '--json']);
       expect(resumed.code).toBe(0);

@@ -276,7 +276,7 @@ describe('splitbrain fuzz', () => {
     const ended = await new Promise((resolve) => child.once('close', resolve));
     expect(ended).toBe(code);
     expect(stdout).toEqual(matchMessage(1000000, '--resume'));
-    expect(stdout.trimEnd()).toMatch(/\d+ passed, 0 failed, 0 inconclusive$/);
+    expect(stdout.trimEnd()).toMatch(/\d+ passed, 0 failed, 0 inconclusive, [\d,]+ seeds not run$/);
   });
 
   /** Waits until the campaign has written progress to its state file. */
@@ -352,12 +352,12 @@ describe('shards', () => {
     const { tally } = FUZZ_JSON.omit({ shrunk: true }).parse(JSON.parse(merged.stdout));
     expect(tally).toEqual(json(whole.stdout).tally);
     const two = await shop.cli(['merge', files[0]!, files[2]!]);
-    expect(two.stderr).toEqual(matchMessage('2/3'));
+    expect(two.stdout).toEqual(matchMessage('2/3'));
     const half = shop.write('half.json', readFileSync(shop.path(files[1]!), 'utf8').slice(0, 300));
     const killed = await shop.cli(['merge', files[0]!, half, files[2]!]);
-    expect(killed).toMatchObject({ code: two.code, stdout: two.stdout });
+    expect(killed.code).toBe(two.code);
     expect(killed.stderr).toContain('half.json: ');
-    expect(killed.stderr).toEqual(matchMessage('2/3'));
+    expect(killed.stdout).toEqual(matchMessage('2/3', 'half.json'));
     const twice = await shop.cli(['merge', files[0]!, files[0]!]);
     expect(twice.code).toBe(64);
     expect(twice.stderr).toEqual(matchMessage('1/3', '1..6'));

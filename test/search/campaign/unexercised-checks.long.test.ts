@@ -1,6 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 
+import { formatJunitXml } from '../../../src/report/export/junit.ts';
 import { formatCampaign } from '../../../src/report/campaign/campaign-text.ts';
 import { PLAIN } from '../../../src/report/text/format.ts';
 import { runCampaign, type CampaignOptions } from '../../../src/search/campaign/campaign.ts';
@@ -26,6 +27,8 @@ async function search(definition: Definition, seeds = '2', options: Partial<Camp
   const subjects = [await define(definition)];
   const result = await runCampaign({ subjects, seeds: parseSeeds(seeds), workers: 0, ...options });
   const text = formatCampaign(result, PLAIN).join(' ').replaceAll(/\s+/g, ' ');
+  const { verdict } = evaluateCampaign(result, false);
+  expect(formatJunitXml(result, false).includes('<failure')).toBe(verdict !== 'passed');
   const required = evaluateCampaign(result, true);
   return { ...evaluateCampaign(result, false), ...required.counts, text, required };
 }
