@@ -26,7 +26,12 @@ import { displayName, slugify } from '../../util/index.ts';
 import { onNextMacrotask } from '../../sim/index.ts';
 import { CommandError, exitFor } from '../io/exit-codes.ts';
 import { withChanges } from '../inputs/changed-scenarios.ts';
-import { selectScenarios, readSource } from '../inputs/find-scenarios.ts';
+import {
+  loadScenario,
+  printWarnings,
+  selectScenarios,
+  readSource,
+} from '../inputs/find-scenarios.ts';
 import { print, printLines, getStdoutStyle } from '../io/output.ts';
 import { ProgressPrinter } from '../io/progress.ts';
 import { writeScenarioFile } from '../runs/scenario-files.ts';
@@ -108,6 +113,7 @@ function createWorld(name: string, options: ExploreCommandOptions): SmallWorld {
   if (entries.length > 1)
     throw new CommandError(`"${name}" matches ${entries.length} scenarios; name one of them`);
   const { file } = withChanges(entries)[0]!;
+  printWarnings(loadScenario(file));
   const read = readSubject(readSource(file), file);
   const subject: Subject =
     options.bug === undefined

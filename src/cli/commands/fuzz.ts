@@ -45,7 +45,13 @@ import { checkChangedOption, findChanges } from '../inputs/changed-option.ts';
 import { withChanges } from '../inputs/changed-scenarios.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { readKnownFailures } from '../inputs/corpus-files.ts';
-import { readText, selectScenarios, readSource } from '../inputs/find-scenarios.ts';
+import {
+  loadScenario,
+  printWarnings,
+  readText,
+  selectScenarios,
+  readSource,
+} from '../inputs/find-scenarios.ts';
 import { listModuleOmissions } from '../inputs/user-code.ts';
 import { printRun } from './run.ts';
 import { generateBucketScenario, saveFailure, type SavedFailure } from '../runs/save-failure.ts';
@@ -112,6 +118,7 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
     options.swarm,
   );
   const subjects = entries.map(({ file }) => readSubject(readSource(file), file));
+  for (const subject of subjects) warnOfUnusedKeys(subject, options);
   const changes = findChanges(options, subjects);
   const signals = catchSignals();
   const progress = new ProgressPrinter(options.progress, options.json === true);
@@ -216,6 +223,14 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
   return result.stateError === null && writeError === null
     ? exitForCampaign(evaluation)
     : EXIT.internal;
+}
+
+function warnOfUnusedKeys({ file, document }: Subject, { swarm }: FuzzOptions): void {
+  printWarnings(loadScenario(file));
+  if (document.pinned !== undefined && swarm !== true && !isSuite(document))
+    printStderr(
+      `warning: ${file}: pinned has no effect, because no setting varies. Add --swarm or \`tags: [swarm-suite]\``,
+    );
 }
 
 /** Prints the run in which a service fails to start. Returns false if there is none. */

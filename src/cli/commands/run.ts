@@ -14,7 +14,6 @@ import {
   wrapAfterLabel,
   type FailureStory,
 } from '../../report/index.ts';
-import { formatProblem } from '../../util/index.ts';
 import {
   getOutcome,
   runScenarioAsync,
@@ -24,7 +23,12 @@ import {
 import { isSuite } from '../../search/index.ts';
 import { withChanges } from '../inputs/changed-scenarios.ts';
 import { CommandError, EXIT, exitFor, formatSummary } from '../io/exit-codes.ts';
-import { isBundled, loadScenario, readText, selectScenarios } from '../inputs/find-scenarios.ts';
+import {
+  loadScenario,
+  printWarnings,
+  readText,
+  selectScenarios,
+} from '../inputs/find-scenarios.ts';
 import { print, printLines, getStdoutStyle, printStderr } from '../io/output.ts';
 import { ProgressPrinter } from '../io/progress.ts';
 import { withDefaultScenarios } from '../inputs/default-scenarios.ts';
@@ -60,9 +64,7 @@ export async function run(names: readonly string[], options: RunCommandOptions):
     },
   );
   if (scenarios.length === 0) return Math.max(...codes);
-  for (const { file, warnings = [] } of scenarios)
-    for (const warning of warnings)
-      if (!isBundled(file!)) printStderr(`warning: ${formatProblem(file!, warning)}`);
+  for (const scenario of scenarios) printWarnings(scenario);
   const signals = catchSignals();
   const progress = new ProgressPrinter(
     options.quiet === true ? 'none' : 'auto',

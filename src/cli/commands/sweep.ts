@@ -2,7 +2,7 @@ import type { Figure } from '../../protocols/index.ts';
 import { formatMetric, isFailure, runScenario } from '../../scenario/index.ts';
 import { listOverrideSets, parseSweep, withChanges } from '../inputs/changed-scenarios.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
-import { loadScenario, selectScenarios } from '../inputs/find-scenarios.ts';
+import { loadScenario, printWarnings, selectScenarios } from '../inputs/find-scenarios.ts';
 import { print, printStderr } from '../io/output.ts';
 import { ProgressPrinter } from '../io/progress.ts';
 import { displayName, formatTable, toStoredName } from '../../util/index.ts';
@@ -67,6 +67,7 @@ export function sweep(name: string, flags: SweepOptions): number {
 
 function measureMedians(file: string, { seeds, metric }: SweepOptions): Omit<Step, 'value'> {
   const scenario = loadScenario(file);
+  printWarnings(scenario);
   const measured = new Map<string, Figure[]>();
   let notPassed = 0;
   for (let seed = 1; seed <= seeds; seed += 1) {
@@ -88,13 +89,13 @@ function measureMedians(file: string, { seeds, metric }: SweepOptions): Omit<Ste
       if (metric.includes(one.name))
         measured.set(one.name, [...(measured.get(one.name) ?? []), one]);
   }
-  const figures = new Map(
+  const medians = new Map(
     [...measured].map(([name, all]) => {
       const sorted = all.toSorted((a, b) => a.value - b.value);
       return [name, sorted[(sorted.length - 1) >> 1]!];
     }),
   );
-  return { figures, notPassed };
+  return { figures: medians, notPassed };
 }
 
 function formatSweep(key: string, steps: readonly Step[], metrics: readonly string[]): string[] {

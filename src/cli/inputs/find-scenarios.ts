@@ -22,9 +22,10 @@ import {
   type Scenario,
   type ScenarioSource,
 } from '../../scenario/index.ts';
-import { readTextFile, ScenarioError, TextError } from '../../util/index.ts';
+import { formatProblem, readTextFile, ScenarioError, TextError } from '../../util/index.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { describeFileError } from '../io/file-error.ts';
+import { printStderr } from '../io/output.ts';
 import {
   listModuleScenarios,
   selectModuleScenarios,
@@ -103,6 +104,12 @@ export function loadScenario(file: string): Scenario {
     throw new ScenarioError(file, [{ line: 1, column: 1, path: 'name', message, fix }]);
   }
   return compileSource(source, file, PROTOCOLS).scenario;
+}
+
+/** Prints the compiler's warnings about a scenario of the user, such as a key without effect. */
+export function printWarnings({ file, warnings = [] }: Scenario): void {
+  if (isBundled(file!)) return;
+  for (const warning of warnings) printStderr(`warning: ${formatProblem(file!, warning)}`);
 }
 
 /** Like {@link readSource}, but formats data as YAML, for run folders and reports. */

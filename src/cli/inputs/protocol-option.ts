@@ -11,7 +11,7 @@ export interface ProtocolFile {
   readonly candidates: readonly string[];
 }
 
-/** What a command would run without a replacement. */
+/** The protocols that a command would run without a replacement. */
 export interface ProtocolUse {
   readonly protocols: readonly string[];
   /** Why no other protocol can take their place, and the fix. Missing if one can. */

@@ -63,7 +63,7 @@ export interface CampaignOptions {
   readonly onPlanned?: (runCounts: readonly number[]) => void;
   /** Converts failed runs in this thread for {@link CampaignResult.failedRuns}. @internal */
   readonly keepRun?: TaskContext['keepRun'];
-  /** What was asked for, and is not among the subjects. @internal */
+  /** The tests and hooks that were asked for, and are not among the subjects. @internal */
   readonly omissions?: readonly Omission[];
   /** Ends the campaign as soon as a service fails at start-up. @internal */
   readonly stopsAtStartupFailure?: boolean;

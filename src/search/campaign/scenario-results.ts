@@ -11,7 +11,7 @@ export interface PropertyOutcome {
   readonly reason?: string;
 }
 
-/** What ran for one scenario of a campaign. */
+/** The runs and outcomes of one scenario of a campaign. */
 export interface ScenarioResult extends Readonly<ScenarioCounts> {
   readonly name: string;
   readonly protocol: string;

@@ -1,7 +1,7 @@
 import { isExperimentCheck } from '../../scenario/index.ts';
 import type { Tally } from './tally.ts';
 
-/** What the runs of one scenario exercised. A missing count is 0, or unknown in older results. */
+/** Totals for the runs of one scenario. A missing count is 0, or unknown in older results. */
 export interface ScenarioCounts {
   runs: number;
   /** Number of runs that were inconclusive. */

@@ -24,7 +24,7 @@ import { displayName } from '../../util/index.ts';
 /** The possible results of a campaign, worst first. */
 export type CampaignVerdict = 'nondeterministic' | 'violated' | 'error' | 'inconclusive' | 'passed';
 
-/** What a campaign was asked for, what it ran, and its verdict. Every output is read from this. */
+/** A campaign's verdict, with the work that ran and that did not. Every output is read from this. */
 export interface CampaignEvaluation {
   readonly verdict: CampaignVerdict;
   /** One message for each problem. */

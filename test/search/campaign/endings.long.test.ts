@@ -255,19 +255,30 @@ it('a sweep counts the runs that ended early', async () => {
   expect(stderr).toContain('maxEvents=40');
 });
 
+it.each([
+  ['fuzz --seeds 1 -j 0 --no-shrink', 'pinned', '[duration]'],
+  ['fuzz --seeds 1 -j 0 --no-shrink', 'liveness', '1ms'],
+  ['explore --states 1', 'liveness', '1ms'],
+  ['sweep --over duration=1s,2s --seeds 1 --metric none', 'liveness', '1ms'],
+])('`%s` warns about %s: %s', async (line, key, value) => {
+  shop.write('warns.yaml', `${SOUND}${key}: ${value}`);
+  const { stderr } = await cli(line.replace(' ', ' warns.yaml '));
+  expect(stderr).toMatch(new RegExp(`warning: .*${key}`));
+});
+
 it('an exploration without a step is inconclusive', async () => {
   const { code, stdout } = await cli('explore sound.yaml --bounds timeouts=0,requests=0 --json');
   expect([code, JSON.parse(stdout).outcome]).toEqual([2, 'inconclusive']);
 });
 
 it.each([
-  ['fuzz sound.yaml twin.yaml', 'twin.yaml'],
-  ['run sound.yaml twin.yaml --set duration=1s', 'twin.yaml'],
+  ['fuzz sound.yaml same-name.yaml', 'same-name.yaml'],
+  ['run sound.yaml same-name.yaml --set duration=1s', 'same-name.yaml'],
   ['fuzz sound.yaml --no-shrink --shrink-time 1s', '--shrink-time'],
   ['fuzz sound.yaml --set seed=7', '--seeds'],
   ['explore sound.yaml --clients 2', '--clients'],
   ['sweep sound.yaml --over duration=1s,2s --set duration=3s --metric any', '--over'],
 ])('`%s` is rejected, because a part of it would be ignored', async (line, named) => {
-  shop.write('twin.yaml', SOUND);
+  shop.write('same-name.yaml', SOUND);
   expect(await cli(line)).toMatchObject({ code: 64, stderr: expect.stringContaining(named) });
 });
