@@ -23,7 +23,7 @@ export {
   mergeCoverage,
   type CoverageTally,
 } from './campaign/coverage-tally.ts';
-export type { Omission } from './campaign/omissions.ts';
+export type { Omission } from './documents/omission.ts';
 export type { PropertyOutcome, ScenarioResult } from './campaign/scenario-results.ts';
 export { countRuns } from './campaign/scenario-tally.ts';
 export { listGoals } from './campaign/goal-tally.ts';

@@ -9,6 +9,7 @@ import { once } from 'node:events';
 import type { BlockingRunner } from '../../scenario/index.ts';
 import { groupBy } from '../../util/index.ts';
 import { compileDocument, type Subject } from '../documents/document.ts';
+import type { Omission } from '../documents/omission.ts';
 import { countRemainingInLineage } from '../strategies/lineage.ts';
 import { createPool, workerCount, type Pool } from '../pool/pool.ts';
 import type { KeptRun, PlansPart, SeedsPart, SeedsTask, TaskContext } from '../pool/tasks.ts';
@@ -20,7 +21,7 @@ import {
   type ChangeSelection,
 } from './changed-runs.ts';
 import { requireServices } from './handler-tally.ts';
-import { listOmittedSeeds, type Omission } from './omissions.ts';
+import { listOmittedSeeds } from './omissions.ts';
 import { limitToPlans, requirePlans, resolveStrategy } from './planned-runs.ts';
 import { DEFAULT_PLAN, type RunPlan } from './seed-runner.ts';
 import { CampaignState, type CampaignHeader } from './campaign-state.ts';

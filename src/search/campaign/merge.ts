@@ -2,10 +2,11 @@ import { z } from 'zod';
 
 import { PROTOCOLS } from '../../scenario/index.ts';
 import type { RecordedSubject, ScenarioDocument } from '../documents/document.ts';
+import type { Omission } from '../documents/omission.ts';
 import type { CampaignResult } from './campaign.ts';
 import { findDifferingInputs, formatInputList, type InputFingerprints } from './campaign-inputs.ts';
 import { countSelectedRuns } from './changed-runs.ts';
-import { listOmittedSeeds, type Omission } from './omissions.ts';
+import { listOmittedSeeds } from './omissions.ts';
 import { DEFAULT_PLAN } from './seed-runner.ts';
 import { STRATEGIES, CampaignError, parseShard } from './seeds.ts';
 import { emptyTally, mergeTally, type Tally } from './tally.ts';

@@ -3,24 +3,11 @@
 import { listEnabledChecks, listExperimentChecks } from '../../scenario/index.ts';
 import { displayName } from '../../util/index.ts';
 import type { Subject } from '../documents/document.ts';
+import type { Omission } from '../documents/omission.ts';
 import type { CampaignResult } from './campaign.ts';
 import { listExperimentCoverage } from './experiment-tally.ts';
 import { listPlanCoverage } from './plan-tally.ts';
 import { countScenario } from './scenario-tally.ts';
-
-/** Something that was asked for and did not run. */
-export interface Omission {
-  readonly kind: 'seed' | 'shard' | 'file' | 'scenario' | 'check' | 'plan' | 'test' | 'hook';
-  readonly name: string;
-  /** Says what did not run, and why. */
-  readonly reason: string;
-  /** The number of seeds, if it is known. */
-  readonly count?: number | undefined;
-  /** The scenario that a check or a plan belongs to. */
-  readonly scenario?: string;
-  /** True if the user chose to leave it out. Any other omission keeps the result from passing. */
-  readonly isIntended?: boolean | undefined;
-}
 
 /** Lists the omissions that the campaign recorded, and those that follow from its tally. */
 export function listOmissions(result: CampaignResult): Omission[] {

@@ -8,12 +8,13 @@ import {
   toRunSubject,
 } from '../../scenario/index.ts';
 import type { Subject } from '../documents/document.ts';
+import type { Omission } from '../documents/omission.ts';
 import { isSuite } from '../documents/suite.ts';
 import type { CampaignResult } from './campaign.ts';
 import { listCoverageGaps } from './coverage-tally.ts';
 import { countOrdinaryRuns } from './experiment-tally.ts';
 import { listGoals } from './goal-tally.ts';
-import { listOmissions, type Omission } from './omissions.ts';
+import { listOmissions } from './omissions.ts';
 import { listScenarioResults, type ScenarioResult } from './scenario-results.ts';
 import { countRuns, isExperimentRow } from './scenario-tally.ts';
 import { UNANSWERED } from './seed-runner.ts';

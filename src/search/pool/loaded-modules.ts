@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 
 import type { ScenarioSource } from '../../scenario/index.ts';
-import type { Omission } from '../campaign/omissions.ts';
+import type { Omission } from '../documents/omission.ts';
 
 /** Matches `queue.ts`, or `queue.ts:two-workers` to select one of the module's scenarios. */
 export const MODULE_ARGUMENT: RegExp = /^(.+\.[cm]?[jt]sx?)(?::(.+))?$/;
