@@ -16,7 +16,7 @@ export default simulation({ name: 'idle', nodes: { n: [() => ({}), 3] }, faults:
 it('--set faults=[...] replaces the random faults of a simulation', () => {
   const change = 'faults=[{at: 1s, kind: kill, target: n1, for: 300ms}]';
   const { stdout } = workshop.spawned(['run', 'idle.sim.mjs', '--json', '--set', change]);
-  expect(JSON.parse(stdout).faults).toHaveLength(1);
+  expect(JSON.parse(stdout).runs[0].faults).toHaveLength(1);
 });
 
 it('--set liveness asks for a check, even with the default bound', () => {

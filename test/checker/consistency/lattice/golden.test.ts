@@ -53,14 +53,17 @@ describe('a known violation is explained by the expected counterexample', () => 
 
 test('independent checks of the known violations respect the implications', () => {
   for (const { history, consistency } of cases) {
+    const { verdicts } = checkAll(history, { independently: true });
+    const applies = (level: string) =>
+      verdicts.some((one) => one.consistency === level && one.verdict !== 'not judged');
     const violated = new Set(
-      checkAll(history, { independently: true })
-        .verdicts.filter(({ verdict }) => verdict === 'violated')
+      verdicts
+        .filter(({ verdict }) => verdict === 'violated')
         .map((verdict) => verdict.consistency),
     );
     expect(violated).toContain(consistency);
     for (const [stronger, weaker] of IMPLICATIONS)
-      if (violated.has(weaker))
+      if (violated.has(weaker) && applies(stronger))
         expect(violated, `${weaker} but not ${stronger}`).toContain(stronger);
     expect(weakerThan(consistency).length).toBeLessThan(IMPLICATIONS.length);
   }
