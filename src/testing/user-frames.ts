@@ -1,6 +1,9 @@
 import { fileURLToPath } from 'node:url';
 
 import { isInternalFrame } from '../util/index.ts';
+import { INSTANCE_PARAMETER } from './modules/runner-exports.ts';
+
+const INSTANCE_QUERY = new RegExp(`\\?${INSTANCE_PARAMETER}=\\d+`);
 
 /**
  * Returns the stack frames in user code, innermost first, without those of this package and
@@ -10,7 +13,8 @@ export function listUserFrames({ stack = '' }: { readonly stack?: string }): str
   return stack
     .split('\n')
     .filter((line) => /^\s+at /.test(line))
-    .filter((line) => !isInternalFrame(line) && !/\(?node:/.test(line));
+    .filter((line) => !isInternalFrame(line) && !/\(?node:/.test(line))
+    .map((line) => line.replace(INSTANCE_QUERY, ''));
 }
 
 /** Returns the file of the innermost stack frame in user code. */

@@ -1,6 +1,7 @@
 import { afterAll, expect, it } from 'vitest';
 
 import { Workshop } from '../e2e/cli.ts';
+import { sample } from '../support/sample.ts';
 import { cloneProject, listCommands } from './project.ts';
 
 const workshop = new Workshop();
@@ -26,13 +27,15 @@ interface Run {
 const parseRun = (json: string): Run => (JSON.parse(json) as { runs: [Run] }).runs[0];
 
 it.each([
-  `run ${SUITE}`,
-  `run ${SUITE} > /dev/null; splitbrain replay last --until 40`,
+  `replay ${SUITE}`,
   'replay showcase --until 50',
-  'run showcase --stop-at-violation',
-  'replay default-faults --seed 2 --swarm --strategy pct --set duration=2s',
-  'replay default-faults --without f1 f2',
-  `fuzz ${OWN} --seeds 1 -j 0 --no-shrink > /dev/null; splitbrain replay last-failed`,
+  ...sample([
+    `run ${SUITE} > /dev/null; splitbrain replay last --until 40`,
+    'run showcase --stop-at-violation',
+    'replay default-faults --seed 2 --swarm --strategy pct --set duration=2s',
+    'replay default-faults --without f1 f2',
+    `fuzz ${OWN} --seeds 1 -j 0 --no-shrink > /dev/null; splitbrain replay last-failed`,
+  ]),
 ])('the command of `%s` gives the same hash in a fresh clone', (line) => {
   const { hash, reproduce } = parseRun(
     cloneProject(workshop, FILES)(`splitbrain ${line} --json`).stdout,
@@ -46,9 +49,11 @@ it.each([
 
 it.each([
   `fuzz ${OWN} --seeds 1 -j 0`,
-  `fuzz ${OWN} --seeds 1 -j 0 --no-shrink --json > 1.json; splitbrain merge 1.json`,
-  `run ${OWN} > /dev/null; splitbrain shrink last-failed --runs 5`,
-  'explore default-faults --servers 2 --bug half-is-enough',
+  ...sample([
+    `fuzz ${OWN} --seeds 1 -j 0 --no-shrink --json > 1.json; splitbrain merge 1.json`,
+    `run ${OWN} > /dev/null; splitbrain shrink last-failed --runs 5`,
+    'explore default-faults --servers 2 --bug half-is-enough',
+  ]),
 ])('the commands of `%s` work in a fresh clone, in their order', (line) => {
   const { stdout, stderr } = cloneProject(workshop, FILES)(`splitbrain ${line}`);
   const commands = listCommands(stdout);

@@ -88,7 +88,8 @@ describe('late', () => {
   check('一', () => limit);
   check('二', () => state.limit);
 });
+check('leak', () => limit);
 describe.skip('skipped', () => { check('skipped', () => 0); });
 test.todo('later');
 `;
-export const HOOK_FAILURES = ['same-2', 'test'];
+export const HOOK_FAILURES = ['leak', 'same-2', 'test'];

@@ -155,7 +155,7 @@ export function openFailure(
     if (options.seed !== undefined)
       throw new CommandError('--seed applies only to scenarios: a run folder already has a seed');
     const { record } = readRunFolder(folder);
-    const opened = openRun(arg, undefined, options.set && { set: options.set });
+    const opened = openRun(arg, undefined, options);
     const { scenario, seed, schedule, hash } = opened;
     const selector = selectRun(opened);
     const subject = readSubject(record.scenarioText, record.scenarioFile ?? folder);

@@ -1,5 +1,8 @@
 import {
+  DEFAULT_PLAN,
+  generateDocument,
   hasScenarioPerSeed,
+  isSuite,
   writeScenario,
   type Omission,
   type ScenarioDocument,
@@ -11,6 +14,7 @@ import {
   describeSkipped,
   formatCommand,
   listCampaignNotes,
+  recordOrigin,
   selectGeneration,
   type CampaignData,
   type RunData,
@@ -179,7 +183,15 @@ function traceFirstRun(fuzz: FuzzFile): RunData {
   const subject = fuzz.subjects[0];
   if (subject === undefined)
     throw new CommandError('the campaign ran no scenario, so there is nothing to report');
-  return traceRun(openSubject(subject, subject.document.seed ?? '1')).data;
+  const { file, document, recorded } = subject;
+  const seed = document.seed ?? '1';
+  if (recorded?.set !== undefined)
+    recordOrigin(file, { file: recorded.word, overrides: recorded.set });
+  // `replay` generates the scenario of a suite, so the printed command would give another run.
+  const generated = isSuite(document)
+    ? generateDocument({ file, document, protocols: PROTOCOLS }, seed, DEFAULT_PLAN)
+    : document;
+  return traceRun(openSubject({ file, document: generated }, seed)).data;
 }
 
 function openSubject(

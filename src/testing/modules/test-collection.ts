@@ -15,12 +15,21 @@ export class Block {
   readonly beforeEach: Hook[] = [];
   readonly afterEach: Hook[] = [];
   readonly afterAll: Hook[] = [];
+  /** The simTests and inner blocks, in the order in which a runner runs them. */
+  readonly children: (Block | DeclaredTest)[] = [];
   /** The inner blocks that are deferred or asynchronous. */
   readonly pending: (() => Promise<void>)[] = [];
 
   constructor(parent: Block | null, mode: Mode) {
     this.path = [...(parent?.path ?? []), this];
     this.mode = mode;
+    parent?.children.push(this);
+  }
+
+  listTests(): CollectedTest[] {
+    return this.children.flatMap((child) =>
+      child instanceof Block ? child.listTests() : [{ test: child, block: this }],
+    );
   }
 
   isWithin(mode: Mode): boolean {
@@ -42,11 +51,14 @@ export class TestCollection {
   /** Set while a file loads. Its tests must then not be registered with a runner. */
   static active: TestCollection | null = null;
   readonly names: TestNames = new TestNames();
-  readonly simTests: CollectedTest[] = [];
   readonly #otherTests: { readonly name: string; readonly block: Block }[] = [];
   readonly #root = new Block(null, 'run');
   readonly #current = new AsyncLocalStorage<Block>();
   #hasOnly = false;
+
+  get simTests(): CollectedTest[] {
+    return this.#root.listTests();
+  }
 
   get block(): Block {
     return this.#current.getStore() ?? this.#root;
@@ -78,7 +90,7 @@ export class TestCollection {
   }
 
   addSimTest(test: DeclaredTest): void {
-    this.simTests.push({ test, block: this.block });
+    this.block.children.push(test);
   }
 
   addOtherTest(name: string, mode: Mode): void {

@@ -89,15 +89,16 @@ async function prepareTests(
   for (const [index, first] of selected.entries()) {
     const before = readSharedState(hostGlobals);
     // Even the first test needs a new instance, because other files share the original modules.
-    const own = isIsolated
-      ? (await collect(path, ++instanceCount)).collection.listSelected()[index]
-      : first;
+    const instance = isIsolated
+      ? (await collect(path, ++instanceCount)).collection.listSelected()
+      : selected;
+    const own = instance[index];
     if (own?.test.name !== first.test.name)
       throw new ModuleError(
         path,
         describeUnsupported(['hooks in a file that declares other tests when it is loaded again']),
       );
-    tests.push(await applyHooks(own));
+    tests.push(await applyHooks(own, instance.slice(0, index)));
     const after = readSharedState(hostGlobals);
     for (const key of index === 0 ? [] : [...before.keys(), ...after.keys()])
       if (!Object.is(before.get(key), after.get(key)))

@@ -12,11 +12,21 @@ export function hasHooks({ path }: Block): boolean {
  * Runs the hooks that precede a test. Any run can be a worker's last, so the returned test runs
  * `afterEach` after each one, and then `beforeEach` for the next. `afterAll` cannot be repeated.
  */
-export async function applyHooks({ test, block: { path } }: CollectedTest): Promise<DeclaredTest> {
+export async function applyHooks(
+  { test, block: { path } }: CollectedTest,
+  earlier: readonly CollectedTest[],
+): Promise<DeclaredTest> {
   if (path.some(({ afterAll }) => afterAll.length > 0))
     recordUnsupported('afterAll (or `after`), because no worker sees all runs');
-  if ((await runHooks(path.flatMap((block) => block.beforeAll))).length > 0)
-    recordUnsupported('a cleanup function that beforeAll returns');
+  const entered = new Set<Block>();
+  // What the hooks of earlier tests leave behind is visible in a runner too. An `afterEach` is
+  // assumed to undo its `beforeEach`, because it cannot run without the body.
+  for (const { block } of earlier) {
+    await enterBlocks(block.path, entered);
+    if (block.path.every((outer) => outer.afterEach.length === 0))
+      await runHooks(await runHooks(block.path.flatMap((outer) => outer.beforeEach)));
+  }
+  await enterBlocks(path, entered);
   const beforeEach = path.flatMap((block) => block.beforeEach);
   const afterEach = path.toReversed().flatMap((block) => block.afterEach);
   let cleanups = await runHooks(beforeEach);
@@ -32,6 +42,15 @@ export async function applyHooks({ test, block: { path } }: CollectedTest): Prom
       }
     },
   };
+}
+
+async function enterBlocks(path: readonly Block[], entered: Set<Block>): Promise<void> {
+  for (const block of path) {
+    if (entered.has(block)) continue;
+    entered.add(block);
+    if ((await runHooks(block.beforeAll)).length > 0)
+      recordUnsupported('a cleanup function that beforeAll returns');
+  }
 }
 
 /** Returns the cleanup functions of the hooks, last first. */
