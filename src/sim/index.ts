@@ -171,7 +171,7 @@ export {
   type InputKind,
 } from './guard/host-inputs.ts';
 export { pinDefaultLocale } from './guard/locale.ts';
-export { NodeOutput } from './guard/node-output.ts';
+export { NodeOutput } from './engine/node-output.ts';
 export { RunGuard, type Realm } from './guard/run-guard.ts';
 export { createLatencySampler, type LatencyModel } from './network/latency.ts';
 export type { LinkProfile } from './network/link.ts';

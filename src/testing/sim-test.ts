@@ -22,7 +22,7 @@ import { EndlessEventError, firstDivergence, onNextMacrotask, type RunNote } fro
 import { formatDivergence } from '../search/index.ts';
 import { TestNames, type DeclaredTest } from './declared-test.ts';
 import { explainSeed, type ExplainedSeed } from './explain-seed.ts';
-import { TestCollection } from './modules/test-collection.ts';
+import { TestCollection } from './test-collection.ts';
 import { NotExercisedError, type SimWorld } from './sim-world.ts';
 import { TestCoverage } from './test-coverage.ts';
 import { TestExperiments, type TestExperiment } from './test-experiments.ts';

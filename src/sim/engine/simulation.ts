@@ -28,7 +28,7 @@ import {
 import { onNextMacrotask, runPromiseJobs } from './promise-jobs.ts';
 import { RandomStreams, type RandomStream } from './random.ts';
 import { RunContext } from './run-context.ts';
-import { NodeOutput } from '../guard/node-output.ts';
+import { NodeOutput } from './node-output.ts';
 import { RunGuard, type Realm } from '../guard/run-guard.ts';
 import type { RunningTask } from './tasks.ts';
 import type { NamedTimer } from './timers.ts';

@@ -1,6 +1,5 @@
 import { suspendStrictRejections } from '../../node-internals/host/index.ts';
 import { AmbientAccessError, AmbientGuard } from './guard.ts';
-import type { NodeOutput } from './node-output.ts';
 import { ignoreRejections, listenToRejections } from '../engine/promise-jobs.ts';
 
 /**
@@ -30,7 +29,7 @@ export class RunGuard {
   staysInstalled = false;
   /** The node whose code is running, or -1. */
   runningNode = -1;
-  readonly #output: NodeOutput | null;
+  readonly #output: Realm | null;
   readonly #guard: AmbientGuard | null;
   readonly #onRejection: (reason: unknown, promise: unknown) => void;
   /** Null while the guard is not installed. */
@@ -45,7 +44,7 @@ export class RunGuard {
   constructor(
     guard: AmbientGuard | null,
     onRejection: (reason: unknown, promise: unknown) => void,
-    output: NodeOutput | null = null,
+    output: Realm | null = null,
   ) {
     this.#output = output;
     this.#guard = guard;
@@ -78,7 +77,7 @@ export class RunGuard {
 
   #install(realm: Realm | null): void {
     if (this.staysInstalled && this.#stopListening !== null) return;
-    this.#output?.install();
+    this.#output?.enter();
     this.#guard?.install();
     this.#stopListening = listenToRejections((reason, promise) => {
       // The guard has already recorded an `AmbientAccessError` and will fail the run with it.
@@ -96,7 +95,7 @@ export class RunGuard {
     if (this.#stopListening === null) return;
     this.#realm?.leave();
     this.#guard?.uninstall();
-    this.#output?.uninstall();
+    this.#output?.leave();
     this.#resumeStrictRejections?.();
     this.#stopListening();
     this.#stopListening = null;

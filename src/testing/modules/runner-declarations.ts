@@ -1,7 +1,7 @@
 // `describe`, `test` and the hooks of each runner. They add to the active `TestCollection`.
 
 import { isMapping } from '../../util/index.ts';
-import { TestCollection, type Mode } from './test-collection.ts';
+import { TestCollection, type Mode } from '../test-collection.ts';
 import { recordUnsupported, restrict, type Callable } from './unsupported-features.ts';
 
 /** A test runner, by the specifier of its module. */

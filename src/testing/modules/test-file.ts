@@ -15,7 +15,7 @@ import { importFile, ModuleError, toLoadError, type Exported } from './import-fi
 import { listUnsupportedSettings } from './runner-config.ts';
 import { stubTestRunners } from './runner-globals.ts';
 import { getLoadedRunners } from './runner-stand-ins.ts';
-import { TestCollection } from './test-collection.ts';
+import { TestCollection } from '../test-collection.ts';
 import { applyHooks, hasHooks } from './test-hooks.ts';
 import { describeUnsupported, recordUnsupported, takeUnsupported } from './unsupported-features.ts';
 

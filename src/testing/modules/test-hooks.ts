@@ -1,5 +1,5 @@
 import type { DeclaredTest } from '../declared-test.ts';
-import type { Block, CollectedTest, Hook } from './test-collection.ts';
+import type { Block, CollectedTest, Hook } from '../test-collection.ts';
 import { recordUnsupported } from './unsupported-features.ts';
 
 export function hasHooks({ path }: Block): boolean {
@@ -19,7 +19,7 @@ export async function applyHooks(
   if (path.some(({ afterAll }) => afterAll.length > 0))
     recordUnsupported('afterAll (or `after`), because no worker sees all runs');
   const entered = new Set<Block>();
-  // What the hooks of earlier tests leave behind is visible in a runner too. An `afterEach` is
+  // In a runner, a test sees the effects of the hooks of earlier tests. An `afterEach` is
   // assumed to undo its `beforeEach`, because it cannot run without the body.
   for (const { block } of earlier) {
     await enterBlocks(block.path, entered);

@@ -1,7 +1,7 @@
 import { Replacements } from '../../util/index.ts';
-import { PRINT } from '../engine/event-kind.ts';
-import type { Simulation } from '../engine/simulation.ts';
-import { Trace } from '../engine/trace.ts';
+import { PRINT } from './event-kind.ts';
+import type { Simulation } from './simulation.ts';
+import { Trace } from './trace.ts';
 
 /** The other methods of `console` print through these, or through the streams. */
 const CONSOLE_METHODS = ['log', 'info', 'debug', 'warn', 'error'] as const;
@@ -22,7 +22,7 @@ export class NodeOutput {
     this.#simulation = simulation;
   }
 
-  install(): void {
+  enter(): void {
     const host = (globalThis as { readonly process?: Partial<NodeJS.Process> }).process;
     if (host?.getBuiltinModule === undefined) return;
     const { format } = host.getBuiltinModule('node:util');
@@ -49,7 +49,7 @@ export class NodeOutput {
     }
   }
 
-  uninstall(): void {
+  leave(): void {
     this.#replacements.undo();
   }
 

@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 
-import type { Omission } from '../../search/index.ts';
-import { TestNames, type DeclaredTest } from '../declared-test.ts';
+import type { Omission } from '../search/index.ts';
+import { TestNames, type DeclaredTest } from './declared-test.ts';
 
 export type Hook = () => unknown;
 export type Mode = 'run' | 'skip' | 'only';
