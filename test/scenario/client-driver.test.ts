@@ -12,12 +12,10 @@ function operationsOf(client: string, ...lines: readonly string[]): Operation[] 
 }
 
 describe('a client', () => {
-  it('continues under a new process number after each unknown outcome', () => {
+  it('keeps its process number after a timeout', () => {
     const operations = operationsOf('c2', 'bug: mute', WORKLOAD);
     expect(operations.length).toBeGreaterThan(3);
-    expect(operations.map(({ process }) => process)).toEqual(
-      operations.map((_, index) => 1 + 2 * index),
-    );
+    expect(operations.map(({ process }) => process)).toEqual(operations.map(() => 1));
     expect(operations.slice(0, -1).map(({ status, error }) => [status, error])).toEqual(
       operations.slice(0, -1).map(() => ['info', 'timeout']),
     );

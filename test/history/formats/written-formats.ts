@@ -22,8 +22,8 @@ const value = fc.oneof(
 );
 
 /**
- * Generates histories of a few clients. A client continues under a new process number after an
- * `info`.
+ * Generates histories of a few clients. After an `info`, half of them continue under a new process
+ * number.
  */
 export const events: fc.Arbitrary<GeneratedEvent[]> = fc
   .array(
@@ -54,7 +54,7 @@ export const events: fc.Arbitrary<GeneratedEvent[]> = fc
       const type = end.split(' ')[0] as 'ok' | 'fail' | 'info';
       const error = end.endsWith('error') ? { error: 'timeout' } : {};
       generated.push({ process, type, f: invoked, value: generatedValue, timeNs, ...error });
-      if (type === 'info') numbers[client] = process + numbers.length;
+      if (type === 'info' && client % 2 === 0) numbers[client] = process + numbers.length;
     }
     return generated;
   });

@@ -11,6 +11,8 @@ import { PathFinder } from './path-finder.ts';
 import { INITIAL, THIN_AIR, type Execution } from './reads-from.ts';
 import type { Edge, Violation } from './violation.ts';
 
+const MAX_LOOKBACK_STEPS = 16;
+
 /**
  * The causal order (CO) of an execution: the transitive closure of program order and reads-from.
  * The models follow Bouajjani, Enea, Guerraoui and Hamza, "On verifying causal consistency" (POPL
@@ -47,23 +49,20 @@ export class CausalOrder {
   /** Returns the first violation of weak causal consistency (CC), or undefined. */
   checkWeakCausal(): Violation | undefined {
     if (this.broken !== undefined) return this.broken;
-    let found: Violation | undefined;
-    this.forEachOverwrite((read, write, writer) => {
-      if (writer === INITIAL) {
-        found = this.#reportLostWrite(read, write);
-      } else if (this.relation.reaches(writer, write)) {
+    const { memory, from } = this.execution;
+    for (let read = 0; read < memory.steps; read += 1) {
+      if (memory.read[read] === NO_VALUE) continue;
+      const writer = from[read]!;
+      const unaware = this.#findUnawareStep(read);
+      for (const write of this.relation.listCompetingWrites(read, this.writers, writer, unaware)) {
+        if (writer === INITIAL) return this.#reportLostWrite(read, write);
+        if (!this.relation.reaches(writer, write)) continue;
         const finder = new PathFinder(this.relation);
-        found = {
-          kind: 'cycle',
-          edges: [
-            this.#createPastEdge(finder, write, writer, read),
-            ...finder.path(writer, write)!,
-          ],
-        };
+        const past = this.#createPastEdge(finder, write, writer, read);
+        return { kind: 'cycle', edges: [past, ...finder.path(writer, write)!] };
       }
-      return found === undefined;
-    });
-    return found;
+    }
+    return undefined;
   }
 
   /**
@@ -72,9 +71,10 @@ export class CausalOrder {
    */
   checkConvergence(): Violation | undefined {
     const convergent = new HappensBefore(this.execution, ALL_READERS, WITHOUT_CLOCKS);
-    this.forEachOverwrite((read, write, writer) => {
-      convergent.derive({ from: write, to: writer, read, rule: 'write-before-writer' });
-      return true;
+    this.execution.from.forEach((writer, read) => {
+      if (writer < 0) return;
+      for (const write of this.relation.listCompetingWrites(read, this.writers))
+        convergent.derive({ from: write, to: writer, read, rule: 'write-before-writer' });
     });
     if (convergent.derived.length === 0 || convergent.settle()) return undefined;
     // CCv derives all its edges in one round, so each is justified by a path in the causal order
@@ -87,16 +87,17 @@ export class CausalOrder {
   }
 
   /**
-   * Calls `visit(read, write, writer)` for each read and each write that competes with its
-   * `writer`. Stops when `visit` returns false.
+   * Returns a recent step of the reader that does not follow the write that `read` returned, or -1.
+   * Nothing in its past can have overwritten that write. This matters for the write of a new
+   * process, which is concurrent with almost the whole history.
    */
-  forEachOverwrite(visit: (read: number, write: number, writer: number) => boolean): void {
+  #findUnawareStep(read: number): number {
     const { memory, from } = this.execution;
-    for (let step = 0; step < memory.steps; step += 1) {
-      if (memory.read[step] === NO_VALUE) continue;
-      for (const write of this.relation.listCompetingWrites(step, this.writers))
-        if (!visit(step, write, from[step]!)) return;
-    }
+    if (from[read] === INITIAL) return -1;
+    const first = Math.max(0, read - MAX_LOOKBACK_STEPS);
+    for (let step = memory.previous[read]!; step >= first; step = memory.previous[step]!)
+      if (!this.relation.reaches(from[read]!, step)) return step;
+    return -1;
   }
 
   #createPastEdge(finder: PathFinder, from: number, to: number, read: number): Edge {

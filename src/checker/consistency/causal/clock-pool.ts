@@ -73,19 +73,20 @@ export class ClockPool {
     return equalsA ? a : b;
   }
 
-  /** Lists the entries that are greater in `a` than in `b`, in ascending order. */
-  listGreater(a: number, b: number): number[] {
+  /** Lists the entries that are greater in `a` than in both `b` and `c`, in ascending order. */
+  listGreater(a: number, b: number, c = ZERO_CLOCK): number[] {
     const entries: number[] = [];
-    const visit = (x: number, y: number, shift: number, first: number): void => {
+    const visit = (x: number, y: number, z: number, shift: number, first: number): void => {
       for (let slot = 0; slot < this.#width; slot += 1) {
         const left = this.#nodes[x + slot]!;
         const right = this.#nodes[y + slot]!;
-        if (left === right || left === 0) continue;
-        if (shift > 0) visit(left, right, shift - this.#bits, first + (slot << shift));
-        else if (left > right) entries.push(first + slot);
+        const third = this.#nodes[z + slot]!;
+        if (left === right || left === third || left === 0) continue;
+        if (shift > 0) visit(left, right, third, shift - this.#bits, first + (slot << shift));
+        else if (left > right && left > third) entries.push(first + slot);
       }
     };
-    visit(a, b, this.#rootShift, 0);
+    visit(a, b, c, this.#rootShift, 0);
     return entries;
   }
 

@@ -68,17 +68,19 @@ export class HappensBefore {
   /**
    * Lists the writes to the key of `step` that precede it, but not the write `base`, which by
    * default is the one that it read. Only the last of each chain is listed: the others precede it.
+   * @param irrelevant A step whose past may be left out, or -1.
    */
   listCompetingWrites(
     step: number,
     writers: KeyWriters,
     base = this.execution.from[step]!,
+    irrelevant = -1,
   ): number[] {
     const { memory } = this.execution;
     const pool = this.#pool!;
     const clock = this.#clocks[step]!;
     const own = memory.chain[step]!;
-    const chains = pool.listGreater(clock, base < 0 ? ZERO_CLOCK : this.#clocks[base]!);
+    const chains = pool.listGreater(clock, this.#getClock(base), this.#getClock(irrelevant));
     if (!chains.includes(own))
       chains.splice(chains.findLastIndex((chain) => chain < own) + 1, 0, own);
     const writes: number[] = [];
@@ -171,6 +173,10 @@ export class HappensBefore {
       if (done[from] === 0) return from;
     }
     return -1;
+  }
+
+  #getClock(step: number): number {
+    return step < 0 ? ZERO_CLOCK : this.#clocks[step]!;
   }
 
   #join(into: number, from: number): void {

@@ -22,6 +22,8 @@ import type { VerdictFactory } from './verdict-factory.ts';
 /** Linearizability was not requested, so its search gets a budget that is linear in the history. */
 const MIN_CONFIGURATIONS = 100_000;
 const CONFIGURATIONS_PER_OPERATION = 200;
+/** The weaker levels have polynomial checks, so a search on their behalf gives up early. */
+const UNREQUESTED_SEARCH_SHARE = 0.02;
 
 export interface TotalOrderQuery {
   readonly history: History;
@@ -51,7 +53,8 @@ export function settleByTotalOrder(
   const problem = compileProblem(query);
   const { place } = history.columns;
   const reported = place === undefined ? null : verifyReportedOrder(problem, place);
-  const order = reported ?? new OrderedUpdateSearch(problem).search(query.searchStates);
+  const share = levels.includes('sequential') ? 1 : UNREQUESTED_SEARCH_SHARE;
+  const order = reported ?? new OrderedUpdateSearch(problem).search(share * query.searchStates);
   if (order === null) return [];
   const procedure =
     reported === null
