@@ -59,7 +59,6 @@ export {
   type RunSelector,
 } from './replay-command.ts';
 export {
-  formatScenarioArgument,
   formatSharedScenarioArgument,
   projectPath,
   findOrigin,

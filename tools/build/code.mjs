@@ -30,7 +30,7 @@ const CHUNKS = [
   ['cli-options', /src[\\/]cli[\\/]program\.ts$/],
   ['checker', /src[\\/]checker[\\/]/],
   // `check` needs these, but not the simulator.
-  ['verdicts', /[\\/](?:text[\\/]verdict-text|run[\\/]client-names)\.ts$/],
+  ['verdicts', /[\\/](?:text[\\/]verdict-text|run[\\/]client-names|replay-command)\.ts$/],
   ['engine', /src[\\/]sim[\\/](?!tcp|files)/],
   ['catalogue', /src[\\/]protocols[\\/]catalogue\.ts$/],
   ['kit', /src[\\/]protocols[\\/]kit[\\/]/],

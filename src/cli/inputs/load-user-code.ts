@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { loadProtocolFile, loadUserModule, ModuleError } from '../../testing/index.ts';
 import type { RunRecord } from '../../report/index.ts';
 import { restoreHostVariables } from '../../project/index.ts';
+import { NodeOutput } from '../../sim/index.ts';
 import { readTextFile, ScenarioError } from '../../util/index.ts';
 import { resolveCodeFile } from './module-argument.ts';
 import { listCampaignCodeFiles, describeMissingCode } from './recorded-code.ts';
@@ -26,6 +27,7 @@ export async function loadUserCode(
   args: readonly string[],
   protocols: readonly string[],
 ): Promise<void> {
+  NodeOutput.isEchoed = false;
   const recorded = args.flatMap((argument) => listRecordedModules(argument, protocols));
   const named = args.flatMap((argument) => resolveCodeFile(argument) ?? []);
   const overrides = protocols.map((argument) => resolveCodeFile(argument) ?? argument);

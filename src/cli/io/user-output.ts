@@ -1,11 +1,8 @@
-import { NodeOutput } from '../../sim/index.ts';
-
 /**
  * Keeps what the user's code prints out of a command's output, which `output.ts` writes to the file
  * descriptor. A terminal is left alone, because the debugger's prompt needs its stream.
  */
 export function redirectUserOutput(): void {
-  NodeOutput.isEchoed = false;
   const { stdout, stderr } = process;
   if (stdout.isTTY) return;
   // Loggers such as pino write to `fd`.
