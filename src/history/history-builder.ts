@@ -294,6 +294,7 @@ export class HistoryBuilder {
   }
 
   /** @deprecated A process can continue after an `info` without this call. */
+  // eslint-disable-next-line @typescript-eslint/no-unused-vars -- keeps the released signature
   goOn(process: number | string, _sameOwner?: boolean): void {
     this.#open[this.processIndex(process)] = NOTHING_OPEN;
   }

@@ -68,7 +68,7 @@ export class ClockPool {
     }
     if (!equalsA && !equalsB) return joined;
     this.#used = joined;
-    // Of two equal nodes the older one wins, so that all clocks come to share it.
+    // Prefer the older of two equal nodes, so that all clocks come to share it.
     if (equalsA && equalsB) return Math.min(a, b);
     return equalsA ? a : b;
   }
