@@ -32,7 +32,7 @@ import {
   selectScenarios,
   readSource,
 } from '../inputs/find-scenarios.ts';
-import { print, printLines, getStdoutStyle } from '../io/output.ts';
+import { print, printLines, printStderr, getStdoutStyle } from '../io/output.ts';
 import { ProgressPrinter } from '../io/progress.ts';
 import { writeScenarioFile } from '../runs/scenario-files.ts';
 import { catchSignals } from '../io/signals.ts';
@@ -131,12 +131,12 @@ function createWorld(name: string, options: ExploreCommandOptions): SmallWorld {
     options.servers !== servers.length &&
     scenario.subject.kind !== 'protocol'
   )
-    throw new CommandError(
-      `--servers has no effect on ${read.document.name}, which defines its own nodes: remove it`,
+    printStderr(
+      `warning: --servers has no effect on ${read.document.name}, which defines its own nodes: remove it`,
     );
   if (options.clients > Math.max(1, scenario.clients.length))
-    throw new CommandError(
-      `--clients ${options.clients}: only ${scenario.clients.length} would run. Each needs a request in --bounds and a client in the scenario`,
+    printStderr(
+      `warning: --clients ${options.clients}: only ${scenario.clients.length} will run. Each needs a request in --bounds and a client in the scenario`,
     );
   if (servers.length > MAX_SERVERS)
     throw new CommandError(

@@ -111,7 +111,9 @@ const DEFAULT_SEEDS = '100';
 export async function fuzz(names: readonly string[], options: FuzzOptions): Promise<number> {
   checkChangedOption(options);
   if (options.set?.some((change) => change.startsWith('seed=')) === true)
-    throw new CommandError('--set seed has no effect on `fuzz`: choose the seeds with --seeds');
+    printStderr('warning: --set seed has no effect on `fuzz`: choose the seeds with --seeds');
+  if (!options.shrink && options.shrinkTime !== undefined)
+    printStderr('warning: --shrink-time has no effect together with --no-shrink');
   const entries = withChanges(
     selectScenarios(withDefaultScenarios(names)),
     options.set,

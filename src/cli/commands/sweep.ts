@@ -32,7 +32,7 @@ export function sweep(name: string, flags: SweepOptions): number {
   const options = { ...flags, metric: flags.metric.map((metric) => toStoredName(metric)) };
   const { key, values } = parseSweep(options.over);
   if (options.set?.some((change) => change.startsWith(`${key}=`)) === true)
-    throw new CommandError(`--set ${key} has no effect together with --over ${key}: remove it`);
+    printStderr(`warning: --set ${key} has no effect together with --over ${key}: remove it`);
   const entries = selectScenarios([name]);
   if (entries.length > 1)
     throw new CommandError(`"${name}" matches ${entries.length} scenarios; name one of them`);

@@ -9,7 +9,7 @@ const OVERRIDES: Readonly<Record<string, Readonly<Record<string, readonly string
     '--why': ['--timeline', '--event', '--around', '--op', '--from', '--to', '--node', '--kind'],
   },
   fuzz: {
-    '--no-shrink': ['--shrink-runs', '--shrink-time'],
+    '--no-shrink': ['--shrink-runs'],
     '--no-state': ['--resume'],
     '--json': ['--verbose'],
   },

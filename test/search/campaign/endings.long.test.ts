@@ -274,10 +274,7 @@ it('an exploration without a step is inconclusive', async () => {
 it.each([
   ['fuzz sound.yaml same-name.yaml', 'same-name.yaml'],
   ['run sound.yaml same-name.yaml --set duration=1s', 'same-name.yaml'],
-  ['fuzz sound.yaml --no-shrink --shrink-time 1s', '--shrink-time'],
-  ['fuzz sound.yaml --set seed=7', '--seeds'],
   ['explore sound.yaml --clients 2', '--clients'],
-  ['sweep sound.yaml --over duration=1s,2s --set duration=3s --metric any', '--over'],
 ])('`%s` is rejected, because a part of it would be ignored', async (line, named) => {
   shop.write('same-name.yaml', SOUND);
   expect(await cli(line)).toMatchObject({ code: 64, stderr: expect.stringContaining(named) });

@@ -22,3 +22,19 @@ it('--set faults=[...] replaces the random faults of a simulation', () => {
 it('--set liveness asks for a check, even with the default bound', () => {
   expect(workshop.spawned(['run', 'idle.sim.mjs', '--set', 'liveness=10s']).code).toBe(2);
 });
+
+it.each([
+  [['--set', 'seed=7'], '--seeds'],
+  [['--no-shrink', '--shrink-time', '1s'], '--shrink-time'],
+])('fuzz %j still runs, with a warning', (flags, named) => {
+  const { code, stderr } = workshop.spawned([
+    'fuzz',
+    'idle.sim.mjs',
+    '--seeds',
+    '1',
+    '-j',
+    '0',
+    ...flags,
+  ]);
+  expect([code, stderr]).toEqual([0, expect.stringContaining(named)]);
+});
