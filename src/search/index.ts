@@ -69,7 +69,6 @@ export {
   evaluateCampaign,
   listMissedGoals,
   type CampaignEvaluation,
-  type CampaignVerdict,
 } from './campaign/verdict.ts';
 export {
   parseExpectation,

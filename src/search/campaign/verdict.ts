@@ -23,7 +23,7 @@ import { listUnexercisedExperimentChecks } from './unexercised-experiments.ts';
 import { displayName } from '../../util/index.ts';
 
 /** The possible results of a campaign, worst first. */
-export type CampaignVerdict = 'nondeterministic' | 'violated' | 'error' | 'inconclusive' | 'passed';
+type CampaignVerdict = 'nondeterministic' | 'violated' | 'error' | 'inconclusive' | 'passed';
 
 /** A campaign's verdict, with the work that ran and that did not. Every output is read from this. */
 export interface CampaignEvaluation {

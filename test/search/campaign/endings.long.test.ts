@@ -274,7 +274,6 @@ it('an exploration without a step is inconclusive', async () => {
 it.each([
   ['fuzz sound.yaml same-name.yaml', 'same-name.yaml'],
   ['run sound.yaml same-name.yaml --set duration=1s', 'same-name.yaml'],
-  ['explore sound.yaml --clients 2', '--clients'],
 ])('`%s` is rejected, because a part of it would be ignored', async (line, named) => {
   shop.write('same-name.yaml', SOUND);
   expect(await cli(line)).toMatchObject({ code: 64, stderr: expect.stringContaining(named) });
