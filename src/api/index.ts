@@ -200,3 +200,16 @@ export {
 export type * from './test-types.ts';
 
 export * from './deprecated.ts';
+export type {
+  AdapterContext,
+  AdapterOptions,
+  AdapterTransport,
+  Assumption,
+  ContractName,
+  LogContext,
+  LogServer,
+  MessageReceiver,
+  ReplicaContext,
+  StoreOperations,
+  StoreRequest,
+} from '../scenario/index.ts';

@@ -10,7 +10,7 @@ export {
   getProtocolOptions,
   type SmallProtocol,
 } from './kit/define-protocol.ts';
-export { keyName } from './kit/key-value.ts';
+export { applyOperation, keyName } from './kit/key-value.ts';
 export {
   COMMIT_FIELD,
   LOG_FIELD,

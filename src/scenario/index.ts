@@ -296,3 +296,14 @@ export {
   type FailedAssertion,
 } from './run/evidence.ts';
 export { replayFile } from './services/lifecycle/replay.ts';
+export { SUITE_TAG } from './model/scenario.ts';
+export type { Assumption } from './adapters/assumptions.ts';
+export type { MessageReceiver, ReplicaContext } from './adapters/leaders.ts';
+export type { LogContext, LogServer } from './adapters/log/log-server.ts';
+export type {
+  AdapterContext,
+  AdapterOptions,
+  AdapterTransport,
+  ContractName,
+} from './adapters/options.ts';
+export type { StoreOperations, StoreRequest } from './adapters/store/store-contract.ts';

@@ -45,5 +45,6 @@ export const SCENARIO_LAYERS = [
   'services/systematic',
   'services/resilience',
   'services/experiments',
+  'adapters',
   'define',
 ].map((folder) => `scenario/${folder}`);

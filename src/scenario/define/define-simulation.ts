@@ -1,6 +1,8 @@
 import type { ConsistencyLevel, Model, ModelName } from '../../checker/index.ts';
 import type { ProtocolDefinition } from '../../protocols/index.ts';
 import { CHECK_ALIASES, checkKeys, toStoredKeys, type KeySet } from '../../util/index.ts';
+import { checkAdapterOptions, type WorkloadOptions } from './adapter-options.ts';
+import { createAdapterSimulation } from './adapter-simulation.ts';
 import { SERVICE_OPTION_KEYS } from './check-services.ts';
 import type { NodeSources } from '../model/node-source.ts';
 import { compileSpec } from '../compile/compile.ts';
@@ -27,7 +29,8 @@ import { createServicesSubject, type PlantedNodes } from './services-subject.ts'
 /**
  * The options of {@link simulation}: the code under test, its rules, and a {@link SimulationSpec}.
  */
-export interface SimulationDefinition extends SimulationSpec, ComposeServiceOptions {
+export interface SimulationDefinition
+  extends SimulationSpec, ComposeServiceOptions, WorkloadOptions {
   /** The name that commands use for it: lower-case letters, digits and `-`. */
   readonly name: string;
   /** One line for lists and reports. @defaultValue the name */
@@ -67,6 +70,8 @@ const DEFINITION_KEYS: KeySet<Omit<SimulationDefinition, keyof SimulationSpec>> 
   ...SERVICE_OPTION_KEYS,
   name: true,
   title: true,
+  adapter: true,
+  workload: true,
   learned: true,
   always: true,
   eventually: true,
@@ -114,7 +119,9 @@ export interface SimulationModule {
 export function simulation(definition: SimulationDefinition): SimulationModule {
   const combined = combineParts(definition);
   const { spec, problems } = parseSpec(SIMULATION, combined);
-  return createSimulation(
+  const hasWorkload = (definition.adapter ?? definition.workload) !== undefined;
+  if (hasWorkload) checkAdapterOptions(definition, problems);
+  return (hasWorkload ? createAdapterSimulation : createSimulation)(
     expandCompose(toStoredDefinition(combined, problems), problems),
     spec,
     problems,

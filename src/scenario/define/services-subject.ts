@@ -123,7 +123,7 @@ function createNodeStarter(definition: ServicesDefinition): (context: NodeContex
 }
 
 /** Each run starts from the state that the jobs left. They cannot use nodes that a bug replaces. */
-function createSupervision(
+export function createSupervision(
   plan: LifecyclePlan,
   { nodes, bugs = {} }: ServicesDefinition,
 ): NonNullable<ServicesSubject['supervise']> {

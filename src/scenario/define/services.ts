@@ -290,7 +290,7 @@ function registerNode(env: NodeEnv, role: 'client' | 'service', setup: ServiceSe
   return machines;
 }
 
-function resolveEntry(entry: string | URL): string {
+export function resolveEntry(entry: string | URL): string {
   return entry instanceof URL ? fileURLToPath(entry) : resolve(entry);
 }
 
@@ -328,7 +328,8 @@ function createClientBuilder(
     if (program !== null) return program;
     const machines = registerNode(env, 'client', setup);
     checker.loaded.prepareClient(env, checks.checks);
-    return runtime.loaded.createClientProcess<ServiceClient>(
+    machines.tcp.hostTable.clients.add(env.id);
+    return runtime.loaded.createFunctionProcess<ServiceClient>(
       machines,
       env,
       (context, open) =>

@@ -87,6 +87,9 @@ export type HealPlan =
 /** The highest loss rate at which a link still counts as healthy. */
 export const MAX_HEALTHY_LOSS_PPM = 100_000;
 
+/** The tag of a scenario from which each seed generates its own settings. */
+export const SUITE_TAG = 'swarm-suite';
+
 export type Declared = 'holds' | 'violated';
 
 /**

@@ -32,6 +32,14 @@ interface SubjectInterface<Monitor> extends Omit<
 > {
   /** The result of `defineProtocol()` that this subject was converted from, if any. */
   readonly definition?: ProtocolDefinition;
+  /** Set if the nodes are Node.js processes that run a user's adapter. */
+  readonly adapter?: {
+    readonly contract: string;
+    /** The standard suites whose names select this contract. */
+    readonly suites: readonly string[];
+    /** @throws SetupError if the run was stopped because the adapter broke its contract. */
+    throwMistake(simulation: Simulation): void;
+  };
   /** True for an unmodified built-in protocol. */
   readonly isBuiltIn: boolean;
   /** True if the monitor follows causes through the trace, so that every run must keep it. */

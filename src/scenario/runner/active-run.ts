@@ -85,6 +85,7 @@ export class ActiveRun {
     } catch (error) {
       throw addRunLocation(error, this.#world, this.#options.seed);
     }
+    this.#scenario.subject.adapter?.throwMistake(simulation);
     this.#world.supervisor?.throwIfFailed();
     return (
       simulation.stopped ||

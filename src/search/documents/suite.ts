@@ -1,7 +1,6 @@
+import { SUITE_TAG } from '../../scenario/index.ts';
 import { omit } from '../../util/index.ts';
 import type { ScenarioDocument } from './document.ts';
-
-const SUITE_TAG = 'swarm-suite';
 
 /**
  * A suite is a scenario from which each seed generates its own settings, as with `--swarm`. It is

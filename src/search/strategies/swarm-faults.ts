@@ -124,7 +124,11 @@ function listAllowed(
   const disks = protocol.campaign?.expendableDisks?.(config as never, names);
   const drawn = loss !== null && disks?.length === 0 ? 'disk-damage' : loss;
   const losses = DATA_LOSS.filter((kind) => disks === undefined || kind !== drawn);
-  const all = Object.fromEntries(PROTOCOL_KINDS.map((kind) => [kind, weights[kind] ?? 1]));
+  const kinds: readonly NemesisKind[] =
+    toRunSubject(protocol).adapter === undefined
+      ? PROTOCOL_KINDS
+      : [...PROTOCOL_KINDS, 'reset-connections'];
+  const all = Object.fromEntries(kinds.map((kind) => [kind, weights[kind] ?? 1]));
   const isWidened = isSuite(document) && profile === 'default';
   return omitUntolerated(isWidened ? all : weights, [...fatal, ...impossible, ...losses]);
 }

@@ -23,6 +23,7 @@ import { withPortableRequire } from './portable-require.ts';
 import { drawDoubleFailover, drawEarlyElections, drawReelection } from './swarm-elections.ts';
 import { drawNemesis } from './swarm-faults.ts';
 import { adjustLivenessBound, drawLiveness } from './swarm-liveness.ts';
+import { scaleTimes } from './time-scale.ts';
 import { omit, ScenarioError } from '../../util/index.ts';
 
 type Streams = (purpose: string) => RandomStream;
@@ -81,6 +82,7 @@ export function swarmDocument({ document, protocols }: Subject, seed: string): S
     () => drawSystem(document, protocol, focus, wantsCore, streams),
     (current) => omitFatalCopies(current, protocol),
     (current) => drawNemesis(current, protocol, focus, streams('nemesis')),
+    (current) => scaleTimes(current, protocol),
     (current) => drawLiveness(current, protocol, wantsCore),
     (current) => adjustLivenessBound(current, protocol),
   ]);

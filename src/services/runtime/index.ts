@@ -27,7 +27,7 @@ export type { ProgramSource } from './process/process-sources.ts';
 export type { HandlerCoverage } from './processes.ts';
 export { describeSelfTestFailure, runSelfTest, skipSelfTest } from './self-test/run-self-test.ts';
 export {
-  createClientProcess,
+  createFunctionProcess,
   type HttpAnswer,
   type HttpClient,
   type HttpRequestOptions,

@@ -18,7 +18,7 @@ export {
 export { HandlerCoverage } from './modules/error-handlers/handler-coverage.ts';
 export { isCoverageEnabled, isInspectorOpen } from './modules/source-maps/script-annotations.ts';
 export { getActivity } from './node-activity.ts';
-export { createClientProcess } from './service-client.ts';
+export { createFunctionProcess } from './service-client.ts';
 export { startCommand } from './command/command-runner.ts';
 export { compileFile, listCompiledFiles, precompilePrograms } from './process/process-sources.ts';
 export { listProjectFolders } from './project-folders.ts';

@@ -3,33 +3,33 @@ import {
   readDateMs,
   type NodeEnv,
   type NodeHost,
-  type NodeProgram,
   type RandomStream,
 } from '../../sim/index.ts';
 import { createHttpClient, type Destination } from './http-client/http-client.ts';
 import type { HttpClient } from './http-client/types.ts';
 import type { Machines } from './machines.ts';
 import { getActivity, type NodeActivity } from './node-activity.ts';
-import { startServiceProcess } from './service-process.ts';
+import { startServiceProcess, type ServiceProcess } from './service-process.ts';
 
 export type { HttpAnswer, HttpClient, HttpRequestOptions } from './http-client/types.ts';
 
 const HTTP_PORT = 80;
 
 /**
- * Runs a user-defined function as a client process. `open` loads a file in that process and returns
+ * Runs a user-defined function as a process. `open` loads a file in that process and returns
  * its exports.
  */
-export function createClientProcess<Api>(
+export function createFunctionProcess<Api>(
   machines: Machines,
   env: NodeEnv,
   body: (api: Api, open: (file: string) => unknown) => unknown,
   createApi: (http: HttpClient, load: (name: string) => unknown) => Api,
-): NodeProgram {
+  variables?: Readonly<Record<string, string>>,
+): ServiceProcess {
   const activity = getActivity(machines.tcp.machineOf(env.id));
-  machines.tcp.hostTable.clients.add(env.id);
   return startServiceProcess(machines, env, {
     entry: `${process.cwd()}/${env.name}`,
+    ...(variables !== undefined && { env: variables }),
     main: async (load, open) => {
       const choice = env.random('replicas');
       const resolve = (target: string, path: string): Destination => {

@@ -359,6 +359,11 @@ export class ServiceProcess implements NodeProgram {
     });
   }
 
+  /** Runs a function as code of this process. Its rejection counts as an uncaught exception. */
+  call(action: () => unknown): void {
+    this.#run(() => void this.#awaitMain(action()));
+  }
+
   /** Delivers SIGTERM. */
   onStop(): void {
     const activity = getActivity(this.#context.tcp);

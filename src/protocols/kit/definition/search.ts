@@ -105,6 +105,11 @@ export interface CampaignHints {
    * @defaultValue Clients wait indefinitely.
    */
   readonly answersWithinUs?: (config: never, servers: number) => number;
+  /**
+   * The timeout to which a swarm campaign scales its short faults and think times.
+   * @defaultValue 300 ms
+   */
+  readonly timeoutUs?: (config: never) => number;
   /** A `config:` fragment that keeps paths short in `explore`. */
   readonly small?: Readonly<Record<string, unknown>>;
   /**

@@ -6,7 +6,7 @@ import { format } from 'node:util';
 
 import { createQueries, type Queries } from '../../../services/queries/index.ts';
 import {
-  createClientProcess,
+  createFunctionProcess,
   getActivity,
   getMachines,
   resetActivity,
@@ -121,7 +121,7 @@ export function createChecker(
     machine.responseCount = responseCount;
     simulation.stop();
   };
-  return createClientProcess(machines, env, evaluate, (http, load) => ({
+  return createFunctionProcess(machines, env, evaluate, (http, load) => ({
     simulation,
     sleep: (us) => env.sleepAsync(us),
     timers: load('timers') as Checker['timers'],

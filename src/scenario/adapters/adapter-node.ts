@@ -1,0 +1,246 @@
+import { relative } from 'node:path';
+
+import type {
+  ClientContext,
+  ClientProgram,
+  OperationRequest,
+  Outcome,
+  ServerContext,
+} from '../../protocols/index.ts';
+import type { HttpClient, ServiceProcess } from '../../services/runtime/index.ts';
+import {
+  IncarnationEnv,
+  type ContextKey,
+  type Message,
+  type NodeEnv,
+  type NodeId,
+  type Simulation,
+} from '../../sim/index.ts';
+import { describeValue, toError } from '../../util/index.ts';
+import { runtime } from '../services/lifecycle/service-runtime.ts';
+import { SetupError } from '../services/lifecycle/setup-error.ts';
+import type { AdapterConfig, Contract, Perform } from './contract.ts';
+import type { AdapterContext, AdapterSettings } from './options.ts';
+import { Transport } from './transport.ts';
+
+type NodeContext<Monitor> =
+  ServerContext<AdapterConfig, Monitor> | ClientContext<AdapterConfig, Monitor>;
+
+/** The result of {@link AdapterNode.within} when the time is up. */
+export const TIMED_OUT: unique symbol = Symbol('timed out');
+
+const MISTAKE: ContextKey<SetupError> = Symbol('mistake in the adapter');
+const DIRECTORY = '/tmp';
+/** The time that an operation waits for the client to start, in timeouts. */
+const START_TIMEOUTS = 4;
+
+const DISK_FAILED = 'its disk failed';
+
+/** Exiting is the right response to a failed fsync, so this error does not count as an exception. */
+const isDiskError = (error: unknown): boolean =>
+  (error as NodeJS.ErrnoException | null)?.code === 'EIO';
+
+/** @throws SetupError if the run was stopped because the adapter broke its contract. */
+export function throwAdapterMistake(simulation: Simulation): void {
+  const mistake = simulation.context.get(MISTAKE);
+  if (mistake !== undefined) throw mistake;
+}
+
+/** A simulated Node.js process that runs a contract's server or client, and through it the adapter. */
+export class AdapterNode<Monitor = unknown> implements ClientProgram {
+  readonly env: NodeEnv;
+  /** Null when invariants are turned off. */
+  readonly monitor: Monitor | null;
+  readonly timeoutMs: number;
+  readonly transport: Transport;
+  /** The contract's own state of this node, for its reports. */
+  state: unknown;
+  /** Set once the process has started. */
+  context!: AdapterContext;
+  readonly #settings: AdapterSettings;
+  readonly #contract: Contract<Monitor>;
+  readonly #node: NodeContext<Monitor>;
+  readonly #process: ServiceProcess;
+  #timers!: Pick<typeof globalThis, 'setTimeout' | 'clearTimeout'>;
+  #exported!: Promise<Readonly<Record<string, unknown>>>;
+  #client: Promise<Perform> | null = null;
+  #requests = 0;
+
+  /** @param servers See {@link AdapterContext.servers}. */
+  constructor(
+    settings: AdapterSettings,
+    contract: Contract<Monitor>,
+    node: NodeContext<Monitor>,
+    servers: readonly string[],
+  ) {
+    const { env } = node;
+    this.env = env;
+    this.monitor = node.monitor ?? null;
+    this.timeoutMs = node.config.timeoutUs / 1_000;
+    this.transport = new Transport(this);
+    this.#settings = settings;
+    this.#contract = contract;
+    this.#node = node;
+    const createContext = (http: HttpClient, load: (name: string) => unknown): void => {
+      this.#timers = load('timers') as typeof globalThis;
+      this.context = {
+        name: env.name,
+        servers,
+        directory: DIRECTORY,
+        timeoutMs: this.timeoutMs,
+        http,
+      };
+    };
+    this.#process = runtime.loaded.createFunctionProcess(
+      runtime.loaded.getMachines(env),
+      env,
+      (_context, open) => this.#main(open),
+      createContext,
+      settings.env,
+    );
+    const host = IncarnationEnv.hostOf(env);
+    const { onUncaught } = host;
+    host.onUncaught = (error, ...rest) => {
+      if (!isDiskError(error)) return onUncaught!(error, ...rest);
+      host.crash('exit', DISK_FAILED);
+      return true;
+    };
+  }
+
+  async #main(open: (file: string) => unknown): Promise<void> {
+    this.#exported = this.#load(open);
+    await this.#exported;
+    if (!('complete' in this.#node)) await this.#contract.startServer!(this);
+  }
+
+  async #load(open: (file: string) => unknown): Promise<Readonly<Record<string, unknown>>> {
+    try {
+      return (await open(this.#settings.entry)) as Readonly<Record<string, unknown>>;
+    } catch (error) {
+      // After a restart, the cause can be a fault.
+      if (IncarnationEnv.hostOf(this.env).boots > 1) throw error;
+      return this.reject(
+        `it failed to load (${String(error)})`,
+        'Correct the file, or install its packages',
+      );
+    }
+  }
+
+  /**
+   * Calls an export of the adapter with the context and `members`, and returns its result.
+   * @param required The functions that the result must have.
+   */
+  async start<Result>(name: string, members: object, required: readonly string[]): Promise<Result> {
+    const start = (await this.#exported)[name];
+    const example = `export function ${name}(context) { return { ${required.join(', ')} }; }`;
+    if (typeof start !== 'function')
+      this.reject(
+        `it does not export a function \`${name}\`, which the contract "${this.#settings.contract}" needs`,
+        `Add \`${example}\``,
+      );
+    const result: unknown = await (start as (context: object) => unknown)({
+      ...this.context,
+      ...members,
+    });
+    const missing = required.find(
+      (member) => typeof (result as Record<string, unknown> | undefined)?.[member] !== 'function',
+    );
+    if (missing !== undefined)
+      this.reject(
+        `${name}() returned ${describeValue(result)} without a function \`${missing}\``,
+        `Write \`${example}\``,
+      );
+    return result as Result;
+  }
+
+  async hasExport(name: string): Promise<boolean> {
+    return (await this.#exported)[name] !== undefined;
+  }
+
+  /** Ends the command with an error about the adapter, even if its library catches the exception. */
+  reject(problem: string, fix: string): never {
+    const { simulation } = IncarnationEnv.hostOf(this.env);
+    const file = relative(this.#process.process.cwd(), this.#settings.entry);
+    simulation.stop();
+    throw simulation.context.getOrCreate(
+      MISTAKE,
+      () => new SetupError(`${file}, on ${this.env.name}: ${problem}. ${fix}.`),
+    );
+  }
+
+  /** Adds a line to the summary about something that the run does not test. */
+  note(message: string): void {
+    IncarnationEnv.hostOf(this.env).simulation.limits.note({ kind: 'adapter', message });
+  }
+
+  /** Logs an exception of the adapter that the contract allows, and returns its message. */
+  logError(member: string, thrown: unknown): string {
+    const error = toError(thrown);
+    if (error.name === 'ReferenceError')
+      this.reject(`${member}() threw ${String(error)}`, 'Correct the function');
+    // The code must not carry on with a write that may be lost.
+    if (isDiskError(error)) this.env.exit(DISK_FAILED);
+    this.env.log(() => `${member}() threw ${String(error)}`);
+    return error.message;
+  }
+
+  /** Returns an id that is unique within the run. */
+  createId(): string {
+    return `${this.env.name}.${this.env.incarnation}.${++this.#requests}`;
+  }
+
+  sleep(ms: number): Promise<void> {
+    return new Promise((resolve) => this.#timers.setTimeout(resolve, ms));
+  }
+
+  /** Waits for `work` on this node's clock. The work itself continues after a timeout. */
+  async within<Value>(ms: number, work: Value | Promise<Value>): Promise<Value | typeof TIMED_OUT> {
+    let timer: NodeJS.Timeout | undefined;
+    const timeout = new Promise<typeof TIMED_OUT>((resolve) => {
+      timer = this.#timers.setTimeout(resolve, ms, TIMED_OUT);
+    });
+    try {
+      return await Promise.race([work, timeout]);
+    } finally {
+      this.#timers.clearTimeout(timer);
+    }
+  }
+
+  perform(operation: OperationRequest, token: number): void {
+    this.#process.call(async () => {
+      (this.#node as ClientContext<AdapterConfig>).complete(token, await this.#perform(operation));
+    });
+  }
+
+  async #perform(operation: OperationRequest): Promise<Outcome> {
+    this.#client ??= this.#contract.startClient(this);
+    const started = await this.within(START_TIMEOUTS * this.timeoutMs, this.#client).catch(
+      (error: unknown) => {
+        this.#client = null;
+        return this.logError('client', error);
+      },
+    );
+    if (typeof started === 'function') return started(operation);
+    await this.sleep(this.timeoutMs / 4);
+    return {
+      type: 'fail',
+      error: started === TIMED_OUT ? 'client() has not returned' : `client() threw: ${started}`,
+    };
+  }
+
+  onStart(): void {
+    this.#process.onStart();
+  }
+
+  onTimer(name: string): void {
+    this.#process.onTimer(name);
+  }
+
+  onStop(): void {
+    this.#process.onStop();
+  }
+
+  onMessage(from: NodeId, message: Message): void {
+    this.#process.call(() => this.transport.deliver(from, message));
+  }
+}

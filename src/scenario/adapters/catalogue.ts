@@ -1,0 +1,9 @@
+import type { ContractEntry } from './contract.ts';
+import { createLogContract } from './log/log-contract.ts';
+import type { ContractName } from './options.ts';
+import { createStoreContract } from './store/store-contract.ts';
+
+export const CONTRACTS: Readonly<Record<ContractName, ContractEntry>> = {
+  log: { suites: ['raft'], create: createLogContract },
+  store: { suites: ['raft'], create: createStoreContract },
+};

@@ -1,0 +1,43 @@
+// Overview: An adapter lets a suite test ordinary Node.js code. It is a small file that runs in
+// each simulated process. A contract says which functions that file exports, and owns the clients,
+// the retries and the checks around them. adapter-node.ts runs one process, catalogue.ts lists the
+// contracts, and define/adapter-simulation.ts makes a simulation of them.
+
+import type {
+  ConfigTable,
+  OperationRequest,
+  Outcome,
+  ProtocolOptions,
+} from '../../protocols/index.ts';
+import type { AdapterNode } from './adapter-node.ts';
+import type { AdapterSettings } from './options.ts';
+
+export interface AdapterConfig {
+  /** The election timeout, lease or transaction timeout, to which the suite scales all its times. */
+  readonly timeoutUs: number;
+}
+
+/** Performs one operation of the workload. It must end within a bounded time, and never reject. */
+export type Perform = (operation: OperationRequest) => Promise<Outcome>;
+
+/** One contract, applied to one adapter. Its groups are those of `defineProtocol`. */
+export interface Contract<Monitor = unknown> extends Omit<
+  ProtocolOptions<ConfigTable, AdapterConfig, Monitor>,
+  'name' | 'config' | 'nodes' | 'bugs'
+> {
+  /** The default weights of the operations. */
+  readonly mix: Readonly<Record<string, number>>;
+  /** The default length of the fault phase, in timeouts. */
+  readonly durationInTimeouts: number;
+  /** Runs on the servers n1, n2 and so on. If it is missing, the services are the only servers. */
+  startServer?(node: AdapterNode<Monitor>): Promise<void>;
+  /** If it rejects, the waiting operation fails, and the next one calls it again. */
+  startClient(node: AdapterNode<Monitor>): Promise<Perform>;
+}
+
+export interface ContractEntry {
+  /** The standard suites whose names select this contract. */
+  readonly suites: readonly string[];
+  /** @throws TypeError if the settings do not fit the contract. */
+  create(settings: AdapterSettings): Contract;
+}

@@ -1,0 +1,132 @@
+// The part that the contracts `log` and `store` share: servers that exchange messages and lead terms.
+
+import { fact, renderViolation } from '../../checker/index.ts';
+import type {
+  InvariantDefinition,
+  LaneState,
+  MonitorContext,
+  ServerView,
+  SkippedCheck,
+} from '../../protocols/index.ts';
+import type { NodeId, NodeProgram } from '../../sim/index.ts';
+import { describeValue } from '../../util/index.ts';
+import { AdapterNode } from './adapter-node.ts';
+import type { AdapterContext, AdapterTransport } from './options.ts';
+
+/** The argument of the `server` function of a replicated system. */
+export interface ReplicaContext extends AdapterContext, AdapterTransport {
+  /**
+   * Optional. Call it with the term when this server becomes the leader, and with null when it
+   * steps down. Repeated calls are harmless.
+   */
+  readonly lead: (term: number | null) => void;
+}
+
+/** The part of a server's result that goes with `send`. */
+export interface MessageReceiver {
+  // eslint-disable-next-line @typescript-eslint/no-explicit-any -- its shape is the library's own
+  receive?(from: string, message: any): unknown;
+}
+
+/** The `state` of a server's node. */
+export interface Replica {
+  /** The term that it claims to lead, or null. */
+  term: number | null;
+  /** The number of commands that a log has applied. */
+  applied?: number;
+}
+
+export const ELECTION_SAFETY: InvariantDefinition = {
+  name: 'election-safety',
+  statement: 'A term has at most one leader.',
+  source: 'Raft, Figure 3',
+};
+
+export class LeaderMonitor {
+  readonly #context: MonitorContext;
+  readonly #leaders = new Map<number, NodeId>();
+
+  constructor(context: MonitorContext) {
+    this.#context = context;
+  }
+
+  onLeader(node: NodeId, term: number): void {
+    const other = this.#leaders.get(term) ?? node;
+    this.#leaders.set(term, other);
+    if (other === node) return;
+    const { report, nameOf } = this.#context;
+    const { name } = ELECTION_SAFETY;
+    const message = fact`${nameOf(other)} and ${nameOf(node)} were both the leader of term ${term}.`;
+    report({
+      invariant: name,
+      nodes: [other, node],
+      ...renderViolation({ kind: name, ...message }),
+    });
+  }
+
+  listSkipped(): SkippedCheck[] {
+    return this.#leaders.size > 0
+      ? []
+      : [{ property: ELECTION_SAFETY.name, reason: 'no server called lead(term)' }];
+  }
+}
+
+/** Calls the export `server`, and connects it to the transport and the monitor. */
+export async function startReplica<Server extends MessageReceiver>(
+  node: AdapterNode<LeaderMonitor>,
+  replica: Replica,
+  members: object,
+  required: readonly string[],
+): Promise<Server> {
+  const { env, transport } = node;
+  node.state = replica;
+  const lead = (term: number | null): void => {
+    if (term !== null && !Number.isFinite(term))
+      node.reject(
+        `lead() got ${describeValue(term)}`,
+        'Pass the term as a number, or null after stepping down',
+      );
+    if (term === replica.term) return;
+    replica.term = term;
+    if (term === null) return;
+    env.mark('leader', { term });
+    node.monitor?.onLeader(env.id, term);
+  };
+  const server = await node.start<Server>(
+    'server',
+    { send: transport.send, lead, ...members },
+    required,
+  );
+  transport.onMessage = (from, message) =>
+    typeof server.receive === 'function'
+      ? server.receive(from, message)
+      : node.reject(
+          'the adapter calls send(), but server() returned no function `receive`',
+          'Add `receive(from, message)` to its result',
+        );
+  return server;
+}
+
+const findReplica = (program: NodeProgram): Replica | undefined =>
+  program instanceof AdapterNode ? (program.state as Replica | undefined) : undefined;
+
+export function readReplicaLane(program: NodeProgram): LaneState | null {
+  const replica = findReplica(program);
+  if (replica === undefined) return null;
+  const { term } = replica;
+  return term === null
+    ? { tone: 'rest', role: 'follower', label: '', fields: { ...replica } }
+    : { tone: 'lead', role: 'leader', label: `t${term}`, fields: { ...replica } };
+}
+
+export const REPLICA_VIEW: ServerView = {
+  role: (program) => readReplicaLane(program)?.role ?? 'up',
+  rank: (program) => findReplica(program)?.term ?? 0,
+  describe: (program) => {
+    const { role = 'up', label = '' } = readReplicaLane(program) ?? {};
+    const applied = findReplica(program)?.applied;
+    return [role, label, applied === undefined ? '' : `applied ${applied}`]
+      .filter(Boolean)
+      .join(' ');
+  },
+};

@@ -1,0 +1,53 @@
+import type { Contract } from '../contract.ts';
+import { readReplicaLane, REPLICA_VIEW } from '../leaders.ts';
+import { createRetryingClient } from '../retries.ts';
+import { LOG_INVARIANTS, LogMonitor } from './log-monitor.ts';
+import { startLogServer } from './log-server.ts';
+
+const MIX = { read: 4, write: 2, cas: 1, append: 1, delete: 1 };
+/** Several elections in a row may split the vote or lose messages. */
+const RECOVERY_TIMEOUTS = 30;
+
+/** A replicated log. The suite builds a key-value store on it. */
+export function createLogContract(): Contract<LogMonitor> {
+  return {
+    mix: MIX,
+    durationInTimeouts: 15,
+    startServer: startLogServer,
+    startClient: (node) =>
+      Promise.resolve(
+        createRetryingClient(node, {
+          attempt: (server, request) => node.transport.request(server, request),
+          isRepeatable: () => true,
+          attemptMs: node.timeoutMs,
+        }),
+      ),
+    monitor: { create: (context) => new LogMonitor(context) },
+    workload: { operations: Object.keys(MIX) },
+    checks: {
+      model: 'kv',
+      invariants: LOG_INVARIANTS,
+      listSkipped: (_config, monitor) => monitor.listSkipped(),
+    },
+    liveness: {
+      recovery: ({ timeoutUs }, { servers, keys }) => [
+        { name: 'timeout', us: timeoutUs, times: RECOVERY_TIMEOUTS + servers * keys },
+      ],
+      listPending: (monitor) => monitor.listPending(),
+      countBacklog: (monitor) => monitor.countBacklog(),
+    },
+    report: {
+      view: REPLICA_VIEW,
+      createLaneReader: () => readReplicaLane,
+      markTexts: { leader: ['becomes leader', 'becomes leader in term {term}'] },
+    },
+    search: {
+      goals: [
+        {
+          name: 'commit through a second server',
+          isReached: ({ responders }) => responders.size > 1,
+        },
+      ],
+    },
+  };
+}

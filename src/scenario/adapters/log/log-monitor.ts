@@ -1,0 +1,107 @@
+import { fact, renderViolation, type Fact } from '../../../checker/index.ts';
+import type {
+  InvariantDefinition,
+  InvariantViolation,
+  MonitorContext,
+} from '../../../protocols/index.ts';
+import type { NodeId } from '../../../sim/index.ts';
+import { ELECTION_SAFETY, LeaderMonitor } from '../leaders.ts';
+
+const SAME_COMMANDS = 'state-machine-safety';
+const DURABILITY = 'durability';
+const CONVERGENCE = 'logs-converge';
+
+export const LOG_INVARIANTS: readonly InvariantDefinition[] = [
+  ELECTION_SAFETY,
+  {
+    name: SAME_COMMANDS,
+    statement: 'All servers apply the same commands in the same order.',
+    source: 'Raft, Figure 3',
+  },
+  {
+    name: DURABILITY,
+    statement:
+      'An applied command keeps its place, even after every server that applied it has restarted.',
+    source: 'Raft §5.3',
+  },
+  {
+    name: CONVERGENCE,
+    statement: 'After the faults end, every server applies every applied command.',
+    source: 'Raft §5.3',
+    from: 'healed',
+  },
+];
+
+/** Compares the commands that the servers apply. It lives outside them, and outlasts their crashes. */
+export class LogMonitor extends LeaderMonitor {
+  readonly #context: MonitorContext;
+  /** The first application of each position. */
+  readonly #log: { readonly node: NodeId; readonly command: string }[] = [];
+  /** For each server, the number of commands that its current process has applied. */
+  readonly #applied = new Map<NodeId, number>();
+  /** The servers that have answered a client. */
+  readonly responders = new Set<NodeId>();
+
+  constructor(context: MonitorContext) {
+    super(context);
+    this.#context = context;
+  }
+
+  /** Call this when a server starts, or restores a snapshot. */
+  onRestore(node: NodeId, applied: number): void {
+    this.#applied.set(node, applied);
+  }
+
+  /** @param position 1 for the first command. */
+  onApply(node: NodeId, position: number, command: string): void {
+    const first = (this.#log[position - 1] ??= { node, command });
+    if (first.command !== command) {
+      const { nameOf, report } = this.#context;
+      const isRemembered = [...this.#applied.values()].some((applied) => applied >= position);
+      const conflict = fact`${nameOf(first.node)} applied ${first.command} as command ${position}`;
+      const other = fact`${nameOf(node)} applied ${command} in its place`;
+      report(
+        isRemembered
+          ? createViolation(SAME_COMMANDS, fact`${conflict}, but ${other}.`, [first.node, node])
+          : createViolation(
+              DURABILITY,
+              fact`${conflict}. After every server that had applied it restarted, ${other}.`,
+              [first.node, node],
+            ),
+      );
+    }
+    this.#applied.set(node, position);
+  }
+
+  countBacklog(): number {
+    return [...this.#applied.values()].reduce(
+      (sum, applied) => sum + this.#log.length - applied,
+      0,
+    );
+  }
+
+  listPending(): InvariantViolation[] {
+    const { length } = this.#log;
+    return [...this.#applied]
+      .filter(([, applied]) => applied < length)
+      .map(([node, applied]) =>
+        createViolation(
+          CONVERGENCE,
+          fact`${this.#context.nameOf(node)} had applied only ${applied} of ${length} commands when the liveness bound expired.`,
+          [node],
+        ),
+      );
+  }
+}
+
+function createViolation(
+  invariant: string,
+  message: Fact,
+  nodes: readonly NodeId[],
+): InvariantViolation {
+  return {
+    invariant,
+    nodes: [...new Set(nodes)],
+    ...renderViolation({ kind: invariant, ...message }),
+  };
+}

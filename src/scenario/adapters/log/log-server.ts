@@ -1,0 +1,83 @@
+import { describeValue } from '../../../util/index.ts';
+import type { AdapterNode } from '../adapter-node.ts';
+import { startReplica, type MessageReceiver, type ReplicaContext } from '../leaders.ts';
+import type { Reply, Request } from '../transport.ts';
+import type { LogMonitor } from './log-monitor.ts';
+import { decodeCommand, encodeCommand, StateMachine } from './state-machine.ts';
+
+/** The argument of `server` in the contract `log`. */
+export interface LogContext extends ReplicaContext {
+  /**
+   * Call it with each committed command, in order. After a restart, begin again with the first one,
+   * or with `restore`. Leave out the library's own entries.
+   */
+  readonly apply: (command: string) => void;
+  /** Returns the state after the commands that have been applied, for log compaction. */
+  readonly snapshot: () => string;
+  readonly restore: (snapshot: string) => void;
+}
+
+/** The result of `server` in the contract `log`. */
+export interface LogServer extends MessageReceiver {
+  /** Tries to append a command. A server that cannot, such as a follower, throws or returns false. */
+  propose(command: string): unknown;
+  /**
+   * Resolves once the applied state is fresh enough for a read, as with ReadIndex or a lease. It
+   * refuses as `propose` does. Without it, reads go through the log.
+   */
+  prepareRead?(): unknown;
+}
+
+/** Runs the adapter's server, and serves the suite's clients from a state machine on its log. */
+export async function startLogServer(node: AdapterNode<LogMonitor>): Promise<void> {
+  const { monitor, env } = node;
+  const machine = new StateMachine();
+  const replica = { term: null, applied: 0 };
+  const waiting = new Map<string, (reply: Reply) => void>();
+  const apply = (command: string): void => {
+    if (typeof command !== 'string' || command === '')
+      node.reject(
+        `apply() got ${describeValue(command)}`,
+        "Pass the string that propose() received, and skip the library's own entries",
+      );
+    const request = decodeCommand(command);
+    if (request === null)
+      throw new TypeError(`apply() got ${describeValue(command)}, which no client proposed`);
+    const outcome = machine.apply(request);
+    replica.applied = machine.applied;
+    monitor?.onApply(env.id, machine.applied, command);
+    waiting.get(request.id)?.(outcome);
+    if (waiting.delete(request.id)) monitor?.responders.add(env.id);
+  };
+  const restore = (snapshot: string): void => {
+    if (typeof snapshot !== 'string')
+      node.reject(
+        `restore() got ${describeValue(snapshot)}`,
+        'Pass a string that snapshot() returned',
+      );
+    machine.restore(snapshot);
+    replica.applied = machine.applied;
+    monitor?.onRestore(env.id, machine.applied);
+  };
+  monitor?.onRestore(env.id, 0);
+  const members = { apply, restore, snapshot: () => machine.snapshot() };
+  const server = await startReplica<LogServer>(node, replica, members, ['propose']);
+
+  const serve = async (request: Request): Promise<Reply> => {
+    const isLocal = request.f === 'read' && server.prepareRead !== undefined;
+    const member = isLocal ? 'prepareRead' : 'propose';
+    const applied = new Promise<Reply>((resolve) => waiting.set(request.id, resolve));
+    try {
+      const result = await Promise.race([
+        applied,
+        isLocal ? server.prepareRead!() : server.propose(encodeCommand(request)),
+      ]);
+      // A library may also return false when it gives up, so the command can still be committed.
+      if (result === false) return { type: 'info', error: `${member}() returned false` };
+      return isLocal ? { type: 'ok', value: machine.read(request.key) } : await applied;
+    } catch (error) {
+      return { type: 'info', error: node.logError(member, error) };
+    }
+  };
+  node.transport.onRequest = serve;
+}

@@ -1,0 +1,58 @@
+import type { HttpClient } from '../../services/runtime/index.ts';
+import type { Assumption } from './assumptions.ts';
+
+/** The kind of system that an adapter presents. */
+export type ContractName = 'log' | 'store';
+
+/** The option `adapter` of `simulation()`, which puts your own code under a standard suite. */
+export interface AdapterOptions {
+  readonly contract: ContractName;
+  /** The adapter's file: relative to the working directory, or a `file:` URL. */
+  readonly entry: string | URL;
+  /**
+   * The longest election timeout, lease or transaction timeout of the code, such as `'300ms'`. The
+   * length of a run, its faults, the retries and the liveness bound are scaled to it.
+   */
+  readonly timeout: string;
+  /** The conditions that the code relies on. The summary names the faults that they leave out. */
+  readonly assumes?: readonly Assumption[];
+  /** The number of servers that run the export `server`. By default each seed chooses 3 to 5. */
+  readonly servers?: number;
+  /** The environment variables of the adapter's processes. */
+  readonly env?: Readonly<Record<string, string>>;
+}
+
+/** The validated options, with the parts of the simulation that a contract depends on. @internal */
+export interface AdapterSettings extends AdapterOptions {
+  /** An absolute path. */
+  readonly entry: string;
+  /** The nodes of `services`, without jobs. */
+  readonly serviceNodes: readonly string[];
+  /** Those of them that run the user's own programs. */
+  readonly programNodes: readonly string[];
+  /** The operations of `workload.mix`, if the simulation sets it. */
+  readonly operations: readonly string[] | undefined;
+}
+
+/** The members that the argument of every adapter's `server` and `client` function has. */
+export interface AdapterContext {
+  /** The host name of this node. */
+  readonly name: string;
+  /** The host names of the nodes that run `server`, or else those of the services. */
+  readonly servers: readonly string[];
+  /** A directory on this node's simulated disk, which outlasts restarts. */
+  readonly directory: string;
+  /** The option `timeout`. */
+  readonly timeoutMs: number;
+  readonly http: HttpClient;
+}
+
+/** The transport that servers may use in place of sockets. */
+export interface AdapterTransport {
+  /**
+   * Sends a copy of a message to the `receive` function of another server. It may be lost, delayed
+   * or duplicated.
+   * @param type The name for traces and triggers. Defaults to the message's `type`.
+   */
+  readonly send: (to: string, message: unknown, type?: string) => void;
+}

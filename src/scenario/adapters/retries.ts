@@ -1,0 +1,40 @@
+import type { Outcome } from '../../protocols/index.ts';
+import { TIMED_OUT, type AdapterNode } from './adapter-node.ts';
+import type { Perform } from './contract.ts';
+import type { Reply, Request } from './transport.ts';
+
+interface RetryOptions {
+  attempt(server: string, request: Request): Promise<Reply>;
+  /** Whether the request may be sent again after an unknown outcome. */
+  isRepeatable(request: Request): boolean;
+  /** The time for one attempt. */
+  readonly attemptMs: number;
+}
+
+const ROUNDS = 2;
+/** A client that always stayed with one server would rarely meet a deposed leader. */
+const SWITCH_PPM = 50_000;
+
+/** Creates a client that keeps to a server while it responds, and otherwise tries the others in turn. */
+export function createRetryingClient(node: AdapterNode, options: RetryOptions): Perform {
+  const { servers } = node.context;
+  const random = node.env.random('servers');
+  let turn = random.below(servers.length);
+  return async (operation) => {
+    const request = { id: node.createId(), ...operation };
+    if (random.chance(SWITCH_PPM)) turn = random.below(servers.length);
+    let outcome: Outcome = { type: 'fail' };
+    for (let left = ROUNDS * servers.length; left > 0; left -= 1) {
+      const result = await node.within(options.attemptMs, options.attempt(servers[turn]!, request));
+      const reply: Reply = result === TIMED_OUT ? { type: 'info', error: 'timeout' } : result;
+      if (reply.type === 'ok' || reply.type === 'fail') return reply;
+      const isUnknown: boolean =
+        outcome.type === 'info' || (reply.type === 'info' && operation.f !== 'read');
+      outcome = { type: isUnknown ? 'info' : 'fail', error: reply.error! };
+      turn = (turn + 1) % servers.length;
+      await node.sleep(node.timeoutMs / 20);
+      if (isUnknown && !options.isRepeatable(request)) break;
+    }
+    return outcome;
+  };
+}

@@ -1,0 +1,67 @@
+import { existsSync } from 'node:fs';
+import { z } from 'zod';
+
+import { ASSUMPTION_NAMES } from '../adapters/assumptions.ts';
+import { CONTRACTS } from '../adapters/catalogue.ts';
+import type { AdapterOptions } from '../adapters/options.ts';
+import { PARSE_OPTIONS, type Problems } from '../spec/problems.ts';
+import { listKeysAt } from '../spec/schema-keys.ts';
+import { count, duration } from '../spec/schema-values.ts';
+import { scenarioSchema, type WrittenScenario } from '../spec/schema.ts';
+import { resolveEntry } from './services.ts';
+
+/** The options of `simulation()` that give it a generated workload. */
+export interface WorkloadOptions {
+  /** Runs your own log, store, lock or transactions under a standard suite. */
+  readonly adapter?: AdapterOptions;
+  /** With `adapter`: the operations to generate, as in a scenario file. */
+  readonly workload?: Partial<NonNullable<WrittenScenario['workload']>>;
+}
+
+const schema = z.object({
+  adapter: z.strictObject({
+    contract: z.enum(Object.keys(CONTRACTS)),
+    entry: z.custom(
+      (entry) => typeof entry === 'string' || entry instanceof URL,
+      "expected the adapter's file, such as './adapter.js'",
+    ),
+    timeout: duration,
+    assumes: z.array(z.enum(ASSUMPTION_NAMES)).optional(),
+    servers: count.max(64).optional(),
+    env: z.record(z.string(), z.string()).optional(),
+  }),
+  workload: scenarioSchema.shape.workload.unwrap().partial().optional(),
+  clients: count.max(512).optional(),
+});
+
+/** The options for hand-written clients and rules, which a contract replaces. */
+const REPLACED = [
+  ...['nodes', 'client', 'setup', 'learned', 'invariants', 'always', 'eventually', 'bugs'],
+  ...['expectedStatuses', 'expectedFailures'],
+];
+
+/** @throws ScenarioError that lists every problem of `adapter` and the options around it. */
+export function checkAdapterOptions(options: WorkloadOptions, problems: Problems): void {
+  const issues = schema.safeParse(options, PARSE_OPTIONS).error?.issues ?? [];
+  problems.advise(
+    ['adapter'],
+    'a workload needs one function for each operation: add adapter: { contract, entry, timeout }',
+  );
+  problems.addSchemaIssues(issues, (path) => listKeysAt(path, schema));
+  for (const [key, value] of Object.entries(options))
+    if (options.adapter !== undefined && value !== undefined && REPLACED.includes(key))
+      problems.add(
+        [key],
+        'it does not apply with `adapter`, whose contract has its own clients and checks',
+        `remove \`${key}\``,
+      );
+  problems.throwIfAny();
+  const file = resolveEntry(options.adapter!.entry);
+  if (!existsSync(file))
+    problems.add(
+      ['adapter', 'entry'],
+      `file not found: ${file}`,
+      "write its path from the working directory, or new URL('./adapter.js', import.meta.url)",
+    );
+  problems.throwIfAny();
+}

@@ -1,0 +1,35 @@
+import type { ProtocolDefinition } from '../../protocols/index.ts';
+import { expandNames, parseDurationUs, writeDuration } from '../../scenario/index.ts';
+import type { ScenarioDocument } from '../documents/document.ts';
+
+/** The timeout for which the times of a swarm run are written. */
+const USUAL_TIMEOUT_US = 300_000;
+
+/** Scales the drawn times of a swarm run to the timeout of its protocol, if that declares one. */
+export function scaleTimes(
+  { config = {}, topology, workload, nemesis, network, disk }: ScenarioDocument,
+  protocol: ProtocolDefinition | undefined,
+): Partial<ScenarioDocument> {
+  if (protocol?.campaign?.timeoutUs === undefined) return {};
+  const parsed = protocol.parseConfig(config, expandNames(topology.servers, 'n').length);
+  const factor = protocol.campaign.timeoutUs(parsed as never) / USUAL_TIMEOUT_US;
+  const scale = <Times>(times: Times): Times =>
+    JSON.parse(JSON.stringify(times), (_key, value: unknown) =>
+      typeof value === 'string' && !value.endsWith('%')
+        ? writeDuration(100 * Math.ceil((factor * parseDurationUs(value)) / 100))
+        : value,
+    ) as Times;
+  return {
+    ...(workload !== undefined && {
+      workload: { ...workload, ...scale({ think: workload.think }) },
+    }),
+    ...(typeof nemesis === 'object' && {
+      nemesis: { ...nemesis, ...scale({ gap: nemesis.gap, for: nemesis.for }) },
+    }),
+    // A short timeout needs fast links and disks, but a long one does not make them slow.
+    ...(factor < 1 && {
+      network: { ...network, ...scale({ latency: network?.latency }) },
+      disk: { ...disk, ...scale({ sync: disk?.sync }) },
+    }),
+  };
+}
