@@ -206,6 +206,8 @@ export type {
   AdapterTransport,
   Assumption,
   ContractName,
+  LockClient,
+  LockHold,
   LogContext,
   LogServer,
   MessageReceiver,

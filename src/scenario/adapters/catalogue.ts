@@ -1,4 +1,5 @@
 import type { ContractEntry } from './contract.ts';
+import { createLockContract } from './lock/lock-contract.ts';
 import { createLogContract } from './log/log-contract.ts';
 import type { ContractName } from './options.ts';
 import { createStoreContract } from './store/store-contract.ts';
@@ -6,4 +7,5 @@ import { createStoreContract } from './store/store-contract.ts';
 export const CONTRACTS: Readonly<Record<ContractName, ContractEntry>> = {
   log: { suites: ['raft'], create: createLogContract },
   store: { suites: ['raft'], create: createStoreContract },
+  lock: { suites: ['redlock', 'zookeeper'], create: createLockContract },
 };

@@ -2,7 +2,7 @@ import type { HttpClient } from '../../services/runtime/index.ts';
 import type { Assumption } from './assumptions.ts';
 
 /** The kind of system that an adapter presents. */
-export type ContractName = 'log' | 'store';
+export type ContractName = 'log' | 'store' | 'lock';
 
 /** The option `adapter` of `simulation()`, which puts your own code under a standard suite. */
 export interface AdapterOptions {

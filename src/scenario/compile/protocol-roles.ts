@@ -76,9 +76,11 @@ export function listProtocolRoles(
   const name = getBaseName(subject);
   // A simulation of the user's own nodes can have any name.
   const own =
-    subject.kind === 'protocol' && Object.hasOwn(ROLES, name)
-      ? ROLES[name]!((config ?? {}) as never, servers)
-      : {};
+    subject.adapter !== undefined
+      ? listAdapterRoles(subject)
+      : subject.kind === 'protocol' && Object.hasOwn(ROLES, name)
+        ? ROLES[name]!((config ?? {}) as never, servers)
+        : {};
   const { fixed = {}, central = 'leader' } = own;
   const leader = central === null ? undefined : fixed[central];
   return {
@@ -88,6 +90,11 @@ export function listProtocolRoles(
     central,
     fixed: leader === undefined ? fixed : { ...fixed, leader },
   };
+}
+
+/** The servers of a lock are services, which report no leader. */
+function listAdapterRoles({ lockTimeline }: RunSubject): Partial<ProtocolRoles> {
+  return lockTimeline === undefined ? {} : { central: null };
 }
 
 /** The singular selects the first of the servers, and the plural all of them. */

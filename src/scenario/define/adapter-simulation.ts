@@ -101,7 +101,10 @@ function createDocument(
   const named = listNodeNames(services.nodes);
   const count = contract.startServer === undefined ? 0 : (settings.servers ?? MIN_SERVERS);
   // The suite still varies the weights of the operations.
-  const own = { ...spec, workload: omit(workload, 'mix') };
+  const own = {
+    ...spec,
+    workload: { ...omitUndefined({ keys: contract.keys }), ...omit(workload, 'mix') },
+  };
   const pinned = [
     ...VARIED.flatMap((key) => {
       const value = own[key];
@@ -132,7 +135,7 @@ function createDocument(
     ...spec,
     ...(isOrdered && { network: { fifo: true, ...spec.network } }),
     workload: {
-      keys: workload.keyNames?.length ?? 2,
+      keys: workload.keyNames?.length ?? contract.keys ?? 2,
       ...workload,
       mix: workload.mix ?? contract.mix,
     },
@@ -186,7 +189,7 @@ function createProtocol({ definition, settings, contract, services }: Parts): Pr
     contract.startServer === undefined ? 1 : Math.min(settings.servers ?? Infinity, MIN_SERVERS);
   const protocol = defineProtocol({
     name,
-    ...omit(contract, 'mix', 'durationInTimeouts', 'startServer', 'startClient'),
+    ...omit(contract, 'mix', 'keys', 'durationInTimeouts', 'startServer', 'startClient'),
     config: {
       options: {
         timeout: configOption.duration(
@@ -221,6 +224,10 @@ function createProtocol({ definition, settings, contract, services }: Parts): Pr
         ...listExcludedFaults(assumes),
         ...(contract.search?.fatalFaults?.(config) ?? []),
       ],
+      hasIndependentServers: () =>
+        contract.startServer === undefined &&
+        programNodes.length === 0 &&
+        services.clusters?.length === 0,
       requiredNodes: Object.keys(builders),
     },
   });

@@ -202,6 +202,15 @@ export class LockChecker {
     tracked.span.grantEndUs ??= this.#nowUs();
   }
 
+  /** Revokes {@link beliefEnded}: the client still claims its lock after the grant `nextId`. */
+  beliefContinued(id: string, nextId: string): void {
+    const tracked = this.#grants.get(id)!;
+    tracked.span.beliefEndUs = null;
+    tracked.span.grantEndUs = null;
+    this.#key(tracked.key).believers.unshift(tracked);
+    this.#reportTwoBelievers(tracked, this.#grants.get(nextId)!);
+  }
+
   /** Ends the beliefs of a crashed client. */
   crashed(client: NodeId): void {
     this.usage.operationEnded(client);

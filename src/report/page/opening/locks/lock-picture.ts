@@ -95,7 +95,10 @@ class LockPicture implements Picture {
     const worst = locks.flatMap((lock) => findWorstIncident(lock) ?? []);
     const lostWrite = worst.find(({ write }) => write !== undefined && isUnsafe(write));
     // Another kind of violation is not explained by an incident elsewhere in the run.
-    const explained = cause ?? (violated?.name === 'linearizable' ? lostWrite : undefined);
+    // An adapter's old holder shows its belief only when it runs again, after the overlap began.
+    const overlap = violated?.name === 'mutual-exclusion-belief' ? worst[0] : undefined;
+    const explained =
+      cause ?? overlap ?? (violated?.name === 'linearizable' ? lostWrite : undefined);
     const incident = explained ?? (violated === undefined ? (lostWrite ?? worst[0]) : undefined);
     const main =
       incident?.lock ??

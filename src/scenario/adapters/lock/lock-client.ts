@@ -1,0 +1,202 @@
+import type { OperationRequest, Outcome } from '../../../protocols/index.ts';
+import { describeValue, isMapping } from '../../../util/index.ts';
+import { TIMED_OUT, type AdapterNode } from '../adapter-node.ts';
+import type { Perform } from '../contract.ts';
+import { FencedCounters } from './fenced-counters.ts';
+import type { Hold, LockMonitor } from './lock-monitor.ts';
+
+/** What a library knows about a lock that it has acquired. */
+export interface LockHold {
+  /** Returns false once the client can no longer be sure that it holds the lock. */
+  readonly isHeld?: () => boolean;
+  /** The fencing token: an integer, or its decimal digits. */
+  readonly token?: number | bigint | string;
+}
+
+/** The result of `client` in the contract `lock`. */
+export interface LockClient {
+  /**
+   * Acquires the lock `key`, or wins that election, then awaits `work` and releases it. If it does
+   * not get the lock, it throws or returns without calling `work`.
+   */
+  withLock(key: string, work: (hold?: LockHold) => Promise<void>): Promise<unknown>;
+}
+
+/** The `state` of a client's node during an operation. */
+export interface Contender {
+  readonly key: string;
+  role: 'waiter' | 'holder' | 'former holder';
+}
+
+type LockNode = AdapterNode<LockMonitor>;
+
+/** The time after which a client stops waiting for an acquisition or a release. */
+export const WAIT_TIMEOUTS = 6;
+export const MAX_HOLD_TIMEOUTS = 3;
+const POLLS_PER_TIMEOUT = 20;
+/** The share of holds that may outlast the lease. They take most of the time, so faults hit them. */
+const LONG_HOLD_PPM = 250_000;
+const CALL_WORK = 'Call `await work({ isHeld, token })`, in which both members are optional';
+
+/** Starts a client that reads or increments a counter under the adapter's lock. */
+export async function startLockClient(node: LockNode): Promise<Perform> {
+  if (await node.hasExport('server'))
+    node.reject(
+      'it exports `server`, which the contract "lock" does not run',
+      'Move the lock server to `services`',
+    );
+  const client = await node.start<LockClient>('client', {}, ['withLock']);
+  return async (operation) => {
+    const outcome = await new Attempt(node, operation).run(client);
+    node.state = undefined;
+    // Clients that retried in step could split the votes of a quorum lock forever.
+    if (outcome.type === 'fail')
+      await node.sleep((node.env.random('retry').between(1, 20) * node.timeoutMs) / 100);
+    return outcome;
+  };
+}
+
+/** One call of `withLock`. */
+class Attempt implements Contender {
+  readonly key: string;
+  role: Contender['role'] = 'waiter';
+  readonly #node: LockNode;
+  readonly #isRead: boolean;
+  readonly #tokenAtRequest: number;
+  #section: Promise<Outcome> | null = null;
+  #hasReturned = false;
+  /** The client has given up, or `withLock` has thrown. */
+  #isAbandoned = false;
+
+  constructor(node: LockNode, { f, key }: OperationRequest) {
+    this.key = key ?? '';
+    this.#node = node;
+    this.#isRead = f === 'read';
+    this.#tokenAtRequest = FencedCounters.of(node).getHighestToken(this.key);
+    node.state = this;
+  }
+
+  async run(client: LockClient): Promise<Outcome> {
+    const node = this.#node;
+    const waitMs = WAIT_TIMEOUTS * node.timeoutMs;
+    const call = this.#call(client);
+    const error = await node.within(waitMs, call);
+    if (this.#section === null) {
+      this.#isAbandoned = true;
+      return { type: 'fail', error: error === TIMED_OUT ? 'withLock() is still waiting' : error };
+    }
+    const outcome = await this.#section;
+    if (error === TIMED_OUT) await node.within(waitMs, call);
+    return outcome;
+  }
+
+  /** Returns the operation's error in case `work` was not called. */
+  async #call(client: LockClient): Promise<string> {
+    try {
+      await client.withLock(this.key, (hold) => this.#work(hold));
+    } catch (error) {
+      this.#isAbandoned = true;
+      return `withLock() threw: ${this.#node.logError('withLock', error)}`;
+    }
+    this.#hasReturned = true;
+    return 'withLock() returned without calling work()';
+  }
+
+  async #work(hold: unknown = {}): Promise<void> {
+    this.#requireAwaited();
+    if (this.#isAbandoned) return;
+    if (this.#section !== null)
+      this.#node.reject(
+        'withLock() called work() twice',
+        'Call it at most once: the suite retries',
+      );
+    await (this.#section = this.#runSection(parseHold(this.#node, hold)));
+  }
+
+  #requireAwaited(): void {
+    if (this.#hasReturned)
+      this.#node.reject(
+        'withLock() returned before work() had finished',
+        'Return a promise that acquires the lock, awaits work() and then releases the lock',
+      );
+  }
+
+  async #runSection({ isHeld, token }: ParsedHold): Promise<Outcome> {
+    const { key } = this;
+    const node = this.#node;
+    const { env, monitor } = node;
+    const isBelieved = (): boolean => !this.#isAbandoned && (isHeld?.() ?? true);
+    if (!isBelieved()) return { type: 'fail', error: 'isHeld() was false when work() began' };
+    const hold = { id: node.createId(), client: env.id, key, token, hasIsHeld: isHeld !== null };
+    this.role = 'holder';
+    monitor?.onAcquire(hold, this.#tokenAtRequest);
+    env.mark('acquired', { key, token });
+    const outcome = await this.#useCounter(hold, isBelieved);
+    this.role = 'former holder';
+    monitor?.onRelease(hold, outcome.type === 'ok');
+    env.mark(outcome.type === 'ok' ? 'released' : 'lost', { key });
+    return outcome;
+  }
+
+  /** The last check and the write are one step, so a truthful `isHeld` is safe under any pause. */
+  async #useCounter(hold: Hold, isBelieved: () => boolean): Promise<Outcome> {
+    const node = this.#node;
+    const counters = FencedCounters.of(node);
+    const value = counters.read(hold);
+    if (value === null) return { type: 'fail', error: 'stale token' };
+    const random = node.env.random('hold');
+    const isLong = !this.#isRead && random.chance(LONG_HOLD_PPM);
+    const polls = isLong ? random.between(2, MAX_HOLD_TIMEOUTS * POLLS_PER_TIMEOUT) : 1;
+    for (let poll = 0; poll < polls; poll += 1) {
+      await node.sleep(node.timeoutMs / POLLS_PER_TIMEOUT);
+      if (!isBelieved()) return { type: 'fail', error: 'lock lost' };
+      this.#requireAwaited();
+      node.monitor?.onBelief(hold);
+    }
+    if (this.#isRead) return { type: 'ok', value };
+    return counters.write(hold, value + 1)
+      ? { type: 'ok', value: value + 1 }
+      : { type: 'fail', error: 'stale token' };
+  }
+}
+
+interface ParsedHold {
+  readonly isHeld: (() => boolean) | null;
+  readonly token: number | null;
+}
+
+function parseHold(node: LockNode, hold: unknown): ParsedHold {
+  // A library's own argument, such as an AbortSignal, would silently claim the lock forever.
+  if (!isMapping(hold) || hold.constructor.name !== 'Object')
+    node.reject(`work() got ${describeValue(hold)} instead of a plain object`, CALL_WORK);
+  const unknown = Object.keys(hold).find((name) => name !== 'isHeld' && name !== 'token');
+  if (unknown !== undefined) node.reject(`work() got the unknown member \`${unknown}\``, CALL_WORK);
+  const { isHeld, token } = hold;
+  if ('isHeld' in hold && typeof isHeld !== 'function')
+    node.reject(
+      `work() got ${describeValue(isHeld)} as \`isHeld\``,
+      'Pass a function, such as `() => Date.now() < expiry`',
+    );
+  if ('token' in hold && !(/^\d+$/.test(String(token)) && Number.isSafeInteger(Number(token))))
+    node.reject(
+      `work() got ${describeValue(token)} as \`token\``,
+      'Pass an integer from 0 to 2^53 - 1 that increases with each grant, or leave it out',
+    );
+  return {
+    isHeld: 'isHeld' in hold ? () => callIsHeld(node, isHeld as () => unknown) : null,
+    token: 'token' in hold ? Number(token) : null,
+  };
+}
+
+function callIsHeld(node: LockNode, isHeld: () => unknown): boolean {
+  const fix = 'Return true or false synchronously, from what the client already knows';
+  let result: unknown;
+  try {
+    result = isHeld();
+  } catch (error) {
+    node.reject(`isHeld() threw ${String(error)}`, fix);
+  }
+  return typeof result === 'boolean'
+    ? result
+    : node.reject(`isHeld() returned ${describeValue(result)}`, fix);
+}

@@ -1,0 +1,87 @@
+import { lockMarkTexts, lockWorkload, type LaneState } from '../../../protocols/index.ts';
+import type { NodeProgram } from '../../../sim/index.ts';
+import { AdapterNode } from '../adapter-node.ts';
+import type { Contract } from '../contract.ts';
+import { REPLICA_VIEW } from '../leaders.ts';
+import type { AdapterSettings } from '../options.ts';
+import {
+  MAX_HOLD_TIMEOUTS,
+  startLockClient,
+  WAIT_TIMEOUTS,
+  type Contender,
+} from './lock-client.ts';
+import { LOCK_INVARIANTS, LockMonitor } from './lock-monitor.ts';
+
+const DURATION_TIMEOUTS = 12;
+/** A TCP connection can back off for as long as the faults have lasted, and a call can hang. */
+const RECOVERY_TIMEOUTS = DURATION_TIMEOUTS + 2 * WAIT_TIMEOUTS;
+/** Servers restart and drivers reconnect at their own pace, however short the lease is. */
+const RECONNECT_US = 30_000_000;
+const TONES = { waiter: 'bid', holder: 'lead', 'former holder': 'rest' } as const;
+
+/** A lock or a leader election, whose servers are the simulation's services. */
+export function createLockContract({ serviceNodes }: AdapterSettings): Contract<LockMonitor> {
+  if (serviceNodes.length === 0)
+    throw new TypeError(
+      'the contract "lock" needs a server that keeps the locks: add one, such as `services: { cache: redis() }`',
+    );
+  return {
+    mix: { increment: 1 },
+    keys: 1,
+    durationInTimeouts: DURATION_TIMEOUTS,
+    startClient: startLockClient,
+    monitor: {
+      create: (context) => new LockMonitor(context),
+      onNodeChange: (monitor, node, change) => {
+        if (change === 'crash') monitor.onCrash(node);
+      },
+    },
+    workload: lockWorkload,
+    checks: {
+      model: 'counter',
+      invariants: LOCK_INVARIANTS,
+      listSkipped: (_config, monitor) => monitor.listSkipped(),
+    },
+    liveness: {
+      recovery: ({ timeoutUs }, { clients, keys }) => [
+        {
+          name: 'timeout',
+          us: timeoutUs,
+          times: RECOVERY_TIMEOUTS + clients.length * (MAX_HOLD_TIMEOUTS + keys),
+        },
+        { name: 'reconnection', us: RECONNECT_US, times: 1 },
+      ],
+    },
+    report: {
+      view: REPLICA_VIEW,
+      createLaneReader: () => readLane,
+      markTexts: lockMarkTexts,
+      lockTimeline: ({ checker }) => checker.timeline,
+    },
+    search: {
+      goals: [{ name: 'takeover of a lost lock', isReached: ({ hasTakeover }) => hasTakeover }],
+      campaign: {
+        variants: [],
+        focuses: [
+          {
+            name: 'cut-off holders',
+            config: {},
+            kinds: ['long-isolate-client', 'isolate-client', 'one-way-clients', 'clog-client'],
+          },
+          {
+            name: 'stalled holders',
+            config: {},
+            kinds: ['long-pause-client', 'long-kill-client', 'pause-client', 'delay-clients'],
+          },
+        ],
+      },
+    },
+  };
+}
+
+function readLane(program: NodeProgram): LaneState | null {
+  if (!(program instanceof AdapterNode)) return null;
+  if (program.state === undefined) return { tone: 'rest', role: 'idle', label: '', fields: {} };
+  const { role, key } = program.state as Contender;
+  return { tone: TONES[role], role, label: key, fields: { key } };
+}
