@@ -203,6 +203,18 @@ export class HistoryBuilder {
     return index;
   }
 
+  /** Records that an operation of unknown outcome has turned out to have no effect. @internal */
+  ruleOut(index: number): void {
+    this.#status[index] = FAIL;
+    // Its process may have moved on, so the completion is inserted right after the invocation.
+    const position = this.#invoke[index]! + 1;
+    for (const column of [this.#invoke, this.#complete])
+      for (let other = 0; other < this.#count; other += 1)
+        if (column[other]! >= position && column[other] !== NEVER) column[other]! += 1;
+    this.#complete[index] = position;
+    this.#position += 1;
+  }
+
   /** Sets the error message of an operation. */
   explain(index: number, error: string): void {
     this.#error[index] = this.#errors.index(error);

@@ -51,6 +51,8 @@ interface Job {
 /** The outcome of an operation that was still queued at the end. It definitely had no effect. */
 const NEVER_SENT: Outcome = { type: 'fail', error: 'its client was busy until the end' };
 
+const CRASHED: Outcome = { type: 'info', error: CLIENT_CRASHED, endsSession: true };
+
 /** The retry interval for a client that is down or paused. */
 const RETRY_US = 10_000;
 
@@ -216,8 +218,14 @@ export class ClientDriver {
 
   /** Completes the pending operations of a crashed client with an unknown outcome. */
   onCrash(): void {
-    for (const [token] of this.#pending.entries())
-      this.complete(token, { type: 'info', error: CLIENT_CRASHED, endsSession: true });
+    for (const [token] of this.#pending.entries()) this.complete(token, CRASHED);
+  }
+
+  /** Records an operation that the client's crash may have performed, at any time from now on. */
+  recordCrashEffect(operation: OperationRequest, process: number): void {
+    const job: Job = { operation, id: null, then: null, invocation: null };
+    this.#recordInvocation(job, process);
+    this.#end(job, CRASHED);
   }
 
   #scheduleNext(delayUs: number): void {
@@ -259,12 +267,12 @@ export class ClientDriver {
     return token;
   }
 
-  #recordInvocation(job: Job): { readonly token: number } {
+  #recordInvocation(
+    job: Job,
+    process = this.#freeProcesses.pop() ?? this.#newProcess(),
+  ): { readonly token: number } {
     this.#token += 1;
-    const invocation = {
-      token: this.#token,
-      process: this.#freeProcesses.pop() ?? this.#newProcess(),
-    };
+    const invocation = { token: this.#token, process };
     job.invocation = invocation;
     const { operation } = job;
     const { simulation } = this.host;

@@ -11,7 +11,10 @@ import { isStore } from '../metrics/by-operation.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { HistoryValues, OperationSource, type WorkloadState } from './workload.ts';
 import { ClientDriver, type DriverListener } from './client-driver.ts';
+import { LockHolders } from './lock-holders.ts';
 import { formatCompletion } from '../monitors/key-events.ts';
+
+const LOCK_MODELS: readonly unknown[] = ['mutex', 'lock', 'fenced-lock'];
 
 /** The parts of `World` that the clients use. */
 interface ClientsContext {
@@ -43,6 +46,10 @@ export class Clients implements DriverListener {
   readonly #state: WorkloadState;
   /** The driver of each node that can record operations, which may include servers. */
   readonly #driversByNode = new Map<NodeId, ClientDriver>();
+  /** Null unless a lock model may check the history. */
+  readonly #holders: LockHolders | null;
+  /** True while the release of a crashed holder is recorded, which no client has invoked. */
+  #isImplied = false;
   #arrivalCount = 0;
   #isStopped = false;
 
@@ -56,6 +63,9 @@ export class Clients implements DriverListener {
     const { subject, workload, config } = world.scenario;
     this.dialect = { initial: subject.initialState?.(config) ?? null };
     const model = getModel(subject);
+    const mayInfer = model === null && subject.withoutModel !== undefined;
+    this.#holders =
+      mayInfer || LOCK_MODELS.includes(model) ? new LockHolders(model === 'mutex') : null;
     const isChecked = model !== null || subject.initialState !== undefined;
     const keepsValues = isChecked || options.verdictsOnly !== true;
     this.history = new HistoryBuilder(undefined, new ValueTable(keepsValues));
@@ -151,8 +161,16 @@ export class Clients implements DriverListener {
     }
   }
 
+  /** A dead holder is not a second holder, so its crash counts as a release of unknown outcome. */
   onCrash(node: NodeId): void {
-    this.#driversByNode.get(node)?.onCrash();
+    const driver = this.#driversByNode.get(node);
+    driver?.onCrash();
+    this.#isImplied = true;
+    for (const hold of this.#holders?.listHeldBy(node) ?? []) {
+      hold.crashIndex = this.history.length;
+      driver!.recordCrashEffect(hold.release, hold.process);
+    }
+    this.#isImplied = false;
   }
 
   onInvoke(
@@ -165,6 +183,8 @@ export class Clients implements DriverListener {
     if (this.#world.scenario.subject.witness !== undefined) this.requests.push(operation);
     this.peers?.onInvoke(client.id, this.history.length - 1);
     this.follower?.invoke(process, operation, recordedValue);
+    if (this.#isImplied) return;
+    this.#holders?.onInvoke(process, operation);
     this.#trigger(id, operation, 'invoke');
   }
 
@@ -182,6 +202,11 @@ export class Clients implements DriverListener {
       this.violationEvent = simulation.trace.events;
       simulation.stop();
     }
+    if (this.#isImplied) return;
+    const released = this.#holders?.onComplete(client.id, process, operation, outcome);
+    // The lock outlived the crash. A spare release would excuse a later second holder.
+    if (released !== undefined && released.crashIndex !== null)
+      this.history.ruleOut(released.crashIndex);
     if (id !== null)
       required.onOutcome(id, outcome, () => formatCompletion(client.name, operation, outcome));
     this.#trigger(id, operation, 'complete');
