@@ -121,7 +121,7 @@ export type {
   RequestWindow,
   Trigger,
 } from './faults/fault.ts';
-export { generateLongFaults, type SystemTimes } from './faults/long-faults.ts';
+export { generateLongFaults, withReplicaOutage, type SystemTimes } from './faults/long-faults.ts';
 export { mayHaveDropped, type LostMessage } from './faults/lost-message.ts';
 export {
   affectsClients,

@@ -103,7 +103,16 @@ export function compileNemesis(
   const profile = { weights, gapMinUs, gapMaxUs, forMinUs, forMaxUs };
   const hasOwnWeights = entry.weights !== undefined;
   const aimed = entry.aimed !== undefined && { aimedPpm: parsePercentPpm(entry.aimed) };
-  return { profile, ...(isAuto && { isAuto }), ...aimed, hasOwnWeights, fromUs, untilUs };
+  const outage = entry.profile === 'services' && !hasOwnWeights && { hasReplicaOutage: true };
+  return {
+    profile,
+    ...(isAuto && { isAuto }),
+    ...outage,
+    ...aimed,
+    hasOwnWeights,
+    fromUs,
+    untilUs,
+  };
 }
 
 /** Reports the settings that cannot be combined with services or the profile `auto`. */

@@ -12,6 +12,7 @@ import {
   RandomStream,
   replaceLeader,
   SHORT_KINDS,
+  withReplicaOutage,
   type AimOptions,
   type Fault,
   type NemesisKind,
@@ -64,7 +65,13 @@ export function createFaultSchedule(scenario: Scenario, simulation: Simulation):
     const fault = confine({ ...drawn, id, action });
     return roles.quorum.length < servers.length ? widenShare(fault, servers) : fault;
   };
-  const short = generateSchedule(profile, fromUs, untilUs, createStream('schedule'), omitted);
+  const short = withReplicaOutage(
+    generateSchedule(profile, fromUs, untilUs, createStream('schedule'), omitted),
+    nemesis.hasReplicaOutage === true ? listReplicaGroups(scenario) : [],
+    fromUs,
+    untilUs,
+    createStream('replicas'),
+  );
   const long = generateLongFaults(profile, fromUs, untilUs, times, createStream('long'), omitted);
   const combine = (timed: readonly Fault[]): Fault[] => [
     ...scheduled,
@@ -95,6 +102,13 @@ export function createFaultSchedule(scenario: Scenario, simulation: Simulation):
     },
     aimsAtOnDemandMarks: stream.chance(ON_DEMAND_MARKS_PPM),
   };
+}
+
+/** A scenario may have fewer nodes than its simulation. */
+function listReplicaGroups({ subject: { replicaGroups = [] }, servers }: Scenario): string[][] {
+  return replicaGroups
+    .map((group) => group.filter((name) => servers.includes(name)))
+    .filter(({ length }) => length > 1);
 }
 
 /** An outage of a client matters most while it holds a lock. */

@@ -64,6 +64,7 @@ export function createServicesSubject(definition: ServicesDefinition): CheckedSu
     needsTrace: watched !== undefined,
     hasEventualChecks: (monitor) => monitor?.hasEventualRules === true,
     serviceNodes: [...(watched?.programs ?? [])],
+    replicaGroups: definition.replicaGroups ?? [],
     setupNodes,
     hasCalendar: definition.hasCalendar ?? false,
     httpMocks: definition.httpMocks ?? [],

@@ -54,6 +54,8 @@ export interface ServiceNodes {
   /** See `RunSubject.hasCalendar`. */
   readonly hasCalendar?: boolean | undefined;
   readonly httpMocks?: readonly string[] | undefined;
+  /** See `RunSubject.replicaGroups`. */
+  readonly replicaGroups?: readonly (readonly string[])[];
   /** The replicated servers. */
   readonly clusters?: readonly ClusterLayout[];
 }
@@ -161,6 +163,7 @@ export function createServiceNodes(
     hasCalendar: needsRuntime,
     httpMocks: setup.mocks.filter((name) => isHttpMock(services[name]!)),
     clusters: setup.clusters,
+    replicaGroups: listReplicaGroups(services),
   };
 }
 
@@ -227,6 +230,21 @@ function listMonitoredNodes(
     isMock(source) ? [[name, source.listSideEffects] as const] : [],
   );
   return { programs: new Set(programs), clients, done: new Map(done) };
+}
+
+/**
+ * Replicas that need their own settings are written as separate services. They run the same
+ * program, and their names end in a number or a single letter: `node1`, `node-a`.
+ */
+function listReplicaGroups(services: NonNullable<ServiceOptions['services']>): string[][] {
+  const groups = new Map<string, string[]>();
+  for (const [name, source] of Object.entries(services)) {
+    if (typeof source === 'function' || isCounted(source) || source.job === true) continue;
+    const entries = resolveServiceCommand(name, source).processes.map(({ entry }) => entry);
+    const key = JSON.stringify([name.replace(/(?:\d+|(?<![a-z])[a-z])$/i, ''), entries]);
+    groups.set(key, [...(groups.get(key) ?? []), ...listMembers(name, source)]);
+  }
+  return [...groups.values()].filter(({ length }) => length > 1);
 }
 
 function isCounted(source: object): source is readonly [NodeSource, number] {

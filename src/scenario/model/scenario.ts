@@ -164,6 +164,8 @@ export interface Scenario {
     readonly isAuto?: boolean;
     /** True if the scenario lists the fault kinds itself, rather than naming a profile. */
     readonly hasOwnWeights?: boolean;
+    /** True if some runs cut a replica of a service off for a long time. */
+    readonly hasReplicaOutage?: boolean;
     /** The share of the runs whose short faults are aimed, if the scenario sets it. */
     readonly aimedPpm?: number;
     readonly fromUs: number;

@@ -46,6 +46,8 @@ interface SubjectInterface<Monitor> extends Omit<
   readonly needsTrace: boolean;
   /** The nodes that run the user's own Node.js programs, without jobs, servers and mocks. */
   readonly serviceNodes: readonly string[];
+  /** The nodes of each of the user's services that has several replicas. */
+  readonly replicaGroups?: readonly (readonly string[])[];
   /** The nodes that have finished before the first fault, such as jobs. */
   readonly setupNodes: readonly string[];
   /** True if a service, a server or a client function can read the date. */
@@ -134,4 +136,10 @@ export function omitSetupNodes({ setupNodes }: RunSubject, nodes: readonly strin
 /** Returns the name that selects a protocol's defaults and roles. A variant has its original's. */
 export function getBaseName({ basedOn, name }: RunSubject): string {
   return basedOn ?? name;
+}
+
+/** Returns true if it brings its own nodes and scenario, as the result of `simulation()` does. */
+export function isFromSimulation(definition: ProtocolDefinition): boolean {
+  const { kind, adapter } = toRunSubject(definition);
+  return kind !== 'protocol' || adapter !== undefined;
 }

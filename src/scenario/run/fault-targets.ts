@@ -32,6 +32,7 @@ export function createFaultWorld(world: TargetContext): FaultWorld {
     quorum: toIds(omitSetupNodes(subject, quorum)),
     clients: toIds(clients),
     linked: toIds(subject.listLinkedNodes({ servers, clients })),
+    replicaGroups: subject.replicaGroups?.map(toIds) ?? [],
     clientRole: createClientRole(world, moving),
     healUs: scenario.durationUs,
     roleOf: (node) => roles.roleOf(node),

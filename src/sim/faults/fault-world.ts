@@ -22,6 +22,8 @@ export interface FaultWorld {
    * both sides of a partition. It includes the clients when they are ordinary nodes.
    */
   readonly linked?: readonly NodeId[];
+  /** The nodes of each service that has several replicas. */
+  readonly replicaGroups?: readonly (readonly NodeId[])[];
   /** The servers that `majority` and `minority` count. Defaults to all servers. */
   readonly quorum?: readonly NodeId[];
   readonly clientRole?: ClientRole | undefined;
@@ -50,6 +52,17 @@ export function resolveLinkEnd(
 
 export function getLinkedNodes({ linked, servers }: FaultWorld): readonly NodeId[] {
   return linked ?? servers;
+}
+
+/**
+ * Lists the nodes on both sides of a cut around `targets`. If it divides the replicas of a service,
+ * clients reach both sides, because only they can observe a split brain.
+ */
+export function listNodesToSplit(world: FaultWorld, targets: readonly NodeId[]): readonly NodeId[] {
+  const { servers, clients, replicaGroups = [] } = world;
+  if (targets.some((node) => clients.includes(node))) return [...servers, ...clients];
+  const divided = replicaGroups.filter((group) => group.some((node) => !targets.includes(node)));
+  return divided.flat().some((node) => targets.includes(node)) ? servers : getLinkedNodes(world);
 }
 
 /**

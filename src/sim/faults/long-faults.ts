@@ -74,6 +74,36 @@ export function generateLongFaults(
 }
 
 /**
+ * In one of three runs, cuts a replica of a service off for at least a third of the run. That
+ * replaces the short faults of the period, because each restart would reset an election timer.
+ */
+export function withReplicaOutage(
+  short: readonly Fault[],
+  replicaGroups: readonly (readonly string[])[],
+  fromUs: number,
+  untilUs: number,
+  stream: RandomStream,
+): readonly Fault[] {
+  if (replicaGroups.length === 0 || stream.below(3) > 0) return short;
+  const group = stream.pick(replicaGroups);
+  const names = [stream.pick(group)];
+  // The first also cuts it off from a lease in a database. The second lets a proxy reach it.
+  const action = stream.pick<FaultAction>([
+    { kind: 'isolate', target: { kind: 'nodes', names } },
+    { kind: 'partition', groups: [names, group.filter((name) => name !== names[0])] },
+  ]);
+  const spanUs = untilUs - fromUs;
+  const forUs = drawMillisUs(stream, spanUs / 3, (spanUs * 2) / 3);
+  const atUs = fromUs + drawMillisUs(stream, 0, spanUs - forUs);
+  const isDuring = ({ start }: Fault): boolean =>
+    'atUs' in start && start.atUs >= atUs && start.atUs < atUs + forUs;
+  return [
+    ...short.filter((fault) => !isDuring(fault)),
+    { id: 'long-cut', start: { atUs }, end: { forUs }, action },
+  ];
+}
+
+/**
  * Drops responses while copies of requests are late, if the profile drops any. A copy matters most
  * while its client still waits.
  */

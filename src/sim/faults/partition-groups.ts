@@ -1,6 +1,6 @@
 import type { NodeId } from '../engine/env.ts';
 import type { RandomStream } from '../engine/random.ts';
-import { getLinkedNodes, getQuorumShare, resolveTarget, type FaultWorld } from './fault-world.ts';
+import { getQuorumShare, listNodesToSplit, resolveTarget, type FaultWorld } from './fault-world.ts';
 
 /** The words that select one node of a partition's group when the fault starts. */
 export const GROUP_ROLES: readonly string[] = [
@@ -68,8 +68,5 @@ function listSet(
 ): readonly NodeId[] {
   if (keyword !== 'rest')
     return resolveTarget(world, { kind: keyword as 'followers' | 'servers' | 'clients' }, stream);
-  // As with `isolate`, clients reach every group unless the partition involves one of them.
-  return taken.some((node) => world.clients.includes(node))
-    ? [...world.servers, ...world.clients]
-    : getLinkedNodes(world);
+  return listNodesToSplit(world, taken);
 }

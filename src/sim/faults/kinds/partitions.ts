@@ -24,6 +24,7 @@ import { requiredKey } from '../fault-keys.ts';
 import {
   getLinkedNodes,
   findNode,
+  listNodesToSplit,
   resolveLinkEnd,
   resolveTarget,
   type FaultWorld,
@@ -61,7 +62,7 @@ export const PARTITIONS = {
   }),
   isolate: defineFault({
     description:
-      'the target is cut off from the other servers in both directions; clients reach both sides',
+      'the target is cut off from the other servers in both directions; clients still reach a server of a protocol or one replica of your service, but no other target',
     on: 'links',
     keys: { target: TARGET },
     begin: ({ target }, context) => {
@@ -242,14 +243,8 @@ function cutAll({ world, effect }: FaultContext, links: Cuts): FaultUndo {
   });
 }
 
-/**
- * Returns the links between the targets and the other servers. Clients still reach both sides
- * unless a target is a client.
- */
 function isolateFromAll(world: FaultWorld, targets: readonly NodeId[]): Cuts {
-  const all = targets.some((node) => world.clients.includes(node))
-    ? [...world.servers, ...world.clients]
-    : getLinkedNodes(world);
+  const all = listNodesToSplit(world, targets);
   return splitGroups([targets, all.filter((node) => !targets.includes(node))]);
 }
 
