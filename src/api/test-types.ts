@@ -1,5 +1,6 @@
 // The types that the main entry point and that of every test runner export.
 export type {
+  AdapterTestOptions,
   CampaignTest,
   CampaignTestOptions,
   ConnectionChoice,

@@ -18,7 +18,7 @@ import { onNextMacrotask } from '../sim/index.ts';
 import { addHelp, HELP_STYLE } from './help.ts';
 import { exitForError } from './io/exit-for-error.ts';
 import { checkFlagCombinations, getCommandPath } from './inputs/flag-combinations.ts';
-import { setChosenProtocol } from './inputs/protocol-option.ts';
+import { setChosenProtocol, suiteReplacements } from './inputs/protocol-option.ts';
 import { EXIT } from './io/exit-codes.ts';
 import { print, printStderr } from './io/output.ts';
 import { endProgress, ProgressPrinter, type ProgressMode } from './io/progress.ts';
@@ -72,7 +72,7 @@ export function createProgram(setExit: SetExit): Command {
     .addOption(
       new Option(
         '--protocol <file>',
-        "load a protocol from a TypeScript or JavaScript file, and run it in place of the scenario's if no scenario names it",
+        "load a protocol, or a simulation with an adapter, from a file, and run it in place of the scenario's if no scenario names it",
       )
         .argParser((file: string, before: readonly string[]) => [...before, file])
         .default([], 'none'),
@@ -80,12 +80,13 @@ export function createProgram(setExit: SetExit): Command {
     .hook('preAction', async (_, command) => {
       checkFlagCombinations(command);
       setChosenProtocol(null);
+      suiteReplacements.clear();
       // Shows the phases of a command that has no progress of its own.
       const { quiet, json, progress: mode = 'auto' } = command.opts<ProgressFlags>();
       const progress = new ProgressPrinter(quiet === true ? 'none' : mode, json === true);
       // `init` receives the entry file of a service, which must not be loaded here.
       if (command.name() === 'init') return;
-      // These commands need none of the user's code.
+      // These commands need none of the user's code, or load it themselves.
       if (['check', 'help', 'ui'].includes(command.name())) return;
       const { protocol } = program.opts<{ readonly protocol: readonly string[] }>();
       if (command.name() === 'merge' && protocol.length === 0) return;

@@ -120,3 +120,4 @@ export { recordRun, type RecordedRun } from './trace/recorded-run.ts';
 export { StreamingRun } from './trace/streaming-run.ts';
 export { findMainViolation, findViolationRow } from './trace/violation-row.ts';
 export type { GuideTopic, PlaygroundData, PlaygroundScenario } from './html/playground-data.ts';
+export { describeUnchecked } from './campaign/campaign-notes.ts';

@@ -66,6 +66,7 @@ export { STORE_METRICS, type StoreMetricName } from './metrics/store-metric-tabl
 export {
   addProtocol,
   getProtocolFile,
+  isBasedOnBuiltIn,
   isSelfContained,
   markSelfContained,
   PROTOCOLS,
@@ -264,6 +265,7 @@ export { runtime, waitForServices } from './services/lifecycle/service-runtime.t
 export { createServicesSubject, type PlantedNodes } from './define/services-subject.ts';
 export {
   omitSetupNodes,
+  isFromSimulation,
   toRunSubject,
   type Protocols,
   type RunSubject,
@@ -308,3 +310,4 @@ export type {
   ContractName,
 } from './adapters/options.ts';
 export type { StoreOperations, StoreRequest } from './adapters/store/store-contract.ts';
+export { CONTRACTS } from './adapters/catalogue.ts';

@@ -153,3 +153,4 @@ export { MAX_RUNS, type TrialLimits } from './shrink/trials.ts';
 export { ScenarioSearch, type Searchable } from './keywords/search-scenarios.ts';
 export { findBrokenAssumption, findFailure, shrinkFoundFailure } from './mutants/find-failure.ts';
 export { isSuite, withoutSuiteTag } from './documents/suite.ts';
+export { listUnchecked } from './campaign/skip-tally.ts';

@@ -20,6 +20,7 @@ import {
   type ShrinkResult,
   type Subject,
 } from '../search/index.ts';
+import { describeUnchecked } from '../report/index.ts';
 import { loadSubject } from './load-subject.ts';
 import {
   DEFAULT_TIMEOUT_MS,
@@ -47,6 +48,8 @@ export interface FailedCampaign {
   /** The smallest run with the same failure, or null if shrinking is disabled. */
   readonly shrunk: ShrinkResult | null;
   readonly run: RunResult;
+  /** The test file, if it defines the simulation itself. */
+  readonly testFile?: string;
 }
 
 /** Formats the error message of a failed campaign. */
@@ -119,15 +122,29 @@ export function createCampaignTest(
     const timeoutMs = options.timeoutMs ?? DEFAULT_TIMEOUT_MS;
     const body = async (): Promise<void> => {
       const subject = await loadSubject(scenario, options);
-      const result = await runTestCampaign(subject, options, env);
-      for (const { message } of result.tally.notes ?? []) printNote(name, message);
-      const problem =
-        (await onNextMacrotask(() => describeFailure(name, result, subject, options, format))) ??
-        checkSeedCount(name, result.tally.runs, selectSeeds(options, env).count, timeoutMs, env);
+      const problem = await checkCampaign(name, subject, options, format, env);
       if (problem !== null) throw createTestError(problem, declared);
     };
     register(name, withMaskedErrors(body), timeoutMs);
   };
+}
+
+/** Runs the campaign of a test. Returns its error message, or null if it passed. */
+export async function checkCampaign(
+  name: string,
+  subject: Subject,
+  options: CampaignTestOptions,
+  format: CampaignFormatter,
+  env: Environment,
+): Promise<string | null> {
+  const { timeoutMs = DEFAULT_TIMEOUT_MS } = options;
+  const result = await runTestCampaign(subject, options, env);
+  for (const { message } of result.tally.notes ?? []) printNote(name, message);
+  for (const message of describeUnchecked(result.tally)) printNote(name, message);
+  return (
+    (await onNextMacrotask(() => describeFailure(name, result, subject, options, format))) ??
+    checkSeedCount(name, result.tally.runs, selectSeeds(options, env).count, timeoutMs, env)
+  );
 }
 
 /** Runs the campaign of a test and returns its result without checking it. */

@@ -1,5 +1,6 @@
-import type { Expanded, ParsedSpec, ServiceNodes } from '../scenario/index.ts';
+import type { Expanded, ParsedSpec, ServiceNodes, SimulationModule } from '../scenario/index.ts';
 import { slugify } from '../util/index.ts';
+import type { CampaignTestOptions } from './campaign-test.ts';
 import type { SimTestOptions } from './sim-test.ts';
 import type { SimWorld } from './sim-world.ts';
 
@@ -11,6 +12,15 @@ export interface DeclaredTest extends Pick<ParsedSpec, 'spec' | 'numeric'> {
   readonly options: Omit<Expanded<SimTestOptions>, keyof ServiceNodes> & ServiceNodes;
   readonly body: (sim: SimWorld) => Promise<void>;
 }
+
+/** A `simTest` call with the option `adapter`. */
+export interface AdapterTest {
+  readonly name: string;
+  readonly simulation: SimulationModule;
+  readonly options: CampaignTestOptions & { readonly timeoutMs: number };
+}
+
+export type AnyTest = DeclaredTest | AdapterTest;
 
 /** The name is also used for the directory of the test's saved runs. */
 const MAX_NAME_LENGTH = 60;

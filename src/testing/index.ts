@@ -25,3 +25,4 @@ export {
   type TestRunnerAdapter,
 } from './runner-adapter.ts';
 export type { ConnectionChoice, ConnectionRoute, FaultPlan } from './fault-plan.ts';
+export type { AdapterTestOptions } from './adapter-test.ts';

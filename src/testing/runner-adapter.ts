@@ -6,6 +6,7 @@
 import { relative } from 'node:path';
 
 import { quoteShellArgument } from '../report/index.ts';
+import type { AdapterTestOptions } from './adapter-test.ts';
 import { createCampaignTest, type CampaignTestOptions } from './campaign-test.ts';
 import type { RegisterTest } from './runner.ts';
 import { createSimTest, type SimTestOptions } from './sim-test.ts';
@@ -26,11 +27,10 @@ export interface TestRunnerAdapter {
 }
 
 /** The type of `simTest`. */
-export type SimTest = (
-  name: string,
-  options: SimTestOptions,
-  body: (sim: SimWorld) => Promise<void>,
-) => void;
+export interface SimTest {
+  (name: string, options: AdapterTestOptions): void;
+  (name: string, options: SimTestOptions, body: (sim: SimWorld) => Promise<void>): void;
+}
 
 /** The type of `campaign`. */
 export type CampaignTest = (
@@ -53,6 +53,7 @@ export function simTestWith(adapter: TestRunnerAdapter): SimTest {
     adapter.register,
     (failed) => formatSeedFailure(failed, adapter.rerun),
     process.env,
+    (failed) => formatCampaignFailure(failed, adapter.rerun),
   );
 }
 

@@ -20,7 +20,14 @@ import {
 } from '../scenario/index.ts';
 import { EndlessEventError, firstDivergence, onNextMacrotask, type RunNote } from '../sim/index.ts';
 import { formatDivergence } from '../search/index.ts';
-import { TestNames, type DeclaredTest } from './declared-test.ts';
+import {
+  declareAdapterTest,
+  hasAdapter,
+  runAdapterTest,
+  type AdapterTestOptions,
+} from './adapter-test.ts';
+import type { CampaignFormatter } from './campaign-test.ts';
+import { TestNames, type AnyTest, type DeclaredTest } from './declared-test.ts';
 import { explainSeed, type ExplainedSeed } from './explain-seed.ts';
 import { TestCollection } from './test-collection.ts';
 import { NotExercisedError, type SimWorld } from './sim-world.ts';
@@ -127,10 +134,15 @@ const SIM_TEST: EntryPoint = {
 
 function declareTest(
   names: Pick<DeclaredTest, 'name' | 'scenarioName'>,
-  options: SimTestOptions,
-  body: DeclaredTest['body'],
-): DeclaredTest {
+  options: SimTestOptions | AdapterTestOptions,
+  body: DeclaredTest['body'] | undefined,
+): AnyTest {
+  if (hasAdapter(options)) return declareAdapterTest(names, options, body);
   const { spec, numeric, problems } = parseSpec(SIM_TEST, options);
+  if (body === undefined)
+    throw new TypeError(
+      `simTest(): "${names.name}" needs a body, such as (sim) => sim.run('5s'), or an \`adapter\``,
+    );
   const stored = expandCompose(toStoredDefinition(options, problems), problems);
   const test = {
     ...names,
@@ -164,7 +176,12 @@ export function createSimTest(
   register: RegisterTest,
   formatFailure: SeedFormatter,
   env: Environment,
-): (name: string, options: SimTestOptions, body: (sim: SimWorld) => Promise<void>) => void {
+  formatCampaign: CampaignFormatter = ({ bucket }) => `seed ${bucket.seed}: ${bucket.sentence}`,
+): (
+  name: string,
+  options: SimTestOptions | AdapterTestOptions,
+  body?: (sim: SimWorld) => Promise<void>,
+) => void {
   const namesByFile = new Map<string, TestNames>();
   return function simTest(name, options, body) {
     const declared = captureCallSite(simTest);
@@ -176,6 +193,16 @@ export function createSimTest(
     const file = findUserFile(declared) ?? name;
     if (!namesByFile.has(file)) namesByFile.set(file, new TestNames());
     const declaration = declareTest(namesByFile.get(file)!.assign(name), options, body);
+    if ('simulation' in declaration) {
+      const format: CampaignFormatter = (failed) =>
+        formatCampaign({ ...failed, name, testFile: file });
+      const test = async (): Promise<void> => {
+        const problem = await runAdapterTest(declaration, file, format, env);
+        if (problem !== null) throw createTestError(problem, declared);
+      };
+      register(name, withMaskedErrors(test), declaration.options.timeoutMs);
+      return;
+    }
     // The runner knows the test by its title, without a number.
     const format: SeedFormatter = (failed) => formatFailure({ ...failed, name });
     const timeoutMs = options.timeoutMs ?? DEFAULT_TIMEOUT_MS;

@@ -1,7 +1,7 @@
 import { AsyncLocalStorage } from 'node:async_hooks';
 
 import type { Omission } from '../search/index.ts';
-import { TestNames, type DeclaredTest } from './declared-test.ts';
+import { TestNames, type AnyTest } from './declared-test.ts';
 
 export type Hook = () => unknown;
 export type Mode = 'run' | 'skip' | 'only';
@@ -16,7 +16,7 @@ export class Block {
   readonly afterEach: Hook[] = [];
   readonly afterAll: Hook[] = [];
   /** The simTests and inner blocks, in the order in which a runner runs them. */
-  readonly children: (Block | DeclaredTest)[] = [];
+  readonly children: (Block | AnyTest)[] = [];
   /** The inner blocks that are deferred or asynchronous. */
   readonly pending: (() => Promise<void>)[] = [];
 
@@ -42,7 +42,7 @@ export class Block {
 }
 
 export interface CollectedTest {
-  readonly test: DeclaredTest;
+  readonly test: AnyTest;
   readonly block: Block;
 }
 
@@ -89,7 +89,7 @@ export class TestCollection {
     });
   }
 
-  addSimTest(test: DeclaredTest): void {
+  addSimTest(test: AnyTest): void {
     this.block.children.push(test);
   }
 

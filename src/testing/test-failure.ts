@@ -43,8 +43,9 @@ export function formatCampaignFailure(failed: FailedCampaign, rerun: RerunTest):
   const count = `${formatFailureName(bucket.signature, bucket.sentence)}: ${bucket.count} of ${result.tally.runs} runs, shortest seed ${bucket.seed}`;
   // A protocol that was passed as an object has no file, so the CLI could not load a saved run.
   const isKnown =
+    failed.testFile !== undefined ||
     PROTOCOLS[subject.document.protocol] === subject.protocols[subject.document.protocol];
-  const code = getProtocolFile(subject.document.protocol);
+  const code = failed.testFile ?? getProtocolFile(subject.document.protocol);
   const modules = code === null ? [] : [code];
   return formatFailure(
     { subject, run, shrunk, modules: isKnown ? modules : null },

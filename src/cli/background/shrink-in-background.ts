@@ -36,15 +36,20 @@ export interface ShrinkBudget {
 
 type Limits = Partial<TrialLimits>;
 
+/** A run with an adapter starts Node.js processes, and shrinking needs a few hundred runs. */
+const ADAPTER_TIME_FACTOR = 8;
+
 /** A limit that the user sets replaces the default limit, whether that is on runs or on time. */
 function resolveLimits({ subject, budget }: ShrinkJob): Limits {
   const { timeMs, runs, defaultTimeMs } = budget;
   if (timeMs !== undefined) return { maxMs: timeMs, maxRuns: runs ?? MAX_RUNS };
   const limit = runs === undefined ? {} : { maxRuns: runs };
-  if (getRunSubject(subject).kind === 'services') return limit;
+  const { kind, adapter } = getRunSubject(subject);
+  if (kind === 'services') return limit;
+  const factor = adapter === undefined ? 1 : ADAPTER_TIME_FACTOR;
   return {
     ...limit,
-    maxMs: runs === undefined ? defaultTimeMs : Infinity,
+    maxMs: runs === undefined ? factor * defaultTimeMs : Infinity,
     explainMs: defaultTimeMs,
   };
 }

@@ -113,7 +113,12 @@ function createWorld(name: string, options: ExploreCommandOptions): SmallWorld {
   if (entries.length > 1)
     throw new CommandError(`"${name}" matches ${entries.length} scenarios; name one of them`);
   const { file } = withChanges(entries)[0]!;
-  printWarnings(loadScenario(file));
+  const loaded = loadScenario(file);
+  if (loaded.subject.adapter !== undefined)
+    throw new CommandError(
+      `cannot explore ${loaded.name}: an adapter runs in Node.js processes, whose states cannot be compared. Use \`splitbrain fuzz ${entries[0]!.file}\``,
+    );
+  printWarnings(loaded);
   const read = readSubject(readSource(file), file);
   const subject: Subject =
     options.bug === undefined

@@ -1,7 +1,8 @@
-import { existsSync, statSync } from 'node:fs';
-import { dirname, join, relative, resolve } from 'node:path';
+import { existsSync, readdirSync, statSync } from 'node:fs';
+import { basename, dirname, join, relative, resolve } from 'node:path';
 
 import { packageVersion, quoteShellArgument } from '../../report/index.ts';
+import { CONTRACTS, type ContractName } from '../../scenario/index.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { readText } from '../inputs/find-scenarios.ts';
 import { readProject, type Project, type Runner } from '../init/project.ts';
@@ -25,11 +26,14 @@ import { formatTable, packagePath, visible } from '../../util/index.ts';
 
 export interface InitOptions extends ChosenFiles {
   readonly example?: boolean;
+  readonly adapter?: ContractName;
   /** Files with recorded requests. */
   readonly requests?: readonly string[];
 }
 
 const INSTALLED = join('node_modules', 'splitbrain');
+/** The library that the template of the contract `log` calls. */
+const EXAMPLE_RAFT = ['examples/own-raft/raft.mjs', 'examples/own-raft/store.mjs'];
 const MAX_OFFERED_RECORDINGS = 5;
 const MANIFEST = { private: true, type: 'module', scripts: { test: 'vitest run' } };
 
@@ -93,6 +97,7 @@ export async function init(folder: string, options: InitOptions): Promise<number
     throw new CommandError(
       `${folder} is neither a folder nor a source file. Pass a Compose file with --compose, and an API description with --openapi.`,
     );
+  if (options.adapter !== undefined) return initAdapter(folder, options.adapter);
   const written = options.example === true ? null : await writeSimulation(folder, options);
   if (written !== null) finishProject(folder, written);
   else if (options.requests === undefined) initExample(folder);
@@ -101,6 +106,26 @@ export async function init(folder: string, options: InitOptions): Promise<number
       `${resolve(folder)} has no service to send the requests to. Pass the project's folder, or the entry file of a service.`,
     );
   return written?.isUsable === false ? EXIT.inconclusive : EXIT.ok;
+}
+
+/** Copies the template of a contract, which passes its suite as it is. */
+function initAdapter(folder: string, contract: ContractName): number {
+  const template = `templates/adapters/${contract}`;
+  const own = readdirSync(packagePath(template))
+    .sort()
+    .map((name) => `${template}/${name}`);
+  const target = `${EXAMPLE_FOLDER}/${contract}`;
+  for (const file of [...own, ...(contract === 'log' ? EXAMPLE_RAFT : [])])
+    createFile(join(folder, target, basename(file)), readText(packagePath(file)));
+  const suite = CONTRACTS[contract].suites[0]!;
+  printNextSteps([
+    ...listFolderChange(folder),
+    ...listInstallSteps(findUp(INSTALLED, folder) === null ? ['splitbrain'] : []),
+    [`npx splitbrain fuzz ${suite} --protocol ${target}/simulation.mjs`, 'test the example'],
+    [`edit ${target}/adapter.mjs`, 'call your own code'],
+    [`edit ${target}/simulation.mjs`, 'state its timeout and assumptions'],
+  ]);
+  return EXIT.ok;
 }
 
 function finishProject(folder: string, written: WrittenSimulation): void {

@@ -26,16 +26,8 @@ import { openInBrowser, writePage } from '../report/page-files.ts';
  */
 export async function report(args: readonly string[], options: ReportOptions): Promise<number> {
   const parts = await buildReport(args, options);
-  const data: ReportData = {
-    format: REPORT_FORMAT,
-    splitbrain: packageVersion(),
-    divergence: null,
-    campaign: null,
-    live: null,
-    ...parts.data,
-  };
   const file = options.out ?? parts.file;
-  const html = render(data);
+  const html = renderParts(parts);
   writePage(file, html, 'report', '-o');
   print(`Report  ${file}  (${formatSize(html.length)})`);
   print(`        ${pathToFileURL(resolve(file)).href}`);
@@ -106,7 +98,15 @@ function isFile(path: string): boolean {
   return existsSync(path) && statSync(path).isFile();
 }
 
-function render(data: ReportData): string {
+export function renderParts(parts: ReportParts): string {
+  const data: ReportData = {
+    format: REPORT_FORMAT,
+    splitbrain: packageVersion(),
+    divergence: null,
+    campaign: null,
+    live: null,
+    ...parts.data,
+  };
   try {
     return renderReport(data);
   } catch (error) {

@@ -7,7 +7,10 @@ import { join } from 'node:path';
 import { MAX_PLAYGROUND_EVENTS, renderPlayground } from '../../report/index.ts';
 import { compileSource, PROTOCOLS, runScenario } from '../../scenario/index.ts';
 import type { ScenarioDocument } from '../../search/index.ts';
+import { onNextMacrotask } from '../../sim/index.ts';
 import { isBundled, selectScenarios } from '../inputs/find-scenarios.ts';
+import { loadChangedScenarios } from '../inputs/load-changed.ts';
+import { loadUserCode } from '../inputs/load-user-code.ts';
 import { resolveCodeFile } from '../inputs/module-argument.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { print, printStderr } from '../io/output.ts';
@@ -15,10 +18,12 @@ import { catchSignals } from '../io/signals.ts';
 import { openInBrowser, writePage } from '../report/page-files.ts';
 import { collectPlayground } from '../report/playground-data.ts';
 import { toPlaygroundDocument } from '../report/playground-run.ts';
+import { buildRunReport } from '../report/run-report.ts';
 import { describeHashMismatch } from '../runs/hash-mismatch.ts';
 import { openRun } from '../runs/open-run.ts';
 import { readRunFolder, resolveRunFolder } from '../runs/run-folder.ts';
 import { needsCode } from '../runs/service-files.ts';
+import { renderParts } from './report.ts';
 
 export interface UiOptions {
   readonly seed?: string;
@@ -36,36 +41,62 @@ const MAX_PORT = 65_535;
 /** Implements `splitbrain ui`, which serves or exports the playground. Returns the exit code. */
 export async function ui(paths: readonly string[], options: UiOptions): Promise<number> {
   const opensRun = options.seed !== undefined || options.set !== undefined || paths.some(isRun);
-  const start = opensRun ? { start: [prepareRun(paths, options)] } : {};
+  if (opensRun && paths.length !== 1)
+    throw new CommandError(
+      `got ${paths.length} runs: expected one, such as \`splitbrain ui default-faults --seed 27\``,
+    );
+  if (opensRun && usesOwnCode(paths[0]!)) return showRecording(paths[0]!, options);
+  const start = opensRun ? { start: [prepareRun(paths[0]!, options)] } : {};
   const named = opensRun ? [] : selectScenarios(paths);
-  const render = (): string => renderPlayground({ ...collectPlayground(named), ...start });
+  await publish(
+    'Playground',
+    () => renderPlayground({ ...collectPlayground(named), ...start }),
+    options,
+  );
+  return EXIT.ok;
+}
+
+/** A browser cannot run the user's code, so the run is repeated here and shown as a report. */
+async function showRecording(arg: string, options: UiOptions): Promise<number> {
+  await loadUserCode([arg], []);
+  await loadChangedScenarios([arg], options);
+  const parts = await onNextMacrotask(() => buildRunReport(arg, options));
+  for (const line of parts.warnings) printStderr(line);
+  printStderr('note: this run uses your own code, so the page shows it but cannot edit it.');
+  const html = renderParts(parts);
+  await publish('Report', () => html, options);
+  return parts.nondeterministic ? EXIT.nondeterministic : EXIT.ok;
+}
+
+/** Exports the page, or serves it until a signal arrives. */
+async function publish(label: string, render: () => string, options: UiOptions): Promise<void> {
   if (options.export !== undefined) {
     const file = join(options.export, 'index.html');
-    writePage(file, render(), 'playground', '--export');
-    print(`Playground  ${file}  (open it in a browser, or copy it to any static host)`);
-    return EXIT.ok;
+    writePage(file, render(), label.toLowerCase(), '--export');
+    print(`${label}  ${file}  (open it in a browser, or copy it to any static host)`);
+    return;
   }
   const server = createServer((request, response) => {
     respond(request, response, render);
   });
   const url = `http://${HOST}:${await listen(server, options.port)}/`;
   const signals = catchSignals();
-  print(`Playground  ${url}  (press Ctrl-C to stop)`);
+  print(`${label}  ${url}  (press Ctrl-C to stop)`);
   if (options.open) openInBrowser(url);
   await once(signals.signal, 'abort');
   signals.release();
   server.close().closeAllConnections();
-  return EXIT.ok;
 }
 
-/** Whether an argument is a recorded run or a bundled scenario. Other files are only listed. */
+/** Whether an argument is a recorded run, a module or a bundled scenario. Other files are only listed. */
 function isRun(arg: string): boolean {
   const folder = resolveRunFolder(arg);
   if (folder !== arg || existsSync(join(folder, 'run.json'))) return true;
-  return selectScenarios([arg]).some(({ file }) => isBundled(file));
+  return (
+    resolveCodeFile(arg) !== null || selectScenarios([arg]).some(({ file }) => isBundled(file))
+  );
 }
 
-/** This command loads none of the user's code, so it cannot compile a scenario that needs any. */
 function usesOwnCode(arg: string): boolean {
   const folder = resolveRunFolder(arg);
   if (existsSync(join(folder, 'run.json')))
@@ -76,16 +107,8 @@ function usesOwnCode(arg: string): boolean {
 }
 
 /** Returns the scenario that the page opens, after checking that the page can repeat the run. */
-function prepareRun(args: readonly string[], options: UiOptions): ScenarioDocument {
-  if (args.length !== 1)
-    throw new CommandError(
-      `got ${args.length} runs: expected one, such as \`splitbrain ui default-faults --seed 27\``,
-    );
-  if (usesOwnCode(args[0]!))
-    throw new CommandError(
-      'the playground runs only built-in protocols: use `splitbrain report` for this run',
-    );
-  const opened = openRun(args[0]!, options.seed, options);
+function prepareRun(arg: string, options: UiOptions): ScenarioDocument {
+  const opened = openRun(arg, options.seed, options);
   const document = toPlaygroundDocument(opened);
   const { scenario } = compileSource(document, 'scenario', PROTOCOLS);
   const result = runScenario(scenario, {

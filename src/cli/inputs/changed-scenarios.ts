@@ -6,6 +6,7 @@ import { isSuite, type ScenarioDocument } from '../../search/index.ts';
 import {
   compileServicesFile,
   findStandardWord,
+  isFromSimulation,
   listKeysAt,
   prepareChange,
   prepareStoredChange,
@@ -14,7 +15,6 @@ import {
   relocateServices,
   SYNONYMS,
   takeFaultId,
-  toRunSubject,
 } from '../../scenario/index.ts';
 import { isMapping, readTextFile } from '../../util/index.ts';
 import { recordOrigin } from '../../report/index.ts';
@@ -103,13 +103,18 @@ export function writeChanged(file: string, written: readonly string[], swarm = f
   const isStored =
     !hasServicesKey &&
     typeof readSource(file) !== 'string' &&
-    toRunSubject(PROTOCOLS[document.protocol]!).kind !== 'protocol';
+    isFromSimulation(PROTOCOLS[document.protocol]!);
   const changes = written
     .map(parseChange)
     .map((change) =>
       isStored
         ? { ...change, value: prepareStoredChange(document, change.path.join('.'), change.value) }
         : change,
+    );
+  const ofAdapter = changes.find(({ path }) => path[0] === 'adapter');
+  if (isStored && ofAdapter !== undefined)
+    throw new CommandError(
+      `--set ${ofAdapter.text}: \`adapter\` defines the code under test, so change it in ${file}. For the size of the cluster, use --set topology.servers=5`,
     );
   const keys = changes.map((change) =>
     applyChange(document, { ...change, path: prepareChange(document, change.path, change.value) }),

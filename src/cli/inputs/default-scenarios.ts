@@ -22,7 +22,12 @@ export function listDefaultScenarios(): string[] {
 function listExampleSimulations(): string[] {
   if (statSync(EXAMPLE_FOLDER, { throwIfNoEntry: false })?.isDirectory() !== true) return [];
   return readdirSync(EXAMPLE_FOLDER)
-    .filter((name) => /\.sim\.[cm]?[jt]s$/.test(name))
+    .flatMap((name) => {
+      if (/\.sim\.[cm]?[jt]s$/.test(name)) return name;
+      // `init --adapter` writes a folder for each contract.
+      const ofAdapter = `${name}/simulation.mjs`;
+      return existsSync(`${EXAMPLE_FOLDER}/${ofAdapter}`) ? ofAdapter : [];
+    })
     .sort(compareText)
     .map((name) => `${EXAMPLE_FOLDER}/${name}`);
 }

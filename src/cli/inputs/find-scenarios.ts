@@ -32,6 +32,7 @@ import {
   getModuleScenario,
   throwLoadFailure,
 } from './user-code.ts';
+import { suiteReplacements } from './protocol-option.ts';
 import { rejectResultFile } from './result-file.ts';
 import { listYamlFiles } from '../runs/service-files.ts';
 
@@ -78,6 +79,8 @@ export function selectScenarios(args: readonly string[]): ScenarioEntry[] {
 
 /** Returns the scenarios that a path, name or pattern matches exactly. The result may be empty. */
 export function matchScenarios(arg: string, known: readonly ScenarioEntry[]): ScenarioEntry[] {
+  const replacements = suiteReplacements.get(arg);
+  if (replacements !== undefined) return replacements.flatMap((one) => matchScenarios(one, known));
   const fromModule = selectModuleScenarios(arg);
   if (fromModule !== null)
     return fromModule.map(({ file, name }) => ({ file, name, qualifiedName: name }));

@@ -58,3 +58,6 @@ export function setChosenProtocol(name: string | null): void {
 export function listProtocolOverrides(): string[] {
   return chosen === null ? [] : [`protocol=${chosen}`];
 }
+
+/** The simulations with an adapter that the current command runs in place of an argument. */
+export const suiteReplacements: Map<string, readonly string[]> = new Map();

@@ -4,9 +4,9 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
 import {
+  isFromSimulation,
   PROTOCOLS,
   readCompletedDocument,
-  toRunSubject,
   type ScenarioSource,
 } from '../../scenario/index.ts';
 import {
@@ -17,6 +17,7 @@ import {
 } from '../../search/index.ts';
 import { printStderr } from '../io/output.ts';
 import { readRunFolder, resolveRunFolder } from '../runs/run-folder.ts';
+import { replaceSuites } from './adapter-suites.ts';
 import { listOverrideSets, parseChange, type OverrideOptions } from './changed-scenarios.ts';
 import { listCorpusFiles } from './corpus-files.ts';
 import { readSource, readText, selectScenarios } from './find-scenarios.ts';
@@ -44,6 +45,11 @@ interface CommandLine {
 export function applyProtocolOption(paths: readonly string[], line: CommandLine): void {
   // These commands describe whatever is loaded.
   if (line.command === 'list' || line.command === 'scenario schema') return;
+  if (line.command !== 'mutants' && !/^corpus (?:verify|prune)$/.test(line.command))
+    replaceSuites(
+      paths,
+      line.args.filter((argument) => listRecordedProtocols(argument) === null),
+    );
   const use = findUse(line);
   const protocols = [...new Set(use.protocols)];
   const chosen = chooseProtocol([...new Set(paths)].map(describeFile), { ...use, protocols });
@@ -58,7 +64,7 @@ function describeFile(file: string): ProtocolFile {
 }
 
 function isSimulation(name: string): boolean {
-  return Object.hasOwn(PROTOCOLS, name) && toRunSubject(PROTOCOLS[name]!).kind !== 'protocol';
+  return Object.hasOwn(PROTOCOLS, name) && isFromSimulation(PROTOCOLS[name]!);
 }
 
 function findUse({ command, args, options }: CommandLine): ProtocolUse {

@@ -29,6 +29,14 @@ export function addInit(program: Command, setExit: SetExit): void {
         'requests',
       ]),
     )
+    .addOption(
+      new Option(
+        '--adapter <contract>',
+        'write an adapter that puts your own code under a standard suite',
+      )
+        .choices(['log', 'store', 'lock', 'transactions'])
+        .conflicts(['compose', 'openapi', 'requests', 'example']),
+    )
     .addHelpText(
       'after',
       `
@@ -42,11 +50,12 @@ Examples:
   $ splitbrain init --openapi docs/api.yaml    # take the client's requests from this file
   $ splitbrain init --requests session.har     # or from requests that you recorded
   $ splitbrain init ./server.js                # write a YAML scenario for a single service
+  $ splitbrain init --adapter log              # an adapter for your own Raft
   $ splitbrain init --example packages/orders  # an example simulation and its test`,
     )
     .action(async (target: string, options: InitOptions) => {
       const { init, initService } = await import('../commands/init.ts');
-      const flag = ['compose', 'example'].find((name) => name in options);
+      const flag = ['compose', 'example', 'adapter'].find((name) => name in options);
       if (SOURCE_FILE.test(target) && flag !== undefined)
         throw new CommandError(
           `--${flag} applies to a project: pass its folder, and not ${target}`,

@@ -1,5 +1,6 @@
-import { isSuite, type CampaignResult, type Omission } from '../../search/index.ts';
+import { isSuite, listUnchecked, type CampaignResult, type Omission } from '../../search/index.ts';
 import { toRunSubject, UNTESTED_HISTORY } from '../../scenario/index.ts';
+import { displayName } from '../../util/index.ts';
 import { listCampaignNotes } from '../text/note-lines.ts';
 
 /** Returns the caveats that concern the campaign itself, as opposed to its runs. */
@@ -53,5 +54,12 @@ export function listRunNotes({ tally, subjects }: CampaignResult, isVerbose: boo
     ({ kind, runs }) =>
       !isBrief || kind !== UNTESTED_HISTORY || runs >= tally.runs / subjects.length,
   );
-  return listCampaignNotes({ ...tally, notes });
+  return [...listCampaignNotes({ ...tally, notes }), ...describeUnchecked(tally)];
+}
+
+export function describeUnchecked(tally: CampaignResult['tally']): string[] {
+  return listUnchecked(tally).map(
+    ({ scenario, property, reason }) =>
+      `No run of ${scenario} checked ${displayName(property)}: ${reason}.`,
+  );
 }

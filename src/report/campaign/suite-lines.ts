@@ -17,7 +17,7 @@ export function formatSuiteLines(tally: Tally, suites: readonly ScenarioResult[]
         counts.push(`${formatNumber(count)} ${kind === 'vacuous' ? 'partly exercised' : kind}`);
     }
     return [
-      getProtocolFile(protocol) === null ? name : `${name} (${protocol})`,
+      getProtocolFile(protocol) === null || protocol === name ? name : `${name} (${protocol})`,
       formatCount(runs, 'run'),
       formatCount(operations, 'operation'),
       formatCount(faults, 'fault'),

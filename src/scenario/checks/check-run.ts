@@ -229,12 +229,26 @@ function checkLiveness(
   if (world.exemptions.tryExempt(LIVENESS)) return reportExempt(world, LIVENESS);
   return {
     verdict: 'violated',
-    ...renderViolation(
-      { kind: LIVENESS, ...fact`${liveness.describe()}` },
-      explainBound(liveness.boundUs, scenario),
-    ),
+    ...renderViolation({ kind: LIVENESS, ...fact`${liveness.describe()}` }, [
+      ...listLastErrors(world, liveness),
+      ...explainBound(liveness.boundUs, scenario),
+    ]),
     procedure: 'bound after heal',
   };
+}
+
+/** The errors of an adapter come from the user's code, so they often name the cause. */
+function listLastErrors({ scenario }: World, liveness: LivenessPhase): Fact[] {
+  if (scenario.subject.adapter === undefined) return [];
+  const clientsByError = new Map<string, string[]>();
+  for (const client of liveness.waiting()) {
+    const error = liveness.lastErrors.get(client);
+    if (error !== undefined)
+      clientsByError.set(error, [...(clientsByError.get(error) ?? []), client]);
+  }
+  return [...clientsByError].map(([error, clients]) =>
+    because('last error', fact`Last error of ${clients.join(', ')}: ${error}`),
+  );
 }
 
 /**

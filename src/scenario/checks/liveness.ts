@@ -35,6 +35,8 @@ export class LivenessPhase {
   servedAfterUs: number | null = null;
   /** Replaces the reads if the scenario watches its clients. Null until the phase begins. */
   clients: ClientProgress | null = null;
+  /** The error of the latest failed read, by client. */
+  readonly lastErrors: Map<string, string> = new Map();
   begun = false;
   #settled = false;
 
@@ -119,6 +121,7 @@ export class LivenessPhase {
     }
     driver.submit({ f: 'read', key: this.#keys[index]!, value: null }, null, (outcome) => {
       if (outcome.type !== 'ok') this.#sampleBacklog();
+      if (outcome.error !== undefined) this.lastErrors.set(driver.host.name, outcome.error);
       this.#read(driver, outcome.type === 'ok' ? index + 1 : index, then);
     });
   }

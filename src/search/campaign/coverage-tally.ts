@@ -24,6 +24,7 @@ import {
 } from '../../scenario/index.ts';
 import { compareText } from '../../util/index.ts';
 import { measureGoals, mergeGoals, type GoalTally } from './goal-tally.ts';
+import { measureSkips, mergeSkips, type SkipTally } from './skip-tally.ts';
 
 // One run may miss what another one tests, so coverage is checked over all seeds. Its aspects are
 // counted separately: a seed that never attempts a write must not hide that every write fails.
@@ -47,7 +48,7 @@ interface RouteTally {
 }
 
 /** The coverage of runs: the goals of a protocol, or the aspects of services and nodes. */
-export interface CoverageTally extends GoalTally {
+export interface CoverageTally extends GoalTally, SkipTally {
   /** Counts keyed by `scenario/property` and `scenario/property/aspect`. */
   aspects?: Record<string, AspectCount>;
   requests?: RequestCounts;
@@ -72,7 +73,8 @@ export function measureCoverage(
   result: RunResult,
   properties: readonly PropertyResult[] = result.properties,
 ): CoverageTally {
-  if (result.scenario.subject.kind === 'protocol') return measureGoals(scenario, result);
+  if (result.scenario.subject.kind === 'protocol')
+    return { ...measureGoals(scenario, result), ...measureSkips(scenario, result) };
   const aspects: Record<string, AspectCount> = {};
   const count = (name: string, reasons: readonly string[] | null): void => {
     // A violation ends a run early, so it was not expected to test the rest.
@@ -150,6 +152,7 @@ function hasReads({ notes }: RunResult): boolean {
 export function mergeCoverage(total: CoverageTally, other: CoverageTally): void {
   const { aspects, requests, routes } = other;
   mergeGoals(total, other);
+  mergeSkips(total, other);
   for (const [scenario, part] of Object.entries(routes ?? {})) {
     const { runs, counts } = (total.routes ??= {})[scenario] ?? { runs: 0, counts: [] };
     total.routes[scenario] = {

@@ -147,12 +147,20 @@ function endingAt(document: ScenarioDocument, endUs: number): ScenarioDocument {
 export const removeJitter: Pass = (document, trials) => {
   const { latency, ...randomSettings } = document.network ?? {};
   const isConstant = typeof latency === 'string' && Object.keys(randomSettings).length === 0;
-  const network = isConstant ? { latency } : { latency: '5ms' };
+  const network = {
+    latency: isConstant ? latency : '5ms',
+    ...(assumesOrder(document, trials) && { fifo: true }),
+  };
   const simplified: ScenarioDocument = { ...omit(document, 'ties'), network, disk: CONSTANT_DISK };
   if (trials.fails(simplified)) return simplified;
   const constantLinks: ScenarioDocument = { ...document, network };
   return trials.fails(constantLinks) ? constantLinks : document;
 };
+
+/** Without `fifo`, the smaller run could fail because it breaks an assumption of the adapter. */
+function assumesOrder({ network }: ScenarioDocument, { runSubject }: Trials): boolean {
+  return runSubject.adapter !== undefined && network?.fifo === true;
+}
 
 const CONSTANT_DISK = { sync: '1ms' };
 
@@ -174,7 +182,11 @@ export const shrinkConfiguration: Pass = (document, trials) => {
     if (typeof disk[key] !== 'string' || key !== 'sync')
       attempt({ ...current, disk: omit(current.disk ?? {}, key) });
   for (const key of Object.keys(network) as (keyof typeof network)[])
-    if (typeof network[key] !== 'string' || key !== 'latency')
+    if (
+      key === 'fifo'
+        ? !assumesOrder(document, trials)
+        : typeof network[key] !== 'string' || key !== 'latency'
+    )
       attempt({ ...current, network: omit(current.network ?? {}, key) });
   return current;
 };

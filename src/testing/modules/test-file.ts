@@ -8,7 +8,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { SetupError, type SimulationModule } from '../../scenario/index.ts';
 import type { Omission } from '../../search/index.ts';
 import { toError } from '../../util/index.ts';
-import type { DeclaredTest } from '../declared-test.ts';
+import type { AnyTest, DeclaredTest } from '../declared-test.ts';
 import type { SimWorld } from '../sim-world.ts';
 import { createTestSubject, planTestBody } from '../test-run.ts';
 import { importFile, ModuleError, toLoadError, type Exported } from './import-file.ts';
@@ -40,6 +40,10 @@ export async function loadTestFile(path: string): Promise<TestFile> {
     const tests = await prepareTests(path, collection, hostGlobals);
     const simulations: SimulationModule[] = [];
     for (const test of tests) {
+      if ('simulation' in test) {
+        simulations.push(test.simulation);
+        continue;
+      }
       const world = await plan(test);
       if (world !== null) simulations.push(createSimulation(test, world, path));
     }
@@ -82,10 +86,10 @@ async function prepareTests(
   path: string,
   collection: TestCollection,
   hostGlobals: ReadonlySet<string>,
-): Promise<DeclaredTest[]> {
+): Promise<AnyTest[]> {
   const selected = collection.listSelected();
   const isIsolated = selected.some(({ block }) => hasHooks(block));
-  const tests: DeclaredTest[] = [];
+  const tests: AnyTest[] = [];
   for (const [index, first] of selected.entries()) {
     const before = readSharedState(hostGlobals);
     // Even the first test needs a new instance, because other files share the original modules.

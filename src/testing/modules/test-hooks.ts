@@ -1,4 +1,4 @@
-import type { DeclaredTest } from '../declared-test.ts';
+import type { AnyTest } from '../declared-test.ts';
 import type { Block, CollectedTest, Hook } from '../test-collection.ts';
 import { recordUnsupported } from './unsupported-features.ts';
 
@@ -15,7 +15,7 @@ export function hasHooks({ path }: Block): boolean {
 export async function applyHooks(
   { test, block: { path } }: CollectedTest,
   earlier: readonly CollectedTest[],
-): Promise<DeclaredTest> {
+): Promise<AnyTest> {
   if (path.some(({ afterAll }) => afterAll.length > 0))
     recordUnsupported('afterAll (or `after`), because no worker sees all runs');
   const entered = new Set<Block>();
@@ -31,6 +31,10 @@ export async function applyHooks(
   const afterEach = path.toReversed().flatMap((block) => block.afterEach);
   let cleanups = await runHooks(beforeEach);
   if (afterEach.length + cleanups.length === 0) return test;
+  if ('simulation' in test) {
+    recordUnsupported(`afterEach or a cleanup function for "${test.name}", which has no body`);
+    return test;
+  }
   return {
     ...test,
     body: async (sim) => {

@@ -74,6 +74,13 @@ export async function loadUserModule(
       path,
       ['no simTest is left to run', ...omissions.map(({ reason }) => reason)].join('\n  '),
     );
+  if (module.protocols.length === 0 && isAdapter(exported))
+    throw new ModuleError(
+      path,
+      'the file exports `server` or `client`, but no simulation. If it is an adapter, pass the file that loads it: ' +
+        `\`export default simulation({ name, adapter: { contract, entry: '${path}', timeout } })\`. ` +
+        '`splitbrain init --adapter log` writes an example',
+    );
   if (module.protocols.length === 0)
     throw new ModuleError(
       path,
@@ -112,6 +119,10 @@ function listPlantedBugs(simulations: readonly SimulationModule[]): ReadonlyMap<
       }),
     ),
   );
+}
+
+function isAdapter(exported: Exported): boolean {
+  return [exported, exported['default']].some((one) => has(one, 'server') || has(one, 'client'));
 }
 
 function isProtocol(value: unknown): value is SmallProtocol<unknown, unknown> {

@@ -99,6 +99,7 @@ export const VIOLATIONS: Readonly<Record<string, string>> = {
     '客户端读到 {key} = {value}，但从索引 {n}（读取开始前最后确认的索引）起，该键都不是这个值。',
   'A client received {value} for "{command}", but no applied log entry contains that operation.':
     '客户端的“{command}”得到了 {value}，但已应用的日志条目中没有该操作。',
+  'Last error of {clients}: {error}': '{clients} 的最后一个错误：{error}',
   '{clients} could not complete a read within {time} after all faults were healed':
     '所有故障修复后，{clients} 未能在 {time} 内完成一次读取',
   '{clients} could not complete a read within {time} of the heal of {nodes} (not healed: {others} {state})':
