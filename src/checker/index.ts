@@ -48,7 +48,12 @@ export {
 export type { Untested, VacuousCause } from './verdict/untested.ts';
 export type { Verdict } from './verdict/verdict.ts';
 export { scaleBudgets } from './work-budgets.ts';
-export { checkBalances, type BalanceChange, type BalanceRead } from './workloads/balances.ts';
+export {
+  checkBalances,
+  hasSubsetSum,
+  type BalanceChange,
+  type BalanceRead,
+} from './workloads/balances.ts';
 export { findWorkload, WORKLOADS } from './workloads/catalogue.ts';
 export { toAppendBase } from './models/kv-store.ts';
 export { suggestInitial } from './recognition/suggest-initial.ts';

@@ -95,3 +95,5 @@ export { LockChecker, type Grant } from './locks/common/lock-checker.ts';
 export { lockMarkTexts } from './locks/common/mark-texts.ts';
 export { AuditChecker } from './transactions/common/audit-checker.ts';
 export { initialAmount } from './transactions/common/bank.ts';
+export { bankModel } from './transactions/common/bank-model.ts';
+export { bankWorkload } from './transactions/common/bank-workload.ts';

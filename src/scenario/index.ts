@@ -308,6 +308,19 @@ export type {
   AdapterOptions,
   AdapterTransport,
   ContractName,
+  Isolation,
 } from './adapters/options.ts';
 export type { StoreOperations, StoreRequest } from './adapters/store/store-contract.ts';
 export { CONTRACTS } from './adapters/catalogue.ts';
+export type { OperationAttempt } from './adapters/store/operations.ts';
+export type {
+  Balances,
+  BankContext,
+  BankOperations,
+  CoordinatorContext,
+  Participants,
+  TransactionCoordinator,
+  Transfer,
+  TransferBranch,
+  TransferRequest,
+} from './adapters/transactions/types.ts';

@@ -120,7 +120,7 @@ function count(open: OpenDeltas, delta: number, step: 1 | -1): void {
 }
 
 /** Whether some of the deltas add up to `target`. */
-function hasSubsetSum(open: OpenDeltas, target: number): boolean {
+export function hasSubsetSum(open: OpenDeltas, target: number): boolean {
   const groups = [...open];
   // The groups before index i can add up to at least lowest[i] and at most highest[i].
   const lowest = [0];

@@ -3,9 +3,11 @@ import { createLockContract } from './lock/lock-contract.ts';
 import { createLogContract } from './log/log-contract.ts';
 import type { ContractName } from './options.ts';
 import { createStoreContract } from './store/store-contract.ts';
+import { createTransactionsContract } from './transactions/transactions-contract.ts';
 
 export const CONTRACTS: Readonly<Record<ContractName, ContractEntry>> = {
   log: { suites: ['raft'], create: createLogContract },
   store: { suites: ['raft'], create: createStoreContract },
   lock: { suites: ['redlock', 'zookeeper'], create: createLockContract },
+  transactions: { suites: ['2pc', 'tcc'], create: createTransactionsContract },
 };

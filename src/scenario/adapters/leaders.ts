@@ -98,8 +98,8 @@ export async function startReplica<Server extends MessageReceiver>(
     required,
   );
   transport.onMessage = (from, message) =>
-    typeof server.receive === 'function'
-      ? server.receive(from, message)
+    typeof (server as Server | undefined)?.receive === 'function'
+      ? server.receive!(from, message)
       : node.reject(
           'the adapter calls send(), but server() returned no function `receive`',
           'Add `receive(from, message)` to its result',

@@ -1,8 +1,13 @@
+import type { Model, ModelName } from '../../checker/index.ts';
+import type { ProtocolWorkload } from '../../protocols/index.ts';
 import type { HttpClient } from '../../services/runtime/index.ts';
 import type { Assumption } from './assumptions.ts';
 
 /** The kind of system that an adapter presents. */
-export type ContractName = 'log' | 'store' | 'lock';
+export type ContractName = 'log' | 'store' | 'lock' | 'transactions';
+
+/** What an audit may see of the transfers that run beside it. */
+export type Isolation = 'none' | 'snapshot' | 'strict-serializable';
 
 /** The option `adapter` of `simulation()`, which puts your own code under a standard suite. */
 export interface AdapterOptions {
@@ -18,6 +23,10 @@ export interface AdapterOptions {
   readonly assumes?: readonly Assumption[];
   /** The number of servers that run the export `server`. By default each seed chooses 3 to 5. */
   readonly servers?: number;
+  /** For `transactions`, where it is required. */
+  readonly isolation?: Isolation;
+  /** For `store`: generates the argument of an operation. By default, arguments are numbers. */
+  readonly generateValue?: ProtocolWorkload['generateValue'];
   /** The environment variables of the adapter's processes. */
   readonly env?: Readonly<Record<string, string>>;
 }
@@ -30,6 +39,12 @@ export interface AdapterSettings extends AdapterOptions {
   readonly serviceNodes: readonly string[];
   /** Those of them that run the user's own programs. */
   readonly programNodes: readonly string[];
+  readonly model: ModelName | Model | null | undefined;
+  readonly workload: {
+    readonly keys?: number | undefined;
+    readonly keyNames?: readonly string[] | undefined;
+    readonly values?: number | 'unique' | undefined;
+  };
   /** The operations of `workload.mix`, if the simulation sets it. */
   readonly operations: readonly string[] | undefined;
 }

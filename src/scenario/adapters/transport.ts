@@ -53,9 +53,9 @@ export class Transport {
   };
 
   /** The promise never settles if a message is lost. A request is delivered at most once. */
-  request(to: string, request: Request): Promise<Reply> {
+  request(to: string, request: Request, name = 'Client'): Promise<Reply> {
     const attempt = this.#node.createId();
-    this.#post(this.#findNode(to), { type: 'ClientRequest', attempt, body: request });
+    this.#post(this.#findNode(to), { type: `${name}Request`, attempt, body: request });
     return new Promise((resolve) => this.#waiting.set(attempt, resolve));
   }
 
@@ -64,7 +64,7 @@ export class Transport {
     const { type, attempt, body: encoded } = message as Envelope;
     const body = decode(encoded);
     if (attempt === undefined) await this.onMessage?.(env.nameOf(from), body);
-    else if (type === 'ClientReply') {
+    else if (type.endsWith('Reply')) {
       this.#waiting.get(attempt)?.(body as Reply);
       this.#waiting.delete(attempt);
     } else {
@@ -78,7 +78,7 @@ export class Transport {
         type: 'refused',
         error: 'server() has not returned',
       };
-      this.#post(from, { type: 'ClientReply', attempt, body: reply });
+      this.#post(from, { type: type.replace(/Request$/, 'Reply'), attempt, body: reply });
     }
   }
 

@@ -28,6 +28,10 @@ const schema = z.object({
     timeout: duration,
     assumes: z.array(z.enum(ASSUMPTION_NAMES)).optional(),
     servers: count.max(64).optional(),
+    isolation: z.enum(['none', 'snapshot', 'strict-serializable']).optional(),
+    generateValue: z
+      .custom((value) => typeof value === 'function', 'expected a function')
+      .optional(),
     env: z.record(z.string(), z.string()).optional(),
   }),
   workload: scenarioSchema.shape.workload.unwrap().partial().optional(),
@@ -39,6 +43,12 @@ const REPLACED = [
   ...['nodes', 'client', 'setup', 'learned', 'invariants', 'always', 'eventually', 'bugs'],
   ...['expectedStatuses', 'expectedFailures'],
 ];
+
+/** The options of `adapter` that only one contract has. */
+const OWN_OPTIONS = [
+  ['isolation', 'transactions'],
+  ['generateValue', 'store'],
+] as const;
 
 /** @throws ScenarioError that lists every problem of `adapter` and the options around it. */
 export function checkAdapterOptions(options: WorkloadOptions, problems: Problems): void {
@@ -56,6 +66,7 @@ export function checkAdapterOptions(options: WorkloadOptions, problems: Problems
         `remove \`${key}\``,
       );
   problems.throwIfAny();
+  checkContractOptions(options, problems);
   const file = resolveEntry(options.adapter!.entry);
   if (!existsSync(file))
     problems.add(
@@ -64,4 +75,25 @@ export function checkAdapterOptions(options: WorkloadOptions, problems: Problems
       "write its path from the working directory, or new URL('./adapter.js', import.meta.url)",
     );
   problems.throwIfAny();
+}
+
+function checkContractOptions(options: WorkloadOptions, problems: Problems): void {
+  const adapter = options.adapter!;
+  for (const [key, contract] of OWN_OPTIONS)
+    if (adapter[key] !== undefined && adapter.contract !== contract)
+      problems.add(['adapter', key], `it applies only to the contract "${contract}"`, 'remove it');
+  if (adapter.contract !== 'transactions') return;
+  if (adapter.isolation === undefined)
+    problems.add(
+      ['adapter'],
+      'the contract "transactions" needs `isolation`',
+      "add isolation: 'none' for a saga or TCC, or else 'snapshot' or 'strict-serializable'",
+    );
+  for (const key of ['model', 'consistency', 'promises'])
+    if (key in options)
+      problems.add(
+        [key],
+        'the contract "transactions" has its own model',
+        'use `adapter.isolation`',
+      );
 }

@@ -72,6 +72,8 @@ export function createAdapterSimulation(
       (name) => !services.plan?.setupNodes.includes(name),
     ),
     programNodes: [...(services.watched?.programs ?? [])],
+    model: definition.model,
+    workload: definition.workload ?? {},
     operations: mix && Object.keys(mix),
   };
   const contract = CONTRACTS[adapter.contract].create(settings);

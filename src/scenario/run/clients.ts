@@ -126,7 +126,7 @@ export class Clients implements DriverListener {
     }
     for (const driver of this.drivers) {
       const source = createSource(`${driver.host.name}/operations`);
-      simulation.control(workload.fromUs, `workload ${driver.host.name}`, () => {
+      simulation.control(simulation.nowUs + workload.fromUs, `workload ${driver.host.name}`, () => {
         driver.startWorkload(source);
       });
     }
@@ -138,9 +138,10 @@ export class Clients implements DriverListener {
    * the same load from the same seed.
    */
   #startOpenLoop(arrivals: Arrivals, source: OperationSource): void {
+    const startUs = this.#world.simulation.nowUs;
     const scheduleNext = (): void => {
       const atUs = arrivals.nextUs();
-      if (atUs !== Infinity) this.#world.simulation.control(atUs, 'arrival', onArrival);
+      if (atUs !== Infinity) this.#world.simulation.control(startUs + atUs, 'arrival', onArrival);
     };
     const onArrival = (): void => {
       if (this.#isStopped) return;

@@ -11,17 +11,21 @@ import {
 import type { AdapterSettings } from '../options.ts';
 import { createRetryingClient } from '../retries.ts';
 import type { Reply, Request } from '../transport.ts';
+import {
+  callOperation,
+  hasServerNodes,
+  noteUnused,
+  runsOnClients,
+  type OperationAttempt,
+} from './operations.ts';
+import { createStoreWorkload, STORE_MIX } from './store-workload.ts';
 
 /** One attempt at an operation of the workload. */
-export interface StoreRequest {
+export interface StoreRequest extends OperationAttempt {
   readonly key: string;
   /** The value to write. For `cas`, it is `[expected, next]`. */
   // eslint-disable-next-line @typescript-eslint/no-explicit-any -- it depends on the operation
   readonly value: any;
-  /** The server to ask. The suite chooses another one after an error. */
-  readonly server: string;
-  /** Ends an attempt that certainly had no effect, so that the suite repeats it at another server. */
-  readonly refuse: (reason?: string) => never;
 }
 
 /**
@@ -30,19 +34,21 @@ export interface StoreRequest {
  */
 export type StoreOperations = Readonly<Record<string, (request: StoreRequest) => unknown>>;
 
-const MIX = { read: 1, write: 1 };
-/** The results of these operations carry no information, whatever the library returns. */
-const WITHOUT_RESULT: readonly string[] = ['write', 'append', 'delete'];
+/** In the built-in models, the results of these operations carry no information. */
+const WITHOUT_RESULT: readonly string[] = ['write', 'put', 'set', 'enqueue', 'push'];
+/** The same holds for these operations of a key-value store. */
+const KV_WITHOUT_RESULT: readonly string[] = ['append', 'add', 'delete'];
+const REGISTERS: readonly unknown[] = ['kv', 'register', 'cas-register'];
+const UNUSED_FIX = 'Add it to `workload.mix`';
 const ATTEMPT_TIMEOUTS = 2;
 /** A TCP connection can back off for as long as the longest fault has lasted. */
 const RECOVERY_TIMEOUTS = 40;
 
-class Refusal extends Error {}
-
 /** A store with one function for each operation, which runs on the clients or inside the servers. */
 export function createStoreContract(settings: AdapterSettings): Contract<LeaderMonitor> {
-  const { operations = Object.keys(MIX) } = settings;
-  const hasServers = settings.servers !== undefined || settings.serviceNodes.length === 0;
+  const workload = createStoreWorkload(settings);
+  const { operations } = workload;
+  const hasServers = hasServerNodes(settings);
   const startServer = async (node: AdapterNode<LeaderMonitor>): Promise<void> => {
     const isEmbedded = !(await node.hasExport('client'));
     const store = await startReplica<StoreOperations>(
@@ -52,34 +58,31 @@ export function createStoreContract(settings: AdapterSettings): Contract<LeaderM
       isEmbedded ? operations : [],
     );
     if (!isEmbedded) return;
-    noteUnused(node, store, operations);
-    node.transport.onRequest = (request) => attempt(node, store, node.env.name, request);
+    noteUnused(node, store, operations, UNUSED_FIX);
+    node.transport.onRequest = (request) => attempt(node, settings, store, node.env.name, request);
   };
   const startClient = async (node: AdapterNode): Promise<Perform> => {
-    if (!hasServers && (await node.hasExport('server')))
-      node.reject(
-        'it exports `server`, but only the services run',
-        'Set `adapter.servers` to the number of servers, or remove the export',
-      );
-    const isEmbedded = hasServers && !(await node.hasExport('client'));
+    if (!operations.includes('read'))
+      node.note('The workload has no `read`, so liveness and the final state are not checked.');
+    const isEmbedded = !(await runsOnClients(node, settings, ['server']));
     const store = isEmbedded ? null : await node.start<StoreOperations>('client', {}, operations);
-    if (store !== null) noteUnused(node, store, operations);
+    if (store !== null) noteUnused(node, store, operations, UNUSED_FIX);
     return createRetryingClient(node, {
       attempt: (server, request) =>
         store === null
           ? node.transport.request(server, request)
-          : attempt(node, store, server, request),
+          : attempt(node, settings, store, server, request),
       isRepeatable: () => false,
       attemptMs: ATTEMPT_TIMEOUTS * node.timeoutMs,
     });
   };
   return {
-    mix: MIX,
+    mix: STORE_MIX,
     durationInTimeouts: 15,
     ...(hasServers && { startServer }),
     startClient,
     monitor: { create: (context) => new LeaderMonitor(context) },
-    workload: { operations },
+    workload,
     checks: {
       model: 'kv',
       invariants: hasServers ? [ELECTION_SAFETY] : [],
@@ -100,38 +103,55 @@ export function createStoreContract(settings: AdapterSettings): Contract<LeaderM
 
 async function attempt(
   node: AdapterNode,
+  settings: AdapterSettings,
   store: StoreOperations,
   server: string,
   { f, key, value }: Request,
 ): Promise<Reply> {
-  const refuse = (reason = 'refused'): never => {
-    throw new Refusal(reason);
-  };
-  let result: unknown;
-  try {
-    result = await store[f]!({ key: key!, value, server, refuse });
-  } catch (error) {
-    return error instanceof Refusal
-      ? { type: 'refused', error: error.message }
-      : { type: 'info', error: node.logError(f, error) };
-  }
-  if (f === 'read') return { type: 'ok', value: result ?? null };
-  if (f !== 'cas')
-    return WITHOUT_RESULT.includes(f) ? { type: 'ok' } : { type: 'ok', value: result };
-  if (typeof result !== 'boolean')
-    node.reject(
-      `cas() returned ${describeValue(result)}`,
-      'Return true if the value matched, and otherwise false',
-    );
-  return result ? { type: 'ok' } : { type: 'fail', error: 'compare' };
+  const reply = await callOperation(node, f, server, (members) =>
+    store[f]!({ ...members, key: key!, value: structuredClone(value) }),
+  );
+  return reply.type === 'ok' ? parseResult(node, settings, f, reply.value) : reply;
 }
 
-function noteUnused(
+function parseResult(
   node: AdapterNode,
-  store: StoreOperations,
-  operations: readonly string[],
-): void {
-  for (const [name, member] of Object.entries(store))
-    if (typeof member === 'function' && name !== 'receive' && !operations.includes(name))
-      node.note(`${name}() is never called. Add it to \`workload.mix\`.`);
+  { model = 'kv', operations = [], generateValue }: AdapterSettings,
+  f: string,
+  result: unknown,
+): Reply {
+  const isRegister = REGISTERS.includes(model);
+  if (typeof model === 'string' && WITHOUT_RESULT.includes(f)) return { type: 'ok' };
+  if (isRegister && KV_WITHOUT_RESULT.includes(f)) return { type: 'ok' };
+  const value = copyResult(node, f, result ?? null);
+  if (f === 'cas') {
+    if (typeof value !== 'boolean')
+      node.reject(
+        `cas() returned ${describeValue(result)}`,
+        'Return true if the value matched, and otherwise false',
+      );
+    return value ? { type: 'ok' } : { type: 'fail', error: 'compare' };
+  }
+  if (!isRegister || generateValue !== undefined) return { type: 'ok', value };
+  if (typeof value === 'object' && value !== null)
+    node.reject(
+      `${f}() returned ${describeValue(value)}`,
+      'Return only the value that was written, or null if there is none, and throw after an error',
+    );
+  // Only numbers were written, and many stores return them as text.
+  const isNumber = !operations.includes('append') && value === String(Number(value));
+  return { type: 'ok', value: isNumber ? Number(value) : value };
+}
+
+/** The store may change its object later, and the history must keep what was returned. */
+function copyResult(node: AdapterNode, f: string, result: unknown): unknown {
+  if (typeof result !== 'object') return result;
+  const fix = 'Return a JSON value, such as a number or an array';
+  if (result instanceof Map || result instanceof Set)
+    node.reject(`${f}() returned a ${result.constructor.name}`, fix);
+  try {
+    return JSON.parse(JSON.stringify(result));
+  } catch (error) {
+    return node.reject(`the result of ${f}() cannot be copied (${String(error)})`, fix);
+  }
 }
