@@ -1,0 +1,9 @@
+import { simulation } from 'splitbrain';
+import { redis } from 'splitbrain/services';
+
+const entry = new URL('./adapter.mjs', import.meta.url);
+export default simulation({
+  name: 'redis-semaphore',
+  services: { cache: redis({ persistence: 'always' }) },
+  adapter: { contract: 'lock', entry, timeout: '1s', assumes: ['clocks are accurate'] },
+});
