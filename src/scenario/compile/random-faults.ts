@@ -22,6 +22,7 @@ import {
 import { isBasedOnBuiltIn } from '../model/registry.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { confineDataLoss } from './data-loss.ts';
+import { drawHolderOutage } from './holder-outage.ts';
 import { listProtocolRoles, type ProtocolRoles } from './protocol-roles.ts';
 import { getSystemTimes } from './system-times.ts';
 import { displayName } from '../../util/index.ts';
@@ -51,7 +52,10 @@ export function createFaultSchedule(scenario: Scenario, simulation: Simulation):
   // the same trace hash.
   const createStream = (name: string): RandomStream =>
     new RandomStream(simulation.streams.seed, `faults/nemesis/${name}`);
-  const { profile, fromUs } = nemesis;
+  const { profile } = nemesis;
+  const outage = drawHolderOutage(scenario, createStream('holder'));
+  // The outage has the first part of the run to itself.
+  const fromUs = outage === null ? nemesis.fromUs : Math.round(durationUs / 3);
   const untilUs = Math.min(nemesis.untilUs ?? Infinity, durationUs);
   const omitted = omitImpossibleKinds(scenario, nemesis, simulation);
   const { subject, config, servers } = scenario;
@@ -73,6 +77,7 @@ export function createFaultSchedule(scenario: Scenario, simulation: Simulation):
     createStream('replicas'),
   );
   const long = generateLongFaults(profile, fromUs, untilUs, times, createStream('long'), omitted);
+  if (outage !== null) long.push(outage);
   const combine = (timed: readonly Fault[]): Fault[] => [
     ...scheduled,
     ...[...timed, ...long.map((fault) => aimAtHolder(fault, roles))].map(adapt),

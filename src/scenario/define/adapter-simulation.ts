@@ -105,7 +105,7 @@ function createDocument(
   // The suite still varies the weights of the operations.
   const own = {
     ...spec,
-    workload: { ...omitUndefined({ keys: contract.keys }), ...omit(workload, 'mix') },
+    workload: { ...contract.fixedWorkload, ...omit(workload, 'mix') },
   };
   const pinned = [
     ...VARIED.flatMap((key) => {
@@ -137,7 +137,8 @@ function createDocument(
     ...spec,
     ...(isOrdered && { network: { fifo: true, ...spec.network } }),
     workload: {
-      keys: workload.keyNames?.length ?? contract.keys ?? 2,
+      ...contract.fixedWorkload,
+      keys: workload.keyNames?.length ?? contract.fixedWorkload?.keys ?? 2,
       ...workload,
       mix: workload.mix ?? contract.mix,
     },
@@ -191,7 +192,7 @@ function createProtocol({ definition, settings, contract, services }: Parts): Pr
     contract.startServer === undefined ? 1 : Math.min(settings.servers ?? Infinity, MIN_SERVERS);
   const protocol = defineProtocol({
     name,
-    ...omit(contract, 'mix', 'keys', 'durationInTimeouts', 'startServer', 'startClient'),
+    ...omit(contract, 'mix', 'fixedWorkload', 'durationInTimeouts', 'startServer', 'startClient'),
     config: {
       options: {
         timeout: configOption.duration(

@@ -34,8 +34,9 @@ type LockNode = AdapterNode<LockMonitor>;
 export const WAIT_TIMEOUTS = 6;
 export const MAX_HOLD_TIMEOUTS = 3;
 const POLLS_PER_TIMEOUT = 20;
-/** The share of holds that may outlast the lease. They take most of the time, so faults hit them. */
-const LONG_HOLD_PPM = 250_000;
+const LONG_HOLD_POLLS = MAX_HOLD_TIMEOUTS * POLLS_PER_TIMEOUT;
+/** The lengths of holds. Most are brief, one ends near the first expiry, and one needs renewals. */
+const HOLD_POLLS = [1, 1, 1, 2, 6, POLLS_PER_TIMEOUT - 1, LONG_HOLD_POLLS];
 const CALL_WORK = 'Call `await work({ isHeld, token })`, in which both members are optional';
 
 /** Starts a client that reads or increments a counter under the adapter's lock. */
@@ -130,8 +131,9 @@ class Attempt implements Contender {
     const hold = { id: node.createId(), client: env.id, key, token, hasIsHeld: isHeld !== null };
     this.role = 'holder';
     monitor?.onAcquire(hold, this.#tokenAtRequest);
-    env.mark('acquired', { key, token });
-    const outcome = await this.#useCounter(hold, isBelieved);
+    const polls = this.#isRead ? 1 : env.random('hold').pick(HOLD_POLLS);
+    env.mark('acquired', { key, token, isLong: polls === LONG_HOLD_POLLS });
+    const outcome = await this.#useCounter(hold, polls, isBelieved);
     this.role = 'former holder';
     monitor?.onRelease(hold, outcome.type === 'ok');
     env.mark(outcome.type === 'ok' ? 'released' : 'lost', { key });
@@ -139,14 +141,11 @@ class Attempt implements Contender {
   }
 
   /** The last check and the write are one step, so a truthful `isHeld` is safe under any pause. */
-  async #useCounter(hold: Hold, isBelieved: () => boolean): Promise<Outcome> {
+  async #useCounter(hold: Hold, polls: number, isBelieved: () => boolean): Promise<Outcome> {
     const node = this.#node;
     const counters = FencedCounters.of(node);
     const value = counters.read(hold);
     if (value === null) return { type: 'fail', error: 'stale token' };
-    const random = node.env.random('hold');
-    const isLong = !this.#isRead && random.chance(LONG_HOLD_PPM);
-    const polls = isLong ? random.between(2, MAX_HOLD_TIMEOUTS * POLLS_PER_TIMEOUT) : 1;
     for (let poll = 0; poll < polls; poll += 1) {
       await node.sleep(node.timeoutMs / POLLS_PER_TIMEOUT);
       if (!isBelieved()) return { type: 'fail', error: 'lock lost' };

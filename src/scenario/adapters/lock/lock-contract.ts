@@ -1,5 +1,6 @@
 import { lockMarkTexts, lockWorkload, type LaneState } from '../../../protocols/index.ts';
 import type { NodeProgram } from '../../../sim/index.ts';
+import { parseDurationUs } from '../../spec/units.ts';
 import { AdapterNode } from '../adapter-node.ts';
 import type { Contract } from '../contract.ts';
 import { REPLICA_VIEW } from '../leaders.ts';
@@ -12,7 +13,7 @@ import {
 } from './lock-client.ts';
 import { LOCK_INVARIANTS, LockMonitor } from './lock-monitor.ts';
 
-const DURATION_TIMEOUTS = 12;
+const DURATION_TIMEOUTS = 15;
 /** A TCP connection can back off for as long as the faults have lasted, and a call can hang. */
 const RECOVERY_TIMEOUTS = DURATION_TIMEOUTS + 2 * WAIT_TIMEOUTS;
 /** Servers restart and drivers reconnect at their own pace, however short the lease is. */
@@ -20,14 +21,18 @@ const RECONNECT_US = 30_000_000;
 const TONES = { waiter: 'bid', holder: 'lead', 'former holder': 'rest' } as const;
 
 /** A lock or a leader election, whose servers are the simulation's services. */
-export function createLockContract({ serviceNodes }: AdapterSettings): Contract<LockMonitor> {
+export function createLockContract({
+  serviceNodes,
+  timeout,
+}: AdapterSettings): Contract<LockMonitor> {
   if (serviceNodes.length === 0)
     throw new TypeError(
       'the contract "lock" needs a server that keeps the locks: add one, such as `services: { cache: redis() }`',
     );
   return {
     mix: { increment: 1 },
-    keys: 1,
+    // A lost lock shows only if a rival is waiting for it.
+    fixedWorkload: { keys: 1, think: ['1ms', `${Math.ceil(parseDurationUs(timeout) / 4_000)}ms`] },
     durationInTimeouts: DURATION_TIMEOUTS,
     startClient: startLockClient,
     monitor: {
