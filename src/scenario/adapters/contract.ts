@@ -28,7 +28,7 @@ export interface Contract<Monitor = unknown> extends Omit<
   /** The default weights of the operations. */
   readonly mix: Readonly<Record<string, number>>;
   /** Defaults of the workload that the suite must not vary. */
-  readonly fixedWorkload?: { readonly keys: number; readonly think: [string, string] };
+  readonly fixedWorkload?: { readonly keys: number; readonly think?: [string, string] };
   /** The default length of the fault phase, in timeouts. */
   readonly durationInTimeouts: number;
   /** Runs on the servers n1, n2 and so on. If it is missing, the services are the only servers. */

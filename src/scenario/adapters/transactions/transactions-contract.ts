@@ -5,6 +5,7 @@
 import { bankModel, bankWorkload, keyName } from '../../../protocols/index.ts';
 import type { AdapterNode } from '../adapter-node.ts';
 import type { Contract } from '../contract.ts';
+import { REPLICA_VIEW } from '../leaders.ts';
 import type { AdapterSettings } from '../options.ts';
 import { hasServerNodes, runsOnClients } from '../store/operations.ts';
 import { startBankServer, startOwnClient, type Attempt } from './bank-calls.ts';
@@ -24,7 +25,7 @@ export function createTransactionsContract(settings: AdapterSettings): Contract<
     throw new TypeError('workload: a transfer needs two accounts. Set `keys` to 2 or more.');
   return {
     mix: { transfer: 3, audit: 1 },
-    keys: accounts.length,
+    fixedWorkload: { keys: accounts.length },
     durationInTimeouts: 15,
     ...(hasServerNodes(settings) && {
       startServer: (node: AdapterNode<BankMonitor>) => startBankServer(node, accounts),
@@ -67,6 +68,7 @@ export function createTransactionsContract(settings: AdapterSettings): Contract<
       listPending: (monitor) => monitor.listPending(),
       countBacklog: (monitor) => monitor.countBacklog(),
     },
+    report: { view: REPLICA_VIEW, createLaneReader: () => () => null },
     search: {
       goals: [
         { name: 'committed transfer', isReached: (monitor) => monitor.hasOutcome('ok') },
