@@ -2,6 +2,7 @@
 
 import { fact, renderViolation } from '../../checker/index.ts';
 import type {
+  CampaignHints,
   InvariantDefinition,
   LaneState,
   MonitorContext,
@@ -41,6 +42,21 @@ export const ELECTION_SAFETY: InvariantDefinition = {
   statement: 'A term has at most one leader.',
   source: 'Raft, Figure 3',
 };
+
+/** A wide mix of faults seldom makes two candidates compete, or lets a deposed leader return. */
+export const ELECTION_FOCUSES: CampaignHints['focuses'] = [
+  { name: 'deposed leaders', config: {}, kinds: ['isolate-leader', 'isolate-one', 'kill-leader'] },
+  {
+    name: 'repeated votes',
+    config: {},
+    kinds: ['halves', 'isolate-leader', 'duplicate', 'late-copy'],
+  },
+  {
+    name: 'late votes',
+    config: {},
+    kinds: ['clog', 'delay', 'isolate-leader', 'late', 'late-copy'],
+  },
+];
 
 export class LeaderMonitor {
   readonly #context: MonitorContext;

@@ -4,6 +4,8 @@ import type { ScenarioDocument } from '../documents/document.ts';
 
 /** The timeout for which the times of a swarm run are written. */
 const USUAL_TIMEOUT_US = 300_000;
+/** Under a lighter load, more runs fit into a campaign, and a server that is cut off stays a rival. */
+const THINK_FACTOR = 4;
 
 /** Scales the drawn times of a swarm run to the timeout of its protocol, if that declares one. */
 export function scaleTimes(
@@ -13,15 +15,15 @@ export function scaleTimes(
   if (protocol?.campaign?.timeoutUs === undefined) return {};
   const parsed = protocol.parseConfig(config, expandNames(topology.servers, 'n').length);
   const factor = protocol.campaign.timeoutUs(parsed as never) / USUAL_TIMEOUT_US;
-  const scale = <Times>(times: Times): Times =>
+  const scale = <Times>(times: Times, by = factor): Times =>
     JSON.parse(JSON.stringify(times), (_key, value: unknown) =>
       typeof value === 'string' && !value.endsWith('%')
-        ? writeDuration(100 * Math.ceil((factor * parseDurationUs(value)) / 100))
+        ? writeDuration(100 * Math.ceil((by * parseDurationUs(value)) / 100))
         : value,
     ) as Times;
   return {
     ...(workload !== undefined && {
-      workload: { ...workload, ...scale({ think: workload.think }) },
+      workload: { ...workload, ...scale({ think: workload.think }, THINK_FACTOR * factor) },
     }),
     ...(typeof nemesis === 'object' && {
       nemesis: { ...nemesis, ...scale({ gap: nemesis.gap, for: nemesis.for }) },

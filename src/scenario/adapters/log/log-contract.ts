@@ -1,5 +1,5 @@
 import type { Contract } from '../contract.ts';
-import { readReplicaLane, REPLICA_VIEW } from '../leaders.ts';
+import { ELECTION_FOCUSES, readReplicaLane, REPLICA_VIEW } from '../leaders.ts';
 import { createRetryingClient } from '../retries.ts';
 import { LOG_INVARIANTS, LogMonitor } from './log-monitor.ts';
 import { startLogServer } from './log-server.ts';
@@ -22,7 +22,12 @@ export function createLogContract(): Contract<LogMonitor> {
           attemptMs: node.timeoutMs,
         }),
       ),
-    monitor: { create: (context) => new LogMonitor(context) },
+    monitor: {
+      create: (context) => new LogMonitor(context),
+      onPhase: (monitor) => {
+        monitor.isHealed = true;
+      },
+    },
     workload: { operations: Object.keys(MIX) },
     checks: {
       model: 'kv',
@@ -42,6 +47,7 @@ export function createLogContract(): Contract<LogMonitor> {
       markTexts: { leader: ['becomes leader', 'becomes leader in term {term}'] },
     },
     search: {
+      campaign: { variants: [], focuses: ELECTION_FOCUSES },
       goals: [
         {
           name: 'commit through a second server',

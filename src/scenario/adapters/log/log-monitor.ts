@@ -41,6 +41,7 @@ export class LogMonitor extends LeaderMonitor {
   readonly #applied = new Map<NodeId, number>();
   /** The servers that have answered a client. */
   readonly responders = new Set<NodeId>();
+  isHealed = false;
 
   constructor(context: MonitorContext) {
     super(context);

@@ -63,21 +63,32 @@ export async function startLogServer(node: AdapterNode<LogMonitor>): Promise<voi
   const members = { apply, restore, snapshot: () => machine.snapshot() };
   const server = await startReplica<LogServer>(node, replica, members, ['propose']);
 
-  const serve = async (request: Request): Promise<Reply> => {
-    const isLocal = request.f === 'read' && server.prepareRead !== undefined;
-    const member = isLocal ? 'prepareRead' : 'propose';
-    const applied = new Promise<Reply>((resolve) => waiting.set(request.id, resolve));
-    try {
-      const result = await Promise.race([
-        applied,
-        isLocal ? server.prepareRead!() : server.propose(encodeCommand(request)),
-      ]);
-      // A library may also return false when it gives up, so the command can still be committed.
-      if (result === false) return { type: 'info', error: `${member}() returned false` };
-      return isLocal ? { type: 'ok', value: machine.read(request.key) } : await applied;
-    } catch (error) {
-      return { type: 'info', error: node.logError(member, error) };
-    }
+  const append = (request: Request): Promise<Reply> =>
+    new Promise((resolve, reject) => {
+      waiting.set(request.id, resolve);
+      // A library may also refuse when it gives up, so the command can still be committed.
+      findRefusal(node, 'propose', () => server.propose(encodeCommand(request))).then((refusal) => {
+        if (refusal !== null) resolve(refusal);
+      }, reject);
+    });
+  node.transport.onRequest = async (request) => {
+    if (request.f !== 'read' || server.prepareRead === undefined) return append(request);
+    // A final read takes both paths, to show that the log has recovered too.
+    const logged = monitor?.isHealed === true ? await append(request) : null;
+    if (logged !== null && logged.type !== 'ok') return logged;
+    const refusal = await findRefusal(node, 'prepareRead', () => server.prepareRead!());
+    return refusal ?? { type: 'ok', value: machine.read(request.key) };
   };
-  node.transport.onRequest = serve;
+}
+
+async function findRefusal(
+  node: AdapterNode,
+  member: string,
+  call: () => unknown,
+): Promise<Reply | null> {
+  try {
+    return (await call()) === false ? { type: 'info', error: `${member}() returned false` } : null;
+  } catch (error) {
+    return { type: 'info', error: node.logError(member, error) };
+  }
 }
