@@ -393,7 +393,16 @@ class Compilation {
   }
 
   #checkOperation(f: string, path: Path, subject: RunSubject, key?: string): void {
-    if (!subject.operations.includes(f))
+    // Clients that start their own operations may record any name.
+    if (subject.kind !== 'protocol' && path[0] === 'require') return;
+    if (subject.kind !== 'protocol' && subject.definition === undefined)
+      this.#problems.add(
+        path,
+        `the clients of ${subject.name} start their own operations`,
+        `remove \`${path[0]!}\`, or give the simulation an \`adapter\` with one function for each operation`,
+        key,
+      );
+    else if (!subject.operations.includes(f))
       this.#problems.add(
         path,
         `${subject.name} has no operation "${f}"`,

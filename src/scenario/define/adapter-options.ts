@@ -25,7 +25,10 @@ const schema = z.object({
       (entry) => typeof entry === 'string' || entry instanceof URL,
       "expected the adapter's file, such as './adapter.js'",
     ),
-    timeout: duration,
+    timeout: duration.refine(
+      (text) => parseFloat(text) > 0,
+      'expected a time above 0, such as 300ms',
+    ),
     assumes: z.array(z.enum(ASSUMPTION_NAMES)).optional(),
     servers: count.max(64).optional(),
     isolation: z.enum(['none', 'snapshot', 'strict-serializable']).optional(),

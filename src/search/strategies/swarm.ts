@@ -9,7 +9,7 @@ import {
   type ConfigInput,
   type ProtocolDefinition,
 } from '../../protocols/index.ts';
-import { expandNames, parseDurationUs, writeDuration } from '../../scenario/index.ts';
+import { expandNames, parseDurationUs, toRunSubject, writeDuration } from '../../scenario/index.ts';
 import { RandomStream } from '../../sim/index.ts';
 import {
   compileDocument,
@@ -138,7 +138,7 @@ function drawSystem(
     },
     ties: shape.pick(['fifo', 'shuffled'] as const),
     ...(document.workload !== undefined && {
-      workload: swarmWorkload(document.workload, isContended, streams('workload')),
+      workload: swarmWorkload(document.workload, protocol, isContended, streams('workload')),
     }),
   };
 }
@@ -310,6 +310,7 @@ function omitFatalCopies(
 
 function swarmWorkload(
   workload: NonNullable<ScenarioDocument['workload']>,
+  protocol: ProtocolDefinition | undefined,
   isContended: boolean,
   stream: RandomStream,
 ): NonNullable<ScenarioDocument['workload']> {
@@ -317,9 +318,14 @@ function swarmWorkload(
   const mix = Object.fromEntries(
     Object.keys(workload.mix).map((f) => [f, stream.chance(250_000) ? 0 : stream.between(1, 6)]),
   );
+  // A run of an adapter costs too much to spend it on reads alone.
+  const isCostly = protocol !== undefined && toRunSubject(protocol).adapter !== undefined;
+  const reads = isCostly ? ['read', ...(protocol.looks ?? [])] : [];
   return {
     ...workload,
-    mix: Object.values(mix).every((weight) => weight === 0) ? workload.mix : mix,
+    mix: Object.entries(mix).every(([f, weight]) => weight === 0 || reads.includes(f))
+      ? workload.mix
+      : mix,
     keys: stream.between(1, 5),
     think: stream.pick([
       ['1ms', '30ms'],
