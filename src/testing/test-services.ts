@@ -36,7 +36,7 @@ export function createTestServices(
   begin: (seed: string) => TestRun,
 ): ServicesSubject<RuleMonitor> {
   const { nodes, watched, plan, model, promises, programs = [], clusters = [] } = options;
-  const { hasCalendar, httpMocks } = options;
+  const { hasCalendar, httpMocks, replicaGroups = [] } = options;
   const names = listNodeNames(nodes);
   const runs = new WeakMap<RuleMonitor, TestRun>();
   return {
@@ -49,6 +49,7 @@ export function createTestServices(
       plan,
       programs,
       clusters,
+      replicaGroups,
       hasCalendar,
       httpMocks,
     }),

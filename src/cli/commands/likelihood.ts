@@ -6,6 +6,7 @@ import {
   formatLikelihood,
 } from '../../report/index.ts';
 import { isExperiment } from '../../scenario/index.ts';
+import { onNextMacrotask } from '../../sim/index.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import { openRun } from '../runs/open-run.ts';
 import { print, printLines, getStdoutStyle, printStderr } from '../io/output.ts';
@@ -25,15 +26,17 @@ async function runInterruptibly<T>(
   signal: AbortSignal,
   onStep: (soFar: T) => void,
 ): Promise<T> {
-  let yieldAtMs = performance.now() + YIELD_INTERVAL_MS;
+  const runSlice = (): IteratorResult<T, T> => {
+    const untilMs = performance.now() + YIELD_INTERVAL_MS;
+    let step = search.next();
+    while (step.done !== true && performance.now() < untilMs) step = search.next();
+    return step;
+  };
   for (;;) {
-    const step = search.next();
-    if (step.done === true) return step.value;
-    if (performance.now() < yieldAtMs) continue;
+    // Async code under test only runs in a fresh macrotask.
+    const step = await onNextMacrotask(runSlice);
+    if (step.done === true || signal.aborted) return step.value;
     onStep(step.value);
-    await new Promise((resolve) => setImmediate(resolve));
-    if (signal.aborted) return step.value;
-    yieldAtMs = performance.now() + YIELD_INTERVAL_MS;
   }
 }
 

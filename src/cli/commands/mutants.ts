@@ -11,7 +11,7 @@ import {
   getMutationOutcome,
   serializeMutationResults,
 } from '../../report/index.ts';
-import { PROTOCOLS } from '../../scenario/index.ts';
+import { PROTOCOLS, toRunSubject } from '../../scenario/index.ts';
 import { CommandError, exitFor } from '../io/exit-codes.ts';
 import { listAllScenarios, readSource } from '../inputs/find-scenarios.ts';
 import { print, printLines, getStdoutStyle, printStderr } from '../io/output.ts';
@@ -54,6 +54,13 @@ export async function mutantsCommand(
       throw new CommandError(`--strategy ${strategy}: expected ${STRATEGIES.join(', ')}`);
   if (options.budget === 0 || options.repeats === 0)
     throw new CommandError('--budget and --repeats: expected at least 1');
+  const protocolNames = names.flatMap((name) => resolveProtocolNames(name));
+  const hasAdapter = (name: string): boolean =>
+    Object.hasOwn(PROTOCOLS, name) && toRunSubject(PROTOCOLS[name]!).adapter !== undefined;
+  if (names.length > 0 && protocolNames.every(hasAdapter))
+    throw new CommandError(
+      `${protocolNames[0]!} has an adapter, so it cannot declare planted bugs. Select a bug in your code with \`adapter.env\`, and use \`splitbrain fuzz\``,
+    );
   const strategies = options.compare === true ? COMPARED : options.strategy;
   const subjects = loadAllSubjects();
   const signals = catchSignals();
@@ -61,7 +68,7 @@ export async function mutantsCommand(
   const startMs = performance.now();
   const result = await runMutationTests({
     protocols: PROTOCOLS,
-    names: names.flatMap((name) => resolveProtocolNames(name)),
+    names: protocolNames,
     bugs: options.bug ?? [],
     subjects,
     budget: options.budget,

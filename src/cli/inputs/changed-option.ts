@@ -49,7 +49,7 @@ export function findChanges(
   const other = subjects.find((subject) => getRunSubject(subject).kind !== 'services');
   if (other !== undefined)
     throw new CommandError(
-      `--changed selects the call sites of Node.js services, but ${other.document.name} has no services. Fuzz it without --changed`,
+      `--changed selects the call sites of Node.js services, but ${other.document.name} has ${getRunSubject(other).adapter === undefined ? 'no services' : 'an adapter'}. Fuzz it without --changed`,
     );
   return readGitChanges(changed === true ? null : changed, listCodeFiles(subjects));
 }

@@ -1,5 +1,6 @@
 import { createInterface, type Interface } from 'node:readline';
 
+import { onNextMacrotask } from '../../sim/index.ts';
 import { EXIT } from '../io/exit-codes.ts';
 import { isStdoutClosed, print, printLines, printStderr } from '../io/output.ts';
 import { COMMAND_NAMES, runLine } from './commands.ts';
@@ -37,7 +38,7 @@ async function runInteractively(stepper: Stepper): Promise<number> {
     const text = line.trim() === '' ? last : line.trim();
     if (isQuit(text)) break;
     last = text;
-    execute(stepper, text);
+    await execute(stepper, text);
     terminal.prompt();
   }
   terminal.close();
@@ -51,7 +52,7 @@ async function runFromPipe(stepper: Stepper): Promise<number> {
     if (text === '' || text.startsWith('#')) continue;
     print(`${PROMPT}${text}`);
     if (isQuit(text) || isStdoutClosed()) break;
-    if (!execute(stepper, text)) code = EXIT.usage;
+    if (!(await execute(stepper, text))) code = EXIT.usage;
   }
   return code;
 }
@@ -65,9 +66,12 @@ function isQuit(text: string): boolean {
 }
 
 /** Returns false if the command failed. */
-function execute(stepper: Stepper, text: string): boolean {
+async function execute(stepper: Stepper, text: string): Promise<boolean> {
   try {
-    printLines(runLine(stepper, text));
+    // A command may rerun async code, which only works in a fresh macrotask.
+    await onNextMacrotask(() => {
+      printLines(runLine(stepper, text));
+    });
     print(stepper.formatPosition());
     return true;
   } catch (error) {

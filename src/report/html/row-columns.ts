@@ -1,3 +1,4 @@
+import { FILE_CHANGE } from '../../sim/index.ts';
 import type { RecordedRun } from '../trace/recorded-run.ts';
 import { toStoredPayload } from '../text/segment-text.ts';
 import { Causes } from '../trace/causes.ts';
@@ -42,7 +43,10 @@ export function collectRows(
     rows.peer[index] = row.peer;
     rows.a[index] = row.a;
     rows.draws[index] = row.draws;
-    rows.payload[index] = payloads.indexOf(row.payload);
+    // JSON would lose the `toString()` of a file change.
+    rows.payload[index] = payloads.indexOf(
+      row.kind === FILE_CHANGE ? String(row.payload) : row.payload,
+    );
     rows.place[index] = places[index] ?? -1;
     rows.cause[index] = causes.findCause(index);
   }

@@ -1,6 +1,7 @@
 import { formatOutcome, formatRequest } from '../../history/index.ts';
 import type { OperationRequest, Outcome } from '../../protocols/index.ts';
 import { Kind, type Fault, type FaultBegun, type Message, type TraceRow } from '../../sim/index.ts';
+import { isMapping, omit } from '../../util/index.ts';
 import { describeStartedFault } from './describe-fault.ts';
 import { formatCount, formatDuration } from './format.ts';
 import { formatEndpoints, formatSourceLine, summarizeSegment } from './segment-text.ts';
@@ -150,7 +151,10 @@ function formatMessage(payload: unknown, whole = false): string {
   const segment = whole ? null : summarizeSegment(payload);
   if (segment !== null) return segment;
   const { type, ...fields } = payload as Message & Record<string, unknown>;
-  return `${type}${formatFields(fields, whole)}`;
+  const { body, ...outer } = fields;
+  // An adapter's message travels in an envelope of the same type.
+  const isWrapped = isMapping(body) && body['type'] === type && Object.keys(outer).length === 0;
+  return `${type}${formatFields(isWrapped ? omit(body, 'type') : fields, whole)}`;
 }
 
 const MAX_FIELD_CHARACTERS = 40;

@@ -25,7 +25,7 @@ export function requireServices(subjects: readonly Subject[]): void {
   const other = subjects.find((one) => getRunSubject(one).kind !== 'services');
   if (other !== undefined)
     throw new CampaignError(
-      `--error-handlers applies to the code of Node.js services, but ${other.document.name} has none. Remove the flag`,
+      `--error-handlers applies to the code of Node.js services, but ${other.document.name} has ${getRunSubject(other).adapter === undefined ? 'none' : 'an adapter'}. Remove the flag`,
     );
 }
 

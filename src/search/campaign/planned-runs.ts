@@ -43,6 +43,10 @@ export function resolveStrategy(
       ? ['injects faults at the calls of', 'its faults', 'planned runs', '1.p12']
       : ['disturbs the requests to', 'its runs', 'experiments', '1.e12'];
   const other = subjects.find((one) => getRunSubject(one).kind !== 'services');
+  if (other !== undefined && getRunSubject(other).adapter !== undefined)
+    throw new CampaignError(
+      `--strategy ${strategy} does not apply to ${other.document.name}, because the suite of an adapter aims its own faults. Remove the option`,
+    );
   if (other !== undefined)
     throw new CampaignError(
       `--strategy ${strategy} ${action} Node.js services, but ${other.document.name} has none. Use --strategy random, or \`splitbrain explore\``,

@@ -1,0 +1,93 @@
+import { afterAll, expect, it } from 'vitest';
+
+import { Workshop } from '../e2e/cli.ts';
+import { sample } from '../support/sample.ts';
+import { cloneProject, FUZZ, listCommands, listFailures } from './project.ts';
+
+const workshop = new Workshop();
+afterAll(() => {
+  workshop.remove();
+});
+
+/** Each server applies a command at once, which is correct only for one server without faults. */
+const ADAPTER = `
+export function server({ apply, lead, name }) {
+  if (process.env.MODE === 'incomplete') return {};
+  if (process.env.MODE === 'closed') return { propose() { throw new Error('not open'); } };
+  if (process.env.MODE === 'leads' && name === 'n1') lead(7);
+  return { propose: apply };
+}`;
+const OPTIONS = `
+const options = (own) => ({
+  adapter: { contract: 'log', entry: 'adapter.mjs', timeout: '100ms', servers: 2, ...own },
+  clients: 2,
+});`;
+const SIMULATIONS = `import { simulation } from 'splitbrain';${OPTIONS}
+const define = (name, own) => simulation({ name, ...options({ env: { MODE: name }, ...own }) });
+export const incomplete = define('incomplete');
+export const closed = define('closed', { servers: 1 });
+export const leads = define('leads', { assumes: ['messages arrive in order and once'] });
+export const single = define('single', { servers: 1, assumes: ['clocks are accurate'] });`;
+const shell = cloneProject(workshop, { 'adapter.mjs': ADAPTER, 'own.mjs': SIMULATIONS });
+
+it.each([
+  ['fuzz 2pc --protocol own.mjs', /"log".*raft/],
+  ['fuzz raft --protocol adapter.mjs', /entry: 'adapter.mjs'/],
+  ['fuzz raft --protocol own.mjs:incomplete -j 1', /adapter.mjs, on .*`propose`.*\n$/],
+  ['explore own.mjs:single', /fuzz own.mjs:single/],
+  ['run own.mjs:single --set adapter.servers=5', /topology.servers/],
+])('%s names the fix', (command, fix) => {
+  expect(shell(`splitbrain ${command}`)).toMatchObject({
+    code: 64,
+    stderr: expect.stringMatching(fix),
+  });
+});
+
+it('a passing campaign names its assumptions and the checks that no run exercised', () => {
+  const { code, stdout } = shell(`${FUZZ} -j 0 raft --protocol own.mjs:single --set 'faults=[]'`);
+  expect(stdout).toMatch(/ 0 faults[^]*clocks are accurate[^]*election-safety.*lead\(term\)/);
+  expect(code).toBe(0);
+});
+
+it('a liveness failure has the last error of the clients', () => {
+  expect(shell("splitbrain run own.mjs:closed --set 'faults=[]'").stdout).toMatch(
+    /c1, c2: not open/,
+  );
+});
+
+it('a failure shrinks within its assumptions, and opens in the debugging commands', () => {
+  const { stdout } = shell(
+    'splitbrain shrink raft --protocol own.mjs:leads --set topology.clients=5 --runs 25 --json',
+  );
+  const { before, after } = JSON.parse(stdout);
+  expect(after.operations).toBeLessThan(before.operations);
+  expect(shell('cat .splitbrain/shrunk/*').stdout).toContain('fifo: true');
+  expect(shell('splitbrain run .splitbrain/shrunk/*').code).toBe(1);
+  const steps = shell("printf 'violation\\ninspect n1\\n' | splitbrain replay last-failed --step");
+  expect(steps).toMatchObject({ code: 0, stdout: expect.stringMatching(/inspect n1[^]*leader/) });
+  expect(shell('splitbrain likelihood last-failed --points 1 --runs 1').code).toBe(0);
+  expect(shell('splitbrain ui last-failed --export site && test -s site/index.html').code).toBe(0);
+});
+
+const RUNNERS = [
+  ['node --test', 'a.test.mjs', "import { simTest } from 'splitbrain/node-test';"],
+  ['vitest run', 'a.test.mjs', "import { simTest } from 'splitbrain/vitest';"],
+  ['jest --transform {}', 'a.test.js', "const { simTest } = require('splitbrain/jest');"],
+] as const;
+
+it.each(RUNNERS)('%s and fuzz run the suite of a simTest', (runner, file, head) => {
+  const run = cloneProject(workshop, {
+    'adapter.mjs': ADAPTER,
+    [file]: `${head}${OPTIONS}
+simTest('raft', { ...options(), seeds: 1, shrink: false });
+simTest('single', { ...options({ servers: 1 }), seeds: 1, faults: [] });`,
+  });
+  const tested = run(`${runner} 2>&1`);
+  expect(listFailures(tested), tested.stdout).toEqual(['own-raft']);
+  expect(tested.stdout).toMatch(/1 passed|pass 1/);
+  expect(run(listCommands(tested.stdout, 'Inspect')[0]!)).toMatchObject({
+    code: 0,
+    stderr: expect.not.stringContaining('hash'),
+  });
+  expect(listFailures(run(`${FUZZ} -j 1 raft --protocol ${file}`))).toEqual(['own-raft']);
+});
