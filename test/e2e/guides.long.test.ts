@@ -25,7 +25,7 @@ beforeEach(() => {
   const packages = join(folder, 'node_modules');
   const installed = join(packages, 'splitbrain');
   mkdirSync(join(packages, '.bin'), { recursive: true });
-  for (const part of ['bin', 'dist', 'docs', 'examples', 'scenarios', 'package.json'])
+  for (const part of ['bin', 'dist', 'docs', 'examples', 'scenarios', 'templates', 'package.json'])
     cpSync(join(ROOT, part), join(installed, part), { recursive: true });
   writeFileSync(join(folder, 'package.json'), '{ "devDependencies": { "splitbrain": "*" } }');
   symlinkSync('../splitbrain/bin/splitbrain.js', join(packages, '.bin/splitbrain'));
@@ -82,13 +82,19 @@ it('the guide for a single service finds and fixes a bug, and the CI guide conti
 });
 
 it('the custom protocol guide finds the planted bugs', () => {
-  const steps = follow('custom-protocols.md');
+  const steps = follow('../reference/custom-protocols.md');
   const codeOf = (words: string): number =>
     steps.find(({ command }) => command.includes(words))!.code;
   expect(codeOf('fuzz seats.sim.ts --seeds')).toBe(0);
   expect(codeOf('fuzz seats.sim.ts:hasty')).toBe(1);
   expect(codeOf('mutants seats.sim.ts')).toBe(0);
   expect(codeOf('fuzz ballot.ts:forgetful')).toBe(1);
+});
+
+it('the adapter guide writes an example that passes its suite', () => {
+  const [init, fuzz] = follow('adapters.md');
+  expect(init!.text).toContain(fuzz!.command.replace(/ --seeds.*/, ''));
+  expect(fuzz).toMatchObject({ code: 0, text: expect.stringContaining('my-log') });
 });
 
 it('the history guide checks a correct and a faulty recording', () => {

@@ -97,7 +97,7 @@ export function renderLibraryPage({ entries }) {
   return `# Library reference
 
 The signature of each function and class, and a summary of each type. Your editor shows the members of the types.
-[Test a custom protocol](../guides/custom-protocols.md) and [Test runners](../guides/test-runners.md) show how to use them.
+[Custom protocols](custom-protocols.md) and [Test runners](../guides/test-runners.md) show how to use them.
 
 ${renderTable(
   ['entry point', 'purpose'],
