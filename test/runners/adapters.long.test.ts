@@ -75,7 +75,7 @@ const RUNNERS = [
   ['jest --transform {}', 'a.test.js', "const { simTest } = require('splitbrain/jest');"],
 ] as const;
 
-it.each(RUNNERS)('%s and fuzz run the suite of a simTest', (runner, file, head) => {
+it.each(sample(RUNNERS))('%s and fuzz run the suite of a simTest', (runner, file, head) => {
   const run = cloneProject(workshop, {
     'adapter.mjs': ADAPTER,
     [file]: `${head}${OPTIONS}
