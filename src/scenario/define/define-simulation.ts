@@ -1,6 +1,19 @@
-import type { ConsistencyLevel, Model, ModelName } from '../../checker/index.ts';
+import {
+  CONSISTENCY_LEVELS,
+  findConsistency,
+  type ConsistencyLevel,
+  type Model,
+  type ModelName,
+} from '../../checker/index.ts';
 import type { ProtocolDefinition } from '../../protocols/index.ts';
-import { CHECK_ALIASES, checkKeys, toStoredKeys, type KeySet } from '../../util/index.ts';
+import {
+  CHECK_ALIASES,
+  checkKeys,
+  describeValue,
+  suggest,
+  toStoredKeys,
+  type KeySet,
+} from '../../util/index.ts';
 import { checkAdapterOptions, type WorkloadOptions } from './adapter-options.ts';
 import { createAdapterSimulation } from './adapter-simulation.ts';
 import { SERVICE_OPTION_KEYS } from './check-services.ts';
@@ -128,7 +141,10 @@ export function simulation(definition: SimulationDefinition): SimulationModule {
   );
 }
 
-/** Renames `consistency` to `promises`. @throws ScenarioError if the options have both. */
+/**
+ * Renames `consistency` to `promises`, and resolves aliases of its levels, such as `causal`.
+ * @throws ScenarioError if the options have both, or a level is unknown.
+ */
 export function toStoredDefinition<Options extends object>(
   options: Options,
   problems: Problems,
@@ -136,8 +152,16 @@ export function toStoredDefinition<Options extends object>(
   const stored = toStoredKeys(options, CHECK_ALIASES, (message, fix, key) => {
     problems.add([], message, fix, key);
   });
+  const { promises: written } = stored as { promises?: unknown };
+  const promises = [written ?? []].flat().map((name: unknown) => {
+    const text = typeof name === 'string' ? name : describeValue(name);
+    const level = findConsistency(text);
+    if (level === undefined)
+      problems.add(['consistency'], `unknown level "${text}"`, suggest(text, CONSISTENCY_LEVELS));
+    return level;
+  });
   problems.throwIfAny();
-  return stored;
+  return written === undefined || written === null ? stored : { ...stored, promises };
 }
 
 /** The part of {@link simulation} that a services file shares. `spec` has passed the schema. */

@@ -40,3 +40,10 @@ it.each<[string, NodeSources]>([
   expect(verdictWith({})).toBe('holds');
   expect(verdictWith({ bug: 'liar' })).toBe('violated');
 });
+
+it('resolves an alias of a consistency level, and rejects an unknown level', () => {
+  const define = (level: string) =>
+    simulation({ name: 'village', nodes: { n: Honest }, consistency: [level as never] });
+  expect(define('causal').protocol.promises!({})).toEqual(['weak-causal']);
+  expect(() => define('sequentail')).toThrow(/sequentail[^]*sequential/);
+});
