@@ -94,7 +94,7 @@ export async function startReplica<Server extends MessageReceiver>(
   members: object,
   required: readonly string[],
 ): Promise<Server> {
-  const { env, transport } = node;
+  const { env } = node;
   node.state = replica;
   const lead = (term: number | null): void => {
     if (term !== null && !Number.isFinite(term))
@@ -108,19 +108,30 @@ export async function startReplica<Server extends MessageReceiver>(
     env.mark('leader', { term });
     node.monitor?.onLeader(env.id, term);
   };
-  const server = await node.start<Server>(
-    'server',
-    { send: transport.send, lead, ...members },
+  return startPeer<Server>(node, 'server', { lead, ...members }, required);
+}
+
+/** Calls an export with `send`, and passes the messages that arrive to its `receive`. */
+export async function startPeer<Peer extends MessageReceiver>(
+  node: AdapterNode,
+  name: string,
+  members: object,
+  required: readonly string[],
+): Promise<Peer> {
+  const { transport } = node;
+  const peer = await node.start<Peer | undefined>(
+    name,
+    { send: transport.send, ...members },
     required,
   );
   transport.onMessage = (from, message) =>
-    typeof (server as Server | undefined)?.receive === 'function'
-      ? server.receive!(from, message)
+    typeof peer?.receive === 'function'
+      ? peer.receive(from, message)
       : node.reject(
-          'the adapter calls send(), but server() returned no function `receive`',
+          `the adapter calls send(), but ${name}() returned no function \`receive\``,
           'Add `receive(from, message)` to its result',
         );
-  return server;
+  return peer!;
 }
 
 const findReplica = (program: NodeProgram): Replica | undefined =>

@@ -88,7 +88,7 @@ function checkContractOptions(options: WorkloadOptions, problems: Problems): voi
   if (adapter.contract !== 'transactions') return;
   if (adapter.isolation === undefined)
     problems.add(
-      ['adapter'],
+      ['adapter', 'isolation'],
       'the contract "transactions" needs `isolation`',
       "add isolation: 'none' for a saga or TCC, or else 'snapshot' or 'strict-serializable'",
     );

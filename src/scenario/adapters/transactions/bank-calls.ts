@@ -2,7 +2,7 @@
 
 import { describeValue, isMapping } from '../../../util/index.ts';
 import type { AdapterNode } from '../adapter-node.ts';
-import type { MessageReceiver } from '../leaders.ts';
+import { startPeer } from '../leaders.ts';
 import { callOperation, noteUnused } from '../store/operations.ts';
 import type { Reply, Request } from '../transport.ts';
 import type { BankMonitor } from './bank-monitor.ts';
@@ -65,28 +65,6 @@ async function startCoordinator(node: BankNode, accounts: readonly string[]): Pr
   ]);
   noteUnused(node, coordinator, ['transfer'], 'Export `server` to use your own accounts');
   attempt = bindOperations(node, supplied.toBank(coordinator), accounts);
-}
-
-async function startPeer<Peer extends MessageReceiver>(
-  node: BankNode,
-  name: string,
-  members: object,
-  required: readonly string[],
-): Promise<Peer> {
-  const { transport } = node;
-  const peer = await node.start<Peer | undefined>(
-    name,
-    { send: transport.send, ...members },
-    required,
-  );
-  transport.onMessage = (from, message) =>
-    typeof peer?.receive === 'function'
-      ? peer.receive(from, message)
-      : node.reject(
-          `the adapter calls send(), but ${name}() returned no function \`receive\``,
-          'Add `receive(from, message)` to its result',
-        );
-  return peer!;
 }
 
 function bindOperations(

@@ -43,6 +43,7 @@ export class BankClient {
     monitor?.onTransfer(transfer, 'info');
     const outcome = await this.#retry(request);
     monitor?.onTransfer(transfer, outcome.type);
+    if (monitor !== null) monitor.lastTransferError = outcome.error;
     return outcome;
   }
 
@@ -55,6 +56,10 @@ export class BankClient {
 
   async #keepInspecting(monitor: BankMonitor): Promise<never> {
     monitor.isInspected = true;
+    if (!monitor.hasOutcome('ok') && monitor.lastTransferError !== undefined)
+      this.#node.note(
+        `No transfer committed during the faults. Last error: ${monitor.lastTransferError}`,
+      );
     for (;;) {
       await this.#node.sleep(this.#node.timeoutMs);
       monitor.onInspection(await this.#inspect());

@@ -57,6 +57,7 @@ export class BankMonitor {
   /** The accounts, if the suite keeps them. */
   ledger: Ledger | null = null;
   canListOpen = false;
+  lastTransferError: string | undefined;
   isHealed = false;
   /** Whether a client has begun the inspections. */
   isInspected = false;
@@ -64,14 +65,8 @@ export class BankMonitor {
   readonly #isolation: Isolation;
   readonly #outcomes = new Map<Transfer, Outcome['type']>();
   #last: Inspection | null = null;
-  /** The findings of the last inspection that had any. */
-  #violations = [
-    createViolation(
-      TERMINATION,
-      [],
-      fact`The final audits did not finish within the liveness bound.`,
-    ),
-  ];
+  /** The findings of the last inspection. */
+  #violations: readonly InvariantViolation[] = [];
   #cleanCount = 0;
 
   constructor(context: MonitorContext, isolation: Isolation) {
@@ -102,18 +97,26 @@ export class BankMonitor {
   }
 
   onInspection(inspection: Inspection): void {
-    // Links may stay lossy, so a call that fails says nothing against an earlier answer.
+    // Links may stay lossy, so a call that fails does not replace an earlier finding.
     const isFailed = 'error' in inspection;
     if (isFailed && this.#last !== null && this.#cleanCount === 0) return;
     const violations = this.#check(inspection);
-    if (violations.length > 0) this.#violations = violations;
+    this.#violations = violations;
     if (isFailed) return;
     this.#last = inspection;
     this.#cleanCount = violations.length > 0 ? 0 : this.#cleanCount + 1;
   }
 
   listPending(): readonly InvariantViolation[] {
-    return this.#cleanCount >= CLEAN_INSPECTIONS ? [] : this.#violations;
+    if (this.#cleanCount >= CLEAN_INSPECTIONS) return [];
+    if (this.#violations.length > 0) return this.#violations;
+    return [
+      createViolation(
+        TERMINATION,
+        [],
+        fact`The final audits did not finish within the liveness bound.`,
+      ),
+    ];
   }
 
   countBacklog(): number {

@@ -72,7 +72,10 @@ export function createTransactionsContract(settings: AdapterSettings): Contract<
     search: {
       goals: [
         { name: 'committed transfer', isReached: (monitor) => monitor.hasOutcome('ok') },
-        { name: 'failed transfer', isReached: (monitor) => monitor.hasOutcome('fail') },
+        {
+          name: 'failed or interrupted transfer',
+          isReached: (monitor) => monitor.hasOutcome('fail') || monitor.hasOutcome('info'),
+        },
       ],
     },
   };
