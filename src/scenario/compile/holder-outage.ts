@@ -5,16 +5,9 @@ import { NEMESIS_GENERATORS, type Fault, type RandomStream } from '../../sim/ind
 import type { Scenario } from '../model/scenario.ts';
 import { getSystemTimes } from './system-times.ts';
 
-const OUTAGE_PPM = 600_000;
-/** Most libraries survive a crash, so the other outages are more likely. */
-const KINDS = [
-  'long-isolate-client',
-  'long-isolate-client',
-  'long-isolate-client',
-  'long-pause-client',
-  'long-pause-client',
-  'long-kill-client',
-] as const;
+const OUTAGE_PPM = 800_000;
+/** A crash needs no such help, because a dead holder's lock must expire sooner or later. */
+const KINDS = ['long-isolate-client', 'long-isolate-client', 'long-pause-client'] as const;
 
 /** Draws an outage of the first client of a lock adapter that begins a long hold, or returns null. */
 export function drawHolderOutage(scenario: Scenario, stream: RandomStream): Fault | null {

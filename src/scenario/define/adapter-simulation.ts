@@ -20,6 +20,7 @@ import { checkNodeNames, expandNames } from '../compile/node-names.ts';
 import { createBuilders, listNodeNames } from '../model/node-source.ts';
 import { SUITE_TAG } from '../model/scenario.ts';
 import { toRunSubject, type RunSubject } from '../model/subject.ts';
+import { isSqlServer } from '../services/lifecycle/server-states.ts';
 import { createServiceWatchdog, runtime } from '../services/lifecycle/service-runtime.ts';
 import type { Problems } from '../spec/problems.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
@@ -52,6 +53,13 @@ interface Parts {
 /** Many libraries need peers, so a suite tries fewer servers only on request. */
 const MIN_SERVERS = 3;
 const DEFAULT_CLIENTS = 3;
+const DISK_FAULTS = [
+  'failed-sync',
+  'slow-disk',
+  'stalled-disk',
+  'kill-at-write',
+  'power-loss-at-write',
+];
 /** The keys that a suite would vary. It keeps what the user sets under them. */
 const VARIED = ['network', 'disk', 'ties', 'duration', 'liveness', 'workload'] as const;
 
@@ -190,6 +198,9 @@ function createProtocol({ definition, settings, contract, services }: Parts): Pr
   };
   const minServers =
     contract.startServer === undefined ? 1 : Math.min(settings.servers ?? Infinity, MIN_SERVERS);
+  const usesDisks =
+    contract.startServer !== undefined ||
+    !Object.values(definition.services ?? {}).every(isSqlServer);
   const protocol = defineProtocol({
     name,
     ...omit(contract, 'mix', 'fixedWorkload', 'durationInTimeouts', 'startServer', 'startClient'),
@@ -225,6 +236,7 @@ function createProtocol({ definition, settings, contract, services }: Parts): Pr
       },
       fatalFaults: (config) => [
         ...listExcludedFaults(assumes),
+        ...(usesDisks ? [] : DISK_FAULTS),
         ...(contract.search?.fatalFaults?.(config) ?? []),
       ],
       hasIndependentServers: () =>

@@ -1,4 +1,5 @@
 import type { OperationRequest, Outcome } from '../../../protocols/index.ts';
+import { IncarnationEnv, RandomStream } from '../../../sim/index.ts';
 import { describeValue, isMapping } from '../../../util/index.ts';
 import { TIMED_OUT, type AdapterNode } from '../adapter-node.ts';
 import type { Perform } from '../contract.ts';
@@ -50,11 +51,18 @@ export async function startLockClient(node: LockNode): Promise<Perform> {
   return async (operation) => {
     const outcome = await new Attempt(node, operation).run(client);
     node.state = undefined;
-    // Clients that retried in step could split the votes of a quorum lock forever.
+    // Final reads have no think time. If they retried in step, they could split a quorum forever.
     if (outcome.type === 'fail')
-      await node.sleep((node.env.random('retry').between(1, 20) * node.timeoutMs) / 100);
+      await node.sleep((getRandomAtTime(node, 'retry').between(1, 20) * node.timeoutMs) / 100);
     return outcome;
   };
+}
+
+/** The draws depend on the time, so that shrinking can remove an operation without changing others. */
+function getRandomAtTime({ env, timeoutMs }: LockNode, purpose: string): RandomStream {
+  const { streams, elapsedUs } = IncarnationEnv.hostOf(env).simulation;
+  const period = Math.floor(elapsedUs / 1_000 / (timeoutMs / 4));
+  return new RandomStream(streams.seed, `lock/${purpose}/${env.name}/${period}`);
 }
 
 /** One call of `withLock`. */
@@ -63,6 +71,7 @@ class Attempt implements Contender {
   role: Contender['role'] = 'waiter';
   readonly #node: LockNode;
   readonly #isRead: boolean;
+  readonly #polls: number;
   readonly #tokenAtRequest: number;
   #section: Promise<Outcome> | null = null;
   #hasReturned = false;
@@ -73,6 +82,7 @@ class Attempt implements Contender {
     this.key = key ?? '';
     this.#node = node;
     this.#isRead = f === 'read';
+    this.#polls = this.#isRead ? 1 : getRandomAtTime(node, 'hold').pick(HOLD_POLLS);
     this.#tokenAtRequest = FencedCounters.of(node).getHighestToken(this.key);
     node.state = this;
   }
@@ -131,9 +141,8 @@ class Attempt implements Contender {
     const hold = { id: node.createId(), client: env.id, key, token, hasIsHeld: isHeld !== null };
     this.role = 'holder';
     monitor?.onAcquire(hold, this.#tokenAtRequest);
-    const polls = this.#isRead ? 1 : env.random('hold').pick(HOLD_POLLS);
-    env.mark('acquired', { key, token, isLong: polls === LONG_HOLD_POLLS });
-    const outcome = await this.#useCounter(hold, polls, isBelieved);
+    env.mark('acquired', { key, token, isLong: this.#polls === LONG_HOLD_POLLS });
+    const outcome = await this.#useCounter(hold, isBelieved);
     this.role = 'former holder';
     monitor?.onRelease(hold, outcome.type === 'ok');
     env.mark(outcome.type === 'ok' ? 'released' : 'lost', { key });
@@ -141,12 +150,12 @@ class Attempt implements Contender {
   }
 
   /** The last check and the write are one step, so a truthful `isHeld` is safe under any pause. */
-  async #useCounter(hold: Hold, polls: number, isBelieved: () => boolean): Promise<Outcome> {
+  async #useCounter(hold: Hold, isBelieved: () => boolean): Promise<Outcome> {
     const node = this.#node;
     const counters = FencedCounters.of(node);
     const value = counters.read(hold);
     if (value === null) return { type: 'fail', error: 'stale token' };
-    for (let poll = 0; poll < polls; poll += 1) {
+    for (let poll = 0; poll < this.#polls; poll += 1) {
       await node.sleep(node.timeoutMs / POLLS_PER_TIMEOUT);
       if (!isBelieved()) return { type: 'fail', error: 'lock lost' };
       this.#requireAwaited();

@@ -37,6 +37,12 @@ export function isHttpMock(builder: object): boolean {
   return serverKinds.get(builder) === 'http';
 }
 
+/** The SQL servers keep their committed data in an engine, and never use the simulated disk. */
+export function isSqlServer(builder: object): boolean {
+  const kind = serverKinds.get(builder);
+  return kind === 'postgres' || kind === 'mysql';
+}
+
 export function isRestorable(builder: object | undefined): boolean {
   return builder !== undefined && restorable.has(builder);
 }
