@@ -1,7 +1,12 @@
 // The faults of a swarm run: which kinds it draws, how often, and whether it aims them.
 
 import type { CampaignHints, ProtocolDefinition } from '../../protocols/index.ts';
-import { expandNames, omitUntolerated, toRunSubject } from '../../scenario/index.ts';
+import {
+  expandNames,
+  HOLDER_OUTAGES,
+  omitUntolerated,
+  toRunSubject,
+} from '../../scenario/index.ts';
 import {
   affectsClients,
   findMissingTopology,
@@ -72,6 +77,8 @@ export function drawNemesis(
   const long = drawWeights(base, LONG_KINDS, hasLongFocus ? theme : null, stream);
   // Aimed isolations test the most, but leave too few operations for a contended run.
   const isolates = isAimed && focus?.isContended !== true && (base['isolate-one'] ?? 0) > 0;
+  const isLock = canAim && toRunSubject(protocol).adapter?.contract === 'lock';
+  const outages = isLock ? HOLDER_OUTAGES.filter((kind) => base[kind]) : [];
   const gapMs = stream.pick(isAimed ? [40, 80, 150] : [60, 150, 400]);
   const forMs = stream.pick(isAimed ? [100, 150, 200] : [60, 200, 600]);
   return {
@@ -82,6 +89,7 @@ export function drawNemesis(
       weights: {
         ...(isolates && { 'isolate-one': 1 }),
         ...Object.fromEntries(DATA_LOSS.filter((kind) => base[kind]).map((kind) => [kind, 4])),
+        ...Object.fromEntries(outages.map((kind) => [kind, 1])),
         ...short,
         ...long,
       },

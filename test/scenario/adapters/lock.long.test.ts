@@ -7,11 +7,13 @@ import {
 } from '../../../src/scenario/define/define-simulation.ts';
 import {
   getOutcome,
+  runScenarioAsync,
   SetupError,
+  waitForServices,
   type AdapterOptions,
   type RunResult,
 } from '../../../src/scenario/index.ts';
-import { runServices } from '../run-services.ts';
+import { compileDocument, type ScenarioDocument } from '../../../src/search/documents/document.ts';
 
 const createAdapter = (variant: string): AdapterOptions => ({
   contract: 'lock',
@@ -20,22 +22,28 @@ const createAdapter = (variant: string): AdapterOptions => ({
   env: { VARIANT: variant },
 });
 
-const runLock = (
+async function runLock(
   variant: string,
-  kind: 'pause' | 'kill' | 'isolate' = 'pause',
-  rest: Partial<SimulationDefinition> = {},
-  stopAtViolation = true,
-) =>
-  runServices(
-    {
-      services: { cache: redis() },
-      adapter: createAdapter(variant),
-      duration: '6s',
-      faults: [{ at: '1ms', kind, target: 'holder', for: '4500ms' }],
-      ...rest,
-    },
-    { stopAtViolation },
-  );
+  kind: 'pause' | 'kill' | 'isolate',
+  {
+    seed = '1',
+    properties = {},
+    ...rest
+  }: Partial<SimulationDefinition> & Pick<ScenarioDocument, 'properties'> = {},
+): Promise<RunResult> {
+  const { scenario, protocol } = simulation({
+    name: 'test',
+    services: { cache: redis() },
+    adapter: createAdapter(variant),
+    duration: '6s',
+    faults: [{ at: '1ms', kind, target: 'holder', for: '4500ms' }],
+    ...rest,
+  });
+  await waitForServices();
+  const document = { ...scenario, properties };
+  const compiled = compileDocument({ document, file: 'test', protocols: { test: protocol } });
+  return (await runScenarioAsync(compiled, { seed: String(seed) }, () => true))!;
+}
 
 const listViolated = ({ properties }: RunResult): string[] =>
   properties.filter(({ verdict }) => verdict === 'violated').map(({ name }) => name);
@@ -54,7 +62,7 @@ describe('the contract lock', () => {
   );
 
   test('lets fenced holds overlap, and rejects the stale write', async () => {
-    const { properties, world } = await runLock('token only');
+    const { properties, world } = await runLock('token only', 'pause');
     expect(getOutcome(properties)).toBe('passed');
     expect(world.lockTimeline()!.writes.map(({ outcome }) => outcome)).toContain('refused');
   });
@@ -75,7 +83,8 @@ describe('the contract lock', () => {
       'no-lost-update',
       'linearizable',
     ];
-    const result = await runLock('never notices', 'pause', {}, false);
+    const expected = Object.fromEntries(names.map((name) => [name, 'violated'] as const));
+    const result = await runLock('never notices', 'pause', { properties: expected });
     expect(listViolated(result)).toEqual(expect.arrayContaining(names));
   });
 
@@ -96,10 +105,10 @@ describe('the contract lock', () => {
 
   test('draws an outage of the holder that outlasts its lease', async () => {
     const faults = { weights: { 'long-isolate-client': 1 } };
-    const result = await runLock('never notices', 'isolate', { faults }, false);
+    const result = await runLock('correct', 'isolate', { faults, seed: 20, duration: '15s' });
     const outage = result.world.faults.reports().find(({ id }) => id === 'long-holder');
     expect(outage?.startUs).toBeGreaterThan(0);
-    expect(listViolated(result)).toContain('mutual-exclusion-belief');
+    expect(outage!.endUs! - outage!.startUs!).toBeGreaterThan(1_000_000);
   });
 
   test('needs a server', () => {

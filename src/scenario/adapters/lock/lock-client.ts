@@ -37,7 +37,7 @@ export const MAX_HOLD_TIMEOUTS = 3;
 const POLLS_PER_TIMEOUT = 20;
 const LONG_HOLD_POLLS = MAX_HOLD_TIMEOUTS * POLLS_PER_TIMEOUT;
 /** The lengths of holds. Most are brief, one ends near the first expiry, and one needs renewals. */
-const HOLD_POLLS = [1, 1, 1, 2, 6, POLLS_PER_TIMEOUT - 1, LONG_HOLD_POLLS];
+const HOLD_POLLS = [1, 1, 2, 6, POLLS_PER_TIMEOUT - 1, LONG_HOLD_POLLS];
 const CALL_WORK = 'Call `await work({ isHeld, token })`, in which both members are optional';
 
 /** Starts a client that reads or increments a counter under the adapter's lock. */
