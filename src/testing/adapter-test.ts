@@ -8,7 +8,7 @@ import {
   type SimulationDefinition,
 } from '../scenario/index.ts';
 import { omit } from '../util/index.ts';
-import { checkCampaign, type CampaignFormatter } from './campaign-test.ts';
+import { checkCampaign, type CampaignFormatter } from './check-campaign.ts';
 import type { AdapterTest } from './declared-test.ts';
 import type { Environment, SeedOptions } from './runner.ts';
 
@@ -16,8 +16,11 @@ import type { Environment, SeedOptions } from './runner.ts';
  * The options of a `simTest()` that runs your own code under a standard suite. It has no body.
  * @example simTest('my Raft', { adapter: { contract: 'log', entry, timeout: '300ms' }, seeds: 50 });
  */
-export interface AdapterTestOptions extends Omit<SimulationDefinition, 'name'>, SeedOptions {
+export interface AdapterTestOptions
+  extends Omit<SimulationDefinition, 'name' | 'seed'>, SeedOptions {
   readonly adapter: AdapterOptions;
+  /** Runs only this seed, instead of `seeds`. */
+  readonly seed?: string | number | undefined;
   /**
    * The real time limit of the whole test. No new seed starts after 60% of it has passed.
    * @defaultValue 180000
@@ -48,7 +51,7 @@ export function declareAdapterTest(
     name,
     simulation: simulation({
       title: name,
-      ...omit(options, 'seeds', 'freshSeeds', 'timeoutMs', 'shrink'),
+      ...omit(options, 'seed', 'seeds', 'freshSeeds', 'timeoutMs', 'shrink'),
       name: isBasedOnBuiltIn({ name: scenarioName }) ? `own-${scenarioName}` : scenarioName,
     }),
     options: {

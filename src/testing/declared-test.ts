@@ -1,6 +1,6 @@
 import type { Expanded, ParsedSpec, ServiceNodes, SimulationModule } from '../scenario/index.ts';
 import { slugify } from '../util/index.ts';
-import type { CampaignTestOptions } from './campaign-test.ts';
+import type { CampaignTestOptions } from './check-campaign.ts';
 import type { SimTestOptions } from './sim-test.ts';
 import type { SimWorld } from './sim-world.ts';
 

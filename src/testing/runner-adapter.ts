@@ -7,7 +7,8 @@ import { relative } from 'node:path';
 
 import { quoteShellArgument } from '../report/index.ts';
 import type { AdapterTestOptions } from './adapter-test.ts';
-import { createCampaignTest, type CampaignTestOptions } from './campaign-test.ts';
+import { createCampaignTest } from './campaign-test.ts';
+import type { CampaignTestOptions } from './check-campaign.ts';
 import type { RegisterTest } from './runner.ts';
 import { createSimTest, type SimTestOptions } from './sim-test.ts';
 import type { SimWorld } from './sim-world.ts';
@@ -77,7 +78,7 @@ export function formatRerunCommand(command: readonly string[], name: string, fil
   return [...command, pattern, ...path].map(quoteShellArgument).join(' ');
 }
 
-export type { CampaignTestOptions } from './campaign-test.ts';
+export type { CampaignTestOptions } from './check-campaign.ts';
 export type { SimTestOptions } from './sim-test.ts';
 export type { Happening, SimWorld } from './sim-world.ts';
 export type { NodeSource } from '../scenario/index.ts';

@@ -26,7 +26,7 @@ import {
   runAdapterTest,
   type AdapterTestOptions,
 } from './adapter-test.ts';
-import type { CampaignFormatter } from './campaign-test.ts';
+import type { CampaignFormatter } from './check-campaign.ts';
 import { TestNames, type AnyTest, type DeclaredTest } from './declared-test.ts';
 import { explainSeed, type ExplainedSeed } from './explain-seed.ts';
 import { TestCollection } from './test-collection.ts';

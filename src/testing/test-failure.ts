@@ -5,7 +5,7 @@ import {
   type ShrinkResult,
   type Subject,
 } from '../search/index.ts';
-import type { FailedCampaign } from './campaign-test.ts';
+import type { FailedCampaign } from './check-campaign.ts';
 import type { FailedSeed } from './sim-test.ts';
 import { BrokenRule } from './sim-world.ts';
 import { listUserFrames } from './user-frames.ts';

@@ -1,11 +1,8 @@
 import { describe, expect, it } from 'vitest';
 
 import { writeScenario } from '../../src/search/documents/write-scenario.ts';
-import {
-  createCampaignTest,
-  runTestCampaign,
-  type CampaignTestOptions,
-} from '../../src/testing/campaign-test.ts';
+import { createCampaignTest } from '../../src/testing/campaign-test.ts';
+import { runTestCampaign, type CampaignTestOptions } from '../../src/testing/check-campaign.ts';
 import { formatCampaignFailure } from '../../src/testing/test-failure.ts';
 import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
 import { matchMessage } from '../message.ts';

@@ -50,7 +50,7 @@ function resolveLimits({ subject, budget }: ShrinkJob): Limits {
   return {
     ...limit,
     maxMs: runs === undefined ? factor * defaultTimeMs : Infinity,
-    explainMs: defaultTimeMs,
+    explainMs: factor * defaultTimeMs,
   };
 }
 

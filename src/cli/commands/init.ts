@@ -22,7 +22,7 @@ import { createFile } from '../init/write-files.ts';
 import { EXAMPLE_FOLDER } from '../inputs/default-scenarios.ts';
 import { print, printLines } from '../io/output.ts';
 import { PROJECT_SCENARIOS } from '../runs/service-files.ts';
-import { formatTable, packagePath, visible } from '../../util/index.ts';
+import { compareText, formatTable, packagePath, visible } from '../../util/index.ts';
 
 export interface InitOptions extends ChosenFiles {
   readonly example?: boolean;
@@ -112,7 +112,7 @@ export async function init(folder: string, options: InitOptions): Promise<number
 function initAdapter(folder: string, contract: ContractName): number {
   const template = `templates/adapters/${contract}`;
   const own = readdirSync(packagePath(template))
-    .sort()
+    .sort(compareText)
     .map((name) => `${template}/${name}`);
   const target = `${EXAMPLE_FOLDER}/${contract}`;
   for (const file of [...own, ...(contract === 'log' ? EXAMPLE_RAFT : [])])

@@ -100,7 +100,7 @@ function addFuzz(program: Command, setExit: SetExit): void {
     .option('--no-shrink', 'do not shrink failures')
     .option(
       '--shrink-time <duration>',
-      'time limit for shrinking each failure, and again for explaining it (default: 15s; 2m to shrink with an adapter; none for services)',
+      'time limit for shrinking each failure, and again for explaining it (default: 15s; 2m with an adapter; none for services)',
       parseWallTimeMs,
     )
     .option(
@@ -211,7 +211,7 @@ function addShrink(program: Command, setExit: SetExit): void {
     .option('-o, --out <file>', 'file for the shrunk scenario (default: in .splitbrain/shrunk/)')
     .option(
       '--time <duration>',
-      'time limit for shrinking, and again for explaining (default: 45s; 6m to shrink with an adapter; none for services)',
+      'time limit for shrinking, and again for explaining (default: 45s; 6m with an adapter; none for services)',
       parseWallTimeMs,
     )
     .option(
