@@ -13,17 +13,21 @@ const SHORT =
   /^(?:run|show|diff|report|list|replay|fuzz|export|sweep|shrink|likelihood|explore|doctor|scenario schema)\b/;
 /** `fuzz` without arguments runs the project that `init` set up, and the guide tests cover it. */
 const NEEDS_USER_INPUT =
-  /^fuzz$|[|<>\\;]|\.(?:jsonl|edn)|my-scenario|--open|--step|--resume|--known/;
+  /^fuzz$|[|<>\\;]|\.(?:jsonl|edn)|my-scenario|simulation\.mjs|--open|--step|--resume|--known/;
 /** The accepted exit codes. An outdated command exits with 64, and an outdated hash with 3. */
 const acceptedCodes = (command: string): number[] =>
   command.startsWith('diff') ? [0, 3] : [0, 1, 2];
 
+/** The end of a README's example would otherwise be read as the start of a block. */
+function readPage(page: string): string {
+  const text = readFileSync(join(ROOT, page), 'utf8');
+  return page.startsWith('README') ? text.replaceAll(/```js\n[^]*?```/g, '') : text;
+}
+
 /** The commands in the code blocks of the docs, without their comments. */
 const commands = new Set(
   PAGES.flatMap((page) =>
-    [
-      ...readFileSync(join(ROOT, page), 'utf8').matchAll(/```(?:sh|bash|text)?\n([^]*?)```/g),
-    ].flatMap(([, block]) =>
+    [...readPage(page).matchAll(/```(?:sh|bash|text)?\n([^]*?)```/g)].flatMap(([, block]) =>
       [...block!.matchAll(/^(?: *\$ )?(?:npx )?splitbrain (.*)$/gm)].map(([, line]) =>
         line!.replace(/\s{2,}.*|\s#.*/, '').trim(),
       ),
