@@ -1,4 +1,4 @@
-// Each key of a scenario changes the run or its verdicts, or the user is told that it does not.
+// Each key of a scenario changes the run or its verdicts, or causes a warning or an error.
 
 import { describe, expect, test } from 'vitest';
 
