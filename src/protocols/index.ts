@@ -89,10 +89,13 @@ export {
 export { SERIES } from './kit/series-names.ts';
 export { TimeSeries } from './kit/time-series.ts';
 export { createViolation } from './kit/violations.ts';
-export { lockWorkload } from './locks/common/definition.ts';
-export { lockInvariants } from './locks/common/invariants.ts';
-export { LockChecker, type Grant } from './locks/common/lock-checker.ts';
-export { lockMarkTexts } from './locks/common/mark-texts.ts';
+export {
+  LockChecker,
+  lockInvariants,
+  lockMarkTexts,
+  lockWorkload,
+  type Grant,
+} from './locks/common/index.ts';
 export { AuditChecker } from './transactions/common/audit-checker.ts';
 export { initialAmount } from './transactions/common/bank.ts';
 export { bankModel } from './transactions/common/bank-model.ts';

@@ -6,7 +6,7 @@ import type { Perform } from '../contract.ts';
 import { FencedCounters } from './fenced-counters.ts';
 import type { Hold, LockMonitor } from './lock-monitor.ts';
 
-/** What a library knows about a lock that it has acquired. */
+/** The guarantees that a library gives for a lock that it has acquired. */
 export interface LockHold {
   /** Returns false once the client can no longer be sure that it holds the lock. */
   readonly isHeld?: () => boolean;
