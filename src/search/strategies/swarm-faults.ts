@@ -124,7 +124,8 @@ function listAllowed(
   const fatal = protocol.fatal?.(config) ?? [];
   if (toRunSubject(protocol).kind !== 'protocol') return omitUntolerated(weights, fatal);
   const isIndependent = protocol.hasIndependentServers?.(config) ?? false;
-  const size = { servers: names.length, linked: names.length, isIndependent };
+  const servers = names.length - toRunSubject(protocol).setupNodes.length;
+  const size = { servers, linked: servers, isIndependent };
   const hasClients = expandNames(document.topology.clients, 'c').length > 0;
   const impossible = NEMESIS_KINDS.filter((kind) =>
     affectsClients(kind) ? !hasClients : findMissingTopology(kind, size) !== null,

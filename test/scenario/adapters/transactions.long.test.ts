@@ -101,6 +101,15 @@ it('tests services with their own accounts, and skips transactions-end without l
 
 const AUDIT = 'audit: () => ({ x: 100, y: 100, z: 100 })';
 
+it('shows the error if no transfer commits', async () => {
+  const entry = writeAdapter(
+    `export const server = () => ({ ${AUDIT}, transfer() { throw new Error('no table'); } });`,
+  );
+  const run = await runOperations({ ...SAGA, entry });
+  expect(listPassed(run)).not.toContain('coverage');
+  expect(run.notes).toEqual(matchMessage('transfer()', 'no table'));
+});
+
 it('does not pass if listOpen always throws', async () => {
   const entry = writeAdapter(
     `export const server = () => ({ transfer: () => false, ${AUDIT}, listOpen() { throw new Error('no table'); } });`,

@@ -43,7 +43,6 @@ export class BankClient {
     monitor?.onTransfer(transfer, 'info');
     const outcome = await this.#retry(request);
     monitor?.onTransfer(transfer, outcome.type);
-    if (monitor !== null) monitor.lastTransferError = outcome.error;
     return outcome;
   }
 
@@ -58,7 +57,7 @@ export class BankClient {
     monitor.isInspected = true;
     if (!monitor.hasOutcome('ok') && monitor.lastTransferError !== undefined)
       this.#node.note(
-        `No transfer committed during the faults. Last error: ${monitor.lastTransferError}`,
+        `No transfer committed during the faults. transfer() threw: ${monitor.lastTransferError}`,
       );
     for (;;) {
       await this.#node.sleep(this.#node.timeoutMs);

@@ -32,7 +32,7 @@ interface Row extends TransferBranch {
 interface Entry {
   readonly transfer: Transfer;
   readonly rows: readonly Row[];
-  /** What `transfer()` returned. */
+  /** The result of `transfer()`. */
   result?: boolean;
 }
 
