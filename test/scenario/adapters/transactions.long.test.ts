@@ -58,6 +58,12 @@ it.each([
   },
 );
 
+it('checks the atomicity of 2PC without a final audit, but not that of a saga', async () => {
+  const options = { liveness: 'none', duration: '300ms' } as const;
+  expect(listPassed(await runOperations(TWO_PHASE, options))).toContain('atomicity');
+  expect(listPassed(await runOperations(SAGA, options))).not.toContain('atomicity');
+});
+
 it('finds the dirty audit of a saga that declares isolation', async () => {
   expect(listViolated(await runOperations({ ...SAGA, isolation: 'snapshot' }))).toEqual([
     'isolation',

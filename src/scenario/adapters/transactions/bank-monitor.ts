@@ -21,7 +21,6 @@ export const BANK_INVARIANTS: readonly InvariantDefinition[] = [
     name: ATOMICITY,
     statement: 'A transfer changes both accounts once or neither, as its result says.',
     source: 'Gray 1978, §5.8.3.3',
-    from: 'healed',
   },
   {
     name: CONSERVATION,
@@ -134,8 +133,10 @@ export class BankMonitor {
       skipped.push({ property: ISOLATION, reason: "the simulation declares isolation: 'none'" });
     if (!this.canListOpen)
       skipped.push({ property: TERMINATION, reason: 'the adapter has no function listOpen()' });
+    // A split commit shows at once, but a missing compensation only at the end.
+    const final = this.ledger?.hasCommit() === true ? [CONSERVATION] : [ATOMICITY, CONSERVATION];
     if (this.#last === null || !('balances' in this.#last))
-      for (const property of [ATOMICITY, CONSERVATION])
+      for (const property of final)
         skipped.push({ property, reason: 'the run ended before its final audit' });
     return skipped;
   }

@@ -67,6 +67,12 @@ export class Ledger {
     this.#entries.get(id)!.result = result;
   }
 
+  hasCommit(): boolean {
+    return [...this.#entries.values()].some(({ rows }) =>
+      rows.some(({ state }) => state === 'committed'),
+    );
+  }
+
   has(branch: TransferBranch): boolean {
     const row = this.#findRow(branch);
     return row !== undefined && row.delta === branch.delta;
