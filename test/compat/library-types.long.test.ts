@@ -103,7 +103,7 @@ describe.each([...libraries])('a program written for %s', (release, { values, re
   it('finds every export at run time', () => {
     expect(findMissing(values, exported.import)).toEqual([]);
     // The CommonJS entries also export minified names, through which the bundler shares code.
-    const isMinified = (missing: string): boolean => /: \w{1,2}$/.test(missing);
+    const isMinified = (missing: string): boolean => /: [\w$]{1,2}$/.test(missing);
     expect(findMissing(required, exported.require).filter((one) => !isMinified(one))).toEqual([]);
   });
 

@@ -89,6 +89,7 @@ describe('the option adapter', () => {
   });
 
   test('varies what the simulation leaves open, within its assumptions', () => {
+    // Not product wording: it is the value of an option.
     const adapter = { ...primary(''), timeout: '3s', assumes: ['keeps no state on disk'] } as const;
     const runs = Array.from({ length: 100 }, (_, seed) =>
       generate({ adapter, clients: 2, network: { loss: '3%' } }, seed),

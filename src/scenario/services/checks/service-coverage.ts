@@ -117,19 +117,22 @@ function checkExits(activity: ServiceActivity, untilUs: number): CoverageCheck[]
   return [{ name: 'services', gap: { reason, advice } }];
 }
 
+const START_UP_US = 100_000;
+
 /**
- * A script may do its job and exit. If every service exits without a connection, and no rule
- * examines what it left, the run could not have found a bug.
+ * A script may do its job and exit. If every service exits during its start-up without a connection,
+ * and no rule examines what it left, the run could not have found a bug.
  */
 function checkAnyWork(world: World, activity: ServiceActivity): CoverageCheck[] {
   const services = [...activity.services.values()];
   if (services.length === 0 || world.history.length > 0 || hasOwnChecks(world)) return [];
   const didNothing = ({ exits, connections }: NodeActivity): boolean =>
-    exits.length > 0 && connections.length === 0;
+    exits.some(({ isAfterRestart, uptimeUs }) => !isAfterRestart && uptimeUs < START_UP_US) &&
+    connections.length === 0;
   if (!services.every(didNothing)) return [{ name: 'work', gap: null }];
   const names = services.map(({ machine }) => machine.host.name).join(', ');
   const { code, lastLogLine } = services[0]!.exits[0]!;
-  const reason = `${names} exited with code ${code} without making or receiving a connection, so nothing was tested.${quoteLogLine(lastLogLine)}`;
+  const reason = `${names} exited with code ${code} at start-up, without any connection, so nothing was tested.${quoteLogLine(lastLogLine)}`;
   const advice = [
     'A service has no standard input. Let it listen on a port and add a client, or check its work with `invariants`.',
   ];
