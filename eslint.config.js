@@ -181,7 +181,7 @@ export default defineConfig(
     // These files need the host: the guard patches its globals, and microtasks run between events.
     files: [
       'src/sim/guard/*.ts',
-      'src/sim/engine/{async-tasks,invariant,promise-jobs,simulation}.ts',
+      'src/sim/engine/{async-tasks,invariant,node-output,promise-jobs,simulation}.ts',
     ],
     rules: {
       'no-restricted-globals': 'off',

@@ -65,7 +65,7 @@ export async function loadSubject(
 function mergeChange(document: object, change: object, text = '{}'): object {
   const merged: Record<string, unknown> = { ...document };
   const hasOwnProfileKey = 'nemesis' in parseUnchecked(text);
-  const values = mapValues({ ...change } as Record<string, unknown>, (value, key) => {
+  const values = mapValues({ ...change }, (value, key) => {
     prepareChange(merged, [key], value);
     return hasOwnProfileKey ? value : prepareStoredChange(merged, key, value);
   });

@@ -6,7 +6,7 @@ import type { Assumption } from './assumptions.ts';
 /** The kind of system that an adapter presents. */
 export type ContractName = 'log' | 'store' | 'lock' | 'transactions';
 
-/** What an audit may see of the transfers that run beside it. */
+/** The isolation of an audit from the transfers that run beside it. */
 export type Isolation = 'none' | 'snapshot' | 'strict-serializable';
 
 /** The option `adapter` of `simulation()`, which puts your own code under a standard suite. */

@@ -10,7 +10,7 @@ import type { Names } from './target.ts';
 /** Compiles the `capacity` section to one capacity for each server and each node that it names. */
 export function compileCapacity(
   { nodes: named = {}, ...common }: CapacityEntry,
-  { servers, clients, serviceNodes = [] }: Names,
+  { servers, clients, serviceNodes }: Names,
   protocol: ProtocolDefinition,
   problems: Problems,
 ): Readonly<Record<string, Capacity>> {
