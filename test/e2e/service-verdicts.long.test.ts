@@ -75,6 +75,6 @@ it.each(['--seeds 1000000 --workers 1', '--seeds 1000000 --workers 0', '--strate
     const { code, stdout } = shop.spawned(['fuzz', 'api.yaml', ...flags.split(' ')]);
     expect(code).toBe(1);
     expect(stdout).toContain('api failed to start');
-    expect(stdout).toContain('npx splitbrain run api.yaml');
+    expect(stdout).toContain('npx splitbrain replay api.yaml');
   },
 );

@@ -17,7 +17,7 @@ import {
   type Simulation,
 } from '../../sim/index.ts';
 import { describeValue, toError } from '../../util/index.ts';
-import { runtime } from '../services/lifecycle/service-runtime.ts';
+import { getKernel, runtime } from '../services/lifecycle/service-runtime.ts';
 import { SetupError } from '../services/lifecycle/setup-error.ts';
 import type { AdapterConfig, Contract, Perform } from './contract.ts';
 import type { AdapterContext, AdapterSettings } from './options.ts';
@@ -30,7 +30,8 @@ type NodeContext<Monitor> =
 export const TIMED_OUT: unique symbol = Symbol('timed out');
 
 const MISTAKE: ContextKey<SetupError> = Symbol('mistake in the adapter');
-const DIRECTORY = '/tmp';
+/** Unlike `/tmp`, it cannot contain the project, whose location must not affect a run. */
+const DIRECTORY = '/splitbrain-data';
 /** The time that an operation waits for the client to start, in timeouts. */
 const START_TIMEOUTS = 4;
 
@@ -44,6 +45,13 @@ const isDiskError = (error: unknown): boolean =>
 export function throwAdapterMistake(simulation: Simulation): void {
   const mistake = simulation.context.get(MISTAKE);
   if (mistake !== undefined) throw mistake;
+}
+
+function createDirectory(env: NodeEnv): void {
+  const { system } = getKernel(env).files;
+  if (system.find(DIRECTORY).inode !== undefined) return;
+  system.makeFolder(DIRECTORY, 0o777);
+  system.endSync(system.beginSync(system.root), false);
 }
 
 /** A simulated Node.js process that runs a contract's server or client, and through it the adapter. */
@@ -91,6 +99,7 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
         http,
       };
     };
+    createDirectory(env);
     this.#process = runtime.loaded.createFunctionProcess(
       runtime.loaded.getMachines(env),
       env,

@@ -43,6 +43,16 @@ describe('the contract log', () => {
     expect(getOutcome((await runPrimary('none')).properties)).toBe('passed');
   });
 
+  test('passes a Raft with its own sockets, across a power loss', async () => {
+    const entry = new URL('programs/socket-raft.mjs', import.meta.url);
+    const { properties } = await runServices({
+      adapter: { contract: 'log', entry, timeout: '300ms' },
+      duration: '1500ms',
+      faults: [{ at: '700ms', kind: 'power-loss', target: 'servers', for: '50ms' }],
+    });
+    expect(getOutcome(properties)).toBe('passed');
+  });
+
   test.each<[string, string, Partial<SimulationDefinition>?]>([
     ['election-safety', 'two leaders'],
     ['state-machine-safety', 'all apply'],

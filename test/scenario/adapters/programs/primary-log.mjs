@@ -1,8 +1,13 @@
 // A log in which n1 applies each command at once, and sends the whole state to the others.
 // MISTAKE selects one way to break it.
+import assert from 'node:assert';
+import { readdirSync } from 'node:fs';
+
 const mistake = process.env.MISTAKE;
 
-function start({ name, servers, send, apply, lead, snapshot, restore }) {
+function start({ name, servers, directory, send, apply, lead, snapshot, restore }) {
+  // The directory must not show where the project is.
+  assert.deepEqual(readdirSync(directory), []);
   if (name === 'n1' || mistake === 'two leaders') lead(mistake === 'no term' ? true : 1);
   if (mistake === 'no propose') return {};
   const receivers =
