@@ -154,9 +154,9 @@ describe('the picture of a transaction', () => {
       .poll(() => page.getByTestId('opening').textContent())
       .toContain('CancelReply refused');
     expect(await page.locator('#claim').isVisible()).toBe(false);
-    const [command] = /(?<=npx splitbrain )replay.*/.exec(
+    const [command] = /(?<=npx splitbrain )shrink.*/.exec(
       (await page.getByTestId('cli-text').textContent())!,
     )!;
-    expect(await reports.cli(command.split(' '))).toMatchObject({ code: 1, stderr: '' });
+    expect((await reports.cli(command.split(' '))).stdout).toContain(file);
   });
 });
