@@ -208,7 +208,7 @@ describe('a model that cannot be checked gives the reason', () => {
       matchMessage('transactions'),
     );
     const transactions = transactionHistory({ steps: [['append', 'x', 1]] });
-    expect(listVerdicts(transactions)['sequential']).toEqual(matchMessage('transactions'));
+    expect(listVerdicts(transactions)['pram']).toEqual(matchMessage('transactions'));
   });
 
   test('causal models on a queue, although sequential consistency is checked', () => {
