@@ -134,7 +134,7 @@ function text(overwrites: boolean, pieces: readonly string[]): LiveObject {
       if (f === 'put') return { state: input };
       if (f === 'delete') return { state: null };
       if (f === 'append')
-        return { state: `${typeof state === 'string' ? state : ''}${input as string}` };
+        return { state: `${(state as string | number | null) ?? ''}${input as string}` };
       const [from, to] = input as [string, string];
       return from === state ? { state: to } : { state, refused: true };
     },
