@@ -4,6 +4,7 @@
 import * as redis from '../redis/index.ts';
 import * as multiPaxos from './consensus/multi-paxos/index.ts';
 import * as raft from './consensus/raft/index.ts';
+import * as locks from './locks/common/index.ts';
 import * as etcd from './locks/etcd/index.ts';
 import * as redlock from './locks/redlock/index.ts';
 import * as zookeeper from './locks/zookeeper/index.ts';
@@ -38,6 +39,8 @@ export const PROTOCOL_LOADERS: Readonly<Record<string, () => ProtocolDefinition>
   replication: () => replication.replication,
 };
 
+export const loadCommit = (): typeof commit => commit;
+export const loadLocks = (): typeof locks => locks;
 export const loadMessaging = (): typeof messaging => messaging;
 export const loadNotification = (): typeof notification => notification;
 export const loadTiers = (): typeof tiers => tiers;

@@ -89,14 +89,6 @@ export {
 export { SERIES } from './kit/series-names.ts';
 export { TimeSeries } from './kit/time-series.ts';
 export { createViolation } from './kit/violations.ts';
-export {
-  LockChecker,
-  lockInvariants,
-  lockMarkTexts,
-  lockWorkload,
-  type Grant,
-} from './locks/common/index.ts';
+export type { Grant, LockChecker } from './locks/common/index.ts';
 export { AuditChecker } from './transactions/common/audit-checker.ts';
 export { initialAmount } from './transactions/common/bank.ts';
-export { bankModel } from './transactions/common/bank-model.ts';
-export { bankWorkload } from './transactions/common/bank-workload.ts';

@@ -112,3 +112,6 @@ export function decisionWaits(config: CommitConfig, context: RecoveryContext): r
     wait('attemptTimeout', config.attemptTimeoutUs, 2),
   ];
 }
+
+export { bankModel } from '../common/bank-model.ts';
+export { bankWorkload };

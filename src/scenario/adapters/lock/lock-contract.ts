@@ -1,4 +1,5 @@
-import { lockMarkTexts, lockWorkload, type LaneState } from '../../../protocols/index.ts';
+import { loadLocks } from '../../../protocols/catalogue.ts';
+import type { LaneState } from '../../../protocols/index.ts';
 import type { NodeProgram } from '../../../sim/index.ts';
 import { parseDurationUs } from '../../spec/units.ts';
 import { AdapterNode } from '../adapter-node.ts';
@@ -11,7 +12,7 @@ import {
   WAIT_TIMEOUTS,
   type Contender,
 } from './lock-client.ts';
-import { LOCK_INVARIANTS, LockMonitor } from './lock-monitor.ts';
+import { listLockInvariants, LockMonitor } from './lock-monitor.ts';
 
 const DURATION_TIMEOUTS = 15;
 /** A TCP connection can back off for as long as the faults have lasted, and a call can hang. */
@@ -41,10 +42,10 @@ export function createLockContract({
         if (change === 'crash') monitor.onCrash(node);
       },
     },
-    workload: lockWorkload,
+    workload: loadLocks().lockWorkload,
     checks: {
       model: 'counter',
-      invariants: LOCK_INVARIANTS,
+      invariants: listLockInvariants(),
       listSkipped: (_config, monitor) => monitor.listSkipped(),
     },
     liveness: {
@@ -60,7 +61,7 @@ export function createLockContract({
     report: {
       view: REPLICA_VIEW,
       createLaneReader: () => readLane,
-      markTexts: lockMarkTexts,
+      markTexts: loadLocks().lockMarkTexts,
       lockTimeline: ({ checker }) => checker.timeline,
     },
     search: {

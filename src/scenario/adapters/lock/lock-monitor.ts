@@ -1,10 +1,10 @@
-import {
+import { loadLocks } from '../../../protocols/catalogue.ts';
+import type {
+  Grant,
+  InvariantDefinition,
   LockChecker,
-  lockInvariants,
-  type Grant,
-  type InvariantDefinition,
-  type MonitorContext,
-  type SkippedCheck,
+  MonitorContext,
+  SkippedCheck,
 } from '../../../protocols/index.ts';
 import type { NodeId } from '../../../sim/index.ts';
 
@@ -16,9 +16,10 @@ const BELIEF = 'mutual-exclusion-belief';
 const TOKENS = 'token-monotone';
 
 /** The other invariants of locks need the server's view of a grant, or test the resource. */
-export const LOCK_INVARIANTS: readonly InvariantDefinition[] = lockInvariants.filter(({ name }) =>
-  [BELIEF, 'mutual-exclusion-effect', 'no-lost-update', TOKENS].includes(name),
-);
+export const listLockInvariants = (): InvariantDefinition[] =>
+  loadLocks().lockInvariants.filter(({ name }) =>
+    [BELIEF, 'mutual-exclusion-effect', 'no-lost-update', TOKENS].includes(name),
+  );
 
 /** A hold with only a token relies on fencing, and does not claim to be the only one. */
 const claimsExclusion = ({ hasIsHeld, token }: Hold): boolean => hasIsHeld || token === null;
@@ -41,7 +42,7 @@ export class LockMonitor {
   #hasClaim = false;
 
   constructor({ nowUs, nameOf, report }: MonitorContext) {
-    this.checker = new LockChecker(nowUs, nameOf, report, true, () => null);
+    this.checker = new (loadLocks().LockChecker)(nowUs, nameOf, report, true, () => null);
   }
 
   /** @param tokenAtRequest The highest token of the key when the client asked for the lock. */
@@ -82,7 +83,7 @@ export class LockMonitor {
 
   listSkipped(): SkippedCheck[] {
     if (this.#latest.size === 0)
-      return LOCK_INVARIANTS.map(({ name }) => ({
+      return listLockInvariants().map(({ name }) => ({
         property: name,
         reason: 'no client acquired a lock',
       }));

@@ -2,7 +2,8 @@
 // passes them to the adapter, and bank-monitor.ts checks the results. A coordinator without accounts
 // of its own reaches those of ledger.ts through participants.ts.
 
-import { bankModel, bankWorkload, keyName } from '../../../protocols/index.ts';
+import { loadCommit } from '../../../protocols/catalogue.ts';
+import { keyName } from '../../../protocols/index.ts';
 import type { AdapterNode } from '../adapter-node.ts';
 import type { Contract } from '../contract.ts';
 import { REPLICA_VIEW } from '../leaders.ts';
@@ -18,6 +19,7 @@ const DEFAULT_ACCOUNTS = 3;
 const RECOVERY_TIMEOUTS = 40;
 
 export function createTransactionsContract(settings: AdapterSettings): Contract<BankMonitor> {
+  const { bankModel, bankWorkload } = loadCommit();
   const isolation = settings.isolation!;
   const { keys = DEFAULT_ACCOUNTS, keyNames } = settings.workload;
   const accounts = keyNames ?? Array.from({ length: keys }, (_, index) => keyName(index));
