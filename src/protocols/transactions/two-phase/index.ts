@@ -13,6 +13,7 @@ import type {
 } from '../../kit/protocol.ts';
 import { countFinalReads, wait } from '../../kit/waits.ts';
 import { bankChecks } from '../common/bank-checks.ts';
+import { bankModel } from '../common/bank-model.ts';
 import { bankWorkload } from '../common/bank-workload.ts';
 import { bugs } from './bugs.ts';
 import { campaign, goals } from './campaign.ts';
@@ -113,5 +114,5 @@ export function decisionWaits(config: CommitConfig, context: RecoveryContext): r
   ];
 }
 
-export { bankModel } from '../common/bank-model.ts';
-export { bankWorkload };
+/** @public Higher layers reach this through the loader in catalogue.ts. */
+export { bankModel, bankWorkload };
