@@ -13,6 +13,8 @@ import type { Status } from '../../history/index.ts';
 import type { Cuts, FaultKind } from '../../sim/index.ts';
 import type { LoadData } from '../load/load-data.ts';
 import type { TiersData } from '../load/tiers-probe.ts';
+import type { ViolationSubject } from '../../protocols/index.ts';
+import type { CausalPast } from '../past/causal-past.ts';
 import type { FailureStory } from '../story/story.ts';
 import type { LockWait } from '../trace/lock-waits.ts';
 import type { PrimaryTimeline } from '../trace/primary-timeline.ts';
@@ -102,6 +104,8 @@ export interface PropertyData {
   readonly excused?: true;
   readonly sentence: string;
   readonly because: readonly string[];
+  readonly subject?: ViolationSubject;
+  readonly nodes?: readonly string[];
   readonly operations: readonly number[];
   readonly event: number | null;
   readonly procedure: string;
@@ -339,6 +343,8 @@ export interface RunHead {
   readonly violationNodes?: readonly number[];
   /** Absent if the cause was not checked. */
   readonly cause?: CauseData;
+  /** Present for a violation in a run of a protocol. */
+  readonly past?: CausalPast;
   /** Present for a failure of services. The report opens on it. */
   readonly story?: FailureStory;
   /** Present for a failed experiment, which has no story. The report opens on it. */

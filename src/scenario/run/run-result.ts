@@ -1,3 +1,4 @@
+import type { ViolationSubject } from '../../protocols/index.ts';
 import type { History } from '../../history/index.ts';
 import type { Figure } from '../../protocols/index.ts';
 import type {
@@ -48,6 +49,8 @@ export interface PropertyResult {
   readonly because: readonly string[];
   /** The names of the nodes that violated the property, if the monitor knows them. */
   readonly nodes?: readonly string[];
+  /** What the violation is about, if it is more specific than its nodes. */
+  readonly subject?: ViolationSubject;
   /** The history indexes of the operations that show the violation. */
   readonly operations: readonly number[];
   /** The event at which the violation was detected, or null if it has no single event. */

@@ -8,6 +8,7 @@ import type {
   Trace,
   UnsupportedFeature,
 } from '../../../sim/index.ts';
+import type { ViolationSubject } from '../violation-subject.ts';
 import type { RunPhase } from './monitor.ts';
 import type { OperationRequest } from './workload.ts';
 
@@ -121,6 +122,8 @@ export interface InvariantViolation {
   /** The evidence, one fact per line. */
   readonly because: readonly string[];
   readonly nodes: readonly NodeId[];
+  /** What the violation is about. Without it, reports follow `nodes`. */
+  readonly subject?: ViolationSubject;
   /** `sentence` as structured data. */
   readonly anomaly?: Anomaly;
   /** `because` as structured data. */
