@@ -39,6 +39,7 @@ export {
   fact,
   factText,
   formatReason,
+  phrase,
   renderViolation,
   toFact,
   type Anomaly,

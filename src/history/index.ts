@@ -8,6 +8,9 @@ export { JsonParser } from './formats/json/json-parser.ts';
 export {
   formatKey,
   formatOperationTable,
+  describeCompletion,
+  describeRequest,
+  describeResult,
   formatOutcome,
   formatRequest,
   isQuery,

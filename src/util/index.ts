@@ -99,3 +99,12 @@ export {
   YamlSource,
   type Path,
 } from './yaml/yaml-source.ts';
+export {
+  fact,
+  factText,
+  phrase,
+  toFact,
+  type Fact,
+  type FactOrText,
+  type Parameter,
+} from './text/fact.ts';

@@ -1,20 +1,14 @@
-import { getOrCreate } from '../../util/index.ts';
+import { factText, type Fact } from '../../util/index.ts';
 
-/** The value of a placeholder in a {@link Fact}: a scalar, a nested message, or a list of these. */
-export type Parameter = string | number | boolean | null | Fact | readonly Parameter[];
-
-/**
- * A message as data: a template with the placeholders `{0}`, `{1}`, and so on, and their values.
- * Programs should read `kind` and `parameters`, and use `factText()` for the text.
- */
-export interface Fact {
-  /**
-   * A stable identifier for the type of message. It does not change when the template is reworded.
-   */
-  readonly kind?: string;
-  readonly template: string;
-  readonly parameters: readonly Parameter[];
-}
+export {
+  fact,
+  factText,
+  phrase,
+  toFact,
+  type Fact,
+  type FactOrText,
+  type Parameter,
+} from '../../util/index.ts';
 
 /**
  * Describes a violation. Violations with the same `kind`, such as `stale read`, count as the same
@@ -22,24 +16,6 @@ export interface Fact {
  */
 export interface Anomaly extends Fact {
   readonly kind: string;
-}
-
-/** A structured message or a plain string. */
-export type FactOrText = Fact | string;
-
-export const toFact = (message: FactOrText): Fact =>
-  typeof message === 'string' ? fact`${message}` : message;
-
-/** Caches the template string of each call site. */
-// eslint-disable-next-line determinism/no-module-state -- caches a pure function
-const templates = new WeakMap<TemplateStringsArray, string>();
-
-/** A template tag that builds a structured message: fact`${client} removed ${value}` */
-export function fact(pieces: TemplateStringsArray, ...parameters: readonly Parameter[]): Fact {
-  const template = getOrCreate(templates, pieces, () =>
-    pieces.reduce((text, piece, index) => `${text}{${index - 1}}${piece}`),
-  );
-  return { template, parameters };
 }
 
 /**
@@ -74,20 +50,6 @@ const TITLES: ReadonlyMap<string, string> = new Map([
 export function anomaly(kind: string, { template, parameters }: Fact): Anomaly {
   const title = TITLES.get(kind) ?? `${kind.charAt(0).toUpperCase()}${kind.slice(1)}`;
   return { kind, template: `${title}: ${template}`, parameters };
-}
-
-/** Formats a `Fact` as a sentence. */
-export function factText({ template, parameters }: Fact): string {
-  return template.replace(/\{(\d+)\}/g, (_match, number: string) =>
-    parameterText(parameters[Number(number)]!),
-  );
-}
-
-function parameterText(parameter: Parameter): string {
-  if (typeof parameter !== 'object' || parameter === null) return String(parameter);
-  return 'template' in parameter
-    ? factText(parameter)
-    : parameter.map((one) => parameterText(one)).join(', ');
 }
 
 /** An anomaly and its reasons, both as structured data and as text. */

@@ -1,4 +1,4 @@
-import { formatTable, visible } from '../../util/index.ts';
+import { formatTable, visible, fact, factText, phrase, type Fact } from '../../util/index.ts';
 import { canonicalJson } from '../canonical-json.ts';
 import type { Status } from '../history.ts';
 
@@ -44,35 +44,60 @@ export function formatKey(key: unknown): string {
  * Formats a request as `write x 2`, `cas x 1 -> 2` or `read x`. Values are truncated to `maxLength`
  * characters.
  */
-export function formatRequest({ f, key, input }: Request, maxLength = Infinity): string {
-  const parts = [f];
+export function formatRequest(request: Request, maxLength = Infinity): string {
+  return visible([request.f, ...formatArguments(request, maxLength)].join(' '));
+}
+
+/** The text of {@link formatRequest} as data. */
+export function describeRequest(request: Request, maxLength = Infinity): Fact {
+  const parts = formatArguments(request, maxLength).map((part) => visible(part));
+  if (request.f === 'write' && parts.length === 2) return fact`write ${parts[0]!} ${parts[1]!}`;
+  const name = phrase(visible(request.f));
+  return parts.length === 0 ? name : fact`${name} ${parts.join(' ')}`;
+}
+
+function formatArguments({ f, key, input }: Request, maxLength: number): string[] {
+  const parts: string[] = [];
   if (key !== undefined && key !== null) parts.push(truncate(formatKey(key), key, maxLength));
   if (f === 'cas' && Array.isArray(input))
     parts.push(`${formatValue(input[0], maxLength)} -> ${formatValue(input[1], maxLength)}`);
   else if (input !== undefined && (input !== null || SETS.includes(f)))
     parts.push(formatValue(input, maxLength));
-  return visible(parts.join(' '));
+  return parts;
 }
 
 /**
  * Formats an outcome as `ok`, `ok -> 1`, `failed (reason)` or
  * `outcome unknown: may have taken effect`.
  */
-export function formatOutcome(
+export function formatOutcome(operation: CompletedRequest, maxLength = Infinity): string {
+  return factText(describeResult(operation, maxLength));
+}
+
+/** The text of {@link formatOutcome} as data. */
+export function describeResult(
   { f, input, output, status, error = null }: CompletedRequest,
   maxLength = Infinity,
-): string {
-  const because = error === null ? '' : ` (${visible(error)})`;
-  if (status === 'info') return `outcome unknown${because}: may have taken effect`;
+): Fact {
+  const because = error === null ? '' : fact` (${phrase(visible(error))})`;
+  if (status === 'info') return fact`outcome unknown${because}: may have taken effect`;
   if (status === 'fail')
     return f === 'cas' && (error === null || error.startsWith('compare'))
-      ? 'failed: value did not match'
-      : `failed${because}`;
+      ? fact`failed: value did not match`
+      : fact`failed${because}`;
   const isInformative =
     output !== undefined && output !== null && canonicalJson(output) !== canonicalJson(input);
   return isInformative || isQuery({ f })
-    ? `ok -> ${visible(formatValue(output, maxLength))}`
-    : 'ok';
+    ? fact`ok -> ${visible(formatValue(output, maxLength))}`
+    : fact`ok`;
+}
+
+const MAX_SENTENCE_VALUE_LENGTH = 40;
+
+/** Describes a completed operation: `c1 write x 2: ok`. */
+export function describeCompletion(client: string, operation: CompletedRequest): Fact {
+  const request = describeRequest(operation, MAX_SENTENCE_VALUE_LENGTH);
+  return fact`${client} ${request}: ${describeResult(operation, MAX_SENTENCE_VALUE_LENGTH)}`;
 }
 
 function formatValue(value: unknown, maxLength: number): string {

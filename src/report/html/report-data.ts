@@ -1,3 +1,4 @@
+import type { Fact } from '../../util/index.ts';
 import type {
   ComparedValues,
   InterruptedWrite,
@@ -104,6 +105,9 @@ export interface PropertyData {
   readonly excused?: true;
   readonly sentence: string;
   readonly because: readonly string[];
+  /** `sentence` and `because` of a violation as data. */
+  readonly anomaly?: Fact;
+  readonly reasons?: readonly Fact[];
   readonly subject?: ViolationSubject;
   readonly nodes?: readonly string[];
   readonly operations: readonly number[];
@@ -118,6 +122,7 @@ export interface FaultData {
   readonly text: string;
   /** The action of the fault, without its id and times, such as `kill n2`. */
   readonly action: string;
+  readonly actionFact?: Fact;
   /** The fault as it was scheduled, without rounding, for comparing two schedules. */
   readonly planned: string;
   /** The short label in the diagram, such as `f1 (kill n2)`. */
@@ -254,6 +259,8 @@ interface KeyEventData {
   readonly row: number;
   readonly timeUs: number;
   readonly text: string;
+  /** The event as data, without the count of its occurrences. */
+  readonly fact?: Fact;
 }
 
 /**

@@ -1,6 +1,7 @@
 // Overview: The texts of the playground in the reader's language. English is the key of the
 // catalogue, as in gettext.
 
+import { factText, type FactOrText } from '../../../util/index.ts';
 import type { Language } from '../../html/playground-data.ts';
 import { PAGE_TEXTS, RUN_TEXTS } from './catalogue.ts';
 import { fill, Translator } from './translator.ts';
@@ -21,7 +22,8 @@ export function t(english: string, values: Readonly<Record<string, string | numb
   return fill(chinese?.entries.get(english) ?? english, values);
 }
 
-/** Translates a text that the simulator wrote. An unknown one stays English. */
-export function translate(english: string): string {
+/** Translates a fact by its template, or looks up a fixed label. An unknown text stays as it is. */
+export function translate(text: FactOrText): string {
+  const english = typeof text === 'string' ? text : factText(text);
   return chinese?.translate(english) ?? english;
 }

@@ -1,0 +1,55 @@
+import { getOrCreate } from '../maps.ts';
+
+/** The value of a placeholder in a {@link Fact}: a scalar, a nested message, or a list of these. */
+export type Parameter = string | number | boolean | null | Fact | readonly Parameter[];
+
+/**
+ * A message as data: a template with the placeholders `{0}`, `{1}`, and so on, and their values.
+ * Programs should read `kind` and `parameters`, and use `factText()` for the text.
+ */
+export interface Fact {
+  /**
+   * A stable identifier for the type of message. It does not change when the template is reworded.
+   */
+  readonly kind?: string;
+  readonly template: string;
+  readonly parameters: readonly Parameter[];
+}
+
+/** A structured message or a plain string. */
+export type FactOrText = Fact | string;
+
+export const toFact = (message: FactOrText): Fact =>
+  typeof message === 'string' ? fact`${message}` : message;
+
+/** Caches the template string of each call site. */
+// eslint-disable-next-line determinism/no-module-state -- caches a pure function
+const templates = new WeakMap<TemplateStringsArray, string>();
+
+/** A template tag that builds a structured message: fact`${client} removed ${value}` */
+export function fact(pieces: TemplateStringsArray, ...parameters: readonly Parameter[]): Fact {
+  const template = getOrCreate(templates, pieces, () =>
+    pieces.reduce((text, piece, index) => `${text}{${index - 1}}${piece}`),
+  );
+  return { template, parameters };
+}
+
+/** Marks a fixed text, such as a role or an outcome, as translatable. A string parameter is data. */
+export function phrase(text: string): Fact {
+  return { template: text, parameters: [] };
+}
+
+/** Formats a `Fact` as a sentence. */
+export function factText({ template, parameters }: Fact): string {
+  if (parameters.length === 0) return template;
+  return template.replace(/\{(\d+)\}/g, (_match, number: string) =>
+    parameterText(parameters[Number(number)]!),
+  );
+}
+
+function parameterText(parameter: Parameter): string {
+  if (typeof parameter !== 'object' || parameter === null) return String(parameter);
+  return 'template' in parameter
+    ? factText(parameter)
+    : parameter.map((one) => parameterText(one)).join(', ');
+}
