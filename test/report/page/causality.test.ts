@@ -10,7 +10,7 @@ import {
 import {
   guessRelatedFault,
   findDroppingFault,
-} from '../../../src/report/page/model/related-faults.ts';
+} from '../../../src/report/page/model/dropped-messages.ts';
 import * as Kind from '../../../src/sim/engine/event-kind.ts';
 import { findCausalPast } from './causal-past.ts';
 import { collectScenario, collectScenarioText } from './collected-run.ts';

@@ -3,13 +3,16 @@ import { describe, expect, it } from 'vitest';
 import {
   groupByLock,
   omitFinalReads,
-} from '../../../src/report/page/opening/locks/lock-activity.ts';
-import { createLockPicture } from '../../../src/report/page/opening/locks/lock-picture.ts';
-import { chooseMoments } from '../../../src/report/page/opening/logs/choose-moments.ts';
-import { LogHistory } from '../../../src/report/page/opening/logs/log-history.ts';
-import { createLogPicture } from '../../../src/report/page/opening/logs/log-picture.ts';
-import { chooseColumns, takeSnapshots } from '../../../src/report/page/opening/logs/snapshot.ts';
-import { PAXOS, RAFT } from '../../../src/report/page/opening/logs/vocabulary.ts';
+} from '../../../src/report/page/pictures/locks/lock-activity.ts';
+import { createLockPicture } from '../../../src/report/page/pictures/locks/lock-picture.ts';
+import { chooseMoments } from '../../../src/report/page/pictures/consensus/choose-moments.ts';
+import { LogHistory } from '../../../src/report/page/pictures/consensus/log-history.ts';
+import { createLogPicture } from '../../../src/report/page/pictures/consensus/log-picture.ts';
+import {
+  chooseColumns,
+  takeSnapshots,
+} from '../../../src/report/page/pictures/consensus/snapshot.ts';
+import { PAXOS, RAFT } from '../../../src/report/page/pictures/consensus/vocabulary.ts';
 import { collectScenario } from './collected-run.ts';
 
 function analyzeLogs(scenario: string, seed = '1') {

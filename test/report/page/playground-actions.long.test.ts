@@ -9,7 +9,7 @@ import {
   listCuts,
   listFlights,
   listHolds,
-} from '../../../src/report/page/playground/moment.ts';
+} from '../../../src/report/page/model/moment.ts';
 import {
   compileScenario,
   compileSource,

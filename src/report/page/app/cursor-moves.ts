@@ -1,6 +1,6 @@
 import { Kind } from '../../../sim/index.ts';
 import { findCause, findEffects } from '../model/causality.ts';
-import { guessRelatedFault } from '../model/related-faults.ts';
+import { guessRelatedFault } from '../model/dropped-messages.ts';
 import { listProvenFaults } from '../model/stated-cause.ts';
 import type { OpenRun } from './open-run.ts';
 

@@ -5,7 +5,7 @@
 
 import { PRINT } from '../../../sim/index.ts';
 import type { ReportData } from '../../html/report-data.ts';
-import { mountPicture } from '../opening/mount-picture.ts';
+import { mountPicture } from '../view/opening.ts';
 import { mountCampaign } from '../view/campaign-panel.ts';
 import { mountCompare } from '../view/compare-panel.ts';
 import { byId, mountLiveRegion } from '../view/dom.ts';

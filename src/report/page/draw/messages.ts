@@ -1,5 +1,5 @@
 import { Kind } from '../../../sim/index.ts';
-import { describeDrop } from '../model/related-faults.ts';
+import { describeDrop } from '../model/dropped-messages.ts';
 import { addToGroup } from '../../../util/index.ts';
 import { FUTURE, PAST } from '../model/causality.ts';
 import type { LabelLayer } from './labels.ts';

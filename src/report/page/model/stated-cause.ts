@@ -1,4 +1,4 @@
-import type { CauseData, FaultData, RunHead } from '../../html/report-data.ts';
+import type { CauseData, FaultData, PropertyData, RunHead } from '../../html/report-data.ts';
 
 const NOT_CHECKED: CauseData = {
   faults: [],
@@ -14,4 +14,14 @@ export function getCause({ cause, properties, told: primary, faults }: RunHead):
 
 export function listProvenFaults({ cause, faults }: RunHead): FaultData[] {
   return faults.filter(({ id, startRow }) => startRow >= 0 && cause?.faults.includes(id) === true);
+}
+
+/** Returns the violation that the headline reports. */
+export function findViolation({ properties, told: primary }: RunHead): PropertyData | undefined {
+  return properties[primary]?.verdict === 'violated' ? properties[primary] : undefined;
+}
+
+/** Returns the faults in the causal past of the violation. */
+export function listPastFaults({ past, faults }: RunHead): FaultData[] {
+  return faults.filter(({ id, startRow }) => startRow >= 0 && past?.faults.includes(id) === true);
 }

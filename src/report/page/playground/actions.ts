@@ -8,7 +8,7 @@ import { groupBy, omit } from '../../../util/index.ts';
 import type { FaultData } from '../../html/report-data.ts';
 import type { RunModel } from '../model/run-model.ts';
 import type { OpenScenario } from './engine/open-scenario.ts';
-import { listCuts, listHolds, type Flight } from './moment.ts';
+import { listCuts, listHolds, type Flight } from '../model/moment.ts';
 
 type Step = NonNullable<ScenarioDocument['script']>[number];
 

@@ -4,7 +4,7 @@ import { Store } from '../app/store.ts';
 import type { Theme } from '../app/theme.ts';
 import { byId } from '../view/dom.ts';
 import type { OpenScenario } from './engine/open-scenario.ts';
-import { findRowAt } from './moment.ts';
+import { findRowAt } from '../model/moment.ts';
 import type { Workbench } from './workbench.ts';
 
 /** Shows the report of the active run below the lesson, on request. Its cursor and the animation follow each other. */

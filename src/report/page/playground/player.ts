@@ -1,5 +1,5 @@
 import type { OpenRun } from '../app/open-run.ts';
-import { findRowAt } from './moment.ts';
+import { findRowAt } from '../model/moment.ts';
 
 /** Ten steps take 10 * TRAVEL_MS + 9 * CAPTION_MS, which must stay below 30 s. */
 const TRAVEL_MS = 1_100;

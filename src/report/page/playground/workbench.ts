@@ -9,8 +9,8 @@ import type { Source } from './engine/jobs.ts';
 import type { Difference } from './lesson/difference.ts';
 import { createLesson, getOriginalName, type Lesson } from './lesson/lesson.ts';
 import { formatDataLink, formatLessonParts, formatRunLink, parseLink } from './link.ts';
-import type { Flight } from './moment.ts';
-import type { LivePicture } from './pictures/live-picture.ts';
+import type { Flight } from '../model/moment.ts';
+import type { LivePicture } from '../pictures/live-picture.ts';
 import { Player, prefersReducedMotion } from './player.ts';
 
 const EXTENSION_US = 5_000_000;

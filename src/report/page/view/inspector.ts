@@ -4,7 +4,7 @@ import type { Fields } from '../../html/state-delta.ts';
 import type { FaultData } from '../../html/report-data.ts';
 import type { Store } from '../app/store.ts';
 import { findEffects, findCausalChain } from '../model/causality.ts';
-import { guessRelatedFault, findDroppingFault } from '../model/related-faults.ts';
+import { guessRelatedFault, findDroppingFault } from '../model/dropped-messages.ts';
 import { getCause, listProvenFaults } from '../model/stated-cause.ts';
 import type { RunModel } from '../model/run-model.ts';
 import { formatOperation } from '../model/operation-index.ts';

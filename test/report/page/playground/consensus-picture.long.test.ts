@@ -3,10 +3,13 @@ import { expect, it, vi } from 'vitest';
 import { Cluster as MonitoredCluster } from '../../../../src/protocols/consensus/raft/ghost/cluster.ts';
 import { explainCause } from '../../../../src/report/page/model/explain-cause.ts';
 import { labelMessage } from '../../../../src/report/page/model/message-label.ts';
-import { getApplied, getEntryTerm } from '../../../../src/report/page/opening/logs/replicas.ts';
-import { RAFT } from '../../../../src/report/page/opening/logs/vocabulary.ts';
-import { listFlights } from '../../../../src/report/page/playground/moment.ts';
-import { Cluster } from '../../../../src/report/page/playground/pictures/consensus/cluster.ts';
+import {
+  getApplied,
+  getEntryTerm,
+} from '../../../../src/report/page/pictures/consensus/replicas.ts';
+import { RAFT } from '../../../../src/report/page/pictures/consensus/vocabulary.ts';
+import { listFlights } from '../../../../src/report/page/model/moment.ts';
+import { Cluster } from '../../../../src/report/page/pictures/consensus/cluster.ts';
 import { compileSource, PROTOCOLS, runScenario } from '../../../../src/scenario/index.ts';
 import { Kind, RandomStream } from '../../../../src/sim/index.ts';
 import { applyRandomActions, open, openBundled } from './random-actions.ts';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 
 import { createLesson } from '../../../../src/report/page/playground/lesson/lesson.ts';
 import { listViolations } from '../../../../src/report/page/playground/lesson/violations.ts';
-import { listAreas, listHolds } from '../../../../src/report/page/playground/moment.ts';
+import { listAreas, listHolds } from '../../../../src/report/page/model/moment.ts';
 import { SWITCHES } from '../../../../src/report/page/playground/settings.ts';
 import { compileSource, PROTOCOLS } from '../../../../src/scenario/index.ts';
 import { act, open, openBundled } from './random-actions.ts';

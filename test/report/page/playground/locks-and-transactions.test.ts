@@ -3,21 +3,18 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { LockChecker } from '../../../../src/protocols/locks/common/lock-checker.ts';
 import { TccMonitor } from '../../../../src/protocols/transactions/tcc/monitor.ts';
 import { CommitMonitor } from '../../../../src/protocols/transactions/two-phase/monitor.ts';
-import { findRowAt } from '../../../../src/report/page/playground/moment.ts';
-import { findAttempts } from '../../../../src/report/page/playground/pictures/locks/attempts.ts';
-import { findLeases } from '../../../../src/report/page/playground/pictures/locks/leases.ts';
-import { createLiveLocks } from '../../../../src/report/page/playground/pictures/locks/live-locks.ts';
-import { getLockModel } from '../../../../src/report/page/playground/pictures/locks/lock-model.ts';
-import {
-  listWoken,
-  QueueModel,
-} from '../../../../src/report/page/playground/pictures/locks/queue-model.ts';
+import { findRowAt } from '../../../../src/report/page/model/moment.ts';
+import { findAttempts } from '../../../../src/report/page/pictures/locks/attempts.ts';
+import { findLeases } from '../../../../src/report/page/pictures/locks/leases.ts';
+import { createLiveLocks } from '../../../../src/report/page/pictures/locks/live-locks.ts';
+import { getLockModel } from '../../../../src/report/page/pictures/locks/lock-model.ts';
+import { listWoken, QueueModel } from '../../../../src/report/page/pictures/locks/queue-model.ts';
 import {
   listParticipants,
   readOutcome,
-} from '../../../../src/report/page/playground/pictures/transactions/participants.ts';
-import { getTransactionModel } from '../../../../src/report/page/playground/pictures/transactions/transaction-model.ts';
-import { listPastSteps } from '../../../../src/report/page/playground/pictures/transactions/visible-steps.ts';
+} from '../../../../src/report/page/pictures/transactions/participants.ts';
+import { getTransactionModel } from '../../../../src/report/page/pictures/transactions/transaction-model.ts';
+import { listPastSteps } from '../../../../src/report/page/pictures/transactions/visible-steps.ts';
 import { applyRandomActions, open, openBundled } from './random-actions.ts';
 
 afterEach(() => {

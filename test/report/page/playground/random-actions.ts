@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { Edit } from '../../../../src/report/page/playground/actions.ts';
 import { JOBS } from '../../../../src/report/page/playground/engine/jobs.ts';
 import { openScenario } from '../../../../src/report/page/playground/engine/open-scenario.ts';
-import { listFlights } from '../../../../src/report/page/playground/moment.ts';
+import { listFlights } from '../../../../src/report/page/model/moment.ts';
 import { listScenarioFiles } from '../../../../src/search/index.ts';
 import { RandomStream } from '../../../../src/sim/index.ts';
 

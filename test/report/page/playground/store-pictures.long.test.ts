@@ -2,16 +2,13 @@ import { expect, test } from 'vitest';
 
 import { LEVELS, toConsistency } from '../../../../src/report/page/model/orders/levels.ts';
 import { PrefixVerdicts } from '../../../../src/report/page/model/orders/prefix-verdicts.ts';
-import { findRowAt } from '../../../../src/report/page/playground/moment.ts';
-import { readHistoryState } from '../../../../src/report/page/playground/pictures/history/history-model.ts';
-import { listPictures } from '../../../../src/report/page/playground/pictures/list-pictures.ts';
-import { chooseCharts } from '../../../../src/report/page/playground/pictures/load/choose-charts.ts';
-import { readTier } from '../../../../src/report/page/playground/pictures/load/tier-model.ts';
-import {
-  readPoints,
-  Traffic,
-} from '../../../../src/report/page/playground/pictures/load/traffic.ts';
-import { readReplicas } from '../../../../src/report/page/playground/pictures/replicas/replica-model.ts';
+import { findRowAt } from '../../../../src/report/page/model/moment.ts';
+import { readHistoryState } from '../../../../src/report/page/pictures/history/history-model.ts';
+import { listPictures } from '../../../../src/report/page/pictures/list-pictures.ts';
+import { chooseCharts } from '../../../../src/report/page/pictures/load/choose-charts.ts';
+import { readTier } from '../../../../src/report/page/pictures/load/tier-model.ts';
+import { readPoints, Traffic } from '../../../../src/report/page/pictures/load/traffic.ts';
+import { readReplicas } from '../../../../src/report/page/pictures/replicas/replica-model.ts';
 import { compileSource, PROTOCOLS, runScenario } from '../../../../src/scenario/index.ts';
 import { Kind } from '../../../../src/sim/index.ts';
 import { applyRandomActions, openBundled } from './random-actions.ts';

@@ -2,7 +2,7 @@ import { labelMessage } from '../../model/message-label.ts';
 import { t } from '../../texts/translate.ts';
 import { clip, escapeControls, h, replace } from '../../view/dom.ts';
 import { getLetter } from '../lesson/conclusion.ts';
-import { findRowAt, listCuts, listHolds } from '../moment.ts';
+import { findRowAt, listCuts, listHolds } from '../../model/moment.ts';
 import type { Workbench } from '../workbench.ts';
 import { bar, button, group, setEnabled, setOptions } from './widgets.ts';
 

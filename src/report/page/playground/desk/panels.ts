@@ -2,7 +2,7 @@ import { t, translate } from '../../texts/translate.ts';
 import { escapeControls, h, replace } from '../../view/dom.ts';
 import { button } from '../controls/widgets.ts';
 import { getLetter } from '../lesson/conclusion.ts';
-import type { LivePicture } from '../pictures/live-picture.ts';
+import type { LivePicture } from '../../pictures/live-picture.ts';
 import type { Workbench } from '../workbench.ts';
 import { renderVerdict } from './verdict.ts';
 

@@ -5,10 +5,11 @@ import { Kind } from '../../../../sim/index.ts';
 import { groupBy } from '../../../../util/index.ts';
 import { formatDuration } from '../../../text/format.ts';
 import type { RunModel } from '../../model/run-model.ts';
+import { getResult } from '../../pictures/history/operations.ts';
 import { t, translate } from '../../texts/translate.ts';
 import type { OpenScenario } from '../engine/open-scenario.ts';
 import { isReaderFault } from '../reader-faults.ts';
-import type { PictureEvent } from '../pictures/live-picture.ts';
+import type { PictureEvent } from '../../pictures/live-picture.ts';
 import {
   describeFaultEnd,
   describeFaultStart,
@@ -95,6 +96,7 @@ export function listReaderResults({
     if (operation === undefined || operation.completeRow < 0) return [];
     const row = operation.completeRow;
     return {
+      kind: `result:${getResult(operation)}`,
       timeUs: model.timeUs(row),
       row,
       text: describeOperation(model, operation),

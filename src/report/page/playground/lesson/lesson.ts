@@ -2,12 +2,11 @@
 // conclusion. Everything is derived from the runs, so it stays true after an edit. Needs no DOM.
 
 import type { Claim } from '../../../html/playground-data.ts';
-import { explainCause } from '../../model/explain-cause.ts';
 import { translate } from '../../texts/translate.ts';
 import { findHorizonUs } from '../reader-faults.ts';
 import type { OpenScenario } from '../engine/open-scenario.ts';
-import { listPictures } from '../pictures/list-pictures.ts';
-import type { LivePicture } from '../pictures/live-picture.ts';
+import { listPictures } from '../../pictures/list-pictures.ts';
+import type { LivePicture } from '../../pictures/live-picture.ts';
 import { createMessagePicture } from '../stage/stage.ts';
 import { listCandidates, listReaderResults } from './candidates.ts';
 import { conclude } from './conclusion.ts';
@@ -94,7 +93,7 @@ function nameRun({ run }: OpenScenario, horizonUs: number): string {
   const [violation] = listViolations(run.model);
   if (outcome !== 'failed' || violation === undefined || horizonUs < Infinity)
     return translate(title || scenario);
-  return explainCause(run) ?? translate(violation.property.sentence);
+  return translate(violation.property.sentence);
 }
 
 /** A scenario's own claim is shown only while it is true. That of a found failure names its assumption. */

@@ -5,7 +5,7 @@ import { Kind } from '../../../../sim/index.ts';
 import type { OpenRun } from '../../app/open-run.ts';
 import { t } from '../../texts/translate.ts';
 import type { Edit } from '../actions.ts';
-import { findRowAt } from '../moment.ts';
+import { findRowAt } from '../../model/moment.ts';
 import { listViolations } from './violations.ts';
 
 interface Task {

@@ -10,7 +10,7 @@ import type { RunModel } from '../../model/run-model.ts';
 import { translate } from '../../texts/translate.ts';
 import { clip, escapeControls, h, replace } from '../../view/dom.ts';
 import { renderLogCell } from '../../view/state-panel.ts';
-import { listHolds } from '../moment.ts';
+import { listHolds } from '../../model/moment.ts';
 
 const MAX_LOG_CELLS = 8;
 const MAX_LINES = 3;

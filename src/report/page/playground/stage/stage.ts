@@ -2,11 +2,11 @@ import { getOrCreate } from '../../../../util/index.ts';
 import type { OpenRun } from '../../app/open-run.ts';
 import type { Point } from '../../layout/circle.ts';
 import { labelMessage } from '../../model/message-label.ts';
-import { svg } from '../../opening/svg.ts';
+import { svg } from '../../pictures/svg.ts';
 import { t, translate } from '../../texts/translate.ts';
 import { escapeControls, h, replace } from '../../view/dom.ts';
-import { findRowAt, listAreas, listCuts, listFlights, type Flight } from '../moment.ts';
-import type { LivePicture } from '../pictures/live-picture.ts';
+import { findRowAt, listAreas, listCuts, listFlights, type Flight } from '../../model/moment.ts';
+import type { LivePicture } from '../../pictures/live-picture.ts';
 import { prefersReducedMotion } from '../player.ts';
 import { drawCard } from './node-card.ts';
 

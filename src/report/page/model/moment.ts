@@ -1,0 +1,85 @@
+// What is true of a run at one time.
+
+import { getFaultDefinition, Kind } from '../../../sim/index.ts';
+import { getOrCreate, groupBy } from '../../../util/index.ts';
+import type { FaultData } from '../../html/report-data.ts';
+import type { RunModel } from './run-model.ts';
+
+/** A message between its sending and its arrival or loss. */
+export interface Flight {
+  /** The row in which it was sent. */
+  readonly row: number;
+  readonly from: number;
+  readonly to: number;
+  readonly startUs: number;
+  readonly endUs: number;
+  readonly isLost: boolean;
+}
+
+const flightsByRun = new WeakMap<RunModel, readonly Flight[]>();
+
+function listAllFlights(model: RunModel): readonly Flight[] {
+  return getOrCreate(flightsByRun, model, () => {
+    const { kind, node, peer } = model.data.rows;
+    return [...kind.keys()]
+      .filter((row) => kind[row] === Kind.SEND)
+      .map((row) => {
+        const [startUs, outcome] = [model.timeUs(row), model.outcomeRow[row]!];
+        const endUs = outcome < 0 ? model.endUs + model.typicalLatencyUs : model.timeUs(outcome);
+        const isLost = kind[outcome] === Kind.DROP;
+        // The network drops most messages as they are sent, which would leave nothing to see.
+        return {
+          row,
+          from: node[row]!,
+          to: peer[row]!,
+          startUs,
+          endUs: isLost && endUs === startUs ? startUs + model.typicalLatencyUs : endUs,
+          isLost,
+        };
+      });
+  });
+}
+
+/** Returns the last row at or before a time. */
+export function findRowAt(model: RunModel, timeUs: number): number {
+  return Math.max(0, model.firstAt(Math.floor(timeUs) + 1) - 1);
+}
+
+export function listFlights(model: RunModel, timeUs: number): Flight[] {
+  return listAllFlights(model).filter(({ startUs, endUs }) => startUs <= timeUs && timeUs < endUs);
+}
+
+function listActiveFaults(model: RunModel, timeUs: number): FaultData[] {
+  return model.data.head.faults.filter(
+    ({ startUs, endUs }) => startUs !== null && startUs <= timeUs && timeUs < (endUs ?? Infinity),
+  );
+}
+
+/** Returns the faults that cut links. */
+export function listCuts(model: RunModel, timeUs: number): FaultData[] {
+  return listActiveFaults(model, timeUs).filter(
+    ({ kind }) => getFaultDefinition(kind).on === 'links',
+  );
+}
+
+/** Returns the faults that keep a node down or paused. */
+export function listHolds(model: RunModel, timeUs: number, node: number): FaultData[] {
+  return listActiveFaults(model, timeUs).filter(
+    ({ kind, targets }) =>
+      targets.includes(node) && (kind === 'pause' || getFaultDefinition(kind).takesDown === true),
+  );
+}
+
+/**
+ * Returns the areas into which cut links divide the nodes: the nodes of one area have lost the same
+ * links. The nodes that have lost none are in no area.
+ */
+export function listAreas(model: RunModel, timeUs: number): number[][] {
+  const links = listCuts(model, timeUs).flatMap((fault) => fault.links);
+  const nodes = [...new Set(links.flat())].sort((a, b) => a - b);
+  const listLost = (node: number): string => {
+    const ends = new Set(links.filter((link) => link.includes(node)).flat());
+    return nodes.filter((other) => other !== node && ends.has(other)).join();
+  };
+  return [...groupBy(nodes, listLost).values()];
+}

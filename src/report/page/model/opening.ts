@@ -1,0 +1,86 @@
+// Chooses the picture that a report opens on, and its steps.
+
+import { factText } from '../../../checker/index.ts';
+import type { OpenRun } from '../app/open-run.ts';
+import { listPictures } from '../pictures/list-pictures.ts';
+import type { LivePicture } from '../pictures/live-picture.ts';
+import { findRowAt } from './moment.ts';
+import type { RunModel } from './run-model.ts';
+import { findViolation } from './stated-cause.ts';
+
+export interface OpeningStep {
+  readonly kind: 'event' | 'fault' | 'violation';
+  readonly row: number;
+  readonly timeUs: number;
+  readonly text: string;
+  readonly nodes: readonly string[];
+}
+
+export interface Opening {
+  readonly picture: LivePicture | undefined;
+  readonly steps: readonly OpeningStep[];
+}
+
+/** Returns null if the run opens on a story, or has neither a picture nor a causal past. */
+export function chooseOpening(run: OpenRun): Opening | null {
+  const { model } = run;
+  const { story, experiment, past, violationRow: row } = model.data.head;
+  if ((story ?? experiment) !== undefined || model.count === 0) return null;
+  const picture = choosePicture(run);
+  if (picture === undefined && past === undefined) return null;
+  const steps = listSteps(model, picture);
+  const violation = findViolation(model.data.head);
+  if (violation === undefined || row < 0) return { picture, steps };
+  const { sentence: text, nodes = [] } = violation;
+  const timeUs = model.timeUs(row);
+  steps.push({ kind: 'violation', row, timeUs, text, nodes });
+  return { picture, steps: steps.filter((step) => step.timeUs <= timeUs) };
+}
+
+function choosePicture(run: OpenRun): LivePicture | undefined {
+  const { load, locks, violationRow } = run.model.data.head;
+  const pictures = listPictures({ run, runs: [run], topics: [] });
+  const [state, charts] = ['state', 'load'].map((kind) =>
+    pictures.find((picture) => picture.kind === kind),
+  );
+  // A capacity alone does not make load the subject of a run that broke a protocol's rule.
+  const isAboutLoad = locks === undefined && (violationRow < 0 || load?.isOpenLoop === true);
+  return isAboutLoad ? (charts ?? state) : (state ?? charts);
+}
+
+function listSteps(model: RunModel, picture: LivePicture | undefined): OpeningStep[] {
+  const { steps = [] } = model.data.head.past ?? {};
+  if (steps.length > 0 || picture === undefined)
+    return steps.map((step) => ({
+      ...step,
+      kind: step.isFault === true ? 'fault' : 'event',
+      text: factText(step.text),
+    }));
+  return (picture.figure?.listEvents() ?? picture.events).map(
+    ({ timeUs, text, row = findRowAt(model, timeUs) }) => ({
+      kind: 'event',
+      row,
+      timeUs,
+      text,
+      nodes: [],
+    }),
+  );
+}
+
+/** Groups the steps into panels. A fault shares the panel of the next step, as do the steps of one event. */
+export function groupIntoPanels(
+  { lastRowOfEvent }: RunModel,
+  steps: readonly OpeningStep[],
+): OpeningStep[][] {
+  const panels: OpeningStep[][] = [];
+  for (const step of steps) {
+    const last = panels.at(-1)?.at(-1);
+    if (
+      last !== undefined &&
+      (last.kind === 'fault' || lastRowOfEvent[last.row] === lastRowOfEvent[step.row])
+    )
+      panels.at(-1)!.push(step);
+    else panels.push([step]);
+  }
+  return panels;
+}

@@ -1,0 +1,96 @@
+import { svg } from '../svg.ts';
+import { t, translate } from '../../texts/translate.ts';
+import type { Period } from './cluster.ts';
+import { HEADER_PX, type Scene } from './scene.ts';
+import { drawBox, drawText, getTermClass, measurePx } from './shapes.ts';
+
+const STRIP_PX = 22;
+
+/** Draws the terms so far on a time axis, with a tick for each request that succeeded. */
+export function drawTerms(scene: Scene): SVGElement[] {
+  const {
+    cluster: { model, periods },
+    frame,
+  } = scene;
+  const title = t('time →');
+  const leftX = measurePx(title) + 8;
+  const nowUs = Math.min(frame.timeUs, model.endUs);
+  const endUs = Math.max(1, frame.timeUs, frame.stepsUs.at(-1) ?? model.endUs);
+  const toX = (timeUs: number): number =>
+    leftX + ((frame.widthPx - leftX - 4) * Math.min(timeUs, nowUs)) / endUs;
+  const ticks = new Set<number>();
+  for (const { status, completeUs } of model.data.head.operations)
+    if (status === 'ok' && completeUs !== null && completeUs <= nowUs)
+      ticks.add(Math.round(toX(completeUs)));
+  return [
+    drawText(0, STRIP_PX / 2, title, 'faint'),
+    drawBox(leftX, 0.5, frame.widthPx - leftX - 1, STRIP_PX - 1, 'log-empty'),
+    ...periods
+      .filter(({ startUs }) => startUs <= nowUs)
+      .flatMap((period, position) =>
+        drawPeriod(
+          scene,
+          period,
+          toX(period.startUs),
+          toX(periods[position + 1]?.startUs ?? nowUs),
+        ),
+      ),
+    ...(ticks.size === 0
+      ? []
+      : [
+          svg('path', {
+            class: 'served',
+            d: [...ticks].map((x) => `M${x} ${STRIP_PX + 2}v8`).join(''),
+          }),
+        ]),
+  ];
+}
+
+function drawPeriod(
+  { cluster }: Scene,
+  { term, leader }: Period,
+  fromX: number,
+  toX: number,
+): SVGElement[] {
+  const name = leader === null ? null : cluster.model.names[leader]!;
+  const who = name === null ? t('no leader') : t('{name} leads', { name });
+  const texts = [
+    `${translate(cluster.vocabulary.term)} ${term}: ${who}`,
+    `${term}: ${name ?? who}`,
+    String(term),
+  ];
+  const text = texts.find((candidate) => measurePx(candidate) + 4 < toX - fromX) ?? '';
+  return [
+    drawBox(
+      fromX,
+      0,
+      Math.max(2, toX - fromX - 1),
+      STRIP_PX,
+      name === null ? 'leaderless' : getTermClass(term),
+    ),
+    drawText((fromX + toX) / 2, STRIP_PX / 2, text, name === null ? 'centered' : 'centered on-hue'),
+  ];
+}
+
+export function drawColumnTitles({
+  cluster,
+  frame,
+  columns,
+  logX,
+  cellPx,
+  valuesPx,
+}: Scene): SVGElement[] {
+  const y = HEADER_PX - 11;
+  return [
+    drawText(
+      logX - 8,
+      y,
+      t('log {index}', { index: translate(cluster.vocabulary.index) }),
+      'ended faint',
+    ),
+    ...columns.map((index, position) =>
+      drawText(logX + (position + 0.5) * cellPx - 1.5, y, String(index ?? '…'), 'centered faint'),
+    ),
+    ...(valuesPx === 0 ? [] : [drawText(frame.widthPx - valuesPx, y, t('state machine'), 'faint')]),
+  ];
+}

@@ -1,0 +1,116 @@
+import { canonicalJson, formatKey, isQuery } from '../../../../history/index.ts';
+import { groupBy } from '../../../../util/index.ts';
+import type { OperationData } from '../../../html/report-data.ts';
+import type { RunModel } from '../../model/run-model.ts';
+import { t, translate } from '../../texts/translate.ts';
+import { clip } from '../../view/dom.ts';
+import type { PictureEvent } from '../live-picture.ts';
+
+export type Result = 'ok' | 'stale' | 'failed' | 'pending';
+
+/** More operations than this do not fit as labelled bars. */
+export const MAX_BARS = 10;
+const MAX_VALUE_LENGTH = 24;
+
+/** Lists the operations as they were known at a time: those in progress have no outcome. */
+export function listOperationsAt(
+  operations: readonly OperationData[],
+  timeUs: number,
+): OperationData[] {
+  const pending = { status: 'info', output: undefined, complete: null, completeUs: null } as const;
+  return operations
+    .filter(({ invokeUs }) => invokeUs! <= timeUs)
+    .map((operation) =>
+      (operation.completeUs ?? Infinity) <= timeUs ? operation : { ...operation, ...pending },
+    );
+}
+
+export function getResult(operation: OperationData): Result {
+  if (operation.completeUs === null) return 'pending';
+  if (operation.status !== 'ok' && !isMismatch(operation)) return 'failed';
+  return (operation.staleUs ?? 0) > 0 ? 'stale' : 'ok';
+}
+
+function isMismatch({ status, error }: OperationData): boolean {
+  return status === 'fail' && error?.startsWith('compare') === true;
+}
+
+/** Lists the operations that ended with a result, in the order in which they ended. */
+export function listWithResult(
+  operations: readonly OperationData[],
+  result: Result,
+): OperationData[] {
+  return operations
+    .filter((operation) => getResult(operation) === result)
+    .sort((a, b) => a.completeUs! - b.completeUs!);
+}
+
+export function getLatencyUs({ invokeUs, completeUs }: OperationData): number {
+  return completeUs! - invokeUs!;
+}
+
+export function findMedianLatencyUs(operations: readonly OperationData[]): number | null {
+  return operations.map(getLatencyUs).sort((a, b) => a - b)[(operations.length - 1) >> 1] ?? null;
+}
+
+export function formatStored(value: unknown): string {
+  return clip(canonicalJson(value ?? null), MAX_VALUE_LENGTH);
+}
+
+export function formatAction(operation: OperationData): string {
+  const key = formatKey(operation.key ?? '');
+  if (isQuery(operation)) return t('read {key}', { key });
+  return operation.f === 'write' ? t('write {key}', { key }) : translate(`${operation.f} ${key}`);
+}
+
+export function formatArgument(operation: OperationData): string {
+  const { f, input, output, status } = operation;
+  if (isQuery(operation)) return status === 'ok' ? `→ ${formatStored(output)}` : '';
+  if (f === 'cas' && Array.isArray(input)) return input.map(formatStored).join(' → ');
+  return input === undefined ? '' : `${f === 'write' ? '= ' : ''}${formatStored(input)}`;
+}
+
+export function formatOperation(operation: OperationData): string {
+  return `${formatAction(operation)} ${formatArgument(operation)}`.trim();
+}
+
+function describeResult({ names }: RunModel, operation: OperationData): string {
+  const values = {
+    client: names[operation.node] ?? operation.process,
+    key: formatKey(operation.key ?? ''),
+    value: formatStored(operation.output),
+    request: formatOperation(operation),
+  };
+  if (operation.status === 'fail') return t('The request of {client} ({request}) fails.', values);
+  if (operation.status === 'info')
+    return t('{client} gets no result for its request ({request}).', values);
+  if (!isQuery(operation)) return t('The request of {client} ({request}) is acknowledged.', values);
+  return getResult(operation) === 'stale'
+    ? t(
+        '{client} reads {key} = {value}, which is stale: a newer write was already acknowledged.',
+        values,
+      )
+    : t('{client} reads {key} and gets {value}.', values);
+}
+
+/** Describes each result. Of simultaneous results, it prefers one that went wrong. */
+export function listResultEvents(
+  model: RunModel,
+  operations: readonly OperationData[],
+): PictureEvent[] {
+  // The violation has a sentence of its own.
+  const ended = operations.filter(
+    ({ completeUs, index }) => completeUs !== null && index !== model.data.head.culprit,
+  );
+  const [firstStale] = listWithResult(ended, 'stale');
+  return [...groupBy(ended, ({ completeUs }) => completeUs!)].map(([timeUs, group]) => {
+    const operation = group.find((other) => getResult(other) !== 'ok') ?? group[0]!;
+    return {
+      kind: `result:${getResult(operation)}`,
+      timeUs,
+      row: operation.completeRow,
+      text: describeResult(model, operation),
+      isEssential: operation === firstStale,
+    };
+  });
+}

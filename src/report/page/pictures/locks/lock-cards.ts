@@ -1,0 +1,114 @@
+// The cards that the pictures of all lock services share.
+
+import { isUnsafe } from './lock-activity.ts';
+import { t, translate } from '../../texts/translate.ts';
+import { findRowAt } from '../../model/moment.ts';
+import { splitRow, type Box, type Line, type Sketch } from '../sketch/sketch.ts';
+import { describeWrite } from './lock-events.ts';
+import type { ClientState, LockModel } from './lock-model.ts';
+
+export const MAX_CLIENT_PX = 270;
+/** A narrower tile has no room for a name. */
+export const MIN_NAMED_PX = 34;
+const MAX_PITCH_PX = 100;
+
+export function getClientColor({ role, hold, wait, isMistaken }: ClientState): string {
+  if (hold !== undefined && hold.fromUs === hold.toUs && hold.fromUs === wait?.toUs) return 'red';
+  return isMistaken ? 'red' : { holder: 'blue', waiter: 'amber', idle: '' }[role];
+}
+
+function describeClient({ role, hold, wait, isMistaken }: ClientState): string {
+  if (role === 'holder')
+    return isMistaken
+      ? t('believes it holds {key}', { key: hold!.key })
+      : t('holds lock {key}', { key: hold!.key });
+  if (wait === undefined) return t('holds no lock');
+  const { key, isGranted } = wait;
+  if (role === 'waiter') return t('waits for lock {key}', { key });
+  if (isGranted && hold?.fromUs === hold?.toUs) return t('took {key} with no validity', { key });
+  return isGranted ? t('no longer holds {key}', { key }) : t('did not get lock {key}', { key });
+}
+
+export function drawClient(
+  sketch: Sketch,
+  locks: LockModel,
+  node: number,
+  box: Box,
+  details: readonly Line[],
+): void {
+  const state = locks.readClient(node, sketch.frame.timeUs);
+  const classes = getClientColor(state);
+  const token = state.role === 'holder' ? state.hold!.token : null;
+  const lines: Line[] = [
+    [describeClient(state), classes],
+    ...details,
+    [token === null ? '' : t('fencing token {token}', { token })],
+  ];
+  sketch.card(box, {
+    node,
+    role: state.role,
+    classes,
+    lines,
+    ...(box.width < MIN_NAMED_PX && { title: '' }),
+  });
+}
+
+/** Returns the largest tiles of which `count` fit into an area, row by row. */
+export function layOutTiles(area: Box, count: number): Box[] {
+  const [aspect, fill] = [0.62, 0.76];
+  let columns = Math.ceil(area.width / MAX_PITCH_PX);
+  while ((Math.ceil(count / columns) * aspect * area.width) / columns > Math.max(1, area.height))
+    columns += 1;
+  const pitch = area.width / columns;
+  return Array.from({ length: count }, (_, index) => ({
+    x: area.x + ((index % columns) + 0.2) * pitch,
+    y: area.y + Math.floor(index / columns) * pitch * aspect,
+    width: pitch * fill,
+    height: pitch * aspect * 0.8,
+  }));
+}
+
+export function layOutClients({ clients, isCrowded }: LockModel, area: Box): Box[] {
+  return isCrowded
+    ? layOutTiles(area, clients.length).map((box) => ({ ...box, height: Math.min(26, box.height) }))
+    : splitRow(area, clients.length, MAX_CLIENT_PX);
+}
+
+/** Draws the servers of a replicated service, without their logs. */
+export function drawEnsemble(sketch: Sketch, { run }: LockModel, nodes: readonly number[]): void {
+  const row = findRowAt(run.model, sketch.frame.timeUs);
+  for (const [index, box] of splitRow(sketch.row(6, 26), nodes.length, 160).entries()) {
+    const node = nodes[index]!;
+    const { role } = run.states.at(node, row).look;
+    sketch.card(box, {
+      node,
+      role,
+      ...(box.width > 120 && { title: `${run.model.names[node]!} · ${translate(role)}` }),
+    });
+  }
+}
+
+/** Draws the protected counter and what became of the latest write. */
+export function drawResource(sketch: Sketch, locks: LockModel, y: number): void {
+  const { model, states } = locks.run;
+  const { timeUs } = sketch.frame;
+  const { key = 'x', writes = [] } = locks.findLock(timeUs) ?? {};
+  const { fields } = states.at(locks.resource, findRowAt(model, timeUs));
+  const { value = 0, maxToken = 0 } = (fields[key] ?? {}) as Readonly<
+    Record<string, number | undefined>
+  >;
+  const write = writes.findLast(({ atUs }) => atUs <= timeUs);
+  const classes = write?.outcome === 'refused' ? 'green' : write && isUnsafe(write) ? 'red' : '';
+  const token = maxToken > 0 ? ` · ${t('highest token {token}', { token: maxToken })}` : '';
+  sketch.card(splitRow(sketch.row(y, 44), 1, 2 * MAX_CLIENT_PX)[0]!, {
+    node: locks.resource,
+    role: 'resource',
+    classes,
+    title: `${model.names[locks.resource]!} · ${key} = ${value}${token}`,
+    lines: [
+      write === undefined
+        ? [t('the resource that the lock protects'), 'muted']
+        : [describeWrite(model.names, write), classes],
+    ],
+  });
+}

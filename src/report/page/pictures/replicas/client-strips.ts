@@ -1,0 +1,90 @@
+import { groupBy } from '../../../../util/index.ts';
+import type { OperationData } from '../../../html/report-data.ts';
+import type { OpenRun } from '../../app/open-run.ts';
+import { formatLatency } from '../load/load-format.ts';
+import { svg } from '../svg.ts';
+import { t } from '../../texts/translate.ts';
+import { h } from '../../view/dom.ts';
+import { listAreas } from '../../model/moment.ts';
+import { getResult, type Result } from '../history/operations.ts';
+import type { Frame } from '../live-picture.ts';
+import { readRole } from '../load/node-role.ts';
+import { drawNodeName } from '../load/parts.ts';
+import type { TimePlots } from '../load/time-plots.ts';
+import { findWriteLatencyUs, hasMeasuredReads } from './replica-events.ts';
+
+/** The top and the height of a bar, as fractions of its strip. Results differ in more than color. */
+const SHAPES: Readonly<Record<Result, readonly [number, number]>> = {
+  ok: [0.5, 0.35],
+  stale: [0.15, 0.35],
+  failed: [0.15, 0.7],
+  pending: [0.5, 0.35],
+};
+const [MIN_STRIP_PX, MAX_STRIP_PX] = [24, 52];
+
+export function drawRequestLegend(operations: readonly OperationData[]): HTMLElement {
+  const groups = groupBy(operations, getResult);
+  const labels = [
+    ['ok', t('succeeded')],
+    ['stale', t('stale')],
+    ['failed', t('failed')],
+  ] as const;
+  const latencyUs = findWriteLatencyUs(operations);
+  return h(
+    'div',
+    { class: 'load-caption' },
+    h('b', {}, t('Requests')),
+    ...labels
+      .filter(([result]) => result !== 'stale' || hasMeasuredReads(operations))
+      .map(([result, label]) =>
+        h(
+          'span',
+          {},
+          h('i', { class: `is-${result}` }),
+          `${groups.get(result)?.length ?? 0} ${label}`,
+        ),
+      ),
+    h(
+      'b',
+      {},
+      t('median write: {time}', { time: latencyUs === null ? '–' : formatLatency(latencyUs) }),
+    ),
+  );
+}
+
+/** Draws each request of each client as a bar that is as long as the client waited. */
+export function drawClientStrips(
+  run: OpenRun,
+  operations: readonly OperationData[],
+  plots: TimePlots,
+  frame: Frame,
+): HTMLElement[] {
+  const { model } = run;
+  const { toX } = plots.axis;
+  const clients = model.data.head.nodes.flatMap(({ kind }, node) =>
+    kind === 'client' ? node : [],
+  );
+  const heightPx = Math.max(
+    MIN_STRIP_PX,
+    Math.min(MAX_STRIP_PX, Math.floor(frame.heightPx / clients.length)),
+  );
+  const areas = listAreas(model, frame.timeUs);
+  return clients.map((client) => {
+    const groups = groupBy(
+      operations.filter(({ node }) => node === client),
+      getResult,
+    );
+    const paths = [...groups].map(([result, group]) => {
+      const [top, height] = SHAPES[result];
+      const bars = group.map(({ invokeUs, completeUs }) => {
+        const widthPx = Math.max(1, toX(completeUs ?? frame.timeUs) - toX(invokeUs!));
+        return `M${toX(invokeUs!)} ${top * heightPx}h${widthPx}v${height * heightPx}h${-widthPx}Z`;
+      });
+      return svg('path', { class: `is-${result}`, d: bars.join('') });
+    });
+    const name = drawNodeName(model, client, readRole(run, client, frame.timeUs), frame);
+    const area = areas.findIndex((nodes) => nodes.includes(client));
+    if (area >= 0) name.classList.add(`flow-area-${area % 4}`);
+    return h('div', { class: 'replica-strip' }, plots.drawStrip(heightPx, paths), name);
+  });
+}

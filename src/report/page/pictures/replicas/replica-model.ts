@@ -1,0 +1,69 @@
+import { isSameJson } from '../../../../history/index.ts';
+import { LOG_FIELD } from '../../../../protocols/index.ts';
+import { Kind } from '../../../../sim/index.ts';
+import { isRecord } from '../../../../util/index.ts';
+import type { OperationData } from '../../../html/report-data.ts';
+import type { Fields } from '../../../html/state-delta.ts';
+import type { OpenRun } from '../../app/open-run.ts';
+import { getWritten, listWrites } from '../../model/orders/reads-from.ts';
+import { findRowAt } from '../../model/moment.ts';
+import { readRole } from '../load/node-role.ts';
+import { readPoints } from '../load/traffic.ts';
+
+export interface ReplicaState {
+  readonly node: number;
+  readonly role: string;
+  /** The values that a read would return, by key. Null if the server is down or stores none. */
+  readonly values: Fields | null;
+  /** The writes that it has received, including those that it does not show yet. */
+  readonly log: readonly string[];
+  /** The number of acknowledged writes that it does not show, if the monitor measures that. */
+  readonly lag: number | null;
+}
+
+export const LAG_SERIES = 'replica lag in writes';
+
+export function readReplicas(run: OpenRun, timeUs: number): ReplicaState[] {
+  const { nodes, series } = run.model.data.head;
+  const lags = series?.find(({ name }) => name === LAG_SERIES)?.nodes;
+  return nodes.flatMap(({ kind }, node) => {
+    if (kind !== 'server') return [];
+    const { look, fields } = run.states.at(node, findRowAt(run.model, timeUs));
+    // Servers without a log list their keys directly.
+    const values = look.role === 'region' || look.role === 'server' ? fields : fields['values'];
+    const points = lags?.find((lag) => lag.node === node)?.points;
+    return {
+      node,
+      role: readRole(run, node, timeUs),
+      values: isRecord(values) ? values : null,
+      log: (fields[LOG_FIELD] ?? []) as readonly string[],
+      lag: points === undefined ? null : readPoints(points, timeUs),
+    };
+  });
+}
+
+/** Leaves out the reads that the simulator sends after the workload, as the metrics do. */
+export function listWorkload({ model }: OpenRun): OperationData[] {
+  const { operations, healUs } = model.data.head;
+  return operations.filter(({ invokeUs }) => invokeUs! < (healUs ?? Infinity));
+}
+
+/** Returns the server whose response completed an operation, or -1. */
+export function findResponder({ model }: OpenRun, { status, completeRow }: OperationData): number {
+  const { cause, kind, node } = model.data.rows;
+  const send = status === 'ok' ? cause[model.findEventStart(completeRow)]! : -1;
+  return kind[send] === Kind.SEND ? node[send]! : -1;
+}
+
+/** Whether an acknowledged write started after the write of this value had ended. */
+export function isOutdated(
+  key: string,
+  value: unknown,
+  operations: readonly OperationData[],
+): boolean {
+  const writes = listWrites(key, operations);
+  const writers = writes.filter((write) => isSameJson(getWritten(write), value));
+  if (writers.length === 0 && value !== null) return false;
+  const end = Math.max(...writers.map(({ complete }) => complete ?? Infinity));
+  return writes.some(({ status, invoke }) => status === 'ok' && invoke > end);
+}

@@ -1,0 +1,95 @@
+// Overview: The live picture of transactions and messaging: the report's sequence diagram, grown up
+// to the cursor. `transaction-model.ts` chooses the requests, `visible-steps.ts` the rows that fit,
+// and `participants.ts` reads the state of each node.
+
+import { groupBy } from '../../../../util/index.ts';
+import type { Step } from './step.ts';
+import { t } from '../../texts/translate.ts';
+import { findRowAt } from '../../model/moment.ts';
+import type { CreateLivePicture } from '../live-picture.ts';
+import { Sketch, type Line } from '../sketch/sketch.ts';
+import { drawTallies, type Tally } from '../sketch/time-charts.ts';
+import { listParticipants } from './participants.ts';
+import { HEAD_PX, ROW_PX, SequenceView } from './sequence-view.ts';
+import { listTransactionEvents } from './transaction-events.ts';
+import { getTransactionModel, type TransactionModel } from './transaction-model.ts';
+import { fitSteps, listPastSteps } from './visible-steps.ts';
+
+const LEGEND_PX = 20;
+const TALLY_PX = 92;
+const HANDLERS_PX = 24;
+/** The messages of 2PC and TCC that run application code. */
+const HANDLERS = ['Work', 'Try', 'Confirm', 'Cancel'];
+
+export const createLiveTransactions: CreateLivePicture = ({ run, runs, topics }) => {
+  const { model } = run;
+  if (model.data.head.bank === undefined) return null;
+  const transactions = getTransactionModel(run);
+  const tallies = listTallies(transactions, runs.map(getTransactionModel));
+  const footerPx = transactions.isBusy
+    ? TALLY_PX
+    : topics.includes('handlers-called')
+      ? HANDLERS_PX
+      : 0;
+  return {
+    kind: 'state',
+    label: t('Sequence'),
+    events: listTransactionEvents(transactions),
+    draw(host, frame) {
+      const sketch = new Sketch(model, frame);
+      const row = findRowAt(model, frame.timeUs);
+      const followed = transactions.follow(row);
+      const bottom = frame.heightPx - LEGEND_PX - footerPx;
+      const past = listPastSteps(model, followed.steps, row);
+      const shown = fitSteps(past, Math.floor((bottom - HEAD_PX) / ROW_PX));
+      new SequenceView(sketch, listParticipants(run, followed, frame.timeUs)).draw(shown, bottom);
+      if (transactions.isBusy) drawTallies(sketch, sketch.row(bottom + 2, footerPx), tallies, 0);
+      else if (footerPx > 0) sketch.lines(sketch.row(bottom, footerPx), [describeHandlers(past)]);
+      sketch.legend(listLegend(transactions.isBusy, past.length - shown.length));
+      sketch.show(host);
+    },
+  };
+};
+
+function listTallies(
+  { audits, auditsUs, tornAuditsUs, commitsUs }: TransactionModel,
+  compared: readonly TransactionModel[],
+): Tally[] {
+  const maxCount = Math.max(
+    ...compared.map((other) => (audits.length > 0 ? other.auditsUs : other.commitsUs).length),
+  );
+  if (audits.length === 0)
+    return [
+      { label: t('Successful transactions'), classes: 'green', timesUs: commitsUs, maxCount },
+    ];
+  return [
+    { label: t('Audits'), classes: 'blue', timesUs: auditsUs, maxCount },
+    { label: t('Wrong totals'), classes: 'red', timesUs: tornAuditsUs, maxCount },
+  ];
+}
+
+function describeHandlers(steps: readonly Step[]): Line {
+  const calls = groupBy(
+    steps.filter(({ label }) => HANDLERS.includes(label)),
+    ({ label }) => label,
+  );
+  const counts = [...calls].map(
+    ([name, own]) =>
+      `${name} ×${own.flatMap(({ arrows }) => arrows).reduce((sum, { count }) => sum + count, 0)}`,
+  );
+  return [
+    t('Application handlers called: {calls}', { calls: counts.join(', ') || 0 }),
+    'strong blue',
+  ];
+}
+
+function listLegend(isBusy: boolean, hiddenCount: number): Line[] {
+  const entries = [
+    hiddenCount > 0 && t('rows left out: {count}', { count: hiddenCount }),
+    isBusy && t('one of many requests'),
+    t('↓ time'),
+    t('⇢ in flight'),
+    t('✕ lost'),
+  ];
+  return entries.filter((text) => text !== false).map((text) => [text]);
+}

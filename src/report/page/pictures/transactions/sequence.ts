@@ -1,0 +1,286 @@
+// The rows of a transaction's sequence diagram.
+
+import { Kind } from '../../../../sim/index.ts';
+import { displayName, getOrCreate } from '../../../../util/index.ts';
+import { formatDuration } from '../../../text/format.ts';
+import type { OpenRun } from '../../app/open-run.ts';
+import { listReservations, readBalances } from '../../model/balances.ts';
+import { labelMessage } from '../../model/message-label.ts';
+import { describeDrop, findDroppingFault } from '../../model/dropped-messages.ts';
+import type { RunModel } from '../../model/run-model.ts';
+import { listIds, readFields, type Transaction } from './find-transactions.ts';
+import { explainInterruptedCommit } from './interrupted-commit.ts';
+import { describeResult, isTorn, type Request } from './requests.ts';
+import { createStep, type Step } from './step.ts';
+
+export interface Sequence {
+  /** Clients come first. */
+  readonly nodes: readonly number[];
+  /** One for each event. `mergeSteps` makes rows of them. */
+  readonly steps: readonly Step[];
+  /** The accounts that the transactions use on each node. */
+  readonly accounts: ReadonlyMap<number, ReadonlySet<string>>;
+  /** The balances of each node before the first step, and after the last. */
+  readonly before: ReadonlyMap<number, string>;
+  readonly after: ReadonlyMap<number, string>;
+}
+
+/** The next message says the same as these. */
+const IMPLIED_MARKS = ['voting', 'trying', 'acting', 'pre-committing', 'local'];
+const LATE_FACTOR = 10;
+/** In a run with so few, a fault after the last message may be why no other followed. */
+const FEW_FAULTS = 2;
+
+export function buildSequence(
+  run: OpenRun,
+  transactions: readonly (Transaction | Request)[],
+): Sequence {
+  const { model } = run;
+  const {
+    head,
+    rows: { node, peer },
+  } = model.data;
+  const rows = [...new Set(transactions.flatMap((one) => one.rows))].sort((a, b) => a - b);
+  const arrivals = rows.map((row) => model.outcomeRow[row]!).filter((row) => row >= 0);
+  const lastRow = arrivals.reduce((a, b) => Math.max(a, b), rows.at(-1)!);
+  const isServer = (id: number): number => Number(head.nodes[id]!.kind === 'server');
+  const nodes = [...new Set(rows.flatMap((row) => [node[row]!, peer[row]!]))]
+    .filter((id) => id >= 0)
+    .sort((a, b) => isServer(a) - isServer(b) || a - b);
+  const names = transactions.flatMap((one) => one.names);
+  const steps = [
+    ...rows.flatMap((row) => describeRow(run, row, names)),
+    ...transactions.flatMap((transaction) =>
+      'operation' in transaction ? listResult(model, transaction) : [],
+    ),
+    ...listBalanceChanges(run, rows),
+    ...(transactions.length === 1 ? listHalfSeenChanges(run, transactions[0]!) : []),
+    ...listDisturbances(model, nodes, rows[0]!, lastRow, arrivals),
+  ].sort((a, b) => a.row - b.row);
+  const accounts = findAccounts(run, nodes, rows);
+  const readAll = (row: number): Map<number, string> =>
+    new Map([...accounts].map(([id, own]) => [id, formatBalances(run, id, row, own)]));
+  return {
+    nodes,
+    accounts,
+    steps: explainInterruptedCommit(run, steps),
+    before: readAll(rows[0]!),
+    after: readAll(lastRow),
+  };
+}
+
+function describeRow({ model, states }: OpenRun, row: number, names: readonly string[]): Step[] {
+  const { kind, node, peer } = model.data.rows;
+  if (kind[row] === Kind.COMPLETE) return [];
+  const fields = readFields(model, row);
+  const id = names.length > 1 ? (listIds(fields).find((one) => names.includes(one)) ?? '') : '';
+  if (kind[row] === Kind.MARK) {
+    const { name } = model.payload(row) as { readonly name: string };
+    const { outcome, waiter } = fields as Readonly<Record<string, string | undefined>>;
+    const notes = new Map([
+      [node[row]!, `${name.replaceAll('-', ' ')} ${outcome ?? waiter ?? ''}`.trim()],
+    ]);
+    return IMPLIED_MARKS.includes(name)
+      ? []
+      : [createStep('state', row, { label: name, notes, remark: id })];
+  }
+  const outcome = model.outcomeRow[row]!;
+  const isLost = kind[outcome] === Kind.DROP;
+  const remarks = [
+    describeRequest(model, row) || id,
+    typeof fields['reason'] === 'string' ? fields['reason'] : '',
+    isLost ? `lost (${describeDrop(model, outcome)})` : '',
+    model.duplicated[row] === 1 ? 'delivered twice' : '',
+  ];
+  const arrows = [{ from: node[row]!, to: peer[row]!, count: 1 }];
+  const delayUs = isLost ? 0 : model.timeUs(outcome) - model.timeUs(row);
+  // A late message matters when it arrives.
+  const isLate = delayUs > LATE_FACTOR * model.typicalLatencyUs;
+  const meetsRestart = delayUs > 0 && states.at(peer[row]!, row).look.tone === 'down';
+  if (isLate) remarks.push(`arrives ${formatDuration(delayUs)} after it was sent`);
+  const remark = remarks.filter((text) => text !== '').join(', ');
+  return [
+    createStep(isLost ? 'lost' : 'message', isLate || meetsRestart ? outcome : row, {
+      label: [labelMessage(model, row), fields['account'], fields['amount']]
+        .filter((word) => word !== undefined)
+        .map(String)
+        .join(' '),
+      arrows,
+      remark,
+    }),
+  ];
+}
+
+/** Names the operation for a client's message, or says that the message is a retry. */
+function describeRequest(model: RunModel, row: number): string {
+  const { node, kind } = model.data.rows;
+  const fields = readFields(model, row);
+  if (
+    model.data.head.nodes[node[row]!]!.kind !== 'client' ||
+    !('request' in fields || 'debit' in fields)
+  )
+    return '';
+  for (let at = model.previous[row]!; at >= 0; at = model.previous[at]!) {
+    if (kind[at] === Kind.SEND) return 'the client retries';
+    if (kind[at] === Kind.INVOKE) return describeOperation(model, at);
+  }
+  return '';
+}
+
+function describeOperation(model: RunModel, row: number): string {
+  const { f, key, value } = readFields(model, row);
+  const { to, amount } = Object(value) as { readonly to?: string; readonly amount?: number };
+  if (f === 'transfer' && to !== undefined && amount !== undefined)
+    return `transfer ${amount} from ${String(key)} to ${to}`;
+  return f === 'audit' ? f : model.describe(row).replace(/^.*?: /, '');
+}
+
+/** Lists the balances that changed in the events of the transaction. */
+function listBalanceChanges({ model, states }: OpenRun, rows: readonly number[]): Step[] {
+  const { head } = model.data;
+  const { kind, cause } = model.data.rows;
+  const deliveries = rows
+    .map((row) => model.outcomeRow[row]!)
+    .filter((row) => kind[row] === Kind.DELIVER);
+  // The commit of another transaction can pass a row lock on to this one in the same event.
+  const isForeign = (row: number): boolean =>
+    kind[row] === Kind.DELIVER && 'gid' in readFields(model, row) && !rows.includes(cause[row]!);
+  const starts = [...rows, ...deliveries]
+    .map((row) => model.findEventStart(row))
+    .filter((row) => !isForeign(row));
+  // A node changes an account, and says so only once the change is on its disk.
+  const writes = starts
+    .filter((row) => kind[row] === Kind.SYNCED && cause[row]! >= 0)
+    .map((row) => model.findEventStart(cause[row]!));
+  const events = new Map(
+    [...starts, ...writes]
+      .map((row) => [row, model.getActor(row)])
+      .filter(([, node]) => node! >= 0) as [number, number][],
+  );
+  return [...events].flatMap(([row, node]) => {
+    const after = readBalances(head, states.at(node, row).fields);
+    const before = readBalances(head, states.before(node, row).fields, after.keys());
+    const changes = [...before]
+      .filter(([account, amount]) => after.has(account) && after.get(account) !== amount)
+      .map(([account, amount]) => `${account} ${amount} → ${after.get(account)!}`);
+    const notes = new Map([[node, changes.join(', ')]]);
+    return changes.length === 0 ? [] : [createStep('state', row, { label: 'balance', notes })];
+  });
+}
+
+function listResult(model: RunModel, request: Request): Step[] {
+  const { completeRow, node, status } = request.operation;
+  if (model.data.rows.kind[completeRow] !== Kind.COMPLETE) return [];
+  const [text = '', ...details] = describeResult(request).split(', ');
+  return [
+    createStep('result', completeRow, {
+      label: isTorn(request) ? 'torn' : status,
+      notes: new Map([[node, text]]),
+      remark: details.join(', '),
+    }),
+  ];
+}
+
+/** Lists the changes of the transactions of which an audit saw only a part. */
+function listHalfSeenChanges(run: OpenRun, { rows, concurrent = [] }: Transaction): Step[] {
+  const { model } = run;
+  const readRows = new Map(
+    rows.map((row) => [readFields(model, row)['account'], model.outcomeRow[row]!]),
+  );
+  const isSeen = ({ row, notes }: Step): boolean =>
+    row < (readRows.get([...notes.values()][0]!.split(' ')[0]) ?? -1);
+  return concurrent.flatMap((other) => {
+    const changes = listBalanceChanges(run, other.rows);
+    if (new Set(changes.map(isSeen)).size < 2) return [];
+    return changes.map((step) => ({
+      ...step,
+      remark: `${other.names[0]!}, ${isSeen(step) ? 'seen by the audit' : 'missed by the audit'}`,
+    }));
+  });
+}
+
+function listDisturbances(
+  model: RunModel,
+  nodes: readonly number[],
+  firstRow: number,
+  lastRow: number,
+  arrivals: readonly number[],
+): Step[] {
+  const { head, rows } = model.data;
+  const dropping = new Set(arrivals.map((row) => findDroppingFault(model, row)));
+  const steps = head.faults
+    .filter(
+      ({ effect, startRow, endRow }) =>
+        effect > 0 &&
+        startRow >= 0 &&
+        (startRow <= lastRow || head.faults.length <= FEW_FAULTS) &&
+        (endRow < 0 || endRow >= firstRow),
+    )
+    .filter(
+      (fault) => dropping.has(fault) || fault.targets.some((target) => nodes.includes(target)),
+    )
+    .map(({ startRow, id, action }) =>
+      createStep('fault', startRow, { label: `Fault ${id}: ${action}` }),
+    );
+  const lastRestartRow = head.faults.length <= FEW_FAULTS ? model.count - 1 : lastRow;
+  for (let row = firstRow; row <= lastRestartRow; row += 1)
+    if (rows.kind[row] === Kind.START && rows.a[row]! > 1 && nodes.includes(rows.node[row]!))
+      steps.push(createStep('fault', row, { label: `${model.names[rows.node[row]!]!} restarts` }));
+  const violated = head.properties[head.told];
+  if (violated?.verdict === 'violated' && head.violationRow >= 0)
+    steps.push(
+      createStep('violation', model.lastRowOfEvent[head.violationRow]!, {
+        label: `${displayName(violated.name)} is violated`,
+      }),
+    );
+  return steps;
+}
+
+/** Returns the accounts that the transaction asks each node to change. */
+function findAccounts(
+  { model, states }: OpenRun,
+  nodes: readonly number[],
+  rows: readonly number[],
+): Map<number, Set<string>> {
+  const {
+    head,
+    rows: { node, peer },
+  } = model.data;
+  const accounts = new Map<number, Set<string>>();
+  const add = (owner: number, changes: unknown): void => {
+    if (!Array.isArray(changes) || owner < 0) return;
+    for (const { account } of changes as readonly { readonly account: string }[])
+      getOrCreate(accounts, owner, () => new Set()).add(account);
+  };
+  const payee =
+    nodes.find((id) =>
+      [rows[0]!, model.count - 1].some((row) => 'credited' in states.at(id, row).fields),
+    ) ?? -1;
+  for (const row of rows) {
+    const { changes, debit, credit, effect, account, reads } = readFields(model, row);
+    add(peer[row]!, head.nodes[node[row]!]!.kind === 'server' ? (changes ?? debit) : debit);
+    if (typeof account === 'string') add(peer[row]!, [{ account }]);
+    if (Array.isArray(reads) && head.nodes[node[row]!]!.kind === 'server')
+      add(
+        peer[row]!,
+        reads.map((name: unknown) => ({ account: name })),
+      );
+    add(payee, credit ?? effect);
+  }
+  return accounts;
+}
+
+function formatBalances(
+  { model, states }: OpenRun,
+  node: number,
+  row: number,
+  accounts: ReadonlySet<string>,
+): string {
+  const { fields, look } = states.at(node, row);
+  if (look.tone === 'down') return 'down';
+  const own = [...readBalances(model.data.head, fields, accounts)].filter(([account]) =>
+    accounts.has(account),
+  );
+  const reserved = listReservations(fields).map((text) => `reserved ${text}`);
+  return [...own.map((entry) => entry.join(' ')), ...reserved].join(', ');
+}

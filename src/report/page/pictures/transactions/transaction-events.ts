@@ -1,0 +1,99 @@
+// The events of transactions that a lesson may stop at.
+
+import { Kind } from '../../../../sim/index.ts';
+import { formatLength } from '../locks/lock-activity.ts';
+import { INTERRUPTED_COMMIT, UNSENT_MESSAGE } from './interrupted-commit.ts';
+import { isTorn } from './requests.ts';
+import { mergeSteps, type Step } from './step.ts';
+import type { RunModel } from '../../model/run-model.ts';
+import { t, translate } from '../../texts/translate.ts';
+import type { PictureEvent } from '../live-picture.ts';
+import type { TransactionModel } from './transaction-model.ts';
+
+export function listTransactionEvents(transactions: TransactionModel): PictureEvent[] {
+  const { run, audits, isBusy } = transactions;
+  const steps = mergeSteps(transactions.follow(audits[0]?.rows[0] ?? 0).steps);
+  const firsts = steps.filter(
+    (step) => step === steps.find(({ kind, label }) => kind === step.kind && label === step.label),
+  );
+  return [
+    ...(isBusy && audits.length > 0 ? [] : firsts.flatMap((step) => describeStep(run.model, step))),
+    ...describeFirstAudit(transactions),
+    ...(isBusy ? describeTotal(transactions) : []),
+  ].sort((a, b) => a.timeUs - b.timeUs);
+}
+
+function describeStep(model: RunModel, { kind, row, label, arrows }: Step): PictureEvent[] {
+  const [timeUs, node] = [model.timeUs(row), model.names[model.getActor(row)] ?? ''];
+  if (label === INTERRUPTED_COMMIT) {
+    const crash =
+      model.data.head.faults.find(
+        ({ startRow, targets }) => startRow > row && targets.includes(model.getActor(row)),
+      )?.startRow ?? row;
+    const text = t('{node} commits the change, and crashes before it can send its message.', {
+      node,
+    });
+    return [{ kind: label, timeUs: model.timeUs(crash), row: crash, text, isEssential: true }];
+  }
+  if (label === UNSENT_MESSAGE)
+    return [
+      {
+        kind: label,
+        timeUs,
+        row,
+        text: t('{node} finds the change already committed, and never sends its message.', {
+          node,
+        }),
+        isEssential: true,
+      },
+    ];
+  if (kind === 'lost') {
+    const [end, { from, to }] = [model.outcomeRow[row]!, arrows[0]!];
+    return [
+      {
+        kind: 'message-lost',
+        timeUs: model.timeUs(end),
+        row: end,
+        text: t('{message} from {from} never reaches {to}.', {
+          message: label,
+          from: model.names[from]!,
+          to: model.names[to]!,
+        }),
+      },
+    ];
+  }
+  return kind === 'state' && model.data.rows.kind[row] === Kind.MARK
+    ? [{ kind: `mark:${label}`, timeUs, row, text: translate(model.describe(row)) }]
+    : [];
+}
+
+function describeFirstAudit({ run, audits: [audit] }: TransactionModel): PictureEvent[] {
+  if (audit === undefined) return [];
+  const { node, completeUs, completeRow } = audit.operation;
+  const values = { client: run.model.names[node]!, amount: audit.surplus! };
+  const text = isTorn(audit)
+    ? t("{client}'s audit sees only half of a transfer: its total is off by {amount}.", values)
+    : t("{client}'s audit reads all accounts, and its total is right.", values);
+  return [{ kind: 'audit', timeUs: completeUs!, row: completeRow, text, isEssential: true }];
+}
+
+function describeTotal({
+  audits,
+  auditsUs,
+  tornAuditsUs,
+  commitsUs,
+}: TransactionModel): PictureEvent[] {
+  const timeUs = (audits.length > 0 ? auditsUs : commitsUs).at(-1);
+  if (timeUs === undefined) return [];
+  const text =
+    audits.length > 0
+      ? t('{torn} of {count} audits have seen a wrong total.', {
+          torn: tornAuditsUs.length,
+          count: auditsUs.length,
+        })
+      : t('{count} transactions have succeeded in {time}.', {
+          count: commitsUs.length,
+          time: formatLength({ fromUs: 0, toUs: timeUs }),
+        });
+  return [{ kind: 'transaction-totals', timeUs, text, isEssential: true }];
+}
