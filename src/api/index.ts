@@ -165,6 +165,7 @@ export {
   type Evaluation as Judged,
 } from '../scenario/index.ts';
 export { factText, type Anomaly, type Fact } from '../checker/index.ts';
+export type { ViolationSubject } from '../protocols/index.ts';
 
 // Histories.
 export {

@@ -92,4 +92,9 @@ export { createViolation } from './kit/violations.ts';
 export type { Grant, LockChecker } from './locks/common/index.ts';
 export { AuditChecker } from './transactions/common/audit-checker.ts';
 export { initialAmount } from './transactions/common/bank.ts';
-export type { ViolationSubject } from './kit/violation-subject.ts';
+export {
+  aboutElection,
+  aboutEntry,
+  aboutTransaction,
+  type ViolationSubject,
+} from './kit/violation-subject.ts';

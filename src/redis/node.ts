@@ -1,3 +1,4 @@
+import { fact, markSummary } from '../util/index.ts';
 import type { DiskError, Message, NodeEnv, NodeId, NodeProgram } from '../sim/index.ts';
 import { AppendOnlyFile, type AofMode } from './persistence/append-only-file.ts';
 import { FILE_FAILING, notModelled, SNAPSHOT_FAILING, wrongArity } from './errors.ts';
@@ -233,8 +234,8 @@ export class RedisNode implements NodeProgram {
    */
   #markRestart(): void {
     const keys = [...this.store.entries()].length;
-    const summary = `restarted and recovered ${keys} ${keys === 1 ? 'key' : 'keys'}`;
-    this.#env.mark('restarted', { keys, summary });
+    const summary = fact`restarted and recovered ${keys} ${keys === 1 ? fact`key` : fact`keys`}`;
+    this.#env.mark('restarted', markSummary({ keys }, summary));
   }
 
   #startServing(): void {

@@ -108,3 +108,4 @@ export {
   type FactOrText,
   type Parameter,
 } from './text/fact.ts';
+export { MARK_FACT, markSummary, markText } from './text/mark-text.ts';

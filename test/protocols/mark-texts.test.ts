@@ -1,3 +1,4 @@
+import { factText } from '../../src/util/index.ts';
 import { expect, it } from 'vitest';
 
 import { PROTOCOLS } from '../../src/scenario/model/registry.ts';
@@ -26,7 +27,7 @@ require:
 
 it('mentions a fencing token only if there is one', () => {
   const [fenced, unfenced] = [34, null].map((token) =>
-    formatMark('c1', 'writing', { key: 'x', token }, {}, PROTOCOLS.redlock!.markTexts!),
+    factText(formatMark('c1', 'writing', { key: 'x', token }, {}, PROTOCOLS.redlock!.markTexts!)),
   );
   expect(fenced).toMatch(/token 34$/);
   expect(unfenced).toMatch(/lock x$/);

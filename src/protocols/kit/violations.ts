@@ -1,3 +1,4 @@
+import type { ViolationMessage, ViolationSubject } from './violation-subject.ts';
 import type { NodeId } from '../../sim/index.ts';
 import { factText, toFact, type Anomaly, type Fact, type FactOrText } from '../../checker/index.ts';
 import type { InvariantViolation, ReportViolation } from './protocol.ts';
@@ -12,12 +13,13 @@ export function createViolation(
   message: FactOrText,
   evidence: readonly FactOrText[] = [],
 ): InvariantViolation {
-  const { template, parameters } = toFact(message);
+  const { template, parameters, subject }: ViolationMessage = toFact(message);
   return new LazyViolation(
     invariant,
     nodes,
     { template, parameters, kind: invariant },
     evidence.map(toFact),
+    subject,
   );
 }
 
@@ -35,17 +37,20 @@ class LazyViolation implements InvariantViolation {
   readonly nodes: readonly NodeId[];
   readonly anomaly: Anomaly;
   readonly reasons: readonly Fact[];
+  declare readonly subject?: ViolationSubject;
 
   constructor(
     invariant: string,
     nodes: readonly NodeId[],
     anomaly: Anomaly,
     reasons: readonly Fact[],
+    subject: ViolationSubject | undefined,
   ) {
     this.invariant = invariant;
     this.nodes = nodes;
     this.anomaly = anomaly;
     this.reasons = reasons;
+    if (subject !== undefined) this.subject = subject;
   }
 
   get sentence(): string {

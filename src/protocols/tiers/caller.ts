@@ -1,3 +1,4 @@
+import { fact, markSummary } from '../../util/index.ts';
 import {
   Balancer,
   BREAKER_PRESETS,
@@ -51,8 +52,8 @@ class MarkedBreaker extends CircuitBreaker {
         ? `${isTrial ? 'the trial' : 'a'} call`
         : `${count} of ${this.#calls} ${isTrial ? 'trial calls' : 'calls'}`;
     const change = isOpen ? `opened: ${calls} failed` : `closed: ${calls} succeeded`;
-    const summary = `circuit breaker for ${this.#to} ${change}`;
-    this.#env.mark(`breaker-${this.state}`, { to: this.#to, summary });
+    const summary = fact`circuit breaker for ${this.#to} ${change}`;
+    this.#env.mark(`breaker-${this.state}`, markSummary({ to: this.#to }, summary));
     if (isOpen) this.#monitor?.breakerOpened();
   }
 

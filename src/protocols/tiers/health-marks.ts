@@ -1,3 +1,4 @@
+import { fact, markSummary, phrase } from '../../util/index.ts';
 import type { NodeEnv } from '../../sim/index.ts';
 import type { Reason, TierResponse } from './messages.ts';
 
@@ -90,8 +91,8 @@ export class TierHealthMarks {
     if (change === null) return;
     const { isLow, good, total } = change;
     const state = isLow ? 'down' : 'up';
-    const summary = `${this.#tier} is ${state}: ${good} of the last ${total} calls succeeded`;
-    this.#env.mark(`tier-${state}`, { tier: this.#tier, summary });
+    const summary = fact`${this.#tier} is ${phrase(state)}: ${good} of the last ${total} calls succeeded`;
+    this.#env.mark(`tier-${state}`, markSummary({ tier: this.#tier }, summary));
   }
 }
 
@@ -111,8 +112,8 @@ export class HitRateMarks {
     const change = this.#watch.evaluate(nowUs);
     if (change?.isLow !== true) return;
     const { good, total } = change;
-    const summary = `cache hit rate dropped: ${total - good} of the last ${total} lookups missed`;
-    this.#env.mark('hit-rate-drop', { summary });
+    const summary = fact`cache hit rate dropped: ${total - good} of the last ${total} lookups missed`;
+    this.#env.mark('hit-rate-drop', markSummary({}, summary));
   }
 }
 
@@ -133,7 +134,7 @@ export class ThreadPoolMarks {
   recordRejection(): void {
     const nowUs = this.#env.monotonicUs();
     if (nowUs - this.#lastRejectionUs >= EPISODE_GAP_US)
-      this.#env.mark('threads-full', { summary: `all ${this.#threads} threads are busy` });
+      this.#env.mark('threads-full', markSummary({}, fact`all ${this.#threads} threads are busy`));
     this.#lastRejectionUs = nowUs;
   }
 }

@@ -1,5 +1,5 @@
 import { SequenceMap, type NodeId } from '../../sim/index.ts';
-import { fact } from '../../checker/index.ts';
+import { fact, phrase } from '../../checker/index.ts';
 import { getOrCreate, METRIC_ALIASES } from '../../util/index.ts';
 import { ViolationReporter } from '../kit/violations.ts';
 import type {
@@ -158,7 +158,7 @@ export class TiersMonitor {
     this.#reporter.violated(
       'one-cause',
       [node, from],
-      fact`${caller} read ${key} from ${data} with the cause "${cause}", but no such cause had occurred.`,
+      fact`${caller} read ${key} from ${data} with the cause "${phrase(cause)}", but no such cause had occurred.`,
     );
   }
 

@@ -1,3 +1,4 @@
+import { fact, markSummary, phrase, type Fact, type FactOrText } from '../../util/index.ts';
 import {
   Degradation,
   RateLimiter,
@@ -109,38 +110,38 @@ export class ServiceLevels {
     if (level === before) return;
     this.level = level;
     const successPercent = Math.floor(10 * this.#measured.successPercent()) / 10;
-    const reason = `${this.#describeCause(cause)}success rate ${successPercent}%`;
-    const summary = `level ${level} (${reason}): ${this.#describeAction()}`;
-    this.#env.mark('level', { to: level, cause, successPercent, summary });
+    const reason = fact`${this.#describeCause(cause)}success rate ${successPercent}%`;
+    const summary = fact`level ${phrase(level)} (${reason}): ${this.#describeAction()}`;
+    this.#env.mark('level', markSummary({ to: level, cause, successPercent }, summary));
     if (isAbove(level, before) && isAbove(level, 'notice'))
-      this.#env.mark('alarm', {
-        level,
-        cause,
-        successPercent,
-        summary: `${level} alarm: ${reason}`,
-      });
+      this.#env.mark(
+        'alarm',
+        markSummary({ level, cause, successPercent }, fact`${phrase(level)} alarm: ${reason}`),
+      );
   }
 
-  #describeCause(cause: Cause): string {
+  #describeCause(cause: Cause): FactOrText {
     switch (cause) {
       case 'success-rate':
         return '';
       case 'thread-pool':
-        return 'thread pool full, ';
+        return fact`thread pool full, `;
       case 'peak-load':
-        return `over ${this.#settings.peakRate} requests/s, `;
+        return fact`over ${this.#settings.peakRate} requests/s, `;
       case 'operator':
-        return `${this.#manual === 'normal' ? 'lifted' : 'set'} by the operator, `;
+        return fact`${this.#manual === 'normal' ? fact`lifted` : fact`set`} by the operator, `;
     }
   }
 
-  #describeAction(): string {
+  #describeAction(): Fact {
     if (isAbove(this.level, 'warning')) {
       const { essential } = this.#settings;
-      return essential === null ? 'sheds all requests' : `serves only ${essential.join(', ')}`;
+      return essential === null
+        ? fact`sheds all requests`
+        : fact`serves only ${essential.join(', ')}`;
     }
     return this.level === 'normal' || this.#optional === null
-      ? 'serves all requests'
-      : `sheds ${this.#optional.join(', ')}`;
+      ? fact`serves all requests`
+      : fact`sheds ${this.#optional.join(', ')}`;
   }
 }

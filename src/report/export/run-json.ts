@@ -37,6 +37,7 @@ export function serializeRun(
       ...(property.sentence === '' ? {} : { sentence: property.sentence }),
       ...(property.because.length === 0 ? {} : { because: property.because }),
       ...(property.nodes === undefined ? {} : { nodes: property.nodes }),
+      ...(property.subject === undefined ? {} : { subject: property.subject }),
       ...(property.operations.length === 0 ? {} : { operations: property.operations }),
       ...(property.event === null ? {} : { event: property.event }),
       procedure: property.procedure,

@@ -138,10 +138,9 @@ export function collectRun(result: RunResult, probe: RunProbe, options: CollectO
     left: listOmissions(history, getModel(scenario.subject)),
     rowsInRun: trace.rows,
     ...(scenario.workload?.arrivals === undefined ? {} : { isUnderLoad: true as const }),
-    moments: result.world.required.moments.map(({ event, timeUs, text }) => ({
+    moments: result.world.required.moments.map(({ event, ...moment }) => ({
       row: trace.firstRowOf(event),
-      timeUs,
-      text,
+      ...moment,
     })),
     overruns: findLockOverruns(result),
     locks: collectLocks(result),

@@ -155,7 +155,7 @@ function checkInvariant(world: World, name: string): CheckResult {
       reportExempt(world, name) ??
       skipIfInapplicable(world, name) ?? { verdict: 'holds' }
     );
-  const { event, timeUs, evidence } = violation;
+  const { event, timeUs, evidence, subject } = violation;
   const {
     anomaly = { kind: name, ...fact`${violation.sentence}` },
     reasons = violation.because.map((line) => fact`${line}`),
@@ -169,6 +169,7 @@ function checkInvariant(world: World, name: string): CheckResult {
     ...renderViolation(anomaly, [...reasons, seen]),
     nodes: violation.nodes.map((node) => world.simulation.nameOf(node)),
     event,
+    ...(subject !== undefined && { subject }),
     ...(evidence !== undefined && { evidence }),
   };
 }

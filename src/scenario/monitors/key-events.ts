@@ -1,4 +1,5 @@
-import { formatOutcome, formatRequest } from '../../history/index.ts';
+import { MARK_FACT, fact, factText, phrase, type Fact, type FactOrText } from '../../util/index.ts';
+import { describeCompletion } from '../../history/index.ts';
 import type { MarkTexts, OperationRequest, Outcome } from '../../protocols/index.ts';
 import type { Message } from '../../sim/index.ts';
 import type { RequiredEvent } from '../model/requirements.ts';
@@ -9,6 +10,8 @@ export interface KeyEvent {
   readonly event: number;
   readonly timeUs: number;
   readonly text: string;
+  /** The event as data, without the count of its occurrences. */
+  readonly fact: Fact;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -28,7 +31,10 @@ export class KeyEventLog {
   #order = 0;
 
   /** Records one occurrence, which may match several requirements. */
-  add(requirements: readonly { readonly printsEach?: boolean }[], create: () => KeyEvent): void {
+  add(
+    requirements: readonly { readonly printsEach?: boolean }[],
+    create: () => Omit<KeyEvent, 'text'>,
+  ): void {
     let event: OrderedEvent | undefined;
     for (const requirement of requirements) {
       const each = requirement.printsEach === true;
@@ -56,13 +62,13 @@ export class KeyEventLog {
       }
     return [...suffixes]
       .sort(([a], [b]) => a.order - b.order)
-      .map(([{ keyEvent }, suffix]) => ({ ...keyEvent, text: keyEvent.text + suffix }));
+      .map(([{ keyEvent }, suffix]) => ({ ...keyEvent, text: factText(keyEvent.fact) + suffix }));
   }
 }
 
 interface OrderedEvent {
   readonly order: number;
-  readonly keyEvent: KeyEvent;
+  readonly keyEvent: Omit<KeyEvent, 'text'>;
 }
 
 /** Formats a completed operation: `c1 write x 2: ok`. */
@@ -70,9 +76,9 @@ export function formatCompletion(
   client: string,
   { f, key, value }: OperationRequest,
   { type, value: output, error }: Outcome,
-): string {
+): Fact {
   const operation = { f, key, input: value, output, status: type, error: error ?? null };
-  return `${client} ${formatRequest(operation, MAX_VALUE_LENGTH)}: ${formatOutcome(operation, MAX_VALUE_LENGTH)}`;
+  return describeCompletion(client, operation);
 }
 
 /** Formats a mark as `NODE: summary`, as a sentence, or else with its fields: `n1 ready (term=2)`. */
@@ -82,37 +88,49 @@ export function formatMark(
   detail: Fields,
   where: Fields,
   texts: MarkTexts,
-): string {
+): Fact {
   const { summary, text } = detail;
-  if (typeof summary === 'string') return `${node}: ${summary}`;
-  if (typeof text === 'string') return `${node} ${text}`;
-  if (!Object.hasOwn(texts, name)) return `${node} ${formatFields(name, detail, where)}`;
+  const own = Reflect.get(detail, MARK_FACT) as Fact | undefined;
+  if (typeof summary === 'string') return fact`${node}: ${own ?? summary}`;
+  if (typeof text === 'string') return fact`${node} ${own ?? text}`;
+  if (!Object.hasOwn(texts, name)) return fact`${node} ${formatFields(name, detail, where)}`;
   const [general, template = general] = texts[name]!;
-  return `${node} ${fillTemplate(template, detail)}`;
+  return fact`${node} ${fillTemplate(template, detail)}`;
 }
 
-function fillTemplate(template: string, detail: Fields): string {
-  return template
+/** The fields of marks that hold a fixed word. All others hold names and values. */
+const WORD_FIELDS: ReadonlySet<string> = new Set(['outcome', 'reason', 'via']);
+
+function fillTemplate(named: string, detail: Fields): Fact {
+  const parameters: FactOrText[] = [];
+  const template = named
     .replaceAll(/\[([^\]]*\{(\w+)\}[^\]]*)\]/g, (_, part: string, field: string) =>
       (detail[field] ?? null) === null ? '' : part,
     )
-    .replaceAll(/\{(\w+)\}/g, (_, field: string) => String(detail[field]));
+    .replaceAll(/\{(\w+)\}/g, (_, field: string) => {
+      const value = String(detail[field]);
+      return `{${parameters.push(WORD_FIELDS.has(field) ? phrase(value) : value) - 1}}`;
+    });
+  return { template, parameters };
 }
 
 /** States that an event did not occur: `no node becomes leader`, `n2 never sends Ack`. */
 export function formatAbsence(
   { kind, name, node, to, where }: RequiredEvent,
   texts: MarkTexts,
-): string {
-  const never = (who: string | null): string => (who === null ? 'no node' : `${who} never`);
+): Fact {
+  const never = (who: string | null, action: Fact): Fact =>
+    who === null ? fact`no node ${action}` : fact`${who} never ${action}`;
   if (kind === 'mark') {
-    const action = Object.hasOwn(texts, name) ? texts[name]![0] : `emits the mark ${name}`;
-    return `${never(node)} ${formatFields(action, where, where)}`;
+    const action = Object.hasOwn(texts, name)
+      ? phrase(texts[name]![0])
+      : fact`emits the mark ${name}`;
+    return never(node, fact`${action}${formatFields('', where, where)}`);
   }
   const message = formatFields(name, where, where);
   return kind === 'sent'
-    ? `${never(node)} sends ${message}${to === null ? '' : ` to ${to}`}`
-    : `${never(to)} receives ${message}${node === null ? '' : ` from ${node}`}`;
+    ? never(node, to === null ? fact`sends ${message}` : fact`sends ${message} to ${to}`)
+    : never(to, node === null ? fact`receives ${message}` : fact`receives ${message} from ${node}`);
 }
 
 /** Formats a message: `TryReply (ok=false)`. With `where`, only those fields are shown. */

@@ -9,7 +9,7 @@ import {
   KeyEventLog,
   type KeyEvent,
 } from './key-events.ts';
-import { displayName } from '../../util/index.ts';
+import { displayName, fact, factText, type Fact } from '../../util/index.ts';
 import type {
   RequiredEvent,
   RequiredMetric,
@@ -91,15 +91,15 @@ export class RequirementMonitor {
         hasFields(message, event.where),
       (where) =>
         kind === 'sent'
-          ? `${from} sends ${formatMessage(message, where)} to ${to}`
-          : `${to} receives ${formatMessage(message, where)} from ${from}`,
+          ? fact`${from} sends ${formatMessage(message, where)} to ${to}`
+          : fact`${to} receives ${formatMessage(message, where)} from ${from}`,
     );
   }
 
   /** Counts one occurrence for each requirement that it matches. */
   #record(
     matches: (event: RequiredEvent) => boolean,
-    format: (where: RequiredEvent['where']) => string,
+    format: (where: RequiredEvent['where']) => Fact,
   ): void {
     const { events } = this.#required;
     if (!events.some(matches)) return;
@@ -107,7 +107,7 @@ export class RequirementMonitor {
     for (const event of matched) this.#counts[events.indexOf(event)]! += 1;
     this.#log.add(matched, () => {
       const where = Object.fromEntries(matched.flatMap((event) => Object.entries(event.where)));
-      return { ...this.#now(), text: format(where) };
+      return { ...this.#now(), fact: format(where) };
     });
   }
 
@@ -118,6 +118,10 @@ export class RequirementMonitor {
 
   /** The descriptions of the events in `require` that did not occur. */
   get absentEvents(): readonly string[] {
+    return this.absences.map(factText);
+  }
+
+  get absences(): readonly Fact[] {
     return this.#required.events
       .filter((_, at) => this.#counts[at] === 0)
       .map((event) => formatAbsence(event, this.#markTexts));
@@ -130,11 +134,11 @@ export class RequirementMonitor {
   }
 
   /** @param text Formats the operation and its outcome for display. */
-  onOutcome(step: string, outcome: Outcome, text: () => string = () => step): void {
+  onOutcome(step: string, outcome: Outcome, text: () => Fact = () => fact`${step}`): void {
     this.#outcomes.set(step, outcome);
     // Each outcome is a requirement of its own, which occurs once.
     if (step in this.#required.outcomes)
-      this.#log.add([{}], () => ({ ...this.#now(), text: text() }));
+      this.#log.add([{}], () => ({ ...this.#now(), fact: text() }));
   }
 
   /** Records the state of a server at the end of the fault phase. */

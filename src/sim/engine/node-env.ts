@@ -1,3 +1,4 @@
+import { toFact, factText } from '../../util/index.ts';
 import type { CallResult, Disk, Message, NodeEnv, NodeId, Task } from './env.ts';
 import { MARK } from './event-kind.ts';
 import type { NodeHost } from './node-host.ts';
@@ -138,7 +139,9 @@ export class IncarnationEnv implements NodeEnv {
       -1,
       0,
       digest,
-      text === undefined ? { name, detail } : { name, detail, text },
+      text === undefined
+        ? { name, detail }
+        : { name, detail, text: factText(toFact(text)), fact: toFact(text) },
     );
     simulation.observer?.onMark?.(host.id, name, detail);
   }

@@ -1,3 +1,4 @@
+import type { FactOrText } from '../../util/index.ts';
 import type { Disk, DiskError, Message, NodeId } from './env.ts';
 import type { Simulation } from './simulation.ts';
 
@@ -122,7 +123,7 @@ export interface SimulationObserver {
     node: NodeId,
     name: string,
     detail: Readonly<Record<string, unknown>>,
-  ): string | undefined;
+  ): FactOrText | undefined;
   /** Called when a message is sent, even if it is later dropped. */
   onSend?(from: NodeId, to: NodeId, message: Message): void;
   /** Called just before a message is passed to its receiver. */

@@ -41,10 +41,17 @@ export function phrase(text: string): Fact {
 
 /** Formats a `Fact` as a sentence. */
 export function factText({ template, parameters }: Fact): string {
-  if (parameters.length === 0) return template;
-  return template.replace(/\{(\d+)\}/g, (_match, number: string) =>
-    parameterText(parameters[Number(number)]!),
-  );
+  let text = '';
+  let from = 0;
+  // Marks are formatted in every run, and this loop is faster than a replacement callback.
+  for (let open = template.indexOf('{'); open >= 0; open = template.indexOf('{', open + 1)) {
+    const close = template.indexOf('}', open);
+    const index = close > open + 1 ? Number(template.slice(open + 1, close)) : NaN;
+    if (!(index in parameters)) continue;
+    text += template.slice(from, open) + parameterText(parameters[index]!);
+    from = close + 1;
+  }
+  return text + template.slice(from);
 }
 
 function parameterText(parameter: Parameter): string {

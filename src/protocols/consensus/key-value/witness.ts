@@ -1,5 +1,5 @@
 import { INNER_STATE, type NodeId } from '../../../sim/index.ts';
-import { fact, factText, type Fact, type FactOrText } from '../../../checker/index.ts';
+import { fact, factText, phrase, type Fact, type FactOrText } from '../../../checker/index.ts';
 import { getOrCreate } from '../../../util/index.ts';
 import type { OperationRequest, Outcome, WitnessVerdict } from '../../kit/protocol.ts';
 import type { ClientRequest } from './messages.ts';
@@ -244,12 +244,12 @@ export class Witness {
     if (logIndex === 0)
       this.#reportMismatch(
         'answers-follow-the-log',
-        fact`A client received "${status}" for ${describe(witnessed)}, but no applied log entry contains that operation.`,
+        fact`A client received "${phrase(status)}" for ${describe(witnessed)}, but no applied log entry contains that operation.`,
       );
     else if (result!.status !== status && !witnessed.repeated)
       this.#reportMismatch(
         'answers-follow-the-log',
-        fact`A client received "${status}" for ${describe(witnessed)}, but its result at index ${logIndex} is "${result!.status}".`,
+        fact`A client received "${phrase(status)}" for ${describe(witnessed)}, but its result at index ${logIndex} is "${phrase(result!.status)}".`,
       );
     else this.#explain(logIndex);
   }
@@ -275,7 +275,7 @@ export class Witness {
   #refute(witnessed: WitnessedOperation, key: string, value: unknown): void {
     const reason = this.#writes.findContradiction(key, value, witnessed.latestWrite);
     if (reason === null) return;
-    this.#impossible ??= `read ${key} = ${JSON.stringify(value)}: ${reason}`;
+    this.#impossible ??= `read ${key} = ${JSON.stringify(value)}: ${factText(reason)}`;
     if (this.#writes.isUnknown(key, value))
       this.#reportMismatch(
         'values-were-written',

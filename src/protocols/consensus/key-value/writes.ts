@@ -1,5 +1,5 @@
 import { INNER_STATE } from '../../../sim/index.ts';
-import { getOrCreate } from '../../../util/index.ts';
+import { getOrCreate, fact, type Fact } from '../../../util/index.ts';
 import type { OperationRequest } from '../../kit/protocol.ts';
 
 /**
@@ -88,19 +88,19 @@ export class WriteTracker {
    * the value was never written, if its write failed, or if `before` overwrote it: `before` began
    * after the value's write completed, and completed before the read began.
    */
-  findContradiction(key: string, value: unknown, before: SeenWrite | null): string | null {
-    if (this.isUnknown(key, value)) return 'no client wrote this value';
+  findContradiction(key: string, value: unknown, before: SeenWrite | null): Fact | null {
+    if (this.isUnknown(key, value)) return fact`no client wrote this value`;
     const writes = this.#keys.get(key);
     if (writes === undefined || writes.opaque) return null;
-    if (writes.byValue.get(value)?.failed === true) return 'its write was reported as failed';
+    if (writes.byValue.get(value)?.failed === true) return fact`its write was reported as failed`;
     if (before === null) return null;
     if (writes.byValue.get(before.value) !== before) return null;
     const read = writes.byValue.get(value);
     if (value === null && read === undefined)
-      return `${JSON.stringify(before.value)} was written before the read began`;
+      return fact`${JSON.stringify(before.value)} was written before the read began`;
     if (read === undefined || read === null || read === before) return null;
     if (read.completedAt >= before.invokedAt) return null;
-    return `it was overwritten with ${JSON.stringify(before.value)} before the read began`;
+    return fact`it was overwritten with ${JSON.stringify(before.value)} before the read began`;
   }
 
   #getOrCreate(key: string): KeyWrites {

@@ -1,3 +1,4 @@
+import { fact, phrase, markText, type Fact, type FactOrText } from '../../../util/index.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { describeEntry, type Entry } from './entry.ts';
 import { isVoter } from './membership.ts';
@@ -50,17 +51,23 @@ export class StepMarks {
   started(): void {
     const { currentTerm: term, port, inert, log } = this.#raft;
     const restart = port.incarnation > 1;
-    const state = inert ? 'with an empty disk' : `as follower in term ${term}`;
+    const state = inert ? fact`with an empty disk` : fact`as follower in term ${term}`;
     const terms = log.size === 0 ? '' : this.#formatLog();
-    this.#mark('start', { term, restart, text: `${restart ? 're' : ''}starts ${state}${terms}` });
+    this.#mark(
+      'start',
+      markText(
+        { term, restart },
+        restart ? fact`restarts ${state}${terms}` : fact`starts ${state}${terms}`,
+      ),
+    );
   }
 
   roleChanged(from: Role, cause: RoleChangeCause): void {
     const { role: to, currentTerm: term, votes } = this.#raft;
-    const voters = to === 'leader' ? ` (${this.#formatNames(votes)})` : '';
-    const ownVote = to === 'candidate' ? '; it votes for itself' : '';
-    const text = `${from} -> ${to} in term ${term}: ${CAUSES[cause]}${voters}${ownVote}`;
-    this.#mark('role', { from, to, term, cause, text });
+    const voters = to === 'leader' ? fact` (${this.#formatNames(votes)})` : '';
+    const ownVote = to === 'candidate' ? fact`; it votes for itself` : '';
+    const text = fact`${phrase(from)} -> ${phrase(to)} in term ${term}: ${phrase(CAUSES[cause])}${voters}${ownVote}`;
+    this.#mark('role', markText({ from, to, term, cause }, text));
   }
 
   campaignStarted(from: Role, isTransfer: boolean): void {
@@ -72,54 +79,54 @@ export class StepMarks {
     const { term } = request;
     const candidate = this.#raft.name(request.candidateId);
     if (granted) {
-      const text = `votes for ${candidate} in term ${term}`;
-      this.#mark('vote', { candidate, term, granted, text });
+      const text = fact`votes for ${candidate} in term ${term}`;
+      this.#mark('vote', markText({ candidate, term, granted }, text));
       return;
     }
     const [rejection, reason] = this.#explainRejection(request);
-    const text = `rejects ${candidate} in term ${term}: ${reason}`;
-    this.#mark('vote', { candidate, term, granted, rejection, text });
+    const text = fact`rejects ${candidate} in term ${term}: ${reason}`;
+    this.#mark('vote', markText({ candidate, term, granted, rejection }, text));
   }
 
-  #explainRejection(request: RequestVote): [kind: 'term' | 'voted' | 'log', reason: string] {
+  #explainRejection(request: RequestVote): [kind: 'term' | 'voted' | 'log', reason: Fact] {
     const { term, candidateId, lastLogIndex, lastLogTerm } = request;
     const { currentTerm, votedFor, log, id } = this.#raft;
-    if (term < currentTerm) return ['term', `it is already in term ${currentTerm}`];
+    if (term < currentTerm) return ['term', fact`it is already in term ${currentTerm}`];
     if (votedFor !== null && votedFor !== candidateId)
       return [
         'voted',
-        `it already voted for ${votedFor === id ? 'itself' : this.#raft.name(votedFor)}`,
+        fact`it already voted for ${votedFor === id ? fact`itself` : this.#raft.name(votedFor)}`,
       ];
     return lastLogTerm === log.lastTerm
-      ? ['log', `its own log is longer (${log.lastIndex} entries against ${lastLogIndex})`]
-      : ['log', `its own log ends in a later term (${log.lastTerm} against ${lastLogTerm})`];
+      ? ['log', fact`its own log is longer (${log.lastIndex} entries against ${lastLogIndex})`]
+      : ['log', fact`its own log ends in a later term (${log.lastTerm} against ${lastLogTerm})`];
   }
 
   appended(entry: Entry): void {
     const { index, term, command, membership } = entry;
     const kind = membership !== null ? 'membership' : command === null ? 'no-op' : 'command';
     const log = membership === null ? this.#formatLog() : '';
-    const text = `appends ${this.#formatEntry(entry)}${log}`;
+    const text = fact`appends ${this.#formatEntry(entry)}${log}`;
     const joint = (membership?.outgoing ?? null) !== null;
-    this.#mark('append', { index, term, kind, joint, role: this.#raft.role, text });
+    this.#mark('append', markText({ index, term, kind, joint, role: this.#raft.role }, text));
   }
 
   /** Call this before the entries from `index` onward are removed. */
   truncating(index: number): void {
     const { log } = this.#raft;
     const entries = log.lastIndex - index + 1;
-    const terms = entries > MAX_LISTED_TERMS ? '' : ` (terms ${this.#formatTerms(index)})`;
+    const terms = entries > MAX_LISTED_TERMS ? '' : fact` (terms ${this.#formatTerms(index)})`;
     const removed =
       entries === 1
         ? this.#formatEntry(log.at(index)!)
-        : `${entries} entries from index ${index}${terms}`;
-    this.#mark('truncate', { index, entries, text: `discards ${removed}` });
+        : fact`${entries} entries from index ${index}${terms}`;
+    this.#mark('truncate', markText({ index, entries }, fact`discards ${removed}`));
   }
 
   backtracked(peer: NodeId, rejectedIndex: number, nextIndex: number): void {
     const follower = this.#raft.name(peer);
-    const text = `lowers nextIndex of ${follower} to ${nextIndex}: the logs differ at index ${rejectedIndex}`;
-    this.#mark('backtrack', { follower, nextIndex, text });
+    const text = fact`lowers nextIndex of ${follower} to ${nextIndex}: the logs differ at index ${rejectedIndex}`;
+    this.#mark('backtrack', markText({ follower, nextIndex }, text));
   }
 
   /** Reports that the leader learned that the log of `peer` matches its own up to `index`. */
@@ -129,58 +136,58 @@ export class StepMarks {
     const voters = [...progress.keys()].filter((id) => isVoter(membership, id));
     const copies = voters.filter((id) => (progress[id]?.matchIndex ?? 0) >= index).length;
     const term = log.termAt(index);
-    const entry = `index ${index}${term === undefined ? '' : ` (term ${term})`}`;
-    const text = `learns that ${follower} has ${entry}: it is on ${copies} of ${voters.length} voters`;
-    this.#mark('replicate', { follower, index, copies, text });
+    const entry = fact`index ${index}${term === undefined ? '' : fact` (term ${term})`}`;
+    const text = fact`learns that ${follower} has ${entry}: it is on ${copies} of ${voters.length} voters`;
+    this.#mark('replicate', markText({ follower, index, copies }, text));
   }
 
   /** `counted` is true if this server is the leader and committed by counting replicas. */
   committed(previousIndex: number, counted: boolean): void {
     const { commitIndex: index, currentTerm: term, role, log } = this.#raft;
     const entry = log.at(index);
-    const last = entry === undefined ? `index ${index}` : this.#formatEntry(entry);
+    const last = entry === undefined ? fact`index ${index}` : this.#formatEntry(entry);
     const first = previousIndex + 1;
     const earlier =
       first === index
         ? ''
-        : `, and with it ${first < index - 1 ? `indexes ${first} to ${index - 1}` : `index ${first}`}`;
-    const how = counted ? `, as leader of term ${term}` : '';
-    this.#mark('commit', { index, term, role, text: `commits ${last}${earlier}${how}` });
+        : fact`, and with it ${first < index - 1 ? fact`indexes ${first} to ${index - 1}` : fact`index ${first}`}`;
+    const how = counted ? fact`, as leader of term ${term}` : '';
+    this.#mark('commit', markText({ index, term, role }, fact`commits ${last}${earlier}${how}`));
   }
 
   applied(entry: Entry): void {
     const { index, term } = entry;
-    const text = `applies ${this.#formatEntry(entry)} to its state machine`;
-    this.#mark('apply', { index, term, text });
+    const text = fact`applies ${this.#formatEntry(entry)} to its state machine`;
+    this.#mark('apply', markText({ index, term }, text));
   }
 
   readServed(key: string, leased: boolean): void {
     const { role, currentTerm: term, lastApplied: index } = this.#raft;
-    const text = `serves a read of ${key} from index ${index}, as ${role} in term ${term}${leased ? ', under its lease' : ''}`;
-    this.#mark('read', { key, index, term, role, leased, text });
+    const text = fact`serves a read of ${key} from index ${index}, as ${phrase(role)} in term ${term}${leased ? fact`, under its lease` : ''}`;
+    this.#mark('read', markText({ key, index, term, role, leased }, text));
   }
 
-  #formatEntry(entry: Entry): string {
+  #formatEntry(entry: Entry): Fact {
     const { index, term, membership } = entry;
     if (membership === null) {
       const content = describeEntry(entry, (command) => this.#raft.machine.describe(command));
-      return `index ${index} (term ${term}, ${content})`;
+      return fact`index ${index} (term ${term}, ${entry.command === null ? phrase(content) : content})`;
     }
     const { voters, outgoing, learners } = membership;
     const groups = [
-      `voters ${this.#formatNames(voters)}`,
-      ...(outgoing === null ? [] : [`outgoing ${this.#formatNames(outgoing)}`]),
-      ...(learners.length === 0 ? [] : [`learners ${this.#formatNames(learners)}`]),
+      fact`voters ${this.#formatNames(voters)}`,
+      ...(outgoing === null ? [] : [fact`outgoing ${this.#formatNames(outgoing)}`]),
+      ...(learners.length === 0 ? [] : [fact`learners ${this.#formatNames(learners)}`]),
     ];
-    return `index ${index} (term ${term}, ${groups.join(', ')})`;
+    return fact`index ${index} (term ${term}, ${groups})`;
   }
 
-  /** Returns `; log terms 1 1 2`, or nothing if the log is long or compacted. */
-  #formatLog(): string {
+  /** Returns fact`; log terms 1 1 2`, or nothing if the log is long or compacted. */
+  #formatLog(): FactOrText {
     const { compactedIndex, size } = this.#raft.log;
     return compactedIndex > 0 || size > MAX_LISTED_TERMS
       ? ''
-      : `; log terms ${this.#formatTerms(1)}`;
+      : fact`; log terms ${this.#formatTerms(1)}`;
   }
 
   #formatTerms(fromIndex: number): string {

@@ -1,5 +1,6 @@
+import { aboutLock } from '../../kit/violation-subject.ts';
 import type { NodeId } from '../../../sim/index.ts';
-import { fact } from '../../../checker/index.ts';
+import { fact, type FactOrText } from '../../../checker/index.ts';
 import { getOrCreate } from '../../../util/index.ts';
 import { createViolation, withBrokenAssumption } from '../../kit/violations.ts';
 import type { ArrivedWrite, HeldLockSpan, LockTimeline } from '../../kit/lock-timeline.ts';
@@ -155,7 +156,10 @@ export class LockChecker {
     const violation = createViolation(
       'mutual-exclusion-belief',
       [other.client, tracked.client],
-      fact`${this.#name(tracked)} acquired lock ${tracked.key} while ${this.#name(other)} still believed it held the lock.`,
+      aboutLock(
+        tracked.key,
+        fact`${this.#name(tracked)} acquired lock ${tracked.key} while ${this.#name(other)} still believed it held the lock.`,
+      ),
       [
         fact`${this.#name(other)} acquired it at ${formatMs(other.sinceUs)} and has not learned that it lost it.`,
         fact`${this.#name(tracked)} acquired it at ${formatMs(tracked.sinceUs)}.`,
@@ -175,7 +179,10 @@ export class LockChecker {
     const violation = createViolation(
       'token-monotone',
       [grant.client],
-      fact`lock ${grant.key} was granted with fencing token ${token} after token ${lastToken}.`,
+      aboutLock(
+        grant.key,
+        fact`lock ${grant.key} was granted with fencing token ${token} after token ${lastToken}.`,
+      ),
       [
         token === lastToken
           ? fact`The resource cannot tell two holders of one token apart, and accepts the writes of both.`
@@ -239,7 +246,10 @@ export class LockChecker {
           createViolation(
             'belief-within-grant',
             [tracked.client],
-            fact`${this.#name(tracked)} believed it held lock ${tracked.key} for ${formatMs(overrunUs)} after the service had ended the grant.`,
+            aboutLock(
+              tracked.key,
+              fact`${this.#name(tracked)} believed it held lock ${tracked.key} for ${formatMs(overrunUs)} after the service had ended the grant.`,
+            ),
             [
               fact`It acquired the lock at ${formatMs(tracked.sinceUs)}.`,
               fact`The service ended the grant at ${formatMs(supportEndUs)}.`,
@@ -264,7 +274,10 @@ export class LockChecker {
       createViolation(
         'downgrade-keeps-the-write',
         [tracked.client, lastWriter.client],
-        fact`${this.#name(tracked)} wrote ${tracked.key} and downgraded to a read lock, but ${this.#name(lastWriter)} wrote it in between.`,
+        aboutLock(
+          tracked.key,
+          fact`${this.#name(tracked)} wrote ${tracked.key} and downgraded to a read lock, but ${this.#name(lastWriter)} wrote it in between.`,
+        ),
         [
           fact`${this.#name(tracked)} acquired the write lock at ${formatMs(from.sinceUs)} and the read lock at ${formatMs(tracked.sinceUs)}.`,
           fact`${this.#name(lastWriter)} acquired the write lock at ${formatMs(lastWriter.sinceUs)}.`,
@@ -312,7 +325,10 @@ export class LockChecker {
       createViolation(
         'newest-token-accepted',
         [tracked.client],
-        fact`the resource rejected ${this.#name(tracked)}'s token ${token} for ${key}, although no higher token was ever issued.`,
+        aboutLock(
+          key,
+          fact`the resource rejected ${this.#name(tracked)}'s token ${token} for ${key}, although no higher token was ever issued.`,
+        ),
         [fact`Fencing must reject only older holders, never the newest.`],
       ),
     );
@@ -342,7 +358,10 @@ export class LockChecker {
         createViolation(
           'mutual-exclusion-effect',
           [tracked.client, lastWriter.client],
-          fact`the resource applied ${this.#name(tracked)}'s write to ${key} after ${this.#name(lastWriter)} had written it during ${this.#name(tracked)}'s critical section.`,
+          aboutLock(
+            key,
+            fact`the resource applied ${this.#name(tracked)}'s write to ${key} after ${this.#name(lastWriter)} had written it during ${this.#name(tracked)}'s critical section.`,
+          ),
           [
             fact`${this.#name(tracked)} acquired the lock at ${formatMs(tracked.sinceUs)}${formatToken(token)}.`,
             fact`${this.#name(lastWriter)} acquired it at ${formatMs(lastWriter.sinceUs)}${formatToken(lastWriter.token)}.`,
@@ -354,7 +373,10 @@ export class LockChecker {
         createViolation(
           'no-lost-update',
           [tracked.client],
-          fact`${this.#name(tracked)} overwrote ${key} = ${state.value} with ${value}, so an acknowledged increment was lost.`,
+          aboutLock(
+            key,
+            fact`${this.#name(tracked)} overwrote ${key} = ${state.value} with ${value}, so an acknowledged increment was lost.`,
+          ),
           [fact`It had read ${value - 1} under the lock.`],
         ),
       );
@@ -388,8 +410,8 @@ function findBeliever(believers: readonly TrackedGrant[], id: string): number {
   return believers.findIndex((tracked) => tracked.id === id);
 }
 
-function formatToken(token: number | null): string {
-  return token === null ? '' : ` with token ${token}`;
+function formatToken(token: number | null): FactOrText {
+  return token === null ? '' : fact` with token ${token}`;
 }
 
 /** Formats µs as milliseconds: 10,204,500 gives `10204.5 ms`. */

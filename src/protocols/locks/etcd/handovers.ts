@@ -1,3 +1,4 @@
+import { aboutLock } from '../../kit/violation-subject.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { fact } from '../../../checker/index.ts';
 import { createViolation } from '../../kit/violations.ts';
@@ -86,7 +87,10 @@ export class Handovers {
         createViolation(
           'lock-delay',
           [client],
-          fact`${this.#nameOf(client)} acquired lock ${key} with ${path} ${formatMs(passedUs)} after the lease of ${end.key.key} had expired.`,
+          aboutLock(
+            key,
+            fact`${this.#nameOf(client)} acquired lock ${key} with ${path} ${formatMs(passedUs)} after the lease of ${end.key.key} had expired.`,
+          ),
           [
             fact`The previous holder had not released it, so a lock-delay of ${formatMs(this.#lockDelayUs)} began at ${formatMs(end.atUs)}.`,
           ],

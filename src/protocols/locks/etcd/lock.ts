@@ -1,3 +1,4 @@
+import { fact, markSummary } from '../../../util/index.ts';
 import type { CallResult, NodeEnv, NodeId, Task } from '../../../sim/index.ts';
 import type { HeldLock, LockService } from '../common/index.ts';
 import type { EtcdConfig } from './config.ts';
@@ -346,16 +347,16 @@ export class LeaseLock implements LockService<EtcdLock> {
   }
 
   #markWatch({ key, createRevision: revision }: EtcdLock, predecessor: number): void {
-    const summary = `waits for lock ${key} with revision ${revision} and watches revision ${predecessor}`;
-    this.env.mark('watching', { key, revision, predecessor, summary });
+    const summary = fact`waits for lock ${key} with revision ${revision} and watches revision ${predecessor}`;
+    this.env.mark('watching', markSummary({ key, revision, predecessor }, summary));
   }
 
   #granted(lock: EtcdLock): void {
     lock.phase = 'holding';
     const { key, grant, token, path, createRevision: ownRevision } = lock;
     this.#monitor?.granted({ id: grant, key, client: this.env.id, token }, path, ownRevision);
-    const summary = `acquired lock ${key} with revision ${ownRevision}`;
-    this.env.mark('acquired', { key, token, revision: ownRevision, summary });
+    const summary = fact`acquired lock ${key} with revision ${ownRevision}`;
+    this.env.mark('acquired', markSummary({ key, token, revision: ownRevision }, summary));
   }
 
   #endBelief(lock: EtcdLock): void {

@@ -1,3 +1,4 @@
+import { aboutLock } from '../../kit/violation-subject.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { fact } from '../../../checker/index.ts';
 import { createViolation } from '../../kit/violations.ts';
@@ -129,17 +130,24 @@ export class EtcdMonitor {
         createViolation(
           'mutual-exclusion-grant',
           [grant.client],
-          fact`${this.#nameOf(grant.client)} acquired lock ${grant.key} with ${path} while ${before.key} was ahead of it in the queue.`,
+          aboutLock(
+            grant.key,
+            fact`${this.#nameOf(grant.client)} acquired lock ${grant.key} with ${path} while ${before.key} was ahead of it in the queue.`,
+          ),
           [fact`The lock belongs to the key with the lowest create revision.`],
         ),
       );
     if (!isValid) {
-      const state = this.#store.get(path)?.lapsed === true ? 'has expired' : 'no longer exists';
+      const state =
+        this.#store.get(path)?.lapsed === true ? fact`has expired` : fact`no longer exists`;
       this.#report(
         createViolation(
           'grant-has-key',
           [grant.client],
-          fact`${this.#nameOf(grant.client)} acquired lock ${grant.key} with ${path}, which ${state}.`,
+          aboutLock(
+            grant.key,
+            fact`${this.#nameOf(grant.client)} acquired lock ${grant.key} with ${path}, which ${state}.`,
+          ),
           [fact`Its lease had expired before the lock was granted.`],
         ),
       );

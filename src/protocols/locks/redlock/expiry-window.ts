@@ -1,3 +1,4 @@
+import { aboutLock } from '../../kit/violation-subject.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { fact } from '../../../checker/index.ts';
 import { createViolation } from '../../kit/violations.ts';
@@ -61,7 +62,10 @@ export class ExpiryWindow {
       createViolation(
         'expires-in-time',
         [node],
-        fact`${this.#nameOf(node)} stored lock ${key} for ${formatMs(lateUs)} after its TTL had expired.`,
+        aboutLock(
+          key,
+          fact`${this.#nameOf(node)} stored lock ${key} for ${formatMs(lateUs)} after its TTL had expired.`,
+        ),
         [fact`It should remove all expired keys every ${formatMs(this.#windowUs - ROUNDING_US)}.`],
       ),
     );

@@ -1,3 +1,4 @@
+import { aboutLock } from '../../kit/violation-subject.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { fact } from '../../../checker/index.ts';
 import { getOrCreate } from '../../../util/index.ts';
@@ -180,7 +181,10 @@ export class FairOrder {
       createViolation(
         'fair-order',
         [other.client, winner.client],
-        fact`the server granted lock ${winner.key} to ${this.#nameOf(winner.client)} while ${overtaken}, which arrived earlier, was still waiting and retrying.`,
+        aboutLock(
+          winner.key,
+          fact`the server granted lock ${winner.key} to ${this.#nameOf(winner.client)} while ${overtaken}, which arrived earlier, was still waiting and retrying.`,
+        ),
         [
           fact`${overtaken} had been queued since ${formatMs(other.queuedUs)}, before the first request of ${this.#nameOf(winner.client)}.`,
           fact`Its last request was ${formatMs(this.#nowUs() - other.lastRequestUs)} earlier; a waiter may be dropped only after ${formatMs(this.#silenceUs)} without one.`,

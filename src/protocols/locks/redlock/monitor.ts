@@ -1,3 +1,4 @@
+import { aboutLock } from '../../kit/violation-subject.ts';
 import type { NodeChange, NodeId } from '../../../sim/index.ts';
 import { fact } from '../../../checker/index.ts';
 import { addToGroup, getOrCreate } from '../../../util/index.ts';
@@ -148,7 +149,10 @@ export class RedlockMonitor implements RedisObserver {
         createViolation(
           'owner-only-release',
           [client],
-          fact`${this.#nameOf(client)} reused the lock value ${value} of an earlier attempt, so releasing one releases the other.`,
+          aboutLock(
+            keys[0]!,
+            fact`${this.#nameOf(client)} reused the lock value ${value} of an earlier attempt, so releasing one releases the other.`,
+          ),
           [fact`A lock value must be unique to its attempt.`],
         ),
       );
@@ -182,7 +186,10 @@ export class RedlockMonitor implements RedisObserver {
       createViolation(
         'majority-suffices',
         [client],
-        fact`${this.#nameOf(client)} gave up with ${votes} of ${this.#nodes.length} votes and ${formatMs(validityUs)} of validity left.`,
+        aboutLock(
+          this.#keysOf(value)[0]!,
+          fact`${this.#nameOf(client)} gave up with ${votes} of ${this.#nodes.length} votes and ${formatMs(validityUs)} of validity left.`,
+        ),
         [fact`${this.#quorum} votes are a majority; requiring more tolerates fewer failures.`],
       ),
     );
@@ -198,7 +205,10 @@ export class RedlockMonitor implements RedisObserver {
       createViolation(
         'bounded-extension',
         [attempt.client],
-        fact`${this.#nameOf(attempt.client)} extended its lock ${attempt.extensions} times; maxExtensions is ${this.#maxExtensions}.`,
+        aboutLock(
+          attempt.keys[0]!,
+          fact`${this.#nameOf(attempt.client)} extended its lock ${attempt.extensions} times; maxExtensions is ${this.#maxExtensions}.`,
+        ),
         [fact`A stuck holder would block all other clients forever.`],
       ),
     );
@@ -229,7 +239,10 @@ export class RedlockMonitor implements RedisObserver {
           createViolation(
             'validity-at-return',
             [grant.client],
-            fact`${this.#nameOf(grant.client)} acquired lock ${grant.key} with ${formatMs(validityUs)} of validity, while a majority stores it for ${formatMs(remainingUs)}.`,
+            aboutLock(
+              grant.key,
+              fact`${this.#nameOf(grant.client)} acquired lock ${grant.key} with ${formatMs(validityUs)} of validity, while a majority stores it for ${formatMs(remainingUs)}.`,
+            ),
             [
               fact`The validity must be above 0 and must not exceed the remaining TTL on a majority.`,
             ],
@@ -327,7 +340,10 @@ export class RedlockMonitor implements RedisObserver {
         createViolation(
           'no-immortal-key',
           [node, by],
-          fact`${this.#nameOf(by)} set lock ${key} on ${this.#nameOf(node)} without a TTL.`,
+          aboutLock(
+            key,
+            fact`${this.#nameOf(by)} set lock ${key} on ${this.#nameOf(node)} without a TTL.`,
+          ),
           [fact`If the client crashes now, the lock is never released.`],
         ),
       );
@@ -336,7 +352,10 @@ export class RedlockMonitor implements RedisObserver {
         createViolation(
           'no-immortal-key',
           [node, by],
-          fact`${this.#nameOf(by)} set lock ${key} on ${this.#nameOf(node)} for ${copy.remainingMs} ms; the configured TTL is ${this.#ttlMs} ms.`,
+          aboutLock(
+            key,
+            fact`${this.#nameOf(by)} set lock ${key} on ${this.#nameOf(node)} for ${copy.remainingMs} ms; the configured TTL is ${this.#ttlMs} ms.`,
+          ),
           [fact`If the client crashes now, the other clients wait longer than the configured TTL.`],
         ),
       );
@@ -395,7 +414,10 @@ export class RedlockMonitor implements RedisObserver {
         createViolation(
           'no-forgotten-orphan',
           [node, client],
-          fact`lock ${key} stayed on ${this.#nameOf(node)} for ${formatMs(this.#nowUs() - ended.atUs)} after ${this.#nameOf(client)} was done with it, until it expired.`,
+          aboutLock(
+            key,
+            fact`lock ${key} stayed on ${this.#nameOf(node)} until it expired, although ${this.#nameOf(client)} was done with it at ${formatMs(ended.atUs)}.`,
+          ),
           [fact`The client never sent a release that ${this.#nameOf(node)} could execute.`],
         ),
       );
@@ -502,10 +524,13 @@ export class RedlockMonitor implements RedisObserver {
         createViolation(
           'mutual-exclusion-grant',
           [other.client, grant.client],
-          fact`${this.#nameOf(grant.client)} was granted lock ${grant.key} although the grant of ${this.#nameOf(other.client)} should have lasted another ${formatMs(leftUs)}.`,
+          aboutLock(
+            grant.key,
+            fact`${this.#nameOf(grant.client)} was granted lock ${grant.key} although the grant of ${this.#nameOf(other.client)} should have lasted another ${formatMs(leftUs)}.`,
+          ),
           [
-            fact`${other.needed} ${other.needed === 1 ? 'node' : 'nodes'} had promised it to ${this.#nameOf(other.client)} until then, allowing for clock drift.`,
-            fact`${other.needed === 1 ? 'That node' : 'At least one of them'} granted it to another client within that time.`,
+            fact`${other.needed} ${other.needed === 1 ? fact`node` : fact`nodes`} had promised it to ${this.#nameOf(other.client)} until then, allowing for clock drift.`,
+            fact`${other.needed === 1 ? fact`That node` : fact`At least one of them`} granted it to another client within that time.`,
           ],
         ),
       ),
@@ -517,7 +542,10 @@ export class RedlockMonitor implements RedisObserver {
       createViolation(
         'owner-only-release',
         [node, owner, by],
-        fact`${this.#nameOf(by)} removed ${this.#nameOf(owner)}'s lock ${key} on ${this.#nameOf(node)}.`,
+        aboutLock(
+          key,
+          fact`${this.#nameOf(by)} removed ${this.#nameOf(owner)}'s lock ${key} on ${this.#nameOf(node)}.`,
+        ),
         [fact`A release must delete the key only if it holds the client's own value.`],
       ),
     );

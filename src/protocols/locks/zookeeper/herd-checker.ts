@@ -1,3 +1,4 @@
+import { aboutZnode } from './queue-rules.ts';
 import { fact } from '../../../checker/index.ts';
 import { getOrCreate } from '../../../util/index.ts';
 import type { ReportViolation } from '../../kit/protocol.ts';
@@ -57,7 +58,10 @@ export class HerdChecker {
       createViolation(
         'no-herd',
         [],
-        fact`one change under ${herd.folder} woke ${herd.wokenSessions.size} contenders instead of ${countAllowed(herd)}.`,
+        aboutZnode(
+          herd.folder,
+          fact`one change under ${herd.folder} woke ${herd.wokenSessions.size} contenders instead of ${countAllowed(herd)}.`,
+        ),
         [
           fact`Each contender must watch only the znode that it waits for, so that a release wakes no others.`,
         ],

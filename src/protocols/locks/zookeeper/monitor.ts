@@ -1,3 +1,4 @@
+import { aboutZnode } from './queue-rules.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { fact } from '../../../checker/index.ts';
 import type { LockRelease } from '../../kit/lock-timeline.ts';
@@ -161,7 +162,7 @@ export class ZookeeperMonitor {
       createViolation(
         'ephemerals-end-with-session',
         [],
-        fact`${left} still exists after the transaction that closed its session.`,
+        aboutZnode(left, fact`${left} still exists after the transaction that closed its session.`),
         [fact`Every server must delete all ephemeral znodes of a session in that transaction.`],
       ),
     );

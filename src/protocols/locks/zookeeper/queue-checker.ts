@@ -1,5 +1,6 @@
+import { aboutLock } from '../../kit/violation-subject.ts';
 import type { NodeId } from '../../../sim/index.ts';
-import { fact } from '../../../checker/index.ts';
+import { fact, type FactOrText } from '../../../checker/index.ts';
 import { getOrCreate } from '../../../util/index.ts';
 import { createViolation } from '../../kit/violations.ts';
 import { excludes, type Grant } from '../common/index.ts';
@@ -8,7 +9,7 @@ import type { ZookeeperConfig } from './config.ts';
 import type { HerdChecker } from './herd-checker.ts';
 import { nameOf, parseGrantId, parentOf, REVOKE } from './paths.ts';
 import { isQueue, QueueOrder } from './queue-order.ts';
-import { isSameHolder, findBlocker } from './queue-rules.ts';
+import { isSameHolder, findBlocker, aboutZnode } from './queue-rules.ts';
 import type { SessionChecker } from './session-checker.ts';
 import type { Txn } from './server/txn.ts';
 import type { InFlightEvents } from './in-flight-events.ts';
@@ -107,7 +108,10 @@ export class QueueChecker {
       createViolation(
         'only-holders-are-asked',
         [],
-        fact`${path} received a revocation request while it was still waiting behind ${before}.`,
+        aboutZnode(
+          path,
+          fact`${path} received a revocation request while it was still waiting behind ${before}.`,
+        ),
         [fact`The actual holder is not notified and keeps the lock.`],
       ),
     );
@@ -121,7 +125,7 @@ export class QueueChecker {
       createViolation(
         'owner-only-release',
         [],
-        fact`a session deleted ${path}, which belongs to another session.`,
+        aboutZnode(path, fact`a session deleted ${path}, which belongs to another session.`),
         [fact`Only the session that created a znode may remove it from the queue.`],
       ),
     );
@@ -145,7 +149,7 @@ export class QueueChecker {
     const sessionNodes = this.#order.listForSession(tree, folder, session);
     if (!list) this.#checkWatch(session, path, sessionNodes, tree);
     else if (sessionNodes.length > 0)
-      this.#reportWatch(folder, sessionNodes[0]!, 'the whole queue');
+      this.#reportWatch(folder, sessionNodes[0]!, fact`the whole queue`);
   }
 
   /**
@@ -187,12 +191,15 @@ export class QueueChecker {
     else this.#reportWatch(folder, sessionNodes[0]!, nameOf(path));
   }
 
-  #reportWatch(folder: string, name: string, target: string): void {
+  #reportWatch(folder: string, name: string, target: FactOrText): void {
     this.#report(
       createViolation(
         'watch-chain',
         [],
-        fact`${name} in ${folder} watches ${target} instead of the znode that it waits for.`,
+        aboutZnode(
+          folder,
+          fact`${name} in ${folder} watches ${target} instead of the znode that it waits for.`,
+        ),
         [fact`Each contender must watch the nearest earlier znode that conflicts with it.`],
       ),
     );
@@ -280,7 +287,10 @@ export class QueueChecker {
       createViolation(
         'mutual-exclusion-grant',
         [grant.client],
-        fact`${this.#nameOf(grant.client)} acquired lock ${grant.key} with znode ${getNodeName(grant)}, which exists only in its own server's log.`,
+        aboutLock(
+          grant.key,
+          fact`${this.#nameOf(grant.client)} acquired lock ${grant.key} with znode ${getNodeName(grant)}, which exists only in its own server's log.`,
+        ),
         [
           fact`A znode counts only after the ensemble has committed the transaction that creates it.`,
         ],
@@ -296,7 +306,10 @@ export class QueueChecker {
       createViolation(
         'mutual-exclusion-grant',
         [grant.client],
-        fact`${this.#nameOf(grant.client)} acquired lock ${grant.key} with znode ${getNodeName(grant)} while ${before} was ahead of it in the queue.`,
+        aboutLock(
+          grant.key,
+          fact`${this.#nameOf(grant.client)} acquired lock ${grant.key} with znode ${getNodeName(grant)} while ${before} was ahead of it in the queue.`,
+        ),
         [fact`The lock belongs to the znode with the lowest sequence number.`],
       ),
     );
@@ -310,7 +323,10 @@ export class QueueChecker {
       createViolation(
         'read-write-exclusion',
         [grant.client, other.client],
-        fact`${this.#nameOf(grant.client)} acquired the ${describeMode(grant)} lock on ${grant.key} while ${this.#nameOf(other.client)} held the ${describeMode(other)} lock.`,
+        aboutLock(
+          grant.key,
+          fact`${this.#nameOf(grant.client)} acquired the ${describeMode(grant)} lock on ${grant.key} while ${this.#nameOf(other.client)} held the ${describeMode(other)} lock.`,
+        ),
         [fact`A writer must hold the lock exclusively.`],
       ),
     );
@@ -322,7 +338,10 @@ export class QueueChecker {
       createViolation(
         'no-more-than-permits',
         [grant.client],
-        fact`${this.#nameOf(grant.client)} became holder number ${holders} of ${grant.key}, which has ${this.#config.permits} permits.`,
+        aboutLock(
+          grant.key,
+          fact`${this.#nameOf(grant.client)} became holder number ${holders} of ${grant.key}, which has ${this.#config.permits} permits.`,
+        ),
         [fact`A lease counts from the transaction that created it.`],
       ),
     );
@@ -337,7 +356,10 @@ export class QueueChecker {
         createViolation(
           'first-come-first-served',
           [grant.client],
-          fact`${this.#nameOf(grant.client)} acquired lock ${grant.key} with a znode created at zxid ${rank}, after a client whose znode was created at zxid ${bound}.`,
+          aboutLock(
+            grant.key,
+            fact`${this.#nameOf(grant.client)} acquired lock ${grant.key} with a znode created at zxid ${rank}, after a client whose znode was created at zxid ${bound}.`,
+          ),
           [fact`Queued contenders must be served in order of arrival.`],
         ),
       );
@@ -378,7 +400,10 @@ export class QueueChecker {
     return createViolation(
       'no-lost-wakeup',
       [client],
-      fact`${this.#nameOf(client)} is still waiting although ${path} is first in its queue.`,
+      aboutZnode(
+        path,
+        fact`${this.#nameOf(client)} is still waiting although ${path} is first in its queue.`,
+      ),
       [fact`Its predecessor is gone, and no watch event has arrived or is in flight.`],
     );
   }
@@ -399,7 +424,10 @@ function createOrphanViolation(path: string): InvariantViolation {
   return createViolation(
     'no-orphan',
     [],
-    fact`${path} is still in the queue and its session is alive, but its client has abandoned it.`,
+    aboutZnode(
+      path,
+      fact`${path} is still in the queue and its session is alive, but its client has abandoned it.`,
+    ),
     [fact`All later contenders are blocked until the session ends.`],
   );
 }

@@ -1,3 +1,6 @@
+import { aboutLock } from '../../kit/violation-subject.ts';
+import type { Fact } from '../../../util/index.ts';
+
 /**
  * The kind of a contender, which precedes the number in its name. All kinds have the same length.
  */
@@ -76,4 +79,10 @@ export function sortQueue(
 
 export function lockPath(key: string): string {
   return `/lock/${key}`;
+}
+
+/** The subject is the lock whose folder contains `path`. */
+export function aboutZnode(path: string, message: Fact): Fact {
+  const [, root, key] = path.split('/');
+  return root === 'lock' && key !== undefined ? aboutLock(key, message) : message;
 }

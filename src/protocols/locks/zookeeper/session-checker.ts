@@ -1,3 +1,4 @@
+import { aboutZnode } from './queue-rules.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { fact } from '../../../checker/index.ts';
 import { createViolation } from '../../kit/violations.ts';
@@ -109,7 +110,10 @@ export class SessionChecker {
       createViolation(
         'event-before-state',
         [client],
-        fact`${this.#nameOf(client)} received ${event} for ${path} at zxid ${zxid} after a response had already shown zxid ${lastZxid}.`,
+        aboutZnode(
+          path,
+          fact`${this.#nameOf(client)} received ${event} for ${path} at zxid ${zxid} after a response had already shown zxid ${lastZxid}.`,
+        ),
         [fact`A client must receive the watch event before it sees the changed state.`],
       ),
     );

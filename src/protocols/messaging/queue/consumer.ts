@@ -1,3 +1,4 @@
+import { fact, markText } from '../../../util/index.ts';
 import type { Message, NodeEnv, NodeId } from '../../../sim/index.ts';
 import { type Change, initialAmount } from '../../transactions/common/bank.ts';
 import { LoggedNode } from '../../kit/logged-node.ts';
@@ -162,7 +163,10 @@ export class Consumer extends LoggedNode<ConsumerRecord> implements PullerHost {
       return;
     }
     const { key } = delivery.content;
-    this.env.mark('duplicate-ignored', { key, text: `ignores a duplicate of message ${key}` });
+    this.env.mark(
+      'duplicate-ignored',
+      markText({ key }, fact`ignores a duplicate of message ${key}`),
+    );
     this.confirm(key, then);
   }
 
@@ -187,8 +191,8 @@ export class Consumer extends LoggedNode<ConsumerRecord> implements PullerHost {
 
   #markCredit(key: string, { account, delta: amount }: Change): void {
     const balance = this.#amount(account);
-    const text = `receives message ${key} and credits ${amount} to ${account} (balance ${balance})`;
-    this.env.mark('credited', { key, account, amount, balance, text });
+    const text = fact`receives message ${key} and credits ${amount} to ${account} (balance ${balance})`;
+    this.env.mark('credited', markText({ key, account, amount, balance }, text));
   }
 
   protected confirm(key: string, then: (result: Result) => void): void {

@@ -103,7 +103,7 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
     this.#reporter.violated(
       'acknowledged-kept',
       [primary],
-      fact`${this.#reporter.name(primary)} became primary without ${lost.length === 1 ? 'an acknowledged write' : `${lost.length} acknowledged writes`}: ${describeEntry(first!.entry)}${lost.length === 1 ? '' : ' and later ones'}.`,
+      fact`${this.#reporter.name(primary)} became primary without ${lost.length === 1 ? fact`an acknowledged write` : fact`${lost.length} acknowledged writes`}: ${describeEntry(first!.entry)}${lost.length === 1 ? '' : fact` and later ones`}.`,
       [fact`It was write ${first!.length} of the log in epoch ${first!.entry.epoch}.`],
     );
   }

@@ -1,6 +1,7 @@
+import { aboutTransaction } from '../../kit/violation-subject.ts';
 import type { Message, NodeId } from '../../../sim/index.ts';
 import { addUnique, PROPERTY_ALIASES } from '../../../util/index.ts';
-import { fact } from '../../../checker/index.ts';
+import { fact, phrase } from '../../../checker/index.ts';
 import {
   ballotKey,
   CommitMonitor,
@@ -77,7 +78,10 @@ export class PaxosMonitor extends CommitMonitor {
     this.reporter.violated(
       PROPERTY_ALIASES['chosen-before-announced'],
       [node],
-      fact`${this.reporter.name(node)} decided ${outcome} for ${gid} before ${this.#quorum} acceptors had persisted that outcome in one ballot.`,
+      aboutTransaction(
+        gid,
+        fact`${this.reporter.name(node)} decided ${phrase(outcome)} for ${gid} before ${this.#quorum} acceptors had persisted that outcome in one ballot.`,
+      ),
     );
   }
 }

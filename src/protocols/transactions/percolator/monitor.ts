@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../sim/index.ts';
-import { fact, type Fact } from '../../../checker/index.ts';
+import { fact, phrase, type Fact } from '../../../checker/index.ts';
 import { getOrCreate, PROPERTY_ALIASES } from '../../../util/index.ts';
 import { AuditChecker } from '../common/audit-checker.ts';
 import { type Change, initialAmount, type Kind, kindOf } from '../common/bank.ts';
@@ -211,7 +211,7 @@ export class PercolatorMonitor implements PercolatorObserver {
   #notConserved(startTs: number, kind: Kind, surplus: number): void {
     this.#violated(
       'conservation',
-      fact`Transaction ${startTs} ${surplus > 0 ? 'created' : 'destroyed'} ${Math.abs(surplus)} units of ${kind}.`,
+      fact`Transaction ${startTs} ${surplus > 0 ? fact`created` : fact`destroyed`} ${Math.abs(surplus)} units of ${phrase(kind)}.`,
     );
   }
 

@@ -1,5 +1,6 @@
+import { aboutTransaction } from '../../kit/violation-subject.ts';
 import type { NodeId } from '../../../sim/index.ts';
-import { fact } from '../../../checker/index.ts';
+import { fact, phrase } from '../../../checker/index.ts';
 import { AuditChecker } from '../common/audit-checker.ts';
 import { addTo, type Kind, type Sums, sumChanges } from '../common/bank.ts';
 import { AUDITS, FORCED_WRITES, MESSAGES, TORN_AUDITS } from '../../kit/shared-metrics.ts';
@@ -118,7 +119,7 @@ export class SagaMonitor implements SagaObserver {
           this.#reporter.violated(
             'idempotence',
             [node],
-            fact`${this.#reporter.name(node)} recorded step ${key} as ${kind} a second time.`,
+            fact`${this.#reporter.name(node)} recorded step ${key} as ${phrase(kind)} a second time.`,
           );
         else if (kind === 'acted' && this.#steps.get(key)?.isRolledBack === true)
           this.#reportLateAction(node, key);
@@ -145,7 +146,10 @@ export class SagaMonitor implements SagaObserver {
           this.#reporter.violated(
             'no-dirty-write',
             [node],
-            fact`Dirty write: ${key} wrote ${account}, which step ${open + 1} of the open transaction ${gid} had written.`,
+            aboutTransaction(
+              gid,
+              fact`Dirty write: ${key} wrote ${account}, which step ${open + 1} of the open transaction ${gid} had written.`,
+            ),
           );
       }
   }
@@ -185,7 +189,10 @@ export class SagaMonitor implements SagaObserver {
       this.#reporter.violated(
         'one-outcome',
         [this.#coordinator],
-        fact`${gid} ended as ${ghost.outcome} and then again as ${outcome}.`,
+        aboutTransaction(
+          gid,
+          fact`${gid} ended as ${phrase(ghost.outcome)} and then again as ${phrase(outcome)}.`,
+        ),
       );
     ghost.outcome = outcome;
     this.#open.delete(gid);
@@ -198,7 +205,10 @@ export class SagaMonitor implements SagaObserver {
       this.#reporter.violated(
         'one-outcome',
         [this.#coordinator, ghost.steps[wrong]!.node],
-        fact`${gid} ended as ${outcome}, but the state of its step ${wrong + 1} is "${ghost.steps[wrong]!.state ?? 'not run'}".`,
+        aboutTransaction(
+          gid,
+          fact`${gid} ended as ${phrase(outcome)}, but the state of its step ${wrong + 1} is "${phrase(ghost.steps[wrong]!.state ?? 'not run')}".`,
+        ),
       );
     if (outcome === 'compensated') this.#compensatedReads += ghost.reads;
   }
@@ -258,7 +268,10 @@ export class SagaMonitor implements SagaObserver {
       this.#reporter.violated(
         invariant,
         [from],
-        fact`${this.#reporter.name(from)} sent ${type} for ${gid} before syncing ${kinds.map((kind) => `${kind}:${key}`).join(' or ')} to disk.`,
+        aboutTransaction(
+          gid,
+          fact`${this.#reporter.name(from)} sent ${type} for ${gid} before syncing ${kinds.map((kind) => `${kind}:${key}`).join(' or ')} to disk.`,
+        ),
       );
   }
 
@@ -272,7 +285,10 @@ export class SagaMonitor implements SagaObserver {
       this.#reporter.violated(
         'compensation-order',
         [this.#coordinator, ghost.steps[later]!.node],
-        fact`Step ${step + 1} of ${gid} is being compensated before the later step ${later + 1}.`,
+        aboutTransaction(
+          gid,
+          fact`Step ${step + 1} of ${gid} is being compensated before the later step ${later + 1}.`,
+        ),
       );
   }
 
@@ -286,7 +302,10 @@ export class SagaMonitor implements SagaObserver {
       this.#reporter.violated(
         'compensation-order',
         [this.#coordinator, steps[skipped]!.node],
-        fact`The rollback of ${gid} skipped step ${skipped + 1}, whose action was sent and may still take effect.`,
+        aboutTransaction(
+          gid,
+          fact`The rollback of ${gid} skipped step ${skipped + 1}, whose action was sent and may still take effect.`,
+        ),
       );
   }
 
@@ -354,7 +373,7 @@ export class SagaMonitor implements SagaObserver {
     this.#reporter.violated(
       'conservation',
       this.#services.map(({ node }) => node),
-      fact`${Math.abs(surplus)} units of ${kind} were ${surplus > 0 ? 'created' : 'lost'} (detected at ${this.#reporter.name(seenAt)}).`,
+      fact`${Math.abs(surplus)} units of ${phrase(kind)} were ${surplus > 0 ? fact`created` : fact`lost`} (detected at ${this.#reporter.name(seenAt)}).`,
     );
   }
 
@@ -378,7 +397,10 @@ export class SagaMonitor implements SagaObserver {
           createViolation(
             'every-saga-ends',
             [this.#coordinator],
-            fact`${gid} is incomplete: it was neither committed nor compensated.`,
+            aboutTransaction(
+              gid,
+              fact`${gid} is incomplete: it was neither committed nor compensated.`,
+            ),
           ),
         ];
     return [];

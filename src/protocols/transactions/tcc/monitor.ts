@@ -1,6 +1,7 @@
+import { aboutTransaction } from '../../kit/violation-subject.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { PROPERTY_ALIASES, removeItem } from '../../../util/index.ts';
-import { fact } from '../../../checker/index.ts';
+import { fact, phrase, type Fact } from '../../../checker/index.ts';
 import { AuditChecker } from '../common/audit-checker.ts';
 import { type Kind, type OwnerChanges, type Sums, sumChanges } from '../common/bank.ts';
 import { HANDLER_METRICS, measureHandlers } from '../common/handler-metrics.ts';
@@ -37,6 +38,8 @@ interface Ghost {
   decision: TccOutcome | null;
   /** Services that have reported a successful Try. */
   readonly tried: NodeId[];
+  /** Services that have reported a successful Confirm or Cancel. */
+  readonly acknowledged: NodeId[];
   readonly branches: BranchGhost[];
 }
 
@@ -148,7 +151,7 @@ export class TccMonitor implements TccObserver {
       work.push({ node, moves: sumChanges(changes) });
       this.#audits.touches(changes);
     }
-    const ghost: Ghost = { gid, work, decision: null, tried: [], branches: [] };
+    const ghost: Ghost = { gid, work, decision: null, tried: [], acknowledged: [], branches: [] };
     this.#ghosts.set(gid, ghost);
     this.#open.add(ghost);
   }
@@ -169,7 +172,10 @@ export class TccMonitor implements TccObserver {
       this.#reporter.violated(
         'decision-once',
         [this.#coordinator],
-        fact`${gid} was decided as ${ghost.decision} and then as ${outcome}.`,
+        aboutTransaction(
+          gid,
+          fact`${gid} was decided as ${phrase(ghost.decision)} and then as ${phrase(outcome)}.`,
+        ),
       );
     if (outcome === 'confirm' && !ghost.work.every(({ node }) => ghost.tried.includes(node)))
       this.#confirmedEarly(ghost);
@@ -183,7 +189,10 @@ export class TccMonitor implements TccObserver {
     this.#reporter.violated(
       'decision-once',
       [this.#coordinator, ...missing],
-      fact`${gid} was confirmed without a successful Try from ${missing.map((node) => this.#reporter.name(node)).join(', ')}.`,
+      aboutTransaction(
+        gid,
+        fact`${gid} was confirmed without a successful Try from ${missing.map((node) => this.#reporter.name(node)).join(', ')}.`,
+      ),
     );
   }
 
@@ -195,14 +204,14 @@ export class TccMonitor implements TccObserver {
       this.#reporter.violated(
         type === 'Try' ? 'registered-first' : PROPERTY_ALIASES['persist-before-send'],
         [from],
-        fact`${this.#reporter.name(from)} sent ${type} for ${(message as Try).gid} before syncing ${missing} to disk.`,
+        aboutTransaction(
+          (message as Try).gid,
+          fact`${this.#reporter.name(from)} sent ${type} for ${(message as Try).gid} before syncing ${missing} to disk.`,
+        ),
       );
-    if (type === 'TryReply' && message.ok) this.#tried(from, message.gid);
-  }
-
-  #tried(node: NodeId, gid: string): void {
-    const tried = this.#ghosts.get(gid)?.tried;
-    if (tried?.includes(node) === false) tried.push(node);
+    if (type === 'TryReply' && message.ok) addOnce(this.#ghosts.get(message.gid)?.tried, from);
+    if ((type === 'ConfirmReply' || type === 'CancelReply') && message.ok)
+      addOnce(this.#ghosts.get(message.gid)?.acknowledged, from);
   }
 
   effect(node: NodeId, gid: string, effect: Effect): void {
@@ -215,7 +224,10 @@ export class TccMonitor implements TccObserver {
       this.#reporter.violated(
         'idempotence',
         [node],
-        fact`${this.#where(node, gid)}: ${effect} took effect ${times} times.`,
+        aboutTransaction(
+          gid,
+          fact`${this.#where(node, gid)}: ${phrase(effect)} took effect ${times} times.`,
+        ),
       );
     if (effect === 'reserve') {
       this.#reserved.begin(branch.span, this.#nowUs());
@@ -223,7 +235,10 @@ export class TccMonitor implements TccObserver {
         this.#reporter.violated(
           'no-suspension',
           [node],
-          fact`${this.#where(node, gid)}: a late Try reserved after the Cancel, so the reservation will never be released.`,
+          aboutTransaction(
+            gid,
+            fact`${this.#where(node, gid)}: a late Try reserved after the Cancel, so the reservation will never be released.`,
+          ),
         );
       return;
     }
@@ -232,13 +247,16 @@ export class TccMonitor implements TccObserver {
       this.#reporter.violated(
         'no-empty-effect',
         [node],
-        fact`${this.#where(node, gid)}: ${effect} took effect without a reservation.`,
+        aboutTransaction(
+          gid,
+          fact`${this.#where(node, gid)}: ${phrase(effect)} took effect without a reservation.`,
+        ),
       );
     if (ghost !== undefined) this.#checkOneOutcome(ghost, node, effect);
   }
 
-  #where(node: NodeId, gid: string): string {
-    return `${gid} at ${this.#reporter.name(node)}`;
+  #where(node: NodeId, gid: string): Fact {
+    return fact`${gid} at ${this.#reporter.name(node)}`;
   }
 
   #checkOneOutcome({ gid, branches }: Ghost, node: NodeId, effect: 'confirm' | 'release'): void {
@@ -248,7 +266,10 @@ export class TccMonitor implements TccObserver {
       this.#reporter.violated(
         'one-outcome',
         [node, branch.node],
-        fact`${gid} had mixed outcomes: ${effect} at ${this.#reporter.name(node)} but ${other} at ${this.#reporter.name(branch.node)}.`,
+        aboutTransaction(
+          gid,
+          fact`${gid} had mixed outcomes: ${phrase(effect)} at ${this.#reporter.name(node)} but ${phrase(other)} at ${this.#reporter.name(branch.node)}.`,
+        ),
       );
   }
 
@@ -274,7 +295,7 @@ export class TccMonitor implements TccObserver {
     let money = 0;
     let goods = 0;
     for (const service of this.#services) {
-      service.drift ??= this.#computeDrift(service.store);
+      service.drift ??= this.#computeDrift(service);
       money += service.drift.money;
       goods += service.drift.goods;
     }
@@ -291,18 +312,29 @@ export class TccMonitor implements TccObserver {
   #unbalanced(kind: Kind, surplus: number, seenAt: NodeId): void {
     this.#reporter.violated(
       'conservation',
-      [],
-      fact`${Math.abs(surplus)} units of ${kind} were ${surplus > 0 ? 'created' : 'lost'} (detected at ${this.#reporter.name(seenAt)}).`,
+      [seenAt],
+      aboutTransaction(
+        this.#getLatest(seenAt),
+        fact`${Math.abs(surplus)} units of ${phrase(kind)} were ${surplus > 0 ? fact`created` : fact`lost`} (detected at ${this.#reporter.name(seenAt)}).`,
+      ),
     );
   }
 
-  #computeDrift(store: ReservationStore): Sums {
+  /** Returns the transaction that a service worked on last, or null right after a recovery. */
+  #getLatest(node: NodeId): string | null {
+    return this.#changed.get(node)?.at(-1) ?? null;
+  }
+
+  #computeDrift({ node, store }: ServiceState): Sums {
     store.available.forEach((amount, account) => {
       if (amount < 0)
         this.#reporter.violated(
           'conservation',
-          [],
-          fact`${account} is overdrawn: its balance is ${amount}.`,
+          [node],
+          aboutTransaction(
+            this.#getLatest(node),
+            fact`${account} is overdrawn: its balance is ${amount}.`,
+          ),
         );
     });
     return store.drift();
@@ -347,11 +379,19 @@ export class TccMonitor implements TccObserver {
     return found;
   }
 
-  #notEnded({ gid, decision }: Ghost): InvariantViolation {
+  #notEnded({ gid, decision, work, acknowledged }: Ghost): InvariantViolation {
+    const silent = work.map(({ node }) => node).filter((node) => !acknowledged.includes(node));
+    const names = silent.map((node) => this.#reporter.name(node));
+    const state =
+      decision === null
+        ? fact`it was never decided`
+        : silent.length > 0
+          ? fact`the ${phrase(decision)} decision was not acknowledged by ${names}`
+          : fact`every branch acknowledged the ${phrase(decision)} decision, but the coordinator has not recorded the end`;
     return createViolation(
       'every-transaction-ends',
-      [this.#coordinator],
-      fact`${gid} has not ended: ${decision === null ? 'it was never decided' : `the ${decision} decision has not reached every branch`}.`,
+      [this.#coordinator, ...(decision === null ? [] : silent)],
+      aboutTransaction(gid, fact`${gid} has not ended: ${state}.`),
     );
   }
 
@@ -359,9 +399,16 @@ export class TccMonitor implements TccObserver {
     return createViolation(
       'no-lost-reservation',
       [node],
-      fact`${this.#reporter.name(node)} still holds reservations for ${[...store.frozen.keys()].join(', ')}.`,
+      aboutTransaction(
+        store.frozen.keys().next().value!,
+        fact`${this.#reporter.name(node)} still holds reservations for ${[...store.frozen.keys()].join(', ')}.`,
+      ),
     );
   }
+}
+
+function addOnce(nodes: NodeId[] | undefined, node: NodeId): void {
+  if (nodes?.includes(node) === false) nodes.push(node);
 }
 
 /** `done` records need no name, because no check depends on their durability. */
@@ -386,24 +433,24 @@ function getBranch(ghost: Ghost | undefined, node: NodeId, gid: string): BranchG
 function findUnsyncedRecord(
   message: TccMessage,
   log: Pick<ShadowLog<unknown>, 'isDurable'>,
-): string | null {
+): Fact | null {
   switch (message.type) {
     case 'Try':
-      return log.isDurable('registered', message.gid) ? null : 'the registration';
+      return log.isDurable('registered', message.gid) ? null : fact`the registration`;
     case 'Confirm':
-      return log.isDurable('confirm', message.gid) ? null : 'the decision';
+      return log.isDurable('confirm', message.gid) ? null : fact`the decision`;
     case 'Cancel':
-      return log.isDurable('cancel', message.gid) ? null : 'the decision';
+      return log.isDurable('cancel', message.gid) ? null : fact`the decision`;
     case 'TryReply':
-      return !message.ok || log.isDurable('tried', message.gid) ? null : 'the reservation';
+      return !message.ok || log.isDurable('tried', message.gid) ? null : fact`the reservation`;
     case 'ConfirmReply':
-      return !message.ok || log.isDurable('confirmed', message.gid) ? null : 'the effect';
+      return !message.ok || log.isDurable('confirmed', message.gid) ? null : fact`the effect`;
     case 'CancelReply':
       return !message.ok ||
         log.isDurable('cancelled', message.gid) ||
         log.isDurable('suspended', message.gid)
         ? null
-        : 'the cancellation';
+        : fact`the cancellation`;
     case 'Begin':
     case 'BeginReply':
     case 'Read':

@@ -1,5 +1,6 @@
+import { aboutTransaction } from '../../kit/violation-subject.ts';
 import type { Message, NodeId } from '../../../sim/index.ts';
-import { fact } from '../../../checker/index.ts';
+import { fact, phrase } from '../../../checker/index.ts';
 import { CommitMonitor, type Ghost, type Outcome } from '../two-phase/index.ts';
 import type { ThreePhaseMessage } from './messages.ts';
 
@@ -65,7 +66,10 @@ export class ThreePhaseMonitor extends CommitMonitor {
       this.reporter.violated(
         'agreement',
         [],
-        fact`The termination protocol ended ${gid} with ${decision}, but it was later decided as ${outcome}.`,
+        aboutTransaction(
+          gid,
+          fact`The termination protocol ended ${gid} with ${phrase(decision)}, but it was later decided as ${phrase(outcome)}.`,
+        ),
       );
   }
 

@@ -1,5 +1,5 @@
 import type { Message, NodeEnv, NodeId } from '../../../sim/index.ts';
-import { getOrCreate, removeItem } from '../../../util/index.ts';
+import { getOrCreate, removeItem, fact, markText } from '../../../util/index.ts';
 import { LoggedNode } from '../../kit/logged-node.ts';
 import type { CommitConfig } from './config.ts';
 import type { CommitMessage, Read, Work, WorkReply } from './messages.ts';
@@ -202,12 +202,13 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
       const holder = locks.holder(row);
       this.observer?.lockRequested(this.env.id, row, owner, holder);
       if (holder !== null && holder !== owner && this.preparedBranches.has(holder))
-        this.env.mark('blocked', {
-          waiter,
-          row,
-          holder,
-          text: `blocks ${waiter}: row ${row} is locked by in-doubt transaction ${holder}`,
-        });
+        this.env.mark(
+          'blocked',
+          markText(
+            { waiter, row, holder },
+            fact`blocks ${waiter}: row ${row} is locked by in-doubt transaction ${holder}`,
+          ),
+        );
       locks.acquire(row, owner, locked);
     }
   }

@@ -1,5 +1,6 @@
+import { aboutTransaction } from '../../kit/violation-subject.ts';
 import type { NodeId } from '../../../sim/index.ts';
-import { fact } from '../../../checker/index.ts';
+import { fact, phrase, type Fact } from '../../../checker/index.ts';
 import { AuditChecker } from '../common/audit-checker.ts';
 import type { ViolationReporter } from '../../kit/violations.ts';
 import { addTo, initialAmount, type Kind, type Sums } from '../common/bank.ts';
@@ -114,8 +115,8 @@ export class Ledger {
         goods += debts[next]!.goods;
       }
     }
-    if (money !== 0) this.#notConserved('money', money, this.#describeEvent(changed.node, ended));
-    if (goods !== 0) this.#notConserved('goods', goods, this.#describeEvent(changed.node, ended));
+    if (money !== 0) this.#notConserved('money', money, changed.node, ended);
+    if (goods !== 0) this.#notConserved('goods', goods, changed.node, ended);
   }
 
   /** Recomputes the drift from the resource manager's actual amounts. */
@@ -128,24 +129,27 @@ export class Ledger {
         this.#reporter.violated(
           'conservation',
           [node],
-          fact`${account} is overdrawn: its balance is ${amount}.`,
+          aboutTransaction(ended, fact`${account} is overdrawn: its balance is ${amount}.`),
           [this.#describeEvent(node, ended)],
         );
     });
   }
 
-  #notConserved(kind: Kind, surplus: number, when: string): void {
+  #notConserved(kind: Kind, surplus: number, seenAt: NodeId, ended: string | null): void {
     this.#reporter.violated(
       'conservation',
       this.#managers.map(({ node }) => node),
-      fact`${Math.abs(surplus)} units of ${kind} were ${surplus > 0 ? 'created' : 'lost'}.`,
-      [fact`Detected when ${when}.`],
+      aboutTransaction(
+        ended,
+        fact`${Math.abs(surplus)} units of ${phrase(kind)} were ${surplus > 0 ? fact`created` : fact`lost`}.`,
+      ),
+      [fact`Detected when ${this.#describeEvent(seenAt, ended)}.`],
     );
   }
 
-  #describeEvent(node: NodeId, ended: string | null): string {
+  #describeEvent(node: NodeId, ended: string | null): Fact {
     const name = this.#reporter.name(node);
-    return ended === null ? `${name} recovered` : `${name} ended its branch of ${ended}`;
+    return ended === null ? fact`${name} recovered` : fact`${name} ended its branch of ${ended}`;
   }
 
   /** Checks that an audit balances if it covers every changed account of a kind. */
@@ -157,7 +161,7 @@ export class Ledger {
         this.#reporter.violated(
           'isolation',
           [node],
-          fact`An audit of ${Object.keys(amounts).join(', ')} found ${Math.abs(surplus[kind])} units of ${kind} ${surplus[kind] > 0 ? 'too many' : 'too few'}.`,
+          fact`An audit of ${Object.keys(amounts).join(', ')} found ${Math.abs(surplus[kind])} units of ${phrase(kind)} ${surplus[kind] > 0 ? fact`too many` : fact`too few`}.`,
           [fact`It saw only one side of a transfer.`],
         );
   }

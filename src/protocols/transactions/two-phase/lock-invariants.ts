@@ -1,3 +1,4 @@
+import { aboutTransaction } from '../../kit/violation-subject.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { fact } from '../../../checker/index.ts';
 import type { ViolationReporter } from '../../kit/violations.ts';
@@ -65,7 +66,10 @@ export class LockInvariants {
           this.#reporter.violated(
             'locks-kept',
             [node],
-            fact`${this.#reporter.name(node)} restarted without restoring the lock on row ${row} for the prepared branch ${gid}.`,
+            aboutTransaction(
+              gid,
+              fact`${this.#reporter.name(node)} restarted without restoring the lock on row ${row} for the prepared branch ${gid}.`,
+            ),
           );
   }
 
@@ -75,7 +79,10 @@ export class LockInvariants {
       this.#reporter.violated(
         'two-phase-locking',
         [node],
-        fact`${this.#reporter.name(node)} voted to commit ${gid}, but took its locks again after the coordinator had accepted its work.`,
+        aboutTransaction(
+          gid,
+          fact`${this.#reporter.name(node)} voted to commit ${gid}, but took its locks again after the coordinator had accepted its work.`,
+        ),
         [fact`Other transactions may have changed the rows since ${gid} first read them.`],
       );
   }
@@ -89,7 +96,10 @@ export class LockInvariants {
         this.#reporter.violated(
           'locks-kept',
           [node],
-          fact`${owner} acquired the lock on row ${row} at ${this.#reporter.name(node)} while the prepared branch ${gid} still needed it.`,
+          aboutTransaction(
+            gid,
+            fact`${owner} acquired the lock on row ${row} at ${this.#reporter.name(node)} while the prepared branch ${gid} still needed it.`,
+          ),
         );
     }
   }

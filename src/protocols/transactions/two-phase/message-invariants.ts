@@ -1,5 +1,6 @@
+import { aboutTransaction } from '../../kit/violation-subject.ts';
 import type { NodeId } from '../../../sim/index.ts';
-import { fact } from '../../../checker/index.ts';
+import { fact, phrase } from '../../../checker/index.ts';
 import type { ViolationReporter } from '../../kit/violations.ts';
 import type { Ghost } from './ghost.ts';
 import { ballotKey } from './records.ts';
@@ -42,14 +43,17 @@ export class MessageInvariants {
     kind: string,
   ): void {
     if (this.#logs.get(from)?.isDurable(kind, ballotKey(gid, ballot)) === false)
-      this.#notDurable(from, type, `${gid}:${ballot}`, kind);
+      this.#notDurable(from, type, gid, kind, `${gid}:${ballot}`);
   }
 
-  #notDurable(from: NodeId, type: string, gid: string, kind: string): void {
+  #notDurable(from: NodeId, type: string, gid: string, kind: string, record = gid): void {
     this.#reporter.violated(
       PROPERTY_ALIASES['persist-before-send'],
       [from],
-      fact`${this.#reporter.name(from)} sent ${type} for ${gid} before syncing its record to disk.`,
+      aboutTransaction(
+        gid,
+        fact`${this.#reporter.name(from)} sent ${type} for ${record} before syncing its record to disk.`,
+      ),
       [fact`A power loss now would lose the ${kind} record that the message relies on.`],
     );
   }
@@ -63,7 +67,10 @@ export class MessageInvariants {
       this.#reporter.violated(
         'no-orphan',
         [from, to],
-        fact`${this.#reporter.name(from)} asked ${this.#reporter.name(to)} to prepare ${gid}, which was already decided as ${decision}.`,
+        aboutTransaction(
+          gid,
+          fact`${this.#reporter.name(from)} asked ${this.#reporter.name(to)} to prepare ${gid}, which was already decided as ${phrase(decision)}.`,
+        ),
       );
   }
 
@@ -77,7 +84,10 @@ export class MessageInvariants {
       this.#reporter.violated(
         'no-orphan',
         [from],
-        fact`${this.#reporter.name(from)} voted yes on ${gid} although its disk already has the ${end} record.`,
+        aboutTransaction(
+          gid,
+          fact`${this.#reporter.name(from)} voted yes on ${gid} although its disk already has the ${end} record.`,
+        ),
       );
   }
 
@@ -94,13 +104,19 @@ export class MessageInvariants {
       this.#reporter.violated(
         'abort-validity',
         [from, to],
-        fact`${gid} is still active, but ${this.#reporter.name(to)} was instructed to abort it as an unknown transaction.`,
+        aboutTransaction(
+          gid,
+          fact`${gid} is still active, but ${this.#reporter.name(to)} was instructed to abort it as an unknown transaction.`,
+        ),
       );
     else if (decision !== outcome && prepared)
       this.#reporter.violated(
         'presumption-true',
         [from, to],
-        fact`${this.#reporter.name(from)} has no record of ${gid} and presumed ${outcome}, but it was ${decision === null ? 'never decided' : `decided as ${decision}`}.`,
+        aboutTransaction(
+          gid,
+          fact`${this.#reporter.name(from)} has no record of ${gid} and presumed ${phrase(outcome)}, but it was ${decision === null ? fact`never decided` : fact`decided as ${phrase(decision)}`}.`,
+        ),
       );
   }
 
@@ -116,7 +132,10 @@ export class MessageInvariants {
       this.#reporter.violated(
         'forget-safely',
         [node, ...inDoubt],
-        fact`${this.#reporter.name(node)} forgot ${gid} although ${inDoubt.map((id) => this.#reporter.name(id)).join(', ')} may still inquire about it.`,
+        aboutTransaction(
+          gid,
+          fact`${this.#reporter.name(node)} forgot ${gid} although ${inDoubt.map((id) => this.#reporter.name(id)).join(', ')} may still inquire about it.`,
+        ),
       );
   }
 
@@ -126,7 +145,10 @@ export class MessageInvariants {
       this.#reporter.violated(
         'heuristics-reported',
         [node],
-        fact`${this.#reporter.name(node)} forgot its heuristic outcome of ${ghost.gid} without reporting it.`,
+        aboutTransaction(
+          ghost.gid,
+          fact`${this.#reporter.name(node)} forgot its heuristic outcome of ${ghost.gid} without reporting it.`,
+        ),
       );
   }
 }

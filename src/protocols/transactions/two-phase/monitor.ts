@@ -1,6 +1,7 @@
+import { aboutTransaction } from '../../kit/violation-subject.ts';
 import type { Message, NodeId } from '../../../sim/index.ts';
 import { addUnique, getOrCreate, removeItem } from '../../../util/index.ts';
-import { fact } from '../../../checker/index.ts';
+import { fact, phrase, type Fact } from '../../../checker/index.ts';
 import { createViolation, ViolationReporter } from '../../kit/violations.ts';
 import type {
   InvariantViolation,
@@ -152,7 +153,7 @@ export class CommitMonitor implements CommitObserver {
       this.reporter.violated(
         'unique-names',
         [this.#findCoordinator(gid)],
-        fact`The transaction id ${gid} was used twice.`,
+        aboutTransaction(gid, fact`The transaction id ${gid} was used twice.`),
         [
           fact`Messages, log records and prepared branches of the first transaction may still exist.`,
         ],
@@ -205,7 +206,10 @@ export class CommitMonitor implements CommitObserver {
     this.reporter.violated(
       'promise-kept',
       [node],
-      fact`${this.reporter.name(node)} voted yes on ${gid} and then ended it with ${outcome} without receiving that decision.`,
+      aboutTransaction(
+        gid,
+        fact`${this.reporter.name(node)} voted yes on ${gid} and then ended it with ${phrase(outcome)} without receiving that decision.`,
+      ),
     );
   }
 
@@ -344,7 +348,10 @@ export class CommitMonitor implements CommitObserver {
       this.reporter.violated(
         'heuristics-reported',
         [from],
-        fact`${this.reporter.name(from)} acknowledged the decision on ${gid} without reporting its heuristic outcome.`,
+        aboutTransaction(
+          gid,
+          fact`${this.reporter.name(from)} acknowledged the decision on ${gid} without reporting its heuristic outcome.`,
+        ),
       );
     else if (code === XA.OK)
       this.messageInvariants.mustBeDurable(from, type, gid, [outcome, 'onePhase', 'forget']);
@@ -360,7 +367,7 @@ export class CommitMonitor implements CommitObserver {
       if (branches.length === 0) return;
       const gids = branches.map(({ gid }) => gid);
       violations.push(
-        this.#createTerminationViolation(node, `is still in doubt about ${gids.join(', ')}`),
+        this.#createTerminationViolation(node, gids, fact`is still in doubt about ${[...gids]}`),
       );
     });
     this.#unended.forEach((gids, node) => {
@@ -368,15 +375,20 @@ export class CommitMonitor implements CommitObserver {
         violations.push(
           this.#createTerminationViolation(
             node,
-            `is still resending its decision on ${gids.join(', ')}`,
+            gids,
+            fact`is still resending its decision on ${[...gids]}`,
           ),
         );
     });
     return violations;
   }
 
-  #createTerminationViolation(node: NodeId, what: string): InvariantViolation {
-    const sentence = `${this.reporter.name(node)} ${what}.`;
+  #createTerminationViolation(
+    node: NodeId,
+    gids: readonly string[],
+    what: Fact,
+  ): InvariantViolation {
+    const sentence = aboutTransaction(gids[0]!, fact`${this.reporter.name(node)} ${what}.`);
     return createViolation('termination', [node], sentence);
   }
 

@@ -1,5 +1,6 @@
+import { aboutTransaction } from '../../kit/violation-subject.ts';
 import type { NodeId } from '../../../sim/index.ts';
-import { fact } from '../../../checker/index.ts';
+import { fact, phrase } from '../../../checker/index.ts';
 import type { ViolationReporter } from '../../kit/violations.ts';
 import type { Ghost, BranchGhost } from './ghost.ts';
 import type { Ledger } from './ledger.ts';
@@ -34,8 +35,11 @@ export class OutcomeInvariants {
       this.#reporter.violated(
         'commit-validity',
         [node, ...missing],
-        fact`${gid} is being committed without a yes vote from ${missing.map((id) => this.#reporter.name(id)).join(', ')}.`,
-        voters.map((part) => `${this.#reporter.name(part.node)} voted ${part.vote!}.`),
+        aboutTransaction(
+          gid,
+          fact`${gid} is being committed without a yes vote from ${missing.map((id) => this.#reporter.name(id)).join(', ')}.`,
+        ),
+        voters.map((part) => fact`${this.#reporter.name(part.node)} voted ${phrase(part.vote!)}.`),
       );
   }
 
@@ -47,7 +51,10 @@ export class OutcomeInvariants {
       this.#reporter.violated(
         'stability',
         [this.#coordinatorOf(gid)],
-        fact`${gid} was decided as ${decision} and then as ${outcome}.`,
+        aboutTransaction(
+          gid,
+          fact`${gid} was decided as ${phrase(decision)} and then as ${phrase(outcome)}.`,
+        ),
       );
       return;
     }
@@ -72,7 +79,10 @@ export class OutcomeInvariants {
       this.#reporter.violated(
         'once-per-request',
         [this.#coordinatorOf(gid)],
-        fact`Request ${request} was committed twice, as ${other} and as ${gid}.`,
+        aboutTransaction(
+          gid,
+          fact`Request ${request} was committed twice, as ${other} and as ${gid}.`,
+        ),
       );
     this.#byRequest.set(request, gid);
   }
@@ -89,7 +99,10 @@ export class OutcomeInvariants {
         this.#reporter.violated(
           'agreement',
           [part.node, other.node],
-          fact`${ghost.gid} ended with ${outcome} at ${this.#reporter.name(part.node)} but with ${other.end} at ${this.#reporter.name(other.node)}.`,
+          aboutTransaction(
+            ghost.gid,
+            fact`${ghost.gid} ended with ${phrase(outcome)} at ${this.#reporter.name(part.node)} but with ${other.end} at ${this.#reporter.name(other.node)}.`,
+          ),
         );
     }
     if (part.end === null) endedBranches.push(part);
@@ -110,7 +123,10 @@ export class OutcomeInvariants {
       this.#reporter.violated(
         'agreement',
         [this.#coordinatorOf(gid), node],
-        fact`${gid} was decided as ${decision}, but ${this.#reporter.name(node)} ended it with ${end}.`,
+        aboutTransaction(
+          gid,
+          fact`${gid} was decided as ${phrase(decision)}, but ${this.#reporter.name(node)} ended it with ${end}.`,
+        ),
       );
   }
 
@@ -119,7 +135,10 @@ export class OutcomeInvariants {
       this.#reporter.violated(
         'no-heuristic-damage',
         [node],
-        fact`${gid} was decided as ${decision}, but ${this.#reporter.name(node)} had made a heuristic decision to ${heuristicOutcome}.`,
+        aboutTransaction(
+          gid,
+          fact`${gid} was decided as ${phrase(decision)}, but ${this.#reporter.name(node)} had made a heuristic decision to ${heuristicOutcome}.`,
+        ),
       );
   }
 }

@@ -1,4 +1,4 @@
-import { fact, hasSubsetSum, type Fact } from '../../../checker/index.ts';
+import { fact, hasSubsetSum, phrase, type Fact } from '../../../checker/index.ts';
 import {
   createViolation,
   type InvariantDefinition,
@@ -91,7 +91,7 @@ export class BankMonitor {
       findWrongTotal(balances) ??
       (isOverdrawn ? fact`an overdraft: ${formatBalances(balances)}` : undefined);
     if (problem === undefined) return;
-    const advice = fact`The simulation declares isolation: '${this.#isolation}'. Sagas and TCC usually provide only 'none'.`;
+    const advice = fact`The simulation declares isolation: '${phrase(this.#isolation)}'. Sagas and TCC usually provide only 'none'.`;
     this.#context.report(createViolation(ISOLATION, [], fact`An audit read ${problem}.`, [advice]));
   }
 
@@ -143,7 +143,7 @@ export class BankMonitor {
 
   #check(inspection: Inspection): InvariantViolation[] {
     if ('error' in inspection) {
-      const message = fact`${inspection.call}() still failed when the liveness bound expired: ${inspection.error}`;
+      const message = fact`${phrase(inspection.call)}() still failed when the liveness bound expired: ${inspection.error}`;
       return [createViolation(TERMINATION, [], message)];
     }
     if ('open' in inspection) {

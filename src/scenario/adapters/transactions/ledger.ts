@@ -1,4 +1,4 @@
-import { fact, type Fact } from '../../../checker/index.ts';
+import { fact, phrase, type Fact } from '../../../checker/index.ts';
 import type { Balances, Transfer, TransferBranch } from './types.ts';
 
 export const INITIAL_BALANCE = 100;
@@ -144,7 +144,7 @@ export class Ledger {
 }
 
 function describeEntry({ transfer, rows: [debit, credit], result }: Entry): Fact {
-  const states = fact`its debit is ${debit!.state} and its credit is ${credit!.state}`;
+  const states = fact`its debit is ${phrase(debit!.state)} and its credit is ${phrase(credit!.state)}`;
   return result === undefined
     ? fact`${describeTransfer(transfer)} is not atomic: ${states}.`
     : fact`${describeTransfer(transfer)} returned ${String(result)}, but ${states}.`;

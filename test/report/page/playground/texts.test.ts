@@ -1,3 +1,4 @@
+import { factText } from '../../../../src/util/index.ts';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -53,7 +54,7 @@ describe('the Chinese catalogue', () => {
     const sentences = Object.entries(markTexts).flatMap(([mark, [general, template = '']]) => {
       const numbers = [...template.matchAll(PLACEHOLDER)].map(([, field]) => [field, 7]);
       const detail = { ...Object.fromEntries(numbers), ...WORD_FIELDS };
-      return [`n1 never ${general}`, formatMark('n1', mark, detail, {}, markTexts)];
+      return [`n1 never ${general}`, factText(formatMark('n1', mark, detail, {}, markTexts))];
     });
     expect(listUntranslated(sentences)).toEqual([]);
   });

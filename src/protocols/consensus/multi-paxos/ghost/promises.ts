@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../../sim/index.ts';
-import { fact } from '../../../../checker/index.ts';
+import { fact, phrase } from '../../../../checker/index.ts';
 import type { ViolationReporter } from '../../../kit/violations.ts';
 import { type RecordName, ShadowLog } from '../../../kit/shadow-log.ts';
 import type { PaxosRecord } from '../acceptor.ts';
@@ -52,7 +52,7 @@ export class Promises {
     this.#reporter.violated(
       'promise-kept',
       [id],
-      fact`${this.#reporter.name(id)} ${isPromise ? 'promised' : 'accepted a proposal in'} ballot ${ballot} after it had promised ballot ${promised}.`,
+      fact`${this.#reporter.name(id)} ${isPromise ? fact`promised` : fact`accepted a proposal in`} ballot ${ballot} after it had promised ballot ${promised}.`,
       [
         fact`the proposer of ballot ${promised} relies on no lower ballot being accepted after that promise`,
       ],
@@ -70,7 +70,7 @@ export class Promises {
     this.#reporter.violated(
       PROPERTY_ALIASES['persist-before-send'],
       [id],
-      fact`${this.#reporter.name(id)} reported that it ${kind} ${what}ballot ${ballot} before syncing that to disk.`,
+      fact`${this.#reporter.name(id)} reported that it ${phrase(kind)} ${what}ballot ${ballot} before syncing that to disk.`,
       [fact`a power loss would now undo a response that other servers rely on`],
     );
   }

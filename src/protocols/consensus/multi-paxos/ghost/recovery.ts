@@ -99,7 +99,7 @@ export class Recovery {
       node === undefined
         ? []
         : [
-            fact`${this.#reporter.name(node.id)}: ${node.inert ? 'inert' : node.role}, ballot ${node.currentBallot}, decided up to slot ${node.chosenUpTo}`,
+            fact`${this.#reporter.name(node.id)}: ${node.inert ? fact`inert` : node.role}, ballot ${node.currentBallot}, decided up to slot ${node.chosenUpTo}`,
           ],
     );
   }

@@ -1,5 +1,10 @@
+import {
+  aboutElection,
+  aboutEntry,
+  type ViolationMessage,
+} from '../../../kit/violation-subject.ts';
 import { INNER_STATE, type NodeId } from '../../../../sim/index.ts';
-import { fact } from '../../../../checker/index.ts';
+import { fact, type Fact } from '../../../../checker/index.ts';
 import { getOrCreate } from '../../../../util/index.ts';
 import type { AppendEntriesReply, InstallSnapshotReply, RaftMessage } from '../messages.ts';
 import type { RaftView } from '../observer.ts';
@@ -50,7 +55,10 @@ export class Acknowledgements {
       this.#reporter.violated(
         'term-monotonic',
         [node.id],
-        fact`${this.#reporter.name(node.id)} went back from term ${seen} to term ${node.currentTerm}.`,
+        aboutElection(
+          seen,
+          fact`${this.#reporter.name(node.id)} went back from term ${seen} to term ${node.currentTerm}.`,
+        ),
         [fact`terms must never decrease, even across restarts`],
       );
     this.#highestTermSeen[node.id] = node.currentTerm;
@@ -59,7 +67,10 @@ export class Acknowledgements {
       this.#reporter.violated(
         'message-term',
         [node.id],
-        fact`${this.#reporter.name(node.id)}, in term ${node.currentTerm}, sent ${type} of term ${term}.`,
+        aboutElection(
+          term,
+          fact`${this.#reporter.name(node.id)}, in term ${node.currentTerm}, sent ${type} of term ${term}.`,
+        ),
         [fact`a server may send messages only for terms that it has reached`],
       );
     if (term > (this.#highestTermSent[node.id] ?? 0)) this.#highestTermSent[node.id] = term;
@@ -70,18 +81,25 @@ export class Acknowledgements {
     this.#highestTermSeen[node.id] = node.currentTerm;
     const disk = this.#disks[node.id]!;
     if (disk.lost) {
-      if (usedDisk) this.#reportLostState(node, 'its whole disk, which it now treats as intact');
+      if (usedDisk)
+        this.#reportLostState(node, fact`its whole disk, which it now treats as intact`);
       return;
     }
     if (!node.inert && node.currentTerm < node.log.lastTerm)
-      this.#reportLostState(node, `term ${node.log.lastTerm}, which its last entry has`);
+      this.#reportLostState(
+        node,
+        aboutElection(node.log.lastTerm, fact`term ${node.log.lastTerm}, which its last entry has`),
+      );
     const name = this.#reporter.name(node.id);
     const sent = this.#highestTermSent[node.id] ?? 0;
     if (node.currentTerm < sent)
       this.#reporter.violated(
         'term-monotonic',
         [node.id],
-        fact`${name} restarted in term ${node.currentTerm} although it had sent messages in term ${sent}.`,
+        aboutElection(
+          sent,
+          fact`${name} restarted in term ${node.currentTerm} although it had sent messages in term ${sent}.`,
+        ),
         [fact`a term must be persisted before any message carries it (Raft Figure 2)`],
       );
     const forgotVote =
@@ -89,18 +107,24 @@ export class Acknowledgements {
     if (node.currentTerm < disk.term || forgotVote)
       this.#reportLostState(
         node,
-        `term ${disk.term}, vote for ${this.#reporter.name(disk.votedFor)}`,
+        aboutElection(
+          disk.term,
+          fact`term ${disk.term}, vote for ${this.#reporter.name(disk.votedFor)}`,
+        ),
       );
     const last = disk.mustRecover();
     if (last > node.log.compactedIndex && !disk.holds(last, node.log))
-      this.#reportLostState(node, `the log up to index ${last}`);
+      this.#reportLostState(node, aboutEntry(last, fact`the log up to index ${last}`));
   }
 
-  #reportLostState(node: RaftView, what: string): void {
+  #reportLostState(node: RaftView, { subject, ...what }: ViolationMessage): void {
     this.#reporter.violated(
       'recovery-is-faithful',
       [node.id],
-      fact`${this.#reporter.name(node.id)} lost durable state in a restart: ${what}.`,
+      {
+        ...fact`${this.#reporter.name(node.id)} lost durable state in a restart: ${what}.`,
+        ...(subject && { subject }),
+      },
       [
         fact`recovered: term ${node.currentTerm}, vote for ${this.#reporter.name(node.votedFor)}, log ${node.log.compactedIndex + 1}..${node.log.lastIndex}`,
       ],
@@ -129,7 +153,10 @@ export class Acknowledgements {
     this.#reporter.violated(
       'promise-after-durable',
       [node.id, to],
-      fact`${this.#reporter.name(node.id)} acknowledged index ${index} to ${this.#reporter.name(to)} in term ${term} before syncing the entry to disk.`,
+      aboutEntry(
+        index,
+        fact`${this.#reporter.name(node.id)} acknowledged index ${index} to ${this.#reporter.name(to)} in term ${term} before syncing the entry to disk.`,
+      ),
       [
         fact`on disk: the log up to index ${disk.lastIndex}`,
         fact`the leader could commit the entry, and a power loss would then remove it`,
@@ -158,7 +185,10 @@ export class Acknowledgements {
       this.#reporter.violated(
         'promise-after-durable',
         [node.id],
-        fact`${this.#reporter.name(node.id)} counted its own entry at index ${matchIndex} toward the quorum before syncing it to disk.`,
+        aboutEntry(
+          matchIndex,
+          fact`${this.#reporter.name(node.id)} counted its own entry at index ${matchIndex} toward the quorum before syncing it to disk.`,
+        ),
         [fact`on disk: the log up to index ${disk.lastIndex}`],
       );
       return;
@@ -173,8 +203,8 @@ export class Acknowledgements {
         peer,
         matchIndex,
         ackedIndex === 0
-          ? `the follower has acknowledged nothing in term ${node.currentTerm} since it last became a member`
-          : `the follower has acknowledged only index ${ackedIndex} in term ${node.currentTerm} since it last became a member`,
+          ? fact`the follower has acknowledged nothing in term ${node.currentTerm} since it last became a member`
+          : fact`the follower has acknowledged only index ${ackedIndex} in term ${node.currentTerm} since it last became a member`,
       );
     else this.#checkWithinLog(node, peer, matchIndex);
   }
@@ -192,7 +222,7 @@ export class Acknowledgements {
         node,
         peer,
         matchIndex,
-        `the match index was previously ${known.index}`,
+        fact`the match index was previously ${known.index}`,
       );
     known.index = matchIndex;
   }
@@ -205,7 +235,10 @@ export class Acknowledgements {
     this.#reporter.violated(
       'progress-is-sound',
       [node.id, peer],
-      fact`${this.#reporter.name(node.id)} moved nextIndex for ${this.#reporter.name(peer)} back to ${nextIndex}, although matchIndex is ${matchIndex}.`,
+      aboutEntry(
+        matchIndex,
+        fact`${this.#reporter.name(node.id)} moved nextIndex for ${this.#reporter.name(peer)} back to ${nextIndex}, although matchIndex is ${matchIndex}.`,
+      ),
       [fact`a delayed rejection was treated as a new one`],
     );
   }
@@ -216,15 +249,18 @@ export class Acknowledgements {
         node,
         peer,
         matchIndex,
-        `the leader's own log ends at ${node.log.lastIndex}`,
+        fact`the leader's own log ends at ${node.log.lastIndex}`,
       );
   }
 
-  #reportInvalidMatch(node: RaftView, peer: NodeId, matchIndex: number, reason: string): void {
+  #reportInvalidMatch(node: RaftView, peer: NodeId, matchIndex: number, reason: Fact): void {
     this.#reporter.violated(
       'progress-is-sound',
       [node.id, peer],
-      fact`${this.#reporter.name(node.id)} recorded an invalid match index ${matchIndex} for ${this.#reporter.name(peer)} in term ${node.currentTerm}.`,
+      aboutEntry(
+        matchIndex,
+        fact`${this.#reporter.name(node.id)} recorded an invalid match index ${matchIndex} for ${this.#reporter.name(peer)} in term ${node.currentTerm}.`,
+      ),
       [reason],
     );
   }

@@ -1,3 +1,4 @@
+import { fact, type Fact } from '../../../../util/index.ts';
 import type { NodeId } from '../../../../sim/index.ts';
 import { isMember } from '../membership.ts';
 import type { RaftView } from '../observer.ts';
@@ -106,12 +107,12 @@ export class Cluster {
   }
 
   /** Describes the state of each running server. */
-  states(): string[] {
+  states(): Fact[] {
     return this.running.flatMap((node) =>
       node === undefined
         ? []
         : [
-            `${this.#reporter.name(node.id)}: ${node.inert ? 'inert' : node.role} t${node.currentTerm}, log ends at ${node.log.lastIndex} (t${node.log.lastTerm}), commit ${node.commitIndex}`,
+            fact`${this.#reporter.name(node.id)}: ${node.inert ? fact`inert` : node.role} t${node.currentTerm}, log ends at ${node.log.lastIndex} (t${node.log.lastTerm}), commit ${node.commitIndex}`,
           ],
     );
   }

@@ -1,5 +1,6 @@
+import { aboutEntry } from '../../../kit/violation-subject.ts';
 import { INNER_STATE, type NodeId } from '../../../../sim/index.ts';
-import { fact } from '../../../../checker/index.ts';
+import { fact, type Fact } from '../../../../checker/index.ts';
 import { sameEntry, type Entry } from '../entry.ts';
 import type { RaftView } from '../observer.ts';
 import { quorum, type Elections } from './elections.ts';
@@ -47,10 +48,10 @@ export class Committed {
     return this.#inTerm[index] ?? Infinity;
   }
 
-  describe(index: number): string {
+  describe(index: number): Fact {
     const entry = this.#entries[index];
-    if (entry === undefined) return `no server is known to have committed index ${index}`;
-    return `index ${index} ("${this.#reporter.text(entry)}", term ${entry.term}) was committed by ${this.#reporter.name(this.#by[index]!)} in term ${this.#inTerm[index]}`;
+    if (entry === undefined) return fact`no server is known to have committed index ${index}`;
+    return fact`index ${index} ("${this.#reporter.text(entry)}", term ${entry.term}) was committed by ${this.#reporter.name(this.#by[index]!)} in term ${this.#inTerm[index]}`;
   }
 
   restarted(node: RaftView): void {
@@ -65,7 +66,10 @@ export class Committed {
     this.#reporter.violated(
       'commit-monotonic',
       [node.id],
-      fact`${this.#reporter.name(node.id)} lowered its commit index from ${seen} to ${node.commitIndex}.`,
+      aboutEntry(
+        seen,
+        fact`${this.#reporter.name(node.id)} lowered its commit index from ${seen} to ${node.commitIndex}.`,
+      ),
       [fact`a committed entry must stay committed`],
     );
   }
@@ -97,7 +101,10 @@ export class Committed {
     this.#reporter.violated(
       'state-machine-safety',
       [this.#by[index]!, node.id],
-      fact`${this.#reporter.name(node.id)} committed "${this.#reporter.text(entry)}" (term ${entry.term}) at index ${index}, but a different entry is already committed there.`,
+      aboutEntry(
+        index,
+        fact`${this.#reporter.name(node.id)} committed "${this.#reporter.text(entry)}" (term ${entry.term}) at index ${index}, but a different entry is already committed there.`,
+      ),
       [this.describe(index), fact`two servers would apply different commands at the same index`],
     );
   }
@@ -106,7 +113,10 @@ export class Committed {
     this.#reporter.violated(
       'state-ordering',
       [node.id],
-      fact`${this.#reporter.name(node.id)} set its commit index to ${node.commitIndex}, but its log ends at ${node.log.lastIndex}.`,
+      aboutEntry(
+        index,
+        fact`${this.#reporter.name(node.id)} set its commit index to ${node.commitIndex}, but its log ends at ${node.log.lastIndex}.`,
+      ),
       [fact`index ${index} is not in the log`],
     );
   }
@@ -129,7 +139,10 @@ export class Committed {
       this.#reporter.violated(
         'own-term-commit',
         [node.id],
-        fact`${this.#reporter.name(node.id)}, leader of term ${node.currentTerm}, committed index ${index} of term ${entry.term} by counting replicas.`,
+        aboutEntry(
+          index,
+          fact`${this.#reporter.name(node.id)}, leader of term ${node.currentTerm}, committed index ${index} of term ${entry.term} by counting replicas.`,
+        ),
         [
           fact`an entry from an earlier term can be overwritten even if a majority has it (Raft §5.4.2, Figure 8)`,
         ],
@@ -139,12 +152,15 @@ export class Committed {
       const holders = voters.filter(held);
       const where =
         holders.length === 0
-          ? 'durable on no server'
-          : `durable on ${this.#reporter.names(holders)} only`;
+          ? fact`durable on no server`
+          : fact`durable on ${this.#reporter.names(holders)} only`;
       this.#reporter.violated(
         'committed-on-durable-quorum',
         [node.id],
-        fact`${this.#reporter.name(node.id)} committed index ${index} (term ${entry.term}), which is ${where}, not on a majority of ${this.#reporter.names(voters)}.`,
+        aboutEntry(
+          index,
+          fact`${this.#reporter.name(node.id)} committed index ${index} (term ${entry.term}), which is ${where}, not on a majority of ${this.#reporter.names(voters)}.`,
+        ),
         [fact`the other servers could elect a leader that lacks the entry`],
       );
     }
@@ -171,7 +187,10 @@ export class Committed {
     this.#reporter.violated(
       'leader-completeness',
       [node.id, rival],
-      fact`${this.#reporter.name(node.id)} committed index ${entry.index} (term ${entry.term}), but ${name} can still become leader without that entry.`,
+      aboutEntry(
+        entry.index,
+        fact`${this.#reporter.name(node.id)} committed index ${entry.index} (term ${entry.term}), but ${name} can still become leader without that entry.`,
+      ),
       [
         fact`the durable log of ${name} ends at index ${end.index} in term ${end.term}`,
         fact`${this.#reporter.names(supporters)} would vote for it, because their durable logs are no more up to date`,
@@ -196,7 +215,10 @@ export class Committed {
         this.#reporter.violated(
           'leader-completeness',
           [node.id, leader.id],
-          fact`${this.#reporter.name(node.id)} committed index ${entry.index} in term ${node.currentTerm}, but ${this.#reporter.name(leader.id)} was elected in term ${leader.term} without it.`,
+          aboutEntry(
+            entry.index,
+            fact`${this.#reporter.name(node.id)} committed index ${entry.index} in term ${node.currentTerm}, but ${this.#reporter.name(leader.id)} was elected in term ${leader.term} without it.`,
+          ),
           [fact`its log ended at ${leader.log.lastIndex} when it was elected`],
         );
   }
@@ -208,7 +230,10 @@ export class Committed {
     this.#reporter.violated(
       'answers-are-committed',
       [node.id],
-      fact`${this.#reporter.name(node.id)} acknowledged "${this.#reporter.text(entry)}" (index ${entry.index}, term ${entry.term}) to a client, but that entry is not committed.`,
+      aboutEntry(
+        entry.index,
+        fact`${this.#reporter.name(node.id)} acknowledged "${this.#reporter.text(entry)}" (index ${entry.index}, term ${entry.term}) to a client, but that entry is not committed.`,
+      ),
       [this.describe(entry.index), fact`the command may never take effect`],
     );
   }
@@ -234,7 +259,10 @@ export class Committed {
     this.#reporter.violated(
       'leader-completeness',
       [node.id, this.#by[index]!],
-      fact`${name} became leader of term ${node.currentTerm} without the committed entry at index ${index}.`,
+      aboutEntry(
+        index,
+        fact`${name} became leader of term ${node.currentTerm} without the committed entry at index ${index}.`,
+      ),
       [
         this.describe(index),
         localTerm === undefined

@@ -1,3 +1,5 @@
+import { aboutEntry } from '../../../kit/violation-subject.ts';
+import { fact, type Fact } from '../../../../util/index.ts';
 import { createViolation } from '../../../kit/violations.ts';
 import type { InvariantViolation } from '../../../kit/protocol.ts';
 import type { RaftConfig } from '../config.ts';
@@ -34,7 +36,10 @@ export class Convergence {
   /** Time at which each condition was last true. */
   readonly #trueUs = new Map<string, number>();
   /** Violation message of each condition that was false at the last check. */
-  readonly #wrong = new Map<string, string>();
+  readonly #wrong = new Map<
+    string,
+    { readonly message: Fact; readonly nodes: readonly number[] }
+  >();
   #handedOverUs = Number.NEGATIVE_INFINITY;
   /** For each follower, its current term and replication session, and when they began. */
   readonly #sessions: { term: number; session: number; sinceUs: number }[] = [];
@@ -80,9 +85,9 @@ export class Convergence {
     if (this.#mayStillBacktrack(nowUs, this.#handedOverUs)) return [];
     this.#evaluate();
     const violations: InvariantViolation[] = [];
-    for (const [condition, message] of this.#wrong)
+    for (const [condition, { message, nodes }] of this.#wrong)
       if (nowUs - this.#lastTrue(condition) > WINDOW_TIMEOUTS * timeoutUs)
-        violations.push(createViolation('logs-converge', [], message, this.#cluster.states()));
+        violations.push(createViolation('logs-converge', nodes, message, this.#cluster.states()));
     return violations;
   }
 
@@ -102,18 +107,21 @@ export class Convergence {
     // Convergence is not required unless a quorum can participate.
     if (members === undefined || !quorum(members, (id) => this.#cluster.ready(id))) return;
     if (leader === null) {
-      this.#note('leader', 'The servers did not agree on a leader after the faults were healed.');
+      this.#note(
+        'leader',
+        fact`The servers did not agree on a leader after the faults were healed.`,
+      );
       return;
     }
     this.#note('leader', null);
-    this.#note('joint phase', this.#stillJoint(leader));
-    this.#note('handover', this.#stillTransferring(leader));
-    this.#note('commit', this.#stillUncommitted(leader));
+    this.#note('joint phase', this.#stillJoint(leader), leader.id);
+    this.#note('handover', this.#stillTransferring(leader), leader.id);
+    this.#note('commit', this.#stillUncommitted(leader), leader.id);
     const { running } = this.#cluster;
     for (let id = 0; id < running.length; id += 1) {
       const node = running[id];
       if (node !== undefined && isMember(members, id) && this.#reachable(node, leader))
-        this.#note(`log of ${id}`, this.#stillBehind(node, leader));
+        this.#note(`log of ${id}`, this.#stillBehind(node, leader), id, leader.id);
     }
   }
 
@@ -121,9 +129,9 @@ export class Convergence {
    * Records the result of a condition. `wrong` is the violation message, or null if the condition
    * is true.
    */
-  #note(condition: string, wrong: string | null): void {
+  #note(condition: string, wrong: Fact | null, ...nodes: number[]): void {
     if (wrong === null) this.#trueUs.set(condition, this.#nowUs());
-    else this.#wrong.set(condition, wrong);
+    else this.#wrong.set(condition, { message: wrong, nodes });
   }
 
   #lastTrue(condition: string): number {
@@ -141,22 +149,25 @@ export class Convergence {
     );
   }
 
-  #stillJoint({ id, membership }: RaftView): string | null {
+  #stillJoint({ id, membership }: RaftView): Fact | null {
     if (membership.outgoing === null || !this.#config.autoLeave) return null;
-    return `After the faults were healed, ${this.#reporter.name(id)} has not left joint consensus.`;
+    return fact`After the faults were healed, ${this.#reporter.name(id)} has not left joint consensus.`;
   }
 
-  #stillTransferring({ id, transferTarget }: RaftView): string | null {
+  #stillTransferring({ id, transferTarget }: RaftView): Fact | null {
     if (transferTarget === null) return null;
-    return `After the faults were healed, ${this.#reporter.name(id)} is still transferring leadership to ${this.#reporter.name(transferTarget)} and rejects commands.`;
+    return fact`After the faults were healed, ${this.#reporter.name(id)} is still transferring leadership to ${this.#reporter.name(transferTarget)} and rejects commands.`;
   }
 
-  #stillUncommitted({ id, currentTerm, commitIndex, log }: RaftView): string | null {
+  #stillUncommitted({ id, currentTerm, commitIndex, log }: RaftView): Fact | null {
     if (commitIndex === log.lastIndex) return null;
-    return `After the faults were healed, ${this.#reporter.name(id)}, leader of term ${currentTerm}, has committed only ${commitIndex} of ${log.lastIndex} entries.`;
+    return aboutEntry(
+      commitIndex + 1,
+      fact`After the faults were healed, ${this.#reporter.name(id)}, leader of term ${currentTerm}, has committed only ${commitIndex} of ${log.lastIndex} entries.`,
+    );
   }
 
-  #stillBehind(node: RaftView, leader: RaftView): string | null {
+  #stillBehind(node: RaftView, leader: RaftView): Fact | null {
     const { log, commitIndex } = leader;
     const equal =
       node.log.lastIndex === log.lastIndex &&
@@ -164,6 +175,9 @@ export class Convergence {
       node.commitIndex === commitIndex &&
       node.lastApplied === commitIndex;
     if (equal) return null;
-    return `After the faults were healed, ${this.#reporter.name(node.id)} has not caught up with the log of ${this.#reporter.name(leader.id)}, leader of term ${leader.currentTerm}.`;
+    return aboutEntry(
+      Math.min(node.lastApplied + 1, log.lastIndex),
+      fact`After the faults were healed, ${this.#reporter.name(node.id)} has not caught up with the log of ${this.#reporter.name(leader.id)}, leader of term ${leader.currentTerm}.`,
+    );
   }
 }

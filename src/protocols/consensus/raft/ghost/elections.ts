@@ -1,5 +1,6 @@
+import { aboutElection } from '../../../kit/violation-subject.ts';
 import { INNER_STATE, type NodeId } from '../../../../sim/index.ts';
-import { fact } from '../../../../checker/index.ts';
+import { fact, type Fact } from '../../../../checker/index.ts';
 import type { RaftLog } from '../log.ts';
 import { isVoter, type Membership } from '../membership.ts';
 import type { RaftMessage, RequestVote, RequestVoteReply } from '../messages.ts';
@@ -108,7 +109,10 @@ export class Elections {
       this.#reporter.violated(
         'election-safety',
         [other, node.id],
-        fact`${this.#reporter.name(other)} and ${this.#reporter.name(node.id)} both became leader of term ${term}.`,
+        aboutElection(
+          term,
+          fact`${this.#reporter.name(other)} and ${this.#reporter.name(node.id)} both became leader of term ${term}.`,
+        ),
         [
           this.#describeVotes(other, term, node.membership),
           this.#describeVotes(node.id, term, node.membership),
@@ -127,9 +131,12 @@ export class Elections {
     this.#reporter.violated(
       'election-quorum',
       [node.id],
-      quorum(node.membership, (id) => this.#everVotedFor(id, term, node.id))
-        ? fact`${name} became leader of term ${term} with a majority that depends on a double vote.`
-        : fact`${name} became leader of term ${term} without the votes of a majority.`,
+      aboutElection(
+        term,
+        quorum(node.membership, (id) => this.#everVotedFor(id, term, node.id))
+          ? fact`${name} became leader of term ${term} with a majority that depends on a double vote.`
+          : fact`${name} became leader of term ${term} without the votes of a majority.`,
+      ),
       [this.#describeVotes(node.id, term, node.membership)],
     );
   }
@@ -149,10 +156,10 @@ export class Elections {
     );
   }
 
-  #describeVotes(candidate: NodeId, term: number, membership: Membership): string {
+  #describeVotes(candidate: NodeId, term: number, membership: Membership): Fact {
     const all = [...membership.voters, ...(membership.outgoing ?? [])];
     const voters = [...new Set(all)].filter((id) => this.#everVotedFor(id, term, candidate));
-    return `votes for ${this.#reporter.name(candidate)} in term ${term}: ${this.#reporter.names(voters)} of ${this.#reporter.names(membership.voters)}`;
+    return fact`votes for ${this.#reporter.name(candidate)} in term ${term}: ${this.#reporter.names(voters)} of ${this.#reporter.names(membership.voters)}`;
   }
 
   /**
@@ -167,7 +174,10 @@ export class Elections {
     this.#reporter.violated(
       'promise-after-durable',
       [node.id, to],
-      fact`${this.#reporter.name(node.id)} sent its vote for term ${reply.term} to ${this.#reporter.name(to)} before syncing it to disk.`,
+      aboutElection(
+        reply.term,
+        fact`${this.#reporter.name(node.id)} sent its vote for term ${reply.term} to ${this.#reporter.name(to)} before syncing it to disk.`,
+      ),
       [
         fact`on disk: term ${disk.term}, vote for ${this.#reporter.name(disk.votedFor)}`,
         fact`after a power loss it could vote again in this term`,
@@ -183,7 +193,10 @@ export class Elections {
       this.#reporter.violated(
         'one-vote-a-term',
         [voter, before, candidate],
-        fact`${this.#reporter.name(voter)} voted twice in term ${term}: for ${this.#reporter.name(before)}, then for ${this.#reporter.name(candidate)}.`,
+        aboutElection(
+          term,
+          fact`${this.#reporter.name(voter)} voted twice in term ${term}: for ${this.#reporter.name(before)}, then for ${this.#reporter.name(candidate)}.`,
+        ),
         [fact`two candidates could now both win this term`],
       );
     }
@@ -199,7 +212,10 @@ export class Elections {
       this.#reporter.violated(
         'promise-after-durable',
         [node.id],
-        fact`${this.#reporter.name(node.id)} requested votes in term ${request.term} before syncing its own vote to disk.`,
+        aboutElection(
+          request.term,
+          fact`${this.#reporter.name(node.id)} requested votes in term ${request.term} before syncing its own vote to disk.`,
+        ),
         [fact`on disk: term ${disk.term}, vote for ${this.#reporter.name(disk.votedFor)}`],
       );
     if (
@@ -210,7 +226,10 @@ export class Elections {
       this.#reporter.violated(
         'roles-follow-membership',
         [node.id],
-        fact`${this.#reporter.name(node.id)} campaigned in term ${request.term} without being a voter.`,
+        aboutElection(
+          request.term,
+          fact`${this.#reporter.name(node.id)} campaigned in term ${request.term} without being a voter.`,
+        ),
         [fact`voters in its membership: ${this.#reporter.names(node.membership.voters)}`],
       );
   }
@@ -221,7 +240,10 @@ export class Elections {
     this.#reporter.violated(
       'election-safety',
       [node.id],
-      fact`${this.#reporter.name(node.id)} sent ${message.type} for term ${message.term}, but it is not the leader of that term.`,
+      aboutElection(
+        message.term,
+        fact`${this.#reporter.name(node.id)} sent ${message.type} for term ${message.term}, but it is not the leader of that term.`,
+      ),
       [
         fact`leader of term ${message.term}: ${this.#reporter.name(this.#leaderByTerm[message.term] ?? null)}`,
       ],

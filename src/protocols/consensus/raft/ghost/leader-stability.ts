@@ -1,3 +1,4 @@
+import { aboutElection } from '../../../kit/violation-subject.ts';
 import type { NodeId } from '../../../../sim/index.ts';
 import { fact } from '../../../../checker/index.ts';
 import type { RaftConfig } from '../config.ts';
@@ -85,7 +86,10 @@ export class LeaderStability {
     this.#reporter.violated(
       'terms-settle',
       [node.id, before.id],
-      fact`${this.#reporter.name(node.id)} advanced to term ${node.currentTerm} although ${this.#reporter.name(before.id)} is leader of term ${settledTerm}, no fault is active and no change was requested.`,
+      aboutElection(
+        node.currentTerm,
+        fact`${this.#reporter.name(node.id)} advanced to term ${node.currentTerm} although ${this.#reporter.name(before.id)} is leader of term ${settledTerm}, no fault is active and no change was requested.`,
+      ),
       this.#cluster.states(),
     );
   }

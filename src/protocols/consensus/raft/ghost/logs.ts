@@ -1,3 +1,4 @@
+import { aboutEntry } from '../../../kit/violation-subject.ts';
 import { INNER_STATE } from '../../../../sim/index.ts';
 import { fact } from '../../../../checker/index.ts';
 import { sameEntry, type Entry } from '../entry.ts';
@@ -66,7 +67,10 @@ export class Logs {
     this.#reporter.violated(
       'log-matching',
       [node.id],
-      fact`${name} stored an entry of term ${term} at index ${index} whose content or predecessor differs from another server's entry with the same index and term.`,
+      aboutEntry(
+        index,
+        fact`${name} stored an entry of term ${term} at index ${index} whose content or predecessor differs from another server's entry with the same index and term.`,
+      ),
       [
         fact`${name} has "${this.#reporter.text(entry)}" after an entry of term ${prevTerm}`,
         fact`first seen as "${this.#reporter.text(seen.entry)}" after an entry of term ${seen.prevTerm}`,
@@ -81,7 +85,10 @@ export class Logs {
     this.#reporter.violated(
       'log-shape',
       [node.id],
-      fact`${this.#reporter.name(node.id)} stored an entry with index ${entry.index} and term ${entry.term} at an invalid position in its log.`,
+      aboutEntry(
+        entry.index,
+        fact`${this.#reporter.name(node.id)} stored an entry with index ${entry.index} and term ${entry.term} at an invalid position in its log.`,
+      ),
       [
         fact`its log ends at ${node.log.lastIndex}, the previous entry has term ${prevTerm}, and the current term is ${node.currentTerm}`,
       ],
@@ -95,7 +102,10 @@ export class Logs {
       this.#reporter.violated(
         'leader-append-only',
         [node.id],
-        fact`${name} truncated its log from index ${fromIndex} while it was leader of term ${node.currentTerm}.`,
+        aboutEntry(
+          fromIndex,
+          fact`${name} truncated its log from index ${fromIndex} while it was leader of term ${node.currentTerm}.`,
+        ),
         [fact`a leader never overwrites or deletes entries of its own log (Raft Figure 3)`],
       );
     const committed = this.#committed.entryAt(fromIndex);
@@ -112,7 +122,10 @@ export class Logs {
     this.#reporter.violated(
       'committed-never-removed',
       [node.id],
-      fact`${name} removed the committed entry at index ${fromIndex} (term ${entry?.term ?? 0}).`,
+      aboutEntry(
+        fromIndex,
+        fact`${name} removed the committed entry at index ${fromIndex} (term ${entry?.term ?? 0}).`,
+      ),
       [
         this.#committed.describe(fromIndex),
         fact`${name} is in term ${node.currentTerm} with commit index ${node.commitIndex}`,

@@ -1,5 +1,6 @@
+import { aboutEntry } from '../../../kit/violation-subject.ts';
 import { INNER_STATE } from '../../../../sim/index.ts';
-import { fact } from '../../../../checker/index.ts';
+import { fact, type Fact } from '../../../../checker/index.ts';
 import type { Entry } from '../entry.ts';
 import { describeMembership, isVoter, sameMembership, voterDistance } from '../membership.ts';
 import type { Membership } from '../membership.ts';
@@ -68,7 +69,10 @@ export class Memberships {
     this.#reporter.violated(
       'latest-membership-in-force',
       [node.id],
-      fact`${this.#reporter.name(node.id)} uses the membership ${this.#format(node.membership)}, but the latest one in its log, at index ${latest.index}, is ${this.#format(latest.membership)}.`,
+      aboutEntry(
+        latest.index,
+        fact`${this.#reporter.name(node.id)} uses the membership ${this.#format(node.membership)}, but the latest one in its log, at index ${latest.index}, is ${this.#format(latest.membership)}.`,
+      ),
       [fact`a membership takes effect as soon as it is in the log, even before it is committed`],
     );
   }
@@ -82,7 +86,10 @@ export class Memberships {
     this.#reporter.violated(
       'removed-leader-resigns',
       [node.id],
-      fact`${this.#reporter.name(node.id)} is still leader of term ${node.currentTerm}, although the committed membership ${this.#format(latest.membership)} excludes it.`,
+      aboutEntry(
+        latest.index,
+        fact`${this.#reporter.name(node.id)} is still leader of term ${node.currentTerm}, although the committed membership ${this.#format(latest.membership)} excludes it.`,
+      ),
       [
         fact`that membership is at index ${latest.index}, and the leader has applied up to index ${node.lastApplied}`,
       ],
@@ -91,23 +98,28 @@ export class Memberships {
 
   #checkProposal(node: RaftView, before: MembershipEntry, entry: Entry): void {
     const after = entry.membership!;
-    const reasons: string[] = [];
+    const reasons: Fact[] = [];
     if (before.index > node.commitIndex)
-      reasons.push(`the previous change, at index ${before.index}, is not committed yet`);
+      reasons.push(fact`the previous change, at index ${before.index}, is not committed yet`);
     if (node.log.termAt(node.commitIndex) !== node.currentTerm)
-      reasons.push(`no entry of term ${node.currentTerm} is committed yet`);
+      reasons.push(fact`no entry of term ${node.currentTerm} is committed yet`);
     if (!this.#legalStep(before.membership, after))
-      reasons.push('the old and new majorities may not overlap, and joint consensus was not used');
+      reasons.push(
+        fact`the old and new majorities may not overlap, and joint consensus was not used`,
+      );
     for (const id of after.voters)
       if (!isVoter(before.membership, id) && this.#lags(node, id))
         reasons.push(
-          `${this.#reporter.name(id)} becomes a voter before it has caught up (dissertation §4.2.1)`,
+          fact`${this.#reporter.name(id)} becomes a voter before it has caught up (dissertation §4.2.1)`,
         );
     if (reasons.length === 0) return;
     this.#reporter.violated(
       'membership-change-rules',
       [node.id],
-      fact`${this.#reporter.name(node.id)}, leader of term ${node.currentTerm}, made an unsafe membership change from ${this.#format(before.membership)} to ${this.#format(after)} at index ${entry.index}.`,
+      aboutEntry(
+        entry.index,
+        fact`${this.#reporter.name(node.id)}, leader of term ${node.currentTerm}, made an unsafe membership change from ${this.#format(before.membership)} to ${this.#format(after)} at index ${entry.index}.`,
+      ),
       reasons,
     );
   }

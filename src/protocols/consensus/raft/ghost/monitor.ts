@@ -1,6 +1,7 @@
 // Overview: Checks the Raft invariants with ghost state, which the servers cannot read and which
 // survives their crashes. Each file checks one group of invariants incrementally.
 
+import { aboutElection, aboutEntry } from '../../../kit/violation-subject.ts';
 import { INNER_STATE, type NodeId } from '../../../../sim/index.ts';
 import { fact } from '../../../../checker/index.ts';
 import {
@@ -62,9 +63,12 @@ class ReadFreshness {
       this.#reporter.violated(
         'reads-are-fresh',
         [node.id],
-        fact`${this.#reporter.name(node.id)} served a stale read of ${key} from index ${index}; index ${floor} was acknowledged to a client before the read arrived.`,
+        aboutEntry(
+          floor,
+          fact`${this.#reporter.name(node.id)} served a stale read of ${key} from index ${index}; index ${floor} was acknowledged to a client before the read arrived.`,
+        ),
         [
-          fact`the latest acknowledgement came from ${this.#acknowledgedBy < 0 ? 'no server' : this.#reporter.name(this.#acknowledgedBy)} in term ${this.#acknowledgedTerm}`,
+          fact`the latest acknowledgement came from ${this.#acknowledgedBy < 0 ? fact`no server` : this.#reporter.name(this.#acknowledgedBy)} in term ${this.#acknowledgedTerm}`,
           fact`${this.#reporter.name(node.id)} is ${node.role} of term ${node.currentTerm}`,
         ],
       );
@@ -72,7 +76,10 @@ class ReadFreshness {
       this.#reporter.violated(
         'lease-is-exclusive',
         [node.id],
-        fact`${this.#reporter.name(node.id)} served a read of ${key} under its lease for term ${node.currentTerm}, but term ${this.#elections.highestLeaderTerm} already has a leader.`,
+        aboutElection(
+          this.#elections.highestLeaderTerm,
+          fact`${this.#reporter.name(node.id)} served a read of ${key} under its lease for term ${node.currentTerm}, but term ${this.#elections.highestLeaderTerm} already has a leader.`,
+        ),
         [fact`no other leader may be elected while a lease is valid`],
       );
   }
@@ -180,7 +187,7 @@ export class RaftMonitor implements RaftObserver {
     disk.restarted(node.log);
     this.#committed.restarted(node);
     this.#memberships.reset(node, snapshot?.membership ?? null);
-    this.#replicas.resumed(node, stateHash, 'restarted');
+    this.#replicas.resumed(node, stateHash, fact`restarted`);
     this.#resources.started(node);
     this.#recovery.cluster.started(node);
     this.statistics.started(node.id);
@@ -258,7 +265,10 @@ export class RaftMonitor implements RaftObserver {
     this.#reporter.violated(
       'state-ordering',
       [node.id],
-      fact`${this.#reporter.name(node.id)} has inconsistent indexes: applied ${lastApplied}, committed ${commitIndex}, log ${log.compactedIndex + 1}..${log.lastIndex}.`,
+      aboutEntry(
+        commitIndex,
+        fact`${this.#reporter.name(node.id)} has inconsistent indexes: applied ${lastApplied}, committed ${commitIndex}, log ${log.compactedIndex + 1}..${log.lastIndex}.`,
+      ),
       [fact`the required order is compacted <= applied <= committed <= last index`],
     );
   }
@@ -315,7 +325,7 @@ export class RaftMonitor implements RaftObserver {
     const { lastIncludedIndex, lastIncludedTerm } = snapshot;
     const suffixUpTo = this.#disks[node.id]!.suffixAfter(lastIncludedIndex, lastIncludedTerm);
     this.#replicas.snapshotInstalled(node, snapshot, commitBefore, suffixUpTo);
-    this.#replicas.resumed(node, stateHash, 'installed a snapshot');
+    this.#replicas.resumed(node, stateHash, fact`installed a snapshot`);
     this.#committed.restarted(node);
     this.#memberships.reset(node, snapshot.membership);
   }
@@ -346,7 +356,10 @@ export class RaftMonitor implements RaftObserver {
       this.#reporter.violated(
         'recovery-is-faithful',
         [id],
-        fact`${this.#reporter.name(id)} saved term ${term} after it lost its disk, so its next restart will treat the disk as intact.`,
+        aboutElection(
+          term,
+          fact`${this.#reporter.name(id)} saved term ${term} after it lost its disk, so its next restart will treat the disk as intact.`,
+        ),
         [],
       );
     this.#disks[id]!.wroteState(term, votedFor);

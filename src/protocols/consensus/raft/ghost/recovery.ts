@@ -1,3 +1,4 @@
+import { aboutEntry } from '../../../kit/violation-subject.ts';
 import type { NodeId } from '../../../../sim/index.ts';
 import { fact } from '../../../../checker/index.ts';
 import { electionBoundUs } from '../../../kit/election-timeout.ts';
@@ -139,7 +140,10 @@ export class Recovery {
     this.#reporter.violated(
       'replication-progresses',
       [to, node.id],
-      fact`${this.#reporter.name(node.id)} rejected index ${rejectedIndex} from ${this.#reporter.name(to)}, leader of term ${term}, ${MAX_REPEATS} times: the leader does not backtrack.`,
+      aboutEntry(
+        rejectedIndex,
+        fact`${this.#reporter.name(node.id)} rejected index ${rejectedIndex} from ${this.#reporter.name(to)}, leader of term ${term}, ${MAX_REPEATS} times: the leader does not backtrack.`,
+      ),
       this.cluster.states(),
     );
   }
@@ -161,7 +165,10 @@ export class Recovery {
     this.#reporter.violated(
       'replication-progresses',
       [to, node.id],
-      fact`${this.#reporter.name(node.id)} replied to ${this.#reporter.name(to)} ${MAX_REPEATS} times that it has ${installed ? 'all' : received} records of the snapshot at index ${lastIncludedIndex}: the transfer makes no progress.`,
+      aboutEntry(
+        lastIncludedIndex,
+        fact`${this.#reporter.name(node.id)} replied to ${this.#reporter.name(to)} ${MAX_REPEATS} times that it has ${installed ? fact`all` : received} records of the snapshot at index ${lastIncludedIndex}: the transfer makes no progress.`,
+      ),
       this.cluster.states(),
     );
   }

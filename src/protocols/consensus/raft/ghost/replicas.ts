@@ -1,5 +1,6 @@
+import { aboutEntry } from '../../../kit/violation-subject.ts';
 import { INNER_STATE } from '../../../../sim/index.ts';
-import { fact } from '../../../../checker/index.ts';
+import { fact, type Fact } from '../../../../checker/index.ts';
 import {
   KeyValueMachine,
   type ApplyResult,
@@ -72,14 +73,20 @@ export class Replicas {
       this.#reporter.violated(
         'apply-in-order',
         [node.id],
-        fact`${this.#reporter.name(node.id)} applied index ${entry.index} right after index ${before}.`,
+        aboutEntry(
+          entry.index,
+          fact`${this.#reporter.name(node.id)} applied index ${entry.index} right after index ${before}.`,
+        ),
         [fact`each index must be applied once, in order`],
       );
     if (entry.index > node.commitIndex)
       this.#reporter.violated(
         'state-ordering',
         [node.id],
-        fact`${this.#reporter.name(node.id)} applied index ${entry.index}, but its commit index is only ${node.commitIndex}.`,
+        aboutEntry(
+          entry.index,
+          fact`${this.#reporter.name(node.id)} applied index ${entry.index}, but its commit index is only ${node.commitIndex}.`,
+        ),
         [fact`an uncommitted entry can still be overwritten`],
       );
   }
@@ -108,7 +115,10 @@ export class Replicas {
     this.#reporter.violated(
       'state-machine-safety',
       [node.id],
-      fact`${this.#reporter.name(node.id)} applied "${this.#reporter.text(entry)}" (term ${entry.term}) at index ${entry.index}, where "${this.#reporter.text(known)}" (term ${known.term}) was applied before.`,
+      aboutEntry(
+        entry.index,
+        fact`${this.#reporter.name(node.id)} applied "${this.#reporter.text(entry)}" (term ${entry.term}) at index ${entry.index}, where "${this.#reporter.text(known)}" (term ${known.term}) was applied before.`,
+      ),
       [fact`two servers applied different commands at the same index`],
     );
   }
@@ -116,20 +126,26 @@ export class Replicas {
   #reportDivergence(node: RaftView, entry: Entry, result: ApplyResult): void {
     const name = this.#reporter.name(node.id);
     const reasons = [
-      `${name} returned ${JSON.stringify(result)}; the reference returned ${JSON.stringify(this.#results[entry.index])}`,
+      fact`${name} returned ${JSON.stringify(result)}; the reference returned ${JSON.stringify(this.#results[entry.index])}`,
     ];
     if (this.#repeats.has(entry.index))
       this.#reporter.violated(
         'exactly-once',
         [node.id],
-        fact`${name} applied "${this.#reporter.text(entry)}" of session ${(entry.command as Command).session} a second time, at index ${entry.index}.`,
+        aboutEntry(
+          entry.index,
+          fact`${name} applied "${this.#reporter.text(entry)}" of session ${(entry.command as Command).session} a second time, at index ${entry.index}.`,
+        ),
         [...reasons, fact`the command is a retry of one that had already taken effect`],
       );
     else
       this.#reporter.violated(
         'deterministic-apply',
         [node.id],
-        fact`${name} diverged from the reference state machine when it applied "${this.#reporter.text(entry)}" at index ${entry.index}.`,
+        aboutEntry(
+          entry.index,
+          fact`${name} diverged from the reference state machine when it applied "${this.#reporter.text(entry)}" at index ${entry.index}.`,
+        ),
         reasons,
       );
   }
@@ -138,32 +154,38 @@ export class Replicas {
    * Checks that a server's state after a restart or snapshot installation matches the reference at
    * that index.
    */
-  resumed(node: RaftView, stateHash: number, how: string): void {
+  resumed(node: RaftView, stateHash: number, how: Fact): void {
     this.#lastApplied[node.id] = node.lastApplied;
     const expected = this.#hashes[node.lastApplied];
     if (expected === undefined || expected === stateHash) return;
     this.#reporter.violated(
       'snapshot-is-prefix',
       [node.id],
-      fact`${this.#reporter.name(node.id)} ${how} at index ${node.lastApplied}, but its state differs from the reference state at that index.`,
+      aboutEntry(
+        node.lastApplied,
+        fact`${this.#reporter.name(node.id)} ${how} at index ${node.lastApplied}, but its state differs from the reference state at that index.`,
+      ),
       [fact`a snapshot must contain the result of all entries up to its index, including sessions`],
     );
   }
 
   snapshotTaken(node: RaftView, snapshot: Snapshot): void {
     const index = snapshot.lastIncludedIndex;
-    const wrong = (what: string): void => {
+    const wrong = (what: Fact): void => {
       this.#reporter.violated(
         'snapshot-is-prefix',
         [node.id],
-        fact`${this.#reporter.name(node.id)} took a snapshot for index ${index} with ${what}.`,
+        aboutEntry(
+          index,
+          fact`${this.#reporter.name(node.id)} took a snapshot for index ${index} with ${what}.`,
+        ),
         [fact`last applied index: ${node.lastApplied}`],
       );
     };
-    if (index !== node.lastApplied) wrong('the state of a different index');
-    if (this.#entries[index]?.term !== snapshot.lastIncludedTerm) wrong('the wrong term');
+    if (index !== node.lastApplied) wrong(fact`the state of a different index`);
+    if (this.#entries[index]?.term !== snapshot.lastIncludedTerm) wrong(fact`the wrong term`);
     if (!this.#sameMembership(index, snapshot.membership))
-      wrong('a membership that was not in effect at that index');
+      wrong(fact`a membership that was not in effect at that index`);
   }
 
   #sameMembership(index: number, membership: Membership): boolean {
@@ -187,14 +209,20 @@ export class Replicas {
       this.#reporter.violated(
         'snapshot-moves-forward',
         [node.id],
-        fact`${this.#reporter.name(node.id)} installed a snapshot for index ${index} although it had committed index ${commitBefore}.`,
+        aboutEntry(
+          index,
+          fact`${this.#reporter.name(node.id)} installed a snapshot for index ${index} although it had committed index ${commitBefore}.`,
+        ),
         [fact`its state machine was rolled back`],
       );
     else if (suffixUpTo > 0)
       this.#reporter.violated(
         'snapshot-moves-forward',
         [node.id],
-        fact`${this.#reporter.name(node.id)} discarded entries ${index + 1}..${suffixUpTo} when it installed a snapshot for index ${index}, although its log matched the snapshot.`,
+        aboutEntry(
+          index,
+          fact`${this.#reporter.name(node.id)} discarded entries ${index + 1}..${suffixUpTo} when it installed a snapshot for index ${index}, although its log matched the snapshot.`,
+        ),
         [fact`it may have acknowledged those entries, and a leader may have counted them`],
       );
   }

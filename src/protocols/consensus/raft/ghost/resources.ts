@@ -1,5 +1,5 @@
 import { INNER_STATE, type NodeId } from '../../../../sim/index.ts';
-import { fact } from '../../../../checker/index.ts';
+import { fact, type Fact } from '../../../../checker/index.ts';
 import type { RaftConfig } from '../config.ts';
 import type { Entry } from '../entry.ts';
 import type { AppendEntries } from '../messages.ts';
@@ -38,7 +38,7 @@ export class Resources {
     if (uncommitted <= this.#config.uncommittedEntries + SLACK_ENTRIES) return;
     this.#reportExceeded(
       node,
-      `accepted a command and now has ${uncommitted} uncommitted entries; the limit is ${this.#config.uncommittedEntries}`,
+      fact`accepted a command and now has ${uncommitted} uncommitted entries; the limit is ${this.#config.uncommittedEntries}`,
     );
   }
 
@@ -50,7 +50,7 @@ export class Resources {
     if (inflight <= this.#config.inflightEntries) return;
     this.#reportExceeded(
       node,
-      `has ${inflight} entries in flight to ${this.#reporter.name(to)}; the limit is ${this.#config.inflightEntries}`,
+      fact`has ${inflight} entries in flight to ${this.#reporter.name(to)}; the limit is ${this.#config.inflightEntries}`,
     );
   }
 
@@ -76,11 +76,11 @@ export class Resources {
     if (since <= 2 * snapshotEvery) return;
     this.#reportExceeded(
       node,
-      `has applied ${since} entries since its last snapshot; one is due every ${snapshotEvery}`,
+      fact`has applied ${since} entries since its last snapshot; one is due every ${snapshotEvery}`,
     );
   }
 
-  #reportExceeded(node: RaftView, what: string): void {
+  #reportExceeded(node: RaftView, what: Fact): void {
     this.#reporter.violated(
       'resources-are-bounded',
       [node.id],

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../../sim/index.ts';
-import type { FactOrText } from '../../../../checker/index.ts';
+import { fact, phrase, type FactOrText } from '../../../../checker/index.ts';
 import { createViolation } from '../../../kit/violations.ts';
 import { describeCommand } from '../../key-value/index.ts';
 import type { ReportViolation } from '../../../kit/protocol.ts';
@@ -27,16 +27,19 @@ export class ViolationReporter {
   }
 
   /** Formats the content of an entry. */
-  text(entry: Entry): string {
-    return describeEntry(entry, this.#describe);
+  text(entry: Entry): FactOrText {
+    const text = describeEntry(entry, this.#describe);
+    return entry.command === null ? phrase(text) : text;
   }
 
-  name(id: NodeId | null): string {
-    return id === null ? 'no server' : this.#nameOf(id);
+  name(id: NodeId): string;
+  name(id: NodeId | null): FactOrText;
+  name(id: NodeId | null): FactOrText {
+    return id === null ? fact`no server` : this.#nameOf(id);
   }
 
-  names(ids: readonly NodeId[]): string {
-    return ids.length === 0 ? 'no server' : ids.map(this.#nameOf).join(' ');
+  names(ids: readonly NodeId[]): FactOrText {
+    return ids.length === 0 ? fact`no server` : ids.map(this.#nameOf).join(' ');
   }
 
   violated(

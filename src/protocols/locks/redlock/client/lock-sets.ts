@@ -1,5 +1,6 @@
+import { aboutLock } from '../../../kit/violation-subject.ts';
 import type { NodeId } from '../../../../sim/index.ts';
-import { fact } from '../../../../checker/index.ts';
+import { fact, type FactOrText } from '../../../../checker/index.ts';
 import { createViolation } from '../../../kit/violations.ts';
 import type { ReportViolation } from '../../../kit/protocol.ts';
 import type { KeyLifetimes } from '../key-lifetimes.ts';
@@ -38,7 +39,10 @@ export class LockSets {
       createViolation(
         'all-or-nothing',
         [node],
-        fact`${this.#nameOf(node)} has lock ${present.join(' and ')} but not ${missing.join(' and ')} for an attempt that locks ${keys.join(' and ')} together.`,
+        aboutLock(
+          missing[0]!,
+          fact`${this.#nameOf(node)} has lock ${joinKeys(present)} but not ${joinKeys(missing)} for an attempt that locks ${joinKeys(keys)} together.`,
+        ),
         [
           fact`Locks that are acquired together must be set, extended and released atomically, by one script.`,
           fact`Two clients that each hold part of what the other needs block each other.`,
@@ -46,4 +50,8 @@ export class LockSets {
       ),
     );
   }
+}
+
+function joinKeys(keys: readonly FactOrText[]): FactOrText {
+  return keys.reduce((list, key) => fact`${list} and ${key}`);
 }

@@ -1,6 +1,7 @@
 // Overview: The RedLock client. `quorum-call.ts` sends a command to all Redis nodes and counts the
 // votes. Other files add renewal, waiting, fair locks, lock sets and fencing tokens.
 
+import { fact, markSummary, phrase } from '../../../../util/index.ts';
 import { STATE_IN_CLOSURES, type NodeEnv, type NodeId } from '../../../../sim/index.ts';
 import { andThen } from '../../../kit/and-then.ts';
 import type { LockService } from '../../common/index.ts';
@@ -255,8 +256,8 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
     const grant = { id: value, key, client: this.env.id, token };
     this.monitor?.granted(grant, ballot.yes.length, validityUs);
     const votes = ballot.yes.length;
-    const summary = `acquired lock ${key} with ${votes} of ${this.nodes.length} votes`;
-    this.env.mark('acquired', { key, token, votes, summary });
+    const summary = fact`acquired lock ${key} with ${votes} of ${this.nodes.length} votes`;
+    this.env.mark('acquired', markSummary({ key, token, votes }, summary));
     this.#renewer.track(lock);
     then(lock);
   }
@@ -276,8 +277,8 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
     const votes = attempt.acked.length;
     if (votes > 0) {
       const reason = this.validityUs(attempt) > 0 ? 'too few' : 'too late';
-      const summary = `got ${votes} of ${this.nodes.length} votes, ${reason}, and released all nodes`;
-      this.env.mark('rolled-back', { key: attempt.key, votes, reason, summary });
+      const summary = fact`got ${votes} of ${this.nodes.length} votes, ${phrase(reason)}, and released all nodes`;
+      this.env.mark('rolled-back', markSummary({ key: attempt.key, votes, reason }, summary));
     }
     this.#releaseAll(attempt, () => undefined);
   }

@@ -1,3 +1,4 @@
+import { fact, markSummary } from '../../../../util/index.ts';
 import type { Task } from '../../../../sim/index.ts';
 import { nameOf } from '../paths.ts';
 import {
@@ -194,8 +195,8 @@ export class LockRecipe extends RevocableRecipe {
     const predecessor = parseSequence(blocker);
     const owner = parseOwner(blocker);
     const target = owner === null ? `${predecessor}` : `${predecessor} of ${owner}`;
-    const summary = `waits for lock ${key} with znode ${sequence} and watches znode ${target}`;
-    this.env.mark('watching', { key, sequence, predecessor, summary });
+    const summary = fact`waits for lock ${key} with znode ${sequence} and watches znode ${target}`;
+    this.env.mark('watching', markSummary({ key, sequence, predecessor }, summary));
   }
 
   protected isWaiting(contender: Contender): boolean {

@@ -1,5 +1,5 @@
 import type { NodeEnv, Task } from '../../../../sim/index.ts';
-import { toHex32 } from '../../../../util/index.ts';
+import { toHex32, fact, markSummary } from '../../../../util/index.ts';
 import type { HeldLock, LockService } from '../../common/index.ts';
 import type { ZookeeperConfig } from '../config.ts';
 import { createGrantId, nameOf, parentOf } from '../paths.ts';
@@ -282,8 +282,8 @@ export abstract class Recipe implements LockService<Contender> {
     const continues = request.from?.grant;
     this.monitor?.granted({ id: grant, key, client: this.env.id, token, shared, continues });
     const sequence = parseSequence(contender.path);
-    const summary = `acquired lock ${key} with znode ${sequence}`;
-    this.env.mark('acquired', { key, token, sequence, summary });
+    const summary = fact`acquired lock ${key} with znode ${sequence}`;
+    this.env.mark('acquired', markSummary({ key, token, sequence }, summary));
     request.then(contender);
   }
 

@@ -2,7 +2,7 @@
 // (`half-store.ts`), consumer groups (`membership.ts`) and an optional replica.
 
 import type { Message, NodeEnv, NodeId } from '../../../../sim/index.ts';
-import { removeItem } from '../../../../util/index.ts';
+import { removeItem, fact, markText } from '../../../../util/index.ts';
 import { waitingKey } from './broker-state.ts';
 import { deliveriesFor } from '../deliveries.ts';
 import { HalfStore } from './half-store.ts';
@@ -261,8 +261,8 @@ export class Broker extends HalfStore {
 
   #markRestart(): void {
     const messages = this.state.known.size;
-    const text = `restarts and recovers ${messages} queued ${messages === 1 ? 'message' : 'messages'} from its log`;
-    this.env.mark('restarted', { messages, text });
+    const text = fact`restarts and recovers ${messages} queued ${messages === 1 ? fact`message` : fact`messages`} from its log`;
+    this.env.mark('restarted', markText({ messages }, text));
   }
 
   #pause(group: number, key: string, attempt: number): void {

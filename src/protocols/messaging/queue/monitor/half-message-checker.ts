@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../../sim/index.ts';
-import { fact, type Fact } from '../../../../checker/index.ts';
+import { fact, phrase, type Fact } from '../../../../checker/index.ts';
 import type { ViolationReporter } from '../../../kit/violations.ts';
 import type { BrokerState } from '../broker/broker-state.ts';
 import type { MessagingConfig } from '../config.ts';
@@ -57,7 +57,7 @@ export class HalfMessageChecker {
     if (before !== undefined && before !== end && !isLateCommit)
       this.#violated(
         'half-ends-once',
-        fact`half message ${half} was resolved as ${before} and then as ${end}.`,
+        fact`half message ${half} was resolved as ${phrase(before)} and then as ${phrase(end)}.`,
       );
     if (end !== 'discarded') return;
     const checks = this.#checks.get(half) ?? 0;

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../../sim/index.ts';
-import { fact, type Fact } from '../../../../checker/index.ts';
+import { fact, phrase, type Fact } from '../../../../checker/index.ts';
 import { getOrCreate } from '../../../../util/index.ts';
 import { addTo, type Kind, type Sums } from '../../../transactions/common/bank.ts';
 import { createViolation, type ViolationReporter } from '../../../kit/violations.ts';
@@ -232,7 +232,7 @@ export class MoneyChecker {
   #unbalanced(kind: Kind, surplus: number): void {
     this.#violated(
       'conservation',
-      fact`${Math.abs(surplus)} units of ${kind} were ${surplus > 0 ? 'created' : 'lost'}: debits do not equal credits plus reversals plus transfers in flight.`,
+      fact`${Math.abs(surplus)} units of ${phrase(kind)} were ${surplus > 0 ? fact`created` : fact`lost`}: debits do not equal credits plus reversals plus transfers in flight.`,
     );
   }
 
