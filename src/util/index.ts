@@ -104,6 +104,8 @@ export {
   factText,
   phrase,
   toFact,
+  toTexts,
+  joinFacts,
   type Fact,
   type FactOrText,
   type Parameter,

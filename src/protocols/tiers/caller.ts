@@ -47,12 +47,14 @@ class MarkedBreaker extends CircuitBreaker {
     const isOpen = this.state === 'open';
     const count = isOpen ? this.#failed : this.#calls - this.#failed;
     const isTrial = before === 'half-open';
-    const calls =
-      this.#calls === 1
-        ? `${isTrial ? 'the trial' : 'a'} call`
-        : `${count} of ${this.#calls} ${isTrial ? 'trial calls' : 'calls'}`;
-    const change = isOpen ? `opened: ${calls} failed` : `closed: ${calls} succeeded`;
-    const summary = fact`circuit breaker for ${this.#to} ${change}`;
+    const single = isTrial ? fact`the trial call` : fact`a call`;
+    const several = isTrial
+      ? fact`${count} of ${this.#calls} trial calls`
+      : fact`${count} of ${this.#calls} calls`;
+    const calls = this.#calls === 1 ? single : several;
+    const summary = isOpen
+      ? fact`circuit breaker for ${this.#to} opened: ${fact`${calls} failed`}`
+      : fact`circuit breaker for ${this.#to} closed: ${fact`${calls} succeeded`}`;
     this.#env.mark(`breaker-${this.state}`, markSummary({ to: this.#to }, summary));
     if (isOpen) this.#monitor?.breakerOpened();
   }

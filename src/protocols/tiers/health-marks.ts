@@ -91,7 +91,7 @@ export class TierHealthMarks {
     if (change === null) return;
     const { isLow, good, total } = change;
     const state = isLow ? 'down' : 'up';
-    const summary = fact`${this.#tier} is ${phrase(state)}: ${good} of the last ${total} calls succeeded`;
+    const summary = fact`${this.#tier} is ${phrase(state)}: ${fact`${good} of the last ${total} calls succeeded`}`;
     this.#env.mark(`tier-${state}`, markSummary({ tier: this.#tier }, summary));
   }
 }
@@ -112,7 +112,7 @@ export class HitRateMarks {
     const change = this.#watch.evaluate(nowUs);
     if (change?.isLow !== true) return;
     const { good, total } = change;
-    const summary = fact`cache hit rate dropped: ${total - good} of the last ${total} lookups missed`;
+    const summary = fact`cache hit rate dropped: ${fact`${total - good} of the last ${total} lookups missed`}`;
     this.#env.mark('hit-rate-drop', markSummary({}, summary));
   }
 }

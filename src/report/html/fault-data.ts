@@ -9,14 +9,14 @@ import {
   type FaultReport,
 } from '../../sim/index.ts';
 import {
-  describeAction,
+  createActionFact,
   describeStartedFault,
   describeFaultExactly,
   describeFault,
   describeOutcome,
   describeTotalEffect,
 } from '../text/describe-fault.ts';
-import { displayName } from '../../util/index.ts';
+import { displayName, factText } from '../../util/index.ts';
 import type { FaultData } from './report-data.ts';
 
 /** A fault's label in the diagram names its targets if there are at most this many. */
@@ -37,13 +37,15 @@ export function collectFaults({ schedule, faults, trace, scenario }: RunResult):
     const text = begun
       ? describeStartedFault({ fault: shown, targets: report.targets })
       : describeFault(shown);
+    const actionFact = createActionFact(shown.action, begun ? { resolved: report } : {});
     const effect = report?.effect ?? 0;
     return {
       id: fault.id,
       kind: fault.action.kind,
       // The terminal separates the parts with two spaces, which HTML would collapse.
       text: text.replaceAll('  ', ' · '),
-      action: describeAction(shown.action, begun ? { resolved: report } : {}),
+      action: factText(actionFact),
+      actionFact,
       planned: describeFaultExactly(fault),
       label: formatLabel(fault, report?.targets ?? []),
       startUs: begun ? report.startUs : null,

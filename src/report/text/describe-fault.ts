@@ -1,3 +1,4 @@
+import { toTexts, fact, factText, phrase, type Fact, type FactOrText } from '../../util/index.ts';
 import { formatClusterTarget, formatValue, writeDuration } from '../../scenario/index.ts';
 import {
   getFaultDefinition,
@@ -27,6 +28,11 @@ interface DescribeOptions {
 
 /** Describes a planned fault in the imperative: `kill a random server`. */
 export function describeAction(action: FaultAction, options: DescribeOptions = {}): string {
+  return factText(createActionFact(action, options));
+}
+
+/** The text of {@link describeAction} as data. */
+export function createActionFact(action: FaultAction, options: DescribeOptions = {}): Fact {
   return getFaultDefinition(action.kind).format(formatKeys(action, options), action);
 }
 
@@ -34,7 +40,7 @@ export function describeAction(action: FaultAction, options: DescribeOptions = {
 export function describeOutcome(action: FaultAction, report: FaultReport): string {
   const { describePast, effectUnit } = getFaultDefinition(action.kind);
   const outcome = { ...report, details: report.words };
-  const text = describePast(formatKeys(action, { resolved: report }), action, outcome);
+  const text = describePast(toTexts(formatKeys(action, { resolved: report })), action, outcome);
   if (effectUnit === undefined || outcome.details !== undefined) return text;
   const [noun, participle] = effectUnit(action);
   return `${text}: ${formatCount(report.effect, noun)} ${participle}`;
@@ -49,7 +55,7 @@ export function describeTotalEffect(kind: string, count: number): string {
   return `${formatCount(count, noun)} ${participle}`;
 }
 
-function formatKeys(action: FaultAction, options: DescribeOptions): Record<string, string> {
+function formatKeys(action: FaultAction, options: DescribeOptions): Record<string, FactOrText> {
   const shown = options.resolved?.hasNoRoles === true ? nameBusiestServer(action) : action;
   const fields = shown as unknown as Readonly<Record<string, unknown>>;
   return Object.fromEntries(
@@ -61,7 +67,11 @@ function formatKeys(action: FaultAction, options: DescribeOptions): Record<strin
   );
 }
 
-function formatKey(key: FaultKey, value: unknown, { resolved, exact }: DescribeOptions): string {
+function formatKey(
+  key: FaultKey,
+  value: unknown,
+  { resolved, exact }: DescribeOptions,
+): FactOrText {
   if (value === undefined) return '';
   if (key.type === 'target') {
     const nodes = key.field === 'to' ? resolved?.receivers : resolved?.targets;
@@ -76,43 +86,46 @@ function formatKey(key: FaultKey, value: unknown, { resolved, exact }: DescribeO
 }
 
 /** Names the nodes that were hit if they are known, and otherwise describes the selector. */
-function describeTarget(selector: TargetSelector, nodes: readonly string[] = []): string {
+function describeTarget(selector: TargetSelector, nodes: readonly string[] = []): FactOrText {
   const planned = describeSelector(selector);
   if (nodes.length === 0 || !isDynamicSelector(selector)) return planned;
   const isByRole = ['role', 'followers', 'primary', 'replicas'].includes(selector.kind);
-  return `${nodes.join(', ')}${isByRole ? ` (${planned})` : ''}`;
+  return isByRole ? fact`${nodes} (${planned})` : nodes.join(', ');
 }
 
-function describeSelector(selector: TargetSelector): string {
+function describeSelector(selector: TargetSelector): FactOrText {
   switch (selector.kind) {
     case 'nodes':
-      if (selector.role === 'all') return 'all nodes';
-      return `${selector.names.join(', ')}${selector.role === undefined ? '' : ` (the ${selector.role})`}`;
+      if (selector.role === 'all') return fact`all nodes`;
+      return selector.role === undefined
+        ? selector.names.join(', ')
+        : fact`${selector.names} (the ${phrase(selector.role)})`;
     case 'role':
-      return selector.role === 'holder' ? 'the lock holder' : `the ${selector.role}`;
+      return selector.role === 'holder'
+        ? fact`the lock holder`
+        : fact`the ${phrase(selector.role)}`;
     case 'followers':
-      return 'the followers';
+      return fact`the followers`;
     case 'primary':
     case 'replicas':
       return `the ${formatClusterTarget(selector)}`;
     case 'random':
-    case 'random-clients': {
-      const noun = selector.kind === 'random' ? 'random server' : 'random client';
-      return selector.count === 1 ? `a ${noun}` : formatCount(selector.count, noun);
-    }
+      return selector.count === 1 ? fact`a random server` : fact`${selector.count} random servers`;
+    case 'random-clients':
+      return selector.count === 1 ? fact`a random client` : fact`${selector.count} random clients`;
     case 'minority':
     case 'majority':
-      return `a random ${selector.kind}`;
+      return fact`a random ${phrase(selector.kind)}`;
     case 'servers':
     case 'clients':
-      return selector.kind;
+      return phrase(selector.kind);
   }
 }
 
 /** Returns an empty string for a distribution without a maximum. */
-function formatDelay(delay: LatencyModel | null, exact = false): string {
+function formatDelay(delay: LatencyModel | null, exact = false): FactOrText {
   if (delay?.kind === 'constant') return formatTime(delay.us, exact);
-  return delay?.kind === 'uniform' ? `up to ${formatTime(delay.maxUs, exact)}` : '';
+  return delay?.kind === 'uniform' ? fact`up to ${formatTime(delay.maxUs, exact)}` : '';
 }
 
 /** Rounds to two significant digits, unless that would turn a probability below 1 into 100%. */

@@ -3,8 +3,9 @@
 // `require` section. The coverage checks detect vacuous passes: a run whose faults had no effect,
 // or in which no request succeeded, is inconclusive. service-checks.ts leads to services/.
 
+import { explainWaits } from './client-waits.ts';
 import type { History } from '../../history/index.ts';
-import { because, fact, renderViolation, type Fact } from '../../checker/index.ts';
+import { because, fact, renderViolation, factText, type Fact } from '../../checker/index.ts';
 import { checkAgreement } from './checker-agreement.ts';
 import { checkCoverage } from './coverage.ts';
 import { checkHistoryLevels } from './history-checks.ts';
@@ -64,7 +65,7 @@ export function checkRun(
     ...checkInvariants(world),
     ...levels,
     [CHECKERS_AGREE, checkAgreement(world.witness(), linearizable)],
-    [LIVENESS, checkLiveness(world, liveness, truncated)],
+    [LIVENESS, checkLiveness(world, history, liveness, truncated)],
     [QUORUM_COMMITS, checkQuorum(world)],
     [ENDS, checkEventLimit(world, liveness)],
     [
@@ -203,6 +204,7 @@ function checkQuorum(world: World): CheckResult | null {
 
 function checkLiveness(
   world: World,
+  history: History,
   liveness: LivenessPhase | null,
   truncated: boolean,
 ): CheckResult | null {
@@ -214,7 +216,11 @@ function checkLiveness(
   }
   if (liveness === null || world.readers.length === 0) return null;
   if (liveness.servedAfterUs !== null)
-    return { verdict: 'holds', sentence: liveness.describe(), procedure: 'bound after heal' };
+    return {
+      verdict: 'holds',
+      sentence: factText(liveness.describe()),
+      procedure: 'bound after heal',
+    };
   if (truncated)
     return {
       verdict: 'inconclusive',
@@ -228,9 +234,14 @@ function checkLiveness(
   if (world.isStoppedByViolation)
     return { verdict: 'inconclusive', sentence: 'the run stopped at the violation above.' };
   if (world.exemptions.tryExempt(LIVENESS)) return reportExempt(world, LIVENESS);
+  const nodes = liveness.waiting();
+  const { reasons, subject } = explainWaits(world, history, nodes);
   return {
     verdict: 'violated',
-    ...renderViolation({ kind: LIVENESS, ...fact`${liveness.describe()}` }, [
+    nodes,
+    ...(subject !== undefined && { subject }),
+    ...renderViolation({ kind: LIVENESS, ...liveness.describe() }, [
+      ...reasons,
       ...listLastErrors(world, liveness),
       ...explainBound(liveness.boundUs, scenario),
     ]),

@@ -1,5 +1,6 @@
 // A liveness failure is the absence of an event, so its evidence is the state of each server.
 
+import { CLIENT_WAIT } from './client-waits.ts';
 import { because, fact, renderViolation } from '../../checker/index.ts';
 import { CONVERGENCE } from '../model/consistency-levels.ts';
 import type { World } from '../run/world.ts';
@@ -19,7 +20,9 @@ export function withServerStates(world: World, name: string, result: CheckResult
       fact`Final state of ${world.simulation.nameOf(node)}: ${world.describe(node)}.`,
     ),
   );
-  return { ...result, ...renderViolation(anomaly, [...states, ...reasons]) };
+  const waits = reasons.filter(({ kind }) => kind === CLIENT_WAIT);
+  const others = reasons.filter(({ kind }) => kind !== CLIENT_WAIT);
+  return { ...result, ...renderViolation(anomaly, [...waits, ...states, ...others]) };
 }
 
 function isLivenessProperty({ scenario: { subject }, violations }: World, name: string): boolean {

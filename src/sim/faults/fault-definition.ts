@@ -1,3 +1,4 @@
+import type { Fact, FactOrText } from '../../util/index.ts';
 import type { Call } from '../calls/call.ts';
 import type { NodeId } from '../engine/env.ts';
 import type { RandomStream } from '../engine/random.ts';
@@ -130,9 +131,9 @@ export interface FaultDefinition<Keys extends FaultKeys = FaultKeys, Word extend
    * display.
    */
   readonly format: (
-    text: { readonly [Key in keyof Keys]: string },
+    text: { readonly [Key in keyof Keys]: FactOrText },
     action: FieldsOf<Keys>,
-  ) => string;
+  ) => Fact;
   /** Describes the fault in the past tense, after it has started: `killed n1`. */
   readonly describePast: (
     text: { readonly [Key in keyof Keys]: string },

@@ -60,3 +60,16 @@ function parameterText(parameter: Parameter): string {
     ? factText(parameter)
     : parameter.map((one) => parameterText(one)).join(', ');
 }
+
+/** Formats each value of a record. */
+export function toTexts<Key extends string>(
+  facts: Readonly<Record<Key, FactOrText>>,
+): Record<Key, string> {
+  const entries = Object.entries<FactOrText>(facts).map(([key, one]) => [key, parameterText(one)]);
+  return Object.fromEntries(entries) as Record<Key, string>;
+}
+
+/** Joins the parts with `and`. */
+export function joinFacts([first = '', ...others]: readonly FactOrText[]): FactOrText {
+  return others.reduce((list, part) => fact`${list} and ${part}`, first);
+}

@@ -1,3 +1,4 @@
+import { aboutEntry } from '../../kit/violation-subject.ts';
 import { INNER_STATE, type NodeId } from '../../../sim/index.ts';
 import { fact, factText, phrase, type Fact, type FactOrText } from '../../../checker/index.ts';
 import { getOrCreate } from '../../../util/index.ts';
@@ -175,7 +176,10 @@ export class Witness {
     if (index <= witnessed.floor)
       this.#reportMismatch(
         'answers-follow-the-log',
-        fact`${describe(witnessed)} took effect at index ${index}, but index ${witnessed.floor} had already been acknowledged to a client when it began.`,
+        aboutEntry(
+          index,
+          fact`${describe(witnessed)} took effect at index ${index}, but index ${witnessed.floor} had already been acknowledged to a client when it began.`,
+        ),
       );
     if (witnessed.failed && result.status === 'ok') this.#reportFailedWriteApplied(witnessed);
   }
@@ -232,7 +236,10 @@ export class Witness {
   #reportFailedWriteApplied(witnessed: WitnessedOperation): void {
     this.#reportMismatch(
       'failures-have-no-effect',
-      fact`${describe(witnessed)} was reported to the client as failed, but it took effect at index ${witnessed.logIndex}.`,
+      aboutEntry(
+        witnessed.logIndex,
+        fact`${describe(witnessed)} was reported to the client as failed, but it took effect at index ${witnessed.logIndex}.`,
+      ),
     );
   }
 
@@ -249,7 +256,10 @@ export class Witness {
     else if (result!.status !== status && !witnessed.repeated)
       this.#reportMismatch(
         'answers-follow-the-log',
-        fact`A client received "${phrase(status)}" for ${describe(witnessed)}, but its result at index ${logIndex} is "${phrase(result!.status)}".`,
+        aboutEntry(
+          logIndex,
+          fact`A client received "${phrase(status)}" for ${describe(witnessed)}, but its result at index ${logIndex} is "${phrase(result!.status)}".`,
+        ),
       );
     else this.#explain(logIndex);
   }
@@ -267,7 +277,10 @@ export class Witness {
     if (!this.#requiresFreshReads) return;
     this.#reportMismatch(
       'answers-follow-the-log',
-      fact`A client read ${key} = ${JSON.stringify(value)}, but the key did not have that value at index ${witnessed.floor} (the last index acknowledged before the read began) or later.`,
+      aboutEntry(
+        witnessed.floor,
+        fact`A client read ${key} = ${JSON.stringify(value)}, but the key did not have that value at index ${witnessed.floor} (the last index acknowledged before the read began) or later.`,
+      ),
     );
   }
 

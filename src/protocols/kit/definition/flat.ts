@@ -58,6 +58,8 @@ export const FLAT_NAMES = {
   liveness: {
     recovery: 'recovery',
     listPending: 'unfinished',
+    /** @internal */
+    describeWait: 'describeWait',
     countBacklog: 'countBacklog',
     readsAfterPending: 'readsAfterPending',
     quorumCore: 'core',

@@ -1,3 +1,4 @@
+import type { ViolationMessage } from '../violation-subject.ts';
 import type { NodeId, NodeProgram } from '../../../sim/index.ts';
 import type { InvariantViolation } from './checks.ts';
 
@@ -22,6 +23,8 @@ export interface ProtocolLiveness<Config = unknown, Monitor = unknown> {
    * the faults end, the run continues until the list is empty.
    */
   listPending?(monitor: Monitor): readonly InvariantViolation[];
+  /** Says what a client that was not served in time is waiting for. @internal */
+  describeWait?(monitor: Monitor, client: NodeId): ViolationMessage | null;
   /**
    * Counts the units of work that remain, such as the log entries that replicas lack. The default
    * liveness bound starts again whenever this number falls.

@@ -66,6 +66,7 @@ const GROUPS: { readonly [Name in GroupName]: Shape<NonNullable<AnyProtocolOptio
   liveness: {
     recovery: 'function?',
     listPending: 'function?',
+    describeWait: 'function?',
     countBacklog: 'function?',
     readsAfterPending: 'boolean?',
     quorumCore: 'object?',

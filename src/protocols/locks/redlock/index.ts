@@ -136,7 +136,10 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
     listDelayBounds: (config) =>
       listLockDelayBounds(config, { setting: 'ttl', maxUs: config.ttlUs }),
   },
-  liveness: { recovery },
+  liveness: {
+    describeWait: (monitor, client) => monitor.describeWait(client),
+    recovery,
+  },
   metrics: {
     definitions: METRICS,
     measure: (monitor) => ({

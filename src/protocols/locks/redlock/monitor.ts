@@ -1,6 +1,6 @@
 import { aboutLock } from '../../kit/violation-subject.ts';
 import type { NodeChange, NodeId } from '../../../sim/index.ts';
-import { fact } from '../../../checker/index.ts';
+import { fact, type Fact } from '../../../checker/index.ts';
 import { addToGroup, getOrCreate } from '../../../util/index.ts';
 import { createViolation, withBrokenAssumption } from '../../kit/violations.ts';
 import { formatMs, LockChecker, type Grant } from '../common/index.ts';
@@ -27,6 +27,8 @@ interface AttemptRecord {
   /** The keys that the attempt locks together. */
   readonly keys: readonly string[];
   extensions: number;
+  /** The number of votes that the client counted, or null while it waits for them. */
+  votes: number | null;
   readonly beganUs: number;
   grantedUs: number | null;
   ended: Timestamp | null;
@@ -161,6 +163,7 @@ export class RedlockMonitor implements RedisObserver {
       client,
       keys,
       extensions: 0,
+      votes: null,
       beganUs: this.#nowUs(),
       grantedUs: null,
       ended: null,
@@ -170,9 +173,27 @@ export class RedlockMonitor implements RedisObserver {
     });
   }
 
+  /** Describes the latest attempt of a client, unless that attempt got the lock. */
+  describeWait(client: NodeId): Fact | null {
+    const attempt = this.#attempts.get(this.#valuesByClient.get(client)?.at(-1) ?? '');
+    if (attempt?.grantedUs !== null || attempt.died !== null) return null;
+    const { keys, beganUs, votes, promisesUs } = attempt;
+    const granted = promisesUs.filter((us) => us !== undefined).length;
+    const state =
+      votes === null
+        ? fact`${granted} of ${this.#nodes.length} nodes granted it, and the client is still waiting for the outcome of the vote`
+        : fact`it counted ${votes} of ${this.#nodes.length} votes`;
+    return aboutLock(
+      keys[0]!,
+      fact`${this.#nameOf(client)} last asked for lock ${keys} at ${formatMs(beganUs)}: ${state}.`,
+    );
+  }
+
   /** Records that the client has counted the votes. `won` is true if it takes the lock. */
   decided(value: string, votes: number, validityUs: number, won: boolean): void {
-    const client = this.#attempts.get(value)?.client;
+    const attempt = this.#attempts.get(value);
+    if (attempt !== undefined) attempt.votes = votes;
+    const client = attempt?.client;
     // The nodes have granted the lock, even if the client then fails to get a token.
     if (won && client !== undefined && this.#isFenced)
       for (const [index, key] of this.#keysOf(value).entries())

@@ -1,3 +1,4 @@
+import { aboutLock } from '../../kit/violation-subject.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { fact } from '../../../checker/index.ts';
 import { createViolation } from '../../kit/violations.ts';
@@ -21,6 +22,8 @@ export class SubscriptionOrder {
   readonly #report: ReportViolation;
   /** Keyed by channel, then by client. */
   readonly #listening = new Map<string, Map<NodeId, SubscriptionTimes>>();
+  /** The lock whose releases each channel announces. */
+  readonly #keys = new Map<string, string>();
   #steps = 0;
 
   constructor(nameOf: (id: NodeId) => string, report: ReportViolation) {
@@ -45,7 +48,9 @@ export class SubscriptionOrder {
       if (since?.has(node) === false) since.set(node, this.#steps);
     } else {
       const channel = getReleaseChannel(command);
-      if (channel !== null) this.#find(channel, client)?.requested.set(node, this.#steps);
+      if (channel === null) return;
+      this.#keys.set(channel, command[3]!);
+      this.#find(channel, client)?.requested.set(node, this.#steps);
     }
   }
 
@@ -59,11 +64,13 @@ export class SubscriptionOrder {
     const listeners = [...since];
     if (listeners.some(([node, at]) => (requested.get(node) ?? 0) > at)) return;
     const nodes = listeners.map(([node]) => node);
+    const key = this.#keys.get(channel);
+    const message = fact`${this.#nameOf(client)} waits for a notification on ${channel}, but ${nodes.map((node) => this.#nameOf(node)).join(', ')} received its subscription after its last attempt.`;
     this.#report(
       createViolation(
         'no-missed-news',
         [client, ...nodes],
-        fact`${this.#nameOf(client)} waits for a notification on ${channel}, but ${nodes.map((node) => this.#nameOf(node)).join(', ')} received its subscription after its last attempt.`,
+        key === undefined ? message : aboutLock(key, message),
         [
           fact`A release in between would not be delivered to it.`,
           fact`The client must retry once after subscribing.`,

@@ -1,6 +1,6 @@
 import { aboutLock } from '../../kit/violation-subject.ts';
 import type { NodeId } from '../../../sim/index.ts';
-import { fact, type FactOrText } from '../../../checker/index.ts';
+import { fact, type FactOrText, type Fact } from '../../../checker/index.ts';
 import { getOrCreate } from '../../../util/index.ts';
 import { createViolation } from '../../kit/violations.ts';
 import { excludes, type Grant } from '../common/index.ts';
@@ -445,6 +445,6 @@ function getNodeName({ id }: Grant): string {
   return nameOf(parseGrantId(id).path);
 }
 
-function describeMode({ shared }: Grant): string {
-  return shared === true ? 'read' : 'write';
+function describeMode({ shared }: Grant): Fact {
+  return shared === true ? fact`read` : fact`write`;
 }

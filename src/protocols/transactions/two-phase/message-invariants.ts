@@ -54,7 +54,7 @@ export class MessageInvariants {
         gid,
         fact`${this.#reporter.name(from)} sent ${type} for ${record} before syncing its record to disk.`,
       ),
-      [fact`A power loss now would lose the ${kind} record that the message relies on.`],
+      [fact`A power loss now would lose the ${phrase(kind)} record that the message relies on.`],
     );
   }
 
@@ -86,7 +86,7 @@ export class MessageInvariants {
         [from],
         aboutTransaction(
           gid,
-          fact`${this.#reporter.name(from)} voted yes on ${gid} although its disk already has the ${end} record.`,
+          fact`${this.#reporter.name(from)} voted yes on ${gid} although its disk already has the ${phrase(end)} record.`,
         ),
       );
   }

@@ -101,7 +101,7 @@ export class OutcomeInvariants {
           [part.node, other.node],
           aboutTransaction(
             ghost.gid,
-            fact`${ghost.gid} ended with ${phrase(outcome)} at ${this.#reporter.name(part.node)} but with ${other.end} at ${this.#reporter.name(other.node)}.`,
+            fact`${ghost.gid} ended with ${phrase(outcome)} at ${this.#reporter.name(part.node)} but with ${phrase(other.end!)} at ${this.#reporter.name(other.node)}.`,
           ),
         );
     }
@@ -125,7 +125,7 @@ export class OutcomeInvariants {
         [this.#coordinatorOf(gid), node],
         aboutTransaction(
           gid,
-          fact`${gid} was decided as ${phrase(decision)}, but ${this.#reporter.name(node)} ended it with ${end}.`,
+          fact`${gid} was decided as ${phrase(decision)}, but ${this.#reporter.name(node)} ended it with ${phrase(end!)}.`,
         ),
       );
   }
@@ -137,7 +137,7 @@ export class OutcomeInvariants {
         [node],
         aboutTransaction(
           gid,
-          fact`${gid} was decided as ${phrase(decision)}, but ${this.#reporter.name(node)} had made a heuristic decision to ${heuristicOutcome}.`,
+          fact`${gid} was decided as ${phrase(decision)}, but ${this.#reporter.name(node)} had made a heuristic decision to ${phrase(heuristicOutcome!)}.`,
         ),
       );
   }

@@ -1,3 +1,4 @@
+import { toTexts, fact } from '../../../util/index.ts';
 import type { RandomStream } from '../../engine/random.ts';
 import type { TargetSelector } from '../target-selector.ts';
 import { defineFault, RANDOM_SERVER, RANDOM_CLIENT, SERVERS } from '../fault-definition.ts';
@@ -34,7 +35,7 @@ export const CLOCKS = {
           drift();
         };
       }),
-    format: ({ target, ppm }) => `skew the clock rate of ${target} by ${ppm} ppm`,
+    format: ({ target, ppm }) => fact`skew the clock rate of ${target} by ${ppm} ppm`,
     describePast: ({ target }, { ppm }) =>
       `made the clocks of ${target} run ${Number((Math.abs(ppm) / 10_000).toPrecision(2))}% ${ppm < 0 ? 'slow' : 'fast'}`,
     nemesisEntries: {
@@ -68,7 +69,7 @@ export const CLOCKS = {
         context.world.simulation.observer?.onNodeChange?.(node, 'clock-step');
         return NO_OP;
       }),
-    format: ({ target, by }) => `step the wall clock of ${target} by ${by}`,
+    format: ({ target, by }) => fact`step the wall clock of ${target} by ${by}`,
     describePast: ({ target, by }) => `stepped the wall clock of ${target} by ${by}`,
     nemesisEntries: {
       'clock-step': {
@@ -104,7 +105,7 @@ export const CLOCKS = {
           if (hit.holds.frozen.release(hit.node)) setFrozen(hit, false);
         };
       }),
-    format: ({ target }) => `freeze the clocks of ${target}`,
+    format: ({ target }) => fact`freeze the clocks of ${target}`,
     describePast: ({ target }) => `froze the clocks of ${target}`,
     nemesisEntries: {
       'clock-freeze': {
@@ -129,7 +130,7 @@ export const CLOCKS = {
       complete();
       return { targets: world.servers, end: NO_OP, endAmong: NO_OP };
     },
-    format: (text) => `start ${describeStart(text)}`,
+    format: (text) => fact`start ${describeStart(toTexts(text))}`,
     describePast: (text) => `started ${describeStart(text)}`,
   }),
   'extend-duration': defineFault({
@@ -148,7 +149,7 @@ export const CLOCKS = {
       complete();
       return { targets: world.servers, end: NO_OP, endAmong: NO_OP };
     },
-    format: (text) => `extend the run by ${text.extendBy}`,
+    format: (text) => fact`extend the run by ${text.extendBy}`,
     describePast: (text) => `extended the run by ${text.extendBy}`,
   }),
 };

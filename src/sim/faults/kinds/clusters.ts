@@ -1,3 +1,4 @@
+import { toTexts, fact } from '../../../util/index.ts';
 import { Primaries } from '../../primaries/primaries.ts';
 import { defineFault, type FaultContext } from '../fault-definition.ts';
 import { omittableKey, requiredKey } from '../fault-keys.ts';
@@ -25,7 +26,7 @@ export const CLUSTERS = {
       complete();
       return { targets: request === null ? [] : [request.primary], end: NO_OP, endAmong: NO_OP };
     },
-    format: ({ target }) => `fail over from ${target}`,
+    format: ({ target }) => fact`fail over from ${target}`,
     describePast: ({ target }, _action, { effect }) =>
       `requested a failover from ${target}${effect > 0 ? '' : ' (there was none)'}`,
   }),
@@ -70,7 +71,7 @@ export const CLUSTERS = {
       return { targets: [source], end, endAmong: end };
     },
     format: ({ target, key }) =>
-      `move ${key === '' ? 'a slot' : `the slot of ${quoteRequest(key)}`} away from ${target}`,
+      fact`move ${key === '' ? 'a slot' : fact`the slot of ${quoteRequest(toTexts({ key }).key)}`} away from ${target}`,
     describePast: ({ target }, _action, { details }) =>
       details === undefined ? `tried to move a slot away from ${target}` : `moved ${details}`,
     effectUnit: () => ['slot', 'moved'],

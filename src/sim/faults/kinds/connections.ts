@@ -1,3 +1,4 @@
+import { toTexts, fact } from '../../../util/index.ts';
 import type { WriteDelay } from '../../tcp/simulated-tcp.ts';
 import type { TcpEnd } from '../../tcp/tcp-end.ts';
 import {
@@ -47,7 +48,7 @@ export const CONNECTIONS = {
         middlebox.reset(client);
         return undefined;
       }),
-    format: (text, action) => `reset ${describePlan(text, action)}`,
+    format: (text, action) => fact`reset ${describePlan(toTexts(text), action)}`,
     describePast: (text, action, outcome) => `reset ${describeHit(text, action, outcome)}`,
     effectUnit: () => ['connection', 'reset'],
   }),
@@ -63,7 +64,7 @@ export const CONNECTIONS = {
         middlebox.close(client);
         return undefined;
       }),
-    format: (text, action) => `close ${describePlan(text, action)}`,
+    format: (text, action) => fact`close ${describePlan(toTexts(text), action)}`,
     describePast: (text, action, outcome) => `closed ${describeHit(text, action, outcome)}`,
     effectUnit: () => ['connection', 'closed'],
   }),
@@ -79,7 +80,7 @@ export const CONNECTIONS = {
         middlebox.forget(client);
         return undefined;
       }),
-    format: (text, action) => `leave ${describePlan(text, action)} half-open`,
+    format: (text, action) => fact`leave ${describePlan(toTexts(text), action)} half-open`,
     describePast: (text, action, outcome) =>
       `silently cut ${describeHit(text, action, outcome)}, leaving it half-open`,
     effectUnit: () => ['connection', 'left half-open'],
@@ -98,7 +99,7 @@ export const CONNECTIONS = {
     },
     begin: dropConnections,
     format: (text, action) =>
-      `drop all packets of ${describePlan(text, action)}${text.extendBy === '' ? '' : ` (up to ${text.extendBy} longer while open)`}`,
+      fact`drop all packets of ${describePlan(toTexts(text), action)}${text.extendBy === '' ? '' : fact` (up to ${text.extendBy} longer while open)`}`,
     describePast: (text, action, outcome) =>
       `dropped all packets of ${describeHit(text, action, outcome)}`,
     effectUnit: () => ['connection', 'dropped'],
@@ -139,7 +140,8 @@ export const CONNECTIONS = {
       });
       return { targets: scope.from, end, endAmong: end };
     },
-    format: (text) => `drop connections${describeRoute(text)} that are idle for ${text.idle}`,
+    format: (text) =>
+      fact`drop connections${describeRoute(toTexts(text))} that are idle for ${text.idle}`,
     describePast: (text) =>
       `silently dropped connections${describeRoute(text)} that were idle for ${text.idle}`,
     effectUnit: () => ['connection', 'left half-open'],
@@ -173,7 +175,7 @@ export const CONNECTIONS = {
           : `the response of ${name} to ${quoteRequest(request.text)}`;
       return { targets: [server], end, endAmong: end };
     },
-    format: (text) => `delay ${describeResponses(text)}`,
+    format: (text) => fact`delay ${describeResponses(toTexts(text))}`,
     describePast: (text, _action, { details }) =>
       `delayed ${details === undefined ? describeResponses(text) : `${details} by ${text.delay}`}`,
     effectUnit: () => ['write', 'delayed'],
@@ -196,7 +198,8 @@ export const CONNECTIONS = {
       );
       return { targets: scope.from, end, endAmong: end };
     },
-    format: (text) => `add up to ${text.delay} of jitter to all connections${describeRoute(text)}`,
+    format: (text) =>
+      fact`add up to ${text.delay} of jitter to all connections${describeRoute(toTexts(text))}`,
     describePast: (text) =>
       `added up to ${text.delay} of jitter to all connections${describeRoute(text)}`,
     effectUnit: () => ['write', 'delayed'],

@@ -1,3 +1,4 @@
+import { fact } from '../../../util/index.ts';
 import type { DiskFault } from '../../storage/disk-array.ts';
 import {
   defineFault,
@@ -24,7 +25,7 @@ export const DISKS = {
           context.world.disks.loseDisk(hit.node);
         }),
       ),
-    format: ({ target }) => `wipe the disk of ${target}`,
+    format: ({ target }) => fact`wipe the disk of ${target}`,
     describePast: ({ target }) => `wiped the disk of ${target}`,
     holdsTargets: true,
     nemesisEntries: {
@@ -52,7 +53,7 @@ export const DISKS = {
     seenInLane: true,
     begin: ({ target, file, nth }, context) =>
       applyToTargets(target, context, (hit) => damageRecord(hit, file, nth)),
-    format: ({ target }) => `damage a synced record on ${target}`,
+    format: ({ target }) => fact`damage a synced record on ${target}`,
     describePast: ({ target }, _action, { targets, details }) =>
       `damaged ${(targets.length === 1 ? details : undefined) ?? 'a synced record'} on ${target}`,
     nemesisEntries: {
@@ -90,7 +91,7 @@ export const DISKS = {
         hit.effect.count += 1;
         return keepDown(hit);
       }),
-    format: ({ target, to }) => `restore the disk of ${target} to its state at ${to}`,
+    format: ({ target, to }) => fact`restore the disk of ${target} to its state at ${to}`,
     describePast: ({ target, to }) => `restored the disk of ${target} to its state at ${to}`,
   }),
   'slow-disk': defineFault({
@@ -99,7 +100,7 @@ export const DISKS = {
     keys: { target: TARGET, factor: requiredKey('factor', 'factor', 'the slowdown factor') },
     begin: ({ target, factor }, context) =>
       applyToTargets(target, context, (hit) => addDiskFault(hit, { slowdown: factor })),
-    format: ({ target, factor }) => `slow down the disk of ${target} ${factor}x`,
+    format: ({ target, factor }) => fact`slow down the disk of ${target} ${factor}x`,
     describePast: ({ target, factor }) => `slowed down the disk of ${target} ${factor}x`,
     effectUnit: () => ['fsync', 'delayed'],
     nemesisEntries: {
@@ -115,7 +116,7 @@ export const DISKS = {
     keys: { target: TARGET },
     begin: ({ target }, context) =>
       applyToTargets(target, context, (hit) => addDiskFault(hit, { stalled: true })),
-    format: ({ target }) => `stall the disk of ${target}`,
+    format: ({ target }) => fact`stall the disk of ${target}`,
     describePast: ({ target }) => `stalled the disk of ${target}`,
     effectUnit: () => ['fsync', 'blocked'],
     nemesisEntries: {
@@ -148,7 +149,7 @@ export const DISKS = {
           restart();
         };
       }),
-    format: ({ target }) => `fail fsync calls on ${target}`,
+    format: ({ target }) => fact`fail fsync calls on ${target}`,
     describePast: ({ target }) => `injected disk errors on ${target}`,
     effectUnit: () => ['fsync', 'failed'],
     nemesisEntries: {
@@ -168,7 +169,7 @@ export const DISKS = {
     keys: { target: requiredKey('target', 'target', 'the services whose disks are full') },
     begin: ({ target }, context) =>
       applyToTargets(target, context, (hit) => addDiskFault(hit, { isFull: true })),
-    format: ({ target }) => `fill the disk of ${target}`,
+    format: ({ target }) => fact`fill the disk of ${target}`,
     describePast: ({ target }) => `filled the disk of ${target}`,
     effectUnit: () => ['write', 'failed'],
   }),

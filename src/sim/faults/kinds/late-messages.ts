@@ -1,3 +1,4 @@
+import { fact, factText, joinFacts, type Fact, type FactOrText } from '../../../util/index.ts';
 import type { RandomStream } from '../../engine/random.ts';
 import { createLatencySampler } from '../../network/latency.ts';
 import type { LateRule } from '../../network/link.ts';
@@ -65,8 +66,8 @@ export const LATE_MESSAGES = {
         }),
       };
     },
-    format: (text, action) => `deliver ${describeMessages(text, action)}`,
-    describePast: (text, action) => `delivered ${describeMessages(text, action)}`,
+    format: (text, action) => fact`deliver ${describeMessages(text, action)}`,
+    describePast: (text, action) => `delivered ${factText(describeMessages(text, action))}`,
     effectUnit: () => ['message', 'delivered late'],
     nemesisEntries: {
       late: defineEntry('1% to 10% of the messages between servers arrive late', (stream) => ({
@@ -120,15 +121,16 @@ function defineEntry(
 
 /** For example, `copies of 40% of messages from clients to servers up to 2 s late`. */
 function describeMessages(
-  text: Readonly<Record<keyof typeof KEYS, string>>,
+  text: Readonly<Record<keyof typeof KEYS, FactOrText>>,
   { reorderPpm, duplicatePpm, types, except, delay }: LateFields,
-): string {
+): Fact {
   const shares = [
     ...(reorderPpm > 0 ? [text.reorder] : []),
-    ...(duplicatePpm > 0 ? [`copies of ${text.duplicate}`] : []),
+    ...(duplicatePpm > 0 ? [fact`copies of ${text.duplicate}`] : []),
   ];
-  const messages = types === null ? 'messages' : `${text.types} messages`;
-  const exceptions = except === null ? '' : ` (except ${text.except})`;
-  const length = delay?.kind === 'constant' ? `${text.delay} late` : `late by ${text.delay}`;
-  return `${shares.join(' and ')} of ${messages}${exceptions} from ${text.from} to ${text.to} ${length}`;
+  const messages = types === null ? fact`messages` : fact`${text.types} messages`;
+  const exceptions = except === null ? '' : fact` (except ${text.except})`;
+  const length =
+    delay?.kind === 'constant' ? fact`${text.delay} late` : fact`late by ${text.delay}`;
+  return fact`${joinFacts(shares)} of ${messages}${exceptions} from ${text.from} to ${text.to} ${length}`;
 }

@@ -1,3 +1,11 @@
+import {
+  fact,
+  factText,
+  phrase,
+  joinFacts,
+  type Fact,
+  type FactOrText,
+} from '../../../util/index.ts';
 import type { RandomStream } from '../../engine/random.ts';
 import { createLatencySampler } from '../../network/latency.ts';
 import {
@@ -80,7 +88,7 @@ export const MESSAGES = {
       };
     },
     format: (text, action) => describeRule(text, action, 'verb'),
-    describePast: (text, action) => describeRule(text, action, 'past'),
+    describePast: (text, action) => factText(describeRule(text, action, 'past')),
     effectUnit: (action) => {
       const [only, ...others] = action === undefined ? [] : listOperations(action);
       return ['message', only === undefined || others.length > 0 ? 'affected' : only.past];
@@ -137,7 +145,7 @@ export const MESSAGES = {
         }),
       };
     },
-    format: ({ from, to }) => `hold back messages from ${from} to ${to}`,
+    format: ({ from, to }) => fact`hold back messages from ${from} to ${to}`,
     describePast: ({ from, to }) => `held back messages from ${from} to ${to}`,
     effectUnit: () => ['message', 'delayed'],
     nemesisEntries: {
@@ -190,8 +198,8 @@ export const MESSAGES = {
     },
     format: ({ type, nth, from, to, arrives }, { arrivesUs }) =>
       arrivesUs.length === 0
-        ? `drop ${type} #${nth} from ${from} to ${to}`
-        : `deliver ${type} #${nth} from ${from} to ${to} at ${arrives}`,
+        ? fact`drop ${type} #${nth} from ${from} to ${to}`
+        : fact`deliver ${type} #${nth} from ${from} to ${to} at ${arrives}`,
     describePast: ({ type, nth, from, to, arrives }, { arrivesUs }) =>
       arrivesUs.length === 0
         ? `dropped ${type} #${nth} from ${from} to ${to}`
@@ -217,18 +225,21 @@ function listOperations(action: MessagesFields): readonly (typeof OPERATIONS)[nu
 
 /** For example, `drop 41% and duplicate 5% of messages from n1 to servers`. */
 function describeRule(
-  text: Readonly<Record<keyof typeof MESSAGES_KEYS, string>>,
+  text: Readonly<Record<keyof typeof MESSAGES_KEYS, FactOrText>>,
   action: MessagesFields,
   tense: 'verb' | 'past',
-): string {
-  const parts = listOperations(action).map(
-    (operation) =>
-      `${operation[tense]} ${operation.verb === 'delay' ? 'all' : text[operation.verb]}`,
+): Fact {
+  const parts = listOperations(action).map((operation) =>
+    operation.verb === 'delay'
+      ? fact`${phrase(operation[tense])} all`
+      : fact`${phrase(operation[tense])} ${text[operation.verb]}`,
   );
-  const messages = action.types === null ? 'messages' : `${text.types} messages`;
-  const preposition = action.delay === null ? ' of' : '';
-  const length = text.delay === '' ? '' : ` by ${text.delay}`;
-  return `${parts.join(' and ')}${preposition} ${messages} from ${text.from} to ${text.to}${length}`;
+  const messages = action.types === null ? fact`messages` : fact`${text.types} messages`;
+
+  const length = text.delay === '' ? '' : fact` by ${text.delay}`;
+  return action.delay === null
+    ? fact`${joinFacts(parts)} of ${messages} from ${text.from} to ${text.to}`
+    : fact`${joinFacts(parts)} ${messages} from ${text.from} to ${text.to}${length}`;
 }
 
 function defineServerEntry(

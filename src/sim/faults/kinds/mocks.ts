@@ -1,3 +1,4 @@
+import { toTexts, fact } from '../../../util/index.ts';
 import { ConnectionScope } from '../connection-faults.ts';
 import { defineFault } from '../fault-definition.ts';
 import { omittableKey, optionalKey, requiredKey } from '../fault-keys.ts';
@@ -36,7 +37,7 @@ export const MOCKS = {
       };
       return { targets: scope.to, end, endAmong: end };
     },
-    format: (text) => `make ${describeResponse(text)}`,
+    format: (text) => fact`make ${describeResponse(toTexts(text))}`,
     describePast: (text) => `made ${describeResponse(text)}`,
     effectUnit: () => ['request', 'refused'],
   }),

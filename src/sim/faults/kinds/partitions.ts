@@ -1,3 +1,4 @@
+import { fact } from '../../../util/index.ts';
 import type { NodeId } from '../../engine/env.ts';
 import {
   bridge,
@@ -56,7 +57,7 @@ export const PARTITIONS = {
       if (names.length > 0 && names.join('|') !== groups.join('|')) details.groups = names;
       return cut(context, splitGroups(ids), ids.flat());
     },
-    format: ({ groups }) => `partition ${groups}`,
+    format: ({ groups }) => fact`partition ${groups}`,
     describePast: ({ groups }) => `partitioned ${groups}`,
     effectUnit: () => DROPPED,
   }),
@@ -69,7 +70,7 @@ export const PARTITIONS = {
       const targets = resolveTarget(context.world, target, context.stream);
       return cut(context, isolateFromAll(context.world, targets), targets);
     },
-    format: ({ target }) => `isolate ${target}`,
+    format: ({ target }) => fact`isolate ${target}`,
     describePast: ({ target }) => `isolated ${target}`,
     effectUnit: () => DROPPED,
     nemesisEntries: {
@@ -103,7 +104,7 @@ export const PARTITIONS = {
       const groups = [order.slice(0, half), order.slice(half)];
       return cut(context, splitGroups(groups), groups[0]!);
     },
-    format: () => 'partition the network into two random halves',
+    format: () => fact`partition the network into two random halves`,
     describePast: (_text, _action, { targets }) =>
       `partitioned ${targets.join(', ')} from the other half`,
     effectUnit: () => DROPPED,
@@ -121,7 +122,7 @@ export const PARTITIONS = {
       const order = context.stream.shuffle(getLinkedNodes(context.world));
       return cut(context, bridge(order), order);
     },
-    format: () => 'partition the network into two halves with one bridge node',
+    format: () => fact`partition the network into two halves with one bridge node`,
     describePast: (_text, _action, { targets }) => describeBridge(targets),
     effectUnit: () => DROPPED,
     nemesisEntries: {
@@ -141,7 +142,7 @@ export const PARTITIONS = {
       const order = context.stream.shuffle(getLinkedNodes(context.world));
       return cut(context, majorityRing(order), order);
     },
-    format: () => 'partition the network into a ring of majorities',
+    format: () => fact`partition the network into a ring of majorities`,
     describePast: (_text, _action, { targets }) =>
       `partitioned the network into a ring of majorities (${targets.join(', ')})`,
     effectUnit: () => DROPPED,
@@ -162,7 +163,7 @@ export const PARTITIONS = {
       const others = to.filter((node) => !from.includes(node));
       return cut(context, oneWay(from, others), from);
     },
-    format: ({ from, to }) => `block messages from ${from} to ${to} (one way)`,
+    format: ({ from, to }) => fact`block messages from ${from} to ${to} (one way)`,
     describePast: ({ from, to }) => `blocked messages from ${from} to ${to} (one way)`,
     effectUnit: () => DROPPED,
     nemesisEntries: {
@@ -191,7 +192,7 @@ export const PARTITIONS = {
       const pairs = kept.map(([a, b]) => [findNode(world, a), findNode(world, b)] as const);
       return cut(context, onlyLinks(getLinkedNodes(world), pairs), getLinkedNodes(world));
     },
-    format: ({ links }) => `cut all links except ${links}`,
+    format: ({ links }) => fact`cut all links except ${links}`,
     describePast: ({ links }) => `cut all links except ${links}`,
     effectUnit: () => DROPPED,
   }),
@@ -204,7 +205,8 @@ export const PARTITIONS = {
       healed: requiredKey('duration', 'healedUs', 'the time between disconnections'),
     },
     begin: flap,
-    format: ({ target, cut, healed }) => `repeatedly isolate ${target} (${cut} off, ${healed} on)`,
+    format: ({ target, cut, healed }) =>
+      fact`repeatedly isolate ${target} (${cut} off, ${healed} on)`,
     describePast: ({ target, cut, healed }) =>
       `repeatedly isolated ${target} (${cut} off, ${healed} on)`,
     effectUnit: () => DROPPED,

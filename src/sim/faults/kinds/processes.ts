@@ -1,6 +1,7 @@
 // Overview: The kinds of faults, grouped by the resource that they affect. Each definition holds
 // its keys, its description and its effect, from which the schema and reports are derived.
 
+import { fact, type FactOrText } from '../../../util/index.ts';
 import { findTcp, quoteRequest } from '../connection-faults.ts';
 import { defineFault, LEADER, RANDOM_SERVER, RANDOM_CLIENT } from '../fault-definition.ts';
 import { omittableKey, requiredKey, optionalKey } from '../fault-keys.ts';
@@ -47,7 +48,7 @@ export const PROCESSES = {
           hit.host.crash('process-kill');
         }),
       ),
-    format: ({ target, inFlight }) => `kill ${target}${describeInFlight(inFlight)}`,
+    format: ({ target, inFlight }) => fact`kill ${target}${describeInFlight(inFlight)}`,
     describePast: ({ target }, _action, { effect, details }) =>
       effect > 0
         ? `killed ${target}${details === undefined ? '' : ` ${details}`}`
@@ -96,7 +97,7 @@ export const PROCESSES = {
     begin: ({ target, graceUs }, context) =>
       stopTogether(resolveTarget(context.world, target, context.stream), graceUs, context),
     format: ({ target, grace }) =>
-      `send SIGTERM to ${target}${grace === '' ? '' : ` (SIGKILL after ${grace})`}`,
+      fact`send SIGTERM to ${target}${grace === '' ? '' : fact` (SIGKILL after ${grace})`}`,
     describePast: ({ target }, _action, { effect, shutdowns }) =>
       effect > 0
         ? `sent SIGTERM to ${target}${describeShutdowns(shutdowns)}`
@@ -121,7 +122,7 @@ export const PROCESSES = {
     takesDown: true,
     begin: ({ target, graceUs }, context) =>
       stopInTurn(resolveTarget(context.world, target, context.stream), graceUs, context),
-    format: ({ target, grace }) => `redeploy ${target} (SIGKILL after ${grace})`,
+    format: ({ target, grace }) => fact`redeploy ${target} (SIGKILL after ${grace})`,
     describePast: ({ target }, _action, { shutdowns }) =>
       `redeployed ${target} with SIGTERM${describeShutdowns(shutdowns)}`,
   }),
@@ -146,7 +147,7 @@ export const PROCESSES = {
           if (wasDown && lost > 0) hit.effect.count += 1;
         }),
       ),
-    format: ({ target, inFlight }) => `cut power to ${target}${describeInFlight(inFlight)}`,
+    format: ({ target, inFlight }) => fact`cut power to ${target}${describeInFlight(inFlight)}`,
     describePast: ({ target }, _action, { effect, details }) =>
       effect > 0
         ? `cut power to ${target}${details === undefined ? '' : ` ${details}`}`
@@ -178,7 +179,7 @@ export const PROCESSES = {
           hit.host.crash('process-kill', `killed ${reason}`);
         }),
       ),
-    format: ({ target, nth }) => `kill ${target} before file change ${nth}`,
+    format: ({ target, nth }) => fact`kill ${target} before file change ${nth}`,
     describePast: ({ target }, _action, { details }) =>
       `killed ${target} ${details ?? 'during a file change'}`,
     nemesisEntries: {
@@ -204,7 +205,7 @@ export const PROCESSES = {
           context.world.disks.powerLoss(hit.node, `power loss ${reason}`);
         }),
       ),
-    format: ({ target, nth }) => `cut power to ${target} before file change ${nth}`,
+    format: ({ target, nth }) => fact`cut power to ${target} before file change ${nth}`,
     describePast: ({ target }, _action, { details }) =>
       `cut power to ${target} ${details ?? 'during a file change'}`,
     nemesisEntries: {
@@ -226,7 +227,7 @@ export const PROCESSES = {
     seenInLane: true,
     begin: ({ target, restarts }, context) =>
       applyToTargets(target, context, (hit) => beginCrashLoop(hit, restarts)),
-    format: ({ target, restarts }) => `restart ${target} ${restarts}x, then cut its power`,
+    format: ({ target, restarts }) => fact`restart ${target} ${restarts}x, then cut its power`,
     describePast: ({ target, restarts }, _action, { effect }) =>
       effect > 0
         ? `restarted ${target} ${restarts}x, then cut its power`
@@ -254,7 +255,7 @@ export const PROCESSES = {
           if (holds.paused.release(node)) host.resume();
         };
       }),
-    format: ({ target }) => `pause ${target}`,
+    format: ({ target }) => fact`pause ${target}`,
     describePast: ({ target }, _action, { effect }) =>
       `paused ${target}${effect > 0 ? '' : ' (already paused or down)'}`,
     holdsTargets: true,
@@ -290,7 +291,7 @@ export const PROCESSES = {
         if (host.status !== 'down' && host.timers.fireNow(timer)) effect.count += 1;
         return NO_OP;
       }),
-    format: ({ target, timer }) => `fire timer ${timer} on ${target}`,
+    format: ({ target, timer }) => fact`fire timer ${timer} on ${target}`,
     describePast: ({ target, timer }) => `fired timer ${timer} on ${target}`,
   }),
   wake: defineFault({
@@ -305,7 +306,7 @@ export const PROCESSES = {
         if (host.status !== 'down' && host.tasks.wakeFirst()) effect.count += 1;
         return NO_OP;
       }),
-    format: ({ target }) => `end the next sleep or timeout on ${target}`,
+    format: ({ target }) => fact`end the next sleep or timeout on ${target}`,
     describePast: ({ target }) => `ended a sleep or timeout on ${target}`,
   }),
 };
@@ -341,8 +342,8 @@ function unsend({ world, node, request, effect }: TargetNode): void {
   effect.details = `just before it ${verb} ${quoteRequest(request.text)}`;
 }
 
-function describeInFlight(inFlight: string): string {
-  return inFlight === 'lost' ? ' just before that message leaves' : '';
+function describeInFlight(inFlight: FactOrText): FactOrText {
+  return inFlight === 'lost' ? fact` just before that message leaves` : '';
 }
 
 function describeHeldDown(target: string): string {

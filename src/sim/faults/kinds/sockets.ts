@@ -1,7 +1,7 @@
 import { defineFault, RANDOM_SERVER } from '../fault-definition.ts';
 import { requiredKey } from '../fault-keys.ts';
 import { NO_OP, applyToTargets } from '../node-faults.ts';
-import { FAULT_ALIASES } from '../../../util/index.ts';
+import { FAULT_ALIASES, fact } from '../../../util/index.ts';
 
 /** Connection and DNS faults, for programs that use TCP. */
 export const SOCKETS = {
@@ -16,7 +16,7 @@ export const SOCKETS = {
         effect.count += host.sockets?.resetConnections() ?? 0;
         return NO_OP;
       }),
-    format: ({ target }) => `reset all connections of ${target}`,
+    format: ({ target }) => fact`reset all connections of ${target}`,
     describePast: ({ target }) => `reset all connections of ${target}`,
     effectUnit: () => ['connection', 'reset'],
     nemesisEntries: {
@@ -35,7 +35,7 @@ export const SOCKETS = {
         host.sockets?.setDnsFailure(effect, true);
         return () => host.sockets?.setDnsFailure(effect, false);
       }),
-    format: ({ target }) => `fail DNS lookups on ${target}`,
+    format: ({ target }) => fact`fail DNS lookups on ${target}`,
     describePast: ({ target }) => `broke DNS on ${target}`,
     effectUnit: () => ['lookup', 'failed'],
     nemesisEntries: {

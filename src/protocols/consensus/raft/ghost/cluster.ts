@@ -1,4 +1,4 @@
-import { fact, type Fact } from '../../../../util/index.ts';
+import { fact, phrase, type Fact } from '../../../../util/index.ts';
 import type { NodeId } from '../../../../sim/index.ts';
 import { isMember } from '../membership.ts';
 import type { RaftView } from '../observer.ts';
@@ -112,7 +112,7 @@ export class Cluster {
       node === undefined
         ? []
         : [
-            fact`${this.#reporter.name(node.id)}: ${node.inert ? fact`inert` : node.role} t${node.currentTerm}, log ends at ${node.log.lastIndex} (t${node.log.lastTerm}), commit ${node.commitIndex}`,
+            fact`${this.#reporter.name(node.id)}: ${node.inert ? fact`inert` : phrase(node.role)} t${node.currentTerm}, log ends at ${node.log.lastIndex} (t${node.log.lastTerm}), commit ${node.commitIndex}`,
           ],
     );
   }

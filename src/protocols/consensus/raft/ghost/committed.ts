@@ -51,7 +51,7 @@ export class Committed {
   describe(index: number): Fact {
     const entry = this.#entries[index];
     if (entry === undefined) return fact`no server is known to have committed index ${index}`;
-    return fact`index ${index} ("${this.#reporter.text(entry)}", term ${entry.term}) was committed by ${this.#reporter.name(this.#by[index]!)} in term ${this.#inTerm[index]}`;
+    return fact`index ${index} ("${this.#reporter.text(entry)}", term ${entry.term}) was committed by ${this.#reporter.name(this.#by[index]!)} in term ${this.#inTerm[index]!}`;
   }
 
   restarted(node: RaftView): void {

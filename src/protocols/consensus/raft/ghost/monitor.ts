@@ -3,7 +3,7 @@
 
 import { aboutElection, aboutEntry } from '../../../kit/violation-subject.ts';
 import { INNER_STATE, type NodeId } from '../../../../sim/index.ts';
-import { fact } from '../../../../checker/index.ts';
+import { fact, phrase } from '../../../../checker/index.ts';
 import {
   ConsensusStatistics,
   KeyValueMachine,
@@ -69,7 +69,7 @@ class ReadFreshness {
         ),
         [
           fact`the latest acknowledgement came from ${this.#acknowledgedBy < 0 ? fact`no server` : this.#reporter.name(this.#acknowledgedBy)} in term ${this.#acknowledgedTerm}`,
-          fact`${this.#reporter.name(node.id)} is ${node.role} of term ${node.currentTerm}`,
+          fact`${this.#reporter.name(node.id)} is ${phrase(node.role)} of term ${node.currentTerm}`,
         ],
       );
     if (leased && this.#elections.highestLeaderTerm > node.currentTerm)

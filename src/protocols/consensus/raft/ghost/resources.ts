@@ -1,5 +1,5 @@
 import { INNER_STATE, type NodeId } from '../../../../sim/index.ts';
-import { fact, type Fact } from '../../../../checker/index.ts';
+import { fact, phrase, type Fact } from '../../../../checker/index.ts';
 import type { RaftConfig } from '../config.ts';
 import type { Entry } from '../entry.ts';
 import type { AppendEntries } from '../messages.ts';
@@ -84,7 +84,7 @@ export class Resources {
     this.#reporter.violated(
       'resources-are-bounded',
       [node.id],
-      fact`${this.#reporter.name(node.id)}, ${node.role} of term ${node.currentTerm}, ${what}.`,
+      fact`${this.#reporter.name(node.id)}, ${phrase(node.role)} of term ${node.currentTerm}, ${what}.`,
       [fact`unbounded growth eventually crashes the process`],
     );
   }

@@ -1,6 +1,7 @@
+import { joinFacts } from '../../../../util/index.ts';
 import { aboutLock } from '../../../kit/violation-subject.ts';
 import type { NodeId } from '../../../../sim/index.ts';
-import { fact, type FactOrText } from '../../../../checker/index.ts';
+import { fact } from '../../../../checker/index.ts';
 import { createViolation } from '../../../kit/violations.ts';
 import type { ReportViolation } from '../../../kit/protocol.ts';
 import type { KeyLifetimes } from '../key-lifetimes.ts';
@@ -41,7 +42,7 @@ export class LockSets {
         [node],
         aboutLock(
           missing[0]!,
-          fact`${this.#nameOf(node)} has lock ${joinKeys(present)} but not ${joinKeys(missing)} for an attempt that locks ${joinKeys(keys)} together.`,
+          fact`${this.#nameOf(node)} has lock ${joinFacts(present)} but not ${joinFacts(missing)} for an attempt that locks ${joinFacts(keys)} together.`,
         ),
         [
           fact`Locks that are acquired together must be set, extended and released atomically, by one script.`,
@@ -50,8 +51,4 @@ export class LockSets {
       ),
     );
   }
-}
-
-function joinKeys(keys: readonly FactOrText[]): FactOrText {
-  return keys.reduce((list, key) => fact`${list} and ${key}`);
 }

@@ -194,8 +194,10 @@ export class LockRecipe extends RevocableRecipe {
     const sequence = parseSequence(path);
     const predecessor = parseSequence(blocker);
     const owner = parseOwner(blocker);
-    const target = owner === null ? `${predecessor}` : `${predecessor} of ${owner}`;
-    const summary = fact`waits for lock ${key} with znode ${sequence} and watches znode ${target}`;
+    const summary =
+      owner === null
+        ? fact`waits for lock ${key} with znode ${sequence} and watches znode ${predecessor}`
+        : fact`waits for lock ${key} with znode ${sequence} and watches znode ${predecessor} of ${owner}`;
     this.env.mark('watching', markSummary({ key, sequence, predecessor }, summary));
   }
 

@@ -1,4 +1,4 @@
-import { fact, markText } from '../../../../util/index.ts';
+import { fact, markText, phrase } from '../../../../util/index.ts';
 import type { NodeId } from '../../../../sim/index.ts';
 import { BrokerState, type Half } from './broker-state.ts';
 import type { EndTx, SendHalf, SendHalfReply } from '../messages.ts';
@@ -200,6 +200,9 @@ export abstract class HalfStore extends MirroredNode {
   /** Raises an alert for an operator. Scenarios see it as the mark `alert`. */
   protected alarm(key: string, reason: string): void {
     this.observer?.alarmed(key);
-    this.env.mark('alert', markText({ key, reason }, fact`raises an alert for ${key}: ${reason}`));
+    this.env.mark(
+      'alert',
+      markText({ key, reason }, fact`raises an alert for ${key}: ${phrase(reason)}`),
+    );
   }
 }
