@@ -1,6 +1,3 @@
-import { OK } from '../../history/index.ts';
-import { loadTiers } from '../../protocols/catalogue.ts';
-import type { TiersConfig } from '../../protocols/tiers/config.ts';
 import type { RunResult, Scenario } from '../../scenario/index.ts';
 import { binSeries, type TimeBins } from '../text/series-peaks.ts';
 import {
@@ -20,11 +17,7 @@ export interface LoadData {
   readonly isOpenLoop: boolean;
   readonly requests: BinnedRequests;
   readonly keys: readonly KeySuccess[];
-  /** The most frequent error of the requests that did not succeed, or null if there is none. */
-  readonly mainError: string | null;
   readonly stations: readonly StationData[];
-  /** The most requests that each service accepts at once: its threads and its queue. */
-  readonly threadLimits: readonly { readonly node: number; readonly limit: number }[];
 }
 
 /** A node with a capacity, with one value per bin. */
@@ -34,7 +27,6 @@ interface StationData {
   /** The number of slots divided by the mean service time. */
   readonly capacityPerSecond: number;
   readonly waiting: readonly number[];
-  readonly queueLimit: number | null;
 }
 
 /** A closed-loop run with fewer requests is easier to follow as single messages. */
@@ -58,22 +50,12 @@ export function collectLoad(result: RunResult, probe: StationProbe): LoadData | 
     isOpenLoop,
     requests: binRequests(history, bins),
     keys: binKeySuccess(history, bins),
-    mainError: findMainError(result),
     stations: collectStations(result, probe, bins),
-    threadLimits: listThreadLimits(scenario),
   };
 }
 
 function isTiers({ subject }: Scenario): boolean {
   return subject.name === 'tiers';
-}
-
-function findMainError({ history }: RunResult): string | null {
-  const counts = new Map<string, number>();
-  for (const { index, error } of history.operations())
-    if (history.columns.status[index] !== OK && error !== null)
-      counts.set(error, (counts.get(error) ?? 0) + 1);
-  return [...counts].sort(([, a], [, b]) => b - a)[0]?.[0] ?? null;
 }
 
 function collectStations(
@@ -85,7 +67,7 @@ function collectStations(
   return [...world.stations]
     .filter(([, { busyUs }]) => busyUs > 0)
     .map(([node, { busyUs, count }]) => {
-      const { slots = 1, queue = Infinity } = scenario.capacity![world.simulation.nameOf(node)]!;
+      const { slots = 1 } = scenario.capacity![world.simulation.nameOf(node)]!;
       const [arrivalsPerSecond, peaks] = [arrivals, waiting].map((series) =>
         binSeries({ ...series, nodes: series.nodes.filter((one) => one.node === node) }, bins),
       );
@@ -94,23 +76,7 @@ function collectStations(
         arrivalsPerSecond: arrivalsPerSecond!,
         capacityPerSecond: (slots * count.served * SECOND_US) / busyUs,
         waiting: peaks!,
-        queueLimit: Number.isFinite(queue) ? queue : null,
       };
     })
     .filter(({ capacityPerSecond }) => Number.isFinite(capacityPerSecond));
-}
-
-function listThreadLimits(scenario: Scenario): LoadData['threadLimits'] {
-  if (!isTiers(scenario)) return [];
-  const config = scenario.config as TiersConfig;
-  return Object.entries(config.tiers)
-    .filter(([, { threads }]) => threads > 0)
-    .flatMap(([tier, { threads, queue }]) =>
-      loadTiers()
-        .getAllServers(config, tier)
-        .map((name) => ({
-          node: scenario.servers.indexOf(name),
-          limit: threads + queue,
-        })),
-    );
 }

@@ -16,10 +16,6 @@ export interface BinnedRequests {
   readonly rejected: readonly number[];
   /** Requests whose outcome is unknown, usually because they timed out. */
   readonly unknown: readonly number[];
-  /** The requests that started in the bin and were later rejected or timed out. */
-  readonly failedByStart: readonly number[];
-  /** The number of requests that were still in flight when the run ended. */
-  readonly unanswered: number;
   /** The latency of the successful requests, or null if the bin has none. */
   readonly medianUs: readonly (number | null)[];
   readonly p99Us: readonly (number | null)[];
@@ -28,16 +24,12 @@ export interface BinnedRequests {
 export function binRequests(history: History, bins: TimeBins): BinnedRequests {
   const zeros = (): number[] => createZeros(bins);
   const counts = { offered: zeros(), succeeded: zeros(), rejected: zeros(), unknown: zeros() };
-  const failedByStart = zeros();
-  let unanswered = 0;
   const latenciesUs = zeros().map((): number[] => []);
   const { status, invokeTimeUs, completeTimeUs } = history.columns;
   for (let index = 0; index < history.length; index += 1) {
     const [startUs, endUs] = [invokeTimeUs[index]!, completeTimeUs[index]!];
     const start = findBin(bins, startUs);
     if (start !== null) counts.offered[start]! += 1;
-    if (start !== null && Number.isNaN(endUs)) unanswered += 1;
-    else if (start !== null && status[index] !== OK) failedByStart[start]! += 1;
     const end = findBin(bins, endUs);
     if (end === null) continue;
     if (status[index] === OK) {
@@ -48,7 +40,7 @@ export function binRequests(history: History, bins: TimeBins): BinnedRequests {
   for (const list of latenciesUs) list.sort((a, b) => a - b);
   const quantile = (fraction: number): (number | null)[] =>
     latenciesUs.map((list) => list[Math.ceil(fraction * list.length) - 1] ?? null);
-  return { ...counts, failedByStart, unanswered, medianUs: quantile(0.5), p99Us: quantile(0.99) };
+  return { ...counts, medianUs: quantile(0.5), p99Us: quantile(0.99) };
 }
 
 /** The success rate of the requests for one key, by their start. */

@@ -1,3 +1,4 @@
+import { findTriggeringFault } from '../../../src/report/page/model/triggering-fault.ts';
 import { describe, expect, it } from 'vitest';
 
 import {
@@ -7,10 +8,7 @@ import {
   PAST,
   findCausalChain,
 } from '../../../src/report/page/model/causality.ts';
-import {
-  guessRelatedFault,
-  findDroppingFault,
-} from '../../../src/report/page/model/dropped-messages.ts';
+import { findDroppingFault } from '../../../src/report/page/model/dropped-messages.ts';
 import * as Kind from '../../../src/sim/engine/event-kind.ts';
 import { findCausalPast } from './causal-past.ts';
 import { collectScenario, collectScenarioText } from './collected-run.ts';
@@ -63,9 +61,9 @@ describe('causes', () => {
   });
 });
 
-describe('the guessed related fault', () => {
-  it('is the isolation of the leader that served the stale read', () => {
-    expect(guessRelatedFault(model, model.data.head.violationRow)?.id).toBe('cut');
+describe('the triggering fault', () => {
+  it('is not a fault that was merely active', () => {
+    expect(findTriggeringFault(model, model.data.head.violationRow)).toBeNull();
   });
 
   it('of a restart is the crash that preceded it, even if other faults started since', () => {
@@ -75,7 +73,7 @@ describe('the guessed related fault', () => {
     const ends = faults.filter(({ endRow }) => endRow >= 0 && kind[endRow + 1] === Kind.START);
     expect(ends.length).toBeGreaterThan(2);
     for (const fault of ends)
-      expect(guessRelatedFault(faulty, fault.endRow + 1)?.id).toBe(fault.id);
+      expect(findTriggeringFault(faulty, fault.endRow + 1)?.id).toBe(fault.id);
   });
 
   it('is the crash that took the server down, not a later one that kept it down', () => {
@@ -93,11 +91,11 @@ duration: 3s
     const second = twice.data.head.faults.find(({ id }) => id === 'second')!;
     expect(second.effect).toBe(0);
     expect(twice.data.rows.kind[second.endRow + 1]).toBe(Kind.START);
-    expect(guessRelatedFault(twice, second.endRow + 1)?.id).toBe('first');
+    expect(findTriggeringFault(twice, second.endRow + 1)?.id).toBe('first');
   });
 
   it('is null before the first fault', () => {
-    expect(guessRelatedFault(model, 5)).toBeNull();
+    expect(findTriggeringFault(model, 5)).toBeNull();
   });
 
   it('of a dropped message is the partition that dropped it', () => {

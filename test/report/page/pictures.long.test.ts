@@ -1,25 +1,22 @@
+import { Cluster } from '../../../src/report/page/pictures/consensus/cluster.ts';
 import { describe, expect, it } from 'vitest';
 
 import {
   groupByLock,
   omitFinalReads,
 } from '../../../src/report/page/pictures/locks/lock-activity.ts';
-import { createLockPicture } from '../../../src/report/page/pictures/locks/lock-picture.ts';
 import { chooseMoments } from '../../../src/report/page/pictures/consensus/choose-moments.ts';
-import { LogHistory } from '../../../src/report/page/pictures/consensus/log-history.ts';
-import { createLogPicture } from '../../../src/report/page/pictures/consensus/log-picture.ts';
-import {
-  chooseColumns,
-  takeSnapshots,
-} from '../../../src/report/page/pictures/consensus/snapshot.ts';
+import { chooseColumns } from '../../../src/report/page/pictures/consensus/snapshot.ts';
 import { PAXOS, RAFT } from '../../../src/report/page/pictures/consensus/vocabulary.ts';
 import { collectScenario } from './collected-run.ts';
 
 function analyzeLogs(scenario: string, seed = '1') {
   const { model } = collectScenario(scenario, seed).open;
-  const history = new LogHistory(model, scenario.startsWith('raft') ? RAFT : PAXOS);
+  const cluster = new Cluster(model, scenario.startsWith('raft') ? RAFT : PAXOS);
+  const { history } = cluster;
   const moments = chooseMoments(model, history, 6);
-  return { history, moments, snapshots: takeSnapshots(model, moments) };
+  const snapshots = moments.map(({ row }) => structuredClone(cluster.atRow(row)));
+  return { cluster, history, moments, snapshots };
 }
 
 function analyzeLock(scenario: string) {
@@ -39,7 +36,7 @@ describe('the moments of a replicated log', () => {
         'loss 5',
       ]),
     );
-    expect(history.loss).toMatchObject({ kind: 'elected', commit: { term: 4, copies: 3 } });
+    expect(history.loss).toMatchObject({ commit: { term: 4, copies: 3 } });
   });
 
   it('include a split vote with its tally', () => {
@@ -85,11 +82,12 @@ describe('the moments of a replicated log', () => {
   );
 
   it('keep their own index in view when a long log is elided', () => {
-    const { history, snapshots } = analyzeLogs('raft/default-faults');
-    for (const snapshot of snapshots) {
-      const columns = chooseColumns(history, snapshot, 9);
+    const { cluster, moments, snapshots } = analyzeLogs('raft/default-faults');
+    for (const [position, snapshot] of snapshots.entries()) {
+      const { index } = moments[position]!;
+      const columns = chooseColumns(cluster.listFeaturedIndexes(snapshot.row), snapshot, 9);
       expect(columns.length).toBeLessThanOrEqual(9);
-      if (snapshot.moment.index !== undefined) expect(columns).toContain(snapshot.moment.index);
+      if (index !== undefined) expect(columns).toContain(index);
     }
   });
 });
@@ -97,16 +95,15 @@ describe('the moments of a replicated log', () => {
 describe('the activity of a lock', () => {
   it('pairs a lost write with the write that replaced it', () => {
     const { writes, overlaps } = analyzeLock('redlock/kleppmann-gc-pause');
-    expect(writes.map(({ isLost }) => isLost)).toEqual([true, false]);
     expect(writes[1]!.overwrites).toBe(writes[0]);
     expect(overlaps).toHaveLength(1);
   });
 
   it('has no lost write if fencing rejects the stale one', () => {
     const { writes } = analyzeLock('redlock/kleppmann-gc-pause-fenced');
-    expect(writes.map(({ outcome, isLost }) => [outcome, isLost])).toEqual([
-      ['applied', false],
-      ['refused', false],
+    expect(writes.map(({ outcome, overwrites }) => [outcome, overwrites])).toEqual([
+      ['applied', undefined],
+      ['refused', undefined],
     ]);
   });
 
@@ -122,16 +119,4 @@ describe('the activity of a lock', () => {
     expect(holds).toHaveLength(20);
     expect(Math.max(...releases.map(({ woken }) => woken.length))).toBe(1);
   });
-});
-
-it.each([
-  ['kleppmann-gc-pause', 'stale read'],
-  ['kleppmann-delayed-write', 'delayed write'],
-])('the explanation of %s names the %s', (name, cause) => {
-  expect(createLockPicture(collectScenario(`redlock/${name}`).open)!.explanation).toContain(cause);
-});
-
-it('a transaction has neither picture', () => {
-  const { open } = collectScenario('tcc/tcc-suspension');
-  expect([createLockPicture(open), createLogPicture(open)]).toEqual([null, null]);
 });

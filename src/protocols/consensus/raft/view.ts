@@ -52,6 +52,7 @@ export const { view, lane } = combineViews([
       if (role === 'leader') fields['nextIndex'] = listProgress(raft, 'nextIndex', nameOf);
       if (role === 'leader' || role === 'candidate')
         fields['votes'] = raft.votes.map(nameOf).join(', ');
+      if (role === 'candidate') fields['voteCount'] = raft.votes.length;
       if (role === 'candidate' && raft.membership.outgoing === null)
         fields['quorum'] = (raft.membership.voters.length >> 1) + 1;
       return { ...state, fields: addValueFields(fields, raft.machine) };

@@ -1,7 +1,7 @@
 import { Kind } from '../../../sim/index.ts';
 import { findCause, findEffects } from '../model/causality.ts';
-import { guessRelatedFault } from '../model/dropped-messages.ts';
-import { listProvenFaults } from '../model/stated-cause.ts';
+import { listPastFaults, listProvenFaults } from '../model/stated-cause.ts';
+import { findTriggeringFault } from '../model/triggering-fault.ts';
 import type { OpenRun } from './open-run.ts';
 
 /** Like all cursor moves in this file, returns the row to move to, or -1 if there is none. */
@@ -93,9 +93,10 @@ export function findEffectRow({ model }: OpenRun, row: number): number {
   return findEffects(model, row, 1)[0] ?? -1;
 }
 
-/** Returns the first row of the violation's proven cause, or else of the nearest fault. */
+/** Returns the first row of the violation's proven cause, or else of a fault that led to the row. */
 export function findFaultRow({ model }: OpenRun, row: number): number {
   const { head } = model.data;
-  const [proven] = row === head.violationRow ? listProvenFaults(head) : [];
-  return (proven ?? guessRelatedFault(model, row))?.startRow ?? -1;
+  const [cause] =
+    row === head.violationRow ? [...listProvenFaults(head), ...listPastFaults(head)] : [];
+  return (cause ?? findTriggeringFault(model, row))?.startRow ?? -1;
 }

@@ -93,7 +93,7 @@ export const KEYS: readonly Key[] = [
   {
     keys: ['f'],
     label: 'f',
-    description: 'go to the proven cause, or else the nearest fault',
+    description: 'go to the proven cause, or else the fault that led to the event',
     act: step(findFaultRow),
   },
   {

@@ -1,3 +1,4 @@
+import { t, translate } from '../texts/translate.ts';
 import type { RunModel } from './run-model.ts';
 import { labelVote } from './vote-label.ts';
 
@@ -14,8 +15,9 @@ export function labelMessage(model: RunModel, row: number): string {
   const decision = DECISIONS.map((name) => fields[name]).find(
     (one) => typeof one === 'string' && one !== 'ok',
   );
-  const refusal = [ok, granted, success].includes(false) ? 'refused' : undefined;
-  return [type, typeof step === 'number' ? step + 1 : undefined, decision ?? refusal]
+  const refusal = [ok, granted, success].includes(false) ? t('refused') : undefined;
+  const verdict = typeof decision === 'string' ? translate(decision) : refusal;
+  return [type, typeof step === 'number' ? step + 1 : undefined, verdict]
     .filter((word) => word !== undefined)
     .map(String)
     .join(' ');

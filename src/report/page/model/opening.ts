@@ -1,9 +1,9 @@
 // Chooses the picture that a report opens on, and its steps.
 
-import { factText } from '../../../checker/index.ts';
+import { factText } from '../../../util/index.ts';
 import type { OpenRun } from '../app/open-run.ts';
 import { listPictures } from '../pictures/list-pictures.ts';
-import type { LivePicture } from '../pictures/live-picture.ts';
+import type { LivePicture, PictureEvent } from '../pictures/live-picture.ts';
 import { findRowAt } from './moment.ts';
 import type { RunModel } from './run-model.ts';
 import { findViolation } from './stated-cause.ts';
@@ -33,8 +33,17 @@ export function chooseOpening(run: OpenRun): Opening | null {
   if (violation === undefined || row < 0) return { picture, steps };
   const { sentence: text, nodes = [] } = violation;
   const timeUs = model.timeUs(row);
-  steps.push({ kind: 'violation', row, timeUs, text, nodes });
-  return { picture, steps: steps.filter((step) => step.timeUs <= timeUs) };
+  const consequences = (picture?.events ?? []).filter(
+    (event) => event.isEssential === true && event.timeUs > timeUs,
+  );
+  return {
+    picture,
+    steps: [
+      ...steps.filter((step) => step.timeUs <= timeUs),
+      { kind: 'violation', row, timeUs, text, nodes },
+      ...consequences.map((event) => toStep(model, event)),
+    ],
+  };
 }
 
 function choosePicture(run: OpenRun): LivePicture | undefined {
@@ -49,22 +58,27 @@ function choosePicture(run: OpenRun): LivePicture | undefined {
 }
 
 function listSteps(model: RunModel, picture: LivePicture | undefined): OpeningStep[] {
-  const { steps = [] } = model.data.head.past ?? {};
+  const { past, bank, violationRow } = model.data.head;
+  const steps = past?.steps ?? [];
   if (steps.length > 0 || picture === undefined)
     return steps.map((step) => ({
       ...step,
       kind: step.isFault === true ? 'fault' : 'event',
       text: factText(step.text),
     }));
-  return (picture.figure?.listEvents() ?? picture.events).map(
-    ({ timeUs, text, row = findRowAt(model, timeUs) }) => ({
-      kind: 'event',
-      row,
-      timeUs,
-      text,
-      nodes: [],
-    }),
-  );
+  const events = picture.figure?.listEvents() ?? picture.events;
+  // A short sequence diagram is complete only at the end.
+  const needsEnd =
+    bank !== undefined &&
+    violationRow < 0 &&
+    picture.kind === 'state' &&
+    events.every(({ kind }) => kind !== 'transaction-totals');
+  const end: PictureEvent = { kind: 'end', timeUs: model.endUs, text: 'End of the run' };
+  return (needsEnd ? [...events, end] : events).map((event) => toStep(model, event));
+}
+
+function toStep(model: RunModel, { timeUs, text, row }: PictureEvent): OpeningStep {
+  return { kind: 'event', row: row ?? findRowAt(model, timeUs), timeUs, text, nodes: [] };
 }
 
 /** Groups the steps into panels. A fault shares the panel of the next step, as do the steps of one event. */

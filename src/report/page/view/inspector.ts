@@ -4,12 +4,13 @@ import type { Fields } from '../../html/state-delta.ts';
 import type { FaultData } from '../../html/report-data.ts';
 import type { Store } from '../app/store.ts';
 import { findEffects, findCausalChain } from '../model/causality.ts';
-import { guessRelatedFault, findDroppingFault } from '../model/dropped-messages.ts';
+import { findDroppingFault } from '../model/dropped-messages.ts';
 import { getCause, listProvenFaults } from '../model/stated-cause.ts';
 import type { RunModel } from '../model/run-model.ts';
 import { formatOperation } from '../model/operation-index.ts';
 import { formatUnchecked, formatVerdict } from '../../text/verdict-text.ts';
 import { displayName } from '../../../util/index.ts';
+import { findTriggeringFault } from '../model/triggering-fault.ts';
 import { byId, clip, isolateText, h, replace, escapeControls } from './dom.ts';
 
 const MAX_TEXT_LENGTH = 160;
@@ -169,7 +170,7 @@ function renderCauses(store: Store, row: number): HTMLElement {
 
 /**
  * Renders the related faults. At the violation, these are only causes that reruns have proven.
- * Elsewhere it is the nearest fault, labeled as a guess.
+ * Elsewhere it is the fault that triggered the event.
  */
 function createFaultLines(store: Store, row: number): HTMLElement[] {
   const { model } = store.current;
@@ -197,17 +198,10 @@ function createFaultLines(store: Store, row: number): HTMLElement[] {
     return proven.length === 0
       ? [h('p', { class: 'fault-line' }, escapeControls(cause.sentence))]
       : proven.map((fault, index) => createLine('proven cause', fault, index));
-  const guess = guessRelatedFault(model, row);
-  if (guess === null || guess.startRow < 0) return [];
-  const isProvenFaultStart = guess.startRow === row && proven.includes(guess);
-  return [
-    createLine(
-      isProvenFaultStart
-        ? 'proven cause of the violation'
-        : 'nearest fault (a guess, not a proven cause)',
-      guess,
-    ),
-  ];
+  const fault = findTriggeringFault(model, row);
+  if (fault === null) return [];
+  const isProvenFaultStart = fault.startRow === row && proven.includes(fault);
+  return [createLine(isProvenFaultStart ? 'proven cause of the violation' : 'triggered by', fault)];
 }
 
 function renderEffects(store: Store, row: number): HTMLElement | null {

@@ -71,7 +71,7 @@ function showPanels(
   element.append(figure.drawLegend(grid));
 }
 
-/** Shows the picture at the last step, beside buttons that move it to the others. */
+/** Shows the picture at the violation or the last step, beside buttons that move it to the others. */
 function showFrame(element: HTMLElement, store: Store, { picture, steps }: Opening): void {
   const { model } = store.current;
   const host = h('div', { class: 'opening-frame' });
@@ -105,7 +105,10 @@ function showFrame(element: HTMLElement, store: Store, { picture, steps }: Openi
     element,
     h('div', { class: 'opening-steps' }, picture !== undefined && host, steps.length > 0 && list),
   );
-  drawAt(steps.at(-1)?.timeUs ?? model.endUs, steps.at(-1));
+  // Charts are drawn only up to their step.
+  const first =
+    steps.find(({ kind }) => kind === 'violation' && picture?.kind !== 'load') ?? steps.at(-1);
+  drawAt(first?.timeUs ?? model.endUs, first);
 }
 
 function renderFaults(store: Store): HTMLElement[] {

@@ -1,7 +1,6 @@
 import { expect, it, vi } from 'vitest';
 
 import { Cluster as MonitoredCluster } from '../../../../src/protocols/consensus/raft/ghost/cluster.ts';
-import { explainCause } from '../../../../src/report/page/model/explain-cause.ts';
 import { labelMessage } from '../../../../src/report/page/model/message-label.ts';
 import {
   getApplied,
@@ -12,7 +11,7 @@ import { listFlights } from '../../../../src/report/page/model/moment.ts';
 import { Cluster } from '../../../../src/report/page/pictures/consensus/cluster.ts';
 import { compileSource, PROTOCOLS, runScenario } from '../../../../src/scenario/index.ts';
 import { Kind, RandomStream } from '../../../../src/sim/index.ts';
-import { applyRandomActions, open, openBundled } from './random-actions.ts';
+import { applyRandomActions, openBundled } from './random-actions.ts';
 
 /** Repeats a run up to an event, and returns the running servers as its monitor sees them. */
 function readMonitor(document, untilEvent: number) {
@@ -44,7 +43,7 @@ it.each(['leader-fail-reelect', 'figure8-bug', 'consensus-agreement'])(
     } of applyRandomActions(name, 1, 5)) {
       const cluster = new Cluster(model, RAFT);
       for (let sample = 0; sample < 4; sample += 1) {
-        const { moment, replicas } = cluster.at(model.timeUs(random.below(model.count)));
+        const { row, replicas } = cluster.at(model.timeUs(random.below(model.count)));
         const shown = replicas
           .filter(({ isDown }) => !isDown)
           .map((replica) => [
@@ -56,7 +55,7 @@ it.each(['leader-fail-reelect', 'figure8-bug', 'consensus-agreement'])(
             replica.first,
             replica.entries.map(getEntryTerm),
           ]);
-        expect(shown).toEqual(readMonitor(document, model.row(moment.row).event));
+        expect(shown).toEqual(readMonitor(document, model.row(row).event));
       }
     }
   },
@@ -78,22 +77,4 @@ it('labels a refused vote with its reason', () => {
       .map(({ row }) => labelMessage(model, row))
       .join(),
   ).toMatch(/refused.*shorter/);
-});
-
-it.each([
-  ['leader-read-local', /replaced it/],
-  ['figure8-bug', /still elected/],
-  ['ack-before-sync', /restarted without/],
-  ['failover-loses-writes', /acknowledged.*still elected/],
-  ['split-brain-double-vote', /both counted/],
-  ['async-replica-stale', /lagged behind/],
-])('names the cause of %s', (name, cause) => {
-  expect(explainCause(openBundled(name).run)).toMatch(cause);
-});
-
-it('names a new leader that has applied nothing, and no cause if the run passes', () => {
-  const { document, run } = openBundled('default-faults');
-  const failed = open({ document: { ...document, seed: '27', config: { reads: 'leaderLocal' } } });
-  expect(explainCause(failed.run)).toMatch(/^n3 .* new leader.* nothing applied/);
-  expect(explainCause(run)).toBeNull();
 });

@@ -13,7 +13,7 @@ import {
   listParticipants,
   readOutcome,
 } from '../../../../src/report/page/pictures/transactions/participants.ts';
-import { getTransactionModel } from '../../../../src/report/page/pictures/transactions/transaction-model.ts';
+import { TransactionModel } from '../../../../src/report/page/pictures/transactions/transaction-model.ts';
 import { listPastSteps } from '../../../../src/report/page/pictures/transactions/visible-steps.ts';
 import { applyRandomActions, open, openBundled } from './random-actions.ts';
 
@@ -107,7 +107,7 @@ it('the lesson of a herd stops where the picture shows all of it', () => {
 
 it('the picture counts the torn audits of the metric, and shows what one of them missed', () => {
   const { run } = openBundled('claim-tcc-not-isolated');
-  const transactions = getTransactionModel(run);
+  const transactions = new TransactionModel(run);
   const metric = run.model.data.head.figures!.find(({ name }) => name === 'torn-audits')!;
   expect(transactions.tornAuditsUs).toHaveLength(Number(metric.value));
   const { steps } = transactions.follow(transactions.audits[0]!.rows[0]!);
@@ -116,7 +116,11 @@ it('the picture counts the torn audits of the metric, and shows what one of them
 
 it('a dual write shows the commit, the crash and the missing message, in this order', () => {
   const { run } = openBundled('notify-dual-write-gap');
-  const steps = listPastSteps(run.model, getTransactionModel(run).follow(0).steps, run.model.count);
+  const steps = listPastSteps(
+    run.model,
+    new TransactionModel(run).follow(0).steps,
+    run.model.count,
+  );
   expect(steps.flatMap(({ label, notes }) => [label, ...notes.values()]).join()).toMatch(
     /committed.*kill a.*a restarts.*Publish is never sent/,
   );
@@ -125,7 +129,7 @@ it('a dual write shows the commit, the crash and the missing message, in this or
 it('clients are blocked only while the transaction is in doubt', () => {
   const { run } = openBundled('2pc-coordinator-crash-in-window');
   const countBlocked = (timeUs: number): number =>
-    listParticipants(run, getTransactionModel(run).follow(0), timeUs).filter(
+    listParticipants(run, new TransactionModel(run).follow(0), timeUs).filter(
       ({ lines }) => lines[0]![0] === 'blocked',
     ).length;
   expect([150_000, 1_000_000, 2_200_000].map(countBlocked)).toEqual([0, 3, 0]);

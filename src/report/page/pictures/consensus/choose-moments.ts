@@ -1,6 +1,4 @@
 import { getFaultDefinition } from '../../../../sim/index.ts';
-import { displayName } from '../../../../util/index.ts';
-import { formatOperation } from '../../model/operation-index.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import { listProvenFaults } from '../../model/stated-cause.ts';
 import type { LogHistory } from './log-history.ts';
@@ -10,13 +8,11 @@ import { getEntryTerm } from './replicas.ts';
 /** How much each kind of moment says about a run, before the bonuses below. */
 const WEIGHTS: Readonly<Record<MomentKind, number>> = {
   loss: 90,
-  'stale-read': 80,
   discard: 70,
   'old-commit': 65,
   'split-vote': 65,
   repair: 62,
   elected: 60,
-  lag: 55,
   'leader-crash': 50,
   partition: 48,
   'not-elected': 45,
@@ -78,7 +74,7 @@ function listCandidates(model: RunModel, history: LogHistory): Candidate[] {
   const violationRow = findViolationEnd(model);
   const moments = listMoments(model, history);
   const center =
-    moments.find(({ row }) => row === violationRow) ??
+    moments.findLast(({ row }) => row <= violationRow) ??
     moments.reduce((a, b) => (WEIGHTS[b.kind] >= WEIGHTS[a.kind] ? b : a));
   const centerPosition = moments.indexOf(center);
   const relatedRows = findRelatedRows(model);
@@ -92,7 +88,6 @@ function listCandidates(model: RunModel, history: LogHistory): Candidate[] {
     const isRequired =
       row === loss?.commit.row ||
       row === loss?.row ||
-      kind === 'stale-read' ||
       (kind === 'end' && violationRow < 0) ||
       (kind === 'start' && history.startsDiverged);
     // One leader fails to replicate an entry, and another one replaces it.
@@ -123,13 +118,10 @@ function listMoments(model: RunModel, history: LogHistory): Moment[] {
     if (other === undefined || WEIGHTS[moment.kind] > WEIGHTS[other.kind])
       byRow.set(moment.row, moment);
   }
-  const addIfMissing = (row: number, caption: string): void => {
-    if (!byRow.has(row)) byRow.set(row, { kind: 'key-event', row, caption });
-  };
-  // The text after a semicolon lists the log, which the snapshot shows.
-  for (const { row, text } of model.data.head.moments ?? [])
-    addIfMissing(model.lastRowOfEvent[row] ?? -1, text.split('; ')[0]!);
-  if (findViolationEnd(model) >= 0) addIfMissing(findViolationEnd(model), describeViolation(model));
+  for (const { row: first, text } of model.data.head.moments ?? []) {
+    const row = model.lastRowOfEvent[first] ?? -1;
+    if (!byRow.has(row)) byRow.set(row, { kind: 'key-event', row, caption: text });
+  }
   // Before the start, some servers have no state to show.
   const startRow = history.moments[0]!.row;
   return [...byRow.values()].filter(({ row }) => row >= startRow).sort((a, b) => a.row - b.row);
@@ -153,14 +145,6 @@ function listFaultMoments({ data, lastRowOfEvent }: RunModel): Moment[] {
     .map(({ startRow, action, sides }) => ({
       kind: sides.length > 0 ? 'partition' : 'fault',
       row: lastRowOfEvent[startRow]!,
-      caption: `Fault: ${action}`,
+      caption: action,
     }));
-}
-
-function describeViolation(model: RunModel): string {
-  const { properties, told: primary, culprit } = model.data.head;
-  const operation = model.operation(culprit ?? -1);
-  return operation === undefined
-    ? `${displayName(properties[primary]!.name)} is violated`
-    : formatOperation(operation, model.names);
 }

@@ -1,4 +1,4 @@
-import { formatRequest } from '../../../../history/index.ts';
+import { describeRequest } from '../../../../history/index.ts';
 import { countLeading } from '../../../../util/index.ts';
 import type { OperationData } from '../../../html/report-data.ts';
 import { t, translate } from '../../texts/translate.ts';
@@ -13,7 +13,7 @@ const PADDING_PX = 6;
 export function drawClient(scene: Scene, { node, centerY }: Row): SVGElement[] {
   const { cluster, snapshot, frame, nodeX } = scene;
   const operations = cluster.operationsByClient.get(node) ?? [];
-  const count = countLeading(operations, ({ invokeRow }) => invokeRow <= snapshot.moment.row);
+  const count = countLeading(operations, ({ invokeRow }) => invokeRow <= snapshot.row);
   const chips = operations
     .slice(Math.max(0, count - MAX_OPERATIONS), count)
     .map((operation) => describeOperation(scene, operation));
@@ -44,8 +44,8 @@ function describeOperation(
   operation: OperationData,
 ): { readonly text: string; readonly tone: string } {
   const { completeRow, invokeRow, index, status } = operation;
-  const request = translate(formatRequest(operation));
-  const isOpen = completeRow < 0 || completeRow > snapshot.moment.row;
+  const request = translate(describeRequest(operation));
+  const isOpen = completeRow < 0 || completeRow > snapshot.row;
   const endUs = isOpen ? Math.min(frame.timeUs, model.endUs) : model.timeUs(completeRow);
   const ms = Math.round((endUs - model.timeUs(invokeRow)) / 1_000);
   if (isOpen) return { text: t('{request}: waiting for {ms} ms', { request, ms }), tone: 'faint' };
@@ -56,7 +56,7 @@ function describeOperation(
 
 function formatResult({ f, status, output, error }: OperationData): string {
   if (status === 'ok') return f === 'read' ? JSON.stringify(output ?? null) : t('success');
-  if (status === 'info') return t('not acknowledged');
+  if (status === 'info') return t('outcome unknown');
   return f === 'cas' && (error ?? 'compare').startsWith('compare')
     ? t('value did not match')
     : t('failed');

@@ -30,37 +30,55 @@ interface Refusal {
 export class Cluster {
   readonly model: RunModel;
   readonly vocabulary: Vocabulary;
+  /** The log index that the violation or the claim is about. */
+  readonly subjectIndex: number | undefined;
   readonly history: LogHistory;
-  readonly periods: readonly Period[];
-  readonly refusals: readonly Refusal[];
   readonly operationsByClient: ReadonlyMap<number, readonly OperationData[]>;
   readonly #pauses: readonly Outage[];
   #replay: ReplicaReplay;
   #replayedRow = -1;
+  // The panels of a report need neither, and its run may have a million events.
+  #periods: readonly Period[] | undefined;
+  #refusals: readonly Refusal[] | undefined;
 
-  constructor(model: RunModel, vocabulary: Vocabulary) {
+  constructor(model: RunModel, vocabulary: Vocabulary, subjectIndex?: number) {
+    this.subjectIndex = subjectIndex;
     this.model = model;
     this.vocabulary = vocabulary;
-    this.history = new LogHistory(model, vocabulary);
-    this.periods = listPeriods(model);
-    this.refusals = listRefusals(model);
+    this.history = new LogHistory(model, vocabulary, subjectIndex);
     this.operationsByClient = groupBy(model.data.head.operations, ({ node }) => node);
     this.#pauses = findOutages(model).filter(({ kind }) => kind === 'paused');
     this.#replay = new ReplicaReplay(model);
   }
 
+  get periods(): readonly Period[] {
+    return (this.#periods ??= listPeriods(this.model));
+  }
+
+  get refusals(): readonly Refusal[] {
+    return (this.#refusals ??= listRefusals(this.model));
+  }
+
   /** The result is valid until the next call, which updates its replicas in place. */
   at(timeUs: number): Snapshot {
-    const row = findRowAt(this.model, timeUs);
+    return this.atRow(findRowAt(this.model, timeUs));
+  }
+
+  atRow(row: number): Snapshot {
     if (row < this.#replayedRow) this.#replay = new ReplicaReplay(this.model);
     this.#replay.advanceTo(row);
     this.#replayedRow = row;
     const { replicas } = this.#replay;
-    return {
-      moment: { kind: 'key-event', row, caption: '' },
-      replicas,
-      leader: findLeader(replicas),
-    };
+    return { row, replicas, leader: findLeader(replicas) };
+  }
+
+  /** Returns the indexes that stay in view when a long log is elided. */
+  listFeaturedIndexes(row: number): (number | undefined)[] {
+    const { loss, moments } = this.history;
+    const current = moments.filter(
+      (moment) => this.model.timeUs(moment.row) === this.model.timeUs(row),
+    );
+    return [this.subjectIndex ?? loss?.commit.index, ...current.map(({ index }) => index)];
   }
 
   isPaused(node: number, row: number): boolean {

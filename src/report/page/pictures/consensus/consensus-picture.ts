@@ -3,6 +3,7 @@
 // frame, and the other files draw its parts.
 
 import { groupBy } from '../../../../util/index.ts';
+import { drawPanel } from './panel.ts';
 import { PAXOS, RAFT, type Vocabulary } from './vocabulary.ts';
 import { svg } from '../svg.ts';
 import { t } from '../../texts/translate.ts';
@@ -10,26 +11,32 @@ import { h, replace } from '../../view/dom.ts';
 import type { LivePicture, PictureInput } from '../live-picture.ts';
 import { drawClient } from './client-row.ts';
 import { Cluster } from './cluster.ts';
-import { listEvents } from './events.ts';
+import { listEvents, listPanelEvents } from './events.ts';
 import { drawFlights } from './flights.ts';
 import { drawColumnTitles, drawTerms } from './header.ts';
 import { renderLegend } from './legend.ts';
 import { chooseZoom, HEADER_PX, layOutScene, type Row, type Scene } from './scene.ts';
 import { drawServer } from './server-row.ts';
-import { drawBox, drawText } from './shapes.ts';
+import { drawBox, drawText, getAreaClass } from './shapes.ts';
 
 const VOCABULARIES: Readonly<Record<string, Vocabulary>> = { raft: RAFT, 'multi-paxos': PAXOS };
-const AREA_COLORS = 4;
 
 export function createConsensusPicture(input: PictureInput): LivePicture | null {
   const { model } = input.run;
   const vocabulary = VOCABULARIES[model.data.head.protocol];
   if (vocabulary === undefined) return null;
-  const cluster = new Cluster(model, vocabulary);
+  const index = input.subject?.kind === 'entry' ? input.subject.index : undefined;
+  const cluster = new Cluster(model, vocabulary, index);
   return {
     kind: 'state',
     label: t('Servers and logs'),
     events: listEvents(cluster),
+    figure: {
+      listEvents: () => listPanelEvents(cluster),
+      drawPanel: (row, widthPx) => drawPanel(cluster, row, widthPx),
+      drawLegend: (panels) =>
+        h('div', { class: 'consensus' }, renderLegend(vocabulary, panels, true)),
+    },
     draw(host, frame) {
       const zoom = chooseZoom(input, frame);
       const scene = layOutScene(cluster, input, {
@@ -38,7 +45,15 @@ export function createConsensusPicture(input: PictureInput): LivePicture | null 
         heightPx: frame.heightPx / zoom,
       });
       const picture = drawScene(scene, zoom);
-      replace(host, h('div', { class: 'consensus' }, picture, renderLegend(scene, picture)));
+      replace(
+        host,
+        h(
+          'div',
+          { class: 'consensus' },
+          picture,
+          renderLegend(vocabulary, picture, scene.labelsPx > 0),
+        ),
+      );
     },
   };
 }
@@ -73,7 +88,7 @@ function drawAreas({ rows, frame, labelsPx }: Scene): SVGElement[] {
     const { topY, isServer } = members[0]!;
     const heightPx = members.reduce((sum, row) => sum + row.heightPx, 0);
     return [
-      drawBox(1, topY + 1, frame.widthPx - 2, heightPx - 2, `region region-${area % AREA_COLORS}`),
+      drawBox(1, topY + 1, frame.widthPx - 2, heightPx - 2, getAreaClass(area)),
       ...(labelsPx > 0 && isServer
         ? [drawText(6, topY + 10, t('partition side {number}', { number: area + 1 }), 'faint')]
         : []),

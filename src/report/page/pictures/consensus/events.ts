@@ -1,13 +1,15 @@
 import { Kind } from '../../../../sim/index.ts';
+import type { RunModel } from '../../model/run-model.ts';
 import { explainRefusal } from '../../model/vote-label.ts';
 import { chooseMoments, findViolationEnd } from './choose-moments.ts';
 import { isScripted } from './log-history.ts';
 import type { Moment, MomentKind } from './moment.ts';
-import { t, translate } from '../../texts/translate.ts';
+import { t } from '../../texts/translate.ts';
 import type { PictureEvent } from '../live-picture.ts';
 import type { Cluster } from './cluster.ts';
 
 const MAX_MOMENTS = 8;
+const MAX_PANELS = 6;
 /** In a run with more refusals, a single one says little. */
 const MAX_REFUSALS = 6;
 /** These get their steps elsewhere. */
@@ -40,13 +42,15 @@ function listLogEvents({ model, history }: Cluster): PictureEvent[] {
     (moment.kind === 'end' && isAboutOutcome) ||
     moment.row === history.loss?.commit.row ||
     moment.row === history.loss?.row;
-  return moments.map((moment) => ({
-    kind: moment.kind,
-    timeUs: model.timeUs(moment.row),
-    text: translate(moment.caption),
-    row: model.findEventStart(moment.row),
-    isEssential: isEssential(moment),
-  }));
+  return moments.map((moment) => ({ ...toEvent(model, moment), isEssential: isEssential(moment) }));
+}
+
+export function listPanelEvents({ model, history }: Cluster): PictureEvent[] {
+  return chooseMoments(model, history, MAX_PANELS).map((moment) => toEvent(model, moment));
+}
+
+function toEvent(model: RunModel, { kind, row, caption }: Moment): PictureEvent {
+  return { kind, timeUs: model.timeUs(row), text: caption, row: model.findEventStart(row) };
 }
 
 /** Returns the first split vote, at the time when the candidates have received their votes. */
@@ -65,15 +69,16 @@ function listSplitVote({ model, history }: Cluster): PictureEvent[] {
       kind: 'split-vote',
       row,
       timeUs: model.timeUs(row),
-      text: translate(split.caption),
+      text: split.caption,
       isEssential: isScripted(model),
     },
   ];
 }
 
-function listRefusalEvents({ model, refusals }: Cluster): PictureEvent[] {
-  if (!isScripted(model) || refusals.length > MAX_REFUSALS) return [];
-  return refusals.slice(0, 1).flatMap(({ row, voter, candidate }) => {
+function listRefusalEvents(cluster: Cluster): PictureEvent[] {
+  const { model } = cluster;
+  if (!isScripted(model) || cluster.refusals.length > MAX_REFUSALS) return [];
+  return cluster.refusals.slice(0, 1).flatMap(({ row, voter, candidate }) => {
     const reason = explainRefusal(model, row);
     if (reason === null) return [];
     const text = t('{candidate} does not get the vote of {voter}: {reason}', {

@@ -1,7 +1,7 @@
 import { labelMessage } from '../../model/message-label.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import { svg } from '../svg.ts';
-import { t, translate } from '../../texts/translate.ts';
+import { t } from '../../texts/translate.ts';
 import { listFlights, type Flight } from '../../model/moment.ts';
 import { NODE_RADIUS_PX, type Row, type Scene } from './scene.ts';
 import { drawText } from './shapes.ts';
@@ -73,7 +73,7 @@ function drawArc(
   const arc = svg(
     'g',
     { class: `transit ${tone}${flight.isLost ? ' dropped' : ''}` },
-    svg('title', {}, translate(labelMessage(cluster.model, flight.row))),
+    svg('title', {}, labelMessage(cluster.model, flight.row)),
     svg('path', {
       d: `M${x} ${fromY}C${x - bendPx} ${fromY} ${x - bendPx} ${toY} ${x} ${toY}${flight.isLost ? '' : 'm-6 -5l6 5l-6 5'}`,
     }),

@@ -1,7 +1,7 @@
 import { svg } from '../svg.ts';
 import { t, translate } from '../../texts/translate.ts';
 import type { Period } from './cluster.ts';
-import { HEADER_PX, type Scene } from './scene.ts';
+import { HEADER_PX, type LogScene, type Scene } from './scene.ts';
 import { drawBox, drawText, getTermClass, measurePx } from './shapes.ts';
 
 const STRIP_PX = 22;
@@ -72,25 +72,25 @@ function drawPeriod(
   ];
 }
 
-export function drawColumnTitles({
-  cluster,
-  frame,
-  columns,
-  logX,
-  cellPx,
-  valuesPx,
-}: Scene): SVGElement[] {
+export function drawColumnTitles(scene: Scene): SVGElement[] {
+  const { frame, valuesPx } = scene;
   const y = HEADER_PX - 11;
   return [
-    drawText(
-      logX - 8,
-      y,
-      t('log {index}', { index: translate(cluster.vocabulary.index) }),
-      'ended faint',
-    ),
-    ...columns.map((index, position) =>
-      drawText(logX + (position + 0.5) * cellPx - 1.5, y, String(index ?? '…'), 'centered faint'),
-    ),
+    ...drawIndexes(scene, y),
     ...(valuesPx === 0 ? [] : [drawText(frame.widthPx - valuesPx, y, t('state machine'), 'faint')]),
+  ];
+}
+
+export function drawIndexes({ cluster, columns, logX, cellPx }: LogScene, y: number): SVGElement[] {
+  const title = t('log {index}', { index: translate(cluster.vocabulary.index) });
+  return [
+    drawText(logX - 8, y, title, 'ended faint'),
+    ...columns.flatMap((index, position) => {
+      const x = logX + position * cellPx;
+      const label = drawText(x + cellPx / 2 - 1.5, y, String(index ?? '…'), 'centered faint');
+      return index === cluster.subjectIndex
+        ? [drawBox(x, y - 8, cellPx - 3, 16, 'log-subject'), label]
+        : [label];
+    }),
   ];
 }

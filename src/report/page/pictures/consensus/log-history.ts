@@ -1,5 +1,5 @@
 import type { RunModel } from '../../model/run-model.ts';
-import { formatCount } from '../../../text/format.ts';
+import { t } from '../../texts/translate.ts';
 import type { Moment, MomentKind } from './moment.ts';
 import {
   findEntry,
@@ -11,7 +11,14 @@ import {
   type Replica,
   type ReplicaChange,
 } from './replicas.ts';
-import { formatRange, PAXOS, PRIMARY, RAFT, type Vocabulary } from './vocabulary.ts';
+import {
+  formatCommand,
+  formatRange,
+  formatTerm,
+  PAXOS,
+  RAFT,
+  type Vocabulary,
+} from './vocabulary.ts';
 
 const MAX_NAMES = 3;
 
@@ -33,7 +40,6 @@ export interface Loss {
   readonly commit: Commit;
   readonly row: number;
   readonly node: number;
-  readonly kind: 'elected' | 'replaced';
   /** The entry that the server has in its place. */
   readonly rival: string | undefined;
 }
@@ -42,14 +48,13 @@ export interface Loss {
 export class LogHistory {
   readonly moments: Moment[] = [];
   readonly commits = new Map<number, Commit>();
-  /** The committed entries that a server had before a crash, but not after it. */
-  readonly restartLosses: Pick<Loss, 'commit' | 'row' | 'node'>[] = [];
-  /** The first loss. */
+  /** The first loss, at the index of the subject if there is one. */
   loss: Loss | null = null;
   /** Whether the servers start with different logs. */
   startsDiverged = false;
   readonly #model: RunModel;
   readonly #vocabulary: Vocabulary;
+  readonly #subjectIndex: number | undefined;
   readonly #replay: ReplicaReplay;
   /** For each term that had a candidate but no leader yet, the state after its last vote. */
   readonly #openElections = new Map<number, Moment>();
@@ -61,38 +66,54 @@ export class LogHistory {
   #lastIndexCommitted = 0;
   #mayHaveNonVoters = false;
 
-  constructor(model: RunModel, vocabulary: Vocabulary) {
+  constructor(model: RunModel, vocabulary: Vocabulary, subjectIndex?: number) {
+    this.#subjectIndex = subjectIndex;
     this.#model = model;
     this.#vocabulary = vocabulary;
     this.#replay = new ReplicaReplay(model);
     this.#replay.advanceTo(model.count, (change) => {
       this.#trackRole(change);
       this.#trackVotes(change);
-      this.#trackRestart(change);
       this.#trackLog(change);
       this.#trackCommit(change);
     });
     for (const moment of this.#openElections.values()) this.moments.push(moment);
     const caption =
-      this.#termsWithLeader.size === 0 && vocabulary !== PRIMARY
-        ? 'End: no leader was elected'
+      this.#termsWithLeader.size === 0
+        ? t('End: no leader was elected')
         : describeEnd(this.#replay.replicas, model.names);
     this.moments.push({ kind: 'end', row: model.count - 1, caption });
-  }
-
-  get serverCount(): number {
-    return this.#replay.replicas.length;
   }
 
   #add(
     kind: MomentKind,
     { row, replica }: ReplicaChange,
-    text: string,
+    caption: string,
     index?: number,
     rivalTerms?: readonly number[],
   ): void {
-    const caption = `${this.#model.names[replica.node]!} ${text}`;
     this.moments.push({ kind, row, caption, term: replica.term, index, rivalTerms });
+  }
+
+  /** Returns the placeholders of a caption about a server and a range of its log. */
+  #format(
+    { node, term }: Pick<Replica, 'node' | 'term'>,
+    first = 0,
+    last = first,
+  ): Record<'name' | 'term' | 'index', string> {
+    return {
+      name: this.#model.names[node]!,
+      term: formatTerm(this.#vocabulary, term),
+      index: formatRange(this.#vocabulary, first, last),
+    };
+  }
+
+  #addLoss(change: ReplicaChange, commit: Commit, caption: string): void {
+    const { row, replica } = change;
+    const { index } = commit;
+    this.#add('loss', change, caption, index);
+    if (index === (this.#subjectIndex ?? index))
+      this.loss ??= { commit, row, node: replica.node, rival: findEntry(replica, index) };
   }
 
   #isNotable(kind: MomentKind, term: number, entry: string): boolean {
@@ -107,31 +128,33 @@ export class LogHistory {
 
   #trackRole(change: ReplicaChange): void {
     const { replica, before, row } = change;
-    const term = `${this.#vocabulary.term} ${replica.term}`;
+    const values = this.#format(replica);
     if (replica.role === 'learner' || replica.role === 'non-member') this.#mayHaveNonVoters = true;
     if (before.role === '') {
       const log = replica.entries.join();
       this.startsDiverged ||= this.#replay.replicas.some(({ entries }) => entries.join() !== log);
       // Each server's start replaces the moment, so that it shows all of them.
       if (this.moments[0]?.kind === 'start' && this.#model.timeUs(row) === 0) this.moments.shift();
-      if (this.moments.length === 0) this.moments.push({ kind: 'start', row, caption: 'Start' });
+      if (this.moments.length === 0)
+        this.moments.push({ kind: 'start', row, caption: t('The logs at the start') });
     } else if (replica.role === before.role && replica.term === before.term) return;
     else if (replica.role === 'leader') this.#trackElection(change);
-    else if (replica.role === 'primary') this.#trackElection(change);
     else if (replica.isDown) this.#trackCrash(change);
     else if (replica.role === 'candidate')
-      this.#add('campaign', change, `starts an election for ${term}`);
+      this.#add('campaign', change, t('{name} starts an election for {term}', values));
     else if (before.role === 'leader')
       this.#add(
         replica.term === before.term ? 'role' : 'step-down',
         change,
-        `steps down in ${term}`,
+        t('{name} steps down in {term}', values),
       );
     else if (replica.role === before.role || before.isDown) return;
-    else if (replica.role === 'non-member') this.#add('role', change, 'leaves the cluster');
-    else if (replica.role === 'learner') this.#add('role', change, 'joins as a learner');
+    else if (replica.role === 'non-member')
+      this.#add('role', change, t('{name} leaves the cluster', values));
+    else if (replica.role === 'learner')
+      this.#add('role', change, t('{name} joins as a learner', values));
     else if (before.role === 'learner' || before.role === 'non-member')
-      this.#add('role', change, 'becomes a voter');
+      this.#add('role', change, t('{name} becomes a voter', values));
   }
 
   /** Servers that crash at the same time share one moment. */
@@ -144,48 +167,44 @@ export class LogHistory {
     this.#crashed.push(before);
     const leader = this.#crashed.find(({ role }) => role === 'leader');
     const names = this.#crashed.map(({ node }) => model.names[node]!).join(', ');
-    const role =
-      leader === undefined ? '' : ` as leader of ${this.#vocabulary.term} ${leader.term}`;
+    const alone =
+      leader === undefined
+        ? t('{name} crashes', { name: names })
+        : t('{name} crashes as leader of {term}', this.#format(leader));
     this.moments.push({
       kind: leader === undefined ? 'crash' : 'leader-crash',
       row,
-      caption: this.#crashed.length > 1 ? `${names} crash` : `${names} crashes${role}`,
+      caption: this.#crashed.length > 1 ? t('{names} crash', { names }) : alone,
       term: (leader ?? replica).term,
     });
   }
 
   #trackElection(change: ReplicaChange): void {
-    const { replica, row } = change;
-    const { term, node } = replica;
-    const verb =
-      this.#vocabulary === PRIMARY
-        ? 'becomes primary'
-        : `is ${this.#termsWithLeader.has(term) ? 'also ' : ''}elected`;
-    const text = `${verb} for ${this.#vocabulary.term} ${term}`;
-    this.#termsWithLeader.add(term);
-    this.#openElections.delete(term);
+    const { replica } = change;
     // A Paxos leader learns the chosen values after its election.
     const commit = this.#vocabulary === PAXOS ? undefined : this.#findMissingCommit(replica);
-    if (commit === undefined) {
-      this.#add('elected', change, text);
-      return;
-    }
-    this.#add(
-      'loss',
-      change,
-      `${text} without ${this.#vocabulary.committed} index ${commit.index}`,
-      commit.index,
-    );
-    this.loss ??= { commit, row, node, kind: 'elected', rival: findEntry(replica, commit.index) };
+    const values = this.#format(replica, commit?.index);
+    if (commit !== undefined)
+      this.#addLoss(
+        change,
+        commit,
+        t('{name} is elected for {term} without committed {index}', values),
+      );
+    else if (this.#termsWithLeader.has(replica.term))
+      this.#add('elected', change, t('{name} is also elected for {term}', values));
+    else this.#add('elected', change, t('{name} is elected for {term}', values));
+    this.#termsWithLeader.add(replica.term);
+    this.#openElections.delete(replica.term);
   }
 
-  /** Returns the first entry that was committed in an earlier term and is not in a leader's log. */
+  /** Returns an entry of an earlier term that a leader lacks: the subject, or else the first. */
   #findMissingCommit(leader: Replica): Commit | undefined {
     let missing: Commit | undefined;
     for (let index = this.#lastIndexCommitted; index >= leader.first; index -= 1) {
       const commit = this.commits.get(index);
       if (commit === undefined || commit.term >= leader.term) continue;
       if (findEntry(leader, index) === commit.entry) break;
+      if (index === this.#subjectIndex) return commit;
       missing = commit;
     }
     return missing;
@@ -201,14 +220,21 @@ export class LogHistory {
       .filter(({ role }) => role === 'candidate')
       .map(({ node }) => this.#model.names[node]!);
     if (candidates.length === 0) return;
-    const tally = candidates.map((name, position) => {
-      const votes = voters.filter((voter) => voter.votedFor === name).length;
-      return `${name} has ${votes}${position > 0 ? '' : votes === 1 ? ' vote' : ' votes'}`;
+    const tally = candidates.map((name) => {
+      const count = voters.filter((voter) => voter.votedFor === name).length;
+      return count === 1
+        ? t('{name} has 1 vote', { name })
+        : t('{name} has {count} votes', { name, count });
     });
+    const values = { term, name: candidates[0]!, tally: tally.join(', ') };
+    const votes =
+      tally.length > 1
+        ? t('Split vote in term {term}: {tally}', values)
+        : t('No leader in term {term}: {tally}', values);
     const caption =
       this.#vocabulary === RAFT
-        ? `${tally.length > 1 ? 'Split vote' : 'No leader'} in term ${term}: ${tally.join(', ')}`
-        : `${candidates[0]!} fails to become leader with ballot ${term}`;
+        ? votes
+        : t('{name} fails to become leader with ballot {term}', values);
     this.#openElections.set(term, {
       kind: tally.length > 1 ? 'split-vote' : 'not-elected',
       row,
@@ -217,37 +243,23 @@ export class LogHistory {
     });
   }
 
-  #trackRestart({ row, replica: { node }, before, discarded }: ReplicaChange): void {
-    if (!before.isDown || this.#vocabulary !== RAFT) return;
-    for (const [index, entry] of discarded) {
-      const commit = this.commits.get(index);
-      if (commit?.entry === entry) this.restartLosses.push({ commit, row, node });
-    }
-  }
-
   #trackLog(change: ReplicaChange): void {
     const { replica, before, discarded } = change;
-    const vocabulary = this.#vocabulary;
     // A Paxos server restarts with an empty log, and reads its disk in a later event.
-    if (before.isDown && vocabulary !== RAFT) return;
+    if (before.isDown && this.#vocabulary === PAXOS) return;
     const lastIndex = getLastIndex(replica);
     const entries = discarded.filter(([, entry]) => !isGap(entry));
-    if (entries.length > 0) {
-      const first = entries[0]![0];
-      const range = formatRange(vocabulary, first, entries.at(-1)![0]);
-      if (before.isDown) this.#add('discard', change, `restarts without ${range}`, first);
-      else if (!entries.some(([index, entry]) => this.#trackReplaced(change, index, entry))) {
-        const noun = entries.length > 1 ? 'entries' : 'entry';
-        const rivalTerms = [entries[0]![1], findEntry(replica, first) ?? ''].map(getEntryTerm);
-        this.#add('discard', change, `discards its ${noun} at ${range}`, first, rivalTerms);
-      }
-    } else if (discarded.length > 0 && replica.role === 'leader') {
-      const index = discarded[0]![0];
-      const command = getEntryCommand(findEntry(replica, index) ?? '');
+    const formatEntry = (index: number): Record<string, string> => ({
+      ...this.#format(replica, index),
+      command: formatCommand(findEntry(replica, index) ?? ''),
+    });
+    if (entries.length > 0) this.#trackDiscarded(change, entries);
+    else if (discarded.length > 0 && replica.role === 'leader') {
+      const [index] = discarded[0]!;
       this.#add(
         'repair',
         change,
-        `fills the gap at ${vocabulary.index} ${index}: ${command}`,
+        t('{name} fills the gap at {index}: {command}', formatEntry(index)),
         index,
       );
     } else if (before.role === '' || lastIndex <= before.lastIndex) return;
@@ -255,36 +267,47 @@ export class LogHistory {
       this.#add(
         'repair',
         change,
-        `installs a snapshot up to ${vocabulary.index} ${replica.first - 1}`,
+        t('{name} installs a snapshot up to {index}', this.#format(replica, replica.first - 1)),
       );
     else if (
       before.role === 'leader' &&
       this.#isNotable('append', replica.term, replica.entries.at(-1)!)
-    ) {
-      const command = getEntryCommand(replica.entries.at(-1)!);
+    )
       this.#add(
         'append',
         change,
-        `appends ${vocabulary.index} ${lastIndex}: ${command}`,
+        t('{name} appends {index}: {command}', formatEntry(lastIndex)),
         lastIndex,
       );
-    }
   }
 
-  /** Returns whether the discarded entry was committed. A deposed leader may replace a copy. */
-  #trackReplaced(change: ReplicaChange, index: number, entry: string): boolean {
-    const commit = this.commits.get(index);
-    if (commit?.entry !== entry || change.replica.term < commit.term) return false;
-    this.#addReplacement(change, commit, `discards the ${this.#vocabulary.committed} entry`);
-    return true;
-  }
-
-  #addReplacement(change: ReplicaChange, commit: Commit, text: string): void {
-    const { row, replica } = change;
-    const { index } = commit;
-    this.#add('loss', change, `${text} at ${this.#vocabulary.index} ${index}`, index);
-    const rival = findEntry(replica, index);
-    this.loss ??= { commit, row, node: replica.node, kind: 'replaced', rival };
+  #trackDiscarded(change: ReplicaChange, entries: ReplicaChange['discarded']): void {
+    const { replica, before } = change;
+    const [first, firstEntry] = entries[0]!;
+    const values = this.#format(replica, first, entries.at(-1)![0]);
+    const lost = entries.flatMap(([index, entry]) => {
+      const commit = this.commits.get(index);
+      // A deposed leader may replace a copy of a committed entry.
+      return commit?.entry === entry && commit.term <= replica.term ? [commit] : [];
+    });
+    const commit = lost.find(({ index }) => index === this.#subjectIndex) ?? lost[0];
+    const rivalTerms = [firstEntry, findEntry(replica, first) ?? ''].map(getEntryTerm);
+    if (before.isDown)
+      this.#add('discard', change, t('{name} restarts without {index}', values), first);
+    else if (commit === undefined)
+      this.#add(
+        'discard',
+        change,
+        t('{name} discards {index} of its log', values),
+        first,
+        rivalTerms,
+      );
+    else
+      this.#addLoss(
+        change,
+        commit,
+        t('{name} discards the committed entry at {index}', this.#format(replica, commit.index)),
+      );
   }
 
   #trackCommit(change: ReplicaChange): void {
@@ -296,7 +319,11 @@ export class LogHistory {
       const known = this.commits.get(index);
       if (entry === undefined || known?.entry === entry) continue;
       if (known !== undefined) {
-        this.#addReplacement(change, known, `${this.#vocabulary.commits} a different entry`);
+        this.#addLoss(
+          change,
+          known,
+          t('{name} commits a different entry at {index}', this.#format(replica, index)),
+        );
         continue;
       }
       // A removed server may never learn of its removal, so its role does not show it.
@@ -312,20 +339,22 @@ export class LogHistory {
   }
 
   describeCommit({ index, entry, row, node, term, copies }: Commit): Moment {
-    const vocabulary = this.#vocabulary;
     const isOld = getEntryTerm(entry) < term;
-    const detail = isOld
-      ? `from ${vocabulary.term} ${getEntryTerm(entry)}`
-      : `(${getEntryCommand(entry)})`;
-    const caption = `${this.#model.names[node]!} ${vocabulary.commits} ${vocabulary.index} ${index} ${detail} on ${this.formatCopies(copies)}`;
+    const origin = this.#format({ node, term: getEntryTerm(entry) }, index);
+    const detail = isOld ? t('from {term}', origin) : formatCommand(entry);
+    const values = { ...origin, detail, servers: this.#formatCopies(copies) };
+    const caption =
+      this.#vocabulary === RAFT
+        ? t('{name} commits {index} ({detail}) on {servers}', values)
+        : t('{name} decides {index} ({detail}) on {servers}', values);
     return { kind: isOld ? 'old-commit' : 'commit', row, caption, term, index };
   }
 
   /** Omits the total if it may include non-voters: a majority could then look like a minority. */
-  formatCopies(copies: number): string {
-    return this.#mayHaveNonVoters
-      ? formatCount(copies, 'server')
-      : `${copies} of ${this.serverCount} servers`;
+  #formatCopies(count: number): string {
+    if (!this.#mayHaveNonVoters)
+      return t('{count} of {total} servers', { count, total: this.#replay.replicas.length });
+    return count === 1 ? t('1 server') : t('{count} servers', { count });
   }
 }
 
@@ -335,16 +364,20 @@ export function isScripted({ data }: RunModel): boolean {
 
 /** States whether the logs agree at the end of a run. */
 function describeEnd(replicas: readonly Replica[], names: readonly string[]): string {
-  if (replicas.length < 2) return 'End';
+  if (replicas.length < 2) return t('End');
   const longest = replicas.reduce((a, b) => (getLastIndex(b) > getLastIndex(a) ? b : a));
-  if (getLastIndex(longest) === 0) return 'End: all logs are empty';
-  if (replicas.some((replica) => !isPrefix(replica, longest))) return 'End: the logs differ';
+  if (getLastIndex(longest) === 0) return t('End: all logs are empty');
+  if (replicas.some((replica) => !isPrefix(replica, longest))) return t('End: the logs differ');
   const behind = replicas
     .filter((replica) => getLastIndex(replica) < getLastIndex(longest))
     .map(({ node }) => names[node]!);
-  if (behind.length === 0) return `End: all ${replicas.length} logs are identical`;
-  const subject = behind.length > MAX_NAMES ? `${behind.length} servers` : behind.join(', ');
-  return `End: ${subject} ${behind.length === 1 ? 'is' : 'are'} behind`;
+  if (behind.length === 0)
+    return t('End: all {count} logs are identical', { count: replicas.length });
+  const subject =
+    behind.length > MAX_NAMES ? t('{count} servers', { count: behind.length }) : behind.join(', ');
+  return behind.length === 1
+    ? t('End: {names} is behind', { names: subject })
+    : t('End: {names} are behind', { names: subject });
 }
 
 function isPrefix(replica: Replica, longest: Replica): boolean {

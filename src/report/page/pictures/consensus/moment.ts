@@ -11,13 +11,11 @@ export type MomentKind =
   | 'old-commit'
   | 'discard'
   | 'repair'
-  | 'lag'
   | 'leader-crash'
   | 'crash'
   | 'partition'
   | 'fault'
   | 'key-event'
-  | 'stale-read'
   | 'loss'
   | 'end';
 

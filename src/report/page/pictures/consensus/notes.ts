@@ -51,12 +51,13 @@ function describeDivergence(
       };
 }
 
-function countVotes({ role, fields: { votes, quorum } }: Replica): Note | null {
+function countVotes({ role, fields: { votes, voteCount, quorum } }: Replica): Note | null {
   if (typeof votes !== 'string') return null;
   if (role === 'leader') return { tone: 'faint', text: t('elected by {votes}', { votes }) };
+  const count = Number(voteCount);
   // Its own vote counts only once it is on the disk.
-  if (votes === '') return { tone: 'strong', text: t('votes for itself') };
-  const count = votes.split(', ').length;
+  if (count === 0) return { tone: 'strong', text: t('votes for itself') };
+
   return {
     tone: 'strong',
     text:
@@ -69,10 +70,10 @@ function countVotes({ role, fields: { votes, quorum } }: Replica): Note | null {
 /** A vote is shown for as long as its election is open. */
 function describeVote(
   { model, refusals }: Cluster,
-  { moment, replicas }: Snapshot,
+  { row: lastRow, replicas }: Snapshot,
   { node, votedFor, fields }: Replica,
 ): Note | null {
-  const refusal = refusals.findLast(({ voter, row }) => voter === node && row <= moment.row);
+  const refusal = refusals.findLast(({ voter, row }) => voter === node && row <= lastRow);
   const candidate = replicas.find((other) => other.node === refusal?.candidate);
   const isOpen =
     (candidate?.role === 'candidate' && candidate.term === refusal?.term) ||

@@ -14,7 +14,7 @@ export interface Replica {
   readonly node: number;
   role: string;
   isDown: boolean;
-  /** The term, the ballot in Multi-Paxos, or the epoch of a primary. */
+  /** The term, or the ballot in Multi-Paxos. */
   term: number;
   votedFor: string | null;
   commit: number;
@@ -89,7 +89,7 @@ function applyDelta(
   const oldFirst = replica.first;
   Object.assign(replica.fields, set);
   for (const name of gone) replica.fields[name] = undefined;
-  replica.term = Number(set['term'] ?? set['ballot'] ?? set['epoch'] ?? replica.term);
+  replica.term = Number(set['term'] ?? set['ballot'] ?? replica.term);
   replica.commit = Number(set[COMMIT_FIELD] ?? replica.commit);
   replica.first = Number(set[LOG_FIRST_FIELD] ?? replica.first);
   if ('votedFor' in set) replica.votedFor = set['votedFor'] as string | null;

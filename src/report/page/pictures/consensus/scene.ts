@@ -36,6 +36,9 @@ export interface Scene extends Grid {
   readonly cellPx: number;
 }
 
+/** The part of a scene that a log needs. */
+export type LogScene = Pick<Scene, 'cluster' | 'snapshot' | 'columns' | 'logX' | 'cellPx'>;
+
 export const HEADER_PX = 58;
 export const NODE_RADIUS_PX = 19;
 /** The width from which a cell has room for its command. */
@@ -76,7 +79,11 @@ export function layOutScene(cluster: Cluster, { runs }: PictureInput, frame: Fra
     : Math.max(MIN_CELL_PX, slidingPx);
   const columns = isWhole
     ? Array.from({ length: longest }, (_, position) => position + 1)
-    : chooseColumns(cluster.history, snapshot, Math.floor(logPx / cellPx));
+    : chooseColumns(
+        cluster.listFeaturedIndexes(snapshot.row),
+        snapshot,
+        Math.floor(logPx / cellPx),
+      );
   return {
     ...grid,
     cluster,
@@ -94,7 +101,7 @@ function chooseGrid(widthPx: number): Grid {
   return { labelsPx: 0, nodeX: 42, logX: 144, valuesPx: 0 };
 }
 
-function measureLongestLog(model: RunModel): number {
+export function measureLongestLog(model: RunModel): number {
   return getOrCreate(longestLogs, model, () => {
     let longest = 1;
     new ReplicaReplay(model).advanceTo(model.count, ({ replica }) => {
@@ -105,11 +112,11 @@ function measureLongestLog(model: RunModel): number {
 }
 
 /** The nodes on one side of a partition move together, so that each side is one area. */
-function layOutRows(cluster: Cluster, { replicas, moment }: Snapshot, frame: Frame): Row[] {
+function layOutRows(cluster: Cluster, { replicas, row: lastRow }: Snapshot, frame: Frame): Row[] {
   const servers = replicas.map(({ node }) => node);
   const freePx = frame.heightPx - HEADER_PX - LEGEND_PX;
   const room = Math.floor((freePx - servers.length * MIN_SERVER_PX) / CLIENT_PX);
-  const clients = chooseClients(cluster, moment.row, Math.max(1, Math.min(MAX_CLIENTS, room)));
+  const clients = chooseClients(cluster, lastRow, Math.max(1, Math.min(MAX_CLIENTS, room)));
   const sharePx = Math.round((freePx - clients.length * CLIENT_PX) / servers.length);
   const serverPx = Math.max(MIN_SERVER_PX, Math.min(MAX_SERVER_PX, sharePx));
   const areas = listAreas(cluster.model, frame.timeUs);

@@ -1,7 +1,6 @@
 import {
   findEntry,
   getApplied,
-  getEntryCommand,
   getEntryTerm,
   getLastIndex,
   listValues,
@@ -11,26 +10,29 @@ import { conflictsWith } from './snapshot.ts';
 import { svg } from '../svg.ts';
 import { t, translate } from '../../texts/translate.ts';
 import { describeServer, findProgress } from './notes.ts';
-import { NODE_RADIUS_PX, ROOMY_SERVER_PX, WIDE_CELL_PX, type Row, type Scene } from './scene.ts';
+import {
+  NODE_RADIUS_PX,
+  ROOMY_SERVER_PX,
+  WIDE_CELL_PX,
+  type LogScene,
+  type Row,
+  type Scene,
+} from './scene.ts';
 import { drawBox, drawText, getTermClass, measurePx } from './shapes.ts';
+import { formatCommand } from './vocabulary.ts';
 
 const CELL_HEIGHT_PX = 22;
 /** A longer timeout belongs to a scenario that starts its elections from a script. */
 const MAX_COUNTDOWN_US = 5_000_000;
 
 export function drawServer(scene: Scene, row: Row, replica: Replica): SVGElement[] {
-  const { cluster, snapshot, logX, cellPx, columns, frame } = scene;
+  const { cluster, snapshot, logX, frame } = scene;
   const cellY = row.centerY - 21;
   const note = describeServer(cluster, snapshot, replica);
   const values = scene.valuesPx > 0 || replica.isDown ? '' : listValues(replica).join(' ');
   return [
     ...drawIdentity(scene, row, replica),
-    ...columns.flatMap((index, position) => {
-      const x = logX + position * cellPx;
-      if (index !== null) return drawCell(scene, replica, index, x, cellY);
-      const hasMore = getLastIndex(replica) > (columns[position - 1] ?? 0);
-      return hasMore ? [drawText(x + cellPx / 2, cellY + 9, '…', 'centered faint')] : [];
-    }),
+    ...drawLog(scene, replica, cellY),
     ...drawNextIndex(scene, replica, cellY),
     drawText(logX, row.centerY + 15, note?.text ?? values, note?.tone, frame.widthPx - logX - 4),
     ...drawValues(scene, row, replica, logX + measurePx(note?.text ?? '')),
@@ -44,7 +46,7 @@ function drawIdentity(
   { node, role, term, isDown }: Replica,
 ): SVGElement[] {
   const timer = isDown ? null : cluster.readTimer(node, frame.timeUs);
-  const isPaused = cluster.isPaused(node, snapshot.moment.row);
+  const isPaused = cluster.isPaused(node, snapshot.row);
   const center = { cx: nodeX, cy: centerY };
   const x = nodeX + NODE_RADIUS_PX + 7;
   const shapes = [
@@ -53,7 +55,7 @@ function drawIdentity(
     drawText(
       x,
       centerY - 10,
-      translate(isPaused ? 'paused' : role === 'preCandidate' ? 'pre-vote' : role),
+      formatRole(role, isPaused),
       isDown || isPaused ? 'role-name bad' : 'role-name',
       logX - x,
     ),
@@ -77,8 +79,18 @@ function drawIdentity(
   return shapes;
 }
 
+export function drawLog(scene: LogScene, replica: Replica, y: number): SVGElement[] {
+  const { columns, logX, cellPx } = scene;
+  return columns.flatMap((index, position) => {
+    const x = logX + position * cellPx;
+    if (index !== null) return drawCell(scene, replica, index, x, y);
+    const hasMore = getLastIndex(replica) > (columns[position - 1] ?? 0);
+    return hasMore ? [drawText(x + cellPx / 2, y + 9, '…', 'centered faint')] : [];
+  });
+}
+
 function drawCell(
-  { cluster, snapshot, cellPx }: Scene,
+  { cluster, snapshot, cellPx }: LogScene,
   replica: Replica,
   index: number,
   x: number,
@@ -94,27 +106,27 @@ function drawCell(
   const isLost =
     loss?.commit.index === index &&
     loss.node === replica.node &&
-    loss.row <= snapshot.moment.row &&
+    loss.row <= snapshot.row &&
     entry !== loss.commit.entry;
   if (entry === undefined)
     return isLost
       ? [drawFrame('log-empty log-lost'), drawLabel('✗', 'bad')]
       : [drawFrame('log-empty')];
-  const [term, command] = [getEntryTerm(entry), getEntryCommand(entry)];
+  const [term, command] = [getEntryTerm(entry), formatCommand(entry)];
   const isCommitted = index <= replica.commit;
   const mark = isLost
     ? 'log-lost'
     : conflictsWith(snapshot.leader, replica, index)
       ? 'log-conflict'
       : '';
-  const detailed = `${term}: ${translate(abbreviateCommand(command))}`;
+  const detailed = `${term}: ${command}`;
   const label =
     cellPx >= WIDE_CELL_PX && measurePx(detailed) <= cellPx - 5 ? detailed : String(term);
   return [
     svg(
       'g',
       {},
-      svg('title', {}, translate(command)),
+      svg('title', {}, command),
       drawFrame(`${isCommitted ? 'log-committed' : 'log-pending'} ${getTermClass(term)} ${mark}`),
       drawLabel(label, isCommitted ? 'on-hue' : ''),
       !replica.isDown &&
@@ -122,14 +134,6 @@ function drawCell(
         drawBox(x, y + CELL_HEIGHT_PX + 2, cellPx - 3, 3, 'log-applied'),
     ),
   ];
-}
-
-function abbreviateCommand(command: string): string {
-  return command
-    .replace(/^write (\S+) /, '$1=')
-    .replace(/^(?:add|append) (\S+) /, '$1+')
-    .replace('+-', '−')
-    .replace(/^(cas \S+) .*/, '$1');
 }
 
 /** Marks the place from which the leader will send entries to this server. */
@@ -161,4 +165,9 @@ function drawValues(
     drawText(x, centerY - 10, listValues(replica).join(' ') || t('no keys'), '', valuesPx),
     ...(noteEndX < x ? [drawText(x, centerY + 7, progress, 'faint', valuesPx)] : []),
   ];
+}
+
+export function formatRole(role: string, isPaused: boolean): string {
+  if (isPaused) return t('paused');
+  return role === 'preCandidate' ? t('pre-vote') : translate(role);
 }

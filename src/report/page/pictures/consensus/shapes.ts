@@ -5,6 +5,7 @@ import { fitText, measureTextPx, svg } from '../svg.ts';
 const FONT_SCALE = 13 / 12;
 const MAX_CACHED_WIDTHS = 5_000;
 const TERM_COLORS = 6;
+const AREA_COLORS = 4;
 
 const widthsPx = new Map<string, number>();
 
@@ -44,4 +45,8 @@ export function drawBox(
 
 export function getTermClass(term: number): string {
   return `hue-${term % TERM_COLORS}`;
+}
+
+export function getAreaClass(area: number): string {
+  return `region region-${area % AREA_COLORS}`;
 }

@@ -91,11 +91,11 @@ export function drawOperationBars(
 }
 
 function listLabels(operation: OperationData): string[] {
-  const failure = operation.status === 'fail' ? t('failed') : t('unknown');
   const notes = {
-    ok: operation.status === 'ok' ? '' : failure,
+    ok: operation.status === 'ok' ? '' : t('failed'),
     stale: t('stale'),
-    failed: failure,
+    failed: t('failed'),
+    unknown: t('unknown'),
     pending: '…',
   };
   const note = notes[getResult(operation)];

@@ -4,9 +4,8 @@ import type { OperationData } from '../../../html/report-data.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import { t, translate } from '../../texts/translate.ts';
 import { clip } from '../../view/dom.ts';
+import type { Result } from '../event-kinds.ts';
 import type { PictureEvent } from '../live-picture.ts';
-
-export type Result = 'ok' | 'stale' | 'failed' | 'pending';
 
 /** More operations than this do not fit as labelled bars. */
 export const MAX_BARS = 10;
@@ -27,7 +26,8 @@ export function listOperationsAt(
 
 export function getResult(operation: OperationData): Result {
   if (operation.completeUs === null) return 'pending';
-  if (operation.status !== 'ok' && !isMismatch(operation)) return 'failed';
+  if (operation.status === 'info') return 'unknown';
+  if (operation.status === 'fail' && !isMismatch(operation)) return 'failed';
   return (operation.staleUs ?? 0) > 0 ? 'stale' : 'ok';
 }
 
@@ -35,13 +35,13 @@ function isMismatch({ status, error }: OperationData): boolean {
   return status === 'fail' && error?.startsWith('compare') === true;
 }
 
-/** Lists the operations that ended with a result, in the order in which they ended. */
+/** Lists the operations that ended with one of the results, in the order in which they ended. */
 export function listWithResult(
   operations: readonly OperationData[],
-  result: Result,
+  ...results: readonly Result[]
 ): OperationData[] {
   return operations
-    .filter((operation) => getResult(operation) === result)
+    .filter((operation) => results.includes(getResult(operation)))
     .sort((a, b) => a.completeUs! - b.completeUs!);
 }
 
@@ -60,7 +60,7 @@ export function formatStored(value: unknown): string {
 export function formatAction(operation: OperationData): string {
   const key = formatKey(operation.key ?? '');
   if (isQuery(operation)) return t('read {key}', { key });
-  return operation.f === 'write' ? t('write {key}', { key }) : translate(`${operation.f} ${key}`);
+  return operation.f === 'write' ? t('write {key}', { key }) : `${translate(operation.f)} ${key}`;
 }
 
 export function formatArgument(operation: OperationData): string {
@@ -83,7 +83,12 @@ function describeResult({ names }: RunModel, operation: OperationData): string {
   };
   if (operation.status === 'fail') return t('The request of {client} ({request}) fails.', values);
   if (operation.status === 'info')
-    return t('{client} gets no result for its request ({request}).', values);
+    return isQuery(operation)
+      ? t('{client} gets no result for its request ({request}).', values)
+      : t(
+          '{client} gets no result for its request ({request}), which may still take effect.',
+          values,
+        );
   if (!isQuery(operation)) return t('The request of {client} ({request}) is acknowledged.', values);
   return getResult(operation) === 'stale'
     ? t(

@@ -1,7 +1,7 @@
 import { SERIES } from '../../../../protocols/index.ts';
-import { compareText, countLeading, groupBy } from '../../../../util/index.ts';
+import { countLeading, groupBy } from '../../../../util/index.ts';
 import type { LoadData } from '../../../load/load-data.ts';
-import { binHitRate, getRatePeriodUs, SECOND_US } from '../../../load/load-series.ts';
+import { binHitRate } from '../../../load/load-series.ts';
 import { binSeries, type TimeBins } from '../../../text/series-peaks.ts';
 import type { RunModel } from '../../model/run-model.ts';
 import {
@@ -14,7 +14,7 @@ import {
   type Line,
 } from './charts.ts';
 import { findMax, formatRounded } from './load-format.ts';
-import { t, translate } from '../../texts/translate.ts';
+import { t } from '../../texts/translate.ts';
 import { getLatencyUs, listWithResult } from '../history/operations.ts';
 import { readPoints } from './traffic.ts';
 
@@ -22,23 +22,9 @@ type CreateChart = (model: RunModel, load: LoadData) => Chart;
 
 /** The charts that a lesson can show. Each has the same title and unit for every run. */
 export const CHARTS = {
-  requests: (_, load) => {
-    const scale = SECOND_US / getRatePeriodUs(load.bins);
-    const lines = chartRequests(load).lines.map((line) => ({
-      ...translateLine(line),
-      values: line.values.map((value) => value! * scale),
-    }));
-    return { title: t('Requests per second'), unit: 'count', lines };
-  },
-  keys: (_, load) => ({
-    ...chartKeys({ ...load, keys: load.keys.toSorted((a, b) => compareText(a.key, b.key)) }),
-    title: t('Success rate'),
-  }),
-  latency: (_, load) => ({
-    title: t('Response time'),
-    unit: 'us',
-    lines: chartLatency(load).lines.map(translateLine),
-  }),
+  requests: (_, load) => chartRequests(load),
+  keys: (_, load) => chartKeys(load),
+  latency: (_, load) => chartLatency(load),
   load: chartServerLoad,
   hits: ({ data }, { bins }) =>
     toChart(t('Cache hit rate'), 'percent', binHitRate(data.head.series ?? [], bins)),
@@ -61,13 +47,14 @@ export const CHARTS = {
     };
   },
   failures: ({ data }, { bins }) => {
-    const byBin = groupBy(listWithResult(data.head.operations, 'failed'), ({ completeUs }) =>
-      Math.floor((completeUs! - bins.fromUs) / bins.stepUs),
+    const byBin = groupBy(
+      listWithResult(data.head.operations, 'failed', 'unknown'),
+      ({ completeUs }) => Math.floor((completeUs! - bins.fromUs) / bins.stepUs),
     );
     const values = listBinEnds(bins).map((_, bin) =>
       byBin.has(bin) ? findMax(byBin.get(bin)!.map(getLatencyUs)) : null,
     );
-    return toChart(t('Longest wait for a failure'), 'us', values);
+    return toChart(t('Longest wait for an error or a timeout'), 'us', values);
   },
   stale: ({ data }, { bins }) => {
     const reads = listWithResult(data.head.operations, 'stale');
@@ -99,10 +86,6 @@ export function binNodes(
       values: binSeries({ ...series, nodes: [part] }, bins),
     })) ?? []
   );
-}
-
-function translateLine(line: Line): Line {
-  return { ...line, label: translate(line.label) };
 }
 
 function toChart(title: string, unit: Chart['unit'], values: Line['values']): Chart {

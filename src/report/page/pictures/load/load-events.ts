@@ -19,6 +19,9 @@ import { comparesKeys } from './choose-charts.ts';
 import { listMarkEvents } from './mark-events.ts';
 import { getSuccessPercent, readPoints, type Traffic } from './traffic.ts';
 
+/** From this ratio on, the servers get visibly more requests than the clients send. */
+const MIN_AMPLIFICATION = 1.1;
+
 /** Lists the turning points of a run, and describes its state early, halfway and at the end. */
 export function listLoadEvents(
   { run, runs, topics }: PictureInput,
@@ -103,6 +106,13 @@ function describeBackend(traffic: Traffic, timeUs: number): string | null {
     capacity: formatRounded(busiest.capacity),
     count: others.length + 1,
   };
+  const offered = traffic.getOfferedRate(timeUs);
+  const total = others.reduce((sum, { rate }) => sum + rate, busiest.rate);
+  if (total > offered * MIN_AMPLIFICATION)
+    return t(
+      '{node}, the busiest server, gets {rate} requests per second and can serve {capacity}. The clients send {offered}, but each call, retry and replicated write between servers counts.',
+      { ...values, offered: formatRounded(offered) },
+    );
   return others.length === 0
     ? t(
         '{node} gets {rate} requests per second, and its configured capacity is {capacity}.',
@@ -210,13 +220,13 @@ function listFirstFailures(
   operations: readonly OperationData[],
   endsUs: readonly number[],
 ): PictureEvent[] {
-  return [...groupBy(listWithResult(operations, 'failed'), ({ error }) => error).values()].flatMap(
-    ([first]) => {
-      const text = describeFailure(first!);
-      const timeUs = endsUs.find((endUs) => endUs > first!.completeUs!);
-      return text === null || timeUs === undefined ? [] : { kind: 'first-failure', timeUs, text };
-    },
-  );
+  return [
+    ...groupBy(listWithResult(operations, 'failed', 'unknown'), ({ error }) => error).values(),
+  ].flatMap(([first]) => {
+    const text = describeFailure(first!);
+    const timeUs = endsUs.find((endUs) => endUs > first!.completeUs!);
+    return text === null || timeUs === undefined ? [] : { kind: 'first-failure', timeUs, text };
+  });
 }
 
 function describeFailure(operation: OperationData): string | null {

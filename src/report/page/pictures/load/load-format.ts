@@ -7,12 +7,6 @@ export function formatRounded(value: number, digits = 3): string {
   return rounded < 1_000 ? String(rounded) : formatNumber(rounded);
 }
 
-/** Formats a time of the run with the precision of the charts' bins, and at least 0.1 s. */
-export function formatTime(timeUs: number, stepUs: number): string {
-  const decimals = stepUs >= 100_000 ? 1 : stepUs >= 10_000 ? 2 : 3;
-  return `${Number((timeUs / SECOND_US).toFixed(decimals))} s`;
-}
-
 export function formatLatency(us: number): string {
   return us >= SECOND_US ? `${formatRounded(us / SECOND_US)} s` : `${formatRounded(us / 1_000)} ms`;
 }

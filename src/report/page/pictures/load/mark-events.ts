@@ -36,25 +36,21 @@ function describeMark({ names }: RunModel, { name, node, detail }: Mark): string
   const values = {
     node: names[node]!,
     tier: String(detail['to'] ?? detail['tier']),
-    evidence: translate(String(detail['summary']).split(': ').at(-1)!),
   };
   switch (name) {
     case 'breaker-open':
       return t(
-        '{node} opens its circuit breaker for {tier} ({evidence}), and now rejects such calls at once.',
+        '{node} opens its circuit breaker for {tier}, and now rejects such calls at once.',
         values,
       );
     case 'breaker-closed':
-      return t('{node} closes its circuit breaker ({evidence}), and calls {tier} again.', values);
+      return t('{node} closes its circuit breaker, and calls {tier} again.', values);
     case 'tier-down':
-      return t('For {node}, {tier} is down: {evidence}.', values);
+      return t('For {node}, {tier} is down.', values);
     case 'tier-up':
-      return t('For {node}, {tier} works again: {evidence}.', values);
+      return t('For {node}, {tier} works again.', values);
     case 'hit-rate-drop':
-      return t(
-        'The cache hit rate collapses ({evidence}), and the misses go to the database.',
-        values,
-      );
+      return t('The cache hit rate collapses, and the misses go to the database.', values);
     case 'threads-full':
       return t(
         'All threads of {node} wait for responses, so it rejects new requests of every kind.',

@@ -1,6 +1,6 @@
 // The past of a lock service: a row of holds for each client, or running counts for a crowd.
 
-import { isUnsafe, formatLength, type Span } from './lock-activity.ts';
+import { isUnsafe, formatLength, type LockActivity, type Span } from './lock-activity.ts';
 import { t } from '../../texts/translate.ts';
 import { listOutages } from '../sketch/outage.ts';
 import { measurePx, type Box, type Line, type Sketch } from '../sketch/sketch.ts';
@@ -70,15 +70,19 @@ export function drawHolds(
         row.drawBar(lease, 'tile color-0', (time) => [
           t('{key} stored for {time}', { key: lease.key, time }),
         ]);
-    row.drawLocks(locks, node);
+    row.drawLocks(listDrawn(locks), node);
     row.drawFaults(node);
   }
-  for (const { fromUs, toUs } of locks.locks.flatMap(({ overlaps }) => overlaps))
+  for (const { fromUs, toUs } of listDrawn(locks).flatMap(({ overlaps }) => overlaps))
     if (fromUs <= sketch.frame.timeUs)
       sketch.rect(
         { ...plot, x: toX(fromUs) - 4, width: toX(toUs) - toX(fromUs) + 8 },
         'outline red',
       );
+}
+
+function listDrawn({ fixed, locks }: LockModel): readonly LockActivity[] {
+  return fixed === undefined ? locks : [fixed];
 }
 
 class StripRow {
@@ -110,10 +114,13 @@ class StripRow {
     if (measurePx(line[0]) + 12 < width) this.#sketch.text({ x: x + 6, y: this.middle }, line);
   }
 
-  drawLocks({ waits, holds, locks }: LockModel, client: number): void {
-    for (const wait of waits.get(client) ?? [])
+  drawLocks(locks: readonly LockActivity[], client: number): void {
+    const isOwn = (span: { readonly client: number }): boolean => span.client === client;
+    for (const wait of locks.flatMap(({ waits }) => waits).filter(isOwn))
       this.drawBar(wait, 'tile amber', (time) => [t('waited {time}', { time })]);
-    for (const { key, fromUs, validUntilUs, toUs } of holds.get(client) ?? []) {
+    for (const { key, fromUs, validUntilUs, toUs } of locks
+      .flatMap(({ holds }) => holds)
+      .filter(isOwn)) {
       this.drawBar({ fromUs, toUs: validUntilUs }, 'blue', () => [
         t('holds lock {key}', { key }),
         'inverse',

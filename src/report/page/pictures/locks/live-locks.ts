@@ -10,7 +10,7 @@ import { drawCounts, drawHolds } from './hold-strip.ts';
 import { findLeases, type Lease } from './leases.ts';
 import { drawClient, drawEnsemble, drawResource, layOutClients } from './lock-cards.ts';
 import { listExpiries, listLockEvents, listQueueEvents, listVoteEvents } from './lock-events.ts';
-import { getLockModel, type LockModel } from './lock-model.ts';
+import { getLockModel, LockModel } from './lock-model.ts';
 import { QueueModel } from './queue-model.ts';
 import { QueueView } from './queue-view.ts';
 import { drawRedlock } from './redlock-view.ts';
@@ -26,10 +26,10 @@ interface Service {
 const STATE_SHARE = 0.61;
 const MIN_STATE_PX = 255;
 
-export const createLiveLocks: CreateLivePicture = ({ run, runs }) => {
+export const createLiveLocks: CreateLivePicture = ({ run, runs, subject }) => {
   const { head } = run.model.data;
   if (head.locks === undefined) return null;
-  const locks = getLockModel(run);
+  const locks = new LockModel(run, subject);
   const compared = runs.map(getLockModel);
   const create =
     head.protocol === 'redlock'
@@ -45,8 +45,6 @@ export const createLiveLocks: CreateLivePicture = ({ run, runs }) => {
   ];
   if (!locks.isCrowded && locks.locks.some(({ overlaps }) => overlaps.length > 0))
     legend.unshift([t('two holders'), 'outline red']);
-  if (locks.locks.length > 1)
-    legend.push([t('showing one of {count} locks', { count: locks.locks.length })]);
   if (!locks.isCrowded) legend.push([t('● write')], [t('┅ fault')]);
   return {
     kind: 'state',
@@ -59,7 +57,10 @@ export const createLiveLocks: CreateLivePicture = ({ run, runs }) => {
       service.draw(sketch, statePx);
       if (locks.isCrowded) drawCounts(sketch, past, locks, compared);
       else drawHolds(sketch, past, locks, compared, service.leases ?? []);
-      sketch.legend(legend);
+      const values = { key: locks.findLock(frame.timeUs)?.key ?? '', count: locks.locks.length };
+      sketch.legend(
+        values.count > 1 ? [[t('showing lock {key}, one of {count}', values)], ...legend] : legend,
+      );
       sketch.show(host);
     },
   };

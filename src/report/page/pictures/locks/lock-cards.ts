@@ -36,8 +36,11 @@ export function drawClient(
   box: Box,
   details: readonly Line[],
 ): void {
-  const state = locks.readClient(node, sketch.frame.timeUs);
-  const classes = getClientColor(state);
+  const { timeUs } = sketch.frame;
+  const shown = locks.readShown(node, timeUs);
+  // Only the text of a card may be about another lock, because only the text can name it.
+  const state = shown.role === 'idle' ? locks.readClient(node, timeUs) : shown;
+  const classes = getClientColor(shown);
   const token = state.role === 'holder' ? state.hold!.token : null;
   const lines: Line[] = [
     [describeClient(state), classes],
@@ -46,7 +49,7 @@ export function drawClient(
   ];
   sketch.card(box, {
     node,
-    role: state.role,
+    role: shown.role,
     classes,
     lines,
     ...(box.width < MIN_NAMED_PX && { title: '' }),

@@ -27,22 +27,19 @@ export function describeWrite(names: readonly string[], write: Write): string {
     : t('{client} writes {key} = {value}.', values);
 }
 
-export function listLockEvents({
-  run,
-  requested,
-  isCrowded,
-  grantsUs,
-  startUs,
-}: LockModel): PictureEvent[] {
+export function listLockEvents(locks: LockModel): PictureEvent[] {
+  const { run, requested, isCrowded, grantsUs, startUs } = locks;
   const { names } = run.model;
   const grants = requested
     .flatMap(({ waits }) => waits)
-    .filter(({ isGranted }) => isGranted)
+    .filter(({ isGranted, key, toUs }) => isGranted && locks.isShown(key, toUs))
     .sort((a, b) => a.toUs - b.toUs)
     .slice(0, isCrowded ? 1 : MAX_EVENTS_OF_A_KIND);
   const isTold = (us: number): boolean =>
     run.model.data.head.moments?.some(({ timeUs }) => timeUs === us) === true;
-  const writes = requested.flatMap((lock) => lock.writes);
+  const writes = requested
+    .flatMap((lock) => lock.writes)
+    .filter(({ key, atUs }) => locks.isShown(key, atUs));
   const notable = writes.find(
     ({ outcome, overwrites }) => outcome !== 'applied' || overwrites !== undefined,
   );
@@ -96,7 +93,10 @@ export function listExpiries(
   const { names } = locks.run.model;
   const groups: Lease[][] = [];
   for (const lease of leases
-    .filter(({ isExpired, value }) => isExpired && attempts.has(value))
+    .filter(
+      ({ isExpired, value, key, toUs }) =>
+        isExpired && attempts.has(value) && locks.isShown(key, toUs),
+    )
     .sort((a, b) => a.toUs - b.toUs)) {
     const first = groups.at(-1)?.[0];
     if (first?.value === lease.value && lease.toUs - first.toUs < SAME_EXPIRY_US)
@@ -105,13 +105,14 @@ export function listExpiries(
   }
   return groups.slice(0, MAX_EVENTS_OF_A_KIND).map((group, index) => {
     const { value, toUs } = group.at(-1)!;
-    const { client } = attempts.get(value)!;
+    const { client, result } = attempts.get(value)!;
+    const { role, hold } = locks.readShown(client, toUs);
     const values = {
       client: names[client]!,
       nodes: [...new Set(group.map(({ node }) => names[node]!))].sort(compareText).join(', '),
     };
     const text =
-      locks.readClient(client, toUs).role === 'holder'
+      role === 'holder' && hold!.fromUs <= (result?.atUs ?? -1)
         ? t(
             "{client}'s lease expires on {nodes}, but {client} still believes that it holds the lock.",
             values,
@@ -122,7 +123,9 @@ export function listExpiries(
 }
 
 /** Returns the first request for votes, and the first vote that never reached its client. */
-export function listVoteEvents({ run }: LockModel, attempts: readonly Attempt[]): PictureEvent[] {
+export function listVoteEvents(locks: LockModel, all: readonly Attempt[]): PictureEvent[] {
+  const { run } = locks;
+  const attempts = all.filter(({ key, fromUs }) => locks.isShown(key, fromUs));
   const { names } = run.model;
   const requests = attempts.filter(
     ({ key }, index) =>
@@ -130,8 +133,12 @@ export function listVoteEvents({ run }: LockModel, attempts: readonly Attempt[])
       key !== attempts[index - 1]?.key &&
       attempts[index]!.fromUs < (run.model.data.head.healUs ?? Infinity),
   );
-  const lost = attempts.flatMap(({ client, votes }) =>
-    votes.filter(({ outcome }) => outcome === 'response lost').map((vote) => ({ ...vote, client })),
+  const lost = attempts.flatMap(({ client, key, votes }) =>
+    votes
+      .filter(
+        ({ outcome, settledUs }) => outcome === 'response lost' && locks.isShown(key, settledUs),
+      )
+      .map((vote) => ({ ...vote, client })),
   );
   return [
     ...requests.map(({ client, key, fromUs }): PictureEvent => ({
@@ -142,16 +149,14 @@ export function listVoteEvents({ run }: LockModel, attempts: readonly Attempt[])
         key,
       }),
     })),
-    ...lost
-      .slice(0, 1)
-      .map(({ client, node, settledUs }): PictureEvent => ({
-        kind: 'vote-lost',
-        timeUs: settledUs,
-        text: t(
-          "{node}'s response is lost, so {client} cannot know whether {node} stored the lease.",
-          { node: names[node]!, client: names[client]! },
-        ),
-      })),
+    ...lost.slice(0, 1).map(({ client, node, settledUs }): PictureEvent => ({
+      kind: 'vote-lost',
+      timeUs: settledUs,
+      text: t(
+        "{node}'s response is lost, so {client} cannot know whether {node} stored the lease.",
+        { node: names[node]!, client: names[client]! },
+      ),
+    })),
   ];
 }
 
@@ -160,7 +165,7 @@ export function listQueueEvents(locks: LockModel, { znodes, peak }: QueueModel):
   if (
     peak.znode !== undefined &&
     peak.length > 1 &&
-    peak.znode.key === locks.findLock(peak.znode.fromUs)?.key &&
+    locks.isShown(peak.znode.key, peak.znode.fromUs) &&
     peak.znode.fromUs < (locks.run.model.data.head.healUs ?? Infinity)
   )
     events.push({
@@ -171,7 +176,7 @@ export function listQueueEvents(locks: LockModel, { znodes, peak }: QueueModel):
         key: peak.znode.key,
       }),
     });
-  const expired = znodes.find(({ isExpired }) => isExpired);
+  const expired = znodes.find(({ isExpired, key, toUs }) => isExpired && locks.isShown(key, toUs));
   if (expired !== undefined)
     events.push({
       kind: 'session-expired',
@@ -185,14 +190,17 @@ export function listQueueEvents(locks: LockModel, { znodes, peak }: QueueModel):
   return events;
 }
 
-function listLargestWakeup({ requested, run, isCrowded }: LockModel): PictureEvent[] {
+function listLargestWakeup(locks: LockModel): PictureEvent[] {
+  const { requested, run, isCrowded } = locks;
   const [largest] = requested
     .flatMap((lock) =>
       lock.releases.flatMap(({ woken }, index) => {
         // Under load, the next release can overtake the last notifications of this one.
         const nextUs = lock.releases[index + 1]?.woken[0]?.atUs ?? Infinity;
         const last = woken.findLast(({ atUs }) => atUs < nextUs);
-        return last === undefined ? [] : [{ ...last, count: listWoken(lock, last.atUs).length }];
+        return last === undefined || !locks.isShown(lock.key, last.atUs)
+          ? []
+          : [{ ...last, count: listWoken(lock, last.atUs).length }];
       }),
     )
     .sort((a, b) => b.count - a.count);

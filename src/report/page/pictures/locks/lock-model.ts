@@ -1,8 +1,10 @@
 // The state that all lock services share. It comes from the timeline that the checks keep.
 
+import type { ViolationSubject } from '../../../../protocols/index.ts';
 import { Kind } from '../../../../sim/index.ts';
 import { getOrCreate, groupBy } from '../../../../util/index.ts';
 import type { OpenRun } from '../../app/open-run.ts';
+import { findViolation } from '../../model/stated-cause.ts';
 import {
   groupByLock,
   omitFinalReads,
@@ -40,14 +42,15 @@ export class LockModel {
   readonly locks: readonly LockActivity[];
   readonly holds: ReadonlyMap<number, readonly Hold[]>;
   readonly waits: ReadonlyMap<number, readonly Wait[]>;
-  readonly #busiest: LockActivity | undefined;
+  /** The lock that is shown at all times: the subject, or the busiest one of a long run. */
+  readonly fixed: LockActivity | undefined;
   /** The locks that are shown at some time. From here on, the final reads are left out. */
   readonly requested: readonly LockActivity[];
   readonly grantsUs: readonly number[];
   readonly notificationsUs: readonly number[];
   readonly startUs: number;
 
-  constructor(run: OpenRun) {
+  constructor(run: OpenRun, subject?: ViolationSubject) {
     const { model } = run;
     const { head, rows } = model.data;
     const ids = [...head.nodes.keys()];
@@ -62,11 +65,13 @@ export class LockModel {
     this.locks = groupByLock(data);
     this.holds = groupByClient(this.locks.flatMap(({ holds }) => holds));
     this.waits = groupByClient(this.locks.flatMap(({ waits }) => waits));
-    this.#busiest =
+    const subjectKey = findSubjectKey(run, subject);
+    const busiest =
       data.waits.length > MAX_FOLLOWED_REQUESTS
         ? this.locks.reduce((a, b) => (b.waits.length > a.waits.length ? b : a))
         : undefined;
-    this.requested = groupByLock(own).filter(({ key }) => key === (this.#busiest?.key ?? key));
+    this.fixed = this.locks.find(({ key }) => key === subjectKey) ?? busiest;
+    this.requested = groupByLock(own).filter(({ key }) => key === (this.fixed?.key ?? key));
     this.grantsUs = own.holds.map(({ fromUs }) => fromUs);
     this.startUs = own.waits[0]?.fromUs ?? 0;
     const endUs = Math.max(head.healUs ?? Infinity, this.grantsUs.at(-1) ?? 0);
@@ -78,17 +83,28 @@ export class LockModel {
     ];
   }
 
-  /** Returns the lock that the picture shows: the one requested last, or the busiest. */
+  /** Returns the lock that the picture shows. Unless it is fixed, that is the one used last. */
   findLock(timeUs: number): LockActivity | undefined {
-    const waits = this.run.model.data.head.locks?.waits ?? [];
-    if (this.#busiest !== undefined) return this.#busiest;
-    const wait = waits.findLast(({ fromUs }) => fromUs <= timeUs) ?? waits[0];
-    return this.locks.find(({ key }) => key === wait?.key);
+    return (
+      this.fixed ??
+      this.locks.toSorted((a, b) => findLastUseUs(b, timeUs) - findLastUseUs(a, timeUs))[0]
+    );
   }
 
-  readClient(client: number, timeUs: number): ClientState {
-    const holds = this.holds.get(client) ?? [];
-    const wait = this.waits.get(client)?.findLast(({ fromUs }) => fromUs <= timeUs);
+  isShown(key: string, timeUs: number): boolean {
+    return this.findLock(timeUs)?.key === key;
+  }
+
+  /** Returns the state of a client with respect to the lock that the picture shows. */
+  readShown(client: number, timeUs: number): ClientState {
+    return this.readClient(client, timeUs, this.findLock(timeUs)?.key);
+  }
+
+  /** Without a key, it considers all locks. */
+  readClient(client: number, timeUs: number, key?: string): ClientState {
+    const matches = (span: Hold | Wait): boolean => span.key === (key ?? span.key);
+    const holds = this.holds.get(client)?.filter(matches) ?? [];
+    const wait = this.waits.get(client)?.findLast((span) => matches(span) && span.fromUs <= timeUs);
     const held = holds.find((span) => isActive(span, timeUs));
     if (held !== undefined)
       return { role: 'holder', hold: held, wait, isMistaken: held.validUntilUs <= timeUs };
@@ -109,4 +125,25 @@ function groupByClient<T extends Hold | Wait>(
     spans.toSorted((a, b) => a.fromUs - b.fromUs),
     ({ client }) => client,
   );
+}
+
+/** A violation without a subject is about the lock that its clients requested last. */
+function findSubjectKey({ model }: OpenRun, subject: ViolationSubject | undefined): unknown {
+  if (subject?.kind === 'lock') return subject.key;
+  if (subject?.kind === 'operations') return model.operation(subject.indexes.at(-1) ?? -1)?.key;
+  const { head } = model.data;
+  const { nodes = [] } = findViolation(head) ?? {};
+  return head.locks?.waits.findLast(
+    ({ client, fromUs }) =>
+      nodes.includes(model.names[client]!) && fromUs <= model.timeUs(head.violationRow),
+  )?.key;
+}
+
+function findLastUseUs({ waits, holds, writes }: LockActivity, timeUs: number): number {
+  const usesUs = [
+    ...waits.map(({ fromUs }) => fromUs),
+    ...holds.flatMap(({ fromUs, validUntilUs }) => [fromUs, validUntilUs]),
+    ...writes.map(({ atUs }) => atUs),
+  ];
+  return Math.max(-1, ...usesUs.filter((us) => us <= timeUs));
 }

@@ -66,7 +66,7 @@ export class QueueView {
   /** Returns the box of the znode that a waiting client watches. */
   #findWatched(client: number, boxes: readonly Box[]): Box | undefined {
     const { timeUs } = this.#sketch.frame;
-    if (this.#locks.readClient(client, timeUs).role !== 'waiter') return undefined;
+    if (this.#locks.readShown(client, timeUs).role !== 'waiter') return undefined;
     const path = this.#queue.readWatch(client, timeUs);
     return path === this.#folder
       ? this.#folderBox
@@ -129,7 +129,7 @@ export class QueueView {
     }
     for (const [index, { client, sequence, owner }] of this.#znodes.entries()) {
       const box = boxes[index]!;
-      const state = this.#locks.readClient(client, sketch.frame.timeUs);
+      const state = this.#locks.readShown(client, sketch.frame.timeUs);
       const classes =
         state.role !== 'holder' && this.#woken.includes(client) ? 'woken' : getClientColor(state);
       const title = box.width < MIN_NAMED_PX + 4 || box.height < LINE_PX ? '' : (owner ?? '');

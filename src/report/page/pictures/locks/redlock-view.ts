@@ -33,9 +33,10 @@ export function drawRedlock(sketch: Sketch, redlock: Redlock, heightPx: number):
   const clients = layOutClients(locks, sketch.row(heightPx - 150, 95));
   for (const [index, node] of locks.servers.entries())
     drawServer(sketch, redlock, node, servers[index]!);
-  const begun = locks.isCrowded
-    ? []
-    : [...attempts.values()].filter(({ fromUs }) => fromUs <= timeUs);
+  const begun = [...attempts.values()].filter(({ fromUs }) => fromUs <= timeUs);
+  const lock = locks.findLock(timeUs);
+  const latest = locks.isCrowded ? undefined : begun.findLast(({ key }) => key === lock?.key);
+  const longestWait = lock?.waits.find((wait) => isActive(wait, timeUs));
   for (const [index, client] of locks.clients.entries()) {
     const attempt = begun.findLast((other) => other.client === client);
     // A fair lock asks a node repeatedly within one attempt.
@@ -46,19 +47,23 @@ export function drawRedlock(sketch: Sketch, redlock: Redlock, heightPx: number):
     const box = clients[index]!;
     const { role, wait, hold } = locks.readClient(client, timeUs);
     const isReleased = role === 'idle' && wait?.isGranted === true && hold?.fromUs !== timeUs;
-    if (attempt === begun.at(-1) && !isReleased)
+    if (attempt === latest && !isReleased)
       for (const vote of votes) {
         const position = locks.servers.indexOf(vote.node);
         const port = { y: box.y, x: box.x + (box.width * (position + 0.5)) / servers.length };
         drawVote(sketch, vote, port, getBottom(servers[position]!));
       }
-    drawClient(
-      sketch,
-      locks,
-      client,
-      box,
-      attempt === undefined ? [] : describeAttempt(locks, { ...attempt, votes }, timeUs),
-    );
+    const details =
+      attempt === undefined ? [] : describeAttempt(locks, { ...attempt, votes }, timeUs);
+    drawClient(sketch, locks, client, box, details);
+    // The tiles of a crowd have no room for details.
+    if (locks.isCrowded && client === longestWait?.client) {
+      const title = t('{client} has waited longest for {key}', {
+        client: sketch.model.names[client]!,
+        key: longestWait.key,
+      });
+      sketch.lines(sketch.row(82, clients[0]!.y - 82), [[title, 'amber'], ...details]);
+    }
   }
   drawResource(sketch, locks, heightPx - 44);
 }
@@ -85,7 +90,14 @@ function drawServer(
     sketch.card(box, {
       node,
       role,
-      lines: [lease?.isExpired === true ? [t('ran out'), 'red'] : [t('no lease'), 'muted']],
+      lines: [
+        lease?.isExpired === true
+          ? [t('ran out'), 'red']
+          : [
+              isWordy && key !== undefined ? t('no lease on {key}', { key }) : t('no lease'),
+              'muted',
+            ],
+      ],
     });
     return;
   }
@@ -142,7 +154,11 @@ function describeAttempt(locks: LockModel, attempt: Attempt, timeUs: number): Li
       count,
       [result.reason === 'too late' ? t('too late: no validity left') : t('too few votes'), 'red'],
     ];
-  if (result === undefined || validityUs === undefined) return [count];
+  if (result === undefined)
+    return locks.readClient(attempt.client, timeUs).role === 'waiter'
+      ? [count, [describeWait(model.names, attempt, timeUs), 'amber']]
+      : [count];
+  if (validityUs === undefined) return [count];
   const leftUs = result.atUs + validityUs - timeUs;
   return [
     count,
@@ -150,4 +166,16 @@ function describeAttempt(locks: LockModel, attempt: Attempt, timeUs: number): Li
       ? [t('valid for {time}', { time: formatLeft(leftUs) })]
       : [t('validity has run out'), 'red'],
   ];
+}
+
+/** Says what an undecided attempt is waiting for. */
+function describeWait(names: readonly string[], { votes }: Attempt, timeUs: number): string {
+  const silent = votes.filter(
+    ({ outcome, settledUs }) => settledUs > timeUs || (outcome !== 'yes' && outcome !== 'no'),
+  );
+  return silent.length > 0
+    ? t('no reply from {nodes}', { nodes: silent.map(({ node }) => names[node]!).join(' ') })
+    : t('all replied, {count} refused', {
+        count: votes.filter(({ outcome }) => outcome === 'no').length,
+      });
 }

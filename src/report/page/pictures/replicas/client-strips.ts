@@ -1,49 +1,42 @@
 import { groupBy } from '../../../../util/index.ts';
 import type { OperationData } from '../../../html/report-data.ts';
 import type { OpenRun } from '../../app/open-run.ts';
+import type { Result } from '../event-kinds.ts';
 import { formatLatency } from '../load/load-format.ts';
 import { svg } from '../svg.ts';
 import { t } from '../../texts/translate.ts';
 import { h } from '../../view/dom.ts';
 import { listAreas } from '../../model/moment.ts';
-import { getResult, type Result } from '../history/operations.ts';
+import { getResult } from '../history/operations.ts';
 import type { Frame } from '../live-picture.ts';
 import { readRole } from '../load/node-role.ts';
 import { drawNodeName } from '../load/parts.ts';
 import type { TimePlots } from '../load/time-plots.ts';
-import { findWriteLatencyUs, hasMeasuredReads } from './replica-events.ts';
+import { findWriteLatencyUs } from './replica-events.ts';
+import { countResults } from './replica-model.ts';
 
 /** The top and the height of a bar, as fractions of its strip. Results differ in more than color. */
 const SHAPES: Readonly<Record<Result, readonly [number, number]>> = {
   ok: [0.5, 0.35],
   stale: [0.15, 0.35],
   failed: [0.15, 0.7],
+  unknown: [0.35, 0.3],
   pending: [0.5, 0.35],
 };
 const [MIN_STRIP_PX, MAX_STRIP_PX] = [24, 52];
 
-export function drawRequestLegend(operations: readonly OperationData[]): HTMLElement {
-  const groups = groupBy(operations, getResult);
-  const labels = [
-    ['ok', t('succeeded')],
-    ['stale', t('stale')],
-    ['failed', t('failed')],
-  ] as const;
+export function drawRequestLegend(
+  run: OpenRun,
+  operations: readonly OperationData[],
+  timeUs: number,
+): HTMLElement {
+  const { isSinceFault, counts } = countResults(run, timeUs);
   const latencyUs = findWriteLatencyUs(operations);
   return h(
     'div',
     { class: 'load-caption' },
-    h('b', {}, t('Requests')),
-    ...labels
-      .filter(([result]) => result !== 'stale' || hasMeasuredReads(operations))
-      .map(([result, label]) =>
-        h(
-          'span',
-          {},
-          h('i', { class: `is-${result}` }),
-          `${groups.get(result)?.length ?? 0} ${label}`,
-        ),
-      ),
+    h('b', {}, isSinceFault ? t('Since the fault') : t('Requests')),
+    ...counts.map(([result, text]) => h('span', {}, h('i', { class: `is-${result}` }), text)),
     h(
       'b',
       {},

@@ -1,8 +1,7 @@
 import { isQuery, isSameJson } from '../../../../history/index.ts';
-import { compareText, countLeading } from '../../../../util/index.ts';
+import { countLeading } from '../../../../util/index.ts';
 import type { OperationData } from '../../../html/report-data.ts';
 import type { OpenRun } from '../../app/open-run.ts';
-import type { RunModel } from '../../model/run-model.ts';
 import { formatLatency } from '../load/load-format.ts';
 import { t } from '../../texts/translate.ts';
 import {
@@ -16,7 +15,15 @@ import {
 } from '../history/operations.ts';
 import type { PictureEvent } from '../live-picture.ts';
 import { readRole } from '../load/node-role.ts';
-import { findResponder, listWorkload, readReplicas, type ReplicaState } from './replica-model.ts';
+import {
+  countResults,
+  findFirstFault,
+  hasMeasuredReads,
+  findResponder,
+  listWorkload,
+  readReplicas,
+  type ReplicaState,
+} from './replica-model.ts';
 
 /** The search for a write that reaches every replica is limited to this many writes and changes. */
 const MAX_WRITES = 8;
@@ -24,7 +31,6 @@ const MAX_CHANGES = 60;
 
 export function listReplicaEvents(run: OpenRun, endUs: number): PictureEvent[] {
   const { model } = run;
-  const { faults } = model.data.head;
   const operations = listWorkload(run);
   const writes = listWithResult(operations, 'ok').filter(({ f }) => f === 'write');
   if (operations.length <= MAX_BARS)
@@ -32,9 +38,9 @@ export function listReplicaEvents(run: OpenRun, endUs: number): PictureEvent[] {
       ...listResultEvents(model, operations),
       ...writes.flatMap((write) => findSpread(run, write)),
     ];
-  const fault = faults.find(({ startUs }) => startUs !== null);
+  const fault = findFirstFault(run);
   const affected = operations.filter(({ invokeUs }) => invokeUs! >= (fault?.startUs ?? 0));
-  const firsts = (['stale', 'failed'] as const).flatMap((result) =>
+  const firsts = (['stale', 'failed', 'unknown'] as const).flatMap((result) =>
     listWithResult(affected, result).slice(0, 1),
   );
   const lateUs = Math.round(
@@ -57,7 +63,7 @@ export function listReplicaEvents(run: OpenRun, endUs: number): PictureEvent[] {
       : {
           kind: 'store-totals',
           timeUs: lateUs,
-          text: describeFaultPeriod(model, listOperationsAt(affected, lateUs)),
+          text: describeFaultPeriod(run, lateUs),
           isEssential: true,
         },
   ];
@@ -158,36 +164,9 @@ function findSwitch(run: OpenRun): PictureEvent[] {
   return [];
 }
 
-function describeFaultPeriod({ names }: RunModel, operations: readonly OperationData[]): string {
-  const [failures, stale] = [
-    listWithResult(operations, 'failed'),
-    listWithResult(operations, 'stale').length,
-  ];
-  const values = {
-    served: listWithResult(operations, 'ok').length + stale,
-    stale,
-    failed: failures.length,
-    clients: [...new Set(failures.map(({ node }) => names[node]!))].sort(compareText).join(', '),
-  };
-  if (!hasMeasuredReads(operations))
-    return t(
-      'Since the fault began, {served} requests were served and {failed} have failed.',
-      values,
-    );
-  return failures.length === 0
-    ? t(
-        'Since the fault began, no request has failed: {served} were served, with {stale} stale reads.',
-        values,
-      )
-    : t(
-        'Since the fault began, {failed} requests of {clients} have failed; {served} were served, with {stale} stale reads.',
-        values,
-      );
-}
-
-/** Staleness is measured only for reads whose writer is known. */
-export function hasMeasuredReads(operations: readonly OperationData[]): boolean {
-  return operations.some(({ staleUs }) => staleUs !== undefined);
+function describeFaultPeriod(run: OpenRun, timeUs: number): string {
+  const results = countResults(run, timeUs).counts.map(([, text]) => text);
+  return t('Requests since the fault began: {results}.', { results: results.join(', ') });
 }
 
 export function findWriteLatencyUs(operations: readonly OperationData[]): number | null {

@@ -2,11 +2,14 @@ import { isSameJson } from '../../../../history/index.ts';
 import { LOG_FIELD } from '../../../../protocols/index.ts';
 import { Kind } from '../../../../sim/index.ts';
 import { isRecord } from '../../../../util/index.ts';
-import type { OperationData } from '../../../html/report-data.ts';
+import type { FaultData, OperationData } from '../../../html/report-data.ts';
 import type { Fields } from '../../../html/state-delta.ts';
 import type { OpenRun } from '../../app/open-run.ts';
 import { getWritten, listWrites } from '../../model/orders/reads-from.ts';
 import { findRowAt } from '../../model/moment.ts';
+import { t } from '../../texts/translate.ts';
+import type { Result } from '../event-kinds.ts';
+import { listWithResult } from '../history/operations.ts';
 import { readRole } from '../load/node-role.ts';
 import { readPoints } from '../load/traffic.ts';
 
@@ -66,4 +69,39 @@ export function isOutdated(
   if (writers.length === 0 && value !== null) return false;
   const end = Math.max(...writers.map(({ complete }) => complete ?? Infinity));
   return writes.some(({ status, invoke }) => status === 'ok' && invoke > end);
+}
+
+/** Counts the results for the caption and the legend. The count restarts at the first fault. */
+export function countResults(
+  run: OpenRun,
+  timeUs: number,
+): { readonly isSinceFault: boolean; readonly counts: readonly (readonly [Result, string])[] } {
+  const faultUs = findFirstFault(run)?.startUs ?? Infinity;
+  const isSinceFault = faultUs <= timeUs;
+  const workload = listWorkload(run);
+  const ended = workload.filter(
+    ({ completeUs }) =>
+      completeUs !== null && completeUs <= timeUs && (!isSinceFault || completeUs >= faultUs),
+  );
+  const count = (result: Result): { count: number } => ({
+    count: listWithResult(ended, result).length,
+  });
+  const counts: [Result, string][] = [['ok', t('{count} succeeded', count('ok'))]];
+  if (hasMeasuredReads(workload))
+    counts.push(['stale', t('{count} read stale data', count('stale'))]);
+  counts.push(['failed', t('{count} failed', count('failed'))]);
+  if (count('unknown').count > 0)
+    counts.push(['unknown', t('{count} with unknown outcome', count('unknown'))]);
+  return { isSinceFault, counts };
+}
+
+export function findFirstFault({ model }: OpenRun): FaultData | undefined {
+  return model.data.head.faults
+    .filter(({ startUs }) => startUs !== null)
+    .sort((a, b) => a.startUs! - b.startUs!)[0];
+}
+
+/** Staleness is measured only for reads whose writer is known. */
+export function hasMeasuredReads(operations: readonly OperationData[]): boolean {
+  return operations.some(({ staleUs }) => staleUs !== undefined);
 }

@@ -44,7 +44,7 @@ export function createReplicasPicture({ run, runs }: PictureInput): LivePicture 
       return;
     }
     const plots = new TimePlots(model, bins, frame);
-    root.append(drawRequestLegend(operations));
+    root.append(drawRequestLegend(run, operations, frame.timeUs));
     const heightPx = frame.heightPx - root.offsetHeight - AXIS_PX - charts.length * LAG_CHART_PX;
     root.append(...drawClientStrips(run, operations, plots, { ...frame, heightPx }));
     plots.appendCharts(root, charts, 0);

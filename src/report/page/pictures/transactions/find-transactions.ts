@@ -6,6 +6,8 @@ import type { RunModel } from '../../model/run-model.ts';
 
 /** One request of a client, with all attempts to carry it out. */
 export interface Transaction {
+  /** The id of the request. */
+  readonly request?: string;
   /** The id of each attempt, or of the request if the protocol has no attempts. */
   readonly names: readonly string[];
   /** The rows of its messages and marks, in order. */
@@ -29,11 +31,11 @@ export function readFields(model: RunModel, row: number): Fields {
 export function listIds(value: unknown): string[] {
   if (typeof value !== 'object' || value === null) return [];
   const { gid, holder, request, key, version, startTs } = value as Fields;
-  const id = [gid, holder, request, key].find((one) => typeof one === 'string');
+  const id = [gid, holder, request, key].find(
+    (one): one is string => typeof one === 'string' && one !== '',
+  );
   if (id === undefined)
-    return typeof startTs === 'number'
-      ? [`transaction ${startTs}`]
-      : Object.values(value).flatMap(listIds);
+    return typeof startTs === 'number' ? [String(startTs)] : Object.values(value).flatMap(listIds);
   return [id === key && typeof version === 'number' ? `${id} v${version}` : id];
 }
 
@@ -84,6 +86,7 @@ export function findTransactions(model: RunModel): Transaction[] {
   return (
     [...groups]
       .map(([request, { names, rows }]) => ({
+        request,
         names: names.size > 0 ? [...names] : [request],
         rows: [...rows],
       }))
@@ -92,19 +95,12 @@ export function findTransactions(model: RunModel): Transaction[] {
   );
 }
 
-/** Chooses those that the violation names, or else the first one that a fault hit. */
+/** Chooses an example for a run without a subject: the first transaction that a fault hit. */
 export function chooseTransactions<T extends Transaction>(model: RunModel, all: readonly T[]): T[] {
-  const { properties, told, faults, violationRow } = model.data.head;
-  const { sentence = '', because = [] } = properties[told] ?? {};
-  const toWords = (text: string): string => ` ${text.replaceAll(/[,:;()#]|\.(?!\d)/g, ' ')} `;
-  for (const words of [sentence, because.join(' ')].map(toWords)) {
-    const named = all.filter(({ names }) => names.some((name) => words.includes(` ${name} `)));
-    if (named.length > 0) return named.slice(0, 2);
-  }
+  const { faults } = model.data.head;
   const spans = ({ rows }: Transaction, row: number): boolean =>
     rows[0]! <= row && row <= rows.at(-1)!;
   const main =
-    all.findLast((one) => spans(one, violationRow)) ??
     all.find(({ rows }) =>
       rows.some((row) => model.data.rows.kind[model.outcomeRow[row]!] === Kind.DROP),
     ) ??

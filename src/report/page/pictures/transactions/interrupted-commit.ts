@@ -1,5 +1,6 @@
 import { Kind } from '../../../../sim/index.ts';
 import type { OpenRun } from '../../app/open-run.ts';
+import { t } from '../../texts/translate.ts';
 import { listIds, readFields } from './find-transactions.ts';
 import { createStep, type Step } from './step.ts';
 
@@ -17,21 +18,21 @@ export function explainInterruptedCommit(run: OpenRun, steps: readonly Step[]): 
   const explained = new Set<number>();
   return steps
     .flatMap((step) => {
-      const name = step.label === 'committed' ? nameOf(step) : undefined;
+      const name = step.name === 'committed' ? nameOf(step) : undefined;
       const row = name === undefined ? -1 : findInterruptedWrite(run, step.row, name);
       if (row < 0 || explained.has(row)) return [step];
       explained.add(row);
       const note = (text: string): Map<number, string> => new Map([[model.getActor(row), text]]);
-      const isSent = steps.some((other) => other.label === 'Publish' && nameOf(other) === name);
+      const isSent = steps.some((other) => other.name === 'Publish' && nameOf(other) === name);
       return [
-        createStep('state', row, { label: INTERRUPTED_COMMIT, notes: note('committed') }),
-        { ...step, notes: note('already committed') },
+        createStep('state', row, { name: INTERRUPTED_COMMIT, notes: note(t('committed')) }),
+        { ...step, notes: note(t('already committed')) },
         ...(isSent
           ? []
           : [
               createStep('state', step.row, {
-                label: UNSENT_MESSAGE,
-                notes: note('Publish is never sent'),
+                name: UNSENT_MESSAGE,
+                notes: note(t('Publish is never sent')),
               }),
             ]),
       ];

@@ -1,4 +1,4 @@
-// Overview: The live picture of transactions and messaging: the report's sequence diagram, grown up
+// Overview: The live picture of transactions and messaging: a sequence diagram, grown up
 // to the cursor. `transaction-model.ts` chooses the requests, `visible-steps.ts` the rows that fit,
 // and `participants.ts` reads the state of each node.
 
@@ -12,7 +12,7 @@ import { drawTallies, type Tally } from '../sketch/time-charts.ts';
 import { listParticipants } from './participants.ts';
 import { HEAD_PX, ROW_PX, SequenceView } from './sequence-view.ts';
 import { listTransactionEvents } from './transaction-events.ts';
-import { getTransactionModel, type TransactionModel } from './transaction-model.ts';
+import { TransactionModel } from './transaction-model.ts';
 import { fitSteps, listPastSteps } from './visible-steps.ts';
 
 const LEGEND_PX = 20;
@@ -21,16 +21,16 @@ const HANDLERS_PX = 24;
 /** The messages of 2PC and TCC that run application code. */
 const HANDLERS = ['Work', 'Try', 'Confirm', 'Cancel'];
 
-export const createLiveTransactions: CreateLivePicture = ({ run, runs, topics }) => {
+export const createLiveTransactions: CreateLivePicture = ({ run, runs, topics, subject }) => {
   const { model } = run;
   if (model.data.head.bank === undefined) return null;
-  const transactions = getTransactionModel(run);
-  const tallies = listTallies(transactions, runs.map(getTransactionModel));
-  const footerPx = transactions.isBusy
-    ? TALLY_PX
-    : topics.includes('handlers-called')
-      ? HANDLERS_PX
-      : 0;
+  const transactions = new TransactionModel(run, subject);
+  const tallies = listTallies(
+    transactions,
+    runs.map((other) => (other === run ? transactions : new TransactionModel(other))),
+  );
+  const hasTallies = transactions.isBusy && transactions.subjects.length === 0;
+  const footerPx = hasTallies ? TALLY_PX : topics.includes('handlers-called') ? HANDLERS_PX : 0;
   return {
     kind: 'state',
     label: t('Sequence'),
@@ -43,9 +43,9 @@ export const createLiveTransactions: CreateLivePicture = ({ run, runs, topics })
       const past = listPastSteps(model, followed.steps, row);
       const shown = fitSteps(past, Math.floor((bottom - HEAD_PX) / ROW_PX));
       new SequenceView(sketch, listParticipants(run, followed, frame.timeUs)).draw(shown, bottom);
-      if (transactions.isBusy) drawTallies(sketch, sketch.row(bottom + 2, footerPx), tallies, 0);
+      if (hasTallies) drawTallies(sketch, sketch.row(bottom + 2, footerPx), tallies, 0);
       else if (footerPx > 0) sketch.lines(sketch.row(bottom, footerPx), [describeHandlers(past)]);
-      sketch.legend(listLegend(transactions.isBusy, past.length - shown.length));
+      sketch.legend(listLegend(transactions, past.length - shown.length));
       sketch.show(host);
     },
   };
@@ -70,8 +70,8 @@ function listTallies(
 
 function describeHandlers(steps: readonly Step[]): Line {
   const calls = groupBy(
-    steps.filter(({ label }) => HANDLERS.includes(label)),
-    ({ label }) => label,
+    steps.filter(({ name }) => HANDLERS.includes(name)),
+    ({ name }) => name,
   );
   const counts = [...calls].map(
     ([name, own]) =>
@@ -83,8 +83,9 @@ function describeHandlers(steps: readonly Step[]): Line {
   ];
 }
 
-function listLegend(isBusy: boolean, hiddenCount: number): Line[] {
+function listLegend({ isBusy, subjectId: id }: TransactionModel, hiddenCount: number): Line[] {
   const entries = [
+    id !== undefined && t('following transaction {id}', { id }),
     hiddenCount > 0 && t('rows left out: {count}', { count: hiddenCount }),
     isBusy && t('one of many requests'),
     t('↓ time'),

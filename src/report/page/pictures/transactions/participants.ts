@@ -109,7 +109,7 @@ function describeClient(
     (operation.completeRow < 0 || timeUs < model.timeUs(operation.completeRow))
   )
     lines.push(
-      [operation.f === 'audit' ? t('audit') : translate(`${operation.f} ${String(operation.key)}`)],
+      [operation.f === 'audit' ? t('audit') : `${translate(operation.f)} ${String(operation.key)}`],
       [
         t('waited {time}', { time: formatLength({ fromUs: operation.invokeUs!, toUs: timeUs }) }),
         'muted',

@@ -5,6 +5,7 @@ import { Kind } from '../../../../sim/index.ts';
 import { getOrCreate } from '../../../../util/index.ts';
 import type { OperationData } from '../../../html/report-data.ts';
 import type { RunModel } from '../../model/run-model.ts';
+import { t, translate } from '../../texts/translate.ts';
 import { readFields, type Transaction } from './find-transactions.ts';
 
 export interface Request extends Transaction {
@@ -92,13 +93,21 @@ export function listFeaturedAudits({ data }: RunModel, requests: readonly Reques
 export function describeResult({
   operation: { f, key, status, output, error },
   surplus,
-}: Request): string {
-  if (status !== 'ok')
-    return status === 'fail' ? `request failed, ${error ?? ''}` : 'outcome unknown';
-  if (f === 'read') return `sees ${String(key)} = ${JSON.stringify(output)}`;
-  if (f !== 'audit') return 'request succeeded';
+}: Request): [text: string, remark?: string] {
+  if (status === 'fail') return [t('request failed'), translate(error ?? '')];
+  if (status !== 'ok') return [t('outcome unknown')];
+  if (f === 'read')
+    return [t('sees {amounts}', { amounts: `${String(key)} = ${JSON.stringify(output)}` })];
+  if (f !== 'audit') return [t('request succeeded')];
   const amounts = Object.entries(output as Readonly<Record<string, number>>);
-  const seen = `sees ${amounts.map((entry) => entry.join(' = ')).join(' · ')}`;
-  if (surplus === undefined) return seen;
-  return `${surplus === 0 ? 'the total is right' : `the total is off by ${surplus}`}, ${seen}`;
+  const seen = t('sees {amounts}', {
+    amounts: amounts.map((entry) => entry.join(' = ')).join(' · '),
+  });
+  if (surplus === undefined) return [seen];
+  return [
+    surplus === 0
+      ? t('the total is right')
+      : t('the total is off by {amount}', { amount: surplus }),
+    seen,
+  ];
 }

@@ -2,7 +2,6 @@ import { Kind } from '../../../../sim/index.ts';
 import { formatSeconds } from '../../../text/format.ts';
 import { UNSENT_MESSAGE } from './interrupted-commit.ts';
 import type { Step } from './step.ts';
-import { translate } from '../../texts/translate.ts';
 import { listOutages } from '../sketch/outage.ts';
 import { getTop, LINE_PX, measurePx, splitRow, type Box, type Sketch } from '../sketch/sketch.ts';
 import type { Participant } from './participants.ts';
@@ -33,13 +32,6 @@ const NOTE_COLORS: Readonly<Record<string, string>> = {
 
 function formatTime(timeUs: number): string {
   return timeUs < 100e6 ? formatSeconds(timeUs) : `${Math.round(timeUs / 1e6)} s`;
-}
-
-function translateRemark(remark: string): string {
-  return remark
-    .split(', ')
-    .map((part) => translate(part))
-    .join(', ');
 }
 
 /** One frame of the sequence diagram, with a card above each lifeline. */
@@ -104,7 +96,7 @@ export class SequenceView {
 
   /** Notes that are too wide for their lanes share one box, which names their nodes. */
   #placeNotes(notes: Step['notes']): (readonly [x: number, text: string])[] {
-    const placed = [...notes].map(([node, note]) => [this.#x(node), translate(note)] as const);
+    const placed = [...notes].map(([node, note]) => [this.#x(node), note] as const);
     if (notes.size === 1 || placed.every(([, text]) => measurePx(text) <= this.#cards[0]!.width))
       return placed;
     const names = [...notes.keys()].map((node) => this.#sketch.model.names[node]!);
@@ -154,11 +146,7 @@ export class SequenceView {
       sketch.dot({ x: progress < 1 ? start + progress * (end - start) : start, y }, 3, color);
     }
     const count = Math.max(...arrows.map((arrow) => arrow.count));
-    // A bare message type stays as it is, even if a button has the same name.
-    const name = label.includes(' ') ? translate(label) : label;
-    const text = [count > 1 ? `${name} ×${count}` : name, translateRemark(remark)]
-      .filter(Boolean)
-      .join(' · ');
+    const text = [count > 1 ? `${label} ×${count}` : label, remark].filter(Boolean).join(' · ');
     const left = Math.min(...arrows.flatMap(({ from, to }) => [this.#x(from), this.#x(to)]));
     sketch.text({ x: this.#clamp(left + 20, measurePx(text)), y: y - 10 }, [
       text,
@@ -175,7 +163,7 @@ export class SequenceView {
     return frame.timeUs >= toUs ? 1 : (frame.timeUs - fromUs) / (toUs - fromUs);
   }
 
-  #drawNotes({ label, notes, remark }: Step, y: number): void {
+  #drawNotes({ name, notes, remark }: Step, y: number): void {
     const sketch = this.#sketch;
     const { widthPx } = sketch.frame;
     const placed = this.#placeNotes(notes);
@@ -183,15 +171,14 @@ export class SequenceView {
     const edges = placed.flatMap(([x, text]) => {
       const width = Math.min(maxPx, measurePx(text) + 14);
       const box = { x: this.#clamp(x - width / 2, width), y: y - 9, width, height: 19 };
-      sketch.rect(box, `tile ${NOTE_COLORS[label] ?? 'muted'}`);
+      sketch.rect(box, `tile ${NOTE_COLORS[name] ?? 'muted'}`);
       sketch.lines(box, [[text]]);
       return [box.x - 6, box.x + width + 6];
     });
     const [left, right] = [Math.min(...edges), Math.max(...edges)];
-    const text = translateRemark(remark);
-    if (widthPx - right >= Math.min(measurePx(text), left - this.#leftPx))
-      sketch.text({ x: right, y }, [text, 'halo muted']);
-    else sketch.text({ x: left, y }, [text, 'halo muted right'], left - this.#leftPx);
+    if (widthPx - right >= Math.min(measurePx(remark), left - this.#leftPx))
+      sketch.text({ x: right, y }, [remark, 'halo muted']);
+    else sketch.text({ x: left, y }, [remark, 'halo muted right'], left - this.#leftPx);
   }
 
   #drawBanner({ kind, label }: Step, y: number): void {
@@ -202,6 +189,6 @@ export class SequenceView {
       height: 19,
     };
     this.#sketch.rect(box, kind === 'violation' ? 'tile red' : 'area color-1');
-    this.#sketch.lines(box, [[translate(label.replace(/^Fault \S+: /, '')), 'strong']]);
+    this.#sketch.lines(box, [[label, 'strong']]);
   }
 }

@@ -4,10 +4,11 @@ import { Kind } from '../../../../sim/index.ts';
 import { displayName, getOrCreate } from '../../../../util/index.ts';
 import { formatDuration } from '../../../text/format.ts';
 import type { OpenRun } from '../../app/open-run.ts';
-import { listReservations, readBalances } from '../../model/balances.ts';
+import { readBalances } from '../../model/balances.ts';
 import { labelMessage } from '../../model/message-label.ts';
-import { describeDrop, findDroppingFault } from '../../model/dropped-messages.ts';
+import { findDroppingFault } from '../../model/dropped-messages.ts';
 import type { RunModel } from '../../model/run-model.ts';
+import { t, translate } from '../../texts/translate.ts';
 import { listIds, readFields, type Transaction } from './find-transactions.ts';
 import { explainInterruptedCommit } from './interrupted-commit.ts';
 import { describeResult, isTorn, type Request } from './requests.ts';
@@ -20,9 +21,6 @@ export interface Sequence {
   readonly steps: readonly Step[];
   /** The accounts that the transactions use on each node. */
   readonly accounts: ReadonlyMap<number, ReadonlySet<string>>;
-  /** The balances of each node before the first step, and after the last. */
-  readonly before: ReadonlyMap<number, string>;
-  readonly after: ReadonlyMap<number, string>;
 }
 
 /** The next message says the same as these. */
@@ -58,15 +56,7 @@ export function buildSequence(
     ...listDisturbances(model, nodes, rows[0]!, lastRow, arrivals),
   ].sort((a, b) => a.row - b.row);
   const accounts = findAccounts(run, nodes, rows);
-  const readAll = (row: number): Map<number, string> =>
-    new Map([...accounts].map(([id, own]) => [id, formatBalances(run, id, row, own)]));
-  return {
-    nodes,
-    accounts,
-    steps: explainInterruptedCommit(run, steps),
-    before: readAll(rows[0]!),
-    after: readAll(lastRow),
-  };
+  return { nodes, accounts, steps: explainInterruptedCommit(run, steps) };
 }
 
 function describeRow({ model, states }: OpenRun, row: number, names: readonly string[]): Step[] {
@@ -77,30 +67,35 @@ function describeRow({ model, states }: OpenRun, row: number, names: readonly st
   if (kind[row] === Kind.MARK) {
     const { name } = model.payload(row) as { readonly name: string };
     const { outcome, waiter } = fields as Readonly<Record<string, string | undefined>>;
-    const notes = new Map([
-      [node[row]!, `${name.replaceAll('-', ' ')} ${outcome ?? waiter ?? ''}`.trim()],
-    ]);
+    const text =
+      waiter === undefined
+        ? translate(`${name.replaceAll('-', ' ')} ${outcome ?? ''}`.trim())
+        : t('blocked {client}', { client: waiter });
+    const notes = new Map([[node[row]!, text]]);
     return IMPLIED_MARKS.includes(name)
       ? []
-      : [createStep('state', row, { label: name, notes, remark: id })];
+      : [createStep('state', row, { name, notes, remark: id })];
   }
   const outcome = model.outcomeRow[row]!;
   const isLost = kind[outcome] === Kind.DROP;
   const remarks = [
     describeRequest(model, row) || id,
-    typeof fields['reason'] === 'string' ? fields['reason'] : '',
-    isLost ? `lost (${describeDrop(model, outcome)})` : '',
-    model.duplicated[row] === 1 ? 'delivered twice' : '',
+    typeof fields['reason'] === 'string' ? translate(fields['reason']) : '',
+    isLost ? describeLoss(model, outcome) : '',
+    model.duplicated[row] === 1 ? t('duplicated') : '',
   ];
   const arrows = [{ from: node[row]!, to: peer[row]!, count: 1 }];
   const delayUs = isLost ? 0 : model.timeUs(outcome) - model.timeUs(row);
   // A late message matters when it arrives.
   const isLate = delayUs > LATE_FACTOR * model.typicalLatencyUs;
   const meetsRestart = delayUs > 0 && states.at(peer[row]!, row).look.tone === 'down';
-  if (isLate) remarks.push(`arrives ${formatDuration(delayUs)} after it was sent`);
+  if (isLate)
+    remarks.push(t('arrives {time} after it was sent', { time: formatDuration(delayUs) }));
   const remark = remarks.filter((text) => text !== '').join(', ');
   return [
     createStep(isLost ? 'lost' : 'message', isLate || meetsRestart ? outcome : row, {
+      name: model.messageType(row),
+      isUnusual: isLate || model.duplicated[row] === 1 || isRefusal(fields),
       label: [labelMessage(model, row), fields['account'], fields['amount']]
         .filter((word) => word !== undefined)
         .map(String)
@@ -109,6 +104,17 @@ function describeRow({ model, states }: OpenRun, row: number, names: readonly st
       remark,
     }),
   ];
+}
+
+function isRefusal({ ok, vote, status }: Readonly<Record<string, unknown>>): boolean {
+  return ok === false || vote === 'no' || status === 'refused';
+}
+
+function describeLoss(model: RunModel, row: number): string {
+  const reason = Kind.DROP_REASONS[model.data.rows.a[row]!];
+  if (reason === 'node down') return t('lost (node down)');
+  if (reason === 'partition') return t('lost (partition)');
+  return reason === 'rule' ? t('dropped by the fault') : t('lost by the network');
 }
 
 /** Names the operation for a client's message, or says that the message is a retry. */
@@ -121,7 +127,7 @@ function describeRequest(model: RunModel, row: number): string {
   )
     return '';
   for (let at = model.previous[row]!; at >= 0; at = model.previous[at]!) {
-    if (kind[at] === Kind.SEND) return 'the client retries';
+    if (kind[at] === Kind.SEND) return t('the client retries');
     if (kind[at] === Kind.INVOKE) return describeOperation(model, at);
   }
   return '';
@@ -131,8 +137,8 @@ function describeOperation(model: RunModel, row: number): string {
   const { f, key, value } = readFields(model, row);
   const { to, amount } = Object(value) as { readonly to?: string; readonly amount?: number };
   if (f === 'transfer' && to !== undefined && amount !== undefined)
-    return `transfer ${amount} from ${String(key)} to ${to}`;
-  return f === 'audit' ? f : model.describe(row).replace(/^.*?: /, '');
+    return t('transfer {amount} from {from} to {to}', { amount, from: String(key), to });
+  return f === 'audit' ? t('audit') : `${translate(String(f))} ${String(key)}`;
 }
 
 /** Lists the balances that changed in the events of the transaction. */
@@ -160,23 +166,28 @@ function listBalanceChanges({ model, states }: OpenRun, rows: readonly number[])
   return [...events].flatMap(([row, node]) => {
     const after = readBalances(head, states.at(node, row).fields);
     const before = readBalances(head, states.before(node, row).fields, after.keys());
-    const changes = [...before]
-      .filter(([account, amount]) => after.has(account) && after.get(account) !== amount)
-      .map(([account, amount]) => `${account} ${amount} → ${after.get(account)!}`);
-    const notes = new Map([[node, changes.join(', ')]]);
-    return changes.length === 0 ? [] : [createStep('state', row, { label: 'balance', notes })];
+    const changes = [...before].filter(
+      ([account, amount]) => after.has(account) && after.get(account) !== amount,
+    );
+    const texts = changes.map(
+      ([account, amount]) => `${account} ${amount} → ${after.get(account)!}`,
+    );
+    const notes = new Map([[node, texts.join(', ')]]);
+    return changes
+      .slice(0, 1)
+      .map(([account]) => createStep('state', row, { name: 'balance', notes, account }));
   });
 }
 
 function listResult(model: RunModel, request: Request): Step[] {
   const { completeRow, node, status } = request.operation;
   if (model.data.rows.kind[completeRow] !== Kind.COMPLETE) return [];
-  const [text = '', ...details] = describeResult(request).split(', ');
+  const [text, remark = ''] = describeResult(request);
   return [
     createStep('result', completeRow, {
-      label: isTorn(request) ? 'torn' : status,
+      name: isTorn(request) ? 'torn' : status,
       notes: new Map([[node, text]]),
-      remark: details.join(', '),
+      remark,
     }),
   ];
 }
@@ -187,14 +198,13 @@ function listHalfSeenChanges(run: OpenRun, { rows, concurrent = [] }: Transactio
   const readRows = new Map(
     rows.map((row) => [readFields(model, row)['account'], model.outcomeRow[row]!]),
   );
-  const isSeen = ({ row, notes }: Step): boolean =>
-    row < (readRows.get([...notes.values()][0]!.split(' ')[0]) ?? -1);
+  const isSeen = ({ row, account }: Step): boolean => row < (readRows.get(account) ?? -1);
   return concurrent.flatMap((other) => {
     const changes = listBalanceChanges(run, other.rows);
     if (new Set(changes.map(isSeen)).size < 2) return [];
     return changes.map((step) => ({
       ...step,
-      remark: `${other.names[0]!}, ${isSeen(step) ? 'seen by the audit' : 'missed by the audit'}`,
+      remark: `${other.names[0]!}, ${isSeen(step) ? t('seen by the audit') : t('missed by the audit')}`,
     }));
   });
 }
@@ -217,20 +227,27 @@ function listDisturbances(
         (endRow < 0 || endRow >= firstRow),
     )
     .filter(
-      (fault) => dropping.has(fault) || fault.targets.some((target) => nodes.includes(target)),
+      (fault) =>
+        dropping.has(fault) ||
+        (head.past?.faults.includes(fault.id) !== false &&
+          fault.targets.some((target) => nodes.includes(target))),
     )
-    .map(({ startRow, id, action }) =>
-      createStep('fault', startRow, { label: `Fault ${id}: ${action}` }),
+    .map(({ startRow, action, actionFact }) =>
+      createStep('fault', startRow, { label: translate(actionFact ?? action) }),
     );
   const lastRestartRow = head.faults.length <= FEW_FAULTS ? model.count - 1 : lastRow;
   for (let row = firstRow; row <= lastRestartRow; row += 1)
     if (rows.kind[row] === Kind.START && rows.a[row]! > 1 && nodes.includes(rows.node[row]!))
-      steps.push(createStep('fault', row, { label: `${model.names[rows.node[row]!]!} restarts` }));
+      steps.push(
+        createStep('fault', row, {
+          label: t('{node} restarts', { node: model.names[rows.node[row]!]! }),
+        }),
+      );
   const violated = head.properties[head.told];
   if (violated?.verdict === 'violated' && head.violationRow >= 0)
     steps.push(
       createStep('violation', model.lastRowOfEvent[head.violationRow]!, {
-        label: `${displayName(violated.name)} is violated`,
+        label: t('{property} is violated', { property: translate(displayName(violated.name)) }),
       }),
     );
   return steps;
@@ -268,19 +285,4 @@ function findAccounts(
     add(payee, credit ?? effect);
   }
   return accounts;
-}
-
-function formatBalances(
-  { model, states }: OpenRun,
-  node: number,
-  row: number,
-  accounts: ReadonlySet<string>,
-): string {
-  const { fields, look } = states.at(node, row);
-  if (look.tone === 'down') return 'down';
-  const own = [...readBalances(model.data.head, fields, accounts)].filter(([account]) =>
-    accounts.has(account),
-  );
-  const reserved = listReservations(fields).map((text) => `reserved ${text}`);
-  return [...own.map((entry) => entry.join(' ')), ...reserved].join(', ');
 }

@@ -3,7 +3,14 @@ export interface Step {
   readonly kind: 'message' | 'lost' | 'state' | 'result' | 'fault' | 'violation';
   /** The first trace row that it stands for. */
   readonly row: number;
+  /** The type of its message, the name of its mark, or the status of its result. */
+  readonly name: string;
+  /** The text on its arrow or banner. */
   readonly label: string;
+  /** Whether its message is late, duplicated or a refusal. */
+  readonly isUnusual?: boolean;
+  /** The first account whose balance it changes. */
+  readonly account?: string;
   readonly arrows: { readonly from: number; readonly to: number; count: number }[];
   /** The text on each node's lifeline. */
   readonly notes: Map<number, string>;
@@ -12,7 +19,7 @@ export interface Step {
 }
 
 export function createStep(kind: Step['kind'], row: number, parts: Partial<Step>): Step {
-  return { kind, row, label: '', arrows: [], notes: new Map(), remark: '', ...parts };
+  return { kind, row, name: '', label: '', arrows: [], notes: new Map(), remark: '', ...parts };
 }
 
 /** Moves each step into an equal one shortly before it, unless that would reorder what a node did. */
@@ -25,8 +32,8 @@ export function mergeSteps(steps: readonly Step[]): Step[] {
       notes: new Map(original.notes),
     };
     const index = merged.findLastIndex(
-      ({ kind, label, remark }) =>
-        kind === step.kind && label === step.label && remark === step.remark,
+      ({ kind, name, label, remark }) =>
+        kind === step.kind && name === step.name && label === step.label && remark === step.remark,
     );
     const target = merged[index];
     if (target === undefined || !tryMerge(step, target, merged.slice(index + 1))) merged.push(step);

@@ -1,6 +1,8 @@
 // The events of transactions that a lesson may stop at.
 
 import { Kind } from '../../../../sim/index.ts';
+import type { Fact } from '../../../../util/index.ts';
+import { findRowAt } from '../../model/moment.ts';
 import { formatLength } from '../locks/lock-activity.ts';
 import { INTERRUPTED_COMMIT, UNSENT_MESSAGE } from './interrupted-commit.ts';
 import { isTorn } from './requests.ts';
@@ -12,20 +14,29 @@ import type { TransactionModel } from './transaction-model.ts';
 
 export function listTransactionEvents(transactions: TransactionModel): PictureEvent[] {
   const { run, audits, isBusy } = transactions;
-  const steps = mergeSteps(transactions.follow(audits[0]?.rows[0] ?? 0).steps);
+  const followed = transactions.follow(audits[0]?.rows[0] ?? 0);
+  const steps = mergeSteps(followed.steps);
   const firsts = steps.filter(
-    (step) => step === steps.find(({ kind, label }) => kind === step.kind && label === step.label),
+    (step) =>
+      step ===
+      steps.find(
+        ({ kind, name, label }) => kind === step.kind && name === step.name && label === step.label,
+      ),
   );
+  const isShown = ({ timeUs }: PictureEvent): boolean =>
+    transactions.follow(findRowAt(run.model, timeUs)) === followed;
   return [
-    ...(isBusy && audits.length > 0 ? [] : firsts.flatMap((step) => describeStep(run.model, step))),
+    ...(isBusy && audits.length > 0
+      ? []
+      : firsts.flatMap((step) => describeStep(run.model, step)).filter(isShown)),
     ...describeFirstAudit(transactions),
-    ...(isBusy ? describeTotal(transactions) : []),
+    ...(isBusy && transactions.subjects.length === 0 ? describeTotal(transactions) : []),
   ].sort((a, b) => a.timeUs - b.timeUs);
 }
 
-function describeStep(model: RunModel, { kind, row, label, arrows }: Step): PictureEvent[] {
+function describeStep(model: RunModel, { kind, row, name, label, arrows }: Step): PictureEvent[] {
   const [timeUs, node] = [model.timeUs(row), model.names[model.getActor(row)] ?? ''];
-  if (label === INTERRUPTED_COMMIT) {
+  if (name === INTERRUPTED_COMMIT) {
     const crash =
       model.data.head.faults.find(
         ({ startRow, targets }) => startRow > row && targets.includes(model.getActor(row)),
@@ -33,12 +44,12 @@ function describeStep(model: RunModel, { kind, row, label, arrows }: Step): Pict
     const text = t('{node} commits the change, and crashes before it can send its message.', {
       node,
     });
-    return [{ kind: label, timeUs: model.timeUs(crash), row: crash, text, isEssential: true }];
+    return [{ kind: name, timeUs: model.timeUs(crash), row: crash, text, isEssential: true }];
   }
-  if (label === UNSENT_MESSAGE)
+  if (name === UNSENT_MESSAGE)
     return [
       {
-        kind: label,
+        kind: name,
         timeUs,
         row,
         text: t('{node} finds the change already committed, and never sends its message.', {
@@ -54,7 +65,7 @@ function describeStep(model: RunModel, { kind, row, label, arrows }: Step): Pict
         kind: 'message-lost',
         timeUs: model.timeUs(end),
         row: end,
-        text: t('{message} from {from} never reaches {to}.', {
+        text: t('{message} from {from} to {to} is lost.', {
           message: label,
           from: model.names[from]!,
           to: model.names[to]!,
@@ -63,7 +74,16 @@ function describeStep(model: RunModel, { kind, row, label, arrows }: Step): Pict
     ];
   }
   return kind === 'state' && model.data.rows.kind[row] === Kind.MARK
-    ? [{ kind: `mark:${label}`, timeUs, row, text: translate(model.describe(row)) }]
+    ? [
+        {
+          kind: `mark:${name}`,
+          timeUs,
+          row,
+          text: translate(
+            (model.payload(row) as { readonly fact?: Fact }).fact ?? model.describe(row),
+          ),
+        },
+      ]
     : [];
 }
 

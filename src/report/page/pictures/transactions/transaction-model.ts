@@ -1,9 +1,15 @@
 // Chooses the requests that the diagram follows at each time.
 
+import type { ViolationSubject } from '../../../../protocols/index.ts';
 import { Kind } from '../../../../sim/index.ts';
 import { getOrCreate } from '../../../../util/index.ts';
 import type { OpenRun } from '../../app/open-run.ts';
-import { chooseTransactions, findTransactions, readFields } from './find-transactions.ts';
+import {
+  chooseTransactions,
+  findTransactions,
+  readFields,
+  type Transaction,
+} from './find-transactions.ts';
 import { findRequests, isTorn, listFeaturedAudits, type Request } from './requests.ts';
 import { buildSequence, type Sequence } from './sequence.ts';
 
@@ -14,11 +20,8 @@ export interface Followed extends Sequence {
 
 /** Up to this many requests share one diagram. */
 const MAX_SHOWN_TOGETHER = 16;
-const models = new WeakMap<OpenRun, TransactionModel>();
-
-export function getTransactionModel(run: OpenRun): TransactionModel {
-  return getOrCreate(models, run, () => new TransactionModel(run));
-}
+/** So few requests stay beside the subject, which they may have interfered with. */
+const MAX_SHOWN_WITH_SUBJECT = 3;
 
 export class TransactionModel {
   readonly run: OpenRun;
@@ -30,21 +33,28 @@ export class TransactionModel {
   readonly commitsUs: readonly number[];
   readonly auditsUs: readonly number[];
   readonly tornAuditsUs: readonly number[];
-  /** The requests that the violation, the first fault or a key event is about. */
+  /** What the violation or the claim is about. It is shown at all times. */
+  readonly subjects: readonly Transaction[];
+  readonly subjectId: string | undefined;
+  /** The requests that the first fault or a key event is about. */
   readonly #featured: readonly Request[];
   /** Requests that do not overlap, so that each is shown from its start to its end. */
   readonly #chain: Request[] = [];
   readonly #followed = new Map<Request | undefined, Followed>();
 
-  constructor(run: OpenRun) {
+  constructor(run: OpenRun, subject?: ViolationSubject) {
     const { model } = run;
     const { bank, healUs, moments = [] } = model.data.head;
-    const all = bank === undefined ? [] : findRequests(model, findTransactions(model));
+    const found = bank === undefined ? [] : findTransactions(model);
+    const all = bank === undefined ? [] : findRequests(model, found);
     const succeeded = all.filter(({ operation }) => operation.status === 'ok');
     this.run = run;
     this.requests = all.filter(({ operation }) => operation.invokeUs! < (healUs ?? Infinity));
     this.isBusy = this.requests.length > MAX_SHOWN_TOGETHER;
-    this.audits = listFeaturedAudits(model, this.requests);
+    this.subjects = findSubjects(subject, all, found);
+    this.subjectId =
+      subject?.kind === 'transaction' && this.subjects.length > 0 ? subject.id : undefined;
+    this.audits = this.subjects.length > 0 ? [] : listFeaturedAudits(model, this.requests);
     this.commitsUs = listEndsUs(succeeded.filter(({ names }) => names.length > 0));
     this.auditsUs = listEndsUs(succeeded.filter(({ surplus }) => surplus !== undefined));
     this.tornAuditsUs = listEndsUs(succeeded.filter(isTorn));
@@ -65,10 +75,7 @@ export class TransactionModel {
 
   #choose(row: number): Request | undefined {
     const { model } = this.run;
-    const { violationRow } = model.data.head;
     const timeUs = model.timeUs(row);
-    if (violationRow >= 0 && timeUs === model.timeUs(violationRow))
-      return this.#featured[0] ?? this.requests[0];
     return (
       this.#featured.find(({ rows }) => rows[0]! <= row && timeUs <= model.timeUs(rows.at(-1)!)) ??
       this.#chain.findLast(({ rows }) => rows[0]! <= row) ??
@@ -78,27 +85,43 @@ export class TransactionModel {
 
   /** Returns the whole sequence of the requests that are shown at a row. */
   follow(row: number): Followed {
-    const chosen = this.isBusy ? this.#choose(row) : undefined;
-    return getOrCreate(this.#followed, chosen, () =>
-      buildFollowed(this.run, chosen === undefined ? this.requests : [chosen]),
-    );
+    const { subjects, requests } = this;
+    const chosen = this.isBusy && subjects.length === 0 ? this.#choose(row) : undefined;
+    return getOrCreate(this.#followed, chosen, () => {
+      const others =
+        subjects.length > 0 && requests.length > MAX_SHOWN_WITH_SUBJECT ? [] : requests;
+      const shown = chosen === undefined ? [...new Set([...others, ...subjects])] : [chosen];
+      return buildFollowed(this.run, shown, this.subjectId);
+    });
   }
+}
+
+function findSubjects(
+  subject: ViolationSubject | undefined,
+  requests: readonly Request[],
+  transactions: readonly Transaction[],
+): Transaction[] {
+  if (subject?.kind === 'operations')
+    return requests.filter(({ operation }) => subject.indexes.includes(operation.index));
+  if (subject?.kind !== 'transaction') return [];
+  const own = transactions.find(
+    ({ request, names }) => request === subject.id || names.includes(subject.id),
+  );
+  return own === undefined
+    ? []
+    : [requests.find(({ names }) => names.includes(own.names[0]!)) ?? own];
 }
 
 function listEndsUs(requests: readonly Request[]): number[] {
   return requests.map(({ operation }) => operation.completeUs!).sort((a, b) => a - b);
 }
 
-function buildFollowed(run: OpenRun, requests: readonly Request[]): Followed {
-  if (requests.length === 0)
-    return {
-      nodes: [],
-      steps: [],
-      mentions: [],
-      accounts: new Map(),
-      before: new Map(),
-      after: new Map(),
-    };
+function buildFollowed(
+  run: OpenRun,
+  requests: readonly Transaction[],
+  subjectId: string | undefined,
+): Followed {
+  if (requests.length === 0) return { nodes: [], steps: [], mentions: [], accounts: new Map() };
   const mentions = requests
     .flatMap(({ rows }) => rows)
     .sort((a, b) => a - b)
@@ -108,5 +131,6 @@ function buildFollowed(run: OpenRun, requests: readonly Request[]): Followed {
         ? [{ row, gid }]
         : [];
     });
-  return { ...buildSequence(run, requests), mentions };
+  const own = mentions.filter(({ gid }) => gid === subjectId);
+  return { ...buildSequence(run, requests), mentions: own.length > 0 ? own : mentions };
 }

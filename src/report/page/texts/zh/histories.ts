@@ -61,13 +61,14 @@ export const HISTORIES: Readonly<Record<string, string>> = {
   stale: '旧值',
   'read {key}': '读 {key}',
   'write {key}': '写 {key}',
-  'The request of {client} ({request}) fails.': '{client} 的请求（{request}）失败。',
+  'The request of {client} ({request}) fails.': '{client} 请求“{request}”，但失败了。',
   '{client} gets no result for its request ({request}).':
-    '{client} 的请求（{request}）没有得到结果。',
-  'The request of {client} ({request}) is acknowledged.': '{client} 的请求（{request}）得到确认。',
+    '{client} 请求“{request}”后没有等到响应。',
+  'The request of {client} ({request}) is acknowledged.':
+    '{client} 请求“{request}”，并收到了成功的响应。',
   '{client} reads {key} = {value}, which is stale: a newer write was already acknowledged.':
-    '{client} 读到 {key} = {value}，这是旧值：更新的写入此前已被确认。',
-  '{client} reads {key} and gets {value}.': '{client} 读取 {key}，得到 {value}。',
+    '新值已经写入成功，{client} 却读到了旧值 {key} = {value}。',
+  '{client} reads {key} and gets {value}.': '{client} 读到 {key} = {value}。',
   succeeded: '成功',
   Requests: '请求',
   'median write: {time}': '写入延迟中位数：{time}',
@@ -77,10 +78,6 @@ export const HISTORIES: Readonly<Record<string, string>> = {
     '{client} 写入 {key} = {value}，{time} 后得到确认，此时 {total} 个副本中有 {count} 个已收到它。',
   'Every replica now shows {key} = {value}: the inconsistency window of this write lasted {time}.':
     '现在每个副本都能读到 {key} = {value}：这次写入的不一致窗口持续了 {time}。',
-  'Since the fault began, no request has failed: {served} were served, with {stale} stale reads.':
-    '故障开始以来没有请求失败：{served} 个得到处理，其中 {stale} 次读到旧值。',
-  'Since the fault began, {failed} requests of {clients} have failed; {served} were served, with {stale} stale reads.':
-    '故障开始以来，{clients} 有 {failed} 个请求失败；{served} 个得到处理，其中 {stale} 次读到旧值。',
   'No write has been acknowledged.': '没有任何写入得到确认。',
   'A typical write took {time}, and {stale} reads returned a stale value.':
     '一次写入通常耗时 {time}，有 {stale} 次读取返回了旧值。',
@@ -89,7 +86,13 @@ export const HISTORIES: Readonly<Record<string, string>> = {
   'Values on each replica': '各副本上的值',
   '{client} switches from {before}, which is down, to {server}; its request succeeds after {time}.':
     '{before} 已宕机，{client} 切换到 {server}，请求在 {time} 后成功。',
-  'Since the fault began, {served} requests were served and {failed} have failed.':
-    '故障开始以来，{served} 个请求得到处理，{failed} 个失败。',
   'A typical write took {time}.': '一次写入通常耗时 {time}。',
+  '{client} gets no result for its request ({request}), which may still take effect.':
+    '{client} 请求“{request}”后没有等到响应，但这个操作仍可能生效。',
+  '{count} succeeded': '{count} 个成功',
+  '{count} read stale data': '{count} 个读到旧值',
+  '{count} failed': '{count} 个失败',
+  '{count} with unknown outcome': '{count} 个结果未知',
+  'Since the fault': '故障发生以来',
+  'Requests since the fault began: {results}.': '故障发生以来的请求中，{results}。',
 };

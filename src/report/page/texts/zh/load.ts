@@ -23,7 +23,6 @@ export const LOAD: Readonly<Record<string, string>> = {
   'Queue length': '队列长度',
   'adaptive limit': '自适应上限',
   'Requests in progress': '处理中的请求',
-  'Longest wait for a failure': '失败请求的最长等待时间',
   'Stale reads so far': '累计过期读',
   'Database reads so far': '累计数据库读取',
   'Results computed so far': '累计计算次数',
@@ -33,7 +32,7 @@ export const LOAD: Readonly<Record<string, string>> = {
   'Load per second': '每秒负载',
   'capacity {rate}': '容量 {rate}',
   'The cache answers {percent}% of the lookups, and {rate} requests per second reach a database.':
-    '缓存应答了 {percent}% 的查找，每秒有 {rate} 个请求到达数据库。',
+    '缓存命中率为 {percent}%，每秒有 {rate} 个请求落到数据库上。',
   '{node} gets {rate} requests per second, and its configured capacity is {capacity}.':
     '{node} 每秒收到 {rate} 个请求，而它配置的容量是 {capacity}。',
   '{count} servers share the work: the busiest, {node}, gets {rate} requests per second and can serve {capacity}.':
@@ -53,28 +52,20 @@ export const LOAD: Readonly<Record<string, string>> = {
     '积压达到峰值：{node} 中有 {count} 个已确认的写入等待写入数据库。',
   'The backlog in {node} is gone.': '{node} 中的积压已清空。',
   'The first request times out, after waiting {time} for {key}.':
-    '第一个请求超时：它等待 {key} 已有 {time}。',
+    '开始出现超时：对 {key} 的请求等了 {time} 仍没有响应。',
   'A server cannot take any more requests, and starts to reject them.':
     '一台服务器无法再接收请求，开始拒绝。',
   'The limit rejects the first excess request in {time}, before it causes any work.':
-    '限流在 {time} 内拒绝了第一个超额请求，它没有造成任何负载。',
+    '限流开始生效：超额的请求在 {time} 内就被拒绝，不占用处理能力。',
   'The service sheds its first request for {key}, and keeps serving the core features.':
     '服务开始舍弃对 {key} 的请求，核心功能照常提供。',
   'The open breaker rejects a request for {key} in {time}, so no thread waits for it.':
-    '打开的熔断器在 {time} 内拒绝了对 {key} 的请求，没有线程需要等待。',
+    '熔断期间，对 {key} 的请求在 {time} 内就被拒绝，不再占用线程。',
   'Of {count} completed requests, {percent}% have succeeded.':
     '已完成的 {count} 个请求中，{percent}% 成功。',
   'The success rate of each feature: {rates}.': '各功能的成功率：{rates}。',
   Tiers: '系统分层',
   Load: '负载',
-  '{node} opens its circuit breaker for {tier} ({evidence}), and now rejects such calls at once.':
-    '{node} 打开了对 {tier} 的熔断器（{evidence}），此后这类调用会被立即拒绝。',
-  '{node} closes its circuit breaker ({evidence}), and calls {tier} again.':
-    '{node} 关闭熔断器（{evidence}），恢复调用 {tier}。',
-  'For {node}, {tier} is down: {evidence}.': '在 {node} 看来，{tier} 已不可用：{evidence}。',
-  'For {node}, {tier} works again: {evidence}.': '在 {node} 看来，{tier} 已恢复：{evidence}。',
-  'The cache hit rate collapses ({evidence}), and the misses go to the database.':
-    '缓存命中率骤降（{evidence}），未命中的请求涌向数据库。',
   'All threads of {node} wait for responses, so it rejects new requests of every kind.':
     '{node} 的线程全都在等待响应，任何新请求都会被拒绝。',
   'The thread pool is full': '线程池已满',
@@ -133,4 +124,16 @@ export const LOAD: Readonly<Record<string, string>> = {
     '客户端每秒发出 {rate} 个请求，{percent}% 成功，通常耗时 {time}。',
   'level: {level}': '级别：{level}',
   fault: '故障',
+  'Longest wait for an error or a timeout': '报错或超时前的最长等待',
+  'highest of {count} others': '其余 {count} 个中的最大值',
+  '{node} opens its circuit breaker for {tier}, and now rejects such calls at once.':
+    '{node} 熔断了对 {tier} 的调用，此后这类调用会立即失败。',
+  '{node} closes its circuit breaker, and calls {tier} again.':
+    '{node} 解除熔断，恢复调用 {tier}。',
+  'For {node}, {tier} is down.': '{node} 发现 {tier} 已不可用。',
+  'For {node}, {tier} works again.': '{node} 发现 {tier} 已经恢复。',
+  'The cache hit rate collapses, and the misses go to the database.':
+    '缓存命中率骤降，未命中的请求涌向数据库。',
+  '{node}, the busiest server, gets {rate} requests per second and can serve {capacity}. The clients send {offered}, but each call, retry and replicated write between servers counts.':
+    '最忙的 {node} 每秒收到 {rate} 个请求，而它能处理 {capacity} 个。客户端每秒只发出 {offered} 个，但服务器之间的调用、重试和复制也都算作请求。',
 };

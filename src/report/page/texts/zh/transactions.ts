@@ -18,7 +18,7 @@ export const TRANSACTIONS: Readonly<Record<string, string>> = {
   'Wrong totals': '总额错误次数',
   'Application handlers called: {calls}': '调用的业务接口：{calls}',
   'rows left out: {count}': '省略 {count} 行',
-  'one of many requests': '众多请求中的一个',
+  'one of many requests': '仅显示部分请求',
   '↓ time': '↓ 时间',
   '⇢ in flight': '⇢ 传输中',
   '✕ lost': '✕ 丢失',
@@ -26,7 +26,7 @@ export const TRANSACTIONS: Readonly<Record<string, string>> = {
     '{node} 提交了变更，还没来得及发出消息就崩溃了。',
   '{node} finds the change already committed, and never sends its message.':
     '{node} 发现变更已提交，消息再也没有发出。',
-  '{message} from {from} never reaches {to}.': '{from} 发出的 {message} 没有到达 {to}。',
+  '{message} from {from} to {to} is lost.': '{to} 没有收到 {from} 发来的 {message}。',
   "{client}'s audit sees only half of a transfer: its total is off by {amount}.":
     '{client} 对账时只看到转账的一半，总额相差 {amount}。',
   "{client}'s audit reads all accounts, and its total is right.":
@@ -99,7 +99,6 @@ export const TRANSACTIONS: Readonly<Record<string, string>> = {
   'missed by the audit': '对账没看到',
   'still in flight': '仍在传输',
   'the client retries': '客户端重试',
-  'delivered twice': '投递了两次',
   'arrives {time} after it was sent': '发出 {time} 后才到达',
   'lost (node down)': '丢失（节点宕机）',
   'lost (partition)': '丢失（网络分区）',
@@ -108,4 +107,10 @@ export const TRANSACTIONS: Readonly<Record<string, string>> = {
   'after waiting for a row lock': '等到行锁之后',
   '{node} restarts': '{node} 重启',
   '{property} is violated': '违反了 {property}',
+  duplicated: '消息重复',
+  'lost by the network': '在网络中丢失',
+  'following transaction {id}': '图中跟踪事务 {id}',
+  transfer: '转账',
+  order: '下单',
+  change: '变更',
 };
