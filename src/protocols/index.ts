@@ -93,8 +93,8 @@ export type { Grant, LockChecker } from './locks/common/index.ts';
 export { AuditChecker } from './transactions/common/audit-checker.ts';
 export { initialAmount } from './transactions/common/bank.ts';
 export {
-  aboutElection,
   aboutEntry,
   aboutTransaction,
+  type ViolationMessage,
   type ViolationSubject,
 } from './kit/violation-subject.ts';

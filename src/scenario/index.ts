@@ -325,3 +325,4 @@ export type {
   TransferBranch,
   TransferRequest,
 } from './adapters/transactions/types.ts';
+export { listUserFrames } from './checks/check-result.ts';

@@ -106,6 +106,7 @@ export {
   toFact,
   toTexts,
   joinFacts,
+  listFactValues,
   type Fact,
   type FactOrText,
   type Parameter,

@@ -1,5 +1,5 @@
 import { canonicalJson, formatKey, type Operation } from '../../history/index.ts';
-import { anomaly, fact, type Anomaly, type Fact } from '../verdict/fact.ts';
+import { anomaly, fact, phrase, type Anomaly, type Fact } from '../verdict/fact.ts';
 import type { Misplaced } from './misplaced.ts';
 import { formatClient } from './operation-text.ts';
 
@@ -68,7 +68,7 @@ export function isNamed(wrong: Anomaly): boolean {
 const notInOrder = (order: string): Anomaly =>
   anomaly('order broken', fact`no ${order} order explains these operations.`);
 
-function describeOperation(op: Operation, verb = 'found'): Fact {
+function describeOperation(op: Operation, verb = fact`found`): Fact {
   const client = formatClient(op);
   const where = op.key === undefined ? '' : ` ${formatKey(op.key)}`;
   if (READS.includes(op.f))
@@ -76,27 +76,27 @@ function describeOperation(op: Operation, verb = 'found'): Fact {
   if (op.f === 'cas' && Array.isArray(op.input))
     return op.status === 'ok'
       ? fact`${client} changed${where} from ${text(op.input[0])} to ${text(op.input[1])}`
-      : fact`${client} ${verb} that${where === '' ? ' the value' : where} is not ${text(op.input[0])}`;
+      : fact`${client} ${verb} that${where === '' ? fact` the value` : where} is not ${text(op.input[0])}`;
   if (TAKES.includes(op.f)) return fact`${client} removed ${text(op.output)}`;
   if (op.f === 'peek') return fact`${client} peeked at ${text(op.output)}`;
   if (op.f === 'length') return fact`${client} read a length of ${text(op.output)}`;
   if (op.f === 'delete' && op.key !== undefined) return fact`${client} deleted${where}`;
   return op.input === null || op.input === undefined
-    ? fact`${client}'s ${op.f}${where}`
-    : fact`${client}'s ${op.f}${where} ${text(op.input)}`;
+    ? fact`${client}'s ${phrase(op.f)}${where}`
+    : fact`${client}'s ${phrase(op.f)}${where} ${text(op.input)}`;
 }
 
 /** Formats a clause such as `after c1's write x := 2 had already been acknowledged`. */
 function describeEarlierWrite(op: Operation): Fact {
   const where = op.key === undefined ? '' : ` ${formatKey(op.key)}`;
   if (op.f === 'cas' && op.status === 'fail')
-    return fact`after ${describeOperation(op, 'had found')}`;
+    return fact`after ${describeOperation(op, fact`had found`)}`;
   const what =
     op.f === 'cas' && Array.isArray(op.input)
       ? fact`cas${where} ${text(op.input[0])} -> ${text(op.input[1])}`
       : op.f === 'delete'
         ? fact`delete${where}`
-        : fact`${op.f}${where === '' ? ' of' : `${where} :=`} ${text(op.input)}`;
+        : fact`${phrase(op.f)}${where === '' ? fact` of` : `${where} :=`} ${text(op.input)}`;
   return fact`after ${formatClient(op)}'s ${what} had already been acknowledged`;
 }
 
@@ -204,7 +204,7 @@ function describeDirtyRead(op: Operation, value: unknown, failed: Operation): An
   const what = WRITES.includes(failed.f) || failed.f === 'cas' ? 'write' : failed.f;
   return anomaly(
     `read of a failed ${what}`,
-    fact`${describeOperation(op)}, but ${formatClient(failed)}'s ${failed.f} of ${text(value)} had failed.`,
+    fact`${describeOperation(op)}, but ${formatClient(failed)}'s ${phrase(failed.f)} of ${text(value)} had failed.`,
   );
 }
 
@@ -213,7 +213,7 @@ function describeDirtyRead(op: Operation, value: unknown, failed: Operation): An
  * only if real-time order shows it.
  */
 function describeConsecutiveReads(a: Operation, b: Operation, facts: CoreContext): Anomaly {
-  const seen = fact`${describeOperation(b)} after ${formatClient(a) === formatClient(b) ? 'having' : `${formatClient(a)} had`} read`;
+  const seen = fact`${describeOperation(b)} after ${formatClient(a) === formatClient(b) ? fact`having` : fact`${formatClient(a)} had`} read`;
   const [newer, older] = [facts.findWriters(a), facts.findWriters(b)];
   const follows = older.every((early) => newer.every((late) => before(early, late)));
   if (newer.length > 0 && follows && (older.length > 0 || facts.hasSource(b)))
@@ -286,7 +286,7 @@ function findExcessDeliveries(
   if (puts >= takes.length || !takes.every((op) => same(op.output, first.output))) return undefined;
   return anomaly(
     'duplicate delivery',
-    fact`${text(first.output)} was removed ${takes.length} times, but added only ${puts === 1 ? 'once' : `${puts} times`}.`,
+    fact`${text(first.output)} was removed ${takes.length} times, but added only ${puts === 1 ? fact`once` : fact`${puts} times`}.`,
   );
 }
 
@@ -398,7 +398,7 @@ function classifyContains(core: readonly Operation[], query: Operation): Anomaly
   const element = text(other.input);
   return anomaly(
     query.output === true ? 'resurrected element' : 'lost element',
-    fact`${formatClient(query)} found ${element} ${query.output === true ? 'present' : 'absent'} after ${formatClient(other)}'s ${other.f} of it had been acknowledged.`,
+    fact`${formatClient(query)} found ${element} ${query.output === true ? fact`present` : fact`absent`} after ${formatClient(other)}'s ${phrase(other.f)} of it had been acknowledged.`,
   );
 }
 
@@ -414,7 +414,7 @@ function findUnexpectedElement(read: Operation, facts: CoreContext): Anomaly | u
       )
     : anomaly(
         `read of a failed ${failed.f}`,
-        fact`${formatClient(read)} read ${text(element)}, but ${formatClient(failed)}'s ${failed.f} of it had failed.`,
+        fact`${formatClient(read)} read ${text(element)}, but ${formatClient(failed)}'s ${phrase(failed.f)} of it had failed.`,
       );
 }
 
@@ -436,7 +436,7 @@ function findMisplacedEntry(read: Operation, facts: CoreContext): Anomaly | unde
   const { shownFirst, endedFirst } = misplaced;
   return anomaly(
     'order broken',
-    fact`${formatClient(read)} read ${text(shownFirst.input)} before ${text(endedFirst.input)}, whose ${endedFirst.f} completed before that of ${text(shownFirst.input)} started.`,
+    fact`${formatClient(read)} read ${text(shownFirst.input)} before ${text(endedFirst.input)}, whose ${phrase(endedFirst.f)} completed before that of ${text(shownFirst.input)} started.`,
   );
 }
 
@@ -451,7 +451,7 @@ function classifyPeekOrLength(
   if (query.f === 'length')
     return anomaly(
       'lost element',
-      fact`${formatClient(query)} read a length of ${text(query.output)} after ${formatClient(change)}'s ${change.f} of ${put} had been acknowledged.`,
+      fact`${formatClient(query)} read a length of ${text(query.output)} after ${formatClient(change)}'s ${phrase(change.f)} of ${put} had been acknowledged.`,
     );
   if (query.f !== 'peek' || !PUTS.includes(change.f)) return undefined;
   if (query.output === null)
@@ -529,14 +529,14 @@ function classifyCollectionRead(
     return read.output < sum && changes.every((op) => getDelta(op) > 0)
       ? anomaly(
           'lost increment',
-          fact`${formatClient(read)} read ${read.output}, but ${changes.length === 1 ? `an increment of ${sum}` : `${changes.length} increments that add up to ${sum}`} had already been acknowledged.`,
+          fact`${formatClient(read)} read ${read.output}, but ${changes.length === 1 ? fact`an increment of ${sum}` : fact`${changes.length} increments that add up to ${sum}`} had already been acknowledged.`,
         )
       : undefined;
   }
   if (changes.length > 1) return undefined;
   const elements = Array.isArray(read.output) ? read.output.map(text) : [];
   const element = text(change.input);
-  const was = fact`after ${formatClient(change)}'s ${change.f} of it had been acknowledged`;
+  const was = fact`after ${formatClient(change)}'s ${phrase(change.f)} of it had been acknowledged`;
   const adds = PUTS.includes(change.f) || change.f === 'append';
   if (adds && !elements.includes(element))
     return anomaly(

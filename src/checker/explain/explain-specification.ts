@@ -1,5 +1,5 @@
 import type { Operation } from '../../history/index.ts';
-import { anomaly, because, fact, type Anomaly, type Fact } from '../verdict/fact.ts';
+import { anomaly, because, fact, phrase, type Anomaly, type Fact } from '../verdict/fact.ts';
 import type { Call } from '../models/model.ts';
 import type { Specification } from '../models/specification.ts';
 import type { PossibleStates } from './possible-states.ts';
@@ -49,11 +49,11 @@ export function describePossibleStates(specification: Specification, found: Poss
   );
 }
 
-function formatStates(specification: Specification, { states }: PossibleStates): string {
+function formatStates(specification: Specification, { states }: PossibleStates): Fact {
   return states
     .slice(0, MAX_STATES)
-    .map((state) => specification.formatState(state))
-    .join(' or ');
+    .map((state) => phrase(specification.formatState(state)))
+    .reduce((a, b) => fact`${a} or ${b}`);
 }
 
 function toCall({ f, process, key, input, output, status }: Operation): Call {

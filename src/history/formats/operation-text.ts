@@ -88,7 +88,7 @@ export function describeResult(
   const isInformative =
     output !== undefined && output !== null && canonicalJson(output) !== canonicalJson(input);
   return isInformative || isQuery({ f })
-    ? fact`ok -> ${visible(formatValue(output, maxLength))}`
+    ? { ...fact`ok -> ${visible(formatValue(output, maxLength))}`, kind: 'value' }
     : fact`ok`;
 }
 

@@ -1,6 +1,12 @@
-import { findInvariantRun, type PropertyResult, type RunResult } from '../../scenario/index.ts';
+import { toRelativeFrame } from '../text/property-text.ts';
+import {
+  findInvariantRun,
+  NO_EXCEPTIONS,
+  listUserFrames,
+  type PropertyResult,
+  type RunResult,
+} from '../../scenario/index.ts';
 import { readTextFile } from '../../util/index.ts';
-import { shortenFrame } from '../text/property-text.ts';
 import { countDiagramLines, MAX_DIAGRAM_LINES } from '../text/story-lines.ts';
 import { explain, type Explanation } from './causes/explain.ts';
 import { explainFailover } from './failovers.ts';
@@ -29,10 +35,7 @@ export function buildStory(result: RunResult, property: PropertyResult): Failure
     return null;
   const { headline, error, evidence } = describeViolation(property);
   const opened = lead.connection === undefined ? null : run.getConnect(lead.connection)?.site;
-  const frames = findInvariantRun(run.simulation)?.outcomes.get(property.name)?.frames ?? [];
-  const thrown = [...error, ...frames.map(shortenFrame)]
-    .map((line) => /([^\s(]+:\d+):\d+\)?$/.exec(line)?.[1])
-    .find(isUserSite);
+  const thrown = findThrowSite(run, property);
   return {
     property: property.name,
     headline,
@@ -73,8 +76,18 @@ function drawDiagram(
   }
 }
 
-function isUserSite(site: string | undefined): boolean {
-  return site !== undefined && !/node:|node_modules|^\.\.\./.test(site);
+/** @standard V8's stack traces */
+function findThrowSite(
+  { result, simulation }: RunRecord,
+  { name }: PropertyResult,
+): string | undefined {
+  const frames =
+    name === NO_EXCEPTIONS
+      ? listUserFrames(result.failures[0]!.error)
+      : (findInvariantRun(simulation)?.outcomes.get(name)?.frames ?? []);
+  return frames
+    .filter((frame) => !/node:|node_modules/.test(frame))
+    .flatMap((frame) => /([^\s(]+:\d+):\d+\)?$/.exec(toRelativeFrame(frame))?.[1] ?? [])[0];
 }
 
 function readSources(

@@ -1,3 +1,4 @@
+import { listFactValues } from '../../util/index.ts';
 import { findInvariantRun, type CheckRead, type PropertyResult } from '../../scenario/index.ts';
 import { matchRoute } from '../../services/servers/index.ts';
 import type { Call } from '../../sim/index.ts';
@@ -19,7 +20,9 @@ export function findInvariantLead(
   property: PropertyResult,
   endEvent: number,
 ): Lead {
-  const message = findDifference(property.evidence?.assertion?.message ?? property.sentence);
+  const message = findDifference(
+    property.evidence?.assertion?.message ?? listFactValues(property.anomaly ?? []).join('; '),
+  );
   const outcome = findInvariantRun(run.simulation)?.outcomes.get(property.name);
   const named = selectClues(run.calls, extractClues(message));
   const requests = run.calls.filter(

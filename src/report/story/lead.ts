@@ -1,3 +1,4 @@
+import { listFactValues } from '../../util/index.ts';
 import {
   NO_EXCEPTIONS,
   NO_HUNG_REQUESTS,
@@ -92,10 +93,11 @@ function findOwnLead(run: RunRecord, property: PropertyResult): Lead {
   return findInvariantLead(run, property, endEvent);
 }
 
-function leadFromOperations(run: RunRecord, { operations, sentence }: PropertyResult): Lead {
+function leadFromOperations(run: RunRecord, { operations, anomaly }: PropertyResult): Lead {
   const { history, trace, events } = run.result;
   const rows = findOperationRows(trace);
-  const named = operations.filter((index) => new RegExp(`#${index}\\b`).test(sentence));
+  const parameters = listFactValues(anomaly ?? []);
+  const named = operations.filter((index) => parameters.includes(`#${index}`));
   const shown = [...new Set([...named, ...operations.toReversed()])].slice(0, MAX_OPERATIONS);
   const callsByOperation = new Map<number, Call[]>();
   const wrongReads: Call[] = [];
@@ -122,8 +124,12 @@ function leadFromOperations(run: RunRecord, { operations, sentence }: PropertyRe
     if (input == null && !Array.isArray(output)) wrongReads.push(...calls);
     endEvent = Math.max(endEvent, last);
   }
-  // The rest of the sentence has operation numbers and times, which are not the user's values.
-  const values = [...sentence.matchAll(/"([^"\\]+)"/g)].map(([, value]) => value!);
+  const recorded = operations
+    .map((index) => history.operation(index))
+    .flatMap(({ input, output }) => listStrings([input, output]));
+  const values = parameters.flatMap((parameter) =>
+    recorded.filter((value) => parameter.includes(JSON.stringify(value))),
+  );
   const inputs = shown.map((index) => history.operation(index).input).filter(isScalar);
   const followed = wrongReads.length > 0 ? [] : [...values, ...inputs.map(String)];
   const clues = followed.filter(isDistinctive).map((value) => ({ value }));
@@ -135,6 +141,10 @@ function leadFromOperations(run: RunRecord, { operations, sentence }: PropertyRe
     operations: callsByOperation,
     reads: wrongReads.slice(-1),
   };
+}
+
+function listStrings(value: unknown): string[] {
+  return typeof value === 'string' ? [value] : Object.values(value ?? {}).flatMap(listStrings);
 }
 
 function isScalar(value: unknown): value is string | number {

@@ -1,4 +1,9 @@
-import { formatOutcome, formatRequest, STATUS_NAMES } from '../../history/index.ts';
+import { listFactValues, factText } from '../../util/index.ts';
+import {
+  describeResult as describeOperationResult,
+  formatRequest,
+  STATUS_NAMES,
+} from '../../history/index.ts';
 import { CRASH, getFaultDefinition, type Call, type NodeId, type Point } from '../../sim/index.ts';
 import { describeOutcome } from '../text/describe-fault.ts';
 import { describeLoss } from '../text/primary-lines.ts';
@@ -257,12 +262,13 @@ function draftOperations(run: RunRecord, { operations }: Lead): Draft[] {
     const operation = history.operation(index);
     const { node, invokeRow, completeRow } = rows[index]!;
     const status = STATUS_NAMES[history.columns.status[index]!]!;
+    const result = describeOperationResult({ ...operation, status }, MAX_VALUE_LENGTH);
     return {
       kind: 'operation',
       row: Math.max(invokeRow, completeRow),
       nodes: [node],
       text: formatRequest(operation, MAX_VALUE_LENGTH),
-      result: formatOutcome({ ...operation, status }, MAX_VALUE_LENGTH).replace(/^ok -> /, ''),
+      result: result.kind === 'value' ? listFactValues(result).join() : factText(result),
       operation: index,
     };
   });

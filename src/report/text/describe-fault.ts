@@ -189,9 +189,15 @@ function formatOrdinal(count: number): string {
 }
 
 export function describeMoment(moment: Moment, exact = false): string {
-  if ('atUs' in moment) return `at ${formatTime(moment.atUs, exact)}`;
-  const delay = moment.delayUs === 0 ? 'when' : `${formatTime(moment.delayUs, exact)} after`;
-  return `${delay} ${describeTrigger(moment.when)}`;
+  const time = describeTime(moment, exact);
+  if ('atUs' in moment) return `at ${time}`;
+  return moment.delayUs === 0 ? `when ${time}` : time;
+}
+
+function describeTime(moment: Moment, exact: boolean): string {
+  if ('atUs' in moment) return formatTime(moment.atUs, exact);
+  const delay = moment.delayUs === 0 ? '' : `${formatTime(moment.delayUs, exact)} after `;
+  return delay + describeTrigger(moment.when);
 }
 
 /** Describes a planned fault in one line: `f1  at 2s  isolate the leader  for 800ms`. */
@@ -227,8 +233,7 @@ function formatFault(fault: Fault, options: DescribeOptions): string {
 function describeEnd({ end, action }: Fault, exact = false): string {
   const { atOnce = false, takesDown = false, endsItself = false } = getFaultDefinition(action.kind);
   if (end === null) return endsItself || (atOnce && !takesDown) ? '' : 'until all faults end';
-  if ('until' in end)
-    return `until ${describeMoment(end.until, exact).replace(/^(?:at|when) /, '')}`;
+  if ('until' in end) return `until ${describeTime(end.until, exact)}`;
   if (end.forUs > 0 || !atOnce) return `for ${formatTime(end.forUs, exact)}`;
   return takesDown ? 'with an immediate restart' : '';
 }

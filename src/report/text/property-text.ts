@@ -115,11 +115,15 @@ export function formatReasons(property: PropertyResult, style: Style): string[] 
  * directory, and then the start of the path.
  */
 export function shortenFrame(line: string): string {
-  const short = line.replace('file://', '').replace(`${getWorkingDirectory()}/`, '');
+  const short = toRelativeFrame(line);
   const excess = short.length + 4 - WIDTH;
   if (excess <= 0) return short;
   const path = Math.max(short.indexOf('(') + 1, 3);
   return `${short.slice(0, path)}...${short.slice(path + excess + 3)}`;
+}
+
+export function toRelativeFrame(frame: string): string {
+  return frame.replace('file://', '').replace(`${getWorkingDirectory()}/`, '');
 }
 
 /** A report can rerun its simulation in a browser, which has no working directory. */

@@ -76,6 +76,7 @@ export class LeaderMonitor {
     report({
       invariant: name,
       nodes: [other, node],
+      subject: { kind: 'election', term },
       ...renderViolation({ kind: name, ...message }),
     });
   }

@@ -73,3 +73,9 @@ export function toTexts<Key extends string>(
 export function joinFacts([first = '', ...others]: readonly FactOrText[]): FactOrText {
   return others.reduce((list, part) => fact`${list} and ${part}`, first);
 }
+
+/** Lists the values in a fact, without its words. */
+export function listFactValues(parameter: Parameter): string[] {
+  if (typeof parameter !== 'object' || parameter === null) return [String(parameter)];
+  return ('template' in parameter ? parameter.parameters : parameter).flatMap(listFactValues);
+}

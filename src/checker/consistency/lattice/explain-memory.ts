@@ -136,7 +136,7 @@ export class MemoryExplainer {
   /** Classifies a stale read by the path that puts the missed `write` in its causal past. */
   #stale(path: readonly Edge[], read: number, write: number): Anomaly {
     const by = path.map((edge) => edge.reason.by).join();
-    const missed = `${this.#id(write)}'s ${this.#written(write)}`;
+    const missed = fact`${this.#id(write)}'s ${this.#written(write)}`;
     if (by === 'program')
       return anomaly(
         'stale own write',
@@ -193,7 +193,7 @@ export class MemoryExplainer {
       );
     return anomaly(
       'circular causality',
-      fact`${reads.map((edge) => this.#read(edge.to)).join(', and ')}, so each read causally precedes the write that it returned.`,
+      fact`${reads.map((edge) => this.#read(edge.to)).reduce((a, b) => fact`${a}, and ${b}`)}, so each read causally precedes the write that it returned.`,
     );
   }
 
@@ -258,8 +258,8 @@ export class MemoryExplainer {
     return `${this.#key(step)} = ${this.#value(step)}`;
   }
 
-  #read(step: number): string {
-    return `${this.#client(step)} read ${this.#seen(step)} (${this.#id(step)})`;
+  #read(step: number): Fact {
+    return fact`${this.#client(step)} read ${this.#seen(step)} (${this.#id(step)})`;
   }
 
   #written(step: number): string {

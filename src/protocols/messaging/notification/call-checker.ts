@@ -1,6 +1,7 @@
+import { aboutTransaction } from '../../kit/violation-subject.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { fact as say, type FactOrText } from '../../../checker/index.ts';
-import { getOrCreate } from '../../../util/index.ts';
+import { getOrCreate, type Parameter } from '../../../util/index.ts';
 import type { ViolationReporter } from '../../kit/violations.ts';
 import type { ShadowLog } from '../../kit/shadow-log.ts';
 import type { NotificationConfig } from './config.ts';
@@ -97,7 +98,10 @@ export class CallChecker {
       if (waitedUs <= this.#maxWaitUs(row)) continue;
       this.#violated(
         'none-held-up',
-        say`The notification ${row.name} has waited ${waitedUs / 1_000} ms for call ${row.attempts + 1} and was skipped.`,
+        aboutTransaction(
+          row.name,
+          say`The notification ${row.name} has waited ${waitedUs / 1_000} ms for call ${row.attempts + 1} and was skipped.`,
+        ),
         [
           say`The schedule allows a delay of at most ${maxPauseUs(this.#config, row.attempts) / 1_000} ms.`,
         ],
@@ -139,12 +143,18 @@ export class CallChecker {
     if (calls >= scheduleUs.length)
       this.#violated(
         'schedule-kept',
-        say`${nameOf(call)} was sent ${calls + 1} times; the schedule has ${scheduleUs.length} attempts.`,
+        aboutTransaction(
+          nameOf(call),
+          say`${nameOf(call)} was sent ${calls + 1} times; the schedule has ${scheduleUs.length} attempts.`,
+        ),
       );
     else if (calls > 0 && spacingUs < minUs)
       this.#violated(
         'schedule-kept',
-        say`${nameOf(call)} was retried after ${spacingUs / 1_000} ms; the scheduled delay is ${(scheduleUs[call.attempt - 1] ?? 0) / 1_000} ms, or at least ${minUs / 1_000} ms with jitter and clock drift.`,
+        aboutTransaction(
+          nameOf(call),
+          say`${nameOf(call)} was retried after ${spacingUs / 1_000} ms; the scheduled delay is ${(scheduleUs[call.attempt - 1] ?? 0) / 1_000} ms, or at least ${minUs / 1_000} ms with jitter and clock drift.`,
+        ),
       );
   }
 
@@ -157,21 +167,28 @@ export class CallChecker {
     const sender = senders[attempt - 1];
     const name = nameOf(call);
     const claimed = this.#claimed.get(name) ?? 0;
-    const history = (): string => `${this.#reporter.name(from)} made attempt ${attempt} of ${name}`;
+    const history = (): Parameter =>
+      say`${this.#reporter.name(from)} made attempt ${attempt} of ${name}`;
     if (sender !== undefined && sender !== from)
       this.#violated(
         'one-sender-per-attempt',
-        say`${history()}, which ${this.#reporter.name(sender)} had already made.`,
+        aboutTransaction(
+          name,
+          say`${history()}, which ${this.#reporter.name(sender)} had already made.`,
+        ),
       );
     else if (claimed > attempt && this.#config.storage === 'shared')
       this.#violated(
         'one-sender-per-attempt',
-        say`${history()}, although attempt ${claimed} had already been claimed.`,
+        aboutTransaction(
+          name,
+          say`${history()}, although attempt ${claimed} had already been claimed.`,
+        ),
       );
     else if (this.#table.isDurable('success', name))
       this.#violated(
         'success-is-final',
-        say`${history()}, although the table records it as delivered.`,
+        aboutTransaction(name, say`${history()}, although the table records it as delivered.`),
       );
     senders[attempt - 1] = from;
   }
@@ -184,7 +201,10 @@ export class CallChecker {
     if (!this.#getHistory(fact).acked)
       this.#violated(
         'success-is-acknowledged',
-        say`${nameOf(fact)} is recorded as delivered, but B never acknowledged it.`,
+        aboutTransaction(
+          nameOf(fact),
+          say`${nameOf(fact)} is recorded as delivered, but B never acknowledged it.`,
+        ),
       );
   }
 

@@ -1,5 +1,6 @@
+import { aboutTransaction } from '../../kit/violation-subject.ts';
 import type { NodeId } from '../../../sim/index.ts';
-import { fact as say, type FactOrText } from '../../../checker/index.ts';
+import { fact as say, phrase, type FactOrText } from '../../../checker/index.ts';
 import { addsUp } from '../../transactions/common/audit-checker.ts';
 import { addTo, type Kind, type Sums } from '../../transactions/common/bank.ts';
 import { AUDITS, FORCED_WRITES, MESSAGES, TORN_AUDITS } from '../../kit/shared-metrics.ts';
@@ -135,9 +136,21 @@ export class NotificationMonitor implements NotificationObserver {
   #apply(key: string, version: number): void {
     const before = this.#applied.get(key) ?? 0;
     if (version < before)
-      this.#violated('never-back', say`B had ${key} at v${before} and went back to v${version}.`);
+      this.#violated(
+        'never-back',
+        aboutTransaction(
+          nameOf({ key, version }),
+          say`B had ${key} at v${before} and went back to v${version}.`,
+        ),
+      );
     if (version === before)
-      this.#violated('effect-once', say`B applied ${key} v${version} a second time.`);
+      this.#violated(
+        'effect-once',
+        aboutTransaction(
+          nameOf({ key, version }),
+          say`B applied ${key} v${version} a second time.`,
+        ),
+      );
     this.#applied.set(key, version);
     for (let next = before + 1; next <= version; next += 1)
       this.#window.end(nameOf({ key, version: next }), this.#nowUs());
@@ -166,7 +179,7 @@ export class NotificationMonitor implements NotificationObserver {
   #unbalanced(kind: Kind, surplus: number): void {
     this.#violated(
       'conservation',
-      say`${Math.abs(surplus)} units of ${kind} were ${surplus > 0 ? 'created' : 'lost'}.`,
+      say`${Math.abs(surplus)} units of ${phrase(kind)} were ${surplus > 0 ? say`created` : say`lost`}.`,
     );
   }
 
@@ -224,7 +237,10 @@ export class NotificationMonitor implements NotificationObserver {
     if (!durable)
       this.#violated(
         invariant,
-        say`${message.type} for ${nameOf(message)} was sent before its sender had made it durable.`,
+        aboutTransaction(
+          nameOf(message),
+          say`${message.type} for ${nameOf(message)} was sent before its sender had made it durable.`,
+        ),
       );
   }
 
@@ -232,7 +248,10 @@ export class NotificationMonitor implements NotificationObserver {
     if (!this.#source.isDurable('rejected', request))
       this.#violated(
         PROPERTY_ALIASES['persist-before-send'],
-        say`A reported ${request} as failed before it had made the rejection durable.`,
+        aboutTransaction(
+          request,
+          say`A reported ${request} as failed before it had made the rejection durable.`,
+        ),
       );
   }
 
@@ -275,7 +294,10 @@ export class NotificationMonitor implements NotificationObserver {
       if (applied >= version) return;
       if (this.#config.reconcileEveryUs === 0 && this.#callChecker.isAlarmed({ key, version }))
         return;
-      const description = say`A has ${key} at v${version} and B has v${applied}, but no alert was raised.`;
+      const description = aboutTransaction(
+        nameOf({ key, version }),
+        say`A has ${key} at v${version} and B has v${applied}, but no alert was raised.`,
+      );
       undelivered.push(createViolation('converges', this.#servers, description));
     });
     return undelivered;

@@ -1,3 +1,4 @@
+import { aboutElection, aboutEntry } from '../../kit/violation-subject.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { fact } from '../../../checker/index.ts';
 import { createViolation, ViolationReporter } from '../../kit/violations.ts';
@@ -83,7 +84,10 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
       this.#reporter.violated(
         'one-primary',
         [other, primary],
-        fact`${this.#reporter.name(primary)} and ${this.#reporter.name(other)} both accept writes in epoch ${epoch}.`,
+        aboutElection(
+          epoch,
+          fact`${this.#reporter.name(primary)} and ${this.#reporter.name(other)} both accept writes in epoch ${epoch}.`,
+        ),
       );
     this.#primaries.set(epoch, primary);
     // A deposed primary has returned in an old epoch, which is not a failover.
@@ -103,7 +107,10 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
     this.#reporter.violated(
       'acknowledged-kept',
       [primary],
-      fact`${this.#reporter.name(primary)} became primary without ${lost.length === 1 ? fact`an acknowledged write` : fact`${lost.length} acknowledged writes`}: ${describeEntry(first!.entry)}${lost.length === 1 ? '' : fact` and later ones`}.`,
+      aboutEntry(
+        first!.length,
+        fact`${this.#reporter.name(primary)} became primary without ${lost.length === 1 ? fact`an acknowledged write` : fact`${lost.length} acknowledged writes`}: ${describeEntry(first!.entry)}${lost.length === 1 ? '' : fact` and later ones`}.`,
+      ),
       [fact`It was write ${first!.length} of the log in epoch ${first!.entry.epoch}.`],
     );
   }
@@ -176,7 +183,10 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
       this.#reporter.violated(
         'same-order',
         [replica],
-        fact`${describeEntry(entry)} is write ${position} of the log, but ${this.#reporter.name(replica)} applied it as write ${length}.`,
+        aboutEntry(
+          length,
+          fact`${describeEntry(entry)} is write ${position} of the log, but ${this.#reporter.name(replica)} applied it as write ${length}.`,
+        ),
       );
   }
 

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../sim/index.ts';
-import { fact } from '../../../checker/index.ts';
+import { fact, type FactOrText } from '../../../checker/index.ts';
 import { addToGroup } from '../../../util/index.ts';
 import { createViolation, ViolationReporter } from '../../kit/violations.ts';
 import type {
@@ -249,6 +249,6 @@ function isGone(stored: Stored | undefined): boolean {
   return stored?.isDeleted ?? true;
 }
 
-function formatStored(stored: Stored | undefined): string {
-  return isGone(stored) ? 'deleted' : JSON.stringify(stored!.value);
+function formatStored(stored: Stored | undefined): FactOrText {
+  return isGone(stored) ? fact`deleted` : JSON.stringify(stored!.value);
 }

@@ -1,3 +1,4 @@
+import { aboutTransaction } from '../../kit/violation-subject.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { fact, phrase, type Fact } from '../../../checker/index.ts';
 import { getOrCreate, PROPERTY_ALIASES } from '../../../util/index.ts';
@@ -146,7 +147,10 @@ export class PercolatorMonitor implements PercolatorObserver {
     if (commits.length > 0 && rollbacks.length > 0)
       this.#violated(
         'one-outcome',
-        fact`Transaction ${startTs} is committed at row ${commits[0]!.row} but rolled back at row ${rollbacks[0]!}.`,
+        aboutTransaction(
+          String(startTs),
+          fact`Transaction ${startTs} is committed at row ${commits[0]!.row} but rolled back at row ${rollbacks[0]!}.`,
+        ),
       );
   }
 
@@ -174,7 +178,10 @@ export class PercolatorMonitor implements PercolatorObserver {
       this.#reporter.violated(
         'live-lock-kept',
         [node],
-        fact`Transaction ${record.startTs} was rolled back as expired ${ageUs / 1_000} ms after it took its primary lock on ${record.row}, but the time to live is ${this.#config.ttlUs / 1_000} ms.`,
+        aboutTransaction(
+          String(record.startTs),
+          fact`Transaction ${record.startTs} was rolled back as expired ${ageUs / 1_000} ms after it took its primary lock on ${record.row}, but the time to live is ${this.#config.ttlUs / 1_000} ms.`,
+        ),
       );
   }
 
@@ -185,7 +192,10 @@ export class PercolatorMonitor implements PercolatorObserver {
       if (other.startTs !== startTs && overlaps(other, startTs, commitTs))
         this.#violated(
           'first-committer-wins',
-          fact`Concurrent transactions ${startTs} and ${other.startTs} both committed a change to ${row}.`,
+          aboutTransaction(
+            String(startTs),
+            fact`Concurrent transactions ${startTs} and ${other.startTs} both committed a change to ${row}.`,
+          ),
         );
     }
     const transaction = this.#getTransaction(startTs);
@@ -211,7 +221,10 @@ export class PercolatorMonitor implements PercolatorObserver {
   #notConserved(startTs: number, kind: Kind, surplus: number): void {
     this.#violated(
       'conservation',
-      fact`Transaction ${startTs} ${surplus > 0 ? fact`created` : fact`destroyed`} ${Math.abs(surplus)} units of ${phrase(kind)}.`,
+      aboutTransaction(
+        String(startTs),
+        fact`Transaction ${startTs} ${surplus > 0 ? fact`created` : fact`destroyed`} ${Math.abs(surplus)} units of ${phrase(kind)}.`,
+      ),
     );
   }
 
@@ -279,7 +292,10 @@ export class PercolatorMonitor implements PercolatorObserver {
     this.#reporter.violated(
       PROPERTY_ALIASES['persist-before-send'],
       [from],
-      fact`${this.#reporter.name(from)} sent ${type} for ${lockName} before syncing the record to disk.`,
+      aboutTransaction(
+        String(startTs),
+        fact`${this.#reporter.name(from)} sent ${type} for ${lockName} before syncing the record to disk.`,
+      ),
     );
   }
 
@@ -325,7 +341,10 @@ export class PercolatorMonitor implements PercolatorObserver {
             createViolation(
               'resolved-in-the-end',
               [node],
-              fact`Row ${lock.row} is still locked by transaction ${lock.startTs}.`,
+              aboutTransaction(
+                String(lock.startTs),
+                fact`Row ${lock.row} is still locked by transaction ${lock.startTs}.`,
+              ),
               [fact`Its primary row is ${lock.primary}.`],
             ),
           ];

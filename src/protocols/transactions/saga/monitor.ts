@@ -1,6 +1,6 @@
 import { aboutTransaction } from '../../kit/violation-subject.ts';
 import type { NodeId } from '../../../sim/index.ts';
-import { fact, phrase } from '../../../checker/index.ts';
+import { fact, phrase, type FactOrText } from '../../../checker/index.ts';
 import { AuditChecker } from '../common/audit-checker.ts';
 import { addTo, type Kind, type Sums, sumChanges } from '../common/bank.ts';
 import { AUDITS, FORCED_WRITES, MESSAGES, TORN_AUDITS } from '../../kit/shared-metrics.ts';
@@ -11,11 +11,12 @@ import type { SagaConfig } from './config.ts';
 import type { ActionReply, CompensateReply, SagaMessage } from './messages.ts';
 import type { SagaObserver } from './observer.ts';
 import {
+  stepKey,
+  getSagaId,
   type CoordinatorRecord,
   type SagaOutcome,
   type ServiceRecord,
   type Step,
-  stepKey,
   type StepState,
 } from './records.ts';
 import type { StepStore } from './step-store.ts';
@@ -119,7 +120,10 @@ export class SagaMonitor implements SagaObserver {
           this.#reporter.violated(
             'idempotence',
             [node],
-            fact`${this.#reporter.name(node)} recorded step ${key} as ${phrase(kind)} a second time.`,
+            aboutTransaction(
+              getSagaId(key),
+              fact`${this.#reporter.name(node)} recorded step ${key} as ${phrase(kind)} a second time.`,
+            ),
           );
         else if (kind === 'acted' && this.#steps.get(key)?.isRolledBack === true)
           this.#reportLateAction(node, key);
@@ -158,7 +162,10 @@ export class SagaMonitor implements SagaObserver {
     this.#reporter.violated(
       'undo-finds-its-image',
       [node],
-      fact`${key} cannot be undone, because ${account} no longer matches its after image.`,
+      aboutTransaction(
+        getSagaId(key),
+        fact`${key} cannot be undone, because ${account} no longer matches its after image.`,
+      ),
     );
   }
 
@@ -252,7 +259,10 @@ export class SagaMonitor implements SagaObserver {
     this.#reporter.violated(
       'no-late-action',
       [node],
-      fact`Late action: ${this.#reporter.name(node)} executed step ${key} after its compensation, so the change is never undone.`,
+      aboutTransaction(
+        getSagaId(key),
+        fact`Late action: ${this.#reporter.name(node)} executed step ${key} after its compensation, so the change is never undone.`,
+      ),
     );
   }
 
@@ -270,7 +280,7 @@ export class SagaMonitor implements SagaObserver {
         [from],
         aboutTransaction(
           gid,
-          fact`${this.#reporter.name(from)} sent ${type} for ${gid} before syncing ${kinds.map((kind) => `${kind}:${key}`).join(' or ')} to disk.`,
+          fact`${this.#reporter.name(from)} sent ${type} for ${gid} before syncing ${kinds.map((kind): FactOrText => `${kind}:${key}`).reduce((a, b) => fact`${a} or ${b}`)} to disk.`,
         ),
       );
   }

@@ -52,3 +52,8 @@ export type StepState = 'acted' | 'refused' | 'compensated';
 export function stepKey(gid: string, step: number): string {
   return `${gid}#${step}`;
 }
+
+/** The inverse of {@link stepKey}. */
+export function getSagaId(key: string): string {
+  return key.slice(0, key.lastIndexOf('#'));
+}

@@ -1,8 +1,10 @@
-import { fact, renderViolation, type Fact } from '../../../checker/index.ts';
-import type {
-  InvariantDefinition,
-  InvariantViolation,
-  MonitorContext,
+import { fact, renderViolation } from '../../../checker/index.ts';
+import {
+  aboutEntry,
+  type InvariantDefinition,
+  type InvariantViolation,
+  type MonitorContext,
+  type ViolationMessage,
 } from '../../../protocols/index.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { ELECTION_SAFETY, LeaderMonitor } from '../leaders.ts';
@@ -63,10 +65,16 @@ export class LogMonitor extends LeaderMonitor {
       const other = fact`${nameOf(node)} applied ${command} in its place`;
       report(
         isRemembered
-          ? createViolation(SAME_COMMANDS, fact`${conflict}, but ${other}.`, [first.node, node])
+          ? createViolation(SAME_COMMANDS, aboutEntry(position, fact`${conflict}, but ${other}.`), [
+              first.node,
+              node,
+            ])
           : createViolation(
               DURABILITY,
-              fact`${conflict}. After every server that had applied it restarted, ${other}.`,
+              aboutEntry(
+                position,
+                fact`${conflict}. After every server that had applied it restarted, ${other}.`,
+              ),
               [first.node, node],
             ),
       );
@@ -88,7 +96,10 @@ export class LogMonitor extends LeaderMonitor {
       .map(([node, applied]) =>
         createViolation(
           CONVERGENCE,
-          fact`${this.#context.nameOf(node)} had applied only ${applied} of ${length} commands when the liveness bound expired.`,
+          aboutEntry(
+            applied + 1,
+            fact`${this.#context.nameOf(node)} had applied only ${applied} of ${length} commands when the liveness bound expired.`,
+          ),
           [node],
         ),
       );
@@ -97,12 +108,13 @@ export class LogMonitor extends LeaderMonitor {
 
 function createViolation(
   invariant: string,
-  message: Fact,
+  { subject, ...message }: ViolationMessage,
   nodes: readonly NodeId[],
 ): InvariantViolation {
   return {
     invariant,
     nodes: [...new Set(nodes)],
+    ...(subject !== undefined && { subject }),
     ...renderViolation({ kind: invariant, ...message }),
   };
 }

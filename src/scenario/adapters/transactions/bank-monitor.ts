@@ -1,6 +1,7 @@
 import { fact, hasSubsetSum, phrase, type Fact } from '../../../checker/index.ts';
 import {
   createViolation,
+  aboutTransaction,
   type InvariantDefinition,
   type InvariantViolation,
   type MonitorContext,
@@ -91,7 +92,7 @@ export class BankMonitor {
       findWrongTotal(balances) ??
       (isOverdrawn ? fact`an overdraft: ${formatBalances(balances)}` : undefined);
     if (problem === undefined) return;
-    const advice = fact`The simulation declares isolation: '${phrase(this.#isolation)}'. Sagas and TCC usually provide only 'none'.`;
+    const advice = fact`The simulation declares isolation: '${this.#isolation}'. Sagas and TCC usually provide only 'none'.`;
     this.#context.report(createViolation(ISOLATION, [], fact`An audit read ${problem}.`, [advice]));
   }
 
@@ -143,13 +144,16 @@ export class BankMonitor {
 
   #check(inspection: Inspection): InvariantViolation[] {
     if ('error' in inspection) {
-      const message = fact`${phrase(inspection.call)}() still failed when the liveness bound expired: ${inspection.error}`;
+      const message = fact`${inspection.call}() still failed when the liveness bound expired: ${inspection.error}`;
       return [createViolation(TERMINATION, [], message)];
     }
     if ('open' in inspection) {
       const { open } = inspection;
-      const shown = open.slice(0, MAX_SHOWN).map(({ server, id }) => `${id} at ${server}`);
-      const message = fact`Transactions were still open when the liveness bound expired: ${shown.join(', ')} (${open.length} in all).`;
+      const shown = open.slice(0, MAX_SHOWN).map(({ server, id }) => fact`${id} at ${server}`);
+      const message = aboutTransaction(
+        open[0]!.id,
+        fact`Transactions were still open when the liveness bound expired: ${shown} (${open.length} in all).`,
+      );
       return [createViolation(TERMINATION, [], message)];
     }
     const total = findWrongTotal(inspection.balances);
@@ -186,7 +190,7 @@ export class BankMonitor {
       .slice(-MAX_SHOWN)
       .map(
         ({ transfer, outcome }) =>
-          fact`${describeTransfer(transfer)}, which ${results[outcome]}, matches the difference.`,
+          fact`${describeTransfer(transfer)}, which ${phrase(results[outcome])}, matches the difference.`,
       );
     const message = fact`The final audit read ${account} = ${balance}, but the committed transfers leave ${expected}, and no transfers with an unknown outcome explain the difference.`;
     return [createViolation(ATOMICITY, [], message, suspects)];

@@ -1,3 +1,4 @@
+import { aboutTransaction } from '../../../protocols/index.ts';
 import { fact, phrase, type Fact } from '../../../checker/index.ts';
 import type { Balances, Transfer, TransferBranch } from './types.ts';
 
@@ -146,6 +147,9 @@ export class Ledger {
 function describeEntry({ transfer, rows: [debit, credit], result }: Entry): Fact {
   const states = fact`its debit is ${phrase(debit!.state)} and its credit is ${phrase(credit!.state)}`;
   return result === undefined
-    ? fact`${describeTransfer(transfer)} is not atomic: ${states}.`
-    : fact`${describeTransfer(transfer)} returned ${String(result)}, but ${states}.`;
+    ? aboutTransaction(transfer.id, fact`${describeTransfer(transfer)} is not atomic: ${states}.`)
+    : aboutTransaction(
+        transfer.id,
+        fact`${describeTransfer(transfer)} returned ${String(result)}, but ${states}.`,
+      );
 }

@@ -1,3 +1,4 @@
+import { aboutEntry } from '../../../kit/violation-subject.ts';
 import type { NodeId } from '../../../../sim/index.ts';
 import { fact, type Fact } from '../../../../checker/index.ts';
 import type { ViolationReporter } from '../../../kit/violations.ts';
@@ -52,7 +53,10 @@ export class Decisions {
       this.#reporter.violated(
         'one-value-a-ballot',
         [vote.proposer, id],
-        fact`${this.#reporter.name(id)} proposed "${formatValue(value)}" for slot ${slot} in ballot ${ballot}, but ${this.#reporter.name(vote.proposer)} proposed "${formatValue(vote.value)}" in the same ballot.`,
+        aboutEntry(
+          slot,
+          fact`${this.#reporter.name(id)} proposed "${formatValue(value)}" for slot ${slot} in ballot ${ballot}, but ${this.#reporter.name(vote.proposer)} proposed "${formatValue(vote.value)}" in the same ballot.`,
+        ),
         [fact`acceptors cannot distinguish the two proposals, so both could be counted as chosen`],
       );
     const chosen = this.#chosen[slot];
@@ -60,7 +64,10 @@ export class Decisions {
     this.#reporter.violated(
       'chosen-survives',
       [id],
-      fact`${this.#reporter.name(id)} proposed "${formatValue(value)}" for slot ${slot} in ballot ${ballot}, although a different value is already chosen.`,
+      aboutEntry(
+        slot,
+        fact`${this.#reporter.name(id)} proposed "${formatValue(value)}" for slot ${slot} in ballot ${ballot}, although a different value is already chosen.`,
+      ),
       [
         this.#describeChosen(chosen),
         fact`every majority of promises reports the chosen value, and the leader must propose the value with the highest ballot`,
@@ -84,7 +91,10 @@ export class Decisions {
       this.#reporter.violated(
         'agreement',
         [],
-        fact`"${formatValue(value)}" was chosen for slot ${slot} in ballot ${ballot}, but "${formatValue(known.value)}" was already chosen for that slot.`,
+        aboutEntry(
+          slot,
+          fact`"${formatValue(value)}" was chosen for slot ${slot} in ballot ${ballot}, but "${formatValue(known.value)}" was already chosen for that slot.`,
+        ),
         [this.#describeChosen(known)],
       );
       return;
@@ -95,7 +105,10 @@ export class Decisions {
       this.#reporter.violated(
         'validity',
         [],
-        fact`"${formatValue(value)}" was chosen for slot ${slot}, but no client requested it.`,
+        aboutEntry(
+          slot,
+          fact`"${formatValue(value)}" was chosen for slot ${slot}, but no client requested it.`,
+        ),
       );
   }
 
@@ -106,7 +119,10 @@ export class Decisions {
     this.#reporter.violated(
       'learned-is-chosen',
       [id],
-      fact`${this.#reporter.name(id)} learned "${formatValue(value)}" for slot ${slot}, but that value is not chosen.`,
+      aboutEntry(
+        slot,
+        fact`${this.#reporter.name(id)} learned "${formatValue(value)}" for slot ${slot}, but that value is not chosen.`,
+      ),
       [chosen === undefined ? this.#describeBestVote(slot) : this.#describeChosen(chosen)],
     );
   }

@@ -1,3 +1,4 @@
+import { aboutEntry } from '../../../kit/violation-subject.ts';
 import type { NodeId } from '../../../../sim/index.ts';
 import { fact } from '../../../../checker/index.ts';
 import type { ViolationReporter } from '../../../kit/violations.ts';
@@ -46,7 +47,10 @@ export class Executions {
       this.#reporter.violated(
         'executed-in-order',
         [id],
-        fact`${this.#reporter.name(id)} executed slot ${slot} right after slot ${before}.`,
+        aboutEntry(
+          slot,
+          fact`${this.#reporter.name(id)} executed slot ${slot} right after slot ${before}.`,
+        ),
         [fact`another server may execute a command in one of the skipped slots`],
       );
     if (slot === this.#expected.length) this.#expected.push(this.#execute(slot, value));
@@ -89,14 +93,20 @@ export class Executions {
       this.#reporter.violated(
         'exactly-once',
         [id],
-        fact`${name} executed "${formatValue(value)}" a second time, in slot ${slot}.`,
+        aboutEntry(
+          slot,
+          fact`${name} executed "${formatValue(value)}" a second time, in slot ${slot}.`,
+        ),
         [...reasons, fact`the client retried a command that had already taken effect`],
       );
     else
       this.#reporter.violated(
         'state-machines-agree',
         [id],
-        fact`${name} diverged from the reference state machine when it executed "${formatValue(value)}" in slot ${slot}.`,
+        aboutEntry(
+          slot,
+          fact`${name} diverged from the reference state machine when it executed "${formatValue(value)}" in slot ${slot}.`,
+        ),
         reasons,
       );
   }

@@ -1,6 +1,7 @@
 // Overview: Checks the Paxos invariants with ghost state: a record of promises, decisions and
 // executions that the servers cannot read and that survives their crashes.
 
+import { aboutEntry } from '../../../kit/violation-subject.ts';
 import type { NodeId } from '../../../../sim/index.ts';
 import { fact } from '../../../../checker/index.ts';
 import { ViolationReporter } from '../../../kit/violations.ts';
@@ -124,7 +125,10 @@ export class PaxosMonitor implements PaxosObserver {
     this.#reporter.violated(
       'answered-when-chosen',
       [id],
-      fact`${this.#reporter.name(id)} acknowledged "${formatValue(value)}" to a client, but that command is not chosen for slot ${slot}.`,
+      aboutEntry(
+        slot,
+        fact`${this.#reporter.name(id)} acknowledged "${formatValue(value)}" to a client, but that command is not chosen for slot ${slot}.`,
+      ),
       [fact`the next leader may assign the slot to another command`],
     );
   }
@@ -134,7 +138,10 @@ export class PaxosMonitor implements PaxosObserver {
     this.#reporter.violated(
       'reads-are-fresh',
       [id],
-      fact`${this.#reporter.name(id)}, leader of ballot ${ballot}, served a stale read of ${key} from slot ${slot}; slot ${floor} was acknowledged to a client before the read arrived.`,
+      aboutEntry(
+        floor,
+        fact`${this.#reporter.name(id)}, leader of ballot ${ballot}, served a stale read of ${key} from slot ${slot}; slot ${floor} was acknowledged to a client before the read arrived.`,
+      ),
     );
   }
 }

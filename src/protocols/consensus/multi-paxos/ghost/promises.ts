@@ -1,3 +1,4 @@
+import { aboutElection } from '../../../kit/violation-subject.ts';
 import type { NodeId } from '../../../../sim/index.ts';
 import { fact, phrase } from '../../../../checker/index.ts';
 import type { ViolationReporter } from '../../../kit/violations.ts';
@@ -52,7 +53,10 @@ export class Promises {
     this.#reporter.violated(
       'promise-kept',
       [id],
-      fact`${this.#reporter.name(id)} ${isPromise ? fact`promised` : fact`accepted a proposal in`} ballot ${ballot} after it had promised ballot ${promised}.`,
+      aboutElection(
+        ballot,
+        fact`${this.#reporter.name(id)} ${isPromise ? fact`promised` : fact`accepted a proposal in`} ballot ${ballot} after it had promised ballot ${promised}.`,
+      ),
       [
         fact`the proposer of ballot ${promised} relies on no lower ballot being accepted after that promise`,
       ],
@@ -66,11 +70,14 @@ export class Promises {
     slot: number | null,
   ): void {
     if (this.logOf(id).isDurable(ballot, slot ?? kind)) return;
-    const what = slot === null ? '' : `slot ${slot} in `;
+    const what = slot === null ? '' : fact`slot ${slot} in `;
     this.#reporter.violated(
       PROPERTY_ALIASES['persist-before-send'],
       [id],
-      fact`${this.#reporter.name(id)} reported that it ${phrase(kind)} ${what}ballot ${ballot} before syncing that to disk.`,
+      aboutElection(
+        ballot,
+        fact`${this.#reporter.name(id)} reported that it ${phrase(kind)} ${what}ballot ${ballot} before syncing that to disk.`,
+      ),
       [fact`a power loss would now undo a response that other servers rely on`],
     );
   }

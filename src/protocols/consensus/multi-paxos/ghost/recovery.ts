@@ -1,5 +1,6 @@
+import { aboutEntry } from '../../../kit/violation-subject.ts';
 import type { NodeId } from '../../../../sim/index.ts';
-import { fact, type Fact } from '../../../../checker/index.ts';
+import { fact, phrase, type Fact } from '../../../../checker/index.ts';
 import { electionBoundUs } from '../../../kit/election-timeout.ts';
 import { createViolation, type ViolationReporter } from '../../../kit/violations.ts';
 import type { InvariantViolation } from '../../../kit/protocol.ts';
@@ -69,7 +70,10 @@ export class Recovery {
         createViolation(
           'servers-catch-up',
           [leader.id],
-          fact`After the faults were healed, ${name} still has ${leader.openSlots} slots that are proposed but not executed.`,
+          aboutEntry(
+            leader.chosenUpTo + 1,
+            fact`After the faults were healed, ${name} still has ${leader.openSlots} slots that are proposed but not executed.`,
+          ),
           states,
         ),
       ];
@@ -79,7 +83,10 @@ export class Recovery {
         createViolation(
           'servers-catch-up',
           [id],
-          fact`After the faults were healed, ${this.#reporter.name(id)} has learned only up to slot ${chosenUpTo}, while the leader ${name} has reached slot ${leader.chosenUpTo}.`,
+          aboutEntry(
+            chosenUpTo + 1,
+            fact`After the faults were healed, ${this.#reporter.name(id)} has learned only up to slot ${chosenUpTo}, while the leader ${name} has reached slot ${leader.chosenUpTo}.`,
+          ),
           states,
         ),
       );
@@ -99,7 +106,7 @@ export class Recovery {
       node === undefined
         ? []
         : [
-            fact`${this.#reporter.name(node.id)}: ${node.inert ? fact`inert` : node.role}, ballot ${node.currentBallot}, decided up to slot ${node.chosenUpTo}`,
+            fact`${this.#reporter.name(node.id)}: ${node.inert ? fact`inert` : phrase(node.role)}, ballot ${node.currentBallot}, decided up to slot ${node.chosenUpTo}`,
           ],
     );
   }

@@ -1,3 +1,4 @@
+import { aboutTransaction } from '../../../kit/violation-subject.ts';
 import type { NodeId } from '../../../../sim/index.ts';
 import { fact } from '../../../../checker/index.ts';
 import type { ViolationReporter } from '../../../kit/violations.ts';
@@ -90,7 +91,10 @@ export class DeliveryChecker {
       this.#reporter.violated(
         'retry-spacing',
         [this.#broker],
-        fact`${content.key} was redelivered as attempt ${attempt} after ${elapsedUs / 1_000} ms; the retry table requires ${pauseUs / 1_000} ms.`,
+        aboutTransaction(
+          content.key,
+          fact`${content.key} was redelivered as attempt ${attempt} after ${elapsedUs / 1_000} ms; the retry table requires ${pauseUs / 1_000} ms.`,
+        ),
       );
   }
 
@@ -129,7 +133,10 @@ export class DeliveryChecker {
         this.#reporter.violated(
           'offset-behind-work',
           [from],
-          fact`${this.#reporter.name(from)} committed offset ${offset} in queue ${queue}, but ${queued.content.key} at offset ${index} is neither durably processed nor sent back.`,
+          aboutTransaction(
+            queued.content.key,
+            fact`${this.#reporter.name(from)} committed offset ${offset} in queue ${queue}, but ${queued.content.key} at offset ${index} is neither durably processed nor sent back.`,
+          ),
         );
         return;
       }
@@ -158,7 +165,10 @@ export class DeliveryChecker {
       this.#reporter.violated(
         'sent-back-when-failed',
         [from],
-        fact`${this.#reporter.name(from)} sent ${queued.content.key} back although it had not failed, so it is now in both its queue and the retry queue.`,
+        aboutTransaction(
+          queued.content.key,
+          fact`${this.#reporter.name(from)} sent ${queued.content.key} back although it had not failed, so it is now in both its queue and the retry queue.`,
+        ),
       );
   }
 
@@ -172,7 +182,10 @@ export class DeliveryChecker {
       this.#reporter.violated(
         'queue-order',
         [from],
-        fact`${key} at offset ${position.offset} of queue ${position.queue} took effect after the message at offset ${furthest}.`,
+        aboutTransaction(
+          key,
+          fact`${key} at offset ${position.offset} of queue ${position.queue} took effect after the message at offset ${furthest}.`,
+        ),
       );
     this.#furthest.set(name, Math.max(furthest, position.offset));
   }

@@ -1,3 +1,4 @@
+import { aboutTransaction } from '../../../kit/violation-subject.ts';
 import type { NodeId } from '../../../../sim/index.ts';
 import { fact, type Fact } from '../../../../checker/index.ts';
 import type { ViolationReporter } from '../../../kit/violations.ts';
@@ -32,7 +33,7 @@ export class DurabilityChecker {
     else if (type === 'Reversed') this.#producer(from, type, 'reversed', message.key);
     else if (type === 'Receipt') {
       if (!this.#disks.consumer(from, 'credited', message.key))
-        this.#violated(from, fact`sent ${type} ${message.key}`);
+        this.#violated(from, message.key, fact`sent ${type} ${message.key}`);
     } else if (type === 'ReceiptReply') this.#producer(from, type, 'receipt', message.id);
     else if (type === 'SendReply') this.#broker(from, type, 'message', message.key);
     else if (type === 'SendHalfReply' && message.status === 'stored')
@@ -44,30 +45,36 @@ export class DurabilityChecker {
     if (result === 'failed') return;
     const kind = result === 'done' ? 'credited' : 'refused';
     if (!this.#disks.consumer(node, kind, key))
-      this.#violated(node, fact`responded with ${`${kind}:${key}`}`);
+      this.#violated(node, key, fact`responded with ${`${kind}:${key}`}`);
   }
 
   #producer(from: NodeId, type: string, kind: string, key: string): void {
     if (!this.#disks.producer(from, kind, key))
-      this.#violated(from, fact`sent ${type} ${`${kind}:${key}`}`);
+      this.#violated(from, key, fact`sent ${type} ${`${kind}:${key}`}`);
   }
 
   #broker(from: NodeId, type: string, kind: string, key: string): void {
     if (this.#config.flush === 'sync' && !this.#disks.broker(kind, key))
-      this.#violated(from, fact`sent ${type} ${`${kind}:${key}`}`);
+      this.#violated(from, key, fact`sent ${type} ${`${kind}:${key}`}`);
     if (this.#config.replication === 'sync' && !this.#disks.replica(kind, key))
       this.#reporter.violated(
         PROPERTY_ALIASES['persist-before-send'],
         [from],
-        fact`${this.#reporter.name(from)} sent ${type} ${`${kind}:${key}`} before its replica had that record.`,
+        aboutTransaction(
+          key,
+          fact`${this.#reporter.name(from)} sent ${type} ${`${kind}:${key}`} before its replica had that record.`,
+        ),
       );
   }
 
-  #violated(from: NodeId, action: Fact): void {
+  #violated(from: NodeId, key: string, action: Fact): void {
     this.#reporter.violated(
       PROPERTY_ALIASES['persist-before-send'],
       [from],
-      fact`${this.#reporter.name(from)} ${action} before that record was durable.`,
+      aboutTransaction(
+        key,
+        fact`${this.#reporter.name(from)} ${action} before that record was durable.`,
+      ),
     );
   }
 }

@@ -1,3 +1,4 @@
+import { aboutTransaction } from '../../../kit/violation-subject.ts';
 import type { NodeId } from '../../../../sim/index.ts';
 import { fact, phrase, type Fact } from '../../../../checker/index.ts';
 import type { ViolationReporter } from '../../../kit/violations.ts';
@@ -47,7 +48,10 @@ export class HalfMessageChecker {
     if (half !== null && this.#state().ended.get(half) === 'committed')
       this.#violated(
         'message-once',
-        fact`half message ${half} was already committed, but ${key} was queued again.`,
+        aboutTransaction(
+          key,
+          fact`half message ${half} was already committed, but ${key} was queued again.`,
+        ),
       );
   }
 

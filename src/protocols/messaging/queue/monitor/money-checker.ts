@@ -1,3 +1,4 @@
+import { aboutTransaction } from '../../../kit/violation-subject.ts';
 import type { NodeId } from '../../../../sim/index.ts';
 import { fact, phrase, type Fact } from '../../../../checker/index.ts';
 import { getOrCreate } from '../../../../util/index.ts';
@@ -123,7 +124,10 @@ export class MoneyChecker {
       ghost.credit = record.credit;
       ghost.debits += 1;
       if (ghost.debits > 1)
-        this.#violated('effectively-once', fact`A debited ${record.key} ${ghost.debits} times.`);
+        this.#violated(
+          'effectively-once',
+          aboutTransaction(record.key, fact`A debited ${record.key} ${ghost.debits} times.`),
+        );
       this.#checkRejection(ghost);
     } else if (record.kind === 'reversed') ghost.reversals += 1;
     else if (record.kind === 'receipt') {
@@ -132,7 +136,10 @@ export class MoneyChecker {
       if (ghost.receipts > 1)
         this.#violated(
           'one-receipt',
-          fact`A recorded ${ghost.receipts} receipts for ${record.key}.`,
+          aboutTransaction(
+            record.key,
+            fact`A recorded ${ghost.receipts} receipts for ${record.key}.`,
+          ),
         );
     }
     this.#update(ghost);
@@ -179,7 +186,10 @@ export class MoneyChecker {
     if (ghost.credits[group]! > 1)
       this.#violated(
         'effectively-once',
-        fact`${this.#reporter.name(this.#roles.consumers[group]!)} applied ${key} ${ghost.credits[group]!} times.`,
+        aboutTransaction(
+          key,
+          fact`${this.#reporter.name(this.#roles.consumers[group]!)} applied ${key} ${ghost.credits[group]!} times.`,
+        ),
       );
   }
 
@@ -201,7 +211,7 @@ export class MoneyChecker {
     if (rejected && debits > reversals)
       this.#violated(
         'no-means-no',
-        fact`the client was told that ${key} failed, but A has debited it.`,
+        aboutTransaction(key, fact`the client was told that ${key} failed, but A has debited it.`),
       );
   }
 
@@ -263,12 +273,15 @@ export class MoneyChecker {
       b.number < a.number ? b : a,
     );
     const isMessage = messages.has(key);
-    const text = credit.map(({ account, delta }) => `${delta} of ${account}`).join(', ');
+    const text = credit.map(({ account, delta }) => fact`${delta} of ${account}`);
     const consumer = this.#reporter.name(this.#roles.consumers[credits.indexOf(0)]!);
     const violation = createViolation(
       isMessage ? 'consumed-in-the-end' : lost,
       this.#servers,
-      fact`A committed ${key}, but ${consumer} never applied its ${text}, and no alert was raised.`,
+      aboutTransaction(
+        key,
+        fact`A committed ${key}, but ${consumer} never applied its ${text}, and no alert was raised.`,
+      ),
     );
     return { key, isMessage, violations: [violation] };
   }

@@ -1,6 +1,7 @@
 // Overview: Checks the messaging invariants with ghost state. Each checker covers one topic:
 // delivery, durability, half messages, the outbox or account balances.
 
+import { aboutTransaction } from '../../../kit/violation-subject.ts';
 import type { NodeId } from '../../../../sim/index.ts';
 import { fact } from '../../../../checker/index.ts';
 import { addsUp } from '../../../transactions/common/audit-checker.ts';
@@ -56,7 +57,10 @@ class OutboxChecker {
       this.#reporter.violated(
         'outbox-order',
         [producer, this.#broker],
-        fact`${key} reached the broker after a message of account ${shardKey} that A had committed later.`,
+        aboutTransaction(
+          key,
+          fact`${key} reached the broker after a message of account ${shardKey} that A had committed later.`,
+        ),
       );
     this.#latest.set(account, Math.max(order, latest));
   }
@@ -194,7 +198,10 @@ export class MessagingMonitor implements MessagingObserver {
         this.#reporter.violated(
           'no-phantom',
           [producer, this.#roles.broker],
-          fact`${key} is visible to B, but A has not committed its local transaction.`,
+          aboutTransaction(
+            key,
+            fact`${key} is visible to B, but A has not committed its local transaction.`,
+          ),
         );
       this.#outbox?.arrived(record.content);
     }
