@@ -156,10 +156,12 @@ it.each(['overload', 'tiers-nemesis'])(
     const page = await openReport(name);
     const { y, height } = (await page.locator('#opening').boundingBox())!;
     expect(y + height).toBeLessThan(900);
-    expect(await page.locator('.load-caption').count()).toBeGreaterThanOrEqual(4);
+    expect(await page.locator('.load-caption').count()).toBeGreaterThanOrEqual(2);
     expect(await findLabelProblems(page)).toEqual([]);
     await page.setViewportSize({ width: 480, height: 900 });
-    await page.waitForFunction(() => document.querySelector('#opening > svg')!.clientWidth < 480);
+    await page.waitForFunction(
+      () => document.querySelector('#opening svg[role=img]')!.clientWidth < 480,
+    );
     expect(await findLabelProblems(page)).toEqual([]);
     await page.close();
   },

@@ -84,7 +84,7 @@ it('opens a failing seed in the playground from its report, with the same hash',
   const { page, errors } = await browser.open(await reports.write('failed', args));
   const { hash } = await callHook<{ hash: string }>(page, 'facts()');
   expect(await page.locator('#head').textContent()).toContain('reads=leaderLocal');
-  expect(await page.getByTestId('explanation').textContent()).toContain('nothing applied');
+  expect(await page.locator('.opening-panels [data-kind=violation]').count()).toBe(1);
   expect(await page.locator('#claim').isVisible()).toBe(false);
   await page.locator('#open-playground').click();
   await page.locator('#desk').waitFor();

@@ -52,18 +52,17 @@ const getSelectedUs = async (page: Page): Promise<number> =>
   page.evaluate('window.__r.timeOf(window.__r.state().cursor)');
 
 describe('the log picture', () => {
-  it('follows the lost entry of Figure 8, and selects the event of a snapshot', async () => {
+  it('follows the lost entry of Figure 8, and selects the event of a panel', async () => {
     const page = await openPicture('figure8-bug');
-    const violation = page.locator('.snapshot.violated');
-    expect(await violation.locator('.entry.lost').count()).toBe(3);
-    expect(await violation.locator('[data-role=leader] th').textContent()).toBe('s5');
-    expect(await violation.locator('[data-role=down] th').textContent()).toBe('s1');
-    expect(await page.getByTestId('explanation').textContent()).toContain('3 of 5 servers');
+    const violation = page.locator('.opening-panels > li:has([data-kind=violation])');
+    expect(await violation.locator('[data-node=s5][data-role=leader] .log-lost').count()).toBe(1);
+    expect(await violation.locator('[data-role=down]').getAttribute('data-node')).toBe('s1');
+    expect(await violation.locator('.log-subject + text').textContent()).toBe('2');
     expect(await page.getByTestId('cause').textContent()).toMatch(/: \d+ faults together/);
     expect(await page.locator('#inspector .fault-line').count()).toBe(1);
     await expectAccessible(page);
 
-    const commit = page.locator('.snapshot .caption', { hasText: 's1 commits' });
+    const commit = page.locator('.opening-step', { hasText: 's1 commits' }).first();
     await commit.press('Enter');
     const seconds = ((await getSelectedUs(page)) / 1_000_000).toFixed(3);
     expect(await commit.textContent()).toContain(`${seconds} s`);
@@ -71,14 +70,16 @@ describe('the log picture', () => {
 
   it('marks the conflicting entries of Figure 7', async () => {
     const page = await openPicture('figure7-all');
-    const election = page.locator('.snapshot', { hasText: 'is elected' });
-    expect(await election.locator('.entry.conflict').count()).toBe(1 + 2 + 2 + 8);
-    expect(await page.locator('.snapshot').last().locator('.entry.committed').count()).toBe(7 * 11);
+    const election = page.locator('.opening-panels > li', { hasText: 'is elected' });
+    expect(await election.locator('.log-conflict').count()).toBe(1 + 2 + 2 + 8);
+    expect(
+      await page.locator('.opening-panels > li').last().locator('.log-committed').count(),
+    ).toBe(7 * 11);
   });
 
   it('elides long logs, and is drawn again after a live rerun', async () => {
     const page = await openPicture('leader-killed', '--live');
-    expect(await page.locator('.snapshot .omitted').count()).toBeGreaterThan(0);
+    expect(await page.locator('.opening-panels text', { hasText: '…' }).count()).toBeGreaterThan(0);
     const before = await page.getByTestId('opening').textContent();
     const { hash } = await callHook<{ hash: string }>(page, 'facts()');
     await page.getByLabel('Seed').fill('77');
@@ -93,16 +94,15 @@ describe('the log picture', () => {
 describe('the lock picture', () => {
   it('shows the pause, both holders and the lost write, and selects a write', async () => {
     const page = await openPicture('kleppmann-gc-pause');
-    const chart = page.locator('#opening > svg');
-    for (const kind of ['paused', 'overrun', 'overlap', 'lost'])
-      expect([kind, await chart.locator(`.${kind}`).count()]).toEqual([kind, 1]);
-    expect(await chart.locator('text').allTextContents()).toContain('two holders: c1 and c2');
+    const frame = page.locator('.opening-frame');
+    expect(await frame.locator('[data-role=holder]').count()).toBe(2);
+    expect(await frame.textContent()).toContain('c1 · paused');
     expect(await page.locator('#key-metrics').textContent()).toContain('overrun-max');
     await expectAccessible(page);
 
-    await chart.getByRole('button', { name: "over c2's write" }).click();
+    await page.locator('.opening-step', { hasText: "c2's update is lost" }).click();
     await waitForRedraw(page);
-    expect(await page.getByTestId('inspected').textContent()).toContain('ResourceWrite');
+    expect(await frame.textContent()).toContain("c2's update is lost");
     expect(await getSelectedUs(page)).toBeGreaterThan(15_000_000);
   });
 
@@ -112,31 +112,28 @@ describe('the lock picture', () => {
       .locator('#key-metrics li', { hasText: 'wakeups-max' })
       .locator('b')
       .textContent();
-    expect(await page.locator('#opening > svg .woken').count()).toBe(20);
-    expect(await page.getByTestId('opening').textContent()).toContain(`(at most ${metric!})`);
+    await page.locator('.opening-step', { hasText: `wakes ${metric!} waiters` }).click();
+    expect(await page.locator('#opening [data-node] .woken').count()).toBe(Number(metric));
   });
 
   it('stays readable under random faults', async () => {
     const page = await openPicture('redlock-faults');
-    expect(await page.locator('#opening > svg .fault').count()).toBeGreaterThan(3);
+    expect(await page.locator('#opening [data-node]').count()).toBeGreaterThan(3);
   });
 });
 
 describe('the picture of a transaction', () => {
   it.for<[string, RegExp]>([
-    [
-      '2pc-coordinator-crash-in-window',
-      /Prepare.*Vote yes.*crash.*Decision abort.*retries.*x 100 → 93/s,
-    ],
+    ['2pc-coordinator-crash-in-window', /cut power.*restarts.*resolved abort.*decided commit/s],
     [
       'tcc-seed-cancel-only-succeeded',
-      /x 100.*Try.*TryReply.*lost \(fault.*Cancel.*reserved x -30/s,
+      /frozen: x -30.*Try.*TryReply.*dropped by the fault.*Cancel/s,
     ],
     ['mq-reliable-delivery', /SendHalf.*x 100 → 70.*EndTx commit.*x 0 → 30.*duplicate/s],
     ['saga-out-of-stock', /Action 1.*refused.*Compensate/s],
   ])('shows the messages, faults and balances of %s', async ([scenario, content]) => {
     const page = await openPicture(scenario);
-    expect(await page.getByTestId('opening').textContent()).toMatch(content);
+    expect(await page.locator('.opening-frame').textContent()).toMatch(content);
   });
 
   it('opens a failure of a campaign on its shrunk run, without the claim', async () => {

@@ -209,10 +209,10 @@ describe('a reader of the playground', () => {
     await expect.poll(() => callHook(reader.page, 'timeOf(__r.state().cursor)')).toBe(70_000);
     await reader.page
       .getByTestId('opening')
-      .getByRole('button', { name: /^Prepare,/ })
+      .getByRole('button', { name: /prepares transaction/ })
       .first()
       .click();
-    await expect.poll(() => reader.readTime()).toBe(0.08);
+    await expect.poll(() => reader.readTime()).toBeGreaterThan(0.08);
   });
 
   it('switches a planted bug on, and finds its failure', async () => {

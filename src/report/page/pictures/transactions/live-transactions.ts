@@ -60,7 +60,7 @@ function listTallies(
   );
   if (audits.length === 0)
     return [
-      { label: t('Successful transactions'), classes: 'green', timesUs: commitsUs, maxCount },
+      { label: t('Successful write transactions'), classes: 'green', timesUs: commitsUs, maxCount },
     ];
   return [
     { label: t('Audits'), classes: 'blue', timesUs: auditsUs, maxCount },

@@ -111,7 +111,7 @@ function describeTotal({
           torn: tornAuditsUs.length,
           count: auditsUs.length,
         })
-      : t('{count} transactions have succeeded in {time}.', {
+      : t('{count} write transactions have succeeded in {time}.', {
           count: commitsUs.length,
           time: formatLength({ fromUs: 0, toUs: timeUs }),
         });

@@ -55,7 +55,10 @@ export class TransactionModel {
     this.subjectId =
       subject?.kind === 'transaction' && this.subjects.length > 0 ? subject.id : undefined;
     this.audits = this.subjects.length > 0 ? [] : listFeaturedAudits(model, this.requests);
-    this.commitsUs = listEndsUs(succeeded.filter(({ names }) => names.length > 0));
+    // Only some protocols run reads as transactions, which would distort a comparison.
+    this.commitsUs = listEndsUs(
+      succeeded.filter(({ operation: { f } }) => f !== 'read' && f !== 'audit'),
+    );
     this.auditsUs = listEndsUs(succeeded.filter(({ surplus }) => surplus !== undefined));
     this.tornAuditsUs = listEndsUs(succeeded.filter(isTorn));
     const transactions = this.requests.filter(({ names }) => names.length > 0);

@@ -13,7 +13,7 @@ export const TRANSACTIONS: Readonly<Record<string, string>> = {
   'frozen: {amount}': '冻结：{amount}',
   'locked: {rows}': '行锁：{rows}',
   'to deliver: {count}': '待通知：{count}',
-  'Successful transactions': '成功的事务',
+  'Successful write transactions': '成功的写事务',
   Audits: '对账次数',
   'Wrong totals': '总额错误次数',
   'Application handlers called: {calls}': '调用的业务接口：{calls}',
@@ -32,7 +32,7 @@ export const TRANSACTIONS: Readonly<Record<string, string>> = {
   "{client}'s audit reads all accounts, and its total is right.":
     '{client} 对账时读取所有账户，总额正确。',
   '{torn} of {count} audits have seen a wrong total.': '{count} 次对账中有 {torn} 次总额错误。',
-  '{count} transactions have succeeded in {time}.': '{time} 内有 {count} 个事务成功。',
+  '{count} write transactions have succeeded in {time}.': '{time} 内有 {count} 个写事务成功。',
   coordinator: '协调者',
   participant: '参与者',
   service: '服务',
