@@ -16,8 +16,7 @@ import { TransactionModel } from '../../../src/report/page/pictures/transactions
 import { IS_FULL_RUN } from '../../support/full-run.ts';
 import { shuffle } from '../../support/sample.ts';
 import { CHECKS, falsify, isTrue, type Caption } from './caption-oracle.ts';
-import { collectScenarioText } from './collected-run.ts';
-import { openBundled } from './playground/random-actions.ts';
+import { open, openBundled } from './playground/random-actions.ts';
 
 const SEED_COUNT = IS_FULL_RUN ? 10 : 2;
 const MAX_SEEDS = 60;
@@ -40,8 +39,8 @@ const LESSONS = shuffle(
 ).slice(0, IS_FULL_RUN ? undefined : 12);
 
 function runSuite(suite: string, seed: number, bug?: string): OpenRun {
-  const document = parse(readFileSync(`scenarios/defaults/${suite}-defaults.yaml`, 'utf8'));
-  return collectScenarioText(JSON.stringify({ ...document, bug }), undefined, String(seed)).open;
+  const document = parse(readFileSync(`scenarios/core/${suite}.yaml`, 'utf8'));
+  return open({ name: suite, text: JSON.stringify({ ...document, bug, seed }) }).run;
 }
 
 function listEvents(run: OpenRun): Caption[] {
@@ -92,8 +91,8 @@ it.each(LESSONS)('the captions of %s are true', (name) => {
 describe.each([
   ['raft', 'commit-index-as-log-position'],
   ['redlock', 'never-settles'],
-  ['zookeeper', 'expired-holder-goes-on'],
-  ['commit', 'unilateral-commit'],
+  ['zookeeper', 'sort-by-full-name'],
+  ['2pc', 'unilateral-commit'],
   ['tcc', 'cancels-deadlock'],
 ])('the suite of %s', (suite, bug) => {
   it('has true captions in random runs', () => {

@@ -24,15 +24,17 @@ export interface Opening {
 /** Returns null if the run opens on a story, or has neither a picture nor a causal past. */
 export function chooseOpening(run: OpenRun): Opening | null {
   const { model } = run;
-  const { story, experiment, past, violationRow: row } = model.data.head;
+  const { story, experiment, past, violationRow } = model.data.head;
   if ((story ?? experiment) !== undefined || model.count === 0) return null;
   const picture = choosePicture(run);
   if (picture === undefined && past === undefined) return null;
   const steps = listSteps(model, picture);
   const violation = findViolation(model.data.head);
-  if (violation === undefined || row < 0) return { picture, steps };
+  if (violation === undefined) return { picture, steps };
   const { sentence: text, nodes = [] } = violation;
-  const timeUs = model.timeUs(row);
+  // A liveness violation has no event of its own.
+  const row = violationRow < 0 ? model.count - 1 : violationRow;
+  const timeUs = violationRow < 0 ? model.endUs : model.timeUs(row);
   const consequences = (picture?.events ?? []).filter(
     (event) => event.isEssential === true && event.timeUs > timeUs,
   );
@@ -58,7 +60,7 @@ function choosePicture(run: OpenRun): LivePicture | undefined {
 }
 
 function listSteps(model: RunModel, picture: LivePicture | undefined): OpeningStep[] {
-  const { past, bank, violationRow } = model.data.head;
+  const { past, bank } = model.data.head;
   const steps = past?.steps ?? [];
   if (steps.length > 0 || picture === undefined)
     return steps.map((step) => ({
@@ -70,7 +72,7 @@ function listSteps(model: RunModel, picture: LivePicture | undefined): OpeningSt
   // A short sequence diagram is complete only at the end.
   const needsEnd =
     bank !== undefined &&
-    violationRow < 0 &&
+    findViolation(model.data.head) === undefined &&
     picture.kind === 'state' &&
     events.every(({ kind }) => kind !== 'transaction-totals');
   const end: PictureEvent = { kind: 'end', timeUs: model.endUs, text: 'End of the run' };

@@ -19,6 +19,7 @@ type LockEventKind =
   | 'write-rejected'
   | 'lease-expired'
   | 'vote-lost'
+  | 'unconfirmed-lease-released'
   | 'longest-queue'
   | 'session-expired'
   | 'wakeup';

@@ -9,7 +9,13 @@ import { findAttempts } from './attempts.ts';
 import { drawCounts, drawHolds } from './hold-strip.ts';
 import { findLeases, type Lease } from './leases.ts';
 import { drawClient, drawEnsemble, drawResource, layOutClients } from './lock-cards.ts';
-import { listExpiries, listLockEvents, listQueueEvents, listVoteEvents } from './lock-events.ts';
+import {
+  listExpiries,
+  listLockEvents,
+  listQueueEvents,
+  listUnconfirmedRelease,
+  listVoteEvents,
+} from './lock-events.ts';
 import { getLockModel, LockModel } from './lock-model.ts';
 import { QueueModel } from './queue-model.ts';
 import { QueueView } from './queue-view.ts';
@@ -76,6 +82,7 @@ function createRedlock(locks: LockModel): Service {
     leases,
     events: [
       ...listExpiries(locks, leases, attempts),
+      ...listUnconfirmedRelease(locks, leases, attempts),
       ...(locks.isCrowded ? [] : listVoteEvents(locks, [...attempts.values()])),
     ],
     legend: locks.isCrowded ? [] : [[t('→ vote'), 'green']],

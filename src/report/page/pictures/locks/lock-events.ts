@@ -122,6 +122,38 @@ export function listExpiries(
   });
 }
 
+/** Returns the first release of a lease whose vote was lost. It may take two calls: EVALSHA and EVAL. */
+export function listUnconfirmedRelease(
+  locks: LockModel,
+  leases: readonly Lease[],
+  attempts: ReadonlyMap<string, Attempt>,
+): PictureEvent[] {
+  const { model } = locks.run;
+  const lease = leases.find(
+    ({ node, key, value, toUs, isExpired }) =>
+      !isExpired &&
+      toUs < Infinity &&
+      attempts
+        .get(value)
+        ?.votes.some((vote) => vote.node === node && vote.outcome === 'response lost') === true &&
+      model.messageType(model.firstAt(toUs)) === 'Release' &&
+      locks.isShown(key, toUs),
+  );
+  if (lease === undefined) return [];
+  const text = t('{client} releases the lease on {node} too, although it never got that vote.', {
+    client: model.names[attempts.get(lease.value)!.client]!,
+    node: model.names[lease.node]!,
+  });
+  return [
+    {
+      kind: 'unconfirmed-lease-released',
+      timeUs: lease.toUs,
+      row: model.firstAt(lease.toUs),
+      text,
+    },
+  ];
+}
+
 /** Returns the first request for votes, and the first vote that never reached its client. */
 export function listVoteEvents(locks: LockModel, all: readonly Attempt[]): PictureEvent[] {
   const { run } = locks;

@@ -132,10 +132,10 @@ function findSubjectKey({ model }: OpenRun, subject: ViolationSubject | undefine
   if (subject?.kind === 'lock') return subject.key;
   if (subject?.kind === 'operations') return model.operation(subject.indexes.at(-1) ?? -1)?.key;
   const { head } = model.data;
+  const endUs = head.violationRow < 0 ? model.endUs : model.timeUs(head.violationRow);
   const { nodes = [] } = findViolation(head) ?? {};
   return head.locks?.waits.findLast(
-    ({ client, fromUs }) =>
-      nodes.includes(model.names[client]!) && fromUs <= model.timeUs(head.violationRow),
+    ({ client, fromUs }) => nodes.includes(model.names[client]!) && fromUs <= endUs,
   )?.key;
 }
 

@@ -165,8 +165,10 @@ function findSwitch(run: OpenRun): PictureEvent[] {
 }
 
 function describeFaultPeriod(run: OpenRun, timeUs: number): string {
-  const results = countResults(run, timeUs).counts.map(([, text]) => text);
-  return t('Requests since the fault began: {results}.', { results: results.join(', ') });
+  const results = countResults(run, timeUs)
+    .counts.map(([, text]) => text)
+    .reduce((list, item) => t('{list}, {item}', { list, item }));
+  return t('Requests since the fault began: {results}.', { results });
 }
 
 export function findWriteLatencyUs(operations: readonly OperationData[]): number | null {

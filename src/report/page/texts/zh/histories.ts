@@ -95,4 +95,5 @@ export const HISTORIES: Readonly<Record<string, string>> = {
   '{count} with unknown outcome': '{count} 个结果未知',
   'Since the fault': '故障发生以来',
   'Requests since the fault began: {results}.': '故障发生以来的请求中，{results}。',
+  '{list}, {item}': '{list}，{item}',
 };

@@ -69,4 +69,6 @@ export const LOCKS: Readonly<Record<string, string>> = {
   'no lease on {key}': '{key} 未加锁',
   'no reply from {nodes}': '未收到 {nodes} 的响应',
   'all replied, {count} refused': '均已响应，{count} 个拒绝',
+  '{client} releases the lease on {node} too, although it never got that vote.':
+    '{client} 虽然没有收到 {node} 的响应，仍然释放了它上面的锁。',
 };
