@@ -20,6 +20,8 @@ export { formatLikelihood } from './campaign/likelihood-text.ts';
 export {
   createShrinkNotes,
   describeNecessity,
+  describeSettings,
+  formatExplanation,
   formatShrinkResult,
   formatShrunkFailure,
   formatShrunkRun,
@@ -121,3 +123,4 @@ export { StreamingRun } from './trace/streaming-run.ts';
 export { findMainViolation, findViolationRow } from './trace/violation-row.ts';
 export type { GuideTopic, PlaygroundData, PlaygroundScenario } from './html/playground-data.ts';
 export { describeUnchecked } from './campaign/campaign-notes.ts';
+export { splitExplanation, type Explanation } from './explanation.ts';

@@ -326,3 +326,4 @@ export type {
   TransferRequest,
 } from './adapters/transactions/types.ts';
 export { listUserFrames } from './checks/check-result.ts';
+export { formatMark } from './monitors/key-events.ts';

@@ -177,7 +177,7 @@ export { createLatencySampler, type LatencyModel } from './network/latency.ts';
 export type { LinkProfile } from './network/link.ts';
 export { getMaxLatencyUs } from './network/max-latency.ts';
 export { Network, type NetworkOptions } from './network/network.ts';
-export type { Cuts } from './network/partition.ts';
+export { majorityRing, type Cuts } from './network/partition.ts';
 export {
   exponential,
   exponentialQuantiles,

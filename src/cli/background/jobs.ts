@@ -8,7 +8,7 @@ import {
   type Subject,
 } from '../../search/index.ts';
 import { omit } from '../../util/index.ts';
-import type { FailureStory, RowLocations, SavedRun } from '../../report/index.ts';
+import type { Explanation, RowLocations, SavedRun } from '../../report/index.ts';
 import { PROTOCOLS } from '../../scenario/index.ts';
 import { onNextMacrotask } from '../../sim/index.ts';
 
@@ -100,7 +100,7 @@ export const JOBS = {
     return omit(found, 'result', 'subject');
   },
   /** Repeats a shrunk run to get its story, in the thread that has its services set up. */
-  explain: async ({ subject, found }: ExplainInput): Promise<FailureStory | null> => {
+  explain: async ({ subject, found }: ExplainInput): Promise<Explanation | null> => {
     const { replayStory, shrunkToFailedRun } = await import('../../report/story/replay-story.ts');
     const shrunk = { ...found, subject: fromSubjectData(subject) };
     return onNextMacrotask(() => replayStory(shrunkToFailedRun(shrunk)));

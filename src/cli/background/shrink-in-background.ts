@@ -8,7 +8,7 @@ import {
   type Subject,
   type TrialLimits,
 } from '../../search/index.ts';
-import type { FailureStory } from '../../report/index.ts';
+import type { Explanation } from '../../report/index.ts';
 import type { Fault } from '../../sim/index.ts';
 import { printStderr } from '../io/output.ts';
 import { HeapExhaustedError, type Background } from './background.ts';
@@ -30,28 +30,14 @@ export interface ShrinkBudget {
   readonly timeMs?: number | undefined;
   /** The limit on the number of runs that the user set. */
   readonly runs?: number | undefined;
-  /** The time limit for protocols if the user set no limit. Services are limited by runs. */
-  readonly defaultTimeMs: number;
 }
 
 type Limits = Partial<TrialLimits>;
 
-/** A run with an adapter starts Node.js processes, and shrinking needs a few hundred runs. */
-const ADAPTER_TIME_FACTOR = 8;
-
-/** A limit that the user sets replaces the default limit, whether that is on runs or on time. */
-function resolveLimits({ subject, budget }: ShrinkJob): Limits {
-  const { timeMs, runs, defaultTimeMs } = budget;
+/** A limit that the user sets replaces the default limits. */
+function resolveLimits({ budget: { timeMs, runs } }: ShrinkJob): Limits {
   if (timeMs !== undefined) return { maxMs: timeMs, maxRuns: runs ?? MAX_RUNS };
-  const limit = runs === undefined ? {} : { maxRuns: runs };
-  const { kind, adapter } = getRunSubject(subject);
-  if (kind === 'services') return limit;
-  const factor = adapter === undefined ? 1 : ADAPTER_TIME_FACTOR;
-  return {
-    ...limit,
-    maxMs: runs === undefined ? factor * defaultTimeMs : Infinity,
-    explainMs: factor * defaultTimeMs,
-  };
+  return runs === undefined ? {} : { maxRuns: runs };
 }
 
 /** Extra time for starting the worker and for the initial run. */
@@ -105,12 +91,12 @@ export async function shrinkInBackground(
   return end;
 }
 
-/** Returns the story of a shrunk run of services, or null if it has none or a signal arrives. */
+/** Returns the explanation of a shrunk run, or null if it has none or a signal arrives. */
 export async function explainInBackground(
   background: Background,
   { subject, ...found }: ShrunkRun,
-): Promise<FailureStory | null> {
-  if (getRunSubject(subject).kind !== 'services' || found.experiment !== undefined) return null;
+): Promise<Explanation | null> {
+  if (found.experiment !== undefined) return null;
   const input = { subject: toSubjectData(subject), found };
   const end = await background.run('explain', input, { timeMs: null });
   return end.ended === 'done' ? end.value : null;

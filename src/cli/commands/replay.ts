@@ -1,11 +1,12 @@
 import type { Strategy } from '../../search/index.ts';
-import { formatReplayCommand, replayStory, serializeRun, toFailedRun } from '../../report/index.ts';
+import { formatReplayCommand, formatExplanation, splitExplanation, type Explanation, replayStory, serializeRun, toFailedRun } from '../../report/index.ts';
 import { getOutcome, runScenario, type RunOptions, type RunResult } from '../../scenario/index.ts';
 import type { Fault } from '../../sim/index.ts';
 import { CommandError, EXIT, exitFor, formatSummary } from '../io/exit-codes.ts';
 import { suggestDiffCommand, describeHashMismatch } from '../runs/hash-mismatch.ts';
 import { openRun, type OpenedRun } from '../runs/open-run.ts';
-import { print, printLines, getStdoutStyle, getStdoutWidth, printStderr } from '../io/output.ts';
+import { findShrunkRun } from '../runs/shrunk-runs.ts';
+import { getStdoutStyle, printLines, print, printLines, getStdoutStyle, getStdoutWidth, printStderr } from '../io/output.ts';
 import { omitFaults } from '../runs/schedule-without.ts';
 import { selectRun } from '../runs/select-run.ts';
 import { runSession } from '../step/session.ts';
@@ -59,7 +60,7 @@ export function replay(arg: string, options: ReplayOptions): number {
         2,
       ),
     );
-  else printRun(result, options, reproduce, story);
+  else printExplainedRun(result, options, reproduce, story);
   if (expected !== null && !result.hash.startsWith(expected)) {
     const run = `${opened.scenario.name} seed ${opened.seed}: expected trace ${expected}, got ${result.hash}`;
     if (options.expect === undefined && opened.hash !== null)
@@ -79,6 +80,25 @@ export function replay(arg: string, options: ReplayOptions): number {
     print(formatSummary([outcome]));
   }
   return exitFor([outcome]);
+}
+
+/** If the failure has been shrunk, its steps come from the shrunk run, whose faults are listed first. */
+function printExplainedRun(result: RunResult, options: ReplayOptions, reproduce: string, story: Explanation | null): void {
+  const { past } = splitExplanation(story);
+  const shrunk = past === undefined ? null : findShrunkRun(result.hash);
+  const steps = shrunk && replayStory(toFailedRun(shrunk.result, { seed: shrunk.result.seed }));
+  if (past === undefined || shrunk === null || steps === null) {
+    printRun(result, options, reproduce, story);
+    return;
+  }
+  const kept = shrunk.result.schedule.map(({ id }) => id);
+  printRun(result, options, reproduce, { ...past, steps: [], faults: [...new Set([...kept, ...past.faults])] });
+  const failure = shrunk.result.properties.find(({ name }) => name === steps.property)!;
+  printLines([
+    ...formatExplanation({ failure, because: failure.because }, steps, getStdoutStyle(options), 'In the shrunk run: '),
+    '',
+    `  Shrunk run  ${shrunk.file}`,
+  ]);
 }
 
 /** Returns the expected prefix of the hash, or null if the options change the run. */

@@ -12,7 +12,7 @@ import {
   toFailedRun,
   wrap,
   wrapAfterLabel,
-  type FailureStory,
+  type Explanation,
 } from '../../report/index.ts';
 import {
   getOutcome,
@@ -109,7 +109,7 @@ export async function run(names: readonly string[], options: RunCommandOptions):
     batch.add(result);
     const failed = toFailedRun(result, runOptions);
     const hasStory = failed !== null && !(await hasBeenInterrupted(signals.signal));
-    const replay = (): FailureStory | null => holdUserCode(() => replayStory(failed));
+    const replay = (): Explanation | null => holdUserCode(() => replayStory(failed));
     batch.report(hasStory ? await onNextMacrotask(replay) : null);
   }
   signals.release();
@@ -130,7 +130,7 @@ class RunBatch {
   readonly #signals: CaughtSignals;
   readonly #results: RunResult[] = [];
   /** The story of each run that has been reported. */
-  readonly #stories: (FailureStory | null)[] = [];
+  readonly #stories: (Explanation | null)[] = [];
   #writeError: CommandError | null = null;
 
   constructor(
@@ -154,7 +154,7 @@ class RunBatch {
   }
 
   /** Prints and saves the run that was added last. */
-  report(story: FailureStory | null): void {
+  report(story: Explanation | null): void {
     const result = this.#results.at(-1)!;
     this.#stories.push(story);
     if (this.#options.json !== true)
@@ -206,7 +206,7 @@ export function printRun(
   result: RunResult,
   options: RunCommandOptions,
   reproduce?: string,
-  story: FailureStory | null = null,
+  story: Explanation | null = null,
 ): void {
   if (options.quiet === true && getOutcome(result.properties) === 'passed') return;
   if (options.verbose === true) {

@@ -5,7 +5,7 @@ import {
   type CampaignResult,
   type ShrunkRun,
 } from '../../search/index.ts';
-import { serializeShrinkResult, type FailureStory } from '../../report/index.ts';
+import { serializeShrinkResult, type Explanation } from '../../report/index.ts';
 import { matchRunName } from '../../scenario/index.ts';
 import type { Background } from '../background/background.ts';
 import {
@@ -22,12 +22,11 @@ import { displayName, omit } from '../../util/index.ts';
  * The number of buckets and the work for each are limited, so that a campaign finishes promptly.
  */
 const MAX_BUCKETS = 5;
-const SHRINK_TIME_MS = 15_000;
 
 export interface ShrunkBucket {
   readonly shrunk: ShrunkRun;
   readonly file: string;
-  readonly story: FailureStory | null;
+  readonly story: Explanation | null;
   readonly json: Record<string, unknown>;
 }
 
@@ -53,11 +52,10 @@ export async function shrinkBucket(
   result: CampaignResult,
   bucket: Bucket,
   background: Background,
-  limits: Pick<ShrinkBudget, 'timeMs' | 'runs'>,
+  budget: ShrinkBudget,
   progress: ProgressPrinter,
 ): Promise<ShrunkBucket | null> {
   if (listBuckets(result.tally).indexOf(bucket) >= MAX_BUCKETS) return null;
-  const budget = { ...limits, defaultTimeMs: SHRINK_TIME_MS };
   const shrunk =
     findKeptExperiment(result, bucket) ??
     (await tryShrink(result, bucket, background, budget, progress));

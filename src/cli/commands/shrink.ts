@@ -34,6 +34,7 @@ import { ProgressPrinter } from '../io/progress.ts';
 import { readRunFolder, resolveRunFolder } from '../runs/run-folder.ts';
 import { writeScenarioFile } from '../runs/scenario-files.ts';
 import { selectRun } from '../runs/select-run.ts';
+import { rememberShrunkRun } from '../runs/shrunk-runs.ts';
 import { catchSignals } from '../io/signals.ts';
 
 export interface ShrinkCommandOptions {
@@ -57,8 +58,6 @@ export interface OpenedFailure {
   readonly schedule: readonly Fault[] | null;
 }
 
-const DEFAULT_TIME_MS = 45_000;
-
 /**
  * Implements `splitbrain shrink`, which writes the smallest scenario that still fails. The exit
  * code is 1, because the scenario fails. After a signal it writes the smallest one so far and
@@ -69,7 +68,7 @@ export async function shrinkCommand(arg: string, options: ShrinkCommandOptions):
   const signals = catchSignals();
   const progress = new ProgressPrinter('auto', options.json === true);
   const background = new Background(signals.signal);
-  const budget = { timeMs: options.time, runs: options.runs, defaultTimeMs: DEFAULT_TIME_MS };
+  const budget = { timeMs: options.time, runs: options.runs };
   const { shrunk, abortedBy: abortedBy } = await shrinkInBackground(
     background,
     { ...opened, signature: options.signature ?? null, budget },
@@ -127,6 +126,7 @@ export function writeShrunk(shrunk: ShrunkRun, out: string | undefined): string 
   const name = createShrunkName(shrunk);
   const file = out ?? join('.splitbrain', 'shrunk', `${name}.yaml`);
   writeScenarioFile(file, createShrunkDocument(shrunk, name), createShrinkNotes(shrunk));
+  rememberShrunkRun(shrunk, file);
   return file;
 }
 

@@ -23,6 +23,7 @@ import { describeHashMismatch } from '../runs/hash-mismatch.ts';
 import { openRun } from '../runs/open-run.ts';
 import { readRunFolder, resolveRunFolder } from '../runs/run-folder.ts';
 import { needsCode } from '../runs/service-files.ts';
+import { preferShrunkRun } from '../runs/shrunk-runs.ts';
 import { renderParts } from './report.ts';
 
 export interface UiOptions {
@@ -30,6 +31,7 @@ export interface UiOptions {
   readonly set?: readonly string[];
   readonly export?: string;
   readonly port?: number;
+  readonly original?: boolean;
   readonly open: boolean;
 }
 
@@ -108,7 +110,7 @@ function usesOwnCode(arg: string): boolean {
 
 /** Returns the scenario that the page opens, after checking that the page can repeat the run. */
 function prepareRun(arg: string, options: UiOptions): ScenarioDocument {
-  const opened = openRun(arg, options.seed, options);
+  const opened = preferShrunkRun(openRun(arg, options.seed, options), options);
   const document = toPlaygroundDocument(opened);
   const { scenario } = compileSource(document, 'scenario', PROTOCOLS);
   const result = runScenario(scenario, {

@@ -100,12 +100,12 @@ function addFuzz(program: Command, setExit: SetExit): void {
     .option('--no-shrink', 'do not shrink failures')
     .option(
       '--shrink-time <duration>',
-      'time limit for shrinking each failure, and again for explaining it (default: 15s; 2m with an adapter; none for services)',
+      'time limit for shrinking each failure, and again for explaining it (default: none)',
       parseWallTimeMs,
     )
     .option(
       '--shrink-runs <n>',
-      'number of runs for shrinking each failure (default for services: 50)',
+      'number of runs for shrinking each failure (default: 4000, or 3 million events in all; 300 with an adapter; 50 for services)',
       parsePositiveNumber,
     )
     .option('--no-files', 'do not save a failing run as last-failed')
@@ -211,12 +211,12 @@ function addShrink(program: Command, setExit: SetExit): void {
     .option('-o, --out <file>', 'file for the shrunk scenario (default: in .splitbrain/shrunk/)')
     .option(
       '--time <duration>',
-      'time limit for shrinking, and again for explaining (default: 45s; 6m with an adapter; none for services)',
+      'time limit for shrinking, and again for explaining (default: none)',
       parseWallTimeMs,
     )
     .option(
       '--runs <n>',
-      'number of runs for shrinking (default for services: 50)',
+      'number of runs for shrinking (default: 4000, or 3 million events in all; 300 with an adapter; 50 for services)',
       parsePositiveNumber,
     )
     .addOption(jsonOption())

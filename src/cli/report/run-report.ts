@@ -33,6 +33,7 @@ import { describeHashMismatch } from '../runs/hash-mismatch.ts';
 import { openRun, type OpenedRun } from '../runs/open-run.ts';
 import type { Strategy } from '../../search/index.ts';
 import { selectRun } from '../runs/select-run.ts';
+import { preferShrunkRun } from '../runs/shrunk-runs.ts';
 import { listOverrides, runsInBrowser, toPlaygroundDocument } from './playground-run.ts';
 import { shrinkSchedule } from './shrunk-schedule.ts';
 
@@ -150,7 +151,8 @@ async function traceTwice(opened: OpenedRun): Promise<readonly [TracedRun, secon
 }
 
 export async function buildRunReport(arg: string, options: ReportOptions): Promise<ReportParts> {
-  const opened = openRun(arg, options.seed, options);
+  const named = openRun(arg, options.seed, options);
+  const opened = options.shrink === true ? named : preferShrunkRun(named, options);
   const isLong = opened.scenario.durationUs >= MIN_THREADED_DURATION_US;
   const [first, secondHash] =
     isLong && needsSecondRun(opened)
@@ -163,7 +165,7 @@ export async function buildRunReport(arg: string, options: ReportOptions): Promi
   // Finding the cause relies on reruns, which prove nothing if the run is non-deterministic.
   const { head } = difference === null ? addCause(reported.data, reported.result) : reported.data;
   const data = { ...reported.data, head: { ...head, schedule: { ...head.schedule, shrunk } } };
-  const { scenario, seed } = opened;
+  const { scenario, seed, folder } = named;
   const isLive = options.live === true && runsInBrowser(opened);
   return {
     data: {
@@ -173,13 +175,13 @@ export async function buildRunReport(arg: string, options: ReportOptions): Promi
       live: isLive ? createLiveData(opened) : null,
     },
     file:
-      opened.folder === null
+      folder === null
         ? join(
             '.splitbrain',
             'reports',
             `${toSafeFileName(scenario.name)}-${toSafeFileName(seed)}${options.live === true ? '-live' : ''}.html`,
           )
-        : join(opened.folder, 'report.html'),
+        : join(folder, 'report.html'),
     nondeterministic: difference !== null,
     warnings: [
       ...(difference?.text ?? []),
@@ -274,6 +276,7 @@ export interface ReportOptions {
   readonly set?: readonly string[];
   readonly out?: string;
   readonly live?: boolean;
+  readonly original?: boolean;
   readonly shrink?: boolean;
   readonly open?: boolean;
 }

@@ -4,6 +4,7 @@ import {
   createShrinkNotes,
   describeFault,
   describeNecessity,
+  describeSettings,
   type ScheduleData,
 } from '../../report/index.ts';
 import { Background } from '../background/background.ts';
@@ -11,8 +12,6 @@ import { shrinkInBackground } from '../background/shrink-in-background.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
 import type { OpenedRun } from '../runs/open-run.ts';
 import { ProgressPrinter } from '../io/progress.ts';
-
-const SHRINK_TIME_MS = 45_000;
 
 /**
  * Shrinks the run, and reports whether each remaining fault is required and how far its timing can
@@ -28,7 +27,7 @@ export async function shrinkSchedule({
   const subject = readSubject(scenarioText, scenario.file ?? scenario.name);
   const progress = new ProgressPrinter('auto', false);
   const background = new Background(new AbortController().signal);
-  const job = { subject, seed, schedule, budget: { defaultTimeMs: SHRINK_TIME_MS } };
+  const job = { subject, seed, schedule, budget: {} };
   const { shrunk } = await shrinkInBackground(background, job, (line) => {
     progress.show(line);
   }).finally(() => background.close());
@@ -44,7 +43,8 @@ export async function shrinkSchedule({
     yaml: writeScenario(withProtocolFile(document, 'shrunk.yaml'), createShrinkNotes(shrunk)),
     sizes:
       `Faults ${before.faults} -> ${after.faults}, operations ${before.operations} -> ${after.operations}, ` +
-      `clients ${before.clients} -> ${after.clients}, servers ${before.servers} -> ${after.servers}, events ${before.events} -> ${after.events}.`,
+      `clients ${before.clients} -> ${after.clients}, servers ${before.servers} -> ${after.servers}, events ${before.events} -> ${after.events}.` +
+ describeSettings(shrunk).map((text) => ` ${text}`).join(''),
     minimal,
     faults: faults.map((fault) => {
       const entry = necessity.find(({ id }) => id === fault.id);

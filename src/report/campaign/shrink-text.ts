@@ -23,26 +23,28 @@ import {
 import { displayName, measureWidest } from '../../util/index.ts';
 import { formatFailureName } from '../text/verdict-text.ts';
 import { formatFaultReport } from '../text/fault-lines.ts';
+import { formatPast } from '../text/past-lines.ts';
 import { formatReasons } from '../text/property-text.ts';
 import { formatStory } from '../text/story-lines.ts';
-import type { FailureStory } from '../story/story.ts';
+import { splitExplanation, type Explanation } from '../explanation.ts';
 import { formatShortDuration } from '../text/store-metrics.ts';
 import { drawEvidence } from '../text/experiment-table.ts';
 
 const WIDTH = 100;
+const MAX_REASONS = 8;
 
 /** Formats the result of `splitbrain shrink`. */
 export function formatShrinkResult(
   shrunk: ShrunkRun,
   style: Style,
-  story: FailureStory | null,
+  story: Explanation | null,
 ): string[] {
   const { failure, subject, seed } = shrunk;
   const head = `${getVerdictSign(style, 'violated')} ${subject.document.name}: ${formatFailureName(failure.signature, failure.sentence)}`;
   return [
     paint(style, 'red', head) +
       paint(style, 'dim', `   seed ${seed}   trace ${shrunk.hash.slice(0, 8)}`),
-    ...(story === null ? ['', ...formatFailureText(failure)] : formatStory(story, style)),
+    ...(story === null ? ['', ...formatFailureText(failure)] : formatExplanation(shrunk, story, style)),
     '',
     ...formatCause(shrunk, style),
     ...formatEffort(shrunk, '--'),
@@ -56,7 +58,7 @@ export function formatShrinkResult(
 export function formatShrunkFailure(
   shrunk: ShrunkRun,
   style: Style,
-  story: FailureStory | null,
+  story: Explanation | null,
   isVerbose: boolean,
 ): string[] {
   // `fuzz` has already described the experiment, which shrinking does not change.
@@ -64,11 +66,24 @@ export function formatShrunkFailure(
     return ['', ...formatReasons(shrunk.experiment.violation, style), ''];
   const isFinished = shrunk.minimal && shrunk.explained;
   return [
-    ...(story === null ? [] : formatStory(story, style)),
+    ...(story === null ? [] : formatExplanation(shrunk, story, style, 'In the shrunk run: ')),
     '',
     ...formatCause(shrunk, style, isVerbose),
     ...(isVerbose || !isFinished ? formatEffort(shrunk, '--shrink-') : []),
   ];
+}
+
+/** Formats the violation of the shrunk run, whose nodes and values may differ from the original's. */
+export function formatExplanation(
+  { failure, because = [] }: { readonly failure: { readonly sentence: string }; readonly because?: readonly string[] },
+  explanation: Explanation,
+  style: Style,
+  prefix = '',
+): string[] {
+  const { story, past } = splitExplanation(explanation);
+  if (past === undefined) return formatStory(story!, style);
+  const sentence = prefix + failure.sentence;
+  return ['', ...formatFailureText({ sentence, states: because.slice(0, MAX_REASONS) }), ...formatPast(past, style)];
 }
 
 function formatCause(shrunk: ShrunkRun, style: Style, isVerbose = true): string[] {
@@ -93,6 +108,8 @@ function formatEffort(shrunk: ShrunkRun, flagPrefix: '--' | '--shrink-'): string
   const unfinished =
     shrunk.minimal && shrunk.explained
       ? ''
+      : shrunk.minimal
+        ? `, stopped before every fault was analysed (raise the limit with ${flagPrefix}time)`
       : shrunk.reachedMaxRuns === undefined
         ? `, stopped at the time limit (raise it with ${flagPrefix}time)`
         : `, stopped at the limit of ${shrunk.reachedMaxRuns} runs (raise it with ${flagPrefix}runs)`;
@@ -118,14 +135,10 @@ export function formatShrunkRun(shrunk: ShrunkRun, isVerbose = true): string[] {
 function formatFindings(
   sizes: readonly string[],
   schedule: readonly Fault[],
-  {
-    necessity,
-    twin,
-    minimal,
-    reports = [],
-  }: Pick<ShrinkFindings, 'necessity' | 'twin' | 'minimal' | 'reports'>,
+  shrunk: ShrinkFindings,
   isVerbose: boolean,
 ): string[] {
+  const { necessity, twin, minimal, reports = [] } = shrunk;
   const lines = wrapIndented(`Smallest failing run   ${sizes.join(', ')}`, 2);
   const idWidth = measureWidest(schedule.map(({ id }) => id));
   for (const fault of schedule) {
@@ -136,6 +149,7 @@ function formatFindings(
     if (entry !== undefined)
       lines.push(...listNecessity(entry, isVerbose).flatMap((text) => wrapIndented(text, 8)));
   }
+  lines.push(...describeSettings(shrunk).flatMap((text) => wrapIndented(text, 4)));
   if (!minimal) lines.push('    (shrinking stopped early, so a smaller run may exist)');
   if (isVerbose && twin !== null) {
     lines.push(
@@ -152,6 +166,18 @@ function formatFindings(
     );
   }
   return lines;
+}
+
+/** Says which settings changed, what is still random, and whether correct code passes. */
+export function describeSettings({ changedSettings = [], chance = [], passesWithCorrectCode }: ShrinkFindings): string[] {
+  const format = (value: unknown): string =>
+    value === undefined ? 'default' : JSON.stringify(value).replaceAll('"', '');
+  const changes = changedSettings.map(({ path, values }) => `${path.join('.')} ${values.map(format).join(' -> ')}`);
+  return [
+    ...(changes.length === 0 ? [] : [visible(`Changed settings: ${changes.join('; ')}.`)]),
+    ...(chance.length === 0 ? [] : [`Still drawn from the seed: ${chance.join(', ')}.`]),
+    ...(passesWithCorrectCode === true ? ['The correct code passes this scenario.'] : []),
+  ];
 }
 
 function wrapIndented(text: string, columns: number): string[] {
@@ -217,6 +243,7 @@ export function createShrinkNotes(shrunk: ShrunkRun): ScenarioNotes {
       ...wrapMessage(failure.sentence, WIDTH),
       `Shrunk from ${subject.document.name} seed ${runName}: faults ${before.faults} to ${after.faults}, operations ${before.operations} to ${after.operations},`,
       `clients ${before.clients} to ${after.clients}, servers ${before.servers} to ${after.servers}.`,
+      ...describeSettings(shrunk).flatMap((text) => wrap(text, WIDTH, '  ')),
       ...(twin === null
         ? []
         : [
@@ -236,7 +263,7 @@ export function createShrinkNotes(shrunk: ShrunkRun): ScenarioNotes {
 export function serializeShrinkResult(
   shrunk: ShrunkRun,
   file: string,
-  story: FailureStory | null = null,
+  story: Explanation | null = null,
 ): Record<string, unknown> {
   return {
     scenario: shrunk.subject.document.name,
@@ -244,7 +271,7 @@ export function serializeShrinkResult(
     signature: shrunk.failure.signature,
     property: shrunk.failure.property,
     sentence: shrunk.failure.sentence,
-    ...(story === null ? {} : { story }),
+    ...splitExplanation(story),
     ...(shrunk.experiment !== undefined && {
       experiment: shrunk.experiment.experiment,
       because: drawEvidence(shrunk.experiment.violation).because,
@@ -255,6 +282,9 @@ export function serializeShrinkResult(
     document: shrunk.document,
     before: shrunk.before,
     after: shrunk.after,
+    changedSettings: shrunk.changedSettings,
+    chance: shrunk.chance,
+    passesWithCorrectCode: shrunk.passesWithCorrectCode,
     minimal: shrunk.minimal,
     explained: shrunk.explained,
     faults: shrunk.necessity,

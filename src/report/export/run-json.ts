@@ -5,7 +5,7 @@ import {
   summarizeServices,
   type RunResult,
 } from '../../scenario/index.ts';
-import type { FailureStory } from '../story/story.ts';
+import { splitExplanation, type Explanation } from '../explanation.ts';
 import { listEvidence } from '../text/evidence-lines.ts';
 import { reproduceCommand } from '../reproduce.ts';
 import { drawEvidence } from '../text/experiment-table.ts';
@@ -14,7 +14,7 @@ import { drawEvidence } from '../text/experiment-table.ts';
 export function serializeRun(
   result: RunResult,
   reproduce: string = reproduceCommand(result),
-  story: FailureStory | null = null,
+  story: Explanation | null = null,
 ): Record<string, unknown> {
   const services = summarizeServices(result.world.simulation);
   return {
@@ -42,7 +42,7 @@ export function serializeRun(
       ...(property.event === null ? {} : { event: property.event }),
       procedure: property.procedure,
     })),
-    ...(story === null ? {} : { story }),
+    ...splitExplanation(story),
     evidence: listEvidence(result),
     figures: Object.fromEntries(result.figures.map(({ name, value }) => [name, value])),
     operations: Object.fromEntries(result.operations),

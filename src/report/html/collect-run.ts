@@ -20,6 +20,7 @@ import {
 import { writeScenario } from '../../search/index.ts';
 import type { FailureStory } from '../story/story.ts';
 import { collectLoad } from '../load/load-data.ts';
+import { findCausalPast } from '../past/find-past.ts';
 import { PLAIN } from '../text/format.ts';
 import { formatRun, selectReportedProperties } from '../text/run-text.ts';
 import { collectFaults } from './fault-data.ts';
@@ -86,6 +87,7 @@ export function collectRun(result: RunResult, probe: RunProbe, options: CollectO
       : properties.find(({ name }) => name === LINEARIZABLE);
   const core = consistencyResult?.verdict === 'violated' ? consistencyResult.operations : [];
   const { orders, culprit } = collectOrders(history, getModel(scenario.subject), core);
+  const past = primary === undefined ? null : findCausalPast(result, probe, primary);
   const head: RunHead = {
     scenario: scenario.name,
     title: scenario.title,
@@ -118,6 +120,7 @@ export function collectRun(result: RunResult, probe: RunProbe, options: CollectO
     violationNodes:
       result.world.violations.find(({ invariant }) => invariant === primary?.name)?.nodes ?? [],
     ...(story === null ? {} : { story }),
+    ...(past === null ? {} : { past }),
     ...(experiment === null ? {} : { experiment }),
     faults: collectFaults(result),
     primaries: getPrimaryTimeline(result) ?? undefined,

@@ -4,6 +4,7 @@ import { Kind } from '../../sim/index.ts';
 import type { ClockPoint, LaneAppearance, StateColumns, TimerPoint } from './report-data.ts';
 import { StationProbe } from '../load/station-probe.ts';
 import { TiersProbe } from '../load/tiers-probe.ts';
+import { MAX_PAST_EVENTS, type RecordedMark } from '../past/causal-past.ts';
 import { FieldTracker } from './field-tracker.ts';
 import { createValueList } from './value-list.ts';
 
@@ -18,6 +19,8 @@ export class RunProbe {
   readonly clocks: ClockPoint[] = [];
   readonly electionTimers: TimerPoint[][] = [];
   readonly looks: LaneAppearance[] = [];
+  /** The on-demand marks, which the trace lacks. */
+  readonly marks: RecordedMark[] = [];
   readonly stations = new StationProbe();
   tiers: TiersProbe | null = null;
   readonly #appearanceIndexes = new Map<string, number>();
@@ -54,6 +57,10 @@ export class RunProbe {
       if (this.#recordsTimers) this.electionTimers[id] = [];
     }
     const { trace } = simulation;
+    world.onStepMark = (node, name, detail) => {
+      if (trace.events <= MAX_PAST_EVENTS)
+        this.marks.push({ row: trace.rows - 1, node, name, detail });
+    };
     const record = trace.record.bind(trace);
     trace.record = (timeUs, kind, node, peer, a, digest, payload) => {
       record(timeUs, kind, node, peer, a, digest, payload);

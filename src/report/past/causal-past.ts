@@ -1,3 +1,8 @@
+// Overview: Explains a violation of a protocol by the steps that led to it. `light-cone.ts` finds
+// the rows that happened before it, and `actions.ts` groups them into what each node did.
+// `select-actions.ts` chooses a few by the violation's subject, and `describe-action.ts` words them.
+// The choice is a heuristic, but each step states only what the run recorded.
+
 import type { Fact } from '../../checker/index.ts';
 
 /** The events that led to a violation, as plain data for the terminal, the report and the lesson. */
@@ -6,7 +11,7 @@ export interface CausalPast {
   readonly property: string;
   /** In the order of the trace. The violation itself is not a step. */
   readonly steps: readonly PastStep[];
-  /** The ids of the faults that can have influenced the violation. */
+  /** The ids of the faults that can have influenced the violation, the most relevant first. */
   readonly faults: readonly string[];
 }
 
@@ -18,4 +23,15 @@ export interface PastStep {
   readonly text: Fact;
   /** Set if the step is the effect of a fault. */
   readonly isFault?: true;
+}
+
+/** A longer run gets no steps, and should be shrunk first. */
+export const MAX_PAST_EVENTS = 100_000;
+
+export interface RecordedMark {
+  /** Its own trace row, or for an on-demand mark the row before it. */
+  readonly row: number;
+  readonly node: number;
+  readonly name: string;
+  readonly detail: Readonly<Record<string, unknown>>;
 }

@@ -10,6 +10,10 @@ import {
   type Scenario,
 } from '../../scenario/index.ts';
 import { compileDocument, withDocument, type ShrunkRun } from '../../search/index.ts';
+import type { Explanation } from '../explanation.ts';
+import { RunProbe } from '../html/run-probe.ts';
+import { MAX_PAST_EVENTS } from '../past/causal-past.ts';
+import { findCausalPast } from '../past/find-past.ts';
 import { selectReportedProperties } from '../text/run-text.ts';
 import { buildStory } from './build-story.ts';
 import type { FailureStory } from './story.ts';
@@ -30,14 +34,15 @@ interface FailedRun {
 /** Returns the story of a run with a full trace and {@link recordCallSites}, or null if it has none. */
 export function findStory(result: RunResult, name?: string): FailureStory | null {
   const property = findViolation(result, name);
-  return property === undefined ? null : buildStory(result, property);
+  const hasServices = result.scenario.subject.kind === 'services';
+  return property === undefined || !hasServices ? null : buildStory(result, property);
 }
 
 function findViolation(result: RunResult, name?: string): PropertyResult | undefined {
   const { properties, scenario, world } = result;
   // An experiment has its own explanation.
   if (result.experiment !== undefined) return undefined;
-  if (scenario.subject.kind !== 'services' || ServiceActivity.find(world.simulation) === null)
+  if (scenario.subject.kind === 'services' && ServiceActivity.find(world.simulation) === null)
     return undefined;
   const reported = selectReportedProperties(properties, getOutcome(properties));
   const property = name === undefined ? reported[0] : reported.find((one) => one.name === name);
@@ -46,7 +51,7 @@ function findViolation(result: RunResult, name?: string): PropertyResult | undef
   return property.verdict === 'violated' && property.declared === 'holds' ? property : undefined;
 }
 
-/** Returns what a replay needs, or null if the run is not a failure of services. */
+/** Returns what a replay needs, or null if the run has no unexpected violation. */
 export function toFailedRun(result: RunResult, options: RunOptions): FailedRun | null {
   const { scenario, hash, events } = result;
   const property = findViolation(result)?.name;
@@ -59,20 +64,15 @@ export function shrunkToFailedRun(shrunk: ShrunkRun): FailedRun {
   return { scenario, options: { seed }, hash, events: after.events, property: failure.property };
 }
 
-/** Repeats a failed run to get its story. Returns null if it has none, or if the replay differs. */
-export function replayStory(run: FailedRun | null): FailureStory | null {
-  if (run === null || !canReplay(run)) return null;
-  return readReplay(run, runScenario(run.scenario, withRecording(run.options)));
-}
-
-function canReplay({ scenario, events }: FailedRun): boolean {
-  return scenario.subject.kind === 'services' && events <= MAX_STORY_EVENTS;
-}
-
-function withRecording(options: RunOptions): RunOptions {
-  return { ...options, trace: 'full', prepare: recordCallSites };
-}
-
-function readReplay({ hash, property }: FailedRun, replay: RunResult): FailureStory | null {
-  return replay.hash === hash ? findStory(replay, property) : null;
+/** Repeats a failed run to explain it. Returns null if it is too long, or if the replay differs. */
+export function replayStory(run: FailedRun | null): Explanation | null {
+  if (run === null) return null;
+  const probe = run.scenario.subject.kind === 'services' ? null : new RunProbe();
+  if (run.events > (probe === null ? MAX_STORY_EVENTS : MAX_PAST_EVENTS)) return null;
+  const prepare = probe?.attach ?? recordCallSites;
+  const replay = runScenario(run.scenario, { ...run.options, trace: 'full', prepare });
+  if (replay.hash !== run.hash) return null;
+  if (probe === null) return findStory(replay, run.property);
+  const property = replay.properties.find(({ name }) => name === run.property);
+  return property === undefined ? null : findCausalPast(replay, probe, property);
 }

@@ -16,19 +16,22 @@ export interface Cutoff {
 /**
  * Lists the faults that may have caused a failure. Unless `verbose` is set, faults that had no
  * effect or started after the cutoff are only counted.
+ * @param causes The ids of the faults in the violation's causal past, the most relevant first.
  */
 export function formatFaults(
   result: RunResult,
   cutoff: Cutoff,
   style: Style,
   verbose: boolean,
+  causes?: readonly string[],
 ): string[] {
   const width = getTextWidth(style, WIDTH);
   const reports = new Map(result.faults.map((report) => [report.id, report]));
   const all = result.schedule.map((fault) => ({ fault, report: reports.get(fault.id) }));
   const effective = all.filter(({ report }) => hadEffect(report));
   const relevant = effective.filter(({ report }) => !startedAfter(report!, cutoff));
-  const shown = verbose ? all : relevant.slice(0, MAX_FAULTS);
+  const chosen = (causes ?? relevant.map(({ fault }) => fault.id)).slice(0, MAX_FAULTS);
+  const shown = verbose ? all : relevant.filter(({ fault }) => chosen.includes(fault.id));
   const idWidth = measureWidest(shown.map(({ fault }) => fault.id));
   const lines = shown.flatMap(({ fault, report }) =>
     formatFaultReport(fault, report, idWidth, width),
@@ -73,7 +76,7 @@ function describeReport({ start, action }: Fault, report: FaultReport | undefine
 }
 
 /** A kill of a node that is already down counts no effect, but it still delays the restart. */
-function hadEffect(report: FaultReport | undefined): boolean {
+export function hadEffect(report: FaultReport | undefined): boolean {
   if (report === undefined) return false;
   const { kind, effect, targets } = report;
   return effect > 0 || (getFaultDefinition(kind).holdsTargets === true && targets.length > 0);

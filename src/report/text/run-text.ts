@@ -36,18 +36,19 @@ import {
 import { formatStoreMetrics } from './store-metrics.ts';
 import { formatDeclaredProperties, formatKeyEvents } from './key-events.ts';
 import { formatNotes } from './note-lines.ts';
+import { formatPast } from './past-lines.ts';
 import { formatPrimaries } from './primary-lines.ts';
 import { getPrimaryTimeline } from '../trace/primary-timeline.ts';
 import { formatProperty, formatPropertyBriefly, formatWitness } from './property-text.ts';
 import { formatStory } from './story-lines.ts';
-import type { FailureStory } from '../story/story.ts';
+import { splitExplanation, type Explanation } from '../explanation.ts';
 import { formatConsequences } from './consequence-lines.ts';
 import { reproduceCommand } from '../reproduce.ts';
 import { alignLeft, displayName, formatTable, measureWidest } from '../../util/index.ts';
 import { formatFailureName, formatUnchecked, formatVerdict } from './verdict-text.ts';
 
 const WIDTH = 100;
-/** The line budget for a failure without `-v`. The violation message itself is never truncated. */
+/** The line budget for a failure without `-v`, apart from its steps. The violation message itself is never truncated. */
 const MAX_LINES = 40;
 const MIN_MEANING_WIDTH = 30;
 const MAX_OTHERS = 3;
@@ -75,7 +76,7 @@ export function formatRun(
   style: Style,
   verbose: boolean,
   reproduce: string = reproduceCommand(result),
-  story: FailureStory | null = null,
+  story: Explanation | null = null,
 ): string[] {
   const { body, reproduceLines } = formatRunParts(result, style, verbose, reproduce, story);
   return [...body, ...reproduceLines];
@@ -89,8 +90,9 @@ export function formatRunParts(
   style: Style,
   verbose: boolean,
   reproduce: string,
-  story: FailureStory | null = null,
+  explanation: Explanation | null = null,
 ): { readonly body: readonly string[]; readonly reproduceLines: readonly string[] } {
+  const { story = null, past } = splitExplanation(explanation);
   const { properties } = result;
   const outcome = getOutcome(properties);
   const lines = [
@@ -146,7 +148,7 @@ export function formatRunParts(
     tail.push(...formatConsequences(result, getTextWidth(style, WIDTH)));
     if (!verbose) context.push(...formatOthersPassed(result, passed, style));
     if (context.length > 0) tail.push('', '  Run summary', ...context);
-    const faults = formatFaults(result, findCutoff(result, reported), style, verbose);
+    const faults = formatFaults(result, findCutoff(result, reported), style, verbose, past?.faults);
     if (faults.length > 0) tail.push('', '  Injected faults', ...faults);
     tail.push(...table, '');
   } else tail.push(...table);
@@ -165,7 +167,7 @@ export function formatRunParts(
           verbose || main.operations.length > 2 ? formatWitness(result, main, verbose) : [],
         );
   return {
-    body: [...lines, ...violation, ...tail],
+    body: [...lines, ...violation, ...(past === undefined ? [] : formatPast(past, style)), ...tail],
     reproduceLines,
   };
 }

@@ -96,6 +96,7 @@ const READERS: {
   status: { stored: values.status, read: (status) => status },
   'retry-after format': { stored: values.retryAfterFormat, read: (format) => format },
   connections: { stored: values.connections, read: (which) => which },
+  flag: { stored: values.flag, read: (flag) => flag },
   'in flight': { stored: values.inFlight, read: (fate) => fate },
 };
 

@@ -62,6 +62,7 @@ const WRITERS: {
   status: { write: identity },
   'retry-after format': { write: identity },
   connections: { write: identity },
+  flag: { write: identity },
   'in flight': { write: identity },
 };
 

@@ -77,6 +77,9 @@ export class World {
   readonly scenario: Scenario;
   readonly simulation: Simulation;
   readonly network: Network;
+  /** Receives the on-demand marks, without changing the run. Set it before the start. @internal */
+  onStepMark:
+    ((node: NodeId, name: string, detail: Readonly<Record<string, unknown>>) => void) | null = null;
   readonly disks: DiskArray;
   /** The queueing station of each node that has a capacity. */
   readonly stations: ReadonlyMap<NodeId, Station>;
@@ -375,13 +378,17 @@ export class World {
     for (const name of scenario.servers) {
       const host: NodeHost = simulation.addNode(name, (env) => {
         this.exemptions.onNodeStart(env.id);
+        const needsMarks =
+          (this.#needsOnDemandMarks ??= subject.onDemandMarks?.some(isNamed)) === true;
         return subject.createServer({
           env,
           ...common,
           keyNames: scenario.workload?.keyNames,
-          ...((this.#needsOnDemandMarks ??= subject.onDemandMarks?.some(isNamed)) && {
+          ...((needsMarks || this.onStepMark !== null) && {
             markOnDemand: (mark, detail = {}) => {
-              if (host.env === env) simulation.observer?.onMark?.(host.id, mark, detail);
+              if (host.env !== env) return;
+              this.onStepMark?.(host.id, mark, detail);
+              if (needsMarks) simulation.observer?.onMark?.(host.id, mark, detail);
             },
           }),
           ...(driver !== null && { record: driver.record }),

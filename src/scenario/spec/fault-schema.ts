@@ -36,6 +36,7 @@ const WRITTEN = {
   status: values.status,
   'retry-after format': values.retryAfterFormat,
   connections: values.connections,
+  flag: values.flag,
   'in flight': values.inFlight,
 } satisfies Readonly<Record<keyof KeyValues, z.ZodType>>;
 

@@ -112,6 +112,7 @@ export const target = z
 
 // Values that only faults use.
 export const connections = z.enum(['any', 'busy', 'idle', 'all']);
+export const flag = z.boolean();
 export const inFlight = z.enum(['delivered', 'lost']);
 const STATUS = 'expected an HTTP status from 400 to 599, such as 429 or 503';
 export const status = z.int(STATUS).min(400, STATUS).max(599, STATUS);

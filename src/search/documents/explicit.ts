@@ -89,18 +89,23 @@ export function withExplicitOperations(
     .filter((operation) => !isScripted(operation, document.script ?? [], scenario.clients))
     .map((operation): StepEntry => {
       const id = `op${operation.index}`;
-      return {
-        id: taken.has(id) ? `drawn-${id}` : id,
-        at: writeDuration(operation.invokeTimeUs),
-        client: getClientName(operation.process, scenario.clients),
-        do: operation.f,
-        ...(operation.key === undefined ? {} : { key: operation.key as string }),
-        ...(operation.input === undefined || operation.input === null
-          ? {}
-          : { value: operation.input }),
-      };
+      return toStep(operation, taken.has(id) ? `drawn-${id}` : id, scenario.clients);
     });
   return { ...rest, script: [...(document.script ?? []), ...steps] };
+}
+
+/** Returns the step of a script that invokes this operation. */
+export function toStep(operation: Operation, id: string, clients: readonly string[]): StepEntry {
+  return {
+    id,
+    at: writeDuration(operation.invokeTimeUs),
+    client: getClientName(operation.process, clients),
+    do: operation.f,
+    ...(operation.key === undefined ? {} : { key: operation.key as string }),
+    ...(operation.input === undefined || operation.input === null
+      ? {}
+      : { value: operation.input }),
+  };
 }
 
 /**

@@ -66,7 +66,7 @@ export function writeScenario(
       .filter(([, value]) => value !== undefined)
       .sort(([a], [b]) => KEY_ORDER.indexOf(a) - KEY_ORDER.indexOf(b)),
   );
-  const yaml = new Document(ordered);
+  const yaml = new Document(ordered, { aliasDuplicateObjects: false });
   if (notes.head !== undefined)
     yaml.commentBefore = notes.head.map((line) => ` ${line}`.trimEnd()).join('\n');
   if (isMap(yaml.contents))

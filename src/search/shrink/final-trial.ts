@@ -1,11 +1,34 @@
 import { isFailure, resolvePropertyName, type RunResult } from '../../scenario/index.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
+import { withLongerDuration } from './passes.ts';
 import type { Trial, Trials } from './trials.ts';
 
 /** Runs the form in which a document is saved. If no time is left, returns the best trial so far. */
 export function runFinalTrial(document: ScenarioDocument, trials: Trials): Trial {
   const last = trials.run(toSavedForm(document, trials.seed));
-  return last === null ? trials.best : withoutUnmetExpectations(last, trials);
+  return last === null ? trials.best : makePassable(withoutUnmetExpectations(last, trials), trials);
+}
+
+/**
+ * A run that ends at its violation would be "not exercised" after a fix. It gets time to finish its
+ * operations, or else requires the last kind of message that it sent, if correct code sends it too.
+ */
+function makePassable(trial: Trial, trials: Trials): Trial {
+  const { document, result } = trial;
+  const { bug } = trials;
+  if (bug.hasCorrectCode && bug.passesWithCorrectCode(document)) return trial;
+  const sent = bug.hasCorrectCode
+    ? trials.recordMessages(document)?.world.network.sentMessages
+    : [];
+  const requiring = [...new Set(sent?.map(({ type }) => type).reverse())].map(
+    (type): ScenarioDocument => ({ ...document, require: { events: [{ message: type }] } }),
+  );
+  for (const candidate of [withLongerDuration(document), ...requiring]) {
+    const same = trials.run(candidate);
+    if (same?.result.events !== result.events || !bug.isShownBy(same)) continue;
+    if (!bug.hasCorrectCode || bug.passesWithCorrectCode(candidate)) return same;
+  }
+  return trial;
 }
 
 export function toSavedForm(document: ScenarioDocument, seed: string): ScenarioDocument {

@@ -3,7 +3,7 @@ import type { ScenarioDocument } from '../documents/document.ts';
 import { withFaults } from './passes.ts';
 import { runSearch, type Search } from './minimize-list.ts';
 import type { RerunOutcome } from './rerun-outcome.ts';
-import { TimeLimitError, type Trials } from './trials.ts';
+import { BudgetError, type Trials } from './trials.ts';
 
 /** The range over which one of a fault's times can vary while the run still fails. */
 export interface Slack {
@@ -32,7 +32,7 @@ export interface FaultNecessity {
   readonly slack: readonly Slack[];
 }
 
-/** Number of other seeds to try. They have the same faults but different latencies. */
+/** Number of other seeds to try. They have the same faults but other random timeouts. */
 const OTHER_SEEDS = 20;
 /** The precision of the binary search for the ends of a range. */
 const PRECISION_US = 1_000;
@@ -45,7 +45,7 @@ export interface NecessityAnalysis {
 
 /**
  * Analyses each fault, most useful result first: whether it is required, how other seeds behave,
- * and how far its times can vary. At the time limit it returns the results so far.
+ * and how far its times can vary. When the budget is spent, it returns the results so far.
  */
 export function analyzeNecessity(
   document: ScenarioDocument,
@@ -78,7 +78,7 @@ export function analyzeNecessity(
       }
     return { necessity: known, finished: true };
   } catch (error) {
-    if (!(error instanceof TimeLimitError)) throw error;
+    if (!(error instanceof BudgetError)) throw error;
     return { necessity: known, finished: false };
   }
 }

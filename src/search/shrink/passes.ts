@@ -80,9 +80,15 @@ function removeNodes(
 ): ScenarioDocument {
   let current = document;
   const fixed = trials.runSubject.fixedNodes ?? [];
+  let kept: string | undefined;
   for (const name of names.filter((one) => !fixed.includes(one))) {
     const smaller = withoutNode(current, name);
-    if (trials.fails(smaller)) current = smaller;
+    // A protocol may accept only an odd number of servers.
+    const found = [smaller, ...(kept === undefined ? [] : [withoutNode(smaller, kept)])].find(
+      (candidate) => trials.fails(candidate),
+    );
+    current = found ?? current;
+    if (found === undefined) kept = name;
   }
   return current;
 }
@@ -93,7 +99,7 @@ function removeNodes(
  */
 export const shrinkDuration: Pass = (document, trials) => {
   let current = document;
-  const trial = trials.run(document);
+  const trial = trials.recall(document);
   if (trial === null || trial.failure === null) return document;
   if (current.liveness !== 'none') {
     const without: ScenarioDocument = { ...current, liveness: 'none' };
@@ -115,7 +121,7 @@ export const shrinkDuration: Pass = (document, trials) => {
     const shorter = endingAt(current, us);
     if (!trials.fails(shorter)) continue;
     current = shorter;
-    break;
+    if (trial.failure.event !== null || gridUs <= 100_000) break;
   }
   // A failure that is detected only at the end may still need just a short run.
   for (let us = parseDurationUs(current.duration) >> 1; us >= 1_000; us >>= 1) {
@@ -140,54 +146,25 @@ function endingAt(document: ScenarioDocument, endUs: number): ScenarioDocument {
 }
 
 /**
- * Makes network and disk latencies constant, so that a remaining fault is needed for its effect and
- * not for the timing that it shifts. This pass changes the run without shrinking it, so it is tried
- * only once, at the start.
- */
-export const removeJitter: Pass = (document, trials) => {
-  const { latency, ...randomSettings } = document.network ?? {};
-  const isConstant = typeof latency === 'string' && Object.keys(randomSettings).length === 0;
-  const network = {
-    latency: isConstant ? latency : '5ms',
-    ...(assumesOrder(document, trials) && { fifo: true }),
-  };
-  const simplified: ScenarioDocument = { ...omit(document, 'ties'), network, disk: CONSTANT_DISK };
-  if (trials.fails(simplified)) return simplified;
-  const constantLinks: ScenarioDocument = { ...document, network };
-  return trials.fails(constantLinks) ? constantLinks : document;
-};
-
-/** Without `fifo`, the smaller run could fail because it breaks an assumption of the adapter. */
-function assumesOrder({ network }: ScenarioDocument, { runSubject }: Trials): boolean {
-  return runSubject.adapter !== undefined && network?.fifo === true;
-}
-
-const CONSTANT_DISK = { sync: '1ms' };
-
-/**
- * Resets features, links, disks and clocks to their defaults one at a time. A constant latency is
- * kept, because it is simpler than the default range.
+ * Resets settings to their defaults, one at a time. A setting may be what protects the protocol
+ * from the faults. Without correct code to show that, it goes only if the run stays identical.
  */
 export const shrinkConfiguration: Pass = (document, trials) => {
   let current = document;
   const attempt = (smaller: ScenarioDocument): void => {
     if (trials.fails(smaller)) current = smaller;
   };
-  const { config = {}, network = {}, disk = {} } = document;
-  for (const key of Object.keys(config))
-    attempt({ ...current, config: omit(current.config ?? {}, key) });
-  for (const key of ['clocks', 'ties', 'require', 'maxEvents'] as const)
+  const { hash, events = 0 } = trials.recall(document)?.result ?? {};
+  for (const key of Object.keys(document.config ?? {})) {
+    const smaller = { ...current, config: omit(current.config ?? {}, key) };
+    if (trials.exhausted) break;
+    const { result, failure = null } = trials.run(smaller) ?? {};
+    if (result === undefined || failure === null) continue;
+    if (trials.bug.hasCorrectCode ? result.events <= events : result.hash === hash)
+      attempt(smaller);
+  }
+  for (const key of ['clocks', 'require', 'maxEvents'] as const)
     if (current[key] !== undefined) attempt(omit(current, key));
-  for (const key of Object.keys(disk) as (keyof typeof disk)[])
-    if (typeof disk[key] !== 'string' || key !== 'sync')
-      attempt({ ...current, disk: omit(current.disk ?? {}, key) });
-  for (const key of Object.keys(network) as (keyof typeof network)[])
-    if (
-      key === 'fifo'
-        ? !assumesOrder(document, trials)
-        : typeof network[key] !== 'string' || key !== 'latency'
-    )
-      attempt({ ...current, network: omit(current.network ?? {}, key) });
   return current;
 };
 
@@ -196,4 +173,13 @@ export function withFaults(
   faults: readonly FaultEntry[],
 ): ScenarioDocument {
   return { ...document, faults: [...faults] };
+}
+
+const SPARE_TIME_US = 2_000_000;
+
+export function withLongerDuration(document: ScenarioDocument): ScenarioDocument {
+  return {
+    ...document,
+    duration: writeDuration(parseDurationUs(document.duration) + SPARE_TIME_US),
+  };
 }

@@ -1,6 +1,6 @@
 // The order of the passes for a run of a protocol. The playground runs this file in a browser.
 
-import { parseDurationUs, writeDuration, type RunResult } from '../../scenario/index.ts';
+import type { RunResult } from '../../scenario/index.ts';
 import { omit } from '../../util/index.ts';
 import type { ScenarioDocument, Subject } from '../documents/document.ts';
 import {
@@ -10,7 +10,6 @@ import {
   withExplicitOperations,
 } from '../documents/explicit.ts';
 import {
-  removeJitter,
   shrinkClients,
   shrinkConfiguration,
   shrinkDuration,
@@ -22,8 +21,12 @@ import {
   type Pass,
 } from './passes.ts';
 import { runFinalTrial } from './final-trial.ts';
-import { nameTargets, roundTimes } from './simplify.ts';
-import { resolveDependencies, resolveFragileTriggers } from './untangle.ts';
+import { nameAllMessages, nameRandomMessages } from './chance/name-messages.ts';
+import { nameAllTargets, nameRandomTargets } from './chance/name-targets.ts';
+import { removeJitter } from './chance/remove-jitter.ts';
+import { shortenRun } from './shorten-run.ts';
+import { roundTimes, weakenFaults } from './simplify.ts';
+import { includeRecovery, resolveDependencies, resolveFragileTriggers } from './untangle.ts';
 import type { Trial, Trials } from './trials.ts';
 
 /**
@@ -58,58 +61,14 @@ const shrinkCore: Pass = (document, trials) => {
   return current;
 };
 
-const START_TIMES = 24;
-
-/**
- * Some operations matter only because they shift the timing. None can be removed alone, but all can
- * if the faults start at another time. Use this pass after the others make no more progress.
- */
-const dropOperationsByShiftingFaults: Pass = (document, trials) => {
-  const { faults = [], script = [] } = document;
-  const firstUs = Math.min(
-    ...faults.flatMap(({ at }) => (at === undefined ? [] : [parseDurationUs(at)])),
-  );
-  if (script.length < 2 || firstUs === Infinity) return document;
-  // The run was already trimmed to end at the failure, so later faults need a longer duration.
-  const endUs = 2 * parseDurationUs(document.duration);
-  for (let index = 0; index < START_TIMES; index += 1) {
-    const byUs = Math.floor((endUs * index) / START_TIMES / 1_000) * 1_000 - firstUs;
-    const moved: ScenarioDocument = {
-      ...document,
-      duration: writeDuration(endUs),
-      script: [],
-      faults: faults.map((fault) =>
-        fault.at === undefined
-          ? fault
-          : { ...fault, at: writeDuration(parseDurationUs(fault.at) + byUs) },
-      ),
-    };
-    if (trials.fails(moved)) return moved;
-  }
-  return document;
+/** A workload that became a script has other random draws, so this may succeed in a later round. */
+const listOperations: Pass = (document, trials) => {
+  const result = document.workload === undefined ? undefined : trials.recall(document)?.result;
+  const scripted = result && withExplicitOperations(document, result);
+  return scripted !== undefined && trials.fails(scripted) ? scripted : document;
 };
 
 const MAX_ROUNDS = 8;
-
-/** Passes that shorten runs come first, and those that only improve readability come last. */
-const PASSES: readonly Pass[] = [
-  withoutAnyFault,
-  resolveDependencies,
-  resolveFragileTriggers,
-  shrinkDuration,
-  shrinkCore,
-  shrinkConfiguration,
-  shrinkFaults,
-  shrinkOperations,
-  shrinkWorkload,
-  shrinkNodes,
-  nameTargets,
-  roundTimes,
-  shrinkDuration,
-];
-const PASSES_THAT_KEEP_SYSTEM: readonly Pass[] = PASSES.filter(
-  (pass) => pass !== shrinkConfiguration,
-).map((pass) => (pass === shrinkNodes ? shrinkClients : pass));
 
 /** Applies the passes until none makes the failing run smaller. */
 export function shrinkProtocol(
@@ -121,38 +80,57 @@ export function shrinkProtocol(
     keepSystem = false,
   }: { readonly onStep?: (document: ScenarioDocument) => void; readonly keepSystem?: boolean },
 ): { readonly last: Trial; readonly minimal: boolean } {
-  let document = removeJitter(
-    makeExplicit(withExplicitCore(subject.document, first), first, trials),
-    trials,
-  );
-  let minimal = false;
-  for (let round = 0; round < MAX_ROUNDS && !minimal && !trials.exhausted; round += 1) {
-    const earlier = JSON.stringify(document);
-    for (const pass of keepSystem ? PASSES_THAT_KEEP_SYSTEM : PASSES) {
+  let document = listFaults(withExplicitCore(subject.document, first), first, trials);
+  const apply = (passes: readonly Pass[]): void => {
+    for (const pass of passes) {
+      if (trials.exhausted) return;
       document = pass(document, trials);
       onStep?.(document);
     }
-    if (JSON.stringify(document) !== earlier) continue;
-    // A round without a change has tried to remove every single item.
-    document = dropOperationsByShiftingFaults(document, trials);
-    minimal = JSON.stringify(document) === earlier && !trials.exhausted;
-  }
+  };
+  /** A round without a change has tried to remove every single item. */
+  const repeat = (passes: readonly Pass[]): boolean => {
+    for (let round = 0; round < MAX_ROUNDS; round += 1) {
+      const earlier = JSON.stringify(document);
+      apply(passes);
+      if (JSON.stringify(document) === earlier) return !trials.exhausted;
+    }
+    return false;
+  };
+  // Passes that shorten runs come first, because they make the others cheaper.
+  const removals = [
+    listOperations,
+    removeJitter,
+    withoutAnyFault,
+    resolveDependencies,
+    shrinkDuration,
+    shrinkCore,
+    includeRecovery,
+    nameRandomTargets,
+    resolveFragileTriggers,
+    shrinkFaults,
+    shrinkOperations,
+    shrinkWorkload,
+    ...(keepSystem ? [shrinkClients] : [shrinkNodes, shrinkConfiguration]),
+    weakenFaults,
+  ];
+  apply([...removals, shortenRun, ...removals, nameRandomMessages]);
+  repeat([...removals, shortenRun]);
+  // A role or a rule adapts to a changed run, and a name does not, so the last names come late.
+  const minimal = repeat([nameAllTargets, nameAllMessages, ...removals, roundTimes]);
   trials.beginExplaining();
   return { last: runFinalTrial(document, trials), minimal };
 }
 
-/** Makes the faults and operations explicit, as far as the failure still occurs. */
-function makeExplicit(
+/** If no list of faults reproduces the failure, it depends on the nemesis's own draws, which stay. */
+function listFaults(
   document: ScenarioDocument,
   first: RunResult,
   trials: Trials,
 ): ScenarioDocument {
-  // If no explicit schedule reproduces the failure, it depends on the nemesis's own random draws,
-  // so keep the nemesis.
-  const start =
-    [withEffectiveFaults(document, first), withExplicitFaults(document, first.schedule)].find(
-      (one) => trials.fails(one),
-    ) ?? document;
-  const scripted = withExplicitOperations(start, first);
-  return trials.fails(scripted) ? scripted : start;
+  const listed = [
+    withEffectiveFaults(document, first),
+    withExplicitFaults(document, first.schedule),
+  ];
+  return listed.find((candidate) => trials.fails(candidate)) ?? document;
 }

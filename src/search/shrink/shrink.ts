@@ -1,8 +1,8 @@
-// Overview: Shrinks a failing run to a small scenario with the same failure signature. The passes
-// in `passes.ts` and `simplify.ts` remove or simplify parts by delta debugging, and `trials.ts`
-// reruns each candidate. `necessity.ts` and `nearest-passing-run.ts` then explain the result: which
-// faults are required, and where the nearest passing run diverges. A run of services costs far
-// more than a run of a protocol, so `services/` has a search that needs few runs.
+// Overview: Shrinks a failing run to a small scenario with the same bug (`original-bug.ts`). The
+// passes of `shrink-protocol.ts` remove or simplify parts, `chance/` replaces random draws with
+// their outcomes, and `trials.ts` reruns each candidate. `necessity.ts` and `nearest-passing-run.ts`
+// then explain the result. A run of services costs far more than a run of a protocol, so
+// `services/` has a search that needs few runs.
 
 import {
   expandNames,
@@ -13,6 +13,7 @@ import {
   type ExperimentResult,
   type PropertyResult,
   type RunResult,
+  type RunSubject,
 } from '../../scenario/index.ts';
 import type { Fault } from '../../sim/index.ts';
 import {
@@ -34,11 +35,13 @@ import { CampaignError } from '../campaign/seeds.ts';
 import { coversSignature, listViolationsByPriority, type Failure } from '../campaign/signature.ts';
 import { displayName } from '../../util/index.ts';
 import { withPlannedFaults } from '../documents/planned-faults.ts';
+import type { SettingDifference } from '../documents/differences.ts';
+import { listChance } from './chance/list-chance.ts';
 import { analyzeNecessity, type FaultNecessity } from './necessity.ts';
 import { ServiceRuns } from './services/service-runs.ts';
 import { shrinkServices } from './services/shrink-services.ts';
 import { shrinkProtocol } from './shrink-protocol.ts';
-import { MAX_RUNS, Trials, type Trial, type TrialLimits } from './trials.ts';
+import { MAX_EVENTS, MAX_RUNS, Trials, type Trial, type TrialLimits } from './trials.ts';
 import { findNearestPassingRun, type NearestPassingRun } from './nearest-passing-run.ts';
 
 export interface ShrinkOptions {
@@ -52,8 +55,8 @@ export interface ShrinkOptions {
    */
   readonly signature?: string | null;
   /**
-   * `explainMs` defaults to `maxMs`. Services have no time limit by default, and without one the
-   * explanation only says whether each fault is required.
+   * By default only the work is limited. `explainMs` defaults to `maxMs`. Without a time limit, the
+   * explanation for services only says whether each fault is required.
    */
   readonly limits?: Partial<TrialLimits>;
   /** Also analyses each remaining fault and finds the nearest passing run. Defaults to true. */
@@ -86,6 +89,10 @@ export interface ShrinkFindings {
   readonly experiment?: ExperimentResult & { readonly violation: PropertyResult };
   readonly failure: Failure;
   readonly document: ScenarioDocument;
+  /** The evidence for the failure in the shrunk run. */
+  readonly because?: readonly string[];
+  /** The trace hash of the original run. */
+  readonly originalHash?: string;
   /** The trace hash of the shrunk run. */
   readonly hash: string;
   readonly before: ShrinkSize;
@@ -95,7 +102,13 @@ export interface ShrinkFindings {
    * fault). False if the budget ran out before that was shown.
    */
   readonly minimal: boolean;
-  /** The limit on the number of runs, if it ended the search. */
+  /** The settings and the ids of the faults that still depend on the seed. Absent for services. */
+  readonly chance?: readonly string[];
+  /** Set if the code without the bug is known, and passes the shrunk scenario. */
+  readonly passesWithCorrectCode?: boolean;
+  /** The settings that shrinking changed, each with its value before and after. */
+  readonly changedSettings?: readonly SettingDifference[];
+  /** The number of runs, if a limit on the work ended the search. */
   readonly reachedMaxRuns?: number;
   readonly runs: number;
   readonly elapsedMs: number;
@@ -119,9 +132,19 @@ export interface ShrinkResult extends ShrunkRun {
   readonly result: RunResult;
 }
 
-const DEFAULT_LIMITS = { maxRuns: MAX_RUNS, maxMs: 45_000 };
-/** Without a time limit, the result does not depend on the speed of the machine. */
-const SERVICE_LIMITS = { maxRuns: 50, maxMs: Infinity };
+/**
+ * The defaults count work, so that the result does not depend on the machine. A run of services or
+ * of an adapter starts Node.js processes, and costs far more than its events.
+ */
+function resolveLimits(
+  { kind, adapter }: RunSubject,
+  given: Partial<TrialLimits> = {},
+): TrialLimits {
+  const maxMs = given.maxMs ?? Infinity;
+  const maxRuns = kind === 'services' ? 50 : adapter === undefined ? MAX_RUNS : 300;
+  const maxEvents = kind === 'services' || given.maxRuns !== undefined ? Infinity : MAX_EVENTS;
+  return { maxRuns, maxEvents, maxMs, explainMs: maxMs, ...given };
+}
 
 /**
  * Finds the smallest scenario that fails with the same signature and seed. Its faults and
@@ -169,12 +192,7 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
     const elapsedMs = performance.now() - startMs;
     return { ...keepExperiment(subject, seed, first, failure), result: first, elapsedMs };
   }
-  const defaults = services === null ? DEFAULT_LIMITS : SERVICE_LIMITS;
-  const limits = {
-    ...defaults,
-    explainMs: options.limits?.maxMs ?? defaults.maxMs,
-    ...options.limits,
-  };
+  const limits = resolveLimits(scenario.subject, options.limits);
   const whole = withExplicitFaults(subject.document, first.schedule);
   const before = measureSize(withExplicitOperations(whole, first), first);
   const unexplained = { necessity: [], twin: null, explained: false };
@@ -207,7 +225,13 @@ export function shrink(options: ShrinkOptions): ShrinkResult {
   const found = {
     ...collectFindings(trials, last, before),
     minimal,
-    ...(!minimal && trials.runs >= limits.maxRuns ? { reachedMaxRuns: limits.maxRuns } : {}),
+    ...(!minimal &&
+      trials.elapsedMs() < limits.maxMs && {
+        reachedMaxRuns: Math.min(trials.runs, limits.maxRuns),
+      }),
+    ...(services === null && { chance: listChance(last.document) }),
+    ...(trials.bug.passesWithCorrectCode(last.document) && { passesWithCorrectCode: true }),
+    originalHash: first.hash,
     reports,
     words: Object.fromEntries(details),
   };
@@ -281,7 +305,7 @@ function explain(
 ): Pick<ShrinkFindings, 'necessity' | 'twin' | 'explained'> {
   const { necessity, finished } = analyzeNecessity(document, trials, onPart);
   const twin = findNearestPassingRun(document, necessity, trials);
-  return { necessity, twin, explained: finished && !trials.isTimeUp };
+  return { necessity, twin, explained: finished && !trials.exhausted };
 }
 
 function collectFindings(
@@ -293,6 +317,8 @@ function collectFindings(
     seed: trials.seed,
     failure: failure ?? trials.best.failure!,
     document,
+    changedSettings: trials.bug.listChangedSettings(document),
+    because: result.properties.find(({ name }) => name === failure?.property)?.because ?? [],
     hash: result.hash,
     before,
     after: measureSize(document, result),

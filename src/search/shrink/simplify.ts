@@ -1,12 +1,7 @@
-import type { FaultReport } from '../../sim/index.ts';
-import {
-  expandNames,
-  omitSetupNodes,
-  parseDurationUs,
-  writeDuration,
-  type FaultEntry,
-} from '../../scenario/index.ts';
+import { parseDurationUs, writeDuration, type FaultEntry } from '../../scenario/index.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
+import { omit } from '../../util/index.ts';
+import { minimizeList } from './minimize-list.ts';
 import { withFaults, type Pass } from './passes.ts';
 import type { Trials } from './trials.ts';
 
@@ -16,47 +11,43 @@ import type { Trials } from './trials.ts';
  */
 const GRIDS_US: readonly number[] = [100_000, 10_000, 1_000];
 
-/** Replaces random targets with the nodes that they selected, and probabilities with 100%. */
-export const nameTargets: Pass = (document, trials) => {
-  const trial = trials.run(document);
-  if (trial === null) return document;
-  const reports = new Map(trial.result.faults.map((report) => [report.id, report]));
-  const servers = omitSetupNodes(trials.runSubject, expandNames(document.topology.servers, 'n'));
-  // If the nodes have no leader role, `leader` selects the busiest node, so it is replaced too.
-  const randomTarget = !trial.result.world.roles.areDeclared
-    ? /^(?:random \d+|minority|majority|leader)$/
-    : /^(?:random \d+|minority|majority)$/;
-  return simplifyFaults(document, trials, (fault, attempt) => {
-    const report = reports.get(fault.id);
-    let current = fault;
-    for (const simpler of listSimplerFaults(fault, report, servers, randomTarget))
-      if (attempt({ ...current, ...simpler })) current = { ...current, ...simpler };
+/** A milder fault says more: a failure that needs only `kill` has nothing to do with fsync. */
+export const weakenFaults: Pass = (document, trials) =>
+  simplifyFaults(document, trials, (fault, attempt) => {
+    let current = listMilderFaults(fault).find(attempt) ?? fault;
+    for (const key of ['target', 'from', 'to'] as const) {
+      const names = current[key];
+      if (!Array.isArray(names) || names.length < 2) continue;
+      const withNames = (some: readonly string[]): FaultEntry => ({
+        ...current,
+        [key]: toTarget(some),
+      });
+      current = withNames(
+        minimizeList(names, (some) => some.length > 0 && attempt(withNames(some))),
+      );
+    }
   });
+
+function listMilderFaults(fault: FaultEntry): FaultEntry[] {
+  const as = (kind: FaultEntry['kind']): FaultEntry => ({
+    ...omit(fault, 'restarts', 'nth', 'file', 'cut', 'healed'),
+    kind,
+  });
+  return (MILDER_KINDS[fault.kind] ?? []).map(as);
+}
+
+const MILDER_KINDS: Partial<Record<FaultEntry['kind'], readonly FaultEntry['kind'][]>> = {
+  'power-loss': ['kill'],
+  'kill-at-write': ['kill'],
+  'power-loss-at-write': ['kill', 'power-loss'],
+  'crash-loop': ['kill', 'power-loss'],
+  'disk-damage': ['kill', 'power-loss'],
+  'disk-loss': ['kill', 'power-loss'],
+  flapping: ['isolate'],
 };
 
-function listSimplerFaults(
-  fault: FaultEntry,
-  report: FaultReport | undefined,
-  servers: readonly string[],
-  randomTarget: RegExp,
-): Partial<FaultEntry>[] {
-  const simpler: Partial<FaultEntry>[] = [];
-  const targets = report?.targets ?? [];
-  const isRandom = (target: FaultEntry['target']): boolean =>
-    typeof target === 'string' && randomTarget.test(target);
-  const named = targets.length === 1 ? targets[0]! : [...targets];
-  if (targets.length > 0 && isRandom(fault.target)) simpler.push({ target: named });
-  if (targets.length > 0 && isRandom(fault.from)) simpler.push({ from: named });
-  if (fault.kind === 'halves' && targets.length > 0)
-    simpler.push({
-      kind: 'partition',
-      groups: [[...targets], servers.filter((name) => !targets.includes(name))],
-    });
-  if (fault.drop !== undefined && fault.drop !== '100%') simpler.push({ drop: '100%' });
-  if (fault.duplicate !== undefined && fault.duplicate !== '100%')
-    simpler.push({ duplicate: '100%' });
-  if (Array.isArray(fault.delay)) simpler.push({ delay: fault.delay[1] });
-  return simpler;
+export function toTarget(names: readonly string[]): string | string[] {
+  return names.length === 1 ? names[0]! : [...names];
 }
 
 /** Shortens the faults, and rounds every time as coarsely as the failure allows. */
@@ -74,6 +65,10 @@ export const roundTimes: Pass = (document, trials) => {
       const text = current[key];
       if (text !== undefined) listRoundedTimes(text).some((rounded) => change({ [key]: rounded }));
     }
+    for (const [copy, text] of (fault.arrives ?? []).entries())
+      listRoundedTimes(text).some((rounded) =>
+        change({ arrives: current.arrives!.with(copy, rounded) }),
+      );
   });
   const { script } = faultsRounded;
   if (script === undefined) return faultsRounded;
@@ -115,7 +110,7 @@ type Attempt = (changed: FaultEntry) => boolean;
  * Lets `simplify` try changes to each fault in turn, and keeps those with which the run still
  * fails.
  */
-function simplifyFaults(
+export function simplifyFaults(
   document: ScenarioDocument,
   trials: Trials,
   simplify: (fault: FaultEntry, attempt: Attempt) => void,

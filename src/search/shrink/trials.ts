@@ -1,4 +1,5 @@
 import {
+  PROTOCOLS,
   runInSteps,
   type RunOptions,
   type RunResult,
@@ -8,13 +9,13 @@ import {
 import { ScenarioError } from '../../util/index.ts';
 import {
   compileDocument,
-  withDocument,
   getRunSubject,
   type ScenarioDocument,
   type Subject,
 } from '../documents/document.ts';
 import type { SearchRuns } from '../campaign/search-runs.ts';
 import { listViolations, type Failure } from '../campaign/signature.ts';
+import { OriginalBug } from './original-bug.ts';
 import { classifyRerun, type RerunOutcome } from './rerun-outcome.ts';
 
 /** A document that was run. `failure` is null if the target failure did not occur. */
@@ -26,29 +27,34 @@ export interface Trial {
 
 export interface TrialLimits {
   readonly maxRuns: number;
+  /** The limit on the events of all runs together. Explaining gets a quarter of it again. */
+  readonly maxEvents?: number;
   /** Wall-clock limit for shrinking. */
   readonly maxMs: number;
   /** Wall-clock limit for explaining the shrunk run. */
   readonly explainMs: number;
 }
 
-/** The number of runs after which a search with a time limit ends. */
 export const MAX_RUNS = 4_000;
+export const MAX_EVENTS = 3_000_000;
+/** Compiling a fault or an operation costs about as much as this many events. */
+const EVENTS_PER_ITEM = 4;
 
 /** `fails` if the failure still occurs, and otherwise what happened to it. */
 type Verdict = 'fails' | RerunOutcome;
 
-/** Thrown when the time for explaining runs out. The results so far remain valid. */
-export class TimeLimitError extends Error {}
+/** Thrown when the budget for explaining is spent. The results so far remain valid. */
+export class BudgetError extends Error {}
 
 /**
- * Runs candidate documents with one seed, and checks whether the failure's signature still occurs.
+ * Runs candidate documents with one seed, and checks whether they still show the same bug.
  * A run in progress at the time limit is abandoned.
  */
 export class Trials {
   readonly seed: string;
   readonly signature: string;
   readonly runSubject: RunSubject;
+  readonly bug: OriginalBug;
   runs = 0;
   /** The latest failing trial. Passes keep only failing documents, so it is the smallest so far. */
   best: Trial;
@@ -57,6 +63,8 @@ export class Trials {
   readonly #startMs = performance.now();
   #deadlineMs: number;
   readonly #known = new Map<string, Verdict>();
+  #eventsLeft: number;
+  #lastRun: number;
   readonly #runs: Pick<SearchRuns, 'run'>;
   readonly #onBest: (trials: Trials) => void;
   /** Limits each candidate's run, so that no change makes it much longer than the original. */
@@ -79,18 +87,21 @@ export class Trials {
     this.#deadlineMs = this.#startMs + limits.maxMs;
     this.#onBest = onBest;
     this.#runs = runs;
+    this.#lastRun = limits.maxRuns;
+    this.#eventsLeft = limits.maxEvents ?? Infinity;
+    this.bug = new OriginalBug(
+      first,
+      this.runSubject,
+      (document) => this.run(document)?.result ?? null,
+    );
     // A crash can end a run of services early, so its length says little about a passing run.
     this.#maxEvents =
       this.runSubject.kind !== 'services' ? 2 * first.result.events + 20_000 : Infinity;
   }
 
-  get exhausted(): boolean {
-    return this.runs >= this.#limits.maxRuns || this.isTimeUp;
-  }
-
   /** Refers to the current phase: shrinking or explaining. */
-  get isTimeUp(): boolean {
-    return this.isDeadlinePast();
+  get exhausted(): boolean {
+    return this.runs >= this.#lastRun || this.#eventsLeft <= 0 || this.isDeadlinePast();
   }
 
   /** This is a method so that TypeScript does not narrow its result, which changes over time. */
@@ -102,9 +113,12 @@ export class Trials {
     return performance.now() - this.#startMs;
   }
 
-  /** Starts the time limit for explaining. */
+  /** Starts the budget for explaining. */
   beginExplaining(): void {
-    this.#deadlineMs = performance.now() + this.#limits.explainMs;
+    const { explainMs, maxRuns } = this.#limits;
+    this.#lastRun = explainMs === Infinity ? this.runs + Math.ceil(maxRuns / 2) : Infinity;
+    this.#eventsLeft = (this.#limits.maxEvents ?? Infinity) / 4;
+    this.#deadlineMs = performance.now() + explainMs;
   }
 
   /**
@@ -123,14 +137,23 @@ export class Trials {
     if (this.exhausted) return null;
     const trial = this.run(document);
     if (trial === null && this.isDeadlinePast()) return null;
-    const fails = trial !== null && trial.failure !== null;
+    const fails = trial !== null && this.bug.isShownBy(trial);
     const verdict = fails ? 'fails' : this.classify(trial?.result ?? null);
     this.#known.set(key, verdict);
-    if (fails) {
-      this.best = trial;
-      this.#onBest(this);
-    }
+    if (fails) this.keep(trial);
     return verdict;
+  }
+
+  /** Makes a failing trial the best one. */
+  keep(trial: Trial): void {
+    this.best = trial;
+    this.#onBest(this);
+  }
+
+  /** Returns the run of a document that is known to fail, or null if time runs out. */
+  recall(document: ScenarioDocument): Trial | null {
+    const isBest = JSON.stringify(document) === JSON.stringify(this.best.document);
+    return isBest ? this.best : this.run(document);
   }
 
   /** Like {@link run}, but ignores the time limit. */
@@ -145,8 +168,7 @@ export class Trials {
   /** Discards all results, and starts again from a failing trial. */
   restart(first: Trial): void {
     this.#known.clear();
-    this.best = first;
-    this.#onBest(this);
+    this.keep(first);
   }
 
   /** Returns null if the document is invalid, the run throws, or time runs out. */
@@ -162,7 +184,7 @@ export class Trials {
 
   /**
    * Returns true if the failure still occurs.
-   * @throws TimeLimitError if time runs out first.
+   * @throws BudgetError if the budget is spent first.
    */
   stillFails(document: ScenarioDocument, seed: string = this.seed): boolean {
     const trial = this.runInTime(document, seed);
@@ -178,20 +200,32 @@ export class Trials {
 
   /**
    * Like {@link run}.
-   * @throws TimeLimitError if time runs out first.
+   * @throws BudgetError if the budget is spent first.
    */
   runInTime(document: ScenarioDocument, seed: string = this.seed): Trial | null {
-    if (this.isTimeUp) throw new TimeLimitError();
+    if (this.exhausted) throw new BudgetError();
     const trial = this.run(document, seed);
     // The deadline may have passed during the run.
-    if (trial === null && this.isDeadlinePast()) throw new TimeLimitError();
+    if (trial === null && this.isDeadlinePast()) throw new BudgetError();
     return trial;
+  }
+
+  /** Runs a valid document so that its network lists the `sentMessages`. */
+  recordMessages(document: ScenarioDocument): RunResult | null {
+    return this.execute(this.compile(document)!, {
+      seed: this.seed,
+      prepare: ({ network }) => {
+        network.sentMessages = [];
+      },
+    });
   }
 
   /** Returns null if the change made the scenario invalid. */
   compile(document: ScenarioDocument): Scenario | null {
     try {
-      return compileDocument(withDocument(this.#subject, document));
+      const protocols =
+        document.protocol in this.#subject.protocols ? this.#subject.protocols : PROTOCOLS;
+      return compileDocument({ ...this.#subject, document, protocols });
     } catch (error) {
       if (error instanceof ScenarioError) return null;
       throw error;
@@ -206,8 +240,12 @@ export class Trials {
       const steps = this.#runs.run(scenario, { ...options, judgeBug: false }, isFound);
       for (;;) {
         const step = steps.next();
-        if (step.done === true) return step.value;
-        if (this.isTimeUp) return null;
+        if (step.done === true) {
+          const items = scenario.faults.length + scenario.script.length;
+          this.#eventsLeft -= step.value.events + EVENTS_PER_ITEM * items;
+          return step.value;
+        }
+        if (this.isDeadlinePast()) return null;
       }
     } catch {
       // A change can trigger another bug, in a property or the checker. That is not the failure

@@ -1,12 +1,16 @@
 import {
   getClientName,
   writeDuration,
+  type FaultEntry,
+  type StepEntry,
   type MomentEntry,
   type RunResult,
 } from '../../scenario/index.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
 import { omit } from '../../util/index.ts';
-import type { Pass } from './passes.ts';
+import { toStep } from '../documents/explicit.ts';
+import { withFaults, type Pass } from './passes.ts';
+import { simplifyFaults } from './simplify.ts';
 
 /**
  * Replaces each trigger on another fault or operation with the time at which it fired, so that the
@@ -14,7 +18,7 @@ import type { Pass } from './passes.ts';
  * changes better than times.
  */
 export const resolveDependencies: Pass = (document, trials) => {
-  const trial = trials.run(document);
+  const trial = trials.recall(document);
   if (trial === null) return document;
   let current = document;
   for (const [index, fault] of (document.faults ?? []).entries()) {
@@ -38,24 +42,68 @@ export const resolveDependencies: Pass = (document, trials) => {
 const MAX_TELLING_NTH = 5;
 
 /**
- * Gives aimed faults the times at which they started. A trigger on the 200th message would
- * move with every operation that is removed.
+ * Gives aimed faults the times at which they started and ended. A trigger on the 200th message
+ * would move with every operation that is removed.
  */
 export const resolveFragileTriggers: Pass = (document, trials) => {
-  const isFragile = ({ when }: MomentEntry): boolean =>
-    when !== undefined && 'nth' in when && (when.nth ?? 1) > MAX_TELLING_NTH;
   const { faults = [] } = document;
-  const trial = faults.some(isFragile) ? trials.run(document) : null;
-  if (trial === null) return document;
-  const timed = faults.map((fault) => {
-    const startUs = trial.result.faults.find(({ id }) => id === fault.id)?.startUs ?? null;
-    if (!isFragile(fault) || startUs === null) return fault;
-    // One microsecond later, so that it still follows the event that triggered it.
-    return { ...omit(fault, 'when', 'after'), at: writeDuration(startUs + 1) };
-  });
-  const resolved = { ...document, faults: timed };
-  return trials.fails(resolved) ? resolved : document;
+  const result = trials.recall(document)?.result;
+  if (result === undefined || !faults.some(isFragile)) return document;
+  const resolve = (fault: FaultEntry): FaultEntry =>
+    isFragile(fault) ? withRecordedTimes(fault, result) : fault;
+  const resolved = withFaults(document, faults.map(resolve));
+  if (trials.fails(resolved)) return resolved;
+  return simplifyFaults(document, trials, (fault, attempt) => attempt(resolve(fault)));
 };
+
+function isFragile({ when, until }: FaultEntry): boolean {
+  return (
+    until !== undefined ||
+    (when !== undefined && 'nth' in when && (when.nth ?? 1) > MAX_TELLING_NTH)
+  );
+}
+
+/** Replaces the triggers of a fault with the times at which it started and ended in a run. */
+function withRecordedTimes(fault: FaultEntry, { faults }: RunResult): FaultEntry {
+  const { startUs = null, endUs = null } = faults.find(({ id }) => id === fault.id) ?? {};
+  if (startUs === null) return fault;
+  // One microsecond later, so that it still follows the event that triggered it.
+  const atUs = startUs + Number(fault.when !== undefined && fault.after === undefined);
+  return {
+    ...omit(fault, 'when', 'after', 'until'),
+    at: writeDuration(atUs),
+    ...(endUs !== null && endUs > atUs && { for: writeDuration(endUs - atUs) }),
+  };
+}
+
+/**
+ * Extends the fault phase up to a violation that follows it. Only in that phase can a scenario list
+ * operations and name messages.
+ */
+export const includeRecovery: Pass = (document, trials) => {
+  const trial = trials.recall(document);
+  if (trial === null || document.liveness === 'none') return document;
+  const { result } = trial;
+  const isAtEnd = trials.runSubject.invariants.some(
+    ({ name, atEnd }) => atEnd === true && name === trial.failure?.property,
+  );
+  if (isAtEnd || result.virtualUs <= result.scenario.durationUs) return document;
+  const extended: ScenarioDocument = {
+    ...document,
+    duration: writeDuration(result.virtualUs + 1),
+    liveness: 'none',
+    script: [...(document.script ?? []), ...listFinalReads(result)],
+    faults: (document.faults ?? []).map((fault) => withRecordedTimes(fault, result)),
+  };
+  return trials.fails(extended) ? extended : document;
+};
+
+function listFinalReads({ history, scenario }: RunResult): StepEntry[] {
+  return history
+    .operations()
+    .filter(({ invokeTimeUs }) => invokeTimeUs >= scenario.durationUs)
+    .map((operation) => toStep(operation, `final${operation.index}`, scenario.clients));
+}
 
 function waitsForAnother({ when }: MomentEntry): boolean {
   return when !== undefined && ('fault' in when || 'operation' in when);

@@ -34,6 +34,7 @@ export interface KeyValues {
   /** A multiplier of at least 2. */
   readonly factor: number;
   readonly text: string;
+  readonly flag: boolean;
   /** Milliseconds since 1970. */
   readonly date: number;
   /** An HTTP status from 400 to 599. */

@@ -97,7 +97,21 @@ export interface ScriptedDelivery {
   left: number;
   /** The virtual arrival time of each copy. An empty list drops the message. */
   readonly arrivesUs: readonly number[];
+  /** Whether it keeps its place in the order of a `fifo` link. */
+  readonly isFifo?: boolean;
   readonly effect: EffectCounter;
+}
+
+/** What the network decided for one message when it was sent. */
+export interface SentMessage {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly type: string;
+  readonly sentUs: number;
+  /** Whether a partition blocked the link. */
+  readonly isCut: boolean;
+  /** The time at which each copy is due. */
+  readonly arrivesUs: number[];
 }
 
 /**

@@ -23,6 +23,7 @@ import {
   type InFlightMessage,
   type LateRule,
   type ScriptedDelivery,
+  type SentMessage,
   type LinkProfile,
   type LinkRule,
 } from './link.ts';
@@ -62,6 +63,8 @@ export class Network implements Transport {
   changes = 0;
   /** The log of all cuts and heals, in order. */
   readonly cuts?: CutChange[] = [];
+  /** Set it to a list to record every message. @internal */
+  sentMessages: SentMessage[] | null = null;
   readonly #simulation: Simulation;
   readonly #options: NetworkOptions;
   #links: (Link | undefined)[] = [];
@@ -125,7 +128,15 @@ export class Network implements Transport {
     simulation.record(SEND, from, to, call, digest, message);
     simulation.observer?.onSend?.(from, to, message);
     const link = this.#links[from * count + to] ?? this.link(from, to);
-    if (!link.simple) {
+    this.sentMessages?.push({
+      from,
+      to,
+      type: message.type,
+      sentUs: simulation.nowUs,
+      isCut: link.cuts.length > 0,
+      arrivesUs: [],
+    });
+    if (!link.simple || this.sentMessages !== null) {
       const inFlight = { from, to, call, digest, message };
       if (link.hasFault()) this.#sendWithFaults(link, inFlight);
       else this.#sendByProfile(link, inFlight, 1, 0);
@@ -163,7 +174,7 @@ export class Network implements Transport {
       return;
     }
     if (scripted !== null) {
-      this.#sendScripted(scripted, inFlight);
+      this.#sendScripted(link, scripted, inFlight);
       return;
     }
     for (const rule of link.rules) {
@@ -245,27 +256,35 @@ export class Network implements Transport {
   }
 
   /** Applies a scripted outcome instead of the link's random latency and loss. */
-  #sendScripted({ arrivesUs, effect }: ScriptedDelivery, inFlight: InFlightMessage): void {
+  #sendScripted(
+    link: Link,
+    { arrivesUs, isFifo = false, effect }: ScriptedDelivery,
+    inFlight: InFlightMessage,
+  ): void {
     const simulation = this.#simulation;
-    const { from, to, call, digest, message } = inFlight;
+    const { from, to, digest, message } = inFlight;
     effect.count += 1;
     if (arrivesUs.length === 0) this.#drop(from, to, 'rule', digest, message);
     for (const [copy, arriveUs] of arrivesUs.entries()) {
       if (copy > 0) simulation.record(DUPLICATE, from, to, 0, digest, message);
-      const atUs = Math.max(simulation.nowUs, arriveUs);
-      simulation.schedule(atUs, DELIVER, to, from, call, digest, message);
+      this.#scheduleAt(link, inFlight, Math.max(simulation.nowUs, arriveUs), isFifo);
     }
   }
 
   #scheduleArrival(link: Link, inFlight: InFlightMessage, delayUs: number): void {
-    const simulation = this.#simulation;
-    let atUs = simulation.nowUs + delayUs + link.latency(link.latencyStream);
-    if (link.profile.fifo === true) {
+    const dueUs = this.#simulation.nowUs + delayUs + link.latency(link.latencyStream);
+    this.#scheduleAt(link, inFlight, dueUs, true);
+  }
+
+  #scheduleAt(link: Link, inFlight: InFlightMessage, dueUs: number, isFifo: boolean): void {
+    let atUs = dueUs;
+    if (isFifo && link.profile.fifo === true) {
       // Arrive strictly later, because events in the same microsecond may be shuffled.
       atUs = Math.max(atUs, link.lastArrivalUs + 1);
       link.lastArrivalUs = atUs;
     }
-    simulation.schedule(
+    this.sentMessages?.at(-1)!.arrivesUs.push(atUs);
+    this.#simulation.schedule(
       atUs,
       DELIVER,
       inFlight.to,

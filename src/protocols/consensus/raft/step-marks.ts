@@ -1,6 +1,7 @@
 import { fact, phrase, markText, type Fact, type FactOrText } from '../../../util/index.ts';
 import type { NodeId } from '../../../sim/index.ts';
 import { describeEntry, type Entry } from './entry.ts';
+import { describeLead } from './log-lead.ts';
 import { isVoter } from './membership.ts';
 import type { RequestVote } from './messages.ts';
 import type { Raft, Role } from './raft.ts';
@@ -79,7 +80,9 @@ export class StepMarks {
     const { term } = request;
     const candidate = this.#raft.name(request.candidateId);
     if (granted) {
-      const text = fact`votes for ${candidate} in term ${term}`;
+      const vote = fact`votes for ${candidate} in term ${term}`;
+      const lead = describeLead(this.#raft.log, request);
+      const text = lead === null ? vote : fact`${vote}, although ${lead}`;
       this.#mark('vote', markText({ candidate, term, granted }, text));
       return;
     }
@@ -89,7 +92,7 @@ export class StepMarks {
   }
 
   #explainRejection(request: RequestVote): [kind: 'term' | 'voted' | 'log', reason: Fact] {
-    const { term, candidateId, lastLogIndex, lastLogTerm } = request;
+    const { term, candidateId } = request;
     const { currentTerm, votedFor, log, id } = this.#raft;
     if (term < currentTerm) return ['term', fact`it is already in term ${currentTerm}`];
     if (votedFor !== null && votedFor !== candidateId)
@@ -97,9 +100,7 @@ export class StepMarks {
         'voted',
         fact`it already voted for ${votedFor === id ? fact`itself` : this.#raft.name(votedFor)}`,
       ];
-    return lastLogTerm === log.lastTerm
-      ? ['log', fact`its own log is longer (${log.lastIndex} entries against ${lastLogIndex})`]
-      : ['log', fact`its own log ends in a later term (${log.lastTerm} against ${lastLogTerm})`];
+    return ['log', describeLead(log, request) ?? fact`its own log is not ahead`];
   }
 
   appended(entry: Entry): void {

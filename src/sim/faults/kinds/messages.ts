@@ -17,7 +17,7 @@ import {
   SERVERS,
   type NemesisEntry,
 } from '../fault-definition.ts';
-import { requiredKey, optionalKey, type FieldsOf } from '../fault-keys.ts';
+import { omittableKey, requiredKey, optionalKey, type FieldsOf } from '../fault-keys.ts';
 import { findNode, resolveLinkEnd, resolveTarget } from '../fault-world.ts';
 import {
   createLinkUndo,
@@ -178,12 +178,17 @@ export const MESSAGES = {
         'arrivesUs',
         'the delivery time of each copy (a time in the past means immediately); an empty list drops the message',
       ),
+      fifo: omittableKey(
+        'flag',
+        'isFifo',
+        'true: on a `fifo` link, the message keeps its place in the order; default false',
+      ),
     },
     mayLose: ({ type, arrivesUs }, lost, reason) =>
       reason === 'rule' && type === lost && arrivesUs.length === 0,
-    begin: ({ type, from, to, nth, arrivesUs }, { world, effect }) => {
+    begin: ({ type, from, to, nth, arrivesUs, isFifo = false }, { world, effect }) => {
       const link = [findNode(world, from), findNode(world, to)] as const;
-      const journey = { type, left: nth, arrivesUs, effect };
+      const journey = { type, left: nth, arrivesUs, isFifo, effect };
       world.network.addJourney(...link, journey);
       return {
         targets: [link[0]],

@@ -256,13 +256,12 @@ export class Committed {
     if (committed === undefined || node.log.termAt(index) === committed.term) return;
     const name = this.#reporter.name(node.id);
     const localTerm = node.log.termAt(index);
+    const wrongVote = this.#elections.findWrongVote(node);
+    const elected = fact`${name} became leader of term ${node.currentTerm} without the committed entry at index ${index}.`;
     this.#reporter.violated(
       'leader-completeness',
       [node.id, this.#by[index]!],
-      aboutEntry(
-        index,
-        fact`${name} became leader of term ${node.currentTerm} without the committed entry at index ${index}.`,
-      ),
+      aboutEntry(index, wrongVote === undefined ? elected : fact`${elected} ${wrongVote}`),
       [
         this.describe(index),
         localTerm === undefined

@@ -2,6 +2,7 @@ import { aboutElection } from '../../../kit/violation-subject.ts';
 import { INNER_STATE, type NodeId } from '../../../../sim/index.ts';
 import { fact, type Fact } from '../../../../checker/index.ts';
 import type { RaftLog } from '../log.ts';
+import { describeLead } from '../log-lead.ts';
 import { isVoter, type Membership } from '../membership.ts';
 import type { RaftMessage, RequestVote, RequestVoteReply } from '../messages.ts';
 import type { RaftView } from '../observer.ts';
@@ -92,6 +93,9 @@ export class Elections {
   /** Votes that a second vote in the same term has voided. Only the explanations use them. */
   readonly #voidedVotes: { voter: NodeId; term: number; candidate: NodeId }[] = [];
 
+  /** The latest request of each candidate, and a vote for it from a log that was ahead. Likewise. */
+  readonly #campaigns: ({ request: RequestVote; wrongVote?: Fact } | undefined)[] = [];
+
   [INNER_STATE](): unknown {
     return [this.#leaderByTerm, this.#votes];
   }
@@ -169,6 +173,12 @@ export class Elections {
   voteSent(node: RaftView, to: NodeId, reply: RequestVoteReply): void {
     if (!reply.voteGranted) return;
     this.#recordVote(node.id, reply.term, to);
+    const campaign = this.#campaigns[to];
+    if (campaign?.request.term === reply.term && node.log.lastTerm < reply.term) {
+      const lead = describeLead(node.log, campaign.request);
+      if (lead !== null)
+        campaign.wrongVote ??= fact`${this.#reporter.name(node.id)} voted for ${this.#reporter.name(to)}, although ${lead}.`;
+    }
     const disk = this.#disks[node.id]!;
     if (disk.term > reply.term || (disk.term === reply.term && disk.votedFor === to)) return;
     this.#reporter.violated(
@@ -183,6 +193,12 @@ export class Elections {
         fact`after a power loss it could vote again in this term`,
       ],
     );
+  }
+
+  /** Describes a vote for this new leader that broke the election restriction (Raft §5.4.1). */
+  findWrongVote({ id, currentTerm }: RaftView): Fact | undefined {
+    const campaign = this.#campaigns[id];
+    return campaign?.request.term === currentTerm ? campaign.wrongVote : undefined;
   }
 
   #recordVote(voter: NodeId, term: number, candidate: NodeId): void {
@@ -205,6 +221,8 @@ export class Elections {
 
   /** Checks that a candidate has persisted its vote for itself before it requests votes. */
   voteRequested(node: RaftView, request: RequestVote): void {
+    if (this.#campaigns[node.id]?.request.term !== request.term)
+      this.#campaigns[node.id] = { request };
     const votes = (this.#votes[node.id] ??= new Map<number, NodeId>());
     if (votes.get(request.term) !== node.id) this.#recordVote(node.id, request.term, node.id);
     const disk = this.#disks[node.id]!;

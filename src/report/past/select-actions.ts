@@ -1,0 +1,162 @@
+import type { History } from '../../history/index.ts';
+import type { ViolationSubject } from '../../protocols/index.ts';
+import { Kind, type FaultBegun, type Message } from '../../sim/index.ts';
+import { addToGroup } from '../../util/index.ts';
+import type { Action } from './actions.ts';
+import type { StateChange } from './state-changes.ts';
+
+export interface Focus {
+  readonly subject: ViolationSubject | undefined;
+  readonly nodes: readonly number[];
+  /** The action in which the violation occurred, unless it is a failure to act. */
+  readonly last: Action | undefined;
+}
+
+/** The length of the chain of direct causes that is always of interest. */
+const NEAR_CAUSES = 4;
+
+/**
+ * Orders the actions by how much they say about the violation. An action counts for more if it is
+ * about the subject, leads directly to the violation, is a fault, or is rare in this run.
+ */
+export function rankActions(actions: readonly Action[], focus: Focus, history: History): Action[] {
+  const { subject, nodes, last } = focus;
+  const about = new Set(actions.filter((action) => mentions(action, subject)));
+  const operations = findOperations(about, subject, history);
+  const chain: Action[] = [];
+  for (let link = last; link !== undefined && chain.length <= NEAR_CAUSES; link = link.cause)
+    chain.push(link);
+  const scored = actions.flatMap((action, position) => {
+    const worksForIt = [...action.operations].some((index) => operations.has(index));
+    if (
+      !about.has(action) &&
+      !worksForIt &&
+      !chain.includes(action) &&
+      isAboutAnother(action, subject)
+    )
+      return [];
+    const isIdle = action.marks.length + action.changes.length + action.effects.length === 0;
+    const isRoutine = [Kind.SYNCED, Kind.TIMER, Kind.WAKE].includes(action.trigger.kind);
+    if (isIdle && isRoutine && action !== last && !isFault(action)) return [];
+    const relevance =
+      1 +
+      (about.has(action) || isFault(action) ? 3 : worksForIt ? 2 : 0) +
+      (chain.includes(action) ? 6 - chain.indexOf(action) : 0) +
+      (action.nodes.some((node) => nodes.includes(node)) ? 2 : 0);
+    const recency = 1 + position / actions.length;
+    return [{ action, score: action === last ? Infinity : relevance * weigh(action) * recency }];
+  });
+  const alike = new Map<string, typeof scored>();
+  for (const entry of scored.sort(byScore)) addToGroup(alike, getShape(entry.action), entry);
+  for (const group of alike.values())
+    for (const [rank, entry] of group.entries())
+      entry.score /= 1 + rank / 2 + (isFault(entry.action) ? 0 : Math.sqrt(group.length - 1) / 3);
+  return scored.sort(byScore).map(({ action }) => action);
+}
+
+function byScore(a: { readonly score: number }, b: { readonly score: number }): number {
+  return b.score - a.score;
+}
+
+/** Whether it is a fault, or the fate of one message, and not just a consequence of an outage. */
+export function isFault({ trigger: { kind, a, payload }, irregular }: Action): boolean {
+  if (kind === Kind.DROP)
+    return ['loss', 'burst loss', 'rule', 'corrupt'].includes(Kind.DROP_REASONS[a]!);
+  if (kind === Kind.SYNCED) return payload !== null;
+  return [Kind.FAULT_START, Kind.CRASH, Kind.POWER_LOSS].includes(kind) || irregular !== undefined;
+}
+
+function weigh(action: Action): number {
+  const { trigger, marks, changes, effects } = action;
+  if (trigger.kind === Kind.START) return trigger.a > 1 ? 6 : 1;
+  if (trigger.kind === Kind.FAULT_START) return 4;
+  if (
+    marks.length > 0 ||
+    effects.some(({ kind }) => kind === Kind.INVOKE || kind === Kind.COMPLETE)
+  )
+    return 3;
+  if (changes.length > 0 || isFault(action)) return 2;
+  return trigger.kind === Kind.DELIVER ? 1.5 : 1;
+}
+
+/** Actions of one shape differ only in their nodes and values. */
+function getShape({ trigger: { kind, payload }, marks, effects, changes }: Action): string {
+  const getType = (message: unknown): unknown => (message as Message | null | undefined)?.type;
+  if (kind === Kind.FAULT_START) return (payload as FaultBegun).fault.action.kind;
+  const types = new Set(effects.map((row) => getType(row.payload) ?? row.kind));
+  return JSON.stringify([
+    kind,
+    getType(payload),
+    marks.map(({ name }) => name),
+    [...types],
+    changes.length > 0,
+  ]);
+}
+
+/** Returns the field in which marks and messages name a subject, and its value. */
+function identify(
+  subject: ViolationSubject | undefined,
+): readonly [string, unknown] | undefined {
+  switch (subject?.kind) {
+    case 'entry':
+      return ['index', subject.index];
+    case 'election':
+      return ['term', subject.term];
+    case 'lock':
+      return ['key', subject.key];
+    case 'transaction':
+      return ['gid', subject.id];
+    case 'operations':
+    case undefined:
+      return undefined;
+  }
+}
+
+/** Puts the changes of the subject first. Beside a lock's, the others only show its replication. */
+export function selectChanges(changes: readonly StateChange[], subject: ViolationSubject | undefined): StateChange[] {
+  const id = identify(subject)?.[1];
+  const own = changes.filter(({ path }) => path.some((key) => key === id));
+  if (subject?.kind === 'lock' && own.length > 0) return own;
+  return [...own, ...changes.filter((change) => !own.includes(change))];
+}
+
+function listValues({ trigger, effects, marks }: Action, field: string): unknown[] {
+  return [
+    ...marks.map(({ detail }) => detail),
+    ...[trigger, ...effects].map(({ payload }) => payload),
+  ]
+    .map((fields) => (fields as Record<string, unknown> | null | undefined)?.[field])
+    .filter((value) => value !== undefined);
+}
+
+function mentions(action: Action, subject: ViolationSubject | undefined): boolean {
+  const [field, value] = identify(subject) ?? [];
+  if (field === undefined) return false;
+  return (
+    listValues(action, field).includes(value) ||
+    action.changes.some(({ path }) => path.includes(value as string))
+  );
+}
+
+/** Locks and transactions are mostly independent of each other, unlike entries and elections. */
+function isAboutAnother(action: Action, subject: ViolationSubject | undefined): boolean {
+  if (subject?.kind !== 'lock' && subject?.kind !== 'transaction') return false;
+  return listValues(action, identify(subject)![0]).length > 0;
+}
+
+/** Returns the operations that work on the subject. */
+function findOperations(
+  about: ReadonlySet<Action>,
+  subject: ViolationSubject | undefined,
+  history: History,
+): Set<number> {
+  const all = history.operations();
+  if (subject?.kind === 'lock')
+    return new Set(all.filter(({ key }) => key === subject.key).map(({ index }) => index));
+  if (subject?.kind !== 'operations')
+    return new Set([...about].slice(0, 1).flatMap(({ operations }) => [...operations]));
+  // A counterexample leaves out the failed operations, which a bug may have carried out.
+  const keys = subject.indexes.map((index) => all[index]!.key);
+  const failed = all.filter(({ key, status }) => status !== 'ok' && keys.includes(key));
+  return new Set([...subject.indexes, ...failed.map(({ index }) => index)]);
+}

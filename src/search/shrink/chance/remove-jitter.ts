@@ -1,0 +1,84 @@
+import { writeDuration, type FaultEntry } from '../../../scenario/index.ts';
+import { createLatencySampler, RandomStream, type LatencyModel } from '../../../sim/index.ts';
+import { omit } from '../../../util/index.ts';
+import type { ScenarioDocument } from '../../documents/document.ts';
+import type { Pass } from '../passes.ts';
+import { simplifyFaults } from '../simplify.ts';
+import { hasPowerLoss, hasRandomEffect, hasRandomLinks } from './list-chance.ts';
+
+const SAMPLES = 100;
+const PERCENTILES = [50, 0, 25, 75, 90];
+const MAX_DAMAGED_NTH = 12;
+
+/** Replaces each random setting with one of its possible outcomes, if the failure remains. */
+export const removeJitter: Pass = (document, trials) => {
+  const scenario = trials.compile(document);
+  if (scenario === null) return document;
+  let current = document;
+  const attempt = (candidates: readonly ScenarioDocument[]): void => {
+    current = candidates.find((candidate) => trials.fails(candidate)) ?? current;
+  };
+  const withDisk = (disk: ScenarioDocument['disk']): ScenarioDocument => ({
+    ...current,
+    disk: { ...current.disk, ...disk },
+  });
+  // Ties are rare while the latencies vary, so their order goes first.
+  attempt([omit(current, 'ties')]);
+  if (typeof current.disk?.sync !== 'string')
+    attempt(
+      listUsualTimesUs(scenario.disk.syncLatency).map((us) =>
+        withDisk({ sync: writeDuration(us) }),
+      ),
+    );
+  const disk = omit(current.disk ?? {}, 'unsynced', 'torn');
+  attempt(
+    hasPowerLoss(current)
+      ? [
+          { ...current, disk: { ...disk, unsynced: 'none' } },
+          ...((scenario.disk.tornPpm ?? 0) > 0
+            ? [withDisk({ unsynced: 'none', torn: '100%' })]
+            : []),
+        ]
+      : [{ ...current, disk }],
+  );
+  attempt(
+    listUsualTimesUs(scenario.network.latency).map((us) =>
+      withSteadyLinks(omit(current, 'ties'), us),
+    ),
+  );
+  for (const key of ['loss', 'burst', 'duplicate', 'reorder'] as const)
+    if (hasRandomLinks(current))
+      attempt([{ ...current, network: omit(current.network ?? {}, key) }]);
+  return simplifyFaults(current, trials, (fault, attemptFault) => {
+    if (hasRandomEffect(fault)) listCertainFaults(fault).some(attemptFault);
+  });
+};
+
+/** `fifo` stays, because the protocol may assume it. */
+export function withSteadyLinks(document: ScenarioDocument, latencyUs: number): ScenarioDocument {
+  const order = document.network?.fifo === true && { fifo: true };
+  return { ...document, network: { latency: writeDuration(latencyUs), ...order } };
+}
+
+/** Returns round values of a distribution, the median first. */
+export function listUsualTimesUs(model: LatencyModel): number[] {
+  if (model.kind === 'constant') return [model.us];
+  const [sample, stream] = [createLatencySampler(model), new RandomStream('1', 'shrink/latency')];
+  const timesUs = Array.from({ length: SAMPLES }, () => sample(stream)).sort((a, b) => a - b);
+  return [
+    ...new Set(PERCENTILES.map((rank) => Math.max(1, Number(timesUs[rank]!.toPrecision(1))))),
+  ];
+}
+
+function listCertainFaults(fault: FaultEntry): FaultEntry[] {
+  if (fault.kind === 'disk-damage')
+    // The last record could be mistaken for a torn write, which a random choice avoids too.
+    return Array.from({ length: MAX_DAMAGED_NTH - 1 }, (_, index) => ({
+      ...fault,
+      nth: index + 2,
+    }));
+  const certain = { ...fault, ...(Array.isArray(fault.delay) && { delay: fault.delay[1] }) };
+  for (const key of ['drop', 'duplicate', 'corrupt', 'share'] as const)
+    if ((fault[key] ?? '0%') !== '0%') certain[key] = '100%';
+  return [certain];
+}

@@ -1,0 +1,108 @@
+import {
+  EXPECTATIONS_MET,
+  getOutcome,
+  type RunResult,
+  type RunSubject,
+} from '../../scenario/index.ts';
+import { getFaultDefinition } from '../../sim/index.ts';
+import { omit } from '../../util/index.ts';
+import { listViolations, type Failure } from '../campaign/signature.ts';
+import { listSettingDifferences, type SettingDifference } from '../documents/differences.ts';
+import type { ScenarioDocument } from '../documents/document.ts';
+import type { Trial } from './trials.ts';
+
+/** The keys whose changes a report gives as sizes. */
+const COUNTED_KEYS = ['seed', 'topology', 'workload', 'script', 'nemesis', 'faults'];
+
+/**
+ * Decides whether a smaller run still shows the bug of the original one. The same signature is not
+ * enough: without `aof: always`, any Redis loses its data in a power loss.
+ */
+export class OriginalBug {
+  readonly #original: Trial & { readonly failure: Failure };
+  readonly #subject: RunSubject;
+  readonly #run: (document: ScenarioDocument) => RunResult | null;
+  #usualViolations: readonly string[] | null | undefined;
+
+  constructor(
+    original: Trial & { readonly failure: Failure },
+    subject: RunSubject,
+    run: (document: ScenarioDocument) => RunResult | null,
+  ) {
+    this.#original = original;
+    this.#subject = subject;
+    this.#run = run;
+  }
+
+  /** Whether the code without the bug is known, and lacks the failure in the original run. */
+  get hasCorrectCode(): boolean {
+    const { document, failure } = this.#original;
+    this.#usualViolations ??= this.#listViolationsOfCorrectCode(document);
+    return this.#usualViolations?.includes(failure.property) === false;
+  }
+
+  isShownBy({ document, failure, result }: Trial): boolean {
+    if (failure === null) return false;
+    if (this.#subject.kind === 'services') return true;
+    const original = this.#original;
+    if (findRule(result, failure) !== findRule(original.result, original.failure)) return false;
+    if ((failure.assumptions ?? []).length > (original.failure.assumptions ?? []).length)
+      return false;
+    if (!this.#toleratesAsMuch(result)) return false;
+    if (!this.hasCorrectCode) return keepsMajority(result) || !keepsMajority(original.result);
+    const violations = this.#listViolationsOfCorrectCode(document);
+    return violations?.every((name) => this.#usualViolations!.includes(name)) === true;
+  }
+
+  passesWithCorrectCode(document: ScenarioDocument): boolean {
+    const result = this.#runCorrectCode(document);
+    return result !== null && getOutcome(result.properties) === 'passed';
+  }
+
+  listChangedSettings(shrunk: ScenarioDocument): SettingDifference[] {
+    const documents = [this.#original.document, shrunk];
+    const liveness = { path: ['liveness'], values: documents.map(({ liveness }) => liveness) };
+    const [before, after] = liveness.values.map((value) => JSON.stringify(value));
+    return [
+      ...listSettingDifferences(documents).filter(({ path }) => !COUNTED_KEYS.includes(path[0]!)),
+      ...(before === after ? [] : [liveness]),
+    ];
+  }
+
+  /** Whether no changed setting has made a kind of fault fatal. */
+  #toleratesAsMuch({ scenario }: RunResult): boolean {
+    const before = this.#subject.fatal?.(this.#original.result.scenario.config) ?? [];
+    return (this.#subject.fatal?.(scenario.config) ?? []).every((kind) => before.includes(kind));
+  }
+
+  /** Returns null if the correct code is not known, or cannot run the document. */
+  #runCorrectCode(document: ScenarioDocument): RunResult | null {
+    const { basedOn } = this.#subject;
+    if (document.bug !== undefined) return this.#run(omit(document, 'bug'));
+    return basedOn === undefined
+      ? null
+      : this.#run({ ...omit(document, 'protocolFile'), protocol: basedOn });
+  }
+
+  #listViolationsOfCorrectCode(document: ScenarioDocument): string[] | null {
+    const result = this.#runCorrectCode(document);
+    if (result === null) return null;
+    return listViolations(result)
+      .map(({ property }) => property)
+      .filter((name) => name !== EXPECTATIONS_MET);
+  }
+}
+
+/** An invariant has one template for each way to violate it. An anomaly of a history has a kind. */
+function findRule({ properties }: RunResult, { property }: Failure): string | undefined {
+  const { anomaly, nodes } = properties.find(({ name }) => name === property)!;
+  return nodes === undefined ? undefined : anomaly?.template;
+}
+
+/** Whether the faults take down only a minority. With too few servers, no protocol survives them. */
+function keepsMajority({ faults, scenario: { servers } }: RunResult): boolean {
+  const crashed = faults
+    .filter(({ kind }) => getFaultDefinition(kind).takesDown === true)
+    .flatMap(({ targets }) => targets);
+  return 2 * servers.filter((name) => crashed.includes(name)).length < servers.length;
+}

@@ -1,0 +1,138 @@
+// Removing single items leaves a run that idles between them. Cutting that time out changes what
+// follows, such as who wins an election, so this pass tries seeded combinations of changes.
+
+import {
+  expandNames,
+  parseDurationUs,
+  writeDuration,
+  type FaultEntry,
+  type MomentEntry,
+} from '../../scenario/index.ts';
+import { RandomStream } from '../../sim/index.ts';
+import type { ScenarioDocument } from '../documents/document.ts';
+import { omit } from '../../util/index.ts';
+import { listChance } from './chance/list-chance.ts';
+import { withFaults, type Pass } from './passes.ts';
+import type { Trial } from './trials.ts';
+
+/** The pass ends after this many attempts in a row without a gain, or as many as the run has events. */
+const MAX_MISSES = 150;
+/** A fault or an operation takes as long to understand as this many events. */
+const EVENTS_PER_ITEM = 10;
+
+type Change = (document: ScenarioDocument, stream: RandomStream, endUs: number) => ScenarioDocument;
+
+export const shortenRun: Pass = (document, trials) => {
+  const first = trials.recall(document);
+  if (first === null) return document;
+  let best: Trial = first;
+  const stream = new RandomStream(trials.seed, `shrink/${trials.runs}`);
+  const tried = new Set([JSON.stringify(document)]);
+  for (let misses = 0; misses < Math.min(MAX_MISSES, best.result.events >> 1); misses += 1) {
+    if (trials.exhausted) break;
+    const endUs = Math.min(best.result.virtualUs, best.result.scenario.durationUs);
+    let candidate = best.document;
+    for (let count = stream.between(1, 3); count > 0; count -= 1)
+      candidate = stream.pick(CHANGES)(candidate, stream, endUs);
+    const key = JSON.stringify(candidate);
+    const trial = tried.has(key) ? null : trials.run(candidate);
+    tried.add(key);
+    if (trial === null || measure(trial) >= measure(best) || !trials.bug.isShownBy(trial)) continue;
+    // A small gain is kept, but does not prolong the search.
+    if (measure(trial) < 0.97 * measure(best)) misses = 0;
+    best = trial;
+    trials.keep(trial);
+  }
+  return best.document;
+};
+
+/** Each source of chance counts like a quarter of the run. */
+function measure({ result, document }: Trial): number {
+  const { faults = [], script = [] } = document;
+  const size = result.events + EVENTS_PER_ITEM * (faults.length + script.length);
+  return size * (1 + listChance(document).length / 4);
+}
+
+/** Removes a period of time. What started or ended within it does so at its start. */
+const cutTime: Change = (document, stream, endUs) => {
+  const fromUs = stream.chance(250_000) ? 0 : stream.below(endUs + 1);
+  const lengthUs = stream.below(Math.floor((endUs - fromUs) / stream.pick([1, 1, 2, 8])) + 1);
+  const moveUs = (us: number): number => Math.max(Math.min(us, fromUs), us - lengthUs);
+  const move = (time: string): string => writeDuration(moveUs(parseDurationUs(time)));
+  const moveStart = <Item extends MomentEntry>(item: Item): Item =>
+    item.at === undefined ? item : { ...item, at: move(item.at) };
+  const moveFault = (fault: FaultEntry): FaultEntry => {
+    const startUs = parseDurationUs(fault.at ?? '0s');
+    const moveEnd = (length: string): string =>
+      writeDuration(Math.max(1, moveUs(startUs + parseDurationUs(length)) - moveUs(startUs)));
+    return {
+      ...moveStart(fault),
+      ...(fault.for !== undefined && { for: moveEnd(fault.for) }),
+      ...(fault.arrives !== undefined && { arrives: fault.arrives.map(move) }),
+    };
+  };
+  return {
+    ...document,
+    // Without a liveness phase, the end of the run may be the only time that is left to recover.
+    ...(document.liveness !== 'none' && { duration: move(document.duration) }),
+    ...(document.script && { script: document.script.map(moveStart) }),
+    ...(document.faults && { faults: document.faults.map(moveFault) }),
+  };
+};
+
+const dropItem: Change = (document, stream) => {
+  const { faults = [], script = [] } = document;
+  const index = stream.below(faults.length + script.length + 1) - 1;
+  if (index < 0) return document;
+  return index < faults.length
+    ? withFaults(document, faults.toSpliced(index, 1))
+    : { ...document, script: script.toSpliced(index - faults.length, 1) };
+};
+
+/** Lets the faults of two servers change places. */
+const swapServers: Change = (document, stream) => {
+  const [a, b] = stream.shuffle(expandNames(document.topology.servers, 'n'));
+  if (b === undefined || document.faults === undefined) return document;
+  const swap = (_: string, value: unknown): unknown => (value === a ? b : value === b ? a : value);
+  return withFaults(document, JSON.parse(JSON.stringify(document.faults), swap) as FaultEntry[]);
+};
+
+const triggerEarlier: Change = (document, stream) => {
+  const advance = (fault: FaultEntry): FaultEntry =>
+    fault.when !== undefined && 'nth' in fault.when
+      ? { ...fault, when: { ...fault.when, nth: stream.between(1, fault.when.nth ?? 1) } }
+      : fault;
+  return document.faults === undefined
+    ? document
+    : withFaults(document, document.faults.map(advance));
+};
+
+const dropChance: Change = (document, stream) =>
+  stream.chance(500_000) || document.disk?.unsynced === undefined
+    ? omit(document, 'ties')
+    : { ...document, disk: { ...omit(document.disk, 'torn'), unsynced: 'none' } };
+
+/** Many short faults often add up to a single long one. */
+const mergeFaults: Change = (document, stream, endUs) => {
+  const { faults = [] } = document;
+  const index = stream.below(faults.length + 1);
+  const first = faults[index];
+  if (first?.for === undefined) return document;
+  const longer = { ...first, for: writeDuration(stream.between(1, Math.max(1, endUs))) };
+  return withFaults(
+    document,
+    faults.toSpliced(index, 1 + stream.below(faults.length - index), longer),
+  );
+};
+
+const CHANGES: readonly Change[] = [
+  cutTime,
+  cutTime,
+  cutTime,
+  dropItem,
+  dropItem,
+  swapServers,
+  triggerEarlier,
+  dropChance,
+  mergeFaults,
+];
