@@ -80,7 +80,6 @@ export {
   type RunRecord,
 } from './run-files.ts';
 export { POINTERS, toSafeFileName } from './safe-file-name.ts';
-export { formatViolationCauses } from './show/chain-lines.ts';
 export {
   formatEvent,
   formatListing,

@@ -15,7 +15,6 @@ import {
   formatFailureName,
   formatRunParts,
   formatShrunkRun,
-  formatViolationCauses,
   PLAIN,
   quoteShellArgument,
   replayStory,
@@ -87,12 +86,9 @@ function formatFailure(
     reproduce,
     story,
   );
-  const isExplained = story !== null || reported.experiment !== undefined;
-  const chain = isExplained ? [] : formatViolationCauses(scenario, reported.seed, WIDTH);
   return [
     // A test runner would parse `at` lines in the message as the error's own stack frames.
     ...body.map((line) => line.replace(/^( +)at (?=.*:\d+:\d+\)?$)/, '$1in ')),
-    ...(chain.length === 0 ? [] : [...chain, '']),
     ...(shrunk === null || isUnchanged(shrunk) ? [] : [...formatShrunkRun(shrunk), '']),
     ...counts,
     ...reproduceLines,

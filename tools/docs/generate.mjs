@@ -14,7 +14,6 @@ const TARGETS = {
   gallery: ['tools/docs/gallery.mjs'],
   locks: ['tools/docs/locks.mjs'],
   replication: ['tools/docs/replication.mjs'],
-  shrinking: ['tools/docs/shrinking.mjs'],
   strategies: [
     'bin/splitbrain.js mutants raft --compare --budget 20 --repeats 3 --no-black-box --workers 1 ' +
       '--state .splitbrain/zoo/raft-strategies.jsonl --docs docs/internals/mutation-testing.md',

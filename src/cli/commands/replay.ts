@@ -1,12 +1,20 @@
 import type { Strategy } from '../../search/index.ts';
-import { formatReplayCommand, formatExplanation, splitExplanation, type Explanation, replayStory, serializeRun, toFailedRun } from '../../report/index.ts';
+import {
+  formatReplayCommand,
+  formatExplanation,
+  splitExplanation,
+  type Explanation,
+  replayStory,
+  serializeRun,
+  toFailedRun,
+} from '../../report/index.ts';
 import { getOutcome, runScenario, type RunOptions, type RunResult } from '../../scenario/index.ts';
 import type { Fault } from '../../sim/index.ts';
 import { CommandError, EXIT, exitFor, formatSummary } from '../io/exit-codes.ts';
 import { suggestDiffCommand, describeHashMismatch } from '../runs/hash-mismatch.ts';
 import { openRun, type OpenedRun } from '../runs/open-run.ts';
 import { findShrunkRun } from '../runs/shrunk-runs.ts';
-import { getStdoutStyle, printLines, print, printLines, getStdoutStyle, getStdoutWidth, printStderr } from '../io/output.ts';
+import { print, printLines, getStdoutStyle, getStdoutWidth, printStderr } from '../io/output.ts';
 import { omitFaults } from '../runs/schedule-without.ts';
 import { selectRun } from '../runs/select-run.ts';
 import { runSession } from '../step/session.ts';
@@ -83,7 +91,12 @@ export function replay(arg: string, options: ReplayOptions): number {
 }
 
 /** If the failure has been shrunk, its steps come from the shrunk run, whose faults are listed first. */
-function printExplainedRun(result: RunResult, options: ReplayOptions, reproduce: string, story: Explanation | null): void {
+function printExplainedRun(
+  result: RunResult,
+  options: ReplayOptions,
+  reproduce: string,
+  story: Explanation | null,
+): void {
   const { past } = splitExplanation(story);
   const shrunk = past === undefined ? null : findShrunkRun(result.hash);
   const steps = shrunk && replayStory(toFailedRun(shrunk.result, { seed: shrunk.result.seed }));
@@ -92,10 +105,19 @@ function printExplainedRun(result: RunResult, options: ReplayOptions, reproduce:
     return;
   }
   const kept = shrunk.result.schedule.map(({ id }) => id);
-  printRun(result, options, reproduce, { ...past, steps: [], faults: [...new Set([...kept, ...past.faults])] });
+  printRun(result, options, reproduce, {
+    ...past,
+    steps: [],
+    faults: [...new Set([...kept, ...past.faults])],
+  });
   const failure = shrunk.result.properties.find(({ name }) => name === steps.property)!;
   printLines([
-    ...formatExplanation({ failure, because: failure.because }, steps, getStdoutStyle(options), 'In the shrunk run: '),
+    ...formatExplanation(
+      { failure, because: failure.because },
+      steps,
+      getStdoutStyle(options),
+      'In the shrunk run: ',
+    ),
     '',
     `  Shrunk run  ${shrunk.file}`,
   ]);

@@ -40,7 +40,12 @@ export function findCausalPast(
   );
   const { event } = trace.row(tip.row);
   const last = tip.isAct ? actions.find(({ trigger }) => trigger.event === event) : undefined;
-  const focus = { subject: property.subject, nodes: tip.nodes, last };
+  const focus = {
+    subject: property.subject,
+    quoted: listQuoted(result, property),
+    nodes: tip.nodes,
+    last,
+  };
   const ranked = rankActions(actions, focus, history);
   const rankedFaults = ranked.flatMap(({ trigger: { kind, payload } }) =>
     kind === Kind.FAULT_START ? [(payload as FaultBegun).fault.id] : [],
@@ -50,6 +55,12 @@ export function findCausalPast(
     steps: createSteps(ranked, focus, result, names),
     faults: [...new Set([...rankedFaults, ...faults.map(({ fault }) => fault.id).reverse()])],
   };
+}
+
+/** A user's invariant has only its message, which often quotes the id of what went wrong. */
+function listQuoted({ scenario }: RunResult, { subject, sentence }: PropertyResult): string[] {
+  if (subject !== undefined || scenario.subject.isBuiltIn) return [];
+  return [...sentence.matchAll(/(["'`])([^"'`]{2,})\1/g)].map(([, , value]) => value!);
 }
 
 /** Returns where the violation became certain. `isAct` is false if it is something left undone. */
@@ -98,8 +109,7 @@ function createSteps(
     const isDecisive = action === last || action === last?.cause;
     const changes = selectChanges(action.changes, subject);
     const fault = describeFaultAction(action, result);
-    const words =
-      fault ?? describeAction({ ...action, changes }, result, isDecisive);
+    const words = fault ?? describeAction({ ...action, changes }, result, isDecisive);
     // The receivers of a broadcast share a step if they react alike.
     const key = `${cause?.row ?? `at ${row}`} ${factText(words)}`;
     if (groups.get(key)?.actions.push(action) !== undefined || groups.size === MAX_STEPS) continue;

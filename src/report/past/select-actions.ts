@@ -1,12 +1,14 @@
 import type { History } from '../../history/index.ts';
 import type { ViolationSubject } from '../../protocols/index.ts';
 import { Kind, type FaultBegun, type Message } from '../../sim/index.ts';
-import { addToGroup } from '../../util/index.ts';
+import { addToGroup, isMapping } from '../../util/index.ts';
 import type { Action } from './actions.ts';
 import type { StateChange } from './state-changes.ts';
 
 export interface Focus {
   readonly subject: ViolationSubject | undefined;
+  /** Without a subject, the values that a user's own message quotes. */
+  readonly quoted: readonly string[];
   readonly nodes: readonly number[];
   /** The action in which the violation occurred, unless it is a failure to act. */
   readonly last: Action | undefined;
@@ -20,8 +22,10 @@ const NEAR_CAUSES = 4;
  * about the subject, leads directly to the violation, is a fault, or is rare in this run.
  */
 export function rankActions(actions: readonly Action[], focus: Focus, history: History): Action[] {
-  const { subject, nodes, last } = focus;
-  const about = new Set(actions.filter((action) => mentions(action, subject)));
+  const { subject, quoted, nodes, last } = focus;
+  const about = new Set(
+    actions.filter((action) => mentions(action, subject) || carries(action, quoted)),
+  );
   const operations = findOperations(about, subject, history);
   const chain: Action[] = [];
   for (let link = last; link !== undefined && chain.length <= NEAR_CAUSES; link = link.cause)
@@ -94,9 +98,7 @@ function getShape({ trigger: { kind, payload }, marks, effects, changes }: Actio
 }
 
 /** Returns the field in which marks and messages name a subject, and its value. */
-function identify(
-  subject: ViolationSubject | undefined,
-): readonly [string, unknown] | undefined {
+function identify(subject: ViolationSubject | undefined): readonly [string, unknown] | undefined {
   switch (subject?.kind) {
     case 'entry':
       return ['index', subject.index];
@@ -113,7 +115,10 @@ function identify(
 }
 
 /** Puts the changes of the subject first. Beside a lock's, the others only show its replication. */
-export function selectChanges(changes: readonly StateChange[], subject: ViolationSubject | undefined): StateChange[] {
+export function selectChanges(
+  changes: readonly StateChange[],
+  subject: ViolationSubject | undefined,
+): StateChange[] {
   const id = identify(subject)?.[1];
   const own = changes.filter(({ path }) => path.some((key) => key === id));
   if (subject?.kind === 'lock' && own.length > 0) return own;
@@ -138,10 +143,21 @@ function mentions(action: Action, subject: ViolationSubject | undefined): boolea
   );
 }
 
+function carries({ trigger, effects, marks }: Action, values: readonly unknown[]): boolean {
+  const contains = (data: unknown): boolean =>
+    values.includes(data) ||
+    ((isMapping(data) || Array.isArray(data)) && Object.values(data).some(contains));
+  return (
+    values.length > 0 && contains([marks, [trigger, ...effects].map(({ payload }) => payload)])
+  );
+}
+
 /** Locks and transactions are mostly independent of each other, unlike entries and elections. */
 function isAboutAnother(action: Action, subject: ViolationSubject | undefined): boolean {
   if (subject?.kind !== 'lock' && subject?.kind !== 'transaction') return false;
-  return listValues(action, identify(subject)![0]).length > 0;
+  const isForAnotherLock =
+    subject.kind === 'lock' && action.operations.size > 0 && !isFault(action);
+  return isForAnotherLock || listValues(action, identify(subject)![0]).length > 0;
 }
 
 /** Returns the operations that work on the subject. */

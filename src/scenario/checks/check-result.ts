@@ -134,6 +134,7 @@ export function toCheckResult(checked: Verdict): CheckResult {
   return {
     verdict,
     ...renderViolation(anomaly, reasons),
+    subject: { kind: 'operations', indexes: core },
     operations: [...core, ...context].sort((a, b) => a - b),
     procedure,
   };

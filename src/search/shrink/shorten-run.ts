@@ -57,7 +57,19 @@ function measure({ result, document }: Trial): number {
 const cutTime: Change = (document, stream, endUs) => {
   const fromUs = stream.chance(250_000) ? 0 : stream.below(endUs + 1);
   const lengthUs = stream.below(Math.floor((endUs - fromUs) / stream.pick([1, 1, 2, 8])) + 1);
-  const moveUs = (us: number): number => Math.max(Math.min(us, fromUs), us - lengthUs);
+  return moveTimes(document, (us) => Math.max(Math.min(us, fromUs), us - lengthUs));
+};
+
+/** Clients that start before the servers are ready spend many events on retries. */
+const startLater: Change = (document, stream, endUs) => {
+  const byUs = stream.below(endUs + 1);
+  return moveTimes(
+    document,
+    stream.chance(500_000) ? (us) => us + byUs : (us) => Math.max(us, byUs),
+  );
+};
+
+function moveTimes(document: ScenarioDocument, moveUs: (us: number) => number): ScenarioDocument {
   const move = (time: string): string => writeDuration(moveUs(parseDurationUs(time)));
   const moveStart = <Item extends MomentEntry>(item: Item): Item =>
     item.at === undefined ? item : { ...item, at: move(item.at) };
@@ -78,7 +90,7 @@ const cutTime: Change = (document, stream, endUs) => {
     ...(document.script && { script: document.script.map(moveStart) }),
     ...(document.faults && { faults: document.faults.map(moveFault) }),
   };
-};
+}
 
 const dropItem: Change = (document, stream) => {
   const { faults = [], script = [] } = document;
@@ -135,4 +147,5 @@ const CHANGES: readonly Change[] = [
   triggerEarlier,
   dropChance,
   mergeFaults,
+  startLater,
 ];

@@ -214,6 +214,7 @@ export class Trials {
   recordMessages(document: ScenarioDocument): RunResult | null {
     return this.execute(this.compile(document)!, {
       seed: this.seed,
+      trace: 'events',
       prepare: ({ network }) => {
         network.sentMessages = [];
       },

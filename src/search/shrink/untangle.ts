@@ -1,5 +1,6 @@
 import {
   getClientName,
+  parseDurationUs,
   writeDuration,
   type FaultEntry,
   type StepEntry,
@@ -64,11 +65,12 @@ function isFragile({ when, until }: FaultEntry): boolean {
 }
 
 /** Replaces the triggers of a fault with the times at which it started and ended in a run. */
-function withRecordedTimes(fault: FaultEntry, { faults }: RunResult): FaultEntry {
+export function withRecordedTimes(fault: FaultEntry, { faults }: RunResult): FaultEntry {
   const { startUs = null, endUs = null } = faults.find(({ id }) => id === fault.id) ?? {};
   if (startUs === null) return fault;
   // One microsecond later, so that it still follows the event that triggered it.
-  const atUs = startUs + Number(fault.when !== undefined && fault.after === undefined);
+  const atUs =
+    startUs + Number(fault.when !== undefined && parseDurationUs(fault.after ?? '0s') === 0);
   return {
     ...omit(fault, 'when', 'after', 'until'),
     at: writeDuration(atUs),

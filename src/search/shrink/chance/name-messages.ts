@@ -1,4 +1,5 @@
 import { writeDuration, type FaultEntry, type RunResult } from '../../../scenario/index.ts';
+import { Kind } from '../../../sim/index.ts';
 import { getOrCreate, omit } from '../../../util/index.ts';
 import type { ScenarioDocument } from '../../documents/document.ts';
 import { minimizeList } from '../minimize-list.ts';
@@ -17,7 +18,8 @@ const LATE_FACTORS = [10, 2, 0];
 /** Replaces random links and rules with one `message` fault for each outcome that matters. */
 export const nameRandomMessages: Pass = (document, trials) => {
   const rules = listRules(document).filter(hasRandomEffect);
-  if (rules.length === 0 && !hasRandomLinks(document)) return document;
+  if (rules.length === 0 && !hasRandomLinks(document) && document.ties !== 'shuffled')
+    return document;
   // Only a message of the fault phase can be named.
   const longer = withLongerDuration(document);
   const start = document.liveness !== 'none' && trials.fails(longer) ? longer : document;
@@ -45,6 +47,7 @@ function nameMessages(
   if (result === null) return document;
   const { faults = [] } = document;
   const kept = faults.filter((fault) => fault.kind !== 'message' && !rules.includes(fault));
+  if (document.ties === 'shuffled') separateTies(result);
   const outcomes = listOutcomes(result);
   const { best } = trials;
   for (const factor of LATE_FACTORS)
@@ -65,6 +68,21 @@ function nameMessages(
       return document;
     }
   return document;
+}
+
+/** Moves messages that reached a node at the same time apart by microseconds, in the order of the run. */
+function separateTies({ trace, world }: RunResult): void {
+  const sendOfRow: number[] = [];
+  const lastArrivalsUs: number[] = [];
+  for (let index = 0, sends = 0; index < trace.rows; index += 1) {
+    const { kind, node, cause, timeUs } = trace.row(index);
+    if (kind === Kind.SEND) sends += 1;
+    sendOfRow.push(sends - 1);
+    if (kind !== Kind.DELIVER) continue;
+    const arrivesUs = world.network.sentMessages![sendOfRow[cause]!]?.arrivesUs ?? [];
+    lastArrivalsUs[node] = Math.max(timeUs, (lastArrivalsUs[node] ?? 0) + 1);
+    if (arrivesUs.includes(timeUs)) arrivesUs[arrivesUs.indexOf(timeUs)] = lastArrivalsUs[node]!;
+  }
 }
 
 interface Outcome {

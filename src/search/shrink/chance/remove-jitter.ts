@@ -4,6 +4,7 @@ import { omit } from '../../../util/index.ts';
 import type { ScenarioDocument } from '../../documents/document.ts';
 import type { Pass } from '../passes.ts';
 import { simplifyFaults } from '../simplify.ts';
+import { withRecordedTimes } from '../untangle.ts';
 import { hasPowerLoss, hasRandomEffect, hasRandomLinks } from './list-chance.ts';
 
 const SAMPLES = 100;
@@ -12,8 +13,9 @@ const MAX_DAMAGED_NTH = 12;
 
 /** Replaces each random setting with one of its possible outcomes, if the failure remains. */
 export const removeJitter: Pass = (document, trials) => {
-  const scenario = trials.compile(document);
-  if (scenario === null) return document;
+  const result = trials.recall(document)?.result;
+  if (result === undefined) return document;
+  const { scenario } = result;
   let current = document;
   const attempt = (candidates: readonly ScenarioDocument[]): void => {
     current = candidates.find((candidate) => trials.fails(candidate)) ?? current;
@@ -22,8 +24,9 @@ export const removeJitter: Pass = (document, trials) => {
     ...current,
     disk: { ...current.disk, ...disk },
   });
-  // Ties are rare while the latencies vary, so their order goes first.
-  attempt([omit(current, 'ties')]);
+  // Ties are rare while the latencies vary, so their order goes first. It may decide a trigger.
+  const timed = (document.faults ?? []).map((fault) => withRecordedTimes(fault, result));
+  attempt([omit(current, 'ties'), { ...omit(current, 'ties'), faults: timed }]);
   if (typeof current.disk?.sync !== 'string')
     attempt(
       listUsualTimesUs(scenario.disk.syncLatency).map((us) =>
