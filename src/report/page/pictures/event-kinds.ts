@@ -43,5 +43,5 @@ type LoadEventKind =
   | 'expiry-wave'
   | 'eviction';
 
-/** What a client knows about its request. */
+/** The outcome of a request, as its client knows it. */
 export type Result = 'ok' | 'stale' | 'failed' | 'unknown' | 'pending';

@@ -45,6 +45,8 @@ export interface Frame {
 
 /** A series of panels, like Figure 8 of the Raft paper. */
 export interface Figure {
+  /** The width below which a panel leaves out too much. */
+  measurePanelPx(): number;
   /** The events to show if the run has no causal past. */
   listEvents(): PictureEvent[];
   /** Draws the state after the event of a row. */

@@ -65,6 +65,7 @@ function showPanels(
     ),
   );
   const grid = h('ol', { class: 'opening-panels' }, ...panels);
+  grid.style.setProperty('--panel', `${figure.measurePanelPx()}px`);
   replace(element, grid);
   for (const [index, panel] of panels.entries())
     panel.prepend(figure.drawPanel(groups[index]!.at(-1)!.row, panel.clientWidth));

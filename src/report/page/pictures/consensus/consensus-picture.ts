@@ -3,7 +3,7 @@
 // frame, and the other files draw its parts.
 
 import { groupBy } from '../../../../util/index.ts';
-import { drawPanel } from './panel.ts';
+import { drawPanel, measurePanelPx } from './panel.ts';
 import { PAXOS, RAFT, type Vocabulary } from './vocabulary.ts';
 import { svg } from '../svg.ts';
 import { t } from '../../texts/translate.ts';
@@ -32,6 +32,7 @@ export function createConsensusPicture(input: PictureInput): LivePicture | null 
     label: t('Servers and logs'),
     events: listEvents(cluster),
     figure: {
+      measurePanelPx: () => measurePanelPx(cluster),
       listEvents: () => listPanelEvents(cluster),
       drawPanel: (row, widthPx) => drawPanel(cluster, row, widthPx),
       drawLegend: (panels) =>

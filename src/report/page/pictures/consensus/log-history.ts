@@ -26,7 +26,7 @@ const MAX_NAMES = 3;
 const MAX_SCRIPTED_OPERATIONS = 16;
 
 /** The first time that any server considered an index committed. */
-export interface Commit {
+interface Commit {
   readonly index: number;
   readonly entry: string;
   readonly row: number;
@@ -36,7 +36,7 @@ export interface Commit {
 }
 
 /** A committed entry that a later leader lacks, or that another entry has replaced. */
-export interface Loss {
+interface Loss {
   readonly commit: Commit;
   readonly row: number;
   readonly node: number;

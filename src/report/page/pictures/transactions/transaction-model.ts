@@ -33,7 +33,7 @@ export class TransactionModel {
   readonly commitsUs: readonly number[];
   readonly auditsUs: readonly number[];
   readonly tornAuditsUs: readonly number[];
-  /** What the violation or the claim is about. It is shown at all times. */
+  /** The transactions of the violation or the claim. They are shown at all times. */
   readonly subjects: readonly Transaction[];
   readonly subjectId: string | undefined;
   /** The requests that the first fault or a key event is about. */
