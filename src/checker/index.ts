@@ -41,6 +41,7 @@ export {
   formatReason,
   phrase,
   renderViolation,
+  splitAnomaly,
   toFact,
   type Anomaly,
   type Fact,

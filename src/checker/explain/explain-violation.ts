@@ -4,7 +4,14 @@
 // lost update, ...), reasons.ts lists the facts that prove it, and this file assembles the text.
 
 import { canonicalJson, formatKey, type History, type Operation } from '../../history/index.ts';
-import { anomaly, because, fact, type Anomaly, type Fact } from '../verdict/fact.ts';
+import {
+  anomaly,
+  because,
+  fact,
+  type Anomaly,
+  type Fact,
+  type FactOrText,
+} from '../verdict/fact.ts';
 import { formatExplanation } from '../verdict/explanation-text.ts';
 import type { Specification } from '../models/specification.ts';
 import { classifyViolation } from './core-anomaly.ts';
@@ -152,12 +159,14 @@ function describeMinimality(
 }
 
 /** Formats the possible counter values as `1, 2 or 3` or `between 1 and 90`. */
-const formatCounts = ({ counts, between }: PossibleCounts): string =>
+const formatCounts = ({ counts, between }: PossibleCounts): FactOrText =>
   between === undefined
-    ? joinNames(counts.map(String))
+    ? counts.length < 2
+      ? counts.join()
+      : fact`${counts.slice(0, -1).map(String)} or ${String(counts.at(-1))}`
     : between[0] === between[1]
       ? String(between[0])
-      : `between ${between[0]} and ${between[1]}`;
+      : fact`between ${between[0]} and ${between[1]}`;
 
 function describeWrongCount(read: Operation, possible: PossibleCounts): Anomaly {
   const where = read.key === undefined ? '' : ` ${formatKey(read.key)}`;

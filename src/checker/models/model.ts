@@ -3,6 +3,7 @@
 // specification.ts validates user-defined models as they run. specialize-log.ts and
 // kv-store.ts shrink the search by merging states that no read can distinguish.
 
+import type { Fact } from '../verdict/fact.ts';
 import type { Dialect } from '../../history/index.ts';
 
 /** The outcome of an operation, as it affects the object. */
@@ -111,6 +112,8 @@ export interface Model<S = unknown> {
    * `withdrew 50`. Defaults to the recorded values.
    */
   describeCall?(call: Call): string;
+  /** `describeCall` as data, for built-in models whose texts are translated. @internal */
+  createCallFact?(call: Call): Fact;
   /** Describes a state for explanations: `a balance of 30`. Defaults to JSON. */
   describeState?(state: S): string;
 }

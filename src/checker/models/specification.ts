@@ -1,3 +1,4 @@
+import { fact, type FactOrText } from '../verdict/fact.ts';
 import { canonicalJson, formatRequest, type Dialect } from '../../history/index.ts';
 import { visible } from '../../util/index.ts';
 import { CheckError } from '../check-error.ts';
@@ -207,7 +208,9 @@ export class Specification implements Model {
   }
 
   /** Describes a client's call and its result, using `describeCall` if the specification has it. */
-  formatClientCall(client: string, call: Call): string {
+  formatClientCall(client: string, call: Call): FactOrText {
+    const action = this.#model.createCallFact?.(call);
+    if (action !== undefined) return fact`${client} ${action}`;
     const description = this.#invoke(
       'describeCall',
       () => this.#model.describeCall?.(this.#watch(call)),

@@ -1,4 +1,4 @@
-import { factText, type Fact } from '../../util/index.ts';
+import { fact, factText, phrase, type Fact } from '../../util/index.ts';
 
 export {
   fact,
@@ -48,8 +48,19 @@ const TITLES: ReadonlyMap<string, string> = new Map([
  * fact`${client} read 1.`)
  */
 export function anomaly(kind: string, { template, parameters }: Fact): Anomaly {
-  const title = TITLES.get(kind) ?? `${kind.charAt(0).toUpperCase()}${kind.slice(1)}`;
-  return { kind, template: `${title}: ${template}`, parameters };
+  return { kind, template: `${getTitle(kind)}: ${template}`, parameters };
+}
+
+/** Separates the title that {@link anomaly} added from the message. Other facts are unchanged. */
+export function splitAnomaly(message: Fact): Fact {
+  const { kind = '', template, parameters } = message;
+  const title = getTitle(kind);
+  if (kind === '' || !template.startsWith(`${title}: `)) return message;
+  return fact`${phrase(title)}: ${{ template: template.slice(title.length + 2), parameters }}`;
+}
+
+export function getTitle(kind: string): string {
+  return TITLES.get(kind) ?? `${kind.charAt(0).toUpperCase()}${kind.slice(1)}`;
 }
 
 /** An anomaly and its reasons, both as structured data and as text. */

@@ -52,6 +52,12 @@ export function formatRequest(request: Request, maxLength = Infinity): string {
 export function describeRequest(request: Request, maxLength = Infinity): Fact {
   const parts = formatArguments(request, maxLength).map((part) => visible(part));
   if (request.f === 'write' && parts.length === 2) return fact`write ${parts[0]!} ${parts[1]!}`;
+  const { amount, to, price } = Object(request.input) as Readonly<Record<string, unknown>>;
+  // The English shows the argument as JSON. A translation can name its fields.
+  if (request.f === 'transfer' && parts[1] === `{"amount":${String(amount)},"to":"${String(to)}"}`)
+    return fact`transfer ${parts[0]!} {"amount":${String(amount)},"to":"${String(to)}"}`;
+  if (request.f === 'order' && parts[1] === `{"price":${String(price)}}`)
+    return fact`order ${parts[0]!} {"price":${String(price)}}`;
   const name = phrase(visible(request.f));
   return parts.length === 0 ? name : fact`${name} ${parts.join(' ')}`;
 }

@@ -193,6 +193,7 @@ function collectMetrics({ figures, scenario }: RunResult): MetricData[] {
     name: metric.name,
     value: formatMetric(metric),
     sentence: table.find(({ name }) => name === metric.name)?.sentence ?? '',
+    facts: table.find(({ name }) => name === metric.name)?.facts,
     isRequired: Object.hasOwn(scenario.required.figures, metric.name),
   }));
 }

@@ -281,6 +281,7 @@ export interface MetricData {
   /** The formatted value, including its unit. */
   readonly value: string;
   readonly sentence: string;
+  readonly facts?: { readonly name: Fact; readonly sentence: Fact } | undefined;
   /** Whether the scenario's `require:` has a bound for it. */
   readonly isRequired: boolean;
 }

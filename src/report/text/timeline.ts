@@ -1,3 +1,4 @@
+import { factText } from '../../util/index.ts';
 import { formatQuorumCore, type RunResult } from '../../scenario/index.ts';
 import { Kind, type Fault, type FaultBegun, type Trace, type TraceRow } from '../../sim/index.ts';
 import { describeFault, describeStartedFault } from './describe-fault.ts';
@@ -37,7 +38,7 @@ export function* formatTimeline(
   const healed =
     result.core === null
       ? 'all faults are healed'
-      : `healed: ${formatQuorumCore(result.core, result.scenario.servers)}`;
+      : `healed: ${factText(formatQuorumCore(result.core, result.scenario.servers))}`;
   for (const fault of result.scenario.faults)
     yield* wrapAfterLabel('  planned     ', describeFault(fault), width);
   const folded = findFoldedRows(result.trace, maxConsecutive);

@@ -355,9 +355,9 @@ function checkRequirements(world: World, history: History): CheckResult | null {
   if (first === undefined) return { verdict: 'holds' };
   // If it is declared, `require` states correct behaviour instead of describing the original run.
   if (world.scenario.isEdited === true && world.scenario.declared[EXPECTATIONS_MET] === undefined)
-    return skip(`the edited run differs from the original: ${first.replace(/\.$/, '')}`);
-  const [wrong, ...others] = [first, ...rest].map((line) => fact`${line}`);
-  return { verdict: 'violated', ...renderViolation({ kind: EXPECTATIONS_MET, ...wrong! }, others) };
+    return skip(`the edited run differs from the original: ${factText(first).replace(/\.$/, '')}`);
+
+  return { verdict: 'violated', ...renderViolation({ kind: EXPECTATIONS_MET, ...first }, rest) };
 }
 
 /** Returns the reason why an invariant was skipped in this run, or null if it was checked. */

@@ -1,3 +1,5 @@
+import { fact } from '../../util/index.ts';
+import { nameMetric } from './name-metric.ts';
 import type { Figure, FigureDefinition } from '../../protocols/index.ts';
 import { countOutcomes, findMaxLatencyUs, listClientRequests } from './request.ts';
 import { computeSuccessPercent } from './store-metrics.ts';
@@ -7,9 +9,11 @@ import type { StoreRun } from './store-run.ts';
 
 export function defineKeyAvailability(key: string): FigureDefinition {
   return {
-    name: `${key}-availability`,
+    ...nameMetric(
+      fact`${key}-availability`,
+      fact`percentage of the requests for ${key} that succeeded`,
+    ),
     unit: 'percent',
-    sentence: `percentage of the requests for ${key} that succeeded`,
     needs: `a request for ${key} during the fault phase`,
     better: 'high',
   };

@@ -1,3 +1,5 @@
+import { fact } from '../../util/index.ts';
+import { nameMetric } from './name-metric.ts';
 import type { Figure, FigureDefinition } from '../../protocols/index.ts';
 import type { NodeId, Simulation, Station } from '../../sim/index.ts';
 
@@ -12,9 +14,11 @@ const UTILIZATION_MAX: FigureDefinition = {
 
 function defineRequests(server: string): FigureDefinition {
   return {
-    name: `${server}-requests`,
+    ...nameMetric(
+      fact`${server}-requests`,
+      fact`requests that reached ${server}, including those that it rejected`,
+    ),
     unit: 'count',
-    sentence: `requests that reached ${server}, including those that it rejected`,
     needs: `a capacity for ${server}`,
     better: 'neither',
   };
@@ -22,9 +26,11 @@ function defineRequests(server: string): FigureDefinition {
 
 function defineUtilization(server: string): FigureDefinition {
   return {
-    name: `${server}-utilization`,
+    ...nameMetric(
+      fact`${server}-utilization`,
+      fact`average percentage of the slots of ${server} that were in use`,
+    ),
     unit: 'percent',
-    sentence: `average percentage of the slots of ${server} that were in use`,
     needs: `a capacity for ${server}`,
   };
 }

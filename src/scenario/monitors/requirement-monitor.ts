@@ -9,7 +9,7 @@ import {
   KeyEventLog,
   type KeyEvent,
 } from './key-events.ts';
-import { displayName, fact, factText, type Fact } from '../../util/index.ts';
+import { displayName, fact, factText, phrase, type Fact } from '../../util/index.ts';
 import type {
   RequiredEvent,
   RequiredMetric,
@@ -164,7 +164,7 @@ export class RequirementMonitor {
   }
 
   /** Returns one message for each unmet requirement. `measured` has the run's metrics. */
-  listUnmet(measured: readonly Figure[]): string[] {
+  listUnmet(measured: readonly Figure[]): Fact[] {
     const { outcomes, events, states, figures } = this.#required;
     return [
       ...Object.entries(outcomes).flatMap(([id, required]) =>
@@ -176,7 +176,7 @@ export class RequirementMonitor {
         return state.startsWith(required)
           ? []
           : [
-              `expected the state of ${server} to start with "${required}" at the end of the fault phase, but it was "${state}".`,
+              fact`expected the state of ${server} to start with "${required}" at the end of the fault phase, but it was "${state}".`,
             ];
       }),
       ...measured.flatMap((metric) => {
@@ -192,7 +192,7 @@ export function listUnmeasured(
   { figures }: Requirements,
   measured: readonly Figure[],
   table: readonly FigureDefinition[],
-): string[] {
+): Fact[] {
   return Object.entries(figures).flatMap(([name, { atLeast, atMost }]) => {
     const isBound = atLeast > 0 || atMost < Infinity;
     if (!isBound || measured.some((metric) => metric.name === name)) return [];
@@ -200,24 +200,20 @@ export function listUnmeasured(
     const needs = table.find((metric) => metric.name === name)?.needs;
     return needs === undefined
       ? []
-      : [`${displayName(name)} could not be measured in this run: it needs ${needs}.`];
+      : [fact`${phrase(displayName(name))} could not be measured in this run: it needs ${needs}.`];
   });
 }
 
-function checkOutcome(
-  id: string,
-  required: RequiredOutcome,
-  outcome: Outcome | undefined,
-): string[] {
+function checkOutcome(id: string, required: RequiredOutcome, outcome: Outcome | undefined): Fact[] {
   const type = outcome?.type ?? 'unanswered';
   const valueText = outcome?.value === undefined ? '' : ` (${JSON.stringify(outcome.value)})`;
   if (type !== required.type)
     return [
-      `expected the outcome of ${id} to be ${required.type}, but it was ${type}${valueText}.`,
+      fact`expected the outcome of ${id} to be ${phrase(required.type)}, but it was ${phrase(type)}${valueText}.`,
     ];
   if (!('answer' in required) || isSameValue(outcome?.value, required.answer)) return [];
   return [
-    `expected ${id} to return ${JSON.stringify(required.answer)}, but it returned ${outcome?.value === undefined ? 'no value' : JSON.stringify(outcome.value)}.`,
+    fact`expected ${id} to return ${JSON.stringify(required.answer)}, but it returned ${outcome?.value === undefined ? fact`no value` : JSON.stringify(outcome.value)}.`,
   ];
 }
 
@@ -229,20 +225,22 @@ function isEmpty(record: Readonly<Record<string, unknown>>): boolean {
   return Object.keys(record).length === 0;
 }
 
-function checkMetric(metric: Figure, required: RequiredMetric): string[] {
+function checkMetric(metric: Figure, required: RequiredMetric): Fact[] {
   const { atLeast, atMost, isTime, isPercent } = required;
   const unit = isTime ? 'us' : isPercent ? 'percent' : metric.unit;
   const { name, value } = metric;
   if (unit !== metric.unit)
     return [
-      `${displayName(name)} is not a ${unit === 'us' ? 'duration' : 'percentage'} (it was ${formatMetric(metric)}): write its bound in the same unit.`,
+      fact`${phrase(displayName(name))} is not a ${unit === 'us' ? fact`duration` : fact`percentage`} (it was ${formatMetric(metric)}): write its bound in the same unit.`,
     ];
   if (value >= atLeast && value <= atMost) return [];
   const bound =
     value < atLeast
-      ? `at least ${formatMetric({ ...metric, value: atLeast })}`
-      : `at most ${formatMetric({ ...metric, value: atMost })}`;
-  return [`expected ${displayName(name)} to be ${bound}, but it was ${formatMetric(metric)}.`];
+      ? fact`at least ${formatMetric({ ...metric, value: atLeast })}`
+      : fact`at most ${formatMetric({ ...metric, value: atMost })}`;
+  return [
+    fact`expected ${phrase(displayName(name))} to be ${bound}, but it was ${formatMetric(metric)}.`,
+  ];
 }
 
 /** Compares two values structurally. Undefined (no value) differs from null. */
@@ -250,14 +248,14 @@ function isSameValue(a: unknown, b: unknown): boolean {
   return (a === undefined) === (b === undefined) && canonicalJson(a) === canonicalJson(b);
 }
 
-function checkEventCount(event: RequiredEvent, count: number): string[] {
+function checkEventCount(event: RequiredEvent, count: number): Fact[] {
   if (count >= event.atLeast && count <= event.atMost) return [];
   const { atLeast, atMost } = event;
   const expected =
     atLeast === atMost
-      ? `${atLeast} times`
+      ? fact`${atLeast} times`
       : count < atLeast
-        ? `at least ${atLeast} times`
-        : `at most ${atMost} times`;
-  return [`expected ${event.text} to occur ${expected}, but it occurred ${count} times.`];
+        ? fact`at least ${atLeast} times`
+        : fact`at most ${atMost} times`;
+  return [fact`expected ${event.text} to occur ${expected}, but it occurred ${count} times.`];
 }

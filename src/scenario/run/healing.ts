@@ -1,3 +1,4 @@
+import { fact, phrase, type Fact } from '../../util/index.ts';
 import {
   RandomStream,
   type FaultAction,
@@ -89,11 +90,13 @@ const STATE_LABELS: Readonly<Record<LeftState, string>> = {
 };
 
 /** Formats a core: `n1, n3 and n4 (not healed: n2 isolated, n5 unchanged)`. */
-export function formatQuorumCore({ core, left }: QuorumCore, servers: readonly string[]): string {
+export function formatQuorumCore({ core, left }: QuorumCore, servers: readonly string[]): Fact {
   const outside = servers
     .filter((name) => !core.includes(name))
-    .map((name) => `${name} ${left[name] === undefined ? 'unchanged' : STATE_LABELS[left[name]]}`);
-  const healed =
-    core.length === 1 ? core[0]! : `${core.slice(0, -1).join(', ')} and ${core.at(-1)!}`;
-  return outside.length === 0 ? healed : `${healed} (not healed: ${outside.join(', ')})`;
+    .map(
+      (name) =>
+        fact`${name} ${phrase(left[name] === undefined ? 'unchanged' : STATE_LABELS[left[name]])}`,
+    );
+  const healed = core.length === 1 ? fact`${core}` : fact`${core.slice(0, -1)} and ${core.at(-1)!}`;
+  return outside.length === 0 ? healed : fact`${healed} (not healed: ${outside})`;
 }

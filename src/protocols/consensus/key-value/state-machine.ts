@@ -1,5 +1,5 @@
-import { formatRequest } from '../../../history/index.ts';
-import { hashFnv } from '../../../util/index.ts';
+import { describeRequest } from '../../../history/index.ts';
+import { hashFnv, type Fact, type FactOrText } from '../../../util/index.ts';
 import { applyOperation } from '../../kit/key-value.ts';
 
 /**
@@ -38,7 +38,7 @@ export interface StateMachine {
   save(): unknown[];
   restore(records: readonly unknown[]): void;
   /** Formats a command for display, for example `write x 7`. */
-  describe(command: unknown): string;
+  describe(command: unknown): FactOrText;
 }
 
 interface Session {
@@ -168,7 +168,7 @@ export class KeyValueMachine implements StateMachine {
     }
   }
 
-  describe(command: unknown): string {
+  describe(command: unknown): Fact {
     return describeCommand(command);
   }
 
@@ -235,9 +235,9 @@ export class KeyValueMachine implements StateMachine {
   }
 }
 
-export function describeCommand(command: unknown): string {
+export function describeCommand(command: unknown): Fact {
   const { f, key, value } = command as Command;
-  return formatRequest({ f, key, input: value });
+  return describeRequest({ f, key, input: value });
 }
 
 function sessionHash(id: number, sequence: number): number {

@@ -335,8 +335,9 @@ function toCommandId({ session, sequence }: Pick<Command, 'session' | 'sequence'
   return `${session} ${sequence}`;
 }
 
-function describe({ operation: { f, key, value } }: WitnessedOperation): string {
-  return `"${[f, key, value === undefined ? '' : JSON.stringify(value)].join(' ').trim()}"`;
+function describe({ operation: { f, key, value } }: WitnessedOperation): Fact {
+  const rest = ` ${key ?? ''} ${value === undefined ? '' : JSON.stringify(value)}`.trimEnd();
+  return fact`"${phrase(f)}${rest}"`;
 }
 
 function same(a: unknown, b: unknown): boolean {

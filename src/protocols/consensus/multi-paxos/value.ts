@@ -1,3 +1,4 @@
+import { factText } from '../../../util/index.ts';
 import { describeCommand, type Command } from '../key-value/index.ts';
 
 /** A value that can be chosen for a slot. It is immutable and shared by reference. */
@@ -20,7 +21,7 @@ export interface Proposal {
 }
 
 export function formatValue({ command }: Value): string {
-  return command === null ? 'no-op' : describeCommand(command);
+  return command === null ? 'no-op' : factText(describeCommand(command));
 }
 
 /** Compares by content, because a value may have been copied. */

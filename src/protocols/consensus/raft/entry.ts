@@ -1,3 +1,4 @@
+import { toFact, fact, type Fact, type FactOrText } from '../../../util/index.ts';
 import type { Membership } from './membership.ts';
 
 /** A log entry. It is immutable and shared by reference between all logs and disks. */
@@ -34,7 +35,7 @@ function sameContent(a: unknown, b: unknown): boolean {
 }
 
 /** Formats an entry as `no-op`, `membership`, or the result of `describe` for its command. */
-export function describeEntry(entry: Entry, describe: (command: unknown) => string): string {
-  if (entry.membership !== null) return 'membership';
-  return entry.command === null ? 'no-op' : describe(entry.command);
+export function describeEntry(entry: Entry, describe: (command: unknown) => FactOrText): Fact {
+  if (entry.membership !== null) return fact`membership`;
+  return entry.command === null ? fact`no-op` : toFact(describe(entry.command));
 }

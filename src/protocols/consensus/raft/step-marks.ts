@@ -172,7 +172,7 @@ export class StepMarks {
     const { index, term, membership } = entry;
     if (membership === null) {
       const content = describeEntry(entry, (command) => this.#raft.machine.describe(command));
-      return fact`index ${index} (term ${term}, ${entry.command === null ? phrase(content) : content})`;
+      return fact`index ${index} (term ${term}, ${content})`;
     }
     const { voters, outgoing, learners } = membership;
     const groups = [

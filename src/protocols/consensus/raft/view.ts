@@ -1,5 +1,5 @@
 import type { NodeProgram } from '../../../sim/index.ts';
-import { getOrCreate } from '../../../util/index.ts';
+import { getOrCreate, factText } from '../../../util/index.ts';
 import { addValueFields, type StateMachine } from '../key-value/index.ts';
 import {
   COMMIT_FIELD,
@@ -75,7 +75,7 @@ function formatEntry(entry: Entry, machine: StateMachine): string {
   return getOrCreate(
     entryTexts,
     entry,
-    () => `${entry.term} ${describeEntry(entry, (command) => machine.describe(command))}`,
+    () => `${entry.term} ${factText(describeEntry(entry, (command) => machine.describe(command)))}`,
   );
 }
 

@@ -1,3 +1,4 @@
+import type { Fact } from '../../../util/index.ts';
 import type { NodeId } from '../../../sim/index.ts';
 
 /**
@@ -44,6 +45,8 @@ export interface Figure {
 export interface FigureDefinition extends Pick<Figure, 'name' | 'unit'> {
   /** The measured quantity, as a lowercase phrase. */
   readonly sentence: string;
+  /** `name` and `sentence` as data, if they contain the name of a node or a key. @internal */
+  readonly facts?: { readonly name: Fact; readonly sentence: Fact };
   /** The precondition for the metric to have a value. Completes the phrase "it needs ...". */
   readonly needs?: string;
   /** The direction in which values improve. @defaultValue Lower values are better. */

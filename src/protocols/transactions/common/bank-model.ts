@@ -1,5 +1,5 @@
 import { type Call, type Model, trustModel } from '../../../checker/index.ts';
-import { compareText } from '../../../util/index.ts';
+import { compareText, visible, fact, type Fact } from '../../../util/index.ts';
 import { auditedAccounts, type Change, initialAmount, toRowChanges, withFee } from './bank.ts';
 
 /** The settings that determine what the bank's clients may see. */
@@ -40,7 +40,7 @@ export const bankModel: Model = trustModel<BankState>({
   isTotal: (call) => !isQuery(call),
   commutes: (call) => !isQuery(call),
   observes: isQuery,
-  describeCall,
+  createCallFact,
   describeState(state) {
     const changed = Object.keys(state.deltas).map((name) => `${name} = ${getBalance(state, name)}`);
     return changed.length === 0 ? 'the initial balances' : `{ ${changed.join(', ')} }`;
@@ -91,15 +91,15 @@ function applyChanges(state: BankState, changes: readonly Change[]): BankState {
   return { ...state, deltas: Object.fromEntries(entries) };
 }
 
-function describeCall(call: Call): string {
+function createCallFact(call: Call): Fact {
   const account = getAccount(call);
   if (isQuery(call)) {
     const balances = listBalances(call).map(([name, balance]) => `${name} = ${balance}`);
     const shown = balances.length > 0 ? balances : auditedAccounts(account, call.input);
-    return `read ${shown.join(', ')}`;
+    return fact`read ${visible(shown.join(', '))}`;
   }
   const { to, amount, price } = call.input as { to: string; amount: number; price: number };
   return call.f === 'order'
-    ? `placed an order for ${account} at a price of ${price}`
-    : `transferred ${amount} from ${account} to ${to}`;
+    ? fact`placed an order for ${visible(account)} at a price of ${price}`
+    : fact`transferred ${amount} from ${visible(account)} to ${visible(to)}`;
 }

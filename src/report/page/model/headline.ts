@@ -1,3 +1,4 @@
+import { t, translate } from '../texts/translate.ts';
 import { capitalizeUnlessName, displayName } from '../../../util/index.ts';
 import type { PropertyData, RunHead } from '../../html/report-data.ts';
 import { formatVerdict } from '../../text/verdict-text.ts';
@@ -41,7 +42,10 @@ export function buildHeadline(head: RunHead): Headline {
     return { status: 'shown', sign: '✗', badge: 'expected failure', summary: message };
   const excused = head.properties.find((property) => property.excused);
   if (excused !== undefined) {
-    const summary = `${displayName(excused.name)} was violated and excused: ${excused.notJudged!}.`;
+    const summary = t('{property} was violated and excused: {reason}.', {
+      property: translate(displayName(excused.name)),
+      reason: translate(excused.notJudged!),
+    });
     return { status: 'holds', sign: '✓', badge: 'excused', summary };
   }
   return { status: 'holds', sign: '✓', badge: 'passed', summary: describePassingRun(head) };
@@ -49,7 +53,9 @@ export function buildHeadline(head: RunHead): Headline {
 
 function describeResult(reported: PropertyData, head: RunHead): string {
   if (reported.declared === 'violated' && reported.verdict === 'holds')
-    return `${displayName(reported.name)} was expected to fail, but passed in this run.`;
+    return t('{property} was expected to fail, but passed in this run.', {
+      property: translate(displayName(reported.name)),
+    });
   const text = reported.sentence.trim();
   if (text === '') return `${displayName(reported.name)}: ${formatVerdict(reported.verdict)}.`;
   return capitalizeUnlessName(text, [

@@ -1,6 +1,5 @@
 // The Chinese text for each English one. Both have the same `{placeholders}`.
 
-import type { Texts } from './translator.ts';
 import { ANOMALIES } from './zh/anomalies.ts';
 import { CONSENSUS } from './zh/consensus.ts';
 import { CONSENSUS_MARKS } from './zh/consensus-marks.ts';
@@ -22,11 +21,9 @@ import { TRANSACTIONS } from './zh/transactions.ts';
 import { TRANSACTION_MARKS } from './zh/transaction-marks.ts';
 import { VIOLATIONS } from './zh/violations.ts';
 
-/** The texts that the page formats itself. */
-export const PAGE_TEXTS: readonly Texts[] = [CONTROLS, LESSONS];
-
-/** These keys are also matched against the sentences of the simulator. */
-export const RUN_TEXTS: readonly Texts[] = [
+export const CATALOGUE: readonly Readonly<Record<string, string>>[] = [
+  CONTROLS,
+  LESSONS,
   CONSENSUS,
   HISTORIES,
   LOAD,

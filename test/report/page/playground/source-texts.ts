@@ -5,16 +5,17 @@ import { join } from 'node:path';
 
 import ts from 'typescript';
 
-import { anomaly } from '../../../../src/checker/verdict/fact.ts';
+import { getTitle } from '../../../../src/checker/verdict/fact.ts';
 import { PROTOCOLS } from '../../../../src/scenario/model/registry.ts';
 import { formatMark } from '../../../../src/scenario/monitors/key-events.ts';
-import { displayName, phrase, type Fact } from '../../../../src/util/index.ts';
+import { displayName, type Fact } from '../../../../src/util/index.ts';
 
 const SOURCE = join(import.meta.dirname, '../../../../src');
 /** Every template in these files needs a translation. The playground runs no services or adapters. */
 const SHOWN = [
   /^(?:protocols|redis|report\/page|report\/past)\//,
   /^sim\/faults\/kinds\/(?!clusters|connections|mocks|sockets)/,
+  /^scenario\/metrics\//,
   /^history\/formats\/operation-text/,
   /^report\/text\/(?:describe-fault|key-events)/,
   /^scenario\/monitors\/(?:key-events|requirement-monitor|quorum-monitor)/,
@@ -26,6 +27,24 @@ const SHOWN = [
 const SEARCHED =
   /^(?:checker|history|protocols|redis|report|scenario(?!\/services)|search|sim|util)\//;
 
+/** Labels that the source composes from the name of an operation, a role or an outcome. */
+const COMPOSED_LABELS = [
+  ...['write', 'cas', 'append'].map((f) => `Read of a failed ${f}`),
+  ...['read', 'audit'].map((f) => `Impossible ${f}`),
+  ...['primary', 'replica'].map((role) => `${role} with locks`),
+  ...['commit', 'abort'].flatMap((outcome) =>
+    ['decided', 'resolved', 'heuristic'].map((word) => `${word} ${outcome}`),
+  ),
+  ...['confirm', 'cancel'].map((outcome) => `decided ${outcome}`),
+  ...['completed', 'compensated'].map((outcome) => `ended ${outcome}`),
+  ...['Confirm', 'Cancel'].map((type) => `no response to ${type}`),
+  ...['no redelivery is left', 'rejected by the consumer'].map((why) => `dead letter, ${why}`),
+  ...[1, 2, 3, 4].map((step) => `step ${step} failed`),
+  ...Object.values(PROTOCOLS).flatMap(({ marks }) =>
+    marks.map((mark) => mark.replaceAll('-', ' ')),
+  ),
+];
+
 export interface SourceTexts {
   /** The texts that need a translation, each with its origin. */
   readonly required: ReadonlyMap<string, string>;
@@ -35,7 +54,7 @@ export interface SourceTexts {
 
 export function findSourceTexts(): SourceTexts {
   const required = new Map<string, string>();
-  const known = new Set<string>();
+  const known = new Set(COMPOSED_LABELS);
   for (const path of readdirSync(SOURCE, { recursive: true, encoding: 'utf8' }).sort()) {
     const file = path.replaceAll('\\', '/');
     if (!file.endsWith('.ts') || !SEARCHED.test(file) || file.includes('/zh/')) continue;
@@ -56,7 +75,10 @@ export function findSourceTexts(): SourceTexts {
     );
   }
   for (const [text, origin] of listProtocolTexts()) required.set(text, origin);
-  return { required, known: new Set([...known, ...required.keys()]) };
+  return {
+    required,
+    known: new Set([...known, ...[...known].map(displayName), ...required.keys()]),
+  };
 }
 
 function isCallOf(node: ts.Node, ...names: string[]): node is ts.CallExpression {
@@ -70,6 +92,11 @@ function isCallOf(node: ts.Node, ...names: string[]): node is ts.CallExpression 
 function readText(node: ts.Node): string | undefined {
   const { parent } = node;
   if (ts.isStringLiteralLike(node)) {
+    if (
+      isCallOf(parent, 'anomaly') ||
+      (ts.isConditionalExpression(parent) && isCallOf(parent.parent, 'anomaly'))
+    )
+      return getTitle(node.text);
     const isError = ts.isPropertyAssignment(parent) && parent.name.getText() === 'error';
     return (isError && node.text.includes(' ')) || isCallOf(parent, 't', 'phrase')
       ? node.text
@@ -78,15 +105,10 @@ function readText(node: ts.Node): string | undefined {
   if (!ts.isTaggedTemplateExpression(node) || !['fact', 'say'].includes(node.tag.getText()))
     return undefined;
   const { template } = node;
-  const text = ts.isTemplateExpression(template)
+  return ts.isTemplateExpression(template)
     ? template.head.text +
-      template.templateSpans.map(({ literal }, index) => `{${index}}${literal.text}`).join('')
+        template.templateSpans.map(({ literal }, index) => `{${index}}${literal.text}`).join('')
     : template.text;
-  const call = ts.isConditionalExpression(parent) ? parent.parent : parent;
-  const kind = isCallOf(call, 'anomaly') ? call.arguments[0]! : undefined;
-  return kind !== undefined && ts.isStringLiteral(kind)
-    ? anomaly(kind.text, phrase(text)).template
-    : text;
 }
 
 function* listProtocolTexts(): Generator<readonly [text: string, origin: string]> {

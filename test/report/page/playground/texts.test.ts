@@ -1,24 +1,24 @@
-import { factText } from '../../../../src/util/index.ts';
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
-
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
+import { anomaly } from '../../../../src/checker/verdict/fact.ts';
 import { collectPlayground } from '../../../../src/cli/report/playground-data.ts';
+import { describeCompletion } from '../../../../src/history/index.ts';
 import { listStarters } from '../../../../src/report/page/playground/lesson/starters.ts';
 import { SWITCHES } from '../../../../src/report/page/playground/settings.ts';
-import { PAGE_TEXTS, RUN_TEXTS } from '../../../../src/report/page/texts/catalogue.ts';
-import { setLanguage, translate } from '../../../../src/report/page/texts/translate.ts';
-import { PLACEHOLDER } from '../../../../src/report/page/texts/translator.ts';
-import { PROTOCOLS } from '../../../../src/scenario/model/registry.ts';
-import { formatMark } from '../../../../src/scenario/monitors/key-events.ts';
+import { CATALOGUE } from '../../../../src/report/page/texts/catalogue.ts';
+import {
+  PLACEHOLDER,
+  setLanguage,
+  translate,
+} from '../../../../src/report/page/texts/translate.ts';
+import { fact, phrase } from '../../../../src/util/index.ts';
 import { listEnglishWords } from './english-words.ts';
+import { findSourceTexts } from './source-texts.ts';
 
-const PAGE = join(import.meta.dirname, '../../../../src/report/page');
-const ENTRIES = [...PAGE_TEXTS, ...RUN_TEXTS].flatMap((part) => Object.entries(part));
+const ENTRIES = CATALOGUE.flatMap((part) => Object.entries(part));
 const KEYS = ENTRIES.map(([english]) => english);
-/** The fields of marks that hold words. Any other field gets a number. */
-const WORD_FIELDS = { outcome: 'commit', reason: 'B was never reached', via: 'call' };
+const PLAYGROUND = collectPlayground([]);
+const { required, known } = findSourceTexts();
 
 beforeAll(() => setLanguage('zh'));
 afterAll(() => setLanguage('en'));
@@ -30,14 +30,16 @@ function listUntranslated(texts: readonly string[]): string[] {
 }
 
 describe('the Chinese catalogue', () => {
-  it('has every literal that the page passes to t()', () => {
-    const literals = readdirSync(PAGE, { recursive: true, encoding: 'utf8' })
-      .filter((file) => file.endsWith('.ts'))
-      .map((file) => readFileSync(join(PAGE, file), 'utf8'))
-      .flatMap((source) => [...source.matchAll(/\bt\(\s*(['"`])((?:\\.|[^\\])*?)\1/g)])
-      .map((match) => match[2]!.replaceAll(/\\(.)/g, '$1'));
-    expect(literals).toContain('Next');
-    expect(literals.filter((literal) => !KEYS.includes(literal))).toEqual([]);
+  it('has every text of the source', () => {
+    expect([...required.keys()]).toEqual(
+      expect.arrayContaining(['Next', 'pause {0}', 'Stale read', 'becomes leader in term {0}']),
+    );
+    expect([...required].filter(([text]) => !KEYS.includes(text))).toEqual([]);
+  });
+
+  it('has no unused text', () => {
+    const titles = new Set(PLAYGROUND.scenarios.map(({ title }) => title));
+    expect(KEYS.filter((key) => !known.has(key) && !titles.has(key))).toEqual([]);
   });
 
   it('has each key once', () => {
@@ -49,18 +51,8 @@ describe('the Chinese catalogue', () => {
     expect(ENTRIES.filter(([english, chinese]) => list(english) !== list(chinese))).toEqual([]);
   });
 
-  it.each(Object.keys(PROTOCOLS))('has the marks of %s', (protocol) => {
-    const { markTexts = {} } = PROTOCOLS[protocol]!;
-    const sentences = Object.entries(markTexts).flatMap(([mark, [general, template = '']]) => {
-      const numbers = [...template.matchAll(PLACEHOLDER)].map(([, field]) => [field, 7]);
-      const detail = { ...Object.fromEntries(numbers), ...WORD_FIELDS };
-      return [`n1 never ${general}`, factText(formatMark('n1', mark, detail, {}, markTexts))];
-    });
-    expect(listUntranslated(sentences)).toEqual([]);
-  });
-
   it('has the titles of the lessons and starters', () => {
-    const { guides, scenarios } = collectPlayground([]);
+    const { guides, scenarios } = PLAYGROUND;
     const used = guides.en.flatMap(({ claims }) => claims).flatMap((claim) => claim.scenarios);
     const titles = [...used, ...listStarters().keys()].map(
       (wanted) => scenarios.find(({ name }) => name.endsWith(`/${wanted}`))!.title,
@@ -75,29 +67,43 @@ describe('the Chinese catalogue', () => {
 });
 
 describe('translate', () => {
-  it.each([
-    ['leader becomes leader in term 2', 'leader 成为任期 2 的领导者'],
-    ['c1 write holder "no leader": ok', 'c1 写 holder = "no leader"：成功'],
-    ['c1 write x "你 好 {key}": ok', 'c1 写 x = "你 好 {key}"：成功'],
-    ['c1 increment x: failed (lock lost)', 'c1 递增 x：失败（锁已丢失）'],
-    ['No node becomes leader.', '没有任何节点成为领导者。'],
-    ['Gateway restarts', 'Gateway 重启'],
-  ])('translates the prose of %s, and nothing else', (english, chinese) => {
-    expect(translate(english)).toBe(chinese);
-  });
+  const write = { f: 'write', key: 'holder', status: 'ok' } as const;
+  const failed = { f: 'increment', key: 'x', status: 'fail' } as const;
 
   it.each([
-    '',
-    'constructor',
-    'Confirm',
-    'Raft in action',
-    'c1 increment x: failed (gremlins)',
-    'My own server restarts',
-    `n1 ${'commits index 1, and with it index 2; log terms 1 and '.repeat(35)}?`,
-    'no node '.repeat(240),
-  ])('leaves the unknown sentence %# as it is', (english) => {
-    expect(translate(english)).toBe(english);
+    ['leader 成为任期 2 的领导者', fact`${'leader'} ${fact`becomes leader in term ${2}`}`],
+    [
+      'c1 写 holder = "no leader"：成功',
+      describeCompletion('c1', { ...write, input: 'no leader' }),
+    ],
+    [
+      'c1 写 holder = "你 好 {0}"：成功',
+      describeCompletion('c1', { ...write, input: '你 好 {0}' }),
+    ],
+    ['c1 递增 x：失败（锁已丢失）', describeCompletion('c1', { ...failed, error: 'lock lost' })],
+    ['c1 递增 x：失败（bad {0}）', describeCompletion('c1', { ...failed, error: 'bad {0}' })],
+    [
+      'c1 从 x 向 y 转账 3：成功',
+      describeCompletion('c1', {
+        f: 'transfer',
+        key: 'x',
+        input: { to: 'y', amount: 3 },
+        status: 'ok',
+      }),
+    ],
+    ['暂停 n1、n2', fact`pause ${['n1', 'n2']}`],
+    ['暂停领导者', fact`pause ${phrase('leader')}`],
+    ['过期读：c1 取出 1', anomaly('stale read', fact`${'c1'} removed ${1}`)],
+  ])('translates the templates of %s, and no value', (chinese, text) => {
+    expect(translate(text)).toBe(chinese);
   });
+
+  it.each(['', 'constructor', 'Confirm', 'n1 becomes leader in term 2'])(
+    'leaves the string "%s" as it is',
+    (english) => {
+      expect(translate(english)).toBe(english);
+    },
+  );
 });
 
 it('finds the English words in a Chinese text', () => {

@@ -1,5 +1,5 @@
 import type { NodeId } from '../../../../sim/index.ts';
-import { fact, phrase, type FactOrText } from '../../../../checker/index.ts';
+import { fact, type FactOrText } from '../../../../checker/index.ts';
 import { createViolation } from '../../../kit/violations.ts';
 import { describeCommand } from '../../key-value/index.ts';
 import type { ReportViolation } from '../../../kit/protocol.ts';
@@ -12,14 +12,14 @@ import { describeEntry, type Entry } from '../entry.ts';
 export class ViolationReporter {
   readonly #report: ReportViolation;
   readonly #nameOf: (id: NodeId) => string;
-  readonly #describe: (command: unknown) => string;
+  readonly #describe: (command: unknown) => FactOrText;
   readonly #reported = new Set<string>();
 
   /** `describe` formats a command for messages. */
   constructor(
     report: ReportViolation,
     nameOf: (id: NodeId) => string,
-    describe: (command: unknown) => string = describeCommand,
+    describe: (command: unknown) => FactOrText = describeCommand,
   ) {
     this.#report = report;
     this.#nameOf = nameOf;
@@ -28,8 +28,7 @@ export class ViolationReporter {
 
   /** Formats the content of an entry. */
   text(entry: Entry): FactOrText {
-    const text = describeEntry(entry, this.#describe);
-    return entry.command === null ? phrase(text) : text;
+    return describeEntry(entry, this.#describe);
   }
 
   name(id: NodeId): string;

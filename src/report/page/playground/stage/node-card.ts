@@ -1,4 +1,4 @@
-import { formatOutcome, formatRequest } from '../../../../history/index.ts';
+import { describeRequest, describeResult } from '../../../../history/index.ts';
 import type { LaneValue } from '../../../../protocols/index.ts';
 import { isMapping } from '../../../../util/index.ts';
 import type { Fields } from '../../../html/state-delta.ts';
@@ -7,7 +7,7 @@ import { STATE_STYLES } from '../../draw/state-styles.ts';
 import { BALANCE_FIELDS, listReservations, readBalances } from '../../model/balances.ts';
 import { extractLog, type NodeLog } from '../../model/logs.ts';
 import type { RunModel } from '../../model/run-model.ts';
-import { translate } from '../../texts/translate.ts';
+import { translate, t } from '../../texts/translate.ts';
 import { clip, escapeControls, h, replace } from '../../view/dom.ts';
 import { renderLogCell } from '../../view/state-panel.ts';
 import { listHolds } from '../../model/moment.ts';
@@ -34,10 +34,11 @@ export function drawCard(card: HTMLElement, run: OpenRun, node: number, row: num
     look.tone !== 'down' &&
     listHolds(model, model.timeUs(row), node).some(({ kind }) => kind === 'pause');
   const log = extractLog(node, fields);
-  const role = `${isPaused ? 'paused ' : ''}${look.role === 'up' ? model.data.head.nodes[node]!.kind : look.role}`;
+  const activeRole = translate(look.role === 'up' ? model.data.head.nodes[node]!.kind : look.role);
+  const role = isPaused ? t('paused {role}', { role: activeRole }) : activeRole;
   const lines = [
-    ...describeRequest(model, node, row),
-    ...describeState(model, fields, log !== null).map((line) => nameLockOwners(run, row, line)),
+    ...describeLastRequest(model, node, row),
+    ...describeState(run, row, fields, log !== null),
   ];
   const title = escapeControls(
     [`${model.names[node]!} ${role} ${look.label}`, ...lines].join('\n'),
@@ -54,11 +55,11 @@ export function drawCard(card: HTMLElement, run: OpenRun, node: number, row: num
       ' ',
       h('span', {}, escapeControls(look.label)),
     ),
-    h('span', { class: 'part' }, escapeControls(translate(role))),
+    h('span', { class: 'part' }, escapeControls(role)),
     log !== null && renderLog(log),
     ...lines
       .slice(0, MAX_LINES - Number(log !== null))
-      .map((line) => h('span', { class: 'line' }, escapeControls(translate(line)))),
+      .map((line) => h('span', { class: 'line' }, escapeControls(line))),
   );
 }
 
@@ -69,41 +70,53 @@ function renderLog(log: NodeLog): HTMLElement {
 }
 
 /** A Redis lock's value is a random token, which means more as the name of its holder. */
-function nameLockOwners({ model, states }: OpenRun, row: number, line: string): string {
-  return line.replace(/\b[\da-f]{32}\b/, (token) => {
-    const holder = model.names.find((_, node) => states.at(node, row).fields['grant'] === token);
-    return holder === undefined ? 'is locked' : `is held by ${holder}`;
-  });
+function describeLock(
+  { model, states }: OpenRun,
+  row: number,
+  key: string,
+  value: LaneValue,
+): string | null {
+  if (typeof value !== 'string' || !/^[\da-f]{32}$/.test(value)) return null;
+  const client = model.names.find((_, node) => states.at(node, row).fields['grant'] === value);
+  return client === undefined
+    ? t('{key} is locked', { key })
+    : t('{key} is held by {client}', { key, client });
 }
 
-function describeRequest({ data }: RunModel, node: number, row: number): string[] {
+function describeLastRequest({ data }: RunModel, node: number, row: number): string[] {
   const last = data.head.operations.findLast((one) => one.node === node && one.invokeRow <= row);
   if (last === undefined) return [];
   const operation = { key: null, input: null, output: null, ...last };
   const isDone = last.completeRow >= 0 && last.completeRow <= row;
   return [
-    formatRequest(operation),
-    isDone ? formatOutcome(operation).replace('->', '→') : 'waiting…',
+    translate(describeRequest(operation)),
+    isDone ? translate(describeResult(operation)) : t('waiting…'),
   ];
 }
 
-function describeState({ data }: RunModel, fields: Fields, hasLog: boolean): string[] {
+function describeState(run: OpenRun, row: number, fields: Fields, hasLog: boolean): string[] {
   const queues = Object.entries((fields['queues'] ?? {}) as Readonly<Record<string, string[]>>);
   const lines = hasLog
     ? [
-        ...queues.map(
-          ([key, waiters]) =>
-            `queue ${key}: ${waiters.map((one) => one.split(' ').at(-1)).join(' ')}`,
+        ...queues.map(([key, waiters]) =>
+          t('queue {key}: {waiters}', {
+            key,
+            waiters: waiters.map((one) => one.split(' ').at(-1)).join(' '),
+          }),
         ),
-        `committed to ${formatValue(fields['commitIndex'] ?? 0)}`,
-        fields['votedFor'] == null ? '' : `voted for ${formatValue(fields['votedFor'])}`,
+        t('committed to {n}', { n: formatValue(fields['commitIndex'] ?? 0) }),
+        fields['votedFor'] == null
+          ? ''
+          : t('voted for {node}', { node: formatValue(fields['votedFor']) }),
       ]
     : [
-        formatValue(Object.fromEntries(readBalances(data.head, fields))),
-        ...listReservations(fields).map((text) => `reserved ${text}`),
+        formatValue(Object.fromEntries(readBalances(run.model.data.head, fields))),
+        ...listReservations(fields).map((amounts) => t('reserved {amounts}', { amounts })),
         ...Object.entries(fields)
           .filter(([name]) => !OMITTED_FIELDS.includes(name))
-          .flatMap(([name, value]) => describeField(name, value)),
+          .flatMap(
+            ([name, value]) => describeLock(run, row, name, value) ?? describeField(name, value),
+          ),
       ];
   return lines.filter((line) => line !== '').map((line) => clip(line, MAX_LINE_LENGTH));
 }

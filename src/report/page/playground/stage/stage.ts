@@ -3,7 +3,7 @@ import type { OpenRun } from '../../app/open-run.ts';
 import type { Point } from '../../layout/circle.ts';
 import { labelMessage } from '../../model/message-label.ts';
 import { svg } from '../../pictures/svg.ts';
-import { t, translate } from '../../texts/translate.ts';
+import { t } from '../../texts/translate.ts';
 import { escapeControls, h, replace } from '../../view/dom.ts';
 import { findRowAt, listAreas, listCuts, listFlights, type Flight } from '../../model/moment.ts';
 import type { LivePicture } from '../../pictures/live-picture.ts';
@@ -130,7 +130,7 @@ class Stage {
   #createLabel(flight: Flight): HTMLElement {
     const { model } = this.#run;
     const { row, from, to, isLost } = flight;
-    const text = escapeControls(translate(labelMessage(model, row)));
+    const text = escapeControls(labelMessage(model, row));
     const names = { message: text, from: model.names[from]!, to: model.names[to]! };
     const select = (): void => {
       this.#selectedFlight = flight;

@@ -1,54 +1,175 @@
 /** The checker's explanations of a history that has no valid order. */
 export const ANOMALIES: Readonly<Record<string, string>> = {
-  'Stale read: {text}': '过期读：{text}',
-  'Stale value: {text}': '过期的值：{text}',
-  'Stale compare: {text}': '过期的比较：{text}',
-  'Wrong refusal: {text}': '错误的拒绝：{text}',
-  'Non-monotonic read: {text}': '非单调读：{text}',
-  'Disagreeing reads: {text}': '读取相互矛盾：{text}',
-  'Lost update: {text}': '更新丢失：{text}',
-  'Lost increment: {text}': '递增丢失：{text}',
-  'Impossible answer: {text}': '不可能的结果：{text}',
-  'Read from the future: {text}': '读到未来的值：{text}',
-  'Read of a value that was never written: {text}': '读到从未写入的值：{text}',
-  'Read of a failed write: {text}': '读到失败的写入：{text}',
-  "Causal reversal: {text} ({id}) although {other}'s {key} = {value} is in its causal past.":
-    '因果倒置：{text}（{id}），但 {other} 写入的 {key} = {value} 在因果上先于这次读取。',
-  'No order of these {n} operations explains all their results.':
-    '这 {n} 个操作无论怎样排序，都无法解释它们的全部结果。',
-  '{client} read {key} = {value}': '{client} 读到 {key} = {value}',
-  '{client} had read {key} = {value}': '{client} 已读到 {key} = {value}',
-  '{client} changed {key} from {from} to {to}': '{client} 把 {key} 从 {from} 改为 {to}',
-  '{client} found that {key} is not {value}': '{client} 发现 {key} 不是 {value}',
-  "{text} after {client}'s write {key} := {value} had already been acknowledged.":
-    '{text}，而此前 {client} 写入的 {key} = {value} 已得到确认。',
-  '{text} after {client} changed {key} from {from} to {to}.':
-    '{text}，而此前 {client} 已把 {key} 从 {from} 改为 {to}。',
-  '{text} after {client} had read the newer value {value}.':
-    '{text}，而此前 {client} 已读到较新的值 {value}。',
-  '{text} after having read the newer value {value}.': '{text}，而它此前已读到较新的值 {value}。',
-  '{text}; {value} had been read before that.': '{text}；在那之前已有读取返回过 {value}。',
-  '{text} before {client} started to write that value.':
-    '{text}，而那时 {client} 还没有开始写入该值。',
-  '{text}, but no order of the other operations allows that result.':
-    '{text}，但其他操作无论怎样排序都得不到这个结果。',
-  '{text}, but {value} had not been written by then.': '{text}，但那时 {value} 尚未写入。',
-  '{text}, but the value cannot have been {value} at any point during that operation.':
-    '{text}，但该操作期间的任何时刻，值都不可能是 {value}。',
-  "{text}, but {client}'s write of {value} had failed.":
-    '{text}，但 {client} 对 {value} 的写入已经失败。',
-  '{text} and {text2}, but only one of them can have seen {value}.':
-    '{text}，{text2}，但两者中只有一个可能看到 {value}。',
-  '{text} and {text2} after both writes had completed, but only one of them can be the latest.':
-    '两次写入都完成后，{text}，{text2}，但最新的值只能有一个。',
-  '{text} and {text2}, but each write completed before the other value was read, and only one of them can be the latest.':
-    '{text}，{text2}，但每次写入都在另一个值被读到之前完成，而最新的值只能有一个。',
-  '{text} again after {value}, which {client} read, had overwritten it.':
-    '{text}，但该值此前已被 {client} 读到的 {value} 覆盖。',
-  'reads returned {first}, then {second}, then {third} again, although that value was written only once.':
-    '读取先返回 {first}，再返回 {second}，又返回 {third}，但该值只写入过一次。',
-  '{client} read {n}, but an increment of {n2} had already been acknowledged.':
-    '{client} 读到 {n}，但此前已确认了增量 {n2}。',
-  '{client} read {n}, but {count} increments that add up to {n2} had already been acknowledged.':
-    '{client} 读到 {n}，但此前已确认了 {count} 次递增，合计 {n2}。',
+  'Read of a value that was never written': '读到从未写入的值',
+  '{0}, but no operation wrote that value.': '{0}，但没有任何操作写过这个值。',
+  'Dirty read': '脏读',
+  '{0}, which #{1} tried to write, but that write failed.':
+    '{0}，这是 #{1} 想写入的值，但那次写入失败了。',
+  'Flip-flop': '值来回跳变',
+  '{0} when {1} was already in its causal past, then read {2} again ({3}).':
+    '{0}，此时 {1} 在因果上已先于它，随后却又读到 {2}（{3}）。',
+  Disagreement: '顺序分歧',
+  '{0} and {1}. Each read had the other value in its causal past, so the clients disagree on the order of the two writes.':
+    '{0}，{1}。对每次读取而言，另一个值都在因果上先于它，可见客户端对两次写入的顺序看法不一。',
+  'Ordering cycle': '顺序成环',
+  'the ordering constraints on {0} form a cycle.': '{0} 之间的先后约束构成了环。',
+  'Read-your-writes violation': '读不到自己的写入',
+  '{0} although the same client had already written {1} in {2}.':
+    '{0}，但它自己已在 {2} 中写入 {1}。',
+  'Non-monotonic read': '非单调读',
+  '{0} after it had read the newer {1} in {2}.': '{0}，而它此前已在 {2} 中读到较新的 {1}。',
+  'Writes out of order': '写入乱序',
+  '{0} and missed {1}, although it had seen {2}, a later write by the same writer.':
+    '{0}，漏掉了 {1}，却看到了同一写入者更晚的写入 {2}。',
+  'Inconsistent view': '视图不一致',
+  '{0} although {1} must be ordered before that read.': '{0}，但 {1} 必须排在这次读取之前。',
+  'Causal reversal': '因果倒置',
+  '{0} although {1} is in its causal past.': '{0}，但 {1} 在因果上先于这次读取。',
+  'Lost update': '更新丢失',
+  '{0} and {1} both replaced {2}, but only one of them can succeed.':
+    '{0} 和 {1} 都替换了 {2}，但两者只能有一个成功。',
+  'Read from the future': '读到未来的值',
+  '{0}, which the same client only wrote later in {1}.': '{0}，而它直到后来的 {1} 才写入这个值。',
+  'Circular causality': '因果成环',
+  '{0}, so each read causally precedes the write that it returned.':
+    '{0}，于是每次读取在因果上都先于它读到的写入。',
+  '{0}, and {1}': '{0}，{1}',
+  '{0} read {1} ({2})': '{0} 读到 {1}（{2}）',
+  'No order of {0}.': '无论怎样排序，{0}。',
+  'Impossible result': '不可能的结果',
+  '{0}, but no order of the other operations allows that result.':
+    '{0}，但其他操作无论怎样排序都得不到这个结果。',
+  'No order of these {0} operations explains all their results.':
+    '这 {0} 个操作无论怎样排序，都无法解释它们的全部结果。',
+  'Out of order': '顺序错误',
+  'no {0} order explains these operations.': '这些操作不符合任何 {0} 顺序。',
+  found: '发现',
+  '{0} read{1} {2}': '{0} 读到 {1} {2}',
+  '{0} changed{1} from {2} to {3}': '{0} 把 {1} 从 {2} 改为 {3}',
+  '{0} {1} that{2} is not {3}': '{0}{1}{2} 不是 {3}',
+  ' the value': '该值',
+  '{0} removed {1}': '{0} 取出 {1}',
+  '{0} peeked at {1}': '{0} 查看到 {1}',
+  '{0} read a length of {1}': '{0} 读到的长度为 {1}',
+  '{0} deleted{1}': '{0} 删除 {1}',
+  'after {0}': '，而此前 {0}',
+  'had found': '已发现',
+  'cas{0} {1} -> {2}': 'CAS{0} {1} → {2}',
+  'delete{0}': '删除 {0}',
+  ' of': '值',
+  "after {0}'s {1} had already been acknowledged": '，而此前 {0} 的“{1}”已得到确认',
+  'Impossible string': '不可能的字符串',
+  '{0}, but no order of the writes and appends produces that string.':
+    '{0}，但写入和追加无论怎样排序都得不到这个字符串。',
+  'Compare-and-set from a value that was never written': 'CAS 匹配了从未写入的值',
+  '{0}, but {1} had not been written by then.': '{0}，但那时 {1} 尚未写入。',
+  'Stale value': '过期的值',
+  '{0}, but the value cannot have been {1} at any point during that operation.':
+    '{0}，但该操作期间的任何时刻，值都不可能是 {1}。',
+  'Stale read': '过期读',
+  '{0} before {1} started to write that value.': '{0}，而那时 {1} 还没有开始写入该值。',
+  '{0} {1}; {2} had been read before that.': '{0}{1}；在那之前已有读取返回过 {2}。',
+  'reads returned {0}, then {1}, then {2} again, although that value was written only once.':
+    '读取先返回 {0}，再返回 {1}，又返回 {2}，但该值只写入过一次。',
+  '{0} and {1}, but only one of them can have seen {2}.':
+    '{0}，{1}，但两者中只有一个可能看到 {2}。',
+  "{0}, but {1}'s {2} of {3} had failed.": '{0}，但 {1} 的“{2} {3}”已经失败。',
+  '{0} after {1} read': '{0}，而此前 {1} 读到',
+  having: '它已',
+  '{0} had': '{0} 已',
+  '{0} the newer value {1}.': '{0} 较新的值 {1}。',
+  'Disagreeing reads': '读取相互矛盾',
+  "{0} {1}, but the last write of {2} completed before {3}'s read started.":
+    '{0} {1}，但 {2} 的最后一次写入在 {3} 开始读取之前就已完成。',
+  '{0} {1}, which no order of the writes allows.': '{0} {1}，写入无论怎样排序都不会如此。',
+  '{0} again after {1}, which {2} read, had overwritten it.':
+    '{0}，但该值此前已被 {2} 读到的 {1} 覆盖。',
+  '{0} and {1}, but each write completed before the other value was read, and only one of them can be the latest.':
+    '{0}，{1}，但每次写入都在另一个值被读到之前完成，而最新的值只能有一个。',
+  '{0} and {1} after both writes had completed, but only one of them can be the latest.':
+    '{0}，{1}，但最新的值只能有一个。',
+  'Duplicate delivery': '重复投递',
+  '{0} was removed {1} times, but added only {2}.': '{0} 被取出 {1} 次，却只放入过 {2}。',
+  once: '一次',
+  '{0} times': '{0} 次',
+  'Wrong element': '元素错误',
+  '{0}, but that cannot have been the next element at any point during the operation.':
+    '{0}，但在该操作期间它始终不可能是下一个元素。',
+  'Unexpected element': '多出的元素',
+  '{0}, but {1} had not been added by then.': '{0}，但那时 {1} 尚未放入。',
+  '{0} and {1} both removed {2}, which was added only once.':
+    '{0} 和 {1} 都取出了 {2}，但它只放入过一次。',
+  '{0} before {1}, which had been enqueued first.': '{0}，抢在了更早入队的 {1} 之前。',
+  '{0} while {1}, which was pushed later, was still on top of it.':
+    '{0}，而更晚入栈的 {1} 还压在它上面。',
+  'Lost element': '元素丢失',
+  '{0} got an empty result while {1} was still in the {2}.': '{0} 得到空结果，而 {1} 仍在 {2} 中。',
+  '{0} while {1}, which was enqueued first, was still in the queue.':
+    '{0}，而更早入队的 {1} 还在队列中。',
+  'Malformed result': '结果格式错误',
+  '{0}, but a read of a log must return the list of its entries, or [] if it is empty.':
+    '{0}，但读取日志应返回条目列表，日志为空时应返回 []。',
+  "{0} found {1} {2} after {3}'s {4} of it had been acknowledged.":
+    '{0} 发现 {1}{2}，而此前 {3} 对它的 {4} 操作已得到确认。',
+  present: '存在',
+  absent: '不存在',
+  '{0} read {1}, but it had not been added by then.': '{0} 读到 {1}，但那时它尚未放入。',
+  "{0} read {1}, but {2}'s {3} of it had failed.": '{0} 读到 {1}，但 {2} 对它的 {3} 操作已经失败。',
+  'Duplicated element': '元素重复',
+  '{0} read {1} {2}, but it was appended only {3}.': '{0} 读到 {1} 共 {2}，但它只追加过 {3}。',
+  '{0} read {1} before {2}, whose {3} completed before that of {4} started.':
+    '{0} 读到 {1} 排在 {2} 之前，但后者的 {3} 操作在 {4} 的操作开始前就已完成。',
+  "{0} read a length of {1} after {2}'s {3} of {4} had been acknowledged.":
+    '{0} 读到的长度为 {1}，而此前 {2} 的“{3} {4}”已得到确认。',
+  'at offset {0}, {1} read {2} and {3} read {4}.':
+    '在偏移量 {0} 处，{1} 读到 {2}，{3} 却读到 {4}。',
+  '{0} read {1} entries after {2} had read {3}.': '{0} 读到 {1} 个条目，而此前 {2} 已读到 {3} 个。',
+  '{0} read {1} but not {2}, which had been added first.':
+    '{0} 读到了 {1}，却没读到更早放入的 {2}。',
+  'Lost increment': '递增丢失',
+  '{0} read {1}, but {2} had already been acknowledged.': '{0} 读到 {1}，但此前已确认了 {2}。',
+  'an increment of {0}': '增量 {0}',
+  '{0} increments that add up to {1}': '{0} 次递增，合计 {1}',
+  "after {0}'s {1} of it had been acknowledged": '此前 {0} 对它的 {1} 操作已得到确认',
+  "{0}'s read did not include {1} {2}.": '{0} 没有读到 {1}，而 {2}。',
+  'Resurrected element': '元素复活',
+  '{0} read {1} {2}.': '{0} 读到 {1}，而 {2}。',
+  'Non-monotonic fencing token': 'fencing token 倒退',
+  '{0} received token {1} after {2} had received {3}.': '{2} 得到 {3} 之后，{0} 却得到 token {1}。',
+  'Duplicate fencing token': 'fencing token 重复',
+  '{0} and {1} both received token {2}.': '{0} 和 {1} 都得到了 token {2}。',
+  'Lock taken twice': '重复加锁',
+  '{0} acquired the lock twice, with no release in between.': '{0} 两次获得锁，中间没有释放。',
+  'Lock held twice': '锁被同时持有',
+  '{0} and {1} both acquired the lock, and neither can have released it in between.':
+    '{0} 和 {1} 都获得了锁，而其间谁都不可能释放过它。',
+  'Release of a lock that was not held': '释放未持有的锁',
+  '{0} released the lock, but cannot have been its holder.': '{0} 释放了锁，但它不可能是持有者。',
+  '{0}, but none of the {1} possible states allows that result.':
+    '{0}，但 {1} 种可能的状态都得不到这个结果。',
+  '{0}, but the state can only have been {1}.': '{0}，但当时的状态只可能是 {1}。',
+  '{0} {1}.': '{0}{1}。',
+  "{0}'s {1}": '{0} 写入的 {1}',
+  "{0}'s {1}{2}": '{0} 执行 {1}{2}',
+  "{0}'s {1}{2} {3}": '{0} 执行 {1}{2} {3}',
+  'Stale compare': '过期的比较',
+  'Spurious compare-and-set failure': 'CAS 无故失败',
+  'Read of a failed write': '读到失败的写入',
+  'Read of a failed cas': '读到失败的 CAS',
+  'Read of a failed append': '读到失败的追加',
+  'Impossible read': '不可能的读取结果',
+  'Impossible audit': '不可能的对账结果',
+  'Not converged': '未收敛',
+  'writes to {0} had stopped, but {1} do not agree on the final value.':
+    '对 {0} 的写入已经停止，但 {1} 对最终的值看法不一。',
+  'these {0} operations explains all their results': '都无法解释这 {0} 个操作的全部结果',
+  'all {0} operations explains every result': '都无法解释全部 {0} 个操作的结果',
+  'the initial balances': '初始余额',
+  'read {0}': '读到 {0}',
+  'placed an order for {0} at a price of {1}': '以价格 {1} 为 {0} 下单',
+  'transferred {0} from {1} to {2}': '从 {1} 向 {2} 转账 {0}',
+  'Impossible count': '不可能的计数',
+  '{0} read{1} {2}, but the counter can only have been {3}.':
+    '{0} 读到 {1} {2}，但计数器当时只可能是 {3}。',
+  'between {0} and {1}': '{0} 到 {1} 之间的数',
 };

@@ -32,7 +32,6 @@ export const CONSENSUS: Readonly<Record<string, string>> = {
   heartbeat: '心跳',
   'logs match': '日志匹配',
   success: '成功',
-  'not acknowledged': '未获确认',
   'value did not match': '值不匹配',
   '{request}: waiting for {ms} ms': '{request}：已等待 {ms} ms',
   'vote granted': '同意投票',

@@ -40,7 +40,7 @@ export const CONTROLS: Readonly<Record<string, string>> = {
   Client: '客户端',
   Operation: '操作',
   Key: '键',
-  'no value': '无值',
+  'no value': '空',
   Value: '值',
   Request: '请求',
   Send: '发送',
@@ -99,5 +99,5 @@ export const CONTROLS: Readonly<Record<string, string>> = {
   tryTimeout: 'Try 超时',
   mode: '模式',
   acknowledge: '确认副本数',
-  servers: '服务器数',
+  servers: '服务器',
 };

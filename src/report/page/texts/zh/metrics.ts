@@ -1,7 +1,6 @@
 /** The names and meanings of the metrics that lessons show. */
 export const METRICS: Readonly<Record<string, string>> = {
   alarms: '告警次数',
-  alerts: '告警次数',
   availability: '可用性',
   'blocked-max': '最长阻塞时间',
   'cache-hits': '缓存命中率',
@@ -51,14 +50,10 @@ export const METRICS: Readonly<Record<string, string>> = {
   'window-median': '不一致窗口中位数',
   'write-latency-median': '写延迟中位数',
   'write-latency-median-fault-free': '无故障时的写延迟中位数',
-  '{key}-availability': '{key} 可用性',
-  '{node}-requests': '{node} 请求数',
-  '{node}-utilization': '{node} 利用率',
   '90th percentile latency of the client requests that failed': '失败请求延迟的第 90 百分位数',
   'alerts raised for an operator': '向运维人员发出的告警数',
   'average number of pages that a query read in a database with a `table`':
     '每次查询平均读取的数据页数',
-  'average percentage of the slots of {node} that were in use': '{node} 处理能力的平均占用率',
   'cache lookups that found an expired entry': '发现条目已过期的缓存查找次数',
   'calls that the coordinator sent to application handlers, including retries':
     '协调者调用业务处理函数的次数（含重试）',
@@ -113,15 +108,12 @@ export const METRICS: Readonly<Record<string, string>> = {
   'percentage of reads whose first cache lookup was a hit': '首次查找就命中缓存的读取比例',
   'percentage of requests that succeeded': '请求的成功率',
   'percentage of requests to the smaller sides that succeeded': '发往较小分区的请求的成功率',
-  'percentage of the requests for {key} that succeeded': '{key} 请求的成功率',
   'reads of all accounts that saw a partial transaction and had the wrong total':
     '只看到部分事务、总额因而出错的对账次数',
   'reads that missed a write acknowledged before they started': '未能读到此前已确认写入的读取次数',
   'reads that reached a database': '到达数据库的读取次数',
   'redeliveries of messages that a consumer failed to process':
     '消费者处理失败后重新投递消息的次数',
-  'requests that reached {node}, including those that it rejected':
-    '到达 {node} 的请求数（含被拒绝的请求）',
   'requests to the side with the most servers during a partition':
     '分区期间发往服务器最多一侧的请求数',
   'results that services computed from their rows, such as rendered pages':
@@ -137,6 +129,13 @@ export const METRICS: Readonly<Record<string, string>> = {
   'longest duration of a reservation': '预留的最长持续时间',
   'median time that an operation waited for its lock': '操作等待锁的时间中位数',
   notifications: '通知数',
-  messages: '消息数',
+  messages: '消息',
   commits: '提交数',
+  '{0}-availability': '{0} 可用性',
+  '{0}-requests': '{0} 请求数',
+  '{0}-utilization': '{0} 利用率',
+  'average percentage of the slots of {0} that were in use': '{0} 处理能力的平均占用率',
+  'percentage of the requests for {0} that succeeded': '{0} 请求的成功率',
+  'requests that reached {0}, including those that it rejected':
+    '到达 {0} 的请求数（含被拒绝的请求）',
 };

@@ -7,7 +7,6 @@ export const NODES: Readonly<Record<string, string>> = {
   up: '运行中',
   preCandidate: '预候选人',
   'paused {role}': '{role}（已暂停）',
-  '{role} with locks': '存有锁的{role}',
   'confirming or cancelling': '正在确认或取消',
   'prepared, in doubt': '已准备，结果未决',
   'sending a decision': '正在发送决定',
@@ -16,6 +15,9 @@ export const NODES: Readonly<Record<string, string>> = {
   '{key} is locked': '{key} 已锁定',
   '{key} is held by {client}': '{key} 由 {client} 持有',
   'committed to {n}': '已提交至 {n}',
-  'state of {nodes}: {role} t{n} log {n2} commit {n3}':
-    '{nodes} 的状态：{role}，任期 {n}，日志 {n2}，已提交至 {n3}',
+  'primary with locks': '存有锁的主节点',
+  'replica with locks': '存有锁的副本',
+  'queue {key}: {waiters}': '{key} 的队列：{waiters}',
+  'voted for {node}': '已投票给 {node}',
+  'reserved {amounts}': '已预留 {amounts}',
 };

@@ -51,4 +51,5 @@ export const STATUS: Readonly<Record<string, string>> = {
   violated: '被违反',
   inconclusive: '无法判定',
   passed: '通过',
+  '{property} was violated and excused: {reason}.': '“{property}”被违反，但已豁免：{reason}。',
 };

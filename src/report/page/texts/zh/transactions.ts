@@ -1,8 +1,6 @@
 export const TRANSACTIONS: Readonly<Record<string, string>> = {
-  'cut power to {nodes}': '{nodes} 断电',
   'ended compensated': '已补偿',
   'ended completed': '已完成',
-  'step {number} failed': '第 {number} 步失败',
   'nothing yet': '尚无数据',
   'transfer {amount} from {from} to {to}': '从 {from} 向 {to} 转账 {amount}',
   audit: '对账',
