@@ -120,6 +120,6 @@ export { findPositionRow } from './trace/position.ts';
 export { recordRun, type RecordedRun } from './trace/recorded-run.ts';
 export { StreamingRun } from './trace/streaming-run.ts';
 export { findMainViolation, findViolationRow } from './trace/violation-row.ts';
-export type { GuideTopic, PlaygroundData, PlaygroundScenario } from './html/playground-data.ts';
+export type { PlaygroundData, PlaygroundScenario } from './html/playground-data.ts';
 export { describeUnchecked } from './campaign/campaign-notes.ts';
 export { splitExplanation, type Explanation } from './explanation.ts';

@@ -154,3 +154,12 @@ export { ScenarioSearch, type Searchable } from './keywords/search-scenarios.ts'
 export { findBrokenAssumption, findFailure, shrinkFoundFailure } from './mutants/find-failure.ts';
 export { isSuite, withoutSuiteTag } from './documents/suite.ts';
 export { listUnchecked } from './campaign/skip-tally.ts';
+export {
+  findClaim,
+  listClaims,
+  type Chapter,
+  type Claim,
+  type EventSelector,
+} from './claims/claim.ts';
+export { searchClaims } from './claims/search-claims.ts';
+export { listAssumptions } from './mutants/assumptions.ts';

@@ -154,7 +154,7 @@ describe('a reader of the playground', () => {
         .locator('header .verdict .badge:first-child')
         .evaluateAll((all) => all.map(({ classList }) => classList[1]));
     expect(await listBadges()).toEqual(['broken', 'holds']);
-    expect(await reader.read('lead')).toMatch(/fence.*no-lost-update/);
+    expect(await reader.read('caption')).toContain('token');
     await reader.press('Take over');
     await reader.field('fence').selectOption('quorum-max-writeback');
     await reader.settle();
@@ -186,6 +186,28 @@ describe('a reader of the playground', () => {
     }
     const { y, width } = await reader.page.getByTestId('picture').boundingBox();
     expect([y < 300, width > 340]).toEqual([true, true]);
+  });
+
+  it('sees the run of the current step on a phone', async () => {
+    await open('#run=tcc-cancel-all-branches&run=tcc-seed-cancel-only-succeeded&step=99', {
+      width: 390,
+      height: 844,
+    });
+    await reader.press('Back');
+    expect(await reader.page.locator('#caption .letter').allInnerTexts()).toEqual(['B']);
+    expect((await reader.page.getByTestId('picture').last().boundingBox()).y).toBeLessThan(400);
+  });
+
+  it.for([
+    { width: 1280, height: 720 },
+    { width: 390, height: 844 },
+  ])('finds the main lessons on the first screen at $width pixels', async (size) => {
+    await open('', size);
+    const cards = reader.page.locator('#guide .main a');
+    const { y, height } = await cards.last().boundingBox();
+    expect(await cards.count()).toBe(8);
+    expect(y + height).toBeLessThan(size.height);
+    expect(await reader.page.evaluate('document.body.scrollHeight')).toBeLessThan(3 * size.height);
   });
 
   it('presents a picture with a large caption', async () => {
@@ -223,7 +245,7 @@ describe('a reader of the playground', () => {
     await reader.field('Planted bug').selectOption('empty-rollback-refused');
     await reader.settle();
     await reader.press('Find a failure');
-    expect(await reader.read('status')).toMatch(/\b[12] faults?/);
+    expect(await reader.read('status')).toMatch(/: [12]\./);
     expect(await saveAndReplay()).not.toEqual([]);
   });
 
@@ -233,6 +255,7 @@ describe('a reader of the playground', () => {
     await reader.page.getByRole('searchbox').fill('缓存雪崩');
     expect(await reader.read('results')).toContain('load/avalanche');
     await reader.page.getByRole('searchbox').fill('');
+    await reader.page.locator('#guide summary').first().click();
     await reader.choose('cap-triangle-available · cap-triangle-consistent');
     const boxes = await Promise.all(
       (await reader.page.getByTestId('picture').all()).map((one) => one.boundingBox()),

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { collectPlayground } from '../../src/cli/report/playground-data.ts';
 import { JOBS } from '../../src/report/page/playground/engine/jobs.ts';
 import { parseLink } from '../../src/report/page/playground/link.ts';
-import { listScenarioFiles } from '../../src/search/index.ts';
+import { findClaim, listScenarioFiles } from '../../src/search/index.ts';
 import { listReleasesWith, readPacked, readRecorded } from './release.ts';
 
 const LISTED = listScenarioFiles().map(({ qualifiedName, file }) => ({
@@ -12,14 +12,20 @@ const LISTED = listScenarioFiles().map(({ qualifiedName, file }) => ({
   text: readFileSync(file, 'utf8'),
 }));
 
+// The index of ad21711c has the same claims in the same order as that of 3cc5bcb3.
 it.each(listReleasesWith('lessons.json.gz'))('opens the lesson links of %s', async (release) => {
-  const { guides, scenarios } = collectPlayground([]);
-  const lessons = guides.zh.flatMap(({ claims }) => claims.map((claim) => claim.scenarios.join()));
+  const { chapters, scenarios } = collectPlayground([]);
   const links = readPacked<string[]>(release, 'lessons');
   expect(links).not.toEqual([]);
   for (const link of links) {
-    const { sources } = await parseLink(link, scenarios);
-    expect(lessons).toContain(sources.map(({ name }) => name.split('/').at(-1)).join());
+    const stored = new URLSearchParams(link.slice(1));
+    const { sources, claim, step } = await parseLink(`${link}&step=4`, scenarios, chapters);
+    // A link to an edited run has only the scenarios that the claim had then.
+    expect(findClaim(chapters, stored.getAll('run'), claim), link).toMatchObject({
+      id: Number(stored.get('claim')),
+      scenarios: sources.map(({ name }) => name.split('/').at(-1)),
+    });
+    expect(step).toBe(3);
   }
 });
 

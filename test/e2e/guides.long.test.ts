@@ -25,7 +25,16 @@ beforeEach(() => {
   const packages = join(folder, 'node_modules');
   const installed = join(packages, 'splitbrain');
   mkdirSync(join(packages, '.bin'), { recursive: true });
-  for (const part of ['bin', 'dist', 'docs', 'examples', 'scenarios', 'templates', 'package.json'])
+  for (const part of [
+    'bin',
+    'claims',
+    'dist',
+    'docs',
+    'examples',
+    'scenarios',
+    'templates',
+    'package.json',
+  ])
     cpSync(join(ROOT, part), join(installed, part), { recursive: true });
   writeFileSync(join(folder, 'package.json'), '{ "devDependencies": { "splitbrain": "*" } }');
   symlinkSync('../splitbrain/bin/splitbrain.js', join(packages, '.bin/splitbrain'));

@@ -163,8 +163,8 @@ pack('library', { values, required, files: textsOf(dist, '.d.ts', reachable(dist
 const index = readFileSync(join(checkout, 'docs/reference/scenario-index.md'), 'utf8');
 pack(
   'lessons',
-  [...index.matchAll(/^\| .+? \| `splitbrain run ([^`]+)`/gm)].map(
-    ([, names], claim) => `#run=${names.replaceAll(' ', '&run=')}&claim=${claim + 1}&lang=zh`,
+  [...index.matchAll(/^\| .+? \| `splitbrain run ([^`]+)`.*?(?:\| (\d+) \|)?$/gm)].map(
+    ([, names, id], row) => `#run=${names.replaceAll(' ', '&run=')}&claim=${id ?? row + 1}&lang=zh`,
   ),
 );
 

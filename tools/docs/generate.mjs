@@ -8,6 +8,7 @@ const TARGETS = {
     'tools/docs/readme.mjs',
     'tools/docs/config.mjs',
     'tools/docs/reference.mjs',
+    'tools/docs/scenario-index.mjs',
     'tools/api/report.mjs',
   ],
   consensus: ['tools/docs/consensus.mjs'],

@@ -1,6 +1,6 @@
 import { relative } from 'node:path';
 
-import type { GuideTopic, PlaygroundData, PlaygroundScenario } from '../../report/index.ts';
+import type { PlaygroundData, PlaygroundScenario } from '../../report/index.ts';
 import { compileSource, hasServices, PROTOCOLS } from '../../scenario/index.ts';
 import {
   BUNDLED,
@@ -8,13 +8,14 @@ import {
   listYamlFiles,
   type ScenarioEntry,
 } from '../../search/index.ts';
-import { packagePath, readTextFile, ScenarioError } from '../../util/index.ts';
+import { ScenarioError } from '../../util/index.ts';
 import { isBundled, readText } from '../inputs/find-scenarios.ts';
 import { CommandError } from '../io/exit-codes.ts';
 import { printStderr } from '../io/output.ts';
 import { ScenarioIndex } from '../search/scenario-index.ts';
+import { readChapters } from './read-chapters.ts';
 
-/** Collects the guide, the bundled scenarios and those of the project. */
+/** Collects the claims, the bundled scenarios and those of the project. */
 export function collectPlayground(named: readonly ScenarioEntry[]): PlaygroundData {
   const index = new ScenarioIndex();
   // The guide needs a bundled scenario even if one of the project has the same name.
@@ -28,7 +29,7 @@ export function collectPlayground(named: readonly ScenarioEntry[]): PlaygroundDa
   const own = [...new Set(files.map(({ file }) => relative('.', file)))].flatMap(readOwnScenario);
   return {
     scenarios: [...own, ...bundled],
-    guides: { en: readGuide('scenario-index.md'), zh: readGuide('scenario-index.zh.md') },
+    chapters: readChapters(),
   };
 }
 
@@ -56,20 +57,4 @@ function readOwnScenario(file: string): PlaygroundScenario[] {
     printStderr(`warning: a scenario is left out of the playground:\n${error.message}`);
   }
   return [];
-}
-
-/** Reads the headings of the scenario index, and the table rows that have a `run` command. */
-function readGuide(name: string): GuideTopic[] {
-  const topics: GuideTopic[] = [];
-  for (const line of readTextFile(packagePath(`docs/reference/${name}`)).split(/\r?\n/)) {
-    const [, level, title] = /^(###?) (.+)/.exec(line) ?? [];
-    if (title !== undefined) topics.push({ title, isSubtopic: level === '###', claims: [] });
-    const [, text, names, rest] = /^\| (.+?) \| `splitbrain run ([^`]+)`(.*)/.exec(line) ?? [];
-    if (text === undefined) continue;
-    const quotes = [...rest!.matchAll(/`([^`]+)`/g)].map(([, quote]) => quote!);
-    topics
-      .at(-1)!
-      .claims.push({ text: text.replaceAll('`', ''), scenarios: names!.split(' '), quotes });
-  }
-  return topics;
 }

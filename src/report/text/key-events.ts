@@ -37,7 +37,7 @@ export function formatKeyEvents(
 }
 
 /** Returns one line for each distinct state: `state of s2, s3: follower t1`. */
-export function groupByState(states: ReadonlyMap<string, string>): string[] {
+function groupByState(states: ReadonlyMap<string, string>): string[] {
   const servers = new Map<string, string[]>();
   for (const [server, state] of states) servers.set(state, [...(servers.get(state) ?? []), server]);
   return [...servers].map(([state, names]) => `state of ${names.join(', ')}: ${state}`);

@@ -100,6 +100,11 @@ export class NodeHost {
   sockets?: SocketFaults | undefined = undefined;
   /** The program's event loop. If undefined, buffered events are delivered in arrival order. */
   loop?: ProgramLoop | undefined = undefined;
+  /**
+   * Maps the delay of a named timer to a shorter one, in this process and in later ones.
+   * @internal
+   */
+  timerLimits: Map<string, (delayUs: number) => number> | undefined = undefined;
   timers: NamedTimers;
   tasks: TaskRunner;
   asyncTasks: AsyncTasks;

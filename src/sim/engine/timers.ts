@@ -39,7 +39,8 @@ export class NamedTimers {
       throw new RangeError(
         `setTimer('${name}', ${delayUs}): expected a delay of 0 or more microseconds`,
       );
-    const { simulation, clock, nowUs } = this.#host;
+    const { simulation, clock, nowUs, timerLimits } = this.#host;
+    const waitUs = Math.floor(timerLimits?.get(name)?.(delayUs) ?? delayUs);
     let timer = this.#timers.get(name);
     if (timer === undefined) {
       timer = {
@@ -56,9 +57,9 @@ export class NamedTimers {
     }
     timer.armed = true;
     timer.cause = simulation.trace.lastCause;
-    timer.deadlineMonotonicUs = clock.monotonicUs(nowUs) + Math.floor(delayUs);
+    timer.deadlineMonotonicUs = clock.monotonicUs(nowUs) + waitUs;
     const atUs = clock.nominal
-      ? nowUs + Math.floor(delayUs)
+      ? nowUs + waitUs
       : clock.trueTimeOf(timer.deadlineMonotonicUs, nowUs);
     if (timer.eventAtUs > atUs) this.#push(timer, atUs);
   }

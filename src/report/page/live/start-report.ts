@@ -18,7 +18,7 @@ export function startReport(report: ReportData): void {
   const index = Number(new URLSearchParams(location.search).get('playground') ?? -1);
   const start = report.runs[index]?.head.playground;
   if (start !== undefined) {
-    startPlayground({ scenarios: [], guides: { en: [], zh: [] }, start: [start] });
+    startPlayground({ scenarios: [], chapters: [], start: [start] });
     return;
   }
   document.head.append(h('style', {}, campaignStyle, experimentStyle, storyStyle));

@@ -1,7 +1,7 @@
 // Turns what the reader does into entries of the scenario. The run is then repeated from its
 // start, and determinism makes it the same up to the moment of the action.
 
-import { writeDuration, type FaultEntry } from '../../../scenario/index.ts';
+import { parseDurationUs, writeDuration, type FaultEntry } from '../../../scenario/index.ts';
 import type { ScenarioDocument } from '../../../search/index.ts';
 import { Kind } from '../../../sim/index.ts';
 import { groupBy, omit } from '../../../util/index.ts';
@@ -24,10 +24,12 @@ export class Edit {
   readonly #script: Step[];
   #faults: FaultEntry[];
   #durationUs: number;
+  readonly #timerLimits: readonly FaultEntry[];
 
-  constructor({ editable, run: { model }, durationUs }: OpenScenario, timeUs: number) {
+  constructor({ editable, run: { model }, durationUs, timerLimits }: OpenScenario, timeUs: number) {
     this.#atUs = Math.floor(timeUs) + 1;
     this.#model = model;
+    this.#timerLimits = timerLimits;
     this.#base = editable;
     this.#script = [...(editable.script ?? [])];
     this.#faults = [...(editable.faults ?? [])];
@@ -97,7 +99,7 @@ export class Edit {
 
   healAll(): this {
     for (const { id } of listCuts(this.#model, this.#atUs - 1)) this.#end(id, this.doneUs);
-    return this;
+    return this.#limitTimers(this.#atUs);
   }
 
   /** Makes the election timer of a server expire. */
@@ -166,11 +168,25 @@ export class Edit {
 
   request(step: Pick<Step, 'client' | 'do' | 'key' | 'value'>): this {
     this.#script.push({ id: this.#createId('request'), at: writeDuration(this.#atUs), ...step });
-    return this;
+    return this.#limitTimers(this.#atUs);
   }
 
   extend(byUs: number): this {
+    this.#limitTimers(Math.max(this.#atUs, this.#model.data.head.healUs ?? 0));
     this.#durationUs += byUs;
+    return this;
+  }
+
+  /** Timeouts are ordinary from the reader's earliest action on. */
+  #limitTimers(atUs: number): this {
+    for (const limit of this.#timerLimits) {
+      const known = this.#faults.find(({ id }) => id === limit.id);
+      if (known?.at !== undefined && parseDurationUs(known.at) <= atUs) continue;
+      this.#faults = [
+        ...this.#faults.filter((fault) => fault !== known),
+        { ...limit, at: writeDuration(atUs) },
+      ];
+    }
     return this;
   }
 
@@ -185,7 +201,7 @@ export class Edit {
       ...fault,
       mayMiss: true,
     });
-    return this;
+    return this.#limitTimers(this.#atUs);
   }
 
   /** Ends a fault just after the parts of it that remain have taken over. */
@@ -197,6 +213,7 @@ export class Edit {
         ...(hasOwnEnd && { until: writeDuration(Math.max(endUs, this.doneUs)) }),
       });
     this.#end(id, this.doneUs);
+    this.#limitTimers(this.#atUs);
   }
 
   #end(id: string, atUs: number): void {

@@ -47,6 +47,8 @@ export function startPlayground(data: PlaygroundData): void {
     const asked =
       new URLSearchParams(location.hash.slice(1)).get('lang') ?? (guide.lang || navigator.language);
     const language = asked.startsWith('zh') ? 'zh' : 'en';
+    // An invalid link is reported at once, in this language.
+    setLanguage(language);
     bench.open(location.hash);
     if (guide.lang !== language) render(language);
   };

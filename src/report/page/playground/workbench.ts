@@ -1,13 +1,12 @@
-import type { ScenarioDocument } from '../../../search/index.ts';
-import type { Claim, PlaygroundData } from '../../html/playground-data.ts';
+import { findClaim, type Claim, type ScenarioDocument } from '../../../search/index.ts';
+import type { PlaygroundData } from '../../html/playground-data.ts';
 import { formatReplayCommand } from '../../replay-command.ts';
-import { getLanguage, t, translate } from '../texts/translate.ts';
+import { t, translate } from '../texts/translate.ts';
 import { Edit } from './actions.ts';
 import { Cancellation, Engine } from './engine/engine.ts';
-import type { OpenScenario } from './engine/open-scenario.ts';
+import { getOriginalName, type OpenScenario } from './engine/open-scenario.ts';
 import type { Source } from './engine/jobs.ts';
-import type { Difference } from './lesson/difference.ts';
-import { createLesson, getOriginalName, type Lesson } from './lesson/lesson.ts';
+import { createLesson, type Lesson } from './lesson/lesson.ts';
 import { formatDataLink, formatLessonParts, formatRunLink, parseLink } from './link.ts';
 import type { Flight } from '../model/moment.ts';
 import type { LivePicture } from '../pictures/live-picture.ts';
@@ -29,7 +28,6 @@ export class Workbench {
   scenarios: readonly OpenScenario[] = [];
   /** Valid while a scenario is open. */
   lesson!: Lesson;
-  differences: readonly Difference[] = [];
   /** The kind of picture that the reader has chosen. */
   view: LivePicture['kind'] | null = null;
   hasControls = false;
@@ -51,8 +49,8 @@ export class Workbench {
   readonly #data: PlaygroundData;
   readonly #listeners: (() => void)[] = [];
   #firstViewListener: number | undefined;
-  /** The index of the lesson's claim, or -1. */
-  #claim = -1;
+  /** The id of the lesson's claim. */
+  #claim: number | undefined;
 
   constructor(data: PlaygroundData) {
     this.#data = data;
@@ -140,14 +138,18 @@ export class Workbench {
     });
     this.#perform('run', async () => {
       this.#show([], 0);
-      const { sources, atUs, claim, step } = await parseLink(hash, this.#data.scenarios);
+      const { sources, atUs, claim, step } = await parseLink(
+        hash,
+        this.#data.scenarios,
+        this.#data.chapters,
+      );
       const start = hash === '' ? this.#data.start?.map((document) => ({ document })) : undefined;
       const scenarios: OpenScenario[] = [];
       for (const source of start ?? sources) scenarios.push(await this.#engine.run(source));
       if (scenarios.length === 0) return;
-      this.#claim = this.#findClaim(scenarios, claim);
+      this.#claim = this.#findClaim(scenarios, claim)?.id;
       this.hasControls = false;
-      await this.#load(scenarios, atUs ?? 0);
+      this.#show(scenarios, atUs ?? 0);
       this.hasControls = this.lesson.checklist !== null && matchMedia('(min-width: 900px)').matches;
       if (step >= 0) this.player.goTo(step);
       else if (atUs === null && !prefersReducedMotion()) this.player.play();
@@ -184,7 +186,7 @@ export class Workbench {
     this.#perform('run', async () => {
       const scenario = await this.#engine.run(last.source);
       this.history = this.history.slice(0, -1);
-      await this.#load(this.scenarios.with(last.index, scenario), last.timeUs);
+      this.#show(this.scenarios.with(last.index, scenario), last.timeUs);
       await this.#updateAddress();
     });
   }
@@ -216,10 +218,15 @@ export class Workbench {
 
   share(deliver: (url: string) => Promise<void>): void {
     this.#perform('run', async () => {
-      await deliver(
-        new URL((await this.#formatDataLink()) + formatLessonParts(this.#claim), location.href)
-          .href,
+      // A bundled lesson is linked by name, which keeps its written captions.
+      const names = this.scenarios.flatMap(({ source }) =>
+        'name' in source && this.#claim !== undefined ? source.name : [],
       );
+      const hash =
+        names.length === this.scenarios.length
+          ? `${formatRunLink(names)}&at=${Math.floor(this.player.timeUs)}`
+          : await this.#formatDataLink();
+      await deliver(new URL(hash + formatLessonParts(this.#claim), location.href).href);
     });
   }
 
@@ -251,39 +258,22 @@ export class Workbench {
     };
     const scenario = await this.#engine.run({ document });
     this.history = [...this.history, undo];
-    await this.#load(this.scenarios.with(index, scenario), toUs);
+    this.#show(this.scenarios.with(index, scenario), toUs);
     await this.#updateAddress();
   }
 
-  #listClaims(): Claim[] {
-    return this.#data.guides[getLanguage()].flatMap(({ claims }) => claims);
-  }
-
-  /** A link from another release may give a claim's number to another claim. */
-  #findClaim(scenarios: readonly OpenScenario[], linked: number): number {
-    const names = scenarios.map(getOriginalName).join();
-    const matches = this.#listClaims().map((claim) => claim.scenarios.join() === names);
+  #findClaim(scenarios: readonly OpenScenario[], id = 0): Claim | undefined {
+    const { chapters } = this.#data;
+    const names = scenarios.map(getOriginalName);
     const isBundled = scenarios.every(({ source }) => 'isOwn' in source && source.isOwn === false);
-    if (matches[linked] === true) return linked;
-    return isBundled ? matches.indexOf(true) : -1;
-  }
-
-  async #load(scenarios: readonly OpenScenario[], timeUs: number): Promise<void> {
-    this.differences = await this.#engine.call(
-      'compare',
-      scenarios.map(({ document }) => document),
-    );
-    this.#show(scenarios, timeUs);
+    return findClaim(chapters, names, id) ?? (isBundled ? findClaim(chapters, names) : undefined);
   }
 
   #show(scenarios: readonly OpenScenario[], timeUs: number): void {
     Object.assign(this, { scenarios, flight: null });
     if (scenarios[this.active]?.run.model.names[this.node] === undefined) this.node = 0;
     if (scenarios.length > 0) {
-      this.lesson = createLesson(
-        scenarios,
-        this.#listClaims()[this.#findClaim(scenarios, this.#claim)],
-      );
+      this.lesson = createLesson(scenarios, this.#findClaim(scenarios, this.#claim));
       const { steps, horizonUs, checklist } = this.lesson;
       const [runs, stopsUs] = [scenarios.map(({ run }) => run), steps.map((step) => step.timeUs)];
       this.player.course = { runs, stopsUs, horizonUs, pausesAtStops: checklist !== null };
@@ -317,7 +307,7 @@ export class Workbench {
       if (error instanceof Error)
         Object.assign(this, {
           status: '',
-          error: error instanceof Cancellation ? '' : translate(error.message),
+          error: error instanceof Cancellation ? '' : error.message,
         });
       this.#notify();
     };

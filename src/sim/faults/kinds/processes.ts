@@ -16,6 +16,7 @@ import {
 import { describeShutdowns, stopInTurn, stopTogether } from '../shutdown.ts';
 
 const TARGET = requiredKey('target', 'target', 'the nodes whose processes are affected');
+const TIMER = requiredKey('text', 'timer', 'the name of the timer');
 
 /** The nemesis picks one of the first 16 file operations, about as many as one request causes. */
 const MAX_FILE_CHANGES = 16;
@@ -282,7 +283,7 @@ export const PROCESSES = {
   'fire-timer': defineFault({
     description: 'a timer fires immediately, regardless of its deadline',
     on: 'process',
-    keys: { target: TARGET, timer: requiredKey('text', 'timer', 'the name of the timer') },
+    keys: { target: TARGET, timer: TIMER },
     atOnce: true,
     harmless: true,
     begin: ({ target, timer }, context) =>
@@ -293,6 +294,35 @@ export const PROCESSES = {
       }),
     format: ({ target, timer }) => fact`fire timer ${timer} on ${target}`,
     describePast: ({ target, timer }) => `fired timer ${timer} on ${target}`,
+  }),
+  'limit-timer': defineFault({
+    description:
+      'for the rest of the run, a timer that is set to more than `atMost` fires after 50% to 100% of that time',
+    on: 'process',
+    keys: {
+      target: TARGET,
+      timer: TIMER,
+      atMost: requiredKey('period', 'atMostUs', 'the longest time that the timer runs'),
+    },
+    atOnce: true,
+    endsItself: true,
+    harmless: true,
+    begin({ target, timer, atMostUs }, context) {
+      const active = applyToTargets(target, context, ({ host, effect, stream }) => {
+        (host.timerLimits ??= new Map()).set(timer, (delayUs: number) =>
+          delayUs > atMostUs ? atMostUs - stream.below(Math.ceil(atMostUs / 2)) : delayUs,
+        );
+        const remainingUs = host.timers.getRemainingUs(timer);
+        if (host.status !== 'down' && remainingUs > atMostUs && remainingUs < Infinity)
+          host.timers.set(timer, remainingUs);
+        effect.count += 1;
+        return NO_OP;
+      });
+      context.complete();
+      return active;
+    },
+    format: ({ target, timer, atMost }) => fact`limit timer ${timer} on ${target} to ${atMost}`,
+    describePast: ({ target, timer, atMost }) => `limited timer ${timer} on ${target} to ${atMost}`,
   }),
   wake: defineFault({
     description:

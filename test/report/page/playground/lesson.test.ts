@@ -1,10 +1,13 @@
 import { expect, test } from 'vitest';
 
+import { readChapters } from '../../../../src/cli/report/read-chapters.ts';
+import { JOBS } from '../../../../src/report/page/playground/engine/jobs.ts';
 import { createLesson } from '../../../../src/report/page/playground/lesson/lesson.ts';
 import { listViolations } from '../../../../src/report/page/playground/lesson/violations.ts';
 import { listAreas, listHolds } from '../../../../src/report/page/model/moment.ts';
 import { SWITCHES } from '../../../../src/report/page/playground/settings.ts';
 import { compileSource, PROTOCOLS } from '../../../../src/scenario/index.ts';
+import { findClaim } from '../../../../src/search/index.ts';
 import { act, open, openBundled } from './random-actions.ts';
 
 const teach = (...scenarios) => createLesson(scenarios, undefined);
@@ -94,4 +97,51 @@ test('the lesson of a failing seed does not go on to the recovery', () => {
   const { document, durationUs } = openBundled('default-faults');
   const failed = open({ document: { ...document, seed: '27', config: { reads: 'leaderLocal' } } });
   expect(teach(failed).steps.at(-1).timeUs).toBeLessThan(durationUs);
+});
+
+test.for([
+  ['vote-fcfs', 50_000, 's5'],
+  ['write-flow-trace', 540_000, 's1'],
+  ['paxos-write-cost', 100_000, 'n1'],
+  ['stale-leader-forever', 100_000, 'b'],
+] as const)('a leader that the reader kills in %s is replaced', ([name, timeUs, leader]) => {
+  const original = openBundled(name);
+  const killed = act(original, timeUs, (edit) =>
+    edit.hold('kill', original.run.model.names.indexOf(leader)),
+  );
+  const { model } = killed.run;
+  const electedUs = killed.marks
+    .filter((mark) => mark.name === 'leader')
+    .map(({ row }) => model.timeUs(row));
+  expect(electedUs[1]).toBeLessThan(timeUs + 1_000_000);
+  expect(electedUs.length).toBeLessThan(5);
+  const listPast = ({ run }): string[] =>
+    Array.from({ length: run.model.firstAt(timeUs) }, (_, row) => run.model.describe(row));
+  expect(listPast(killed)).toEqual(listPast(original));
+  const saved = open({ name: 'saved.yaml', text: JOBS.format(killed.document) });
+  expect(saved.run.model.data.head.hash).toBe(model.data.head.hash);
+});
+
+test('an edited run has neither the captions nor the reason of its claim', () => {
+  const claim = findClaim(readChapters(), ['vote-fcfs']);
+  const written = [claim.reason, ...claim.events.map(({ text }) => text)].map(({ en }) => en);
+  const countWritten = (scenario): number =>
+    createLesson([scenario], claim)
+      .steps.flatMap(({ lines }) => lines)
+      .filter(({ text }) => written.includes(text)).length;
+  const original = openBundled('vote-fcfs');
+  const edited = act(original, 12_000, (edit) => edit.hold('kill', 2));
+  expect([original, edited].map(countWritten)).toEqual([written.length, 0]);
+});
+
+test('the steps of a failure are its causal past', () => {
+  const { document } = openBundled('tcc-suspension-unfenced');
+  const failed = open({ document: { ...document, properties: {} } });
+  const { steps } = failed.run.model.data.head.past;
+  expect(steps).not.toEqual([]);
+  expect(
+    teach(failed)
+      .steps.slice(0, -2)
+      .map(({ timeUs }) => timeUs),
+  ).toEqual(steps.map(({ timeUs }) => timeUs));
 });

@@ -11,6 +11,7 @@ import {
   setLanguage,
   translate,
 } from '../../../../src/report/page/texts/translate.ts';
+import { listClaims } from '../../../../src/search/index.ts';
 import { fact, phrase } from '../../../../src/util/index.ts';
 import { listEnglishWords } from './english-words.ts';
 import { findSourceTexts } from './source-texts.ts';
@@ -52,8 +53,8 @@ describe('the Chinese catalogue', () => {
   });
 
   it('has the titles of the lessons and starters', () => {
-    const { guides, scenarios } = PLAYGROUND;
-    const used = guides.en.flatMap(({ claims }) => claims).flatMap((claim) => claim.scenarios);
+    const { chapters, scenarios } = PLAYGROUND;
+    const used = listClaims(chapters).flatMap((claim) => claim.scenarios);
     const titles = [...used, ...listStarters().keys()].map(
       (wanted) => scenarios.find(({ name }) => name.endsWith(`/${wanted}`))!.title,
     );

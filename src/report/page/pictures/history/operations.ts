@@ -74,7 +74,7 @@ export function formatOperation(operation: OperationData): string {
   return `${formatAction(operation)} ${formatArgument(operation)}`.trim();
 }
 
-function describeResult({ names }: RunModel, operation: OperationData): string {
+export function describeResult({ names }: RunModel, operation: OperationData): string {
   const values = {
     client: names[operation.node] ?? operation.process,
     key: formatKey(operation.key ?? ''),

@@ -53,10 +53,10 @@ function renderStep({
   const position = `${stop + 1} / ${steps.length} · ${isConcluded ? t('What the run showed') : formatSeconds(step.timeUs)}`;
   return [
     h('span', { class: 'count' }, position),
-    ...step.lines.map(({ runs, text, isViolation }) =>
+    ...step.lines.map(({ runs, text, isViolation, isReason }) =>
       h(
         'p',
-        { class: isViolation === true ? 'bad' : null },
+        { class: isViolation === true ? 'bad' : isReason === true && 'reason' },
         ...(runs.length < scenarios.length ? runs.map(renderLetter) : []),
         escapeControls(capitalize(text).replaceAll(' -> ', ' → ')),
       ),

@@ -15,7 +15,6 @@ import {
 } from '../controls/scenario-controls.ts';
 import { createSettingControls } from '../controls/setting-controls.ts';
 import { toggle } from '../controls/widgets.ts';
-import { describeDifference } from '../lesson/difference.ts';
 import type { Workbench } from '../workbench.ts';
 import { createCaption } from './caption.ts';
 import { createPanels, createViewTabs } from './panels.ts';
@@ -50,13 +49,9 @@ function createHeading(bench: Workbench): HTMLElement {
   bench.watch(
     () => [bench.lesson],
     () => {
-      const { lesson, scenarios, differences } = bench;
+      const { lesson } = bench;
       title.textContent = escapeControls(lesson.heading);
-      lead.textContent = escapeControls(
-        scenarios.length > 1
-          ? describeDifference(scenarios, differences, lesson.topics)
-          : lesson.lead,
-      );
+      lead.textContent = escapeControls(lesson.lead);
     },
   );
   const tools = h(

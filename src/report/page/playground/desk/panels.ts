@@ -86,10 +86,7 @@ function getPicture({ lesson, view }: Workbench, index: number): LivePicture {
 function createPanel(bench: Workbench, index: number): Panel {
   const { player, lesson, scenarios } = bench;
   const scenario = scenarios[index]!;
-  const {
-    names,
-    data: { head },
-  } = scenario.run.model;
+  const { head } = scenario.run.model.data;
   const picture = getPicture(bench, index);
   const stepsUs = lesson.steps.map(({ timeUs }) => timeUs);
   const host = h('div', {
@@ -112,16 +109,16 @@ function createPanel(bench: Workbench, index: number): Panel {
     ),
     verdict,
   );
+  const article = h('article', { class: 'box' }, header, host);
   const draw = (): void => {
     const lines = bench.isConcluded ? [] : (lesson.steps[player.stop]?.lines ?? []);
-    const words = lines
-      .filter(({ runs }) => runs.includes(index))
-      .flatMap(({ text }) => text.split(/[^\w-]+/));
+    const own = lines.filter(({ runs }) => runs.includes(index));
+    article.classList.toggle('current', own.length > 0);
     replace(verdict, ...renderVerdict(bench, scenario));
     picture.draw(host, {
       timeUs: player.timeUs,
       stepsUs,
-      actors: [...names.keys()].filter((node) => words.includes(names[node]!)),
+      actors: own.flatMap(({ nodes = [] }) => nodes),
       widthPx: host.clientWidth,
       heightPx: host.clientHeight,
       selectedNode: bench.hasControls && index === bench.active ? bench.node : null,
@@ -129,5 +126,5 @@ function createPanel(bench: Workbench, index: number): Panel {
       seek: player.seek.bind(player),
     });
   };
-  return { article: h('article', { class: 'box' }, header, host), host, draw };
+  return { article, host, draw };
 }

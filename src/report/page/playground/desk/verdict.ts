@@ -3,10 +3,9 @@ import { buildHeadline } from '../../model/headline.ts';
 import { t, translate } from '../../texts/translate.ts';
 import { escapeControls, h } from '../../view/dom.ts';
 import { findHorizonUs } from '../reader-faults.ts';
-import type { OpenScenario } from '../engine/open-scenario.ts';
+import { findMetric, type OpenScenario } from '../engine/open-scenario.ts';
 import { listAvoided } from '../lesson/conclusion.ts';
-import { findMetric, putTopicsFirst } from '../lesson/topics.ts';
-import { listPassed, listViolations } from '../lesson/violations.ts';
+import { listPassed, listViolations, putTopicsFirst } from '../lesson/violations.ts';
 import type { Workbench } from '../workbench.ts';
 
 /** Renders what the checks have found up to the cursor. At the conclusion, that is the whole run. */
@@ -72,11 +71,13 @@ function renderMetrics({ lesson }: Workbench, scenario: OpenScenario): HTMLEleme
   return lesson.topics.flatMap((name) => {
     const metric = findMetric(scenario, name);
     if (metric === undefined) return [];
-    const title = t('Over the whole run: {meaning}', { meaning: translate(metric.sentence) });
+    const title = t('Over the whole run: {meaning}', {
+      meaning: translate(metric.facts?.sentence ?? metric.sentence),
+    });
     return h(
       'span',
       { class: 'metric', title },
-      `${escapeControls(translate(name))} `,
+      `${escapeControls(translate(metric.facts?.name ?? name))} `,
       h('b', {}, metric.value),
     );
   });

@@ -1,3 +1,5 @@
+import type { Fact } from '../../../../util/index.ts';
+import { t, translate } from '../../texts/translate.ts';
 import type { JOBS, Source } from './jobs.ts';
 import { openScenario, type OpenScenario } from './open-scenario.ts';
 import type { Reply } from './worker.ts';
@@ -29,7 +31,7 @@ export class Engine {
   call<Name extends keyof Jobs>(
     name: Name,
     input: Parameters<Jobs[Name]>[0],
-    onProgress?: (text: string) => void,
+    onProgress?: (text: Fact) => void,
   ): Promise<ReturnType<Jobs[Name]>> {
     this.cancel();
     return new Promise((resolve, reject) => {
@@ -41,11 +43,11 @@ export class Engine {
           return;
         }
         this.#finish();
-        if ('error' in data) reject(new Error(data.error));
+        if ('error' in data) reject(new Error(translate(data.error)));
         else resolve(data.result as ReturnType<Jobs[Name]>);
       };
       this.#worker.onerror = ({ message }) => {
-        this.cancel(new Error(`The simulator failed: ${message}`));
+        this.cancel(new Error(t('The simulator failed: {message}', { message })));
       };
       this.#worker.postMessage([name, input]);
       this.#restartTimer();
@@ -61,7 +63,9 @@ export class Engine {
     this.#timer = setTimeout(() => {
       this.cancel(
         new Error(
-          `The run was stopped after ${MAX_SILENCE_MS / 1_000} s. Shorten it, or use the command line.`,
+          t('The run was stopped after {time}. Shorten it, or use the command line.', {
+            time: `${MAX_SILENCE_MS / 1_000} s`,
+          }),
         ),
       );
     }, MAX_SILENCE_MS);

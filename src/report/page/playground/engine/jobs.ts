@@ -6,12 +6,13 @@ import {
   compileSource,
   PROTOCOLS,
   runScenario,
+  type FaultEntry,
   type Scenario,
 } from '../../../../scenario/index.ts';
 import {
   findBrokenAssumption,
   findFailure,
-  listSettingDifferences,
+  listAssumptions,
   readSubject,
   shrinkFoundFailure,
   withExplicitFaults,
@@ -20,15 +21,24 @@ import {
   type ScenarioDocument,
 } from '../../../../search/index.ts';
 import { RandomStream } from '../../../../sim/index.ts';
-import { displayName, omit, ScenarioError } from '../../../../util/index.ts';
+import {
+  displayName,
+  fact,
+  factText,
+  omit,
+  phrase,
+  ScenarioError,
+  type Fact,
+} from '../../../../util/index.ts';
 import { collectRun } from '../../../html/collect-run.ts';
 import { MAX_PLAYGROUND_EVENTS as MAX_EVENTS } from '../../../html/playground-document.ts';
 import { RunProbe } from '../../../html/run-probe.ts';
 import { formatReplayCommand } from '../../../replay-command.ts';
-import { formatCount, formatNumber } from '../../../text/format.ts';
+import { formatNumber } from '../../../text/format.ts';
 import { LIVE_JOBS } from '../../live/run-again.ts';
 import { packRun, type PackedRun } from './pack-run.ts';
-import { groupByState } from '../../../text/key-events.ts';
+import { listMarks, type DescribedMark } from './list-marks.ts';
+import { listTimerLimits } from '../ordinary-timeouts.ts';
 import { isReaderFault } from '../reader-faults.ts';
 import { listSettings, type Setting } from '../settings.ts';
 
@@ -48,11 +58,14 @@ export interface Setup {
   readonly settings: readonly Setting[];
   /** The statement of each property, by its displayed name. */
   readonly statements: Readonly<Record<string, string>>;
-  /** The events of `require:` that did not occur, and the states that it mentions. */
-  readonly absentEvents: readonly string[];
-  readonly finalStates: readonly string[];
+  /** The claim of a failure that the search found by breaking an assumption. */
+  readonly brokenAssumption: Fact | undefined;
+  readonly marks: readonly DescribedMark[];
+  /** The faults that the first action adds, so that the protocol runs by itself. */
+  readonly timerLimits: readonly FaultEntry[];
 }
 
+export const TOO_LONG: Fact = fact`This run exceeds the playground's limit of ${formatNumber(MAX_EVENTS)} events. Shorten it, or use the report command.`;
 const MAX_SEARCH_RUNS = 2_000;
 const MAX_SEARCH_MS = 40_000;
 const MAX_SHRINK_MS = 10_000;
@@ -85,10 +98,7 @@ export const JOBS = {
       prepare: probe.attach,
       ...(scenario.maxEvents > MAX_EVENTS && { untilEvent: MAX_EVENTS }),
     });
-    if (result.events >= MAX_EVENTS)
-      throw new RangeError(
-        `This run exceeds the playground's limit of ${formatNumber(MAX_EVENTS)} events. Shorten it, or use \`splitbrain report\`.`,
-      );
+    if (result.events >= MAX_EVENTS) throw new RangeError(factText(TOO_LONG), { cause: TOO_LONG });
     const file = 'text' in source ? source.name : `${document.name}.yaml`;
     const data = collectRun(result, probe, {
       reproduce: formatReplayCommand({ target: file, seed }, result.hash),
@@ -100,8 +110,11 @@ export const JOBS = {
         editable,
         settings: listValidSettings(editable, scenario),
         statements: listStatements(scenario),
-        absentEvents: result.world.required.absentEvents,
-        finalStates: groupByState(result.world.required.states),
+        marks: listMarks(result.world, data, probe.marks),
+        brokenAssumption: listAssumptions(scenario)
+          .map(({ statement }) => describeBreach(statement))
+          .find((breach) => factText(breach) === document.claim),
+        timerLimits: listTimerLimits(scenario),
         durationUs: scenario.durationUs,
         requests: listRequests(scenario),
         bugs: scenario.subject.bugs.map(({ id, mutation, needs }) => ({ id, mutation, needs })),
@@ -110,33 +123,32 @@ export const JOBS = {
     };
   },
 
-  compare: listSettingDifferences,
-
   format: (document: ScenarioDocument): string => writeScenario(document),
 
   /** Returns a shrunk failure, or no document if every run passed. */
   search(
     input: { readonly document: ScenarioDocument; readonly bundled: readonly string[] },
-    report: (progress: string) => void,
-  ): { readonly document?: ScenarioDocument; readonly summary: string } {
+    report: (progress: Fact) => void,
+  ): { readonly document?: ScenarioDocument; readonly summary: Fact } {
     const bundled = input.bundled.map((text) => readSubject(text, 'bundled'));
     const search = findFailure(readSubject(markEdited(input.document), 'scenario'), bundled);
     const deadlineMs = performance.now() + MAX_SEARCH_MS;
     for (let runs = 1; ; runs += 1) {
       const found = search.next().value;
       if (found !== null) {
-        report(`Run ${runs} failed. Shrinking it…`);
+        report(fact`Run ${runs} failed. Shrinking it…`);
         const shrunk = shrinkFoundFailure(found, MAX_SHRINK_MS);
         const document = markFound(shrunk, findBrokenAssumption(found, shrunk));
-        const size =
+        const count = document.faults?.length ?? 0;
+        const summary =
           document.nemesis === undefined
-            ? `, and was shrunk to ${formatCount(document.faults?.length ?? 0, 'fault')}`
-            : '';
-        return { document, summary: `Run ${runs} failed${size}.` };
+            ? fact`Run ${runs} failed. Faults after shrinking: ${count}.`
+            : fact`Run ${runs} failed.`;
+        return { document, summary };
       }
       if (runs >= MAX_SEARCH_RUNS || performance.now() > deadlineMs)
-        return { summary: `No failure was found in ${formatCount(runs, 'run')}.` };
-      report(`Searching: ${formatCount(runs, 'run')} without a failure…`);
+        return { summary: fact`No failure was found up to run ${runs}.` };
+      report(fact`Searching: no failure up to run ${runs}…`);
     }
   },
 };
@@ -157,9 +169,13 @@ function markFound(document: ScenarioDocument, assumption: string | null): Scena
     name: `${document.name.replace(/(?:-failure)?-edited$/, '')}-failure`,
     ...(faults !== undefined && { faults }),
     ...(assumption !== null && {
-      claim: `The faults break an assumption of the protocol: ${assumption}.`,
+      claim: factText(describeBreach(assumption)),
     }),
   });
+}
+
+function describeBreach(assumption: string): Fact {
+  return fact`The faults break an assumption of the protocol: ${phrase(assumption)}.`;
 }
 
 /** Leaves out the values that the rest of the scenario rules out. */

@@ -1,3 +1,5 @@
+import { displayName } from '../../../../util/index.ts';
+import type { MetricData } from '../../../html/report-data.ts';
 import { createValueList, type ValueList } from '../../../html/value-list.ts';
 import { OpenRun } from '../../app/open-run.ts';
 import type { JOBS, Setup, Source } from './jobs.ts';
@@ -25,4 +27,18 @@ export function unpackRun({ head, rows, payloads, states, deltas }: PackedRun): 
     states: { ...states, deltas: parse(deltas) },
   };
   return new OpenRun(data);
+}
+
+/** Returns the name of the scenario before any edit. */
+export function getOriginalName({ document }: OpenScenario): string {
+  return document.name.replace(/-edited$/, '');
+}
+
+/** Whether this is the run that the scenario's file describes, with the expected result. */
+export function isOriginal({ source, run }: OpenScenario): boolean {
+  return 'name' in source && run.model.data.head.outcome === 'passed';
+}
+
+export function findMetric({ run }: OpenScenario, name: string): MetricData | undefined {
+  return run.model.data.head.figures?.find((metric) => displayName(metric.name) === name);
 }

@@ -1,8 +1,9 @@
+import type { Fact, FactOrText } from '../../../../util/index.ts';
 import './no-eval.ts';
-import { JOBS } from './jobs.ts';
+import { JOBS, TOO_LONG } from './jobs.ts';
 
 export type Reply =
-  { readonly progress: string } | { readonly result: unknown } | { readonly error: string };
+  { readonly progress: Fact } | { readonly result: unknown } | { readonly error: FactOrText };
 
 function reply(message: Reply): void {
   postMessage(message);
@@ -15,6 +16,7 @@ addEventListener('message', ({ data: [name, input] }: MessageEvent<[keyof typeof
     });
     reply({ result });
   } catch (error) {
-    reply({ error: (error as Error).message });
+    const { message, cause } = error as Error;
+    reply({ error: cause === TOO_LONG ? TOO_LONG : message });
   }
 });

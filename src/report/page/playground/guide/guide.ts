@@ -1,47 +1,70 @@
-import { ScenarioSearch } from '../../../../search/index.ts';
+import {
+  listClaims,
+  ScenarioSearch,
+  searchClaims,
+  type Chapter,
+  type Claim,
+} from '../../../../search/index.ts';
 import { groupBy } from '../../../../util/index.ts';
-import type {
-  GuideTopic,
-  PlaygroundData,
-  PlaygroundScenario,
-} from '../../../html/playground-data.ts';
+import type { PlaygroundData, PlaygroundScenario } from '../../../html/playground-data.ts';
 import { getLanguage, t, translate } from '../../texts/translate.ts';
 import { escapeControls, h, replace } from '../../view/dom.ts';
-import { button } from '../controls/widgets.ts';
 import { listStarters } from '../lesson/starters.ts';
 import { formatLessonParts, formatRunLink } from '../link.ts';
 
-/** Renders the start page: the claims by topic, a search, and a link to every scenario. */
-export function renderGuide({ scenarios, guides }: PlaygroundData): HTMLElement[] {
+/** Renders the home page: a search, the main lessons, the starters and the chapters of the course. */
+export function renderGuide({ scenarios, chapters }: PlaygroundData): HTMLElement[] {
   const language = getLanguage();
-  const allClaims = guides[language].flatMap(({ claims }) => claims);
   const own = scenarios.filter(({ isOwn }) => isOwn);
-  const families = groupBy(
-    scenarios.filter(({ isOwn }) => !isOwn),
-    ({ name }) => name.split('/')[0]!,
+  const bundled = scenarios.filter(({ isOwn }) => !isOwn);
+  const families = groupBy(bundled, ({ name }) => name.split('/')[0]!);
+  const cards = listClaims(chapters).flatMap((claim) =>
+    claim.card === undefined
+      ? []
+      : renderCard(formatClaimLink(claim), claim.card[language], claim.text[language]),
   );
-  const renderClaims = (claims: GuideTopic['claims']): HTMLElement =>
-    renderLinks(
-      claims.map((claim) => [
-        formatRunLink(claim.scenarios) + formatLessonParts(allClaims.indexOf(claim)),
-        claim.text,
-        claim.scenarios.join(' · '),
-      ]),
-    );
+  const starters = [...listStarters()].map(([name, { title, hint }]) =>
+    renderCard(formatRunLink([name]) + formatLessonParts(), title, hint),
+  );
   const content = h(
     'div',
     {},
+    h('h2', {}, t('Three consistency levels and five protocols')),
+    h('div', { class: 'cards main' }, ...cards),
+    h('h2', {}, t('Break one yourself')),
+    h('div', { class: 'cards starters' }, ...starters),
     ...(own.length === 0 ? [] : [h('h2', {}, t('Your scenarios')), renderScenarios(own)]),
-    ...guides[language].flatMap(({ title, isSubtopic, claims }) => [
-      h(isSubtopic ? 'h3' : 'h2', {}, title),
-      renderClaims(claims),
-    ]),
-    h('h2', {}, `${t('All scenarios')} (${scenarios.length - own.length})`),
-    ...[...families].flatMap(([family, members]) => [
-      h('h3', {}, family),
-      renderScenarios(members),
-    ]),
+    h('h2', {}, t('The course')),
+    ...chapters.map(renderChapter),
+    h(
+      'details',
+      {},
+      h('summary', {}, h('b', {}, `${t('All scenarios')} (${bundled.length})`)),
+      ...[...families].flatMap(([family, members]) => [
+        h('h3', {}, family),
+        renderScenarios(members),
+      ]),
+    ),
   );
+  return [
+    h('h1', {}, t('Break a distributed protocol')),
+    h(
+      'p',
+      { class: 'intro' },
+      t(
+        'Each claim below is a short lesson. Follow its steps, then take over: kill a node, split the network or change a setting. The checks stay on.',
+      ),
+    ),
+    ...createSearch({ scenarios, chapters }, content),
+    content,
+  ];
+}
+
+/** Creates the search field and its results, which take the place of `content`. */
+function createSearch(
+  { scenarios, chapters }: PlaygroundData,
+  content: HTMLElement,
+): HTMLElement[] {
   const results = h('div', { hidden: true, 'data-testid': 'results' });
   const input = h('input', {
     type: 'search',
@@ -50,15 +73,13 @@ export function renderGuide({ scenarios, guides }: PlaygroundData): HTMLElement[
     maxlength: 200,
   });
   let index: ScenarioSearch<PlaygroundScenario> | undefined;
-  const search = (): void => {
+  input.oninput = (): void => {
     const query = input.value.trim().toLowerCase();
     results.hidden = query === '';
     content.hidden = query !== '';
     if (query === '') return;
     const found = (index ??= new ScenarioSearch(scenarios)).find(query);
-    const claims = guides[language].flatMap(({ title, claims: all }) =>
-      all.filter(({ text }) => `${title} ${text}`.toLowerCase().includes(query)),
-    );
+    const claims = searchClaims(chapters, query, found);
     const count = claims.length + found.length;
     replace(
       results,
@@ -71,51 +92,50 @@ export function renderGuide({ scenarios, guides }: PlaygroundData): HTMLElement[
       renderScenarios(found),
     );
   };
-  input.oninput = search;
-  const entries = [...content.querySelectorAll<HTMLElement>('h2, h3')].map((heading) => {
-    const entry = button(heading.textContent, () => {
-      input.value = '';
-      search();
-      heading.tabIndex = -1;
-      heading.focus();
-      heading.scrollIntoView();
-    });
-    entry.className = `link ${heading.localName}`;
-    return entry;
-  });
-  const starters = [...listStarters()].map(([name, { title, hint }]) =>
+  return [input, results];
+}
+
+function renderChapter(chapter: Chapter, index: number): HTMLElement {
+  const language = getLanguage();
+  const topics = chapter.sections.flatMap(({ title }) => title?.[language] ?? []);
+  return h(
+    'details',
+    {},
     h(
-      'a',
-      { class: 'box', href: formatRunLink([name]) + formatLessonParts(-1) },
-      h('b', {}, title),
-      hint,
-    ),
-  );
-  return [
-    h(
-      'div',
+      'summary',
       {},
-      h('h1', {}, t('Break a distributed protocol')),
-      h(
-        'p',
-        { class: 'intro' },
-        t(
-          'Each claim below is a short lesson. Follow its steps, then take over: kill a node, split the network or change a setting. The checks stay on.',
-        ),
-      ),
-      h('div', { class: 'starters' }, ...starters),
-      input,
-      results,
-      content,
+      h('b', {}, `${index + 1}. ${chapter.title[language]} (${listClaims([chapter]).length})`),
+      h('span', {}, topics.join(' · ')),
     ),
-    h('nav', { 'aria-label': t('Topics') }, ...entries),
-  ];
+    ...chapter.sections.flatMap(({ title, claims }) => [
+      title !== undefined && h('h3', {}, title[language]),
+      renderClaims(claims),
+    ]),
+  );
+}
+
+function formatClaimLink({ id, scenarios }: Claim): string {
+  return formatRunLink(scenarios) + formatLessonParts(id);
+}
+
+function renderCard(href: string, title: string, text: string): HTMLElement {
+  return h('a', { class: 'box', href }, h('b', {}, title), h('span', {}, text));
+}
+
+function renderClaims(claims: readonly Claim[]): HTMLElement {
+  return renderLinks(
+    claims.map((claim) => [
+      formatClaimLink(claim),
+      claim.text[getLanguage()],
+      claim.scenarios.join(' · '),
+    ]),
+  );
 }
 
 function renderScenarios(scenarios: readonly PlaygroundScenario[]): HTMLElement {
   return renderLinks(
     scenarios.map(({ name, title }) => [
-      formatRunLink([name]) + formatLessonParts(-1),
+      formatRunLink([name]) + formatLessonParts(),
       translate(title),
       name,
     ]),

@@ -1,7 +1,7 @@
 // The events of one run at which a lesson could stop.
 
 import { parseDurationUs } from '../../../../scenario/index.ts';
-import { Kind } from '../../../../sim/index.ts';
+import { getFaultDefinition } from '../../../../sim/index.ts';
 import { groupBy } from '../../../../util/index.ts';
 import { formatDuration } from '../../../text/format.ts';
 import type { RunModel } from '../../model/run-model.ts';
@@ -13,58 +13,63 @@ import type { PictureEvent } from '../../pictures/live-picture.ts';
 import {
   describeFaultEnd,
   describeFaultStart,
-  describeMoment,
+  describeViolation,
   describeOperation,
 } from './describe-event.ts';
-import { listQuotedMoments } from './topics.ts';
 import { isConsistency, listViolations, type Violation } from './violations.ts';
 
 /** Lower ranks become steps first. */
 export const RANK = { decisive: 0, essential: 1, required: 2, helpful: 3, filler: 4 } as const;
 
 export interface Candidate {
+  /** Events of one kind are repetitions of each other. */
+  readonly kind: string;
+  readonly nodes?: readonly number[];
   readonly timeUs: number;
   /** Orders the events of one instant. */
   readonly row: number;
   readonly text: string;
   readonly rank: number;
   readonly isViolation?: boolean;
+  /** Whether its text is a caption of the claim. */
+  readonly isWritten?: boolean;
 }
 
 /** With more faults or operations than this, none of them is the story by itself. */
-export const MAX_TELLING_FAULTS = 4;
+const MAX_TELLING_FAULTS = 4;
 const MAX_TELLING_OPERATIONS = 8;
 const MAX_EXAMPLE_FAULTS = 3;
 const MAX_FILLERS = 40;
 
-/** @param isAvoided Whether a compared run does not have this violation. */
+/** @param isTelling Whether the lesson is about this violation. */
 export function listCandidates(
-  model: RunModel,
+  scenario: OpenScenario,
   events: readonly PictureEvent[],
-  quotes: readonly string[],
-  isAvoided: (violation: Violation) => boolean,
+  decisive: readonly Candidate[],
+  isTelling: (violation: Violation) => boolean,
 ): Candidate[] {
+  const { model } = scenario.run;
+  const { head, rows } = model.data;
   const violations = listViolations(model);
-  const telling =
-    violations.find(({ property }) => quotes.some((quote) => property.sentence.includes(quote))) ??
-    violations.find(isAvoided);
+  const telling = violations.find(isTelling);
   const shown = violations
     .filter((violation, index) => index === 0 || violation === telling)
-    .map(({ timeUs, property }) => ({
-      timeUs,
-      row: model.count + 1,
-      text: translate(property.sentence),
-      rank: RANK.decisive,
-      isViolation: true,
-    }));
-  const required = listRequired(model, events, quotes);
-  // A violation or a required event already describes its instant, in the words of the index.
-  const isNew = ({ timeUs, row }: Candidate): boolean =>
-    shown.every((violation) => violation.timeUs !== timeUs) &&
-    required.every((moment) => moment.row !== model.findEventStart(row));
-  const offered = events.map(({ timeUs, text, row = model.count, isEssential }) => ({
+    .map((violation) => createViolationEvent(model, violation));
+  const isApartFrom =
+    (told: readonly Candidate[]) =>
+    ({ row, timeUs }: Candidate): boolean =>
+      told.every((other) =>
+        row < model.count ? rows.event[other.row] !== rows.event[row] : other.timeUs !== timeUs,
+      );
+  const required = listRequired(
+    scenario,
+    events,
+    !decisive.some(({ isWritten }) => isWritten),
+  ).filter(isApartFrom(decisive));
+  const offered = events.map(({ kind, timeUs, text, row = model.count, isEssential }) => ({
+    kind,
     // A summary of the fault phase is shown with the faults that it describes.
-    timeUs: timeUs - Number(timeUs === model.data.head.healUs && row === model.count),
+    timeUs: timeUs - Number(timeUs === head.healUs && row === model.count),
     text,
     row,
     rank: isEssential === true ? RANK.essential : RANK.helpful,
@@ -73,20 +78,38 @@ export function listCandidates(
     ...candidate,
     text: events.find(({ row }) => row === candidate.row)?.text ?? candidate.text,
   });
-  const plain = [...listOperations(model, violations[0]), ...listMarks(model)].map(reword);
-  const story = [...shown, ...required, ...[...offered, ...plain].filter(isNew)];
+  const plain = [...listOperations(model, violations[0]), ...listMarks(scenario)].map(reword);
+  const others = [...offered, ...listReaderResults(scenario), ...plain]
+    .filter(isApartFrom([...decisive, ...required]))
+    .filter(({ timeUs }) => shown.every((violation) => violation.timeUs !== timeUs));
+  const story = [...shown, ...decisive, ...required, ...others];
   const lastUs = Math.max(
     0,
     ...story.filter(({ rank }) => rank < RANK.filler).map(({ timeUs }) => timeUs),
   );
-  return [...story, ...listFaults(model, lastUs).map(reword)];
+  return [...story, ...listFaults(model, lastUs).map(reword)].map((event) => ({
+    nodes: [rows.node[event.row] ?? -1],
+    ...event,
+  }));
+}
+
+export function createViolationEvent(model: RunModel, { timeUs, property }: Violation): Candidate {
+  return {
+    kind: 'violation',
+    timeUs,
+    row: model.count + 1,
+    nodes: (property.nodes ?? []).map((name) => model.names.indexOf(name)),
+    text: describeViolation(property),
+    rank: RANK.decisive,
+    isViolation: true,
+  };
 }
 
 /** Lists the results of the requests that the reader has sent. */
-export function listReaderResults({
+function listReaderResults({
   document: { script = [] },
   run: { model },
-}: OpenScenario): PictureEvent[] {
+}: OpenScenario): Candidate[] {
   return script.flatMap(({ id = '', at, client, do: name }) => {
     if (!/^request-\d+$/.test(id) || at === undefined) return [];
     const operation = model.data.head.operations.find(
@@ -96,32 +119,58 @@ export function listReaderResults({
     if (operation === undefined || operation.completeRow < 0) return [];
     const row = operation.completeRow;
     return {
-      kind: `result:${getResult(operation)}`,
       timeUs: model.timeUs(row),
       row,
       text: describeOperation(model, operation),
-      isEssential: true,
+      kind: 'request',
+      rank: RANK.decisive,
     };
   });
 }
 
+/** Lists the events of the scenario's `require:`. Beside written captions, bare messages add nothing. */
 function listRequired(
-  model: RunModel,
+  { marks, run: { model } }: OpenScenario,
   events: readonly PictureEvent[],
-  quotes: readonly string[],
+  includesMessages: boolean,
 ): Candidate[] {
-  const quoted = listQuotedMoments(model, quotes);
   const essentialRows = events.flatMap(({ isEssential, row }) =>
     isEssential === true && row !== undefined ? model.findEventStart(row) : [],
   );
-  return (model.data.head.moments ?? []).map((moment) => {
-    const rank = essentialRows.includes(moment.row) ? RANK.essential : RANK.required;
+  const { head, rows } = model.data;
+  return (head.moments ?? []).flatMap(({ row, timeUs, fact, text }) => {
+    const isInEvent = (other: number): boolean => rows.event[other] === rows.event[row];
+    const hasMark = marks.some((mark) => isInEvent(mark.row));
+    const operation = head.operations.find(({ completeRow }) => isInEvent(completeRow));
+    if (!includesMessages && !hasMark && operation === undefined) return [];
     return {
-      ...moment,
-      text: describeMoment(moment),
-      rank: quoted.includes(moment) ? RANK.decisive : rank,
+      kind: fact?.template ?? text,
+      row,
+      timeUs,
+      text:
+        operation === undefined || hasMark
+          ? translate(fact ?? text)
+          : describeOperation(model, operation),
+      rank: essentialRows.includes(row) ? RANK.essential : RANK.required,
     };
   });
+}
+
+/** Removes the events of other locks, which the picture does not show. */
+export function keepLock(
+  { marks, run: { model } }: OpenScenario,
+  candidates: readonly Candidate[],
+  key: string,
+): Candidate[] {
+  const { head, rows } = model.data;
+  const others = [
+    ...marks.filter(({ detail }) => (detail['key'] ?? key) !== key).map(({ row }) => row),
+    ...head.operations.filter((one) => one.key !== key).map(({ completeRow }) => completeRow),
+  ];
+  const events = new Set(others.flatMap((row) => rows.event[row] ?? []));
+  return candidates.filter(
+    ({ row, rank }) => rank === RANK.decisive || !events.has(rows.event[row]!),
+  );
 }
 
 /** @param lastUs The end of the story. A fault that ends later explains nothing. */
@@ -131,22 +180,37 @@ function listFaults(model: RunModel, lastUs: number): Candidate[] {
   const faults = all.filter(
     (fault) =>
       fault.startUs !== null &&
-      (isReaderFault(fault) || (fault.kind !== 'fire-timer' && fault.effect > 0)),
+      (isReaderFault(fault) ||
+        (getFaultDefinition(fault.kind).harmless !== true && fault.effect > 0)),
   );
   const areMany = faults.length > MAX_TELLING_FAULTS;
   const examples = faults
     .filter((fault) => describeFaultEnd(model, fault) !== null)
     .slice(0, MAX_EXAMPLE_FAULTS);
   const events = faults.flatMap((fault): Candidate[] => {
-    const { startUs, endUs, startRow, endRow } = fault;
+    const { kind, targets: nodes, startUs, endUs, startRow, endRow } = fault;
     const amongMany = examples.includes(fault) ? RANK.required : RANK.filler;
     const rank = areMany && !isReaderFault(fault) ? amongMany : RANK.essential;
-    const start = { timeUs: startUs!, row: startRow, text: describeFaultStart(model, fault), rank };
+    const start = {
+      kind,
+      nodes,
+      timeUs: startUs!,
+      row: startRow,
+      text: describeFaultStart(model, fault),
+      rank,
+    };
     const text = describeFaultEnd(model, fault);
     if (text === null || endUs === null || endUs === healUs || endUs > lastUs) return [start];
     return [
       start,
-      { timeUs: endUs, row: endRow, text, rank: areMany ? RANK.filler : RANK.required },
+      {
+        kind: `end:${kind}`,
+        nodes,
+        timeUs: endUs,
+        row: endRow,
+        text,
+        rank: areMany ? RANK.filler : RANK.required,
+      },
     ];
   });
   if (!areMany || healUs === null || moments.length > 0) return events;
@@ -155,7 +219,7 @@ function listFaults(model: RunModel, lastUs: number): Candidate[] {
   const text = t('All faults end, and the system recovers if it can');
   return [
     ...events,
-    { timeUs: healUs, row: model.count, text, rank: RANK.required },
+    { kind: 'heal', timeUs: healUs, row: model.count, text, rank: RANK.required },
     ...listRecovery(model, healUs),
   ];
 }
@@ -172,7 +236,7 @@ function listRecovery(model: RunModel, healUs: number): Candidate[] {
   const text = t('{duration} after the faults, every client has had a result again', {
     duration: formatDuration(timeUs - healUs),
   });
-  return [{ timeUs, row: model.count, text, rank: RANK.required }];
+  return [{ kind: 'recovery', timeUs, row: model.count, text, rank: RANK.required }];
 }
 
 function listOperations(model: RunModel, violation: Violation | undefined): Candidate[] {
@@ -188,6 +252,7 @@ function listOperations(model: RunModel, violation: Violation | undefined): Cand
   ]
     .filter(({ completeRow, node }) => completeRow >= 0 && node >= 0)
     .map((operation) => ({
+      kind: `${operation.f}:${operation.status}`,
       timeUs: model.timeUs(operation.completeRow),
       row: operation.completeRow,
       text: describeOperation(model, operation),
@@ -195,18 +260,10 @@ function listOperations(model: RunModel, violation: Violation | undefined): Cand
     }));
 }
 
-function listMarks(model: RunModel): Candidate[] {
-  const {
-    rows: { kind },
-    head: { healUs },
-  } = model.data;
-  return [...kind.keys()]
-    .filter((row) => kind[row] === Kind.MARK && model.timeUs(row) < (healUs ?? Infinity))
-    .slice(0, MAX_FILLERS)
-    .map((row) => ({
-      timeUs: model.timeUs(row),
-      row,
-      text: translate(model.describe(row)),
-      rank: RANK.filler,
-    }));
+function listMarks({ marks, run: { model } }: OpenScenario): Candidate[] {
+  return marks.slice(0, MAX_FILLERS).flatMap(({ name, row, text }) => {
+    const timeUs = model.timeUs(row);
+    if (text === undefined || timeUs >= (model.data.head.healUs ?? Infinity)) return [];
+    return { kind: name, timeUs, row, text: translate(text), rank: RANK.filler };
+  });
 }

@@ -1,106 +1,55 @@
 // The last step of a lesson, which says what its runs showed.
 
-import { formatSeconds } from '../../../text/format.ts';
 import { buildHeadline } from '../../model/headline.ts';
 import { t, translate } from '../../texts/translate.ts';
 import { findHorizonUs } from '../reader-faults.ts';
-import type { OpenScenario } from '../engine/open-scenario.ts';
-import { MAX_TELLING_FAULTS } from './candidates.ts';
-import { describeMoment } from './describe-event.ts';
+import { findMetric, type OpenScenario } from '../engine/open-scenario.ts';
+import { describeViolation } from './describe-event.ts';
 import { mergeLines, type Line } from './steps.ts';
-import { findMetric, listQuotedMoments, putTopicsFirst } from './topics.ts';
-import { listPassed, listViolations } from './violations.ts';
-
-const MAX_LINES = 4;
+import { listPassed, listViolations, putTopicsFirst } from './violations.ts';
 
 export function getLetter(run: number): string {
   return String.fromCharCode(65 + run);
 }
 
+/** @param reason The written reason of the claim. Runs without one end with their verdicts. */
 export function conclude(
   scenarios: readonly OpenScenario[],
   topics: readonly string[],
-  quotes: readonly string[],
+  reason: string | undefined,
 ): Line[] {
   const runs = [...scenarios.keys()];
-  const merge = (describe: (scenario: OpenScenario) => readonly Omit<Line, 'runs'>[]): Line[] =>
-    mergeLines(
-      scenarios.flatMap((scenario, run) =>
-        describe(scenario).map((line) => ({ ...line, runs: [run] })),
-      ),
-    );
-  const isOver = (scenario: OpenScenario): boolean => findHorizonUs(scenario) === Infinity;
-  const findings = [
-    ...(scenarios.every(isOver) ? topics : [])
-      .flatMap((name) => describeMetric(scenarios, name) ?? [])
-      .map((text) => ({ runs, text })),
-    ...merge((scenario) =>
-      (isOver(scenario) ? listFindings(scenario, topics, quotes) : []).map((text) => ({ text })),
-    ),
-  ];
-  const verdicts = merge((scenario) =>
-    describeVerdict(scenario, scenarios, topics, findings.length > 0),
-  );
-  const lines = [...findings.slice(0, Math.max(2, MAX_LINES - verdicts.length)), ...verdicts];
-  const reminders = merge((scenario) =>
-    (isOver(scenario) ? listReminders(scenario, quotes) : []).map((text) => ({ text })),
-  );
-  return [...reminders.slice(0, Math.max(0, MAX_LINES - 1 - lines.length)), ...lines];
-}
-
-/** Repeats the decisive events, or sums up a run with too many faults to tell. */
-function listReminders({ run: { model } }: OpenScenario, quotes: readonly string[]): string[] {
-  const { faults } = model.data.head;
-  const decisive = listQuotedMoments(model, quotes);
-  if (decisive.length > 0)
-    return decisive
-      .toSorted((a, b) => a.row - b.row)
-      .map((moment) => `${formatSeconds(moment.timeUs)}: ${describeMoment(moment)}`);
-  const count = faults.filter(({ effect, kind }) => effect > 0 && kind !== 'fire-timer').length;
-  return count > MAX_TELLING_FAULTS ? [t('The run had {count} faults.', { count })] : [];
+  const isOver = scenarios.every((scenario) => findHorizonUs(scenario) === Infinity);
+  const metrics = (isOver ? topics : [])
+    .flatMap((name) => describeMetric(scenarios, name) ?? [])
+    .map((text) => ({ runs, text }));
+  if (reason !== undefined) return [...metrics, { runs, text: reason, isReason: true }];
+  const verdicts = scenarios.map((scenario, run) => ({
+    ...describeVerdict(scenario, scenarios, topics),
+    runs: [run],
+  }));
+  return [...metrics, ...mergeLines(verdicts)];
 }
 
 function describeMetric(scenarios: readonly OpenScenario[], name: string): string | null {
   const metrics = scenarios.map((scenario) => findMetric(scenario, name));
-  const meaning = metrics.find((metric) => metric !== undefined)?.sentence.replace(/\.$/, '');
-  if (meaning === undefined) return null;
+  const first = metrics.find((metric) => metric !== undefined);
+  if (first === undefined) return null;
+  const meaning = first.facts?.sentence ?? (first.sentence || name);
   const values = metrics.flatMap((metric, run) => {
     if (metric === undefined) return [];
     return metrics.length === 1
       ? metric.value
       : t('{value} in {run}', { value: metric.value, run: getLetter(run) });
   });
-  return `${translate(meaning || name)}: ${values.join(', ')}`;
-}
-
-/** Lists what no single event shows: properties that held, final states, and events that never came. */
-function listFindings(
-  { run, statements, absentEvents, finalStates }: OpenScenario,
-  topics: readonly string[],
-  quotes: readonly string[],
-): string[] {
-  const isQuoted = (text: string): boolean => quotes.some((quote) => text.includes(quote));
-  const absent = quotes.length === 0 ? absentEvents : absentEvents.filter(isQuoted);
-  return [
-    ...listPassed(run.model)
-      .filter((name) => topics.includes(name))
-      .map((name) =>
-        t('{property} holds: {statement}', {
-          property: translate(name),
-          statement: translate(statements[name] ?? name),
-        }),
-      ),
-    ...absent.map((text) => t('In the whole run, {absence}', { absence: translate(text) })),
-    ...finalStates.filter(isQuoted).map((text) => translate(text)),
-  ];
+  return `${translate(meaning).replace(/[.。]$/, '')}: ${values.join(', ')}`;
 }
 
 function describeVerdict(
   scenario: OpenScenario,
   all: readonly OpenScenario[],
   topics: readonly string[],
-  hasFindings: boolean,
-): Omit<Line, 'runs'>[] {
+): Omit<Line, 'runs'> {
   const { model } = scenario.run;
   const horizonUs = findHorizonUs(scenario);
   const violations = putTopicsFirst(listViolations(model, horizonUs), topics);
@@ -111,41 +60,33 @@ function describeVerdict(
   const worst = own ?? violations[0];
   const { status, summary } = buildHeadline(model.data.head);
   if (avoided !== undefined && own === undefined && horizonUs === Infinity && status !== 'unknown')
-    return hasFindings
-      ? []
-      : [
-          {
-            text: t('{property} holds: {statement}', {
-              property: translate(avoided),
-              statement: translate(scenario.statements[avoided] ?? avoided),
-            }),
-          },
-        ];
+    return {
+      text: t('{property} holds: {statement}', {
+        property: translate(avoided),
+        statement: translate(scenario.statements[avoided] ?? avoided),
+      }),
+    };
   if (worst !== undefined)
-    return [
-      {
-        isViolation: true,
-        text: t('{property} is violated: {evidence}', {
-          property: translate(worst.name),
-          evidence: translate(worst.property.sentence),
-        }),
-      },
-    ];
+    return {
+      isViolation: true,
+      text: t('{property} is violated: {evidence}', {
+        property: translate(worst.name),
+        evidence: describeViolation(worst.property),
+      }),
+    };
   // Some checks decide only after the faults, and an action must not hide them.
   const [later] = listViolations(model);
   if (later !== undefined)
-    return [
-      {
-        isViolation: true,
-        text: t('If all faults ended now, the rest of the run would violate {property}.', {
-          property: translate(later.name),
-        }),
-      },
-    ];
+    return {
+      isViolation: true,
+      text: t('If all faults ended now, the rest of the run would violate {property}.', {
+        property: translate(later.name),
+      }),
+    };
   if (horizonUs < Infinity)
-    return [{ text: t('No check has failed so far. Your faults last until you end them.') }];
-  if (status !== 'holds') return [{ text: translate(summary) }];
-  return hasFindings ? [] : [{ text: t('No check failed.') }];
+    return { text: t('No check has failed so far. Your faults last until you end them.') };
+  if (status !== 'holds') return { text: translate(summary) };
+  return { text: t('No check failed.') };
 }
 
 /** Lists the properties that hold in this run, but that a compared one has violated by then. */

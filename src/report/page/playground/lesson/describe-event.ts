@@ -1,13 +1,12 @@
 // The sentences for faults and operations, in the reader's language.
 
-import { formatOutcome, formatRequest } from '../../../../history/index.ts';
+import { describeCompletion } from '../../../../history/index.ts';
 import { getFaultDefinition } from '../../../../sim/index.ts';
-import type { FaultData, OperationData } from '../../../html/report-data.ts';
+import type { FaultData, OperationData, PropertyData } from '../../../html/report-data.ts';
 import { formatDuration } from '../../../text/format.ts';
 import type { RunModel } from '../../model/run-model.ts';
+import { describeResult } from '../../pictures/history/operations.ts';
 import { t, translate } from '../../texts/translate.ts';
-
-const MAX_VALUE_LENGTH = 40;
 
 function listNames({ names }: RunModel, nodes: readonly number[]): string {
   return nodes.map((node) => names[node]!).join(', ');
@@ -15,7 +14,7 @@ function listNames({ names }: RunModel, nodes: readonly number[]): string {
 
 export function describeFaultStart(
   model: RunModel,
-  { kind, targets, sides, action, startUs, endUs }: FaultData,
+  { kind, targets, sides, action, actionFact, startUs, endUs }: FaultData,
 ): string {
   const nodes = listNames(model, targets);
   if (sides.length > 1)
@@ -28,9 +27,9 @@ export function describeFaultStart(
   if (endUs !== null && endUs > startUs! && endUs !== model.data.head.healUs)
     return t('A fault of {duration} starts: {action}', {
       duration: formatDuration(endUs - startUs!),
-      action: translate(action),
+      action: translate(actionFact ?? action),
     });
-  return t('A fault starts: {action}', { action: translate(action) });
+  return t('A fault starts: {action}', { action: translate(actionFact ?? action) });
 }
 
 /** Returns null if the end of this fault changes nothing that a reader could see. */
@@ -42,15 +41,13 @@ export function describeFaultEnd(model: RunModel, { kind, targets }: FaultData):
   return on === 'links' ? t('The cut links work again') : null;
 }
 
-/** Uses the wording of a required outcome, so that the same event is not listed twice. */
-export function describeOperation({ names }: RunModel, data: OperationData): string {
+/** A failure keeps the wording of the terminal, which includes the error. */
+export function describeOperation(model: RunModel, data: OperationData): string {
+  if (data.status !== 'fail') return describeResult(model, data);
   const operation = { key: null, input: null, output: null, ...data };
-  return translate(
-    `${names[data.node]!} ${formatRequest(operation, MAX_VALUE_LENGTH)}: ${formatOutcome(operation, MAX_VALUE_LENGTH)}`,
-  );
+  return translate(describeCompletion(model.names[data.node]!, operation));
 }
 
-/** Describes an event of `require:`. */
-export function describeMoment({ text }: { readonly text: string }): string {
-  return translate(text.replace(/ \(first of \d+\)$/, ''));
+export function describeViolation({ anomaly, sentence }: PropertyData): string {
+  return translate(anomaly ?? sentence);
 }

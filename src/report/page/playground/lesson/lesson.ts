@@ -1,24 +1,34 @@
 // Overview: Turns runs into a lesson: pictures, a few key events with a sentence each, and a
-// conclusion. Everything is derived from the runs, so it stays true after an edit. Needs no DOM.
+// conclusion. A claim's written captions and reason apply only to its unedited runs. Needs no DOM.
 
-import type { Claim } from '../../../html/playground-data.ts';
-import { translate } from '../../texts/translate.ts';
-import { findHorizonUs } from '../reader-faults.ts';
-import type { OpenScenario } from '../engine/open-scenario.ts';
+import type { Claim } from '../../../../search/index.ts';
+import { displayName } from '../../../../util/index.ts';
 import { listPictures } from '../../pictures/list-pictures.ts';
 import type { LivePicture } from '../../pictures/live-picture.ts';
+import { getLanguage, t, translate } from '../../texts/translate.ts';
+import {
+  findMetric,
+  getOriginalName,
+  isOriginal,
+  type OpenScenario,
+} from '../engine/open-scenario.ts';
+import { findHorizonUs } from '../reader-faults.ts';
 import { createMessagePicture } from '../stage/stage.ts';
-import { listCandidates, listReaderResults } from './candidates.ts';
+import { createViolationEvent, keepLock, listCandidates } from './candidates.ts';
 import { conclude } from './conclusion.ts';
+import { findDecisiveEvents } from './decisive-events.ts';
+import { describeViolation } from './describe-event.ts';
 import { createChecklist, type Checklist } from './starters.ts';
 import { chooseSteps, type Step } from './steps.ts';
-import { findMetric, isAboutHistory, listTopics } from './topics.ts';
-import { listPassed, listViolations } from './violations.ts';
+import { listPassed, listViolations, type Violation } from './violations.ts';
+
+const MAX_REQUIRED_METRICS = 2;
 
 export interface Lesson {
   readonly heading: string;
-  /** The sentence below the heading of a single run. */
+  /** The sentence below the heading. */
   readonly lead: string;
+  /** The displayed names of the metrics and properties that it is about. */
   readonly topics: readonly string[];
   /** The pictures of each run. The lesson opens on the first. */
   readonly pictures: readonly (readonly LivePicture[])[];
@@ -29,87 +39,130 @@ export interface Lesson {
   readonly horizonUs: number;
 }
 
-/** Returns the name of the scenario before any edit. */
-export function getOriginalName({ document }: OpenScenario): string {
-  return document.name.replace(/-edited$/, '');
-}
-
 export function createLesson(scenarios: readonly OpenScenario[], claim: Claim | undefined): Lesson {
-  const quotes = claim?.quotes ?? [];
-  const topics = listTopics(scenarios, quotes);
-  const runs = scenarios.map(({ run }) => run);
-  const own = runs.some(({ model }) => model.data.head.locks !== undefined)
-    ? ['state', 'load']
-    : ['load', 'state'];
-  const order = isAboutHistory(scenarios, quotes)
-    ? ['load', 'history', 'state', 'messages']
-    : [...own, 'messages', 'history'];
-  const pictures = runs.map((run) =>
-    [...listPictures({ run, runs, topics }), createMessagePicture(run)].sort(
-      (a, b) => order.indexOf(a.kind) - order.indexOf(b.kind),
-    ),
-  );
+  const first = scenarios[0]!;
+  const language = getLanguage();
   const horizonUs = Math.min(...scenarios.map(findHorizonUs));
-  const checklist =
-    runs.length === 1 ? createChecklist(getOriginalName(scenarios[0]!), runs[0]!, horizonUs) : null;
-  const lesson = {
-    heading: checklist?.title ?? claim?.text ?? nameRun(scenarios[0]!, horizonUs),
-    lead: checklist === null && claim === undefined ? introduce(scenarios[0]!) : '',
-    topics,
-    pictures,
-    checklist,
-    horizonUs,
-  };
-  if (checklist !== null) return { ...lesson, steps: listPauses(checklist) };
-  const passed = runs.flatMap(({ model }) => listPassed(model));
-  const candidates = runs.map(({ model }, run) =>
-    listCandidates(
-      model,
-      [...pictures[run]![0]!.events, ...listReaderResults(scenarios[run]!)],
-      quotes,
-      (violation) => passed.includes(violation.name),
-    ).filter(({ timeUs }) => timeUs <= horizonUs),
-  );
-  const steps = chooseSteps(
-    candidates,
-    runs.flatMap(({ model }) => model.names),
-  );
-  const timeUs = Math.max(
+  const isSingle = scenarios.length === 1;
+  const { title, scenario: name, outcome } = first.run.model.data.head;
+  const isFailure =
+    claim === undefined && isSingle && outcome === 'failed' && horizonUs === Infinity;
+  const failure = isFailure ? listViolations(first.run.model)[0] : undefined;
+  const topics = failure === undefined ? listTopics(scenarios, claim) : [failure.name];
+  const pictures = createPictures(scenarios, topics, claim, failure);
+  const checklist = isSingle ? createChecklist(getOriginalName(first), first.run, horizonUs) : null;
+  const lesson = { topics, pictures, checklist, horizonUs };
+  if (checklist !== null)
+    return { ...lesson, heading: checklist.title, lead: '', steps: listPauses(checklist) };
+  const steps = listPastSteps(first, failure) ?? listKeySteps(scenarios, claim, lesson);
+  const endUs = Math.max(
     steps.at(-1)?.timeUs ?? 0,
     ...scenarios.map((scenario) => findSettledUs(scenario, topics)),
   );
+  const reason = scenarios.every(isOriginal) ? claim?.reason[language] : undefined;
   return {
     ...lesson,
+    // The title of a run that failed would state what the run refutes.
+    heading:
+      failure === undefined
+        ? (claim?.text[language] ?? translate(title || name))
+        : describeViolation(failure.property),
+    lead: introduce(scenarios, claim),
     steps: [
       ...steps,
-      { timeUs: Math.min(timeUs, horizonUs), lines: conclude(scenarios, topics, quotes) },
+      { timeUs: Math.min(endUs, horizonUs), lines: conclude(scenarios, topics, reason) },
     ],
   };
 }
 
-/** The title of a run that failed would claim what it refutes, so its cause takes that place. */
-function nameRun({ run }: OpenScenario, horizonUs: number): string {
-  const { title, scenario, outcome } = run.model.data.head;
-  const [violation] = listViolations(run.model);
-  if (outcome !== 'failed' || violation === undefined || horizonUs < Infinity)
-    return translate(title || scenario);
-  return translate(violation.property.sentence);
+/** Without a claim, these are the metrics that the scenarios require. */
+function listTopics(scenarios: readonly OpenScenario[], claim: Claim | undefined): string[] {
+  if (claim !== undefined)
+    return [...(claim.subject.metrics ?? []), ...(claim.subject.properties ?? [])];
+  const required = scenarios
+    .flatMap(({ run }) => run.model.data.head.figures ?? [])
+    .filter(({ isRequired }) => isRequired);
+  return [...new Set(required.map(({ name }) => displayName(name)))].slice(0, MAX_REQUIRED_METRICS);
+}
+
+function createPictures(
+  scenarios: readonly OpenScenario[],
+  topics: readonly string[],
+  claim: Claim | undefined,
+  failure: Violation | undefined,
+): LivePicture[][] {
+  const runs = scenarios.map(({ run }) => run);
+  const focus = claim?.subject.focus ?? failure?.property.subject;
+  const own = runs.some(({ model }) => model.data.head.locks !== undefined)
+    ? ['state', 'load']
+    : ['load', 'state'];
+  const order =
+    focus?.kind === 'operations'
+      ? ['load', 'history', 'state', 'messages']
+      : [...own, 'messages', 'history'];
+  // After an edit, a picture follows whatever went wrong.
+  const subject = scenarios.every(isOriginal) && focus?.kind !== 'operations' ? focus : undefined;
+  return runs.map((run) =>
+    [...listPictures({ run, runs, topics, subject }), createMessagePicture(run)].sort(
+      (a, b) => order.indexOf(a.kind) - order.indexOf(b.kind),
+    ),
+  );
+}
+
+/** Returns the causal past of a failure, followed by the violation, or null if it has none. */
+function listPastSteps(
+  { run: { model } }: OpenScenario,
+  failure: Violation | undefined,
+): Step[] | null {
+  const { past } = model.data.head;
+  if (failure === undefined || past?.property !== failure.property.name) return null;
+  const events = past.steps.map(({ timeUs, text, nodes }) => ({
+    timeUs,
+    text: translate(text),
+    nodes: nodes.map((name) => model.names.indexOf(name)),
+  }));
+  return [...events, createViolationEvent(model, failure)]
+    .sort((a, b) => a.timeUs - b.timeUs)
+    .map((event) => ({ timeUs: event.timeUs, lines: [{ ...event, runs: [0] }] }));
+}
+
+function listKeySteps(
+  scenarios: readonly OpenScenario[],
+  claim: Claim | undefined,
+  { topics, pictures, horizonUs }: Pick<Lesson, 'topics' | 'pictures' | 'horizonUs'>,
+): Step[] {
+  const telling =
+    claim?.subject.properties === undefined
+      ? scenarios.flatMap(({ run }) => listPassed(run.model))
+      : topics;
+  return chooseSteps(
+    scenarios.map((scenario, run) => {
+      const { events } = pictures[run]![0]!;
+      const decisive = findDecisiveEvents(scenario, claim?.events ?? [], events);
+      const all = listCandidates(scenario, events, decisive, ({ name }) =>
+        telling.includes(name),
+      ).filter(({ timeUs }) => timeUs <= horizonUs);
+      const focus = isOriginal(scenario) ? claim?.subject.focus : undefined;
+      return focus?.kind === 'lock' ? keepLock(scenario, all, focus.key) : all;
+    }),
+  );
 }
 
 /** A scenario's own claim is shown only while it is true. That of a found failure names its assumption. */
-function introduce(scenario: OpenScenario): string {
-  const { claim, outcome } = scenario.run.model.data.head;
-  const isTrue =
-    getOriginalName(scenario).endsWith('-failure') && scenario.document.edited === true
-      ? outcome === 'failed'
-      : 'name' in scenario.source && outcome === 'passed';
-  return isTrue ? translate(claim) : '';
+function introduce(scenarios: readonly OpenScenario[], claim: Claim | undefined): string {
+  if (claim?.refutes !== undefined)
+    return t('This corrects the belief that {belief}.', { belief: claim.refutes[getLanguage()] });
+  if (claim !== undefined || scenarios.length > 1) return '';
+  const scenario = scenarios[0]!;
+  const { head } = scenario.run.model.data;
+  if (scenario.brokenAssumption !== undefined)
+    return head.outcome === 'failed' ? translate(scenario.brokenAssumption) : '';
+  return isOriginal(scenario) ? translate(head.claim) : '';
 }
 
 /** States and the metrics of a workload are complete at the end of the fault phase. */
 function findSettledUs(scenario: OpenScenario, topics: readonly string[]): number {
   const {
-    finalStates,
     document,
     durationUs,
     run: { model },
@@ -121,7 +174,7 @@ function findSettledUs(scenario: OpenScenario, topics: readonly string[]): numbe
     topics.some((name) => findMetric(scenario, name) !== undefined);
   if (listViolations(model).length > 0 && !isMeasured) return 0;
   if (document.nemesis !== undefined) return model.endUs;
-  if (finalStates.length > 0) return endUs;
+  if (document.require?.states !== undefined) return endUs;
   if (document.workload === undefined) return 0;
   const sent = model.data.head.operations.filter(({ invokeUs }) => invokeUs! < durationUs);
   return Math.min(

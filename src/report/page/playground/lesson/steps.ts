@@ -7,7 +7,10 @@ import { RANK, type Candidate } from './candidates.ts';
 export interface Line {
   readonly runs: readonly number[];
   readonly text: string;
+  /** The nodes that it is about. */
+  readonly nodes?: readonly number[];
   readonly isViolation?: boolean;
+  readonly isReason?: boolean;
 }
 
 export interface Step {
@@ -18,8 +21,6 @@ export interface Step {
 
 interface RunEvent extends Candidate {
   readonly runs: number[];
-  /** Its sentence without names and numbers. */
-  readonly shape: string;
   /** Orders the events of one row. */
   readonly order: number;
 }
@@ -34,16 +35,13 @@ const MAX_GAP_SHARE = 0.01;
 /** Only this many of the most important events are considered. */
 const MAX_EVENTS = 200;
 
-/** @param names The names of the nodes. */
-export function chooseSteps(
-  byRun: readonly (readonly Candidate[])[],
-  names: readonly string[],
-): Step[] {
-  const events = sortByImportance(mergeEqual(byRun, new Set(names))).slice(0, MAX_EVENTS);
+export function chooseSteps(byRun: readonly (readonly Candidate[])[]): Step[] {
+  const events = sortByImportance(mergeEqual(byRun)).slice(0, MAX_EVENTS);
   const maxGapUs = MAX_GAP_SHARE * Math.max(0, ...events.map(({ timeUs }) => timeUs));
   const chosen: RunEvent[] = [];
   let groups: RunEvent[][] = [];
   for (const event of events) {
+    if (event.rank === RANK.filler && groups.length >= MAX_STEPS_BY_RANK[RANK.filler]!) continue;
     const extended = pairUp([...chosen, event], maxGapUs);
     if (extended.length > Math.max(groups.length, MAX_STEPS_BY_RANK[event.rank]!)) continue;
     chosen.push(event);
@@ -68,27 +66,21 @@ function pairUp(events: readonly RunEvent[], maxGapUs: number): RunEvent[][] {
   for (const event of events.toSorted(
     (a, b) => a.timeUs - b.timeUs || a.row - b.row || a.order - b.order,
   )) {
-    const isCounterpart = ({ runs, timeUs, shape, rank }: RunEvent): boolean =>
+    const isCounterpart = ({ runs, timeUs, kind, rank }: RunEvent): boolean =>
       !runs.some((run) => event.runs.includes(run)) &&
-      event.timeUs - timeUs <= (shape === event.shape || rank === event.rank ? maxGapUs : 0);
+      event.timeUs - timeUs <= (kind === event.kind || rank === event.rank ? maxGapUs : 0);
     if (groups.at(-1)?.every(isCounterpart) === true) groups.at(-1)!.push(event);
     else groups.push([event]);
   }
   return groups;
 }
 
-function mergeEqual(
-  byRun: readonly (readonly Candidate[])[],
-  names: ReadonlySet<string>,
-): RunEvent[] {
+function mergeEqual(byRun: readonly (readonly Candidate[])[]): RunEvent[] {
   const merged = new Map<string, RunEvent>();
   for (const [run, candidates] of byRun.entries())
     for (const candidate of candidates) {
       const key = `${candidate.timeUs} ${candidate.text}`;
-      const shape = candidate.text.replaceAll(/[\w.]+|[ ,]/g, (word) =>
-        names.has(word) || /[\d ,]/.test(word) ? '' : word,
-      );
-      const known = merged.get(key) ?? { ...candidate, shape, order: merged.size, runs: [] };
+      const known = merged.get(key) ?? { ...candidate, order: merged.size, runs: [] };
       merged.set(key, {
         ...known,
         rank: Math.min(known.rank, candidate.rank),
@@ -98,14 +90,14 @@ function mergeEqual(
   return [...merged.values()];
 }
 
-/** Each repetition of a sentence matters less, and the runs take turns within a rank. */
+/** Each repetition of a kind of event matters less, and the runs take turns within a rank. */
 function sortByImportance(events: readonly RunEvent[]): RunEvent[] {
   const counts = new Map<string, number>();
   const count = (key: string): number => counts.set(key, (counts.get(key) ?? -1) + 1).get(key)!;
   return events
     .toSorted((a, b) => a.rank - b.rank || a.timeUs - b.timeUs)
     .map((event) => {
-      const repeats = count(`${event.runs.join()} ${event.shape}`);
+      const repeats = count(`${event.runs.join()} ${event.kind}`);
       const weight = event.rank + (event.rank < RANK.required ? 0 : 0.4 * repeats);
       return { event, weight, turn: count(`${event.runs.join()} ${weight}`) };
     })

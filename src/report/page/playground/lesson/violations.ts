@@ -51,3 +51,12 @@ export function listPassed({ data }: RunModel): string[] {
     .filter(({ verdict, notJudged }) => verdict === 'holds' && notJudged === undefined)
     .map(({ name }) => displayName(name));
 }
+
+export function putTopicsFirst(
+  violations: readonly Violation[],
+  topics: readonly string[],
+): Violation[] {
+  return violations.toSorted(
+    (a, b) => Number(topics.includes(b.name)) - Number(topics.includes(a.name)),
+  );
+}

@@ -80,7 +80,6 @@ export const CONTROLS: Readonly<Record<string, string>> = {
   'Break a distributed protocol': '亲手破坏一个分布式协议',
   'Each claim below is a short lesson. Follow its steps, then take over: kill a node, split the network or change a setting. The checks stay on.':
     '下面每条论断都是一节短课。先逐步观看，再亲手操作：杀死节点、制造网络分区或修改设置。各项检查始终开启。',
-  Topics: '主题',
   Messages: '消息',
   'Messages in flight': '传输中的消息',
   '{count} more messages': '另有 {count} 条消息',

@@ -14,19 +14,14 @@ export const STATUS: Readonly<Record<string, string>> = {
   'The simulator failed: {message}': '模拟器出错：{message}',
   'The run was stopped after {time}. Shorten it, or use the command line.':
     '运行在 {time} 后被终止。请缩短场景，或改用命令行。',
-  "This run exceeds the playground's limit of {n} events. Shorten it, or use `splitbrain report`.":
-    '本次运行超出了演练场 {n} 个事件的上限。请缩短场景，或改用 `splitbrain report`。',
-  'Run {n} failed. Shrinking it…': '第 {n} 次运行失败，正在精简…',
-  'Run {n} failed.': '第 {n} 次运行失败。',
-  'Run {n} failed, and was shrunk to {text}.': '第 {n} 次运行失败，已精简为 {text}。',
-  '1 fault': '1 个故障',
-  '{n} faults': '{n} 个故障',
-  '1 run': '1 次运行',
-  '{n} runs': '{n} 次运行',
-  'No failure was found in {text}.': '{text}均未发现反例。',
-  'Searching: {text} without a failure…': '搜索中：已完成 {text}，尚未发现反例…',
-  'The faults break an assumption of the protocol: {text}.':
-    '这些故障破坏了协议的一项假设：{text}。',
+  "This run exceeds the playground's limit of {0} events. Shorten it, or use the report command.":
+    '本次运行超出了演练场 {0} 个事件的上限。请缩短场景，或改用 report 命令。',
+  'Run {0} failed. Shrinking it…': '第 {0} 次运行失败，正在精简…',
+  'Run {0} failed.': '第 {0} 次运行失败。',
+  'Run {0} failed. Faults after shrinking: {1}.': '第 {0} 次运行失败，已精简为 {1} 个故障。',
+  'No failure was found up to run {0}.': '{0} 次运行均未发现反例。',
+  'Searching: no failure up to run {0}…': '搜索中：已运行 {0} 次，尚未发现反例…',
+  'The faults break an assumption of the protocol: {0}.': '这些故障破坏了协议的一项假设：{0}。',
   'no client pauses for longer than its lease': '客户端的暂停不会比租约更长',
   'no server forgets its locks in a restart': '服务器重启后不会忘记已授予的锁',
   'the network does not duplicate requests': '网络不会重复投递请求',

@@ -295,6 +295,8 @@ export const TITLES: Readonly<Record<string, string>> = {
     'TCC 有原子性但没有隔离性：5 s 内约 85 次对账总额错误',
   'TCC needs 3 application handlers, Try, Confirm and Cancel, for a commit and a rollback':
     'TCC 需要 Try、Confirm 和 Cancel 共 3 个业务处理函数来完成提交和回滚',
+  'TCC bug: a Try that arrives after its Cancel leaks a reservation':
+    'TCC 缺陷：晚于 Cancel 到达的 Try 造成预留悬挂',
   'TCC suspension: a Try that arrives after its Cancel is rejected':
     'TCC 悬挂：晚于 Cancel 到达的 Try 被拒绝',
   'TCC: a Try fails for insufficient funds, and all branches are cancelled':

@@ -1,0 +1,84 @@
+import { afterAll, describe, expect, it } from 'vitest';
+
+import { readChapters } from '../../../../src/cli/report/read-chapters.ts';
+import {
+  findMetric,
+  type OpenScenario,
+} from '../../../../src/report/page/playground/engine/open-scenario.ts';
+import { findDecisiveEvents } from '../../../../src/report/page/playground/lesson/decisive-events.ts';
+import { createLesson, type Lesson } from '../../../../src/report/page/playground/lesson/lesson.ts';
+import { setLanguage } from '../../../../src/report/page/texts/translate.ts';
+import { listClaims, type Claim } from '../../../../src/search/index.ts';
+import { displayName } from '../../../../src/util/index.ts';
+import { listEnglishWords, listNames } from './english-words.ts';
+import { openBundled } from './random-actions.ts';
+
+const MAX_STEPS = 10;
+const CORE_PROTOCOLS = ['raft', 'redlock', 'zookeeper', 'commit', 'tcc'];
+
+/** Claims with the same scenarios follow each other, and share their runs. */
+const CLAIMS = listClaims(readChapters()).sort((a, b) =>
+  a.scenarios.join().localeCompare(b.scenarios.join()),
+);
+let latest: readonly OpenScenario[] = [];
+
+function openRuns({ scenarios }: Claim): readonly OpenScenario[] {
+  latest = scenarios.map(
+    (name) => latest.find(({ document }) => document.name === name) ?? openBundled(name),
+  );
+  return latest;
+}
+
+afterAll(() => setLanguage('en'));
+
+describe.each(CLAIMS)('claim $id', (claim) => {
+  it('shows its decisive events and its reason in both languages', () => {
+    const scenarios = openRuns(claim);
+    for (const language of ['en', 'zh'] as const) {
+      setLanguage(language);
+      const lesson = createLesson(scenarios, claim);
+      const texts = lesson.steps.flatMap(({ lines }) => lines.map(({ text }) => text));
+      expect(lesson.steps.length).toBeLessThanOrEqual(MAX_STEPS);
+      expect(texts.at(-1)).toBe(claim.reason[language]);
+      checkDecisiveEvents(claim, scenarios, lesson);
+      if (language === 'zh') {
+        const text = [lesson.heading, lesson.lead, ...texts].join('\n');
+        expect(listEnglishWords(text, scenarios.flatMap(listNames)), text).toEqual([]);
+      }
+    }
+    if (scenarios.every(({ document }) => CORE_PROTOCOLS.includes(document.protocol)))
+      expect(claim.events).toBeDefined();
+  });
+
+  it('is about metrics and properties that its runs have', () => {
+    const scenarios = openRuns(claim);
+    const { metrics = [], properties = [] } = claim.subject;
+    const checked = scenarios
+      .flatMap(({ run }) => run.model.data.head.properties)
+      .map(({ name }) => displayName(name));
+    expect([
+      ...metrics.filter((name) => scenarios.every((one) => findMetric(one, name) === undefined)),
+      ...properties.filter((name) => !checked.includes(name)),
+    ]).toEqual([]);
+  });
+});
+
+function checkDecisiveEvents(
+  { events = [] }: Claim,
+  scenarios: readonly OpenScenario[],
+  { steps, pictures }: Lesson,
+): void {
+  for (const [index, scenario] of scenarios.entries()) {
+    const { name } = scenario.document;
+    const found = findDecisiveEvents(scenario, events, pictures[index]![0]!.events);
+    expect(
+      found.map(({ kind }) => kind),
+      name,
+    ).toEqual(events.flatMap(({ run = name }, at) => (run === name ? `decisive:${at}` : [])));
+    const shown = steps
+      .flatMap(({ lines }) => lines)
+      .filter(({ runs }) => runs.includes(index))
+      .map(({ text }) => text);
+    for (const { text } of found) expect(shown).toContain(text);
+  }
+}
