@@ -69,7 +69,6 @@ export const SHRINK_CASES: Readonly<Record<string, string>> = {
 
 const SEEDS_TRIED = 300;
 const REPLAYS = 3;
-const LIMIT_MS = 60_000;
 
 /**
  * Counts the items that a reader must follow: faults, operations, servers and clients. Preloaded
@@ -146,14 +145,11 @@ function findFailingRuns(
 /** Returns the size of the scripted scenario after shrinking it for one property. */
 function shrinkScripted({ handMade }: ShrinkCase, property: string): number {
   const seed = handMade.document.seed ?? '1';
-  const limits = { maxRuns: 20_000, maxMs: LIMIT_MS };
   const seen = listViolations(runScenario(compileDocument(handMade), { seed }));
   const failure = seen.find((one) => one.property === property);
   if (failure === undefined) return Infinity;
   const { signature } = failure;
-  return scheduleSize(
-    shrink({ subject: handMade, seed, signature, limits, explain: false }).document,
-  );
+  return scheduleSize(shrink({ subject: handMade, seed, signature, explain: false }).document);
 }
 
 function measure(
@@ -162,7 +158,7 @@ function measure(
 ): Omit<ShrinkRow, 'best'> {
   const startMs = performance.now();
   const { signature } = failure;
-  const shrunk = shrink({ subject, seed, signature, limits: { maxRuns: 20_000, maxMs: LIMIT_MS } });
+  const shrunk = shrink({ subject, seed, signature, explain: false });
   const seconds = (performance.now() - startMs) / 1_000;
   const { before } = shrunk;
   const after = scheduleSize(shrunk.document);

@@ -2,13 +2,7 @@ import { describeRequest, describeResult } from '../../history/index.ts';
 import type { OperationRequest, Outcome } from '../../protocols/index.ts';
 import { formatMark, type RunResult } from '../../scenario/index.ts';
 import { Kind, type FaultBegun, type TraceRow } from '../../sim/index.ts';
-import {
-  addToGroup,
-  fact,
-  phrase,
-  type Fact,
-  type FactOrText,
-} from '../../util/index.ts';
+import { addToGroup, fact, phrase, type Fact, type FactOrText } from '../../util/index.ts';
 import { createActionFact } from '../text/describe-fault.ts';
 import { formatSeconds } from '../text/format.ts';
 import type { Action } from './actions.ts';
@@ -60,7 +54,11 @@ export function describeAction(action: Action, result: RunResult, isDecisive: bo
     ...effects.flatMap(describeEffect),
   ];
   // A change of state says what the messages did.
-  const detail = isDecisive ? 'full' : changes.length > 0 && irregular === undefined ? 'type' : 'brief';
+  const detail = isDecisive
+    ? 'full'
+    : changes.length > 0 && irregular === undefined
+      ? 'type'
+      : 'brief';
   const format: FormatMessage = (row) =>
     formatMessage(row, row.kind === Kind.SEND && told.length > 0 ? 'brief' : detail);
   const isFull = isDecisive || told.length === 0;
@@ -76,13 +74,15 @@ export function describeAction(action: Action, result: RunResult, isDecisive: bo
     ...(isFull ? describeSends(action, nameOf, format) : []),
   ];
   const text = others.reduce<Fact>((all, part) => fact`${all}; ${part}`, fact`${first}`);
-  // The state of a client repeats its marks and operations.
-  if (changes.length === 0 || trigger.node >= result.scenario.servers.length)
-    return text;
+  if (changes.length === 0) return text;
   return fact`${text} [${formatChanges(changes)}]`;
 }
 
-function describeTrigger({ trigger, irregular }: Action, nameOf: (node: number) => string, format: FormatMessage): Fact[] {
+function describeTrigger(
+  { trigger, irregular }: Action,
+  nameOf: (node: number) => string,
+  format: FormatMessage,
+): Fact[] {
   const { kind, peer, payload, a } = trigger;
   switch (kind) {
     case Kind.START:
@@ -127,7 +127,11 @@ function describeEffect({ kind, payload, a }: TraceRow): Fact[] {
   return [fact`completes ${describe(operation)}: ${describeResult(completed, MAX_VALUE_LENGTH)}`];
 }
 
-function describeSends({ effects }: Action, nameOf: (node: number) => string, format: FormatMessage): Fact[] {
+function describeSends(
+  { effects }: Action,
+  nameOf: (node: number) => string,
+  format: FormatMessage,
+): Fact[] {
   const receivers = new Map<string, string[]>();
   for (const row of effects)
     if (row.kind === Kind.SEND) addToGroup(receivers, format(row), nameOf(row.peer));
@@ -136,4 +140,3 @@ function describeSends({ effects }: Action, nameOf: (node: number) => string, fo
     ? sends
     : [...sends.slice(0, MAX_SENDS), fact`sends more messages`];
 }
-

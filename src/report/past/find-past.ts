@@ -29,7 +29,10 @@ export function findCausalPast(
   const tip = findTip(result, property, names);
   if (tip === null) return null;
   const causes = new Causes({ result });
-  const cone = new LightCone(trace, causes, names, tip);
+  // A history is wrong as a whole: what any client was told is part of the violation.
+  const clients =
+    property.operations.length > 0 ? [...names.keys()].slice(scenario.servers.length) : [];
+  const cone = new LightCone(trace, causes, names, { ...tip, nodes: [...tip.nodes, ...clients] });
   const faults = collectSpans({ result }).faults.filter(
     ({ fault, startRow }) =>
       cone.has(startRow) && hadEffect(result.faults.find(({ id }) => id === fault.id)),
@@ -107,7 +110,9 @@ function createSteps(
   for (const action of ranked.slice(0, 20 * MAX_STEPS)) {
     const { row, trigger, cause } = action;
     const isDecisive = action === last || action === last?.cause;
-    const changes = selectChanges(action.changes, subject);
+    // The state of a client repeats its marks and operations.
+    const isServer = trigger.node < result.scenario.servers.length;
+    const changes = isServer ? selectChanges(action.changes, subject) : [];
     const fault = describeFaultAction(action, result);
     const words = fault ?? describeAction({ ...action, changes }, result, isDecisive);
     // The receivers of a broadcast share a step if they react alike.

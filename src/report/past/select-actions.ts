@@ -30,6 +30,7 @@ export function rankActions(actions: readonly Action[], focus: Focus, history: H
   const chain: Action[] = [];
   for (let link = last; link !== undefined && chain.length <= NEAR_CAUSES; link = link.cause)
     chain.push(link);
+  for (const link of chain) for (const index of link.operations) operations.add(index);
   const scored = actions.flatMap((action, position) => {
     const worksForIt = [...action.operations].some((index) => operations.has(index));
     if (
@@ -44,9 +45,9 @@ export function rankActions(actions: readonly Action[], focus: Focus, history: H
     if (isIdle && isRoutine && action !== last && !isFault(action)) return [];
     const relevance =
       1 +
-      (about.has(action) || isFault(action) ? 3 : worksForIt ? 2 : 0) +
+      (about.has(action) || isFault(action) || worksForIt ? 3 : 0) +
       (chain.includes(action) ? 6 - chain.indexOf(action) : 0) +
-      (action.nodes.some((node) => nodes.includes(node)) ? 2 : 0);
+      (action.nodes.some((node) => nodes.includes(node)) && subject?.kind !== 'operations' ? 2 : 0);
     const recency = 1 + position / actions.length;
     return [{ action, score: action === last ? Infinity : relevance * weigh(action) * recency }];
   });

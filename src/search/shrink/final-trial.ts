@@ -9,26 +9,42 @@ export function runFinalTrial(document: ScenarioDocument, trials: Trials): Trial
   return last === null ? trials.best : makePassable(withoutUnmetExpectations(last, trials), trials);
 }
 
-/**
- * A run that ends at its violation would be "not exercised" after a fix. It gets time to finish its
- * operations, or else requires the last kind of message that it sent, if correct code sends it too.
- */
+/** The events that a run may gain, so that the correct code passes it. */
+const MAX_ADDED_EVENTS = 40;
+
+/** A run that ends at its violation would be "not exercised" after a fix, so it gets an ending. */
 function makePassable(trial: Trial, trials: Trials): Trial {
-  const { document, result } = trial;
   const { bug } = trials;
-  if (bug.hasCorrectCode && bug.passesWithCorrectCode(document)) return trial;
-  const sent = bug.hasCorrectCode
-    ? trials.recordMessages(document)?.world.network.sentMessages
-    : [];
-  const requiring = [...new Set(sent?.map(({ type }) => type).reverse())].map(
-    (type): ScenarioDocument => ({ ...document, require: { events: [{ message: type }] } }),
-  );
-  for (const candidate of [withLongerDuration(document), ...requiring]) {
-    const same = trials.run(candidate);
-    if (same?.result.events !== result.events || !bug.isShownBy(same)) continue;
-    if (!bug.hasCorrectCode || bug.passesWithCorrectCode(candidate)) return same;
+  if (bug.hasCorrectCode && bug.passesWithCorrectCode(trial.document)) return trial;
+  const maxEvents = trial.result.events + (bug.hasCorrectCode ? MAX_ADDED_EVENTS : 0);
+  for (const candidate of listEndings(trial, trials)) {
+    const longer = trials.run(candidate);
+    if (longer === null || longer.result.events > maxEvents || !bug.isShownBy(longer)) continue;
+    if (!bug.hasCorrectCode || bug.passesWithCorrectCode(candidate)) return longer;
   }
   return trial;
+}
+
+/**
+ * Gives the operations time to finish. Where none can succeed, the scenario instead requires one of
+ * the last messages before the violation, which shows that the correct code got as far.
+ */
+function* listEndings({ document, failure }: Trial, trials: Trials): Generator<ScenarioDocument> {
+  yield withLongerDuration(document);
+  if (!trials.bug.hasCorrectCode) return;
+  const declared = Object.entries(document.properties ?? {}).filter(
+    ([name, verdict]) => verdict !== 'holds' || name === failure?.property,
+  );
+  const base = removeEmptySections({ ...document, properties: Object.fromEntries(declared) });
+  const sent = trials.recordMessages(document)?.world.network.sentMessages ?? [];
+  for (const message of new Set(sent.map(({ type }) => type).reverse())) {
+    const requiring = { ...base, require: { events: [{ message }] } };
+    yield* [
+      requiring,
+      withLongerDuration(requiring),
+      { ...requiring, liveness: trials.bug.liveness },
+    ];
+  }
 }
 
 export function toSavedForm(document: ScenarioDocument, seed: string): ScenarioDocument {

@@ -146,7 +146,8 @@ function measureSlack(
   trials: Trials,
 ): Slack | null {
   const text = fault[key];
-  if (text === undefined) return null;
+  // The times of a `message` fault only select its message.
+  if (text === undefined || fault.kind === 'message') return null;
   const nowUs = parseDurationUs(text);
   const endUs = parseDurationUs(document.duration);
   const fails = (us: number): boolean =>

@@ -13,6 +13,8 @@ import type { Trial } from './trials.ts';
 
 /** The keys whose changes a report gives as sizes. */
 const COUNTED_KEYS = ['seed', 'topology', 'workload', 'script', 'nemesis', 'faults'];
+/** Spellings of the default of a random setting. */
+const NO_CHANCE: readonly unknown[] = [undefined, '0%', 'fifo'];
 
 /**
  * Decides whether a smaller run still shows the bug of the original one. The same signature is not
@@ -41,6 +43,12 @@ export class OriginalBug {
     return this.#usualViolations?.includes(failure.property) === false;
   }
 
+  /** The liveness phase of the original run, with its final reads. */
+  get liveness(): ScenarioDocument['liveness'] {
+    const { liveness } = this.#original.document;
+    return typeof liveness === 'object' ? omit(liveness, 'heal', 'left', 'duringFaults') : liveness;
+  }
+
   isShownBy({ document, failure, result }: Trial): boolean {
     if (failure === null) return false;
     if (this.#subject.kind === 'services') return true;
@@ -64,7 +72,10 @@ export class OriginalBug {
     const liveness = { path: ['liveness'], values: documents.map(({ liveness }) => liveness) };
     const [before, after] = liveness.values.map((value) => JSON.stringify(value));
     return [
-      ...listSettingDifferences(documents).filter(({ path }) => !COUNTED_KEYS.includes(path[0]!)),
+      ...listSettingDifferences(documents).filter(
+        ({ path, values }) =>
+          !COUNTED_KEYS.includes(path[0]!) && !values.every((value) => NO_CHANCE.includes(value)),
+      ),
       ...(before === after ? [] : [liveness]),
     ];
   }

@@ -67,7 +67,7 @@ function isFragile({ when, until }: FaultEntry): boolean {
 /** Replaces the triggers of a fault with the times at which it started and ended in a run. */
 export function withRecordedTimes(fault: FaultEntry, { faults }: RunResult): FaultEntry {
   const { startUs = null, endUs = null } = faults.find(({ id }) => id === fault.id) ?? {};
-  if (startUs === null) return fault;
+  if (startUs === null || fault.kind === 'message') return fault;
   // One microsecond later, so that it still follows the event that triggered it.
   const atUs =
     startUs + Number(fault.when !== undefined && parseDurationUs(fault.after ?? '0s') === 0);
