@@ -65,7 +65,12 @@ describe('built-in properties', () => {
     expect(property(result, 'liveness')).toMatchObject({
       verdict: 'violated',
       sentence: matchMessage('300 ms', 'c1, c2', 'read'),
-      because: [matchMessage('n1', 'a register'), matchMessage('n2', 'a register')],
+      because: [
+        matchMessage('c2', 'read x'),
+        matchMessage('c1', 'read x'),
+        matchMessage('n1', 'a register'),
+        matchMessage('n2', 'a register'),
+      ],
     });
     expect(property(result, 'linearizable')).toMatchObject({
       verdict: 'vacuous',
