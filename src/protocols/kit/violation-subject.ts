@@ -1,6 +1,6 @@
 import type { Fact } from '../../util/index.ts';
 
-/** What a violation is about. Reports follow it back through the run. */
+/** The thing that a violation is about. Reports follow it back through the run. */
 export type ViolationSubject =
   | { readonly kind: 'entry'; readonly index: number }
   | { readonly kind: 'election'; readonly term: number }

@@ -118,13 +118,9 @@ export class RequirementMonitor {
 
   /** The descriptions of the events in `require` that did not occur. */
   get absentEvents(): readonly string[] {
-    return this.absences.map(factText);
-  }
-
-  get absences(): readonly Fact[] {
     return this.#required.events
       .filter((_, at) => this.#counts[at] === 0)
-      .map((event) => formatAbsence(event, this.#markTexts));
+      .map((event) => factText(formatAbsence(event, this.#markTexts)));
   }
 
   /** The state of each server in `require.states`, at the end of the fault phase. */

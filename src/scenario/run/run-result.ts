@@ -49,7 +49,7 @@ export interface PropertyResult {
   readonly because: readonly string[];
   /** The names of the nodes that violated the property, if the monitor knows them. */
   readonly nodes?: readonly string[];
-  /** What the violation is about, if it is more specific than its nodes. */
+  /** The subject of the violation, if it is more specific than its nodes. */
   readonly subject?: ViolationSubject;
   /** The history indexes of the operations that show the violation. */
   readonly operations: readonly number[];

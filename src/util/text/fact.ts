@@ -23,7 +23,6 @@ export const toFact = (message: FactOrText): Fact =>
   typeof message === 'string' ? fact`${message}` : message;
 
 /** Caches the template string of each call site. */
-// eslint-disable-next-line determinism/no-module-state -- caches a pure function
 const templates = new WeakMap<TemplateStringsArray, string>();
 
 /** A template tag that builds a structured message: fact`${client} removed ${value}` */

@@ -122,7 +122,7 @@ export interface InvariantViolation {
   /** The evidence, one fact per line. */
   readonly because: readonly string[];
   readonly nodes: readonly NodeId[];
-  /** What the violation is about. Without it, reports follow `nodes`. */
+  /** The subject of the violation. Without it, reports follow `nodes`. */
   readonly subject?: ViolationSubject;
   /** `sentence` as structured data. */
   readonly anomaly?: Anomaly;

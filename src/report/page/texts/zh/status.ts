@@ -34,11 +34,7 @@ export const STATUS: Readonly<Record<string, string>> = {
   'expected failure': '预期的失败',
   '{property} was expected to fail, but passed in this run.':
     '预期“{property}”会被违反，但它在本次运行中成立。',
-  '{property} passed.': '“{property}”检查通过。',
   excused: '已豁免',
-  'All {n} properties passed.': '全部 {n} 项性质均成立。',
-  'the disk of {nodes} was restored from a backup ({id}), which lost acknowledged writes':
-    '{nodes} 的磁盘从备份恢复（{id}），已确认的写入因此丢失',
   'A holder is never paused for longer than its lease.': '持有者的暂停不会比租约更长。',
   'Without fencing, a write reaches the resource before its client gives up on it.':
     '不使用 fencing token 时，写入会在客户端放弃它之前到达资源。',
