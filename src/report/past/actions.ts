@@ -48,7 +48,7 @@ export function listActions(
     const row = trace.row(index);
     const isSeparate = row.kind === Kind.DROP || row.kind === Kind.FAULT_START;
     const key = isSeparate ? `${index}` : `${row.event} ${row.node}`;
-    if (!byKey.has(key) && (!cone.has(index) || isShownByItsMessages(row))) continue;
+    if (!byKey.has(key) && (!cone.has(index) || isShownByItsEffects(row))) continue;
     const action = getOrCreate(byKey, key, (): Action => ({
       row: index,
       trigger: row,
@@ -98,11 +98,10 @@ function markIrregularDeliveries(actions: readonly Action[], trace: Trace, cause
   }
 }
 
-function isShownByItsMessages({ kind, payload }: TraceRow): boolean {
-  return (
-    kind === Kind.FAULT_START &&
-    getFaultDefinition((payload as FaultBegun).fault.action.kind).on === 'messages'
-  );
+function isShownByItsEffects({ kind, payload }: TraceRow): boolean {
+  if (kind !== Kind.FAULT_START) return false;
+  const { on, harmless } = getFaultDefinition((payload as FaultBegun).fault.action.kind);
+  return on === 'messages' || harmless === true;
 }
 
 function isFirstStart({ trigger, effects }: Action): boolean {

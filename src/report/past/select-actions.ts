@@ -45,14 +45,18 @@ export function rankActions(actions: readonly Action[], focus: Focus, history: H
     if (isIdle && isRoutine && action !== last && !isFault(action)) return [];
     const relevance =
       1 +
-      (about.has(action) || isFault(action) || worksForIt ? 3 : 0) +
+      (about.has(action) ? 4 : isFault(action) || worksForIt ? 3 : 0) +
       (chain.includes(action) ? 6 - chain.indexOf(action) : 0) +
       (action.nodes.some((node) => nodes.includes(node)) && subject?.kind !== 'operations' ? 2 : 0);
     const recency = 1 + position / actions.length;
     return [{ action, score: action === last ? Infinity : relevance * weigh(action) * recency }];
   });
   const alike = new Map<string, typeof scored>();
-  for (const entry of scored.sort(byScore)) addToGroup(alike, getShape(entry.action), entry);
+  for (const entry of scored.sort(byScore)) {
+    // Each term that competes for an entry is a step of its own, as in Figure 8 of the Raft paper.
+    const terms = about.has(entry.action) ? listValues(entry.action, 'term') : [];
+    addToGroup(alike, `${getShape(entry.action)} ${[...new Set(terms)].join()}`, entry);
+  }
   for (const group of alike.values())
     for (const [rank, entry] of group.entries())
       entry.score /= 1 + rank / 2 + (isFault(entry.action) ? 0 : Math.sqrt(group.length - 1) / 3);

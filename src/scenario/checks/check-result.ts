@@ -40,6 +40,7 @@ export function createProperty(
   result: CheckResult,
   declared: Declared = 'holds',
 ): PropertyResult {
+  const { operations: indexes = [] } = result;
   const property = {
     name,
     declared,
@@ -48,6 +49,7 @@ export function createProperty(
     operations: [],
     event: null,
     procedure: 'white box',
+    ...(indexes.length > 0 && { subject: { kind: 'operations' as const, indexes } }),
     ...result,
   };
   // These two fields are internal, and must not appear in the run's result.
@@ -134,7 +136,6 @@ export function toCheckResult(checked: Verdict): CheckResult {
   return {
     verdict,
     ...renderViolation(anomaly, reasons),
-    subject: { kind: 'operations', indexes: core },
     operations: [...core, ...context].sort((a, b) => a - b),
     procedure,
   };

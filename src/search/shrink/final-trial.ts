@@ -37,8 +37,13 @@ function* listEndings({ document, failure }: Trial, trials: Trials): Generator<S
   );
   const base = removeEmptySections({ ...document, properties: Object.fromEntries(declared) });
   const sent = trials.recordMessages(document)?.world.network.sentMessages ?? [];
-  for (const message of new Set(sent.map(({ type }) => type).reverse())) {
-    const requiring = { ...base, require: { events: [{ message }] } };
+  const messages = [...new Set(sent.map(({ type }) => type).reverse())].map((message) => ({
+    message,
+  }));
+  // A single server sends nothing.
+  const events = messages.length > 0 ? messages : trials.runSubject.marks.map((mark) => ({ mark }));
+  for (const event of events) {
+    const requiring = { ...base, require: { events: [event] } };
     yield* [
       requiring,
       withLongerDuration(requiring),
