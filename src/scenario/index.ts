@@ -326,4 +326,4 @@ export type {
   TransferRequest,
 } from './adapters/transactions/types.ts';
 export { listUserFrames } from './checks/check-result.ts';
-export { formatMark } from './monitors/key-events.ts';
+export { formatMark, formatMarkWords } from './monitors/key-events.ts';

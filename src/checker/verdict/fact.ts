@@ -47,16 +47,16 @@ const TITLES: ReadonlyMap<string, string> = new Map([
  * Builds an anomaly whose text starts with the title of its kind: anomaly('stale read',
  * fact`${client} read 1.`)
  */
-export function anomaly(kind: string, { template, parameters }: Fact): Anomaly {
-  return { kind, template: `${getTitle(kind)}: ${template}`, parameters };
+export function anomaly(kind: string, message: Fact): Anomaly {
+  return { ...message, kind, template: `${getTitle(kind)}: ${message.template}` };
 }
 
 /** Separates the title that {@link anomaly} added from the message. Other facts are unchanged. */
 export function splitAnomaly(message: Fact): Fact {
-  const { kind = '', template, parameters } = message;
+  const { kind = '', template } = message;
   const title = getTitle(kind);
   if (kind === '' || !template.startsWith(`${title}: `)) return message;
-  return fact`${phrase(title)}: ${{ template: template.slice(title.length + 2), parameters }}`;
+  return fact`${phrase(title)}: ${{ ...message, template: template.slice(title.length + 2) }}`;
 }
 
 export function getTitle(kind: string): string {

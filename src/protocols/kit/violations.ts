@@ -13,11 +13,11 @@ export function createViolation(
   message: FactOrText,
   evidence: readonly FactOrText[] = [],
 ): InvariantViolation {
-  const { template, parameters, subject }: ViolationMessage = toFact(message);
+  const { subject, ...text }: ViolationMessage = toFact(message);
   return new LazyViolation(
     invariant,
     nodes,
-    { template, parameters, kind: invariant },
+    { ...text, kind: invariant },
     evidence.map(toFact),
     subject,
   );

@@ -1,8 +1,8 @@
 import { describeRequest, describeResult } from '../../history/index.ts';
 import type { OperationRequest, Outcome } from '../../protocols/index.ts';
-import { formatMark, type RunResult } from '../../scenario/index.ts';
+import { formatMarkWords, type RunResult } from '../../scenario/index.ts';
 import { Kind, type FaultBegun, type TraceRow } from '../../sim/index.ts';
-import { addToGroup, fact, phrase, type Fact, type FactOrText } from '../../util/index.ts';
+import { addToGroup, fact, phrase, type Fact } from '../../util/index.ts';
 import { createActionFact } from '../text/describe-fault.ts';
 import { formatSeconds } from '../text/format.ts';
 import type { Action } from './actions.ts';
@@ -47,10 +47,7 @@ export function describeAction(action: Action, result: RunResult, isDecisive: bo
   const told = [
     ...marks
       .slice(0, MAX_MARKS)
-      .map(
-        ({ name, detail }) =>
-          formatMark('', name, detail, {}, markTexts).parameters[1] as FactOrText,
-      ),
+      .map(({ name, detail }) => formatMarkWords(name, detail, {}, markTexts)),
     ...effects.flatMap(describeEffect),
   ];
   // A change of state says what the messages did.

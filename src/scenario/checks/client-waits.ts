@@ -30,11 +30,11 @@ export function explainWaits(
     .map(([client, operation]) => {
       const node = scenario.servers.length + scenario.clients.indexOf(client);
       const specific = monitor === null ? null : scenario.subject.describeWait?.(monitor, node);
-      const { template, parameters } =
+      const { template, parameters, words } =
         specific ??
         fact`The last request of ${client} was ${describeRequest(operation, MAX_VALUE_LENGTH)}, at ${formatDuration(operation.invokeTimeUs)}.`;
       return {
-        reason: because(CLIENT_WAIT, { template, parameters }),
+        reason: because(CLIENT_WAIT, { template, parameters, ...(words && { words }) }),
         subject: specific?.subject,
         index: operation.index,
       };

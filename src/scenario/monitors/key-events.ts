@@ -89,13 +89,24 @@ export function formatMark(
   where: Fields,
   texts: MarkTexts,
 ): Fact {
+  const words = formatMarkWords(name, detail, where, texts);
+  return typeof detail['summary'] === 'string' ? fact`${node}: ${words}` : fact`${node} ${words}`;
+}
+
+/** Returns the words of a mark that follow the node's name. */
+export function formatMarkWords(
+  name: string,
+  detail: Fields,
+  where: Fields,
+  texts: MarkTexts,
+): FactOrText {
   const { summary, text } = detail;
   const own = Reflect.get(detail, MARK_FACT) as Fact | undefined;
-  if (typeof summary === 'string') return fact`${node}: ${own ?? summary}`;
-  if (typeof text === 'string') return fact`${node} ${own ?? text}`;
-  if (!Object.hasOwn(texts, name)) return fact`${node} ${formatFields(name, detail, where)}`;
+  if (typeof summary === 'string') return own ?? summary;
+  if (typeof text === 'string') return own ?? text;
+  if (!Object.hasOwn(texts, name)) return formatFields(name, detail, where);
   const [general, template = general] = texts[name]!;
-  return fact`${node} ${fillTemplate(template, detail)}`;
+  return fillTemplate(template, detail);
 }
 
 /** The fields of marks that hold a fixed word. All others hold names and values. */

@@ -14,6 +14,8 @@ export interface Fact {
   readonly kind?: string;
   readonly template: string;
   readonly parameters: readonly Parameter[];
+  /** The indexes of the parameters that are fixed words, which a translation may replace. */
+  readonly words?: readonly number[];
 }
 
 /** A structured message or a plain string. */
@@ -30,7 +32,22 @@ export function fact(pieces: TemplateStringsArray, ...parameters: readonly Param
   const template = getOrCreate(templates, pieces, () =>
     pieces.reduce((text, piece, index) => `${text}{${index - 1}}${piece}`),
   );
-  return { template, parameters };
+  if (!parameters.some(isWord)) return { template, parameters };
+  // Programs read a word, such as the name of an operation, as a string.
+  return {
+    template,
+    parameters: parameters.map((value) => (isWord(value) ? value.template : value)),
+    words: [...parameters.keys()].filter((index) => isWord(parameters[index]!)),
+  };
+}
+
+function isWord(value: Parameter): value is Fact {
+  return (
+    typeof value === 'object' &&
+    value !== null &&
+    'template' in value &&
+    value.parameters.length === 0
+  );
 }
 
 /** Marks a fixed text, such as a role or an outcome, as translatable. A string parameter is data. */
@@ -76,5 +93,7 @@ export function joinFacts([first = '', ...others]: readonly FactOrText[]): FactO
 /** Lists the values in a fact, without its words. */
 export function listFactValues(parameter: Parameter): string[] {
   if (typeof parameter !== 'object' || parameter === null) return [String(parameter)];
-  return ('template' in parameter ? parameter.parameters : parameter).flatMap(listFactValues);
+  if (!('template' in parameter)) return parameter.flatMap(listFactValues);
+  const { parameters, words = [] } = parameter;
+  return parameters.filter((_, index) => !words.includes(index)).flatMap(listFactValues);
 }
