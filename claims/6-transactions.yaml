@@ -229,6 +229,13 @@ sections:
             text:
               en: One Try has failed, so the coordinator cancels every branch.
               zh: 有一个 Try 失败，协调者取消所有分支。
+          - kind: completed
+            name: transfer
+            node: c1
+            where: { status: fail }
+            text:
+              en: c1 learns that its transfer has failed.
+              zh: c1 得知转账失败。
           - kind: mark
             name: released
             node: n3
@@ -422,6 +429,22 @@ sections:
             text:
               en: The next transfer fails, which needs a third handler, Cancel.
               zh: 下一笔转账失败，需要第三个处理函数 Cancel。
+          - run: claim-2pc-handlers
+            kind: completed
+            name: transfer
+            node: c1
+            where: { status: fail }
+            text:
+              en: The next transfer fails, and the database rolls it back without any application code.
+              zh: 下一笔转账失败，数据库自行回滚，不需要应用代码。
+          - run: claim-tcc-handlers
+            kind: completed
+            name: transfer
+            node: c1
+            where: { status: fail }
+            text:
+              en: c1 learns that its transfer has failed.
+              zh: c1 得知转账失败。
   - title:
       en: Reliable messaging
       zh: 可靠消息最终一致性
