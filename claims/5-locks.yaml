@@ -252,11 +252,8 @@ sections:
               en: c1 wakes up, and writes as if it still held the lock.
               zh: c1 醒来，以为自己仍持有锁，继续写入。
           - run: kleppmann-gc-pause-fenced
-            kind: sent
-            name: ResourceReply
-            node: store
-            to: c1
-            where: { status: stale }
+            kind: picture
+            name: write-rejected
             text:
               en: The resource has seen c2's higher token, so it rejects c1's write.
               zh: 资源已见过 c2 更大的 token，于是拒绝了 c1 的写入。
