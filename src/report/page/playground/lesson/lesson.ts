@@ -23,6 +23,7 @@ import { chooseSteps, type Step } from './steps.ts';
 import { listPassed, listViolations, type Violation } from './violations.ts';
 
 const MAX_REQUIRED_METRICS = 2;
+const MAX_EVIDENCE_LINES = 3;
 
 export interface Lesson {
   readonly heading: string;
@@ -59,6 +60,9 @@ export function createLesson(scenarios: readonly OpenScenario[], claim: Claim | 
     steps.at(-1)?.timeUs ?? 0,
     ...scenarios.map((scenario) => findSettledUs(scenario, topics)),
   );
+  const evidence = (failure?.property.reasons ?? [])
+    .slice(0, MAX_EVIDENCE_LINES)
+    .map((line) => ({ runs: [0], text: translate(line) }));
   const reason = scenarios.every(isOriginal) ? claim?.reason[language] : undefined;
   return {
     ...lesson,
@@ -70,7 +74,10 @@ export function createLesson(scenarios: readonly OpenScenario[], claim: Claim | 
     lead: introduce(scenarios, claim),
     steps: [
       ...steps,
-      { timeUs: Math.min(endUs, horizonUs), lines: conclude(scenarios, topics, reason) },
+      {
+        timeUs: Math.min(endUs, horizonUs),
+        lines: [...conclude(scenarios, topics, reason), ...evidence],
+      },
     ],
   };
 }
