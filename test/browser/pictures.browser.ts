@@ -60,9 +60,11 @@ describe('the log picture', () => {
     expect(await violation.locator('.log-subject + text').textContent()).toBe('2');
     expect(await page.getByTestId('cause').textContent()).toMatch(/: \d+ faults together/);
     expect(await page.locator('#inspector .fault-line').count()).toBe(1);
+    if (process.env['UPDATE_SCREENSHOTS'] !== undefined)
+      await page.locator('#summary').screenshot({ path: 'docs/guides/report.png' });
     await expectAccessible(page);
 
-    const commit = page.locator('.opening-step', { hasText: 's1 commits' }).first();
+    const commit = page.locator('.opening-step', { hasText: 'commits index 2' }).first();
     await commit.press('Enter');
     const seconds = ((await getSelectedUs(page)) / 1_000_000).toFixed(3);
     expect(await commit.textContent()).toContain(`${seconds} s`);

@@ -17,7 +17,7 @@ const MAX_SHORT_LOG = 8;
 
 /** A wide panel has room for the twelve entries of Figure 7. */
 export function measurePanelPx({ model }: Cluster): number {
-  return measureLongestLog(model) <= MAX_SHORT_LOG ? 310 : 396;
+  return measureLongestLog(model) <= MAX_SHORT_LOG ? 295 : 396;
 }
 
 /** Draws only the servers and their logs, after the event of a row. */

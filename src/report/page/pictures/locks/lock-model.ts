@@ -44,7 +44,7 @@ export class LockModel {
   readonly waits: ReadonlyMap<number, readonly Wait[]>;
   /** The lock that is shown at all times: the subject, or the busiest one of a long run. */
   readonly fixed: LockActivity | undefined;
-  /** The locks that are shown at some time. From here on, the final reads are left out. */
+  /** The locks that are shown at some time. From here on, final reads that passed are left out. */
   readonly requested: readonly LockActivity[];
   readonly grantsUs: readonly number[];
   readonly notificationsUs: readonly number[];
@@ -56,7 +56,9 @@ export class LockModel {
     const ids = [...head.nodes.keys()];
     const servers = ids.filter((id) => head.nodes[id]!.kind === 'server');
     const data = head.locks ?? { holds: [], waits: [], writes: [] };
-    const own = omitFinalReads(data, head.healUs ?? Infinity);
+    const healUs = head.healUs ?? Infinity;
+    const failsInFinalReads = head.violationRow >= 0 && model.timeUs(head.violationRow) >= healUs;
+    const own = failsInFinalReads ? data : omitFinalReads(data, healUs);
     this.run = run;
     this.resource = servers.at(-1)!;
     this.servers = servers.slice(0, -1);
@@ -74,7 +76,7 @@ export class LockModel {
     this.requested = groupByLock(own).filter(({ key }) => key === (this.fixed?.key ?? key));
     this.grantsUs = own.holds.map(({ fromUs }) => fromUs);
     this.startUs = own.waits[0]?.fromUs ?? 0;
-    const endUs = Math.max(head.healUs ?? Infinity, this.grantsUs.at(-1) ?? 0);
+    const endUs = Math.max(healUs, this.grantsUs.at(-1) ?? 0);
     this.notificationsUs = [
       ...rows.timeUs.filter(
         (us, row) =>
