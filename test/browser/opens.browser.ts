@@ -76,7 +76,7 @@ describe('a report opened from a file', () => {
     }
   });
 
-  it('shows the violation on the first screen without scrolling', async () => {
+  it('shows the violation and its first panel without scrolling', async () => {
     const { page } = await browser.open(showcase);
     const headline = (await page.getByTestId('headline').boundingBox())!;
     expect(await page.getByTestId('headline').textContent()).toEqual(
@@ -86,7 +86,8 @@ describe('a report opened from a file', () => {
     expect(headline.y + headline.height).toBeLessThan(800);
     const { violationRow } = await callHook<{ violationRow: number }>(page, 'facts()');
     expect((await callHook<{ cursor: number }>(page, 'state()')).cursor).toBe(violationRow);
-    const snapshot = (await page.locator('.snapshot.violated').boundingBox())!;
+    expect(await page.locator('.opening-panels [data-kind=violation]').count()).toBe(1);
+    const snapshot = (await page.locator('.opening-panels svg').first().boundingBox())!;
     expect(snapshot.y + snapshot.height).toBeLessThan(800);
   });
 

@@ -12,7 +12,11 @@ export async function findLabelProblems(page: Page): Promise<string[]> {
     for (let node = walker.nextNode(); node !== null; node = walker.nextNode()) {
       const text = node.nodeValue!.trim();
       const parent = node.parentElement!;
-      if (text === '' || parent.closest('title, .visually-hidden') !== null) continue;
+      if (
+        text === '' ||
+        parent.closest('title, .visually-hidden, details:not([open]) > button') !== null
+      )
+        continue;
       const range = document.createRange();
       range.selectNode(node);
       const frames = [figure, parent.closest('svg, button, td, th') ?? figure].map((frame) =>

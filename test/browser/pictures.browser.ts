@@ -18,7 +18,7 @@ afterAll(async () => {
   reports.close();
 });
 
-/** Opens a report, and checks that its picture fits the first screen and a narrow window. */
+/** Opens a report, and checks that its first frame fits the first screen and a narrow window. */
 async function openPicture(scenario: string, ...flags: readonly string[]): Promise<Page> {
   const file = await reports.write(scenario, [scenario, ...flags]);
   const { page, errors } = await browser.open(file, SCREEN);
@@ -28,7 +28,10 @@ async function openPicture(scenario: string, ...flags: readonly string[]): Promi
     await waitForRedraw(page);
     expect([width, await findLabelProblems(page)]).toEqual([width, []]);
   }
-  const { y, height } = (await page.getByTestId('opening').boundingBox())!;
+  const { y, height } = (await page
+    .locator('.opening-frame, .opening-panels > li')
+    .first()
+    .boundingBox())!;
   expect(y).toBeLessThan(200);
   expect(y + height).toBeLessThan(SCREEN.height);
   expect(errors).toEqual([]);
@@ -114,7 +117,6 @@ describe('the lock picture', () => {
       .locator('#key-metrics li', { hasText: 'wakeups-max' })
       .locator('b')
       .textContent();
-    await page.locator('.opening-step', { hasText: `wakes ${metric!} waiters` }).click();
     expect(await page.locator('#opening [data-node] .woken').count()).toBe(Number(metric));
   });
 

@@ -1,4 +1,6 @@
+import { readSubject } from '../../../src/search/documents/document.ts';
 import { listScenarioFiles } from '../../../src/search/index.ts';
+import { applySwarm } from '../../../src/search/strategies/swarm.ts';
 import { readFileSync } from 'node:fs';
 
 import { describe, expect, it } from 'vitest';
@@ -40,7 +42,8 @@ const LESSONS = shuffle(
 
 function runSuite(suite: string, seed: number, bug?: string): OpenRun {
   const document = parse(readFileSync(`scenarios/core/${suite}.yaml`, 'utf8'));
-  return open({ name: suite, text: JSON.stringify({ ...document, bug, seed }) }).run;
+  const subject = readSubject(JSON.stringify({ ...document, bug }), suite);
+  return open({ document: { ...applySwarm(subject, String(seed), true), seed: String(seed) } }).run;
 }
 
 function listEvents(run: OpenRun): Caption[] {

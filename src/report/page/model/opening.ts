@@ -19,6 +19,8 @@ export interface OpeningStep {
 export interface Opening {
   readonly picture: LivePicture | undefined;
   readonly steps: readonly OpeningStep[];
+  /** The step at which a single frame opens. By default, the last one. */
+  readonly first?: OpeningStep;
 }
 
 /** Returns null if the run opens on a story, or has neither a picture nor a causal past. */
@@ -35,17 +37,24 @@ export function chooseOpening(run: OpenRun): Opening | null {
   // A liveness violation has no event of its own.
   const row = violationRow < 0 ? model.count - 1 : violationRow;
   const timeUs = violationRow < 0 ? model.endUs : model.timeUs(row);
-  const consequences = (picture?.events ?? []).filter(
-    (event) => event.isEssential === true && event.timeUs > timeUs,
+  const verdict: OpeningStep = { kind: 'violation', row, timeUs, text, nodes };
+  const causes = steps.filter((step) => step.timeUs <= timeUs);
+  // A causal past has no consequences, and nothing that lacks a trace row, such as an expiry.
+  const extras = (picture?.events ?? []).filter(
+    (event) =>
+      event.isEssential === true &&
+      (event.timeUs > timeUs ||
+        (event.row === undefined && causes.every((step) => step.timeUs !== event.timeUs))),
   );
-  return {
-    picture,
-    steps: [
-      ...steps.filter((step) => step.timeUs <= timeUs),
-      { kind: 'violation', row, timeUs, text, nodes },
-      ...consequences.map((event) => toStep(model, event)),
-    ],
-  };
+  const all = [...causes, ...extras.map((event) => toStep(model, event)), verdict].sort(
+    (a, b) => a.timeUs - b.timeUs,
+  );
+  // A herd is reported after it has dispersed, and charts are drawn only up to their step.
+  const herd = picture?.events.find(
+    ({ kind }) => kind === 'wakeup' && violation.name === 'no-herd',
+  );
+  const first = all.find((step) => step.timeUs === herd?.timeUs) ?? verdict;
+  return { picture, steps: all, ...(picture?.kind !== 'load' && { first }) };
 }
 
 function choosePicture(run: OpenRun): LivePicture | undefined {

@@ -72,8 +72,12 @@ function showPanels(
   element.append(figure.drawLegend(grid));
 }
 
-/** Shows the picture at the violation or the last step, beside buttons that move it to the others. */
-function showFrame(element: HTMLElement, store: Store, { picture, steps }: Opening): void {
+/** Shows the picture at one step, beside buttons that move it to the others. */
+function showFrame(
+  element: HTMLElement,
+  store: Store,
+  { picture, steps, first = steps.at(-1) }: Opening,
+): void {
   const { model } = store.current;
   const host = h('div', { class: 'opening-frame' });
   const drawAt = (timeUs: number, step?: OpeningStep): void => {
@@ -106,9 +110,6 @@ function showFrame(element: HTMLElement, store: Store, { picture, steps }: Openi
     element,
     h('div', { class: 'opening-steps' }, picture !== undefined && host, steps.length > 0 && list),
   );
-  // Charts are drawn only up to their step.
-  const first =
-    steps.find(({ kind }) => kind === 'violation' && picture?.kind !== 'load') ?? steps.at(-1);
   drawAt(first?.timeUs ?? model.endUs, first);
 }
 
