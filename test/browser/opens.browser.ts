@@ -76,7 +76,7 @@ describe('a report opened from a file', () => {
     }
   });
 
-  it('shows the violation and its first panel without scrolling', async () => {
+  it('shows the violation on the first screen without scrolling', async () => {
     const { page } = await browser.open(showcase);
     const headline = (await page.getByTestId('headline').boundingBox())!;
     expect(await page.getByTestId('headline').textContent()).toEqual(
