@@ -86,8 +86,9 @@ describe('a report opened from a file', () => {
     expect(headline.y + headline.height).toBeLessThan(800);
     const { violationRow } = await callHook<{ violationRow: number }>(page, 'facts()');
     expect((await callHook<{ cursor: number }>(page, 'state()')).cursor).toBe(violationRow);
-    expect(await page.locator('.opening-panels [data-kind=violation]').count()).toBe(1);
-    const snapshot = (await page.locator('.opening-panels svg').first().boundingBox())!;
+    const snapshot = (await page
+      .locator('.opening-panels > li:has([data-kind=violation]) svg')
+      .boundingBox())!;
     expect(snapshot.y + snapshot.height).toBeLessThan(800);
   });
 

@@ -69,6 +69,14 @@ function showPanels(
   replace(element, grid);
   for (const [index, panel] of panels.entries())
     panel.prepend(figure.drawPanel(groups[index]!.at(-1)!.row, panel.clientWidth));
+  // Steps that change nothing visible share a panel.
+  for (const panel of panels) {
+    const [drawing, ...captions] = panel.children;
+    const previous = panel.previousElementSibling;
+    if (previous?.firstChild?.isEqualNode(drawing!) !== true) continue;
+    previous.append(...captions);
+    panel.remove();
+  }
   element.append(figure.drawLegend(grid));
 }
 

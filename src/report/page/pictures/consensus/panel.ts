@@ -13,11 +13,11 @@ const ROW_PX = 28;
 const NAME_PX = 30;
 const LOG_X = 132;
 const MAX_CELL_PX = 72;
-const MAX_SHORT_LOG = 8;
+const MAX_SHORT_LOG = 7;
 
 /** A wide panel has room for the twelve entries of Figure 7. */
 export function measurePanelPx({ model }: Cluster): number {
-  return measureLongestLog(model) <= MAX_SHORT_LOG ? 295 : 396;
+  return measureLongestLog(model) <= MAX_SHORT_LOG ? 288 : 396;
 }
 
 /** Draws only the servers and their logs, after the event of a row. */

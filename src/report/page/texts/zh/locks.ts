@@ -43,7 +43,7 @@ export const LOCKS: Readonly<Record<string, string>> = {
   'waited {time}': '已等待 {time}',
   'ran out': '已到期',
   'no lease': '未加锁',
-  '{key} leased to {client}': '{key} 由 {client} 持有',
+  '{key} leased to {client}': '{key} 的租约属于 {client}',
   'TTL {time}': '剩余 {time}',
   'votes: {votes}, needed: {needed}': '得 {votes} 票，需 {needed} 票',
   'too late: no validity left': '耗时过长，锁已过期',
