@@ -37,7 +37,7 @@ export interface Claim {
 }
 
 interface ClaimSubject {
-  /** What the pictures follow. Operations are drawn as a history. */
+  /** The item that the pictures follow. Operations are drawn as a history. */
   readonly focus?:
     Exclude<ViolationSubject, { kind: 'operations' }> | { readonly kind: 'operations' };
   /** Both lists have displayed names. */
