@@ -14,6 +14,8 @@ import { walkLesson, type Screen } from './walk-lesson.ts';
 
 const MAX_STEPS = 10;
 const SAMPLE_SIZE = 12;
+/** Messages carry these abort reasons as finished English, so the pictures cannot translate them. */
+const ABORT_REASONS = ['could not reserve', 'failed to execute its branch'];
 
 const browser = new Browser();
 const reports = new Reports();
@@ -63,7 +65,9 @@ function checkChinese(screens: readonly Screen[], claim: Claim): void {
     heading,
     verdicts,
     caption,
-    ...pictures.map(({ text }) => text),
+    ...pictures.map(({ text }) =>
+      ABORT_REASONS.reduce((rest, reason) => rest.replaceAll(reason, ''), text),
+    ),
   ]);
   const names = claim.scenarios.map(openBundled).flatMap(listNames);
   expect.soft(listEnglishWords(texts.join(' '), names), 'English words').toEqual([]);

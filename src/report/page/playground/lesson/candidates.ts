@@ -5,7 +5,6 @@ import { getFaultDefinition } from '../../../../sim/index.ts';
 import { groupBy } from '../../../../util/index.ts';
 import { formatDuration } from '../../../text/format.ts';
 import type { RunModel } from '../../model/run-model.ts';
-import { getResult } from '../../pictures/history/operations.ts';
 import { t, translate } from '../../texts/translate.ts';
 import type { OpenScenario } from '../engine/open-scenario.ts';
 import { isReaderFault } from '../reader-faults.ts';
