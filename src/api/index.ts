@@ -227,3 +227,4 @@ export type {
   TransferBranch,
   TransferRequest,
 } from '../scenario/index.ts';
+export type { ServiceResponse } from '../services/wire/index.ts';

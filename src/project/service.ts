@@ -4,6 +4,7 @@
 
 import type { KeySet } from '../util/index.ts';
 import type { StartOptions } from './command/resolve-command.ts';
+import type { ServiceResponse } from '../services/wire/index.ts';
 
 /** The maximum number of servers in a scenario. */
 export const MAX_SERVERS = 64;
@@ -19,6 +20,12 @@ export interface Service extends StartOptions, LifecycleOptions {
    * files.
    */
   readonly volumes?: Readonly<Record<string, VolumeSource>>;
+  /**
+   * Says whether a response with a status below 400 is a success, for clients, checks and `init`:
+   * `(response) => response.body.code === 0`. The status decides by default, and also if the
+   * function reads a field of a body that is not a JSON object.
+   */
+  readonly succeeded?: (response: ServiceResponse) => boolean;
 }
 
 /**

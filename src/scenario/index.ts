@@ -6,7 +6,7 @@ export { ASSERTION_SITE, describeLines } from './checks/failed-assertion.ts';
 export { UNTESTED_HISTORY } from './checks/history-checks.ts';
 export { INFERRED_MODEL, UNCHECKED_HISTORY } from './checks/infer-model.ts';
 export { checkLevels } from './checks/level-checks.ts';
-export { isSuccess as isSuccessfulRequest } from './checks/request-kinds.ts';
+export { isServed as isSuccessfulRequest } from './checks/request-kinds.ts';
 export { countInvocations } from './checks/operation-counts.ts';
 export {
   BUILT_IN_DESCRIPTIONS,

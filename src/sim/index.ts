@@ -19,7 +19,7 @@ export {
 } from './calls/call-meaning.ts';
 export { matchesCall } from './calls/call-pattern.ts';
 export type { Call, CallOrigin, CallStage, Point, ResponseFacts } from './calls/call.ts';
-export type { Exchange, HttpCall, HttpMessage } from './calls/exchange.ts';
+export type { Exchange, HttpCall, HttpMessage, ResponseJudge } from './calls/exchange.ts';
 export type { Capacity, ServiceTime } from './capacity/capacity.ts';
 export {
   SlotQueue,

@@ -53,12 +53,12 @@ export function recordIds(name: string): Client {
   };
 }
 
-/** Runs seed 1. `problems` has every property that does not hold, with its advice. */
-export async function runServices(definition: Definition) {
+/** Runs one seed. `problems` has every property that does not hold, with its advice. */
+export async function runServices(definition: Definition, seed = '1') {
   const { protocol, scenario } = simulation({ name: 'test', duration: '2s', ...definition });
   await waitForServices();
   const compiled = compileScenario(stringify(scenario), 'test.yaml', { test: protocol });
-  const result = await onNextMacrotask(() => runScenario(compiled, { seed: '1' }));
+  const result = await onNextMacrotask(() => runScenario(compiled, { seed }));
   return {
     outcome: getOutcome(result.properties),
     problems: result.properties

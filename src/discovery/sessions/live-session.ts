@@ -2,7 +2,7 @@ import { stripVTControlCharacters } from 'node:util';
 
 import { ServiceActivity, type ServiceClient } from '../../scenario/index.ts';
 import type { NodeActivity } from '../../services/runtime/index.ts';
-import { findRejection } from '../../services/wire/index.ts';
+import { isClearSuccess } from '../../services/wire/index.ts';
 import { CallLog, PRINT, type Call, type Simulation } from '../../sim/index.ts';
 import type { ServiceProbe } from '../probe/service-probe.ts';
 import { NO_OUTCOME, type Outcome, type SentRequest, type Session } from './session.ts';
@@ -75,7 +75,7 @@ export class LiveSession implements Session {
       return {
         ...evidence,
         ...response,
-        isAccepted: response.status < 400 && findRejection(exchange!) === null,
+        isAccepted: isClearSuccess(exchange!),
       };
     if (response.code === 'ETIMEDOUT')
       return { ...evidence, status: exchange?.status ?? null, isEndless: crash === null };

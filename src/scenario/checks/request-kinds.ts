@@ -1,4 +1,4 @@
-import { findOperation, findRejection, type Exchange } from '../../services/wire/index.ts';
+import { findOperation, isClearSuccess, type Exchange } from '../../services/wire/index.ts';
 
 /** @standard RFC 9110 */
 const WRITE_METHODS = ['POST', 'PUT', 'PATCH', 'DELETE'];
@@ -32,10 +32,9 @@ export function isPreparation(request: Exchange): boolean {
   return HEALTH_CHECK.test(path) || LOGIN.test(path) || LOGIN.test(`/${field}`);
 }
 
-export function isSuccess(exchange: Exchange, expected: readonly number[]): boolean {
-  const { status, grpcStatus = 0 } = exchange;
-  if (status === null || grpcStatus !== 0) return false;
-  return status < 400 ? findRejection(exchange) === null : expected.includes(status);
+/** Whether the response shows that its route was tested. A doubtful success does not. */
+export function isServed(exchange: Exchange, expected: readonly number[]): boolean {
+  return isClearSuccess(exchange) || expected.includes(exchange.status!);
 }
 
 export function stripQuery(path: string): string {

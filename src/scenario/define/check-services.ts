@@ -24,6 +24,7 @@ const SERVICE_KEYS: KeySet<Service> = {
   env: true,
   argv: true,
   volumes: true,
+  succeeded: true,
   ...LIFECYCLE_KEYS,
 };
 const CLIENT_FILE_KEYS: KeySet<ClientFile> = { entry: true, count: true };
@@ -92,8 +93,25 @@ function checkService(where: string, service: Service): void {
     throw new TypeError(`${where}: nothing to start: add \`entry\` (a file) or \`command\``);
   if (entry !== undefined) checkEntry(where, entry);
   checkCount(`${where}.replicas`, replicas, 1);
+  checkSuccessRule(`${where}.succeeded`, service);
   if (!Array.isArray(argv))
     throw new TypeError(`${where}.argv: expected an array of strings, got ${describeValue(argv)}`);
+}
+
+function checkSuccessRule(where: string, { succeeded, job }: Service): void {
+  if (succeeded === undefined) return;
+  if (typeof succeeded !== 'function')
+    throw new TypeError(
+      `${where}: expected a function such as (response) => response.body.code === 0, got ${describeValue(succeeded)}`,
+    );
+  if (succeeded.constructor.name === 'AsyncFunction')
+    throw new TypeError(
+      `${where}: the function must return true or false: remove \`async\`. The body is already parsed`,
+    );
+  if (job === true)
+    throw new TypeError(
+      `${where}: a job succeeds by its exit code: move the option to the service that responds`,
+    );
 }
 
 function checkEntry(where: string, entry: unknown): void {

@@ -220,13 +220,14 @@ class ServiceReader {
     if (isProgram(written)) {
       const { entry, replicas } = written;
       const file = entry === undefined ? undefined : this.file(entry, [...path, 'entry']);
+      const succeeded = this.#compileRule(written.succeeded, [...path, 'succeeded']);
       const start = { ...written, entry: file };
       const volumes = mapVolumePaths(written.volumes, (one) => resolve(this.#folder, one));
       return {
         ...(this.#hasCompose
           ? resolveStartPaths(start, this.#folder)
           : readStartOptions(start, this.#folder, path, this.#problems)),
-        ...(omitUndefined({ replicas, volumes }) as object),
+        ...(omitUndefined({ replicas, volumes, succeeded }) as object),
         ...readLifecycleOptions(written, path, this.#problems),
       };
     }
@@ -249,6 +250,22 @@ class ServiceReader {
     if (problem === null) return createServerBuilder(name, this.#resolveFiles(name, stored, path));
     this.#problems.add([...path, name], problem.message, problem.fix, problem.key);
     return createServerBuilder(name, {});
+  }
+
+  /** Only parses the text, so that reading a file runs none of its code. */
+  #compileRule(source: string | undefined, path: Path): Service['succeeded'] {
+    if (source === undefined) return undefined;
+    try {
+      // eslint-disable-next-line @typescript-eslint/no-implied-eval -- It is the user's code, like `entry`.
+      return new Function('response', `return (${source}\n)(response);`) as Service['succeeded'];
+    } catch (error) {
+      this.#problems.add(
+        path,
+        `invalid JavaScript: ${(error as Error).message}`,
+        'write a function such as (response) => response.body.code === 0',
+      );
+      return undefined;
+    }
   }
 
   /** Resolves the file paths in a server's options relative to the scenario file. */

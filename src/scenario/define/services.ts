@@ -38,6 +38,7 @@ import { OnDemand, runtime, rejectRuntime } from '../services/lifecycle/service-
 import { mapValues } from '../../util/index.ts';
 import type { ServiceClient, ServiceOptions } from '../spec/service-options.ts';
 import { stores } from '../services/experiments/stores/stored-data.ts';
+import { listResponders } from './responders.ts';
 
 /** Services and clients converted to plain nodes, with the clients last. */
 export interface ServiceNodes {
@@ -185,13 +186,15 @@ function createSetup(
   const problem = findExpectedFailuresProblem(expectedFailures, Object.keys(services));
   if (problem !== null) throw new TypeError(`expectedFailures: ${problem}`);
   const mocks = Object.keys(services).filter((name) => isMock(services[name]!));
+  const entries = compileServiceHosts(hosts, { ...services, ...nodes });
   return {
     hasClients,
     mocks,
     notes,
     expectedStatuses,
     expectedFailures,
-    hosts: compileServiceHosts(hosts, { ...services, ...nodes }),
+    hosts: entries,
+    responders: listResponders({ ...services, ...nodes }, entries),
     clusters: listClusters({ ...services, ...nodes }),
   };
 }

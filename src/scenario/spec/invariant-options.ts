@@ -27,7 +27,7 @@ export interface ClientResponse {
    * first: only `http` reports such requests.
    */
   readonly outcome: 'answered' | 'no response' | 'not sent';
-  /** True for a status from 200 to 299. */
+  /** True for a status from 200 to 299, unless the service's `succeeded` returns false. */
   readonly ok: boolean;
   /** Undefined without a response. */
   readonly status: number | undefined;

@@ -93,6 +93,7 @@ const volumeSource = z.union(
   VOLUME_SOURCE,
 );
 const COMMAND = 'expected a command, such as npm start, or a list of its words';
+const RULE = 'expected a function such as (response) => response.body.code === 0';
 const program = z.strictObject({
   entry: entry.describe('the Node.js entry file, relative to this file').optional(),
   command: z
@@ -119,6 +120,13 @@ const program = z.strictObject({
     .record(z.string(), volumeSource)
     .describe(
       'what is mounted at each path: a shared volume (uploads), a project path (./config:ro), or `{ content }`, `{ directory: true }` or `{ link }`',
+    )
+    .optional(),
+  succeeded: z
+    .string(RULE)
+    .regex(/^\s*(?:\([^)]*\)|[\w$]+)\s*=>/, RULE)
+    .describe(
+      'a JavaScript function that says whether a response below 400 is a success: `(response) => response.body.code === 0`',
     )
     .optional(),
   ...lifecycleShape,

@@ -34,7 +34,20 @@ export {
 export { getGrpcStatusName } from './exchanges/grpc-status.ts';
 export { HandshakeFilter } from './exchanges/handshake-filter.ts';
 export { Http1Exchanges } from './exchanges/http1-exchanges.ts';
-export { findRejection, isErrorBody, type Rejection } from './exchanges/rejection.ts';
+export {
+  findDoubt,
+  isClearSuccess,
+  isErrorBody,
+  labelRejection,
+  proposeCondition,
+  type Doubt,
+} from './exchanges/doubt.ts';
+export {
+  createJudge,
+  isSuccess,
+  type ServiceResponse,
+  type SuccessRule,
+} from './exchanges/success.ts';
 export { Http2Connection, type HeadersInfo } from './http2/connection.ts';
 export {
   encodeSettings,

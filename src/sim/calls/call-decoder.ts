@@ -1,6 +1,6 @@
 import type { Call, CallKind, CallProtocol, ResponseFacts } from './call.ts';
 import type { Boundary, CallMeaning } from './call-meaning.ts';
-import type { HttpCall } from './exchange.ts';
+import type { HttpCall, ResponseJudge } from './exchange.ts';
 
 /** By default a request has an `unknown` effect, a push is a `read`, and a handshake is `setup`. */
 export interface RequestMeaning extends Partial<CallMeaning> {
@@ -30,6 +30,8 @@ export interface CallDescription extends RequestMeaning {
 export interface CallSink {
   /** Whether to keep bodies of any size. */
   readonly keepsBodies: boolean;
+  /** Present if the server has a `succeeded` function. */
+  readonly judge?: ResponseJudge | undefined;
   add(description: CallDescription): Call;
   /** Records a whole response. */
   answer(call: Call, text: string, isError?: boolean, facts?: ResponseFacts): void;

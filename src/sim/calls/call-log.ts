@@ -5,6 +5,7 @@ import type { Call, CallEnd, CallOrigin, CallStage } from './call.ts';
 import { TransactionTracker } from './call-meaning.ts';
 import { ConnectionCalls, type CallRecorder, type LastRead } from './connection-calls.ts';
 import type { CallDecoderFactory } from './call-decoder.ts';
+import type { ResponseJudge } from './exchange.ts';
 
 export interface CallLogOptions {
   /** Whether to find the `site` and the `parent` of each call, which slows the run down. */
@@ -35,6 +36,8 @@ export class CallLog {
   readonly keptNodes: Set<NodeId> = new Set();
   hasSites = false;
   hasFiles = false;
+  /** Returns undefined for a server without a `succeeded` function. */
+  findJudge: (server: NodeId) => ResponseJudge | undefined = () => undefined;
   readonly #connections = new Map<number, ConnectionCalls>();
   readonly #listeners: CallListener[] = [];
   /** Listeners may reset a connection, so they are called only after a decoder has returned. */
@@ -65,6 +68,7 @@ export class CallLog {
       now: () => ({ event: simulation.trace.events, atUs: simulation.nowUs }),
       findDecoder: (server) =>
         simulation.serverDecoders.get(server) ?? simulation.createCallDecoder,
+      findJudge: (server) => this.findJudge(server),
       record: (stage, call) => {
         if (stage === 'sent') this.calls.push(call);
         if (this.#listeners.length > 0) this.#unannounced.push([stage, call]);

@@ -9,6 +9,7 @@ import {
   type CallSink,
 } from './call-decoder.ts';
 import type { TransactionTracker } from './call-meaning.ts';
+import type { ResponseJudge } from './exchange.ts';
 
 const MAX_TEXT_LENGTH = 500;
 const MAX_RESPONSE_LENGTH = 2000;
@@ -24,6 +25,7 @@ export interface CallRecorder {
   now(): Point;
   /** Returns the decoder for a connection to this node. */
   findDecoder(server: NodeId): CallDecoderFactory | null;
+  findJudge?(server: NodeId): ResponseJudge | undefined;
   record(stage: CallStage, call: Call): void;
 }
 
@@ -86,6 +88,10 @@ export class ConnectionCalls implements CallSink {
       text: 'connect',
       pattern: 'connect',
     });
+  }
+
+  get judge(): ResponseJudge | undefined {
+    return this.#recorder.findJudge?.(this.#server);
   }
 
   get keepsBodies(): boolean {

@@ -13,7 +13,12 @@ export interface Exchange {
   maxResponseBytes?: number;
   /** Present if messages are kept, and either side has reset the HTTP/2 stream. */
   isReset?: true;
+  /** What the service's `succeeded` function returned, if it applies to this response. */
+  succeeded?: boolean | undefined;
 }
+
+/** Computes {@link Exchange.succeeded}. */
+export type ResponseJudge = (exchange: Exchange) => boolean | undefined;
 
 /** The content of a request or a response, as far as it has been transferred. */
 export interface HttpMessage {

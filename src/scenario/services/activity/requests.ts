@@ -49,5 +49,10 @@ function toRequest(call: Call, { abandonedEvent, endedUs }: OutboundConnection):
   if (status === null || (call.returned?.event ?? Infinity) >= abandonedEvent)
     return { ...sent, status: null, isPending: endedUs === null && isReset !== true };
   if ((call.received?.event ?? Infinity) < abandonedEvent) return { ...call.http!, ...sent };
-  return { ...sent, status, response: { ...response!, isComplete: false } };
+  return {
+    ...sent,
+    status,
+    succeeded: call.http!.succeeded,
+    response: { ...response!, isComplete: false },
+  };
 }

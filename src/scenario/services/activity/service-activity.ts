@@ -7,6 +7,7 @@ import type {
   ContextKey,
 } from '../../../sim/index.ts';
 import { listRequests, listUnsentRequests, type Request } from './requests.ts';
+import { applySuccessRules, type Responder } from './success-rules.ts';
 
 export type { Request } from './requests.ts';
 
@@ -20,6 +21,8 @@ export interface ServiceSetup {
   /** The routes and services that may fail without any fault. */
   readonly expectedFailures: readonly string[];
   readonly hosts: HostEntries;
+  /** By the name of the node. */
+  readonly responders: ReadonlyMap<string, Responder>;
   readonly clusters: readonly ClusterLayout[];
   /** Notes about the guessed or skipped parts of a Compose file. */
   readonly notes: readonly string[];
@@ -61,6 +64,7 @@ export class ServiceActivity {
     this.simulation = tcp.simulation;
     this.tcp = tcp;
     this.setup = setup;
+    applySuccessRules(this.simulation, setup.responders);
   }
 
   /** Returns null for a run without services and their clients. */
@@ -125,6 +129,13 @@ export class ServiceActivity {
     for (const [name, members] of this.setup.hosts.names)
       if (members.includes(own)) return own.slice(0, name.length);
     return own;
+  }
+
+  /** Returns the service whose `succeeded` option applies to the responses of a node. */
+  getResponder(node: number): string {
+    return (
+      this.setup.responders.get(this.simulation.nameOf(node))?.service ?? this.getServiceName(node)
+    );
   }
 
   /** Whether the simulation declares that the service may exit with an error. */

@@ -1,5 +1,5 @@
 import type { NodeHost } from '../../../sim/index.ts';
-import { isSuccess } from '../../checks/request-kinds.ts';
+import { isSuccess } from '../../../services/wire/index.ts';
 import type { Attempts } from '../../run/client-driver.ts';
 import { listRequests } from '../activity/requests.ts';
 import { findFinalExit, ServiceActivity } from '../activity/service-activity.ts';
@@ -21,7 +21,7 @@ export function countAttempts({
     counts.isWaiting ||= isOutstanding;
     if (!connection.isOpen && !isOutstanding) counts.failed += 1;
     for (const request of listRequests(connection))
-      if (isSuccess(request, expectedStatuses)) counts.served += 1;
+      if (isSuccess(request) || expectedStatuses.includes(request.status!)) counts.served += 1;
       else if (request.status !== null) counts[request.status < 500 ? 'refused' : 'failed'] += 1;
       else if (!isOutstanding) counts.failed += 1;
   }

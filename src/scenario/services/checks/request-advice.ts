@@ -1,4 +1,4 @@
-import { findRejection, readText, shorten } from '../../../services/wire/index.ts';
+import { findDoubt, proposeCondition, readText, shorten } from '../../../services/wire/index.ts';
 import { stripQuery } from '../../checks/request-kinds.ts';
 import {
   findFinalExit,
@@ -8,6 +8,7 @@ import {
 } from '../activity/service-activity.ts';
 import { quoteLogLine } from '../activity/service-notes.ts';
 import type { World } from '../../run/world.ts';
+import { askForRule } from '../activity/success-rules.ts';
 
 const MAX_ADVICE = 3;
 const MAX_BODY_LENGTH = 200;
@@ -61,15 +62,13 @@ function adviseOnPort({ services }: ServiceActivity, peer: number, port: number)
   ];
 }
 
-function adviseOnResponse({ services, simulation }: ServiceActivity, request: Request): string {
+function adviseOnResponse(activity: ServiceActivity, request: Request): string {
+  const { services, simulation } = activity;
   const { peer, method, path, status, grpcStatus, response: message } = request;
   const response = grpcStatus === undefined ? String(status) : `gRPC status ${grpcStatus}`;
   const summary = `${simulation.nameOf(peer)} responded ${response} to ${method} ${stripQuery(path)}.`;
-  const rejection = findRejection(request);
-  if (rejection === 'error body')
-    return `${summary} The body is an error: ${shorten(readText(message!), MAX_BODY_LENGTH)}`;
-  if (rejection === 'login redirect')
-    return `${summary} It redirects to the login page, so check the request's credentials.`;
+  if (grpcStatus === undefined && status! < 400)
+    return `${summary} ${adviseOnRejection(activity, request)}`;
   if (grpcStatus !== undefined || status! >= 500)
     return `${summary} Check its \`env\` and the services that it depends on.${quoteLogLine(services.get(peer)?.lastLogLine ?? null)}`;
   const part = [401, 403].includes(status!)
@@ -78,4 +77,18 @@ function adviseOnResponse({ services, simulation }: ServiceActivity, request: Re
       ? 'method and path'
       : 'body and parameters';
   return `${summary} Check the request's ${part}. If the test expects this status, set \`expectedStatuses: [${status!}]\`.`;
+}
+
+function adviseOnRejection(activity: ServiceActivity, request: Request): string {
+  const { peer, status, response, succeeded } = request;
+  const service = activity.getResponder(peer);
+  const body = shorten(readText(response!), MAX_BODY_LENGTH);
+  if (succeeded === false)
+    return `services.${service}.succeeded returned false for it: ${response!.headers['location'] ?? body}`;
+  const doubt = findDoubt(request);
+  if (doubt === null) return `The body is an error: ${body}`;
+  if (status! >= 300)
+    return `It redirects to the login page, so check the request's credentials. ${askForRule(service, doubt.condition)}`;
+  const { requests } = activity.collectTraffic((other) => activity.getResponder(other) === service);
+  return `The body seems to be an error: ${body}. ${askForRule(service, proposeCondition(requests) ?? doubt.condition)}`;
 }

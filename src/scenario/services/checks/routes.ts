@@ -1,10 +1,10 @@
 // Groups the requests of one run by route.
 
 import { READS } from '../../../checker/index.ts';
-import { findRejection, getGrpcStatusName } from '../../../services/wire/index.ts';
+import { labelRejection, getGrpcStatusName } from '../../../services/wire/index.ts';
 import { compareText } from '../../../util/index.ts';
 import type { World } from '../../run/world.ts';
-import { isRead, isSuccess, NOT_FOUND, stripQuery } from '../../checks/request-kinds.ts';
+import { isRead, isServed, NOT_FOUND, stripQuery } from '../../checks/request-kinds.ts';
 import { expectsFailureOf } from './expected-failures.ts';
 import { adviseOnFailedRequests } from './request-advice.ts';
 import { mergeRoutes, NO_RESPONSE, PENDING, type RouteCount } from './route-counts.ts';
@@ -61,12 +61,12 @@ function createSuccessTest(
 ): (request: Request) => boolean {
   const recordsReads = READS.some((name) => (operations.get(name)?.ok ?? 0) > 0);
   const deletions = requests.filter(
-    (one) => one.method === 'DELETE' && (one.status === null || isSuccess(one, [])),
+    (one) => one.method === 'DELETE' && (one.status === null || isServed(one, [])),
   );
   const isDeleted = ({ path, event }: Request): boolean =>
     deletions.some((one) => one.event <= event && path.startsWith(stripQuery(one.path)));
   return (request) =>
-    isSuccess(request, setup.expectedStatuses) ||
+    isServed(request, setup.expectedStatuses) ||
     (isRead(request) &&
       NOT_FOUND.includes(request.status!) &&
       (recordsReads || isDeleted(request)));
@@ -76,7 +76,7 @@ function describeStatus(request: Request): string {
   const { status, grpcStatus, isPending } = request;
   if (status === null) return isPending === true ? PENDING : NO_RESPONSE;
   if (grpcStatus !== undefined) return `gRPC ${getGrpcStatusName(grpcStatus)}`;
-  return `${status} ${findRejection(request) ?? ''}`.trim();
+  return `${status} ${labelRejection(request) ?? ''}`.trim();
 }
 
 function advise(

@@ -8,7 +8,7 @@ import { countRoutes, isExpectedToFail } from './routes.ts';
 import {
   isPreparation,
   isRead,
-  isSuccess,
+  isServed,
   isWrite,
   NOT_FOUND,
   stripQuery,
@@ -161,7 +161,7 @@ export function findFirstFaultUs({ faults }: World): number {
 function checkRequests(world: World, activity: ServiceActivity, traffic: Traffic): CoverageCheck[] {
   if (!hasAttempts(traffic)) return checkIdleClients(world, activity);
   const succeeds = (request: Request): boolean =>
-    isSuccess(request, activity.setup.expectedStatuses) || isExpectedToFail(activity, request);
+    isServed(request, activity.setup.expectedStatuses) || isExpectedToFail(activity, request);
   const requests = selectTestRequests(traffic);
   if (requests.some(succeeds) || traffic.otherConnections > 0)
     return [{ name: 'requests', gap: null }];
@@ -192,7 +192,7 @@ function checkHandlers(world: World, activity: ServiceActivity, traffic: Traffic
     const gap = findUncalledServices(world, activity);
     return gap === null ? [] : [{ name: 'handlers', gap }];
   }
-  const successes = selectTestRequests(traffic).filter((request) => isSuccess(request, []));
+  const successes = selectTestRequests(traffic).filter((request) => isServed(request, []));
   if (successes.length === 0) return [];
   const writes = successes.filter(isWrite);
   const gap =
@@ -208,7 +208,7 @@ function checkWrites(world: World, activity: ServiceActivity, traffic: Traffic):
   const areInterrupted =
     writes.every((write) => write.status === null && !traffic.unsent.includes(write)) &&
     canFaultsExplain(world, writes.length);
-  if (areInterrupted || writes.some((write) => isSuccess(write, activity.setup.expectedStatuses)))
+  if (areInterrupted || writes.some((write) => isServed(write, activity.setup.expectedStatuses)))
     return [{ name: 'writes', gap: null }];
   return [{ name: 'writes', gap: describeGap(world, activity, traffic, 'write', writes) }];
 }
@@ -219,10 +219,10 @@ function checkReads(world: World, activity: ServiceActivity, traffic: Traffic): 
   if (reads.length === 0) return [];
   // "Not found" is a result, not a failure, after a deletion or if the client records it as one.
   const expectsAbsence =
-    requests.some((request) => request.method === 'DELETE' && isSuccess(request, [])) ||
+    requests.some((request) => request.method === 'DELETE' && isServed(request, [])) ||
     READS.some((name) => (world.operations.get(name)?.ok ?? 0) > 0);
   const expected = [...activity.setup.expectedStatuses, ...(expectsAbsence ? NOT_FOUND : [])];
-  if (reads.some((read) => isSuccess(read, expected))) return [{ name: 'reads', gap: null }];
+  if (reads.some((read) => isServed(read, expected))) return [{ name: 'reads', gap: null }];
   return [{ name: 'reads', gap: describeGap(world, activity, traffic, 'read', reads) }];
 }
 

@@ -1,5 +1,5 @@
 import type { Simulation } from '../../../sim/index.ts';
-import { findRejection, type Exchange } from '../../../services/wire/index.ts';
+import { labelRejection, type Exchange } from '../../../services/wire/index.ts';
 import { ServiceActivity, type Traffic } from '../activity/service-activity.ts';
 
 /** The outcomes of the requests in a run or a campaign. */
@@ -55,7 +55,7 @@ export function countRequests({
 
 function classifyResponse(exchange: Exchange): string {
   const { status, grpcStatus } = exchange;
-  if (findRejection(exchange) !== null) return 'rejected';
+  if (labelRejection(exchange) !== null) return 'rejected';
   if (grpcStatus !== undefined) return grpcStatus === 0 ? 'grpc-ok' : 'grpc-error';
   return `${Math.floor(status! / 100)}xx`;
 }

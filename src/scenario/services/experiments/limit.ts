@@ -62,8 +62,8 @@ export function findLimit(trial: Trial, getRequest: (index: number) => Addressed
   const before = readStoredData(trial.world);
   let countdown: Countdown | null = null;
   for (let index = 0; index < MAX_REPETITIONS; index += 1) {
-    const { isSuccess, status } = trial.send(getRequest(index));
-    if (!isSuccess)
+    const { isSuccess, isDoubtful, status } = trial.send(getRequest(index));
+    if (!isSuccess || (isDoubtful === true && index > 0))
       return index === 0 || status === TOO_MANY_REQUESTS || (status ?? 500) >= 500
         ? null
         : { successCount: index, countdown };

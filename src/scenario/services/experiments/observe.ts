@@ -84,9 +84,9 @@ function skipIdleTime(trial: Trial, forUs: number): void {
 function sendReads(trial: Trial, reads: readonly Read[]): Places {
   const places = [...groupBy(reads, ({ label }) => label)].map(([label, group]) => {
     const values = group.map((read) => {
-      const { status, body } = trial.send(read);
+      const { status, isSuccess, body } = trial.send(read);
       // The text of an error may have the time, or the id of the request.
-      return status !== null && status < 400 ? body : new ErrorResponse(status);
+      return isSuccess ? body : new ErrorResponse(status);
     });
     return group.length === 1 ? [label, values[0]] : [`${label} (${group.length} items)`, values];
   });

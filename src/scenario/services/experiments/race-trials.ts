@@ -202,10 +202,10 @@ export class RaceTrials {
       reads: [...this.#reads, ...created],
       // It reveals state that no read shows, such as the next number of a counter.
       followUp: () => {
-        const { status, body } = trial.send(
+        const { isSuccess, body } = trial.send(
           requests.find((_, index) => samples[index]!.isWrite) ?? requests[0]!,
         );
-        return { [AGAIN]: status !== null && status < 400 ? { body } : 'refused' };
+        return { [AGAIN]: isSuccess ? { body } : 'refused' };
       },
     });
     const calls = started.map((one) => one?.findCall() ?? null);

@@ -9,7 +9,7 @@ import type { World } from '../../run/world.ts';
 import { observeBaseline, type BaselineNode } from '../auto/baseline.ts';
 import { CheckPhase, PhaseAborted } from '../resilience/check-phase.ts';
 import { findRecordedRequest } from '../resilience/recorded-request.ts';
-import { hasErrorStatus, hasSucceeded } from '../resilience/service-state.ts';
+import { hasErrorStatus, hasClearlySucceeded } from '../resilience/service-state.ts';
 import { Background, type Tail } from './background.ts';
 import { findRoot } from '../systematic/call-roles.ts';
 import { getStepKey, isDataCall } from './call-relations.ts';
@@ -98,7 +98,7 @@ function record(scenario: Scenario): Recording {
     own.filter((call) => background.servesClient(call)),
     findRoot,
   );
-  const successfulRoutes = new Set(sent.filter(hasSucceeded).map(getRoute));
+  const successfulRoutes = new Set(sent.filter(hasClearlySucceeded).map(getRoute));
   const counts = new Map<string, number>();
   const requests = sent.flatMap((call) => {
     const made = byRoot.get(call) ?? [];
@@ -112,11 +112,11 @@ function record(scenario: Scenario): Recording {
     ).length;
     const leafCalls = listLeafCalls(made);
     const hasWrites = commitCount > 0 || leafCalls.some(isWrite);
-    // `hasSucceeded` guesses from the body, so it must not exclude a whole route that writes.
+    // `hasClearlySucceeded` guesses from the body, so it must not exclude a whole route that writes.
     const isAccepted =
       hasWrites && !successfulRoutes.has(request.route)
         ? !hasErrorStatus(call)
-        : hasSucceeded(call);
+        : hasClearlySucceeded(call);
     return {
       ...request,
       ...parseRequest(request.bytes),

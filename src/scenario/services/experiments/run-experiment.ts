@@ -62,6 +62,7 @@ function* runExperiment(
     : difference?.severity === 'failure'
       ? explainFailure(runner, experiment, finding)
       : { verdict: 'holds', procedure: 'experiment' };
+  const undecided = isIntended ? null : yield* checkDoubt(runner, options, experiment, finding);
   // A crash after a fault is left to the systematic plan.
   const kept =
     experiment.check === REQUESTS_ATOMIC || isIntended
@@ -71,7 +72,7 @@ function* runExperiment(
   const hasCrashed = others.some((one) => one.verdict !== 'holds');
   const own = createProperty(
     experiment.check,
-    hasCrashed ? skip('another property failed first') : verdict,
+    hasCrashed ? skip('another property failed first') : (undecided ?? verdict),
     scenario.declared[experiment.check],
   );
   const notes =
@@ -92,6 +93,32 @@ function* runExperiment(
     unsupported: finished.world.simulation.limits.unsupported,
     experiment: { experiment, number, isCovered, description },
   });
+}
+
+/** Returns an inconclusive result if the verdict changes once doubtful responses count as refusals. */
+function* checkDoubt(
+  { scenario, doubt }: TrialRunner,
+  { seed, schedule }: RunOptions,
+  experiment: Experiment,
+  finding: Finding | NotCovered,
+): Steps<CheckResult | null> {
+  if (doubt === null) return null;
+  const runner = new TrialRunner(scenario, { seed, ...(schedule && { schedule }) }, true);
+  const other = yield* attempt(runner, experiment);
+  const fails = (one: Finding | NotCovered): boolean =>
+    !(one instanceof NotCovered) && one.difference?.severity === 'failure';
+  if (other instanceof NotCovered && !(finding instanceof NotCovered)) {
+    if (!fails(finding)) return reportNotCovered(new NotCovered(doubt.slice(0, -1)));
+    // Responses that are all the same cannot mean both success and refusal.
+    const responses = [finding.outcome, ...finding.references].flatMap((one) => one.responses);
+    const bodies = responses.flatMap((one) =>
+      one?.isSuccess === true ? JSON.stringify(one.body) : [],
+    );
+    if (new Set(bodies).size === 1) return null;
+  }
+  if (fails(other) === fails(finding)) return null;
+  const sentence = `the verdict depends on what counts as a success. ${doubt}`;
+  return { verdict: 'inconclusive', sentence, procedure: 'experiment' };
 }
 
 function reportNotCovered({ message }: NotCovered): CheckResult {

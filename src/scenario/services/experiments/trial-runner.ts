@@ -56,7 +56,7 @@ export function reportUnsent({ from, call }: CallChoice): NotCovered {
 
 /** The results that the experiments of one recording share in a thread. */
 interface Shared {
-  readonly trials: Map<string, unknown>;
+  readonly trials: Map<string, { readonly result: unknown; readonly doubt: string | null }>;
   readonly packages: PackageCache;
   /** Set if the packages keep state, so that each trial must load them again. */
   needsFreshPackages: boolean;
@@ -70,12 +70,16 @@ export type Steps<Result> = Generator<'events', Result>;
 export class TrialRunner {
   readonly scenario: Scenario;
   readonly recording: Recording;
+  /** Describes the first response in any trial that may be a refusal, but counts as a success. */
+  doubt: string | null = null;
+  readonly #assumesRefusals: boolean;
   readonly #options: RunOptions;
   readonly #shared: Shared;
   #disturbed: ActiveRun | null = null;
   #finished: RunResult | null = null;
 
-  constructor(scenario: Scenario, options: RunOptions) {
+  constructor(scenario: Scenario, options: RunOptions, assumesRefusals = false) {
+    this.#assumesRefusals = assumesRefusals;
     this.scenario = scenario;
     this.#options = options;
     this.recording = getRecording(scenario);
@@ -96,17 +100,21 @@ export class TrialRunner {
     script: (trial: Trial) => Result,
     schedule: readonly Fault[] = [],
   ): Steps<Result> {
-    const text = JSON.stringify([key, cutUs]);
     const { trials, packages } = this.#shared;
+    const plain = JSON.stringify([key, cutUs]);
+    const text =
+      this.#assumesRefusals && trials.get(plain)?.doubt !== null ? `${plain} refusals` : plain;
     if (!trials.has(text)) {
       const { prepareAll = packages.prepare } = this.#options;
       const trial = this.#begin({ schedule, prepareAll }, cutUs);
       const result = whileRunning(() => script(trial));
       if (trials.size >= MAX_CACHED_TRIALS) trials.delete(trials.keys().next().value!);
-      trials.set(text, result);
+      trials.set(text, { result, doubt: trial.doubt });
       yield 'events';
     }
-    return trials.get(text) as Result;
+    const { result, doubt } = trials.get(text)!;
+    this.doubt ??= doubt;
+    return result as Result;
   }
 
   /** Runs the trial that the result describes. */
@@ -119,6 +127,7 @@ export class TrialRunner {
     this.#finished = null;
     const trial = this.#begin(options, cutUs, (run) => (this.#disturbed = run));
     const result = whileRunning(() => script(trial));
+    this.doubt ??= trial.doubt;
     // A mock keeps only the requests of its latest run, so this cannot wait for the other trials.
     this.finish();
     return result;
@@ -212,7 +221,9 @@ export class TrialRunner {
       throw new NotCovered('the run differed from the recording before the request');
     }
     if (!isReached) throw new NotCovered('the run ended before the request');
-    return whileRunning(() => new Trial(run, maxEvents, this.recording.background));
+    const trial = whileRunning(() => new Trial(run, maxEvents, this.recording.background));
+    trial.assumesRefusals = this.#assumesRefusals;
+    return trial;
   }
 }
 

@@ -1,8 +1,8 @@
-import { readJson, readText } from '../../../services/wire/index.ts';
+import { findDoubt, isSuccess, readJson, readText } from '../../../services/wire/index.ts';
 import { CallLog, type Call, type Exchange, type TcpMachine } from '../../../sim/index.ts';
 import type { ActiveRun } from '../../runner/active-run.ts';
 import type { World } from '../../run/world.ts';
-import { hasOtherFlags, hasOtherForm } from '../activity/response-form.ts';
+import { describeDoubt } from '../activity/success-rules.ts';
 import { CheckPhase } from '../resilience/check-phase.ts';
 import { ProbeSocket } from '../resilience/probe-socket.ts';
 import type { RecordedRequest } from '../resilience/recorded-request.ts';
@@ -37,8 +37,10 @@ export interface Addressed extends Replayable {
 export interface Response {
   /** Null if no response arrived. */
   readonly status: number | null;
-  /** It has a status below 400, and the form of the response in the recording. */
+  /** By the service's `succeeded` option, or else by the status. */
   readonly isSuccess: boolean;
+  /** It may be a refusal, but no `succeeded` option says so. This may only choose what to try. */
+  readonly isDoubtful?: boolean;
   readonly body: unknown;
   readonly values: ResponseValues;
 }
@@ -57,6 +59,11 @@ export function isServerError(response: Pick<Response, 'status'> | null): boolea
   return response !== null && (response.status ?? 500) >= 500;
 }
 
+/** An error with a status below 400 does not say whether the service refused or failed. */
+export function mayBeServerError(response: Pick<Response, 'status' | 'isSuccess'> | null): boolean {
+  return isServerError(response) || (response?.isSuccess === false && response.status! < 400);
+}
+
 export function address(
   { bytes, port, original, conversation }: Replayable,
   node: number,
@@ -69,6 +76,10 @@ export class Trial {
   readonly world: World;
   readonly background: Background;
   readonly turns: Turns;
+  /** Whether doubtful responses count as refusals, to find out if the verdict depends on them. */
+  assumesRefusals = false;
+  /** Describes the first doubtful response. */
+  doubt: string | null = null;
 
   readonly #phase: CheckPhase;
   readonly #log: CallLog;
@@ -183,9 +194,24 @@ export class Trial {
         const body =
           response && (readJson(response) ?? (response.isComplete ? readText(response) : ''));
         const values = listResponseValues(exchange);
-        return { status, isSuccess: isSuccess(exchange, request.original), body, values };
+        return { status, ...this.#classify(exchange, request), body, values };
       },
     };
+  }
+
+  #classify(
+    exchange: Exchange,
+    { original, node }: Addressed,
+  ): Pick<Response, 'isSuccess' | 'isDoubtful'> {
+    // The form of a read changes with the data.
+    const usual = exchange.method === 'GET' ? undefined : original;
+    const doubt = findDoubt(exchange, usual);
+    if (doubt === null) return { isSuccess: isSuccess(exchange) };
+    // The status tells the two outcomes apart, as when a form is shown again and does not redirect.
+    if (usual !== undefined && isSuccess(usual) && usual.status !== exchange.status)
+      return { isSuccess: false };
+    this.doubt ??= describeDoubt(this.#phase.activity.getResponder(node), doubt);
+    return { isSuccess: !this.assumesRefusals, isDoubtful: true };
   }
 
   /** @param position The number of earlier calls on the connection. */
@@ -219,10 +245,4 @@ export class Trial {
   readonly #stopIfDone = (): void => {
     if (this.#awaited()) this.world.simulation.stop();
   };
-}
-
-function isSuccess(exchange: Exchange, original: Exchange | undefined): boolean {
-  if ((exchange.status ?? Infinity) >= 400) return false;
-  if (original === undefined || (original.status ?? Infinity) >= 400) return true;
-  return !hasOtherForm(exchange, original) && !hasOtherFlags(exchange, original);
 }

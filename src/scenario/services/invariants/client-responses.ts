@@ -54,14 +54,14 @@ export function listResponses(
 
 /** A response whose body was cut off is an error for the client, so it counts as none. */
 function readResponse(
-  { status, response, call }: Request,
+  { status, response, call, succeeded }: Request,
   zlib: Zlib,
 ): Pick<ClientResponse, 'outcome' | 'ok' | 'status' | 'headers' | 'body'> {
   if (status === null || response?.isComplete !== true) {
     const outcome = call === undefined ? 'not sent' : 'no response';
     return { outcome, ok: false, status: undefined, headers: {}, body: undefined };
   }
-  const ok = status >= 200 && status < 300;
+  const ok = status >= 200 && status < 300 && succeeded !== false;
   return {
     outcome: 'answered',
     ok,

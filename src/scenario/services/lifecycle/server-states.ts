@@ -20,6 +20,7 @@ export interface NodeState {
 }
 
 const serverKinds = new WeakMap<object, string>();
+const upstreams = new WeakMap<object, string>();
 const restorable = new WeakSet<object>();
 
 /** Records whether a server can start from a saved state, and returns its builder. */
@@ -30,7 +31,14 @@ export function registerServer<Builder extends object>(
 ): Builder {
   if (SERVERS[server]!.isRestorable?.(options as never) === true) restorable.add(builder);
   serverKinds.set(builder, server);
+  const { to = '' } = options as { to?: string };
+  if (server === 'gateway' && URL.canParse(to)) upstreams.set(builder, new URL(to).hostname);
   return registerDefinition(builder, { settings: [server, options] });
+}
+
+/** Returns the host to which a gateway forwards requests. */
+export function findUpstream(builder: object): string | undefined {
+  return upstreams.get(builder);
 }
 
 export function isHttpMock(builder: object): boolean {

@@ -14,6 +14,8 @@ export interface Finding {
   readonly calls?: readonly Call[];
   /** Present if the finding counts only when a run without faults behaves differently. */
   readonly comparison?: Comparison;
+  /** Present if the finding rests on a guess. The check is then inconclusive, for this reason. */
+  readonly doubt?: string;
   /** An experiment that changes the services, and so runs late. It returns false to clear them. */
   readonly retest?: () => boolean;
 }

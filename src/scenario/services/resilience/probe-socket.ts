@@ -1,14 +1,18 @@
 import {
   createMessage,
-  findRejection,
   Http1Exchanges,
   MAX_JSON_BYTES,
   readText,
   toOneLine,
   type Exchange,
-  type Rejection,
 } from '../../../services/wire/index.ts';
-import type { SocketOwner, TcpEnd, TcpMachine } from '../../../sim/index.ts';
+import {
+  CallLog,
+  type ResponseJudge,
+  type SocketOwner,
+  type TcpEnd,
+  type TcpMachine,
+} from '../../../sim/index.ts';
 import type { RecordedRequest } from './recorded-request.ts';
 
 const MAX_BODY_LENGTH = 200;
@@ -18,9 +22,11 @@ export class ProbeSocket implements SocketOwner {
   isDone = false;
   readonly #end: TcpEnd;
   readonly #onDone: () => void;
+  readonly #judge: ResponseJudge | undefined;
   #unsent: Buffer;
   readonly #reader = new Http1Exchanges((exchange) => {
     exchange.request = createMessage(MAX_JSON_BYTES);
+    if (this.#judge !== undefined) exchange.maxResponseBytes = Infinity;
     this.#exchange = exchange;
   });
   #exchange: Exchange | undefined;
@@ -30,6 +36,7 @@ export class ProbeSocket implements SocketOwner {
     const { ports, address } = machine;
     this.#unsent = sample.bytes;
     this.#onDone = onDone;
+    this.#judge = CallLog.of(machine.host.simulation).findJudge(machine.host.id);
     this.#reader.sent(sample.bytes);
     const port = ports.includes(sample.port) ? sample.port : (ports[0] ?? sample.port);
     this.#end = from.connect(address, port, this);
@@ -45,10 +52,6 @@ export class ProbeSocket implements SocketOwner {
 
   get exchange(): Exchange {
     return this.#exchange!;
-  }
-
-  get rejection(): Rejection | null {
-    return this.#exchange === undefined ? null : findRejection(this.#exchange);
   }
 
   get detail(): string {
@@ -80,7 +83,12 @@ export class ProbeSocket implements SocketOwner {
     const mayBeError =
       // @standard IANA's media types
       length <= MAX_JSON_BYTES && /\b(?:json|plain)\b/.test(headers['content-type'] ?? 'json');
-    if (!this.#reader.isWaiting || (status! < 400 && !mayBeError)) this.#finish();
+    const isAwaited = mayBeError || (this.#judge !== undefined && 'content-length' in headers);
+    // A body that is cut off has not reported a success.
+    if (this.#judge !== undefined)
+      this.exchange.succeeded =
+        isAwaited && !response.isComplete ? false : this.#judge(this.exchange);
+    if (!this.#reader.isWaiting || (status! < 400 && !isAwaited)) this.#finish();
   }
 
   ended(): void {

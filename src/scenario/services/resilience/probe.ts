@@ -1,5 +1,4 @@
 import type { NodeActivity } from '../../../services/runtime/index.ts';
-import type { Rejection } from '../../../services/wire/index.ts';
 import type { Call, Exchange } from '../../../sim/index.ts';
 import type { CheckPhase } from './check-phase.ts';
 import { ProbeSocket } from './probe-socket.ts';
@@ -20,8 +19,6 @@ export interface Probe {
 export interface ProbeResult {
   /** Null if no response arrived. */
   readonly status: number | null;
-  /** A guess from the content, which cannot fail a check on its own. */
-  readonly rejection: Rejection | null;
   readonly exchange: Exchange;
   /** The start of the body, or the reason why there was no response. */
   readonly detail: string;
@@ -53,9 +50,8 @@ export function sendProbes(phase: CheckPhase, probes: readonly Probe[]): ProbeRe
     });
   Object.assign(prober, { responseCount, createObserver });
   const calls = phase.calls.slice(firstCall).filter(({ from }) => activity.services.has(from));
-  return sockets.map(({ status, rejection, exchange, detail }) => ({
+  return sockets.map(({ status, exchange, detail }) => ({
     status,
-    rejection,
     exchange,
     detail,
     calls,

@@ -1,6 +1,12 @@
 // Decides what the response to a replayed request says about recovery.
 
-import { getRoute, readText } from '../../../services/wire/index.ts';
+import {
+  findDoubt,
+  getRoute,
+  isClearSuccess,
+  readText,
+  type Doubt,
+} from '../../../services/wire/index.ts';
 import type { Call, Exchange } from '../../../sim/index.ts';
 import { groupBy } from '../../../util/index.ts';
 import { NOT_FOUND, stripQuery } from '../../checks/request-kinds.ts';
@@ -10,7 +16,6 @@ import type { CheckPhase } from './check-phase.ts';
 import type { ProbeResult } from './probe.ts';
 import type { RequestKind } from './request-kinds.ts';
 import { getStatus } from './service-state.ts';
-import { hasOtherForm } from '../activity/response-form.ts';
 
 /** `failed` is a server error or no response. `rejected` is any other response but success. */
 export type ReplayVerdict = 'passed' | 'rejected' | 'failed';
@@ -29,30 +34,41 @@ export function classifyReplay(
   result: ProbeResult,
   hasReadData: boolean,
 ): ReplayVerdict {
-  const { status, rejection, exchange } = result;
+  const { status, exchange } = result;
   if (status === null || status >= 500) return 'failed';
   if (isNewRedirect(original, status) || isRateLimited(result) || isUnauthorized(result))
     return 'rejected';
-  const isOdd = !hasReadData && isUnusual(phase, kind, exchange, hasOtherForm);
-  if (status < 400 && rejection === null && !isOdd) return 'passed';
+  const isOdd = !hasReadData && findNewDoubt(phase, kind, exchange) !== null;
+  if (isClearSuccess(exchange) && !isOdd) return 'passed';
   if (NOT_FOUND.includes(status) && wasDeleted(phase, original)) return 'passed';
   if (kind.isSafe) return 'rejected';
-  const isSame = ({ http }: Call): boolean =>
-    http!.status === status && maskBody(http!) === maskBody(exchange);
-  const isSameStatus = (call: Call): boolean => status >= 400 && getStatus(call) === status;
-  const isUsual = listUndisturbed(phase, kind).some((call) => isSameStatus(call) || isSame(call));
+  const isUsual = listUndisturbed(phase, kind).some(({ http }) => isSameRefusal(exchange, http!));
   return status === 409 || isUsual ? 'passed' : 'rejected';
 }
 
-/** Whether a response below 400 differs from every such response before the faults. */
-export function isUnusual(
+/** Below 400, only the body tells one refusal from another. */
+export function isSameRefusal(one: Exchange, other: Exchange): boolean {
+  if (one.status !== other.status || isClearSuccess(other) || (one.status ?? 500) >= 500)
+    return false;
+  return one.status! >= 400 || maskBody(one) === maskBody(other);
+}
+
+/** Returns a doubt that remains beside every response below 400 from before the faults. */
+export function findNewDoubt(
   phase: CheckPhase,
   kind: RequestKind,
   exchange: Exchange,
-  differs: (one: Exchange, usual: Exchange) => boolean,
-): boolean {
-  const usual = listUndisturbed(phase, kind).filter((call) => getStatus(call) < 400);
-  return usual.length > 0 && usual.every(({ http }) => differs(exchange, http!));
+): Doubt | null {
+  const doubts = listUndisturbed(phase, kind)
+    .filter((call) => getStatus(call) < 400)
+    .map(({ http }) => findDoubt(exchange, http!));
+  return doubts.includes(null) ? null : (doubts[0] ?? findDoubt(exchange));
+}
+
+/** Whether there were responses before the faults, and none had this status. */
+export function isNewStatus(phase: CheckPhase, kind: RequestKind, status: number | null): boolean {
+  const usual = listUndisturbed(phase, kind);
+  return usual.length > 0 && usual.every((call) => getStatus(call) !== status);
 }
 
 function listUndisturbed({ disturbedUs }: CheckPhase, { calls }: RequestKind): Call[] {
@@ -103,7 +119,7 @@ export function findLockedOutRequest(phase: CheckPhase): Call | undefined {
     !expectsFailureOf(setup, call.http!.method, getPath(call), call.http!.operation);
   return [...groupBy(answered, getRoute).values()]
     .filter((kind) =>
-      kind.every((call) => call.response!.isError && call.answered!.atUs >= disturbedUs),
+      kind.every((call) => !isClearSuccess(call.http!) && call.answered!.atUs >= disturbedUs),
     )
     .map((kind) => kind.at(-1)!)
     .find(isUnexpected);

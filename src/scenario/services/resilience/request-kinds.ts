@@ -1,11 +1,11 @@
 import type { NodeActivity } from '../../../services/runtime/index.ts';
-import { getRoute } from '../../../services/wire/index.ts';
+import { getRoute, labelRejection } from '../../../services/wire/index.ts';
 import type { Call } from '../../../sim/index.ts';
 import { groupBy } from '../../../util/index.ts';
 import { RESPONSE_WAIT_US, type CheckPhase } from './check-phase.ts';
 import type { Sample } from './probe.ts';
 import { findRecordedRequest } from './recorded-request.ts';
-import { getServiceName, getStatus, getWaitUs, hasSucceeded } from './service-state.ts';
+import { getServiceName, getStatus, getWaitUs, hasClearlySucceeded } from './service-state.ts';
 
 /** Bounds the cost for a client that requests many different paths. */
 const MAX_KINDS = 20;
@@ -46,8 +46,8 @@ export function listRequestKinds(phase: CheckPhase): RequestKind[] {
     .flatMap(([key, calls]) => {
       const last = calls.at(-1)!;
       const chosen = new Set([
-        calls.findLast(hasSucceeded) ?? last,
-        calls.find(hasSucceeded) ?? last,
+        calls.findLast(hasClearlySucceeded) ?? last,
+        calls.find(hasClearlySucceeded) ?? last,
       ]);
       const samples = [...chosen].flatMap((call) => {
         const request = findRecordedRequest(call);
@@ -64,7 +64,9 @@ export function listRequestKinds(phase: CheckPhase): RequestKind[] {
 function isReplayable({ disturbedUs, simulation }: CheckPhase, calls: readonly Call[]): boolean {
   const isSlow = (call: Call): boolean =>
     Math.min(getWaitUs(call, simulation.nowUs), disturbedUs - call.sent.atUs) >= RESPONSE_WAIT_US;
+  const mayBeServerError = (call: Call): boolean =>
+    getStatus(call) >= 500 || labelRejection(call.http!) === 'error body';
   const isUndecided = (call: Call): boolean =>
-    call.answered === null || (call.answered.atUs >= disturbedUs && getStatus(call) >= 500);
-  return !calls.some(isSlow) && (calls.some(hasSucceeded) || calls.every(isUndecided));
+    call.answered === null || (call.answered.atUs >= disturbedUs && mayBeServerError(call));
+  return !calls.some(isSlow) && (calls.some(hasClearlySucceeded) || calls.every(isUndecided));
 }

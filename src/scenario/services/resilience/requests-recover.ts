@@ -1,6 +1,6 @@
 import { because, fact, type Fact } from '../../../checker/index.ts';
 import type { NodeActivity } from '../../../services/runtime/index.ts';
-import type { Call, Exchange } from '../../../sim/index.ts';
+import type { Call } from '../../../sim/index.ts';
 import { groupBy } from '../../../util/index.ts';
 import { formatDuration } from '../../spec/units.ts';
 import { listRestartedServices } from '../activity/service-activity.ts';
@@ -14,7 +14,9 @@ import {
   findLockedOutRequest,
   isRateLimited,
   isUnauthorized,
-  isUnusual,
+  findNewDoubt,
+  isNewStatus,
+  isSameRefusal,
   type ReplayVerdict,
 } from './replay-verdict.ts';
 import { getStage, listRequestKinds, type RequestKind } from './request-kinds.ts';
@@ -27,8 +29,8 @@ import {
   isWork,
 } from './service-state.ts';
 import { findUnfinishedResponses } from './unfinished-responses.ts';
-import { hasOtherFlags, hasOtherForm } from '../activity/response-form.ts';
-import { getRoute } from '../../../services/wire/index.ts';
+import { describeDoubt } from '../activity/success-rules.ts';
+import { getRoute, isSuccess, labelRejection } from '../../../services/wire/index.ts';
 
 const FIRST_PAUSE_US = 250_000;
 /** A pool may have to fail once on each of its dead connections, so the attempts stay frequent. */
@@ -112,7 +114,7 @@ function hasRecovered(phase: CheckPhase, { kind, target }: Trial): boolean {
   const { id, isDown } = target.machine.host;
   const last = kind.calls.findLast(({ to }) => to === id);
   if (last === undefined || isDown) return false;
-  if (!hasSucceeded(last) || isUnusual(phase, kind, last.http!, hasOtherForm)) return false;
+  if (!hasSucceeded(last) || findNewDoubt(phase, kind, last.http!) !== null) return false;
   return last.sent.atUs >= Math.max(phase.recoveredUs, target.startedUs);
 }
 
@@ -169,11 +171,12 @@ function hasReadData(trial: Trial): boolean {
  */
 function isSuspect(phase: CheckPhase, trial: Trial): boolean {
   if (getVerdict(phase, trial) === 'failed') return true;
-  if (hasReadData(trial) || listRestartedServices(phase.activity).length > 0) return false;
   const { status, exchange } = trial.failures.at(-1)!;
-  const differs = (one: Exchange, usual: Exchange): boolean =>
-    hasOtherForm(one, usual) || hasOtherFlags(one, usual);
-  return status! >= 400 || isUnusual(phase, trial.kind, exchange, differs);
+  // After a failed call, an error in the body stands for a server error.
+  const hasFailedCall = status! < 300 && listOwnCalls(trial).length > 0;
+  if (hasReadData(trial)) return false;
+  if (!hasFailedCall && listRestartedServices(phase.activity).length > 0) return false;
+  return !isSuccess(exchange) || findNewDoubt(phase, trial.kind, exchange) !== null;
 }
 
 /** A write is rejected for its content, and only the replay shows it, or a later one succeeded. */
@@ -197,8 +200,8 @@ function listOwnCalls({ target, failures }: Trial): Call[] {
   return calls.filter((call) => call.from === target.machine.host.id && isWork(call));
 }
 
-function describeStatus({ status, rejection }: ProbeResult): string {
-  return `${status!} ${rejection ?? ''}`.trim();
+function describeStatus({ status, exchange }: ProbeResult): string {
+  return `${status!} ${labelRejection(exchange) ?? ''}`.trim();
 }
 
 /** Lost data can explain a failure only if the service still gets responses from that server. */
@@ -219,7 +222,7 @@ function createFinding(
   const { kind, target, failures, rejectedUs } = trial;
   const { simulation, recoveredUs } = phase;
   const { id, name } = target.machine.host;
-  const { status, detail } = failures.at(-1)!;
+  const { status, detail, exchange } = failures.at(-1)!;
   const { call } = kind.samples[(failures.length - 1) % kind.samples.length]!;
   const symptom =
     status === null
@@ -251,7 +254,11 @@ function createFinding(
           ),
         ]),
   ];
+  const doubt = isNewStatus(phase, kind, status) ? null : findNewDoubt(phase, kind, exchange);
   return {
+    ...(doubt !== null && {
+      doubt: `since the faults, ${describeDoubt(getServiceName(target), doubt)}`,
+    }),
     anomaly: {
       ...fact`${symptom}, ${formatDuration(simulation.nowUs - recoveredUs)} after the last fault ended`,
       kind: `${getServiceName(target)} ${problem}`,
@@ -261,8 +268,8 @@ function createFinding(
     calls: worker.calls,
     event: simulation.trace.events,
     comparison: {
-      key: `requests ${kind.key} ${notBeforeUs} ${status}`,
-      measure: (faultFree) => countPassingReplicas(faultFree, kind.key, notBeforeUs, status),
+      key: `requests ${kind.key} ${notBeforeUs} ${status} ${status! < 400 ? detail : ''}`,
+      measure: (faultFree) => countPassingReplicas(faultFree, kind.key, notBeforeUs, exchange),
       // The numbers are compared because only a leader may succeed, and it may be another replica.
       confirm: (count) => (count > passing ? fact`Without faults, the replay succeeds.` : null),
     },
@@ -271,20 +278,18 @@ function createFinding(
 
 /**
  * @param notBeforeUs If set, only the oldest request is replayed, and not before this time.
- * @param status The status that the replay got after the faults.
+ * @param replay The response that the replay got after the faults.
  */
 function countPassingReplicas(
   phase: CheckPhase,
   key: string,
   notBeforeUs: number | null,
-  status: number | null,
+  replay: ProbeResult['exchange'],
 ): number {
   const kind = listRequestKinds(phase).find((one) => one.key === key);
   if (kind === undefined || phase.prober === undefined) return 0;
-  const isRefusal = (call: Call): boolean =>
-    getStatus(call) === status && status >= 400 && status < 500;
   // Such a write is refused in some states of the data, and the faults may have led to one.
-  if (!kind.isSafe && kind.calls.some(isRefusal)) return 0;
+  if (!kind.isSafe && kind.calls.some(({ http }) => isSameRefusal(replay, http!))) return 0;
   const leftUs = (notBeforeUs ?? 0) - phase.simulation.elapsedUs;
   if (leftUs > 0) phase.wait(leftUs);
   const trials = createTrials(

@@ -4,6 +4,7 @@ import type { NodeActivity } from '../../../services/runtime/index.ts';
 import { Primaries, type Call, type Point, type Simulation } from '../../../sim/index.ts';
 import { formatDuration } from '../../spec/units.ts';
 import { findFinalExit, type ServiceActivity } from '../activity/service-activity.ts';
+import { isClearSuccess } from '../../../services/wire/index.ts';
 
 /** Returns `api` for the replica `api2`. A failure must have one signature for all replicas. */
 export function getServiceName({ machine }: NodeActivity): string {
@@ -40,9 +41,13 @@ export function hasSucceeded({ received, response }: Call): boolean {
   return received !== null && response?.isError === false;
 }
 
-/** Unlike `response.isError`, this makes no guess from the content of an HTTP response. */
-export function hasErrorStatus(call: Call): boolean {
-  return call.protocol === 'http' ? getStatus(call) >= 400 : call.response?.isError === true;
+/** Also guesses from the content of an HTTP response, so it only chooses the requests to replay. */
+export function hasClearlySucceeded(call: Call): boolean {
+  return hasSucceeded(call) && (call.protocol !== 'http' || isClearSuccess(call.http!));
+}
+
+export function hasErrorStatus({ response }: Call): boolean {
+  return response?.isError === true;
 }
 
 /** Returns the name of the node, or that of its replicated server. */

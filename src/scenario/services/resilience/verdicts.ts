@@ -187,13 +187,19 @@ export class ResilienceChecks {
       return outcome.isUnexercised === true
         ? { verdict: 'vacuous', sentence: outcome.skipped, procedure: PROCEDURE }
         : skip(outcome.skipped);
+    let doubt: string | undefined;
     for (const finding of outcome) {
       if (finding.comparison === undefined) return toViolation(finding, []);
       const measured = this.#measured.get(this.#keyPrefix + finding.comparison.key);
       if (measured === undefined) return UNDECIDED;
       const proof = finding.comparison.confirm(measured);
-      if (proof !== null) return toViolation(finding, [because('without faults', proof)]);
+      if (proof === null) continue;
+      if (finding.doubt === undefined)
+        return toViolation(finding, [because('without faults', proof)]);
+      doubt ??= finding.doubt;
     }
+    if (doubt !== undefined)
+      return { verdict: 'inconclusive', sentence: doubt, procedure: PROCEDURE };
     return outcome.length === 0
       ? { verdict: 'holds', procedure: PROCEDURE }
       : skip(outcome[0]!.comparison!.exemption ?? 'a run without faults ends in the same way');

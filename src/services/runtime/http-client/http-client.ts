@@ -17,6 +17,8 @@ import {
 } from './arguments.ts';
 import { CookieJar, readCookies } from './cookie-jar.ts';
 import type { HttpAnswer, HttpClient } from './types.ts';
+import { CallLog, type Exchange, type HttpMessage } from '../../../sim/index.ts';
+import { createMessage, isSuccess } from '../../wire/index.ts';
 
 /** The zlib function for each `content-encoding`. */
 const DECOMPRESSORS = {
@@ -121,7 +123,21 @@ function createSender({
         response.on('end', () => {
           timers.clearTimeout(timer);
           try {
-            resolve({ method, path, ...parseResponse(response, Buffer.concat(parts), zlib) });
+            const bytes = Buffer.concat(parts);
+            const answer = { method, path, ...parseResponse(response, bytes, zlib) };
+            const get = (): boolean => {
+              const exchange: Exchange = {
+                method,
+                path,
+                status: answer.status,
+                request: toMessage({}, Buffer.from(request.payload ?? '')),
+                response: toMessage(answer.headers, bytes),
+              };
+              const judge = CallLog.of(activity.machine.host.simulation).findJudge(node);
+              return isSuccess({ ...exchange, succeeded: judge?.(exchange) });
+            };
+            // It is not enumerable, so that a response still equals an object with its other fields.
+            resolve(Object.defineProperty(answer, 'succeeded', { get }) as HttpAnswer);
           } catch (error) {
             fail(error as Error);
           }
@@ -148,6 +164,10 @@ function createSender({
       });
       target.end(request.payload);
     });
+}
+
+function toMessage(headers: HttpMessage['headers'], body: Buffer): HttpMessage {
+  return { ...createMessage(), headers, chunks: [body], length: body.length, isComplete: true };
 }
 
 function createHeaders(
@@ -205,7 +225,7 @@ function parseResponse(
   { statusCode = 0, headers }: nodeHttp.IncomingMessage,
   bytes: Buffer,
   zlib: typeof nodeZlib,
-): Omit<HttpAnswer, 'method' | 'path'> {
+): Omit<HttpAnswer, 'method' | 'path' | 'succeeded'> {
   const packed = headers['content-encoding'] as keyof typeof DECOMPRESSORS | undefined;
   const unpack = packed === undefined ? undefined : DECOMPRESSORS[packed];
   const text = (unpack === undefined ? bytes : zlib[unpack](bytes)).toString();

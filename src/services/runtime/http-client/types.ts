@@ -13,6 +13,8 @@ export interface HttpAnswer {
    * Otherwise the body as text.
    */
   readonly body: unknown;
+  /** The result of the service's `succeeded` option. By default, true for a status below 400. */
+  readonly succeeded: boolean;
 }
 
 /** The options of one request, or the defaults of a client that `http.with()` returns. */

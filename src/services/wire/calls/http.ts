@@ -14,7 +14,7 @@ import {
   type HttpMessage,
 } from '../exchanges/exchange.ts';
 import { Http1Exchanges, recognizeHttp1 } from '../exchanges/http1-exchanges.ts';
-import { findRejection } from '../exchanges/rejection.ts';
+import { isSuccess } from '../exchanges/success.ts';
 import { formatBytes, joinWords, maskIdentifiers, MAX_BODY_LENGTH } from './call-text.ts';
 import { findOperation } from './http-operation.ts';
 import { WebSocketDecoder } from './websocket.ts';
@@ -76,7 +76,7 @@ class Http1Decoder implements CallDecoder {
 export function keepMessages(exchange: Exchange, sink: CallSink, maxRequestBytes = 0): void {
   const maxBytes = sink.keepsBodies ? Infinity : MAX_JSON_BYTES;
   exchange.request = createMessage(Math.max(maxBytes, maxRequestBytes));
-  exchange.maxResponseBytes = maxBytes;
+  exchange.maxResponseBytes = sink.judge === undefined ? maxBytes : Infinity;
 }
 
 export function describeExchange(http: HttpCall): CallDescription {
@@ -104,7 +104,9 @@ export function updateRequest(call: Call): void {
 export function updateResponse(sink: CallSink, call: Call, exchange: Exchange): boolean {
   const { status, response } = exchange;
   if (status === null || response === undefined) return false;
-  const isError = status >= 400 || findRejection(exchange) !== null;
+  const succeeded = sink.judge?.(exchange);
+  if (succeeded !== undefined) exchange.succeeded = succeeded;
+  const isError = !isSuccess(exchange);
   if (response.isComplete)
     sink.answer(call, joinWords(String(status), formatBody(response)), isError);
   else sink.beginAnswer(call, String(status), isError);

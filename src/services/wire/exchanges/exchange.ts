@@ -27,21 +27,29 @@ export function appendBody(message: HttpMessage, bytes: Uint8Array): void {
 export function readJson(message: HttpMessage | undefined): unknown {
   if (message?.isComplete !== true || message.length > MAX_JSON_BYTES) return undefined;
   const text = readText(message);
+  return /^\s*[[{]/.test(text) ? parseText(text, undefined) : undefined;
+}
+
+/** Returns `fallback` unless the text is JSON. */
+export function parseText(text: string, fallback: unknown): unknown {
   try {
-    return /^\s*[[{]/.test(text) ? parseJson(text) : undefined;
+    return parseJson(text);
   } catch {
-    return undefined;
+    return fallback;
   }
 }
 
 /** Returns the body as far as it was kept, or an empty string if it cannot be decompressed. */
-export function readText({ headers, chunks }: HttpMessage): string {
+export function readText(
+  { headers, chunks }: HttpMessage,
+  maxBytes: number = MAX_JSON_BYTES,
+): string {
   const bytes = Buffer.concat(chunks);
   const encoding = headers['content-encoding'] ?? 'identity';
   if (encoding === 'identity') return bytes.toString();
   try {
     const decompress = encoding === 'br' ? zlib.brotliDecompressSync : zlib.unzipSync;
-    return decompress(bytes, { maxOutputLength: MAX_JSON_BYTES }).toString();
+    return decompress(bytes, maxBytes === Infinity ? {} : { maxOutputLength: maxBytes }).toString();
   } catch {
     return '';
   }

@@ -7,13 +7,13 @@ import {
   createMessage,
   MAX_JSON_BYTES,
 } from '../../../src/services/wire/exchanges/exchange.ts';
-import { findRejection } from '../../../src/services/wire/exchanges/rejection.ts';
+import { labelRejection } from '../../../src/services/wire/exchanges/doubt.ts';
 
 function classify(route: string, status: number, body: Buffer, headers: object = {}) {
   const [method, path] = route.split(' ') as [string, string];
   const response = { ...createMessage(), headers: { ...headers }, isComplete: true };
   appendBody(response, body);
-  return findRejection({ method, path, status, response });
+  return labelRejection({ method, path, status, response });
 }
 
 const toJson = (value: unknown): Buffer => Buffer.from(JSON.stringify(value));
