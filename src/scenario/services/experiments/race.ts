@@ -16,7 +16,7 @@ import {
   type Steps,
   type TrialRunner,
 } from './trial-runner.ts';
-import { isServerError, type Response } from './trial.ts';
+import { isServerError, mayBeServerError, type Response } from './trial.ts';
 
 /** The state is observed this long after the start, which is before most caches expire. */
 const OBSERVE_AFTER_US = 4_000_000;
@@ -174,7 +174,11 @@ class RaceCheck {
 function hasTimedOut(slow: Outcome, forward: Outcome): boolean {
   const usual = new Set(forward.calls.map(getStepKey));
   return (
-    slow.responses.some(isServerError) ||
+    slow.responses.some(
+      (one, index) =>
+        isServerError(one) ||
+        (mayBeServerError(one) && forward.responses[index]?.isSuccess === true),
+    ) ||
     slow.calls.some(
       (call) => call.isAbandoned || (call.site !== null && !usual.has(getStepKey(call))),
     )

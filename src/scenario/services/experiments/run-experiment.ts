@@ -95,13 +95,18 @@ function* runExperiment(
   });
 }
 
-/** Returns an inconclusive result if the verdict changes once doubtful responses count as refusals. */
+/**
+ * Returns an inconclusive result if a trial was stopped, or if the verdict changes once doubtful
+ * responses count as refusals.
+ */
 function* checkDoubt(
-  { scenario, doubt }: TrialRunner,
+  { scenario, doubt, obstacle }: TrialRunner,
   { seed, schedule }: RunOptions,
   experiment: Experiment,
   finding: Finding | NotCovered,
 ): Steps<CheckResult | null> {
+  if (finding instanceof NotCovered && obstacle !== undefined)
+    return { verdict: 'inconclusive', sentence: obstacle, procedure: 'experiment' };
   if (doubt === null) return null;
   const runner = new TrialRunner(scenario, { seed, ...(schedule && { schedule }) }, true);
   const other = yield* attempt(runner, experiment);

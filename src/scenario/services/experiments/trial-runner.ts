@@ -75,6 +75,7 @@ export class TrialRunner {
   readonly #assumesRefusals: boolean;
   readonly #options: RunOptions;
   readonly #shared: Shared;
+  #latest: ActiveRun | null = null;
   #disturbed: ActiveRun | null = null;
   #finished: RunResult | null = null;
 
@@ -131,6 +132,11 @@ export class TrialRunner {
     // A mock keeps only the requests of its latest run, so this cannot wait for the other trials.
     this.finish();
     return result;
+  }
+
+  /** What stopped the latest trial, if it was a limit of the simulator or a failing `succeeded`. */
+  get obstacle(): string | undefined {
+    return this.#latest?.world.simulation.limits.unsupported[0]?.message;
   }
 
   /** Returns the result of the disturbed trial, or of an empty one if there was none. */
@@ -201,6 +207,7 @@ export class TrialRunner {
         options.prepare?.(world);
       },
     });
+    this.#latest = run;
     onStart?.(run);
     const hashes = collectHashes(run);
     const maxEvents = Math.min(options.untilEvent ?? Infinity, MAX_EVENTS);

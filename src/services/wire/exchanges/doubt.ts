@@ -76,18 +76,33 @@ export function proposeCondition(exchanges: readonly Exchange[]): string | null 
   const hasResult = (body: Body): boolean => Object.values(body).some(isPayload);
   const clear = wrapped.filter((body) => !isErrorBody(body));
   const results = clear.some(hasResult) ? clear.filter(hasResult) : clear;
-  const codes = [...new Set(results.map((body) => body[key!]))];
-  // A code that repeats the status adds nothing to it.
-  const repeatsStatus = clear.length === wrapped.length && exchanges.some(hasWrappedError);
-  if (wrapped.length * 2 <= bodies.length || codes.length !== 1 || repeatsStatus)
-    return open.map((one) => (one.status! < 300 ? examine(one) : null)).find(Boolean) ?? null;
-  const [field, code] = [access(BODY, key!), toLiteral(codes[0])];
-  return `${bodies.every((body) => key! in body) ? field : `(${field} ?? ${code})`} === ${code}`;
+  const seen = [...new Set(results.map((body) => body[key!]))];
+  const conventional = seen.filter((code) => matches(SUCCESS_VALUE, code));
+  const codes = (seen.length > 1 ? conventional : seen).map(toLiteral);
+  const isEnvelope = wrapped.length * 2 > bodies.length && !exchanges.some(hasWrappedError);
+  if (codes.length === 0 || (!isEnvelope && clear.length === wrapped.length)) {
+    // Without a success, the code of one is unknown.
+    const others = bodies.filter(
+      (body) => !wrapped.includes(body) || FLAGS.some((flag) => flag in body),
+    );
+    return others.map((body) => examineBody(body, BODY)).find(Boolean) ?? null;
+  }
+  const field = access(BODY, key!);
+  const value = bodies.every((body) => key! in body) ? field : `(${field} ?? ${codes[0]!})`;
+  return codes.map((code) => `${value} === ${code}`).join(' || ');
 }
 
+/** Such a service also reports its errors in the status. */
 function hasWrappedError({ status, response }: Exchange): boolean {
   const body = readJson(response);
-  return status! >= 400 && status !== 404 && isBody(body) && findCodeField(body) !== undefined;
+  return (
+    status! >= 400 &&
+    status! < 500 &&
+    status !== 401 &&
+    status !== 404 &&
+    isBody(body) &&
+    findCodeField(body) !== undefined
+  );
 }
 
 function examine(exchange: Exchange): string | null {
