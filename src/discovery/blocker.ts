@@ -26,7 +26,7 @@ export function findBlocker(
   );
   // A login that `setup` passed only refuses the credentials that `init` guessed.
   const worksInSetup = (operation: string): boolean =>
-    setupRequests.some(({ name, status }) => name === operation && (status ?? 500) < 400);
+    setupRequests.some((request) => request.name === operation && request.isSuccess);
   const failed = rows
     .filter(({ outcome, attempt, danger }) => outcome === 'failed' && attempt && danger === null)
     .filter(({ name, attempt }) => !(worksInSetup(name) && isRefusal(attempt!.outcome)))

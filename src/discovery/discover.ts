@@ -38,6 +38,8 @@ export interface DiscoverySettings extends ExploreSettings {
   readonly setDatabase: (server: string, name: string) => boolean;
   /** Declares that these routes of a mock can be repeated. */
   readonly setSafeToRepeat: (mock: string, routes: readonly string[]) => void;
+  /** Gives a service a `succeeded` function. Returns false if the user has to add it. */
+  readonly setSuccessRule: (service: string, source: string) => boolean;
   readonly generate: (plan: ClientPlan, target: string) => string;
 }
 
@@ -167,7 +169,10 @@ async function exploreWithDatabase(settings: DiscoverySettings): Promise<Trial> 
   const first = await explore();
   const { missingDatabase: missing } = first;
   const isRepeated = missing !== null && settings.setDatabase(missing.server, missing.name);
-  const trial = isRepeated ? await explore() : first;
+  const second = isRepeated ? await explore() : first;
+  const added = [...second.successRules].filter((rule) => settings.setSuccessRule(...rule));
+  // Until now, only a guess has told refusals from successes.
+  const trial = added.length > 0 ? await explore() : second;
   for (const [mock, routes] of trial.questions) settings.setSafeToRepeat(mock, routes);
   return trial;
 }

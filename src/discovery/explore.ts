@@ -5,6 +5,7 @@ import {
   type RunResult,
   type ServiceClient,
 } from '../scenario/index.ts';
+import { isClearSuccess } from '../services/wire/index.ts';
 import { CallLog, type Simulation } from '../sim/index.ts';
 import { reportPhase } from '../util/index.ts';
 import { listEndpoints, type Endpoint } from './endpoints.ts';
@@ -20,6 +21,7 @@ import { surveyServices, type Survey, type SurveyContext } from './services/surv
 import { createDescribedSession } from './sessions/described-session.ts';
 import { LiveSession } from './sessions/live-session.ts';
 import type { SentRequest, Session } from './sessions/session.ts';
+import { proposeSuccessRules } from './success-proposals.ts';
 
 export const MAX_OPERATIONS = 120;
 /** The simulated time that a service may take to listen after its set-up. */
@@ -51,7 +53,11 @@ export interface Exploration extends Learned, Pick<Survey, 'services' | 'notes'>
   readonly routeCount: number;
   readonly recordings: ReplayedRecordings;
   /** The requests of the user's `setup`, with names such as `POST /login`. */
-  readonly setupRequests: readonly { readonly name: string; readonly status: number | null }[];
+  readonly setupRequests: readonly {
+    readonly name: string;
+    readonly status: number | null;
+    readonly isSuccess: boolean;
+  }[];
 }
 
 export interface Trial {
@@ -63,6 +69,8 @@ export interface Trial {
   readonly missingDatabase: { readonly server: string; readonly name: string } | null;
   /** By mock, the routes that the services called and that seem to change nothing. */
   readonly questions: ReadonlyMap<string, readonly string[]>;
+  /** By service, the source of the `succeeded` function that its responses suggest. */
+  readonly successRules: ReadonlyMap<string, string>;
 }
 
 /** Starts the project and learns its API. */
@@ -84,6 +92,7 @@ export async function exploreService(
   });
   return {
     hasOwnClient,
+    successRules: proposeSuccessRules(found.simulation),
     exploration:
       typeof found.exploration === 'object' ? found.exploration : toFailure(run, found.exploration),
     missingDatabase: found.simulation === undefined ? null : findMissingDatabase(found.simulation),
@@ -212,7 +221,7 @@ function listClientRequests(
   return calls.flatMap(({ from, http }) => {
     if (http === null || !clients.has(from)) return [];
     const name = `${http.method} ${http.path.split('?')[0]!} ${http.operation ?? ''}`.trimEnd();
-    return { name, status: http.status };
+    return { name, status: http.status, isSuccess: isClearSuccess(http) };
   });
 }
 

@@ -56,7 +56,7 @@ export async function initService(entry: string, options: InitOptions): Promise<
   const name = chooseServiceName(entry);
   const deployment = new Deployment(resolve(), [], [], { found: [], guessed: [], skipped: [] });
   deployment.configure(name, { entry });
-  const { discovery } = await learnClient(
+  const { discovery, successRules } = await learnClient(
     { name, deployment, target: { name, env: {}, envFile: null }, edited: null },
     {
       file: {
@@ -67,7 +67,7 @@ export async function initService(entry: string, options: InitOptions): Promise<
       recordings: (options.requests ?? []).map(readRecordedRequests),
     },
   );
-  const files = generateServiceFiles(project, discovery);
+  const files = generateServiceFiles(project, discovery, successRules.get(name));
   for (const [name, text] of files) createFile(join(PROJECT_SCENARIOS, name), text);
   const [file, client] = [...files.keys()].map((name) => join(PROJECT_SCENARIOS, name));
   printNextSteps([

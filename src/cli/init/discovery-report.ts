@@ -51,6 +51,22 @@ export function formatDiscovery(
   ];
 }
 
+/** @param rules The source of a `succeeded` function, by service. */
+export function formatSuccessRules(
+  rules: ReadonlyMap<string, string>,
+  file: EditedFile,
+  areWritten: boolean,
+): string[] {
+  return [...rules].flatMap(([service, source]) => [
+    `${service} seems to report errors in the body of its responses.`,
+    areWritten
+      ? `Check this guess in ${file.name}, because every verdict uses it:`
+      : `Add this line to services.${service} in ${file.name}, and run \`init\` again:`,
+    `  succeeded: ${visible(maskSecrets(source))}${file.clientFile === undefined ? ',' : ''}`,
+    '',
+  ]);
+}
+
 /** A note wraps below its line. */
 function formatOperations({ results, exploration, blocker }: Discovery, wrap: Wrap): string[] {
   const isAboutSession = SESSION_BLOCKERS.includes(blocker?.kind);

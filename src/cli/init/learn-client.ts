@@ -2,6 +2,7 @@ import { relative, sep } from 'node:path';
 
 import { discoverClient, type Discovery } from '../../discovery/index.ts';
 import {
+  Code,
   findSeedUsers,
   type Api,
   type Deployment,
@@ -11,7 +12,7 @@ import {
 import { getStdoutStyle, printLines } from '../io/output.ts';
 import { endProgress } from '../io/progress.ts';
 import type { EditedFile } from './blocker-report.ts';
-import { formatDiscovery } from './discovery-report.ts';
+import { formatDiscovery, formatSuccessRules } from './discovery-report.ts';
 import { generateEmptyPart, generatePart } from './generate/learned-part.ts';
 import { generateSimulation } from './generate/simulation-file.ts';
 import { findSimulationCall, SimulationText, type PartCode } from './simulation-text.ts';
@@ -33,6 +34,8 @@ export interface ClientSources {
 export interface LearnedClient {
   readonly discovery: Discovery;
   readonly part: PartCode;
+  /** By service, the source of the proposed `succeeded` function. */
+  readonly successRules: ReadonlyMap<string, string>;
 }
 
 /** Starts a project, learns its API, and prints the result of each operation. */
@@ -53,6 +56,7 @@ export async function learnClient(
     ...one,
     file: relative(deployment.folder, one.file).replaceAll(sep, '/'),
   }));
+  const successRules = new Map<string, string>();
   const home = process.cwd();
   // The paths in a simulation are relative to the working directory.
   process.chdir(deployment.folder);
@@ -77,6 +81,11 @@ export async function learnClient(
         setSafeToRepeat: (mock, routes) => {
           deployment.markSafeToRepeat(mock, routes);
         },
+        setSuccessRule(service, source) {
+          successRules.set(service, source);
+          if (edited === null) deployment.configure(service, { succeeded: new Code(source) });
+          return edited === null;
+        },
         generate: (plan, service) => getText().withPart(generatePart(style, plan, service), {}),
       });
     const services = [...deployment.services];
@@ -91,7 +100,12 @@ export async function learnClient(
     }
     endProgress();
     printLines(formatDiscovery(discovery, jobProblems, file, getStdoutStyle({}).width));
-    return { discovery, part: generatePart(style, discovery.plan, discovery.exploration.target) };
+    printLines(formatSuccessRules(successRules, file, edited === null));
+    return {
+      discovery,
+      successRules,
+      part: generatePart(style, discovery.plan, discovery.exploration.target),
+    };
   } finally {
     process.chdir(home);
   }

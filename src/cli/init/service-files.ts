@@ -34,6 +34,7 @@ export function getClientFile({ entry, modules }: ServiceProject): string {
 export function generateServiceFiles(
   project: ServiceProject,
   discovery: Discovery,
+  succeeded?: string,
 ): ReadonlyMap<string, string> {
   const { entry, folder, packageFolder } = project;
   const [name, client] = [chooseServiceName(entry), getClientFile(project)];
@@ -41,7 +42,7 @@ export function generateServiceFiles(
   return new Map([
     [
       `${name}.yaml`,
-      generateScenario(name, toRelativePath(folder, entry), client, schema) +
+      generateScenario(name, toRelativePath(folder, entry), client, schema, succeeded) +
         generateCoverageOptions(discovery),
     ],
     [client, generateClient(discovery)],
@@ -53,13 +54,20 @@ function toRelativePath(folder: string, file: string): string {
   return path.startsWith('.') ? path : `./${path}`;
 }
 
-function generateScenario(name: string, entry: string, client: string, schema: string): string {
+function generateScenario(
+  name: string,
+  entry: string,
+  client: string,
+  schema: string,
+  succeeded: string | undefined,
+): string {
+  const rule = succeeded === undefined ? '' : `, succeeded: ${JSON.stringify(succeeded)}`;
   return `# yaml-language-server: $schema=${schema}
 name: ${name}
 services:
   # To give the service a Redis server, add \`cache: redis\` here and pass its address:
   # { entry: ..., env: { REDIS_URL: redis://cache } }
-  ${name}: { entry: ${entry} }
+  ${name}: { entry: ${entry}${rule} }
 clients: { entry: ./${client}, count: 2 }
 # Faults start in the first 2 s and end by 5 s, so that clients can then check the final state.
 faults: { profile: auto, until: 2s }

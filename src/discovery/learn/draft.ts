@@ -38,6 +38,8 @@ export class Draft {
   readonly context: DraftContext;
   /** The fields whose first value was only a guess from their name, by address. */
   readonly guessed = new Map<string, Field>();
+  /** The fields that no description or schema had when they were added. */
+  readonly invented: Address[] = [];
   /** The addresses for which `choose-values.ts` has run. */
   readonly chosen = new Set<string>();
   /** The fields that were left out because of {@link DraftContext.avoids}. */
@@ -83,7 +85,13 @@ export class Draft {
   addGuess(address: Address, value: unknown): void {
     if (this.get(address) !== undefined || this.#tried.has(toKey(address))) return;
     this.tryNext(address, [value]);
+    this.invented.push(address);
     this.guessed.set(toKey(address), { address, name: getName(address), value });
+  }
+
+  /** Keeps {@link addGuess} from adding this field. */
+  ban(address: Address): void {
+    this.#tried.set(toKey(address), new Set());
   }
 
   /** Replaces a field with a value of its schema. The item of a list keeps the fields that it has. */

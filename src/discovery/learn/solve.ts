@@ -1,18 +1,20 @@
 import type { Endpoint } from '../endpoints.ts';
 import { hasNoResult } from '../graphql/responses.ts';
 import { NO_OUTCOME } from '../sessions/session.ts';
-import { addObservedFields, applySchema } from './add-fields.ts';
+import { addObservedFields, applySchema, toAddress } from './add-fields.ts';
 import { chooseValues } from './choose-values.ts';
 import { Draft, toKey, type DraftContext } from './draft.ts';
 import { findMissingTable, listMessages } from './messages.ts';
 import { endsWithParameter } from './names.ts';
 import { makeUnique, REPAIRS } from './repairs.ts';
 import type { Attempt } from './sender.ts';
-import { isEmpty, type Template } from './template.ts';
+import { getAt, isEmpty, withField, type Address, type Template } from './template.ts';
 
 const MAX_ATTEMPTS = 20;
 /** After a success, more fields make a better request, but are not worth many attempts. */
 const MAX_ATTEMPTS_AFTER_SUCCESS = 6;
+const MAX_OMISSIONS = 10;
+const MAX_BANNED_FIELDS = 3;
 
 type Send = (template: Template) => Promise<Attempt>;
 
@@ -22,7 +24,58 @@ export async function solve(
   context: DraftContext,
   send: Send,
 ): Promise<Attempt> {
-  const draft = new Draft(endpoint.template, context);
+  const banned: Address[] = [];
+  let earlier: Attempt | undefined;
+  for (;;) {
+    const draft = new Draft(endpoint.template, context);
+    for (const address of banned) draft.ban(address);
+    const { success, failure } = await refine(endpoint, draft, send);
+    const best = success ?? earlier ?? failure!;
+    if (failure === undefined || needsNoRepair(failure) || banned.length >= MAX_BANNED_FIELDS)
+      return best;
+    const found = await findHarmfulField(draft, failure, success, send);
+    if (found === null) return best;
+    if (isSuccess(found.attempt)) earlier = found.attempt;
+    else earlier = success ?? earlier;
+    banned.push(found.address);
+  }
+}
+
+/**
+ * Sends a failed request again without each invented field. Returns the first field without which it
+ * succeeds, or the service reads more of it.
+ */
+async function findHarmfulField(
+  draft: Draft,
+  failed: Attempt,
+  success: Attempt | undefined,
+  send: Send,
+): Promise<{ readonly address: Address; readonly attempt: Attempt } | null> {
+  const listReads = ({ outcome }: Attempt): string[] => outcome.reads.map(toAddress).map(toKey);
+  const known = listReads(failed);
+  const invented = draft.invented.filter(
+    (address) =>
+      getAt(failed.template, address) !== undefined &&
+      getAt(success?.template, address) === undefined,
+  );
+  // The service probably stopped at the field that it read last.
+  invented.sort((one, other) => known.indexOf(toKey(other)) - known.indexOf(toKey(one)));
+  for (const address of invented.slice(0, MAX_OMISSIONS)) {
+    if (draft.context.sender.isExhausted) break;
+    const attempt = await send(withField(failed.template, address, undefined));
+    if (isSuccess(attempt) || listReads(attempt).some((read) => !known.includes(read)))
+      return { address, attempt };
+  }
+  return null;
+}
+
+/** Returns the last success, and the failure of a later request. */
+async function refine(
+  endpoint: Endpoint,
+  draft: Draft,
+  send: Send,
+): Promise<Record<'success' | 'failure', Attempt | undefined>> {
+  const { context } = draft;
   for (const use of endpoint.schemas) applySchema(draft, use);
   await chooseValues(draft);
   const getType = ({ template }: Attempt): unknown => template.header['content-type'];
@@ -33,6 +86,7 @@ export async function solve(
     if (isSuccess(attempt)) {
       if (success === undefined) left = Math.min(left, MAX_ATTEMPTS_AFTER_SUCCESS);
       success = attempt;
+      failure = undefined;
     }
     // The failure of a form would hide why the JSON failed.
     else if (failure === undefined || getType(attempt) === getType(failure))
@@ -42,7 +96,7 @@ export async function solve(
           : attempt;
     if (context.sender.isExhausted || !(await improve(draft, attempt))) break;
   }
-  return success ?? failure!;
+  return { success, failure };
 }
 
 /** Sends a request that has succeeded again. If a constant value is now taken, makes it unique. */
@@ -59,17 +113,19 @@ export async function repeat(
 
 /** Changes the draft. Returns false if there is nothing left to try. */
 async function improve(draft: Draft, attempt: Attempt): Promise<boolean> {
-  const { status, isEndless } = attempt.outcome;
-  // No other value would help, and the next failure would hide the cause.
-  const lacksTable = findMissingTable(listMessages(attempt.outcome)) !== undefined;
-  const needsNoRepair =
-    isSuccess(attempt) || status === 401 || status === 429 || isEndless || lacksTable;
-  for (const change of [addObservedFields, ...(needsNoRepair ? [] : REPAIRS)]) {
+  for (const change of [addObservedFields, ...(needsNoRepair(attempt) ? [] : REPAIRS)]) {
     await change(draft, attempt);
     await chooseValues(draft);
     if (toKey(draft.template) !== toKey(attempt.template)) return true;
   }
   return false;
+}
+
+function needsNoRepair(attempt: Attempt): boolean {
+  const { status, isEndless } = attempt.outcome;
+  // No other value would help, and the next failure would hide the cause.
+  const lacksTable = findMissingTable(listMessages(attempt.outcome)) !== undefined;
+  return isSuccess(attempt) || status === 401 || status === 429 || isEndless || lacksTable;
 }
 
 export function isSuccess(attempt: Attempt): boolean {

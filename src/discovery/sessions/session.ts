@@ -22,7 +22,7 @@ export interface Outcome extends Observations {
   readonly headers: Readonly<Record<string, string>>;
   readonly cookies: Readonly<Record<string, string>>;
   readonly body: unknown;
-  /** True for a status below 400, unless the body is an error or it redirects to a login page. */
+  /** The result of `succeeded`. Without it, true for a status below 400 that does not seem to be a refusal. */
   readonly isAccepted: boolean;
   /** True if the response did not end, as with an event stream or a long poll. */
   readonly isEndless: boolean;

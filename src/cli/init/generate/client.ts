@@ -40,7 +40,7 @@ const printCheck = (
 async function check(request, statuses) {
   const response = await request.catch(() => null);
   // splitbrain reports a route that never succeeds, or never does again after a fault.
-  if (response === null || response.status >= 400) return null;
+  if (!response?.succeeded) return null;
   const { method, path, status, body } = response;
 ${hasGraphql ? GRAPHQL_CHECK : ''}  assert(statuses?.includes(status) ?? true, \`\${method} \${path} responded \${status}, not \${statuses}\`);
   return body;
@@ -52,7 +52,7 @@ const printSucceed = (
 async function succeed(request) {
   const response = await request;
   const { method, path, status, body } = response;
-  assert(status < 400${hasGraphql ? GRAPHQL_ASSERTION : ''}, \`\${method} \${path} responded \${status}: \${JSON.stringify(body)}\`);
+  assert(response.succeeded${hasGraphql ? GRAPHQL_ASSERTION : ''}, \`\${method} \${path} responded \${status}: \${JSON.stringify(body)}\`);
   return response;
 }`;
 

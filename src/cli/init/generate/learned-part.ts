@@ -80,7 +80,8 @@ function formatInvariant(printer: ClientPrinter): string[] {
       "assert(response?.status < 500, response ? `status ${response.status}` : 'no response');",
       '// A restart may end a session, but then the request shows nothing about recovery.',
       `const success = responses(${quote(probe.route)}).find(({ status }) => status < 400);`,
-      'if (response.status !== success?.status) notExercised(`status ${response.status}`);',
+      'const isSame = response.succeeded && response.status === success?.status;',
+      'if (!isSame) notExercised(`status ${response.status}`);',
     ].map((line) => indent + line),
   ]);
   return [
