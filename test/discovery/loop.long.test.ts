@@ -167,3 +167,27 @@ it.each([
   writeExpress(`app.post('/login', (request, response) => response.sendStatus(401));\n${routes}`);
   expect(init(2)).toMatch(/Blocked:.*\n +sent +POST \/login/);
 });
+
+const ENVELOPE = `const notes = [];
+app.use(({ body }, response, next) => (body?._method && body._method.toUpperCase().missing(), next()));
+app.post('/notes', ({ body }, response) =>
+  response.json(body?.text ? { code: 1, data: { id: notes.push(body.text) } } : { code: 0, msg: '参数错误' }));
+app.get('/notes', (request, response) => response.json({ code: 1, data: notes }));
+app.get('/drafts', (request, response) => response.json({ code: 2, msg: '暂无' }));`;
+
+it('proposes `succeeded`, and then uses the line that the user wrote', () => {
+  writeExpress(ENVELOPE);
+  expect(init(0)).toMatch(/FAILED +200 +GET \/drafts/);
+  expect(read()).toContain('succeeded: (response) => response.body.code === 1');
+  expect(read()).toContain("'/notes', { text: `text${++n}` }");
+  shop.write(file, read().replace('code === 1', 'code > 0'));
+  expect(init(0)).toMatch(/ok +200 +GET \/drafts/);
+});
+
+it('writes `succeeded` into a scenario file, which applies it', () => {
+  writeExpress(ENVELOPE);
+  const scenario = /\S+\.yaml/.exec(shop.spawned(['init', './server.js']).stdout)[0];
+  shop.write(scenario, read(scenario).replace('code === 1', 'code === 5'));
+  const { stdout, stderr } = shop.spawned(['run', scenario, '--set', 'faults=none']);
+  expect(stdout + stderr).toMatch(/succeeded\s+returned\s+false/);
+});

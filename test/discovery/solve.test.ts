@@ -70,3 +70,16 @@ it('does not take the target of a redirect for a missing role', async () => {
   expect(explanation).toContain('credentials');
   expect(explanation).not.toContain('role');
 });
+
+it.for([
+  ['stops the request at once', 500, false],
+  ['leads to another route', 404, false],
+  ['fails after the handler', 400, true],
+] as const)('leaves out an invented field that %s', async ([, status, isLate]) => {
+  const { values, outcome } = await learn('/notes', {}, ({ body = {} }) => {
+    const reads = ['themeName', 'text'].map((name) => ({ place: 'body' as const, path: [name] }));
+    if ('themeName' in body) return { status, reads: isLate ? reads : reads.slice(0, 1) };
+    return 'text' in body ? { status: 201, isAccepted: true, reads } : { status: 400, reads };
+  });
+  expect([outcome.status, Object.keys(values.body as object)]).toEqual([201, ['text']]);
+});

@@ -1,6 +1,6 @@
 // Copies test services with other words. Their clients and mocks get the same words, so the copy
 // behaves like the original. Names that a standard or a library defines stay.
-import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { globSync } from 'tinyglobby';
 
@@ -9,6 +9,9 @@ import type { Role, Vocabulary } from './vocabularies.ts';
 
 const TESTS = join(import.meta.dirname, '..');
 const IMPORT = "import { simulation } from 'splitbrain';";
+const ENVELOPE = join(import.meta.dirname, 'envelope.mjs');
+const WRAPPED_API =
+  '...(all.services.api && { api: { ...all.services.api, succeeded: ({ body }) => body.lage === 7 && !body.data.errors } })';
 
 export interface Sources {
   /** Globs of the files that only this service uses. Their words are renamed first. */
@@ -46,14 +49,21 @@ const RENAMABLE = new RegExp(ROLES.map((role) => `(${PATTERNS[role]})`).join('|'
 /**
  * Writes the files to `folder`, which takes the place of `test`. Each simulation gets the folder's
  * name as a prefix, because a process cannot load two with the same name.
+ * @param isWrapped Whether `api` responds in an envelope, which the simulation declares.
  */
-export function copyRenamed(sources: Sources, vocabulary: Vocabulary | null, folder: string): void {
+export function copyRenamed(
+  sources: Sources,
+  vocabulary: Vocabulary | null,
+  folder: string,
+  isWrapped = false,
+): void {
   const list = (globs: readonly string[]): string[] => globSync(globs, { cwd: TESTS }).sort();
   const files = [...new Set([...list(sources.own), ...list(sources.shared)])];
   const texts = files.map((file) => readFileSync(join(TESTS, file), 'utf8'));
   const rename = vocabulary && createRenamer(vocabulary, texts.join('\n'), files[0]!);
+  const services = isWrapped ? `services: { ...all.services, ${WRAPPED_API} }, ` : '';
   const importWithPrefix = `import { simulation as original } from 'splitbrain';
-const simulation = (all) => original({ ...all, name: '${basename(folder)}-' + all.name });`;
+const simulation = (all) => original({ ...all, ${services}name: '${basename(folder)}-' + all.name });`;
   rmSync(folder, { recursive: true, force: true });
   for (const packages of ['packages', 'conformance']) {
     mkdirSync(join(folder, packages), { recursive: true });
@@ -62,7 +72,9 @@ const simulation = (all) => original({ ...all, name: '${basename(folder)}-' + al
   for (const [index, file] of files.entries()) {
     const text = rename?.(texts[index]!) ?? texts[index]!;
     mkdirSync(dirname(join(folder, file)), { recursive: true });
-    writeFileSync(join(folder, file), text.replace(IMPORT, importWithPrefix));
+    const code = isWrapped ? text.replace(/(?<=\} from )'node:http'/, "'./envelope.mjs'") : text;
+    if (code !== text) copyFileSync(ENVELOPE, join(folder, dirname(file), 'envelope.mjs'));
+    writeFileSync(join(folder, file), code.replace(IMPORT, importWithPrefix));
   }
 }
 

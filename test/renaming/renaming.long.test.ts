@@ -18,6 +18,8 @@ interface Suite {
   readonly locate: (name: string) => Sources;
   /** How many pairs of a service and a vocabulary CI runs. */
   readonly sampleSize: number;
+  /** Whether the clients ignore the responses, so that an envelope does not change what they do. */
+  readonly isWrappable?: true;
 }
 
 function listServices(folder: string): string[] {
@@ -34,6 +36,7 @@ const locateWords = (name: string): Sources => ({
 
 const SUITES: Readonly<Record<string, Suite>> = {
   'small experiments': {
+    isWrappable: true,
     file: 'renaming/words.sim.js',
     search: EXPERIMENTS,
     buggy: ['forgotten-key', 'unpaid-check', 'late-key-retry', 'late-key-race'],
@@ -42,6 +45,7 @@ const SUITES: Readonly<Record<string, Suite>> = {
     sampleSize: 1,
   },
   'small campaigns': {
+    isWrappable: true,
     file: 'renaming/words.sim.js',
     search: THREE_SEEDS,
     buggy: ['blind-retry', 'lasting-outage', 'lasting-graphql-error', 'missing-response'],
@@ -50,6 +54,7 @@ const SUITES: Readonly<Record<string, Suite>> = {
     sampleSize: 1,
   },
   resilience: {
+    isWrappable: true,
     file: 'renaming/resilience.sim.js',
     search: ['--seeds', '1'],
     buggy: [
@@ -98,7 +103,9 @@ const SUITES: Readonly<Record<string, Suite>> = {
 function fuzzCopy(suite: Suite, name: string, words: string): Promise<Verdicts> {
   const copy = `${name}-in-${words}`;
   const folder = `.cache/renaming/${copy}`;
-  copyRenamed(suite.locate(name), VOCABULARIES[words] ?? null, join(ROOT, folder));
+  // One vocabulary also has the envelope, which therefore needs no runs of its own.
+  const isWrapped = suite.isWrappable && words === Object.keys(VOCABULARIES)[0];
+  copyRenamed(suite.locate(name), VOCABULARIES[words] ?? null, join(ROOT, folder), isWrapped);
   // A whole plan can take a minute, and only a bug needs it.
   const isCut = !IS_FULL_RUN && suite.search === EXPERIMENTS && suite.correct.includes(name);
   const search = isCut ? [...EXPERIMENTS, ...THREE_SEEDS] : suite.search;

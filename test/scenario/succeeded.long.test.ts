@@ -61,6 +61,12 @@ test.for([
   expect((await runServices({ ...OUTAGE, services })).problems).toContain(condition);
 });
 
+test('the same response to every request is inconclusive, whatever its words', async () => {
+  const client = sendAll('POST /private', 'GET /private');
+  const { problems } = await runServices({ services: createServices('foreign'), client });
+  expect(problems).toContain('response.body.zustand !== 10001');
+});
+
 test('applies to clients and invariants, through a gateway to replicas', async () => {
   const seen: boolean[] = [];
   const { problems, summary } = await runServices({

@@ -90,10 +90,7 @@ async function refine(
     }
     // The failure of a form would hide why the JSON failed.
     else if (failure === undefined || getType(attempt) === getType(failure))
-      failure =
-        failure !== undefined && isServiceFailure(failure) && !isServiceFailure(attempt)
-          ? failure
-          : attempt;
+      failure = failure !== undefined && isMoreTelling(failure, attempt) ? failure : attempt;
     if (context.sender.isExhausted || !(await improve(draft, attempt))) break;
   }
   return { success, failure };
@@ -119,6 +116,12 @@ async function improve(draft: Draft, attempt: Attempt): Promise<boolean> {
     if (toKey(draft.template) !== toKey(attempt.template)) return true;
   }
   return false;
+}
+
+/** A server error says more than a refusal, unless only the missing body caused it. */
+function isMoreTelling(earlier: Attempt, later: Attempt): boolean {
+  if (!isServiceFailure(earlier) || isServiceFailure(later)) return false;
+  return !isEmpty(earlier.template.body) || (later.outcome.status ?? 400) >= 400;
 }
 
 function needsNoRepair(attempt: Attempt): boolean {

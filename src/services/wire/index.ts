@@ -35,6 +35,7 @@ export { getGrpcStatusName } from './exchanges/grpc-status.ts';
 export { HandshakeFilter } from './exchanges/handshake-filter.ts';
 export { Http1Exchanges } from './exchanges/http1-exchanges.ts';
 export {
+  findCommonDoubt,
   findDoubt,
   isClearSuccess,
   isErrorBody,

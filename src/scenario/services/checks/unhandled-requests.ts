@@ -1,10 +1,11 @@
 // Recognizes a run in which no handler ran, although no request failed.
 
-import { readText } from '../../../services/wire/index.ts';
+import { findCommonDoubt, readText } from '../../../services/wire/index.ts';
 import { isRead, isWrite, stripQuery } from '../../checks/request-kinds.ts';
 import type { World } from '../../run/world.ts';
 import type { Request, ServiceActivity } from '../activity/service-activity.ts';
 import { SERVICE_INVARIANTS } from './service-monitor.ts';
+import { describeDoubt } from '../activity/success-rules.ts';
 
 interface Gap {
   readonly reason: string;
@@ -64,6 +65,12 @@ export function findUnhandled(activity: ServiceActivity, requests: readonly Requ
     return {
       reason: `the requests were redirected to one page that never changed, so no handler ran. ${describeRedirect(stopped)}`,
       advice: [FIX_REDIRECT],
+    };
+  const doubt = findCommonDoubt(requests);
+  if (doubt !== null)
+    return {
+      reason: 'every read and write got the same response, without any data.',
+      advice: [describeDoubt(activity.getResponder(first.peer), doubt)],
     };
   const page = readPage(first);
   if (

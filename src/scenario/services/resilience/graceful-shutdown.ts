@@ -82,10 +82,16 @@ function wasInFlight(call: Call, { service, event, startedUs }: Shutdown): boole
 /** A 500 counts too, because that is what a request gets if the database pool is closed first. */
 function isLost(call: Call, shutdown: Shutdown): boolean {
   if (call.received !== null)
-    return getStatus(call) === 500 && call.answered!.event > shutdown.event;
+    return (
+      (getStatus(call) === 500 || hasWrappedError(call)) && call.answered!.event > shutdown.event
+    );
   if (call.endedAt === null || call.isAbandoned) return false;
   if (shutdown.outcome === 'exited' || call.endedAt.atUs < shutdown.endUs) return true;
   return shutdown.outcome === 'killed' && findDrainUs(call, shutdown) !== null;
+}
+
+function hasWrappedError({ http }: Call): boolean {
+  return http?.succeeded === false;
 }
 
 /** Returns how long the process waited before it dropped the request, or null if it did not wait. */
@@ -103,14 +109,16 @@ function compareWithUsualTime(call: Call, shutdown: Shutdown): Comparison {
   );
   const hasFailed = call.received !== null;
   return {
-    key: `shutdown ${call.protocol} ${call.pattern} ${hasFailed}`,
+    key: `shutdown ${call.protocol} ${call.pattern} ${hasFailed} ${hasWrappedError(call)}`,
     measure: ({ calls, simulation: { nowUs } }) => {
       const kind = calls.filter(
         ({ protocol, pattern, read }) =>
           protocol === call.protocol && pattern === call.pattern && read !== null,
       );
       const isExempt = (other: Call): boolean =>
-        isStream(other, nowUs) || (hasFailed && getStatus(other) >= 500);
+        isStream(other, nowUs) ||
+        (hasFailed &&
+          (getStatus(other) >= 500 || (hasWrappedError(call) && hasWrappedError(other))));
       if (kind.every(({ received }) => received === null) || kind.some(isExempt)) return Infinity;
       return kind.reduce((longestUs, other) => Math.max(longestUs, getWaitUs(other, nowUs)), 0);
     },

@@ -55,6 +55,22 @@ export function isClearSuccess(exchange: Exchange): boolean {
   return isSuccess(exchange) && (exchange.succeeded === true || examine(exchange) === null);
 }
 
+/** A read and a write that always get the same message, and no data, may both have been refused. */
+export function findCommonDoubt(exchanges: readonly Exchange[]): Doubt | null {
+  const [exchange] = exchanges;
+  const body = readJson(exchange?.response);
+  if (!isBody(body) || !Object.values(body).includes(null)) return null;
+  const isSame = (one: Exchange): boolean =>
+    one.succeeded === undefined && JSON.stringify(readJson(one.response)) === JSON.stringify(body);
+  const [code, message] = ['number', 'string'].map((type) =>
+    Object.keys(body).find((key) => typeof body[key] === type),
+  );
+  if (code === undefined || message === undefined || hasId(body) || !exchanges.every(isSame))
+    return null;
+  if (new Set(exchanges.map(({ method }) => method === 'GET')).size === 1) return null;
+  return { exchange: exchange!, condition: `${access(BODY, code)} !== ${toLiteral(body[code])}` };
+}
+
 /** Labels a response below 400 that is not a clear success. */
 export function labelRejection(exchange: Exchange): string | null {
   const { status, grpcStatus, succeeded } = exchange;
@@ -185,6 +201,7 @@ function compareCodes(one: Exchange, usual: Exchange): string | null {
   const code = findCodeField(theirs);
   const key = code !== undefined && changed.includes(code) ? code : changed.find(isCode);
   if (key === undefined) return null;
+  if (matches(SUCCESS_VALUE, ours[key]) && matches(SUCCESS_VALUE, theirs[key])) return null;
   // The usual response may be the refusal.
   return isErrorBody(theirs) && !isErrorBody(ours)
     ? null
