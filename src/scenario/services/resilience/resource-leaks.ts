@@ -87,13 +87,13 @@ function repeatWhileGrowing(phase: CheckPhase, group: ResourceGroup, probe: Prob
   const { text } = probe.sample.call;
   let count = countAgain(phase, group);
   for (let sent = 0; sent < UNBOUNDED_GROWTH; sent += 1) {
-    const { status, detail } = sendProbes(phase, [probe])[0]!;
+    const { status, detail, exchange } = sendProbes(phase, [probe])[0]!;
     phase.wait(SETTLE_US);
     const previous = count;
     count = countAgain(phase, group);
     if (count > previous) continue;
-    const isExhausted =
-      sent > 0 && (detail === 'timeout' || (sent >= MIN_SURPLUS && (status ?? 0) >= 500));
+    const hasFailed = (status ?? 0) >= 500 || exchange.succeeded === false;
+    const isExhausted = sent > 0 && (detail === 'timeout' || (sent >= MIN_SURPLUS && hasFailed));
     return isExhausted && count === previous
       ? fact`Each replay of ${text} left one more, until the request failed after ${sent} replays.`
       : null;

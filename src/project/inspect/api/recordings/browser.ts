@@ -18,6 +18,7 @@ export interface LiveResponse {
   readonly headers: Fields;
   readonly cookies: Fields;
   readonly body: unknown;
+  readonly succeeded?: boolean;
 }
 
 export type SendRequest = (

@@ -196,8 +196,13 @@ class Replayer {
 }
 
 /** A form that is refused is shown again, or redirects to another page than it did. */
-function hasFailed(request: ApiRequest, { status, headers, body }: LiveResponse): boolean {
-  if (isErrorBody(body) && !isErrorBody(request.response)) return true;
+function hasFailed(
+  request: ApiRequest,
+  { status, headers, body, succeeded }: LiveResponse,
+): boolean {
+  const isNewError =
+    succeeded === false && JSON.stringify(body) !== JSON.stringify(request.response);
+  if ((isNewError || isErrorBody(body)) && !isErrorBody(request.response)) return true;
   const isRedirect = (one: number): boolean => one >= 300 && one !== 304;
   if (status >= 400 || request.status === null) return status >= 400;
   if (isRedirect(status) !== isRedirect(request.status)) return true;
