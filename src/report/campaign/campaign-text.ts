@@ -128,6 +128,7 @@ export function formatOutcomeCounts(
   const parts = [
     `${counts.passed} passed, ${counts.failed} failed, ${counts.inconclusive} inconclusive`,
   ];
+  if (counts.notCarriedOut !== undefined) parts.push(`${counts.notCarriedOut} not carried out`);
   if (tally.errorCount > 0) parts.push(`${tally.errorCount} not checked`);
   if (tally.divergenceCount > 0) parts.push(`${tally.divergenceCount} non-deterministic`);
   const missing = omissions.filter((one) => one.isIntended !== true);

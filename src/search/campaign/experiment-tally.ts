@@ -16,6 +16,8 @@ export interface ExperimentTally {
   experiments?: Record<string, Record<string, CheckProgress>>;
   /** The number of runs that were experiments. Missing if there were none. */
   experimentRuns?: number;
+  /** The experiments that were not carried out, among the runs without a failure. Missing if 0. */
+  notCarriedOut?: number;
 }
 
 /** The part of one scenario's experiments that a campaign covered. */
@@ -57,8 +59,9 @@ export function measureExperiments(
 /** The result does not depend on the order in which parts are merged. */
 export function mergeExperiments(
   total: ExperimentTally,
-  { experiments = {}, experimentRuns }: ExperimentTally,
+  { experiments = {}, experimentRuns, notCarriedOut }: ExperimentTally,
 ): void {
+  if (notCarriedOut !== undefined) total.notCarriedOut = (total.notCarriedOut ?? 0) + notCarriedOut;
   if (experimentRuns !== undefined)
     total.experimentRuns = (total.experimentRuns ?? 0) + experimentRuns;
   for (const [name, checks] of Object.entries(experiments)) {

@@ -229,6 +229,7 @@ export function addReport(
     );
   } else {
     tally.passed += 1;
+    if (result.experiment?.isCovered === false) mergeExperiments(tally, { notCarriedOut: 1 });
     if (getOutcome(properties) === 'inconclusive') {
       tally.vacuous += 1;
       addScenarioCounts(tally, scenario, { runs: 0, vacuous: 1 });

@@ -34,7 +34,9 @@ export interface CampaignEvaluation {
   readonly campaignReasons: readonly string[];
   /** Coverage goals that no run reached. They affect the verdict only if coverage is required. */
   readonly missed: readonly string[];
-  readonly counts: Readonly<Record<'passed' | 'failed' | 'inconclusive', number>>;
+  readonly counts: Readonly<
+    Record<'passed' | 'failed' | 'inconclusive', number> & { notCarriedOut?: number }
+  >;
   readonly scenarios: readonly ScenarioResult[];
   readonly omissions: readonly Omission[];
 }
@@ -76,7 +78,7 @@ export function evaluateCampaign(
     reasons: [...first, ...failed, ...rest],
     campaignReasons: [...first, ...rest],
     missed,
-    counts: countOutcomes(result),
+    counts: separateNotCarriedOut(countOutcomes(result), tally),
     scenarios: listScenarioResults(result, {
       missingViolations: notFound.map(
         ({ scenario, property }) => `${scenario}/${resolvePropertyName(property)}`,
@@ -205,6 +207,17 @@ function countOutcomes(result: CampaignResult): CampaignEvaluation['counts'] {
   const hasFailingRoutes = listCoverageGaps(tally).some(({ isForRoutes }) => isForRoutes);
   const moved = Math.min(hasFailingRoutes || whole.length > 0 ? passed : vacuous, all);
   return { passed: passed - moved, failed, inconclusive: inconclusive + moved };
+}
+
+/** An experiment that was not carried out has not passed. It may already count as inconclusive. */
+function separateNotCarriedOut(
+  counts: CampaignEvaluation['counts'],
+  tally: Tally,
+): CampaignEvaluation['counts'] {
+  const notCarriedOut = Math.min(counts.passed, tally.notCarriedOut ?? 0);
+  return notCarriedOut === 0
+    ? counts
+    : { ...counts, passed: counts.passed - notCarriedOut, notCarriedOut };
 }
 
 /** Lists the suites with a goal that no run reached. */

@@ -228,7 +228,9 @@ function listDifferences({
       .map(([part, place]) =>
         compare(
           titles[part] + place,
-          describeDifference(all.map((one) => comparison.clean(one, part)[place])),
+          describeDifference(
+            all.map((one) => comparison.clean(one, part, difference!.effect === 'ids')[place]),
+          ),
         ),
       ),
   ];

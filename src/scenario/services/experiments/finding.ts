@@ -24,7 +24,7 @@ export interface Difference {
   /** The end of a sentence: "both succeeded, although only one does in each serial order". */
   readonly summary: string;
   /** Tells apart the failures of one experiment's requests, which have different causes. */
-  readonly effect?: 'repeated' | 'lost' | 'partial' | 'error';
+  readonly effect?: 'repeated' | 'lost' | 'partial' | 'error' | 'ids';
   readonly places: readonly (readonly [Part, string])[];
   /** The fields, keys and mocks whose acceptance ends the failure. Absent if the statuses decide it. */
   readonly locations?: readonly string[];
@@ -39,4 +39,24 @@ export function findClosest(
 ): Reference {
   const count = (one: Reference): number => comparison.listDifferences(outcome, one, parts).length;
   return references.toSorted((one, other) => count(one) - count(other))[0]!;
+}
+
+/** Returns null if a renaming of ids turns the outcome into one of these otherwise equal trials. */
+export function findIdDifference(
+  comparison: Comparison,
+  outcome: Outcome,
+  references: readonly Reference[],
+): Difference | null {
+  const [uses = []] = references
+    .map((one) => comparison.listUnmatchedIds(outcome, one))
+    .sort((one, other) => one.length - other.length);
+  if (uses.length === 0) return null;
+  const places = new Map(uses.map(({ part, place }) => [part + place, [part, place] as const]));
+  return {
+    severity: 'failure',
+    summary: 'duplicated or mixed up generated ids',
+    effect: 'ids',
+    places: [...places.values()],
+    locations: [...new Set(uses.map(({ location }) => location))],
+  };
 }

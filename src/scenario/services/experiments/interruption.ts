@@ -3,13 +3,14 @@
 import { listAcceptedLocations, type Interruption } from '../../model/experiment.ts';
 import { getStartDateMs } from '../../spec/dates.ts';
 import { Comparison, VISIBLE, type Part } from './compare.ts';
-import { findClosest, type Difference, type Finding } from './finding.ts';
+import { findClosest, findIdDifference, type Difference, type Finding } from './finding.ts';
+import { generalize } from './locations.ts';
 import { toText } from './noise.ts';
 import { ErrorResponse } from './observe.ts';
 import { atLook, stillShows } from './repair.ts';
 import { hasIdempotencyHeader, mayHaveIdempotencyKey } from './request-text.ts';
 import type { Row } from './stores/stored-data.ts';
-import { hasUnusualWrite, Traces } from './traces.ts';
+import { Traces } from './traces.ts';
 import {
   NotCovered,
   type Outcome,
@@ -52,8 +53,6 @@ class WriteCheck {
       throw new NotCovered('the request is refused when it is sent again');
     const isRetried = yield* this.#isRepeatable(done);
     const { outcome, call, description } = trials.runInterrupted(done, isRetried);
-    if (countUnavailable(outcome) > countUnavailable(done))
-      throw new NotCovered('the service did not recover from the fault');
     const references: References = [done, omitted];
     const judge = (): Difference | null => findDifference(comparison, outcome, references);
     const isFailure = (): boolean => judge()?.severity === 'failure';
@@ -78,7 +77,9 @@ class WriteCheck {
       );
     let difference = judge();
     if (difference?.severity === 'failure') {
-      const excuse = yield* this.#findExcuse(outcome, references);
+      const excuse = mayBeIntended(difference)
+        ? yield* this.#findExcuse(outcome, references)
+        : null;
       if (excuse !== null)
         difference = { severity: 'note', summary: excuse, places: difference.places };
       else difference = yield* this.#judgeLater(references, difference, { isRetried, restarted });
@@ -122,25 +123,37 @@ class WriteCheck {
       : null;
   }
 
-  /** Whether the service has recorded or undone the failure on purpose. */
+  /**
+   * Whether the service has recorded or undone the failure on purpose. That explains only the reads
+   * that show the record, and the mocks that it told: all else must equal an undisturbed trial.
+   */
   *#isHandled(outcome: Outcome, references: References, earlyDone: Outcome): Steps<boolean> {
     const [done, omitted] = references;
     const compare = (others: readonly Outcome[]): Traces =>
       new Traces(this.#comparison, outcome, { omitted, done: [done], others });
     const traces = compare(references);
     if (traces.hasRepeatedEffect) return false;
-    if (!outcome.responses[0]!.isSuccess) {
-      if (traces.hasNewEffect) return true;
-      // A label does not take back a charge.
-      if (traces.hasOwnEffect) return false;
-      if (hasUnusualWrite(this.#runner.recording, outcome, references)) return true;
-    }
-    if (!traces.hasNewLabel) return false;
+    const { isSuccess } = outcome.responses[0]!;
+    // A label does not take back a charge.
+    if (!isSuccess && traces.hasStandingEffect) return false;
+    const comparison = this.#comparison;
+    if (!references.some((one) => comparison.matches(outcome, one, ['followUps']))) return false;
+    const controls = references.filter(({ responses: [serial] }) => isSuccess || serial === null);
+    const differsOnlyIn = (reads: readonly string[]): boolean =>
+      controls.some((one) =>
+        comparison
+          .listDifferences(outcome, one, ['reads'])
+          .every(([, read]) => reads.includes(read)),
+      );
+    if (!isSuccess && traces.hasNewEffect && differsOnlyIn([])) return true;
+    const isRecorded = ({ labelledReads }: Traces): boolean =>
+      labelledReads.length > 0 && differsOnlyIn(labelledReads);
+    if (!isRecorded(traces)) return false;
     // A label that the request also has while it is in progress shows only that it got stuck.
     const paused = yield* this.#trials.runPaused(earlyDone);
     return paused.length === 0
       ? outcome.hasCommittedAfterCrash === true
-      : compare([...references, earlyDone, ...paused]).hasNewLabel;
+      : isRecorded(compare([...references, earlyDone, ...paused]));
   }
 
   /** A service that does not wait for a request, such as one for analytics, accepts its loss. */
@@ -199,12 +212,16 @@ class WriteCheck {
       const outcome = atLook(late, look);
       const difference = findDifference(comparison, outcome, references);
       if (difference?.severity !== 'failure') return difference;
-      if (yield* this.#isHandled(outcome, references, done))
+      if (mayBeIntended(difference) && (yield* this.#isHandled(outcome, references, done)))
         return { severity: 'note', summary: HANDLED, places: failure.places };
     }
     const { locations = [] } = failure;
     const changing = listChangingLocations(comparison, serial[0]);
-    if (locations.length > 0 && locations.every((location) => changing.includes(location)))
+    if (
+      mayBeIntended(failure) &&
+      locations.length > 0 &&
+      locations.every((location) => changing.includes(location))
+    )
       throw new NotCovered(`${locations[0]!} keeps changing without requests or faults`);
     return failure;
   }
@@ -219,9 +236,24 @@ function listChangingLocations(comparison: Comparison, serial: Outcome): string[
     .reduce((common, changed) => common.filter((location) => changed.includes(location)));
 }
 
-function countUnavailable({ reads }: Outcome): number {
-  return Object.values(reads).filter((read) => read instanceof ErrorResponse && isServerError(read))
-    .length;
+const mayBeIntended = ({ effect }: Difference): boolean => effect !== 'error' && effect !== 'ids';
+
+/** A restart that breaks the read on its own is no excuse, so only the plain trials count. */
+function findBrokenRead(
+  comparison: Comparison,
+  outcome: Outcome,
+  [done, omitted]: References,
+): Difference | null {
+  const fails = ({ reads }: Outcome, place: string): boolean =>
+    [reads[place]].flat().some((read) => read instanceof ErrorResponse && isServerError(read));
+  const controls = listPossible(outcome, [done, omitted]);
+  const places = comparison
+    .listDifferences(outcome, done, ['reads'])
+    .filter(([, place]) => fails(outcome, place) && !controls.some((one) => fails(one, place)));
+  if (places.length === 0) return null;
+  const locations = [...new Set(places.map(([, place]) => generalize(place)))];
+  const summary = `left a state in which ${locations[0]!} keeps failing`;
+  return { severity: 'failure', summary, effect: 'error', places, locations };
 }
 
 /** After a success, the request must have had its effect. */
@@ -236,10 +268,14 @@ function findDifference(
   outcome: Outcome,
   references: References,
 ): Difference | null {
+  const broken = findBrokenRead(comparison, outcome, references);
+  if (broken !== null) return broken;
   const { isSuccess, status } = outcome.responses[0]!;
   const [done, omitted] = references;
   const possible = listPossible(outcome, references);
   const visible = possible.filter((one) => comparison.matches(outcome, one, VISIBLE));
+  const ids = findIdDifference(comparison, outcome, visible);
+  if (ids !== null) return ids;
   if (visible.some((one) => comparison.matches(outcome, one, ['stored']))) return null;
   if (visible.length > 0) {
     const closest = findClosest(comparison, outcome, visible, ['stored']);

@@ -8,7 +8,7 @@ import { toText } from './noise.ts';
 import type { Places } from './observe.ts';
 
 /** Leaves out the ids, the query, the replica and the user of a read. */
-function generalize(place: string): string {
+export function generalize(place: string): string {
   const read = /^([A-Z]+) (\/[^\s?]*)\S*(.*?)(?: on \S+)?(?: \(.*\))?$/.exec(place);
   return read === null ? place : `${read[1]!} ${maskIdentifiers(read[2]!)}${read[3]!}`;
 }

@@ -42,14 +42,22 @@ export function listRaces(
       weight: number,
       variation: Variation = {},
     ): Candidate[] => listOverlaps(recording, [one, other], weight, variation);
+    // In a write skew, each request reads the row that the other writes, and they share no key.
+    const listSkews = (
+      best: Pair | null,
+      others: readonly Sample[],
+      weight: number,
+    ): Candidate[] => {
+      const pair = best !== null && shareKey(...best) ? findPair(samples, others, maySkew) : null;
+      return pair === null ? [] : listPair(...pair, weight).filter(isPaused);
+    };
     const withOthers = routes.slice(index + 1).flatMap((others) => {
       const pair = findPair(samples, others);
       const natural =
         pair === null
           ? []
           : [...listPair(...pair, 0.7), ...listPair(pair[1], pair[0], 0.7).filter(isPaused)];
-      if (pair !== null && countConflicts(pair[0].calls, pair[1].calls, conflictsOnKey) > 0)
-        return natural;
+      if (pair !== null && shareKey(...pair)) return [...natural, ...listSkews(pair, others, 0.6)];
       // A client either pays an order or cancels it, but two users can do both.
       const moved = [findMovablePair(samples, others), findMovablePair(others, samples)].flatMap(
         (found) =>
@@ -72,6 +80,7 @@ export function listRaces(
     return [
       ...listPair(first, first, 1),
       ...pairs.flatMap((pair) => (pair === null ? [] : listPair(...pair, 0.9))),
+      ...listSkews(pairs[1] ?? pairs[0]!, rivals, 0.8),
       ...(mayHaveLimit
         ? listPair(first, first, 0.9, { atLimit: true })
             .sort((one, other) => other.weight - one.weight)
@@ -89,6 +98,14 @@ export function listRaces(
 const isRefused = ({ call }: Sample): boolean =>
   [400, 403, 409, 410, 422].includes(getStatus(call));
 const isPaused = ({ experiment }: Candidate): boolean => (experiment as Race).pauseAt !== undefined;
+
+function shareKey(one: Sample, other: Sample): boolean {
+  return countConflicts(one.calls, other.calls, conflictsOnKey) > 0;
+}
+
+function maySkew(one: Sample, other: Sample): boolean {
+  return one.isWrite && other.isWrite && !shareKey(one, other);
+}
 
 /** Two calls that conflict are safe only under a lock, which may fail when a queue forms. */
 function mayNeedLock({ calls }: Sample): boolean {
@@ -113,7 +130,7 @@ function findPair(
   );
   const rate = ([one, other]: Pair): number =>
     listTokens(one).filter((token) => listTokens(other).includes(token)).length +
-    Number(countConflicts(one.calls, other.calls, conflictsOnKey) > 0) +
+    Number(shareKey(one, other)) +
     Number(
       one.links.some((link) =>
         other.links.some(({ source, value }) => source === link.source && value !== link.value),

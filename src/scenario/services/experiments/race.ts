@@ -4,11 +4,10 @@ import { listAcceptedLocations, type Race } from '../../model/experiment.ts';
 import { getStartDateMs } from '../../spec/dates.ts';
 import { getStepKey, isBookkeeping, mayWrite } from './call-relations.ts';
 import { Comparison, VISIBLE, type Part } from './compare.ts';
-import { findClosest, type Difference, type Finding } from './finding.ts';
+import { findClosest, findIdDifference, type Difference, type Finding } from './finding.ts';
 import { RaceTrials, type Order, type SerialOptions } from './race-trials.ts';
-import { TAIL_US, type Recording, type Sample } from './recording.ts';
+import type { Sample } from './recording.ts';
 import { atLook, mayRepair, stillShows } from './repair.ts';
-import { hasUnusualWrite, Traces } from './traces.ts';
 import {
   NotCovered,
   type Outcome,
@@ -18,21 +17,12 @@ import {
 } from './trial-runner.ts';
 import { isServerError, mayBeServerError, type Response } from './trial.ts';
 
-/** The state is observed this long after the start, which is before most caches expire. */
-const OBSERVE_AFTER_US = 4_000_000;
 const SERVICE_UNAVAILABLE = 503;
 const UNEXPLAINED_STATE = 'left a state that no serial order explains';
+const UNEXPLAINED_DATA = 'stored data that no serial order explains, although no read showed it';
 
 export function* runRace(runner: TrialRunner, race: Race): Steps<Finding> {
-  const finding = yield* new RaceCheck(runner, race, OBSERVE_AFTER_US).run();
-  // Data that no read shows may be work that a slow job has yet to do.
-  if (finding.difference?.severity !== 'note' || !hasSlowWork(runner.recording)) return finding;
-  return yield* new RaceCheck(runner, race, TAIL_US).run();
-}
-
-function hasSlowWork({ background, samples }: Recording): boolean {
-  const lastUs = samples.at(-1)!.call.sent.atUs;
-  return background.work.some(({ sent }) => sent.atUs > lastUs + OBSERVE_AFTER_US);
+  return yield* new RaceCheck(runner, race).run();
 }
 
 /** Runs serial trials until one explains the outcome, so a pass is cheaper than a failure. */
@@ -44,11 +34,11 @@ class RaceCheck {
   /** The serial trials so far, with the way to run each again. */
   readonly #serial = new Map<Reference, readonly [Order, SerialOptions] | null>();
 
-  constructor(runner: TrialRunner, race: Race, observeAfterUs: number) {
+  constructor(runner: TrialRunner, race: Race) {
     const { scenario } = runner;
     this.#runner = runner;
     this.#race = race;
-    this.#trials = new RaceTrials(runner, race, observeAfterUs);
+    this.#trials = new RaceTrials(runner, race);
     const accepted = listAcceptedLocations(race, scenario.acceptedDifferences);
     this.#comparison = new Comparison(this.#trials.samples, getStartDateMs(scenario), accepted);
   }
@@ -75,17 +65,17 @@ class RaceCheck {
     const [order, reverse] = this.#trials.orders;
     const hasWork = this.#race.background !== undefined;
     const judge = (): Difference | null => this.#judge(outcome, [...this.#serial.keys()]);
-    const isFailure = (): boolean => judge()?.severity === 'failure';
-    if (hasWork && order.length > 1 && judge() !== null)
+    const isFailure = (): boolean => judge() !== null;
+    if (hasWork && order.length > 1 && isFailure())
       shown.push(yield* this.#add(order, { defersWork: true }));
-    if (reverse !== undefined && judge() !== null) {
+    if (reverse !== undefined && isFailure()) {
       const reference = yield* this.#add(reverse);
       if (!hasWork) shown.push(reference);
     }
     // Learning noise only removes differences, so a match needs no control run.
-    if (judge() !== null) yield* this.#learn(forward, 1);
+    if (isFailure()) yield* this.#learn(forward, 1);
     for (const partial of listPartialOrders(this.#race, outcome))
-      if (judge() !== null) yield* this.#add(partial);
+      if (isFailure()) yield* this.#add(partial);
     // Before it fails a run, the outcome is compared with other timings and more control runs.
     if (isFailure() && call !== null) {
       const slow = yield* this.#trials.runVariant(forward, { isEmpty: true });
@@ -99,8 +89,8 @@ class RaceCheck {
       if (isFailure()) yield* this.#add(all, { defersWork: true });
     if (isFailure()) yield* this.#learn(this.#findClosest(outcome), 2);
     const difference = judge();
-    if (difference?.summary !== UNEXPLAINED_STATE) return difference;
-    if (yield* this.#isUndone(outcome)) return { ...difference, severity: 'note' };
+    if (difference?.summary !== UNEXPLAINED_STATE && difference?.summary !== UNEXPLAINED_DATA)
+      return difference;
     return (yield* this.#isRepaired(outcome, forward, difference)) ? null : difference;
   }
 
@@ -128,25 +118,7 @@ class RaceCheck {
     return findDifference(this.#comparison, this.#trials.samples, outcome, references);
   }
 
-  /** Whether a request that did not succeed has recorded or undone what it had done. */
-  *#isUndone(outcome: Outcome): Steps<boolean> {
-    const { responses } = outcome;
-    if (responses.every((one) => one!.isSuccess)) return false;
-    const references = [...this.#serial.keys()];
-    const omitted = yield* this.#trials.runSerial([]);
-    const done = [yield* this.#trials.runSerial([0])];
-    if (responses.length === 2) done.push(yield* this.#trials.runSerial([1]));
-    const traces = new Traces(this.#comparison, outcome, { omitted, done, others: references });
-    // After a server error, a new label may be a step at which the request got stuck.
-    const isDeliberate =
-      responses.every((one) => !isServerError(one)) ||
-      hasUnusualWrite(this.#runner.recording, outcome, references);
-    return (
-      !traces.hasRepeatedEffect && (traces.hasNewEffect || (traces.hasNewLabel && isDeliberate))
-    );
-  }
-
-  /** Only later work of the service counts: a stale value is no less wrong because it expires. */
+  /** A stale value that a read shows is no less wrong because it expires, so it needs later work. */
   *#isRepaired(outcome: Outcome, forward: Reference, difference: Difference): Steps<boolean> {
     const late = yield* this.#trials.runVariant(forward, { isLate: true });
     const writes = late.calls.filter((call) => mayWrite(call) && !isBookkeeping(call));
@@ -155,15 +127,15 @@ class RaceCheck {
       .at(-1)!
       .calls.slice(late.calls.length)
       .filter((call) => !recording.background.servesClient(call) && mayWrite(call));
-    if (!mayRepair(recording, laterWork, writes, difference)) return false;
+    const isHidden = difference.summary === UNEXPLAINED_DATA;
+    if (!isHidden && !mayRepair(recording, laterWork, writes, difference)) return false;
     for (const early of new Set([this.#findClosest(outcome), forward])) {
       const [order, options] = this.#serial.get(early)!;
       const serial = yield* this.#trials.runSerial(order, { ...options, isLate: true });
       for (const look of late.later.keys()) {
         const reference = atLook(serial, look);
         const remaining = this.#judge(atLook(late, look), [reference]);
-        if (remaining?.severity !== 'failure' && stillShows(early, reference, difference))
-          return true;
+        if (remaining === null && stillShows(early, reference, difference)) return true;
       }
     }
     return false;
@@ -224,7 +196,6 @@ function findDifference(
   references: readonly Reference[],
 ): Difference | null {
   const describe = (
-    severity: Difference['severity'],
     summary: string,
     among: readonly Reference[],
     deciding: readonly Part[] | null,
@@ -233,7 +204,7 @@ function findDifference(
     const shown =
       deciding?.includes('stored') === true ? deciding : [...VISIBLE, 'stored' as const];
     return {
-      severity,
+      severity: 'failure',
       summary,
       places: comparison.listDifferences(outcome, closest, shown),
       ...(deciding !== null && { locations: comparison.listLocations(outcome, closest, deciding) }),
@@ -250,35 +221,25 @@ function findDifference(
     const summary = outcome.responses.every((one) => one!.isSuccess)
       ? `${samples.length === 2 ? 'both' : 'all'} succeeded, which they do in no serial order`
       : 'got responses that no serial order gives';
-    return describe('failure', summary, references, null);
+    return describe(summary, references, null);
   }
   const visible = possible.filter((one) => comparison.matches(outcome, one, VISIBLE));
-  if (visible.some((one) => comparison.matches(outcome, one, ['stored']))) return null;
+  const equal = visible.filter((one) => comparison.matches(outcome, one, ['stored']));
+  const ids = findIdDifference(comparison, outcome, equal.length > 0 ? equal : visible);
+  if (equal.length > 0 || ids !== null) return ids;
   // A response may show a state between the two requests, so it counts only with the stored data.
   const hasOtherBodies =
     samples.every(({ isWrite }) => isWrite) &&
     !possible.some((one) => comparison.matches(outcome, one, ['bodies']));
   // The bodies would fail the run once the state is accepted, so they must be accepted too.
   if (visible.length === 0)
-    return describe(
-      'failure',
-      UNEXPLAINED_STATE,
-      possible,
-      hasOtherBodies ? [...VISIBLE, 'bodies'] : VISIBLE,
-    );
+    return describe(UNEXPLAINED_STATE, possible, hasOtherBodies ? [...VISIBLE, 'bodies'] : VISIBLE);
   return hasOtherBodies
-    ? describe(
-        'failure',
-        'got responses, and stored data, that no serial order explains',
-        possible,
-        ['bodies', 'stored'],
-      )
-    : describe(
-        'note',
-        'stored data that no serial order explains, although no read showed it',
-        visible,
-        ['stored'],
-      );
+    ? describe('got responses, and stored data, that no serial order explains', possible, [
+        'bodies',
+        'stored',
+      ])
+    : describe(UNEXPLAINED_DATA, visible, ['stored']);
 }
 
 /** @param serial Null if the serial trial did not send the request. */

@@ -12,7 +12,7 @@ import { findRecordedRequest } from '../resilience/recorded-request.ts';
 import { hasErrorStatus, hasClearlySucceeded } from '../resilience/service-state.ts';
 import { Background, type Tail } from './background.ts';
 import { findRoot } from '../systematic/call-roles.ts';
-import { getStepKey, isDataCall } from './call-relations.ts';
+import { isDataCall } from './call-relations.ts';
 import { findLinks, type Link } from './links.ts';
 import { findRecordedMessage } from './message-socket.ts';
 import { parseRequest, type ParsedRequest } from './request-text.ts';
@@ -50,8 +50,6 @@ export interface Recording {
   readonly nodes: readonly BaselineNode[];
   readonly samples: readonly Sample[];
   readonly background: Background;
-  /** The steps that a service takes at each start. */
-  readonly startUpSteps: ReadonlySet<string>;
   /** The source lines of helpers that send the calls of several handlers. */
   readonly sharedLines: ReadonlySet<string>;
   /** See {@link collectHashes}. */
@@ -130,10 +128,7 @@ function record(scenario: Scenario): Recording {
     };
   });
   const samples = findLinks(requests).map((links, index) => ({ ...requests[index]!, links }));
-  const startUpSteps = new Set(
-    own.filter((call) => call.parent === null && call.sent.atUs < startUs).map(getStepKey),
-  );
-  return { nodes, hashes, samples, background, startUpSteps, sharedLines: findSharedLines(own) };
+  return { nodes, hashes, samples, background, sharedLines: findSharedLines(own) };
 }
 
 /** Stops the clients, and lets the services run on. */

@@ -2,11 +2,9 @@
 // first leaves something that no step of an undisturbed request does. What that is called never matters.
 
 import { maskIdentifiers } from '../../../services/wire/index.ts';
-import { hasErrorStatus } from '../resilience/service-state.ts';
-import { getStepKey, mayWrite } from './call-relations.ts';
+import { mapValues } from '../../../util/index.ts';
 import type { Comparison } from './compare.ts';
 import { ANY, listValues, toText } from './noise.ts';
-import type { Recording } from './recording.ts';
 import type { Outcome } from './trial-runner.ts';
 
 /** The undisturbed trials. */
@@ -20,6 +18,8 @@ export interface Controls {
 
 /** How often an outcome and each control have one label or one kind of effect. */
 interface Counts {
+  /** The read or the mock. */
+  readonly place: string;
   readonly outcome: number;
   readonly omitted: number;
   /** The largest count of `done`. */
@@ -37,11 +37,13 @@ export class Traces {
   readonly #effects: readonly Counts[];
 
   constructor(comparison: Comparison, outcome: Outcome, controls: Controls) {
-    this.#labels = count(outcome, controls, (one) => listLabels(comparison.clean(one, 'reads')));
+    this.#labels = count(outcome, controls, (one) =>
+      mapValues(comparison.clean(one, 'reads'), listLabels),
+    );
     this.#effects = count(outcome, controls, (one) =>
-      Object.entries(comparison.clean(one, 'effects')).flatMap(([mock, effects]) =>
+      mapValues(comparison.clean(one, 'effects'), (effects) =>
         (effects as readonly { request?: string }[]).map(({ request = '', ...content }) =>
-          [mock, maskIdentifiers(request), ...listLabels(content)].join(' '),
+          [maskIdentifiers(request), ...listLabels(content)].join(' '),
         ),
       ),
     );
@@ -54,9 +56,13 @@ export class Traces {
     );
   }
 
-  /** A mock has executed one of the request's own effects. */
-  get hasOwnEffect(): boolean {
-    return this.#effects.some(({ outcome, omitted, done }) => outcome > omitted && done > omitted);
+  /** A mock has executed one of the request's own effects, and nothing that could undo it. */
+  get hasStandingEffect(): boolean {
+    const told = this.#effects.filter(isNew).map(({ place }) => place);
+    return this.#effects.some(
+      ({ place, outcome, omitted, done }) =>
+        outcome > omitted && done > omitted && !told.includes(place),
+    );
   }
 
   /** A mock has executed something that the request otherwise does not ask for, such as a refund. */
@@ -64,29 +70,32 @@ export class Traces {
     return this.#effects.some(isNew);
   }
 
-  /** A read shows a label that the request otherwise does not write, such as a status. */
-  get hasNewLabel(): boolean {
-    return this.#labels.some(isNew);
+  /** The reads that show a label which the request otherwise does not write, such as a status. */
+  get labelledReads(): string[] {
+    return this.#labels.filter(isNew).map(({ place }) => place);
   }
 }
 
 function count(
   outcome: Outcome,
   { omitted, done, others }: Controls,
-  list: (one: Outcome) => string[],
+  list: (one: Outcome) => Record<string, string[]>,
 ): Counts[] {
   const [own, before] = [list(outcome), list(omitted)];
   const [after, rest] = [done.map(list), others.map(list)];
-  return [...new Set(own)].map((item) => {
-    const countIn = (items: readonly string[]): number =>
-      items.filter((one) => one === item).length;
-    return {
-      outcome: countIn(own),
-      omitted: countIn(before),
-      done: Math.max(...after.map(countIn)),
-      most: Math.max(...[before, ...after, ...rest].map(countIn)),
-    };
-  });
+  return Object.entries(own).flatMap(([place, items]) =>
+    [...new Set(items)].map((item) => {
+      const countIn = (places: typeof own): number =>
+        places[place]?.filter((one) => one === item).length ?? 0;
+      return {
+        place,
+        outcome: countIn(own),
+        omitted: countIn(before),
+        done: Math.max(...after.map(countIn)),
+        most: Math.max(...[before, ...after, ...rest].map(countIn)),
+      };
+    }),
+  );
 }
 
 /** A label is a boolean or a text without a digit. An amount or a serial number is new in any partial write. */
@@ -95,29 +104,5 @@ function listLabels(value: unknown): string[] {
     values
       .filter((text) => !/\d/.test(text) && text !== toText(null) && text !== toText(ANY))
       .map((text) => `${field} ${text}`),
-  );
-}
-
-/**
- * Whether the user's code wrote at a line that no serial trial and no start reaches, as an error
- * handler does. Queue libraries do so in Redis for their own recovery.
- */
-export function hasUnusualWrite(
-  { startUpSteps }: Recording,
-  outcome: Outcome,
-  references: readonly Outcome[],
-): boolean {
-  const usual = new Set([
-    ...startUpSteps,
-    ...references.flatMap(({ calls }) => calls.map(getStepKey)),
-  ]);
-  return outcome.calls.some(
-    (call) =>
-      call.site !== null &&
-      call.protocol !== 'redis' &&
-      mayWrite(call) &&
-      call.response !== null &&
-      !hasErrorStatus(call) &&
-      !usual.has(getStepKey(call)),
   );
 }

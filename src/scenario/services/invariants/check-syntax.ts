@@ -2,7 +2,12 @@
 // they come from any library. Code that is not understood is assumed to be correct.
 // @standard ECMAScript and ESTree, with the functions of assertion libraries and of our own API
 
-import { type AnyNode, type Function as FunctionNode, parseExpressionAt } from 'acorn';
+import {
+  type AnyNode,
+  type CallExpression,
+  type Function as FunctionNode,
+  parseExpressionAt,
+} from 'acorn';
 
 import { isNode } from '../../../services/runtime/index.ts';
 import type { InvariantCheck } from '../../spec/invariant-options.ts';
@@ -40,6 +45,11 @@ const LOOP_METHODS = ['every', 'forEach'];
 /** They cannot report a violation, unless a callback does. */
 const PASSIVE_CALLS =
   /^(?:every|some|filter|find|map|forEach|all|includes|has|push|add|set|log|info|warn|error|debug|table|sql|redis|mongodb|messages|wait)$/;
+/** The comparisons of ECMAScript, Node.js and Lodash, which only return their result. */
+const COMPARISONS =
+  /^(?:isDeepStrictEqual|isEqual|isMatch|test|startsWith|endsWith|localeCompare|timingSafeEqual|Boolean)$/;
+/** Assertion libraries reuse the names of their functions, such as `is` and `isArray`. */
+const PASSIVE_GLOBALS = ['Object', 'Array', 'Number', 'Math', 'Buffer'];
 const UNKNOWN: CheckSyntax = {
   unawaitedMethod: null,
   canFail: true,
@@ -164,7 +174,12 @@ function canFail(path: Path): boolean {
   if (node.type !== 'CallExpression') return false;
   if (name === 'forEach' || name === 'map') return !isFunction(node.arguments[0]);
   // `expect(value)` does nothing without a matcher.
-  return isDiscarded(path) && name !== 'expect' && !PASSIVE_CALLS.test(name);
+  return isDiscarded(path) && name !== 'expect' && !PASSIVE_CALLS.test(name) && !isComparison(node);
+}
+
+function isComparison(call: CallExpression): boolean {
+  const owner = call.callee.type === 'MemberExpression' ? getName(call.callee.object) : '';
+  return COMPARISONS.test(getCalledName(call)) || PASSIVE_GLOBALS.includes(owner);
 }
 
 /** Returns the path of the outermost expression that may have the value of this one. */
