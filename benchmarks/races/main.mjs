@@ -1,10 +1,12 @@
 // `npm run bench:races`. See benchmarks/races/README.md.
 import { execFileSync, spawn } from 'node:child_process';
-import { existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { Command, InvalidArgumentError, Option } from 'commander';
+
+import { describeLostFind, findKnownFailure, FINDS } from './finds.mjs';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const RACES = join('benchmarks', 'races');
@@ -22,6 +24,8 @@ const program = new Command('npm run bench:races --')
   .argument('[names...]', 'services, or the beginnings of their names (default: all)')
   .addOption(new Option('--only <variant>', 'run only this variant').choices(Object.keys(FOLDERS)))
   .option('--runs <n>', 'runs in each campaign', parseCount, 100)
+  .option('--strategy <name>', 'the strategy of each campaign', 'auto')
+  .option('--search', 'measure the search: do not try the last failing run of a bug first')
   .option('--jobs <n>', 'campaigns to run at the same time', parseCount, 1)
   .option('--json <file>', 'also write the results to this file')
   .parse();
@@ -57,13 +61,36 @@ function parseCpuSeconds(times) {
   return Number(total.toFixed(1));
 }
 
-async function fuzz({ name, variant }) {
+async function measure(campaign) {
+  const search = ['--seeds', String(options.runs), '--strategy', options.strategy];
+  if (campaign.variant !== 'buggy') return fuzz(campaign, search);
+  const known = FINDS[campaign.name];
+  if (known && !options.search) {
+    const repeated = await fuzz(campaign, [
+      '--seeds',
+      `@${writeRunList(campaign.name, known.run)}`,
+    ]);
+    if (findKnownFailure(repeated)) return repeated;
+  }
+  const first = await fuzz(campaign, [...search, '--bail']);
+  // The failure of another property may come before that of the bug.
+  return known && first.firstFailure && !findKnownFailure(first) ? fuzz(campaign, search) : first;
+}
+
+/** `--seeds` takes the name of a run only from a file. */
+function writeRunList(name, run) {
+  const folder = join(ROOT, '.cache', 'races');
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, name), `${run}\n`);
+  return join(folder, name);
+}
+
+async function fuzz({ name, variant }, search) {
   const command = [
     ...[process.execPath, join('bin', 'splitbrain.js'), 'fuzz'],
     `${join(RACES, FOLDERS[variant], name)}${SUFFIX}:${variant}`,
-    ...['--seeds', String(options.runs), '--workers', '0', '--progress', 'none'],
+    ...[...search, '--workers', '0', '--progress', 'none'],
     ...['--no-shrink', '--no-files', '--no-state', '--json'],
-    ...(variant === 'buggy' ? ['--bail'] : []),
   ];
   const child = spawn('sh', ['-c', '"$@" 3>&-; times >&3', 'sh', ...command], {
     cwd: ROOT,
@@ -75,15 +102,25 @@ async function fuzz({ name, variant }) {
   const cpuSeconds = parseCpuSeconds(times);
   const report = stdout.startsWith('{') ? JSON.parse(stdout) : {};
   if (report.buckets === undefined) {
-    process.exitCode = 1;
     const reasons = [`${stderr}${stdout}`.trim()];
     return { name, variant, verdict: 'error', runs: 0, cpuSeconds, reasons, buckets: [] };
   }
-  const { verdict, seeds: runs, failed, reasons, buckets, coverage } = report;
+  const { verdict, seeds: runs, failed, reasons, buckets, notes, coverage } = report;
   // `--bail` ends a campaign with its first failing run.
-  const firstFailure = variant === 'buggy' && failed > 0 ? runs : undefined;
+  const firstFailure = search.includes('--bail') && failed > 0 ? runs : undefined;
   const { experiments } = coverage;
-  return { name, variant, verdict, runs, firstFailure, cpuSeconds, reasons, buckets, experiments };
+  return {
+    name,
+    variant,
+    verdict,
+    runs,
+    firstFailure,
+    cpuSeconds,
+    reasons,
+    buckets,
+    notes,
+    experiments,
+  };
 }
 
 function formatCells({ name, variant, verdict, runs, firstFailure, cpuSeconds, reasons, buckets }) {
@@ -111,7 +148,7 @@ const results = [];
 const pending = campaigns.entries();
 async function work() {
   for (const [index, campaign] of pending) {
-    results[index] = await fuzz(campaign);
+    results[index] = await measure(campaign);
     console.log(formatCells(results[index]).join('  '));
     if (options.json === undefined) continue;
     const json = JSON.stringify({ runs: options.runs, results: results.filter(Boolean) }, null, 2);
@@ -120,3 +157,7 @@ async function work() {
 }
 await Promise.all(Array.from({ length: options.jobs }, work));
 printTable(results);
+
+const lost = results.flatMap((one) => (one.variant === 'buggy' && describeLostFind(one)) || []);
+for (const message of lost) console.error(`error: ${message}`);
+if (lost.length > 0 || results.some(({ verdict }) => verdict === 'error')) process.exitCode = 1;

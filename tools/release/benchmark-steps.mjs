@@ -3,14 +3,12 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { describeLostFind, findKnownFailure, FINDS } from '../../benchmarks/races/finds.mjs';
 import { listBugNames } from '../../benchmarks/runner/bugs.mjs';
 import { ROOT, runScript } from './command.mjs';
 
 const MISSED_BUGS = ['grpc-js-2090', 'grpc-js-2097'];
 const KNOWN_RACE_VERDICTS = {
-  'buggy/directus-schedule': 'passed',
-  'buggy/etherpad-disconnect': 'inconclusive',
-  'buggy/parse-class': 'passed',
   'fixed/etherpad-disconnect': 'inconclusive',
   'fixed/librechat-credits': 'violated',
   'fixed/node-red-settings': 'inconclusive',
@@ -61,17 +59,28 @@ export function listRaceSteps() {
       .flatMap((file) => /^(.+)\.sim\.mjs$/.exec(file)?.[1] ?? [])
       .map((name) => ({
         name: `races/${variant}/${name}`,
-        run: (log) => checkRace(log, variant, name),
+        async run(log) {
+          const results = await measure(log, 'bench:races', name, '--only', variant);
+          return checkRace(results.find((result) => result.name === name));
+        },
       })),
   );
 }
 
-async function checkRace(log, variant, name) {
-  const results = await measure(log, 'bench:races', name, '--only', variant);
-  const { verdict } = results.find((result) => result.name === name);
-  const wanted = variant === 'buggy' ? 'violated' : 'passed';
-  if (verdict === wanted) return {};
+function checkFind(result) {
+  const lost = describeLostFind(result);
+  if (lost !== null) throw new Error(lost);
+  const known = FINDS[result.name];
+  if (known === null) return { notes: [`known miss: the verdict is "${result.verdict}"`] };
+  const { seed } = findKnownFailure(result);
+  return seed === known.run ? {} : { notes: [`set its run in finds.json to ${seed}`] };
+}
+
+export function checkRace(result) {
+  const { name, variant, verdict } = result;
+  if (variant === 'buggy') return checkFind(result);
+  if (verdict === 'passed') return {};
   if (verdict !== KNOWN_RACE_VERDICTS[`${variant}/${name}`])
-    throw new Error(`the verdict is "${verdict}", not "${wanted}"`);
+    throw new Error(`the verdict is "${verdict}", not "passed"`);
   return { notes: [`known shortfall: the verdict is "${verdict}"`] };
 }
