@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
 import { checkAuditReports } from '../../tools/release/audit.mjs';
-import { checkBug } from '../../tools/release/benchmark-steps.mjs';
+import { checkBug, checkRace } from '../../tools/release/benchmark-steps.mjs';
 import { hashSource, runSteps, summarize } from '../../tools/release/progress.mjs';
 
 let folder = '';
@@ -84,4 +84,17 @@ it('fails for a missed bug, and for an untraced failure or an error of its fixed
   expect(() => check(null, null)).toThrow('found');
   expect(() => check({ failures: [{ explanation: null, sentence: 'hangs' }] })).toThrow('hangs');
   expect(() => check({ divergences: 1 })).toThrow('divergences');
+});
+
+it('counts a race as found only if its own property fails', () => {
+  const check = (name, property) =>
+    checkRace({
+      name,
+      variant: 'buggy',
+      verdict: 'violated',
+      buckets: [{ property, seed: '1.e99' }],
+    });
+  expect(check('logto-cache', 'requests-linearizable').notes[0]).toContain('1.e99');
+  expect(() => check('logto-cache', 'requests-atomic')).toThrow('requests-linearizable');
+  expect(() => check('unlisted', 'requests-atomic')).toThrow('finds.json');
 });

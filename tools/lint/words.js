@@ -3,7 +3,7 @@
 
 import { parseRegExpLiteral, visitRegExpAST } from '@eslint-community/regexpp';
 
-const WORD = /\p{L}{3}/u;
+const WORD = /\p{L}{2}/u;
 const MARK = /@(?:standard|own|guess) +\w/;
 const TEXT_METHODS = '/^(includes|startsWith|endsWith)$/';
 const MESSAGE =

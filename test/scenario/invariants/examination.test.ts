@@ -1,4 +1,5 @@
 import assert, { equal } from 'node:assert/strict';
+import { isDeepStrictEqual } from 'node:util';
 
 import { beforeAll, expect, test } from 'vitest';
 
@@ -63,6 +64,12 @@ const EMPTY: Record<string, InvariantCheck> = {
     responses(ORDERS).forEach(({ body }) => {
       if (body.id > 0) return false;
     }),
+  'no return before isDeepStrictEqual': ({ responses }) => {
+    isDeepStrictEqual(responses(ORDERS).length, 0);
+  },
+  'no return before Object.is': ({ responses }) => {
+    Object.is(responses(ORDERS).length, 0);
+  },
   'no code': () => {},
   'a count of distinct items': ({ effects }) => {
     const addresses = effects('mail').map(({ body }) => body.to[0]);
@@ -130,6 +137,7 @@ const MISTAKEN: Record<string, InvariantCheck> = {
 };
 
 const CORRECT: Record<string, InvariantCheck> = {
+  'a returned isDeepStrictEqual': ({ responses }) => isDeepStrictEqual(responses(ORDERS).length, 1),
   'a throw': ({ responses }) => {
     for (const { body } of responses(ORDERS)) if (!body.id) throw new Error('no id');
   },

@@ -316,7 +316,8 @@ function findDifference(
   const parts = [...STATE, 'stored'] as const;
   const countEffects = ({ effects }: Outcome): number => Object.values(effects).flat().length;
   const traces = new Traces(comparison, outcome, { omitted, done: [done], others: [] });
-  if (traces.hasRepeatedEffect || countEffects(outcome) > countEffects(done))
+  const hasMoreEffects = countEffects(outcome) > countEffects(done);
+  if (traces.hasRepeatedEffect || (hasMoreEffects && !traces.hasNewEffect))
     return fail('took effect twice', 'repeated', parts);
   // A run that never sent the request cannot read the item that it creates.
   const readsNewItem = Object.keys(outcome.reads).some((place) => !(place in omitted.reads));
