@@ -23,8 +23,6 @@ import {
 } from './trial-runner.ts';
 import { address, type Started, type Trial } from './trial.ts';
 
-/** The state is observed this long after the start, which is before most caches expire. */
-const OBSERVE_AFTER_US = 4_000_000;
 /** The pause between serial requests. */
 const SERIAL_GAP_US = 1_000_000;
 const AGAIN = 'the first request, sent again';
@@ -49,6 +47,7 @@ export class RaceTrials {
   readonly orders: readonly [Order, ...Order[]];
   readonly #runner: TrialRunner;
   readonly #race: Race;
+  readonly #observeAfterUs: number;
   /** The request at which the clients are stopped. */
   readonly #due: Sample;
   /** The node that receives each request. */
@@ -56,13 +55,14 @@ export class RaceTrials {
   readonly #reads: readonly Read[];
   #limit: Limit | null = null;
 
-  constructor(runner: TrialRunner, race: Race) {
+  constructor(runner: TrialRunner, race: Race, observeAfterUs: number) {
     const [first, second] = race.requests.map((choice) => runner.findSample(choice)) as [
       Sample,
       Sample?,
     ];
     this.#runner = runner;
     this.#race = race;
+    this.#observeAfterUs = observeAfterUs;
     const isSecondDue =
       race.background === undefined &&
       race.sameItem !== true &&
@@ -108,7 +108,7 @@ export class RaceTrials {
       return { ...forward, responses: forward.responses.toReversed(), label };
     }
     const awaited = race.background === 'paused' ? pauseAt : null;
-    const key = ['serial', race, awaited, order, control, defersWork, isLate];
+    const key = ['serial', race, awaited, this.#observeAfterUs, order, control, defersWork, isLate];
     const outcome = yield* this.#runner.share(key, this.#due.atUs, (trial) =>
       this.#run(trial, { control, isLate }, (send, startUs) => {
         if (defersWork) trial.turns.setMode('closed');
@@ -144,7 +144,7 @@ export class RaceTrials {
     options: { readonly isLate: true } | { readonly isEmpty: true },
   ): Steps<Outcome> {
     const { outcome } = yield* this.#runner.share(
-      ['variant', this.#race, options],
+      ['variant', this.#race, this.#observeAfterUs, options],
       this.#due.atUs,
       (trial) => this.#overlap(trial, forward, options),
       listOverlapFaults(this.#runner, this.#race, forward),
@@ -193,7 +193,7 @@ export class RaceTrials {
     const responses = started.map((one) => one?.finish() ?? null);
     awaitWork(this.#runner, trial, this.#race, startUs);
     const fromUs = this.#race.background === undefined ? startUs : trial.nowUs;
-    trial.wait(Math.max(fromUs + OBSERVE_AFTER_US - trial.nowUs, SERIAL_GAP_US));
+    trial.wait(Math.max(fromUs + this.#observeAfterUs - trial.nowUs, SERIAL_GAP_US));
     trial.settle();
     const created = next === null ? listCreatedReads(recording, samples, responses, this.#due) : [];
     const observed = observe(trial, {

@@ -6,7 +6,7 @@ import { getStepKey, isBookkeeping, mayWrite } from './call-relations.ts';
 import { Comparison, VISIBLE, type Part } from './compare.ts';
 import { findClosest, findIdDifference, type Difference, type Finding } from './finding.ts';
 import { RaceTrials, type Order, type SerialOptions } from './race-trials.ts';
-import type { Sample } from './recording.ts';
+import { TAIL_US, type Recording, type Sample } from './recording.ts';
 import { atLook, mayRepair, stillShows } from './repair.ts';
 import {
   NotCovered,
@@ -17,12 +17,22 @@ import {
 } from './trial-runner.ts';
 import { isServerError, mayBeServerError, type Response } from './trial.ts';
 
+/** The state is observed this long after the start, which is before most caches expire. */
+const OBSERVE_AFTER_US = 4_000_000;
 const SERVICE_UNAVAILABLE = 503;
 const UNEXPLAINED_STATE = 'left a state that no serial order explains';
 const UNEXPLAINED_DATA = 'stored data that no serial order explains, although no read showed it';
 
 export function* runRace(runner: TrialRunner, race: Race): Steps<Finding> {
-  return yield* new RaceCheck(runner, race).run();
+  const finding = yield* new RaceCheck(runner, race, OBSERVE_AFTER_US).run();
+  // Data that no read shows may be work that a slow job has yet to do.
+  if (finding.difference?.severity !== 'note' || !hasSlowWork(runner.recording)) return finding;
+  return yield* new RaceCheck(runner, race, TAIL_US).run();
+}
+
+function hasSlowWork({ background, samples }: Recording): boolean {
+  const lastUs = samples.at(-1)!.call.sent.atUs;
+  return background.work.some(({ sent }) => sent.atUs > lastUs + OBSERVE_AFTER_US);
 }
 
 /** Runs serial trials until one explains the outcome, so a pass is cheaper than a failure. */
@@ -34,11 +44,11 @@ class RaceCheck {
   /** The serial trials so far, with the way to run each again. */
   readonly #serial = new Map<Reference, readonly [Order, SerialOptions] | null>();
 
-  constructor(runner: TrialRunner, race: Race) {
+  constructor(runner: TrialRunner, race: Race, observeAfterUs: number) {
     const { scenario } = runner;
     this.#runner = runner;
     this.#race = race;
-    this.#trials = new RaceTrials(runner, race);
+    this.#trials = new RaceTrials(runner, race, observeAfterUs);
     const accepted = listAcceptedLocations(race, scenario.acceptedDifferences);
     this.#comparison = new Comparison(this.#trials.samples, getStartDateMs(scenario), accepted);
   }
@@ -65,17 +75,17 @@ class RaceCheck {
     const [order, reverse] = this.#trials.orders;
     const hasWork = this.#race.background !== undefined;
     const judge = (): Difference | null => this.#judge(outcome, [...this.#serial.keys()]);
-    const isFailure = (): boolean => judge() !== null;
-    if (hasWork && order.length > 1 && isFailure())
+    const isFailure = (): boolean => judge()?.severity === 'failure';
+    if (hasWork && order.length > 1 && judge() !== null)
       shown.push(yield* this.#add(order, { defersWork: true }));
-    if (reverse !== undefined && isFailure()) {
+    if (reverse !== undefined && judge() !== null) {
       const reference = yield* this.#add(reverse);
       if (!hasWork) shown.push(reference);
     }
     // Learning noise only removes differences, so a match needs no control run.
-    if (isFailure()) yield* this.#learn(forward, 1);
+    if (judge() !== null) yield* this.#learn(forward, 1);
     for (const partial of listPartialOrders(this.#race, outcome))
-      if (isFailure()) yield* this.#add(partial);
+      if (judge() !== null) yield* this.#add(partial);
     // Before it fails a run, the outcome is compared with other timings and more control runs.
     if (isFailure() && call !== null) {
       const slow = yield* this.#trials.runVariant(forward, { isEmpty: true });
@@ -89,7 +99,8 @@ class RaceCheck {
       if (isFailure()) yield* this.#add(all, { defersWork: true });
     if (isFailure()) yield* this.#learn(this.#findClosest(outcome), 2);
     const difference = judge();
-    if (difference?.summary !== UNEXPLAINED_STATE && difference?.summary !== UNEXPLAINED_DATA)
+    if (difference?.severity !== 'failure') return difference;
+    if (difference.summary !== UNEXPLAINED_STATE && difference.summary !== UNEXPLAINED_DATA)
       return difference;
     return (yield* this.#isRepaired(outcome, forward, difference)) ? null : difference;
   }
@@ -115,7 +126,11 @@ class RaceCheck {
   }
 
   #judge(outcome: Outcome, references: readonly Reference[]): Difference | null {
-    return findDifference(this.#comparison, this.#trials.samples, outcome, references);
+    const difference = findDifference(this.#comparison, this.#trials.samples, outcome, references);
+    const isOnlyInQueues =
+      difference?.summary === UNEXPLAINED_DATA &&
+      difference.places.every(([, place]) => isQueue(this.#runner.recording, place));
+    return isOnlyInQueues ? { ...difference, severity: 'note' } : difference;
   }
 
   /** A stale value that a read shows is no less wrong because it expires, so it needs later work. */
@@ -135,11 +150,23 @@ class RaceCheck {
       for (const look of late.later.keys()) {
         const reference = atLook(serial, look);
         const remaining = this.#judge(atLook(late, look), [reference]);
-        if (remaining === null && stillShows(early, reference, difference)) return true;
+        if (remaining?.severity !== 'failure' && stillShows(early, reference, difference))
+          return true;
       }
     }
     return false;
   }
+}
+
+/** Whether workers take jobs from this table or Redis server, which then records their order. */
+function isQueue({ background, nodes }: Recording, place: string): boolean {
+  const [server] = place.split(/[./]/);
+  return background.polls.some(
+    ({ intake, to, protocol, data }) =>
+      intake !== null &&
+      nodes[to]!.service === server &&
+      (protocol === 'redis' || data.some(({ table }) => place.endsWith(`.${table}`))),
+  );
 }
 
 /** Whether a pause alone made the service give up on a call, or take another path. */
