@@ -1,8 +1,6 @@
 // Overview: Drives a real MariaDB one command at a time from a worker thread. It detects lock waits
 // by polling, so that the simulation can order blocked statements.
 
-import { setTimeout as pause } from 'node:timers/promises';
-
 import { CHECK_INVARIANTS, invariant } from '../../../../sim/index.ts';
 import { Pauses } from '../../steps/pauses.ts';
 import type { ServerSteps, Step, StepResponse } from '../../steps/serve-steps.ts';
@@ -18,6 +16,8 @@ import { UntestedRaces } from './untested-races.ts';
 
 /** Interval at which lock waits are polled. */
 const POLL_MS = 1;
+/** While all other connections are idle, a lock wait is rare, and a poll costs more than a query. */
+const IDLE_POLL_MS = 15;
 /** A wait may be only momentary, so it must be observed in this many consecutive polls. */
 const MIN_POLLS = 2;
 const UNKNOWN_HOLDER = 0;
@@ -258,9 +258,16 @@ export class MariadbStepper implements ServerSteps {
   async #awaitStatements(pending: readonly (readonly [number, Client])[]): Promise<void> {
     const listInFlight = () =>
       pending.flatMap(([, { session }]) => (session.hasResponse ? [] : [session]));
+    const active = [...this.#clients.values()].filter(
+      (one) => one.isInTransaction || one.hasRequest,
+    );
     let polls = 0;
     for (let left = listInFlight(); left.length > 0 && polls < MIN_POLLS; left = listInFlight()) {
-      await Promise.race([...left.map(({ responded }) => responded), pause(POLL_MS)]);
+      const pollMs = active.length > 1 || polls > 0 ? POLL_MS : IDLE_POLL_MS;
+      let timer: NodeJS.Timeout | undefined;
+      const due = new Promise((resolve) => (timer = setTimeout(resolve, pollMs)));
+      await Promise.race([...left.map(({ responded }) => responded), due]);
+      clearTimeout(timer);
       const doWait =
         listInFlight().length === left.length &&
         (await this.#waits!.areWaiting(left.map(({ thread }) => thread)));

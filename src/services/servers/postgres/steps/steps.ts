@@ -58,6 +58,8 @@ interface Client {
 
 /** A request without a response is checked for a lock wait at this interval. */
 const POLL_MS = 3;
+/** While all other connections are idle, a lock wait is rare, and polls only slow the server down. */
+const IDLE_POLL_MS = 15;
 /** Matches the host's process IDs in deadlock messages. */
 const PROCESS = /(?<=[Pp]rocess )\d+/g;
 
@@ -262,10 +264,13 @@ export class PostgresStepper implements ServerSteps {
   async #settle(client: Client): Promise<StepResponse[]> {
     const { session, connection } = client;
     const request = client.request!;
+    const hasRival = [...this.#clients.values()].some(
+      (other) => other !== client && (other.isInTransaction || other.request !== null),
+    );
     for (;;) {
       let timer: NodeJS.Timeout | undefined;
       await new Promise<void>((resolve) => {
-        timer = setTimeout(resolve, POLL_MS);
+        timer = setTimeout(resolve, hasRival ? POLL_MS : IDLE_POLL_MS);
         session.whenResponded(resolve);
       });
       clearTimeout(timer);
