@@ -250,6 +250,7 @@ export type { ServiceFile } from './spec/service-schema.ts';
 export { createServerBuilder, createServiceNodes, type ServiceNodes } from './define/services.ts';
 export type { SimulationSpec } from './spec/simulation-spec.ts';
 export { findStandardWord, SYNONYMS } from './spec/spelling/synonyms.ts';
+export { MAX_CLIENTS } from './spec/service-options.ts';
 export { prepareStoredChange } from './spec/stored-change.ts';
 export { prepareChange, takeFaultId } from './spec/split-faults.ts';
 export {

@@ -85,6 +85,11 @@ it('applies overrides to a services file before translating it', async () => {
   expect(nemesis?.profile.weights['clock-freeze']).toBe(2);
 });
 
+it('reads clients=N as the number of clients of a services file or a protocol', async () => {
+  expect((await ordersWith('clients=1')).clients).toEqual(['client1']);
+  expect(loadScenario(withChanges(entries, ['clients=4'])[0]!.file).clients).toHaveLength(4);
+});
+
 it('keeps the original protocol if only run settings are overridden', async () => {
   const { protocol, disk } = await ordersWith('disk.sync=5ms');
   expect(protocol.name).toBe('orders-file');

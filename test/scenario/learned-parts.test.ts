@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 
-import { combineParts } from '../../src/scenario/define/learned-parts.ts';
+import { combineParts, nameClients } from '../../src/scenario/define/learned-parts.ts';
 
 it('gives each client function its own clients, starting with that of the user', () => {
   const { client, clients } = combineParts({
@@ -11,6 +11,13 @@ it('gives each client function its own clients, starting with that of the user',
   expect(Array.from({ length: clients }, (_, id) => client({ id })).join()).toBe(
     'own,own,first,first,second,second',
   );
+});
+
+it.each([1, 2, 3])('runs each client function %i times for --set clients', (count) => {
+  const options = { clients: 2, client: () => 'a', learned: [{}, { client: () => 'b' }] };
+  const { client } = combineParts(options);
+  const bodies = nameClients(options, count).map((name) => client({ id: name.slice(6) - 1 }));
+  expect(bodies.sort().join('')).toBe('a'.repeat(count) + 'b'.repeat(count));
 });
 
 it('passes the result of each setup to the next', async () => {

@@ -8,6 +8,7 @@ import {
   findStandardWord,
   isFromSimulation,
   listKeysAt,
+  MAX_CLIENTS,
   prepareChange,
   prepareStoredChange,
   PROTOCOLS,
@@ -15,6 +16,7 @@ import {
   relocateServices,
   SYNONYMS,
   takeFaultId,
+  toRunSubject,
 } from '../../scenario/index.ts';
 import { isMapping, readTextFile } from '../../util/index.ts';
 import { recordOrigin } from '../../report/index.ts';
@@ -106,6 +108,7 @@ export function writeChanged(file: string, written: readonly string[], swarm = f
     isFromSimulation(PROTOCOLS[document.protocol]!);
   const changes = written
     .map(parseChange)
+    .map((change) => resolveClientCount(change, hasServicesKey ? null : document))
     .map((change) =>
       isStored
         ? { ...change, value: prepareStoredChange(document, change.path.join('.'), change.value) }
@@ -128,6 +131,27 @@ export function writeChanged(file: string, written: readonly string[], swarm = f
   writeScenarioFile(changed, runnable, { head: [`${file} with ${written.join(', ')}`] });
   recordOrigin(changed, { file, overrides: written });
   return changed;
+}
+
+/**
+ * Directs `clients=N` to the key that holds the number of clients.
+ * @param document Null for a services file.
+ */
+function resolveClientCount(change: Change, document: ScenarioDocument | null): Change {
+  const { path, value, text } = change;
+  if (path.join('.') !== 'clients') return change;
+  if (document === null)
+    return isMapping(value) ? change : { ...change, path: ['clients', 'count'] };
+  const inTopology = { ...change, path: ['topology', 'clients'] };
+  const { kind, definition, listClients } = toRunSubject(PROTOCOLS[document.protocol]!);
+  if (kind === 'protocol' || definition !== undefined) return inTopology;
+  if (listClients === undefined)
+    throw new CommandError(
+      `--set ${text}: ${document.name} runs no \`client\` function with a count. Change \`clients\` or \`nodes\` in its file`,
+    );
+  if (typeof value !== 'number' || !Number.isInteger(value) || value < 1 || value > MAX_CLIENTS)
+    throw new CommandError(`--set ${text}: expected a number of clients from 1 to ${MAX_CLIENTS}`);
+  return { ...inTopology, value: listClients(value) };
 }
 
 /**

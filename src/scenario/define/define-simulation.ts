@@ -18,10 +18,11 @@ import { checkAdapterOptions, type WorkloadOptions } from './adapter-options.ts'
 import { createAdapterSimulation } from './adapter-simulation.ts';
 import { SERVICE_OPTION_KEYS } from './check-services.ts';
 import type { NodeSources } from '../model/node-source.ts';
+import type { RunSubject } from '../model/subject.ts';
 import { compileSpec } from '../compile/compile.ts';
 import { checkNodeNames } from '../compile/node-names.ts';
 import { expandCompose, type ComposeServiceOptions, type Expanded } from './expand-compose.ts';
-import { combineParts, type LearnedPart } from './learned-parts.ts';
+import { combineParts, nameClients, type LearnedPart } from './learned-parts.ts';
 import type { Problems } from '../spec/problems.ts';
 import {
   createDocument,
@@ -134,10 +135,15 @@ export function simulation(definition: SimulationDefinition): SimulationModule {
   const { spec, problems } = parseSpec(SIMULATION, combined);
   const hasWorkload = (definition.adapter ?? definition.workload) !== undefined;
   if (hasWorkload) checkAdapterOptions(definition, problems);
-  return (hasWorkload ? createAdapterSimulation : createSimulation)(
-    expandCompose(toStoredDefinition(combined, problems), problems),
+  const expanded = expandCompose(toStoredDefinition(combined, problems), problems);
+  if (hasWorkload) return createAdapterSimulation(expanded, spec, problems);
+  const { client, clients = client === undefined ? 0 : 1 } = combined;
+  const count = typeof clients === 'number' ? clients : 'entry' in clients ? clients.count : 0;
+  return createSimulation(
+    expanded,
     spec,
     problems,
+    count === 0 ? undefined : (wanted) => nameClients(definition, wanted),
   );
 }
 
@@ -169,6 +175,7 @@ export function createSimulation(
   written: Expanded<Omit<SimulationDefinition, keyof SimulationSpec>>,
   spec: WrittenSpec,
   problems: Problems,
+  listClients?: RunSubject['listClients'],
 ): SimulationModule {
   const definition = { ...written, ...createServiceNodes(written, written.notes) };
   for (const [id, bug] of Object.entries(written.bugs ?? {})) {
@@ -179,6 +186,7 @@ export function createSimulation(
   const own = createServicesSubject(definition);
   const subject = {
     ...own,
+    listClients,
     invariants: [...listInvariantDefinitions(definition, document), ...own.invariants],
     withoutModel: () => chooseFallback(written),
   };

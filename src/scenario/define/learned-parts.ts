@@ -69,8 +69,26 @@ function combineClients(
   const bodies = [client, ...parts.map((part) => part.client)].flatMap((one) => one ?? []);
   return {
     clients: clients * bodies.length,
-    client: (context) => bodies[Math.floor(context.id / clients)]!(context),
+    // The clients that `--set clients` adds take turns.
+    client: (context) =>
+      (bodies[Math.floor(context.id / clients)] ?? bodies[context.id % bodies.length]!)(context),
   };
+}
+
+/**
+ * Returns the names of the nodes that run each client function `count` times.
+ * @param options The options before {@link combineParts}.
+ */
+export function nameClients(
+  { client, clients = 1, learned = [] }: Combined & { readonly learned?: readonly LearnedPart[] },
+  count: number,
+): string[] {
+  const bodies = [client, ...learned.map((part) => part.client)].flatMap((one) => one ?? []);
+  const bodyCount = Math.max(1, bodies.length);
+  const written = typeof clients === 'number' ? clients : 1;
+  return Array.from({ length: bodyCount * Math.max(count, written) }, (_, id) => id)
+    .filter((id) => count >= written || id % written < count)
+    .map((id) => `client${id + 1}`);
 }
 
 function chainSetups(setups: readonly Setup[]): Combined['setup'] {

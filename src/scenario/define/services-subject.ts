@@ -113,11 +113,13 @@ function createNodeStarter(definition: ServicesDefinition): (context: NodeContex
   const planted = mapValues(bugs, (bug) => createBuilders(withPlanted(nodes, bug)));
   return ({ env, servers, bug, monitor, record }) => {
     // The shrinker may rename nodes. Such a node is identified by its position.
-    const findByPosition = (): string => clients[env.id - servers.length] ?? names[env.id]!;
+    const findByPosition = (): string =>
+      clients[env.id - servers.length] ?? names[env.id] ?? env.name;
     const name = names.includes(env.name) ? env.name : findByPosition();
     const builders = planted[bug ?? ''] ?? correct;
     if (programs.length > 0) runtime.ifLoaded?.declarePrograms(env, programs);
-    const program = builders[name]!(env, record!);
+    // `--set clients` may add clients, which all have the same builder.
+    const program = (builders[name] ?? builders[clients.at(-1)!]!)(env, record!);
     monitor?.onStart(env, name, program);
     return program;
   };

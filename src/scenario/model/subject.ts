@@ -55,6 +55,8 @@ interface SubjectInterface<Monitor> extends Omit<
   readonly httpMocks: readonly string[];
   /** The replicated servers. */
   readonly clusters: readonly ClusterLayout[];
+  /** Lists the client nodes for another value of `clients`. Missing if that is not a count. */
+  readonly listClients?: ((count: number) => readonly string[]) | undefined;
   /** Lists the nodes that can record operations, in the order of their first process numbers. */
   listRecordingNodes(topology: Topology): readonly string[];
   /** Lists the nodes that a partition splits. The others reach both sides. */
