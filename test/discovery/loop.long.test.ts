@@ -22,7 +22,7 @@ const read = (name = file) => readFileSync(shop.path(name), 'utf8');
 const addOptions = (lines) =>
   shop.write(
     file,
-    read().replace('  clients: 3,', () => `${lines}\n  clients: 3,`),
+    read().replace('  clients: 2,', () => `${lines}\n  clients: 2,`),
   );
 const run = () => shop.spawned(['run', '--set', 'faults=none']);
 

@@ -21,8 +21,9 @@ import { createRequest, EXAMPLE_SCOPE, toExpressions, type Scope } from './reque
 import { VariableNames } from './variable-names.ts';
 
 /** Fewer rounds for more requests keep the length of a run about the same. */
-const REQUESTS_PER_CLIENT = 72;
-const MIN_ROUNDS = 3;
+const REQUESTS_PER_CLIENT = 36;
+/** The second round repeats each write, and reads what the first has left. */
+const MIN_ROUNDS = 2;
 /** Above the numbers of the account, and below those of the clients. */
 export const FIRST_SETUP_NUMBER = 900;
 const MAX_INLINE_BODY_LENGTH = 50;

@@ -31,7 +31,7 @@ export function generateSimulation(name: string, deployment: Deployment): string
     '',
     '  // Each client sends the learned requests in simulated time, while faults are injected.',
     '  // A `setup` and a `client` of your own go here too.',
-    '  clients: 3,',
+    '  clients: 2,',
     '  learned: [learnedClient()],',
     '',
     '  // Checked after the faults have ended. Add the rules of your business here.',
