@@ -3,7 +3,12 @@
 export { serializeCampaign } from './campaign/campaign-json.ts';
 export { describeReplacedWorkers, describeSkipped } from './campaign/campaign-notes.ts';
 export { formatProgressDisplay, formatProgressLine } from './campaign/campaign-progress.ts';
-export { formatBucket, formatShrinkCommand, selectGeneration } from './campaign/bucket-text.ts';
+export {
+  formatBucket,
+  formatFoundFailure,
+  formatShrinkCommand,
+  selectGeneration,
+} from './campaign/bucket-text.ts';
 export { formatCampaign, formatCampaignSummary } from './campaign/campaign-text.ts';
 export {
   createViolationNotes,

@@ -62,3 +62,27 @@ it('replays a failure, and keeps its meaning in the corpus', () => {
   workshop.write('client.mjs', read('client.js').replaceAll('/members', '/players'));
   expect(verify()).toEqual(['stale', 2]);
 });
+
+it('announces a failure once while the campaign continues', () => {
+  const { stderr } = run(
+    'fuzz lobby.yaml --strategy experiments --seeds 3 -j 0 --no-shrink --progress line',
+  );
+  expect(stderr.match(/^found: lobby seed 1\.e1: /gm)).toHaveLength(1);
+  expect(stderr).toContain('replay lobby.yaml --seed 1.e1');
+});
+
+it.each([1, 3])('runs %i clients of a simulation with --set', (count) => {
+  workshop.write(
+    'counted.sim.mjs',
+    `import assert from 'node:assert';
+    import { simulation } from 'splitbrain';
+    export default simulation({
+      name: 'counted',
+      services: { api: { entry: './server.mjs' } },
+      clients: 2,
+      learned: [{ setup() {}, client: ({ http }) => http.get('api', '/members') }],
+      invariants: { sent: ({ responses }) => assert.equal(responses('GET /members').length, ${count}) },
+    });`,
+  );
+  expect(run(`run counted.sim.mjs --set clients=${count}`)).toMatchObject({ code: 0 });
+});

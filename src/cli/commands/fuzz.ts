@@ -27,6 +27,7 @@ import {
   formatBucket,
   formatCampaignSummary,
   formatCount,
+  formatFoundFailure,
   formatGithubAnnotations,
   formatGithubSummary,
   formatJunitXml,
@@ -159,6 +160,10 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
         printStderr(
           `note: the plan for ${document.name} has ${formatCount(runCounts[index]!, options.strategy === 'experiments' ? 'experiment' : 'run')}`,
         );
+    },
+    onFailure: (bucket, plan) => {
+      progress.announce(formatFoundFailure({ subjects, plan }, bucket));
+      events?.reportFailure(bucket);
     },
     onProgress: (state) => {
       progress.show(formatProgressLine(state), () => formatProgressDisplay(state));

@@ -34,19 +34,19 @@ export class EventStream {
   }
 
   progress({ tally, done, elapsedMs }: CampaignProgress): void {
-    for (const bucket of listBuckets(tally)) this.#reportFailure(bucket);
+    for (const bucket of listBuckets(tally)) this.reportFailure(bucket);
     const { passed, failed, inconclusive } = tally;
     this.#write({ event: 'progress', seeds: done, passed, failed, inconclusive, elapsedMs });
   }
 
   end(result: CampaignResult, { verdict, counts, omissions: notRun }: CampaignEvaluation): void {
     const { tally, ended, elapsedMs } = result;
-    for (const bucket of listBuckets(tally)) this.#reportFailure(bucket);
+    for (const bucket of listBuckets(tally)) this.reportFailure(bucket);
     const { runs } = tally;
     this.#write({ event: 'campaign.end', ended, verdict, runs, ...counts, notRun, elapsedMs });
   }
 
-  #reportFailure({ scenario, signature, property, seed, sentence }: Bucket): void {
+  reportFailure({ scenario, signature, property, seed, sentence }: Bucket): void {
     const key = `${scenario} ${signature}`;
     if (this.#reportedBuckets.has(key)) return;
     this.#reportedBuckets.add(key);

@@ -45,6 +45,11 @@ export class ProgressPrinter {
     }
   }
 
+  /** Prints lines that stay above the status. */
+  announce(lines: readonly string[]): void {
+    if (this.#mode !== 'none') for (const line of lines) printStderr(line);
+  }
+
   clear(): void {
     this.#status = [];
     this.#phase = null;

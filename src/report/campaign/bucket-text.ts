@@ -42,6 +42,18 @@ export function formatBucket(result: CampaignResult, bucket: Bucket, style: Styl
   ];
 }
 
+type RunSource = Pick<CampaignResult, 'subjects' | 'plan'>;
+
+/** Announces a failure while the campaign continues. */
+export function formatFoundFailure(campaign: RunSource, bucket: Bucket): string[] {
+  const { scenario, seed, signature, sentence } = bucket;
+  return [
+    `found: ${scenario} seed ${seed}: ${formatFailureName(signature, sentence)}`,
+    `  ${visible(sentence.split('\n')[0]!)}`,
+    `  ${formatBucketCommand(campaign, bucket)}`,
+  ];
+}
+
 /** Formats the message of a failure, the assumptions that its run broke, and the servers' states. */
 export function formatFailureText({
   sentence,
@@ -65,7 +77,7 @@ function isExperiment({ property, seed }: Bucket): boolean {
  * file paths.
  */
 export function formatBucketCommand(
-  result: CampaignResult,
+  result: RunSource,
   bucket: Bucket,
   formatPath: PathFormatter = projectPath,
 ): string {
@@ -83,7 +95,7 @@ export function formatShrinkCommand(result: CampaignResult, bucket: Bucket): str
 }
 
 function selectBucket(
-  result: CampaignResult,
+  result: RunSource,
   { scenario, seed }: Bucket,
   formatPath: PathFormatter = projectPath,
 ): RunSelector {

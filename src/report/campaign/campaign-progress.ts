@@ -14,19 +14,23 @@ export function formatProgressLine({
   total,
   elapsedMs,
   workers,
+  remainingMs,
 }: CampaignProgress): string {
   const fraction = total === Infinity ? '' : ` / ${total}`;
   const kinds = Object.keys(tally.buckets).length;
   return (
     `${(elapsedMs / 1_000).toFixed(0)} s   ${done}${fraction} seeds   ${formatRate(done, elapsedMs)}/s   ` +
-    `${workers} ${workers === 1 ? 'worker' : 'workers'}   ${kinds} distinct failures in ${tally.failed} runs   ${tally.inconclusive} inconclusive`
+    `${workers} ${workers === 1 ? 'worker' : 'workers'}   ${kinds} distinct failures in ${tally.failed} runs   ${tally.inconclusive} inconclusive${formatRemaining(remainingMs)}`
   );
 }
 
+function formatRemaining(ms: number | undefined): string {
+  return ms === undefined ? '' : `   about ${formatElapsed(ms)} left`;
+}
+
 /**
- * Formats the six-line progress display for a terminal. The remaining time appears only if the
- * number of seeds is fixed. The time since the last new behaviour helps the user decide whether to
- * continue.
+ * Formats the six-line progress display for a terminal. The time since the last new behaviour helps
+ * the user decide whether to continue.
  */
 export function formatProgressDisplay(progress: CampaignProgress): string[] {
   const { tally, done, total, elapsedMs, workers, subjects, timeMs, sinceNewMs } = progress;
@@ -34,10 +38,7 @@ export function formatProgressDisplay(progress: CampaignProgress): string[] {
   const fraction = timeMs !== null ? elapsedMs / timeMs : total === Infinity ? 0 : done / total;
   const names = subjects.map(({ document }) => document.name);
   const title = names.length === 1 ? names[0]! : `${names.length} scenarios`;
-  const left =
-    timeMs === null && total !== Infinity && done > 0
-      ? `   ${formatElapsed((elapsedMs / done) * (total - done))} left`
-      : '';
+  const left = formatRemaining(progress.remainingMs);
   const of = timeMs !== null ? ` / ${formatElapsed(timeMs)}` : '';
   return [
     `fuzz ${title}  ${formatBar(fraction)}  ${formatElapsed(elapsedMs)}${of}   ${done}${total === Infinity ? '' : ` / ${total}`} seeds   ${formatRate(done, elapsedMs)}/s   ${workers} ${workers === 1 ? 'worker' : 'workers'}${left}`,

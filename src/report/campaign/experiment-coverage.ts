@@ -1,7 +1,9 @@
 import type { ExperimentCoverage } from '../../search/index.ts';
+import { visible } from '../../util/index.ts';
 import { formatCount, wrapAfterLabel } from '../text/format.ts';
 
 const MAX_NAMED_EXPERIMENTS = 5;
+const MAX_NAMED_ROUTES = 12;
 const WIDTH = 100;
 
 /**
@@ -29,6 +31,13 @@ export function formatExperimentCoverage(
     const text = `${notCarriedOut.length} could not be carried out (${names}); \`splitbrain run --seed ${notCarriedOut[0]!}\` shows why`;
     lines.push(...wrapAfterLabel('    ', text, WIDTH));
   }
+  for (const { check, uncoveredRoutes: routes } of checks)
+    if (routes.length > 0)
+      lines.push(
+        `    ${check} did not cover ${formatCount(routes.length, 'route')}:`,
+        ...routes.slice(0, MAX_NAMED_ROUTES).map((route) => `      ${visible(route)}`),
+        ...(routes.length > MAX_NAMED_ROUTES ? ['      ... (--json lists all)'] : []),
+      );
   if (remainingSeeds !== null)
     lines.push(`    ${remaining} left: ${command} --seeds ${remainingSeeds}`);
   return lines;

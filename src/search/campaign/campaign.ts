@@ -23,6 +23,7 @@ import {
 import { requireServices } from './handler-tally.ts';
 import { listOmittedSeeds } from './omissions.ts';
 import { limitToPlans, requirePlans, resolveStrategy } from './planned-runs.ts';
+import { estimateRemainingMs, type Milestone } from './remaining-time.ts';
 import { DEFAULT_PLAN, type RunPlan } from './seed-runner.ts';
 import { CampaignState, type CampaignHeader } from './campaign-state.ts';
 import {
@@ -68,6 +69,8 @@ export interface CampaignOptions {
   readonly omissions?: readonly Omission[];
   /** Ends the campaign as soon as a service fails at start-up. @internal */
   readonly stopsAtStartupFailure?: boolean;
+  /** Called with the first run of each distinct failure, unless the campaign ends with it. @internal */
+  readonly onFailure?: (bucket: Bucket, plan: RunPlan) => void;
   /** Called a few times per second. */
   readonly onProgress?: (progress: CampaignProgress) => void;
 }
@@ -82,6 +85,8 @@ export interface CampaignProgress {
   readonly subjects: readonly Subject[];
   /** The wall-clock time limit, or null for none. */
   readonly timeMs: number | null;
+  /** The estimated wall-clock time until the campaign ends. Missing while it is unknown. */
+  readonly remainingMs?: number | undefined;
   /** Wall-clock time since a run last covered a new pair of outcomes (see `PairCoverage`). */
   readonly sinceNewMs: number;
 }
@@ -214,6 +219,7 @@ async function runOnPool(
   ]);
   const dispatcher = new Dispatcher(options, seeds, stateStore, pool, limit);
   dispatcher.selectedRuns = selectedRuns;
+  dispatcher.onFailure = (bucket) => options.onFailure?.(bucket, plan);
   await dispatcher.run();
   return {
     header,
@@ -356,9 +362,12 @@ class Dispatcher {
   failedRuns: readonly KeptRun[] = [];
   failsAtStartup = false;
   selectedRuns: SeedsTask['selectedRuns'];
+  onFailure: (bucket: Bucket) => void = () => undefined;
   /** With `bail`, the parts that wait for those of earlier seeds, by their first position. */
   readonly #waiting = new Map<number, SeedsPart>();
   #next = 0;
+  /** The progress at the first result, which had to wait for the set-up and the plan. */
+  #first: Milestone | null = null;
   #millisecondsPerSeed = TASK_MS;
   #progressAtMs = 0;
   #newAtMs = performance.now();
@@ -509,16 +518,27 @@ class Dispatcher {
   }
 
   #add({ from, to, tally, inputs, failedRuns = [] }: SeedsPart): void {
-    const { pairs } = this.#state.tally;
+    const { pairs, buckets: known } = this.#state.tally;
+    const found = Object.entries(tally.buckets).filter(([key]) => !Object.hasOwn(known, key));
     if (Object.keys(tally.pairs).some((pair) => pairs[pair] === undefined))
       this.#newAtMs = performance.now();
     this.#write(() => {
       this.#state.add(from, to, tally, inputs);
     });
+    this.#first ??= this.#getMilestone();
+    const continues =
+      this.ended === 'complete' &&
+      this.#options.bail !== true &&
+      this.#state.done.size < this.#seeds.count;
+    if (continues) for (const [, bucket] of found) this.onFailure(bucket);
     const buckets = Object.values(this.#state.tally.buckets);
     this.failedRuns = [...this.failedRuns, ...failedRuns].filter((run) =>
       buckets.some(({ scenario, seed }) => scenario === run.scenarioName && seed === run.seed),
     );
+  }
+
+  #getMilestone(): Milestone {
+    return { done: this.#state.done.size - this.resumed, elapsedMs: this.elapsedMs() };
   }
 
   /** A timer also calls this, so that progress is reported during a long run. */
@@ -535,6 +555,11 @@ class Dispatcher {
       workers: this.#pool.size,
       subjects: this.#options.subjects,
       timeMs: this.#options.timeMs ?? null,
+      remainingMs: estimateRemainingMs(this.#first, this.#getMilestone(), {
+        seeds: this.#seeds.count - this.resumed,
+        timeMs: this.#options.timeMs ?? Infinity,
+        workers: this.#pool.size,
+      }),
       sinceNewMs: this.sinceNewMs(),
     });
   }

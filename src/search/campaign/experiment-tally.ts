@@ -1,4 +1,9 @@
-import { formatExperimentName, PLAN_SEED } from '../../scenario/index.ts';
+import {
+  formatExperimentName,
+  PLAN_SEED,
+  REQUESTS_ATOMIC,
+  type Experiment,
+} from '../../scenario/index.ts';
 import { compareText, mapValues } from '../../util/index.ts';
 import { listSelectedRuns, type ChangeSelection } from './changed-runs.ts';
 import { RangeSet, type Range } from './ranges.ts';
@@ -9,6 +14,8 @@ interface CheckProgress {
   readonly planned: number;
   readonly finished: readonly Range[];
   readonly covered: readonly Range[];
+  /** The experiments that send each route. Older states lack it. */
+  readonly routes?: Readonly<Record<string, readonly number[]>> | undefined;
 }
 
 export interface ExperimentTally {
@@ -29,6 +36,8 @@ export interface ExperimentCoverage {
     readonly check: string;
     readonly planned: number;
     readonly covered: number;
+    /** The routes that have experiments of this check, of which none was carried out. */
+    readonly uncoveredRoutes: readonly string[];
   }[];
   /** The names of the experiments that ran, but could not be carried out. */
   readonly notCarriedOut: readonly string[];
@@ -50,10 +59,23 @@ export function measureExperiments(
       planned: experiments.filter((one) => one.check === check).length,
       finished,
       covered: ran?.isCovered === true ? finished : [],
+      routes: groupByRoute(experiments, check),
     };
   };
   const checks = (scenario.experimentChecks ?? []).map((check) => [check, measure(check)] as const);
   return { ...runs, experiments: { [name]: Object.fromEntries(checks) } };
+}
+
+function groupByRoute(plan: readonly Experiment[], check: string): Record<string, number[]> {
+  const numbers: Record<string, number[]> = {};
+  for (const [index, experiment] of plan.entries()) {
+    if (experiment.check !== check) continue;
+    const requests =
+      experiment.check === REQUESTS_ATOMIC ? [experiment.request] : experiment.requests;
+    for (const route of new Set(requests.map((request) => request.route)))
+      (numbers[route] ??= []).push(index + 1);
+  }
+  return numbers;
 }
 
 /** The result does not depend on the order in which parts are merged. */
@@ -72,6 +94,7 @@ export function mergeExperiments(
         planned: part.planned,
         finished: RangeSet.from(sum.finished, part.finished).ranges,
         covered: RangeSet.from(sum.covered, part.covered).ranges,
+        routes: part.routes ?? sum.routes,
       };
     });
   }
@@ -109,6 +132,11 @@ export function listExperimentCoverage(
           check,
           planned: progress.planned,
           covered: RangeSet.from(progress.covered).size,
+          uncoveredRoutes: Object.entries(progress.routes ?? {})
+            .filter(([, own]) => own.some((number) => numbers.includes(number)))
+            .filter(([, own]) => !own.some((number) => covered.has(number)))
+            .map(([route]) => route)
+            .sort(compareText),
         })),
         notCarriedOut: numbers
           .filter((number) => finished.has(number) && !covered.has(number))

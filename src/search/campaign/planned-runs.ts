@@ -130,6 +130,22 @@ export function nameRun(lengths: PlanLengths, strategy: Strategy, seed: string):
   return takeTurns([others, planned], index > SECOND_CHECK_INDEX ? index - 1n : index);
 }
 
+/**
+ * Like {@link nameRun} with `auto`, but the first experiment of each check precedes seed 1. It is
+ * short and needs no baseline, so the first verdict does not wait for the systematic plan.
+ */
+export function nameRunExperimentsFirst(
+  lengths: Omit<PlanLengths, 'plannedRuns'>,
+  countPlannedRuns: () => number,
+  seed: string,
+): string {
+  const leading = [...(lengths.experiments > 0 ? [1] : []), lengths.secondCheckAt ?? []].flat();
+  const number = leading.find((_, index) => seed === String(index + 1));
+  if (number !== undefined) return formatExperimentName({ seed: PLAN_SEED, number });
+  const turn = seed === String(leading.length + 1) ? '1' : seed;
+  return nameRun({ ...lengths, plannedRuns: countPlannedRuns() }, 'auto', turn)!;
+}
+
 interface NamedPlan {
   readonly length: bigint;
   readonly format: typeof formatRunName;

@@ -1,12 +1,14 @@
 import {
   hashBaseline,
   isExperiment,
+  listExperiments,
   PackageCache,
   PLAN_SEED,
   recordBaseline,
   runInSteps,
   setBaseline,
   SetupError,
+  type Experiment,
   type RunOptions,
   type RunResult,
   type Scenario,
@@ -31,14 +33,24 @@ export class SearchRuns {
     return this.#repeated.has(result);
   }
 
+  /** The first call records the clients' requests, which loads the packages for later runs. */
+  listExperiments(scenario: Scenario): readonly Experiment[] {
+    return listExperiments(scenario, this.#packages.prepareFresh);
+  }
+
   /**
-   * Runs the baseline of the scenario's plan, which loads the packages for later runs.
-   * @param checksCache Whether to repeat it with those packages, to find out if they keep state.
+   * Runs the baseline of the scenario's plan. If it is the first run, later ones use its packages.
+   * @param checksCache Whether to repeat it with cached packages, to find out if they keep state.
    * @param findsFiles Whether to record the files in the stack of each call.
    */
   runBaseline(scenario: Scenario, checksCache: boolean, findsFiles = false): void {
     const options = { sites: true, files: findsFiles };
-    const { hash, baseline } = recordBaseline(scenario, PLAN_SEED, options, this.#packages.prepare);
+    const { hash, baseline } = recordBaseline(
+      scenario,
+      PLAN_SEED,
+      options,
+      this.#packages.prepareFresh,
+    );
     setBaseline(scenario, baseline, PLAN_SEED);
 
     if (checksCache) this.#uncheckedHash = hash;

@@ -37,7 +37,13 @@ import {
 } from './handler-tally.ts';
 import { SearchRuns } from './search-runs.ts';
 import type { KnownFailure } from './known-failure.ts';
-import { isPlanned, measureExperimentPlan, nameRun, plansExperiments } from './planned-runs.ts';
+import {
+  isPlanned,
+  measureExperimentPlan,
+  nameRun,
+  nameRunExperimentsFirst,
+  plansExperiments,
+} from './planned-runs.ts';
 import { generatesScenarios, isLimitedToPlan, type Strategy } from './seeds.ts';
 import { listFailures, type Failure } from './signature.ts';
 import { isStartupFailure } from './startup-failure.ts';
@@ -135,14 +141,18 @@ export class SeedRunner {
     const { strategy } = this.#plan;
     if (strategy !== 'auto' && !isLimitedToPlan(strategy)) return seed;
     const scenario = this.getScenario(seed);
-    const plannedRuns = isPlanned(scenario, strategy) ? this.getPlan().runCount : 0;
+    const countPlannedRuns = (): number =>
+      isPlanned(scenario, strategy) ? this.getPlan().runCount : 0;
     const experiments = plansExperiments(scenario, strategy) ? this.listExperiments() : [];
-    return nameRun({ plannedRuns, ...measureExperimentPlan(experiments) }, strategy, seed);
+    const lengths = measureExperimentPlan(experiments);
+    return strategy === 'auto'
+      ? nameRunExperimentsFirst(lengths, countPlannedRuns, seed)
+      : nameRun({ ...lengths, plannedRuns: countPlannedRuns() }, strategy, seed);
   }
 
   /** Returns the plan of experiments. The first call records a run without faults. */
   listExperiments(): readonly Experiment[] {
-    return listExperiments(this.getScenario(PLAN_SEED));
+    return this.#runs.listExperiments(this.getScenario(PLAN_SEED));
   }
 
   /**

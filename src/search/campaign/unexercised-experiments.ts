@@ -7,6 +7,7 @@ import {
   listExperimentCoverage,
   type ExperimentCoverage,
 } from './experiment-tally.ts';
+import { countScenario } from './scenario-tally.ts';
 
 type Campaign = Pick<CampaignResult, 'tally' | 'subjects'> &
   Partial<Pick<CampaignResult, 'selection' | 'header' | 'plan'>>;
@@ -39,6 +40,18 @@ export function listUnexercisedExperimentChecks(campaign: Campaign): Unexercised
   });
 }
 
+/** Lists the scenarios of which a whole search ran only the experiments that precede seed 1. */
+export function listScenariosWithoutSeeds(campaign: Campaign): string[] {
+  const { tally } = campaign;
+  if (tally.failed > 0 || !isWholeSearch(campaign)) return [];
+  return listExperimentCoverage(tally)
+    .filter(
+      ({ scenario, planned, remaining }) =>
+        countScenario(tally, scenario).runs === planned - remaining,
+    )
+    .map(({ scenario }) => scenario);
+}
+
 /** Returns undefined if the check was exercised, or is left to another part of the search. */
 function explain(
   campaign: Campaign,
@@ -50,8 +63,8 @@ function explain(
   if (planned === 0) return explainEmptyPlan(check);
   const { tally } = campaign;
   const tried = tally.verdicts[`${coverage.scenario}/${check}`]?.vacuous ?? 0;
-  const isFinished =
-    tried === planned || coverage.remaining === 0 || countOrdinaryRuns(tally) === 0;
+  const hasOnlyExperiments = countOrdinaryRuns(tally) === 0 && !isWholeSearch(campaign);
+  const isFinished = tried === planned || coverage.remaining === 0 || hasOnlyExperiments;
   if (tried > 0 && isFinished)
     return `no experiment could be carried out (${tried} tried). ${adviseOnTurningOff(check)}`;
   return isWholeSearch(campaign)

@@ -19,7 +19,10 @@ import { listScenarioResults, type ScenarioResult } from './scenario-results.ts'
 import { countRuns, isExperimentRow } from './scenario-tally.ts';
 import { UNANSWERED } from './seed-runner.ts';
 import type { Tally } from './tally.ts';
-import { listUnexercisedExperimentChecks } from './unexercised-experiments.ts';
+import {
+  listScenariosWithoutSeeds,
+  listUnexercisedExperimentChecks,
+} from './unexercised-experiments.ts';
 import { displayName } from '../../util/index.ts';
 
 /** The possible results of a campaign, worst first. */
@@ -277,6 +280,10 @@ function describeUnexercised(result: CampaignResult): string[] {
   });
   for (const { scenario, check, reason } of listUnexercisedExperimentChecks(result))
     reasons.push(`${scenario}/${check} was not exercised: ${reason}`);
+  for (const scenario of listScenariosWithoutSeeds(result))
+    reasons.push(
+      `${scenario}: the campaign ended after its first experiments, so no run checked the other properties. Run more seeds.`,
+    );
   // A violation ends a run early, so it was not expected to reach the goals.
   if (tally.failed === 0) reasons.push(...listUnreachedGoals({ tally, subjects }, true));
   const silent =

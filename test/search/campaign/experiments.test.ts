@@ -1,5 +1,5 @@
 import { fileURLToPath } from 'node:url';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 
 import { formatCampaign } from '../../../src/report/campaign/campaign-text.ts';
 import { PLAIN } from '../../../src/report/text/format.ts';
@@ -7,7 +7,7 @@ import { listCampaignNotes } from '../../../src/report/text/note-lines.ts';
 import { simulation } from '../../../src/scenario/define/define-simulation.ts';
 import { runCampaign, type CampaignOptions } from '../../../src/search/campaign/campaign.ts';
 import { listExperimentCoverage } from '../../../src/search/campaign/experiment-tally.ts';
-import { nameRun } from '../../../src/search/campaign/planned-runs.ts';
+import { nameRun, nameRunExperimentsFirst } from '../../../src/search/campaign/planned-runs.ts';
 import { parseSeeds } from '../../../src/search/campaign/seeds.ts';
 import { evaluateCampaign } from '../../../src/search/campaign/verdict.ts';
 import { compileDocument, type Subject } from '../../../src/search/documents/document.ts';
@@ -73,6 +73,43 @@ describe('a campaign with experiments', () => {
       nameRun(lengths, 'auto', String(index + 1)),
     );
     expect(names.join(' ')).toBe('1 1.e1 1.e3 1.p1 2 1.e2 1.p2 3 1.e4 4');
+  });
+
+  it('names the first experiments without the systematic plan', () => {
+    const countPlannedRuns = vi.fn(() => 2);
+    const name = (number: number) =>
+      nameRunExperimentsFirst(
+        { experiments: 4, secondCheckAt: 3 },
+        countPlannedRuns,
+        String(number),
+      );
+    expect([1, 2].map(name)).toEqual(['1.e1', '1.e3']);
+    expect(countPlannedRuns).not.toHaveBeenCalled();
+    expect([3, 4, 5, 6, 7].map(name)).toEqual(['1', '1.p1', '2', '1.e2', '1.p2']);
+  });
+
+  it('does not pass before seed 1 has run', async () => {
+    const result = await campaign(await define(lobby('0')), '1');
+    expect(result.tally).toMatchObject({ passed: 1, experimentRuns: 1 });
+    expect(evaluateCampaign(result, false).verdict).toBe('inconclusive');
+  });
+
+  it('reports a failure before the next run', async () => {
+    const controller = new AbortController();
+    const onFailure = vi.fn(() => controller.abort());
+    const options = { onFailure, signal: controller.signal };
+    const { seedsDone } = await campaign(await define(lobby('1')), '50', options);
+    expect(onFailure.mock.calls).toMatchObject([[{ seed: '1.e1', property: CHECK }, {}]]);
+    expect(seedsDone).toBe(1);
+  });
+
+  it('lists the routes that no experiment covered', async () => {
+    const subject = await define(lobby('0'));
+    const [without, covering] = [await campaign(subject, '2..2'), await campaign(subject, '1')];
+    const list = ({ tally }) => listExperimentCoverage(tally)[0].checks[0].uncoveredRoutes;
+    expect(list(without)).toEqual(['POST /members']);
+    expect(formatCampaign(without, PLAIN)).toContain('      POST /members');
+    expect(list(covering)).toEqual([]);
   });
 
   it('counts them apart from the seeds, and prints the command for the rest', async () => {

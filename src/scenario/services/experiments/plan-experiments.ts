@@ -3,6 +3,7 @@
 import { groupBy } from '../../../util/index.ts';
 import type { Experiment } from '../../model/experiment.ts';
 import type { Scenario } from '../../model/scenario.ts';
+import type { World } from '../../run/world.ts';
 import { rankRuns } from '../systematic/ranking.ts';
 import { MAX_OCCURRENCES } from './candidate.ts';
 import { listJobs } from './jobs.ts';
@@ -16,11 +17,17 @@ const MAX_ROUTES = 40;
 
 const plans = new WeakMap<Recording, readonly Experiment[]>();
 
-/** Returns the plan of a scenario. The first call records the requests of its clients. */
-export function listExperiments(scenario: Scenario): readonly Experiment[] {
+/**
+ * Returns the plan of a scenario. The first call records the requests of its clients.
+ * @param prepare Called before the first event of that recording.
+ */
+export function listExperiments(
+  scenario: Scenario,
+  prepare?: (world: World) => void,
+): readonly Experiment[] {
   const { experimentChecks: checks = [] } = scenario;
   if (checks.length === 0) return [];
-  const recording = getRecording(scenario);
+  const recording = getRecording(scenario, prepare);
   if (!plans.has(recording)) {
     const usable = recording.samples.filter(({ isUsable }) => isUsable);
     const routes = [...groupBy(usable, ({ route }) => route).values()]

@@ -58,8 +58,8 @@ export interface Recording {
 
 const recordings = new WeakMap<Scenario, Recording>();
 
-export function getRecording(scenario: Scenario): Recording {
-  if (!recordings.has(scenario)) recordings.set(scenario, record(scenario));
+export function getRecording(scenario: Scenario, prepare?: (world: World) => void): Recording {
+  if (!recordings.has(scenario)) recordings.set(scenario, record(scenario, prepare));
   return recordings.get(scenario)!;
 }
 
@@ -72,8 +72,9 @@ export function findSample({ samples }: Recording, { route, nth }: RequestChoice
 }
 
 /** It loads all packages afresh, so that it is the same in every thread. */
-function record(scenario: Scenario): Recording {
+function record(scenario: Scenario, prepare?: (world: World) => void): Recording {
   const run = startTrial(scenario, { schedule: [] });
+  prepare?.(run.world);
   const hashes = collectHashes(run);
   const commits: { readonly node: number; readonly event: number }[] = [];
   watchSqliteCommits(run.world, ({ node }) => commits.push({ node, event: run.trace.events }));

@@ -31,6 +31,11 @@ export class PackageCache {
     runtime.loaded.attachProcessPool(simulation, this.#processes);
   };
 
+  /** Like {@link prepare}, for a run that must load its packages. An empty cache keeps them. */
+  readonly prepareFresh = (world: { readonly simulation: Simulation }): void => {
+    if (this.#processes === null) this.prepare(world);
+  };
+
   /** True if the last prepared run reused the packages of an earlier one. */
   get isUsed(): boolean {
     return this.#processes?.isReused === true;
