@@ -29,6 +29,13 @@ test.for([
   expect(createJudge(rule, expect.unreachable)(respond(body))).toBe(expected);
 });
 
+test('a page in place of the usual envelope is doubtful', () => {
+  const usual = { ...respond({ code: 0, data: 1 }), succeeded: true };
+  expect(findDoubt(respond('<p>Error</p>'), usual)?.condition).toBe(
+    "typeof response.body === 'object' && response.body.code === 0",
+  );
+});
+
 test('by default, `errors` fails only a GraphQL request', () => {
   const exchange = respond({ errors: [{ message: 'Denied' }] });
   expect(isSuccess(exchange)).toBe(true);

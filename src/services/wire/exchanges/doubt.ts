@@ -216,6 +216,9 @@ function compareForms(one: Exchange, usual: Exchange): string | null {
     path && maskIdentifiers(path).replace(/(?<=.)\/[^/]*$/, '/');
   if (mask(to) !== mask(usualTo))
     return to === null ? `response.status === ${usual.status!}` : excludeTarget(to);
+  // `succeeded` could read the usual body, but not this one, which may be an error page.
+  if (usual.succeeded === true && isBody(readJson(usual.response)) && one.status === usual.status)
+    return `typeof ${BODY} === 'object' && ${proposeCondition([{ ...usual, succeeded: undefined }]) ?? '...'}`;
   const [ours, theirs] = [listFields(one), listFields(usual)];
   const added = [...ours.keys()].find((field) => !theirs.has(field));
   if (added !== undefined && [...theirs.keys()].some((field) => !ours.has(field)))
