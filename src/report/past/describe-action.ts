@@ -132,7 +132,9 @@ function describeSends(
   const receivers = new Map<string, string[]>();
   for (const row of effects)
     if (row.kind === Kind.SEND) addToGroup(receivers, format(row), nameOf(row.peer));
-  const sends = [...receivers].map(([message, names]) => fact`sends ${message} to ${names}`);
+  const sends = [...receivers].map(
+    ([message, names]) => fact`sends ${message} to ${[...new Set(names)]}`,
+  );
   return sends.length <= MAX_SENDS
     ? sends
     : [...sends.slice(0, MAX_SENDS), fact`sends more messages`];

@@ -7,7 +7,7 @@ import ts from 'typescript';
 
 import { getTitle } from '../../../../src/checker/verdict/fact.ts';
 import { PROTOCOLS } from '../../../../src/scenario/model/registry.ts';
-import { formatMark } from '../../../../src/scenario/monitors/key-events.ts';
+import { formatMarkWords } from '../../../../src/scenario/monitors/key-events.ts';
 import { displayName, type Fact } from '../../../../src/util/index.ts';
 
 const SOURCE = join(import.meta.dirname, '../../../../src');
@@ -117,7 +117,7 @@ function* listProtocolTexts(): Generator<readonly [text: string, origin: string]
       yield [general, `marks of ${protocol}`];
       // A template has one form with its optional fields, and one without.
       for (const detail of [{}, new Proxy({}, { get: () => 1 })]) {
-        const [, words] = formatMark('n1', mark, detail, {}, markTexts).parameters;
+        const words = formatMarkWords(mark, detail, {}, markTexts);
         yield [(words as Fact).template, `marks of ${protocol}`];
       }
     }
