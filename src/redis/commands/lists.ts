@@ -184,8 +184,14 @@ function move(keys: KeyAccess, source: string, target: string, out: Side, into: 
   return withList(keys, source, NIL, (items) => {
     if (getItems(keys, target) === null) return WRONG_TYPE;
     const item = items.at(out === 'LEFT' ? 0 : -1)!;
-    storeItems(keys, source, out === 'LEFT' ? items.slice(1) : items.slice(0, -1));
-    push([target, item], keys, into);
+    const rest = out === 'LEFT' ? items.slice(1) : items.slice(0, -1);
+    // A rotated list is never empty, so it keeps its expiry.
+    if (source === target)
+      storeItems(keys, source, into === 'LEFT' ? [item, ...rest] : [...rest, item]);
+    else {
+      storeItems(keys, source, rest);
+      push([target, item], keys, into);
+    }
     return item;
   });
 }

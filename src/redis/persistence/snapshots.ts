@@ -56,6 +56,8 @@ export class Snapshots {
   #lastSavedS: number;
   #lastTriedS = 0;
   #save: Save | null = null;
+  /** The replies behind a save in the foreground, or null if there is none. */
+  #waiting: (() => void)[] | null = null;
   #nextToken = 1;
   /** True if the last snapshot failed. */
   rejectsWrites = false;
@@ -102,6 +104,19 @@ export class Snapshots {
     else this.#begin(end);
   }
 
+  /** `flushAllDataAndResetRDB`: abandons a background save, and saves before any further reply. */
+  saveAfterFlush(): void {
+    if (this.#options.points.length === 0) return;
+    this.#waiting ??= [];
+    this.#begin(this.#save?.thenEnd ?? null);
+  }
+
+  /** Calls `act` once no save blocks the server. */
+  whenSafe(act: () => void): void {
+    if (this.#waiting === null) act();
+    else this.#waiting.push(act);
+  }
+
   onTimer(name: string): boolean {
     if (name !== WRITTEN_TIMER) return false;
     this.#write();
@@ -121,6 +136,9 @@ export class Snapshots {
     }
     this.#save = null;
     this.rejectsWrites = error !== null;
+    const waiting = this.#waiting ?? [];
+    this.#waiting = null;
+    for (const act of waiting) act();
     if (error !== null) return save.thenEnd !== null;
     this.changes -= save.changes;
     this.#lastSavedS = this.#nowS();

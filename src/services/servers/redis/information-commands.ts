@@ -19,16 +19,7 @@ export const informationCommands: Readonly<Record<string, ServerCommand>> = {
     arity: [0, 0],
     run: (server) => Math.floor(server.startedMs / 1_000),
   },
-  FLUSHALL: {
-    arity: [0, 1],
-    run: (server, session, args) => {
-      const here = server.execute(session, ['FLUSHALL', ...args]);
-      if (here === OK)
-        for (let database = 0; database < 16; database += 1)
-          server.store(database).execute(['FLUSHALL'], server.nowMs());
-      return here;
-    },
-  },
+  FLUSHALL: { arity: [0, 1], run: (server, session, args) => server.flushAll(session, args) },
 };
 
 function config(server: RedisServer, [sub, ...args]: readonly string[]): TypedReply {

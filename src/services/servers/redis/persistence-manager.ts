@@ -60,7 +60,11 @@ export class PersistenceManager {
   }
 
   whenSafe(act: () => void): void {
-    this.#aof.whenSafe(act);
+    (this.#snapshots ?? this.#aof).whenSafe(act);
+  }
+
+  onFlushAll(): void {
+    this.#snapshots?.saveAfterFlush();
   }
 
   onRound(): void {

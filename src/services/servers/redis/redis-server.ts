@@ -14,6 +14,7 @@ import {
 } from '../../../sim/index.ts';
 import {
   error,
+  OK,
   RedisStore,
   STORE_COMMANDS,
   wrongArity,
@@ -298,6 +299,14 @@ export class RedisServer implements NodeProgram {
       this.#onChange(effect, before);
     }
     this.persistence.write(effects);
+  }
+
+  flushAll(session: Session, args: readonly string[]): Reply {
+    const reply = this.execute(session, ['FLUSHALL', ...args]);
+    if (reply !== OK) return reply;
+    for (const store of this.stores) store.execute(['FLUSHALL'], this.nowMs());
+    this.persistence.onFlushAll();
+    return OK;
   }
 
   store(database: number): RedisStore {

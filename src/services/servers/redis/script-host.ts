@@ -79,6 +79,7 @@ function intercept(
   if (server.writeError !== null && server.isWrite(argv)) return undefined;
   const refusal = server.mode.checkScriptCommand?.(session, argv, slotKeys) ?? null;
   if (refusal !== null) return refusal;
+  if (name === 'FLUSHALL') return server.flushAll(session, argv.slice(1));
   return name === 'SPUBLISH' && argv.length === 3
     ? server.publishToShard(argv[1]!, argv[2]!)
     : undefined;
