@@ -52,6 +52,8 @@ export interface InspectedProject {
 
 const OTHER_COMPOSE_FILE =
   /^(?:(?:docker|deploy|infra)\/(?:docker-)?compose|(?:docker-)?compose[.-](?:dev|development|local))\.ya?ml$/;
+/** A folder with one of these has a service, even if no package looks like one. */
+const DEPLOYMENT_FILE = /^(?:Dockerfile|Procfile|ecosystem\.config\.c?js)$/;
 const NEEDS_ENV_FILE = /--env-file[= ](?:\.\/)?\.env(?![.\w])|\benv-cmd\b|\benv_file\b/;
 
 /** Returns null if the folder has neither a Compose file nor a package that looks like a service. */
@@ -64,7 +66,8 @@ export function findSources(folder: string, chosen: ChosenFiles): ProjectSources
   const isChosen = standard !== null || chosen.openapi !== undefined;
   const files = listProjectFiles(folder);
   const packages = listPackages(folder, files, (pack) => isService(folder, pack), unreadable);
-  if (!isChosen && !packages.some((pack) => mayBeService(folder, pack))) return null;
+  const isUnclear = unreadable.length > 0 || files.some((file) => DEPLOYMENT_FILE.test(file));
+  if (!isChosen && !isUnclear && !packages.some((pack) => mayBeService(folder, pack))) return null;
   const composeFile =
     standard === null
       ? (files.find((file) => OTHER_COMPOSE_FILE.test(file)) ?? null)

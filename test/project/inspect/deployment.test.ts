@@ -20,6 +20,42 @@ test.each<[string, Files]>([
   expect(findSources(createProject(files), {})).toBeNull();
 });
 
+test.each<[string, Files]>([
+  ['a launcher', { 'package.json': { scripts: { start: 'egg-scripts start --daemon' } } }],
+  [
+    'a development server',
+    { 'package.json': { scripts: { dev: 'sails lift' }, dependencies: { sails: '1' } } },
+  ],
+  ['only a Dockerfile', { Dockerfile: DOCKERFILE }],
+  ['a broken manifest', { 'package.json': '{ "scripts": ' }],
+])('a project with %s does not count as an empty folder', (_, files) => {
+  expect(findSources(createProject(files), {})).not.toBeNull();
+});
+
+test.each([
+  [
+    'cross-env STAGE=docker node dist/main --port 80',
+    'cross-env STAGE=docker node src/main.ts --port 80',
+  ],
+  ['STAGE=docker npm run inner', 'STAGE=docker node -C local src/main.ts'],
+  [
+    'export STAGE=docker && python3 prepare.py && node ./dist/main.js',
+    'STAGE=docker node src/main.ts',
+  ],
+])('starting from source keeps the rest of `%s`', (start, command) => {
+  const files = {
+    'package.json': { scripts: { build: 'tsc', start, inner: 'node -C local dist/main.js' } },
+    'tsconfig.json': { compilerOptions: { rootDir: 'src', outDir: 'dist' } },
+    'src/main.ts': SERVER,
+  };
+  const compose = {
+    Dockerfile: DOCKERFILE,
+    'compose.yaml': 'services: { api: { build: ., command: npm start } }',
+  };
+  for (const project of [files, { ...files, ...compose }])
+    expect(JSON.stringify(generate(project))).toContain(`command: '${command}'`);
+});
+
 test.each<[string, ...string[]]>([
   ['CACHE=redis://localhost:46379', 'redis: redis()', "'localhost:46379': 'redis:6379'"],
   [

@@ -18,7 +18,8 @@ import { reportBuild } from './prerequisites.ts';
 import {
   chooseStart,
   deferStart,
-  findSourceCommand,
+  listFileCommands,
+  listSourceCommands,
   listReplacements,
   listStartCommands,
   tryStart,
@@ -282,17 +283,18 @@ function findStart(
     const start = chooseStart(deployment, cwd, commands);
     return start === null || typeof start === 'string' ? [] : [start];
   };
-  const source = findSourceCommand(deployment, cwd, missingPath);
-  if (source !== undefined) return choose([source])[0];
   const words = [service.command ?? []]
     .flat()
     .map((word) => word.replace(`${join(folder, cwd)}/`, ''));
-  const own = deferStart(deployment, cwd, words.map(quoteWord).join(' '), {
+  const command = words.map(quoteWord).join(' ');
+  const fromSource = listSourceCommands(deployment, cwd, command, missingPath);
+  if (fromSource.length > 0) return choose(fromSource)[0];
+  const own = deferStart(deployment, cwd, command, {
     problem: message,
     missingPath,
   });
   if (service.job === true || pack?.folder !== cwd) return own;
-  const files = listServerFiles(folder, pack).map((file) => `node ${quoteWord(file)}`);
+  const files = listFileCommands(pack, listServerFiles(folder, pack));
   const others = [listStartCommands(pack), listReplacements(pack), files]
     .flatMap(choose)
     .filter((start) =>

@@ -1,6 +1,5 @@
 import { posix } from 'node:path';
 
-import { quoteWord } from '../../command/invocation.ts';
 import type { Package } from '../packages.ts';
 import { hasDevelopmentSection } from './databases.ts';
 import type { Deployment, Variables } from './deployment.ts';
@@ -16,6 +15,7 @@ import { reportBuild } from './prerequisites.ts';
 import { escapePattern } from './source-index.ts';
 import {
   chooseStart,
+  listFileCommands,
   listReplacements,
   listStartCommands,
   toScriptCommand,
@@ -33,7 +33,7 @@ export function addPrograms(deployment: Deployment): void {
   const hasBackEnd = services.some((pack) => !isFrontEnd(folder, pack));
   const listFallbacks = (pack: Package): string[] => [
     ...listReplacements(pack),
-    ...listServerFiles(folder, pack).map((file) => `node ${quoteWord(file)}`),
+    ...listFileCommands(pack, listServerFiles(folder, pack)),
   ];
   for (const pack of packages.filter((other) => other !== root)) {
     const commands = listStartCommands(pack);

@@ -68,7 +68,12 @@ export function isFrontEnd(folder: string, pack: Package): boolean {
 
 /** Whether `init` owes the user a simulation of this package, or the reason why there is none. */
 export function mayBeService(folder: string, pack: Package): boolean {
-  const isStarted = pack.folder !== '.' && Object.hasOwn(pack.manifest.scripts, 'start');
+  // A library has a `dev` script too, but rarely as the only package and with dependencies.
+  const isStarted =
+    Object.hasOwn(pack.manifest.scripts, 'start') ||
+    (pack.folder === '.' &&
+      listStartCommands(pack).length > 0 &&
+      Object.keys(pack.manifest.dependencies).length > 0);
   return (
     isService(folder, pack) ||
     dependsOn(pack, WEB_FRAMEWORKS) ||

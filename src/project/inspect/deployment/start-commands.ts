@@ -8,6 +8,7 @@ import type { Package } from '../packages.ts';
 import { findSource, isBuildOutput, toProjectPath } from './build-sources.ts';
 import type { Deployment, Variables } from './deployment.ts';
 import { findBuildCommand, findOwner, listMissingDependencies } from './package-state.ts';
+import { expandScripts, replaceFile, withVariablesOf } from './script-text.ts';
 
 const START_SCRIPTS = ['start', 'start:dev', 'dev', 'serve', 'server', 'start:prod'];
 const ENTRY_FILES = ['src', '.'].flatMap((folder) =>
@@ -50,6 +51,8 @@ export function tryStart(
       .map(({ entry }) => TOOL.exec(entry)?.[1])
       .find((name) => name !== undefined);
     if (tool !== undefined) return { problem: `${tool} cannot run in a simulation` };
+    if (processes.some(({ argv }) => argv.includes('--daemon')))
+      return { problem: 'with --daemon, it starts the service as another program' };
     const isUnbuiltNext = ({ entry, argv, cwd }: (typeof processes)[number]): boolean =>
       entry.includes('node_modules/next/') &&
       (argv[0] !== 'start' || !existsSync(join(cwd, '.next', 'BUILD_ID')));
@@ -95,8 +98,8 @@ export function chooseStart(
   return (
     tryEach(commands) ??
     tryEach(
-      [...problems.values()].flatMap(
-        ({ missingPath }) => findSourceCommand(deployment, cwd, missingPath) ?? [],
+      [...problems].flatMap(([command, { missingPath }]) =>
+        listSourceCommands(deployment, cwd, command, missingPath),
       ),
     ) ??
     [...problems].flatMap((failed) => deferStart(deployment, cwd, ...failed) ?? [])[0] ??
@@ -133,15 +136,31 @@ export function deferStart(
       };
 }
 
-/** If the missing path is a build output, returns the command that runs its source. */
-export function findSourceCommand(
+/** If the missing path of a command is a build output, lists the commands that run its source. */
+export function listSourceCommands(
   deployment: Deployment,
   cwd: string,
+  command: string,
   missingPath: string | undefined,
-): string | undefined {
-  if (missingPath === undefined) return undefined;
-  const source = findSource(deployment, toProjectPath(deployment, missingPath));
-  return source === undefined ? undefined : `node ${quoteWord(posix.relative(cwd, source))}`;
+): string[] {
+  const output = missingPath && toProjectPath(deployment, missingPath);
+  const source = output && findSource(deployment, output);
+  if (!output || !source) return [];
+  const text = expandScripts(command, findOwner(deployment, cwd)?.manifest.scripts ?? {});
+  const file = quoteWord(posix.relative(cwd, source));
+  const replaced = replaceFile(text, posix.relative(cwd, output), file);
+  // A shell script may set variables too, so such a command waits for the build.
+  const isOpaque = /\.sh\b/.test(text);
+  return [
+    ...(replaced === text ? [] : [replaced]),
+    ...(isOpaque ? [] : [withVariablesOf(text, `node ${file}`)]),
+  ];
+}
+
+/** Lists the commands that start these files with the variables of the package's start script. */
+export function listFileCommands(pack: Package, files: readonly string[]): string[] {
+  const text = expandScripts(listStartCommands(pack)[0] ?? '', pack.manifest.scripts);
+  return files.map((file) => withVariablesOf(text, `node ${quoteWord(file)}`));
 }
 
 export function toScriptCommand(script: string): string {
@@ -165,12 +184,16 @@ export function listReplacements({ manifest: { scripts } }: Package): string[] {
     // babel-node installs this hook itself. TypeScript needs none.
     return /\.tsx?$/.test(source) ? [] : [`node -r @babel/register ${source}`];
   };
+  const replace = (pattern: RegExp, convert = (match: string): string[] => [match]): string[] =>
+    texts.flatMap((text) =>
+      (pattern.exec(text)?.slice(1) ?? [])
+        .flatMap((match) => convert(match))
+        .map((command) => withVariablesOf(text, command)),
+    );
   return [
     // The last step of a script such as `prisma migrate deploy && node server.js`.
-    ...texts.flatMap((text) => /^.*(?:&&|;) *(.+)$/.exec(text)?.[1] ?? []),
-    ...texts
-      .flatMap((text) => /babel-node.* ([\w./][\w./-]*)["']?$/.exec(text)?.[1] ?? [])
-      .flatMap(toCommand),
+    ...replace(/^.*(?:&&|;) *(.+)$/),
+    ...replace(/babel-node.* ([\w./][\w./-]*)["']?$/, toCommand),
   ];
 }
 
