@@ -297,7 +297,7 @@ export function captureFrames(): readonly NodeJS.CallSite[] {
 }
 
 /** V8 creates the frame objects, which is the slow part, only when `stack` is first read. */
-function captureStack(maxFrames: number): Error {
+export function captureStack(maxFrames: number): Error {
   const { stackTraceLimit } = Error;
   Error.stackTraceLimit = maxFrames;
   const stack = new Error();
@@ -305,7 +305,7 @@ function captureStack(maxFrames: number): Error {
   return stack;
 }
 
-function readFrames(stack: Error): readonly NodeJS.CallSite[] {
+export function readFrames(stack: Error): readonly NodeJS.CallSite[] {
   const prepare: unknown = Reflect.get(Error, 'prepareStackTrace');
   let frames: readonly NodeJS.CallSite[] = [];
   Error.prepareStackTrace = (_, sites) => {

@@ -3,6 +3,7 @@
 import hostOs from 'node:os';
 
 import type { Clocks } from '../globals/clocks.ts';
+import { getPlatform } from '../process/platform.ts';
 import type { ProcessContext } from '../process-context.ts';
 
 const MEMORY_BYTES = 8 * 1024 ** 3;
@@ -31,8 +32,8 @@ export function createOsModule(context: ProcessContext, clocks: Clocks): typeof 
     freemem: () => MEMORY_BYTES / 2,
     cpus: () => Array.from({ length: CPU_COUNT }, () => ({ ...CPU })),
     availableParallelism: () => CPU_COUNT,
-    arch: () => 'x64',
-    platform: () => 'linux',
+    arch: () => getPlatform().arch,
+    platform: () => getPlatform().platform,
     type: () => 'Linux',
     machine: () => 'x86_64',
     release: () => '6.1.0',

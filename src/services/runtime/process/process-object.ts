@@ -12,6 +12,7 @@ import { format, inspect, parseEnv } from 'node:util';
 import { hostNextTick } from '../../../node-internals/host/index.ts';
 import type { Clocks } from '../globals/clocks.ts';
 import { ExceptionCapture } from './exception-capture.ts';
+import { definePlatform } from './platform.ts';
 import { RELEASE_PROPERTIES, createSystemInfo } from './system-info.ts';
 
 /** The names that `process.binding()` accepts in Node.js (DEP0111). */
@@ -172,6 +173,7 @@ export function createProcessObject(start: ProcessStart, deps: ProcessDeps): Pro
   Object.defineProperties(self, Object.getOwnPropertyDescriptors(members));
   Object.defineProperty(self, Symbol.toStringTag, { value: 'process', writable: true });
   defineExitCode(self);
+  definePlatform(self);
   Object.defineProperty(self, 'stdin', { get: lazily(createEmptyStdin), configurable: true });
   const properties = Object.getOwnPropertyDescriptors(self);
   const reset = (): void => {
