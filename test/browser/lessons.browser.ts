@@ -15,7 +15,7 @@ import { walkLesson, type Screen } from './walk-lesson.ts';
 const MAX_STEPS = 10;
 const SAMPLE_SIZE = 12;
 /** Messages carry these abort reasons as finished English, so the pictures cannot translate them. */
-const ABORT_REASONS = ['could not reserve', 'failed to execute its branch'];
+const ABORT_REASONS = ['could not reserve', 'failed to execute', 'its branch'];
 
 const browser = new Browser();
 const reports = new Reports();

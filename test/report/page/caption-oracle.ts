@@ -91,7 +91,7 @@ export const CHECKS: readonly (readonly [RegExp, Check])[] = [
     /^(\S+) acquired lock (\w+) while (\S+) still believed/d,
     (s, name, key, other) => s.holds(name, key).length > 0 && s.holds(other, key).length > 0,
   ],
-  [/but (\S+) still believes that it holds/d, (s, name) => s.holds(name).length > 0],
+  [/but (\S+) still believes/d, (s, name) => s.holds(name).length > 0],
   [
     /^(\S+) writes (\w+) = (\d+)(?:\.| too| out)/d,
     (s, name, key, value) =>
@@ -108,7 +108,7 @@ export const CHECKS: readonly (readonly [RegExp, Check])[] = [
     (s, count) => s.head.locks.holds.filter(({ fromUs }) => fromUs <= s.timeUs).length === +count,
   ],
   [
-    /^(\d+) znodes are queued for lock (\w+)/d,
+    /^(\d+) znodes .*? lock (\w+)/d,
     (s, count, key) =>
       s.head.locks.queue.filter(
         ({ path, fromUs, toUs }) =>
@@ -126,7 +126,7 @@ export const CHECKS: readonly (readonly [RegExp, Check])[] = [
         ),
   ],
   [
-    /^(\S+) (?:prepares|decides to \w+|\w+ its branch of) transaction ([\w.]*\w)/d,
+    /^(\S+) (?:prepares|decides|\w+ its branch).*? transaction ([\w.]*\w)/d,
     (s, name, gid) =>
       s
         .rowsNow(Kind.MARK)
@@ -150,7 +150,7 @@ export const CHECKS: readonly (readonly [RegExp, Check])[] = [
       ),
   ],
   [
-    /^(\S+) gets no result for its request/d,
+    /^(\S+) gets no result/d,
     (s, name) =>
       s.ended.some(
         ({ node, status, completeUs }) =>
@@ -164,11 +164,8 @@ export const CHECKS: readonly (readonly [RegExp, Check])[] = [
       Math.floor((100 * s.ended.filter(({ status }) => status === 'ok').length) / +count) ===
         +percent,
   ],
-  [/since the fault began: .*?(\d+) failed/d, (s, count) => countSinceFault(s, 'fail') === +count],
-  [
-    /since the fault began: .*?(\d+) with unknown/d,
-    (s, count) => countSinceFault(s, 'info') === +count,
-  ],
+  [/began: .*?(\d+) failed/d, (s, count) => countSinceFault(s, 'fail') === +count],
+  [/began: .*?(\d+) with unknown/d, (s, count) => countSinceFault(s, 'info') === +count],
 ];
 
 function countSinceFault({ head, ended }: ReturnType<typeof readState>, wanted: string): number {
