@@ -161,7 +161,7 @@ export { isFaultFreeOutage } from './services/resilience/fault-free-check.ts';
 export { REQUESTS_ATOMIC } from './model/experiment.ts';
 export { listExperiments } from './services/experiments/plan-experiments.ts';
 export { registerServer } from './services/lifecycle/server-states.ts';
-export { SetupError, SetupHookError } from './services/lifecycle/setup-error.ts';
+export { SetupError, SetupHookError } from './run/setup-error.ts';
 export { describeWorker } from './services/resilience/describe-worker.ts';
 export {
   adviseOnTurningOff,

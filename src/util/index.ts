@@ -112,3 +112,4 @@ export {
   type Parameter,
 } from './text/fact.ts';
 export { MARK_FACT, markSummary, markText } from './text/mark-text.ts';
+export { HostProgramError } from './host-program-error.ts';

@@ -18,7 +18,7 @@ import {
 } from '../../sim/index.ts';
 import { describeValue, toError } from '../../util/index.ts';
 import { getKernel, runtime } from '../services/lifecycle/service-runtime.ts';
-import { SetupError } from '../services/lifecycle/setup-error.ts';
+import { SetupError } from '../run/setup-error.ts';
 import type { AdapterConfig, Contract, Perform } from './contract.ts';
 import type { AdapterContext, AdapterSettings } from './options.ts';
 import { Transport } from './transport.ts';

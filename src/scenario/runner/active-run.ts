@@ -7,8 +7,9 @@ import type { RunResult } from '../run/run-result.ts';
 import type { RunOptions } from '../run/run-options.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { getBaseSeed } from '../model/run-name.ts';
+import { SetupError } from '../run/setup-error.ts';
 import { World } from '../run/world.ts';
-import { runPhase } from '../../util/index.ts';
+import { HostProgramError, runPhase } from '../../util/index.ts';
 import { findServiceChecks, finishRun } from '../checks/service-checks.ts';
 
 /** One run of a scenario, which the caller advances in batches of events. */
@@ -85,6 +86,9 @@ export class ActiveRun {
     } catch (error) {
       throw addRunLocation(error, this.#world, this.#options.seed);
     }
+    for (const { node, error } of simulation.failures)
+      if (error instanceof HostProgramError)
+        throw new SetupError(`${simulation.nameOf(node)}: ${error.message}`);
     this.#scenario.subject.adapter?.throwMistake(simulation);
     this.#world.supervisor?.throwIfFailed();
     return (

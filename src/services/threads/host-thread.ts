@@ -8,6 +8,7 @@ import { isMainThread, MessageChannel, receiveMessageOnPort, Worker } from 'node
 import type { MessagePort } from 'node:worker_threads';
 
 import { AmbientGuard, recordIfViolation } from '../../sim/index.ts';
+import { HostProgramError } from '../../util/index.ts';
 
 /** Captured at load time, because `Atomics.wait` is replaced during a run. */
 const { wait } = Atomics;
@@ -24,7 +25,10 @@ export interface WorkerChannel {
   readonly answered: Int32Array<SharedArrayBuffer>;
 }
 export type ThreadResponse =
-  { readonly value: unknown } | { readonly error: string } | { readonly exitCause: string };
+  | { readonly value: unknown }
+  | { readonly error: string }
+  | { readonly programError: string }
+  | { readonly exitCause: string };
 
 /**
  * Loads the thread's module, and sends a final message if the thread exits. The caller is blocked
@@ -35,6 +39,7 @@ const BOOTSTRAP = `
   const { url, port, answered } = process.getBuiltinModule('node:worker_threads').workerData;
   let cause;
   const fail = (error) => {
+    if (error?.name === 'HostProgramError') port.postMessage({ programError: error.message });
     cause = String(error);
     process.exit(1);
   };
@@ -85,14 +90,16 @@ export class HostThread {
       if (this.#exitCause === null) {
         this.#port.postMessage(request);
         const response = this.#nextResponse();
-        this.#hasStarted = true;
+        this.#hasStarted ||= !('exitCause' in response);
         if ('value' in response) return response.value as T;
         if ('error' in response) throw recordIfViolation(new Error(response.error));
+        if ('programError' in response) throw new HostProgramError(response.programError);
         this.#exitCause = response.exitCause;
       }
-      throw new Error(
-        `the worker thread ${this.#url} stopped: ${this.#exitCause}. If a file is missing, reinstall splitbrain, and do not bundle it.`,
-      );
+      const advice = this.#hasStarted
+        ? ''
+        : '. If a file is missing, reinstall splitbrain, and do not bundle it.';
+      throw new Error(`the worker thread ${this.#url} stopped: ${this.#exitCause}${advice}`);
     });
   }
 

@@ -1,5 +1,6 @@
 import { workerData } from 'node:worker_threads';
 
+import { HostProgramError } from '../../util/index.ts';
 import type { ThreadResponse, WorkerChannel } from './host-thread.ts';
 
 /** Serves the calls of the `HostThread` that started this thread, one at a time. */
@@ -15,7 +16,10 @@ export function serveThread<T>(serve: (request: T) => unknown): void {
       try {
         respond({ value: await serve(request) });
       } catch (error) {
-        respond({ error: error instanceof Error ? error.message : String(error) });
+        const message = error instanceof Error ? error.message : String(error);
+        // `execFileSync` adds `stderr` to the error of a program such as `initdb`.
+        const isProgram = error instanceof HostProgramError || 'stderr' in Object(error);
+        respond(isProgram ? { programError: message } : { error: message });
       }
     })();
   });

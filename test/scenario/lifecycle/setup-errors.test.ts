@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 
 import { compileServicesFile } from '../../../src/scenario/define/service-file.ts';
-import { SetupError } from '../../../src/scenario/services/lifecycle/setup-error.ts';
+import { SetupError } from '../../../src/scenario/run/setup-error.ts';
 import { findSetupLine } from '../../../src/scenario/services/lifecycle/setup-hook.ts';
 import { createServiceNodes } from '../../../src/scenario/define/services.ts';
 import { waitForServices } from '../../../src/scenario/services/lifecycle/service-runtime.ts';

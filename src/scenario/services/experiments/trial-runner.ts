@@ -14,7 +14,7 @@ import type { RunOptions } from '../../run/run-options.ts';
 import type { RunResult } from '../../run/run-result.ts';
 import type { Scenario } from '../../model/scenario.ts';
 import { PackageCache } from '../lifecycle/package-cache.ts';
-import { SetupError } from '../lifecycle/setup-error.ts';
+import { SetupError } from '../../run/setup-error.ts';
 import { PhaseAborted } from '../resilience/check-phase.ts';
 import type { CallChoice, RequestChoice } from '../../model/experiment.ts';
 import type { Observations } from './observe.ts';

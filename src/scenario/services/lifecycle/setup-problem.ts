@@ -3,7 +3,7 @@ import { stripVTControlCharacters } from 'node:util';
 import { visible } from '../../../util/index.ts';
 import { listCauses, listUserFrames } from '../../checks/check-result.ts';
 import type { Place } from './origin.ts';
-import { SetupError, SetupHookError } from './setup-error.ts';
+import { SetupError, SetupHookError } from '../../run/setup-error.ts';
 
 const MAX_LINE_LENGTH = 300;
 const MAX_ERROR_LINES = 12;

@@ -1,12 +1,17 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { createInterface, type Interface } from 'node:readline';
 
+import { HostProgramError } from '../../../util/index.ts';
+
 /**
  * A shell wrapper that stops the program with the signal named on stdin. If stdin closes because
- * the parent died, it stops the program and removes its directory.
+ * the parent died, it stops the program and removes its directory. The shell closes its own stderr, so that
+ * the log ends when the program exits.
  */
 const SUPERVISOR_SCRIPT =
-  'folder=$1; shift; "$@" & read -r how; kill -"${how:-QUIT}" $!; wait $!; [ -n "$how" ] || rm -rf "$folder"';
+  'folder=$1; shift; "$@" & exec 2>/dev/null; read -r how; kill -"${how:-QUIT}" $!; wait $!; [ -n "$how" ] || rm -rf "$folder"';
+
+const MAX_LOG_LINES = 20;
 
 export interface Program {
   /** Display name for error messages. */
@@ -35,14 +40,22 @@ export class SupervisedProgram {
     const lines = createInterface({ input: child.stderr });
     const output: string[] = [];
     await new Promise<void>((resolve, reject) => {
-      lines.on('line', function listen(line) {
-        output.push(line);
-        if (!line.includes(ready)) return;
-        lines.off('line', listen);
-        resolve();
+      let isReady = false;
+      lines.on('line', (line) => {
+        if (output.push(line) > MAX_LOG_LINES) output.shift();
+        isReady ||= line.includes(ready);
+        if (isReady) resolve();
       });
-      child.on('exit', () => {
-        reject(new Error(`${name} failed to start: ${output.join('\n')}`));
+      child.on('error', reject);
+      lines.on('close', () => {
+        if (this.#running !== child) return;
+        const problem = isReady ? 'exited unexpectedly' : 'failed to start';
+        const error = new HostProgramError(
+          `${name} ${problem}. Its log ends with:\n${output.join('\n')}`,
+        );
+        // A request would wait forever. The error ends this thread, whose caller reports it.
+        if (isReady) throw error;
+        reject(error);
       });
     });
     return lines;
