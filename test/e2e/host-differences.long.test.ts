@@ -37,7 +37,8 @@ it('shows the platform of the host only to packages that choose a binary', () =>
       require('assert').deepEqual(
         [...${JSON.stringify(names)}.map((name) => require(name)), ${READ_PLATFORM}],
         [host, host, host, simulated, simulated],
-      );`,
+      );
+      console.log('checked');`,
     'app.sim.mjs': `${IMPORTS} export default simulation({ name: 'app', services: { app: { entry: 'app.cjs' } }, duration: '1s' });`,
   });
   const result = shop.spawned(['run', 'app.sim.mjs'], { env: { NODE_OPTIONS: '-r ./as-mac.cjs' } });

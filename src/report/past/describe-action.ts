@@ -9,7 +9,6 @@ import type { Action } from './actions.ts';
 import { formatChanges, formatMessage } from './format-data.ts';
 
 const MAX_VALUE_LENGTH = 40;
-const MAX_MARKS = 3;
 const MAX_SENDS = 2;
 
 type FormatMessage = (row: TraceRow) => string;
@@ -44,10 +43,10 @@ export function describeAction(action: Action, result: RunResult, isDecisive: bo
   const { marks, effects, changes, irregular, trigger } = action;
   const nameOf = (node: number): string => result.world.simulation.nameOf(node);
   const { markTexts = {} } = result.scenario.subject;
+  // Of several marks with one name, the last has the state in which the action ended.
+  const latest = marks.filter((mark) => mark === marks.findLast(({ name }) => name === mark.name));
   const told = [
-    ...marks
-      .slice(0, MAX_MARKS)
-      .map(({ name, detail }) => formatMarkWords(name, detail, {}, markTexts)),
+    ...latest.map(({ name, detail }) => formatMarkWords(name, detail, {}, markTexts)),
     ...effects.flatMap(describeEffect),
   ];
   // A change of state says what the messages did.

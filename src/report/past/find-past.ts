@@ -94,7 +94,10 @@ function findTip(
       isAct: false,
     };
   const row = trace.firstRowOf(lastEvent + 1) - 1;
-  return { row, nodes: [...named, trace.row(row).node], isAct: true };
+  const { node } = trace.row(row);
+  // A monitor may notice it in an event of no node, such as the end of a phase.
+  if (node < 0) return { row, nodes: named.length > 0 ? named : [...names.keys()], isAct: false };
+  return { row, nodes: [...named, node], isAct: true };
 }
 
 function createSteps(

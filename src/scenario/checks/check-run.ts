@@ -276,7 +276,12 @@ function explainBound(boundUs: number, { recovery }: Scenario): Fact[] {
         fact`The scenario's liveness bound may be too short: correct code can need ${needed}.`,
       ),
     ];
-  return [because('bound', fact`With this configuration, recovery takes at most ${needed}.`)];
+  return [
+    because(
+      'bound',
+      fact`With this configuration, recovery takes at most ${needed}, and the time for messages.`,
+    ),
+  ];
 }
 
 /** Reports a run that hit `maxEvents`. Returns null if it did not, or if `liveness` reports it. */

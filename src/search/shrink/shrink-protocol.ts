@@ -1,6 +1,6 @@
 // The order of the passes for a run of a protocol. The playground runs this file in a browser.
 
-import type { RunResult } from '../../scenario/index.ts';
+import { writeDuration, type RunResult } from '../../scenario/index.ts';
 import { omit } from '../../util/index.ts';
 import type { ScenarioDocument, Subject } from '../documents/document.ts';
 import {
@@ -61,6 +61,37 @@ const shrinkCore: Pass = (document, trials) => {
   return current;
 };
 
+/**
+ * A run that is stuck spends most of its events waiting for the liveness bound. The search uses a
+ * shorter one, which leaves the correct code twice the time that it needs.
+ */
+const shortenRecovery: Pass = (document, trials) => {
+  const { liveness } = document;
+  const result = liveness === 'none' ? undefined : trials.recall(document)?.result;
+  if (
+    result === undefined ||
+    result.virtualUs <= result.scenario.durationUs ||
+    !trials.bug.hasCorrectCode
+  )
+    return document;
+  const withBound = (ms: number): ScenarioDocument => ({
+    ...document,
+    liveness: { ...(typeof liveness === 'object' && liveness), within: writeDuration(ms * 1_000) },
+  });
+  for (let ms = MIN_RECOVERY_MS; 4_000 * ms <= (result.scenario.livenessUs ?? 0); ms *= 2)
+    if (trials.fails(withBound(ms)) && trials.fails(withBound(2 * ms))) return withBound(2 * ms);
+  return document;
+};
+
+/** The bound is an assumption of the protocol, so the result gets it back. */
+const restoreRecovery: Pass = (document, trials) => {
+  const [original, now] = [trials.bug.liveness, document.liveness];
+  if (now === 'none' || !trials.bug.hasCorrectCode) return document;
+  const bound = typeof original === 'object' ? original : { within: original };
+  const liveness = typeof now === 'object' ? { ...omit(now, 'within'), ...bound } : original;
+  return trials.fails({ ...document, liveness }) ? { ...document, liveness } : document;
+};
+
 /** A workload that became a script has other random draws, so this may succeed in a later round. */
 const listOperations: Pass = (document, trials) => {
   const result = document.workload === undefined ? undefined : trials.recall(document)?.result;
@@ -68,6 +99,7 @@ const listOperations: Pass = (document, trials) => {
   return scripted !== undefined && trials.fails(scripted) ? scripted : document;
 };
 
+const MIN_RECOVERY_MS = 125;
 const MAX_ROUNDS = 8;
 
 /** Applies the passes until none makes the failing run smaller. */
@@ -99,6 +131,7 @@ export function shrinkProtocol(
   };
   // Passes that shorten runs come first, because they make the others cheaper.
   const removals = [
+    shortenRecovery,
     listOperations,
     removeJitter,
     withoutAnyFault,
@@ -119,7 +152,7 @@ export function shrinkProtocol(
   // A role or a rule adapts to a changed run, and a name does not, so the last names come late.
   const minimal = repeat([nameAllTargets, nameAllMessages, ...removals, roundTimes]);
   trials.beginExplaining();
-  return { last: runFinalTrial(document, trials), minimal };
+  return { last: runFinalTrial(restoreRecovery(document, trials), trials), minimal };
 }
 
 /** If no list of faults reproduces the failure, it depends on the nemesis's own draws, which stay. */

@@ -66,8 +66,11 @@ export const roundTimes: Pass = (document, trials) => {
       if (text !== undefined) listRoundedTimes(text).some((rounded) => change({ [key]: rounded }));
     }
     for (const [copy, text] of (fault.arrives ?? []).entries())
-      listRoundedTimes(text).some((rounded) =>
-        change({ arrives: current.arrives!.with(copy, rounded) }),
+      // An earlier time could precede the sending.
+      listRoundedTimes(text).some(
+        (rounded) =>
+          parseDurationUs(rounded) > parseDurationUs(text) &&
+          change({ arrives: current.arrives!.with(copy, rounded) }),
       );
   });
   const { script } = faultsRounded;

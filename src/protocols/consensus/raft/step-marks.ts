@@ -100,7 +100,7 @@ export class StepMarks {
         'voted',
         fact`it already voted for ${votedFor === id ? fact`itself` : this.#raft.name(votedFor)}`,
       ];
-    return ['log', describeLead(log, request) ?? fact`its own log is not ahead`];
+    return ['log', describeLead(log, request) ?? fact`no rule of Raft requires that`];
   }
 
   appended(entry: Entry): void {
@@ -138,7 +138,7 @@ export class StepMarks {
     const copies = voters.filter((id) => (progress[id]?.matchIndex ?? 0) >= index).length;
     const term = log.termAt(index);
     const entry = fact`index ${index}${term === undefined ? '' : fact` (term ${term})`}`;
-    const text = fact`learns that ${follower} has ${entry}: it is on ${copies} of ${voters.length} voters`;
+    const text = fact`learns that ${follower} has ${entry}: it counts ${copies} of ${voters.length} voters`;
     this.#mark('replicate', markText({ follower, index, copies }, text));
   }
 

@@ -11,7 +11,7 @@ import {
 } from '../../kit/lane.ts';
 import { combineViews, defineView } from '../../kit/program-view.ts';
 import { describeEntry, type Entry } from './entry.ts';
-import { isVoter, isMember } from './membership.ts';
+import { formatRole } from './role-name.ts';
 import { RaftNode } from './node.ts';
 import type { Raft } from './raft.ts';
 
@@ -59,12 +59,6 @@ export const { view, lane } = combineViews([
     },
   }),
 ]);
-
-function formatRole(raft: RaftNode['raft']): string {
-  if (raft.inert) return 'inert';
-  if (raft.role === 'leader' || isVoter(raft.membership, raft.id)) return raft.role;
-  return isMember(raft.membership, raft.id) ? 'learner' : 'removed';
-}
 
 /** Entries are shared between all logs of a run, so each is formatted only once. */
 // eslint-disable-next-line determinism/no-module-state

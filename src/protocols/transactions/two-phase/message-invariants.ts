@@ -52,9 +52,9 @@ export class MessageInvariants {
       [from],
       aboutTransaction(
         gid,
-        fact`${this.#reporter.name(from)} sent ${type} for ${record} before syncing its record to disk.`,
+        fact`${this.#reporter.name(from)} sent ${type} for ${record} without having its record on disk.`,
       ),
-      [fact`A power loss now would lose the ${phrase(kind)} record that the message relies on.`],
+      [fact`The message relies on a ${phrase(kind)} record, which was not written or not synced.`],
     );
   }
 

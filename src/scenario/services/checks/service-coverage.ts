@@ -132,6 +132,9 @@ function checkAnyWork(world: World, activity: ServiceActivity): CoverageCheck[] 
   if (!services.every(didNothing)) return [{ name: 'work', gap: null }];
   const names = services.map(({ machine }) => machine.host.name).join(', ');
   const { code, lastLogLine } = services[0]!.exits[0]!;
+  // One script that prints its result, without faults, is a test of whether it runs at all.
+  if (services.length === 1 && code === 0 && lastLogLine && world.schedule.length === 0)
+    return [{ name: 'work', gap: null }];
   const reason = `${names} exited with code ${code} at start-up, without any connection, so nothing was tested.${quoteLogLine(lastLogLine)}`;
   const advice = [
     'A service has no standard input. Let it listen on a port and add a client, or check its work with `invariants`.',

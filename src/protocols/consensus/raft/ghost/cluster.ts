@@ -1,6 +1,7 @@
 import { fact, phrase, type Fact } from '../../../../util/index.ts';
 import type { NodeId } from '../../../../sim/index.ts';
 import { isMember } from '../membership.ts';
+import { formatRole } from '../role-name.ts';
 import type { RaftView } from '../observer.ts';
 import type { ViolationReporter } from './violation-reporter.ts';
 
@@ -112,7 +113,7 @@ export class Cluster {
       node === undefined
         ? []
         : [
-            fact`${this.#reporter.name(node.id)}: ${node.inert ? fact`inert` : phrase(node.role)} t${node.currentTerm}, log ends at ${node.log.lastIndex} (t${node.log.lastTerm}), commit ${node.commitIndex}`,
+            fact`${this.#reporter.name(node.id)}: ${phrase(formatRole(node))} t${node.currentTerm}, log ends at ${node.log.lastIndex} (t${node.log.lastTerm}), commit ${node.commitIndex}`,
           ],
     );
   }

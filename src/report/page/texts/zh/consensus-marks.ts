@@ -48,8 +48,8 @@ export const CONSENSUS_MARKS: Readonly<Record<string, string>> = {
     '把 {0} 的 nextIndex 降为 {1}：双方日志在索引 {2} 处不同',
   'index {0}{1}': '索引 {0}{1}',
   ' (term {0})': '（任期 {0}）',
-  'learns that {0} has {1}: it is on {2} of {3} voters':
-    '得知 {0} 已有 {1}：{3} 个投票成员中有 {2} 个存有它',
+  'learns that {0} has {1}: it counts {2} of {3} voters':
+    '得知 {0} 已有 {1}：据其统计，{3} 个投票成员中有 {2} 个存有它',
   'index {0}': '索引 {0}',
   ', and with it {0}': '，{0} 随之提交',
   'indexes {0} to {1}': '索引 {0} 至 {1}',
@@ -72,5 +72,5 @@ export const CONSENSUS_MARKS: Readonly<Record<string, string>> = {
   'discards {0} of its writes': '丢弃自己的 {0} 次写入',
   '{0} voted for {1}, although {2}.': '{0} 把票投给了 {1}，可是 {2}。',
   '{0}, although {1}': '{0}，可是 {1}',
-  'its own log is not ahead': '它自己的日志并不更新',
+  'no rule of Raft requires that': 'Raft 的规则并不要求拒绝',
 };

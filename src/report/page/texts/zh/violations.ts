@@ -593,10 +593,10 @@ export const VIOLATIONS: Readonly<Record<string, string>> = {
     '{0} 首次读取之后，其他事务可能已修改这些行。',
   '{0} acquired the lock on row {1} at {2} while the prepared branch {3} still needed it.':
     '{0} 在 {2} 获得了行 {1} 的锁，而已准备的分支 {3} 仍需要它。',
-  '{0} sent {1} for {2} before syncing its record to disk.':
-    '{0} 尚未把相应的记录刷盘，就发送了 {2} 的 {1}。',
-  'A power loss now would lose the {0} record that the message relies on.':
-    '此时断电，这条消息所依据的“{0}”记录就会丢失。',
+  '{0} sent {1} for {2} without having its record on disk.':
+    '{0} 的磁盘上还没有相应的记录，就发送了 {2} 的 {1}。',
+  'The message relies on a {0} record, which was not written or not synced.':
+    '这条消息依据的“{0}”记录没有写入，或者尚未刷盘。',
   '{0} asked {1} to prepare {2}, which was already decided as {3}.':
     '{0} 要求 {1} 准备 {2}，但该事务已决定 {3}。',
   '{0} voted yes on {1} although its disk already has the {2} record.':
