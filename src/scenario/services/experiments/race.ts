@@ -261,12 +261,15 @@ function findDifference(
   // The bodies would fail the run once the state is accepted, so they must be accepted too.
   if (visible.length === 0)
     return describe(UNEXPLAINED_STATE, possible, hasOtherBodies ? [...VISIBLE, 'bodies'] : VISIBLE);
-  return hasOtherBodies
-    ? describe('got responses, and stored data, that no serial order explains', possible, [
-        'bodies',
-        'stored',
-      ])
-    : describe(UNEXPLAINED_DATA, visible, ['stored']);
+  if (hasOtherBodies)
+    return describe('got responses, and stored data, that no serial order explains', possible, [
+      'bodies',
+      'stored',
+    ]);
+  const hidden = describe(UNEXPLAINED_DATA, visible, ['stored']);
+  // A difference that the user accepts in a read is stored somewhere.
+  const isAccepted = visible.every((one) => comparison.needsAcceptance(outcome, one, VISIBLE));
+  return isAccepted ? { ...hidden, severity: 'note' } : hidden;
 }
 
 /** @param serial Null if the serial trial did not send the request. */
