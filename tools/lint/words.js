@@ -3,7 +3,8 @@
 
 import { parseRegExpLiteral, visitRegExpAST } from '@eslint-community/regexpp';
 
-const WORD = /\p{L}{2}/u;
+/** Apart from `id`, two letters are usually a keyword or a unit. */
+const WORD = /\p{L}{3}|id/iu;
 const MARK = /@(?:standard|own|guess) +\w/;
 const TEXT_METHODS = '/^(includes|startsWith|endsWith)$/';
 const MESSAGE =

@@ -187,6 +187,7 @@ export function listTokens(request: ParsedRequest): string[] {
   const items = segments.flatMap((segment, index) =>
     maskIdentifiers(segment) === '*' ? segments.slice(index - 1, index + 1).join('/') : [],
   );
+  // @guess Chooses the requests that overlap, and the reads that follow them.
   const ids = request.body.match(/"\w*(?:Id|_id)":\s*[^,}]+/g) ?? [];
   return [...items, ...ids];
 }
