@@ -188,6 +188,6 @@ it('writes `succeeded` into a scenario file, which applies it', () => {
   writeExpress(ENVELOPE);
   const scenario = /\S+\.yaml/.exec(shop.spawned(['init', './server.js']).stdout)[0];
   shop.write(scenario, read(scenario).replace('code === 1', 'code === 5'));
-  const { stdout, stderr } = shop.spawned(['run', scenario, '--set', 'faults=none']);
+  const { stdout, stderr } = shop.spawned(['run', scenario]);
   expect(stdout + stderr).toMatch(/succeeded\s+returned\s+false/);
 });
