@@ -13,7 +13,7 @@ export interface Exchange {
   maxResponseBytes?: number;
   /** Present if messages are kept, and either side has reset the HTTP/2 stream. */
   isReset?: true;
-  /** What the service's `succeeded` function returned, if it applies to this response. */
+  /** The result of the service's `succeeded` function, if it applies to this response. */
   succeeded?: boolean | undefined;
 }
 

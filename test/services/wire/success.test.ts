@@ -25,7 +25,7 @@ test.for([
   [({ body }) => body === 'OK', 'sold out', false],
   [({ body }) => body.includes('Saved'), '<p>Saved</p>', true],
   [({ body }) => typeof body === 'object' && body.code === 0, '<p>Error</p>', false],
-])('%s judges body %#', ([rule, body, expected]) => {
+])('%s checks body %#', ([rule, body, expected]) => {
   expect(createJudge(rule, expect.unreachable)(respond(body))).toBe(expected);
 });
 

@@ -134,7 +134,7 @@ export class TrialRunner {
     return result;
   }
 
-  /** What stopped the latest trial, if it was a limit of the simulator or a failing `succeeded`. */
+  /** The limit of the simulator, or the error of `succeeded`, that stopped the latest trial. */
   get obstacle(): string | undefined {
     return this.#latest?.world.simulation.limits.unsupported[0]?.message;
   }
