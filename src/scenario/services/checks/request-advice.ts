@@ -64,7 +64,7 @@ function adviseOnPort({ services }: ServiceActivity, peer: number, port: number)
 
 function adviseOnResponse(activity: ServiceActivity, request: Request): string {
   const { services, simulation } = activity;
-  const { peer, method, path, status, grpcStatus, response: message } = request;
+  const { peer, method, path, status, grpcStatus } = request;
   const response = grpcStatus === undefined ? String(status) : `gRPC status ${grpcStatus}`;
   const summary = `${simulation.nameOf(peer)} responded ${response} to ${method} ${stripQuery(path)}.`;
   if (grpcStatus === undefined && status! < 400)
