@@ -16,6 +16,8 @@ export interface Focus {
 
 /** The length of the chain of direct causes that is always of interest. */
 const NEAR_CAUSES = 4;
+/** Enough for one broadcast to five servers. Further actions of a shape add nothing. */
+const MAX_ALIKE = 5;
 
 /**
  * Orders the actions by how much they say about the violation. An action counts for more if it is
@@ -60,7 +62,10 @@ export function rankActions(actions: readonly Action[], focus: Focus, history: H
   for (const group of alike.values())
     for (const [rank, entry] of group.entries())
       entry.score /= 1 + rank / 2 + (isFault(entry.action) ? 0 : Math.sqrt(group.length - 1) / 3);
-  return scored.sort(byScore).map(({ action }) => action);
+  const kept = [...alike.values()].flatMap((group) =>
+    group.filter(({ action }, rank) => rank < MAX_ALIKE || isFault(action)),
+  );
+  return kept.sort(byScore).map(({ action }) => action);
 }
 
 function byScore(a: { readonly score: number }, b: { readonly score: number }): number {

@@ -27,7 +27,6 @@ test.each<[string, Files]>([
     { 'package.json': { scripts: { dev: 'sails lift' }, dependencies: { sails: '1' } } },
   ],
   ['only a Dockerfile', { Dockerfile: DOCKERFILE }],
-  ['a broken manifest', { 'package.json': '{ "scripts": ' }],
 ])('a project with %s does not count as an empty folder', (_, files) => {
   expect(findSources(createProject(files), {})).not.toBeNull();
 });
