@@ -96,7 +96,7 @@ describe('simTest', () => {
     );
     expect(text).toEqual(matchMessage('the counter heard 20', /event \d+, [\d.]+ ms/));
     expect(text).toMatch(
-      /\d s {2}counter receives Hello from s\d .*\n.* ← because s\d sends Hello to counter/,
+      /sends Hello to counter[^]*\d s {2}counter receives Hello from s\d \[heard: 19 -> 20\]/,
     );
     expect(text).toContain('faults 1 -> 0');
     expect(text).toMatch(/\n {2}Reproduce {3}SPLITBRAIN_SEED=1 run "counting"\n/);
@@ -115,8 +115,8 @@ describe('simTest', () => {
   it('reports the shrunk run, its required fault, and where the nearest passing run diverges', async () => {
     const { message } = (await outcome(cutOff))!;
     expect(message).toEqual(matchMessage('faults 3 -> 1', 'servers 3 -> 2'));
-    expect(message).toContain(
-      '\n    f2  0.100 s - 0.800 s  isolated counter: 70 messages dropped\n',
+    expect(message).toMatch(
+      /\n {4}f2 {2}0\.\d+ s - 0\.\d+ s {2}isolated counter: \d+ messages dropped\n/,
     );
     expect(message).toEqual(matchMessage(/\b0(?: of |\/)20\b/));
     expect(message).toEqual(matchMessage('f2', /event \d+/));

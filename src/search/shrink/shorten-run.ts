@@ -124,19 +124,6 @@ const dropChance: Change = (document, stream) =>
     ? omit(document, 'ties')
     : { ...document, disk: { ...omit(document.disk, 'torn'), unsynced: 'none' } };
 
-/** Many short faults often add up to a single long one. */
-const mergeFaults: Change = (document, stream, endUs) => {
-  const { faults = [] } = document;
-  const index = stream.below(faults.length + 1);
-  const first = faults[index];
-  if (first?.for === undefined) return document;
-  const longer = { ...first, for: writeDuration(stream.between(1, Math.max(1, endUs))) };
-  return withFaults(
-    document,
-    faults.toSpliced(index, 1 + stream.below(faults.length - index), longer),
-  );
-};
-
 const CHANGES: readonly Change[] = [
   cutTime,
   cutTime,
@@ -146,6 +133,5 @@ const CHANGES: readonly Change[] = [
   swapServers,
   triggerEarlier,
   dropChance,
-  mergeFaults,
   startLater,
 ];
