@@ -1,6 +1,6 @@
 import type { PropertyResult, RunResult } from '../../scenario/index.ts';
 import { Kind, type FaultBegun } from '../../sim/index.ts';
-import { fact, factText } from '../../util/index.ts';
+import { fact, factText, getOrCreate } from '../../util/index.ts';
 import type { RunProbe } from '../html/run-probe.ts';
 import { hadEffect } from '../text/fault-lines.ts';
 import { Causes } from '../trace/causes.ts';
@@ -107,7 +107,7 @@ function createSteps(
   names: readonly string[],
 ): PastStep[] {
   const { subject, last } = focus;
-  const shownChanges = new Set<string>();
+  const changedNodes = new Map<string, number>();
   const groups = new Map<string, { step: PastStep; actions: Action[] }>();
   let faultSteps = 0;
   for (const action of ranked.slice(0, 20 * MAX_STEPS)) {
@@ -123,8 +123,8 @@ function createSteps(
     if (groups.get(key)?.actions.push(action) !== undefined || groups.size === MAX_STEPS) continue;
     // Replicas make the same change one after the other.
     const isOnlyChange = changes.length > 0 && action.marks.length === 0 && !isFault(action);
-    if (isOnlyChange && !isDecisive && shownChanges.has(JSON.stringify(changes))) continue;
-    shownChanges.add(JSON.stringify(changes));
+    const changedNode = getOrCreate(changedNodes, JSON.stringify(changes), () => trigger.node);
+    if (isOnlyChange && !isDecisive && changedNode !== trigger.node) continue;
     if (isFault(action) && (faultSteps += 1) > MAX_FAULT_STEPS) continue;
     const nodes = action.nodes.map((node) => names[node]!);
     const text = fault ?? fact`${nodes[0]!} ${words}`;

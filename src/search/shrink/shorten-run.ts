@@ -27,13 +27,15 @@ export const shortenRun: Pass = (document, trials) => {
   if (first === null) return document;
   let best: Trial = first;
   const stream = new RandomStream(trials.seed, `shrink/${trials.runs}`);
+  // Another server may have another job, whose loss no code could survive.
+  const changes = trials.bug.hasCorrectCode ? [...CHANGES, swapServers] : CHANGES;
   const tried = new Set([JSON.stringify(document)]);
   for (let misses = 0; misses < Math.min(MAX_MISSES, best.result.events >> 1); misses += 1) {
     if (trials.exhausted) break;
     const endUs = Math.min(best.result.virtualUs, best.result.scenario.durationUs);
     let candidate = best.document;
     for (let count = stream.between(1, 3); count > 0; count -= 1)
-      candidate = stream.pick(CHANGES)(candidate, stream, endUs);
+      candidate = stream.pick(changes)(candidate, stream, endUs);
     const key = JSON.stringify(candidate);
     const trial = tried.has(key) ? null : trials.run(candidate);
     tried.add(key);
@@ -130,7 +132,6 @@ const CHANGES: readonly Change[] = [
   cutTime,
   dropItem,
   dropItem,
-  swapServers,
   triggerEarlier,
   dropChance,
   startLater,
