@@ -1,6 +1,3 @@
-import { compileFunction } from 'node:vm';
-
-type Comparison = (object: object, keys: PropertyKey[], values: unknown[], is: unknown) => boolean;
 type Properties = ReadonlyMap<PropertyKey, PropertyDescriptor>;
 
 /** One change to a shared object. An undefined `property` means that the key was deleted. */
@@ -13,7 +10,6 @@ export interface Patch {
 // This code runs while a process's patches are in place, so it captures the original functions.
 const { defineProperty, deleteProperty, getOwnPropertyDescriptor, ownKeys } = Reflect;
 const { is, keys } = Object;
-const { stringify } = JSON;
 
 /**
  * Tracks changes to a shared object, relative to the baseline properties that a fresh process sees.
@@ -26,8 +22,6 @@ export class WatchedObject {
   #writableKeys: PropertyKey[] = [];
   #writableValues: unknown[] = [];
   #enumerableCount = 0;
-  #comparisonCode = '';
-  #hasOtherValues: Comparison = () => false;
 
   constructor(object: object) {
     this.#object = object as Record<PropertyKey, unknown>;
@@ -46,26 +40,6 @@ export class WatchedObject {
     this.#writableKeys = writable.map(([key]) => key);
     this.#writableValues = writable.map(([, property]) => property.value as unknown);
     this.#enumerableCount = keys(this.#object).length;
-    this.#compileComparison();
-  }
-
-  /** V8 reads a property that the code names three times as fast as one in a loop over keys. */
-  #compileComparison(): void {
-    const tests = this.#writableKeys.map((key, at) => {
-      const value = `object[${typeof key === 'string' ? stringify(key) : `keys[${at}]`}]`;
-      return typeof this.#writableValues[at] === 'number'
-        ? ` || !is(${value}, values[${at}])`
-        : ` || ${value} !== values[${at}]`;
-    });
-    const code = tests.join('');
-    if (code === this.#comparisonCode) return;
-    this.#comparisonCode = code;
-    this.#hasOtherValues = compileFunction(`return false${code}`, [
-      'object',
-      'keys',
-      'values',
-      'is',
-    ]) as Comparison;
   }
 
   /** Restores the baseline and appends what differed from it to `patches`. */
@@ -94,7 +68,9 @@ export class WatchedObject {
   #hasChanged(isThorough: boolean): boolean {
     const object = this.#object;
     if (this.isSuspect || keys(object).length !== this.#enumerableCount) return true;
-    if (this.#hasOtherValues(object, this.#writableKeys, this.#writableValues, is)) return true;
+    const names = this.#writableKeys;
+    for (let at = 0; at < names.length; at += 1)
+      if (!is(object[names[at]!], this.#writableValues[at])) return true;
     return isThorough && ownKeys(object).length !== this.#baseline.size;
   }
 
