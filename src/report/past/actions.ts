@@ -12,7 +12,7 @@ import type { RecordedMark } from './causal-past.ts';
 import type { LightCone } from './light-cone.ts';
 import { visitStateChanges, type StateChange } from './state-changes.ts';
 
-/** What one node did in one event, or a fault, or a lost message. */
+/** The work of one node in one event, or a fault, or a lost message. */
 export interface Action {
   /** The index of `trigger`. */
   readonly row: number;

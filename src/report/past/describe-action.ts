@@ -43,7 +43,7 @@ export function describeAction(action: Action, result: RunResult, isDecisive: bo
   const { marks, effects, changes, irregular, trigger } = action;
   const nameOf = (node: number): string => result.world.simulation.nameOf(node);
   const { markTexts = {} } = result.scenario.subject;
-  // Of several marks with one name, the last has the state in which the action ended.
+  // The last mark of each name has the state in which the action ended.
   const latest = marks.filter((mark) => mark === marks.findLast(({ name }) => name === mark.name));
   const told = [
     ...latest.map(({ name, detail }) => formatMarkWords(name, detail, {}, markTexts)),

@@ -29,7 +29,7 @@ export function findCausalPast(
   const tip = findTip(result, property, names);
   if (tip === null) return null;
   const causes = new Causes({ result });
-  // A history is wrong as a whole: what any client was told is part of the violation.
+  // A history is wrong as a whole: the results of every client are part of the violation.
   const clients =
     property.operations.length > 0 ? [...names.keys()].slice(scenario.servers.length) : [];
   const cone = new LightCone(trace, causes, names, { ...tip, nodes: [...tip.nodes, ...clients] });

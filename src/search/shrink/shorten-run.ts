@@ -48,7 +48,7 @@ export const shortenRun: Pass = (document, trials) => {
   return best.document;
 };
 
-/** Each source of chance counts like a quarter of the run. */
+/** Each random setting counts like a quarter of the run. */
 function measure({ result, document }: Trial): number {
   const { faults = [], script = [] } = document;
   const size = result.events + EVENTS_PER_ITEM * (faults.length + script.length);

@@ -102,7 +102,7 @@ export interface ScriptedDelivery {
   readonly effect: EffectCounter;
 }
 
-/** What the network decided for one message when it was sent. */
+/** The outcome of one message, as decided when it was sent. */
 export interface SentMessage {
   readonly from: NodeId;
   readonly to: NodeId;

@@ -36,7 +36,7 @@ describe('a shrunk failure of a standard suite', () => {
     ['tcc', 'cancels-deadlock', /decides to cancel[^]*receives Cancel/],
     ['redlock', 'plain-delete', /receives Del\(command=\[DEL/],
     ['zookeeper', 'expired-holder-goes-on', /acquired lock[^]*Fault: isolate c\d[^]*session/],
-  ])('%s with %s has no chance, passes after the fix, and shows the cause', (name, bug, cause) => {
+  ])('%s with %s is not random, passes after the fix, and shows the cause', (name, bug, cause) => {
     const shrunk = shrinkFirstFailure(name, bug);
     const { document, seed, subject, result } = shrunk;
     expect(shrunk.chance).toEqual([]);
