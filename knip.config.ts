@@ -25,6 +25,7 @@ export default {
     'test/**/{clients,programs,services,life,visits}/*.{js,mjs}',
     'test/{packages,renaming}/*.sim.js',
     'test/compat/*/files/*.mjs',
+    'test/renaming/envelope.mjs',
     'test/discovery/projects/*/*.mjs',
     'test/packages/{correct,races}/**/*.js',
     'test/experiments/{correct/*.js,*.sim.js,{behaviour,differences}/*.{js,mjs}}',
@@ -32,7 +33,7 @@ export default {
     'test/project/compose/project/*/*.mjs',
     'test/services/runtime/{http2,net}/run-case.ts',
     // `npm run docs` runs these by path.
-    'tools/docs/{config,consensus,gallery,locks,readme,reference,replication,shrinking}.mjs',
+    'tools/docs/{config,consensus,gallery,locks,readme,reference,replication,scenario-index}.mjs',
     // Scripts that have no npm script.
     'tools/compat/record.mjs',
     'tools/docs/store-scenarios.mjs',

@@ -15,7 +15,6 @@ export {
   COMMIT_FIELD,
   LOG_FIELD,
   LOG_FIRST_FIELD,
-  MAX_VALUE_FIELDS,
   VALUE_FIELD_PREFIX,
   type LaneList,
   type LaneReader,

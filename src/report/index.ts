@@ -94,7 +94,6 @@ export {
 } from './show/show-lines.ts';
 export { formatCausalChain, formatViolationHeading } from './show/why-lines.ts';
 export { findStory, replayStory, toFailedRun } from './story/replay-story.ts';
-export type { FailureStory } from './story/story.ts';
 export { describeFault } from './text/describe-fault.ts';
 export { describeRow } from './text/describe-row.ts';
 export {

@@ -327,4 +327,4 @@ export type {
   TransferRequest,
 } from './adapters/transactions/types.ts';
 export { listUserFrames } from './checks/check-result.ts';
-export { formatMark, formatMarkWords } from './monitors/key-events.ts';
+export { formatMarkWords } from './monitors/key-events.ts';

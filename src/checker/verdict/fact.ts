@@ -1,14 +1,6 @@
 import { fact, factText, phrase, type Fact } from '../../util/index.ts';
 
-export {
-  fact,
-  factText,
-  phrase,
-  toFact,
-  type Fact,
-  type FactOrText,
-  type Parameter,
-} from '../../util/index.ts';
+export { fact, factText, phrase, toFact, type Fact, type FactOrText } from '../../util/index.ts';
 
 /**
  * Describes a violation. Violations with the same `kind`, such as `stale read`, count as the same

@@ -44,7 +44,9 @@ export async function shrinkSchedule({
     sizes:
       `Faults ${before.faults} -> ${after.faults}, operations ${before.operations} -> ${after.operations}, ` +
       `clients ${before.clients} -> ${after.clients}, servers ${before.servers} -> ${after.servers}, events ${before.events} -> ${after.events}.` +
- describeSettings(shrunk).map((text) => ` ${text}`).join(''),
+      describeSettings(shrunk)
+        .map((text) => ` ${text}`)
+        .join(''),
     minimal,
     faults: faults.map((fault) => {
       const entry = necessity.find(({ id }) => id === fault.id);

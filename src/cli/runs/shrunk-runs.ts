@@ -17,7 +17,12 @@ interface ShrunkLink {
 }
 
 export function rememberShrunkRun({ subject, originalHash, hash }: ShrunkRun, file: string): void {
-  if (originalHash === undefined || originalHash === hash || getRunSubject(subject).kind === 'services') return;
+  if (
+    originalHash === undefined ||
+    originalHash === hash ||
+    getRunSubject(subject).kind === 'services'
+  )
+    return;
   try {
     mkdirSync(LINKS_FOLDER, { recursive: true });
     writeFileSync(join(LINKS_FOLDER, `${originalHash}.json`), JSON.stringify({ file, hash }));
@@ -31,7 +36,9 @@ export function findShrunkRun(
   originalHash: string,
 ): { readonly file: string; readonly opened: OpenedRun; readonly result: RunResult } | null {
   try {
-    const { file, hash } = JSON.parse(readTextFile(join(LINKS_FOLDER, `${originalHash}.json`))) as ShrunkLink;
+    const { file, hash } = JSON.parse(
+      readTextFile(join(LINKS_FOLDER, `${originalHash}.json`)),
+    ) as ShrunkLink;
     const opened = openRun(file, undefined);
     const result = runScenario(opened.scenario, { seed: opened.seed });
     return result.hash === hash ? { file, opened, result } : null;
@@ -41,11 +48,21 @@ export function findShrunkRun(
 }
 
 /** Returns the shrunk form of a run if there is one, and says so. */
-export function preferShrunkRun(opened: OpenedRun, options: { readonly original?: boolean }): OpenedRun {
+export function preferShrunkRun(
+  opened: OpenedRun,
+  options: { readonly original?: boolean },
+): OpenedRun {
   const { scenario, seed, schedule } = opened;
-  if (options.original === true || scenario.subject.kind === 'services' || !existsSync(LINKS_FOLDER)) return opened;
+  if (
+    options.original === true ||
+    scenario.subject.kind === 'services' ||
+    !existsSync(LINKS_FOLDER)
+  )
+    return opened;
   const shrunk = findShrunkRun(opened.hash ?? runScenario(scenario, { seed, schedule }).hash);
   if (shrunk === null) return opened;
-  printStderr(`note: showing the shrunk run, ${shrunk.file}. --original shows the run as it was found.`);
+  printStderr(
+    `note: showing the shrunk run, ${shrunk.file}. --original shows the run as it was found.`,
+  );
   return shrunk.opened;
 }

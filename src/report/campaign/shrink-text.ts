@@ -44,7 +44,9 @@ export function formatShrinkResult(
   return [
     paint(style, 'red', head) +
       paint(style, 'dim', `   seed ${seed}   trace ${shrunk.hash.slice(0, 8)}`),
-    ...(story === null ? ['', ...formatFailureText(failure)] : formatExplanation(shrunk, story, style)),
+    ...(story === null
+      ? ['', ...formatFailureText(failure)]
+      : formatExplanation(shrunk, story, style)),
     '',
     ...formatCause(shrunk, style),
     ...formatEffort(shrunk, '--'),
@@ -75,7 +77,10 @@ export function formatShrunkFailure(
 
 /** Formats the violation of the shrunk run, whose nodes and values may differ from the original's. */
 export function formatExplanation(
-  { failure, because = [] }: { readonly failure: { readonly sentence: string }; readonly because?: readonly string[] },
+  {
+    failure,
+    because = [],
+  }: { readonly failure: { readonly sentence: string }; readonly because?: readonly string[] },
   explanation: Explanation,
   style: Style,
   prefix = '',
@@ -83,7 +88,11 @@ export function formatExplanation(
   const { story, past } = splitExplanation(explanation);
   if (past === undefined) return formatStory(story!, style);
   const sentence = prefix + failure.sentence;
-  return ['', ...formatFailureText({ sentence, states: because.slice(0, MAX_REASONS) }), ...formatPast(past, style)];
+  return [
+    '',
+    ...formatFailureText({ sentence, states: because.slice(0, MAX_REASONS) }),
+    ...formatPast(past, style),
+  ];
 }
 
 function formatCause(shrunk: ShrunkRun, style: Style, isVerbose = true): string[] {
@@ -110,9 +119,9 @@ function formatEffort(shrunk: ShrunkRun, flagPrefix: '--' | '--shrink-'): string
       ? ''
       : shrunk.minimal
         ? `, stopped before every fault was analysed (raise the limit with ${flagPrefix}time)`
-      : shrunk.reachedMaxRuns === undefined
-        ? `, stopped at the time limit (raise it with ${flagPrefix}time)`
-        : `, stopped at the limit of ${shrunk.reachedMaxRuns} runs (raise it with ${flagPrefix}runs)`;
+        : shrunk.reachedMaxRuns === undefined
+          ? `, stopped at the time limit (raise it with ${flagPrefix}time)`
+          : `, stopped at the limit of ${shrunk.reachedMaxRuns} runs (raise it with ${flagPrefix}runs)`;
   return [
     '',
     `  ${formatCount(shrunk.runs, 'run')} in ${(shrunk.elapsedMs / 1_000).toFixed(1)} s${unfinished}`,
@@ -169,10 +178,16 @@ function formatFindings(
 }
 
 /** Says which settings changed, what is still random, and whether correct code passes. */
-export function describeSettings({ changedSettings = [], chance = [], passesWithCorrectCode }: ShrinkFindings): string[] {
+export function describeSettings({
+  changedSettings = [],
+  chance = [],
+  passesWithCorrectCode,
+}: ShrinkFindings): string[] {
   const format = (value: unknown): string =>
     value === undefined ? 'default' : JSON.stringify(value).replaceAll('"', '');
-  const changes = changedSettings.map(({ path, values }) => `${path.join('.')} ${values.map(format).join(' -> ')}`);
+  const changes = changedSettings.map(
+    ({ path, values }) => `${path.join('.')} ${values.map(format).join(' -> ')}`,
+  );
   return [
     ...(changes.length === 0 ? [] : [visible(`Changed settings: ${changes.join('; ')}.`)]),
     ...(chance.length === 0 ? [] : [`Still drawn from the seed: ${chance.join(', ')}.`]),

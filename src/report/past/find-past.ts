@@ -1,6 +1,6 @@
 import type { PropertyResult, RunResult } from '../../scenario/index.ts';
 import { Kind, type FaultBegun } from '../../sim/index.ts';
-import { fact, factText, getOrCreate } from '../../util/index.ts';
+import { compareText, fact, factText, getOrCreate } from '../../util/index.ts';
 import type { RunProbe } from '../html/run-probe.ts';
 import { hadEffect } from '../text/fault-lines.ts';
 import { Causes } from '../trace/causes.ts';
@@ -139,7 +139,9 @@ function createSteps(
   }
   return [...groups.values()]
     .map(({ step, actions }) => {
-      const others = [...new Set(actions.map(({ nodes }) => names[nodes[0]!]!))].slice(1).sort();
+      const others = [...new Set(actions.map(({ nodes }) => names[nodes[0]!]!))]
+        .slice(1)
+        .sort(compareText);
       if (others.length === 0) return step;
       return {
         ...step,

@@ -9,7 +9,10 @@ const MAX_VALUE_LENGTH = 60;
 const MAX_CHANGES = 3;
 
 /** Formats the message of a row with the fields that fit: `Vote(gid=n1.1.2 vote=yes)`. */
-export function formatMessage({ kind, node, peer, payload }: TraceRow, detail: keyof typeof FIELD_LENGTHS): string {
+export function formatMessage(
+  { kind, node, peer, payload }: TraceRow,
+  detail: keyof typeof FIELD_LENGTHS,
+): string {
   const segment = summarizeSegment(payload);
   if (segment !== null) return segment;
   const { type, ...outer } = payload as Message & Record<string, unknown>;
