@@ -146,8 +146,7 @@ function measureSlack(
   trials: Trials,
 ): Slack | null {
   const text = fault[key];
-  // The times of a `message` fault only select its message.
-  if (text === undefined || fault.kind === 'message') return null;
+  if (text === undefined) return null;
   const nowUs = parseDurationUs(text);
   const endUs = parseDurationUs(document.duration);
   const fails = (us: number): boolean =>

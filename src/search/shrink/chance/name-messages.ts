@@ -113,6 +113,7 @@ function listOutcomes({ scenario, world }: RunResult): Outcome[] {
     if (isCut || from === to || sentUs - simulation.originUs >= scenario.durationUs) return [];
     const fault: Outcome['fault'] = {
       at: writeDuration(Math.max(0, last.atUs)),
+      for: writeDuration(scenario.durationUs),
       kind: 'message',
       type,
       from: simulation.nameOf(from),
