@@ -137,7 +137,7 @@ describe.each(RELEASES)('files stored by %s', (release) => {
  * that a shrunk scenario happens to need, and a source line, which is null if no node code ran.
  */
 function withoutData(fields: Readonly<Record<string, string>>): Record<string, string> {
-  const isData = /\.\d+$|document\.(?:disk|network|topology\.|faults\[\]\.)|twin\.source$/;
+  const isData = /\.\d+$|document\.(?:disk|network|script|topology\.|faults\[\]\.)|twin\.source$/;
   return Object.fromEntries(Object.entries(fields).filter(([path]) => !isData.test(path)));
 }
 

@@ -405,8 +405,7 @@ export class RedlockMonitor implements RedisObserver {
     this.hasExpiredLock ||=
       attempt.died === null && this.#grants.some((grant) => grant.value === value);
     const since = this.#goneUs(value);
-    // A key stops blocking at its deadline, although the server deletes it later.
-    if (since !== null) this.#orphans.expired(since + overdueMs * 1_000);
+    if (since !== null) this.#orphans.expired(since);
     this.expiryWindow.expired(node, key, overdueMs);
     if (!this.#wasReleaseSent(attempt, node)) this.#checkForgotten(attempt, node, key);
   }
