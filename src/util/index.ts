@@ -105,6 +105,7 @@ export {
   phrase,
   toFact,
   toTexts,
+  inline,
   joinFacts,
   listFactValues,
   type Fact,

@@ -1,3 +1,4 @@
+import { inline } from '../../util/index.ts';
 import { canonicalJson, formatKey, type Operation } from '../../history/index.ts';
 import { anomaly, fact, phrase, type Anomaly, type Fact } from '../verdict/fact.ts';
 import type { Misplaced } from './misplaced.ts';
@@ -213,7 +214,7 @@ function describeDirtyRead(op: Operation, value: unknown, failed: Operation): An
  * only if real-time order shows it.
  */
 function describeConsecutiveReads(a: Operation, b: Operation, facts: CoreContext): Anomaly {
-  const seen = fact`${describeOperation(b)} after ${formatClient(a) === formatClient(b) ? fact`having` : fact`${formatClient(a)} had`} read`;
+  const seen = fact`${describeOperation(b)} after ${formatClient(a) === formatClient(b) ? fact`having` : inline(fact`${formatClient(a)} had`)} read`;
   const [newer, older] = [facts.findWriters(a), facts.findWriters(b)];
   const follows = older.every((early) => newer.every((late) => before(early, late)));
   if (newer.length > 0 && follows && (older.length > 0 || facts.hasSource(b)))
@@ -286,7 +287,7 @@ function findExcessDeliveries(
   if (puts >= takes.length || !takes.every((op) => same(op.output, first.output))) return undefined;
   return anomaly(
     'duplicate delivery',
-    fact`${text(first.output)} was removed ${takes.length} times, but added only ${puts === 1 ? fact`once` : fact`${puts} times`}.`,
+    fact`${text(first.output)} was removed ${takes.length} times, but added only ${puts === 1 ? fact`once` : inline(fact`${puts} times`)}.`,
   );
 }
 
@@ -529,7 +530,7 @@ function classifyCollectionRead(
     return read.output < sum && changes.every((op) => getDelta(op) > 0)
       ? anomaly(
           'lost increment',
-          fact`${formatClient(read)} read ${read.output}, but ${changes.length === 1 ? fact`an increment of ${sum}` : fact`${changes.length} increments that add up to ${sum}`} had already been acknowledged.`,
+          fact`${formatClient(read)} read ${read.output}, but ${changes.length === 1 ? inline(fact`an increment of ${sum}`) : inline(fact`${changes.length} increments that add up to ${sum}`)} had already been acknowledged.`,
         )
       : undefined;
   }

@@ -1,3 +1,4 @@
+import { inline } from '../../util/index.ts';
 import type { Operation } from '../../history/index.ts';
 import { anomaly, because, fact, phrase, type Anomaly, type Fact } from '../verdict/fact.ts';
 import type { Call } from '../models/model.ts';
@@ -53,7 +54,7 @@ function formatStates(specification: Specification, { states }: PossibleStates):
   return states
     .slice(0, MAX_STATES)
     .map((state) => phrase(specification.formatState(state)))
-    .reduce((a, b) => fact`${a} or ${b}`);
+    .reduce((a, b) => inline(fact`${a} or ${b}`));
 }
 
 function toCall({ f, process, key, input, output, status }: Operation): Call {

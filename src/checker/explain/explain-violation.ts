@@ -3,6 +3,7 @@
 // whether or not the other operations took effect. core-anomaly.ts classifies the core (stale read,
 // lost update, ...), reasons.ts lists the facts that prove it, and this file assembles the text.
 
+import { inline } from '../../util/index.ts';
 import { canonicalJson, formatKey, type History, type Operation } from '../../history/index.ts';
 import {
   anomaly,
@@ -163,10 +164,10 @@ const formatCounts = ({ counts, between }: PossibleCounts): FactOrText =>
   between === undefined
     ? counts.length < 2
       ? counts.join()
-      : fact`${counts.slice(0, -1).map(String)} or ${String(counts.at(-1))}`
+      : inline(fact`${counts.slice(0, -1).map(String)} or ${String(counts.at(-1))}`)
     : between[0] === between[1]
       ? String(between[0])
-      : fact`between ${between[0]} and ${between[1]}`;
+      : inline(fact`between ${between[0]} and ${between[1]}`);
 
 function describeWrongCount(read: Operation, possible: PossibleCounts): Anomaly {
   const where = read.key === undefined ? '' : ` ${formatKey(read.key)}`;

@@ -1,6 +1,6 @@
 import { fact, type FactOrText } from '../verdict/fact.ts';
 import { canonicalJson, formatRequest, type Dialect } from '../../history/index.ts';
-import { visible } from '../../util/index.ts';
+import { inline, visible } from '../../util/index.ts';
 import { CheckError } from '../check-error.ts';
 import { MODELS } from './catalogue.ts';
 import { appendStore } from './kv-store.ts';
@@ -210,7 +210,7 @@ export class Specification implements Model {
   /** Describes a client's call and its result, using `describeCall` if the specification has it. */
   formatClientCall(client: string, call: Call): FactOrText {
     const action = this.#model.createCallFact?.(call);
-    if (action !== undefined) return fact`${client} ${action}`;
+    if (action !== undefined) return inline(fact`${client} ${action}`);
     const description = this.#invoke(
       'describeCall',
       () => this.#model.describeCall?.(this.#watch(call)),

@@ -14,8 +14,8 @@ export interface Fact {
   readonly kind?: string;
   readonly template: string;
   readonly parameters: readonly Parameter[];
-  /** The indexes of the parameters that are fixed words, which a translation may replace. */
-  readonly words?: readonly number[];
+  /** By index, the message behind each string parameter that a translation may replace. */
+  readonly words?: Readonly<Record<number, Fact>>;
 }
 
 /** A structured message or a plain string. */
@@ -36,9 +36,18 @@ export function fact(pieces: TemplateStringsArray, ...parameters: readonly Param
   // Programs read a word, such as the name of an operation, as a string.
   return {
     template,
-    parameters: parameters.map((value) => (isWord(value) ? value.template : value)),
-    words: [...parameters.keys()].filter((index) => isWord(parameters[index]!)),
+    parameters: parameters.map((value) => (isWord(value) ? factText(value) : value)),
+    words: Object.fromEntries(
+      parameters.flatMap((value, index) => (isWord(value) ? [[index, value]] : [])),
+    ),
   };
+}
+
+const INLINE = 'inline';
+
+/** Makes a message a string when it is a parameter of another. It stays translatable. */
+export function inline(message: FactOrText): Fact {
+  return { ...toFact(message), kind: INLINE };
 }
 
 function isWord(value: Parameter): value is Fact {
@@ -46,7 +55,7 @@ function isWord(value: Parameter): value is Fact {
     typeof value === 'object' &&
     value !== null &&
     'template' in value &&
-    value.parameters.length === 0
+    (value.parameters.length === 0 || value.kind === INLINE)
   );
 }
 
@@ -94,6 +103,6 @@ export function joinFacts([first = '', ...others]: readonly FactOrText[]): FactO
 export function listFactValues(parameter: Parameter): string[] {
   if (typeof parameter !== 'object' || parameter === null) return [String(parameter)];
   if (!('template' in parameter)) return parameter.flatMap(listFactValues);
-  const { parameters, words = [] } = parameter;
-  return parameters.filter((_, index) => !words.includes(index)).flatMap(listFactValues);
+  const { parameters, words = {} } = parameter;
+  return parameters.flatMap((value, index) => listFactValues(words[index] ?? value));
 }

@@ -1,3 +1,4 @@
+import { inline } from '../../../util/index.ts';
 import { formatKey, type History } from '../../../history/index.ts';
 import { anomaly, because, fact, type Anomaly, type Fact } from '../../verdict/fact.ts';
 import { NO_VALUE, type Memory } from '../causal/memory.ts';
@@ -136,7 +137,7 @@ export class MemoryExplainer {
   /** Classifies a stale read by the path that puts the missed `write` in its causal past. */
   #stale(path: readonly Edge[], read: number, write: number): Anomaly {
     const by = path.map((edge) => edge.reason.by).join();
-    const missed = fact`${this.#id(write)}'s ${this.#written(write)}`;
+    const missed = inline(fact`${this.#id(write)}'s ${this.#written(write)}`);
     if (by === 'program')
       return anomaly(
         'stale own write',
@@ -193,7 +194,7 @@ export class MemoryExplainer {
       );
     return anomaly(
       'circular causality',
-      fact`${reads.map((edge) => this.#read(edge.to)).reduce((a, b) => fact`${a}, and ${b}`)}, so each read causally precedes the write that it returned.`,
+      fact`${reads.map((edge) => this.#read(edge.to)).reduce((a, b) => inline(fact`${a}, and ${b}`))}, so each read causally precedes the write that it returned.`,
     );
   }
 
@@ -259,7 +260,7 @@ export class MemoryExplainer {
   }
 
   #read(step: number): Fact {
-    return fact`${this.#client(step)} read ${this.#seen(step)} (${this.#id(step)})`;
+    return inline(fact`${this.#client(step)} read ${this.#seen(step)} (${this.#id(step)})`);
   }
 
   #written(step: number): string {

@@ -1,4 +1,4 @@
-import { joinFacts } from '../../../util/index.ts';
+import { inline, joinFacts } from '../../../util/index.ts';
 import { formatKey, type History } from '../../../history/index.ts';
 import { restrict, type Memory } from '../causal/memory.ts';
 import { toMemory, type MemoryConversion } from '../causal/memory-of-history.ts';
@@ -251,7 +251,7 @@ export class MemoryVerdicts {
           { operations: outcome.operations, minimal: true },
           anomaly(
             'not converged',
-            fact`writes to ${where} had stopped, but ${joinFacts(ids.slice(-2))} do not agree on the final value.`,
+            fact`writes to ${where} had stopped, but ${inline(joinFacts(ids.slice(-2)))} do not agree on the final value.`,
           ),
           [{ kind: outcome.why, ...reasons[outcome.why] }],
         );

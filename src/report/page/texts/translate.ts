@@ -34,11 +34,9 @@ export function translate(text: FactOrText): string {
   return chinese === null ? factText(text) : translateFact(splitAnomaly(text));
 }
 
-function translateFact({ template, parameters, words = [] }: Fact): string {
+function translateFact({ template, parameters, words = {} }: Fact): string {
   if (parameters.length === 0) return translate(template);
-  const values = parameters.map((value, index) =>
-    words.includes(index) ? translate(value as string) : translateParameter(value),
-  );
+  const values = parameters.map((value, index) => translateParameter(words[index] ?? value));
   return translate(template)
     .split(/\{(\d+)\}/)
     .map((part, index) => (index % 2 === 0 ? part : (values[Number(part)] ?? '')))
