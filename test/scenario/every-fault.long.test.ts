@@ -29,6 +29,7 @@ const SAMPLES: Readonly<Record<keyof KeyValues, unknown>> = {
   change: '-5ms',
   'earlier time': '1500ms',
   times: ['2100ms', '2200ms'],
+  flag: true,
   chance: '60%',
   ppm: 1_000,
   latency: ['1ms', '3ms'],

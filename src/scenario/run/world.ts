@@ -453,7 +453,7 @@ export class World {
     const nameOf = (node: NodeId): string => simulation.nameOf(node);
     const { markTexts = {} } = this.scenario.subject;
     simulation.observer = {
-      describeMark: (node, name, detail) =>
+      createMarkFact: (node, name, detail) =>
         Object.hasOwn(markTexts, name)
           ? formatMark(nameOf(node), name, detail, {}, markTexts)
           : undefined,

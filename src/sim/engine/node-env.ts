@@ -132,7 +132,8 @@ export class IncarnationEnv implements NodeEnv {
     const text =
       simulation.trace.level === 'off'
         ? undefined
-        : simulation.observer?.describeMark?.(host.id, name, detail);
+        : (simulation.observer?.describeMark?.(host.id, name, detail) ??
+          simulation.observer?.createMarkFact?.(host.id, name, detail));
     simulation.record(
       MARK,
       host.id,

@@ -123,6 +123,12 @@ export interface SimulationObserver {
     node: NodeId,
     name: string,
     detail: Readonly<Record<string, unknown>>,
+  ): string | undefined;
+  /** The same as data, for marks that `describeMark` leaves undescribed. @internal */
+  createMarkFact?(
+    node: NodeId,
+    name: string,
+    detail: Readonly<Record<string, unknown>>,
   ): FactOrText | undefined;
   /** Called when a message is sent, even if it is later dropped. */
   onSend?(from: NodeId, to: NodeId, message: Message): void;
