@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import ts from 'typescript';
 
 import { getTitle } from '../../../../src/checker/verdict/fact.ts';
-import { PROTOCOLS } from '../../../../src/scenario/model/registry.ts';
+import { isBuiltIn, PROTOCOLS } from '../../../../src/scenario/model/registry.ts';
 import { formatMarkWords } from '../../../../src/scenario/monitors/key-events.ts';
 import { displayName, type Fact } from '../../../../src/util/index.ts';
 
@@ -40,9 +40,9 @@ const COMPOSED_LABELS = [
   ...['Confirm', 'Cancel'].map((type) => `no response to ${type}`),
   ...['no redelivery is left', 'rejected by the consumer'].map((why) => `dead letter, ${why}`),
   ...[1, 2, 3, 4].map((step) => `step ${step} failed`),
-  ...Object.values(PROTOCOLS).flatMap(({ marks }) =>
-    marks.map((mark) => mark.replaceAll('-', ' ')),
-  ),
+  ...Object.values(PROTOCOLS)
+    .filter(isBuiltIn)
+    .flatMap(({ marks }) => marks.map((mark) => mark.replaceAll('-', ' '))),
 ];
 
 export interface SourceTexts {
@@ -112,7 +112,9 @@ function readText(node: ts.Node): string | undefined {
 }
 
 function* listProtocolTexts(): Generator<readonly [text: string, origin: string]> {
-  for (const [protocol, { markTexts = {}, invariants, operations }] of Object.entries(PROTOCOLS)) {
+  // Other test files in this process register their own simulations.
+  const builtIn = Object.entries(PROTOCOLS).filter(([, definition]) => isBuiltIn(definition));
+  for (const [protocol, { markTexts = {}, invariants, operations }] of builtIn) {
     for (const [mark, [general]] of Object.entries(markTexts)) {
       yield [general, `marks of ${protocol}`];
       // A template has one form with its optional fields, and one without.
