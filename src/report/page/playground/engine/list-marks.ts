@@ -24,6 +24,6 @@ export function listMarks(
     .sort((a, b) => a.row - b.row)
     .map((mark) => ({
       ...mark,
-      text: simulation.observer?.describeMark?.(mark.node, mark.name, mark.detail),
+      text: simulation.observer?.createMarkFact?.(mark.node, mark.name, mark.detail),
     }));
 }
