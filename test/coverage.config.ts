@@ -1,7 +1,7 @@
 import { configDefaults, mergeConfig } from 'vitest/config';
 
-import quick from '../vitest.config.ts';
-import { ISOLATED } from './long.config.ts';
+import { ISOLATED, MOCKING } from './long.config.ts';
+import shared from './support/shared-config.ts';
 
 /** These mostly run the built package or a copy of the source, which coverage does not see. */
 const UNSEEN = [
@@ -12,9 +12,8 @@ const UNSEEN = [
 ];
 
 /** `npm run coverage`: the quick tests, and the long tests that import the source. */
-export default mergeConfig(quick, {
+export default mergeConfig(shared, {
   test: {
-    testTimeout: 600_000,
     coverage: {
       provider: 'v8',
       include: ['src/**/*.ts'],
@@ -29,9 +28,18 @@ export default mergeConfig(quick, {
       {
         extends: true,
         test: {
+          name: 'quick',
+          include: ['test/**/*.test.ts'],
+          exclude: [...configDefaults.exclude, '**/*.long.test.ts'],
+        },
+      },
+      { extends: true, test: { name: 'mocking', include: MOCKING, isolate: true } },
+      {
+        extends: true,
+        test: {
           name: 'long',
           include: ['test/**/*.long.test.ts'],
-          exclude: [...configDefaults.exclude, ...ISOLATED, ...UNSEEN],
+          exclude: [...configDefaults.exclude, ...ISOLATED, ...MOCKING, ...UNSEEN],
         },
       },
     ],

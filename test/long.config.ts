@@ -13,8 +13,12 @@ export const ISOLATED = [
   'test/checker/workloads/growth.long.test.ts',
 ];
 
-/** At full size, this file is too long for one step of `npm run release:check`. */
-const RENAMING = ['test/renaming/renaming.long.test.ts'];
+/** These files mock or reset modules, so vitest must load `src` for them, and for no other file. */
+export const MOCKING = [
+  'test/cli/exit-codes.long.test.ts',
+  'test/support/sample.long.test.ts',
+  'test/util/secrets/mask-secrets.long.test.ts',
+];
 
 /** `npm run test:long`: searches, sweeps over many seeds, oracles, processes and real servers. */
 export default mergeConfig(shared, {
@@ -29,10 +33,18 @@ export default mergeConfig(shared, {
         test: {
           name: 'all',
           include: ['test/**/*.long.test.ts'],
-          exclude: [...configDefaults.exclude, ...ISOLATED, ...RENAMING],
+          exclude: [...configDefaults.exclude, ...ISOLATED, ...MOCKING],
         },
       },
-      { extends: true, test: { name: 'renaming', include: RENAMING } },
+      {
+        extends: true,
+        test: {
+          name: 'mocking',
+          include: MOCKING,
+          isolate: true,
+          server: { deps: { inline: [/\/src\/.*\.ts$/] } },
+        },
+      },
       { extends: true, test: { name: 'isolated', include: ISOLATED, isolate: true } },
     ],
   },

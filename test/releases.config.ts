@@ -1,7 +1,7 @@
 import { mergeConfig } from 'vitest/config';
 
 import shared from './support/shared-config.ts';
-import { sample } from './support/sample.ts';
+import { IS_SECOND_SAMPLE, sample } from './support/sample.ts';
 
 /** These start many commands. All of them run with the release that runs the long tests. */
 const SLOW = [
@@ -11,7 +11,7 @@ const SLOW = [
   'test/services/runtime/modules/debugging.long.test.ts',
   'test/services/runtime/modules/project-compiler.long.test.ts',
 ];
-const SAMPLE = sample(SLOW);
+const SAMPLE = sample(SLOW, 1);
 
 /**
  * `npm run test:services`: the tests that depend on the Node.js release. `.ci/run` repeats them on
@@ -19,12 +19,14 @@ const SAMPLE = sample(SLOW);
  */
 export default mergeConfig(shared, {
   test: {
-    include: [
-      'test/node-internals/**/*.test.ts',
-      'test/services/runtime/**/*.test.ts',
-      'test/runners/node-release.long.test.ts',
-      'test/packages/packages.long.test.ts',
-    ],
+    include: IS_SECOND_SAMPLE
+      ? [...SAMPLE]
+      : [
+          'test/node-internals/**/*.test.ts',
+          'test/services/runtime/**/*.test.ts',
+          'test/runners/node-release.long.test.ts',
+          'test/packages/packages.long.test.ts',
+        ],
     exclude: [
       '**/node_modules/**',
       // These are slow, and test nothing that differs between releases.

@@ -1,4 +1,4 @@
-// Opens a sample of the lessons in both languages. lessons.long.test.ts checks the steps of all.
+// Opens a sample of the lessons in both languages. lessons.long.test.ts checks the steps of more.
 
 import { afterAll, beforeAll, expect, it } from 'vitest';
 

@@ -47,9 +47,9 @@ export function listUnexpectedVerdicts(
 /** The scenario families with many clients or long runs. */
 const SLOW_FAMILIES = ['load', 'redlock', 'zookeeper'];
 
-/** The quick tests run every fourth scenario of the other families. The long tests run the rest. */
+/** The quick tests run every eighth scenario of the other families. The long tests run the rest. */
 export const isLong = (name: string): boolean =>
-  SLOW_FAMILIES.includes(name.split('/')[0]!) || BUNDLED.indexOf(name) % 4 !== 0;
+  SLOW_FAMILIES.includes(name.split('/')[0]!) || BUNDLED.indexOf(name) % 8 !== 0;
 
 export function expectDeclared(name: string): void {
   const scenario = bundled(name);

@@ -2,6 +2,7 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { afterAll, expect, it } from 'vitest';
 
 import { Workshop } from './cli.ts';
+import { sample } from '../support/sample.ts';
 
 const workshop = new Workshop();
 afterAll(() => {
@@ -26,14 +27,16 @@ it('`core` runs the five suites, also beside a source folder of that name', asyn
       expect(tally.verdicts[`${suite}/${level}`].holds).toBeGreaterThan(0);
 });
 
-it.each([
-  ['raft', 'stale-round-echoed'],
-  ['raft', 'expiry-is-failure'],
-  ['raft', 'term-behind-log'],
-  ['2pc', 'abort-forgotten'],
-  ['2pc', 'work-outlives-restart'],
-  ['tcc', 'confirm-needs-fence-row'],
-])('`fuzz %s` finds %s, and `run` and `replay` repeat that seed', async (suite, bug) => {
+it.each(
+  sample([
+    ['raft', 'stale-round-echoed'],
+    ['raft', 'expiry-is-failure'],
+    ['raft', 'term-behind-log'],
+    ['2pc', 'abort-forgotten'],
+    ['2pc', 'work-outlives-restart'],
+    ['tcc', 'confirm-needs-fence-row'],
+  ]),
+)('`fuzz %s` finds %s, and `run` and `replay` repeat that seed', async (suite, bug) => {
   const target = `${suite} --set bug=${bug}`;
   const { code, buckets } = await runJson(`fuzz ${target} --seeds 1000 --bail ${QUIET}`);
   expect(code).toBe(1);

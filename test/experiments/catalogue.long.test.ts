@@ -34,7 +34,7 @@ const CORRECT = readdirSync(new URL('correct', import.meta.url))
   .map((file) => file.replace('.js', ''))
   .filter((name) => name !== 'catalogue');
 const BUG_NAMES = BUGS.map(([name]) => name);
-const SAMPLE = sample(BUG_NAMES, 3);
+const SAMPLE = sample(BUG_NAMES, 2);
 
 const run = (name, number) =>
   splitbrain('run', `${FILE}:${name}`, '--seed', `1.e${number}`, '--no-files');

@@ -38,7 +38,7 @@ const RACES: [string, string[]][] = [
   ['write-skew-report', ['bob.role: "owner"', 'does not help', 'SERIALIZABLE']],
 ];
 
-test.for(sample(RACES, 3))('%s fails, and says why', async ([name, parts]) => {
+test.for(sample(RACES, 2))('%s fails, and says why', async ([name, parts]) => {
   const report = await explain(`${name}/sim.js:checks`);
   for (const part of parts) expect(report).toContain(part);
 });
@@ -71,7 +71,7 @@ const DESIGNS: Record<string, string> = {
   'socket-votes': 'Two overlapping requests SEND /polls vote',
 };
 
-describe.for(sample(Object.keys(DESIGNS), 2))('%s', (name) => {
+describe.for(sample(Object.keys(DESIGNS), 1))('%s', (name) => {
   test('fails with its bug', async () => {
     expect(await explain(`designs/sim.js:${name}`)).toContain(DESIGNS[name]);
   });

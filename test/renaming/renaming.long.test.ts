@@ -112,16 +112,13 @@ function fuzzCopy(suite: Suite, name: string, words: string): Promise<Verdicts> 
   return fuzz(`${folder}/${suite.file}:${copy}-${name}`, search);
 }
 
-/** `SPLITBRAIN_TEST_PART=3/5` selects every fifth service, starting with the third. */
-const [PART, PARTS] = (process.env['SPLITBRAIN_TEST_PART'] ?? '1/1').split('/').map(Number);
-
 /** At full size, two whole plans of `order-saga` take over seven minutes beside other tests. */
 const TIMEOUT_MS = 1_800_000;
 
 describe.for(Object.entries(SUITES))('%s', ([, suite]) => {
-  const pairs = [...suite.buggy, ...suite.correct]
-    .filter((_, index) => index % PARTS === PART - 1)
-    .flatMap((name) => Object.keys(VOCABULARIES).map((words) => `${name} in ${words}`));
+  const pairs = [...suite.buggy, ...suite.correct].flatMap((name) =>
+    Object.keys(VOCABULARIES).map((words) => `${name} in ${words}`),
+  );
   const originals = new Map<string, Verdicts>();
 
   for (const pair of sample(pairs, suite.sampleSize))

@@ -2,7 +2,7 @@ import { relative } from 'node:path';
 import type { Reporter, TestModule } from 'vitest/node';
 
 /** A quick test file that takes longer belongs in the long suite. */
-const SLOW_FILE_MS = 3_000;
+const SLOW_FILE_MS = 2_000;
 const MAX_SLOWEST_FILES = 25;
 
 /** Prints the lines that `.ci/run` collects for its summary. A slow file never fails the run. */

@@ -1,29 +1,26 @@
-import { spawnSync } from 'node:child_process';
-import { createHash } from 'node:crypto';
-
 import { IS_FULL_RUN, scaled } from './full-run.ts';
+import { SAMPLE_SEED } from './sample-seed.mjs';
+import { shuffle } from './shuffle.ts';
 
-/** Empty outside a git checkout, where the sample is therefore always the same. */
-const COMMIT =
-  spawnSync('git', ['rev-parse', 'HEAD'], { cwd: import.meta.dirname, encoding: 'utf8' }).stdout ??
-  '';
-
-/** Returns the names in an order that depends only on them and on the seed. */
-export function shuffle(names: readonly string[], seed: string): string[] {
-  const rank = (name: string): number =>
-    createHash('sha256').update(`${seed} ${name}`).digest().readUInt32BE();
-  return names.toSorted((a, b) => rank(a) - rank(b));
-}
+/** `npm run release:check` sets this to run cases that the sample of `.ci/run` left out. */
+export const IS_SECOND_SAMPLE = process.env['SPLITBRAIN_TEST_SECOND_SAMPLE'] === '1';
+/** The second sample is at most this many times as large. Most matrices have no further cases. */
+const SECOND_SAMPLE_FACTOR = 3;
 
 /**
- * Returns all cases in a full run, and otherwise `count` of them (by default a third), which the
- * commit chooses. Do not sample tests with snapshots: those of the other cases would be obsolete.
+ * Returns all cases in a full run, and otherwise `count` of them (by default a third). Do not sample
+ * tests with snapshots: those of the other cases would be obsolete.
  */
 export function sample<Case>(
   cases: readonly Case[],
   count = scaled(cases.length),
 ): readonly Case[] {
-  if (IS_FULL_RUN) return cases;
-  const chosen = new Set(shuffle(Object.keys(cases), COMMIT).slice(0, count));
+  if (IS_FULL_RUN || count >= cases.length) return cases;
+  const order = shuffle(Object.keys(cases), SAMPLE_SEED);
+  const chosen = new Set(
+    IS_SECOND_SAMPLE
+      ? order.slice(count, count * (1 + SECOND_SAMPLE_FACTOR))
+      : order.slice(0, count),
+  );
   return cases.filter((_, index) => chosen.has(String(index)));
 }

@@ -16,7 +16,7 @@ import { listPictures } from '../../../src/report/page/pictures/list-pictures.ts
 import { LockModel } from '../../../src/report/page/pictures/locks/lock-model.ts';
 import { TransactionModel } from '../../../src/report/page/pictures/transactions/transaction-model.ts';
 import { IS_FULL_RUN } from '../../support/full-run.ts';
-import { shuffle } from '../../support/sample.ts';
+import { shuffle } from '../../support/shuffle.ts';
 import { CHECKS, falsify, isTrue, type Caption } from './caption-oracle.ts';
 import { open, openBundled } from './playground/random-actions.ts';
 

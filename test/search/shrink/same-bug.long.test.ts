@@ -15,6 +15,7 @@ import {
   writeScenario,
 } from '../../../src/search/index.ts';
 import { factText, omit } from '../../../src/util/index.ts';
+import { sample } from '../../support/sample.ts';
 
 function shrinkFirstFailure(name: string, bug: string) {
   const file = new URL(`../../../scenarios/core/${name}.yaml`, import.meta.url);
@@ -29,14 +30,16 @@ function shrinkFirstFailure(name: string, bug: string) {
 }
 
 describe('a shrunk failure of a standard suite', () => {
-  it.each([
-    ['raft', 'commit-index-as-log-position', /votes for n\d in term \d+, although its own log/],
-    ['2pc', 'abort-forgotten', /invokes[^]*(?:a copy|late \(|Fault)[^]*commits its branch/],
-    ['tcc', 'fence-deleted-on-duplicate', /a copy[^\n]*ignores a duplicate Try[^\n]*-fence/],
-    ['tcc', 'cancels-deadlock', /decides to cancel[^]*receives Cancel/],
-    ['redlock', 'plain-delete', /receives Del\(command=\[DEL/],
-    ['zookeeper', 'expired-holder-goes-on', /acquired lock[^]*Fault: isolate c\d[^]*session/],
-  ])('%s with %s is not random, passes after the fix, and shows the cause', (name, bug, cause) => {
+  it.each(
+    sample([
+      ['raft', 'commit-index-as-log-position', /votes for n\d in term \d+, although its own log/],
+      ['2pc', 'abort-forgotten', /invokes[^]*(?:a copy|late \(|Fault)[^]*commits its branch/],
+      ['tcc', 'fence-deleted-on-duplicate', /a copy[^\n]*ignores a duplicate Try[^\n]*-fence/],
+      ['tcc', 'cancels-deadlock', /decides to cancel[^]*receives Cancel/],
+      ['redlock', 'plain-delete', /receives Del\(command=\[DEL/],
+      ['zookeeper', 'expired-holder-goes-on', /acquired lock[^]*Fault: isolate c\d[^]*session/],
+    ]),
+  )('%s with %s is not random, passes after the fix, and shows the cause', (name, bug, cause) => {
     const shrunk = shrinkFirstFailure(name, bug);
     const { document, seed, subject, result } = shrunk;
     expect(shrunk.chance).toEqual([]);

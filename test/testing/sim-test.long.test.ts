@@ -100,7 +100,7 @@ describe('simTest', () => {
     );
     expect(text).toContain('faults 1 -> 0');
     expect(text).toMatch(/\n {2}Reproduce {3}SPLITBRAIN_SEED=1 run "counting"\n/);
-    expect(error!.stack!.split('\n    at ')[1]).toContain('sim-test.test.ts');
+    expect(error!.stack!.split('\n    at ')[1]).toContain('sim-test.long.test.ts');
   });
 
   /** Fails if the counter is isolated for most of the run. The other faults are irrelevant. */
@@ -157,7 +157,7 @@ describe('simTest', () => {
       },
     );
     expect(crashed!.message).toContain('counter crashed: RangeError: too much for me');
-    expect(crashed!.message).toContain('sim-test.test.ts');
+    expect(crashed!.message).toContain('sim-test.long.test.ts');
     const failed = await outcome(async (sim) => {
       await sim.run('1s');
       expect(heard(sim)).toBe(-1);
@@ -276,7 +276,7 @@ describe('simTest', () => {
       expect({ jobs: ['a', 'b'] }).toEqual({ jobs: ['a'] });
     });
     expect(error).toMatchObject({ actual: { jobs: ['a', 'b'] }, expected: { jobs: ['a'] } });
-    expect(error!.stack!.split('\n    at ')[1]).toContain('sim-test.test.ts');
+    expect(error!.stack!.split('\n    at ')[1]).toContain('sim-test.long.test.ts');
   });
 
   it("points at the node code that misused the API, not at splitbrain's code", async () => {
