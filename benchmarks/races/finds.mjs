@@ -1,8 +1,13 @@
 // The known finds. A failure counts as one only if it violates the property of its bug.
 import { readFileSync } from 'node:fs';
 
+const readJson = (file) => JSON.parse(readFileSync(new URL(file, import.meta.url), 'utf8'));
+
 /** The property and the last failing run of each bug, or null for a bug that is not found. */
-export const FINDS = JSON.parse(readFileSync(new URL('finds.json', import.meta.url), 'utf8'));
+export const FINDS = readJson('finds.json');
+
+/** The verdict, the violated property and the reason for each correct service that does not pass. */
+export const SHORTFALLS = readJson('shortfalls.json');
 
 /** Returns the failure of a campaign that shows its known bug, or undefined. */
 export function findKnownFailure({ name, buckets }) {

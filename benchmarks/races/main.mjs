@@ -1,5 +1,5 @@
 // `npm run bench:races`. See benchmarks/races/README.md.
-import { execFileSync, spawn } from 'node:child_process';
+import { spawn } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { Command, InvalidArgumentError, Option } from 'commander';
 
 import { describeLostFind, findKnownFailure, FINDS } from './finds.mjs';
+import { installPackages } from './install.mjs';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const RACES = join('benchmarks', 'races');
@@ -45,13 +46,6 @@ function selectCampaigns(prefixes) {
   }
   const isSelected = ({ name }) => prefixes.some((prefix) => name.startsWith(prefix));
   return prefixes.length === 0 ? all : all.filter(isSelected);
-}
-
-function installPackages() {
-  const cwd = join(ROOT, RACES, 'services');
-  if (existsSync(join(cwd, 'node_modules', '.package-lock.json'))) return;
-  const flags = ['--ignore-scripts', '--engine-strict=false', '--no-audit', '--no-fund'];
-  execFileSync('npm', ['ci', ...flags], { cwd, stdio: 'inherit' });
 }
 
 /** Adds up the output of the shell's `times`, which has values such as `1m2.5s`. */

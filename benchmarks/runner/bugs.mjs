@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { z } from 'zod';
 
 export const BENCHMARKS = fileURLToPath(new URL('..', import.meta.url));
+export const DEFAULT_CACHE = join(BENCHMARKS, '.cache');
 
 const packages = z.record(
   z.string(),
@@ -44,6 +45,11 @@ export function readBug(name) {
     const reason = error instanceof z.ZodError ? z.prettifyError(error) : error.message;
     throw new Error(`${file}: ${reason}`, { cause: error });
   }
+}
+
+/** Returns the property and the last failing run of each bug, or null for a bug that is not found. */
+export function readFinds() {
+  return JSON.parse(readFileSync(join(BENCHMARKS, 'bugs', 'finds.json'), 'utf8'));
 }
 
 /** Whether the `match` of a bug or of one of its `otherFailures` describes a failure. */

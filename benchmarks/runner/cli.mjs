@@ -129,11 +129,12 @@ async function watchState({ child, output }, stateFile, maxRuns, failures) {
 
 /** Runs `run` or `replay`. `failures` lists the properties that did not pass. */
 async function runOnce(project, faults, args) {
-  const [{ hash, properties, story }] = (await finish(start(project, faults, args))).runs;
+  const [{ scenario, seed, hash, properties, story }] = (await finish(start(project, faults, args)))
+    .runs;
   const failures = properties
     .filter(({ verdict }) => verdict === 'violated' || verdict === 'inconclusive')
     .map(({ name, verdict, sentence }) => ({ property: name, verdict, sentence }));
-  return { hash, failures, story };
+  return { scenario, seed, hash, failures, story };
 }
 
 export function run(project, faults, seed) {
@@ -145,9 +146,8 @@ export function printRun(project, faults, seed) {
   return finish(start(project, faults, ['run', '--seed', seed, '--no-files'], 'text'));
 }
 
-/** Repeats a run of the project `from` in the project `to`, with the same seed and schedule. */
-export async function replayElsewhere(from, to, faults, { scenario, seed }) {
-  const { hash } = await run(from, faults, seed);
+/** Repeats a saved run of the project `from` in the project `to`, with the same seed and schedule. */
+export async function replayElsewhere(from, to, faults, { scenario, seed, hash }) {
   const folder = join('.splitbrain', 'runs', scenario, `${hash.slice(0, 8)}-${seed}`);
   const copy = join('.splitbrain', 'copied', basename(folder));
   cpSync(join(from, folder), join(to, copy), { recursive: true });

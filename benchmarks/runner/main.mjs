@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os';
 import { join, resolve } from 'node:path';
 import { Command, InvalidArgumentError, Option } from 'commander';
 
-import { BENCHMARKS, listBugNames, readBug } from './bugs.mjs';
+import { BENCHMARKS, DEFAULT_CACHE, listBugNames, readBug } from './bugs.mjs';
 import {
   checkSchedule,
   findBug,
@@ -40,7 +40,7 @@ const program = new Command('npm run bench:bugs --')
   .addOption(
     new Option('--cache <folder>', 'where packages are installed')
       .env('BENCH_CACHE')
-      .default(join(BENCHMARKS, '.cache'), 'benchmarks/.cache'),
+      .default(DEFAULT_CACHE, 'benchmarks/.cache'),
   )
   .addOption(
     new Option('--check', 'only verify that each scripted schedule shows its bug').conflicts(

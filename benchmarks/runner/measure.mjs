@@ -11,20 +11,47 @@ export async function prepareProjects(bug, cache) {
   };
 }
 
-/** Fuzzes the buggy version until a run shows the symptom and the fixed version does not. */
-export async function findBug(bug, { buggy, fixed }, profile, maxRuns) {
+/** Whether the fixed version also shows the symptom under the faults of a saved run. */
+async function isSharedByFixed(bug, { buggy, fixed }, profile, saved) {
+  const { failures } = await replayElsewhere(buggy, fixed, profile, saved);
+  return failures.some((one) => matches(bug, one));
+}
+
+/**
+ * Fuzzes the buggy version until a run shows the symptom and the fixed version does not. With a
+ * `property`, only violations of that one count.
+ */
+export async function findBug(bug, projects, profile, maxRuns, property) {
+  const { buggy, fixed } = projects;
   const rejectedRuns = [];
   const failure = await fuzzUntil(buggy, profile, maxRuns, async (candidate) => {
     if (!matches(bug, candidate)) return false;
+    if (property !== undefined && candidate.property !== property) return false;
     if (fixed === null) return true;
-    const { failures } = await replayElsewhere(buggy, fixed, profile, candidate);
-    const isShared = failures.some((one) => matches(bug, one));
+    const saved = await run(buggy, profile, candidate.seed);
+    const isShared = await isSharedByFixed(bug, projects, profile, saved);
     if (isShared) rejectedRuns.push(candidate.seed);
     return !isShared;
   });
   if (failure === null) return { found: null, rejectedRuns };
   const { runs, cpuSeconds, seed, signature, sentence } = failure;
-  return { found: { runs, cpuSeconds, run: seed, signature, sentence }, rejectedRuns };
+  return {
+    found: { runs, cpuSeconds, run: seed, property: failure.property, signature, sentence },
+    rejectedRuns,
+  };
+}
+
+/** Tries the last failing run before a search. Returns the run that shows the bug, or null. */
+export async function findBugAgain(bug, projects, profile, maxRuns, known) {
+  // The plan may no longer have this run. Any other error ends the search too.
+  const saved = await run(projects.buggy, profile, known.run).catch(() => null);
+  const isShown = saved?.failures.some(
+    (one) => one.verdict === 'violated' && one.property === known.property && matches(bug, one),
+  );
+  if (isShown && !(projects.fixed && (await isSharedByFixed(bug, projects, profile, saved))))
+    return known.run;
+  const { found } = await findBug(bug, projects, profile, maxRuns, known.property);
+  return found?.run ?? null;
 }
 
 /** Repeats the run that found a bug. It is stale if it no longer shows the symptom. */

@@ -6,9 +6,9 @@ import { join } from 'node:path';
 
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 
-import { BENCHMARKS, readBug } from '../../benchmarks/runner/bugs.mjs';
+import { BENCHMARKS, readBug, readFinds } from '../../benchmarks/runner/bugs.mjs';
 import { readCpuSeconds } from '../../benchmarks/runner/cpu-time.mjs';
-import { findBug, measureExplanation } from '../../benchmarks/runner/measure.mjs';
+import { findBug, findBugAgain, measureExplanation } from '../../benchmarks/runner/measure.mjs';
 import { prepareProject } from '../../benchmarks/runner/project.mjs';
 import { requireBuild } from '../e2e/cli.ts';
 import { IS_FULL_RUN } from '../support/full-run.ts';
@@ -80,6 +80,14 @@ describe.skipIf(process.platform !== 'linux')('the bug benchmark', () => {
       found: null,
       rejectedRuns: ['1'],
     });
+  });
+
+  it('finds a known bug again only by its own property', async () => {
+    const bug = readBug('ioredis-2193');
+    const projects = { buggy: await prepareProject(bug, 'buggy', cache), fixed: null };
+    const find = (property) => findBugAgain(bug, projects, 'schedule', 1, { property, run: '2' });
+    expect(await find(readFinds()[bug.name].property)).toBe('2');
+    expect(await find('another')).toBeNull();
   });
 
   it('counts the CPU time of child processes', async () => {

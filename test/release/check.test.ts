@@ -5,8 +5,10 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 
 import { checkAuditReports } from '../../tools/release/audit.mjs';
-import { checkBug, checkRace } from '../../tools/release/benchmark-steps.mjs';
-import { hashSource, runSteps, summarize } from '../../tools/release/progress.mjs';
+import { checkBug } from '../../tools/release/bug-steps.mjs';
+import { createStepHasher } from '../../tools/release/inputs.mjs';
+import { runSteps, summarize } from '../../tools/release/progress.mjs';
+import { checkRace } from '../../tools/release/race-steps.mjs';
 
 let folder = '';
 beforeEach(() => {
@@ -16,7 +18,7 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-it('resumes with the steps that have not passed, and succeeds only when all ran on one source', async () => {
+it('resumes with the steps that have not passed, and succeeds only when all ran with their current inputs', async () => {
   const calls: string[] = [];
   const steps = ['a', 'b', 'c'].map((name) => ({
     name,
@@ -24,8 +26,9 @@ it('resumes with the steps that have not passed, and succeeds only when all ran 
       if (calls.push(name) === 2) throw new Error('broken');
     },
   }));
-  const run = async (names: string, source: string) => {
-    const options = { folder, source, jobs: 1, print: String };
+  const run = async (names: string, key: string) => {
+    for (const step of steps) step.key = key;
+    const options = { folder, jobs: 1, print: String };
     await runSteps(
       steps.filter(({ name }) => names.includes(name)),
       options,
@@ -49,11 +52,11 @@ it('runs as many steps together as it may, and a measurement alone', async () =>
       running.delete(name);
     },
   }));
-  await runSteps(steps, { folder, source: '', jobs: 2, print: String });
+  await runSteps(steps, { folder, jobs: 2, print: String });
   expect(seen).toEqual(['a', 'ab', 'bc', 'M', 'd']);
 });
 
-it('reuses no result after a change to a tracked or an untracked file', () => {
+it('changes the key of a step with its own files and settings, and with nothing else', () => {
   const git = (line: string) =>
     execFileSync('git', line.split(' '), { cwd: folder, stdio: 'ignore' });
   writeFileSync(join(folder, 'tracked'), '0');
@@ -63,11 +66,36 @@ it('reuses no result after a change to a tracked or an untracked file', () => {
     '-c user.name=a -c user.email=a@example.com -c commit.gpgsign=false commit -m a',
   ])
     git(line);
-  const hashes = ['tracked', 'tracked', 'new', 'new'].map((file, index) => {
+  const hash = (settings) => createStepHasher(folder)({ inputs: [['.', ':!other']], settings });
+  const keys = ['tracked', 'tracked', 'new', 'new'].map((file, index) => {
     writeFileSync(join(folder, file), String(index));
-    return hashSource(folder);
+    return hash();
   });
-  expect(new Set([...hashes, hashSource(folder)]).size).toBe(4);
+  expect(new Set([...keys, hash('a seed')]).size).toBe(5);
+  writeFileSync(join(folder, 'other'), '');
+  git('add .');
+  expect(hash()).toBe(keys.at(-1));
+  expect(() => createStepHasher(folder)({ inputs: [['renamed']] })).toThrow('renamed');
+});
+
+it.each([
+  ['missed', 0],
+  ['skipped', 2],
+])('does not count a %s step as passed', async (status, exitCode) => {
+  const steps = [{ name: 'a', run: () => ({ status }) }];
+  await runSteps(steps, { folder, jobs: 1, print: String });
+  expect(summarize(steps, { folder })).toEqual({
+    lines: [expect.stringMatching(new RegExp(`^0 passed.* 1 ${status}`))],
+    exitCode,
+  });
+});
+
+it('lists a known false alarm as a miss, and fails for any other', () => {
+  const check = (name, property) =>
+    checkRace({ name, variant: 'fixed', verdict: 'violated', buckets: [{ property }] });
+  expect(check('librechat-credits', 'requests-atomic').status).toBe('missed');
+  expect(() => check('librechat-credits', 'no-exceptions')).toThrow('no-exceptions');
+  expect(() => check('logto-cache', 'requests-atomic')).toThrow('requests-atomic');
 });
 
 it('fails for an advisory of a bundled package, and never passes without a report', () => {
@@ -79,7 +107,8 @@ it('fails for an advisory of a bundled package, and never passes without a repor
 });
 
 it('fails for a missed bug, and for an untraced failure or an error of its fixed release', () => {
-  const check = (fixed, found = {}) => checkBug({ bug: 'ky-230', found, fixed });
+  const check = (fixed, failingRun = '1') => checkBug({ run: '1' }, { failingRun, fixed });
+  expect(checkBug(null, { failingRun: null }).status).toBe('missed');
   expect(check({ failures: [{ explanation: 'another bug' }] }).notes).toEqual([]);
   expect(() => check(null, null)).toThrow('found');
   expect(() => check({ failures: [{ explanation: null, sentence: 'hangs' }] })).toThrow('hangs');

@@ -1,62 +1,40 @@
-// `npm run release:check`: runs every check at full size. See "Release" in CONTRIBUTING.md.
+// `npm run release:check`: runs `.ci/run`, and what that leaves out. See "Release" in CONTRIBUTING.md.
 import { execFileSync } from 'node:child_process';
 import { availableParallelism } from 'node:os';
 import { Command } from 'commander';
 
+import { SAMPLE_SEED } from '../../test/support/sample-seed.mjs';
 import { auditBundledPackages } from './audit.mjs';
-import { listBugSteps, listRaceSteps } from './benchmark-steps.mjs';
-import { ROOT, runLogged, runScript } from './command.mjs';
-import { hashSource, runSteps, summarize } from './progress.mjs';
+import { listBugSteps } from './bug-steps.mjs';
+import { ROOT, runLogged } from './command.mjs';
+import { createStepHasher, PRODUCT } from './inputs.mjs';
+import { runSteps, summarize } from './progress.mjs';
+import { listRaceSteps } from './race-steps.mjs';
 import { listTestSteps, TIMING_STEP } from './test-steps.mjs';
 
-const PREVIOUS_RELEASE = '3cc5bcb3';
+const NOT_INCLUDED =
+  'npm run coverage, the tests with SPLITBRAIN_TEST_FULL=1, and the benchmarks at full length';
 
-const check = (name, command = ['npm', 'run', '--silent', name]) => ({
-  name,
-  run: async (log) => void (await runLogged(log, command)),
-});
-/** Speed has no threshold, so the summary shows the ratios. */
-const measure = (name, ...args) => ({
-  name,
-  runsAlone: true,
-  run: async (log) => ({ notes: await runScript(log, ...args) }),
-});
-
+const hashStep = createStepHasher(ROOT);
 const STEPS = [
-  ...['typecheck', 'lint', 'format:check'].map((name) => check(name)),
-  // Otherwise, the first steps for races would all install these at the same time.
+  // It comes first, because it also installs the servers and packages that the other steps need.
   {
+    name: 'ci',
+    inputs: [['.']],
+    settings: SAMPLE_SEED,
     runsAlone: true,
-    ...check('install', [
-      'npm',
-      'ci',
-      '--prefix=benchmarks/races/services',
-      '--ignore-scripts',
-      '--engine-strict=false',
-      '--no-audit',
-    ]),
+    run: async (log) => ({ notes: (await runLogged(log, ['sh', '.ci/run'])).slice(-2) }),
   },
-  // The tests wait for this step, so the steps above do not see the files that tests write.
-  { ...check('package', ['npx', 'publint', '--strict']), runsAlone: true },
-  { name: 'audit', run: auditBundledPackages },
+  { name: 'audit', inputs: [PRODUCT, ['tools/release/audit.mjs']], run: auditBundledPackages },
   ...listTestSteps(),
-  {
-    name: 'coverage',
-    async run(log) {
-      const lines = await runLogged(log, ['npm', 'run', 'coverage'], { VITEST_MAX_WORKERS: '1' });
-      return { notes: lines.filter((line) => line.startsWith('Lines ')) };
-    },
-  },
-  ...listBugSteps(),
   ...listRaceSteps(),
+  ...listBugSteps(),
   TIMING_STEP,
-  measure('speed/real', 'bench:speed'),
-  measure('speed/previous', 'bench:compare', PREVIOUS_RELEASE),
-];
+].map((step) => ({ ...step, key: hashStep(step) }));
 
 const program = new Command('npm run release:check --')
-  .description('Runs every check at full size, except those that have passed on the same source.')
-  .argument('[steps...]', 'steps such as long/3, or groups such as bugs (default: all)')
+  .description('Runs the checks for a release, except those that have passed with the same inputs.')
+  .argument('[steps...]', 'steps such as tests/browser, or groups such as bugs (default: all)')
   .option('--list', 'only print the names of the steps')
   .option('--status', 'only print the summary of the stored results')
   // One more than there are processors, because many tests wait for a server or a timer.
@@ -79,7 +57,6 @@ else {
   process.chdir(ROOT);
   const options = {
     folder: '.cache/release/steps',
-    source: hashSource(ROOT),
     jobs,
     print: console.log,
   };
@@ -87,8 +64,9 @@ else {
   if (!status) {
     execFileSync(process.execPath, ['tools/build.mjs'], { stdio: 'inherit' });
     await runSteps(selected, options);
+    console.log(`This run took ${Math.round(process.uptime())} s.`);
   }
   const { lines, exitCode } = summarize(STEPS, options);
-  console.log(['== summary', ...lines].join('\n'));
+  console.log(['== summary', `not included: ${NOT_INCLUDED}`, ...lines].join('\n'));
   process.exitCode = exitCode;
 }

@@ -1,0 +1,53 @@
+// One step for each public bug in benchmarks/bugs.
+import { writeFileSync } from 'node:fs';
+
+import { DEFAULT_CACHE, listBugNames, readBug, readFinds } from '../../benchmarks/runner/bugs.mjs';
+import { findBugAgain, fuzzFixed, prepareProjects } from '../../benchmarks/runner/measure.mjs';
+import { SIMULATOR } from './inputs.mjs';
+
+const PROFILE = 'auto';
+const SEARCH_RUNS = 100;
+const FIXED_RUNS = 5;
+const RUNNER = ['benchmarks/common', 'benchmarks/runner', 'tools/release/bug-steps.mjs'];
+
+export function listBugSteps() {
+  const finds = readFinds();
+  return listBugNames().map((name) => ({
+    name: `bugs/${name}`,
+    inputs: [SIMULATOR, RUNNER, [`benchmarks/bugs/${name}`]],
+    // The last failing run only saves a search, so it is no input.
+    settings: finds[name]?.property,
+    async run(log) {
+      const known = finds[name];
+      if (known === undefined) throw new Error('add the bug to benchmarks/bugs/finds.json');
+      const bug = readBug(name);
+      const projects = await prepareProjects(bug, process.env.BENCH_CACHE ?? DEFAULT_CACHE);
+      const result = {
+        failingRun: known && (await findBugAgain(bug, projects, PROFILE, SEARCH_RUNS, known)),
+        fixed: await fuzzFixed(bug, projects, PROFILE, FIXED_RUNS),
+      };
+      writeFileSync(log, JSON.stringify(result, null, 2));
+      return checkBug(known, result);
+    },
+  }));
+}
+
+/** A failure of the fixed release may be a false alarm, until the manifest traces it to a cause. */
+export function checkBug(known, { failingRun, fixed }) {
+  if (known !== null && failingRun === null)
+    throw new Error(`the bug is no longer found: no run violated ${known.property}`);
+  const { failures = [], errors = 0, divergences = 0, inconclusive = 0 } = fixed ?? {};
+  const untraced = failures.find(({ explanation }) => explanation === null);
+  if (untraced !== undefined)
+    throw new Error(
+      `trace this failure of the fixed release, in seed ${untraced.run}: ${untraced.sentence}`,
+    );
+  if (errors + divergences > 0)
+    throw new Error(
+      `the fixed release could not be checked: ${JSON.stringify({ errors, divergences })}`,
+    );
+  const notes = inconclusive > 0 ? [`inconclusive runs of the fixed release: ${inconclusive}`] : [];
+  if (known === null) return { status: 'missed', notes: ['known miss, not searched', ...notes] };
+  if (failingRun !== known.run) notes.push(`set its run in finds.json to ${failingRun}`);
+  return { notes };
+}

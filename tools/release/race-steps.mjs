@@ -1,0 +1,63 @@
+// One step for each variant of each service in benchmarks/races.
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import {
+  describeLostFind,
+  findKnownFailure,
+  FINDS,
+  SHORTFALLS,
+} from '../../benchmarks/races/finds.mjs';
+import { installPackages } from '../../benchmarks/races/install.mjs';
+import { ROOT, runScript } from './command.mjs';
+import { SIMULATOR } from './inputs.mjs';
+
+const RACES = 'benchmarks/races';
+const CORRECT_RUNS = 12;
+const RUNNER = [`:(glob)${RACES}/*.mjs`, `${RACES}/services`, 'tools/release/race-steps.mjs'];
+
+export function listRaceSteps() {
+  return ['buggy', 'fixed', 'correct'].flatMap((variant) => {
+    const folder = `${RACES}/${variant === 'correct' ? 'correct' : 'bugs'}`;
+    const names = readdirSync(join(ROOT, folder)).flatMap(
+      (file) => /^(.+)\.sim\.mjs$/.exec(file)?.[1] ?? [],
+    );
+    return names.map((name) => ({
+      name: `races/${variant}/${name}`,
+      inputs: [SIMULATOR, RUNNER, [`${folder}/${name}.sim.mjs`]],
+      settings: variant === 'buggy' ? FINDS[name]?.property : SHORTFALLS[`${variant}/${name}`],
+      run: (log) => runRace(log, name, variant),
+    }));
+  });
+}
+
+async function runRace(log, name, variant) {
+  if (variant === 'buggy' && FINDS[name] === null)
+    return { status: 'missed', notes: ['known miss, not searched'] };
+  installPackages();
+  const runs = variant === 'buggy' ? [] : ['--runs', String(CORRECT_RUNS)];
+  await runScript(log, 'bench:races', name, '--only', variant, ...runs, '--json', `${log}.json`);
+  const { results } = JSON.parse(readFileSync(`${log}.json`, 'utf8'));
+  return checkRace(results.find((result) => result.name === name));
+}
+
+function checkFind(result) {
+  const lost = describeLostFind(result);
+  if (lost !== null) throw new Error(lost);
+  const { seed } = findKnownFailure(result);
+  return seed === FINDS[result.name].run ? {} : { notes: [`set its run in finds.json to ${seed}`] };
+}
+
+/** A known shortfall stays a miss if this short campaign passes: a longer one may show it. */
+export function checkRace(result) {
+  const { name, variant, verdict, buckets } = result;
+  if (variant === 'buggy') return checkFind(result);
+  const known = SHORTFALLS[`${variant}/${name}`];
+  const alarm = buckets.find(({ property }) => property !== known?.property);
+  if (alarm !== undefined)
+    throw new Error(`run ${alarm.seed} violates ${alarm.property}: ${alarm.sentence}`);
+  if (verdict !== 'passed' && verdict !== known?.verdict)
+    throw new Error(`the verdict is "${verdict}", not "passed"`);
+  if (known === undefined) return {};
+  return { status: 'missed', notes: [`${known.reason} The verdict of these runs: ${verdict}.`] };
+}
