@@ -43,6 +43,20 @@ const PURPOSES = {
   'splitbrain/bun': 'Write tests for `bun test`.',
 };
 
+/** The types whose comment defines a format or a list of values, which no signature shows. */
+const VALUE_TYPES = [
+  'Eviction',
+  'Fact',
+  'HistoryInput',
+  'MarkTexts',
+  'Outcome',
+  'PlacementPolicy',
+  'RunPhase',
+  'TraceLevel',
+  'VolumeSource',
+];
+
+const describesValues = ({ name }) => VALUE_TYPES.includes(name);
 const isCurrent = ({ deprecation }) => deprecation === undefined;
 
 /** Returns one message for each export that lacks a doc comment, an example or a replacement. */
@@ -96,7 +110,7 @@ export function renderLibraryPage({ entries }) {
   );
   return `# Library reference
 
-The signature of each function and class, and a summary of each type. Your editor shows the members of the types.
+The signature of each function and class, and the name of each type. Your editor shows the description and members of a type.
 [Custom protocols](custom-protocols.md) and [Test runners](../guides/test-runners.md) show how to use them.
 
 ${renderTable(
@@ -126,10 +140,13 @@ function renderEntry(entry, exports) {
     `## ${entry}`,
     ...values.toSorted((a, b) => b.examples.length - a.examples.length).map(renderValue),
     `### Types of ${entry}`,
-    renderTable(
-      ['type', 'description'],
-      types.map(({ name, comment }) => [code(name), summarize(comment)]),
-    ),
+    types
+      .filter((type) => !describesValues(type))
+      .map(({ name }) => code(name))
+      .join(', '),
+    ...types
+      .filter(describesValues)
+      .map(({ name, comment }) => `${code(name)}: ${comment.split('\n\n')[0]}`),
   ].join('\n\n');
 }
 
@@ -143,10 +160,4 @@ function renderValue({ name, comment, signature, throws, examples }) {
 
 function formatProse(comment) {
   return comment.replaceAll(/\{@link (\S+?) ?\}/g, '`$1`').replaceAll(/\s+/g, ' ');
-}
-
-/** Returns the first sentence. A period inside backticks does not end it. */
-function summarize(comment) {
-  const text = formatProse(comment);
-  return /^(?:`[^`]*`|[^`])*?\.(?= |$)/.exec(text)?.[0] ?? text;
 }

@@ -38,14 +38,26 @@ function listNestedRows(path, { properties = {}, additionalProperties: entry }) 
   });
 }
 
+/** Refers to an earlier nested key with the same name and meaning, instead of repeating it. */
+function referToEarlier(row, index, rows) {
+  const identify = ([key, ...cells]) => [key.split('.').at(-1), ...cells].join('\n');
+  const first = rows.slice(0, index).find((other) => identify(other) === identify(row));
+  return first === undefined ? row : [row[0], row[1], `See ${first[0]}.`];
+}
+
 const sections = Object.values(PROTOCOLS).map(({ name, configTable }) => ({
   name,
   rows: Object.entries(configTable)
-    .flatMap(([key, row]) => [
-      [code(key), row.preset, shortenType(row), describeRow(row)],
-      ...listNestedRows(key, row.schema),
-    ])
-    .map((row) => row.map(displayConfigKeys)),
+    .flatMap(([key, row]) => {
+      const nested = listNestedRows(key, row.schema);
+      // The type of a section only lists the keys that follow it.
+      const allowed = nested.length > 0 && row.type.startsWith('map ') ? '' : shortenType(row);
+      return [[code(key), row.preset, allowed, describeRow(row)], ...nested];
+    })
+    .map(([key, preset, allowed, description]) =>
+      [key, allowed === '' ? preset : `${preset} (${allowed})`, description].map(displayConfigKeys),
+    )
+    .map(referToEarlier),
 }));
 
 const text = `# Configuration keys
@@ -55,10 +67,11 @@ or \`1m\`, and also take \`h\` and \`d\`. A value has the type of its default. A
 \`splitbrain list --protocols raft\` prints all keys of one protocol.
 
 ${renderProtocolSections(
-  ['key', 'default', 'allowed', 'description'],
+  ['key', 'default (allowed values)', 'description'],
   sections,
-  ([key, , type, description]) => [key, type, description].join('\n'),
-  ([key, preset], [, firstPreset]) => (preset === firstPreset ? key : `${key} (default ${preset})`),
+  ([key, , description]) => [key, description].join('\n'),
+  ([key, preset], [, firstPreset]) =>
+    preset === firstPreset ? key : `${key} with default ${preset}`,
 )}
 `;
 

@@ -1,6 +1,6 @@
 import { compareConsensus, type ConsensusMetrics } from '../../src/bench/consensus/compare.ts';
 import type { OperationCost } from '../../src/bench/consensus/fault-free-cost.ts';
-import { markdown, type Table } from './table.ts';
+import { markdown, mergeEqualRows, type Table } from './table.ts';
 
 /** Builds the table of tolerated failures and failover time by cluster size. */
 function failureTable(metrics: readonly ConsensusMetrics[]): Table {
@@ -53,5 +53,8 @@ function formatMilliseconds(us: number): string {
 /** Returns the Markdown tables, keyed by the block names in the page. */
 export function consensusTables(): Readonly<Record<string, string>> {
   const metrics = compareConsensus();
-  return { cost: markdown(costTable(metrics)), failures: markdown(failureTable(metrics)) };
+  return {
+    cost: markdown(mergeEqualRows(costTable(metrics), 1)),
+    failures: markdown(failureTable(metrics)),
+  };
 }

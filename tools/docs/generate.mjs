@@ -17,7 +17,7 @@ const TARGETS = {
   replication: ['tools/docs/replication.mjs'],
   strategies: [
     'bin/splitbrain.js mutants raft --compare --budget 20 --repeats 3 --no-black-box --workers 1 ' +
-      '--state .splitbrain/zoo/raft-strategies.jsonl --docs docs/internals/mutation-testing.md',
+      '--state .splitbrain/zoo/raft-strategies.jsonl --docs benchmarks/mutants/results/strategies.md',
   ],
 };
 

@@ -4,12 +4,46 @@ import { measureLockCost, type LockCost } from '../../src/bench/locks/cost.ts';
 import { checkFault, NOTIONS, type Cell } from '../../src/bench/locks/check-fault.ts';
 import { LOCK_FAULTS, type LockFault } from '../../src/bench/locks/lock-fault.ts';
 import { LOCK_SCHEMES } from '../../src/bench/locks/scheme.ts';
-import { markdown, type Table } from './table.ts';
+import { markdown, mergeEqualRows, type Table } from './table.ts';
 
 export { drawLockTimeline } from '../../src/report/text/lock-picture.ts';
 export { compileScenario } from '../../src/scenario/compile/compile.ts';
 export { PROTOCOLS } from '../../src/scenario/model/registry.ts';
 export { runScenario } from '../../src/scenario/runner/run.ts';
+
+/** The titles of the Redis locks that use no quorum. */
+const PLAIN_REDIS = LOCK_SCHEMES.filter(
+  ({ protocol, id }) => protocol === 'redlock' && !id.startsWith('redlock'),
+).map(({ title }) => title);
+
+/** Gives the plain Redis locks one row of ranges, if they differ only in their numbers. */
+function summarize(rows: Table): Table {
+  const plain = rows.filter(([title]) => PLAIN_REDIS.includes(title!));
+  const shapes = new Set(
+    plain.map((row) =>
+      row
+        .slice(1)
+        .join('|')
+        .replaceAll(/[\d.]+/g, '0'),
+    ),
+  );
+  if (plain.length < PLAIN_REDIS.length || shapes.size > 1) return mergeEqualRows(rows);
+  const ranges = plain[0]!.slice(1).map((_, at) => formatRange(plain.map((row) => row[at + 1]!)));
+  return mergeEqualRows([
+    ['plain Redis', ...ranges],
+    ...rows.filter((row) => !plain.includes(row)),
+  ]);
+}
+
+function omitEmptyColumns(table: Table): Table {
+  const hasValue = (at: number): boolean => table.slice(1).some((row) => row[at] !== '-');
+  return table.map((row) => row.filter((_, at) => hasValue(at)));
+}
+
+function formatRange(cells: readonly string[]): string {
+  const [min, ...rest] = [...new Set(cells)].sort((a, b) => parseFloat(a) - parseFloat(b));
+  return rest.length === 0 ? min! : `${min!.replace(/[^\d.]+$/, '')}-${rest.at(-1)}`;
+}
 
 /** Returns the section for one fault. It lists only the locks that the fault can break. */
 function formatFault(fault: LockFault): string {
@@ -24,7 +58,12 @@ function formatFault(fault: LockFault): string {
   const body =
     cells.length === 0
       ? `No lock is affected${limit}.`
-      : markdown([['lock', 'violated', 'overrun', ...thresholds], ...cells.map(formatFaultRow)]);
+      : markdown(
+          omitEmptyColumns([
+            ['lock', 'violated', 'overrun', ...thresholds],
+            ...summarize(cells.map(formatFaultRow)),
+          ]),
+        );
   return `### ${upperFirst(heading)}\n\n${body}`;
 }
 
@@ -54,7 +93,10 @@ function createCostTable(): Table {
     'fairness',
     'max overtakes',
   ];
-  return [head, ...LOCK_SCHEMES.map((scheme) => formatCostRow(measureLockCost(scheme)))];
+  return [
+    head,
+    ...mergeEqualRows(LOCK_SCHEMES.map((scheme) => formatCostRow(measureLockCost(scheme)))),
+  ];
 }
 
 function formatCostRow(cost: LockCost): string[] {
@@ -77,7 +119,7 @@ function formatBounds(): string {
   return [...new Set(bounds.map(({ what }) => what))]
     .map((kind) => {
       const rows = bounds.filter(({ what }) => what === kind).map(formatBoundRow);
-      return `### ${upperFirst(kind)}\n\n${markdown([head, ...rows])}`;
+      return `### ${upperFirst(kind)}\n\n${markdown([head, ...summarize(rows)])}`;
     })
     .join('\n\n');
 }

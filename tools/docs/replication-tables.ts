@@ -5,7 +5,6 @@ import { parse } from 'yaml';
 import type { ScenarioDocument } from '../../src/search/documents/document.ts';
 import { COLUMNS, measureStore, SITUATIONS } from '../../src/bench/stores/store-matrix.ts';
 import { STORE_ROWS } from '../../src/bench/stores/store-rows.ts';
-import { SYSTEMS } from '../../src/protocols/replication/systems.ts';
 import { marks } from '../../src/bench/text/store-matrix-text.ts';
 import { markdown } from './table.ts';
 
@@ -39,11 +38,5 @@ export function replicationTables(root: string): Readonly<Record<string, string>
     ]);
     process.stderr.write(`${row.id}\n`);
   }
-  return {
-    matrix: markdown(matrix),
-    systems: markdown([
-      ['`system`', 'description'],
-      ...SYSTEMS.map(({ name, description }) => [`\`${name}\``, description]),
-    ]),
-  };
+  return { matrix: markdown(matrix) };
 }
