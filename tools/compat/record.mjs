@@ -11,6 +11,8 @@ import { dirname, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 
+import { parse } from 'yaml';
+
 import { fieldsOf, flagsOf, listExports } from './surface.mjs';
 
 const [release, path = ''] = process.argv.slice(2);
@@ -159,13 +161,10 @@ const dist = join(checkout, 'dist');
 const { import: values, require: required } = listExports(checkout);
 pack('library', { values, required, files: textsOf(dist, '.d.ts', reachable(dist)) });
 
-// Records the link of each lesson, which is a row of the scenario index.
-const index = readFileSync(join(checkout, 'docs/reference/scenario-index.md'), 'utf8');
+// Records the link of each lesson.
 pack(
   'lessons',
-  [...index.matchAll(/^\| .+? \| `splitbrain run ([^`]+)`.*?(?:\| (\d+) \|)?$/gm)].map(
-    ([, names, id], row) => `#run=${names.replaceAll(' ', '&run=')}&claim=${id ?? row + 1}&lang=zh`,
-  ),
+  listClaims().map(({ id, scenarios }) => `#run=${scenarios.join('&run=')}&claim=${id}&lang=zh`),
 );
 
 // Records a project after `init`, which a later `init` continues.
@@ -210,4 +209,18 @@ function reachable(folder) {
       todo.push(relative(folder, join(folder, dirname(file), path.replace(/\.[jt]s$/, '.d.ts'))));
   }
   return found;
+}
+
+/** Releases before 0.3.0 have no `claims` folder. Their claims are the rows of the scenario index. */
+function listClaims() {
+  const folder = join(checkout, 'claims');
+  if (existsSync(folder))
+    return readdirSync(folder)
+      .sort()
+      .flatMap((file) => parse(readFileSync(join(folder, file), 'utf8')).sections)
+      .flatMap(({ claims }) => claims);
+  const index = readFileSync(join(checkout, 'docs/reference/scenario-index.md'), 'utf8');
+  return [...index.matchAll(/^\| .+? \| `splitbrain run ([^`]+)`.*?(?:\| (\d+) \|)?$/gm)].map(
+    ([, names, id], row) => ({ id: id ?? row + 1, scenarios: names.split(' ') }),
+  );
 }

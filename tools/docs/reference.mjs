@@ -17,11 +17,22 @@ const { displayConfigKeys, displayName } = source;
 /** An option that this many commands share is described once. */
 const MIN_SHARED_COMMANDS = 2;
 
+/** The works that many properties cite, by their short name. */
+const WORKS = {
+  Bernstein: 'Bernstein, Hadzilacos & Goodman 1987',
+  Mohan: 'Mohan, Lindsay & Obermarck 1986',
+  Percolator: 'Peng & Dabek 2010, Large-scale Incremental Processing (Percolator)',
+  RedLock: 'Redis documentation, Distributed Locks with Redis',
+};
+
+const shortenSource = (cited) =>
+  Object.entries(WORKS).reduce((text, [name, work]) => text.replace(work, name), cited);
+
 function renderPropertiesPage() {
   const toRow = (name, ...cells) => [code(displayName(name)), ...cells];
   const sections = Object.values(source.PROTOCOLS).map(({ name, invariants }) => ({
     name,
-    rows: invariants.map((one) => toRow(one.name, one.statement, one.source)),
+    rows: invariants.map((one) => toRow(one.name, one.statement, shortenSource(one.source))),
   }));
   return `# Properties
 
@@ -46,6 +57,12 @@ ${renderProtocolSections(
   ([name, statement]) => `${name} ${statement}`,
   ([name, , cited], [, , firstCited]) => (cited === firstCited ? name : `${name} (${cited})`),
 )}
+
+## Abbreviated sources
+
+${Object.entries(WORKS)
+  .map(([name, work]) => `- ${name}: ${work}`)
+  .join('\n')}
 `;
 }
 

@@ -8,8 +8,8 @@ import { code, renderTable } from './markdown.mjs';
 const ROOT = new URL('../../', import.meta.url);
 const MARKER = '<!-- `npm run docs` generates the rest of this page from claims/. -->';
 const PAGES = {
-  en: ['scenario-index.md', ['Claim', 'Command', 'Why', 'Id']],
-  zh: ['scenario-index.zh.md', ['论断', '命令', '原因', '编号']],
+  en: ['scenario-index.md', ['Claim', 'Command', 'Why']],
+  zh: ['scenario-index.zh.md', ['论断', '命令', '原因']],
 };
 const CORRECTIONS = {
   en: (belief) => ` This corrects the belief that ${belief}.`,
@@ -22,11 +22,10 @@ const chapters = readdirSync(new URL('claims', ROOT))
   .map((file) => parse(read(`claims/${file}`)));
 
 function renderChapters(language, head) {
-  const renderRow = ({ id, text, refutes, scenarios, reason }) => [
+  const renderRow = ({ text, refutes, scenarios, reason }) => [
     text[language] + (refutes === undefined ? '' : CORRECTIONS[language](refutes[language])),
     code(`splitbrain run ${scenarios.join(' ')}`),
     reason[language],
-    String(id),
   ];
   return chapters.flatMap((chapter) => [
     `## ${chapter.title[language]}`,

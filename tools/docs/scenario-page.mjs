@@ -8,7 +8,7 @@ import { code, renderTable } from './markdown.mjs';
 const MAX_EXAMPLE_LENGTH = 26;
 /** Matches a line of a description that only names the value's format. */
 const FORMAT = /^(?:a (?:duration|percentage|positive or negative duration):|a node, |constant \()/;
-const HEAD = ['key', 'description', 'example'];
+const HEAD = ['key', 'description'];
 
 /** Keys whose nested keys are documented elsewhere, with the note that says where. */
 const REFERENCES = [
@@ -21,6 +21,11 @@ const REFERENCES = [
   ],
   [/^capacity\.nodes$|^nemesis$|^workload\.arrivals\.changes$|^require\.outcomes$/, ''],
 ];
+
+/** Keys whose nested keys are only named here, with the page that describes them. */
+const DESCRIBED_IN = { checks: 'service-checks.md', compose: 'compose.md' };
+/** The keys of a trigger that request-triggers.md describes. */
+const REQUEST_KEYS = ['request', 'since', 'sinceFault', 'before', 'within', 'newConnection'];
 
 /** Formats a value as single-line YAML. */
 function formatValue(value) {
@@ -87,13 +92,18 @@ export function renderScenarioPage(
               .replace(/(?:; see `splitbrain list --pro\w+`)?$/, (command) =>
                 reference ? `; see ${reference}` : command,
               );
-      const example =
-        examples.has(path) && !path.startsWith('require.events.') ? code(examples.get(path)) : '';
+      // A plain value would only repeat the format that the description gives.
+      const value = path.startsWith('require.events.') ? '' : (examples.get(path) ?? '');
+      const example = /^[[{]/.test(value) ? `; example: ${code(value)}` : '';
       const below = listKeys(schema).filter(
         ([inner]) => path !== 'network.links' || !(inner in network.properties),
       );
+      if (Object.hasOwn(DESCRIBED_IN, path)) {
+        const names = below.map(([inner]) => code(inner)).join(', ');
+        return [[code(key), `${description}; [keys](${DESCRIBED_IN[path]}): ${names}`]];
+      }
       return [
-        ...(description === '' ? [] : [[code(prefix + key), description, example]]),
+        ...(description === '' ? [] : [[code(prefix + key), description + example]]),
         ...(reference === undefined ? listRows(section, below, `${prefix}${key}.`) : []),
       ];
     });
@@ -101,7 +111,7 @@ export function renderScenarioPage(
   const sections = ['network', 'disk', 'capacity', 'liveness', 'workload', 'script', 'require'];
   const topLevel = listKeys(scenario).flatMap(([key, schema]) =>
     [...sections, 'experiment', 'faults'].includes(key)
-      ? [[`[${code(key)}](#${key})`, schema.description, '']]
+      ? [[`[${code(key)}](#${key})`, schema.description]]
       : listRows('', [[key, schema]]),
   );
   const scenarioKeys = new Map(listKeys(scenario));
@@ -115,11 +125,8 @@ export function renderScenarioPage(
         .join(', '),
     ]),
   );
-  const withoutExamples = (rows) =>
-    renderTable(
-      HEAD.slice(0, 2),
-      rows.map((row) => row.slice(0, 2)),
-    );
+  const triggerKeys = listKeys(fault.when).filter(([key]) => !REQUEST_KEYS.includes(key));
+  const renderRows = (rows) => renderTable(HEAD, rows);
 
   return `# Scenario file reference
 
@@ -182,11 +189,11 @@ ${sections.map((key) => `## ${key}\n\n${renderKeys(key, scenario.properties[key]
 
 An [experiment](service-checks.md#experiments) with \`check: requests-linearizable\` has these keys:
 
-${withoutExamples(listRows('experiment', listKeys(race)))}
+${renderRows(listRows('experiment', listKeys(race)))}
 
 One with \`check: requests-atomic\` has these:
 
-${withoutExamples(listRows('experiment', listKeys(interruption)))}
+${renderRows(listRows('experiment', listKeys(interruption)))}
 
 ## faults
 
@@ -196,7 +203,7 @@ ${renderKeys('faults', faultList)}
 
 For random faults, \`faults\` is the name of a profile, or a mapping with these keys:
 
-${withoutExamples(listRows('faults', listKeys(profile)))}
+${renderRows(listRows('faults', listKeys(profile)))}
 
 ## Fault kinds
 
@@ -212,14 +219,16 @@ ${renderTable(
 
 \`when\` has one of the keys \`mark\`, \`message\`, \`request\`, \`event\`, \`fault\` and \`operation\`, and optional filters.
 
-${withoutExamples(listRows('trigger', listKeys(fault.when), 'when.'))}
+${renderRows(listRows('trigger', triggerKeys, 'when.'))}
+
+[Request triggers](request-triggers.md) describes ${REQUEST_KEYS.map(code).join(', ')}.
 
 ## Files with services
 
 A file with \`services\` has no \`protocol\`, \`protocolFile\`, \`bug\`, \`topology\`, \`config\`, \`capacity\`, \`workload\` or \`script\`,
 and only \`name\` and \`services\` are required. [The services manual](../guides/services.md) has examples.
 
-${withoutExamples(
+${renderRows(
   listRows(
     '',
     serviceKeys.map(([key, schema]) =>
