@@ -84,13 +84,25 @@ function renderPresetGroup({ title, where, presets }) {
   return `## ${title}\n\nUsage: ${where}.\n\n${renderTable(head, abbreviated)}`;
 }
 
+/** The library page describes the servers, so this table has only their limits. */
+function renderServers({ title, where, presets }) {
+  const rows = presets.map(({ name, lacks }) => [
+    `[${code(name)}](library.md#${name})`,
+    displayConfigKeys(lacks),
+  ]);
+  return `## ${title}\n\nUsage: ${where}.\n\n${renderTable(['name', 'not simulated'], rows)}`;
+}
+
 function renderPresetsPage() {
+  const [servers, ...groups] = source.PRESET_GROUPS;
   return `# Presets and simulated servers
 
 The products that a scenario can name, and the features of each that are **not** simulated. A simulated server rejects an
 unsupported feature with an error that names it. \`splitbrain list --presets\` prints the same lists.
 
-${source.PRESET_GROUPS.map(renderPresetGroup).join('\n\n')}
+${renderServers(servers)}
+
+${groups.map(renderPresetGroup).join('\n\n')}
 
 ## Supported Redis commands
 
