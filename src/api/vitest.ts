@@ -32,24 +32,25 @@ interface HistoryAssertions {
   toHaveAnomaly(name: string, options?: MatcherOptions): void;
 }
 
+/* eslint-disable @typescript-eslint/no-explicit-any -- Vitest 5 returns a type parameter here. */
 interface SatisfyAssertion {
   /**
    * Asserts that the history satisfies a consistency model. Also fails if the check is
    * inconclusive.
    */
-  (consistency: string, options?: MatcherOptions): void;
+  (consistency: string, options?: MatcherOptions): any;
   /** Vitest's built-in overload: asserts that the value satisfies a predicate. */
-  <E>(predicate: (value: E) => boolean, message?: string): void;
+  <E>(predicate: (value: E) => boolean, message?: string): any;
 }
+/* eslint-enable @typescript-eslint/no-explicit-any */
 
 declare module 'vitest' {
-  // The type parameters have to be repeated for the declarations to merge.
-  /* eslint-disable @typescript-eslint/no-unused-vars, @typescript-eslint/no-empty-object-type */
-  interface Matchers<T> extends HistoryAssertions {}
-  interface Assertion<T> {
+  // The type parameters differ between versions. All have defaults, so they can be left out.
+  // eslint-disable-next-line @typescript-eslint/no-empty-object-type
+  interface Matchers extends HistoryAssertions {}
+  interface Assertion extends HistoryAssertions {
     toSatisfy: SatisfyAssertion;
   }
-  /* eslint-enable @typescript-eslint/no-unused-vars, @typescript-eslint/no-empty-object-type */
 }
 
 const adapter: TestRunnerAdapter = {

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync } from 'node:fs';
+import { cpSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 
@@ -56,6 +56,29 @@ it.each([
     expectToCompile(compiler, project, [...options.split(' '), 'program.ts']);
   },
 );
+
+const MATCHERS = `import { expect } from 'vitest';
+import { historyMatchers } from 'splitbrain/vitest';
+
+expect.extend(historyMatchers);
+expect([]).not.toBeLinearizable();
+expect([]).toSatisfy('causal');
+expect(1).toSatisfy((value: number) => value > 0);
+await expect(Promise.resolve([])).resolves.toHaveAnomaly('G0');
+// @ts-expect-error
+expect([]).toSatisfy(1);
+`;
+
+it.each(['vitest', 'vitest-newest'])('the matchers have types in %s', (name) => {
+  const project = installed.project(name, { 'matchers.mts': MATCHERS });
+  // A copy of the declarations finds the Vitest of this project.
+  const [from, to] = [join(installed.folder, 'node_modules'), join(project, 'node_modules')];
+  for (const file of ['package.json', 'dist'])
+    cpSync(join(from, 'splitbrain', file), join(to, 'splitbrain', file), { recursive: true });
+  symlinkSync(join(from, name), join(to, 'vitest'));
+  const options = '--noEmit --strict --module nodenext --types node matchers.mts';
+  expectToCompile('typescript-newest', project, options.split(' '));
+});
 
 it("the shipped TypeScript examples and templates compile with the project's strict options", () => {
   const project = installed.project('examples', {
