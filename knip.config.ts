@@ -34,6 +34,8 @@ export default {
     'test/services/runtime/{http2,net}/run-case.ts',
     // `npm run docs` runs these by path.
     'tools/docs/{config,consensus,gallery,locks,readme,reference,replication,scenario-index}.mjs',
+    // The build runs this by path.
+    'tools/build/assets.mjs',
     // Scripts that have no npm script.
     'tools/compat/record.mjs',
     'tools/docs/store-scenarios.mjs',

@@ -49,14 +49,19 @@ function expectOnlySplitbrain(): void {
   ).toEqual(['splitbrain']);
   expect(JSON.parse(run('npx --no -- splitbrain run showcase --json')).runs).toHaveLength(1);
   run(`node --input-type=module -e "import { simulate } from 'splitbrain'"`);
+  for (const dist of ['dist', 'dist/commonjs'])
+    expect(readdirSync(join(folder, 'project/node_modules/splitbrain', dist))).toContain(
+      'index.d.ts',
+    );
 }
 
 // A clone has to be built, so only a full run makes one.
 it.for(IS_FULL_RUN ? [PACKED, GIT_URL, CHECKOUT] : [PACKED, CHECKOUT])(
   'installs with %s',
   (line) => {
-    const isCloned = IS_FULL_RUN && line !== CHECKOUT;
-    run(`${isCloned ? 'git clone' : 'ln -s'} "$ROOT" ../splitbrain && npm init -y`);
+    run(`${IS_FULL_RUN ? 'git clone' : 'ln -s'} "$ROOT" ../splitbrain && npm init -y`);
+    // This builds everything but the declarations.
+    if (IS_FULL_RUN && line === CHECKOUT) run('cd ../splitbrain && npm ci');
     run(line!);
     expectOnlySplitbrain();
   },

@@ -45,19 +45,20 @@ const CHUNKS = [
 /** The workers that may look up a protocol. `bin/splitbrain.js` preloads for the command. */
 const SCENARIO_WORKERS = ['background', 'pool', 'run-hash', 'self-test'];
 
+const listApiEntries = (root, names, prefix) =>
+  names.map((name) => [prefix + name, join(root, 'src', 'api', `${name}.ts`)]);
+
 /** Returns the ids of the bundled modules. */
-export async function buildCode(root) {
+export async function buildEsModules(root) {
   const dist = join(root, 'dist');
   const source = (file) => join(root, 'src', file);
-  const apiEntries = (names, prefix) =>
-    names.map((name) => [prefix + name, source(`api/${name}.ts`)]);
   const { PROGRAM_SOURCES, WORKER_SOURCES } = await importSource(
     root,
     source('util/package-paths.ts'),
   );
 
   const entries = Object.fromEntries([
-    ...apiEntries(API_ENTRIES, 'sync/'),
+    ...listApiEntries(root, API_ENTRIES, 'sync/'),
     ...listLazyEntries(root, 'chunks/'),
     ['cli/main', source('cli/main.ts')],
     ...Object.entries(WORKER_SOURCES).map(([name, file]) => [
@@ -79,18 +80,23 @@ export async function buildCode(root) {
   // A simulated process loads its program with its own module loader, so programs share no chunks.
   for (const [name, file] of Object.entries(PROGRAM_SOURCES))
     moduleIds.push(...(await bundle(root, { [name]: source(file) }, join(dist, 'programs'))));
+  return moduleIds;
+}
 
-  const commonJs = join(dist, 'commonjs');
-  const commonJsEntries = [...apiEntries(COMMONJS_ENTRIES, ''), ...listLazyEntries(root, '')];
-  moduleIds.push(
-    ...(await bundle(root, Object.fromEntries(commonJsEntries), commonJs, {
-      plugins: [lazyModules(root, { isCommonJs: true })],
-      format: 'cjs',
-      chunkFileNames: '[name]-[hash].js',
-      // Halves the size of this second copy.
-      minify: { mangle: false, compress: true, codegen: true },
-    })),
-  );
+/** Returns the ids of the bundled modules. */
+export async function buildCommonJs(root) {
+  const commonJs = join(root, 'dist', 'commonjs');
+  const commonJsEntries = [
+    ...listApiEntries(root, COMMONJS_ENTRIES, ''),
+    ...listLazyEntries(root, ''),
+  ];
+  const moduleIds = await bundle(root, Object.fromEntries(commonJsEntries), commonJs, {
+    plugins: [lazyModules(root, { isCommonJs: true })],
+    format: 'cjs',
+    chunkFileNames: '[name]-[hash].js',
+    // Halves the size of this second copy.
+    minify: { mangle: false, compress: true, codegen: true },
+  });
   writeFileSync(join(commonJs, 'package.json'), '{ "type": "commonjs" }\n');
   return moduleIds;
 }

@@ -1,7 +1,7 @@
 import { execFileSync } from 'node:child_process';
 
 import { runScenario, type RunResult, type Scenario } from '../../scenario/index.ts';
-import { median, packagePath, processCpuSeconds } from '../../util/index.ts';
+import { median, packageUrl, processCpuSeconds } from '../../util/index.ts';
 import { type Metrics } from './engine-bench.ts';
 
 const WARM_UP_SEEDS = 100;
@@ -83,7 +83,7 @@ function benchCluster(base: Scenario): Metrics {
 
 /** Measures the resident memory of a fresh process after one run, and of an idle process. */
 function measureRunMemory(scenarioFile: string): Metrics {
-  const cli = packagePath('bin/splitbrain.js');
+  const cli = packageUrl('bin/splitbrain.js').href;
   const rss = (script: string): number =>
     Number(
       execFileSync(process.execPath, ['--input-type=module', '-e', script], { encoding: 'utf8' })

@@ -191,7 +191,9 @@ function listInstallSteps(missing: readonly string[]): (readonly [string, string
   const packages = missing.map((name) =>
     name === 'splitbrain' ? `./splitbrain-${packageVersion()}.tgz` : name,
   );
-  const pack = `npm pack --silent --ignore-scripts ${quoteShellArgument(resolve(packagePath('.')))}`;
+  // A checkout may still have to build its declarations. An installed package cannot build.
+  const flags = existsSync(packagePath('src')) ? '--silent' : '--silent --ignore-scripts';
+  const pack = `npm pack ${flags} ${quoteShellArgument(resolve(packagePath('.')))}`;
   return [
     ...(missing.includes('splitbrain') ? [[pack, 'pack this copy of splitbrain'] as const] : []),
     [`npm install --save-dev ${packages.join(' ')}`, 'install the missing packages'],
