@@ -45,11 +45,11 @@ const EVERYDAY_COMMANDS = 'init run fuzz replay report ui shrink show corpus che
 
 const HELP_FOOTER = `
 Examples:
-  $ splitbrain init                              # write a simulation of your project
-  $ splitbrain run showcase                      # run a built-in scenario
-  $ splitbrain fuzz default-faults --seeds 1000  # search 1,000 seeds for failures
-  $ splitbrain replay last-failed                # reproduce the latest failure
-  $ splitbrain report last-failed --open         # view it in a browser
+  $ splitbrain replay showcase              # replay a scenario
+  $ splitbrain fuzz core --junit junit.xml  # run the standard suites in CI
+  $ splitbrain replay raft --seed 17        # reproduce a run from its seed
+  $ splitbrain report last-failed --open    # view the latest failure
+  $ splitbrain init                         # write a simulation of your project
 
 Exit codes:
 ${EXIT_MEANINGS.map(([code, meaning]) => `  ${String(code).padEnd(5)}${meaning}`).join('\n')}

@@ -263,7 +263,7 @@ function addList(program: Command): void {
   program
     .command('list')
     .description(
-      'List scenarios. The options list protocols, planted bugs, properties, metrics, fault types or presets instead.',
+      'List scenarios. The words protocols, bugs, properties, metrics, faults and presets, or their options, list those instead.',
     )
     .argument(
       '[pattern]',
@@ -288,6 +288,7 @@ Examples:
   $ splitbrain list 'raft/*' --json
   $ splitbrain list "lock after redis restart"
   $ splitbrain list 分布式锁
+  $ splitbrain list faults
   $ splitbrain list --protocols redlock
   $ splitbrain list --bugs zookeeper`,
     )

@@ -1,3 +1,5 @@
+import { existsSync } from 'node:fs';
+
 import { compileNamePattern } from '../../search/index.ts';
 import { CONSISTENCY_LEVELS } from '../../checker/index.ts';
 import { getModelName } from '../../protocols/index.ts';
@@ -29,16 +31,25 @@ export interface ListOptions {
   readonly json?: boolean;
 }
 
+/** Each list, with the word and the option that select it. */
+const LISTS = [
+  { word: 'protocols', option: 'protocols', show: listProtocols },
+  { word: 'bugs', option: 'bugs', show: listBugs },
+  { word: 'properties', option: 'properties', show: listProperties },
+  { word: 'metrics', option: 'metrics', show: listMetrics },
+  { word: 'faults', option: 'nemesis', show: listNemesis },
+  { word: 'presets', option: 'presets', show: listPresets },
+] as const;
+
 /** Implements `splitbrain list`. */
 export function list(pattern: string | undefined, options: ListOptions): void {
   const json = options.json ?? false;
-  if (options.protocols === true) listProtocols(pattern, json);
-  else if (options.bugs === true) listBugs(pattern, json);
-  else if (options.properties === true) listProperties(pattern, json);
-  else if (options.metrics === true) listMetrics(pattern, json);
-  else if (options.nemesis === true) listNemesis(pattern, json);
-  else if (options.presets === true) listPresets(pattern, json);
-  else listScenarios(pattern, json);
+  const byOption = LISTS.find(({ option }) => options[option] === true);
+  const byWord = LISTS.find(({ word }) => word === pattern);
+  if (byOption !== undefined) byOption.show(pattern, json);
+  else if (byWord !== undefined) byWord.show(undefined, json);
+  // Where a folder has that name, it selects the scenarios in it.
+  else listScenarios(pattern === 'scenarios' && !existsSync(pattern) ? undefined : pattern, json);
 }
 
 /** Items, each with the names that select it. */
