@@ -35,7 +35,6 @@ export function respellSections(draft: Draft): void {
     draft.move(['workload', 'operations'], ['workload', 'mix']);
   if (Array.isArray(draft.get(['workload', 'keys'])))
     draft.move(['workload', 'keys'], ['workload', 'keyNames']);
-  if (draft.get(['faults']) === 'none') draft.set(['faults'], []);
   if (draft.get(['workload']) === 'default') draft.set(['workload'], {});
   expandList(draft, ['properties'], 'holds');
   expandList(draft, ['workload', 'mix'], 1);
