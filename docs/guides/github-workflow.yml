@@ -1,5 +1,5 @@
 # Copy to .github/workflows/simulation.yml. Four machines split the seeds, and the last job merges
-# their results. By default, `fuzz` runs the scenarios in `scenarios/`.
+# their results. By default, `fuzz` runs your simulation and the scenarios in `scenarios/`.
 name: simulation
 on:
   pull_request:
@@ -17,7 +17,7 @@ jobs:
           cache: npm
       - run: npm ci
       # GitHub sets CI=true, so the tests run only their fixed seeds, twice each.
-      - run: npm test
+      - run: npm test --if-present
       # Rerun the saved failures as regression tests.
       - name: corpus
         if: hashFiles('corpus/**') != ''
@@ -45,12 +45,9 @@ jobs:
         if: always()
         with:
           name: shard-${{ matrix.shard }}
-          # The shrunk scenarios are in .splitbrain/, and hidden folders are skipped by default.
-          include-hidden-files: true
           path: |
             shard-*.json
             junit-*.xml
-            .splitbrain/shrunk/
 
   verdict:
     needs: campaign
@@ -68,3 +65,12 @@ jobs:
           pattern: shard-*
           merge-multiple: true
       - run: npx splitbrain merge shard-*.json --junit junit.xml
+      - uses: actions/upload-artifact@v7
+        if: always()
+        with:
+          name: verdict
+          # The shrunk scenarios are in .splitbrain/, and hidden folders are skipped by default.
+          include-hidden-files: true
+          path: |
+            junit.xml
+            .splitbrain/shrunk/

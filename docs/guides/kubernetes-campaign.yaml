@@ -1,10 +1,15 @@
 # Shards a fuzz run across pods: each completion of this Indexed Job runs a disjoint range of seeds.
-# The image must contain Node.js 20.19 or later, splitbrain and your scenarios.
+# The image must contain Node.js 20.19 or later, and a writable working directory with splitbrain and
+# your scenarios.
 #
 #   kubectl apply -f kubernetes-campaign.yaml
-#   kubectl wait --for=condition=complete --timeout=2h job/splitbrain-campaign
+#   while state=$(kubectl get job splitbrain-campaign -o 'jsonpath={.status.conditions[*].type}'); do
+#     case $state in *Complete* | *Failed*) break ;; *) sleep 10 ;; esac
+#   done
 #   for index in $(seq 0 7); do
-#     kubectl logs --tail=-1 -l job-name=splitbrain-campaign,batch.kubernetes.io/job-completion-index=$index > shard-$index.json
+#     pod=$(kubectl get pods -o name --field-selector status.phase=Succeeded \
+#       -l job-name=splitbrain-campaign,batch.kubernetes.io/job-completion-index=$index | head -n 1)
+#     if [ -n "$pod" ]; then kubectl logs "$pod" > shard-$index.json; else rm -f shard-$index.json; fi
 #   done
 #   npx splitbrain merge shard-*.json --require-coverage
 #
@@ -18,20 +23,22 @@ spec:
   completionMode: Indexed
   completions: 8
   parallelism: 8
+  activeDeadlineSeconds: 7200
   # A shard that cannot run (an invalid scenario, no memory) is not retried and does not stop the others.
   backoffLimitPerIndex: 0
   maxFailedIndexes: 8
   podFailurePolicy:
+    # The first rule that matches applies, and an evicted pod also has a nonzero exit code.
     rules:
+      # An evicted pod is replaced, and its shard starts over.
+      - action: Ignore
+        onPodConditions:
+          - type: DisruptionTarget
       - action: FailIndex
         onExitCodes:
           containerName: splitbrain
           operator: NotIn
           values: [0]
-      # An evicted pod is replaced, and its shard starts over.
-      - action: Ignore
-        onPodConditions:
-          - type: DisruptionTarget
   template:
     spec:
       restartPolicy: Never
@@ -49,9 +56,9 @@ spec:
           args:
             - >-
               npx splitbrain fuzz default-faults --seeds 1..80000 --shard env --swarm --workers 2
-              --no-state --no-files --no-shrink --json > /tmp/shard.json 2> /tmp/problems;
+              --no-state --no-files --json > /tmp/shard.json 2> /tmp/problems;
               code=$?;
-              if [ $code -gt 3 ]; then cat /tmp/problems; exit $code; fi;
+              if [ $code -gt 3 ] || [ ! -s /tmp/shard.json ]; then cat /tmp/problems; exit $code; fi;
               cat /tmp/shard.json
           # Two workers need about 300 MiB. Without `--workers`, there is one for each core of the machine.
           resources:

@@ -33,7 +33,12 @@ export { listHandlers, type HandlerRuns, type HandlerTally } from './campaign/ha
 export type { KnownFailure } from './campaign/known-failure.ts';
 export type { LimitTally } from './campaign/limit-tally.ts';
 export { isFolder, makeFolder } from './campaign/make-folder.ts';
-export { mergeShards, parseShardResult } from './campaign/merge.ts';
+export {
+  findShrunkEntry,
+  mergeShards,
+  parseShardResult,
+  type ShrunkEntry,
+} from './campaign/merge.ts';
 export { getPercentile, type MetricTally } from './campaign/metric-tally.ts';
 export { listPlanCoverage, type PlanCoverage } from './campaign/plan-tally.ts';
 export { listExperimentCoverage, type ExperimentCoverage } from './campaign/experiment-tally.ts';

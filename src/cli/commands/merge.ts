@@ -1,9 +1,16 @@
-import { evaluateCampaign, mergeShards, parseShardResult } from '../../search/index.ts';
+import {
+  evaluateCampaign,
+  findShrunkEntry,
+  listBuckets,
+  mergeShards,
+  parseShardResult,
+} from '../../search/index.ts';
 import { formatCampaign, formatJunitXml, serializeCampaign } from '../../report/index.ts';
 import { exitForCampaign } from '../io/campaign-exit.ts';
 import { readText } from '../inputs/find-scenarios.ts';
 import { print, printLines, getStdoutStyle } from '../io/output.ts';
 import { readEach } from '../inputs/read-each.ts';
+import { restoreShrunk } from '../runs/restore-shrunk.ts';
 import { writeOutputFile } from '../runs/scenario-files.ts';
 
 export interface MergeOptions {
@@ -32,6 +39,10 @@ export function merge(files: readonly string[], options: MergeOptions): number {
   if (shards.length === 0) return Math.max(...codes);
   const result = mergeShards(shards, unread);
   const evaluation = evaluateCampaign(result, requireCoverage);
+  const shrunk = listBuckets(result.tally).flatMap((bucket) => {
+    const entry = findShrunkEntry(shards, bucket);
+    return entry === undefined ? [] : [{ bucket, entry, file: restoreShrunk(entry) }];
+  });
   const listOmitted = (wanted: 'shard' | 'seed'): string[] =>
     evaluation.omissions.filter(({ kind }) => kind === wanted).map(({ name }) => name);
   if (options.json === true)
@@ -39,6 +50,7 @@ export function merge(files: readonly string[], options: MergeOptions): number {
       JSON.stringify(
         {
           ...serializeCampaign(result, requireCoverage),
+          shrunk: shrunk.map(({ entry, file }) => ({ ...entry, file: file ?? entry.file })),
           missing: listOmitted('shard'),
           unfinished: listOmitted('seed'),
         },
@@ -48,11 +60,16 @@ export function merge(files: readonly string[], options: MergeOptions): number {
     );
   else
     printLines(
-      formatCampaign(result, getStdoutStyle(options), {
-        requireCoverage,
-        isVerbose: options.verbose === true,
-        hasState: false,
-      }),
+      formatCampaign(
+        result,
+        getStdoutStyle(options),
+        {
+          requireCoverage,
+          isVerbose: options.verbose === true,
+          hasState: false,
+        },
+        (wanted) => shrunk.find(({ bucket }) => bucket === wanted)?.file ?? null,
+      ),
     );
   if (options.junit !== undefined)
     writeOutputFile(options.junit, formatJunitXml(result, requireCoverage));

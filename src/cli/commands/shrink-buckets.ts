@@ -16,7 +16,7 @@ import {
 import { printStderr } from '../io/output.ts';
 import type { ProgressPrinter } from '../io/progress.ts';
 import { writeShrunk } from './shrink.ts';
-import { displayName, omit } from '../../util/index.ts';
+import { displayName, omit, readTextFile } from '../../util/index.ts';
 
 /**
  * The number of buckets and the work for each are limited, so that a campaign finishes promptly.
@@ -62,8 +62,10 @@ export async function shrinkBucket(
   progress.clear();
   if (shrunk === null) return null;
   const file = writeShrunk(shrunk, undefined);
+  // `merge` restores the file from this text, because only the JSON may leave this machine.
+  const text = readTextFile(file);
   const story = await explainInBackground(background, shrunk);
-  return { shrunk, file, story, json: serializeShrinkResult(shrunk, file, story) };
+  return { shrunk, file, story, json: { ...serializeShrinkResult(shrunk, file, story), text } };
 }
 
 async function tryShrink(

@@ -32,7 +32,7 @@ import { print, printLines, getStdoutStyle, printStderr } from '../io/output.ts'
 import { displayName, omit, slugify } from '../../util/index.ts';
 import { ProgressPrinter } from '../io/progress.ts';
 import { readRunFolder, resolveRunFolder } from '../runs/run-folder.ts';
-import { writeScenarioFile } from '../runs/scenario-files.ts';
+import { SHRUNK_FOLDER, writeScenarioFile } from '../runs/scenario-files.ts';
 import { selectRun } from '../runs/select-run.ts';
 import { rememberShrunkRun } from '../runs/shrunk-runs.ts';
 import { catchSignals } from '../io/signals.ts';
@@ -124,7 +124,7 @@ function formatNextSteps(
 /** Writes the shrunk scenario under a new name and returns the file's path. */
 export function writeShrunk(shrunk: ShrunkRun, out: string | undefined): string {
   const name = createShrunkName(shrunk);
-  const file = out ?? join('.splitbrain', 'shrunk', `${name}.yaml`);
+  const file = out ?? join(SHRUNK_FOLDER, `${name}.yaml`);
   writeScenarioFile(file, createShrunkDocument(shrunk, name), createShrinkNotes(shrunk));
   rememberShrunkRun(shrunk, file);
   return file;

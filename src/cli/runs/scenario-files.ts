@@ -18,6 +18,8 @@ import { findOrigin, recordOrigin, selectGeneration, toSafeFileName } from '../.
 import { RESOLVED_FOLDER } from './service-files.ts';
 import { maskSecrets } from '../../util/index.ts';
 
+export const SHRUNK_FOLDER: string = join('.splitbrain', 'shrunk');
+
 /** Writes a generated scenario and returns the file's path. */
 export function writeResolved(document: ScenarioDocument): string {
   const seed = (document.seed ?? '1').replaceAll(/[^\w.-]/g, '_').slice(0, 40);

@@ -9,6 +9,7 @@ import {
   listPlanCoverage,
   type CampaignComparison,
   type CampaignEvaluation,
+  type Bucket,
   type CampaignResult,
   type PlanCoverage,
 } from '../../search/index.ts';
@@ -50,15 +51,21 @@ export function formatCampaign(
   result: CampaignResult,
   style: Style,
   options: CampaignTextOptions = {},
+  getShrunkFile: (bucket: Bucket) => string | null = () => null,
 ): string[] {
   return [
     ...listBuckets(result.tally).flatMap((bucket) => [
       ...formatBucket(result, bucket, style),
+      ...formatShrunkFile(getShrunkFile(bucket)),
       ...formatShrinkCommand(result, bucket),
       '',
     ]),
     ...formatCampaignSummary(result, style, options),
   ];
+}
+
+function formatShrunkFile(file: string | null): string[] {
+  return file === null ? [] : [`  Shrunk to   ${file}`];
 }
 
 /**

@@ -9,7 +9,7 @@ import { countSelectedRuns } from './changed-runs.ts';
 import { listOmittedSeeds } from './omissions.ts';
 import { DEFAULT_PLAN } from './seed-runner.ts';
 import { STRATEGIES, CampaignError, parseShard } from './seeds.ts';
-import { emptyTally, mergeTally, type Tally } from './tally.ts';
+import { emptyTally, listBuckets, mergeTally, type Bucket, type Tally } from './tally.ts';
 
 const recordedSubject = z.looseObject({
   word: z.string(),
@@ -38,6 +38,16 @@ const changeSelection = z.object({
     }),
   ),
 });
+
+const shrunkEntry = z.looseObject({
+  scenario: z.string(),
+  signature: z.string(),
+  file: z.string(),
+  text: z.string().optional(),
+});
+
+/** A shrunk failure in the output of `fuzz --json`. */
+export type ShrunkEntry = z.infer<typeof shrunkEntry>;
 
 const shardResult = z.looseObject({
   format: z.literal('splitbrain-fuzz/1'),
@@ -72,6 +82,7 @@ const shardResult = z.looseObject({
   replacedWorkers: z.number().optional(),
   inputs: z.record(z.string(), z.string()).optional(),
   hasUnknownInputs: z.boolean().optional(),
+  shrunk: z.array(shrunkEntry).optional(),
   tally: z.looseObject({ runs: z.number() }),
 });
 
@@ -136,6 +147,21 @@ export function mergeShards(
   // Every shard reports the same tests and hooks.
   const distinct = new Map(omissions.map((one) => [`${one.name} ${one.reason}`, one]));
   return { ...buildMergedResult(results, tally), omissions: [...distinct.values()] };
+}
+
+/** Returns a shrunk form of a merged failure, preferably that of the seed that the bucket shows. */
+export function findShrunkEntry(
+  shards: readonly ShardFile[],
+  bucket: Bucket,
+): ShrunkEntry | undefined {
+  const isSame = ({ scenario, signature }: Bucket | ShrunkEntry): boolean =>
+    scenario === bucket.scenario && signature === bucket.signature;
+  const origins = shards.filter(({ result }) =>
+    listBuckets(result.tally as unknown as Tally).some(
+      (other) => isSame(other) && other.seed === bucket.seed,
+    ),
+  );
+  return [...origins, ...shards].flatMap(({ result }) => result.shrunk ?? []).find(isSame);
 }
 
 function omitShard(name: string): Omission {

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
@@ -9,6 +9,7 @@ const JOB = z.looseObject({
   spec: z.looseObject({
     completionMode: z.literal('Indexed'),
     completions: z.number(),
+    podFailurePolicy: z.object({ rules: z.array(z.looseObject({ action: z.string() })) }),
     template: z.looseObject({
       spec: z.looseObject({
         containers: z.tuple([
@@ -29,8 +30,9 @@ const WORKFLOW = z.looseObject({
   ),
 });
 
-const docs = (name: string): unknown =>
-  parse(readFileSync(new URL(`../../../docs/guides/${name}`, import.meta.url), 'utf8'));
+const readGuide = (name: string): string =>
+  readFileSync(new URL(`../../../docs/guides/${name}`, import.meta.url), 'utf8');
+const docs = (name: string): unknown => parse(readGuide(name));
 
 let shop: Workshop;
 beforeAll(() => {
@@ -73,11 +75,54 @@ describe('the Indexed Job', () => {
 
   it('completes even if a shard finds a violation, which merge then reports', async () => {
     shop.write('broken.yaml', BROKEN);
-    const pods = shards((script) => script.replace('default-faults', 'broken.yaml'));
+    const pods = shards((script) =>
+      script.replace('default-faults', 'broken.yaml --shrink-runs 5'),
+    );
     expect(pods.map(({ code }) => code)).toEqual([0, 0]);
     const merged = await shop.cli(['merge', ...pods.map(({ file }) => file), '--no-color']);
     expect(merged.code).toBe(1);
     expect(merged.stdout).toContain('one-vote-a-term');
+
+    // Only the logs leave the pods, and a merged result can be merged again.
+    const { stdout } = await shop.cli(['merge', ...pods.map(({ file }) => file), '--json']);
+    rmSync(shop.path('.splitbrain'), { recursive: true });
+    await shop.cli(['merge', shop.write('merged.json', stdout)]);
+    const { buckets, shrunk } = JSON.parse(stdout) as {
+      buckets: unknown[];
+      shrunk: { file: string; hash: string }[];
+    };
+    expect(shrunk).toHaveLength(buckets.length);
+    for (const { file, hash } of shrunk) {
+      expect(merged.stdout).toContain(file);
+      expect((await shop.cli(['replay', file, '--expect', hash])).code).toBe(1);
+    }
+  });
+
+  it('replaces an evicted pod before its exit code can fail the shard', () => {
+    expect(JOB.parse(docs('kubernetes-campaign.yaml')).spec.podFailurePolicy.rules[0]).toEqual({
+      action: 'Ignore',
+      onPodConditions: [{ type: 'DisruptionTarget' }],
+    });
+  });
+
+  it.each(['Complete', 'Failed'])('collects only finished shards of a %s Job', (condition) => {
+    const steps = readGuide('kubernetes-campaign.yaml')
+      .match(/(?<=^# {3}).*/gm)!
+      .join('\n');
+    // Only shard 1 succeeded, and shard 0 has a result from an earlier campaign.
+    shop.write('shard-0.json', 'stale');
+    const mocks = `kubectl() {
+      case "$*" in
+        'get job'*) echo ${condition} ;;
+        *=Succeeded*index=1) echo pod/finished ;;
+        *=Succeeded*) ;;
+        'get pods'*) echo pod/evicted ;;
+        logs*) echo "$2" ;;
+      esac
+    }
+    sleep() { exit 1; }
+    npx() { cat shard-*.json; }`;
+    expect(shop.shell(`${mocks}\n${steps}`)).toMatchObject({ code: 0, stdout: 'pod/finished\n' });
   });
 
   it('fails with the reason if a shard cannot run', () => {
@@ -112,11 +157,15 @@ describe('the GitHub workflow', () => {
     }
   });
 
+  it('passes in a project without a test script', () => {
+    shop.write('package.json', '{}');
+    const { steps } = WORKFLOW.parse(docs('github-workflow.yml')).jobs['test']!;
+    expect(shop.shell(steps.find(({ run }) => run?.startsWith('npm test'))!.run!).code).toBe(0);
+  });
+
   it('uploads hidden files, so that the shrunk scenarios are included', () => {
-    const text = readFileSync(
-      new URL('../../../docs/guides/github-workflow.yml', import.meta.url),
-      'utf8',
+    expect(readGuide('github-workflow.yml')).toMatch(
+      /include-hidden-files: true[^]*\.splitbrain\/shrunk\//,
     );
-    expect(text).toMatch(/include-hidden-files: true[^]*\.splitbrain\/shrunk\//);
   });
 });

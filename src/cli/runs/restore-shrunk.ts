@@ -1,0 +1,24 @@
+import { join, win32 } from 'node:path';
+
+import type { ShrunkEntry } from '../../search/index.ts';
+import { CommandError } from '../io/exit-codes.ts';
+import { printStderr } from '../io/output.ts';
+import { SHRUNK_FOLDER, writeScenarioText } from './scenario-files.ts';
+
+/**
+ * Writes a scenario that another machine shrank, and returns its path. Returns null if the shard is
+ * too old to contain the text, or if the file cannot be written.
+ */
+export function restoreShrunk({ file, text }: ShrunkEntry): string | null {
+  if (text === undefined) return null;
+  // A shard does not choose the folder. `win32` accepts the separators of every host.
+  const path = join(SHRUNK_FOLDER, win32.basename(file));
+  try {
+    writeScenarioText(path, text);
+    return path;
+  } catch (error) {
+    if (!(error instanceof CommandError)) throw error;
+    printStderr(`warning: ${error.message}`);
+    return null;
+  }
+}
