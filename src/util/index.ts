@@ -38,7 +38,7 @@ export {
 export { loadBuiltIn } from './load-built-in.ts';
 export { addToGroup, getOrCreate, groupBy } from './maps.ts';
 export { findNearest, suggest } from './nearest.ts';
-export { mapValues, omit, omitUndefined } from './objects.ts';
+export { mapValues, omit, omitUndefined, withFields } from './objects.ts';
 export {
   isInternalFile,
   isInternalFrame,

@@ -113,7 +113,7 @@ function areWritesInterrupted(world: World): boolean {
  */
 export function canFaultsExplain({ scenario, faults, drivers }: World, writes: number): boolean {
   if (scenario.nemesis !== null) return false;
-  return writes <= faults.reports().filter(({ effect }) => effect > 0).length * drivers.length;
+  return writes <= faults.listEffectiveKinds().length * drivers.length;
 }
 
 function skipUnguaranteed(scenario: Scenario): CheckResult {

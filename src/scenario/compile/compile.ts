@@ -28,7 +28,7 @@ import { checkNodeNames, checkRoleNames, expandNames } from './node-names.ts';
 import { repairDocument } from './repair-document.ts';
 import { PROTOCOLS } from '../model/registry.ts';
 import type { Draft } from '../spec/spelling/draft.ts';
-import { displayName, suggest, type Path } from '../../util/index.ts';
+import { displayName, suggest, type Path, withFields } from '../../util/index.ts';
 import { PARSE_OPTIONS, type Problems } from '../spec/problems.ts';
 import { DECLARABLE_PROPERTIES, resolvePropertyName } from '../model/property-names.ts';
 import { computeRecoveryBound, createRecoveryContext } from './recovery-bound.ts';
@@ -239,11 +239,15 @@ class Compilation {
     checkWorkloadValues(file.workload, subject, this.#problems);
     const { network, links } = compileNetwork(
       file.network ?? {},
-      { ...DEFAULT_LINK, ...numeric.network },
+      withFields(DEFAULT_LINK, numeric.network ?? {}),
       [...servers, ...clients],
       this.#problems,
     );
-    const disk = compileDisk(file.disk ?? {}, { ...DEFAULT_DISK, ...numeric.disk }, this.#problems);
+    const disk = compileDisk(
+      file.disk ?? {},
+      withFields(DEFAULT_DISK, numeric.disk ?? {}),
+      this.#problems,
+    );
     const profiles = [network, ...links.map(({ profile }) => profile)];
     const context = createRecoveryContext(file, servers.length, clients, profiles, disk);
     const recovery = computeRecoveryBound(subject, config, context);

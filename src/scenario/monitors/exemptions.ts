@@ -10,7 +10,7 @@ interface ExemptionContext {
   readonly scenario: Scenario;
   readonly monitor: unknown;
   readonly simulation: Pick<Simulation, 'nameOf' | 'hosts' | 'trace'>;
-  readonly faults: Pick<FaultEngine, 'reports'>;
+  readonly faults: Pick<FaultEngine, 'reports' | 'listEffectiveKinds'>;
 }
 
 /**
@@ -47,9 +47,7 @@ export class Exemptions {
   #askProtocol(property: string, evidence: ViolationEvidence): string | null {
     const { scenario, monitor, faults } = this.#world;
     if (monitor === null) return null;
-    const kinds = new Set(
-      faults.reports().flatMap(({ kind, effect }) => (effect > 0 ? [kind as string] : [])),
-    );
+    const kinds = new Set<string>(faults.listEffectiveKinds());
     if (scenario.mayLose === true) kinds.add('messages');
     const { duplicatePpm = 0, reorderPpm = 0 } = scenario.network;
     const isUnreliable = scenario.mayLose === true || duplicatePpm > 0 || reorderPpm > 0;

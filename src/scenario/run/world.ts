@@ -215,7 +215,7 @@ export class World {
     const { scenario, simulation } = this;
     const supervisor = scenario.subject.supervise?.(simulation, this.disks, {
       clients: scenario.clients,
-      hasFaultActed: () => this.faults.reports().some(({ effect }) => effect > 0),
+      hasFaultActed: () => this.faults.listEffectiveKinds().length > 0,
       onReady: () => {
         for (const action of this.#onStart) action();
       },

@@ -163,6 +163,13 @@ export class FaultEngine {
     }
   }
 
+  /** Returns the kind of each fault that has had an effect. */
+  listEffectiveKinds(): string[] {
+    return this.#faults
+      .filter(({ effect }) => effect.count > 0)
+      .map(({ fault }) => fault.action.kind);
+  }
+
   reports(): FaultReport[] {
     const hasNoRoles = this.#world.hasNoRoles?.() === true;
     return this.#faults.map(

@@ -25,7 +25,7 @@ export function applyToTargets(
   const targets = resolveTarget(context.world, target, context.stream);
   const { hosts } = context.world.simulation;
   const undo = new Map(
-    targets.map((node) => [node, begin({ ...context, node, host: hosts[node]! })] as const),
+    targets.map((node) => [node, begin({ node, host: hosts[node]!, ...context })] as const),
   );
   const endOn = (node: NodeId): void => {
     undo.get(node)?.();

@@ -1,3 +1,4 @@
+import { withFields } from '../../../util/index.ts';
 import type { ConfigOf } from '../../kit/config/config-table.ts';
 import { validateElectionTimeouts } from '../../kit/election-timeout.ts';
 import { validateClientConfig } from '../key-value/index.ts';
@@ -13,7 +14,7 @@ export function resolveConfig(
   { input, serverCount }: ConfigContext,
 ): RaftConfig {
   const [electionTimeoutMinUs, electionTimeoutMaxUs] = electionTimeoutUs;
-  const config = { ...section, electionTimeoutMinUs, electionTimeoutMaxUs };
+  const config = withFields(section, { electionTimeoutMinUs, electionTimeoutMaxUs });
   validateConfig(config, input['voters'] !== undefined, serverCount);
   validateQuorum(config, quorum);
   return config;

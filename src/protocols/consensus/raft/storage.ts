@@ -1,3 +1,4 @@
+import { withFields } from '../../../util/index.ts';
 import {
   CHECK_INVARIANTS,
   invariant,
@@ -108,12 +109,8 @@ export class RaftStore {
     const entries = replay.entries();
     this.#rewrite(entries);
     const lastTerm = entries.at(-1)?.term ?? this.#snapshot?.lastIncludedTerm ?? 0;
-    return {
-      ...this.reconcileTerm(state ?? { term: 0, votedFor: null }, lastTerm),
-      snapshot: this.#snapshot,
-      entries,
-      used: state !== undefined,
-    };
+    const hardState = this.reconcileTerm(state ?? { term: 0, votedFor: null }, lastTerm);
+    return withFields(hardState, { snapshot: this.#snapshot, entries, used: state !== undefined });
   }
 
   protected readFile(file: string): readonly unknown[] {

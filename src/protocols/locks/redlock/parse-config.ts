@@ -1,3 +1,4 @@
+import { withFields } from '../../../util/index.ts';
 import type { ConfigOf } from '../../kit/config/config-table.ts';
 import { validateFencing } from '../common/index.ts';
 import { ConfigError, type ConfigContext, type OperationProblem } from '../../kit/protocol.ts';
@@ -10,14 +11,13 @@ export function resolveConfig(
   { input, serverCount }: ConfigContext,
 ): RedlockConfig {
   const failover = section.replication === 'async';
-  const config: RedlockConfig = {
-    ...section,
+  const config: RedlockConfig = withFields(section, {
     nodes: failover ? 1 : serverCount - 1,
     failover,
     redis: redisOptions(section),
     persistenceChosen: input['aof'] !== undefined || input['save'] !== undefined,
     retryCount: section.retryCount === -1 ? Infinity : section.retryCount,
-  };
+  });
   validateConfig(config, serverCount, input['aof'] !== undefined);
   return config;
 }

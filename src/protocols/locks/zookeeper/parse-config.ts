@@ -1,3 +1,4 @@
+import { withFields } from '../../../util/index.ts';
 import type { ConfigOf } from '../../kit/config/config-table.ts';
 import {
   createRaftSection,
@@ -16,9 +17,11 @@ export function resolveConfig(
 ): ZookeeperConfig {
   const replicas = serverCount - 1;
   validateEnsembleSize('ZooKeeper', replicas, section.weakEnsemble);
-  const core = { ...createRaftSection(section), snapshotEvery: section.snapshotEvery };
+  const core = withFields(createRaftSection(section), { snapshotEvery: section.snapshotEvery });
   const { firstSequence } = section;
-  const config = { ...section, raft: { ...raft.parseConfig(core, replicas), firstSequence } };
+  const config = withFields(section, {
+    raft: withFields(raft.parseConfig(core, replicas), { firstSequence }),
+  });
   validateSessionTimeout(config);
   validateChecks(config);
   validateRecipeOptions(config);

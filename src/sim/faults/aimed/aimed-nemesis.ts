@@ -3,6 +3,7 @@
 // messages and disk writes of a run, and chooses where to strike. `strikes.ts` draws the faults.
 // Each is an ordinary triggered fault, so the resulting schedule replays and shrinks like any other.
 
+import { getOrCreate } from '../../../util/index.ts';
 import type { Message, NodeId } from '../../engine/env.ts';
 import type { DiskChange } from '../../engine/ports.ts';
 import type { Fault, Trigger } from '../fault.ts';
@@ -20,13 +21,24 @@ import {
 
 type StepTrigger = Extract<Trigger, { readonly kind: 'mark' | 'message' | 'disk' }>;
 
+/** What one trigger matches: a mark, one end of a message type, or one change of a file. */
+interface Source {
+  readonly trigger: StepTrigger;
+  /** The occurrences so far, as the trigger counts them. */
+  count: number;
+  /** By the flags of the mark or message. */
+  readonly steps: Map<string, Step>;
+}
+
 /** One kind of step, such as "a granted vote is sent". */
 interface Step {
   /** Fires at the next occurrence after it starts to wait. */
   readonly next: Trigger;
   count: number;
-  /** The node that last took the step, and the other end of its message. */
-  nodes: readonly NodeId[];
+  /** The node that last took the step. */
+  node: NodeId;
+  /** The other end of its message. */
+  peer: NodeId | null;
 }
 
 /** A series of strikes at one step. A rest follows, in which the consequences can show. */
@@ -55,11 +67,18 @@ export class AimedNemesis implements TriggerListener {
   readonly #options: AimOptions;
   readonly #inject: (fault: Fault, delayUs: number) => void;
   /** In the order of their first occurrence. */
-  readonly #steps = new Map<string, Step>();
-  /** The occurrences so far, as a trigger counts them. */
-  readonly #occurrences = new Map<string, number>();
-  /** For each node, the kinds of its writes since its last fsync. */
-  readonly #unsynced: Set<string>[] = [];
+  readonly #steps: Step[] = [];
+  // Separate maps spare each event the cost of building and hashing a combined key.
+  readonly #marks = new Map<string, Source>();
+  readonly #sends = new Map<string, Source>();
+  readonly #deliveries = new Map<string, Source>();
+  readonly #diskChanges = new Map<DiskChange, Map<string, Source>>();
+  /** The steps that the segments of a log share, by the change and the file name without a number. */
+  readonly #diskSteps = new Map<string, Source['steps']>();
+  /** For each node, its steps that wrote since its last fsync. */
+  readonly #unsynced: Step[][] = [];
+  /** The number of fsyncs of each combination of such steps. */
+  readonly #syncCounts = new Map<string, number>();
   #attack: Attack | null = null;
   #nextAttackUs: number;
   #nextStrikeUs = 0;
@@ -80,52 +99,51 @@ export class AimedNemesis implements TriggerListener {
   }
 
   onMark(node: NodeId, mark: string, detail: object): void {
-    const name = `mark ${mark}`;
-    const when = { kind: 'mark', mark, node: null, where: {}, nth: this.#count(name) } as const;
-    this.#observe(name + listFlags(detail), when, [node]);
+    const source =
+      this.#marks.get(mark) ??
+      addSource(this.#marks, mark, { kind: 'mark', mark, node: null, where: {}, nth: 1 });
+    this.#observe(source, listFlags(detail), node, null);
   }
 
   onMessage(on: 'sent' | 'delivered', from: NodeId, to: NodeId, message: Message): void {
     const { type } = message;
-    const name = `${on} ${type}`;
-    const when = {
-      kind: 'message',
-      type,
-      from: null,
-      to: null,
-      on,
-      nth: this.#count(name),
-    } as const;
-    this.#observe(name + listFlags(message), when, on === 'sent' ? [from, to] : [to, from]);
+    const isSent = on === 'sent';
+    const sources = isSent ? this.#sends : this.#deliveries;
+    const source =
+      sources.get(type) ??
+      addSource(sources, type, { kind: 'message', type, from: null, to: null, on, nth: 1 });
+    this.#observe(source, listFlags(message), isSent ? from : to, isSent ? to : from);
   }
 
   onDiskChange(node: NodeId, change: DiskChange, file: string): void {
-    const name = `${change} ${file}`;
-    const when = {
-      kind: 'disk',
-      change,
-      file: file || null,
-      node: null,
-      nth: this.#count(name),
-    } as const;
-    // The segments of a log differ only in their numbers.
-    const kind = name.replace(/\d+/, '');
-    this.#observe(kind, when, [node]);
-    const unsynced = (this.#unsynced[node] ??= new Set());
-    if (change !== 'sync') unsynced.add(kind);
-    else {
-      if (unsynced.size > 1) this.#splitWrites([...unsynced].join(), when, node);
-      unsynced.clear();
-    }
+    const source = this.#diskChanges.get(change)?.get(file) ?? this.#addDiskSource(change, file);
+    const step = this.#observe(source, '', node, null);
+    const unsynced = (this.#unsynced[node] ??= []);
+    if (change === 'sync') {
+      if (unsynced.length > 1) this.#splitWrites(unsynced, source, node);
+      this.#unsynced[node] = [];
+    } else if (!unsynced.includes(step)) unsynced.push(step);
+  }
+
+  #addDiskSource(change: DiskChange, file: string): Source {
+    const kind = `${change} ${file.replace(/\d+/, '')}`;
+    return addSource(
+      getOrCreate(this.#diskChanges, change, () => new Map<string, Source>()),
+      file,
+      { kind: 'disk', change, file: file || null, node: null, nth: 1 },
+      getOrCreate(this.#diskSteps, kind, () => new Map<string, Step>()),
+    );
   }
 
   /** One fsync for several kinds of write is not atomic. Rare combinations are struck most. */
-  #splitWrites(combination: string, when: Trigger, node: NodeId): void {
+  #splitWrites(writes: readonly Step[], sync: Source, node: NodeId): void {
     const { bag, stream } = this.#options;
-    const count = this.#count(combination);
-    if (!bag.includes('crash-loop') || !this.#mayStrike()) return;
-    if (stream.below(count * count) < SURE_SPLITS * SURE_SPLITS)
-      this.#strike(CRASH_LOOP, when, [node], null);
+    if (!bag.includes('crash-loop')) return;
+    const combination = writes.map((step) => this.#steps.indexOf(step)).join();
+    const count = (this.#syncCounts.get(combination) ?? 0) + 1;
+    this.#syncCounts.set(combination, count);
+    if (this.#mayStrike() && stream.below(count * count) < SURE_SPLITS * SURE_SPLITS)
+      this.#strike(CRASH_LOOP, sync, [node], null);
   }
 
   #mayStrike(): boolean {
@@ -134,28 +152,27 @@ export class AimedNemesis implements TriggerListener {
     return nowUs >= fromUs && nowUs < untilUs && this.#faults < MAX_FAULTS;
   }
 
-  #count(name: string): number {
-    const nth = (this.#occurrences.get(name) ?? 0) + 1;
-    this.#occurrences.set(name, nth);
-    return nth;
-  }
-
-  #observe(name: string, when: StepTrigger, nodes: readonly NodeId[]): void {
-    const { stream } = this.#options;
-    const nowUs = this.#world.simulation.elapsedUs;
-    let step = this.#steps.get(name);
-    if (step === undefined)
-      this.#steps.set(name, (step = { next: { ...when, nth: 1 }, count: 0, nodes }));
+  #observe(source: Source, flags: string, node: NodeId, peer: NodeId | null): Step {
+    let step = source.steps.get(flags);
+    if (step === undefined) {
+      step = { next: source.trigger, count: 0, node, peer };
+      source.steps.set(flags, step);
+      this.#steps.push(step);
+    }
+    source.count += 1;
     step.count += 1;
-    step.nodes = nodes;
-    if (!this.#mayStrike()) return;
-    if (nowUs >= this.#nextAttackUs) this.#beginAttack(when, nowUs);
-    else if (step === this.#attack?.step) this.#continueAttack(this.#attack, when, nowUs);
-    else if (step.count === 1 && stream.chance(NEW_STEP_PPM))
-      this.#strike(drawTactic(this.#options), when, nodes, null);
+    step.node = node;
+    step.peer = peer;
+    if (!this.#mayStrike()) return step;
+    const nowUs = this.#world.simulation.elapsedUs;
+    if (nowUs >= this.#nextAttackUs) this.#beginAttack(source, nowUs);
+    else if (step === this.#attack?.step) this.#continueAttack(this.#attack, source, nowUs);
+    else if (step.count === 1 && this.#options.stream.chance(NEW_STEP_PPM))
+      this.#strike(drawTactic(this.#options), source, listNodes(step), null);
+    return step;
   }
 
-  #beginAttack(when: Trigger, nowUs: number): void {
+  #beginAttack(source: Source, nowUs: number): void {
     const { stream, profile, bag, healsAll } = this.#options;
     const isRelay = bag.includes('isolate-one') && stream.chance(RELAY_PPM);
     const step = this.#pickStep(isRelay || stream.chance(MARK_PPM));
@@ -165,15 +182,15 @@ export class AimedNemesis implements TriggerListener {
     this.#attack = { step, tactic, strikesLeft: stream.pick(STRIKES_PER_ATTACK) };
     this.#nextAttackUs = nowUs + profile.forMaxUs + profile.gapMaxUs;
     // A rare step, such as an election, tends to recur when the node that last took it fails.
-    if (step.count * profile.gapMinUs < nowUs) this.#strike(tactic, when, step.nodes, null);
+    if (step.count * profile.gapMinUs < nowUs) this.#strike(tactic, source, listNodes(step), null);
   }
 
-  #continueAttack(attack: Attack, when: Trigger, nowUs: number): void {
+  #continueAttack(attack: Attack, source: Source, nowUs: number): void {
     if (nowUs < this.#nextStrikeUs) return;
     const { stream, profile } = this.#options;
     attack.strikesLeft -= 1;
     if (attack.strikesLeft === 0) this.#attack = null;
-    const endUs = this.#strike(attack.tactic, when, attack.step.nodes, attack.step.next);
+    const endUs = this.#strike(attack.tactic, source, listNodes(attack.step), attack.step.next);
     this.#nextStrikeUs = nowUs + stream.between(0, profile.gapMinUs);
     this.#nextAttackUs = endUs + stream.between(profile.gapMinUs, profile.gapMaxUs);
   }
@@ -181,9 +198,8 @@ export class AimedNemesis implements TriggerListener {
   /** Prefers rare steps, and late ones, because an attack on an early step prevents those. */
   #pickStep(prefersMarks: boolean): Step {
     const { stream } = this.#options;
-    const all = [...this.#steps.values()];
-    const marks = all.filter(({ next }) => next.kind === 'mark');
-    const steps = marks.length > 0 && prefersMarks ? marks : all;
+    const marks = this.#steps.filter(({ next }) => next.kind === 'mark');
+    const steps = marks.length > 0 && prefersMarks ? marks : this.#steps;
     const weights = steps.map(
       ({ count }, index) => (index + 1) * Math.ceil(MAX_RANKED_COUNT / count),
     );
@@ -192,8 +208,9 @@ export class AimedNemesis implements TriggerListener {
   }
 
   /** Returns the time at which the last of its faults ends, apart from those that last. */
-  #strike(tactic: Tactic, when: Trigger, nodes: readonly NodeId[], next: Trigger | null): number {
+  #strike(tactic: Tactic, source: Source, nodes: readonly NodeId[], next: Trigger | null): number {
     const nowUs = this.#world.simulation.elapsedUs;
+    const when = { ...source.trigger, nth: source.count };
     let endUs = nowUs;
     for (const { delayUs, end, action } of drawStrike(
       tactic,
@@ -217,9 +234,25 @@ export class AimedNemesis implements TriggerListener {
   }
 }
 
+function addSource(
+  sources: Map<string, Source>,
+  name: string,
+  trigger: StepTrigger,
+  steps: Source['steps'] = new Map(),
+): Source {
+  const source = { trigger, count: 0, steps };
+  sources.set(name, source);
+  return source;
+}
+
+function listNodes({ node, peer }: Step): readonly NodeId[] {
+  return peer === null ? [node] : [node, peer];
+}
+
 /** A rejection is often far rarer than an acceptance of the same type, so flags tell steps apart. */
 function listFlags(fields: object): string {
   let flags = '';
-  for (const name of Object.keys(fields)) if (fields[name as never] === true) flags += ` ${name}`;
+  for (const name in fields)
+    if (fields[name as never] === true) flags = flags === '' ? name : `${flags} ${name}`;
   return flags;
 }

@@ -1,6 +1,7 @@
 // Overview: The ZooKeeper server: a znode tree that is replicated as a state machine, with sessions
 // that the leader expires and watches that each server keeps locally.
 
+import { withFields } from '../../../../util/index.ts';
 import type {
   DiskError,
   Message,
@@ -194,7 +195,7 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
    * afterwards. The leader forgets the moves in an election, so the log orders the connections too.
    */
   protected fenceWrite(txn: Txn, { number }: Connection): Txn {
-    return { ...txn, connection: number };
+    return withFields(txn, { connection: number });
   }
 
   /**
@@ -230,7 +231,7 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
       return;
     }
     if (session !== 0) this.env.spawn(this.#resume(caller, session, connection));
-    else this.#write({ ...caller, opens: connection }, { op: 'createSession', timeoutUs });
+    else this.#write(withFields(caller, { opens: connection }), { op: 'createSession', timeoutUs });
   }
 
   /**
