@@ -46,6 +46,7 @@ export { measureExperimentPlan, nameRun, resolveStrategy } from './campaign/plan
 export {
   SeedRunner,
   type RunReport,
+  CI_VERIFICATION,
   DEFAULT_PLAN,
   generateDocument,
   type RunPlan,

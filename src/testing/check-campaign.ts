@@ -10,6 +10,7 @@ import {
   evaluateCampaign,
   generateDocument,
   listBuckets,
+  CI_VERIFICATION,
   runCampaign,
   shrink,
   withDocument,
@@ -108,7 +109,7 @@ export function runTestCampaign(
   return runCampaign({
     subjects: [subject],
     seeds: selectSeeds(options, env),
-    plan: { swarm: options.swarm ?? false, verifyPercent: isCi(env) ? 100 : 1 },
+    plan: { swarm: options.swarm ?? false, ...(isCi(env) && CI_VERIFICATION) },
     workers: 0,
     timeMs: (options.timeoutMs ?? DEFAULT_TIMEOUT_MS) * SEED_TIME_FRACTION,
   });

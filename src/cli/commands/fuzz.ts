@@ -15,7 +15,9 @@ import {
   readSubject,
   readTally,
   resolveStrategy,
+  CI_VERIFICATION,
   runCampaign,
+  type RunPlan,
   type Bucket,
   type CampaignResult,
   type SeedList,
@@ -137,7 +139,7 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
     plan: {
       swarm: options.swarm ?? false,
       strategy: options.strategy,
-      verifyPercent: verifyPercent(options),
+      ...resolveVerification(options),
       ...(options.metrics === true ? { figures: true } : {}),
       ...(options.errorHandlers !== undefined && { errorHandlers: options.errorHandlers }),
       ...(options.known === undefined ? {} : { known: readKnownFailures(options.known) }),
@@ -384,10 +386,10 @@ function resolveSeeds({ seeds, time, strategy }: FuzzOptions): SeedList {
   return parseSeedLines(readText(seeds.slice(1)), seeds.slice(1));
 }
 
-function verifyPercent({ verifyDeterminism }: FuzzOptions): number {
-  if (typeof verifyDeterminism === 'number') return verifyDeterminism;
-  const inCi = process.env['CI'] === 'true' || process.env['CI'] === '1';
-  return verifyDeterminism === true || inCi ? 100 : 1;
+function resolveVerification({ verifyDeterminism }: FuzzOptions): Partial<RunPlan> {
+  if (verifyDeterminism !== undefined)
+    return { verifyPercent: verifyDeterminism === true ? 100 : verifyDeterminism };
+  return process.env['CI'] === 'true' || process.env['CI'] === '1' ? CI_VERIFICATION : {};
 }
 
 function resolveStateFile(

@@ -78,7 +78,7 @@ function addFuzz(program: Command, setExit: SetExit): void {
     )
     .option(
       '--verify-determinism [percent]',
-      'percentage of passing seeds to run twice (default: 1, or 100 in CI); failing seeds always run twice',
+      'percentage of passing seeds to run twice (default: 1; in CI, 100 for your code and 5 for built-in protocols); failing seeds always run twice',
       parsePercentage,
     )
     .option(

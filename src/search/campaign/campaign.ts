@@ -332,9 +332,12 @@ function createHeader(
   return {
     format: 'splitbrain-campaign/1',
     splitbrain: options.version ?? '',
-    // `verifyPercent` is 100 in CI but changes no run. Leaving it out lets a CI campaign be resumed
-    // locally.
-    digest: computeDigest(options, { ...plan, verifyPercent: DEFAULT_PLAN.verifyPercent }),
+    // CI repeats more runs but changes none. Ignoring that lets a CI campaign be resumed locally.
+    digest: computeDigest(options, {
+      ...plan,
+      verifyPercent: DEFAULT_PLAN.verifyPercent,
+      builtInVerifyPercent: undefined,
+    }),
     scenarios: options.subjects.map(({ document }) => document.name),
     seeds: seeds.text,
     shard: shard === null ? null : `${shard.index}/${shard.of}`,

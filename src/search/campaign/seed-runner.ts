@@ -58,6 +58,8 @@ export interface RunPlan {
    * repeated.
    */
   readonly verifyPercent: number;
+  /** Replaces `verifyPercent` for the built-in protocols, unless a rule was changed. */
+  readonly builtInVerifyPercent?: number | undefined;
   /** If false, only the client history is checked, and not the protocol's invariants. */
   readonly invariants: boolean;
   /** Collects metrics, which makes runs slower. */
@@ -74,6 +76,9 @@ export const DEFAULT_PLAN: RunPlan = {
   verifyPercent: 1,
   invariants: true,
 };
+
+/** CI repeats every run of the user's code. The built-in protocols have determinism tests. */
+export const CI_VERIFICATION: Partial<RunPlan> = { verifyPercent: 100, builtInVerifyPercent: 5 };
 
 /** The data that a campaign takes from one run. */
 export interface RunReport extends Readonly<HandlerTally> {
@@ -163,7 +168,7 @@ export class SeedRunner {
     const scenario = this.getScenario(PLAN_SEED);
     // If every seed is repeated with fresh processes, the cache needs no check of its own.
     if (!this.#hasBaseline)
-      this.#runs.runBaseline(scenario, this.#plan.verifyPercent < 100, findsFiles);
+      this.#runs.runBaseline(scenario, this.#getVerifyPercent(scenario) < 100, findsFiles);
     this.#hasBaseline = true;
     return getPlan(scenario, PLAN_SEED);
   }
@@ -189,7 +194,7 @@ export class SeedRunner {
       if (recordsHandlers) coverage.handlers = recordHandlers(world);
       collectMarks(world, marks);
     };
-    const isSampled = shouldVerify(seed, this.#plan.verifyPercent);
+    const isSampled = shouldVerify(seed, this.#getVerifyPercent(scenario));
     const isVerified = (run: RunResult): boolean => isSampled || hasViolation(run);
     const run = (isHashed: boolean): Generator<unknown, RunResult> =>
       this.#runs.run(
@@ -234,6 +239,11 @@ export class SeedRunner {
       ...(hasExperiments && { experiments: listExperiments(scenario) }),
       result,
     };
+  }
+
+  #getVerifyPercent({ subject }: Scenario): number {
+    const { verifyPercent, builtInVerifyPercent = verifyPercent } = this.#plan;
+    return subject.isBuiltIn ? builtInVerifyPercent : verifyPercent;
   }
 
   /**

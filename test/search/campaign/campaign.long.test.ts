@@ -196,7 +196,10 @@ describe('the campaign state file', () => {
 
   it('can be resumed with a lower verification percentage, as after CI', async () => {
     const stateFile = join(folder, 'twice.jsonl');
-    await campaign(subject, '4', { stateFile, plan: { verifyPercent: 100 } });
+    await campaign(subject, '4', {
+      stateFile,
+      plan: { verifyPercent: 100, builtInVerifyPercent: 5 },
+    });
     const second = await campaign(subject, '4', { stateFile, resume: true });
     expect(second.resumed).toBe(4);
   });
