@@ -1,6 +1,6 @@
 // Compares the CPU time and the peak memory of this checkout with those of an earlier commit.
 //
-//   npm run bench:compare -- COMMIT_OR_BUILT_CHECKOUT [--pairs 5] [--seeds 1000] [--only fuzz|run]
+//   npm run bench:compare -- COMMIT_OR_BUILT_CHECKOUT [--pairs 3] [--seeds N] [--only core,ci,fuzz,run]
 //
 // It needs GNU `time`.
 
@@ -17,27 +17,29 @@ const SHORT_COMMAND_FACTOR = 4;
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: {
-    pairs: { type: 'string', default: '5' },
-    seeds: { type: 'string', default: '1000' },
+    pairs: { type: 'string', default: '3' },
+    seeds: { type: 'string' },
     only: { type: 'string' },
   },
 });
 
-const COMMANDS = [
-  {
-    args: ['fuzz', 'default-faults', '--seeds', values.seeds, '--workers', '1'],
+function defineCampaign(scenario, defaultSeeds, env = {}) {
+  return {
+    args: ['fuzz', scenario, '--seeds', values.seeds ?? defaultSeeds, '--workers', '1', '--json'],
+    env,
     pairs: Number(values.pairs),
-    countEvents: (json) => json.events,
-    // Start-up takes nearly all the time of one run, but little of a campaign's.
-    isPerEvent: true,
-  },
-  {
-    args: ['run', 'showcase'],
-    pairs: SHORT_COMMAND_FACTOR * Number(values.pairs),
-    countEvents: (json) => json.runs[0].events,
-    isPerEvent: false,
-  },
-].filter(({ args }) => (values.only ?? args[0]) === args[0]);
+    countEvents: ({ stdout }) => JSON.parse(stdout).events,
+  };
+}
+
+const COMMANDS = {
+  core: defineCampaign('core', '100'),
+  ci: defineCampaign('core', '50', { CI: 'true' }),
+  fuzz: defineCampaign('default-faults', '1000'),
+  // Start-up takes nearly all the time of one run, so its events are not counted.
+  run: { args: ['run', 'showcase'], env: {}, pairs: SHORT_COMMAND_FACTOR * Number(values.pairs) },
+};
+const selected = values.only?.split(',') ?? Object.keys(COMMANDS);
 
 /** Returns the folder of a built checkout. A commit is built in `scratch` first. */
 function prepareBaseline(name, scratch) {
@@ -53,14 +55,14 @@ function prepareBaseline(name, scratch) {
   return folder;
 }
 
-function measure(checkout, args, scratch) {
+function measure(checkout, { args, env }, scratch) {
   const cwd = mkdtempSync(join(scratch, 'run-'));
   const report = join(cwd, 'time.txt');
   const command = [process.execPath, join(checkout, 'bin/splitbrain.js'), ...args];
   const stdout = execFileSync('time', ['-f', '%U %S %M', '-o', report, ...command], {
     cwd,
-    // Other variables change the work: `CI`, for example, makes every seed run twice.
-    env: { PATH: process.env.PATH },
+    // Other variables change the work: `CI`, for example, makes more seeds run twice.
+    env: { PATH: process.env.PATH, ...env },
     encoding: 'utf8',
     stdio: 'pipe',
   });
@@ -69,11 +71,11 @@ function measure(checkout, args, scratch) {
 }
 
 /** Returns the measurements as `[before, after]`. The order alternates, so that drift cancels. */
-function measurePairs(checkouts, args, pairs, scratch) {
-  return Array.from({ length: pairs }, (_, index) => {
+function measurePairs(checkouts, command, scratch) {
+  return Array.from({ length: command.pairs }, (_, index) => {
     const pair = [];
     for (const side of index % 2 === 0 ? [0, 1] : [1, 0])
-      pair[side] = measure(checkouts[side], args, scratch);
+      pair[side] = measure(checkouts[side], command, scratch);
     return pair;
   });
 }
@@ -84,9 +86,9 @@ function findMedian(numbers) {
 }
 
 function printRatio(label, pairs, read) {
-  const ratios = pairs.map(([before, after]) => read(after, 1) / read(before, 0));
+  const ratios = pairs.map(([before, after]) => read(after) / read(before));
   const [before, after] = [0, 1].map((side) =>
-    findMedian(pairs.map((pair) => read(pair[side], side))).toPrecision(3),
+    findMedian(pairs.map((pair) => read(pair[side]))).toPrecision(3),
   );
   const [median, least, most] = [findMedian(ratios), Math.min(...ratios), Math.max(...ratios)].map(
     (ratio) => ratio.toFixed(2),
@@ -94,33 +96,35 @@ function printRatio(label, pairs, read) {
   console.log(`  ${label.padEnd(24)} ${median} (${least} to ${most})   ${before} -> ${after}`);
 }
 
-function compare(checkouts, { args, pairs: count, countEvents, isPerEvent }, scratch) {
-  // This pass also warms the caches of both sides.
-  const events = checkouts.map((checkout) =>
-    countEvents(JSON.parse(measure(checkout, [...args, '--json'], scratch).stdout)),
-  );
-  const pairs = measurePairs(checkouts, args, count, scratch);
-  console.log(`${args.join(' ')}: ${events.join(' -> ')} events, median of ${count} pairs`);
+function compare(checkouts, command, scratch) {
+  const { args, env, countEvents } = command;
+  const pairs = measurePairs(checkouts, command, scratch);
+  const variables = Object.entries(env).map((entry) => entry.join('='));
+  console.log(`${[...variables, ...args].join(' ')}: median of ${pairs.length} pairs`);
   printRatio('CPU time, s', pairs, ({ cpuSeconds }) => cpuSeconds);
-  if (isPerEvent && events[0] !== events[1])
-    printRatio(
-      'CPU time per event, µs',
-      pairs,
-      (one, side) => (1e6 * one.cpuSeconds) / events[side],
-    );
+  if (countEvents !== undefined) {
+    printRatio('events, millions', pairs, (one) => countEvents(one) / 1e6);
+    printRatio('CPU time per event, µs', pairs, (one) => (1e6 * one.cpuSeconds) / countEvents(one));
+  }
   printRatio('peak memory, MiB', pairs, ({ peakMib }) => peakMib);
 }
 
-if (positionals.length !== 1 || COMMANDS.length === 0 || !/^[1-9]\d*$/.test(values.pairs)) {
+if (
+  positionals.length !== 1 ||
+  !selected.every((name) => Object.hasOwn(COMMANDS, name)) ||
+  !/^[1-9]\d*$/.test(values.pairs)
+) {
   console.error(
-    'usage: npm run bench:compare -- COMMIT_OR_BUILT_CHECKOUT [--pairs 5] [--seeds 1000] [--only fuzz|run]',
+    'usage: npm run bench:compare -- COMMIT_OR_BUILT_CHECKOUT [--pairs 3] [--seeds N] [--only core,ci,fuzz,run]',
   );
   process.exit(2);
 }
 const scratch = mkdtempSync(join(tmpdir(), 'splitbrain-compare-'));
 try {
   const checkouts = [prepareBaseline(positionals[0], scratch), ROOT];
-  for (const command of COMMANDS) compare(checkouts, command, scratch);
+  // This warms the file caches of both sides.
+  for (const checkout of checkouts) measure(checkout, COMMANDS.run, scratch);
+  for (const name of selected) compare(checkouts, COMMANDS[name], scratch);
 } finally {
   rmSync(scratch, { recursive: true, force: true });
 }
