@@ -9,7 +9,6 @@ afterAll(() => {
   workshop.remove();
 });
 
-// In CI, each passing seed would run twice. ci-suite.long.test.ts does that for these suites.
 const QUIET = '--no-shrink --no-state --no-files -j 0 --json --verify-determinism 0';
 
 async function runJson(line: string) {
