@@ -168,7 +168,7 @@ export class SeedRunner {
     const scenario = this.getScenario(PLAN_SEED);
     // If every seed is repeated with fresh processes, the cache needs no check of its own.
     if (!this.#hasBaseline)
-      this.#runs.runBaseline(scenario, this.#getVerifyPercent(scenario) < 100, findsFiles);
+      this.#runs.runBaseline(scenario, this.#plan.verifyPercent < 100, findsFiles);
     this.#hasBaseline = true;
     return getPlan(scenario, PLAN_SEED);
   }
@@ -194,7 +194,7 @@ export class SeedRunner {
       if (recordsHandlers) coverage.handlers = recordHandlers(world);
       collectMarks(world, marks);
     };
-    const isSampled = shouldVerify(seed, this.#getVerifyPercent(scenario));
+    const isSampled = this.#isSampled(scenario, seed);
     const isVerified = (run: RunResult): boolean => isSampled || hasViolation(run);
     const run = (isHashed: boolean): Generator<unknown, RunResult> =>
       this.#runs.run(
@@ -241,9 +241,12 @@ export class SeedRunner {
     };
   }
 
-  #getVerifyPercent({ subject }: Scenario): number {
-    const { verifyPercent, builtInVerifyPercent = verifyPercent } = this.#plan;
-    return subject.isBuiltIn ? builtInVerifyPercent : verifyPercent;
+  #isSampled({ subject }: Scenario, seed: string): boolean {
+    const { verifyPercent, builtInVerifyPercent: percent } = this.#plan;
+    if (percent === undefined || !subject.isBuiltIn) return shouldVerify(seed, verifyPercent);
+    // Numbered seeds are sampled evenly from 1, because a hash can miss all of a short range.
+    if (/^[1-9]\d{0,11}$/.test(seed)) return ((Number(seed) - 1) * percent) % 100 < percent;
+    return shouldVerify(seed, percent);
   }
 
   /**

@@ -19,9 +19,8 @@ function countRepeated(subject: Subject, seeds: number): number {
 }
 
 it("CI repeats a sample of a built-in protocol's seeds", () => {
-  const repeated = countRepeated(raft, 50);
-  expect(repeated).toBeGreaterThan(0);
-  expect(repeated).toBeLessThan(10);
+  expect(countRepeated(raft, 1)).toBe(1);
+  expect(countRepeated(raft, 21)).toBe(2);
 });
 
 it('CI repeats every seed of a custom protocol and of a changed rule', () => {
