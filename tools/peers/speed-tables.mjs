@@ -4,33 +4,14 @@ import { join } from 'node:path';
 import { commandOf, cost, median, memory, ratio, rounds } from './cost.mjs';
 
 const SEEDS = 1000;
-const CAMPAIGNS = [
-  'default-faults',
-  '2pc-nemesis',
-  '3pc-crashes',
-  'paxos-commit-nemesis',
-  'percolator-nemesis',
-  'tcc-nemesis',
-  'saga-nemesis',
-  'mq-nemesis',
-  'notify-nemesis',
-  'redlock-faults',
-  'zk-faults',
-  'etcd-faults',
-];
+const CAMPAIGNS = ['default-faults', '2pc-nemesis', 'tcc-nemesis', 'redlock-faults', 'zk-faults'];
 
 const STATES = 30_000;
 const FEW = ['--bounds', 'timeouts=2,requests=1'];
 const EXPLORATIONS = [
   ['default-faults', '--servers', '3', ...FEW],
   ['2pc-nemesis', '--servers', '3', ...FEW],
-  ...['3pc-crashes', 'paxos-commit-nemesis', 'percolator-nemesis'].map((name) => [name, ...FEW]),
-  ...['tcc-nemesis', 'saga-nemesis', 'mq-nemesis'].map((name) => [name, ...FEW]),
-  ['notify-nemesis', '--bounds', 'timeouts=4,requests=2,crashes=1'],
-  ...['redlock-faults', 'zk-faults', 'etcd-faults'].map((name) => [name, '--servers', '4', ...FEW]),
 ];
-/** This exploration runs to completion. */
-const WHOLE = ['2pc-nemesis', '--servers', '2', '--bounds', 'timeouts=1,requests=1,crashes=1'];
 
 export const start = {
   heads: ['command', 'CPU time, relative to `node -e 0`'],
@@ -72,9 +53,8 @@ export const explore = {
   heads: ['`splitbrain explore`', 'states', 'states per CPU second'],
   async rows({ root, folder }) {
     const rows = [];
-    for (const words of [...EXPLORATIONS, WHOLE]) {
-      const limit = words === WHOLE ? [] : ['--states', String(STATES)];
-      const args = ['explore', ...words, ...limit, '--time', '10m', '--json'];
+    for (const words of EXPLORATIONS) {
+      const args = ['explore', ...words, '--states', String(STATES), '--time', '10m', '--json'];
       const command = commandOf(root, ...args);
       const { seconds, stdout } = await cost(command, { cwd: folder, codes: [0, 2] });
       const { states } = JSON.parse(stdout);
