@@ -111,7 +111,7 @@ it('writes a simulation of a project that runs without edits, and checks the sta
   // The path of the checkout is in the next steps, and sets the width of their table.
   const [summary, next] = stdout.split('Next:');
   expect(
-    `${summary}Next:${next.replace(/(?<=--ignore-scripts ).*?(?= {3})/, 'ROOT').replaceAll(/ {3,}/g, '   ')}`,
+    `${summary}Next:${next.replace(/(?<=--silent ).*?(?= {3})/, 'ROOT').replaceAll(/ {3,}/g, '   ')}`,
   ).toMatchSnapshot();
   expect(shop.spawned(['fuzz', '--seeds', '3', '--workers', '0']).stdout).toContain(
     '3 passed, 0 failed',

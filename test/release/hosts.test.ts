@@ -1,4 +1,4 @@
-// What a checkout needs on macOS and Windows, as far as it can be checked on Linux.
+// Checks the requirements of macOS and Windows that can be tested on Linux.
 import childProcess from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';

@@ -48,7 +48,7 @@ export function list(pattern: string | undefined, options: ListOptions): void {
   const byWord = LISTS.find(({ word }) => word === pattern);
   if (byOption !== undefined) byOption.show(pattern, json);
   else if (byWord !== undefined) byWord.show(undefined, json);
-  // Where a folder has that name, it selects the scenarios in it.
+  // A folder with that name selects only its own scenarios.
   else listScenarios(pattern === 'scenarios' && !existsSync(pattern) ? undefined : pattern, json);
 }
 
