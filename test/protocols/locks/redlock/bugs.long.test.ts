@@ -7,7 +7,7 @@ import { compileScenario } from '../../../../src/scenario/compile/compile.ts';
 import { PROTOCOLS } from '../../../../src/scenario/model/registry.ts';
 import { runScenario } from '../../../../src/scenario/runner/run.ts';
 
-/** storage-faults.test.ts exposes the others. */
+/** storage-faults.long.test.ts exposes the others. */
 const bugs = redlock.bugs.filter(({ id }) => !storageBugs.some((bug) => bug.id === id));
 
 const FOLDER = new URL('../../../../scenarios/redlock/', import.meta.url);

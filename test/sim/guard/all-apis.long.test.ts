@@ -329,7 +329,7 @@ describe.each(ENTRY_POINTS)('from %s', (_, run) => {
   it.each(BLOCKED)('%s ends the run with a stack trace of the call', async (_name, open) => {
     const error = await captureError(() => run(open));
     expect(error).toBeInstanceOf(AmbientAccessError);
-    expect((error as Error).stack).toContain('all-apis.test.ts');
+    expect((error as Error).stack).toContain('all-apis.long.test.ts');
   });
 
   it.each(HARMLESS)('%s is deterministic', async (_name, open, expected) => {
