@@ -21,7 +21,7 @@ import {
 
 type StepTrigger = Extract<Trigger, { readonly kind: 'mark' | 'message' | 'disk' }>;
 
-/** What one trigger matches: a mark, one end of a message type, or one change of a file. */
+/** The subject of one trigger: a mark, one end of a message type, or one change of a file. */
 interface Source {
   readonly trigger: StepTrigger;
   /** The occurrences so far, as the trigger counts them. */
@@ -252,6 +252,7 @@ function listNodes({ node, peer }: Step): readonly NodeId[] {
 /** A rejection is often far rarer than an acceptance of the same type, so flags tell steps apart. */
 function listFlags(fields: object): string {
   let flags = '';
+  // eslint-disable-next-line determinism/no-for-in -- the order of Object.keys, without its array
   for (const name in fields)
     if (fields[name as never] === true) flags = flags === '' ? name : `${flags} ${name}`;
   return flags;
