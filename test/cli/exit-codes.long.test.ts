@@ -63,7 +63,7 @@ describe('exit codes', () => {
   it('are 3 for access to the host, with a stack trace', () => {
     expect(exitForError(new AmbientAccessError('Date.now'))).toBe(3);
     expect(output).toEqual(matchMessage(/^! NON-DETERMINISTIC/, 'AmbientAccessError', 'Date.now'));
-    expect(output).toMatch(/\n +at .*exit-codes\.test\.ts:\d+/);
+    expect(output).toMatch(/\n +at .*exit-codes\.long\.test\.ts:\d+/);
   });
 
   it('are 70 for an unexpected error, with a stack trace', () => {

@@ -288,7 +288,7 @@ describe('simTest', () => {
     const error = await outcome((sim) => sim.run('1s').then(() => undefined), {
       nodes: { mistaken },
     });
-    expect(error!.message).toMatch(/setTimer\('x', NaN\)[^]*\n\s+in .*sim-test\.test\.ts/);
+    expect(error!.message).toMatch(/setTimer\('x', NaN\)[^]*\n\s+in .*sim-test\.long\.test\.ts/);
   });
 
   it('runs async handlers between events and observes their effects', async () => {
