@@ -1,10 +1,10 @@
-// What each step depends on. A stored result is valid until one of its inputs changes.
+// The inputs of the steps. A stored result is valid until one of its inputs changes.
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** What the build reads, and what the package reads when it runs. */
+/** The files that the build or the running package reads. */
 export const PRODUCT = [
   'bin',
   'claims',
