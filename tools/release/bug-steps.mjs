@@ -7,7 +7,7 @@ import { SIMULATOR } from './inputs.mjs';
 
 const PROFILE = 'auto';
 const SEARCH_RUNS = 100;
-const FIXED_RUNS = 5;
+const FIXED_RUNS = 10;
 const RUNNER = ['benchmarks/common', 'benchmarks/runner', 'tools/release/bug-steps.mjs'];
 
 export function listBugSteps() {

@@ -13,7 +13,7 @@ import { ROOT, runScript } from './command.mjs';
 import { SIMULATOR } from './inputs.mjs';
 
 const RACES = 'benchmarks/races';
-const CORRECT_RUNS = 12;
+const CORRECT_RUNS = 20;
 const RUNNER = [`:(glob)${RACES}/*.mjs`, `${RACES}/services`, 'tools/release/race-steps.mjs'];
 
 export function listRaceSteps() {
