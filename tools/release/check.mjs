@@ -13,7 +13,7 @@ import { listRaceSteps } from './race-steps.mjs';
 import { listTestSteps, TIMING_STEP } from './test-steps.mjs';
 
 const NOT_INCLUDED =
-  'npm run coverage, the tests with SPLITBRAIN_TEST_FULL=1, and the benchmarks at full length';
+  'npm run coverage, the tests with SPLITBRAIN_TEST_FULL=1, and the searches of the benchmarks';
 
 const hashStep = createStepHasher(ROOT);
 const STEPS = [

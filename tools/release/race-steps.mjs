@@ -13,7 +13,6 @@ import { ROOT, runScript } from './command.mjs';
 import { SIMULATOR } from './inputs.mjs';
 
 const RACES = 'benchmarks/races';
-const CORRECT_RUNS = 20;
 const RUNNER = [`:(glob)${RACES}/*.mjs`, `${RACES}/services`, 'tools/release/race-steps.mjs'];
 
 export function listRaceSteps() {
@@ -35,8 +34,7 @@ async function runRace(log, name, variant) {
   if (variant === 'buggy' && FINDS[name] === null)
     return { status: 'missed', notes: ['known miss, not searched'] };
   installPackages();
-  const runs = variant === 'buggy' ? [] : ['--runs', String(CORRECT_RUNS)];
-  await runScript(log, 'bench:races', name, '--only', variant, ...runs, '--json', `${log}.json`);
+  await runScript(log, 'bench:races', name, '--only', variant, '--json', `${log}.json`);
   const { results } = JSON.parse(readFileSync(`${log}.json`, 'utf8'));
   return checkRace(results.find((result) => result.name === name));
 }
@@ -48,7 +46,6 @@ function checkFind(result) {
   return seed === FINDS[result.name].run ? {} : { notes: [`set its run in finds.json to ${seed}`] };
 }
 
-/** A known shortfall stays a miss if this short campaign passes: a longer one may show it. */
 export function checkRace(result) {
   const { name, variant, verdict, buckets } = result;
   if (variant === 'buggy') return checkFind(result);
@@ -59,5 +56,6 @@ export function checkRace(result) {
   if (verdict !== 'passed' && verdict !== known?.verdict)
     throw new Error(`the verdict is "${verdict}", not "passed"`);
   if (known === undefined) return {};
-  return { status: 'missed', notes: [`${known.reason} The verdict of these runs: ${verdict}.`] };
+  if (verdict === 'passed') return { notes: ['remove its entry from shortfalls.json'] };
+  return { status: 'missed', notes: [`${verdict}: ${known.reason}`] };
 }
