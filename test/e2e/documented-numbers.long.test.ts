@@ -129,7 +129,7 @@ it('healing only a quorum finds a leader that waits for all servers', async () =
   };
   expect(await failedOf('all')).toBe(0);
   expect(await failedOf('quorum-core')).toBeGreaterThan(0);
-  expect(textOf('guides/fuzzing')).toContain(
+  expect(textOf('reference/liveness')).toContain(
     'fuzz quorum-core --set bug=commit-needs-everyone --seeds 20` fails',
   );
 });

@@ -4,7 +4,6 @@ import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 
 import { BIN, requireBuild } from '../e2e/cli.ts';
-import { scaled } from '../support/full-run.ts';
 
 const SHOP = join(import.meta.dirname, '../../examples/shop');
 const COUNTER = `
@@ -43,12 +42,12 @@ function runCli(cwd: string, command: string, CI = '') {
 }
 
 it('takes one run for each passing seed, plus three that all seeds share', () => {
-  const seeds = scaled(20);
   const cwd = copyShop('crash', 'double-charge');
-  const { stdout, runs } = runCli(cwd, `fuzz --seeds ${seeds} --workers 0`);
-  expect(stdout).toContain(`${seeds} passed, 0 failed`);
+  // With fewer seeds, one of the shared runs does not occur.
+  const { stdout, runs } = runCli(cwd, 'fuzz --seeds 20 --workers 0');
+  expect(stdout).toContain('20 passed, 0 failed');
   // The baseline, its repeat with reused processes, and the run for `works-without-faults`.
-  expect(runs).toBe(seeds + 3);
+  expect(runs).toBe(20 + 3);
 }, 300_000);
 
 it('takes two runs for each seed with CI=true, plus the baseline', () => {

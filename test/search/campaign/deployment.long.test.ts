@@ -68,7 +68,8 @@ describe('the Indexed Job', () => {
     expect(JSON.parse(merged.stdout)).toMatchObject({
       seeds: 4,
       passed: 4,
-      verified: 4,
+      // CI repeats one in 20 seeds of a built-in protocol, beginning with the first.
+      verified: 1,
       missing: [],
     });
   });
