@@ -145,6 +145,26 @@ export class RunRecord {
     return this.processRows.some(({ node, event }) => node === from && event === endedAt?.event);
   }
 
+  listExits(node: NodeId, firstEvent: number, lastEvent: number): IndexedRow[] {
+    return this.processRows.filter(
+      (row) =>
+        row.kind === Kind.CRASH &&
+        row.node === node &&
+        row.event >= firstEvent &&
+        row.event <= lastEvent,
+    );
+  }
+
+  /** Returns the segment whose arrival led to the row, without any time passing in between. */
+  findTriggeringSegment(last: TraceRow): Segment | undefined {
+    let row = last;
+    while (row.node === last.node && row.timeUs === last.timeUs && row.cause >= 0) {
+      if (row.kind === Kind.DELIVER && row.payload instanceof Segment) return row.payload;
+      row = this.result.trace.row(row.cause);
+    }
+    return undefined;
+  }
+
   getConnect(connection: number): Call | undefined {
     return this.#connects.get(connection);
   }

@@ -152,6 +152,22 @@ describe('the story of a failure', () => {
     expect(story.why[0]).toMatch(/SIGTERM.*f2/);
   });
 
+  it.each([
+    { kind: 'kill', target: 'cache', for: '1s' },
+    { kind: 'reset-connections', target: 'worker' },
+  ] as const)('ties a crash to the idle connection that $kind ended', async (fault) => {
+    const services = { cache: redis(), worker: program('pool') };
+    expect(await tell({ services, faults: [{ at: '500ms', ...fault }] })).toMatchSnapshot();
+  });
+
+  it('does not tie a crash to a connection that ended earlier', async () => {
+    const services = { cache: redis(), worker: program('pool', { LATER: '1' }) };
+    const faults = [{ at: '500ms', kind: 'kill', target: 'cache', for: '1s' }] as const;
+    const result = await run({ services, faults });
+    expect(result.failures).toHaveLength(1);
+    expect(JSON.stringify(await findStory(result))).not.toContain('just after');
+  });
+
   it('advises a longer deadline if the checked value was still changing', async () => {
     const eventually = async ({ redis }) => (await redis('cache', 'INCR', 'count')) > 100;
     const { properties } = await run({ invariants: { counts: { within: '1s', eventually } } });

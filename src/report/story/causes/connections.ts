@@ -1,7 +1,7 @@
 // Causes in which a call failed, or a service lost its connection or its subscription.
 
 import { describeWorker } from '../../../scenario/index.ts';
-import { CRASH, type Call, type NodeId } from '../../../sim/index.ts';
+import type { Call, NodeId } from '../../../sim/index.ts';
 import { excerpt } from '../../text/excerpt.ts';
 import { formatSeconds } from '../../text/format.ts';
 import { listFaultsOfCall, listFaultsOfConnection, listSlowingFaults } from '../call-faults.ts';
@@ -33,12 +33,7 @@ export const findSocketError: CauseFinder = ({ run, lead }, say) => {
     (call) => call !== connect && call.connection === connection && isUnanswered(call),
   );
   const during = lost === undefined ? '' : `, during ${say.call(lost)}${say.blame(lost)}`;
-  const exits = run.processRows
-    .filter(
-      ({ kind, node, event }) =>
-        kind === CRASH && node === to && event >= sent.event && event <= lead.endEvent,
-    )
-    .slice(-1);
+  const exits = run.listExits(to, sent.event, lead.endEvent).slice(-1);
   const fact = `The error came from the connection to ${say.name(to)}:${run.getServerPort(connection)!}${opened}${during}`;
   return {
     sentence: `${[fact, ...exits.map((exit) => say.exit(exit))].join('. ')}.`,

@@ -13,7 +13,13 @@ import {
   findUnrecoveredOutage,
 } from './connections.ts';
 import { Phrases } from './phrases.ts';
-import { findCrashTrigger, findLocalFault, findPushBeforeOnset, findSilence } from './processes.ts';
+import {
+  findCrashTrigger,
+  findFatalDisconnect,
+  findLocalFault,
+  findPushBeforeOnset,
+  findSilence,
+} from './processes.ts';
 import { findOutdatedCopy, findOverwrite, findRace, findReplicaRead } from './races.ts';
 import {
   findDiscardedWrite,
@@ -44,6 +50,7 @@ const DECISIVE: readonly CauseFinder[] = [
   findDuplicate,
   findRace,
   findFailedCall,
+  findFatalDisconnect,
   findOverwrite,
   findOutdatedCopy,
   findDiscardedWrite,

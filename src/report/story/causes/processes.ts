@@ -3,19 +3,26 @@
 import { describeOutcome } from '../../text/describe-fault.ts';
 import { formatSeconds } from '../../text/format.ts';
 import { getReport, listLocalFaults } from '../call-faults.ts';
-import { getEndEvent, isMessage } from '../run-record.ts';
+import type { Lead } from '../lead.ts';
+import { getEndEvent, isMessage, type IndexedRow, type RunRecord } from '../run-record.ts';
 import { findOnset, findShutdown, listFinalExits, listShutdownCalls } from '../service-history.ts';
 import type { CauseFinder } from './cause.ts';
 
 /** Pushes that follow each other this closely are one event. */
 const BURST_US = 100_000;
 
+/** Returns the final exits of the lead's service, if an exception ended it. */
+function listCrashExits(run: RunRecord, lead: Lead): IndexedRow[] {
+  const node = lead.nodes[0] ?? lead.deadNode;
+  const exits = node === undefined ? [] : listFinalExits(run, node, lead.endEvent);
+  return run.result.failures.some(({ event }) => event === exits[0]?.event) ? exits : [];
+}
+
 /** Finds what a service had just received when it crashed, or that it was starting or stopping. */
 export const findCrashTrigger: CauseFinder = ({ run, lead, earlier }, say) => {
-  const node = lead.nodes[0] ?? lead.deadNode;
-  const [crash, previous] = node === undefined ? [] : listFinalExits(run, node, lead.endEvent);
-  if (crash === undefined || run.result.failures.every(({ event }) => event !== crash.event))
-    return null;
+  const [crash, previous] = listCrashExits(run, lead);
+  if (crash === undefined) return null;
+  const { node } = crash;
   const start = `${say.name(crash.node)} crashed just after it had received`;
   const answered = earlier.find(
     ({ from, received, routine, response }) =>
@@ -45,6 +52,25 @@ export const findCrashTrigger: CauseFinder = ({ run, lead, earlier }, say) => {
   return previous === undefined
     ? null
     : { sentence: `${say.exit(previous)}, and crashed after its restart.`, calls: [] };
+};
+
+/** A library can turn the end of an idle connection into an error that names no socket. */
+export const findFatalDisconnect: CauseFinder = ({ run, lead, earlier }, say) => {
+  const [crash] = listCrashExits(run, lead);
+  if (crash === undefined) return null;
+  const { node } = crash;
+  const segment = run.findTriggeringSegment(crash);
+  if (segment?.type !== 'tcp-fin' && segment?.type !== 'tcp-rst') return null;
+  const connect = run.getConnect(segment.connection);
+  if (connect === undefined) return null;
+  const peer = connect.from === node ? connect.to : connect.from;
+  const exits = run.listExits(peer, connect.sent.event, crash.event).slice(0, 1);
+  const fact = `${say.name(crash.node)} crashed just after its connection with ${say.name(peer)} was ${segment.type === 'tcp-fin' ? 'closed' : 'reset'}`;
+  return {
+    sentence: `${[fact, ...exits.map((exit) => say.exit(exit))].join('. ')}.`,
+    calls: [earlier.findLast(({ connection }) => connection === segment.connection) ?? connect],
+    exits,
+  };
 };
 
 /** A request hangs although none of its calls failed. */
