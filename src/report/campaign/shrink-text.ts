@@ -121,7 +121,7 @@ function formatEffort(shrunk: ShrunkRun, flagPrefix: '--' | '--shrink-'): string
         ? `, stopped before every fault was analysed (raise the limit with ${flagPrefix}time)`
         : shrunk.reachedMaxRuns === undefined
           ? `, stopped at the time limit (raise it with ${flagPrefix}time)`
-          : `, stopped at the limit of ${shrunk.reachedMaxRuns} runs (raise it with ${flagPrefix}runs)`;
+          : ` with the analysis; shrinking hit its limit of ${shrunk.reachedMaxRuns} runs (raise ${flagPrefix}runs)`;
   return [
     '',
     `  ${formatCount(shrunk.runs, 'run')} in ${(shrunk.elapsedMs / 1_000).toFixed(1)} s${unfinished}`,
