@@ -155,16 +155,6 @@ export class RunRecord {
     );
   }
 
-  /** Returns the segment whose arrival led to the row, without any time passing in between. */
-  findTriggeringSegment(last: TraceRow): Segment | undefined {
-    let row = last;
-    while (row.node === last.node && row.timeUs === last.timeUs && row.cause >= 0) {
-      if (row.kind === Kind.DELIVER && row.payload instanceof Segment) return row.payload;
-      row = this.result.trace.row(row.cause);
-    }
-    return undefined;
-  }
-
   getConnect(connection: number): Call | undefined {
     return this.#connects.get(connection);
   }

@@ -1,6 +1,14 @@
 // The history of one service: its exits, its subscriptions, and when its behavior changed.
 
-import { CallLog, CRASH, type Call, type NodeId } from '../../sim/index.ts';
+import {
+  CallLog,
+  CRASH,
+  DELIVER,
+  Segment,
+  SOCKET,
+  type Call,
+  type NodeId,
+} from '../../sim/index.ts';
 import { groupBy } from '../../util/index.ts';
 import type { FaultSpan } from '../trace/fault-spans.ts';
 import { isShutdown, listEffectiveFaults } from './call-faults.ts';
@@ -52,6 +60,32 @@ export function listFinalExits(run: RunRecord, node: NodeId, endEvent: number): 
   // A process that fails as it starts may stumble over what the previous one left.
   const isStarting = previous !== undefined && exit.timeUs - start!.timeUs <= START_UP_US;
   return isStarting && findShutdown(run, exit) === undefined ? [exit, previous] : [exit];
+}
+
+/** Returns the FIN or RST of the socket whose callbacks led to the exit, if no time passed since. */
+export function findDisconnect(
+  { result: { trace } }: RunRecord,
+  exit: IndexedRow,
+): Segment | undefined {
+  const isJustNow = (index: number): boolean =>
+    index >= 0 && trace.row(index).timeUs === exit.timeUs;
+  // Later socket events, such as the end of a shutdown, follow from the first.
+  let first: number | undefined;
+  for (let index = exit.index; isJustNow(index); index = trace.row(index).cause) {
+    const { kind, node } = trace.row(index);
+    if (kind === SOCKET && node === exit.node) first = index;
+  }
+  if (first === undefined) return undefined;
+  const connection = trace.row(first).a;
+  for (let index = first; isJustNow(index); index -= 1) {
+    const { kind, node, payload } = trace.row(index);
+    if (node !== exit.node || !(payload instanceof Segment) || payload.connection !== connection)
+      continue;
+    // If a fault resets the node's own end, the trace has only the RST that it sends.
+    if (payload.type === 'tcp-rst' || (payload.type === 'tcp-fin' && kind === DELIVER))
+      return payload;
+  }
+  return undefined;
 }
 
 /** Returns the fault that had sent SIGTERM to a process before it ended. */

@@ -5,7 +5,13 @@ import { formatSeconds } from '../../text/format.ts';
 import { getReport, listLocalFaults } from '../call-faults.ts';
 import type { Lead } from '../lead.ts';
 import { getEndEvent, isMessage, type IndexedRow, type RunRecord } from '../run-record.ts';
-import { findOnset, findShutdown, listFinalExits, listShutdownCalls } from '../service-history.ts';
+import {
+  findDisconnect,
+  findOnset,
+  findShutdown,
+  listFinalExits,
+  listShutdownCalls,
+} from '../service-history.ts';
 import type { CauseFinder } from './cause.ts';
 
 /** Pushes that follow each other this closely are one event. */
@@ -59,8 +65,8 @@ export const findFatalDisconnect: CauseFinder = ({ run, lead, earlier }, say) =>
   const [crash] = listCrashExits(run, lead);
   if (crash === undefined) return null;
   const { node } = crash;
-  const segment = run.findTriggeringSegment(crash);
-  if (segment?.type !== 'tcp-fin' && segment?.type !== 'tcp-rst') return null;
+  const segment = findDisconnect(run, crash);
+  if (segment === undefined) return null;
   const connect = run.getConnect(segment.connection);
   if (connect === undefined) return null;
   const peer = connect.from === node ? connect.to : connect.from;
