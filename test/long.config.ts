@@ -9,6 +9,8 @@ export const ISOLATED = [
   // Clients of killed servers leave sockets and timers, whose errors would fail a later file.
   'test/conformance/replication/*.long.test.ts',
   'test/conformance/**/*-real.long.test.ts',
+  // A thread remembers the shell's variables that Compose files have read, and saves them with runs.
+  'test/project/compose/{files,simulation}.long.test.ts',
   // It compares CPU times, which would include collecting the heap that earlier files leave.
   'test/checker/workloads/growth.long.test.ts',
 ];

@@ -5,6 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 
 import { buildSource } from '../../tools/build/bundle.mjs';
 import { BIN, Workshop } from './cli.ts';
+import { waitUntilBusy } from './wait-until-busy.ts';
 import { matchMessage, STACK_FRAME } from '../message.ts';
 
 const BUGGY = `
@@ -103,7 +104,9 @@ describe('Ctrl-C during a blocking computation', () => {
     const child = start('check', 'easy.jsonl', 'hard.jsonl', '--budget', '2000000000');
     let seen = '';
     child.stdout.on('data', (data: Buffer) => (seen += data.toString()));
-    const { code, stderr } = await interrupt(child, () => seen.includes('passed'), 'SIGINT');
+    await expect.poll(() => seen, { timeout: 120_000 }).toContain('passed');
+    await waitUntilBusy(child.pid!);
+    const { code, stderr } = await interrupt(child, () => true, 'SIGINT');
     expect(code).toBe(130);
     expect(stderr).toEqual(matchMessage('1 of 2'));
   });

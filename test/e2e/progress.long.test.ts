@@ -6,6 +6,7 @@ import { dirname } from 'node:path';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 
 import { BIN, Workshop } from './cli.ts';
+import { waitUntilBusy } from './wait-until-busy.ts';
 import { sample } from '../support/sample.ts';
 
 const POLL = { timeout: 300_000, interval: 20 };
@@ -82,7 +83,7 @@ function start(shop: Workshop, line: string) {
   };
   const waitFor = (text: string): Promise<void> =>
     expect.poll(() => output.stderr, POLL).toContain(text);
-  return { output, status, send, waitFor };
+  return { pid: child.pid!, output, status, send, waitFor };
 }
 
 function listLeftovers(shop: Workshop): string[] {
@@ -172,8 +173,12 @@ describe.each([
 });
 
 it('Ctrl-C in an endless loop prints the earlier runs as JSON', async () => {
-  const { output, send, waitFor } = start(createProject(), 'run calm.sim.mjs loop.sim.mjs --json');
+  const { pid, output, send, waitFor } = start(
+    createProject(),
+    'run calm.sim.mjs loop.sim.mjs --json',
+  );
   await waitFor('running loop');
+  await waitUntilBusy(pid);
   expect(await send('SIGINT')).toBe(130);
   expect(JSON.parse(output.stdout)).toMatchObject({ runs: [{ scenario: 'calm' }] });
   expect(output.stderr).toContain('1 of 2');
