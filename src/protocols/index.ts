@@ -51,6 +51,8 @@ export {
   type Figure,
   type FigureDefinition,
   type FigureSeries,
+  type HealedRun,
+  type IdleState,
   type InvariantDefinition,
   type InvariantViolation,
   type ViolationEvidence,
@@ -82,6 +84,7 @@ export {
   type ServerView,
   type SkippedCheck,
   type StateSpec,
+  type TableSize,
   type Wait,
   type WitnessVerdict,
 } from './kit/protocol.ts';

@@ -17,6 +17,9 @@ export { getModelName, getModel } from './definition/flat.ts';
 export type { ProtocolDefinition } from './definition/flat.ts';
 export type {
   CommitRule,
+  HealedRun,
+  IdleState,
+  TableSize,
   CoreRule,
   ProtocolLiveness,
   RecoveryContext,

@@ -63,6 +63,9 @@ export const FLAT_NAMES = {
     countBacklog: 'countBacklog',
     readsAfterPending: 'readsAfterPending',
     quorumCore: 'core',
+    /** @internal */
+    exerciseFeatures: 'exerciseFeatures',
+    idleState: 'idleState',
   },
   metrics: { series: 'series' },
   report: {

@@ -1,6 +1,7 @@
 import type { ViolationMessage } from '../violation-subject.ts';
 import type { NodeId, NodeProgram } from '../../../sim/index.ts';
 import type { InvariantViolation } from './checks.ts';
+import type { OperationRequest, Outcome } from './workload.ts';
 
 /**
  * The progress that the protocol must make after faults, and the time it may take.
@@ -42,6 +43,46 @@ export interface ProtocolLiveness<Config = unknown, Monitor = unknown> {
    * @defaultValue All servers are needed, and a scenario cannot request a quorum core.
    */
   readonly quorumCore?: CoreRule<Config>;
+  /**
+   * Puts each enabled feature to work, after the final writes of a fully healed run. The run then
+   * waits under a new bound for the submitted operations and for `listPending`.
+   * @internal
+   */
+  exerciseFeatures?(monitor: Monitor, run: HealedRun<Config>): void;
+  /**
+   * The tables and logs that must drain once the system is idle.
+   * @defaultValue `state-bounded` is not checked.
+   */
+  readonly idleState?: IdleState<Config>;
+}
+
+/** A run whose faults have ended, and whose clients have nothing to do. @internal */
+export interface HealedRun<Config = unknown> extends RecoveryContext {
+  readonly config: Config;
+  /** The program of each node by id, or null if it is down. */
+  readonly programs: readonly (NodeProgram | null)[];
+  readonly keyNames: readonly string[];
+  /** Performs one operation, without retries, on the client at this index of `clients`. */
+  submit(client: number, request: OperationRequest, then?: (outcome: Outcome) => void): void;
+}
+
+/** The state that an idle system may keep. */
+export interface IdleState<Config = unknown> {
+  /** The longest time for which a record outlives its last use, including the clean-up interval. */
+  retentionUs(config: Config): number;
+  /** Measures a running server or client. */
+  listTables(program: NodeProgram, config: Config, context: RecoveryContext): readonly TableSize[];
+}
+
+/** The size of one table or log of a node. */
+export interface TableSize {
+  /** A plural noun phrase, such as `fence rows`. */
+  readonly name: string;
+  readonly size: number;
+  /** The most entries that may remain. It must not depend on the number of past operations. */
+  readonly maxSize: number;
+  /** Why entries beyond `maxSize` must stay. The result names the table instead of failing. */
+  readonly keptBecause?: string;
 }
 
 /** The size and the timing of the cluster that recovers. */

@@ -58,6 +58,13 @@ export interface CoverageGoal<Monitor = unknown> {
   readonly name: string;
   /** Called when a run has ended. */
   isReached(monitor: Monitor): boolean;
+  /**
+   * Whether the run that has ended could reach the goal, for example because its feature was on.
+   * @defaultValue Every run with random faults.
+   */
+  appliesTo?(monitor: Monitor): boolean;
+  /** The number of such runs that correct code needs to reach the goal with near certainty. */
+  readonly minRuns?: number;
 }
 
 /** The settings that a campaign may vary beyond the scenario. */

@@ -70,6 +70,8 @@ const GROUPS: { readonly [Name in GroupName]: Shape<NonNullable<AnyProtocolOptio
     countBacklog: 'function?',
     readsAfterPending: 'boolean?',
     quorumCore: 'object?',
+    exerciseFeatures: 'function?',
+    idleState: 'object?',
   },
   metrics: { definitions: 'object', measure: 'function', series: 'function?' },
   bugs: {
