@@ -45,6 +45,7 @@ export {
   type Trigger,
   type UnsupportedFeature,
 } from '../sim/index.ts';
+export { selectFaults, type FaultSelector, type FaultTrait } from '../sim/index.ts';
 
 // Scenarios.
 export {

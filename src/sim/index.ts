@@ -132,7 +132,11 @@ export {
   NEMESIS_GENERATORS,
   NEMESIS_KINDS,
   NEMESIS_PROFILES,
+  PLAIN_KILL,
+  PLAIN_POWER_LOSS,
+  selectFaults,
   SHORT_KINDS,
+  type FaultSelector,
   type NemesisKind,
   type NemesisProfile,
 } from './faults/nemesis-profile.ts';
@@ -147,6 +151,7 @@ export {
   TARGET_KEYWORDS,
   type TargetSelector,
 } from './faults/target-selector.ts';
+export { hasTrait, type EffectTrait, type FaultTrait } from './faults/traits.ts';
 export { TriggerHub } from './faults/trigger-hub.ts';
 export { PAGE_BYTES } from './files/file-bytes.ts';
 export { FileError, type FileErrorCode } from './files/file-error.ts';

@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 
 import { describeAction } from '../../src/report/text/describe-fault.ts';
 import { collectRun } from '../../src/report/html/collect-run.ts';
@@ -12,6 +12,8 @@ import { createScenarioJsonSchema } from '../../src/scenario/spec/json-schema.ts
 import { toFaultEntry } from '../../src/scenario/compile/write-fault.ts';
 import type { FaultKeys, KeyValues } from '../../src/sim/faults/fault-keys.ts';
 import { FAULT_DEFINITIONS } from '../../src/sim/faults/fault-kinds.ts';
+import { hasTrait } from '../../src/sim/faults/traits.ts';
+import { NodeHost } from '../../src/sim/engine/node-host.ts';
 import { skipUnless } from '../support/skip.ts';
 
 /**
@@ -123,6 +125,9 @@ describe.each(FAULT_DEFINITIONS.filter(([kind]) => !NEED_SERVICES.includes(kind)
         'needs services: the long tests in test/sim/faults cover it',
       ),
       () => {
+        const crash = vi.spyOn(NodeHost.prototype, 'crash');
+        const pause = vi.spyOn(NodeHost.prototype, 'pause');
+        onTestFinished(() => void vi.restoreAllMocks());
         const probe = new RunProbe();
         const result = runScenario(scenario, { seed: '1', trace: 'full', prepare: probe.attach });
         const report = result.faults.find(({ id }) => id === 'it')!;
@@ -134,6 +139,13 @@ describe.each(FAULT_DEFINITIONS.filter(([kind]) => !NEED_SERVICES.includes(kind)
         });
         expect(report.targets).not.toEqual([]);
         expect(report.effect).toBeGreaterThan(0);
+        const observed = {
+          restarts: crash.mock.calls.length > 0,
+          pauses: pause.mock.calls.length > 0,
+          'loses-unsynced-data': crash.mock.calls.some(([cause]) => cause === 'power-loss'),
+        };
+        for (const trait of Object.keys(observed) as (keyof typeof observed)[])
+          if (observed[trait]) expect(hasTrait(fault.action, trait), trait).toBe(true);
         const band = collectRun(result, probe, { reproduce: '' }).head.faults[1]!;
         expect(band).toMatchObject({ id: 'it', kind, startUs: 2_000_000, endUs: 2_300_000 });
         expect(band.endRow).toBeGreaterThan(band.startRow);

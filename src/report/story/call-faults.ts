@@ -1,11 +1,17 @@
-import { getFaultDefinition, type Call, type FaultReport, type NodeId } from '../../sim/index.ts';
+import {
+  getFaultDefinition,
+  hasTrait,
+  type Call,
+  type FaultReport,
+  type NodeId,
+} from '../../sim/index.ts';
 import { displayName } from '../../util/index.ts';
 import { findDroppingFaults, type FaultSpan } from '../trace/fault-spans.ts';
 import { getEndEvent, hasFailed, type IndexedRow, type RunRecord } from './run-record.ts';
 
 /** A call that takes longer than this was held up by something. */
 const SLOW_US = 100_000;
-const LOCAL_KINDS = ['dns-failure', 'stop', 'rolling-deploy', 'drop-connection'];
+const LOCAL_KINDS = ['dns-failure', 'drop-connection'];
 
 export function getReport({ result }: RunRecord, { fault }: FaultSpan): FaultReport {
   return result.faults.find(({ id }) => id === fault.id)!;
@@ -57,6 +63,7 @@ export function listFaultsOfConnection(run: RunRecord, call: Call): FaultSpan[] 
 export function listLocalFaults(run: RunRecord, node: NodeId): FaultSpan[] {
   const isLocal = (kind: FaultReport['kind']): boolean =>
     ['clock', 'disk'].includes(getFaultDefinition(kind).on) ||
+    hasTrait(kind, 'sends-sigterm') ||
     LOCAL_KINDS.includes(displayName(kind));
   return listEffectiveFaults(run).filter(
     ({ fault, targets }) => isLocal(fault.action.kind) && targets.includes(run.nameOf(node)),
@@ -78,7 +85,7 @@ export function listSlowingFaults(run: RunRecord, call: Call): FaultSpan[] {
 
 /** Whether the fault sends SIGTERM, so that the process ends later and on its own terms. */
 export function isShutdown(span: FaultSpan): boolean {
-  return ['stop', 'rolling-deploy'].includes(span.fault.action.kind);
+  return hasTrait(span.fault.action, 'sends-sigterm');
 }
 
 /** Returns the fault that killed or stopped a process, or undefined if it ended by itself. */

@@ -1,19 +1,10 @@
-import type { NemesisKind } from '../../sim/index.ts';
+import { selectFaults, type NemesisKind } from '../../sim/index.ts';
 
 interface AssumptionEntry {
   /** A noun phrase for the summary. */
   readonly untested: string;
-  /** A short kind also stands for its long form. */
   readonly kinds: readonly NemesisKind[];
 }
-
-const POWER_LOSSES = [
-  'power-loss-one',
-  'power-loss-majority',
-  'power-loss-at-write',
-  'crash-loop',
-  'failed-sync',
-] as const;
 
 /** Something that the code under test relies on. A suite injects no fault that breaks it. */
 export type Assumption =
@@ -28,39 +19,28 @@ export type Assumption =
 const ASSUMPTIONS: Readonly<Record<Assumption, AssumptionEntry>> = {
   'keeps no state on disk': {
     untested: 'restarts of servers and disk faults',
-    kinds: [
-      ...POWER_LOSSES,
-      'kill-leader',
-      'kill-one',
-      'kill-minority',
-      'kill-at-write',
-      'stop-one',
-      'slow-disk',
-      'stalled-disk',
-    ],
+    kinds: selectFaults(['restarts', 'hits-servers'], ['needs-disk']),
   },
-  'does not call fsync': { untested: 'power losses', kinds: [...POWER_LOSSES, 'stalled-disk'] },
-  'fsync never fails': { untested: 'errors of fsync', kinds: ['failed-sync'] },
+  'does not call fsync': {
+    untested: 'power losses',
+    kinds: selectFaults(['loses-unsynced-data'], ['blocks-fsync']),
+  },
+  'fsync never fails': { untested: 'errors of fsync', kinds: selectFaults(['fails-fsync']) },
   'clocks are accurate': {
     untested: 'clocks that jump, drift or stop',
-    kinds: [
-      'clock-drift',
-      'clock-step',
-      'clock-jump',
-      'clock-jump-all',
-      'clock-freeze',
-      'clock-drift-client',
-      'clock-step-client',
-    ],
+    kinds: selectFaults(['changes-clock']),
   },
   'processes do not pause': {
     untested: 'process pauses',
-    kinds: ['pause-leader', 'pause-one', 'pause-client'],
+    kinds: selectFaults(['pauses']),
   },
-  'clients do not crash': { untested: 'crashes of clients', kinds: ['kill-client'] },
+  'clients do not crash': {
+    untested: 'crashes of clients',
+    kinds: selectFaults(['restarts', 'hits-clients']),
+  },
   'messages arrive in order and once': {
     untested: 'reordered and duplicated messages',
-    kinds: ['duplicate', 'reorder', 'duplicate-clients', 'reorder-clients'],
+    kinds: selectFaults(['duplicates-messages'], ['reorders-messages']),
   },
 };
 

@@ -9,7 +9,7 @@ import type {
   ServerView,
   SkippedCheck,
 } from '../../protocols/index.ts';
-import type { NodeId, NodeProgram } from '../../sim/index.ts';
+import { PLAIN_KILL, selectFaults, type NodeId, type NodeProgram } from '../../sim/index.ts';
 import { describeValue } from '../../util/index.ts';
 import { AdapterNode } from './adapter-node.ts';
 import type { AdapterContext, AdapterTransport } from './options.ts';
@@ -45,16 +45,29 @@ export const ELECTION_SAFETY: InvariantDefinition = {
 
 /** A wide mix of faults seldom makes two candidates compete, or lets a deposed leader return. */
 export const ELECTION_FOCUSES: CampaignHints['focuses'] = [
-  { name: 'deposed leaders', config: {}, kinds: ['isolate-leader', 'isolate-one', 'kill-leader'] },
+  {
+    name: 'deposed leaders',
+    config: {},
+    kinds: selectFaults(['isolates', 'hits-servers'], [...PLAIN_KILL, 'hits-leader']),
+  },
   {
     name: 'repeated votes',
     config: {},
-    kinds: ['halves', 'isolate-leader', 'duplicate', 'late-copy'],
+    kinds: selectFaults(
+      ['splits-servers'],
+      ['isolates', 'hits-leader'],
+      ['duplicates-messages', 'hits-servers'],
+    ),
   },
   {
     name: 'late votes',
     config: {},
-    kinds: ['clog', 'delay', 'isolate-leader', 'late', 'late-copy'],
+    kinds: selectFaults(
+      ['holds-messages', 'hits-servers'],
+      ['delays-messages', 'hits-servers'],
+      ['isolates', 'hits-leader'],
+      ['long', 'hits-servers', '!restarts'],
+    ),
   },
 ];
 

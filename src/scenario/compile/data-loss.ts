@@ -1,4 +1,4 @@
-import type { Fault, RandomStream } from '../../sim/index.ts';
+import { hasTrait, type Fault, type RandomStream } from '../../sim/index.ts';
 import type { Scenario } from '../model/scenario.ts';
 
 /** Shorter than a message takes, so that replies to the lost state reach the empty server. */
@@ -16,7 +16,7 @@ export function confineDataLoss(
   let hasLostData = false;
   return (fault) => {
     const { action } = fault;
-    if (expendable === undefined || (action.kind !== 'disk-loss' && action.kind !== 'disk-damage'))
+    if (expendable === undefined || !('target' in action) || !hasTrait(action, 'loses-synced-data'))
       return fault;
     const { target } = action;
     if (hasLostData) return { ...fault, action: { kind: 'kill', target } };

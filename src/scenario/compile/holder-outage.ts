@@ -6,20 +6,15 @@ import type { Scenario } from '../model/scenario.ts';
 import { getSystemTimes } from './system-times.ts';
 
 const OUTAGE_PPM = 600_000;
-/** A bag to draw from. It has no crash, because a dead holder's lock expires under any faults. */
-export const HOLDER_OUTAGES = [
-  'long-isolate-client',
-  'long-isolate-client',
-  'long-pause-client',
-] as const;
 
 /** Draws an outage of the first client of a lock adapter that begins a long hold, or returns null. */
 export function drawHolderOutage(scenario: Scenario, stream: RandomStream): Fault | null {
   const { subject, nemesis, durationUs } = scenario;
-  if (subject.adapter?.contract !== 'lock' || nemesis === null) return null;
+  const outages = subject.campaign?.holderOutages;
+  if (outages === undefined || nemesis === null) return null;
   // A trigger could fire outside the period that the scenario allows.
   if (nemesis.fromUs > 0 || (nemesis.untilUs ?? Infinity) < durationUs) return null;
-  const kinds = HOLDER_OUTAGES.filter((kind) => (nemesis.profile.weights[kind] ?? 0) > 0);
+  const kinds = outages.filter((kind) => (nemesis.profile.weights[kind] ?? 0) > 0);
   if (kinds.length === 0 || !stream.chance(OUTAGE_PPM)) return null;
   const leaseMs = Math.ceil(Math.max(...getSystemTimes(scenario).timeoutsUs) / 1_000);
   const forUs = 1_000 * stream.between(Math.ceil(1.5 * leaseMs), 3 * leaseMs);

@@ -1,5 +1,6 @@
 // Joins the processes of services with the workload, faults and checks of a protocol.
 
+import { selectFaults } from '../../sim/index.ts';
 import type { ConsistencyLevel, Model, ModelName } from '../../checker/index.ts';
 import {
   ConfigError,
@@ -53,13 +54,6 @@ interface Parts {
 /** Many libraries need peers, so a suite tries fewer servers only on request. */
 const MIN_SERVERS = 3;
 const DEFAULT_CLIENTS = 3;
-const DISK_FAULTS = [
-  'failed-sync',
-  'slow-disk',
-  'stalled-disk',
-  'kill-at-write',
-  'power-loss-at-write',
-];
 /** The keys that a suite would vary. It keeps what the user sets under them. */
 const VARIED = ['network', 'disk', 'ties', 'duration', 'liveness', 'workload'] as const;
 
@@ -236,7 +230,7 @@ function createProtocol({ definition, settings, contract, services }: Parts): Pr
       },
       fatalFaults: (config) => [
         ...listExcludedFaults(assumes),
-        ...(usesDisks ? [] : DISK_FAULTS),
+        ...(usesDisks ? [] : selectFaults(['needs-disk'])),
         ...(contract.search?.fatalFaults?.(config) ?? []),
       ],
       hasIndependentServers: () =>

@@ -8,6 +8,7 @@ import {
   isAutoProfile,
   NEMESIS_PROFILES,
   RandomStream,
+  selectFaults,
   type NemesisKind,
 } from '../../sim/index.ts';
 import type { ScenarioDocument } from '../documents/document.ts';
@@ -22,7 +23,13 @@ const CHANGE_POINTS = 3;
 /** The delay of a server's messages, by priority rank. The last one exceeds an election timeout. */
 const DELAYS_MS = [0, 5, 20, 70, 200, 400, 600];
 /** Priorities control the order of messages, so these fault kinds are removed from the nemesis. */
-const ORDERING_KINDS: readonly NemesisKind[] = ['drop', 'delay', 'duplicate', 'reorder', 'clog'];
+const ORDERING_KINDS: readonly NemesisKind[] = selectFaults(
+  ['drops-messages', 'hits-servers', 'short'],
+  ['delays-messages', 'hits-servers', 'short'],
+  ['duplicates-messages', 'hits-servers', 'short'],
+  ['reorders-messages', 'hits-servers', 'short'],
+  ['holds-messages', 'hits-servers', 'short'],
+);
 
 /**
  * Priority-based scheduling, adapted from PCT (Burckhardt et al. 2010) to a simulator that orders

@@ -1,21 +1,17 @@
 // The faults of a swarm run: which kinds it draws, how often, and whether it aims them.
 
 import type { CampaignHints, ProtocolDefinition } from '../../protocols/index.ts';
-import {
-  expandNames,
-  HOLDER_OUTAGES,
-  omitUntolerated,
-  toRunSubject,
-} from '../../scenario/index.ts';
+import { expandNames, omitUntolerated, toRunSubject } from '../../scenario/index.ts';
 import {
   affectsClients,
   findMissingTopology,
-  getFaultDefinition,
   isAutoProfile,
   LONG_KINDS,
-  NEMESIS_GENERATORS,
   NEMESIS_KINDS,
   NEMESIS_PROFILES,
+  PLAIN_KILL,
+  PLAIN_POWER_LOSS,
+  selectFaults,
   SHORT_KINDS,
   type NemesisKind,
   type RandomStream,
@@ -27,27 +23,41 @@ type Weights = Partial<Record<NemesisKind, number>>;
 type Nemesis = Exclude<ScenarioDocument['nemesis'], string | undefined>;
 
 /** The nodes of a protocol have no sockets, and handle no signals. */
-export const PROTOCOL_KINDS: readonly NemesisKind[] = NEMESIS_KINDS.filter(
-  (kind) =>
-    kind !== 'stop-one' &&
-    getFaultDefinition(NEMESIS_GENERATORS.get(kind)!.faultKind).on !== 'sockets',
-);
+export const PROTOCOL_KINDS: readonly NemesisKind[] = selectFaults([
+  '!needs-sockets',
+  '!sends-sigterm',
+]);
 /** The kinds that destroy synced data. They need `expendableDisks`. */
-const DATA_LOSS: readonly NemesisKind[] = ['disk-loss', 'disk-damage'];
+const DATA_LOSS: readonly NemesisKind[] = selectFaults(['loses-synced-data']);
+const CRASH_LOOPS: readonly NemesisKind[] = selectFaults(['interrupts-recovery']);
 const DATA_LOSS_PPM = 150_000;
 const AIMED_PPM = 700_000;
 const THEME_PPM = 700_000;
 
 /** Kinds that work together against any protocol. A wide mix seldom combines them. */
 const THEMES: readonly (readonly NemesisKind[])[] = [
-  ['isolate-one', 'kill-one'],
-  ['crash-loop'],
-  ['crash-loop'],
-  ['failed-sync', 'power-loss-one', 'power-loss-majority'],
-  ['failed-sync', 'power-loss-majority'],
-  ['kill-one', 'power-loss-one', 'kill-at-write', 'power-loss-at-write', 'stalled-disk'],
-  ['clog', 'pause-one', 'one-way', 'one-way-clients', 'duplicate', 'duplicate-clients'],
-  ['clock-step', 'clock-jump', 'clock-step-client', 'pause-client', 'clog-client'],
+  selectFaults(['isolates', 'hits-servers', 'hits-one'], [...PLAIN_KILL, 'hits-one']),
+  CRASH_LOOPS,
+  CRASH_LOOPS,
+  selectFaults(['fails-fsync'], PLAIN_POWER_LOSS),
+  selectFaults(['loses-unsynced-data', 'hits-many']),
+  selectFaults(
+    [...PLAIN_KILL, 'hits-one'],
+    [...PLAIN_POWER_LOSS, 'hits-one'],
+    ['interrupts-write'],
+    ['blocks-fsync'],
+  ),
+  selectFaults(
+    ['holds-messages', 'hits-servers'],
+    ['pauses', 'hits-servers', 'hits-one'],
+    ['cuts-one-way'],
+    ['duplicates-messages', 'short'],
+  ),
+  selectFaults(
+    ['steps-clock', 'hits-one'],
+    ['pauses', 'hits-clients', 'short'],
+    ['holds-messages', 'hits-clients'],
+  ),
 ];
 
 /**
@@ -77,13 +87,14 @@ export function drawNemesis(
   const long = drawWeights(base, LONG_KINDS, hasLongFocus ? theme : null, stream);
   // Aimed isolations test the most, but leave too few operations for a contended run.
   const isolates = isAimed && focus?.isContended !== true && (base['isolate-one'] ?? 0) > 0;
-  const isLock = canAim && toRunSubject(protocol).adapter?.contract === 'lock';
-  const outages = isLock ? HOLDER_OUTAGES.filter((kind) => base[kind]) : [];
+  const outages = protocol?.campaign?.holderOutages?.filter((kind) => base[kind]) ?? [];
   const gapMs = stream.pick(isAimed ? [40, 80, 150] : [60, 150, 400]);
   const forMs = stream.pick(isAimed ? [100, 150, 200] : [60, 200, 600]);
   return {
     // A crash loop adds little on a disk that writes in order.
-    ...('crash-loop' in short && { disk: { ...document.disk, unsynced: 'subset' } }),
+    ...(CRASH_LOOPS.some((kind) => kind in short) && {
+      disk: { ...document.disk, unsynced: 'subset' },
+    }),
     nemesis: {
       ...settings,
       weights: {

@@ -87,6 +87,34 @@ export interface FaultOutcome {
   readonly details: string | undefined;
 }
 
+/** The traits that do not follow from the other members of a definition. */
+export type DeclaredTrait =
+  | 'loses-unsynced-data'
+  | 'loses-synced-data'
+  | 'sends-sigterm'
+  | 'interrupts-write'
+  | 'interrupts-recovery'
+  | 'pauses'
+  | 'delays-fsync'
+  | 'blocks-fsync'
+  | 'fails-fsync'
+  | 'changes-clock'
+  | 'drifts-clock'
+  | 'steps-clock'
+  /** A step of more than 2 s, which ends any usual lease. */
+  | 'jumps-clock'
+  /** Cuts its target off for the whole fault. */
+  | 'isolates'
+  /** Divides the servers into groups. */
+  | 'splits-servers'
+  | 'cuts-one-way'
+  | 'drops-messages'
+  | 'delays-messages'
+  /** Delivers nothing until the fault ends, and then everything. */
+  | 'holds-messages'
+  | 'duplicates-messages'
+  | 'reorders-messages';
+
 /**
  * Defines one kind of fault. The keys in scenario files and `schedule.json`, their validation, the
  * editor schema, the nemesis entries and the report text are all derived from this definition.
@@ -109,6 +137,12 @@ export interface FaultDefinition<Keys extends FaultKeys = FaultKeys, Word extend
   readonly harmless?: true;
   /** The fault stops its targets, so messages sent to them are lost. */
   readonly takesDown?: boolean;
+  /**
+   * What the fault does, beyond what `on` and `takesDown` say.
+   * @defaultValue The worst that such a fault can do, for example lose unsynced data.
+   */
+  readonly traits?:
+    readonly DeclaredTrait[] | ((action: FieldsOf<Keys>) => readonly DeclaredTrait[]);
   /**
    * The node's swimlane already shows the fault as a gap or a pause, so the report does not tint
    * it.
@@ -150,10 +184,7 @@ export interface FaultDefinition<Keys extends FaultKeys = FaultKeys, Word extend
    * therefore change a run although its effect counter stays at 0.
    */
   readonly holdsTargets?: true;
-  /**
-   * The nemesis entries that generate this kind. Names that end in `-client` or `-clients` affect
-   * clients.
-   */
+  /** The nemesis entries that generate this kind. */
   readonly nemesisEntries?: { readonly [Name in Word]: NemesisEntry<FieldsOf<Keys>> };
 }
 

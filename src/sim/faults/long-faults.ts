@@ -8,6 +8,8 @@ import {
   fillBag,
   LONG_KINDS,
   NEMESIS_GENERATORS,
+  PLAIN_KILL,
+  selectFaults,
   SHORT_KINDS,
   type NemesisKind,
   type NemesisProfile,
@@ -23,6 +25,7 @@ export interface SystemTimes {
 
 /** The number of long faults in a run. Runs without any test the short faults at full pace. */
 const COUNTS = [0, 0, 1, 2, 3, 4];
+const QUICK_RESTARTS = selectFaults([...PLAIN_KILL, '!hits-many']);
 const RESTART_COUNTS = [0, 0, 2, 6, 12];
 /** The short faults already outlast anything shorter. */
 const MIN_TIMEOUT_US = 100_000;
@@ -130,7 +133,7 @@ function drawRestarts(
   spanUs: number,
   stream: RandomStream,
 ): Fault[] {
-  const bag = fillBag(profile, ['kill-leader', 'kill-one']);
+  const bag = fillBag(profile, QUICK_RESTARTS);
   const count = bag.length === 0 ? 0 : stream.pick(RESTART_COUNTS);
   return Array.from({ length: count }, (_, index) => ({
     id: `${lateId}-restart${index + 1}`,

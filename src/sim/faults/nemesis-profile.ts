@@ -1,10 +1,11 @@
-import type { RandomStream } from '../engine/random.ts';
+import { RandomStream } from '../engine/random.ts';
 import {
   FAULT_DEFINITIONS,
   type FAULT_KINDS,
   type FaultAction,
   type FaultKind,
 } from './fault-kinds.ts';
+import { deriveTraits, type FaultTrait } from './traits.ts';
 
 type Kinds = typeof FAULT_KINDS;
 /** The name of a nemesis entry, which generates faults of one kind with random parameters. */
@@ -12,30 +13,31 @@ export type NemesisKind = {
   [Kind in FaultKind]: keyof NonNullable<Kinds[Kind]['nemesisEntries']>;
 }[FaultKind];
 
-/** Returns whether this nemesis entry affects clients or the links between clients and servers. */
-export function affectsClients(kind: NemesisKind): boolean {
-  return kind.endsWith('-client') || kind.endsWith('-clients');
-}
+/** Matches the faults that have all of these traits, and none of those that follow a `!`. */
+export type FaultSelector = readonly (FaultTrait | `!${FaultTrait}`)[];
 
 interface NemesisGenerator {
   readonly faultKind: FaultKind;
   readonly description: string;
-  readonly isLong: boolean;
+  readonly traits: ReadonlySet<FaultTrait>;
   /** @param longUs A time that exceeds one of the system's timeouts. Only long faults need it. */
   readonly draw: (stream: RandomStream, longUs?: number) => FaultAction;
 }
 
-const ALL_GENERATORS = FAULT_DEFINITIONS.flatMap(([kind, { nemesisEntries = {} }]) =>
-  Object.entries(nemesisEntries).map(
-    ([name, { description, isLong = false, draw }]): [NemesisKind, NemesisGenerator] => [
-      name as NemesisKind,
-      {
-        faultKind: kind,
-        description,
-        isLong,
-        draw: (stream, longUs = 0) => ({ kind, ...draw(stream, longUs) }) as FaultAction,
-      },
-    ],
+/** Enough draws for an entry to show each of its targets and effects. */
+const SAMPLE_SIZE = 12;
+
+const ALL_GENERATORS = FAULT_DEFINITIONS.flatMap(([kind, definition]) =>
+  Object.entries(definition.nemesisEntries ?? {}).map(
+    ([name, entry]): [NemesisKind, NemesisGenerator] => {
+      const { description, isLong = false } = entry;
+      const draw = (stream: RandomStream, longUs = 0): FaultAction =>
+        ({ kind, ...entry.draw(stream, longUs) }) as FaultAction;
+      const stream = new RandomStream('0', 'faults/traits');
+      const sample = Array.from({ length: SAMPLE_SIZE }, () => draw(stream));
+      const traits = deriveTraits(definition, sample, isLong);
+      return [name as NemesisKind, { faultKind: kind, description, traits, draw }];
+    },
   ),
 );
 
@@ -44,14 +46,53 @@ const ALL_GENERATORS = FAULT_DEFINITIONS.flatMap(([kind, { nemesisEntries = {} }
  * that a seed generates.
  */
 export const NEMESIS_GENERATORS: ReadonlyMap<NemesisKind, NemesisGenerator> = new Map([
-  ...ALL_GENERATORS.filter(([name]) => !affectsClients(name)),
-  ...ALL_GENERATORS.filter(([name]) => affectsClients(name)),
+  ...ALL_GENERATORS.filter(([, { traits }]) => traits.has('hits-servers')),
+  ...ALL_GENERATORS.filter(([, { traits }]) => traits.has('hits-clients')),
 ]);
 export const NEMESIS_KINDS = [...NEMESIS_GENERATORS.keys()] as [NemesisKind, ...NemesisKind[]];
 
+/**
+ * Lists the names of the random faults that match any of the selectors.
+ *
+ * @example
+ * selectFaults(['restarts', 'hits-servers'], ['pauses', '!long'])
+ */
+export function selectFaults(...selectors: readonly FaultSelector[]): NemesisKind[] {
+  return NEMESIS_KINDS.filter((kind) => {
+    const traits: ReadonlySet<string> = NEMESIS_GENERATORS.get(kind)!.traits;
+    return selectors.some((selector) =>
+      selector.every((term) =>
+        term.startsWith('!') ? !traits.has(term.slice(1)) : traits.has(term),
+      ),
+    );
+  });
+}
+
+/** Returns whether this nemesis entry affects clients or the links between clients and servers. */
+export function affectsClients(kind: NemesisKind): boolean {
+  return NEMESIS_GENERATORS.get(kind)!.traits.has('hits-clients');
+}
+
+/** A kill of a server, after which it finds its disk as it left it. */
+export const PLAIN_KILL: FaultSelector = [
+  'restarts',
+  'hits-servers',
+  'short',
+  '!loses-unsynced-data',
+  '!needs-disk',
+  '!sends-sigterm',
+];
+
+/** A single power loss at an arbitrary moment. */
+export const PLAIN_POWER_LOSS: FaultSelector = [
+  'loses-unsynced-data',
+  '!needs-disk',
+  '!interrupts-recovery',
+];
+
 /** The entries that outlast a timeout of the system. `gap` and `for` do not apply to them. */
-export const LONG_KINDS = NEMESIS_KINDS.filter((kind) => NEMESIS_GENERATORS.get(kind)!.isLong);
-export const SHORT_KINDS = NEMESIS_KINDS.filter((kind) => !LONG_KINDS.includes(kind));
+export const LONG_KINDS = selectFaults(['long']);
+export const SHORT_KINDS = selectFaults(['short']);
 
 /** Returns each of `kinds` as many times as its weight, for a weighted draw. */
 export function fillBag({ weights }: NemesisProfile, kinds: readonly NemesisKind[]): NemesisKind[] {

@@ -1,5 +1,10 @@
 import { getFaultDefinition } from './fault-kinds.ts';
-import { NEMESIS_GENERATORS, affectsClients, type NemesisKind } from './nemesis-profile.ts';
+import {
+  affectsClients,
+  NEMESIS_GENERATORS,
+  selectFaults,
+  type NemesisKind,
+} from './nemesis-profile.ts';
 
 export interface TopologySize {
   readonly servers: number;
@@ -12,7 +17,10 @@ export interface TopologySize {
 }
 
 /** These entries never affect client connections, even where other link faults do. */
-const BETWEEN_SERVERS_ONLY: readonly NemesisKind[] = ['duplicate', 'reorder', 'late', 'late-copy'];
+const BETWEEN_SERVERS_ONLY: readonly NemesisKind[] = selectFaults(
+  ['duplicates-messages'],
+  ['reorders-messages'],
+);
 
 /**
  * Returns what the topology lacks for this kind of fault to have an effect (`at least 4 servers`),

@@ -1,3 +1,4 @@
+import { selectFaults } from '../../../sim/index.ts';
 import { choice, delay, duration, flag } from '../../kit/config/config-rows.ts';
 import type { ConfigOf } from '../../kit/config/config-table.ts';
 import { ConfigError } from '../../kit/protocol.ts';
@@ -65,5 +66,7 @@ export function listFatalCopies({
   requests,
 }: Pick<ConfigOf<typeof clientOptions>, 'sessions' | 'requests'>): readonly string[] {
   if (sessions) return [];
-  return requests === 'forward' ? ['duplicate-clients', 'duplicate'] : ['duplicate-clients'];
+  return requests === 'forward'
+    ? selectFaults(['duplicates-messages'])
+    : selectFaults(['duplicates-messages', 'hits-clients']);
 }

@@ -16,3 +16,4 @@ export { CONSENSUS_METRICS, ConsensusStatistics } from './statistics.ts';
 export { Witness } from './witness.ts';
 export type { WitnessedOperation } from './witness.ts';
 export { addValueFields } from './value-fields.ts';
+export { FOCUS_FAULTS } from './focus-faults.ts';

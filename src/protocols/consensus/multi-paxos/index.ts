@@ -15,7 +15,12 @@ import type {
   Wait,
 } from '../../kit/protocol.ts';
 import { wait } from '../../kit/waits.ts';
-import { CONSENSUS_METRICS, listFatalCopies, STALE_READS_SKIPPED } from '../key-value/index.ts';
+import {
+  CONSENSUS_METRICS,
+  FOCUS_FAULTS,
+  listFatalCopies,
+  STALE_READS_SKIPPED,
+} from '../key-value/index.ts';
 import { bugs, CORRECT } from './bugs.ts';
 import { configTable, resolveConfig, type PaxosConfig } from './config.ts';
 import { PaxosMonitor } from './ghost/monitor.ts';
@@ -59,9 +64,6 @@ const quorumCommits: CommitRule<PaxosConfig> = {
   },
 };
 
-const PARTITIONS = ['isolate-leader', 'halves', 'bridge', 'one-way', 'drop', 'clog'];
-const CRASHES = ['kill-leader', 'kill-one', 'power-loss-one', 'power-loss-majority'];
-
 /** Options that swarm testing varies, and the faults that are most likely to break each feature. */
 const campaign: CampaignHints = {
   small: { sessions: false },
@@ -79,19 +81,19 @@ const campaign: CampaignHints = {
     {
       name: 'ballots x partition x crash',
       config: { electionTimeout: ['60ms', '120ms'], heartbeat: '20ms' },
-      kinds: [...PARTITIONS, ...CRASHES],
+      kinds: FOCUS_FAULTS.elections,
     },
     {
       name: 'reads x pause',
       config: { reads: 'quorum' },
-      kinds: ['pause-leader', 'isolate-leader', 'delay', 'reorder', 'clog'],
+      kinds: FOCUS_FAULTS.reads,
     },
     {
       name: 'sync x power loss',
       config: {},
-      kinds: ['power-loss-majority', 'power-loss-one', 'slow-disk', 'stalled-disk', 'kill-leader'],
+      kinds: FOCUS_FAULTS.durability,
     },
-    { name: 'order of messages', config: {}, kinds: ['reorder', 'duplicate', 'delay', 'drop'] },
+    { name: 'order of messages', config: {}, kinds: FOCUS_FAULTS.messageOrder },
   ],
 };
 

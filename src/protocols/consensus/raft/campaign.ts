@@ -1,9 +1,8 @@
+import { selectFaults, PLAIN_KILL } from '../../../sim/index.ts';
+import { FOCUS_FAULTS } from '../key-value/index.ts';
 import type { CampaignHints } from '../../kit/protocol.ts';
 import type { RaftConfig } from './config.ts';
 import { nearMisses } from './near-misses.ts';
-
-const PARTITIONS = ['isolate-leader', 'halves', 'bridge', 'one-way', 'drop', 'clog'];
-const CRASHES = ['kill-leader', 'kill-one', 'power-loss-one', 'power-loss-majority'];
 
 /**
  * The default fault profile drifts clocks by up to 10% either way, so two servers may differ by
@@ -80,39 +79,51 @@ export const campaign: CampaignHints = {
     {
       name: 'membership x partition x crash',
       config: { reconfigureEvery: '150ms' },
-      kinds: [...PARTITIONS, ...CRASHES],
+      kinds: FOCUS_FAULTS.elections,
     },
     {
       name: 'joint membership x partition x crash',
       config: { reconfigureEvery: '100ms', membershipChange: 'joint', autoLeave: true },
-      kinds: [...PARTITIONS, ...CRASHES],
+      kinds: FOCUS_FAULTS.elections,
     },
     {
       name: 'snapshot x membership',
       config: { snapshotEvery: 4, snapshotChunk: 2, reconfigureEvery: '200ms' },
-      kinds: ['reorder', 'delay', 'duplicate', 'drop', 'kill-one', 'kill-leader', 'isolate-one'],
+      kinds: [
+        ...FOCUS_FAULTS.messageOrder,
+        ...selectFaults([...PLAIN_KILL, '!hits-many'], ['isolates', 'hits-servers', 'hits-one']),
+      ],
     },
     {
       name: 'reads x pause',
       config: { reads: 'readIndex' },
-      kinds: ['pause-leader', 'isolate-leader', 'delay', 'reorder', 'clog'],
+      kinds: FOCUS_FAULTS.reads,
     },
     {
       name: 'lease x drift',
       config: { ...LEASE, transferEvery: '300ms' },
-      kinds: ['clock-drift', 'isolate-leader', 'one-way', 'pause-leader', 'delay'],
+      kinds: selectFaults(
+        ['drifts-clock', 'hits-servers'],
+        ['hits-leader', '!restarts'],
+        ['cuts-one-way', 'hits-servers'],
+        ['delays-messages', 'hits-servers'],
+      ),
     },
     {
       name: 'sync x power loss',
       config: {},
-      kinds: ['power-loss-majority', 'power-loss-one', 'slow-disk', 'stalled-disk', 'kill-leader'],
+      kinds: FOCUS_FAULTS.durability,
     },
     {
       name: 'session expiry x copies',
       config: SHORT_SESSIONS,
-      kinds: ['late-copy-clients', 'drop-clients', 'duplicate-clients', 'reorder-clients'],
+      kinds: selectFaults(
+        ['duplicates-messages', 'hits-clients'],
+        ['drops-messages', 'hits-clients'],
+        ['reorders-messages', 'hits-clients', 'short'],
+      ),
       isContended: true,
     },
-    { name: 'order of messages', config: {}, kinds: ['reorder', 'duplicate', 'delay', 'drop'] },
+    { name: 'order of messages', config: {}, kinds: FOCUS_FAULTS.messageOrder },
   ],
 };

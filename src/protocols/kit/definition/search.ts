@@ -1,4 +1,4 @@
-import type { NodeProgram } from '../../../sim/index.ts';
+import type { NemesisKind, NodeProgram } from '../../../sim/index.ts';
 
 /**
  * Hints for `fuzz`, `shrink` and `explore`.
@@ -6,7 +6,7 @@ import type { NodeProgram } from '../../../sim/index.ts';
  * @example
  * search: {
  *   campaign: { variants: [[{}, { batch: '5ms' }]], focuses: [] },
- *   fatalFaults: ({ durable }) => (durable ? [] : ['power-loss-majority']),
+ *   fatalFaults: ({ durable }) => (durable ? [] : selectFaults(['loses-unsynced-data'])),
  * }
  */
 export interface ProtocolSearch<Config = unknown, Monitor = unknown> {
@@ -20,7 +20,7 @@ export interface ProtocolSearch<Config = unknown, Monitor = unknown> {
   readonly goals?: readonly CoverageGoal<Monitor>[];
   /**
    * The kinds of nemesis fault that this configuration is not designed to survive. Named profiles
-   * leave them out, but explicit weights do not.
+   * leave them out, but explicit weights do not. Use `selectFaults`, which also covers future kinds.
    * @defaultValue `[]`
    */
   fatalFaults?(config: Config): readonly string[];
@@ -92,6 +92,8 @@ export interface CampaignHints {
     /** True if the bugs need operations that wait for each other: many clients on few keys. */
     readonly isContended?: boolean;
   }[];
+  /** The long faults to draw from for the first client that begins a long hold. @internal */
+  readonly holderOutages?: readonly NemesisKind[];
   /** Lets a swarm campaign devote some runs to failovers and early elections. */
   readonly elections?: {
     /** The mark that a new leader emits. */

@@ -1,6 +1,6 @@
 import { loadLocks } from '../../../protocols/catalogue.ts';
 import type { LaneState } from '../../../protocols/index.ts';
-import type { NodeProgram } from '../../../sim/index.ts';
+import { selectFaults, type NodeProgram } from '../../../sim/index.ts';
 import { parseDurationUs } from '../../spec/units.ts';
 import { AdapterNode } from '../adapter-node.ts';
 import type { Contract } from '../contract.ts';
@@ -68,16 +68,25 @@ export function createLockContract({
       goals: [{ name: 'takeover of a lost lock', isReached: ({ hasTakeover }) => hasTakeover }],
       campaign: {
         variants: [],
+        // Isolations count twice. A dead holder's lock expires under any faults, so crashes are left out.
+        holderOutages: [
+          ...selectFaults(['long', 'hits-clients', 'isolates']),
+          ...selectFaults(['long', 'hits-clients', 'hits-one', '!restarts']),
+        ],
         focuses: [
           {
             name: 'cut-off holders',
             config: {},
-            kinds: ['long-isolate-client', 'isolate-client', 'one-way-clients', 'clog-client'],
+            kinds: selectFaults(['cuts-links', 'hits-clients'], ['holds-messages', 'hits-clients']),
           },
           {
             name: 'stalled holders',
             config: {},
-            kinds: ['long-pause-client', 'long-kill-client', 'pause-client', 'delay-clients'],
+            kinds: selectFaults(
+              ['pauses', 'hits-clients'],
+              ['restarts', 'hits-clients', 'long'],
+              ['delays-messages', 'hits-clients'],
+            ),
           },
         ],
       },

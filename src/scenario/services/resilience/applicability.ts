@@ -1,26 +1,21 @@
 // The faults after which a correct service need not recover.
 
 import { findDescriptor } from '../../../services/servers/index.ts';
-import { Primaries, type Call } from '../../../sim/index.ts';
+import { hasTrait, Primaries, type Call } from '../../../sim/index.ts';
 import { displayName } from '../../../util/index.ts';
 import type { CheckPhase } from './check-phase.ts';
 
-const DISK_FAULTS: readonly string[] = ['disk-loss', 'disk-damage', 'disk-restore'];
-
-/** The faults that can make a server lose data, by its `losesDataOn`. @own The kinds of fault */
-const ERASING_FAULTS = {
-  restart: /^(?:kill|power-loss|stop|rolling-deploy)/,
-  'power-loss': /^power-loss/,
-};
+/** The trait of the faults that can make a server lose data, by its `losesDataOn`. */
+const ERASING_TRAITS = { restart: 'restarts', 'power-loss': 'loses-unsynced-data' } as const;
 
 /** Returns the reason why recovery cannot be checked in this run, or null if it can. */
 export function explainNoRecovery({ faults }: CheckPhase): string | null {
   if (faults.length === 0) return 'no fault had an effect';
   for (const { kind, targets, state } of faults) {
     const fault = `${displayName(kind)} on ${targets.join(', ')}`;
-    if (DISK_FAULTS.includes(kind)) return `${fault} erased data`;
+    if (hasTrait(kind, 'loses-synced-data')) return `${fault} erased data`;
     // Leases, locks and tokens that were issued in the meantime can stay wrong for any time.
-    if (kind.startsWith('clock-')) return `${fault} changed a clock`;
+    if (hasTrait(kind, 'changes-clock')) return `${fault} changed a clock`;
     if (state === 'active') return `${fault} did not end`;
   }
   return null;
@@ -36,7 +31,7 @@ export function explainDataLoss({ faults, simulation }: CheckPhase, call: Call):
   const risk = findDescriptor(simulation.hosts[call.to]!)?.losesDataOn;
   if (risk === undefined) return null;
   const fault = faults.find(
-    ({ kind, targets }) => targets.includes(server) && ERASING_FAULTS[risk].test(kind),
+    ({ kind, targets }) => targets.includes(server) && hasTrait(kind, ERASING_TRAITS[risk]),
   );
   if (fault === undefined) return null;
   return `${displayName(fault.kind)} on ${server} may have erased data that ${simulation.nameOf(call.from)} needs`;

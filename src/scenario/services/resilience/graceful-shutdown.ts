@@ -1,6 +1,6 @@
 import { because, fact, type Fact } from '../../../checker/index.ts';
 import type { NodeActivity, StopRequest } from '../../../services/runtime/index.ts';
-import type { Call } from '../../../sim/index.ts';
+import { hasTrait, type Call } from '../../../sim/index.ts';
 import { formatDuration } from '../../spec/units.ts';
 import type { CheckPhase } from './check-phase.ts';
 import type { CheckOutcome, Comparison, Finding } from './finding.ts';
@@ -18,7 +18,6 @@ const PROMPT_US = 1_000_000;
 const LONG_POLL_US = 2_000_000;
 /** The default of `docker stop`. No server can finish a request that takes longer. */
 const USUAL_GRACE_US = 10_000_000;
-const SHUTDOWN_FAULTS: readonly string[] = ['stop', 'rolling-deploy'];
 
 /** One SIGTERM and the end of its process. All times are true times. */
 interface Shutdown extends StopRequest {
@@ -149,13 +148,13 @@ function hasOtherCause(phase: CheckPhase, call: Call, shutdown: Shutdown): boole
   const others = faults.filter(
     ({ kind, targets, startUs }) =>
       simulation.originUs + startUs! <= lostUs &&
-      !(SHUTDOWN_FAULTS.includes(kind) && targets.every((name) => replicas.includes(name))),
+      !(hasTrait(kind, 'sends-sigterm') && targets.every((name) => replicas.includes(name))),
   );
   if (call.received === null && findDrainUs(call, shutdown) === null)
     return others.some(
       ({ kind, endUs }) =>
         kind !== 'jitter' &&
-        !SHUTDOWN_FAULTS.includes(kind) &&
+        !hasTrait(kind, 'sends-sigterm') &&
         simulation.originUs + (endUs ?? Infinity) >= call.sent.atUs,
     );
   // A slow or failed request can be the late effect of any earlier fault, or of a flaky dependency.

@@ -2,17 +2,12 @@
 // settings. Where the failure needs a draw, `name-targets.ts` and `name-messages.ts` write its
 // outcome into the scenario. The draws of the nodes' own code, such as timeouts, stay with the seed.
 
+import { hasTrait } from '../../../sim/index.ts';
 import type { FaultEntry } from '../../../scenario/index.ts';
 import type { ScenarioDocument } from '../../documents/document.ts';
 
 const RANDOM_SELECTOR = /^(?:random\b.*|minority|majority)$/;
 const RANDOM_SHAPES: readonly string[] = ['halves', 'bridge', 'ring'];
-const POWER_LOSSES: readonly string[] = [
-  'power-loss',
-  'power-loss-at-write',
-  'crash-loop',
-  'disk-damage',
-];
 
 /** Lists the settings, and the ids of the faults, whose effect depends on the seed. */
 export function listChance(document: ScenarioDocument): string[] {
@@ -35,7 +30,7 @@ export function listChance(document: ScenarioDocument): string[] {
 }
 
 export function hasPowerLoss({ faults = [], nemesis }: ScenarioDocument): boolean {
-  return nemesis !== undefined || faults.some(({ kind }) => POWER_LOSSES.includes(kind));
+  return nemesis !== undefined || faults.some(({ kind }) => hasTrait(kind, 'loses-unsynced-data'));
 }
 
 export function hasRandomLinks({ network = {} }: ScenarioDocument): boolean {

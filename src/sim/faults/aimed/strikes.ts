@@ -1,10 +1,10 @@
 import type { NodeId } from '../../engine/env.ts';
 import type { RandomStream } from '../../engine/random.ts';
 import type { Fault, FaultAction, FaultEnd, Trigger } from '../fault.ts';
-import { getFaultDefinition } from '../fault-kinds.ts';
 import type { FaultWorld } from '../fault-world.ts';
 import { NEMESIS_GENERATORS, type NemesisKind, type NemesisProfile } from '../nemesis-profile.ts';
 import type { TargetSelector } from '../target-selector.ts';
+import { hasTrait } from '../traits.ts';
 
 /** The inputs for drawing the aimed faults of one run. */
 export interface AimOptions {
@@ -82,7 +82,7 @@ export function drawStrike(
     const isBrief = length === 'brief' || (length === 'mixed' && stream.chance(500_000));
     const usualUs = stream.between(profile.forMinUs, profile.forMaxUs);
     const forUs = isBrief ? Math.min(usualUs, 1 + options.drawHopUs() + drawHopsUs()) : usualUs;
-    const isCrash = getFaultDefinition(action.kind).takesDown === true;
+    const isCrash = hasTrait(action, 'restarts');
     nextUs = isCrash ? delayUs + forUs + 1 : delayUs;
     if (length === 'lasting') return { delayUs, action, end: null };
     if (length === 'relay' && next !== null)
@@ -105,7 +105,7 @@ function aimAction(
     const node = victims.find((victim) => pool.includes(victim));
     if (node === undefined) return [field, value] as const;
     // Clients that reach only a deposed server keep asking it.
-    const takesClients = action.kind === 'isolate' && pool === servers && stream.chance(250_000);
+    const takesClients = hasTrait(action, 'isolates') && pool === servers && stream.chance(250_000);
     const nodes = [node, ...(takesClients ? clients.filter(() => stream.chance(500_000)) : [])];
     return [field, { kind: 'nodes', names: nodes.map((id) => simulation.nameOf(id)) }] as const;
   });

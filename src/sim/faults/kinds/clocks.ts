@@ -5,6 +5,7 @@ import { defineFault, RANDOM_SERVER, RANDOM_CLIENT, SERVERS } from '../fault-def
 import { omittableKey, requiredKey } from '../fault-keys.ts';
 import { NO_OP, applyToTargets, type TargetNode } from '../node-faults.ts';
 
+const MAX_STEP_US = 2_000_000;
 const TARGET = requiredKey('target', 'target', 'the nodes whose clocks are affected');
 
 /** Clock faults, which change the time that a node reads and the rate of its timers. */
@@ -20,6 +21,7 @@ export const CLOCKS = {
         'the drift in parts per million; a negative value slows the clocks',
       ),
     },
+    traits: ['changes-clock', 'drifts-clock'],
     begin: ({ target, ppm }, context) =>
       applyToTargets(target, context, (hit) => {
         const { node, host, holds, effect } = hit;
@@ -61,6 +63,10 @@ export const CLOCKS = {
       ),
     },
     atOnce: true,
+    traits: ({ byUs }) =>
+      Math.abs(byUs) > MAX_STEP_US
+        ? ['changes-clock', 'steps-clock', 'jumps-clock']
+        : ['changes-clock', 'steps-clock'],
     begin: ({ target, byUs }, context) =>
       applyToTargets(target, context, ({ node, host, effect }) => {
         effect.count += 1;
@@ -74,7 +80,7 @@ export const CLOCKS = {
     nemesisEntries: {
       'clock-step': {
         description: 'the wall clock of one server jumps forward or back by up to 2 s',
-        draw: generateStep(RANDOM_SERVER, 2_000_000),
+        draw: generateStep(RANDOM_SERVER, MAX_STEP_US),
       },
       'clock-jump': {
         description:
@@ -88,7 +94,7 @@ export const CLOCKS = {
       },
       'clock-step-client': {
         description: 'the wall clock of one client jumps forward or back by up to 2 s',
-        draw: generateStep(RANDOM_CLIENT, 2_000_000),
+        draw: generateStep(RANDOM_CLIENT, MAX_STEP_US),
       },
     },
   }),
@@ -96,6 +102,7 @@ export const CLOCKS = {
     description: 'the clocks stop, and resume when the last freeze ends',
     on: 'clock',
     keys: { target: TARGET },
+    traits: ['changes-clock'],
     begin: ({ target }, context) =>
       applyToTargets(target, context, (hit) => {
         hit.effect.count += 1;
@@ -124,6 +131,7 @@ export const CLOCKS = {
     },
     atOnce: true,
     endsItself: true,
+    traits: [],
     // The simulation was created with this date, so it only remains to be reported.
     begin: (_action, { world, effect, complete }) => {
       effect.count += world.servers.length;

@@ -17,6 +17,7 @@ export const CLUSTERS = {
     keys: { target: requiredKey('target', 'target', 'a replicated server, such as db') },
     atOnce: true,
     endsItself: true,
+    traits: [],
     begin: ({ target }, { world, stream, effect, complete }) => {
       const request = target.kind === 'primary' ? pickPrimary(world, target, stream) : null;
       if (request !== null) {
@@ -44,6 +45,7 @@ export const CLUSTERS = {
     },
     atOnce: true,
     endsItself: true,
+    traits: [],
     begin: ({ target, key }, context) => {
       const { world, effect, hasEnd, complete } = context;
       const { simulation } = world;

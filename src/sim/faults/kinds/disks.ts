@@ -19,6 +19,7 @@ export const DISKS = {
     atOnce: true,
     takesDown: true,
     seenInLane: true,
+    traits: ['loses-unsynced-data', 'loses-synced-data'],
     begin: ({ target }, context) =>
       applyToTargets(target, context, (hit) =>
         takeDown(hit, () => {
@@ -51,6 +52,7 @@ export const DISKS = {
     atOnce: true,
     takesDown: true,
     seenInLane: true,
+    traits: ['loses-unsynced-data', 'loses-synced-data'],
     begin: ({ target, file, nth }, context) =>
       applyToTargets(target, context, (hit) => damageRecord(hit, file, nth)),
     format: ({ target }) => fact`damage a synced record on ${target}`,
@@ -84,6 +86,7 @@ export const DISKS = {
         disks.copyDisks(copiedAtUs);
       },
     }),
+    traits: ['loses-unsynced-data', 'loses-synced-data'],
     begin: ({ target, copiedAtUs }, context) =>
       applyToTargets(target, context, (hit) => {
         // The server stays up if the backup does not exist yet or is identical to the disk.
@@ -98,6 +101,7 @@ export const DISKS = {
     description: 'fsync takes longer',
     on: 'disk',
     keys: { target: TARGET, factor: requiredKey('factor', 'factor', 'the slowdown factor') },
+    traits: ['delays-fsync'],
     begin: ({ target, factor }, context) =>
       applyToTargets(target, context, (hit) => addDiskFault(hit, { slowdown: factor })),
     format: ({ target, factor }) => fact`slow down the disk of ${target} ${factor}x`,
@@ -114,6 +118,7 @@ export const DISKS = {
     description: 'no fsync completes until the fault ends',
     on: 'disk',
     keys: { target: TARGET },
+    traits: ['delays-fsync', 'blocks-fsync'],
     begin: ({ target }, context) =>
       applyToTargets(target, context, (hit) => addDiskFault(hit, { stalled: true })),
     format: ({ target }) => fact`stall the disk of ${target}`,
@@ -134,6 +139,7 @@ export const DISKS = {
       share: optionalKey('chance', 'failPpm', 'the fraction of fsync calls that fail', 1_000_000),
     },
     takesDown: true,
+    traits: ['fails-fsync', 'loses-unsynced-data'],
     begin: ({ target, failPpm }, context) =>
       applyToTargets(target, context, (hit) => {
         const fault = { hasEnded: false };
@@ -167,6 +173,7 @@ export const DISKS = {
       'a service gets ENOSPC when it makes a file longer or creates a directory; it can still overwrite, truncate, rename and delete',
     on: 'disk',
     keys: { target: requiredKey('target', 'target', 'the services whose disks are full') },
+    traits: [],
     begin: ({ target }, context) =>
       applyToTargets(target, context, (hit) => addDiskFault(hit, { isFull: true })),
     format: ({ target }) => fact`fill the disk of ${target}`,

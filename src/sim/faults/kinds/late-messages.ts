@@ -42,6 +42,10 @@ export const LATE_MESSAGES = {
     on: 'messages',
     keys: KEYS,
     oneOf: ['reorder', 'duplicate'],
+    traits: ({ reorderPpm, duplicatePpm }) => [
+      ...(reorderPpm > 0 ? (['reorders-messages'] as const) : []),
+      ...(duplicatePpm > 0 ? (['duplicates-messages'] as const) : []),
+    ],
     begin: (action, { world, effect, stream }) => {
       const { types, except, reorderPpm, duplicatePpm, delay } = action;
       const links = listLinksBetween(world, action.from, action.to, stream, resolveTarget);

@@ -62,6 +62,7 @@ export const MESSAGES = {
     oneOf: ['drop', 'duplicate', 'reorder', 'corrupt', 'delay'],
     mayLose: ({ types, dropPpm, corruptPpm }, type, reason) =>
       (types === null || types.includes(type)) && (reason === 'corrupt' ? corruptPpm : dropPpm) > 0,
+    traits: (action) => listOperations(action).map(({ trait }) => trait),
     begin: (action, { world, effect, stream }) => {
       // Requests and responses of clients arrive once and in order, as they would over TCP.
       const resolveNodes =
@@ -132,6 +133,7 @@ export const MESSAGES = {
       from: requiredKey('target', 'from', 'the senders'),
       to: requiredKey('target', 'to', 'the receivers'),
     },
+    traits: ['holds-messages'],
     begin: (action, { world, effect, stream }) => {
       const links = listLinksBetween(world, action.from, action.to, stream);
       forEachLink(links, (from, to) => {
@@ -186,6 +188,14 @@ export const MESSAGES = {
     },
     mayLose: ({ type, arrivesUs }, lost, reason) =>
       reason === 'rule' && type === lost && arrivesUs.length === 0,
+    traits: ({ arrivesUs: { length } }) =>
+      length === 0
+        ? ['drops-messages']
+        : [
+            'delays-messages',
+            'reorders-messages',
+            ...(length > 1 ? (['duplicates-messages'] as const) : []),
+          ],
     begin: ({ type, from, to, nth, arrivesUs, isFifo = false }, { world, effect }) => {
       const link = [findNode(world, from), findNode(world, to)] as const;
       const journey = { type, left: nth, arrivesUs, isFifo, effect };
@@ -217,11 +227,11 @@ type MessagesFields = FieldsOf<typeof MESSAGES_KEYS>;
 type MessageFaultKind = 'drop' | 'delay' | 'duplicate' | 'reorder';
 
 const OPERATIONS = [
-  { verb: 'drop', past: 'dropped', field: 'dropPpm' },
-  { verb: 'duplicate', past: 'duplicated', field: 'duplicatePpm' },
-  { verb: 'reorder', past: 'reordered', field: 'reorderPpm' },
-  { verb: 'corrupt', past: 'corrupted', field: 'corruptPpm' },
-  { verb: 'delay', past: 'delayed', field: 'delay' },
+  { verb: 'drop', past: 'dropped', field: 'dropPpm', trait: 'drops-messages' },
+  { verb: 'duplicate', past: 'duplicated', field: 'duplicatePpm', trait: 'duplicates-messages' },
+  { verb: 'reorder', past: 'reordered', field: 'reorderPpm', trait: 'reorders-messages' },
+  { verb: 'corrupt', past: 'corrupted', field: 'corruptPpm', trait: 'drops-messages' },
+  { verb: 'delay', past: 'delayed', field: 'delay', trait: 'delays-messages' },
 ] as const;
 
 function listOperations(action: MessagesFields): readonly (typeof OPERATIONS)[number][] {

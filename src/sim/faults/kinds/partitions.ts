@@ -50,6 +50,7 @@ export const PARTITIONS = {
         'two or more groups of nodes, roles (leader, holder, ...), majority, minority or rest; a node that is in no group can reach every node',
       ),
     },
+    traits: ['splits-servers'],
     begin: ({ groups }, context) => {
       const { world, stream, details } = context;
       const ids = resolveGroups(world, groups, stream);
@@ -66,6 +67,7 @@ export const PARTITIONS = {
       'the target is cut off from the other servers in both directions; clients still reach a server of a protocol or one replica of your service, but no other target',
     on: 'links',
     keys: { target: TARGET },
+    traits: ['isolates'],
     begin: ({ target }, context) => {
       const targets = resolveTarget(context.world, target, context.stream);
       return cut(context, isolateFromAll(context.world, targets), targets);
@@ -98,6 +100,7 @@ export const PARTITIONS = {
     on: 'links',
     keys: {},
     leastServers: 2,
+    traits: ['splits-servers'],
     begin: (_, context) => {
       const order = context.stream.shuffle(getLinkedNodes(context.world));
       const half = Math.floor(order.length / 2);
@@ -118,6 +121,7 @@ export const PARTITIONS = {
     on: 'links',
     keys: {},
     leastServers: 3,
+    traits: ['splits-servers'],
     begin: (_, context) => {
       const order = context.stream.shuffle(getLinkedNodes(context.world));
       return cut(context, bridge(order), order);
@@ -157,6 +161,7 @@ export const PARTITIONS = {
       from: requiredKey('target', 'from', 'the senders whose messages are dropped'),
       to: requiredKey('target', 'to', 'the receivers that the messages do not reach'),
     },
+    traits: ['cuts-one-way'],
     begin: (action, context) => {
       const from = resolveLinkEnd(context.world, action.from, context.stream);
       const to = resolveLinkEnd(context.world, action.to, context.stream);
