@@ -1,6 +1,8 @@
 import { TIMER } from './event-kind.ts';
 import type { NodeHost } from './node-host.ts';
 
+const MIN_SWEEP_SIZE = 64;
+
 /** The state of one named timer. */
 export interface NamedTimer {
   readonly name: string;
@@ -29,6 +31,8 @@ export interface NamedTimer {
 export class NamedTimers {
   readonly #host: NodeHost;
   readonly #timers = new Map<string, NamedTimer>();
+  #nextId = 0;
+  #sweepSize = MIN_SWEEP_SIZE;
 
   constructor(host: NodeHost) {
     this.#host = host;
@@ -43,9 +47,10 @@ export class NamedTimers {
     const waitUs = Math.floor(timerLimits?.get(name)?.(delayUs) ?? delayUs);
     let timer = this.#timers.get(name);
     if (timer === undefined) {
+      if (this.#timers.size >= this.#sweepSize) this.#sweep();
       timer = {
         name,
-        id: this.#timers.size,
+        id: this.#nextId++,
         digest: simulation.digester.ofString(name),
         armed: true,
         deadlineMonotonicUs: 0,
@@ -62,6 +67,18 @@ export class NamedTimers {
       ? nowUs + waitUs
       : clock.trueTimeOf(timer.deadlineMonotonicUs, nowUs);
     if (timer.eventAtUs > atUs) this.#push(timer, atUs);
+  }
+
+  /** Drops spent timers. Doing so when each one fires would recreate a periodic timer every time. */
+  #sweep(): void {
+    for (const { name, armed, eventAtUs } of this.#timers.values())
+      if (!armed && eventAtUs === Infinity) this.#timers.delete(name);
+    this.#sweepSize = Math.max(MIN_SWEEP_SIZE, 2 * this.#timers.size);
+  }
+
+  /** The number of stored timers, including the spent ones that await the next sweep. */
+  get size(): number {
+    return this.#timers.size;
   }
 
   cancel(name: string): void {
