@@ -75,7 +75,7 @@ function createEnv(disk: Disk): NodeEnv {
   } as unknown as NodeEnv;
 }
 
-const createLogSubject = (ignoresErrors: boolean, first: number[] = []): Counter => ({
+const createLogSubject = (ignoresErrors: boolean, compacts = false): Counter => ({
   model: { acknowledged: 0 },
   start(disk, model) {
     const log = new StableLog<number, number[]>(disk, 'log', null);
@@ -83,10 +83,9 @@ const createLogSubject = (ignoresErrors: boolean, first: number[] = []): Counter
     const recover = (): void => {
       count = null;
       log.recover(
-        first,
+        [],
         (records, summary = []) =>
           (model.acknowledged = count = checkNumbers([...summary, ...records], model)),
-        { summarize: (previous, records) => [...(previous ?? []), ...records] },
       );
     };
     recover();
@@ -97,6 +96,11 @@ const createLogSubject = (ignoresErrors: boolean, first: number[] = []): Counter
           const number = (count += 1);
           log.append(number);
           log.force(() => (model.acknowledged = number));
+          if (compacts)
+            log.compact((records, summary = []) => ({
+              records: records.slice(-1),
+              summary: [...summary, ...records.slice(0, -1)],
+            }));
           return true;
         },
       },
@@ -157,7 +161,7 @@ const LONG_LOG = Array.from({ length: 200 }, (_, index) => index + 1);
 
 it.each([
   ['the stable log', [4, 3, 1], createLogSubject(false), [createLogSubject(true)]],
-  ['the stable log with a summary', [3, 2, 0], createLogSubject(false, LONG_LOG), []],
+  ['the stable log with a summary', [4, 2, 0], createLogSubject(false, true), []],
   [
     "Redis' append-only file",
     [2, 2, 1],
@@ -171,7 +175,7 @@ it.each([
     expect(() => enumerateCrashes(bug, { processes })).toThrow('lost a write');
 });
 
-it('a restart replays a bounded part of a long log', () => {
+it('Redis compacts a long file at a restart', () => {
   let records: unknown[] = [];
   const disk = {
     read: () => records,
@@ -179,22 +183,6 @@ it('a restart replays a bounded part of a long log', () => {
     put: (_file: string, record: unknown) => (records = [record]),
     sync: () => 0,
   } as unknown as Disk;
-  expect.assertions(41);
-  for (let restart = 0; restart < 20; restart += 1) {
-    const log = new StableLog<number, number>(disk, 'log', null);
-    log.recover(
-      [],
-      (rest, summary = 0) => {
-        expect(summary + rest.length).toBe(restart * LONG_LOG.length);
-        expect(rest.length).toBeLessThan(500);
-      },
-      { summarize: (previous, added) => (previous ?? 0) + added.length },
-    );
-    log.synced(1, null);
-    for (const number of LONG_LOG) log.append(number);
-  }
-
-  records = [];
   const file = new AppendOnlyFile(createEnv(disk), 'always');
   for (const number of LONG_LOG)
     file.write(

@@ -17,7 +17,8 @@ interface Request {
 }
 
 /** Returns the message of the specification, or null if safety does not depend on the message. */
-function toBody({ type, vote, outcome }) {
+function toBody({ type, vote, outcome, isForgotten }) {
+  if (isForgotten) return null;
   if (type === 'Prepare' || type === 'OnePhase') return variant(type);
   if (type === 'Vote' && vote === 'readOnly') return variant('ReadOnly');
   if (type === 'Vote' && vote === 'yes') return variant('Yes');
@@ -59,9 +60,13 @@ export function recordTwoPhaseCommit(run: Run): Step[][] {
     trace.push(toStep(gids.indexOf(gid) + 1));
   }
 
+  /** Each node's log as it would be without compaction. */
+  const histories = new Map<number, unknown[]>();
+
   const observeLog = (node: number) => ({
     logForced() {},
     logAppended(record, position: number) {
+      histories.get(node)!.push(record);
       const request = byGid.get(record.gid);
       const action = request && toAction(node, record.kind, request.gids.indexOf(record.gid) + 1);
       if (!action) return;
@@ -76,7 +81,9 @@ export function recordTwoPhaseCommit(run: Run): Step[][] {
         if (synced.length > 0) trace.push(['sync', node, own.indexOf(synced.at(-1)!) + 1]);
       }
     },
-    logRecovered(found: readonly unknown[]) {
+    logRecovered(tail: readonly unknown[], compacted: number) {
+      const found = [...(histories.get(node) ?? []).slice(0, compacted), ...tail];
+      histories.set(node, found);
       const texts = new Set(found.map((record) => JSON.stringify(record)));
       for (const { trace, records } of requests.values()) {
         const own = records.get(node) ?? [];

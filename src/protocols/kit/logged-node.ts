@@ -7,9 +7,14 @@ import {
   type NodeId,
   type NodeProgram,
 } from '../../sim/index.ts';
-import { StableLog, type LogObserver } from './stable-log.ts';
+import { StableLog, type Compaction, type LogObserver } from './stable-log.ts';
 
 const GENERATIONS_PER_INCARNATION = 1_000_000;
+
+/** A transaction writes about three records, so a compaction at this length halves the log. */
+export function getMaxLogLength(liveEntries: number): number {
+  return 64 + 6 * liveEntries;
+}
 
 /** The {@link LoggedNode.generation} of a server that has never lost its memory. */
 export const FIRST_GENERATION = 1;
@@ -42,16 +47,20 @@ export abstract class LoggedNode<R, S = never> implements NodeProgram {
   }
 
   onMessage(from: NodeId, message: Message, replyTo: number): void {
-    if (this.ready) this.receive(from, message, replyTo);
+    if (!this.ready) return;
+    this.receive(from, message, replyTo);
+    this.#compactIfDue();
   }
 
   onTimer(name: string): void {
     if (!this.ready) return;
     this.timeout(...splitTimerName(name));
+    this.#compactIfDue();
   }
 
   onSynced(token: number, error: DiskError | null): void {
     if (this.log.synced(token, error)) this.#restart();
+    else if (this.ready) this.#compactIfDue();
   }
 
   /** A server whose log is damaged stops, because it cannot know what it has promised. */
@@ -64,8 +73,13 @@ export abstract class LoggedNode<R, S = never> implements NodeProgram {
     return [];
   }
 
-  /** Folds records into a new summary, so that a restart does not replay the whole run. */
-  protected summarize?(previous: S | undefined, records: readonly R[]): S;
+  /** Counts the entries in memory that need their records. With Infinity, the log keeps them all. */
+  protected countLiveEntries(): number {
+    return Infinity;
+  }
+
+  /** Drops the records of what the node has forgotten, so that a restart does not replay them. */
+  protected compact?(records: readonly R[], summary: S | undefined): Compaction<R, S>;
   /** Discards all volatile state and rebuilds it from the log. Must not send messages. */
   protected abstract replay(records: readonly R[]): void;
   /** Called after recovery to resume the work that was in progress. */
@@ -76,6 +90,11 @@ export abstract class LoggedNode<R, S = never> implements NodeProgram {
    * recovery.
    */
   protected abstract timeout(purpose: string, subject: string): void;
+
+  #compactIfDue(): void {
+    if (this.compact !== undefined && this.log.length > getMaxLogLength(this.countLiveEntries()))
+      this.log.compact(this.compact.bind(this));
+  }
 
   #restart(): void {
     this.ready = false;
@@ -88,7 +107,7 @@ export abstract class LoggedNode<R, S = never> implements NodeProgram {
         this.ready = true;
         this.resume();
       },
-      { read: this.readLog.bind(this), summarize: this.summarize?.bind(this) },
+      this.readLog.bind(this),
     );
   }
 }

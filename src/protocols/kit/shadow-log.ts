@@ -25,6 +25,8 @@ export class ShadowLog<R> implements LogObserver<R> {
   /** The number of appended records and of requested fsyncs, excluding recovery. */
   records = 0;
   forces = 0;
+  compactions = 0;
+  hasRecoveredCheckpoint = false;
 
   /** `nameOf` returns null for a record that is never looked up. */
   constructor(
@@ -62,7 +64,15 @@ export class ShadowLog<R> implements LogObserver<R> {
     return subjects;
   }
 
-  logRecovered(records: readonly R[]): void {
+  logCompacted(): void {
+    this.compactions += 1;
+  }
+
+  /** The checks see the original records, so they notice a compaction that has lost something. */
+  logRecovered(tail: readonly R[], compacted: number): void {
+    const unsynced = this.#pending.map(({ record }) => record);
+    const records = this.#recovered.concat(this.#synced, unsynced).slice(0, compacted).concat(tail);
+    this.hasRecoveredCheckpoint ||= compacted > 0;
     const known = this.#recovered.length;
     const isIntact =
       containsAt(records, this.#recovered, 0) && containsAt(records, this.#synced, known);

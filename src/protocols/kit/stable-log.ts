@@ -9,8 +9,12 @@ import {
 
 /** Receives the events of a node's log. Positions count records from 1 within one incarnation. */
 export interface LogObserver<R> {
-  /** Called when the node has recovered its log. All of these records are durable. */
-  logRecovered(records: readonly R[]): void;
+  /**
+   * Called when the node has recovered its log. It consists of the first `compacted` records that
+   * were ever written, in compacted form, and then `records`. All of them are durable.
+   */
+  logRecovered(records: readonly R[], compacted: number): void;
+  logCompacted?(): void;
   logAppended(record: R, position: number): void;
   /** Called when an fsync is requested. */
   logForced(): void;
@@ -18,14 +22,10 @@ export interface LogObserver<R> {
   logDurable(position: number): void;
 }
 
-interface RecoveryRules<R, S> {
-  readonly read?: typeof readUndamaged;
-  readonly summarize?: ((previous: S | undefined, records: readonly R[]) => S) | undefined;
-}
-
-/** A new summary copies the owner's tables, so a longer log gets one less often. */
-function getReplayLimit(length: number): number {
-  return Math.max(200, 8 * Math.sqrt(length));
+/** The records that a compaction keeps, and the state that replaces the others. */
+export interface Compaction<R, S> {
+  readonly records: readonly R[];
+  readonly summary?: S;
 }
 
 /**
@@ -59,7 +59,7 @@ export class StableLog<R, S = never> {
   recover(
     first: readonly R[],
     ready: (records: readonly R[], summary: S | undefined) => void,
-    { read = readUndamaged, summarize }: RecoveryRules<R, S> = {},
+    read: typeof readUndamaged = readUndamaged,
   ): void {
     const found = read(this.#disk, this.#file);
     const [head, ...appended] = dropTornTail(found) as [Checkpoint<R, S>?, ...R[]];
@@ -69,19 +69,31 @@ export class StableLog<R, S = never> {
         'stable log: first record = checkpoint',
       );
     const records = (head?.checkpoint ?? (found.length === 0 ? first : [])).concat(appended);
-    let summary = head?.summary;
-    if (
-      summarize !== undefined &&
-      records.length - (summary?.count ?? 0) > getReplayLimit(records.length)
-    )
-      summary = {
-        count: records.length,
-        state: summarize(summary?.state, records.slice(summary?.count)),
-      };
-    const checkpoint = { checkpoint: records, ...(summary && { summary }) };
-    this.#replace(checkpoint, () => {
-      ready(records.slice(checkpoint.summary?.count), checkpoint.summary?.state);
+    this.#replace({ ...head, checkpoint: records }, () => {
+      ready(records, head?.summary);
     });
+  }
+
+  /** The number of records in the file, which a restart would replay. */
+  get length(): number {
+    const file = this.#disk.read(this.#file);
+    return file.length === 0
+      ? 0
+      : (file[0] as Checkpoint<R, S>).checkpoint.length + file.length - 1;
+  }
+
+  /**
+   * Replaces the file with a shorter equivalent. That needs no fsync of its own: if the replacement
+   * is lost, the later records follow the old contents.
+   */
+  compact(shorten: (records: readonly R[], summary: S | undefined) => Compaction<R, S>): void {
+    const [head, ...appended] = this.#disk.read(this.#file) as [Checkpoint<R, S>, ...R[]];
+    const all = head.checkpoint.concat(appended);
+    const { records, summary } = shorten(all, head.summary);
+    if (records.length === all.length) return;
+    const dropped = (head.dropped ?? 0) + all.length - records.length;
+    this.#disk.put(this.#file, { checkpoint: records, summary, dropped, kept: records.length });
+    this.#observer?.logCompacted?.();
   }
 
   /** Replaces the whole log and calls `then` once it is durable. Pending fsyncs never call back. */
@@ -94,7 +106,8 @@ export class StableLog<R, S = never> {
     this.#disk.put(this.#file, head);
     this.#appended = 0;
     this.#sync(0, () => {
-      this.#observer?.logRecovered(head.checkpoint);
+      const { checkpoint, dropped = 0, kept = 0 } = head;
+      this.#observer?.logRecovered(checkpoint.slice(kept), dropped + kept);
       then();
     });
   }
@@ -147,6 +160,9 @@ interface Force {
 
 interface Checkpoint<R, S> {
   readonly checkpoint: readonly R[];
-  /** The owner's state after the first `count` records. */
-  readonly summary?: { readonly count: number; readonly state: S };
+  /** The state that replaces the `dropped` records. */
+  readonly summary?: S;
+  readonly dropped?: number;
+  /** The number of records at the start of `checkpoint` that the last compaction kept. */
+  readonly kept?: number;
 }

@@ -8,6 +8,7 @@ import type {
   OperationRequest,
   Outcome,
 } from '../../kit/protocol.ts';
+import { OpenRequests } from './watermarks.ts';
 
 /** Receives the amounts that an audit has read. */
 interface Auditor {
@@ -24,6 +25,7 @@ export class BankClient implements ClientProgram {
   readonly #context: ClientContext<RetryTimeouts, Auditor>;
   readonly #success: string;
   readonly #services: readonly NodeId[];
+  readonly #open = new OpenRequests();
 
   /** `success` is the outcome that means that the whole operation took effect. */
   constructor(context: ClientContext<RetryTimeouts, Auditor>, success: string) {
@@ -74,8 +76,15 @@ export class BankClient implements ClientProgram {
       this.#context.complete(token, { type: 'fail', error });
       return;
     }
-    const begin: Begin = { type: 'Begin', request: `${env.name}/${token}`, changes };
+    const begin: Begin = {
+      type: 'Begin',
+      request: `${env.name}/${token}`,
+      changes,
+      ...this.#open.listBefore(token),
+    };
+    this.#open.tokens.add(token);
     const result = yield* callWithRetry<BeginReply>(env, servers[0]!, begin, config);
+    this.#open.tokens.delete(token);
     this.#context.complete(token, result.ok ? this.#toOutcome(result.message, value) : NO_RESPONSE);
   }
 

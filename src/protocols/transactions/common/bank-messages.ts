@@ -8,6 +8,8 @@ import type { Change } from './bank.ts';
 export interface Begin extends Message {
   readonly type: 'Begin';
   readonly request: string;
+  /** The tokens of the client's earlier requests that are open. It has finished with the others. */
+  readonly open?: readonly number[];
   readonly changes: readonly Change[];
 }
 /** The outcome of a transaction, using the protocol's own outcome names. */

@@ -1,5 +1,6 @@
 import type { NodeEnv, NodeId } from '../../../sim/index.ts';
 import type { BeginReply } from './bank-messages.ts';
+import type { Watermarks } from './watermarks.ts';
 
 interface Caller {
   readonly from: NodeId;
@@ -23,17 +24,27 @@ export class RequestDeduplicator<Outcome extends string> {
   /** Prefix of the transaction ids of this incarnation. */
   readonly #prefix: string;
   #sequence = 0;
-  #ended: ReadonlyMap<string, Outcome> | undefined;
 
   constructor(env: NodeEnv) {
     this.#env = env;
     this.#prefix = `${env.name}.${env.incarnation}.`;
   }
 
-  /** Forgets all requests but those that `ended` before a checkpoint. The log has the others. */
-  clear(ended?: ReadonlyMap<string, Outcome>): void {
-    this.#ended = ended;
+  get size(): number {
+    return this.#requests.size;
+  }
+
+  has(request: string): boolean {
+    return this.#requests.has(request);
+  }
+
+  clear(): void {
     this.#requests.clear();
+  }
+
+  /** Forgets the requests that their clients have finished. The owner must reject their copies. */
+  prune(finished: Watermarks): void {
+    finished.prune(this.#requests);
   }
 
   /** Restores a request that the log shows as started. */
@@ -43,7 +54,8 @@ export class RequestDeduplicator<Outcome extends string> {
 
   /** Records the durable outcome of a request that was registered or restored. */
   decided(request: string, outcome: Outcome): void {
-    this.#requests.get(request)!.outcome = outcome;
+    const known = this.#requests.get(request);
+    if (known !== undefined) known.outcome = outcome;
   }
 
   /**
@@ -51,9 +63,7 @@ export class RequestDeduplicator<Outcome extends string> {
    */
   register(from: NodeId, request: string, replyTo: number): string | null {
     const caller = { from, replyTo };
-    const outcome = this.#ended?.get(request);
-    const known: Request<Outcome> | undefined =
-      outcome === undefined ? this.#requests.get(request) : { outcome, callers: [] };
+    const known = this.#requests.get(request);
     if (known === undefined) {
       this.#requests.set(request, { outcome: null, callers: [caller] });
       this.#sequence += 1;
@@ -66,7 +76,7 @@ export class RequestDeduplicator<Outcome extends string> {
 
   /** Sends the outcome to every waiting caller. */
   replyToAll(gid: string, request: string, outcome: Outcome, reason: string): void {
-    const { callers } = this.#requests.get(request)!;
+    const callers = this.#requests.get(request)?.callers ?? [];
     while (callers.length > 0) this.#reply(callers.shift()!, gid, outcome, reason);
   }
 

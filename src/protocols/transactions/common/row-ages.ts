@@ -11,6 +11,10 @@ export class RowAges {
   /** Ordered from oldest to newest. */
   #writes: Write[] = [];
 
+  get size(): number {
+    return this.#writes.length;
+  }
+
   clear(): void {
     this.#writes = [];
   }

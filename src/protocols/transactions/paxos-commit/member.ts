@@ -80,6 +80,16 @@ export class Member extends Coordinator {
     for (const { kind, gid } of records) if (kind === 'end') this.outcomes.set(gid, 'commit');
   }
 
+  /** Any member may take a transaction over at any time, so acceptors keep all their records. */
+  protected override countLiveEntries(): number {
+    return Infinity;
+  }
+
+  /** A transaction that this member has forgotten may still be open at another. */
+  protected override listFinished(): Record<string, never> {
+    return {};
+  }
+
   protected override replayAcceptor(record: AcceptorRecord): void {
     this.acceptor.redo(record);
   }

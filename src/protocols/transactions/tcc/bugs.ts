@@ -2,6 +2,7 @@ import type { PlantedBug } from '../../kit/protocol.ts';
 import { storeBugs } from './bugs/store-bugs.ts';
 import { storageBugs } from './bugs/storage-bugs.ts';
 import { coordinatorBugs } from './bugs/coordinator-bugs.ts';
+import { retentionBugs } from './bugs/retention-bugs.ts';
 import { serviceBugs } from './bugs/service-bugs.ts';
 import type { ServerClasses } from './node.ts';
 
@@ -11,4 +12,5 @@ export const bugs: readonly PlantedBug<ServerClasses>[] = [
   ...serviceBugs,
   ...coordinatorBugs,
   ...storageBugs,
+  ...retentionBugs,
 ];

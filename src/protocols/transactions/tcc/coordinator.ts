@@ -1,7 +1,10 @@
 import type { Message, NodeEnv, NodeId } from '../../../sim/index.ts';
 import { removeItem } from '../../../util/index.ts';
 import { type OwnerChanges, groupByOwner } from '../common/bank.ts';
-import { LoggedNode } from '../../kit/logged-node.ts';
+import { getMaxLogLength, LoggedNode } from '../../kit/logged-node.ts';
+import type { TableSize } from '../../kit/protocol.ts';
+import type { Compaction } from '../../kit/stable-log.ts';
+import { createWatermark, Watermarks, type Watermark } from '../common/watermarks.ts';
 import { RequestDeduplicator } from '../common/request-deduplicator.ts';
 import type { TccConfig } from './config.ts';
 import type { Begin, SecondPhaseReply, TccMessage, ToCoordinator, TryReply } from './messages.ts';
@@ -27,23 +30,17 @@ export interface GlobalTransaction {
   readonly secondTimer: string;
 }
 
-interface Summary {
-  /** The outcomes of the completed transactions, by request. */
-  readonly ended: ReadonlyMap<string, TccOutcome>;
-  /** The records of the other transactions. */
-  readonly open: readonly CoordinatorRecord[];
-}
-
 /**
  * TCC coordinator. It persists the branches before the first Try, makes exactly one durable
  * decision, and retries the second phase until it succeeds.
  */
-export class TccCoordinator extends LoggedNode<CoordinatorRecord, Summary> {
+export class TccCoordinator extends LoggedNode<CoordinatorRecord, readonly Watermark[]> {
   protected readonly config: TccConfig;
   protected readonly services: readonly NodeId[];
   protected readonly observer: TccObserver | null;
   readonly globals = new Map<string, GlobalTransaction>();
   readonly #requests: RequestDeduplicator<TccOutcome>;
+  #finished = new Watermarks();
 
   constructor(
     env: NodeEnv,
@@ -58,26 +55,34 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord, Summary> {
     this.#requests = new RequestDeduplicator(env);
   }
 
-  protected override summarize(
-    previous: Summary | undefined,
-    added: readonly CoordinatorRecord[],
-  ): Summary {
-    const records = [...(previous?.open ?? []), ...added];
-    const done = new Set(records.filter(({ kind }) => kind === 'done').map(({ gid }) => gid));
-    const requests = new Map<string, string>();
-    const ended = new Map(previous?.ended);
-    for (const record of records) {
-      const { kind, gid } = record;
-      if (kind === 'registered') requests.set(gid, record.request);
-      else if (kind !== 'done' && done.has(gid)) ended.set(requests.get(gid)!, kind);
-    }
-    return { ended, open: records.filter(({ gid }) => !done.has(gid)) };
+  /** An idle coordinator remembers only the last request of each client. */
+  listTables(clients: number): readonly TableSize[] {
+    return [
+      { name: 'open transactions', size: this.globals.size, maxSize: 0 },
+      { name: 'remembered requests', size: this.#requests.size, maxSize: clients },
+      { name: 'log records', size: this.log.length, maxSize: getMaxLogLength(clients) },
+    ];
+  }
+
+  protected override countLiveEntries(): number {
+    return this.globals.size + this.#requests.size;
+  }
+
+  /** The watermarks replace the dropped records, so that a restart cannot run a request again. */
+  protected override compact(
+    records: readonly CoordinatorRecord[],
+  ): Compaction<CoordinatorRecord, readonly Watermark[]> {
+    const live = new Set(this.globals.keys());
+    for (const record of records)
+      if (record.kind === 'registered' && this.#requests.has(record.request)) live.add(record.gid);
+    return { records: records.filter(({ gid }) => live.has(gid)), summary: this.#finished.list() };
   }
 
   protected override replay(records: readonly CoordinatorRecord[]): void {
     this.globals.clear();
-    this.#requests.clear(this.summary?.ended);
-    for (const record of [...(this.summary?.open ?? []), ...records]) {
+    this.#requests.clear();
+    this.#finished = new Watermarks(this.summary);
+    for (const record of records) {
       const { kind, gid } = record;
       const global = this.globals.get(gid);
       if (kind === 'registered') {
@@ -152,7 +157,15 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord, Summary> {
     else if (purpose === 'second' && global.settled) this.runSecondPhase(global);
   }
 
-  #begin(from: NodeId, { request, changes }: Begin, replyTo: number): void {
+  /** A request that its client has finished may have run and been forgotten, so it must not start. */
+  protected isFinished(request: string): boolean {
+    return this.#finished.covers(request);
+  }
+
+  #begin(from: NodeId, { request, changes, open }: Begin, replyTo: number): void {
+    if (this.isFinished(request)) return;
+    this.#finished.learn(createWatermark(request, open));
+    this.#requests.prune(this.#finished);
     const gid = this.#requests.register(from, request, replyTo);
     if (gid === null) return;
     const work = groupByOwner(changes, this.services);

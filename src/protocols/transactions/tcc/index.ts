@@ -19,6 +19,7 @@ import type {
 import { bugs } from './bugs.ts';
 import { campaign, listFatalFaults } from './campaign.ts';
 import { configTable, resolveConfig, type TccConfig } from './config.ts';
+import { idleState } from './idle-state.ts';
 import { invariants } from './invariants.ts';
 import { messageTypes } from './messages.ts';
 import { METRICS, TccMonitor } from './monitor.ts';
@@ -49,7 +50,12 @@ export const tcc: ProtocolDefinition<TccConfig, TccMonitor> = defineProtocol({
     listDelayBounds,
     checkRun: (_monitor, run) => checkHistory(run),
   },
-  liveness: { recovery, listPending: (monitor) => monitor.unfinished(), readsAfterPending: true },
+  liveness: {
+    recovery,
+    listPending: (monitor) => monitor.unfinished(),
+    readsAfterPending: true,
+    idleState,
+  },
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },
   report: { view, createLaneReader: lane, markTexts },

@@ -1,5 +1,4 @@
 import { addTo, type Change, initialAmount, type Sums } from '../common/bank.ts';
-import { LayeredMap } from '../common/layered-map.ts';
 import type { FenceState } from './records.ts';
 
 /** Result of a call: whether it succeeded, and the fence state to persist. */
@@ -11,13 +10,6 @@ export interface Step {
 
 /** A business effect, as reported to the monitor. */
 export type Effect = 'reserve' | 'confirm' | 'release';
-
-/** The tables of a store at a checkpoint. */
-export interface StoreSummary {
-  readonly available: ReadonlyMap<string, number>;
-  readonly frozen: ReadonlyMap<string, readonly Change[]>;
-  readonly fence: ReadonlyMap<string, FenceState>;
-}
 
 const DONE: Step = { ok: true, write: null };
 const REJECTED: Step = { ok: false, write: null };
@@ -33,7 +25,7 @@ export class ReservationStore {
   readonly available = new Map<string, number>();
   /** Reserved amounts by transaction. */
   readonly frozen = new Map<string, readonly Change[]>();
-  readonly fence = new LayeredMap<FenceState>();
+  readonly fence = new Map<string, FenceState>();
   readonly #balance: number;
   readonly #stock: number;
   readonly #onEffect: (gid: string, effect: Effect) => void;
@@ -134,17 +126,6 @@ export class ReservationStore {
 
   protected add(account: string, delta: number): void {
     this.available.set(account, this.amount(account) + delta);
-  }
-
-  /** Fills an empty store. */
-  restore({ available, frozen, fence }: StoreSummary): void {
-    this.fence.base = fence;
-    for (const [account, amount] of available) this.available.set(account, amount);
-    for (const [gid, changes] of frozen) {
-      this.frozen.set(gid, changes);
-      // The row of an open branch must outlive the cleanup of the checkpoint's rows.
-      this.fence.set(gid, fence.get(gid)!);
-    }
   }
 
   /** Applies a log record. */

@@ -1,5 +1,7 @@
 import type { Message, NodeEnv, NodeId } from '../../../sim/index.ts';
-import { LoggedNode } from '../../kit/logged-node.ts';
+import { getMaxLogLength, LoggedNode } from '../../kit/logged-node.ts';
+import type { TableSize } from '../../kit/protocol.ts';
+import type { Compaction } from '../../kit/stable-log.ts';
 import { RowAges } from '../common/row-ages.ts';
 import type { TccConfig } from './config.ts';
 import type {
@@ -13,14 +15,12 @@ import type {
 } from './messages.ts';
 import type { TccObserver } from './observer.ts';
 import type { FenceState, ServiceRecord } from './records.ts';
-import {
-  type Effect,
-  ReservationStore,
-  type Step,
-  type StoreSummary,
-} from './reservation-store.ts';
+import { type Effect, ReservationStore, type Step } from './reservation-store.ts';
 
-const CLEAN_EVERY_US = 1_000_000;
+export const CLEAN_EVERY_US = 1_000_000;
+
+/** The available amounts after the branches that the log no longer has. */
+type Amounts = ReadonlyMap<string, number>;
 
 /** The mark for a call that wrote each fence state. */
 const MARKS: Readonly<Record<FenceState, string>> = {
@@ -39,7 +39,7 @@ export const SERVICE_MARKS: readonly string[] = [
 ];
 
 /** A service with accounts. Each call is one local transaction, acknowledged once it is durable. */
-export class Service extends LoggedNode<ServiceRecord, StoreSummary> {
+export class Service extends LoggedNode<ServiceRecord, Amounts> {
   protected readonly config: TccConfig;
   protected readonly observer: TccObserver | null;
   store: ReservationStore;
@@ -48,7 +48,6 @@ export class Service extends LoggedNode<ServiceRecord, StoreSummary> {
    * restart.
    */
   readonly #ended = new RowAges();
-  #recoveredUs = 0;
 
   constructor(env: NodeEnv, config: TccConfig, observer: TccObserver | null) {
     super(env, observer?.serviceLog(env.id) ?? null);
@@ -71,30 +70,38 @@ export class Service extends LoggedNode<ServiceRecord, StoreSummary> {
     });
   }
 
-  #rebuildStore(
-    summary: StoreSummary | undefined,
-    records: readonly ServiceRecord[],
-  ): ReservationStore {
-    const store = this.#newStore();
-    if (summary !== undefined) store.restore(summary);
-    for (const { kind, gid, changes } of records) store.redo(kind, gid, changes);
-    return store;
+  listTables(): readonly TableSize[] {
+    return [
+      { name: 'fence rows', size: Math.max(this.store.fence.size, this.#ended.size), maxSize: 0 },
+      { name: 'log records', size: this.log.length, maxSize: getMaxLogLength(0) },
+    ];
   }
 
-  protected override summarize(
-    previous: StoreSummary | undefined,
+  protected override countLiveEntries(): number {
+    return this.store.fence.size;
+  }
+
+  /** The records of a branch stay for as long as its fence row. */
+  protected override compact(
     records: readonly ServiceRecord[],
-  ): StoreSummary {
-    const { available, frozen, fence } = this.#rebuildStore(previous, records);
-    return { available, frozen, fence: fence.toMap() };
+    amounts: Amounts | undefined,
+  ): Compaction<ServiceRecord, Amounts> {
+    const { fence } = this.store;
+    const base = this.createStore(this.config.balance, this.config.stock, () => undefined);
+    fillStore(
+      base,
+      amounts,
+      records.filter(({ gid }) => !fence.has(gid)),
+    );
+    return { records: records.filter(({ gid }) => fence.has(gid)), summary: base.available };
   }
 
   protected override replay(records: readonly ServiceRecord[]): void {
-    this.store = this.#rebuildStore(this.summary, records);
-    this.#recoveredUs = this.env.monotonicUs();
+    this.store = this.#newStore();
+    fillStore(this.store, this.summary, records);
     this.#ended.clear();
-    for (const [gid, state] of this.store.fence.recent)
-      if (state !== 'tried') this.#ended.written(gid, this.env.monotonicUs());
+    for (const [gid, state] of this.store.fence)
+      if (this.isCompleted(state)) this.#ended.written(gid, this.env.monotonicUs());
     this.observer?.recovered(this.env.id, this.store);
   }
 
@@ -137,10 +144,14 @@ export class Service extends LoggedNode<ServiceRecord, StoreSummary> {
   protected override timeout(purpose: string, gid: string): void {
     if (purpose === 'clean') {
       const oldUs = this.env.monotonicUs() - this.retentionUs();
-      if (this.#recoveredUs < oldUs) this.store.fence.base = undefined;
-      this.#ended.clean(this.store.fence.recent, oldUs);
+      this.#ended.clean(this.store.fence, oldUs);
       this.env.setTimer('clean', CLEAN_EVERY_US);
     } else if (purpose === 'expire') this.expire(gid);
+  }
+
+  /** The clean-up deletes the rows of all completed branches (apache/incubator-seata#4180). */
+  protected isCompleted(state: FenceState): boolean {
+    return state !== 'tried';
   }
 
   /** A reservation never expires, because only the coordinator may end it. */
@@ -190,7 +201,7 @@ export class Service extends LoggedNode<ServiceRecord, StoreSummary> {
   /** Commits one local transaction. */
   protected write(record: ServiceRecord): void {
     this.log.append(record);
-    if (record.kind !== 'tried') this.#ended.written(record.gid, this.env.monotonicUs());
+    if (this.isCompleted(record.kind)) this.#ended.written(record.gid, this.env.monotonicUs());
     this.observer?.stepped(this.env.id);
   }
 
@@ -207,4 +218,13 @@ export class Service extends LoggedNode<ServiceRecord, StoreSummary> {
     this.observer?.sending(this.env.id, to, message);
     this.env.send(to, message);
   }
+}
+
+function fillStore(
+  store: ReservationStore,
+  amounts: Amounts | undefined,
+  records: readonly ServiceRecord[],
+): void {
+  for (const [account, amount] of amounts ?? []) store.available.set(account, amount);
+  for (const { kind, gid, changes } of records) store.redo(kind, gid, changes);
 }

@@ -38,7 +38,7 @@ export const { view, lane } = combineViews([
             changes.map(({ account, delta }) => `${account} ${delta}`),
           ]),
         ),
-        fence: Object.fromEntries(fence.toMap()),
+        fence: Object.fromEntries(fence),
       },
     }),
   }),

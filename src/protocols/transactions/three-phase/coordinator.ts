@@ -82,6 +82,11 @@ export class ThreePhaseCoordinator extends Coordinator {
     return true;
   }
 
+  /** The termination rule cannot tell a forgotten outcome from a branch that never prepared. */
+  protected override listFinished(): Record<string, never> {
+    return {};
+  }
+
   /** Unanimous yes votes start the pre-commit phase instead of deciding the transaction. */
   protected override allVoted(transaction: Transaction): void {
     const { gid, votes } = transaction;

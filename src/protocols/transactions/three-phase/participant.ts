@@ -123,7 +123,7 @@ export class ThreePhaseParticipant extends Participant {
   protected override armDoubt(gid: string): void {
     const rank = Math.max(0, (this.preparedBranches.get(gid) ?? []).indexOf(this.env.id));
     const waitUs = this.#terminationUs + rank * POLLS_PER_TERMINATION * this.#pollUs;
-    this.getTimers(gid).setDoubt(waitUs);
+    this.env.setTimer(`doubt:${gid}`, waitUs);
   }
 
   protected override whenUncertain(gid: string): void {

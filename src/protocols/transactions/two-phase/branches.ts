@@ -1,6 +1,9 @@
 import type { Message, NodeEnv, NodeId } from '../../../sim/index.ts';
-import { getOrCreate, removeItem, fact, markText } from '../../../util/index.ts';
-import { LoggedNode } from '../../kit/logged-node.ts';
+import { removeItem, fact, markText } from '../../../util/index.ts';
+import { getMaxLogLength, LoggedNode } from '../../kit/logged-node.ts';
+import type { TableSize } from '../../kit/protocol.ts';
+import type { Compaction } from '../../kit/stable-log.ts';
+import { Watermarks, type Watermark } from '../common/watermarks.ts';
 import type { CommitConfig } from './config.ts';
 import type { CommitMessage, Read, Work, WorkReply } from './messages.ts';
 import type { CommitObserver } from './observer.ts';
@@ -8,53 +11,12 @@ import type { ParticipantRecord } from './records.ts';
 import { type Branch, ResourceManager } from './resource-manager.ts';
 import { type Outcome, XA, type XaCode } from './xa.ts';
 
-/**
- * The timers of one branch. Each name is built on first use, so a timer without a name needs no
- * cancelling.
- */
-class BranchTimers {
-  readonly #env: NodeEnv;
-  readonly #gid: string;
-  #idle: string | null = null;
-  #lock: string | null = null;
-  #doubt: string | null = null;
-  #heuristic: string | null = null;
+const BRANCH_TIMERS: readonly string[] = ['idle', 'lock', 'doubt', 'heuristic'];
 
-  constructor(env: NodeEnv, gid: string) {
-    this.#env = env;
-    this.#gid = gid;
-  }
-
-  setIdle(delayUs: number): void {
-    this.#env.setTimer((this.#idle ??= `idle:${this.#gid}`), delayUs);
-  }
-
-  setLock(delayUs: number): void {
-    this.#env.setTimer((this.#lock ??= `lock:${this.#gid}`), delayUs);
-  }
-
-  setDoubt(delayUs: number): void {
-    this.#env.setTimer((this.#doubt ??= `doubt:${this.#gid}`), delayUs);
-  }
-
-  setHeuristic(delayUs: number): void {
-    this.#env.setTimer((this.#heuristic ??= `heuristic:${this.#gid}`), delayUs);
-  }
-
-  cancelLock(): void {
-    this.#cancel(this.#lock);
-  }
-
-  cancelAll(): void {
-    this.#cancel(this.#idle);
-    this.#cancel(this.#lock);
-    this.#cancel(this.#doubt);
-    this.#cancel(this.#heuristic);
-  }
-
-  #cancel(name: string | null): void {
-    if (name !== null) this.#env.cancelTimer(name);
-  }
+/** Replaces the records of the forgotten branches. */
+interface Summary {
+  readonly amounts: ReadonlyMap<string, number>;
+  readonly finished: readonly Watermark[];
 }
 
 /** Work that is still waiting for some of its row locks. */
@@ -68,7 +30,7 @@ interface Wait {
  * Base class of a resource manager. It handles branches until they are prepared: work under row
  * locks, single reads, ending a branch, and recovery from the log.
  */
-export abstract class Branches extends LoggedNode<ParticipantRecord> {
+export abstract class Branches extends LoggedNode<ParticipantRecord, Summary> {
   protected readonly config: CommitConfig;
   protected readonly observer: CommitObserver | null;
   manager: ResourceManager;
@@ -77,8 +39,7 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
   /** Branches that have voted read-only since the last restart. */
   protected readonly readOnlyBranches = new Set<string>();
   readonly #waits: Wait[] = [];
-  /** These survive a replay of the log, because the timers keep running. */
-  readonly #timers = new Map<string, BranchTimers>();
+  #finished = new Watermarks();
   #readers = 0;
 
   constructor(env: NodeEnv, config: CommitConfig, observer: CommitObserver | null) {
@@ -88,9 +49,81 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
     this.manager = this.#newManager();
   }
 
+  /** Lists the work in progress, which ends without the help of watermarks. */
+  listOpenTables(): readonly TableSize[] {
+    return [
+      {
+        name: 'open branches',
+        size: Math.max(this.manager.branches.size, this.preparedBranches.size),
+        maxSize: 0,
+      },
+      {
+        name: 'row locks and waits',
+        size: this.manager.locks.size + this.#waits.length,
+        maxSize: 0,
+      },
+    ];
+  }
+
+  /** With the latest watermarks, only the last request of each client remains. */
+  listHistoryTables(clients: number): readonly TableSize[] {
+    const { ended, requests } = this.manager;
+    return [
+      { name: 'ended branches', size: ended.size + this.readOnlyBranches.size, maxSize: 0 },
+      { name: 'committed requests', size: requests.size, maxSize: clients },
+      { name: 'log records', size: this.log.length, maxSize: getMaxLogLength(clients) },
+    ];
+  }
+
+  protected forgetFinished(watermarks: readonly Watermark[] | undefined): void {
+    if (watermarks === undefined) return;
+    for (const watermark of watermarks) this.#finished.learn(watermark);
+    this.#finished.prune(this.manager.ended);
+    this.#finished.prune(this.manager.requests);
+    this.#finished.prune(this.readOnlyBranches);
+  }
+
+  /** A forgotten branch may have had either outcome, so no message may reopen it or give it one. */
+  protected isForgotten(gid: string): boolean {
+    return !this.#remembers(gid) && this.#finished.covers(gid);
+  }
+
+  #remembers(gid: string): boolean {
+    return this.manager.branches.has(gid) || this.manager.ended.has(gid);
+  }
+
+  protected override countLiveEntries(): number {
+    const { branches, ended, requests } = this.manager;
+    return branches.size + ended.size + requests.size;
+  }
+
+  /** Changes are deltas, so those of the forgotten branches can be applied before the others. */
+  protected override compact(
+    records: readonly ParticipantRecord[],
+    summary: Summary | undefined,
+  ): Compaction<ParticipantRecord, Summary> {
+    const live = new Set<string>();
+    for (const record of records)
+      if (
+        this.#remembers(record.gid) ||
+        ((record.kind === 'prepared' || record.kind === 'onePhase') &&
+          this.manager.requests.has(record.request))
+      )
+        live.add(record.gid);
+    const base = new ResourceManager(this.config.balance, this.config.stock, () => undefined);
+    base.restore(summary?.amounts);
+    for (const record of records) if (!live.has(record.gid)) base.redo(record);
+    return {
+      records: records.filter(({ gid }) => live.has(gid)),
+      summary: { amounts: base.amounts, finished: this.#finished.list() },
+    };
+  }
+
   protected override replay(records: readonly ParticipantRecord[]): void {
     const manager = this.#newManager();
     this.manager = manager;
+    manager.restore(this.summary?.amounts);
+    this.#finished = new Watermarks(this.summary?.finished);
     this.preparedBranches.clear();
     this.readOnlyBranches.clear();
     this.#waits.length = 0;
@@ -124,10 +157,6 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
     this.#lock(rows, gid, gid, () => undefined);
   }
 
-  protected getTimers(gid: string): BranchTimers {
-    return getOrCreate(this.#timers, gid, () => new BranchTimers(this.env, gid));
-  }
-
   protected work(from: NodeId, work: Work): void {
     const { gid, request } = work;
     const { manager } = this;
@@ -146,7 +175,7 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
       this.#replyWork(from, work, 'pending', XA.OK, {});
       return;
     }
-    const code = manager.start(gid, request);
+    const code = this.isForgotten(gid) ? XA.DUPID : manager.start(gid, request);
     if (code === XA.DUPID && manager.branches.has(gid)) return;
     if (code !== XA.OK) {
       this.#replyWork(from, work, 'failed', code, {});
@@ -156,7 +185,7 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
     branch.rows = listRows(work);
     const wait: Wait = { from, work, missing: branch.rows.length };
     this.#waits.push(wait);
-    this.getTimers(gid).setIdle(this.config.txTimeoutUs);
+    this.env.setTimer(`idle:${gid}`, this.config.txTimeoutUs);
     this.limitWait(gid);
     this.#lock(branch.rows, gid, gid, () => {
       wait.missing -= 1;
@@ -184,7 +213,7 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
 
   /** A resource manager cannot detect a distributed deadlock, so lock waits need a timeout. */
   protected limitWait(gid: string): void {
-    this.getTimers(gid).setLock(this.config.lockTimeoutUs);
+    this.env.setTimer(`lock:${gid}`, this.config.lockTimeoutUs);
   }
 
   /**
@@ -234,7 +263,7 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
       this.#replyWork(from, work, 'done', XA.OK, {});
       return;
     }
-    this.getTimers(gid).cancelLock();
+    this.env.cancelTimer(`lock:${gid}`);
     const amounts = reads.length === 0 ? {} : this.#readAmounts(reads);
     const code = this.perform(gid, changes);
     if (code !== XA.OK) {
@@ -283,7 +312,7 @@ export abstract class Branches extends LoggedNode<ParticipantRecord> {
     const state = manager.branches.get(gid)?.state;
     this.#endWait(gid);
     this.preparedBranches.delete(gid);
-    this.#timers.get(gid)?.cancelAll();
+    for (const purpose of BRANCH_TIMERS) this.env.cancelTimer(`${purpose}:${gid}`);
     this.env.mark('resolved', { gid, outcome });
     // Notify the observer before the locks pass to the next owner.
     this.observer?.resolved(this.env.id, gid, outcome, heuristic);

@@ -3,6 +3,7 @@ import { storageBugs } from './bugs/storage-bugs.ts';
 import { coordinatorBugs } from './bugs/coordinator-bugs.ts';
 import { lateMessageBugs } from './bugs/late-message-bugs.ts';
 import { participantBugs } from './bugs/participant-bugs.ts';
+import { retentionBugs } from './bugs/retention-bugs.ts';
 import { CommitClient } from './client.ts';
 import { Coordinator } from './coordinator.ts';
 import type { CommitClasses } from './node.ts';
@@ -34,6 +35,7 @@ export const bugs: readonly PlantedBug<CommitClasses>[] = [
   ...storageBugs,
   ...participantBugs,
   ...lateMessageBugs,
+  ...retentionBugs,
   {
     id: 'new-request-each-time',
     mutation: 'A client uses a new request id for each retry.',

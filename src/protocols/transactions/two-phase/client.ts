@@ -8,6 +8,7 @@ import type {
   Outcome,
 } from '../../kit/protocol.ts';
 import { auditedAccounts, toRowChanges, findOwner } from '../common/bank.ts';
+import { OpenRequests } from '../common/watermarks.ts';
 import type { CommitConfig } from './config.ts';
 import type { Begin, BeginReply, Read, ReadReply, Restarted } from './messages.ts';
 
@@ -23,6 +24,7 @@ export class CommitClient implements ClientProgram {
   #coordinator: NodeId | null = null;
   /** The latest known generation of the coordinator. */
   #generation = FIRST_GENERATION;
+  readonly #open = new OpenRequests();
 
   constructor(context: ClientContext<CommitConfig>) {
     this.context = context;
@@ -59,9 +61,17 @@ export class CommitClient implements ClientProgram {
     let reply: BeginReply | null = null;
     let type: Begin['type'] = 'Begin';
     let suffix = '';
+    this.#open.tokens.add(token);
     while (reply === null && env.monotonicUs() < giveUpUs) {
       const [request, generation] = [this.requestId(token) + suffix, this.#generation];
-      const begin: Begin = { type, request, generation, changes, reads };
+      const begin: Begin = {
+        type,
+        request,
+        generation,
+        changes,
+        reads,
+        ...this.#open.listBefore(token),
+      };
       const result: CallResult<Response> = yield* env.call<Response>(
         coordinator,
         begin,
@@ -73,6 +83,7 @@ export class CommitClient implements ClientProgram {
       else if (this.mustReadAgain(result.message, reads)) suffix += '+';
       else reply = result.message;
     }
+    this.#open.tokens.delete(token);
     const isFinal = changes.length === 0 || this.isAbortFinal(firstGeneration);
     this.context.complete(token, toOutcome(reply, isFinal, f, value));
   }

@@ -1,6 +1,8 @@
 import type { Message, NodeId } from '../../../sim/index.ts';
-import { addUnique } from '../../../util/index.ts';
+import { addUnique, getOrCreate } from '../../../util/index.ts';
 import { FIRST_GENERATION } from '../../kit/logged-node.ts';
+import type { TableSize } from '../../kit/protocol.ts';
+import { createWatermark, decodeId, type Watermark } from '../common/watermarks.ts';
 import { Decisions } from './decisions.ts';
 import {
   isCreatedBy,
@@ -9,6 +11,7 @@ import {
   type Restarted,
   type ToCoordinator,
   type Vote,
+  type Work,
   type WorkReply,
 } from './messages.ts';
 import { isDecided, getOutcome, Transaction } from './transaction.ts';
@@ -20,11 +23,16 @@ import { splitWork } from './work.ts';
  * phase. Each rule is a separate method so that a planted bug can override it.
  */
 export class Coordinator extends Decisions {
-  /** Unknown branches that the recovery scan has found, with the time when each was first seen. */
-  readonly #unknownBranches = new Map<string, number>();
+  /** The unknown branches of each resource manager, with the time when a scan first saw them. */
+  readonly #unknownBranches = new Map<NodeId, Map<string, number>>();
   /** The latest known generation of each resource manager that has restarted. */
   readonly #generations = new Map<NodeId, number>();
   #sequence = 0;
+
+  override listTables(clients: number): readonly TableSize[] {
+    const size = [...this.#unknownBranches.values()].reduce((sum, seen) => sum + seen.size, 0);
+    return [...super.listTables(clients), { name: 'suspected orphans', size, maxSize: 0 }];
+  }
 
   protected override resume(): void {
     for (const transaction of this.transactions.values())
@@ -56,7 +64,7 @@ export class Coordinator extends Decisions {
         this.replyToInquiry(from, message.gid);
         break;
       case 'RecoverReply':
-        for (const gid of message.gids) this.#onRecoveredBranch(from, gid);
+        this.#onRecoverReply(from, message.gids);
         break;
     }
   }
@@ -103,7 +111,41 @@ export class Coordinator extends Decisions {
     return generation < this.generation;
   }
 
+  /** A request that its client has finished may have run and been forgotten, so it must not start. */
+  protected isFinished({ request }: Begin): boolean {
+    return this.finishedRequests.covers(request);
+  }
+
+  /**
+   * Tells the resource managers what they may forget: the transactions that have ended here, and the
+   * finished requests of one client, or of all. They must still recognize a request whose retry is
+   * at work.
+   */
+  protected listFinished(client?: string): Pick<Work, 'finished'> {
+    const transactions = [...this.transactions.values()];
+    const next = createTransactionId(this.env.name, this.env.incarnation, this.#sequence + 1);
+    const finished: Watermark[] = [
+      createWatermark(
+        next,
+        transactions.map(({ gid }) => decodeId(gid).number),
+      ),
+    ];
+    const working = transactions
+      .filter(({ state }) => state === 'working')
+      .map(({ request }) => decodeId(request));
+    for (const { source, before, open } of this.finishedRequests.list()) {
+      if (client !== undefined && source !== client) continue;
+      const retried = working.filter((id) => id.source === source && id.number < before);
+      finished.push({ source, before, open: open.concat(retried.map(({ number }) => number)) });
+    }
+    return { finished };
+  }
+
   protected begin(from: NodeId, message: Begin, replyTo: number): void {
+    if (this.isFinished(message)) return;
+    this.finishedRequests.learn(createWatermark(message.request, message.open));
+    this.finishedRequests.prune(this.committed);
+    this.finishedRequests.prune(this.aborted);
     const known = this.knownRequest(message.request);
     if (known !== null) {
       const running = this.transactions.get(known);
@@ -128,18 +170,23 @@ export class Coordinator extends Decisions {
     transaction.callers = [{ from, replyTo }];
     this.transactions.set(gid, transaction);
     this.observer?.began(gid, request, work);
+    const finished = this.listFinished(decodeId(request).source);
     for (const share of work) {
       transaction.work.set(share.node, share);
-      this.#sendWork(transaction, share.node);
+      this.#sendWork(transaction, share.node, finished);
     }
     this.env.setTimer(`work:${gid}`, this.config.txTimeoutUs);
   }
 
-  #sendWork({ gid, request, work, generations }: Transaction, to: NodeId): void {
+  #sendWork(
+    { gid, request, work, generations }: Transaction,
+    to: NodeId,
+    finished: Pick<Work, 'finished'> = {},
+  ): void {
     const { changes, reads } = work.get(to)!;
     const generation = this.#getGeneration(to);
     generations.set(to, generation);
-    this.transmit(to, { type: 'Work', gid, request, generation, changes, reads });
+    this.transmit(to, { type: 'Work', gid, request, generation, changes, reads, ...finished });
   }
 
   #getGeneration(manager: NodeId): number {
@@ -274,6 +321,7 @@ export class Coordinator extends Decisions {
     const { gid, participants, request } = transaction;
     transaction.state = 'onePhase';
     transaction.unacked = participants.slice(-1);
+    transaction.isDelegated = true;
     this.log.append({ kind: 'lastResource', gid, participants, request });
     this.beforeLastResource(() => {
       this.retry(transaction);
@@ -290,22 +338,28 @@ export class Coordinator extends Decisions {
   }
 
   #scan(): void {
-    for (const node of this.managers) this.transmit(node, { type: 'Recover' });
+    const finished = this.listFinished();
+    for (const node of this.managers) this.transmit(node, { type: 'Recover', ...finished });
     this.env.setTimer('scan', this.config.recoveryPeriodUs);
   }
 
-  #onRecoveredBranch(from: NodeId, gid: string): void {
+  #onRecoverReply(from: NodeId, gids: readonly string[]): void {
+    const unknown = getOrCreate(this.#unknownBranches, from, () => new Map<string, number>());
+    for (const gid of unknown.keys()) if (!gids.includes(gid)) unknown.delete(gid);
+    for (const gid of gids) this.#onRecoveredBranch(from, gid, unknown);
+  }
+
+  #onRecoveredBranch(from: NodeId, gid: string, unknown: Map<string, number>): void {
     if (!this.isStartedHere(gid)) return;
     if (!this.isOrphan(gid)) {
       this.replyToInquiry(from, gid);
       return;
     }
-    const key = `${from} ${gid}`;
-    const seenUs = this.#unknownBranches.get(key);
-    if (seenUs === undefined) this.#unknownBranches.set(key, this.env.monotonicUs());
+    const seenUs = unknown.get(gid);
+    if (seenUs === undefined) unknown.set(gid, this.env.monotonicUs());
     if (seenUs === undefined || this.env.monotonicUs() - seenUs < this.config.orphanSafetyUs)
       return;
-    this.#unknownBranches.delete(key);
+    unknown.delete(gid);
     this.adopt(from, gid);
   }
 

@@ -1,6 +1,9 @@
 import type { Message, NodeEnv, NodeId } from '../../../sim/index.ts';
 import { removeItem } from '../../../util/index.ts';
-import { LoggedNode } from '../../kit/logged-node.ts';
+import { getMaxLogLength, LoggedNode } from '../../kit/logged-node.ts';
+import type { TableSize } from '../../kit/protocol.ts';
+import type { Compaction } from '../../kit/stable-log.ts';
+import { Watermarks } from '../common/watermarks.ts';
 import type { CommitConfig } from './config.ts';
 import type { Ack, CommitMessage } from './messages.ts';
 import type { CommitObserver } from './observer.ts';
@@ -24,6 +27,8 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
    * its client has seen fail. An abort is not logged, so older requests are rejected as a whole.
    */
   protected readonly aborted = new Map<string, { readonly gid: string; readonly reason: string }>();
+  /** The clients' watermarks. They need no record, because a restart rejects all older requests. */
+  protected readonly finishedRequests: Watermarks = new Watermarks();
 
   /** Callbacks that are waiting for the next group commit. */
   readonly #group: (() => void)[] = [];
@@ -38,6 +43,35 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     this.config = config;
     this.managers = managers;
     this.observer = observer;
+  }
+
+  /** An idle coordinator remembers only the last request of each client. */
+  listTables(clients: number): readonly TableSize[] {
+    return [
+      { name: 'open transactions', size: this.transactions.size + this.#group.length, maxSize: 0 },
+      {
+        name: 'remembered requests',
+        size: this.committed.size + this.aborted.size,
+        maxSize: clients,
+      },
+      { name: 'log records', size: this.log.length, maxSize: getMaxLogLength(clients) },
+    ];
+  }
+
+  protected override countLiveEntries(): number {
+    return this.transactions.size + this.committed.size;
+  }
+
+  protected override compact(
+    records: readonly CoordinatorRecord[],
+  ): Compaction<CoordinatorRecord, never> {
+    const live = new Set([...this.transactions.keys(), ...this.committed.values()]);
+    return { records: records.filter(({ gid }) => live.has(gid)) };
+  }
+
+  /** An outcome is kept only while its client may still ask for it. */
+  #remember<T>(outcomes: Map<string, T>, request: string, value: T): void {
+    if (request !== '' && !this.finishedRequests.covers(request)) outcomes.set(request, value);
   }
 
   protected override replay(records: readonly CoordinatorRecord[]): void {
@@ -59,7 +93,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
         continue;
       }
       const outcome = record.kind === 'commit' ? 'commit' : 'abort';
-      if (record.kind === 'commit') this.committed.set(record.request, record.gid);
+      if (record.kind === 'commit') this.#remember(this.committed, record.request, record.gid);
       if (outcome === 'commit' && !this.awaitsAcks('commit')) this.transactions.delete(record.gid);
       else {
         const transaction = this.createDecided(record.gid, record.participants, outcome);
@@ -74,6 +108,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     const { gid, participants, request } = record;
     const transaction = new Transaction(gid, request, participants, this.config.decisionRetryUs);
     transaction.state = 'onePhase';
+    transaction.isDelegated = true;
     transaction.votesRequested = true;
     transaction.unacked = participants.slice(-1);
     return transaction;
@@ -210,14 +245,18 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     const { gid, request } = transaction;
     const outcome = getOutcome(transaction);
     this.transactions.delete(gid);
-    if (outcome === 'commit' && request !== '') this.committed.set(request, gid);
+    if (outcome === 'commit') this.#remember(this.committed, request, gid);
     this.env.cancelTimer(transaction.retryTimer);
     if (this.needsEndRecord(transaction, outcome)) this.log.append({ kind: 'end', gid });
   }
 
   /** Returns true if the log has a record for the transaction that an end record must close. */
-  protected needsEndRecord({ votesRequested, logged }: Transaction, outcome: Outcome): boolean {
-    return logged ? this.awaitsAcks(outcome) : votesRequested && this.config.presume === 'commit';
+  protected needsEndRecord(
+    { votesRequested, logged, isDelegated }: Transaction,
+    outcome: Outcome,
+  ): boolean {
+    if (logged) return this.awaitsAcks(outcome);
+    return isDelegated || (votesRequested && this.config.presume === 'commit');
   }
 
   /**
@@ -227,11 +266,16 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     return transaction.unacked.length === 0;
   }
 
-  protected acknowledged(from: NodeId, { gid, outcome, code }: Ack): void {
+  protected acknowledged(from: NodeId, { gid, outcome, code, isForgotten }: Ack): void {
     const transaction = this.transactions.get(gid);
     if (code === XA.HEURCOM || code === XA.HEURRB || code === XA.HEURMIX)
       this.#onHeuristic(from, gid, code, transaction);
     if (transaction === undefined || !removeItem(transaction.unacked, from)) return;
+    if (isForgotten === true && transaction.state === 'onePhase') {
+      // This coordinator had finished the transaction, and lost the end record in a crash.
+      this.#finish(transaction);
+      return;
+    }
     if (transaction.state === 'onePhase' && transaction.participants.length > 1) {
       // The last resource's outcome decides the whole transaction.
       transaction.votes.set(from, outcome === 'commit' ? 'readOnly' : 'no');
@@ -247,7 +291,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
         outcome,
         outcome === 'commit' ? '' : `one phase: XA ${code}`,
       );
-      if (outcome === 'commit') this.committed.set(transaction.request, gid);
+      if (outcome === 'commit') this.#remember(this.committed, transaction.request, gid);
       this.transactions.delete(gid);
       this.env.cancelTimer(transaction.retryTimer);
       return;
@@ -293,7 +337,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
 
   protected replyToClients(transaction: Transaction, outcome: Outcome, reason: string): void {
     const { callers, gid, request, amounts, endsRequest } = transaction;
-    if (outcome === 'abort' && endsRequest) this.aborted.set(request, { gid, reason });
+    if (outcome === 'abort' && endsRequest) this.#remember(this.aborted, request, { gid, reason });
     transaction.callers = [];
     for (let i = 0; i < callers.length; i += 1)
       this.replyToClient(callers[i]!, gid, outcome, reason, amounts);

@@ -19,6 +19,7 @@ import { bugs } from './bugs.ts';
 import { campaign, goals } from './campaign.ts';
 import { type CommitConfig, configTable, resolveConfig } from './config.ts';
 import { METRICS } from './cost-meter.ts';
+import { idleState } from './idle-state.ts';
 import { invariants } from './invariants.ts';
 import { messageTypes } from './messages.ts';
 import { CommitMonitor } from './monitor.ts';
@@ -57,7 +58,7 @@ export const commit: ProtocolDefinition<CommitConfig, CommitMonitor> = definePro
     invariants,
     listSkipped: (_config, monitor) => monitor.listUnchecked(),
   },
-  liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
+  liveness: { recovery, listPending: (monitor) => monitor.unfinished(), idleState },
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },
   report: { view, createLaneReader: lane, markTexts },

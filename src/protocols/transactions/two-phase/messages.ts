@@ -1,5 +1,6 @@
 import type { Message, NodeId } from '../../../sim/index.ts';
 import type { Change } from '../common/bank.ts';
+import type { Watermark } from '../common/watermarks.ts';
 import type { Outcome, XaCode } from './xa.ts';
 
 /**
@@ -10,6 +11,8 @@ export interface Begin extends Message {
   /** `Resume` answers `Restarted`, so that each `Begin` is one attempt of the client. */
   readonly type: 'Begin' | 'Resume';
   readonly request: string;
+  /** The tokens of the client's earlier requests that are open. It has finished with the others. */
+  readonly open?: readonly number[];
   /** The generation of the coordinator, as far as the client knows. */
   readonly generation: number;
   readonly changes: readonly Change[];
@@ -50,6 +53,8 @@ interface BranchMessage extends Message {
 }
 export interface Work extends BranchMessage {
   readonly type: 'Work';
+  /** The transactions and requests that the receiver may forget. */
+  readonly finished?: readonly Watermark[];
   readonly request: string;
   /** The generation of the resource manager, as far as the coordinator knows. */
   readonly generation: number;
@@ -90,6 +95,8 @@ export interface Decision extends BranchMessage {
 }
 export interface Ack extends BranchMessage {
   readonly type: 'Ack';
+  /** Set in reply to `OnePhase` if the coordinator had finished. `outcome` then means nothing. */
+  readonly isForgotten?: true;
   readonly outcome: Outcome;
   /** `XA_OK`, or the code of a heuristic outcome. */
   readonly code: XaCode;
@@ -106,6 +113,8 @@ interface Forget extends BranchMessage {
 }
 interface Recover extends Message {
   readonly type: 'Recover';
+  /** The transactions and requests that the receiver may forget. */
+  readonly finished?: readonly Watermark[];
 }
 interface RecoverReply extends Message {
   readonly type: 'RecoverReply';

@@ -77,7 +77,9 @@ export class CommitMonitor implements CommitObserver {
       onAppended: (record) => {
         this.#noteUnended(node, record);
         const ghost = record.kind === 'end' ? this.ghosts.get(record.gid) : undefined;
-        if (ghost !== undefined) this.messageInvariants.checkForget(node, ghost);
+        // A branch that is still in doubt about a presumed abort will get the right answer.
+        const isPresumed = ghost?.decision === 'abort' && this.config.presume === 'abort';
+        if (ghost !== undefined && !isPresumed) this.messageInvariants.checkForget(node, ghost);
       },
       onDurable: (record) => {
         this.coordinatorRecordDurable(node, record);

@@ -1,4 +1,5 @@
 import type { Message, NodeEnv, NodeId } from '../../../sim/index.ts';
+import type { TableSize } from '../../kit/protocol.ts';
 import { Branches } from './branches.ts';
 import type { CommitConfig } from './config.ts';
 import {
@@ -31,7 +32,13 @@ export class Participant extends Branches {
     this.#coordinators = coordinators;
   }
 
+  override listOpenTables(): readonly TableSize[] {
+    const { size } = this.#committingAlone;
+    return [...super.listOpenTables(), { name: 'one-phase commits', size, maxSize: 0 }];
+  }
+
   protected override resume(): void {
+    this.#committingAlone.clear();
     for (const gid of this.preparedBranches.keys()) this.beginDoubt(gid);
   }
 
@@ -39,6 +46,7 @@ export class Participant extends Branches {
     const message = received as ToParticipant;
     switch (message.type) {
       case 'Work':
+        this.forgetFinished(message.finished);
         this.work(from, message);
         break;
       case 'Prepare':
@@ -54,6 +62,7 @@ export class Participant extends Branches {
         this.replyToPeer(from, message.gid);
         break;
       case 'Recover':
+        this.forgetFinished(message.finished);
         this.transmit(from, {
           type: 'RecoverReply',
           gids: this.manager.recover().filter((gid) => !this.decidesAlone(gid)),
@@ -138,12 +147,12 @@ export class Participant extends Branches {
   protected beginDoubt(gid: string): void {
     this.armDoubt(gid);
     if (this.config.heuristic !== 'none')
-      this.getTimers(gid).setHeuristic(this.config.heuristicTimeoutUs);
+      this.env.setTimer(`heuristic:${gid}`, this.config.heuristicTimeoutUs);
   }
 
   /** Sets the timer for the next inquiry of an in-doubt branch. */
   protected armDoubt(gid: string): void {
-    this.getTimers(gid).setDoubt(this.config.inquiryTimeoutUs);
+    this.env.setTimer(`doubt:${gid}`, this.config.inquiryTimeoutUs);
   }
 
   /** An in-doubt participant must not decide, so it inquires about the outcome. */
@@ -209,6 +218,7 @@ export class Participant extends Branches {
    * Returns the XA code, or null for no reply.
    */
   protected endUnknown(gid: string, outcome: Outcome, ack: boolean): XaCode | null {
+    if (this.isForgotten(gid)) return XA.NOTA;
     const { ended } = this.manager;
     const known = ended.get(gid);
     if (known !== undefined && known !== outcome) return XA.NOTA;
@@ -228,6 +238,10 @@ export class Participant extends Branches {
   }
 
   protected onePhase(from: NodeId, gid: string): void {
+    if (this.isForgotten(gid)) {
+      this.transmit(from, { type: 'Ack', gid, outcome: 'abort', code: XA.NOTA, isForgotten: true });
+      return;
+    }
     const { manager } = this;
     const branch = manager.branches.get(gid);
     const known = manager.ended.get(gid);

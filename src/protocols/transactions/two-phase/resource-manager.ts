@@ -165,6 +165,11 @@ export class ResourceManager {
     return gids;
   }
 
+  /** Loads the amounts of a checkpoint. */
+  restore(amounts: Iterable<readonly [string, number]> = []): void {
+    for (const [account, amount] of amounts) this.amounts.set(account, amount);
+  }
+
   /** Applies a log record. The caller must restore the locks of prepared branches. */
   redo(record: ParticipantRecord): void {
     const { kind, gid } = record;

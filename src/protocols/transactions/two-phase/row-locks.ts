@@ -21,6 +21,10 @@ export class RowLocks {
   /** Waiters for all rows, in order of arrival. */
   readonly #waiters: Waiter[] = [];
 
+  get size(): number {
+    return this.#held.length + this.#waiters.length;
+  }
+
   holder(row: string): string | null {
     return this.#locks.get(row)?.holder ?? null;
   }

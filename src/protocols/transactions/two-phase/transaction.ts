@@ -42,6 +42,8 @@ export class Transaction {
   votesRequested = false;
   /** True once the decision has been written to the log. */
   logged = false;
+  /** True once the log says that the last resource decides. */
+  isDelegated = false;
   readonly amounts: Record<string, number> = {};
   retryUs: number;
   readonly #retryTimer: string;

@@ -93,8 +93,10 @@ class AbandonsAfterError extends Coordinator {
 class ReusesXids extends Coordinator {
   #count = 0;
   protected override newGid(): string {
+    // The watermarks follow the real counter.
+    super.newGid();
     this.#count += 1;
-    return `${this.env.name}.0.${this.#count}`;
+    return `${this.env.name}.1.${this.#count}`;
   }
 }
 

@@ -3,15 +3,29 @@ import { CommitClient } from '../client.ts';
 import { Coordinator } from '../coordinator.ts';
 import type { CommitClasses } from '../node.ts';
 import { Participant } from '../participant.ts';
-import type { BeginReply } from '../messages.ts';
+import type { Begin, BeginReply } from '../messages.ts';
+import type { Transaction } from '../transaction.ts';
+import type { Outcome } from '../xa.ts';
 
 class AbortForgotten extends Coordinator {
+  /** The requests that leave no trace, not even in a watermark. */
+  readonly #forgotten = new Set<string>();
+  protected override decide(transaction: Transaction, outcome: Outcome, reason: string): void {
+    if (outcome === 'abort' && transaction.endsRequest) this.#forgotten.add(transaction.request);
+    super.decide(transaction, outcome, reason);
+  }
+  protected override isFinished(message: Begin): boolean {
+    return !this.#forgotten.delete(message.request) && super.isFinished(message);
+  }
   protected override findAbort(): undefined {
     return undefined;
   }
 }
 
 class RequestOutlivesRestart extends Coordinator {
+  protected override isFinished(message: Begin): boolean {
+    return !super.isStale(message) && super.isFinished(message);
+  }
   protected override isStale(): boolean {
     return false;
   }
@@ -75,7 +89,7 @@ export const lateMessageBugs: readonly PlantedBug<CommitClasses>[] = [
     id: 'request-outlives-restart',
     mutation: 'The coordinator accepts a request that it may have aborted before it restarted.',
     source: SOURCE,
-    caughtBy: ['linearizable'],
+    caughtBy: ['linearizable', 'once-per-request'],
     needs: ['an abort', 'a restart of the coordinator', 'a late copy of the request'],
     rarity: 'hard',
     classes: { coordinator: RequestOutlivesRestart },
