@@ -21,7 +21,7 @@ const MIN_ERROR_EXIT_CODE = 64;
 const STORED = /^(?:replay|check|merge|corpus|shrink)$/;
 
 /** These commands load a user's modules or services, which a process keeps. */
-const LOADS_MODULES = /with-servers|lobby|\.sim\.| examples|^corpus/;
+const LOADS_MODULES = /with-servers|lobby|runs.(?:my|own)-|adapters|\.sim\.| examples|^corpus/;
 
 /** The fields that the other commands print. Each runs once for all releases. */
 const printedFields = new Map<string, Record<string, string>>();

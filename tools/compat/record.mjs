@@ -61,6 +61,18 @@ duration: 8s
 faults: [{ id: restart, kind: kill, target: cache, at: 1s, for: 500ms }]
 model: set
 `;
+const AIMED = `name: aimed
+protocol: raft
+topology: { servers: 3, clients: 2 }
+duration: 2s
+workload: { mix: { read: 1, write: 1 }, keys: 2 }
+faults: { profile: default, aimed: 100% }
+`;
+/** The template of a log has no implementation, so an example stands in for it. */
+const ADAPTERS = [
+  ...['lock', 'store', 'transactions'].map((name) => `templates/adapters/${name}/simulation.mjs`),
+  'examples/own-raft/raft.sim.mjs',
+];
 /** Scenarios with services, and modules that define simulations. */
 const PROGRAMS = [
   'with-servers.yaml',
@@ -69,15 +81,18 @@ const PROGRAMS = [
   'examples/payments.sim.js',
   'examples/job-queue.sim.ts',
   'templates/order-numbers.sim.ts',
+  ...ADAPTERS,
 ];
 const shard = (part) =>
   run('fuzz', 'votes-twice.yaml', '--seeds', '1..12', '-j', '0', '--no-shrink', '--json', ...part);
 writeFileSync(join(workshop, 'votes-twice.yaml'), FAILING);
 writeFileSync(join(workshop, 'with-servers.yaml'), WITH_SERVERS);
+writeFileSync(join(workshop, 'aimed.yaml'), AIMED);
 for (const folder of SOURCE_FOLDERS)
   cpSync(join(checkout, folder), join(workshop, folder), { recursive: true });
 run('run', 'with-servers.yaml');
 run('run', 'default-faults', 'redlock-faults', 'zk-faults', '2pc-nemesis', 'showcase');
+for (const file of ['aimed.yaml', ...ADAPTERS]) run('run', file);
 run('run', 'core', '--seed', '3');
 for (const part of [1, 2])
   writeFileSync(
