@@ -1,6 +1,6 @@
 // Bundles the simulator and the suites of a checkout into one file. The checkout stays unchanged.
 import { createHash } from 'node:crypto';
-import { mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { rolldown } from 'rolldown';
@@ -9,6 +9,8 @@ import { SKIP_LAYER_INDEXES } from '../../tools/build/bundle.mjs';
 import { SUITES } from './sources.mjs';
 
 export const CACHE = join(import.meta.dirname, '.cache');
+/** Older checkouts lack it. */
+const GOALS = './search/campaign/goal-tally.ts';
 
 /** `files` replaces the text of some source files. Returns the bundle's path and hash. */
 export async function buildSimulator(checkout, files = new Map()) {
@@ -20,6 +22,7 @@ export async function buildSimulator(checkout, files = new Map()) {
     input,
     `export { DEFAULT_PLAN, readSubject, SeedRunner } from './search/index.ts';
      export { listFailures } from './search/campaign/signature.ts';
+     ${existsSync(join(checkout, 'src', GOALS)) ? `export * from '${GOALS}';` : ''}
      export { getOutcome, runScenario } from './scenario/index.ts';
      export { EXTENSION_POINTS } from './scenario/extend/extension-points.ts';
      export { defineProtocol, getProtocolOptions } from './protocols/index.ts';

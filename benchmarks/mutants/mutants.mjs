@@ -31,9 +31,13 @@ export async function measureMutants(options) {
         .filter((suite) => reach.find(suite).reached[index].includes(id))
         .map((suite) => ({ suite, seed })),
     );
+    const otherGoals = suites.flatMap((suite) => {
+      const { goals, reached } = reach.find(suite);
+      return goals.filter((_, index) => !reached[index].includes(id));
+    });
     // A mutant can damage the state of a module, so each gets a new process.
     const runner = new SuiteRunner(bundle, id);
-    const row = { name, ...(await runner.search(requests)) };
+    const row = { name, ...(await runner.search(requests, otherGoals)) };
     runner.close();
     if (requests.length === 0) row.outcome = 'unreached';
     results.add(row);
@@ -47,11 +51,12 @@ async function recordReach(mutants, bundle, { seeds, range, workers }) {
   const reach = openResults(join(CACHE, `reach-${bundle.hash}-${range}.jsonl`), {});
   const needed = new Set(mutants.flatMap(({ suites }) => suites));
   for (const suite of [...needed].filter((name) => !reach.find(name))) {
-    const reached = [];
+    const [reached, goals] = [[], []];
     await distribute([...seeds.entries()], bundle, workers, async ([index, seed], runner) => {
-      reached[index] = (await runner.runCorrect(suite, seed)).reached;
+      ({ reached: reached[index], goals: goals[index] } = await runner.runCorrect(suite, seed));
     });
-    reach.add({ name: suite, reached });
+    await distribute([goals], bundle, 1, (tallies, runner) => runner.requireGoals(tallies));
+    reach.add({ name: suite, reached, goals });
     console.log(`${suite} passes seeds ${range} without a mutant.`);
   }
   return reach;

@@ -18,6 +18,11 @@ export async function measurePlanted(names, options) {
     if (!results.find(name)) {
       const row = await runner.search(seeds.map((seed) => ({ suite, bug, mechanismChecks, seed })));
       if (row.seed !== undefined) await runner.runCorrect(suite, row.seed);
+      if (row.goal !== undefined) {
+        const tallies = [];
+        for (const seed of seeds) tallies.push((await runner.runCorrect(suite, seed)).goals);
+        await runner.requireGoals(tallies);
+      }
       results.add({ name, ...row });
     }
     console.log(formatRow(results.find(name)));

@@ -27,12 +27,12 @@ export function openResults(file, settings) {
   };
 }
 
-const isFound = ({ outcome }) => ['violation', 'crash', 'hang'].includes(outcome);
+const isFound = ({ outcome }) => ['violation', 'crash', 'hang', 'missed-goal'].includes(outcome);
 
 export function formatRow(row) {
-  const { name, outcome, property, error, seed, runs, inconclusiveRuns, cpuMs } = row;
+  const { name, outcome, property, error, goal, seed, runs, inconclusiveRuns, cpuMs } = row;
   const detail = isFound(row)
-    ? `${property ?? error ?? outcome}, seed ${seed}`
+    ? (goal ?? `${property ?? error ?? outcome}, seed ${seed}`)
     : `${runs} runs${inconclusiveRuns > 0 ? `, ${inconclusiveRuns} inconclusive` : ''}`;
   return `${outcome.padEnd(12)} ${name}  (${detail}, ${cpuMs} ms)`;
 }

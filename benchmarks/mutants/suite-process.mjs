@@ -73,7 +73,14 @@ const METHODS = {
       isInconclusive: simulator.getOutcome(result.properties) === 'inconclusive',
       cpuMs: (user + system) / 1000,
       reached: [...reached],
+      goals: simulator.measureGoals?.(variant.suite, result) ?? {},
     };
+  },
+  listMissedGoals(tallies) {
+    if (simulator.isGoalMissed === undefined) return [];
+    const total = {};
+    for (const tally of tallies) simulator.mergeGoals(total, tally);
+    return simulator.listGoals(total).filter(simulator.isGoalMissed);
   },
   listBugs(suite) {
     const { protocols, document } = readSuite(suite);

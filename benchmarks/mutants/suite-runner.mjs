@@ -34,8 +34,19 @@ export class SuiteRunner {
     );
   }
 
-  /** Stops at the first run that fails. An inconclusive run finds nothing. */
-  async search(requests) {
+  /** Runs the same check for the goals of a campaign. */
+  async requireGoals(tallies) {
+    const [missed] = await this.call('listMissedGoals', tallies);
+    if (missed)
+      throw new Error(`the unchanged code misses a goal of ${missed.scenario}: ${missed.goal}`);
+  }
+
+  /**
+   * Stops at the first run that fails. An inconclusive run finds nothing. `otherGoals` has the goal
+   * tallies of the campaign's remaining seeds.
+   */
+  async search(requests, otherGoals = []) {
+    const tallies = [...otherGoals];
     let [runs, inconclusiveRuns, cpuMs, found] = [0, 0, 0, { outcome: 'survived' }];
     for (const request of requests) {
       const reply = await this.call('run', request);
@@ -45,11 +56,16 @@ export class SuiteRunner {
         found = { ...reply.failure, suite: request.suite, seed: request.seed };
         break;
       }
+      tallies.push(reply.goals);
       if (reply.isInconclusive) inconclusiveRuns += 1;
       if (cpuMs > MAX_SEARCH_CPU_MS) {
         found = { outcome: 'abandoned' };
         break;
       }
+    }
+    if (found.outcome === 'survived' && runs > 0) {
+      const [missed] = await this.call('listMissedGoals', tallies);
+      if (missed) found = { outcome: 'missed-goal', suite: missed.scenario, goal: missed.goal };
     }
     return { ...found, runs, inconclusiveRuns, cpuMs: Math.round(cpuMs) };
   }

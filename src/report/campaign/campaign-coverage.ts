@@ -66,6 +66,8 @@ export function formatCampaignCoverage(
       [...describeOmittedChecks(result, omissions), ...skipped.map(({ reason }) => reason)],
     ],
     ['not exercised', describeFailingRoutes(result)],
+    ['out of reach', describeGoalsOutOfReach(result, suites)],
+    ...(isVerbose ? [['goals', describeReachedGoals(result)] as const] : []),
     ['never called', describeUncalled(result)],
     ['excused', describeExemptions(result, detailed)],
   ];
@@ -163,11 +165,37 @@ function describeExercised({ tally, elapsedMs }: CampaignResult, rows: readonly 
       ? 'no fault with an effect'
       : `${formatCount(sum(faults), 'fault')} of ${formatCount(faults.length, 'kind')}`,
   ];
-  const goals = listGoals(tally).filter(({ runs }) => runs > 0);
-  for (const [goal, counts] of groupBy(goals, (count) => count.goal))
-    parts.push(`${goal} in ${formatCount(sum(counts.map(({ runs }) => runs)), 'run')}`);
+  const goals = new Set(listGoals(tally).flatMap(({ goal, runs }) => (runs > 0 ? goal : [])));
+  if (goals.size > 0) parts.push(formatCount(goals.size, 'goal'));
   const seconds = (elapsedMs / 1_000).toFixed(1);
   return `${formatCount(tally.runs, 'run')} in ${seconds} s: ${parts.join(', ')}`;
+}
+
+function describeReachedGoals({ tally }: CampaignResult): string[] {
+  return listGoals(tally)
+    .filter(({ runs }) => runs > 0)
+    .map(
+      ({ scenario, goal, runs, applicableRuns }) =>
+        `${scenario}: ${goal} in ${runs} of ${formatCount(applicableRuns, 'applicable run')}`,
+    );
+}
+
+/** Names the goals that applied to no run: for each suite, and for all other scenarios together. */
+function describeGoalsOutOfReach(
+  { tally }: CampaignResult,
+  suites: CampaignEvaluation['scenarios'],
+): string[] {
+  // A violation ends a run early, so it was not expected to reach the goals.
+  if (tally.failed > 0) return [];
+  const groups = groupBy(listGoals(tally), ({ scenario }) =>
+    suites.some(({ name }) => name === scenario) ? `${scenario}: ` : '',
+  );
+  return [...groups].flatMap(([prefix, counts]) => {
+    const goals = [...groupBy(counts, ({ goal }) => goal)]
+      .filter(([, own]) => own.every(({ applicableRuns }) => applicableRuns === 0))
+      .map(([goal]) => goal);
+    return goals.length === 0 ? [] : `${prefix}${goals.join(', ')}`;
+  });
 }
 
 /** Names the properties once for all the scenarios that share them: `a, b in raft, etcd; c in tcc`. */

@@ -38,6 +38,11 @@ export function formatKillTable(result: MutationTestResult, style: Style): strin
   const { correct } = result;
   const found = result.bugs.filter(isFound).length;
   lines.push('', `${found} of ${result.bugs.length} bugs found`);
+  for (const { id, hunts } of result.bugs) {
+    const goal = hunts.find(({ missedGoal }) => missedGoal !== undefined)?.missedGoal;
+    if (goal !== undefined && hunts.every(({ by }) => by === null))
+      lines.push(`  found by a missed goal: ${id} (no ${goal})`);
+  }
   for (const [index, { strategy }] of (result.bugs[0]?.hunts ?? []).entries())
     lines.push(
       `  ${formatStrategy(

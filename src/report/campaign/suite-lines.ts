@@ -8,9 +8,9 @@ export function formatSuiteLines(tally: Tally, suites: readonly ScenarioResult[]
   if (suites.length === 0) return [];
   const rows = suites.map((suite) => {
     const { name, protocol, runs, operations = 0, faults = 0 } = suite;
-    const counts = listGoals(tally)
-      .filter(({ scenario }) => scenario === name)
-      .map(({ goal, runs: reached }) => `${goal} in ${formatNumber(reached)}`);
+    const goals = listGoals(tally).filter(({ scenario }) => scenario === name);
+    const reached = goals.filter((goal) => goal.runs > 0).length;
+    const counts = goals.length === 0 ? [] : [`${reached} of ${formatCount(goals.length, 'goal')}`];
     for (const kind of ['excused', 'undecided', 'vacuous'] as const) {
       const count = suite[kind] ?? 0;
       if (count > 0)

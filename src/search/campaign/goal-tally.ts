@@ -1,13 +1,24 @@
 import type { RunResult } from '../../scenario/index.ts';
 import { compareText } from '../../util/index.ts';
 
+/** A goal that half of the runs reach is missed by this many with a probability below 1e-6. */
+const DEFAULT_MIN_RUNS = 20;
+
 /** How often runs with random faults reached the goals of their protocol. */
 export interface GoalTally {
   /** The number of runs that reached each goal, by scenario and goal. */
   goals?: Record<string, Record<string, number>>;
+  /** Indexed like `goals`. The tallies of release 0.3.0 lack it. */
+  goalChances?: Record<string, Record<string, GoalChances>>;
 }
 
-export interface GoalCount {
+interface GoalChances {
+  /** The number of runs that could have reached the goal. */
+  readonly applicableRuns: number;
+  readonly minRuns: number;
+}
+
+export interface GoalCount extends GoalChances {
   readonly scenario: string;
   readonly goal: string;
   readonly runs: number;
@@ -17,22 +28,52 @@ export function measureGoals(name: string, { scenario, world }: RunResult): Goal
   const { goals = [] } = scenario.subject;
   const { monitor } = world;
   if (goals.length === 0 || scenario.nemesis === null || monitor === null) return {};
-  const counts = goals.map((goal) => [goal.name, Number(goal.isReached(monitor))] as const);
-  return { goals: { [name]: Object.fromEntries(counts) } };
+  const tally: GoalTally = {};
+  for (const goal of goals) {
+    const isReached = goal.isReached(monitor);
+    addCount(tally, {
+      scenario: name,
+      goal: goal.name,
+      runs: Number(isReached),
+      applicableRuns: Number(isReached || (goal.appliesTo?.(monitor) ?? true)),
+      minRuns: goal.minRuns ?? DEFAULT_MIN_RUNS,
+    });
+  }
+  return tally;
 }
 
 export function mergeGoals(total: GoalTally, part: GoalTally): void {
-  for (const { scenario, goal, runs } of listGoals(part)) {
-    const counts = ((total.goals ??= {})[scenario] ??= {});
-    counts[goal] = (counts[goal] ?? 0) + runs;
-  }
+  for (const count of listGoals(part)) addCount(total, count);
+}
+
+function addCount(
+  tally: GoalTally,
+  { scenario, goal, runs, applicableRuns, minRuns }: GoalCount,
+): void {
+  const counts = ((tally.goals ??= {})[scenario] ??= {});
+  counts[goal] = (counts[goal] ?? 0) + runs;
+  const chances = ((tally.goalChances ??= {})[scenario] ??= {});
+  chances[goal] = {
+    applicableRuns: (chances[goal]?.applicableRuns ?? 0) + applicableRuns,
+    minRuns: Math.max(chances[goal]?.minRuns ?? 1, minRuns),
+  };
+}
+
+/** Returns whether too many runs failed to reach the goal for chance to explain it. */
+export function isGoalMissed({ runs, applicableRuns, minRuns }: GoalCount): boolean {
+  return runs === 0 && applicableRuns >= minRuns;
 }
 
 /** Lists the counts, ordered by scenario. */
-export function listGoals({ goals = {} }: GoalTally): GoalCount[] {
+export function listGoals({ goals = {}, goalChances }: GoalTally): GoalCount[] {
   return Object.entries(goals)
     .sort(([a], [b]) => compareText(a, b))
     .flatMap(([scenario, counts]) =>
-      Object.entries(counts).map(([goal, runs]) => ({ scenario, goal, runs })),
+      Object.entries(counts).map(([goal, runs]) => ({
+        scenario,
+        goal,
+        runs,
+        ...(goalChances?.[scenario]?.[goal] ?? { applicableRuns: Math.max(1, runs), minRuns: 1 }),
+      })),
     );
 }

@@ -13,7 +13,7 @@ import { isSuite } from '../documents/suite.ts';
 import type { CampaignResult } from './campaign.ts';
 import { listCoverageGaps } from './coverage-tally.ts';
 import { countOrdinaryRuns } from './experiment-tally.ts';
-import { listGoals } from './goal-tally.ts';
+import { isGoalMissed, listGoals, type GoalCount } from './goal-tally.ts';
 import { listOmissions } from './omissions.ts';
 import { listScenarioResults, type ScenarioResult } from './scenario-results.ts';
 import { countRuns, isExperimentRow } from './scenario-tally.ts';
@@ -223,13 +223,16 @@ function separateNotCarriedOut(
     : { ...counts, passed: counts.passed - notCarriedOut, notCarriedOut };
 }
 
-/** Lists the suites with a goal that no run reached. */
+/** Lists the suites that missed a goal. */
 function listUnexercisedSuites({ tally, subjects }: CampaignResult): string[] {
-  const unreached = listGoals(tally).filter(({ runs }) => runs === 0);
-  return subjects.flatMap(({ document }) =>
-    isSuite(document) && unreached.some(({ scenario }) => scenario === document.name)
-      ? [document.name]
-      : [],
+  const missed = listGoals(tally).filter((count) => isMissedBySuite(count, subjects));
+  return [...new Set(missed.map(({ scenario }) => scenario))];
+}
+
+function isMissedBySuite(count: GoalCount, subjects: CampaignResult['subjects']): boolean {
+  return (
+    isGoalMissed(count) &&
+    subjects.some(({ document }) => document.name === count.scenario && isSuite(document))
   );
 }
 
@@ -299,17 +302,17 @@ function describeUnexercised(result: CampaignResult): string[] {
   return reasons;
 }
 
-/** Lists the protocols' goals that no run reached, in suites or else in the other scenarios. */
+/** Lists the goals that runs could have reached but did not: those that decide the verdict, or the others. */
 function listUnreachedGoals(
   { tally, subjects }: Pick<CampaignResult, 'tally' | 'subjects'>,
-  inSuites: boolean,
+  isDecisive: boolean,
 ): string[] {
-  const suites = subjects.flatMap(({ document }) => (isSuite(document) ? [document.name] : []));
   return listGoals(tally)
-    .filter(({ scenario, runs }) => runs === 0 && suites.includes(scenario) === inSuites)
+    .filter(({ runs, applicableRuns }) => runs === 0 && applicableRuns > 0)
+    .filter((count) => isMissedBySuite(count, subjects) === isDecisive)
     .map(({ scenario, goal }) =>
-      inSuites
-        ? `${scenario} was not exercised: there was no ${goal} in any run. Run more seeds, or make \`duration\` longer than the timeouts under \`config\``
+      isDecisive
+        ? `${scenario} was not exercised: there was no ${goal} in any run. Check that the feature works, and that \`duration\` is longer than the timeouts under \`config\``
         : `no ${goal} in any run of ${scenario}`,
     );
 }

@@ -7,6 +7,13 @@ import {
   type Subject,
 } from '../documents/document.ts';
 import { cpuTimeMs, omit } from '../../util/index.ts';
+import {
+  isGoalMissed,
+  listGoals,
+  measureGoals,
+  mergeGoals,
+  type GoalTally,
+} from '../campaign/goal-tally.ts';
 import { listViolations, type Failure } from '../campaign/signature.ts';
 import { AbstractStates } from '../strategies/abstract-states.ts';
 import { searchExhaustively } from './exhaustive-search.ts';
@@ -21,6 +28,8 @@ export type SearchStrategy = (typeof SEARCH_STRATEGIES)[number];
 
 /** Converts a budget in seeds into the state limit for each stage of an exhaustive search. */
 const STATES_PER_SEED = 25;
+/** The most runs that are repeated with the correct code, to confirm a missed goal. */
+const MAX_CONTROL_RUNS = 300;
 
 /**
  * One search for a planted bug. If `bug` is null, it searches the correct code for false alarms.
@@ -47,6 +56,8 @@ export interface BugSearchResult {
   readonly found: boolean;
   /** The property that detected the bug first. */
   readonly by: string | null;
+  /** The goal that only the correct code reaches, if no property detected the bug. */
+  readonly missedGoal?: string;
   readonly signature: string | null;
   readonly seed: string | null;
   /**
@@ -110,6 +121,8 @@ export function* searchForBug(
       ),
   );
   let found: { failure: Failure; seed: string } | null = null;
+  const goals: GoalTally = {};
+  const controls: [Subject, Candidate][] = [];
   while (run < task.budget && (found === null || task.bug === null)) {
     const subject = protocolSubjects[run % protocolSubjects.length]!;
     const search = guided[run % protocolSubjects.length]!;
@@ -119,6 +132,8 @@ export function* searchForBug(
       const generated = (): ScenarioDocument => generate(subject, seed);
       const { result, candidate } = runCandidate(task, subject, search, generated, seed);
       events += result.events;
+      mergeGoals(goals, measureGoals(task.protocol, result));
+      if (controls.length < MAX_CONTROL_RUNS) controls.push([subject, candidate]);
       const expectedViolations = task.bug === null ? (getCurrentSetup()?.breaks ?? []) : [];
       const failure = listViolations(result).find(
         ({ property }) => !expectedViolations.includes(property),
@@ -131,9 +146,14 @@ export function* searchForBug(
       errors.push(`seed ${seed}: ${(error as Error).message}`);
     }
   }
+  const missedGoal =
+    found === null && task.bug !== null && task.invariants
+      ? findMissedGoal(goals, controls)
+      : undefined;
   yield {
     task,
-    found: found !== null,
+    found: found !== null || missedGoal !== undefined,
+    ...(missedGoal !== undefined && { missedGoal }),
     by: found?.failure.property ?? null,
     signature: found?.failure.signature ?? null,
     seed: found?.seed ?? null,
@@ -146,6 +166,23 @@ export function* searchForBug(
     coverage:
       task.strategy === 'guided' ? guided.reduce((sum, one) => sum + one.coverage, 0) : null,
   };
+}
+
+/** Returns a goal that the bug missed, and that the correct code reaches in the same runs. */
+function findMissedGoal(
+  tally: GoalTally,
+  controls: readonly [Subject, Candidate][],
+): string | undefined {
+  const missed = listGoals(tally).filter(isGoalMissed);
+  if (missed.length === 0) return undefined;
+  for (const [subject, { document, seed }] of controls) {
+    const correct = compileDocument(withDocument(subject, omit(document, 'bug')));
+    const reached = listGoals(measureGoals(correct.name, runScenario(correct, { seed }))).find(
+      ({ goal, runs }) => runs > 0 && missed.some((count) => count.goal === goal),
+    );
+    if (reached !== undefined) return reached.goal;
+  }
+  return undefined;
 }
 
 /** Explores the protocol's first scenario. The result is the same for every repeat. */

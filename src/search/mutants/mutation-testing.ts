@@ -50,6 +50,8 @@ export interface SearchSummary {
   readonly repeats: number;
   /** The property that detected the bug in the most searches. */
   readonly by: string | null;
+  /** The goal that the bug missed, if no property detected it. */
+  readonly missedGoal?: string;
   /**
    * `seeds`, `events` and `milliseconds` are medians. An unsuccessful search counts with its whole
    * budget.
@@ -270,17 +272,19 @@ function summarizeSearches(
 ): SearchSummary {
   const found = parts.filter((part) => part.found);
   const votes = new Map<string, number>();
-  for (const { by } of found) votes.set(by!, (votes.get(by!) ?? 0) + 1);
+  for (const { by } of found) if (by !== null) votes.set(by, (votes.get(by) ?? 0) + 1);
   const [mostCommon] = [...votes].sort(([, a], [, b]) => b - a);
+  const missedGoal = mostCommon === undefined ? found[0]?.missedGoal : undefined;
   return {
     strategy,
     foundIn: found.length,
     repeats: parts.length,
     by: mostCommon?.[0] ?? null,
+    ...(missedGoal !== undefined && { missedGoal }),
     seeds: median(parts.map(({ seeds }) => seeds)),
     events: median(parts.map(({ events }) => events)),
     milliseconds: median(parts.map(({ milliseconds }) => milliseconds)),
-    seed: found[0]?.seed ?? null,
+    seed: found.find(({ seed }) => seed !== null)?.seed ?? null,
   };
 }
 

@@ -22,4 +22,16 @@ test('the runs of a suite that never reached a goal count as inconclusive', asyn
     { passed: 0, failed: 0, inconclusive: 2 },
     { passed: 2, failed: 0, inconclusive: 0 },
   ]);
+
+  const evaluate = (applicableRuns: number) => {
+    const goalChances = { short: { goal: { applicableRuns, minRuns: 2 } } };
+    const tally = { ...result.tally, goals: { short: { goal: 0 } }, goalChances };
+    const { counts, missed } = evaluateCampaign({ ...result, tally }, false);
+    return [counts.inconclusive, missed.includes('no goal in any run of short')];
+  };
+  expect([0, 1, 2].map(evaluate)).toEqual([
+    [0, false],
+    [0, true],
+    [2, false],
+  ]);
 });

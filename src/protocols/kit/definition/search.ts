@@ -63,7 +63,11 @@ export interface CoverageGoal<Monitor = unknown> {
    * @defaultValue Every run with random faults.
    */
   appliesTo?(monitor: Monitor): boolean;
-  /** The number of such runs that correct code needs to reach the goal with near certainty. */
+  /**
+   * The number of such runs that correct code needs to reach the goal with near certainty. With
+   * fewer, a suite names the unreached goal but passes.
+   * @defaultValue 20
+   */
   readonly minRuns?: number;
 }
 
