@@ -47,7 +47,11 @@ export {
   type NodeBuilder,
   type NodeSource,
 } from './model/node-source.ts';
-export { computeRecoveryBound, createRecoveryContext } from './compile/recovery-bound.ts';
+export {
+  computeRecoveryBound,
+  createRecoveryContext,
+  estimateRoundTripUs,
+} from './compile/recovery-bound.ts';
 export { compileServicesFile, relocateServices } from './define/service-file.ts';
 export { countKeys } from './compile/workload.ts';
 export {

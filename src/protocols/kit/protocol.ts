@@ -55,6 +55,7 @@ export type {
   StateSpec,
 } from './definition/search.ts';
 export type {
+  FinalWriteContext,
   OpenOperation,
   OperationRequest,
   Outcome,

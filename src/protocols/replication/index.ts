@@ -55,6 +55,7 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
     operations: ['read', 'write', 'cas', 'append', 'delete', 'add'],
     validateOperation,
     validateValue: validateStoreValue,
+    createFinalWrite: ({ generate }) => generate(['write', 'append', 'add']),
   },
   checks: {
     model: 'kv',

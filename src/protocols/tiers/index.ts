@@ -71,6 +71,7 @@ export const tiers: ProtocolDefinition<TiersConfig, TiersMonitor> = defineProtoc
     operations: ['read', 'write'],
     maxConcurrency: Infinity,
     validateValue: validateStoreValue,
+    createFinalWrite: ({ generate }) => generate(['write']),
   },
   checks: {
     model: 'kv',

@@ -20,6 +20,11 @@ export interface AdapterConfig {
 /** Performs one operation of the workload. It must end within a bounded time, and never reject. */
 export type Perform = (operation: OperationRequest) => Promise<Outcome>;
 
+/** One of the writes that must succeed after the faults. */
+export interface FinalRequest extends OperationRequest {
+  readonly isFinal: true;
+}
+
 /** One contract, applied to one adapter. Its groups are those of `defineProtocol`. */
 export interface Contract<Monitor = unknown> extends Omit<
   ProtocolOptions<ConfigTable, AdapterConfig, Monitor>,
@@ -29,6 +34,10 @@ export interface Contract<Monitor = unknown> extends Omit<
   readonly mix: Readonly<Record<string, number>>;
   /** Defaults of the workload that the suite must not vary. */
   readonly fixedWorkload?: { readonly keys: number; readonly think?: [string, string] };
+  /** The default of the option `quorum`, if it is not `all`. */
+  readonly quorum?: 'majority';
+  /** Whether only the final reads can show that the replicas have caught up. */
+  readonly readsMustAgree?: true;
   /** The default length of the fault phase, in timeouts. */
   readonly durationInTimeouts: number;
   /** Runs on the servers n1, n2 and so on. If it is missing, the services are the only servers. */

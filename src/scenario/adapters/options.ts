@@ -23,6 +23,19 @@ export interface AdapterOptions {
   readonly assumes?: readonly Assumption[];
   /** The number of servers that run the export `server`. By default each seed chooses 3 to 5. */
   readonly servers?: number;
+  /**
+   * The servers that the code needs to serve its clients. With `majority`, some runs leave the others
+   * faulty for good.
+   * @defaultValue `majority` for `log`, and otherwise `all`.
+   */
+  readonly quorum?: 'majority' | 'all';
+  /** For `lock`: an undisturbed holder must keep its lock for three times `timeout`. */
+  readonly renews?: boolean;
+  /**
+   * For `store`: the operation that must succeed after the faults, whatever the state.
+   * @defaultValue The writes of a built-in model.
+   */
+  readonly finalWrite?: string;
   /** For `transactions`, where it is required. */
   readonly isolation?: Isolation;
   /** For `store`: generates the argument of an operation. By default, arguments are numbers. */

@@ -7,6 +7,8 @@ interface RetryOptions {
   attempt(server: string, request: Request): Promise<Reply>;
   /** Whether the request may be sent again after an unknown outcome. */
   isRepeatable(request: Request): boolean;
+  /** Returns the index of the server to ask first, if the client has no choice. */
+  findFirstServer?(request: Request): number | undefined;
   /** The time for one attempt. */
   readonly attemptMs: number;
 }
@@ -23,6 +25,7 @@ export function createRetryingClient(node: AdapterNode, options: RetryOptions): 
   return async (operation) => {
     const request = { id: node.createId(), ...operation };
     if (random.chance(SWITCH_PPM)) turn = random.below(servers.length);
+    turn = (options.findFirstServer?.(request) ?? turn) % servers.length;
     let outcome: Outcome = { type: 'fail' };
     for (let left = ROUNDS * servers.length; left > 0; left -= 1) {
       const result = await node.within(options.attemptMs, options.attempt(servers[turn]!, request));

@@ -3,9 +3,8 @@
 // `require` section. The coverage checks detect vacuous passes: a run whose faults had no effect,
 // or in which no request succeeded, is inconclusive. service-checks.ts leads to services/.
 
-import { explainWaits } from './client-waits.ts';
 import type { History } from '../../history/index.ts';
-import { because, fact, renderViolation, factText, type Fact } from '../../checker/index.ts';
+import { because, fact, renderViolation, factText } from '../../checker/index.ts';
 import { checkAgreement } from './checker-agreement.ts';
 import { checkCoverage } from './coverage.ts';
 import { checkHistoryLevels } from './history-checks.ts';
@@ -17,6 +16,7 @@ import {
   type Findings,
   type CheckResult,
 } from './check-result.ts';
+import { checkEventLimit, checkLiveness } from './liveness-verdict.ts';
 import type { LivenessPhase } from './liveness.ts';
 import {
   EXPECTATIONS_MET,
@@ -29,18 +29,20 @@ import {
   LIVENESS,
   NO_EXCEPTIONS,
   QUORUM_COMMITS,
+  STATE_BOUNDED,
+  TRAFFIC_BOUNDED,
 } from '../model/property-names.ts';
 import { listUnmeasured } from '../monitors/requirement-monitor.ts';
 import { withServerStates } from './server-states.ts';
 import { measureRun } from '../run/run-metrics.ts';
 import type { PropertyResult } from '../run/run-result.ts';
-import type { Scenario } from '../model/scenario.ts';
 import { formatDuration } from '../spec/units.ts';
 import type { World } from '../run/world.ts';
 import { displayName } from '../../util/index.ts';
 import { listMetricDefinitions } from '../metrics/metric-definitions.ts';
 import { findServiceChecks } from './service-checks.ts';
 
+const NOT_HEALED = 'it needs a fully healed cluster, but some servers stay faulty';
 const NOT_APPLICABLE: CheckResult = {
   verdict: 'vacuous',
   sentence: 'the scenario declares this property, but the run had nothing to check it on.',
@@ -66,6 +68,8 @@ export function checkRun(
     ...levels,
     [CHECKERS_AGREE, checkAgreement(world.witness(), linearizable)],
     [LIVENESS, checkLiveness(world, history, liveness, truncated)],
+    [STATE_BOUNDED, checkIdleState(world, liveness)],
+    [TRAFFIC_BOUNDED, checkTraffic(world)],
     [QUORUM_COMMITS, checkQuorum(world)],
     [ENDS, checkEventLimit(world, liveness)],
     [
@@ -202,106 +206,25 @@ function checkQuorum(world: World): CheckResult | null {
   };
 }
 
-function checkLiveness(
-  world: World,
-  history: History,
-  liveness: LivenessPhase | null,
-  truncated: boolean,
-): CheckResult | null {
-  const { scenario } = world;
-  if (liveness?.clients?.isDecided === true) {
-    const result = liveness.clients.check();
-    const isExempt = result?.verdict === 'violated' && world.exemptions.tryExempt(LIVENESS);
-    return isExempt ? reportExempt(world, LIVENESS) : result;
-  }
-  if (liveness === null || world.readers.length === 0) return null;
-  if (liveness.servedAfterUs !== null)
-    return {
-      verdict: 'holds',
-      sentence: factText(liveness.describe()),
-      procedure: 'bound after heal',
-    };
-  if (truncated)
-    return {
-      verdict: 'inconclusive',
-      sentence: explainStop(world),
-    };
-  if (world.historyViolationEvent !== null)
-    // The run stopped at its expected violation, so it was never meant to reach the liveness phase.
-    return scenario.declared[LINEARIZABLE] === 'violated'
-      ? null
-      : { verdict: 'inconclusive', sentence: 'the run stopped at the violation above.' };
-  if (world.isStoppedByViolation)
-    return { verdict: 'inconclusive', sentence: 'the run stopped at the violation above.' };
-  if (world.exemptions.tryExempt(LIVENESS)) return reportExempt(world, LIVENESS);
-  const nodes = liveness.waiting();
-  const { reasons, subject } = explainWaits(world, history, nodes);
-  return {
-    verdict: 'violated',
-    nodes,
-    ...(subject !== undefined && { subject }),
-    ...renderViolation({ kind: LIVENESS, ...liveness.describe() }, [
-      ...reasons,
-      ...listLastErrors(world, liveness),
-      ...explainBound(liveness.boundUs, scenario),
-    ]),
-    procedure: 'bound after heal',
-  };
+function checkTraffic(world: World): CheckResult | null {
+  return world.traffic === null ? null : checkInvariant(world, TRAFFIC_BOUNDED);
 }
 
-/** The errors of an adapter come from the user's code, so they often name the cause. */
-function listLastErrors({ scenario }: World, liveness: LivenessPhase): Fact[] {
-  if (scenario.subject.adapter === undefined) return [];
-  const clientsByError = new Map<string, string[]>();
-  for (const client of liveness.waiting()) {
-    const error = liveness.lastErrors.get(client);
-    if (error !== undefined)
-      clientsByError.set(error, [...(clientsByError.get(error) ?? []), client]);
-  }
-  return [...clientsByError].map(([error, clients]) =>
-    because('last error', fact`Last error of ${clients.join(', ')}: ${error}`),
+function checkIdleState(world: World, liveness: LivenessPhase | null): CheckResult | null {
+  const { checksProgress, subject } = world.scenario;
+  if (liveness === null || checksProgress !== true) return null;
+  if (liveness.idleState === null)
+    return skip(
+      subject.adapter === undefined
+        ? 'the protocol declares no liveness.idleState'
+        : "the suite cannot see an adapter's tables",
+    );
+  const result = checkInvariant(world, STATE_BOUNDED);
+  if (result.verdict !== 'holds' || result.notJudged !== undefined) return result;
+  return (
+    liveness.idleState.result ??
+    skip(world.core === null ? 'the run ended before the system was idle' : NOT_HEALED)
   );
-}
-
-/**
- * Explains how the liveness bound is derived, or warns that it is too short for this configuration.
- */
-function explainBound(boundUs: number, { recovery }: Scenario): Fact[] {
-  if (recovery === undefined || recovery.basis === '') return [];
-  const needed = fact`${formatDuration(recovery.boundUs)}: ${recovery.basis}`;
-  if (boundUs < recovery.boundUs)
-    return [
-      because(
-        'bound too short',
-        fact`The scenario's liveness bound may be too short: correct code can need ${needed}.`,
-      ),
-    ];
-  return [
-    because(
-      'bound',
-      fact`With this configuration, recovery takes at most ${needed}, and the time for messages.`,
-    ),
-  ];
-}
-
-/** Reports a run that hit `maxEvents`. Returns null if it did not, or if `liveness` reports it. */
-function checkEventLimit(world: World, liveness: LivenessPhase | null): CheckResult | null {
-  const { scenario, simulation } = world;
-  if (liveness !== null && world.readers.length > 0) return null;
-  if (simulation.trace.events < scenario.maxEvents || world.endedAtViolation) return null;
-  return { verdict: 'inconclusive', sentence: explainStop(world), procedure: 'event limit' };
-}
-
-/**
- * Explains why an event limit ended the run: the limit is too low, or a node never becomes idle.
- */
-function explainStop({ simulation, scenario }: World): string {
-  const { events } = simulation.trace;
-  if (events < scenario.maxEvents)
-    return `the run was stopped at event ${events}, as requested, before its liveness phase ended.`;
-  const reached = `the run reached its event limit at event ${events}, ${formatDuration(simulation.elapsedUs)} into its ${formatDuration(scenario.durationUs)}.`;
-  const perSecond = Math.round(events / Math.max(simulation.nowUs / 1_000_000, 1e-6));
-  return `${reached} Either a node never becomes idle (${perSecond} events per virtual second: look for a zero-length timer or a message loop), or maxEvents is too low for this scenario.`;
 }
 
 /**
@@ -375,7 +298,7 @@ function findSkipReason(
   const from = subject.invariants.find(({ name }) => name === invariant)?.from;
   if (from !== undefined) {
     if (livenessUs === null) return 'it needs a liveness phase (liveness is none)';
-    if (core !== null) return 'it needs a fully healed cluster, but some servers stay faulty';
+    if (core !== null) return NOT_HEALED;
     if (from === 'idle' && idleUs === 0) return 'it needs an idle period (set idle: 5s)';
   }
   const all = subject.unasked?.(config, monitor) ?? [];

@@ -16,12 +16,16 @@ export function explainWaits(
   { scenario, monitor }: World,
   history: History,
   clients: readonly string[],
+  operationName?: string,
 ): { reasons: Fact[]; subject: ViolationSubject | undefined } {
   // A failure of services comes with a story instead.
   if (scenario.subject.kind === 'services') return { reasons: [], subject: undefined };
   const names = listRecordingNodes(scenario);
   const latest = new Map(
-    history.operations().map((one) => [getClientName(one.process, names), one]),
+    history
+      .operations()
+      .filter(({ f }) => f === (operationName ?? f))
+      .map((one) => [getClientName(one.process, names), one]),
   );
   const waits = [...latest]
     .filter(([client]) => clients.includes(client))

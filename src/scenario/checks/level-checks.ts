@@ -10,7 +10,7 @@ import {
 import type { History } from '../../history/index.ts';
 import { toCheckResult, reportUntested, BUDGET_ADVICE, type CheckResult } from './check-result.ts';
 import { LINEARIZABLE } from '../model/property-names.ts';
-import { CONVERGENCE } from '../model/consistency-levels.ts';
+import { CONVERGENCE, isEventualModel } from '../model/consistency-levels.ts';
 
 /**
  * The levels that linearizability implies. Convergence is excluded because it needs its own reads.
@@ -57,7 +57,9 @@ export function checkLevels(
       for (const level of levels) if (IMPLIED_LEVELS.has(level)) found.set(level, implied);
     }
   }
-  if (levels.includes(CONVERGENCE) && quietAfter === null)
+  if (levels.includes(CONVERGENCE) && isEventualModel(model))
+    found.set(CONVERGENCE, toCheckResult(check(history, { model })));
+  else if (levels.includes(CONVERGENCE) && quietAfter === null)
     found.set(CONVERGENCE, skipped('it needs reads after the faults end, and the run has none'));
   const remaining = levels.filter((level) => !found.has(level));
   if (remaining.length === 0) return found;

@@ -12,7 +12,7 @@ import { compileCapacity } from './capacity.ts';
 import { compileConfig } from './config.ts';
 import { FaultCompiler } from './faults.ts';
 import { compileChecks, listCheckNames } from './checks.ts';
-import { compileIdle, compileLiveness, compileQuorumCommits } from './liveness.ts';
+import { compileIdle, compileLiveness, compileProgress, compileQuorumCommits } from './liveness.ts';
 import { StartConditionCompiler } from './start-condition.ts';
 import { checkAutoProfile, compileNemesis } from './nemesis.ts';
 import { compileDisk, compileNetwork, DEFAULT_DISK, DEFAULT_LINK } from './network.ts';
@@ -285,7 +285,9 @@ class Compilation {
       ties: file.ties ?? 'fifo',
       durationUs,
       ...compileLiveness(file.liveness, subject, config, servers, recovery, this.#problems),
+      ...compileProgress(file, subject, this.#problems),
       recovery,
+      recoveryContext: context,
       mayLose: context.mayLose,
       quorumCommitsUs: compileQuorumCommits(
         file.liveness,

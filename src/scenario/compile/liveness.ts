@@ -66,9 +66,34 @@ export function compileLiveness(
   };
 }
 
+/** Compiles `liveness.check`. By default, a script gets no writes beyond its own. */
+export function compileProgress(
+  { liveness, workload }: ScenarioFile,
+  subject: RunSubject,
+  problems: Problems,
+): Pick<Scenario, 'checksProgress' | 'maxMessageChain'> {
+  if (liveness === 'none') return {};
+  const entry: LivenessEntry = typeof liveness === 'object' ? liveness : {};
+  const { check = workload === undefined ? 'reads' : 'full', maxMessageChain } = entry;
+  if (entry.check !== undefined && subject.kind !== 'protocol')
+    problems.add(
+      ['liveness', 'check'],
+      `the clients of ${subject.name} start their own operations`,
+      'remove `check`, or give the simulation an `adapter`',
+    );
+  if (maxMessageChain !== undefined && (check !== 'full' || subject.createFinalWrite === undefined))
+    problems.add(
+      ['liveness', 'maxMessageChain'],
+      'traffic is checked only with `check: full`, for an adapter or a protocol with `workload.createFinalWrite`',
+      'remove `maxMessageChain`',
+    );
+  if (check === 'reads') return {};
+  return { checksProgress: true, ...(maxMessageChain !== undefined && { maxMessageChain }) };
+}
+
 function compileHeal(
   { heal = 'all', left = {} }: LivenessEntry,
-  protocol: ProtocolDefinition,
+  protocol: RunSubject,
   config: unknown,
   servers: readonly string[],
   problems: Problems,
@@ -85,7 +110,9 @@ function compileHeal(
     problems.add(
       ['liveness', 'heal'],
       `${protocol.name} needs every server, so it cannot recover with only a quorum`,
-      'write `heal: all`',
+      protocol.adapter === undefined
+        ? 'write `heal: all`'
+        : "write `heal: all`, or set `adapter.quorum` to 'majority'",
     );
     return { kind: 'all' };
   }

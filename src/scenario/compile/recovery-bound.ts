@@ -1,5 +1,10 @@
 import type { ProtocolDefinition, RecoveryContext, Wait } from '../../protocols/index.ts';
-import { getMaxLatencyUs, type DiskOptions, type LinkProfile } from '../../sim/index.ts';
+import {
+  getMaxLatencyUs,
+  type DiskOptions,
+  type LatencyModel,
+  type LinkProfile,
+} from '../../sim/index.ts';
 import type { RecoveryBound } from '../model/scenario.ts';
 import type { ScenarioFile } from '../spec/schema.ts';
 import { writeDuration } from '../spec/units.ts';
@@ -38,6 +43,17 @@ export function computeMaxDelayUs({
   reorderByUs = 10_000,
 }: LinkProfile): number {
   return getMaxLatencyUs(latency) + (reorderPpm > 0 ? reorderByUs : 0);
+}
+
+/** Returns a bound for most response times: two messages, and an fsync that waits for another one. */
+export function estimateRoundTripUs({ latency }: LinkProfile, syncLatency: LatencyModel): number {
+  return 2 * estimateLatencyUs(latency) + 2 * estimateLatencyUs(syncLatency);
+}
+
+function estimateLatencyUs(model: LatencyModel): number {
+  if (model.kind === 'exponential') return 2 * model.meanUs;
+  if (model.kind === 'lognormal') return 2 * model.medianUs;
+  return model.kind === 'bimodal' ? estimateLatencyUs(model.fast) : getMaxLatencyUs(model);
 }
 
 /** Returns true if the link can drop messages at random. A link with 100% loss is not random. */

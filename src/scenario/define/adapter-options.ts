@@ -31,6 +31,9 @@ const schema = z.object({
     ),
     assumes: z.array(z.enum(ASSUMPTION_NAMES)).optional(),
     servers: count.max(64).optional(),
+    quorum: z.enum(['majority', 'all']).optional(),
+    renews: z.boolean().optional(),
+    finalWrite: z.string().optional(),
     isolation: z.enum(['none', 'snapshot', 'strict-serializable']).optional(),
     generateValue: z
       .custom((value) => typeof value === 'function', 'expected a function')
@@ -51,6 +54,8 @@ const REPLACED = [
 const OWN_OPTIONS = [
   ['isolation', 'transactions'],
   ['generateValue', 'store'],
+  ['finalWrite', 'store'],
+  ['renews', 'lock'],
 ] as const;
 
 /** @throws ScenarioError that lists every problem of `adapter` and the options around it. */

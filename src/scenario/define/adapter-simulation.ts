@@ -16,6 +16,12 @@ import { describeUntested, listExcludedFaults } from '../adapters/assumptions.ts
 import { CONTRACTS } from '../adapters/catalogue.ts';
 import type { AdapterConfig, Contract } from '../adapters/contract.ts';
 import type { AdapterSettings } from '../adapters/options.ts';
+import {
+  allowsDivergence,
+  createMajorityRule,
+  UNTESTED_QUORUM,
+  withConvergence,
+} from '../adapters/replication.ts';
 import { compileSpec } from '../compile/compile.ts';
 import { checkNodeNames, expandNames } from '../compile/node-names.ts';
 import { createBuilders, listNodeNames } from '../model/node-source.ts';
@@ -155,6 +161,7 @@ function createSubject(parts: Parts): RunSubject {
     adapter: {
       contract: settings.contract,
       suites: CONTRACTS[settings.contract].suites,
+      mayDiverge: allowsDivergence(definition.promises ?? []),
       throwMistake: throwAdapterMistake,
     },
     serviceNodes: settings.programNodes,
@@ -170,7 +177,7 @@ function createSubject(parts: Parts): RunSubject {
 
 function createProtocol({ definition, settings, contract, services }: Parts): ProtocolDefinition {
   const { name, model, promises } = definition;
-  const { assumes = [], programNodes, serviceNodes } = settings;
+  const { assumes = [], quorum = contract.quorum, programNodes, serviceNodes } = settings;
   const builders = createBuilders(services.nodes);
   const programs = [...(services.programs ?? []), { entry: settings.entry }];
   const hosts = compileServiceHosts(definition.hosts ?? {}, definition.services ?? {});
@@ -188,6 +195,7 @@ function createProtocol({ definition, settings, contract, services }: Parts): Pr
     const servers = [own, programNodes, serviceNodes].find(({ length }) => length > 0)!;
     const node = new AdapterNode(settings, contract, context, servers);
     for (const assumption of assumes) node.note(describeUntested(assumption));
+    if (quorum !== 'majority' && servers.length >= MIN_SERVERS) node.note(UNTESTED_QUORUM);
     return node;
   };
   const minServers =
@@ -197,7 +205,16 @@ function createProtocol({ definition, settings, contract, services }: Parts): Pr
     !Object.values(definition.services ?? {}).every(isSqlServer);
   const protocol = defineProtocol({
     name,
-    ...omit(contract, 'mix', 'fixedWorkload', 'durationInTimeouts', 'startServer', 'startClient'),
+    ...omit(
+      contract,
+      'mix',
+      'quorum',
+      'readsMustAgree',
+      'fixedWorkload',
+      'durationInTimeouts',
+      'startServer',
+      'startClient',
+    ),
     config: {
       options: {
         timeout: configOption.duration(
@@ -218,7 +235,20 @@ function createProtocol({ definition, settings, contract, services }: Parts): Pr
     checks: {
       ...contract.checks,
       ...omitUndefined({ model }),
-      ...(promises && { consistency: () => promises }),
+      ...(promises && {
+        consistency: () =>
+          contract.readsMustAgree === true ? withConvergence(promises) : promises,
+      }),
+    },
+    liveness: {
+      ...contract.liveness,
+      ...(quorum === 'majority' && {
+        quorumCore: createMajorityRule(
+          settings,
+          listNodeNames(services.nodes),
+          contract.startServer !== undefined,
+        ),
+      }),
     },
     search: {
       ...contract.search,

@@ -1,4 +1,11 @@
-import { CONSISTENCIES, isConsistencyLevel, type Consistency } from '../../checker/index.ts';
+import {
+  CONSISTENCIES,
+  findModelEntry,
+  isConsistencyLevel,
+  type Consistency,
+  type Model,
+} from '../../checker/index.ts';
+import { getModel } from '../../protocols/index.ts';
 import { LINEARIZABLE } from './property-names.ts';
 import type { Scenario } from './scenario.ts';
 
@@ -7,9 +14,17 @@ import type { Scenario } from './scenario.ts';
  */
 export const CONVERGENCE = 'quiescent-convergence';
 
+const EVENTUAL_MODELS: readonly unknown[] = ['set-full', 'broadcast', 'eventual-counter'];
+
+/** Whether the model allows stale reads, and requires the final reads to be complete. */
+export function isEventualModel(model: string | Model | null): boolean {
+  return typeof model === 'string' && EVENTUAL_MODELS.includes(findModelEntry(model)?.name);
+}
+
 /** Returns the consistency levels that the protocol guarantees with this configuration. */
 export function listGuaranteedLevels({ subject, config }: Scenario): readonly Consistency[] {
-  return subject.promises?.(config) ?? [LINEARIZABLE];
+  const isEventual = subject.kind === 'protocol' && isEventualModel(getModel(subject));
+  return subject.promises?.(config) ?? [isEventual ? CONVERGENCE : LINEARIZABLE];
 }
 
 /**

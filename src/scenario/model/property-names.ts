@@ -11,6 +11,8 @@ export const LINEARIZABLE = 'linearizable';
 export const CHECKERS_AGREE = 'checkers-agree';
 export const LIVENESS = 'liveness';
 export const QUORUM_COMMITS = 'quorum-commits';
+export const STATE_BOUNDED = 'state-bounded';
+export const TRAFFIC_BOUNDED = 'traffic-bounded';
 export const ENDS = 'ends';
 export const NO_EXCEPTIONS = 'no-exceptions';
 export const FAULTS_TOOK_EFFECT = PROPERTY_ALIASES['faults-took-effect'];
@@ -34,7 +36,10 @@ export const BUILT_IN_DESCRIPTIONS: Readonly<Record<string, string>> = {
     'Each operation appears to take effect atomically, at one point between its invocation and its response.',
   [CHECKERS_AGREE]:
     "The history checker's verdict agrees with the order in which the servers applied the operations.",
-  [LIVENESS]: 'After the faults end, every client is served within the `liveness` bound.',
+  [LIVENESS]:
+    'After the faults end, every client reads, and with a workload also writes, within the `liveness` bound.',
+  [STATE_BOUNDED]: 'The tables, logs and timers of an idle system drain after their retention.',
+  [TRAFFIC_BOUNDED]: 'No node retries without a pause.',
   [QUORUM_COMMITS]:
     'During faults, a quorum that no fault affects commits within the stated bound.',
   [ENDS]: 'The run finishes before it reaches `maxEvents`.',

@@ -4,7 +4,7 @@
 // runner/ executes it in a world of run/, and checks/ produces the verdicts.
 
 import type { ArrivalPlan } from '../../resilience/index.ts';
-import type { ProtocolDefinition } from '../../protocols/index.ts';
+import type { ProtocolDefinition, RecoveryContext } from '../../protocols/index.ts';
 import type {
   Capacity,
   DiskOptions,
@@ -138,12 +138,18 @@ export interface Scenario {
   readonly livenessUs: number | null;
   /** Whether that bound starts again whenever the protocol's backlog shrinks. */
   readonly extendsLiveness?: boolean;
+  /** True for `liveness.check: full`. @internal */
+  readonly checksProgress?: boolean;
+  /** @internal */
+  readonly maxMessageChain?: number;
   /** True if a stated bound is checked on what the clients do, for lack of final reads. @internal */
   readonly watchesClients?: boolean;
   /** True if the file has clients, but neither a workload nor a script. @internal */
   readonly hasIdleClients?: boolean;
   /** The recovery time that this configuration may need. It is the default of `livenessUs`. */
   readonly recovery?: RecoveryBound;
+  /** @internal */
+  readonly recoveryContext: RecoveryContext;
   readonly heal: HealPlan;
   /**
    * The longest time that an undisturbed quorum may go without committing, or null if that is not

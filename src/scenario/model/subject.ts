@@ -37,6 +37,8 @@ interface SubjectInterface<Monitor> extends Omit<
     readonly contract: string;
     /** The standard suites whose names select this contract. */
     readonly suites: readonly string[];
+    /** Whether replicas may order concurrent writes differently, and agree only after another. */
+    readonly mayDiverge: boolean;
     /** @throws SetupError if the run was stopped because the adapter broke its contract. */
     throwMistake(simulation: Simulation): void;
   };

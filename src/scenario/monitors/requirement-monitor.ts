@@ -28,6 +28,8 @@ interface Now {
  * @internal
  */
 export class RequirementMonitor {
+  /** Set when the final writes begin, whose events do not count. */
+  isClosed = false;
   readonly #required: Requirements;
   readonly #markTexts: MarkTexts;
   readonly #counts: number[];
@@ -102,7 +104,7 @@ export class RequirementMonitor {
     format: (where: RequiredEvent['where']) => Fact,
   ): void {
     const { events } = this.#required;
-    if (!events.some(matches)) return;
+    if (this.isClosed || !events.some(matches)) return;
     const matched = events.filter(matches);
     for (const event of matched) this.#counts[events.indexOf(event)]! += 1;
     this.#log.add(matched, () => {

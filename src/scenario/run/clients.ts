@@ -5,16 +5,25 @@ import type { FaultEngine, NodeHost, NodeId, Simulation, TriggerHub } from '../.
 import { HistoryFollower } from '../monitors/history-follower.ts';
 import { LINEARIZABLE } from '../model/property-names.ts';
 import type { RequirementMonitor } from '../monitors/requirement-monitor.ts';
+import type { TrafficMonitor } from '../monitors/traffic-monitor.ts';
 import { listCheckedLevels } from '../model/consistency-levels.ts';
 import { countOutcome, RequestPeers, type OperationCount } from '../metrics/operation-metrics.ts';
 import { isStore } from '../metrics/by-operation.ts';
 import type { Scenario } from '../model/scenario.ts';
-import { HistoryValues, OperationSource, type WorkloadState } from './workload.ts';
+import { HistoryValues, listUsedKeys, OperationSource, type WorkloadState } from './workload.ts';
 import { ClientDriver, type DriverListener } from './client-driver.ts';
 import { LockHolders } from './lock-holders.ts';
 import { formatCompletion } from '../monitors/key-events.ts';
 
 const LOCK_MODELS: readonly unknown[] = ['mutex', 'lock', 'fenced-lock'];
+const NO_WORKLOAD = {
+  operations: 0,
+  mix: [],
+  values: 'unique',
+  thinkMinUs: 0,
+  thinkMaxUs: 0,
+  fromUs: 0,
+} as const;
 
 /** The parts of `World` that the clients use. */
 interface ClientsContext {
@@ -22,6 +31,7 @@ interface ClientsContext {
   readonly simulation: Simulation;
   readonly faults: FaultEngine;
   readonly required: RequirementMonitor;
+  readonly traffic: TrafficMonitor | null;
 }
 
 /**
@@ -153,6 +163,23 @@ export class Clients implements DriverListener {
     scheduleNext();
   }
 
+  /** Returns a source of further operations. Its unique values differ from those of the script too. */
+  createFinalSource(): OperationSource {
+    const { scenario, simulation } = this.#world;
+    const keyNames = listUsedKeys(scenario);
+    const nextValue = scenario.script
+      .flatMap(({ value }) => value)
+      .map(Number)
+      .filter(Number.isSafeInteger)
+      .reduce((a, b) => Math.max(a, b), this.#state.nextValue);
+    return new OperationSource(
+      scenario.workload ?? { ...NO_WORKLOAD, keys: keyNames.length, keyNames },
+      { nextValue, lastSeen: null },
+      simulation.streams.get('workload/final/values'),
+      scenario.subject.valueFor,
+    );
+  }
+
   /** Stops new operations. Pending ones continue. */
   stop(): void {
     this.#isStopped = true;
@@ -198,6 +225,7 @@ export class Clients implements DriverListener {
   ): void {
     const { simulation, faults, required } = this.#world;
     this.peers?.onComplete(client.id);
+    if (outcome.type === 'ok') this.#world.traffic?.onSuccess();
     countOutcome(this.operations, operation, outcome, faults.active > 0);
     if (this.violationEvent === null && this.follower?.complete(process, outcome) === true) {
       this.violationEvent = simulation.trace.events;

@@ -14,6 +14,7 @@ import type { PropertyResult, RunResult } from './run-result.ts';
 
 /** Returns the metrics of a run: the protocol's own, the store metrics, and the servers' load. */
 export function measureRun(world: World, history: History): readonly Figure[] {
+  if (world.frozenMetrics !== null) return world.frozenMetrics;
   const hasStore = isStore(world.scenario.subject) && history.length > 0;
   const run = hasStore ? createStoreRun(world, history) : null;
   const keyNames = world.scenario.workload?.keyNames ?? [];

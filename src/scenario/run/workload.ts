@@ -1,7 +1,7 @@
 import { Popularity } from '../../resilience/index.ts';
 import { keyName, type OperationRequest, type ProtocolDefinition } from '../../protocols/index.ts';
 import type { RandomStream } from '../../sim/index.ts';
-import type { WorkloadPlan } from '../model/scenario.ts';
+import type { Scenario, WorkloadPlan } from '../model/scenario.ts';
 
 /** The state that all clients of a run share, which makes written values unique across them. */
 export interface WorkloadState {
@@ -26,6 +26,14 @@ const choicesByPlan = new WeakMap<WorkloadPlan, Choices>();
 
 export function listWorkloadKeys({ keys, keyNames }: WorkloadPlan): readonly string[] {
   return keyNames ?? Array.from({ length: keys }, (_, index) => keyName(index));
+}
+
+/** Lists every key that the workload or the script may have written. */
+export function listUsedKeys({ workload, script }: Scenario): readonly string[] {
+  const generated = workload === null ? [] : listWorkloadKeys(workload);
+  const scripted = script.flatMap((step) => (step.key === null ? [] : [step.key]));
+  const keys = [...new Set([...generated, ...scripted])];
+  return keys.length === 0 ? [keyName(0)] : keys;
 }
 
 function getChoices(plan: WorkloadPlan): Choices {
@@ -80,6 +88,10 @@ export class OperationSource {
       this.#popularity === null
         ? this.#stream.pick(this.#keys)
         : this.#keys[this.#popularity.draw(this.#stream)]!;
+    return this.generate(f, key);
+  }
+
+  generate(f: string, key: string): OperationRequest {
     const value =
       this.#valueOf === undefined
         ? this.#generateValue(f, key)

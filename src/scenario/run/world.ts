@@ -37,6 +37,8 @@ import type { NodeRoles } from '../model/roles.ts';
 import { QuorumMonitor } from '../monitors/quorum-monitor.ts';
 import type { OperationCount, RequestPeers } from '../metrics/operation-metrics.ts';
 import { RequirementMonitor } from '../monitors/requirement-monitor.ts';
+import { TrafficMonitor } from '../monitors/traffic-monitor.ts';
+import type { OperationSource } from './workload.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { Clients } from './clients.ts';
 import { createFaultWorld } from './fault-targets.ts';
@@ -116,6 +118,10 @@ export class World {
   readonly quorumWatch: QuorumMonitor | null;
   /** Null unless the protocol assumes a bound on delay. @internal */
   readonly delays: DelayMonitor | null;
+  /** Null unless the run checks progress. @internal */
+  readonly traffic: TrafficMonitor | null;
+  /** The metrics from before the final writes, which are not a part of the scenario. @internal */
+  frozenMetrics: readonly Figure[] | null = null;
   /** Tracks which server handled each request. Null unless the store metrics need it. */
   readonly partners?: RequestPeers | null;
   /** Starts and restarts services. Null if the simulation has no lifecycle options. */
@@ -182,6 +188,12 @@ export class World {
     const bounds = subject.listDelayBounds?.(scenario.config) ?? [];
     this.delays =
       bounds.length === 0 ? null : new DelayMonitor(bounds, simulation, this.servers.length);
+    this.traffic =
+      scenario.checksProgress === true &&
+      subject.createFinalWrite !== undefined &&
+      options.invariants
+        ? new TrafficMonitor(this, (violation) => this.reportViolation(violation))
+        : null;
     this.supervisor = this.#createSupervisor();
     this.#observe();
     this.#setClocks();
@@ -230,13 +242,14 @@ export class World {
       this.servers,
       config,
       (id) => simulation.nameOf(id),
-      (violation) => this.#reportViolation(violation),
+      (violation) => this.reportViolation(violation),
       () => simulation.elapsedUs,
       simulation.streams.seed,
     );
   }
 
-  #reportViolation(violation: InvariantViolation, isOverdue = false): 'excused' | null {
+  /** @internal */
+  reportViolation(violation: InvariantViolation, isOverdue = false): 'excused' | null {
     if (this.#ignoresViolations) return null;
     if (this.violations.some(({ invariant }) => invariant === violation.invariant)) return null;
     if (this.exemptions.tryExempt(violation.invariant, { violation })) return 'excused';
@@ -334,7 +347,7 @@ export class World {
     subject.onEnd?.(monitor);
     if (subject.judgeEnd === undefined || this.endedAtViolation) return;
     for (const violation of subject.judgeEnd(monitor, this.ended()))
-      this.#reportViolation(violation);
+      this.reportViolation(violation);
   }
 
   /** Call this before continuing a run whose verdicts are decided. */
@@ -367,7 +380,7 @@ export class World {
 
   /** Reports the pending work as violations, when the liveness bound has expired. */
   reportUnfinished(): void {
-    for (const violation of this.unfinished()) this.#reportViolation(violation, true);
+    for (const violation of this.unfinished()) this.reportViolation(violation, true);
   }
 
   #addNodes(): void {
@@ -422,7 +435,7 @@ export class World {
       quorumCommitsUs,
       { config, servers, hosts: this.simulation.hosts, network, disks },
       (violation) => {
-        this.#reportViolation(violation);
+        this.reportViolation(violation);
       },
     );
   }
@@ -446,7 +459,7 @@ export class World {
   #observe(): void {
     const hub = this.#hub;
     const { simulation, roles, required, quorumWatch, monitor, partners, supervisor } = this;
-    const { delays } = this;
+    const { delays, traffic } = this;
     const { subject } = this.scenario;
     const hasEventHook = monitor !== null && subject.onEvent !== undefined;
     const hasRequiredEvents = this.scenario.required.events.length > 0;
@@ -467,6 +480,7 @@ export class World {
         hub.onSend(from, to, message);
         supervisor?.onSend(from);
         delays?.onSend(message);
+        traffic?.onSend(from, to, message);
         partners?.onMessage(from, to);
         if (hasRequiredEvents)
           required.onMessage('sent', nameOf(from), nameOf(to), message.type, message);
@@ -517,6 +531,11 @@ export class World {
   /** The end of the fault phase: `duration`, unless a fault has extended it. @internal */
   get healUs(): number {
     return this.scenario.durationUs + this.faults.extendedUs;
+  }
+
+  /** @internal */
+  createFinalSource(): OperationSource {
+    return this.#clients.createFinalSource();
   }
 
   /** Stops new operations. Pending ones continue. */

@@ -41,7 +41,11 @@ export class ActiveRun {
     this.#liveness =
       scenario.livenessUs === null
         ? null
-        : new LivenessPhase(world, scenario.livenessUs, scenario.idleUs);
+        : new LivenessPhase(
+            world,
+            scenario.livenessUs,
+            options.verdictsOnly !== true || !world.required.idle,
+          );
     world.whenStarted(() => {
       world.simulation.control(world.simulation.nowUs + scenario.durationUs, 'heal', () => {
         world.faults.afterExtensions(() => {

@@ -223,6 +223,15 @@ const liveness = z.union(
           "true: the bound starts again whenever a protocol's backlog shrinks; default: true without `within`",
         )
         .optional(),
+      check: z
+        .enum(['reads', 'full'], 'expected reads or full')
+        .describe(
+          'reads: only final reads; full: also new writes, features, state and traffic; default: full with a workload',
+        )
+        .optional(),
+      maxMessageChain: count
+        .describe('the number of messages that may cause each other without a pause; default 500')
+        .optional(),
       heal: z
         .union(
           [z.literal('all'), z.literal('quorum-core'), z.array(nodeName).min(1)],
@@ -244,7 +253,7 @@ const liveness = z.union(
         .optional(),
     }),
   ],
-  'expected a duration such as 5s, none, or {within?, extend?, heal?, left?, duringFaults?}',
+  'expected a duration such as 5s, none, or {within?, extend?, check?, maxMessageChain?, heal?, left?, duringFaults?}',
 );
 
 const ROUTES = "expected a list of routes, such as ['DELETE /users/:id']";

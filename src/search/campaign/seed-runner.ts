@@ -202,7 +202,7 @@ export class SeedRunner {
         { seed, invariants: this.#plan.invariants, verdictsOnly: !isHashed, prepare },
         isVerified,
       );
-    const isHashed = isSampled || this.#shouldHashNext(scenario);
+    const isHashed = isSampled || this.#plan.figures === true || this.#shouldHashNext(scenario);
     let result = yield* run(isHashed);
     const hasFailed = hasViolation(result);
     if (hasFailed) this.#hashedRunsLeft = HASHED_AFTER_FAILURE;

@@ -42,7 +42,7 @@ const shrinkCore: Pass = (document, trials) => {
     if (trials.fails(smallerDocument)) current = smallerDocument;
   };
   attempt(
-    liveness.extend === undefined
+    (liveness.extend ?? liveness.check ?? liveness.maxMessageChain) === undefined
       ? liveness.within
       : omit(liveness, 'heal', 'left', 'duringFaults'),
   );
@@ -96,7 +96,14 @@ const restoreRecovery: Pass = (document, trials) => {
 const listOperations: Pass = (document, trials) => {
   const result = document.workload === undefined ? undefined : trials.recall(document)?.result;
   const scripted = result && withExplicitOperations(document, result);
-  return scripted !== undefined && trials.fails(scripted) ? scripted : document;
+  if (scripted === undefined) return document;
+  if (trials.fails(scripted)) return scripted;
+  const { liveness } = document;
+  if (result!.scenario.checksProgress !== true) return document;
+  // A script gets the final writes only on request.
+  const entry = typeof liveness === 'string' ? { within: liveness } : liveness;
+  const checked: ScenarioDocument = { ...scripted, liveness: { ...entry, check: 'full' } };
+  return trials.fails(checked) ? checked : document;
 };
 
 const MIN_RECOVERY_MS = 125;

@@ -4,10 +4,10 @@ import {
   computeRecoveryBound,
   countKeys,
   createRecoveryContext,
+  estimateRoundTripUs,
   expandNames,
   parseDurationUs,
   writeDuration,
-  type LatencyEntry,
 } from '../../scenario/index.ts';
 import type { ProtocolDefinition } from '../../protocols/index.ts';
 import { omit } from '../../util/index.ts';
@@ -50,13 +50,17 @@ function healQuorumCore(
   protocol: ProtocolDefinition | undefined,
 ): Pick<ScenarioDocument, 'liveness'> {
   const unchanged = getPortableLiveness({ liveness });
-  if (protocol?.core === undefined || liveness === 'none' || typeof liveness === 'object')
+  if (protocol?.core === undefined || liveness === 'none') return unchanged;
+  if (typeof liveness === 'object' && (liveness.heal ?? liveness.duringFaults) !== undefined)
     return unchanged;
   const servers = expandNames(topology.servers, 'n').length;
   const exemption = protocol.core.excuse?.(protocol.parseConfig(config, servers)) ?? null;
   if (exemption !== null) return unchanged;
   return {
-    liveness: { ...(liveness === undefined ? {} : { within: liveness }), heal: 'quorum-core' },
+    liveness: {
+      ...(typeof liveness === 'string' ? { within: liveness } : liveness),
+      heal: 'quorum-core',
+    },
   };
 }
 
@@ -110,19 +114,6 @@ function recoveryUs(
   return computeRecoveryBound(protocol, config, context).boundUs;
 }
 
-/**
- * Estimates an upper bound for most response times: a round trip, plus an fsync that waits for
- * another one.
- */
-function estimateResponseUs({ network, disk }: ScenarioDocument): number {
-  return 2 * estimateLatencyUs(network?.latency) + 2 * estimateLatencyUs(disk?.sync);
-}
-
-function estimateLatencyUs(latency: LatencyEntry | undefined): number {
-  if (latency === undefined) return 0;
-  if (typeof latency === 'string') return parseDurationUs(latency);
-  if (Array.isArray(latency)) return parseDurationUs(latency[1]);
-  if ('exponential' in latency) return 2 * parseDurationUs(latency.exponential.mean);
-  if ('lognormal' in latency) return 2 * parseDurationUs(latency.lognormal.median);
-  return estimateLatencyUs(latency.bimodal.fast);
+function estimateResponseUs({ network = {}, disk }: ScenarioDocument): number {
+  return estimateRoundTripUs(compileLink(network), compileLatency(disk?.sync ?? '3ms'));
 }

@@ -30,6 +30,8 @@ export class EventQueue {
   );
   /** The trace row that caused the event. Callers set it only when the trace stores rows. */
   cause: Int32Array = new Int32Array(INITIAL_CAPACITY);
+  /** See `Simulation.chainLength`. @internal */
+  chainLength: Int32Array = new Int32Array(INITIAL_CAPACITY);
 
   #capacity = INITIAL_CAPACITY;
   #free = new Int32Array(INITIAL_CAPACITY);
@@ -315,6 +317,7 @@ export class EventQueue {
     this.a = copyInto(new Int32Array(capacity), this.a);
     this.digest = copyInto(new Int32Array(capacity), this.digest);
     this.cause = copyInto(new Int32Array(capacity), this.cause);
+    this.chainLength = copyInto(new Int32Array(capacity), this.chainLength);
     this.#time = copyInto(new Float64Array(capacity), this.#time);
     this.#tie = copyInto(new Float64Array(capacity), this.#tie);
     this.#free = copyInto(new Int32Array(capacity), this.#free);

@@ -9,7 +9,7 @@ import type { CallLog } from '../calls/call-log.ts';
 import { Digester, NO_DIGESTS } from './digest.ts';
 import type { Message, NodeFactory, NodeId } from './env.ts';
 import type { DeferredStep } from './busy-period.ts';
-import { BUSY, CONTROL, DELIVER, HANDOVER, START, TIMER, WAKE } from './event-kind.ts';
+import { BUSY, CONTROL, DELIVER, HANDOVER, START, TCP_TIMER, TIMER, WAKE } from './event-kind.ts';
 import { EventQueue } from './event-queue.ts';
 import { AmbientGuard } from '../guard/guard.ts';
 import { CHECK_INVARIANTS, failOnViolation, invariant } from './invariant.ts';
@@ -151,6 +151,13 @@ export class Simulation {
   /** The node that has used CPU time in the current event, if any. */
   computing: NodeHost | null = null;
   /**
+   * The length of the chain of messages that led to the current event, since the last pause.
+   * @internal
+   */
+  chainLength = 0;
+  /** The amount that the message being sent adds to its chain. @internal */
+  chainStep = 0;
+  /**
    * The node of the current event. Async code that runs before the next event is attributed to it.
    */
   #currentNode = -1;
@@ -273,6 +280,11 @@ export class Simulation {
     const { queue, trace } = this;
     const slot = queue.push(atUs, this.#nextTieBreaker(), kind, node, peer, a, digest, payload);
     if (this.#storesRows) queue.cause[slot] = trace.lastCause;
+    const isTimer = kind === TIMER || kind === WAKE || kind === TCP_TIMER;
+    const isPause = kind === CONTROL || (isTimer && atUs > this.nowUs);
+    queue.chainLength[slot] = isPause
+      ? 0
+      : this.chainLength + (kind === DELIVER ? this.chainStep : 0);
   }
 
   /** Returns the tie-breaker that orders events with the same time. */
@@ -311,6 +323,7 @@ export class Simulation {
     const { queue } = this;
     const slot = queue.push(atUs, tie, WAKE, node, incarnation, task.id, generation, task);
     queue.cause[slot] = task.cause;
+    queue.chainLength[slot] = 0;
     return slot;
   }
 
@@ -478,6 +491,7 @@ export class Simulation {
       this.nowUs = atUs;
       const slot = queue.pop();
       this.#lastSlot = slot;
+      this.chainLength = queue.chainLength[slot]!;
       this.#currentNode = guard.runningNode = queue.node[slot]!;
       if (this.#storesRows) trace.beginDispatch(queue.cause[slot]!);
       const kind = queue.kind[slot]!;

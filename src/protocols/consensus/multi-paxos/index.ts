@@ -121,6 +121,7 @@ export const multiPaxos: ProtocolDefinition<PaxosConfig, PaxosMonitor> = defineP
   workload: {
     operations: ['read', 'write', 'cas', 'append', 'delete', 'add'],
     validateValue: validateStoreValue,
+    createFinalWrite: ({ generate }) => generate(['write', 'append', 'add']),
   },
   checks: {
     model: 'kv',

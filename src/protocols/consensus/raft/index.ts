@@ -99,6 +99,11 @@ export const raft: ProtocolDefinition<RaftConfig, RaftMonitor> = defineProtocol(
   workload: {
     operations: ['read', 'write', 'cas', 'append', 'delete', 'add'],
     validateValue: validateStoreValue,
+    // A session must last from its registration to the write.
+    createFinalWrite: ({ config: { sessionExpiryUs }, roundTripUs, generate }) =>
+      sessionExpiryUs > 0 && sessionExpiryUs < 2 * roundTripUs
+        ? null
+        : generate(['write', 'append', 'add', 'cas', 'delete']),
   },
   checks: {
     model: 'kv',

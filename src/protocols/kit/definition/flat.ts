@@ -40,6 +40,7 @@ export const FLAT_NAMES = {
     maxConcurrency: 'operationsAtATime',
     selfDriven: 'asksItself',
     generateValue: 'valueFor',
+    createFinalWrite: 'createFinalWrite',
     validateOperation: 'unfit',
     validateKey: 'unfitKey',
     validateValue: 'unfitValue',
@@ -60,6 +61,8 @@ export const FLAT_NAMES = {
     listPending: 'unfinished',
     /** @internal */
     describeWait: 'describeWait',
+    /** @internal */
+    listLagging: 'listLagging',
     countBacklog: 'countBacklog',
     readsAfterPending: 'readsAfterPending',
     quorumCore: 'core',

@@ -24,6 +24,12 @@ export interface ProtocolLiveness<Config = unknown, Monitor = unknown> {
    * the faults end, the run continues until the list is empty.
    */
   listPending?(monitor: Monitor): readonly InvariantViolation[];
+  /**
+   * Lists the pending work that must finish before the final reads, because a read would help it
+   * along. It is a part of `listPending`.
+   * @internal
+   */
+  listLagging?(monitor: Monitor): readonly InvariantViolation[];
   /** Says what a client that was not served in time is waiting for. @internal */
   describeWait?(monitor: Monitor, client: NodeId): ViolationMessage | null;
   /**

@@ -32,12 +32,38 @@ export interface ProtocolWorkload<Config = unknown> {
     keys: readonly string[],
     stream: RandomStream,
   ) => unknown;
+  /**
+   * Returns a write that a working system accepts, or null if none can succeed. After the final
+   * reads, each client repeats such a write until it succeeds.
+   * @defaultValue The result says that writes were not checked.
+   * @example
+   * createFinalWrite: ({ generate }) => generate(['write'])
+   */
+  createFinalWrite?(context: FinalWriteContext<Config>): OperationRequest | null;
   /** Returns why this configuration does not support the operation, or null if it does. */
   validateOperation?(config: Config, operation: string): OperationProblem | null;
   /** Returns why a scripted operation cannot use this key, or null if it can. */
   validateKey?(key: string): OperationProblem | null;
   /** Returns what is wrong with the `value:` of a scripted operation, or null if it is valid. */
   validateValue?(operation: string, key: string, value: unknown): ValueProblem | null;
+}
+
+/** The argument of {@link ProtocolWorkload.createFinalWrite}. */
+export interface FinalWriteContext<Config = unknown> {
+  readonly config: Config;
+  /** The name of the client that writes. */
+  readonly client: string;
+  /** The time within which most requests get a durable response, on this run's links and disks. */
+  readonly roundTripUs: number;
+  /** The key that the write should change. */
+  readonly key: string;
+  /** The latest read of each key. The key of a failed write is read again. */
+  readonly values: ReadonlyMap<string, unknown>;
+  /**
+   * Generates one of these operations on `key`, as the workload does. It prefers those that the
+   * scenario uses, and returns null if the protocol supports none.
+   */
+  readonly generate: (operations: readonly string[]) => OperationRequest | null;
 }
 
 /** An operation for a client to perform. `f` is its name in the history and in the model. */

@@ -3,6 +3,7 @@ import type { LockTimeline } from '../../kit/lock-timeline.ts';
 import { validateNoValue } from '../../kit/operation-values.ts';
 import type {
   ClientContext,
+  FinalWriteContext,
   MetricValues,
   OperationRequest,
   Outcome,
@@ -25,6 +26,7 @@ interface LockMonitor {
 /** Clients increment and read a counter while they hold its lock. */
 export const lockWorkload: ProtocolWorkload = {
   operations: ['increment', 'read'],
+  createFinalWrite: createFinalSection,
   validateValue: (operation, _key, value) =>
     validateNoValue(
       operation,
@@ -32,6 +34,19 @@ export const lockWorkload: ProtocolWorkload = {
       operation === 'increment' ? 'adds 1 under the lock' : 'reads under the lock',
     ),
 };
+
+/** An increment that comes close to its lease may rightly fail. A read still takes the lock. */
+function createFinalSection({
+  config,
+  client,
+  roundTripUs,
+  generate,
+}: FinalWriteContext): OperationRequest | null {
+  const worker = config as WorkerConfig & ({ ttlUs: number } | { sessionTimeoutUs: number });
+  const leaseUs = 'ttlUs' in worker ? worker.ttlUs : worker.sessionTimeoutUs;
+  const sectionUs = (worker.holdsUs[client] ?? worker.holdUs[1]) + worker.gapUs + roundTripUs;
+  return generate([2 * sectionUs < leaseUs ? 'increment' : 'read']);
+}
 
 export const LOCK_METRICS = {
   ...USAGE_METRICS,

@@ -48,6 +48,7 @@ export const notification: ProtocolDefinition<NotificationConfig, NotificationMo
       readOnlyOperations: ['read', 'audit'],
       generateValue: (f, key, keys, stream) =>
         f === 'change' || f === 'read' ? null : generateBankValue(f, key, keys, stream),
+      createFinalWrite: ({ generate }) => generate(['change']),
       validateValue: validateTwoLedgerValue,
     },
     checks: { invariants, ...historyChecks },

@@ -5,7 +5,10 @@
 // checkers in `monitor/` follow the logs of all nodes.
 
 import { countAttempts, wait } from '../../kit/waits.ts';
-import { validateTwoLedgerValue } from '../../transactions/common/bank-workload.ts';
+import {
+  createFinalPayment,
+  validateTwoLedgerValue,
+} from '../../transactions/common/bank-workload.ts';
 import type { RandomStream } from '../../../sim/index.ts';
 import { generateBankValue } from '../../transactions/common/bank.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
@@ -65,6 +68,7 @@ export const messaging: ProtocolDefinition<MessagingConfig, MessagingMonitor> = 
     operations: ['transfer', 'order', 'audit', 'read'],
     readOnlyOperations: ['read', 'audit'],
     generateValue,
+    createFinalWrite: createFinalPayment,
     validateValue: validateTwoLedgerValue,
   },
   checks: { invariants, listDelayBounds, ...historyChecks },

@@ -5,15 +5,40 @@ import {
   describeWrongValue,
   type ValueValidation,
 } from '../../kit/operation-values.ts';
-import type { ProtocolWorkload } from '../../kit/protocol.ts';
-import { generateBankValue, MERCHANT } from './bank.ts';
+import type { FinalWriteContext, OperationRequest, ProtocolWorkload } from '../../kit/protocol.ts';
+import { generateBankValue, kindOf, MERCHANT } from './bank.ts';
 
 /** The bank operations. bank-model.ts says what they mean. */
 export const bankWorkload: ProtocolWorkload = {
   operations: ['transfer', 'order', 'audit', 'read'],
   generateValue: generateBankValue,
   validateValue: (operation, key, value) => validateBankValue(operation, key, value),
+  createFinalWrite: (context) =>
+    createFinalTransfer(context, [MERCHANT], (context.config as { fee?: number }).fee),
 };
+
+/**
+ * Returns a transfer of 1 that involves `key`, from the richest account, or null if none has funds.
+ * @param others Further accounts, which count as able to pay until a read shows otherwise.
+ */
+export function createFinalTransfer(
+  { key, values }: FinalWriteContext,
+  others: readonly string[],
+  fee = 0,
+): OperationRequest | null {
+  const getFunds = (account: string): number => Number(values.get(account) ?? 1 + fee);
+  const [payer, next] = [...new Set([...values.keys(), ...others])]
+    .filter((account) => kindOf(account) === kindOf(key))
+    .sort((a, b) => getFunds(b) - getFunds(a));
+  if (next === undefined || getFunds(payer!) < 1 + fee) return null;
+  return { f: 'transfer', key: payer!, value: { to: payer === key ? next : key, amount: 1 } };
+}
+
+/** Like {@link createFinalTransfer}, where money only leaves the accounts that the clients read. */
+export function createFinalPayment({ key, values }: FinalWriteContext): OperationRequest | null {
+  const payer = [key, ...values.keys()].find((account) => Number(values.get(account)) >= 1);
+  return payer === undefined ? null : { f: 'transfer', key: payer, value: { to: key, amount: 1 } };
+}
 
 const TRANSFER = '{ to: y, amount: 30 }';
 

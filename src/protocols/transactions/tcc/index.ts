@@ -42,7 +42,14 @@ export const tcc: ProtocolDefinition<TccConfig, TccMonitor> = defineProtocol({
     messageTypes,
     marks: ['trying', 'decided', 'alert', ...SERVICE_MARKS],
   },
-  workload: { ...bankWorkload, readOnlyOperations: ['read', 'audit'] },
+  workload: {
+    ...bankWorkload,
+    readOnlyOperations: ['read', 'audit'],
+    createFinalWrite: (context) =>
+      context.config.tryTimeoutUs < context.roundTripUs
+        ? null
+        : bankWorkload.createFinalWrite!(context),
+  },
   checks: {
     ...bankChecks,
     consistency: () => [],

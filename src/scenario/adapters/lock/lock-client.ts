@@ -2,7 +2,7 @@ import type { OperationRequest, Outcome } from '../../../protocols/index.ts';
 import { IncarnationEnv, RandomStream } from '../../../sim/index.ts';
 import { describeValue, isMapping } from '../../../util/index.ts';
 import { TIMED_OUT, type AdapterNode } from '../adapter-node.ts';
-import type { Perform } from '../contract.ts';
+import type { FinalRequest, Perform } from '../contract.ts';
 import { FencedCounters } from './fenced-counters.ts';
 import type { Hold, LockMonitor } from './lock-monitor.ts';
 
@@ -40,8 +40,16 @@ const LONG_HOLD_POLLS = MAX_HOLD_TIMEOUTS * POLLS_PER_TIMEOUT;
 const HOLD_POLLS = [1, 1, 2, 6, POLLS_PER_TIMEOUT - 1, LONG_HOLD_POLLS];
 const CALL_WORK = 'Call `await work({ isHeld, token })`, in which both members are optional';
 
+export function createFinalIncrement(key: string): FinalRequest {
+  return { f: 'increment', key, value: null, isFinal: true };
+}
+
 /** Starts a client that reads or increments a counter under the adapter's lock. */
-export async function startLockClient(node: LockNode): Promise<Perform> {
+export async function startLockClient(node: LockNode, renews: boolean): Promise<Perform> {
+  if (!renews)
+    node.note(
+      'Renewal is not checked. If a holder keeps its lock beyond `timeout`, set `adapter.renews`.',
+    );
   if (await node.hasExport('server'))
     node.reject(
       'it exports `server`, which the contract "lock" does not run',
@@ -49,13 +57,21 @@ export async function startLockClient(node: LockNode): Promise<Perform> {
     );
   const client = await node.start<LockClient>('client', {}, ['withLock']);
   return async (operation) => {
-    const outcome = await new Attempt(node, operation).run(client);
+    const outcome = await new Attempt(node, operation, choosePolls(node, operation, renews)).run(
+      client,
+    );
     node.state = undefined;
     // Final reads have no think time. If they retried in step, they could split a quorum forever.
     if (outcome.type === 'fail')
       await node.sleep((getRandomAtTime(node, 'retry').between(1, 20) * node.timeoutMs) / 100);
     return outcome;
   };
+}
+
+/** A final increment must succeed, so it is only as long as the library promises to hold a lock. */
+function choosePolls(node: LockNode, operation: OperationRequest, renews: boolean): number {
+  if ('isFinal' in operation) return renews ? LONG_HOLD_POLLS : 1;
+  return operation.f === 'read' ? 1 : getRandomAtTime(node, 'hold').pick(HOLD_POLLS);
 }
 
 /** The draws depend on the time, so that shrinking can remove an operation without changing others. */
@@ -78,11 +94,11 @@ class Attempt implements Contender {
   /** The client has given up, or `withLock` has thrown. */
   #isAbandoned = false;
 
-  constructor(node: LockNode, { f, key }: OperationRequest) {
+  constructor(node: LockNode, { f, key }: OperationRequest, polls: number) {
     this.key = key ?? '';
     this.#node = node;
     this.#isRead = f === 'read';
-    this.#polls = this.#isRead ? 1 : getRandomAtTime(node, 'hold').pick(HOLD_POLLS);
+    this.#polls = polls;
     this.#tokenAtRequest = FencedCounters.of(node).getHighestToken(this.key);
     node.state = this;
   }

@@ -7,6 +7,7 @@ import type { Contract } from '../contract.ts';
 import { REPLICA_VIEW } from '../leaders.ts';
 import type { AdapterSettings } from '../options.ts';
 import {
+  createFinalIncrement,
   MAX_HOLD_TIMEOUTS,
   startLockClient,
   WAIT_TIMEOUTS,
@@ -25,6 +26,7 @@ const TONES = { waiter: 'bid', holder: 'lead', 'former holder': 'rest' } as cons
 export function createLockContract({
   serviceNodes,
   timeout,
+  renews = false,
 }: AdapterSettings): Contract<LockMonitor> {
   if (serviceNodes.length === 0)
     throw new TypeError(
@@ -35,14 +37,17 @@ export function createLockContract({
     // A lost lock shows only if a rival is waiting for it.
     fixedWorkload: { keys: 1, think: ['1ms', `${Math.ceil(parseDurationUs(timeout) / 4_000)}ms`] },
     durationInTimeouts: DURATION_TIMEOUTS,
-    startClient: startLockClient,
+    startClient: (node) => startLockClient(node, renews),
     monitor: {
       create: (context) => new LockMonitor(context),
       onNodeChange: (monitor, node, change) => {
         if (change === 'crash') monitor.onCrash(node);
       },
     },
-    workload: loadLocks().lockWorkload,
+    workload: {
+      ...loadLocks().lockWorkload,
+      createFinalWrite: ({ key }) => createFinalIncrement(key),
+    },
     checks: {
       model: 'counter',
       invariants: listLockInvariants(),

@@ -12,6 +12,7 @@ const RECOVERY_TIMEOUTS = 30;
 export function createLogContract(): Contract<LogMonitor> {
   return {
     mix: MIX,
+    quorum: 'majority',
     durationInTimeouts: 15,
     startServer: startLogServer,
     startClient: (node) =>
@@ -24,11 +25,17 @@ export function createLogContract(): Contract<LogMonitor> {
       ),
     monitor: {
       create: (context) => new LogMonitor(context),
+      onNodeChange: (monitor, node, change) => {
+        if (change === 'crash') monitor.onCrash(node);
+      },
       onPhase: (monitor) => {
         monitor.isHealed = true;
       },
     },
-    workload: { operations: Object.keys(MIX) },
+    workload: {
+      operations: Object.keys(MIX),
+      createFinalWrite: ({ generate }) => generate(['write']),
+    },
     checks: {
       model: 'kv',
       invariants: LOG_INVARIANTS,
@@ -39,6 +46,7 @@ export function createLogContract(): Contract<LogMonitor> {
         { name: 'timeout', us: timeoutUs, times: RECOVERY_TIMEOUTS + servers * keys },
       ],
       listPending: (monitor) => monitor.listPending(),
+      listLagging: (monitor) => monitor.listLagging(),
       countBacklog: (monitor) => monitor.countBacklog(),
     },
     report: {

@@ -7,7 +7,7 @@ import {
   type ViolationMessage,
 } from '../../../protocols/index.ts';
 import type { NodeId } from '../../../sim/index.ts';
-import { ELECTION_SAFETY, LeaderMonitor } from '../leaders.ts';
+import { ELECTION_SAFETY, LeaderMonitor, type Replica } from '../leaders.ts';
 
 const SAME_COMMANDS = 'state-machine-safety';
 const DURABILITY = 'durability';
@@ -41,7 +41,9 @@ export class LogMonitor extends LeaderMonitor {
   readonly #log: { readonly node: NodeId; readonly command: string }[] = [];
   /** For each server, the number of commands that its current process has applied. */
   readonly #applied = new Map<NodeId, number>();
-  /** The servers that have answered a client. */
+  /** The state of each running server. */
+  readonly replicas = new Map<NodeId, Replica>();
+  /** The servers that have accepted a command, and applied it. */
   readonly responders = new Set<NodeId>();
   isHealed = false;
 
@@ -89,8 +91,27 @@ export class LogMonitor extends LeaderMonitor {
     );
   }
 
+  onCrash(node: NodeId): void {
+    this.replicas.delete(node);
+  }
+
+  /** If only a majority is healed, the others cannot catch up. */
   listPending(): InvariantViolation[] {
-    const { length } = this.#log;
+    return this.isHealed ? this.#listBehind(this.#log.length) : [];
+  }
+
+  /**
+   * Without a new command, the servers need reach only the current leader. It may itself be behind,
+   * because it commits older entries only with one of its own (Raft §5.4.2).
+   */
+  listLagging(): InvariantViolation[] {
+    const [leader] = [...this.replicas.values()]
+      .filter(({ term }) => term !== null)
+      .sort((a, b) => b.term! - a.term!);
+    return this.#listBehind(leader?.applied ?? 0);
+  }
+
+  #listBehind(length: number): InvariantViolation[] {
     return [...this.#applied]
       .filter(([, applied]) => applied < length)
       .map(([node, applied]) =>

@@ -60,6 +60,7 @@ export async function startLogServer(node: AdapterNode<LogMonitor>): Promise<voi
     monitor?.onRestore(env.id, machine.applied);
   };
   monitor?.onRestore(env.id, 0);
+  monitor?.replicas.set(env.id, replica);
   const members = { apply, restore, snapshot: () => machine.snapshot() };
   const server = await startReplica<LogServer>(node, replica, members, ['propose']);
 
@@ -68,14 +69,13 @@ export async function startLogServer(node: AdapterNode<LogMonitor>): Promise<voi
       waiting.set(request.id, resolve);
       // A library may also refuse when it gives up, so the command can still be committed.
       findRefusal(node, 'propose', () => server.propose(encodeCommand(request))).then((refusal) => {
-        if (refusal !== null) resolve(refusal);
+        if (refusal === null) return;
+        if (waiting.get(request.id) === resolve) waiting.delete(request.id);
+        resolve(refusal);
       }, reject);
     });
   node.transport.onRequest = async (request) => {
     if (request.f !== 'read' || server.prepareRead === undefined) return append(request);
-    // A final read takes both paths, to show that the log has recovered too.
-    const logged = monitor?.isHealed === true ? await append(request) : null;
-    if (logged !== null && logged.type !== 'ok') return logged;
     const refusal = await findRefusal(node, 'prepareRead', () => server.prepareRead!());
     return refusal ?? { type: 'ok', value: machine.read(request.key) };
   };

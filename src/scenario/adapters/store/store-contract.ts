@@ -63,7 +63,7 @@ export function createStoreContract(settings: AdapterSettings): Contract<LeaderM
   };
   const startClient = async (node: AdapterNode): Promise<Perform> => {
     if (!operations.includes('read'))
-      node.note('The workload has no `read`, so liveness and the final state are not checked.');
+      node.note('The workload has no `read`, so the final state is not checked.');
     const isEmbedded = !(await runsOnClients(node, settings, ['server']));
     const store = isEmbedded ? null : await node.start<StoreOperations>('client', {}, operations);
     if (store !== null) noteUnused(node, store, operations, UNUSED_FIX);
@@ -78,6 +78,7 @@ export function createStoreContract(settings: AdapterSettings): Contract<LeaderM
   };
   return {
     mix: STORE_MIX,
+    readsMustAgree: true,
     durationInTimeouts: 15,
     ...(hasServers && { startServer }),
     startClient,

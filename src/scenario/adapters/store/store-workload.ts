@@ -24,6 +24,20 @@ const WITHOUT_ARGUMENT: readonly string[] = [
 ];
 /** These operations must often meet an element that was added. */
 const LOOKUPS: readonly string[] = ['remove', 'delete', 'contains'];
+/** The operations of the built-in models that succeed in any state, or in one that was just read. */
+const FINAL_WRITES: readonly string[] = [
+  'write',
+  'put',
+  'set',
+  'append',
+  'add',
+  'increment',
+  'enqueue',
+  'push',
+  'broadcast',
+  'generate',
+  'cas',
+];
 const FEW_ELEMENTS = 5;
 const MANY_ELEMENTS = 2 ** 31 - 1;
 
@@ -41,12 +55,20 @@ export function createStoreWorkload(settings: AdapterSettings): ProtocolWorkload
     throw new TypeError(
       `workload.mix: the model "${known!.name}" has no operation \`${stray}\`. Use its operations (${known!.functions.join(', ')}), or set \`model\`.`,
     );
+  const { finalWrite } = settings;
+  if (finalWrite !== undefined && (finalWrite === 'read' || !mixed.includes(finalWrite)))
+    throw new TypeError(
+      `adapter.finalWrite: \`${finalWrite}\` is not a write of \`workload.mix\` (${mixed.join(', ')}). Name one, or add it there.`,
+    );
+  const writes =
+    finalWrite !== undefined ? [finalWrite] : typeof model === 'string' ? FINAL_WRITES : [];
   const needsFinalRead = known?.functions.includes('read') === true && !mixed.includes('read');
   const isCollection = typeof model === 'string' && COLLECTIONS.includes(known?.name ?? model);
   const generateValue =
     settings.generateValue ?? (isCollection ? createElementGenerator(settings, mixed) : undefined);
   return {
     operations: needsFinalRead ? [...mixed, 'read'] : mixed,
+    createFinalWrite: ({ generate }) => generate(writes),
     ...(generateValue && { generateValue: (...args) => generateValue(...args) ?? null }),
   };
 }

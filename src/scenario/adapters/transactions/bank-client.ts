@@ -22,6 +22,8 @@ export class BankClient {
     this.#retry = createRetryingClient(node, {
       attempt,
       isRepeatable: ({ f }) => f === 'audit',
+      findFirstServer: ({ f }) =>
+        f === 'transfer' ? node.monitor?.findNextCoordinator() : undefined,
       attemptMs: ATTEMPT_TIMEOUTS * node.timeoutMs,
     });
   }

@@ -64,6 +64,7 @@ export class BankMonitor {
   readonly #context: MonitorContext;
   readonly #isolation: Isolation;
   readonly #outcomes = new Map<Transfer, Outcome['type']>();
+  readonly #finalTransfers = new Set<Transfer>();
   #last: Inspection | null = null;
   /** The findings of the last inspection. */
   #violations: readonly InvariantViolation[] = [];
@@ -76,8 +77,15 @@ export class BankMonitor {
 
   /** Call this with `info` when the transfer starts, and again with its outcome. */
   onTransfer(transfer: Transfer, outcome: Outcome['type']): void {
+    if (this.isHealed && !this.#outcomes.has(transfer)) this.#finalTransfers.add(transfer);
     this.#outcomes.set(transfer, outcome);
     this.#cleanCount = 0;
+  }
+
+  /** After the faults, each coordinator in turn must commit a transfer, unless it refuses it. */
+  findNextCoordinator(): number | undefined {
+    if (!this.isHealed || this.ledger === null) return undefined;
+    return [...this.#finalTransfers].filter((one) => this.#outcomes.get(one) === 'ok').length;
   }
 
   onLedgerChange(id: string): void {
@@ -108,7 +116,7 @@ export class BankMonitor {
   }
 
   listPending(): readonly InvariantViolation[] {
-    if (this.#cleanCount >= CLEAN_INSPECTIONS) return [];
+    if (!this.isHealed || this.#cleanCount >= CLEAN_INSPECTIONS) return [];
     if (this.#violations.length > 0) return this.#violations;
     return [
       createViolation(
@@ -124,8 +132,11 @@ export class BankMonitor {
     return open + Math.max(0, CLEAN_INSPECTIONS - this.#cleanCount);
   }
 
+  /** Whether a transfer of the workload had this outcome. */
   hasOutcome(outcome: Outcome['type']): boolean {
-    return [...this.#outcomes.values()].includes(outcome);
+    return [...this.#outcomes].some(
+      ([transfer, one]) => one === outcome && !this.#finalTransfers.has(transfer),
+    );
   }
 
   listSkipped(): SkippedCheck[] {

@@ -3,7 +3,7 @@
 // of its own reaches those of ledger.ts through participants.ts.
 
 import { loadCommit } from '../../../protocols/catalogue.ts';
-import { keyName } from '../../../protocols/index.ts';
+import { createFinalTransfer, keyName } from '../../../protocols/index.ts';
 import type { AdapterNode } from '../adapter-node.ts';
 import type { Contract } from '../contract.ts';
 import { REPLICA_VIEW } from '../leaders.ts';
@@ -33,6 +33,11 @@ export function createTransactionsContract(settings: AdapterSettings): Contract<
       startServer: (node: AdapterNode<BankMonitor>) => startBankServer(node, accounts),
     }),
     startClient: async (node) => {
+      if (settings.quorum === 'majority' && (await node.hasExport('coordinator')))
+        node.reject(
+          "it exports `coordinator`, and each of the suite's accounts is on one server",
+          'Remove `adapter.quorum`',
+        );
       const attempt: Attempt = (await runsOnClients(node, settings, ['server', 'coordinator']))
         ? await startOwnClient(node, accounts)
         : (server, request) => node.transport.request(server, request);
@@ -48,6 +53,7 @@ export function createTransactionsContract(settings: AdapterSettings): Contract<
       ...bankWorkload,
       operations: ['transfer', 'audit', 'read'],
       readOnlyOperations: ['audit', 'read'],
+      createFinalWrite: (context) => createFinalTransfer(context, accounts),
       generateValue: (f, key, _keys, stream) =>
         f === 'audit' ? accounts : bankWorkload.generateValue!(f, key, accounts, stream),
     },

@@ -1,0 +1,173 @@
+import type { OperationRequest, Outcome } from '../../protocols/index.ts';
+import { estimateRoundTripUs } from '../compile/recovery-bound.ts';
+import type { ClientDriver } from '../run/client-driver.ts';
+import { listUsedKeys, type OperationSource } from '../run/workload.ts';
+import type { World } from '../run/world.ts';
+
+/** A sequence of waits. Each one calls `resume` when it is over, which may be never. */
+export type Steps = Generator<(resume: () => void) => void, void, void>;
+
+/** The deadline of the liveness phase. */
+interface Deadline {
+  restartBound(): void;
+  sampleBacklog(): void;
+}
+
+/** Where loss or a rival can fail a write by chance, this many attempts each get the whole bound. */
+const MIN_ATTEMPTS = 20;
+/** The pause after a failed write grows by this much, so that its rollback can finish. */
+const BACKOFF_US = 10_000;
+/** With more keys than this, the final writes cover a random range of them. */
+const MAX_WRITTEN_KEYS = 8;
+
+/** Performs the reads and writes that must succeed after the heal. */
+export class FinalOperations {
+  readonly keys: readonly string[];
+  /** The clients that have not been served yet. */
+  readonly waiting = new Set<ClientDriver>();
+  /** The error of the latest failed operation, by client. */
+  readonly lastErrors = new Map<string, string>();
+  /** The write that the waiting clients are repeating, or null if they are reading. */
+  attempt: { readonly request: OperationRequest; readonly count: number } | null = null;
+  readonly writtenKeys = new Set<string>();
+  readonly #world: World;
+  readonly #deadline: Deadline;
+  readonly #values = new Map<string, unknown>();
+  #source: OperationSource | null = null;
+
+  constructor(world: World, deadline: Deadline) {
+    this.#world = world;
+    this.#deadline = deadline;
+    this.keys = listUsedKeys(world.scenario);
+  }
+
+  /** Makes each reader read each key, retrying until the read succeeds. */
+  *read(readers: readonly ClientDriver[], keys: readonly string[] = this.keys): Steps {
+    if (readers.length === 0) return;
+    yield (resume) => {
+      const readNext = (driver: ClientDriver, index: number): void => {
+        if (index === keys.length) {
+          this.waiting.delete(driver);
+          if (this.waiting.size === 0) resume();
+          return;
+        }
+        const startUs = this.#world.simulation.nowUs;
+        this.#submitRead(driver, keys[index]!, ({ type, error }) => {
+          if (type === 'ok') return readNext(driver, index + 1);
+          this.#deadline.sampleBacklog();
+          if (error !== undefined) this.lastErrors.set(driver.host.name, error);
+          // A client that refuses at once would otherwise keep the clock from reaching the bound.
+          if (this.#world.simulation.nowUs > startUs) readNext(driver, index);
+          else
+            this.#world.simulation.control(startUs + BACKOFF_US, 'final read', () => {
+              readNext(driver, index);
+            });
+        });
+      };
+      for (const driver of readers) this.waiting.add(driver);
+      for (const driver of readers) readNext(driver, 0);
+    };
+  }
+
+  #submitRead(driver: ClientDriver, key: string, then: (outcome: Outcome) => void): void {
+    driver.submit({ f: 'read', key, value: null }, null, (outcome) => {
+      if (outcome.type === 'ok') this.#values.set(key, outcome.value ?? null);
+      then(outcome);
+    });
+  }
+
+  /** Each client writes alone, and each key is written. Then two clients write one key at once. */
+  *writeAll(): Steps {
+    const { drivers, servers, scenario, simulation } = this.#world;
+    const { keys } = this;
+    const first = simulation.streams.get('workload/final/keys').below(keys.length);
+    const count = Math.max(
+      drivers.length,
+      Math.min(keys.length, MAX_WRITTEN_KEYS),
+      // A contract may send each write to another server.
+      scenario.subject.adapter === undefined ? 0 : servers.length,
+    );
+    for (let turn = 0; turn < count; turn += 1) {
+      this.#deadline.restartBound();
+      yield* this.#write(
+        [drivers[turn % drivers.length]!],
+        keys[(first + turn) % keys.length]!,
+        turn,
+      );
+    }
+    this.#deadline.restartBound();
+    if (drivers.length > 1) yield* this.#write(drivers.slice(0, 2), keys[first]!, 0);
+  }
+
+  /** Makes one client write each key. */
+  *overwrite(): Steps {
+    for (const key of this.keys) yield* this.#write(this.#world.drivers.slice(0, 1), key, 0);
+  }
+
+  /** The writers start each attempt at the same instant, until one of them succeeds. */
+  *#write(writers: readonly ClientDriver[], key: string, turn: number): Steps {
+    const { simulation, scenario, readers } = this.#world;
+    const mayFailByChance = scenario.mayLose === true || writers.length > 1;
+    this.lastErrors.clear();
+    for (let count = 1; ; count += 1) {
+      const requests = writers.flatMap((driver) => this.#createWrite(driver, key, turn) ?? []);
+      if (requests.length < writers.length) break;
+      const request = requests[0]!;
+      this.attempt = { request, count };
+      for (const driver of writers) this.waiting.add(driver);
+      // A client must not be called while it reports the outcome of its last operation.
+      yield (resume) => {
+        simulation.control(simulation.nowUs + (count - 1) * BACKOFF_US, 'final write', resume);
+      };
+      const outcomes: Outcome[] = [];
+      yield (resume) => {
+        for (const [index, driver] of writers.entries())
+          driver.submit(requests[index]!, null, (outcome) => {
+            if (outcome.error !== undefined) this.lastErrors.set(driver.host.name, outcome.error);
+            if (outcome.type === 'ok') this.waiting.delete(driver);
+            if (outcome.type === 'ok' || (mayFailByChance && count < MIN_ATTEMPTS))
+              this.#deadline.restartBound();
+            if (outcomes.push(outcome) === writers.length) resume();
+          });
+      };
+      if (outcomes.some(({ type }) => type === 'ok')) {
+        this.writtenKeys.add(key);
+        break;
+      }
+      if (readers.length > 0)
+        yield (resume) => {
+          this.#submitRead(writers[0]!, request.key ?? key, resume);
+        };
+    }
+    this.waiting.clear();
+    this.attempt = null;
+  }
+
+  /** @param turn Selects the kind of write, so that a retry cannot escape to one that works. */
+  #createWrite({ host }: ClientDriver, key: string, turn: number): OperationRequest | null {
+    const { subject, config, network, disk } = this.#world.scenario;
+    const values = this.#values;
+    const generate = (operations: readonly string[]): OperationRequest | null => {
+      const supported = operations.filter(
+        (f) => subject.operations.includes(f) && (subject.unfit?.(config, f) ?? null) === null,
+      );
+      const used = supported.filter((f) => this.#world.operations.has(f));
+      const f = used.length === 0 ? supported[0] : used[turn % used.length];
+      if (f === undefined) return null;
+      const request = (this.#source ??= this.#world.createFinalSource()).generate(f, key);
+      if (f !== 'cas' || !Array.isArray(request.value)) return request;
+      return { ...request, value: [values.get(key) ?? null, request.value[1]] };
+    };
+    const roundTripUs = estimateRoundTripUs(network, disk.syncLatency);
+    return (
+      subject.createFinalWrite?.({
+        config,
+        roundTripUs,
+        client: host.name,
+        key,
+        values,
+        generate,
+      }) ?? null
+    );
+  }
+}

@@ -1,0 +1,74 @@
+import { fact } from '../../checker/index.ts';
+import { createViolation, type IdleState, type TableSize } from '../../protocols/index.ts';
+import type { NodeHost } from '../../sim/index.ts';
+import { STATE_BOUNDED } from '../model/property-names.ts';
+import type { World } from '../run/world.ts';
+import { formatDuration } from '../spec/units.ts';
+import type { CheckResult } from './check-result.ts';
+import type { Steps } from './final-operations.ts';
+
+const FIRST_PAUSE_US = 10_000;
+/** An idle node may have this many periodic timers, and one for each node. */
+const MAX_OWN_TIMERS = 4;
+
+interface NodeTable extends TableSize {
+  readonly host: NodeHost;
+}
+
+/** Waits for the tables, logs and timers of an idle system to drain. */
+export class IdleStateCheck {
+  /** Null until all have drained. */
+  result: CheckResult | null = null;
+  readonly #world: World;
+  readonly #state: IdleState;
+
+  constructor(world: World, state: IdleState) {
+    this.#world = world;
+    this.#state = state;
+  }
+
+  *run(boundUs: number): Steps {
+    const { simulation, scenario } = this.#world;
+    const idleUs = this.#state.retentionUs(scenario.config) + boundUs;
+    const endUs = simulation.nowUs + idleUs;
+    // Periodic work refills some tables briefly, so each one has to drain only once.
+    let full = this.#listFull().filter(({ keptBecause }) => keptBecause === undefined);
+    for (let pauseUs = FIRST_PAUSE_US; full.length > 0 && simulation.nowUs < endUs;) {
+      const atUs = Math.min(simulation.nowUs + pauseUs, endUs);
+      yield (resume) => {
+        simulation.control(atUs, 'state drains', resume);
+      };
+      const before = full;
+      full = this.#listFull().filter(
+        ({ host, name, keptBecause }) =>
+          keptBecause === undefined && before.some((one) => one.host === host && one.name === name),
+      );
+      pauseUs = Math.ceil(1.5 * pauseUs);
+    }
+    if (full.length === 0) {
+      const kept = this.#listFull().flatMap(({ name, keptBecause }) =>
+        keptBecause === undefined ? [] : `${name} stay: ${keptBecause}`,
+      );
+      this.result = { verdict: 'holds', sentence: [...new Set(kept)].join('; ') };
+      return;
+    }
+    const { host, name, size, maxSize } = full[0]!;
+    const message = fact`${host.name} still had ${size} ${name} after ${formatDuration(idleUs)} without requests. At most ${maxSize} may remain.`;
+    this.#world.reportViolation(createViolation(STATE_BOUNDED, [host.id], message), true);
+  }
+
+  #listFull(): NodeTable[] {
+    const { config, recoveryContext } = this.#world.scenario;
+    const { hosts } = this.#world.simulation;
+    return hosts.flatMap((host) => {
+      if (host.program === null) return [];
+      const size = host.timers.armed().length;
+      return [
+        ...this.#state.listTables(host.program, config, recoveryContext),
+        { name: 'timers', size, maxSize: MAX_OWN_TIMERS + hosts.length },
+      ]
+        .filter((table) => table.size > table.maxSize)
+        .map((table) => ({ ...table, host }));
+    });
+  }
+}
