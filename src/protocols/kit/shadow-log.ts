@@ -26,7 +26,6 @@ export class ShadowLog<R> implements LogObserver<R> {
   records = 0;
   forces = 0;
   compactions = 0;
-  hasRecoveredCheckpoint = false;
 
   /** `nameOf` returns null for a record that is never looked up. */
   constructor(
@@ -72,7 +71,6 @@ export class ShadowLog<R> implements LogObserver<R> {
   logRecovered(tail: readonly R[], compacted: number): void {
     const unsynced = this.#pending.map(({ record }) => record);
     const records = this.#recovered.concat(this.#synced, unsynced).slice(0, compacted).concat(tail);
-    this.hasRecoveredCheckpoint ||= compacted > 0;
     const known = this.#recovered.length;
     const isIntact =
       containsAt(records, this.#recovered, 0) && containsAt(records, this.#synced, known);

@@ -74,6 +74,10 @@ export class StableLog<R, S = never> {
     });
   }
 
+  get isSyncing(): boolean {
+    return this.#waiting.length > 0;
+  }
+
   /** The number of records in the file, which a restart would replay. */
   get length(): number {
     const file = this.#disk.read(this.#file);

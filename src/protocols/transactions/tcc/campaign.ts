@@ -1,3 +1,4 @@
+import { selectFaults } from '../../../sim/index.ts';
 import type { CampaignHints } from '../../kit/protocol.ts';
 import type { TccConfig } from './config.ts';
 
@@ -24,5 +25,7 @@ const MAX_HOLD_US = 10_000_000;
 
 /** Lists the random faults that could keep a Try in transit for longer than `messageLifetime`. */
 export function listFatalFaults({ messageLifetimeUs }: TccConfig): readonly string[] {
-  return messageLifetimeUs < MAX_HOLD_US ? ['clog', 'pause-leader', 'pause-one'] : [];
+  return messageLifetimeUs < MAX_HOLD_US
+    ? selectFaults(['holds-messages', 'hits-servers'], ['pauses', 'hits-servers'])
+    : [];
 }

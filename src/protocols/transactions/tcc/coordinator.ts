@@ -60,7 +60,7 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord, readonly Water
     return [
       { name: 'open transactions', size: this.globals.size, maxSize: 0 },
       { name: 'remembered requests', size: this.#requests.size, maxSize: clients },
-      { name: 'log records', size: this.log.length, maxSize: getMaxLogLength(clients) },
+      { name: 'coordinator log records', size: this.log.length, maxSize: getMaxLogLength(clients) },
     ];
   }
 
@@ -252,8 +252,10 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord, readonly Water
       return;
     }
     global.attempts += 1;
-    if (global.attempts === this.config.alertAfter + 1)
+    if (global.attempts === this.config.alertAfter + 1) {
       this.env.mark('alert', { gid, reason: `no response to ${type}` });
+      this.observer?.used('alert');
+    }
     if (this.shouldRetry(global)) this.env.setTimer(global.secondTimer, global.retryUs);
     global.retryUs = Math.min(2 * global.retryUs, this.config.retryMaxUs);
   }

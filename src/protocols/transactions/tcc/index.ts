@@ -19,6 +19,7 @@ import type {
 import { bugs } from './bugs.ts';
 import { campaign, listFatalFaults } from './campaign.ts';
 import { configTable, resolveConfig, type TccConfig } from './config.ts';
+import { goals } from './features.ts';
 import { idleState } from './idle-state.ts';
 import { invariants } from './invariants.ts';
 import { messageTypes } from './messages.ts';
@@ -34,7 +35,12 @@ const MIN_PROBABILITY = 1e-6;
 export const tcc: ProtocolDefinition<TccConfig, TccMonitor> = defineProtocol({
   name: 'tcc',
   config: { options: configTable, resolve: resolveConfig },
-  monitor: { create: (context) => new TccMonitor(context) },
+  monitor: {
+    create: (context) => new TccMonitor(context),
+    onPhase: (monitor) => {
+      monitor.features.isHealed = true;
+    },
+  },
   nodes: {
     classes: CORRECT,
     createServer,
@@ -68,9 +74,9 @@ export const tcc: ProtocolDefinition<TccConfig, TccMonitor> = defineProtocol({
   report: { view, createLaneReader: lane, markTexts },
   search: {
     campaign,
-    goals: [{ name: 'transaction in doubt', isReached: (monitor) => monitor.hasMissedDecision() }],
+    goals,
     fatalFaults: listFatalFaults,
-    monitorState: { ignored: ['#config', 'messages', '#reserved'] },
+    monitorState: { ignored: ['features', 'messages', '#reserved'] },
   },
 });
 

@@ -11,6 +11,7 @@ import type { InvariantViolation, MetricValues, MonitorContext } from '../../kit
 import { Spans } from '../common/spans.ts';
 import { type RecordName, ShadowLog } from '../../kit/shadow-log.ts';
 import type { TccConfig } from './config.ts';
+import { TccFeatures } from './features.ts';
 import type { TccMessage, Try } from './messages.ts';
 import type { TccObserver } from './observer.ts';
 import type { CoordinatorRecord, ServiceRecord, TccOutcome } from './records.ts';
@@ -70,10 +71,10 @@ const HANDLERS = ['Try', 'Confirm', 'Cancel'];
 export class TccMonitor implements TccObserver {
   readonly messages = new Map<string, number>();
   readonly logs = new Map<NodeId, ShadowLog<CoordinatorRecord> | ShadowLog<ServiceRecord>>();
+  readonly features: TccFeatures;
   readonly #coordinator: NodeId;
   readonly #reporter: ViolationReporter;
   readonly #nowUs: () => number;
-  readonly #config: TccConfig;
   readonly #audits: AuditChecker;
   /** Spans from a branch's reservation until it is confirmed or released. */
   readonly #reserved = new Spans();
@@ -90,20 +91,21 @@ export class TccMonitor implements TccObserver {
     this.#coordinator = servers[0]!;
     this.#reporter = new ViolationReporter(report, nameOf);
     this.#nowUs = nowUs;
-    this.#config = config;
+    this.features = new TccFeatures(config);
     this.#audits = new AuditChecker(config.balance, config.stock);
   }
 
   coordinatorLog(node: NodeId): ShadowLog<CoordinatorRecord> {
     const known = this.logs.get(node) as ShadowLog<CoordinatorRecord> | undefined;
     if (known !== undefined) return known;
-    const log = new ShadowLog<CoordinatorRecord>(identifyRecord, {
+    const log: ShadowLog<CoordinatorRecord> = new ShadowLog<CoordinatorRecord>(identifyRecord, {
       onDurable: ({ kind, gid }) => {
         if (kind === 'confirm' || kind === 'cancel') this.#decided(gid, kind);
         else if (kind === 'done') this.#done(gid);
       },
       onResumed: () => undefined,
       onAppended: ({ kind, gid }) => {
+        this.features.logged(log);
         if (kind === 'done') this.#done(gid);
       },
     });
@@ -117,6 +119,7 @@ export class TccMonitor implements TccObserver {
     const log = new ShadowLog<ServiceRecord>(identifyRecord, {
       onAppended: ({ kind, gid }) => {
         this.#changed.get(node)!.push(gid);
+        this.features.written(kind, this.#nowUs(), this.#reserved.maxUs);
         if (kind === 'cancelled' || kind === 'suspended')
           getBranch(this.#ghosts.get(gid), node, gid).cancelled = true;
       },
@@ -145,7 +148,8 @@ export class TccMonitor implements TccObserver {
     this.#changed.set(node, []);
   }
 
-  began(gid: string, _request: string, shares: readonly OwnerChanges[]): void {
+  began(gid: string, request: string, shares: readonly OwnerChanges[]): void {
+    this.features.requested(request);
     const work: Work[] = [];
     for (const { node, changes } of shares) {
       work.push({ node, moves: sumChanges(changes) });
@@ -196,9 +200,15 @@ export class TccMonitor implements TccObserver {
     );
   }
 
-  sending(from: NodeId, _to: NodeId, message: TccMessage): void {
+  sending(from: NodeId, to: NodeId, message: TccMessage): void {
     const { type } = message;
     this.messages.set(type, (this.messages.get(type) ?? 0) + 1);
+    if (type === 'Confirm' || type === 'Cancel')
+      this.features.called(
+        to,
+        message,
+        this.logs.get(to)?.isDurable('tried', message.gid) === true,
+      );
     const missing = findUnsyncedRecord(message, this.logs.get(from)!);
     if (missing !== null)
       this.#reporter.violated(
@@ -344,9 +354,8 @@ export class TccMonitor implements TccObserver {
     return this.#services.find((entry) => entry.node === node)?.store.frozen.has(gid) === true;
   }
 
-  /** Returns true if a reservation had to wait for the decision for longer than usual. */
-  hasMissedDecision(): boolean {
-    return this.#reserved.maxUs > this.#config.tryTimeoutUs + this.#config.retryUs;
+  used(feature: 'cleanUp' | 'alert' | 'databaseError'): void {
+    this.features.used.add(feature);
   }
 
   measure(): MetricValues<typeof METRICS> {

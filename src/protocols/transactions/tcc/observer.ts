@@ -15,6 +15,8 @@ export interface TccObserver {
   effect(node: NodeId, gid: string, effect: Effect): void;
   /** Called after a local transaction, when the fence table and the amounts are consistent. */
   stepped(node: NodeId): void;
+  /** Called when a feature that leaves no message or record has taken effect. */
+  used(feature: 'cleanUp' | 'alert' | 'databaseError'): void;
   /** Called with the amounts that a client has read one account at a time. */
   audited(amounts: Readonly<Record<string, number>>): void;
   /** Called when a service has rebuilt its state from its log. */

@@ -73,7 +73,7 @@ export class Service extends LoggedNode<ServiceRecord, Amounts> {
   listTables(): readonly TableSize[] {
     return [
       { name: 'fence rows', size: Math.max(this.store.fence.size, this.#ended.size), maxSize: 0 },
-      { name: 'log records', size: this.log.length, maxSize: getMaxLogLength(0) },
+      { name: 'service log records', size: this.log.length, maxSize: getMaxLogLength(0) },
     ];
   }
 
@@ -131,6 +131,7 @@ export class Service extends LoggedNode<ServiceRecord, Amounts> {
   #call(from: NodeId, message: Try | SecondPhase): void {
     if (this.statementFails()) {
       this.env.mark('database-error', { gid: message.gid, call: message.type });
+      this.observer?.used('databaseError');
       this.statementFailed(from, message);
       return;
     }
@@ -144,7 +145,9 @@ export class Service extends LoggedNode<ServiceRecord, Amounts> {
   protected override timeout(purpose: string, gid: string): void {
     if (purpose === 'clean') {
       const oldUs = this.env.monotonicUs() - this.retentionUs();
+      const { size } = this.store.fence;
       this.#ended.clean(this.store.fence, oldUs);
+      if (this.store.fence.size < size) this.observer?.used('cleanUp');
       this.env.setTimer('clean', CLEAN_EVERY_US);
     } else if (purpose === 'expire') this.expire(gid);
   }

@@ -44,6 +44,12 @@ export class ThreePhaseCoordinator extends Coordinator {
       }
   }
 
+  override onMessage(from: NodeId, message: Message, replyTo: number): void {
+    super.onMessage(from, message, replyTo);
+    this.observer?.handled?.(this.env.id, from, message);
+    this.observer?.idle?.(this.env.id);
+  }
+
   protected override receive(from: NodeId, received: Message, replyTo: number): void {
     const message = received as ToCoordinator;
     switch (message.type) {

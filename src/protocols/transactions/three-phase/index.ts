@@ -10,7 +10,7 @@ import { CommitClient, decisionWaits, METRICS, search } from '../two-phase/index
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition, RecoveryContext, Wait } from '../../kit/protocol.ts';
 import { bugs } from './bugs.ts';
-import { invariants, isCrashOnly } from './invariants.ts';
+import { invariants } from './invariants.ts';
 import { configTable, resolveConfig, type ThreePhaseConfig } from './config.ts';
 import { messageTypes } from './messages.ts';
 import { ThreePhaseMonitor } from './monitor.ts';
@@ -25,12 +25,14 @@ export const threePhase: ProtocolDefinition<ThreePhaseConfig, ThreePhaseMonitor>
     create: (context) => new ThreePhaseMonitor(context),
     onNodeChange: (monitor, node, change) => {
       if (change === 'crash') monitor.crashed(node);
+      else if (change === 'pause') monitor.suspicions.paused(node);
+      else if (change === 'resume') monitor.suspicions.resumed(node);
     },
   },
   nodes: {
     classes: CORRECT,
     createServer(context, classes) {
-      context.monitor?.started(context.env.id);
+      context.monitor?.suspicions.started(context.env.id);
       return createServer(context, classes);
     },
     createClient: (context) => new CommitClient(context),
@@ -51,8 +53,7 @@ export const threePhase: ProtocolDefinition<ThreePhaseConfig, ThreePhaseMonitor>
   checks: {
     ...bankChecks,
     invariants,
-    findExemption: (monitor, property, faults) =>
-      faults.every(isCrashOnly) ? null : monitor.findExemption(property),
+    findExemption: (monitor, property, faults) => monitor.findExemption(property, faults),
     listSkipped: (_config, monitor) => monitor.listUnchecked(),
   },
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
@@ -62,7 +63,7 @@ export const threePhase: ProtocolDefinition<ThreePhaseConfig, ThreePhaseMonitor>
   search: {
     ...search,
     monitorState: {
-      ignored: [...search.monitorState!.ignored, '#asked', '#falseSuspicions', '#ending'],
+      ignored: [...search.monitorState!.ignored, 'suspicions', '#ending'],
     },
   },
 });

@@ -1,6 +1,5 @@
 import { invariants as commitInvariants } from '../two-phase/index.ts';
 import type { InvariantDefinition } from '../../kit/protocol.ts';
-import { getFaultDefinition, type FaultKind } from '../../../sim/index.ts';
 
 /**
  * Three-phase commit has no presumed outcome or heuristics, and prepared participants may decide
@@ -21,12 +20,3 @@ const NOT_APPLICABLE = [
 export const invariants: readonly InvariantDefinition[] = commitInvariants.filter(
   ({ name }) => !NOT_APPLICABLE.includes(name),
 );
-
-/**
- * Returns true for faults that only crash or restart a server, so that a timeout really means a
- * crash.
- */
-export function isCrashOnly(kind: string): boolean {
-  const { on, atOnce, takesDown } = getFaultDefinition(kind as FaultKind);
-  return takesDown === true || (on === 'process' && atOnce === true);
-}

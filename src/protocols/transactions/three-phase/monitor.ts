@@ -1,46 +1,49 @@
 import { aboutTransaction } from '../../kit/violation-subject.ts';
 import type { Message, NodeId } from '../../../sim/index.ts';
 import { fact, phrase } from '../../../checker/index.ts';
-import { CommitMonitor, type Ghost, type Outcome } from '../two-phase/index.ts';
+import type { MonitorContext } from '../../kit/protocol.ts';
+import { CommitMonitor, type CommitConfig, type Ghost, type Outcome } from '../two-phase/index.ts';
 import type { ThreePhaseMessage } from './messages.ts';
+import { Suspicions } from './suspicions.ts';
 
 /**
  * Checks the two-phase commit invariants, except that participants may decide. The first outcome
  * counts as the decision, and any different one violates agreement.
  */
 export class ThreePhaseMonitor extends CommitMonitor {
-  /** For each running server, the transactions that it was asked about since it started. */
-  readonly #asked = new Map<NodeId, Set<string>>();
-  /** For each transaction, the first timeout that took a running server for a crashed one. */
-  readonly #falseSuspicions = new Map<string, string>();
+  readonly suspicions: Suspicions;
   /** The transaction whose outcome is being checked. */
   #ending = '';
   /** The cause of the first excused disagreement, after which the balances are wrong. */
   #splitCause: string | null = null;
 
-  started(node: NodeId): void {
-    this.#asked.set(node, new Set());
+  constructor(context: MonitorContext<CommitConfig>) {
+    super(context);
+    this.suspicions = new Suspicions(context.nowUs, context.nameOf);
   }
 
   override crashed(node: NodeId): void {
     super.crashed(node);
-    this.#asked.delete(node);
+    this.suspicions.crashed(node);
+  }
+
+  handled(node: NodeId, from: NodeId, message: Message): void {
+    this.suspicions.handled(node, from, message);
+  }
+
+  idle(node: NodeId): void {
+    this.suspicions.idle(node);
   }
 
   presumedCrashed(by: NodeId, gid: string, silent: readonly NodeId[], timeoutUs: number): void {
-    const running = silent.find((node) => this.#asked.get(node)?.has(gid));
-    if (running === undefined || this.#falseSuspicions.has(gid)) return;
-    this.#falseSuspicions.set(
-      gid,
-      `${this.reporter.name(running)} was running but did not answer ${this.reporter.name(by)} about ${gid} within ${timeoutUs / 1_000} ms, and three-phase commit treats a timeout as a crash (Skeen 1981)`,
-    );
+    for (const node of silent) this.suspicions.timedOut(by, node, gid, timeoutUs);
   }
 
   /** A false suspicion excuses the disagreement on its own transaction, and the wrong balances. */
-  findExemption(property: string): string | null {
+  findExemption(property: string, faults: readonly string[]): string | null {
     if (['conservation', 'isolation', 'linearizable'].includes(property)) return this.#splitCause;
     if (property !== 'agreement') return null;
-    const cause = this.#falseSuspicions.get(this.#ending) ?? null;
+    const cause = this.suspicions.explain(this.#ending, faults);
     this.#splitCause ??= cause;
     return cause;
   }
@@ -77,7 +80,7 @@ export class ThreePhaseMonitor extends CommitMonitor {
     super.sending(from, to, message);
     const typed = message as ThreePhaseMessage;
     const { type } = typed;
-    if (type === 'PreCommit' || type === 'StateQuery') this.#asked.get(to)?.add(typed.gid);
+    this.suspicions.sent(from, to, message);
     if (type === 'PreCommitAck')
       this.messageInvariants.mustBeDurable(from, type, typed.gid, ['precommit']);
     else if (type === 'PreCommit') this.#checkPreCommit(from, typed.gid);

@@ -1,4 +1,4 @@
-import type { Message, NodeEnv, NodeId } from '../../../sim/index.ts';
+import type { DiskError, Message, NodeEnv, NodeId } from '../../../sim/index.ts';
 import {
   Participant,
   type CommitObserver,
@@ -61,6 +61,17 @@ export class ThreePhaseParticipant extends Participant {
 
   protected override redoPrecommit(gid: string): void {
     this.preCommitted.add(gid);
+  }
+
+  override onMessage(from: NodeId, message: Message, replyTo: number): void {
+    super.onMessage(from, message, replyTo);
+    this.observer?.handled?.(this.env.id, from, message);
+    if (!this.log.isSyncing) this.observer?.idle?.(this.env.id);
+  }
+
+  override onSynced(token: number, error: DiskError | null): void {
+    super.onSynced(token, error);
+    if (!this.log.isSyncing) this.observer?.idle?.(this.env.id);
   }
 
   protected override receive(from: NodeId, received: Message, replyTo: number): void {

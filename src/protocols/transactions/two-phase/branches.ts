@@ -71,7 +71,7 @@ export abstract class Branches extends LoggedNode<ParticipantRecord, Summary> {
     return [
       { name: 'ended branches', size: ended.size + this.readOnlyBranches.size, maxSize: 0 },
       { name: 'committed requests', size: requests.size, maxSize: clients },
-      { name: 'log records', size: this.log.length, maxSize: getMaxLogLength(clients) },
+      { name: 'branch log records', size: this.log.length, maxSize: getMaxLogLength(clients) },
     ];
   }
 

@@ -1,6 +1,6 @@
-import type { CampaignHints, CoverageGoal } from '../../kit/protocol.ts';
+import { PLAIN_KILL, PLAIN_POWER_LOSS, selectFaults } from '../../../sim/index.ts';
+import type { CampaignHints } from '../../kit/protocol.ts';
 import type { CommitConfig } from './config.ts';
-import type { CommitMonitor } from './monitor.ts';
 
 /** A long wait for locks lets a transaction outlive the restart of one of its participants. */
 const PATIENT = { lockTimeout: '800ms', voteTimeout: '800ms' };
@@ -34,17 +34,23 @@ export const campaign: CampaignHints = {
     {
       name: 'copies x restart',
       config: PATIENT,
-      kinds: ['late-copy', 'kill-one', 'power-loss-one'],
+      kinds: selectFaults(
+        ['duplicates-messages', 'long', 'hits-servers'],
+        [...PLAIN_KILL, 'hits-one'],
+        [...PLAIN_POWER_LOSS, 'hits-one', 'hits-servers'],
+      ),
       isContended: true,
     },
     {
       name: 'late requests x coordinator',
       config: {},
-      kinds: ['late-clients', 'late-copy-clients', 'late', 'kill-leader', 'drop', 'one-way'],
+      kinds: selectFaults(
+        ['reorders-messages', 'long'],
+        ['duplicates-messages', 'long', 'hits-clients'],
+        [...PLAIN_KILL, 'hits-leader'],
+        ['drops-messages', 'hits-servers'],
+        ['cuts-one-way', 'hits-servers'],
+      ),
     },
   ],
 };
-
-export const goals: readonly CoverageGoal<CommitMonitor>[] = [
-  { name: 'transaction in doubt', isReached: (monitor) => monitor.hasMissedDecision() },
-];

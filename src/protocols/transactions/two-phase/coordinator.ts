@@ -61,10 +61,14 @@ export class Coordinator extends Decisions {
         this.acknowledged(from, message);
         break;
       case 'Inquiry':
+        this.observer?.answering?.('inquiry');
         this.replyToInquiry(from, message.gid);
+        this.observer?.answering?.(null);
         break;
       case 'RecoverReply':
+        this.observer?.answering?.('scan');
         this.#onRecoverReply(from, message.gids);
+        this.observer?.answering?.(null);
         break;
     }
   }

@@ -54,7 +54,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
         size: this.committed.size + this.aborted.size,
         maxSize: clients,
       },
-      { name: 'log records', size: this.log.length, maxSize: getMaxLogLength(clients) },
+      { name: 'coordinator log records', size: this.log.length, maxSize: getMaxLogLength(clients) },
     ];
   }
 

@@ -16,9 +16,10 @@ import { bankChecks } from '../common/bank-checks.ts';
 import { bankModel } from '../common/bank-model.ts';
 import { bankWorkload } from '../common/bank-workload.ts';
 import { bugs } from './bugs.ts';
-import { campaign, goals } from './campaign.ts';
+import { campaign } from './campaign.ts';
 import { type CommitConfig, configTable, resolveConfig } from './config.ts';
 import { METRICS } from './cost-meter.ts';
+import { goals } from './features.ts';
 import { idleState } from './idle-state.ts';
 import { invariants } from './invariants.ts';
 import { messageTypes } from './messages.ts';
@@ -31,7 +32,7 @@ import { markTexts } from './mark-texts.ts';
  * State-search settings, shared with three-phase commit and Paxos Commit, which extend the monitor.
  */
 export const search: ProtocolSearch = {
-  monitorState: { ignored: ['metrics', 'config', '#config'] },
+  monitorState: { ignored: ['metrics', 'features', 'config', '#config'] },
 };
 
 export const commit: ProtocolDefinition<CommitConfig, CommitMonitor> = defineProtocol({
@@ -39,6 +40,9 @@ export const commit: ProtocolDefinition<CommitConfig, CommitMonitor> = definePro
   config: { options: configTable, resolve: resolveConfig },
   monitor: {
     create: (context) => new CommitMonitor(context),
+    onPhase: (monitor) => {
+      monitor.features.isHealed = true;
+    },
     onNodeChange: (monitor, node, change) => {
       if (change === 'crash') monitor.crashed(node);
     },

@@ -12,6 +12,7 @@ import type {
 import { type RecordName, ShadowLog } from '../../kit/shadow-log.ts';
 import type { CommitConfig } from './config.ts';
 import { CostMeter } from './cost-meter.ts';
+import { CommitFeatures } from './features.ts';
 import { Ghost } from './ghost.ts';
 import { Ledger } from './ledger.ts';
 import { LockInvariants } from './lock-invariants.ts';
@@ -40,6 +41,7 @@ export type CommitLog = ShadowLog<CoordinatorRecord> | ShadowLog<ParticipantReco
  */
 export class CommitMonitor implements CommitObserver {
   readonly metrics = new CostMeter();
+  readonly features: CommitFeatures;
   readonly logs = new Map<NodeId, CommitLog>();
   protected readonly config: CommitConfig;
   protected readonly reporter: ViolationReporter;
@@ -58,6 +60,7 @@ export class CommitMonitor implements CommitObserver {
     this.#coordinators = servers.slice(0, config.coordinators);
     this.#nameOf = nameOf;
     this.config = config;
+    this.features = new CommitFeatures(config);
     this.reporter = new ViolationReporter(report, nameOf);
     this.#nowUs = nowUs;
     this.#ledger = new Ledger(config, this.reporter);
@@ -73,8 +76,11 @@ export class CommitMonitor implements CommitObserver {
   coordinatorLog(node: NodeId): ShadowLog<CoordinatorRecord> {
     const known = this.logs.get(node) as ShadowLog<CoordinatorRecord> | undefined;
     if (known !== undefined) return known;
-    const log = new ShadowLog<CoordinatorRecord>(identifyRecord, {
+    const log: ShadowLog<CoordinatorRecord> = new ShadowLog<CoordinatorRecord>(identifyRecord, {
       onAppended: (record) => {
+        this.features.logged(log);
+        if (record.kind === 'commit' || record.kind === 'abort')
+          this.features.decisionLogged(node, log.forces, this.#nowUs());
         this.#noteUnended(node, record);
         const ghost = record.kind === 'end' ? this.ghosts.get(record.gid) : undefined;
         // A branch that is still in doubt about a presumed abort will get the right answer.
@@ -146,11 +152,13 @@ export class CommitMonitor implements CommitObserver {
   #committedInOnePhase(node: NodeId, gid: string): void {
     const ghost = this.ghosts.get(gid);
     ghost?.setVote(ghost.getBranch(node), 'readOnly');
+    this.features.used.add(ghost?.work.length === 1 ? 'onePhase' : 'lastResource');
     this.decision(gid, 'commit');
   }
 
   began(gid: string, request: string, work: readonly BranchWork[]): void {
     this.#ledger.began(work);
+    this.features.began(gid, request);
     if (this.ghosts.has(gid))
       this.reporter.violated(
         'unique-names',
@@ -161,6 +169,10 @@ export class CommitMonitor implements CommitObserver {
         ],
       );
     this.ghosts.set(gid, new Ghost(gid, request, work));
+  }
+
+  answering(cause: 'inquiry' | 'scan' | null): void {
+    this.features.answering = cause;
   }
 
   workAccepted(node: NodeId, gid: string): void {
@@ -183,18 +195,23 @@ export class CommitMonitor implements CommitObserver {
   protected decision(gid: string, outcome: Outcome): void {
     const ghost = this.ghosts.get(gid);
     if (ghost === undefined) return;
-    if (ghost.decision === null && outcome === 'commit') this.metrics.committed += 1;
+    if (ghost.decision === null && outcome === 'commit') {
+      this.metrics.committed += 1;
+      this.features.committed(ghost);
+    }
     this.outcomes.decided(ghost, outcome);
   }
 
   resolved(node: NodeId, gid: string, outcome: Outcome, heuristic: boolean): void {
     this.#locks.ended(node, gid);
+    this.features.resolved(node, gid, this.#nowUs());
     this.metrics.doubt.end(node, gid, null, this.#nowUs());
     const ghost = this.ghosts.get(gid);
     if (ghost === undefined) return;
     const part = ghost.getBranch(node);
     if (heuristic) {
       this.metrics.heuristics += 1;
+      this.features.used.add('heuristic');
       this.outcomes.endedHeuristically(ghost, part, outcome);
       return;
     }
@@ -285,7 +302,8 @@ export class CommitMonitor implements CommitObserver {
       this.messageInvariants.mustBeDurable(from, type, gid, ['prepared']);
       this.messageInvariants.checkVoteNotLate(from, gid);
       this.metrics.doubt.begin(from, gid, null, this.#nowUs());
-    }
+      this.features.votedYes(from, gid, this.#nowUs());
+    } else if (vote === 'readOnly') this.features.used.add('readOnly');
     const ghost = this.ghosts.get(gid);
     if (ghost === undefined) return;
     const part = ghost.getBranch(from);
@@ -302,6 +320,7 @@ export class CommitMonitor implements CommitObserver {
   #onDecision(from: NodeId, to: NodeId, message: Decision): void {
     const { type, gid, outcome, presumed } = message;
     const ghost = this.ghosts.get(gid);
+    if (this.#locks.isPrepared(to, gid)) this.features.informed(this.isParticipant(from));
     if (presumed) this.#onPresumedOutcome(from, to, gid, outcome);
     else if (this.isParticipant(from))
       this.messageInvariants.mustBeDurable(from, type, gid, [outcome, 'heuristic', 'onePhase']);
@@ -399,11 +418,6 @@ export class CommitMonitor implements CommitObserver {
     return this.metrics.audits > 0
       ? []
       : [{ property: 'isolation', reason: 'no audit read several accounts' }];
-  }
-
-  /** Returns true if a prepared branch had to wait for the decision for longer than usual. */
-  hasMissedDecision(): boolean {
-    return this.metrics.doubt.measure(this.#nowUs()).maxUs > this.config.inquiryTimeoutUs;
   }
 
   measure(): MetricValues {

@@ -23,6 +23,12 @@ export interface CommitObserver {
    * released.
    */
   applied(node: NodeId, gid: string): void;
+  /** Brackets the coordinator's handling of an inquiry or of a scan's result, and ends with null. */
+  answering?(cause: 'inquiry' | 'scan' | null): void;
+  /** Three-phase commit: a server has received a message, and its handler has returned. */
+  handled?(node: NodeId, from: NodeId, message: Message): void;
+  /** Three-phase commit: no answer of this server is waiting for an fsync. */
+  idle?(node: NodeId): void;
   /** Three-phase commit: `by` has stopped waiting for the `silent` servers. */
   presumedCrashed?(by: NodeId, gid: string, silent: readonly NodeId[], timeoutUs: number): void;
   /** Called when a resource manager has rebuilt its state from its log. */

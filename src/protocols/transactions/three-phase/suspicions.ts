@@ -1,0 +1,162 @@
+import {
+  hasTrait,
+  type EffectTrait,
+  type FaultKind,
+  type Message,
+  type NodeId,
+} from '../../../sim/index.ts';
+import { addToGroup } from '../../../util/index.ts';
+import type { ThreePhaseMessage } from './messages.ts';
+
+type Obstacle = 'network' | 'disk' | 'pause' | 'clock';
+
+const OBSTACLES: Readonly<
+  Record<Obstacle, { readonly traits: readonly EffectTrait[]; readonly effect: string }>
+> = {
+  network: {
+    traits: [
+      'cuts-links',
+      'drops-messages',
+      'delays-messages',
+      'holds-messages',
+      'reorders-messages',
+    ],
+    effect: 'kept a message between them from arriving',
+  },
+  disk: { traits: ['delays-fsync', 'fails-fsync'], effect: 'held up the fsync before the answer' },
+  pause: { traits: ['pauses'], effect: 'suspended one of them' },
+  clock: { traits: ['drifts-clock'], effect: 'made the timeout fire early' },
+};
+
+/** An obstacle explains a timeout only if it took at least this share of the wait. */
+const MIN_SHARE = 0.25;
+
+/** A question whose answer the simulator still holds: in a message, or behind an fsync. */
+interface Exchange {
+  readonly asker: NodeId;
+  readonly asked: NodeId;
+  readonly startUs: number;
+  stage: 'question' | 'fsync' | 'answer';
+  syncStartUs: number;
+  syncUs: number;
+  wasPaused: boolean;
+}
+
+/**
+ * Traces each timeout that took a running server for a crashed one to what held up its answer. A
+ * server that received the question and did not answer, or an ignored answer, explains nothing.
+ */
+export class Suspicions {
+  readonly #nowUs: () => number;
+  readonly #nameOf: (node: NodeId) => string;
+  readonly #running = new Set<NodeId>();
+  readonly #paused = new Set<NodeId>();
+  readonly #exchanges = new Map<string, Exchange>();
+  readonly #byGid = new Map<string, { readonly sentence: string; readonly obstacle: Obstacle }[]>();
+
+  constructor(nowUs: () => number, nameOf: (node: NodeId) => string) {
+    this.#nowUs = nowUs;
+    this.#nameOf = nameOf;
+  }
+
+  started(node: NodeId): void {
+    this.#running.add(node);
+  }
+
+  crashed(node: NodeId): void {
+    this.#running.delete(node);
+    this.#paused.delete(node);
+    for (const [key, { asked }] of this.#exchanges) if (asked === node) this.#exchanges.delete(key);
+  }
+
+  paused(node: NodeId): void {
+    this.#paused.add(node);
+    for (const exchange of this.#exchanges.values())
+      exchange.wasPaused ||= exchange.asker === node || exchange.asked === node;
+  }
+
+  resumed(node: NodeId): void {
+    this.#paused.delete(node);
+  }
+
+  sent(from: NodeId, to: NodeId, message: Message): void {
+    const { type, gid } = message as ThreePhaseMessage;
+    if (isQuestion(type) && this.#running.has(to))
+      this.#exchanges.set(toKey(from, to, gid), {
+        asker: from,
+        asked: to,
+        startUs: this.#nowUs(),
+        stage: 'question',
+        syncStartUs: 0,
+        syncUs: 0,
+        wasPaused: this.#paused.has(to),
+      });
+    const exchange = isAnswer(type) ? this.#exchanges.get(toKey(to, from, gid)) : undefined;
+    if (exchange === undefined) return;
+    exchange.syncUs = this.#getSyncUs(exchange);
+    exchange.stage = 'answer';
+  }
+
+  handled(node: NodeId, from: NodeId, message: Message): void {
+    const { type, gid } = message as ThreePhaseMessage;
+    if (isAnswer(type) && this.#exchanges.get(toKey(node, from, gid))?.stage === 'answer')
+      this.#exchanges.delete(toKey(node, from, gid));
+    const exchange = isQuestion(type) ? this.#exchanges.get(toKey(from, node, gid)) : undefined;
+    if (exchange?.stage !== 'question') return;
+    exchange.stage = 'fsync';
+    exchange.syncStartUs = this.#nowUs();
+  }
+
+  /** No fsync is pending, so the node has given all the answers that it will give. */
+  idle(node: NodeId): void {
+    for (const [key, { asked, stage }] of this.#exchanges)
+      if (asked === node && stage === 'fsync') this.#exchanges.delete(key);
+  }
+
+  timedOut(asker: NodeId, asked: NodeId, gid: string, timeoutUs: number): void {
+    const exchange = this.#exchanges.get(toKey(asker, asked, gid));
+    if (exchange === undefined) return;
+    this.#exchanges.delete(toKey(asker, asked, gid));
+    const sentence = `${this.#nameOf(asked)} was running but did not answer ${this.#nameOf(asker)} about ${gid} within ${timeoutUs / 1_000} ms`;
+    for (const obstacle of this.#listObstacles(exchange, timeoutUs))
+      addToGroup(this.#byGid, gid, { sentence, obstacle });
+  }
+
+  #listObstacles(exchange: Exchange, timeoutUs: number): readonly Obstacle[] {
+    if (exchange.wasPaused) return ['pause'];
+    const waitedUs = this.#nowUs() - exchange.startUs;
+    if (waitedUs < (1 - MIN_SHARE) * timeoutUs) return ['clock'];
+    const diskShare = this.#getSyncUs(exchange) / waitedUs;
+    if (diskShare < MIN_SHARE) return ['network'];
+    return diskShare > 1 - MIN_SHARE ? ['disk'] : ['disk', 'network'];
+  }
+
+  #getSyncUs({ stage, syncStartUs, syncUs }: Exchange): number {
+    return stage === 'fsync' ? this.#nowUs() - syncStartUs : syncUs;
+  }
+
+  /** Describes a false suspicion in this transaction that one of the `faults` caused, or returns null. */
+  explain(gid: string, faults: readonly string[]): string | null {
+    for (const { sentence, obstacle } of this.#byGid.get(gid) ?? []) {
+      const { traits, effect } = OBSTACLES[obstacle];
+      const kinds = faults.filter((kind) =>
+        traits.some((trait) => hasTrait(kind as FaultKind, trait)),
+      );
+      if (kinds.length > 0)
+        return `${sentence}, because a fault (${kinds.join(' or ')}) ${effect}, and three-phase commit treats a timeout as a crash (Skeen 1981)`;
+    }
+    return null;
+  }
+}
+
+function isQuestion(type: string): boolean {
+  return type === 'PreCommit' || type === 'StateQuery';
+}
+
+function isAnswer(type: string): boolean {
+  return type === 'PreCommitAck' || type === 'StateReply';
+}
+
+function toKey(asker: NodeId, asked: NodeId, gid: string): string {
+  return `${asker} ${asked} ${gid}`;
+}
