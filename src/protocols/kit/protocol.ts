@@ -34,6 +34,7 @@ export type {
   ProtocolMetrics,
 } from './definition/metrics.ts';
 export type {
+  InjectedFaults,
   MonitorContext,
   ProtocolMonitor,
   ReportViolation,

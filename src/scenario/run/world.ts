@@ -245,6 +245,13 @@ export class World {
       (violation) => this.reportViolation(violation),
       () => simulation.elapsedUs,
       simulation.streams.seed,
+      {
+        hasHit: (node, trait) => this.faults.hasHit(node, trait),
+        isLinkDead: (one, other) =>
+          [this.network.link(one, other), this.network.link(other, one)].some(
+            ({ lossPpm }) => lossPpm >= 1_000_000,
+          ),
+      },
     );
   }
 

@@ -19,6 +19,7 @@ import type { EffectCounter } from '../network/link.ts';
 import { nameBusiestServer } from './replace-leader.ts';
 import type { ActiveFault, FaultContext, TriggeringRequest } from './fault-definition.ts';
 import { getFaultDefinition } from './fault-kinds.ts';
+import { hasTrait, type EffectTrait } from './traits.ts';
 import type { FaultWorld } from './fault-world.ts';
 import { NodeHolds } from './holds.ts';
 import type { TriggerHub } from './trigger-hub.ts';
@@ -168,6 +169,13 @@ export class FaultEngine {
     return this.#faults
       .filter(({ effect }) => effect.count > 0)
       .map(({ fault }) => fault.action.kind);
+  }
+
+  /** Returns whether a fault with this trait has started on the node. */
+  hasHit(node: NodeId, trait: EffectTrait): boolean {
+    return this.#faults.some(
+      ({ fault, begun }) => begun?.targets.includes(node) === true && hasTrait(fault.action, trait),
+    );
   }
 
   reports(): FaultReport[] {

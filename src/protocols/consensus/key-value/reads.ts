@@ -41,6 +41,10 @@ export class ReadQueue implements WithInnerState {
     return [this.#pending, this.#roundStarts];
   }
 
+  get size(): number {
+    return this.#pending.length;
+  }
+
   /** True if no read or lease is waiting for a heartbeat acknowledgement. */
   get idle(): boolean {
     return this.#pending.length === 0 && this.#roundStarts.length === 0;

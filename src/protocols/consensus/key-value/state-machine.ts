@@ -84,6 +84,11 @@ export class KeyValueMachine implements StateMachine {
     return this.#sessions.size;
   }
 
+  /** Lists the log time since the last use of each session. */
+  listIdleTimesUs(): number[] {
+    return [...this.#sessions.values()].map(({ lastActiveUs }) => this.#clockUs - lastActiveUs);
+  }
+
   keys(): Iterable<string> {
     return this.#values.keys();
   }

@@ -16,7 +16,9 @@ import { combine, findConflict } from './bugs/combine.ts';
 import { campaign } from './campaign.ts';
 import { allowsStaleReads, configTable, type RaftConfig } from './config.ts';
 import { RaftMonitor } from './ghost/monitor.ts';
-import { invariants } from './invariants.ts';
+import { goals } from './ghost/feature-use.ts';
+import { idleState } from './idle-state.ts';
+import { exercisedInvariants, invariants } from './invariants.ts';
 import { messageTypes } from './messages.ts';
 import { serversInSteps } from './membership-steps.ts';
 import { CORRECT, RaftNode, initialMembership } from './node.ts';
@@ -78,8 +80,17 @@ export const raft: ProtocolDefinition<RaftConfig, RaftMonitor> = defineProtocol(
     serverKeys: { reconfigure: serversInSteps },
   },
   monitor: {
-    create: ({ servers, config, nameOf, report, nowUs }) =>
-      new RaftMonitor(servers, config, initialMembership(servers, config), nameOf, report, nowUs),
+    create: ({ servers, config, nameOf, report, nowUs, injected }) =>
+      new RaftMonitor(
+        servers,
+        config,
+        initialMembership(servers, config),
+        nameOf,
+        report,
+        nowUs,
+        undefined,
+        injected,
+      ),
     onPhase: (monitor, phase) => {
       monitor.phase(phase);
     },
@@ -107,16 +118,31 @@ export const raft: ProtocolDefinition<RaftConfig, RaftMonitor> = defineProtocol(
   },
   checks: {
     model: 'kv',
-    invariants,
+    invariants: [...invariants, ...exercisedInvariants],
     witness: (monitor) => monitor.witness.verdict(),
     findExemption: (monitor, property) => monitor.findExemption(property),
-    listSkipped: (config) => (allowsStaleReads(config) ? [STALE_READS_SKIPPED] : []),
+    listSkipped: (config, { exercise }) => [
+      ...(allowsStaleReads(config) ? [STALE_READS_SKIPPED] : []),
+      ...exercisedInvariants
+        .filter(({ name }) => exercise?.invariants.has(name) !== true)
+        .map(({ name }) => ({
+          property: name,
+          reason: 'its feature was off, or was not exercised after the heal',
+        })),
+    ],
   },
   metrics: { definitions: CONSENSUS_METRICS, measure: (monitor) => monitor.statistics.measure() },
   liveness: {
     recovery,
     listPending: (monitor) => monitor.unfinished(),
     countBacklog: (monitor) => monitor.countBacklog(),
+    exerciseFeatures(monitor, { programs }) {
+      const exercise = monitor.beginExercise();
+      if (exercise.countSteps() === 0) return;
+      for (const program of programs)
+        if (program instanceof RaftNode) program.operator.follow(exercise);
+    },
+    idleState,
     quorumCore: {
       suffices: ({ voters }, servers, core) =>
         servers.slice(0, voters).filter((id) => core.includes(id)).length > voters >> 1,
@@ -142,12 +168,7 @@ export const raft: ProtocolDefinition<RaftConfig, RaftMonitor> = defineProtocol(
   search: {
     campaign,
     fatalFaults: listFatalCopies,
-    goals: [
-      {
-        name: 'leader change',
-        isReached: ({ statistics }) => statistics.measure()['leaders-elected'] > 1,
-      },
-    ],
+    goals,
     states: {
       server: asRaft,
       monitor: (monitor) => monitor,
@@ -173,7 +194,7 @@ export {
 export type { Entry } from './entry.ts';
 export type { RaftConfig } from './config.ts';
 export type { PeerMessage } from './messages.ts';
-export { RaftMonitor, initialMembership };
+export { RaftMonitor, initialMembership, invariants as coreInvariants };
 
 /**
  * Recovery takes one election, plus the time for a client to try each server until it finds the

@@ -205,3 +205,19 @@ export const invariants: readonly InvariantDefinition[] = [
     source: 'dissertation §3.10',
   },
 ];
+
+/** Only the key-value store has an operator to exercise these. */
+export const exercisedInvariants: readonly InvariantDefinition[] = [
+  {
+    name: 'membership-changes-succeed',
+    from: 'healed',
+    statement: 'On a healed network, a requested change of the voters is committed.',
+    source: 'Raft §6',
+  },
+  {
+    name: 'logs-are-compacted',
+    from: 'healed',
+    statement: 'With snapshots enabled, every member discards applied entries.',
+    source: 'Raft §7',
+  },
+];

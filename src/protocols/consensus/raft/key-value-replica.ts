@@ -39,14 +39,27 @@ export class KeyValueReplica extends Raft {
   /** Callers of the requests that this follower has forwarded, by ticket. */
   readonly #forwarded = new Map<number, Caller>();
   #lastTicket = 1;
+  /** The tickets that were open when the expiry timer was set. It runs unless this is empty. */
+  #expiringTickets: number[] = [];
 
   override [INNER_STATE](): unknown {
     const waiting = this.#waiting.entries();
-    return [super[INNER_STATE](), waiting, this.#followerReads, this.#forwarded, this.#lastTicket];
+    return [
+      super[INNER_STATE](),
+      waiting,
+      this.#followerReads,
+      this.#forwarded,
+      this.#lastTicket,
+      this.#expiringTickets,
+    ];
   }
 
   protected override createMachine(): KeyValueMachine {
     return new KeyValueMachine(this.config.sessionExpiryUs);
+  }
+
+  countPendingRequests(): number {
+    return this.#waiting.size + this.reads.size + this.#followerReads.size + this.#forwarded.size;
   }
 
   // --- Requests from clients, operators and forwarding servers ---
@@ -90,6 +103,27 @@ export class KeyValueReplica extends Raft {
         return;
     }
     this.syncWrites();
+  }
+
+  override timeout(timer: string): void {
+    if (timer === 'tickets') this.expireTickets();
+    else super.timeout(timer);
+  }
+
+  /** Forgets the requests whose reply from the leader was lost. Their clients have timed out. */
+  protected expireTickets(): void {
+    for (const ticket of this.#expiringTickets.splice(0)) {
+      this.#forwarded.delete(ticket);
+      this.#followerReads.delete(ticket);
+    }
+    this.#scheduleTicketExpiry();
+  }
+
+  #scheduleTicketExpiry(): void {
+    if (this.#expiringTickets.length > 0) return;
+    this.#expiringTickets = [...this.#forwarded.keys(), ...this.#followerReads.keys()];
+    if (this.#expiringTickets.length > 0)
+      this.port.setTimer('tickets', this.config.attemptTimeoutUs);
   }
 
   protected serve(caller: Caller, request: ClientRequest): void {
@@ -164,6 +198,7 @@ export class KeyValueReplica extends Raft {
   #forward(caller: Caller, request: ClientRequest): void {
     const ticket = this.newTicket();
     this.#forwarded.set(ticket, caller);
+    this.#scheduleTicketExpiry();
     this.transmit(this.leaderId!, { type: 'ForwardRequest', ticket, request });
   }
 
@@ -377,6 +412,7 @@ export class KeyValueReplica extends Raft {
     }
     const ticket = this.newTicket();
     this.#followerReads.set(ticket, this.#newRead(caller, key));
+    this.#scheduleTicketExpiry();
     this.sendWhenTermDurable(this.leaderId, {
       type: 'ReadIndexRequest',
       term: this.currentTerm,

@@ -39,7 +39,7 @@ export function initialMembership(servers: readonly NodeId[], config: RaftConfig
 /** Adapts a Raft server to the simulator's node interface. The protocol rules are in `raft.ts`. */
 export class RaftNode implements NodeProgram {
   readonly raft: KeyValueReplica;
-  readonly #operator: Operator;
+  readonly operator: Operator;
   readonly #env: NodeEnv;
 
   constructor(
@@ -53,7 +53,7 @@ export class RaftNode implements NodeProgram {
     this.#env = env;
     this.raft = new core(env, config, initialMembership(servers, config), observer);
     if (markOnDemand !== undefined) this.raft.steps = new StepMarks(this.raft, markOnDemand);
-    this.#operator = new Operator(env, this.raft, servers);
+    this.operator = new Operator(env, this.raft, servers);
   }
 
   onStart(): void {
@@ -61,7 +61,7 @@ export class RaftNode implements NodeProgram {
     if (logs.length > 0 && this.#env.incarnation === 1)
       plantLog(this.#env.disk, logs, this.raft.id);
     this.raft.start();
-    this.#operator.start();
+    this.operator.start();
   }
 
   onMessage(from: NodeId, message: Message, replyTo: number): void {
@@ -69,7 +69,7 @@ export class RaftNode implements NodeProgram {
   }
 
   onTimer(name: string): void {
-    if (!this.#operator.onTimer(name)) this.raft.timeout(name);
+    if (!this.operator.onTimer(name)) this.raft.timeout(name);
   }
 
   onSynced(_token: number, error: DiskError | null): void {

@@ -44,6 +44,9 @@ export interface RaftObserver extends DiskObserver {
   started(node: RaftView, snapshot: Snapshot | null, stateHash: number, usedDisk: boolean): void;
   sending(node: RaftView, to: NodeId, message: RaftMessage): void;
   becameLeader(node: RaftView): void;
+  /** Called when checkQuorum has made a leader step down. */
+  quorumLost(): void;
+  voteRequestIgnored(): void;
   /** `prevTerm` is the term of the previous entry in this server's log. */
   appended(node: RaftView, entry: Entry, prevTerm: number): void;
   /** Called before the entries from `fromIndex` onward are removed. */

@@ -5,6 +5,13 @@ import { planNextChange } from './membership-steps.ts';
 const TRANSFER = 'operator-transfer';
 const RECONFIGURE = 'operator-reconfigure';
 const STEP = 'operator-step';
+const PLAN = 'operator-plan';
+
+/** Requests that replace the operator's random ones until no step remains. */
+export interface OperatorPlan {
+  countSteps(): number;
+  attempt(leader: Raft): void;
+}
 
 /**
  * Simulated administrator on the leader. It transfers leadership and changes the membership at
@@ -15,6 +22,7 @@ export class Operator {
   readonly #env: NodeEnv;
   readonly #raft: Raft;
   readonly #servers: readonly NodeId[];
+  #plan: OperatorPlan | null = null;
 
   constructor(env: NodeEnv, raft: Raft, servers: readonly NodeId[]) {
     this.#env = env;
@@ -28,15 +36,33 @@ export class Operator {
     this.#awaitStep();
   }
 
+  follow(plan: OperatorPlan): void {
+    this.#plan = plan;
+    this.#env.setTimer(PLAN, 0);
+  }
+
+  #continuePlan(plan: OperatorPlan): void {
+    if (plan.countSteps() === 0) {
+      this.#plan = null;
+      return;
+    }
+    if (this.#raft.role === 'leader') plan.attempt(this.#raft);
+    this.#env.setTimer(PLAN, this.#raft.config.heartbeatUs);
+  }
+
   /** Returns true if the timer belongs to the operator. */
   onTimer(name: string): boolean {
+    if (name === PLAN) {
+      this.#continuePlan(this.#plan!);
+      return true;
+    }
     if (name === TRANSFER) {
-      if (this.#raft.role === 'leader') this.#transfer();
+      if (this.#raft.role === 'leader' && this.#plan === null) this.#transfer();
       this.#schedule(TRANSFER, this.#raft.config.transferEveryUs);
       return true;
     }
     if (name === RECONFIGURE) {
-      if (this.#raft.role === 'leader') this.#reconfigure();
+      if (this.#raft.role === 'leader' && this.#plan === null) this.#reconfigure();
       this.#schedule(RECONFIGURE, this.#raft.config.reconfigureEveryUs);
       return true;
     }

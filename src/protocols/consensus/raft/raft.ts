@@ -328,6 +328,18 @@ export abstract class Raft implements RaftView, WithInnerState {
     return rejection;
   }
 
+  /** Ends joint consensus for the operator, if that is possible now. */
+  requestLeaveJoint(): void {
+    this.leaveJoint();
+    this.syncWrites();
+  }
+
+  /** Appends empty entries to a leader's log for the operator. */
+  requestNoops(count: number): void {
+    for (let i = 0; i < count; i += 1) this.propose({ command: null, membership: null });
+    this.syncWrites();
+  }
+
   // --- AppendEntries, receiver implementation (Figure 2, §5.3) ---
 
   protected onAppendEntries(from: NodeId, request: AppendEntries): void {
@@ -452,7 +464,10 @@ export abstract class Raft implements RaftView, WithInnerState {
   // --- RequestVote, receiver implementation (Figure 2, §5.2, §5.4.1) ---
 
   protected onRequestVote(from: NodeId, request: RequestVote): void {
-    if (this.protectsLeader(request)) return;
+    if (this.protectsLeader(request)) {
+      this.observer?.voteRequestIgnored();
+      return;
+    }
     this.observeTerm(request.term);
     const granted = this.mayGrantVote(request);
     if (granted) this.grantVote(request);
@@ -522,6 +537,7 @@ export abstract class Raft implements RaftView, WithInnerState {
     if (term > this.currentTerm) this.enterTerm(term, null);
     this.role = 'follower';
     this.leaderId = leader;
+    if (cause === 'noQuorum') this.observer?.quorumLost();
     if (previousRole === 'leader') this.leadershipLost();
     if (previousRole !== 'follower') {
       this.port.mark('follower', { term: this.currentTerm });

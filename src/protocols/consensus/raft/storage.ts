@@ -62,6 +62,8 @@ export class RaftStore {
   readonly #observer: DiskObserver | null;
   #firstSegment = 0;
   #segment = 0;
+  /** The segments before this one are deleted. It starts at 0, because a crash can undo a deletion. */
+  #firstUndeleted = 0;
   /** File name of the current segment. */
   #segmentFile = '';
   /** Last log index of each closed segment, starting at the first segment. */
@@ -90,6 +92,10 @@ export class RaftStore {
     this.#boot = incarnation;
     this.#id = id;
     this.#observer = observer;
+  }
+
+  get currentSegment(): number {
+    return this.#segment;
   }
 
   /** Reads back all synced state, and any later writes that fit it. Exits if it finds damage. */
@@ -139,11 +145,11 @@ export class RaftStore {
     if (base !== null) this.#putSnapshotFile();
     this.#beginSegment(base?.lastIncludedIndex ?? 0, base?.lastIncludedTerm ?? 0);
     for (let i = 0; i < entries.length; i += 1) this.disk.append(this.#segmentFile, entries[i]);
-    if (this.#segment === old) return;
+    if (this.#segment === 0) return;
     const fresh = this.#segment;
     this.#segmentEnds = new Array<number>(fresh - old).fill(Number.MAX_SAFE_INTEGER);
     const dropOld = (): void => {
-      if (this.#firstSegment < fresh) this.#putSnapshotAndDrop(fresh);
+      if (this.#firstSegment === old) this.#putSnapshotAndDrop(fresh);
     };
     this.#next = dropOld;
   }
@@ -239,7 +245,10 @@ export class RaftStore {
       );
     this.#putSnapshotFile();
     this.whenDurable(() => {
-      for (let i = from; i < segment; i += 1) this.disk.remove(`log-${i}`);
+      for (; this.#firstUndeleted < segment; this.#firstUndeleted += 1) {
+        const file = `log-${this.#firstUndeleted}`;
+        if (this.disk.read(file).length > 0) this.disk.remove(file);
+      }
     });
   }
 

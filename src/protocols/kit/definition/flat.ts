@@ -8,7 +8,7 @@ import type { InvariantDefinition, ProtocolChecks } from './checks.ts';
 import type { ConfigContext, ConfigInput, ProtocolConfig } from './config.ts';
 import type { ProtocolLiveness } from './liveness.ts';
 import type { Figure, FigureDefinition, ProtocolMetrics } from './metrics.ts';
-import type { ProtocolMonitor, ReportViolation } from './monitor.ts';
+import type { InjectedFaults, ProtocolMonitor, ReportViolation } from './monitor.ts';
 import type { ClientContext, ClientProgram, ProtocolNodes, ServerContext } from './nodes.ts';
 import type { ProtocolReport, ServerView } from './report.ts';
 import type { ProtocolSearch } from './search.ts';
@@ -133,6 +133,7 @@ export interface ProtocolDefinition<Config = unknown, Monitor = unknown>
     report: ReportViolation,
     nowUs: () => number,
     seed?: string,
+    injected?: InjectedFaults,
   ): Monitor;
   /** `nodes.createServer` with the classes of `context.bug`. */
   createServer(context: ServerContext<Config, Monitor>): NodeProgram;

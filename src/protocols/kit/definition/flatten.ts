@@ -55,8 +55,8 @@ function flattenConfig(name: string, config: NonNullable<AnyProtocolOptions['con
 
 function flattenMonitor(monitor: ProtocolMonitor): Members {
   return {
-    createMonitor: (servers, config, nameOf, report, nowUs, seed) =>
-      monitor.create({ servers, config, nameOf, report, nowUs, seed }),
+    createMonitor: (servers, config, nameOf, report, nowUs, seed, injected) =>
+      monitor.create({ servers, config, nameOf, report, nowUs, seed, injected }),
   };
 }
 

@@ -1,4 +1,4 @@
-import type { NodeChange, NodeId } from '../../../sim/index.ts';
+import type { EffectTrait, NodeChange, NodeId } from '../../../sim/index.ts';
 import type { InvariantViolation } from './checks.ts';
 
 /**
@@ -39,6 +39,16 @@ export interface MonitorContext<Config = unknown> {
   /** Returns the true virtual time, which clock faults do not affect. */
   readonly nowUs: () => number;
   readonly seed: string | undefined;
+  /** @internal */
+  readonly injected?: InjectedFaults | undefined;
+}
+
+/** What the scenario did to the nodes. An excuse needs this, because bugs have the same symptoms. */
+export interface InjectedFaults {
+  /** Whether a fault with this trait has started on the node. */
+  hasHit(node: NodeId, trait: EffectTrait): boolean;
+  /** Whether the scenario's network loses every message between two nodes, in either direction. */
+  isLinkDead(one: NodeId, other: NodeId): boolean;
 }
 
 /** Reports a violation. The runner adds the time and the event, and returns `'excused'` if it is. */

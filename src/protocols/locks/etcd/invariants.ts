@@ -1,6 +1,6 @@
 import { lockInvariants } from '../common/index.ts';
 import type { InvariantDefinition } from '../../kit/protocol.ts';
-import { raft } from '../../consensus/raft/index.ts';
+import { coreInvariants } from '../../consensus/raft/index.ts';
 
 /** The invariants of the etcd lock, followed by those of all locks and of Raft. */
 export const invariants: readonly InvariantDefinition[] = [
@@ -26,5 +26,5 @@ export const invariants: readonly InvariantDefinition[] = [
     source: 'Burrows 2006 (Chubby), §2.4',
   },
   ...lockInvariants,
-  ...raft.invariants,
+  ...coreInvariants,
 ];

@@ -1,6 +1,6 @@
 import { lockInvariants } from '../common/index.ts';
 import type { InvariantDefinition } from '../../kit/protocol.ts';
-import { raft } from '../../consensus/raft/index.ts';
+import { coreInvariants } from '../../consensus/raft/index.ts';
 
 const RECIPES = 'ZooKeeper recipes, Locks';
 const GUIDE = "ZooKeeper programmer's guide";
@@ -93,5 +93,5 @@ export const invariants: readonly InvariantDefinition[] = [
     statement: 'A client never sees an older state than it has already seen, on any server.',
     source: `${GUIDE}, consistency guarantees`,
   },
-  ...raft.invariants,
+  ...coreInvariants,
 ];

@@ -4,6 +4,7 @@ import { fact } from '../../../checker/index.ts';
 import { createViolation, ViolationReporter } from '../../kit/violations.ts';
 import type {
   FigureSeries,
+  InjectedFaults,
   InvariantViolation,
   MonitorContext,
   ViolationEvidence,
@@ -39,11 +40,15 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
   #firstFailoverUs = Infinity;
   /** For each key, when a write to it was first discarded, or was not on every replica at a takeover. */
   readonly #unsettledUs = new Map<unknown, number>();
+  /** The writes that a replica had before a restart and not after it. */
+  readonly #lostInRestart = new Set<Entry>();
+  readonly #injected: InjectedFaults | undefined;
 
   readonly config: StoreConfig;
   readonly servers: readonly NodeId[];
 
-  constructor({ servers, config, nameOf, report, nowUs }: MonitorContext<StoreConfig>) {
+  constructor({ servers, config, nameOf, report, nowUs, injected }: MonitorContext<StoreConfig>) {
+    this.#injected = injected;
     this.servers = servers;
     this.config = config;
     this.#reporter = new ViolationReporter(report, nameOf);
@@ -66,6 +71,8 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
   }
 
   recovered(replica: NodeId, entries: readonly Entry[]): void {
+    for (const [index, entry] of this.#logs.get(replica)!.entries())
+      if (entries[index] !== entry) this.#lostInRestart.add(entry);
     this.#logs.set(replica, [...entries]);
   }
 
@@ -129,7 +136,13 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
     const { config, servers } = this;
     // Chain replication keeps all guarantees under failures.
     if (config.writes === 'chain' || this.#primaries.size < 2) return null;
-    if (property === 'acknowledged-kept') return findDataLossRisk(config, servers.length);
+    if (property === 'acknowledged-kept') {
+      const lost = this.#findLostWrites(this.#primaries.get(this.#epoch)!);
+      return (
+        findDataLossRisk(config, servers.length) ??
+        this.#blameCrashes(lost.every(({ entry }) => this.#lostInRestart.has(entry)))
+      );
+    }
     if (config.reads === 'session' && isSessionGuarantee(property)) return null;
     const endUs = Math.max(...operations.map((one) => one.completeTimeUs || one.invokeTimeUs));
     const hasTwoPrimaries =
@@ -137,7 +150,35 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
     const isUnsettled = operations.some(
       ({ key }) => (this.#unsettledUs.get(key) ?? Infinity) <= endUs,
     );
-    return hasTwoPrimaries || isUnsettled ? findFailoverRisk(config, servers.length) : null;
+    if (!hasTwoPrimaries && !isUnsettled) return null;
+    const isLost = [...this.#lostInRestart].some((entry) =>
+      operations.some(({ key }) => key === entry.key),
+    );
+    return (
+      findDataLossRisk(config, servers.length) ??
+      this.#blameCrashes(isLost) ??
+      findDirtyReadRisk(config)
+    );
+  }
+
+  /**
+   * Names the crashes that cost acknowledged writes. They must have hit so many servers that a
+   * majority without those writes can exist.
+   */
+  #blameCrashes(isLostInRestart: boolean): string | null {
+    const { acknowledge, copyHas, flush, failover } = this.config;
+    const { servers } = this;
+    const needed = failover === 'automatic' ? acknowledge - ((servers.length - 1) >> 1) : 1;
+    const isInMemory = acknowledge > 1 && copyHas === 'received';
+    const trait = isInMemory || flush === 'buffered' ? 'restarts' : 'loses-unsynced-data';
+    const hit = servers.filter((id) => this.#injected?.hasHit(id, trait));
+    if (hit.length < needed) return null;
+    const crashed = `${hit.map((id) => this.#reporter.name(id)).join(', ')} crashed`;
+    if (flush !== 'always' && isLostInRestart)
+      return `${crashed}, and writes are acknowledged before they are synced to disk (flush: ${flush})`;
+    return isInMemory
+      ? `${crashed}, and replicas acknowledge writes that they have only in memory (copyHas: received)`
+      : null;
   }
 
   unfinished(): readonly InvariantViolation[] {
@@ -200,18 +241,10 @@ function sameLog(one: readonly Entry[], other: readonly Entry[]): boolean {
   return one.length === other.length && one.at(-1) === other.at(-1);
 }
 
-/**
- * Returns the reason why this configuration may lose acknowledged writes or expose unsafe ones in a
- * failover, or null if it cannot. The text follows "excused:" in reports.
- */
-function findFailoverRisk(config: StoreConfig, servers: number): string | null {
-  return findDataLossRisk(config, servers) ?? findDirtyReadRisk(config);
-}
-
-/** Returns the reason why this configuration may lose acknowledged writes, or null. */
+/** Returns the reason why this configuration may lose acknowledged writes in any takeover, or null. */
 function findDataLossRisk(config: StoreConfig, servers: number): string | null {
   const majority = (servers >> 1) + 1;
-  const { acknowledge, copyHas, flush, failover, successor, fenced, afterThat } = config;
+  const { acknowledge, failover, successor, fenced, afterThat } = config;
   if (failover === 'automatic') {
     if (acknowledge + majority <= servers)
       return `a write is acknowledged once ${acknowledge === 1 ? 'the primary alone has' : `${acknowledge} of ${servers} replicas have`} it (acknowledge), so a new primary may lack it`;
@@ -224,10 +257,6 @@ function findDataLossRisk(config: StoreConfig, servers: number): string | null {
   }
   if (config.acknowledgeWithinUs > 0 && afterThat === 'asynchronous')
     return 'the primary falls back to asynchronous replication after acknowledgeWithin';
-  if (flush !== 'always')
-    return `writes are acknowledged before they are synced to disk (flush: ${flush})`;
-  if (acknowledge > 1 && copyHas === 'received')
-    return 'replicas acknowledge writes that they have only in memory (copyHas: received)';
   return null;
 }
 

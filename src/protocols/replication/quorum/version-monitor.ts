@@ -4,6 +4,7 @@ import { addToGroup } from '../../../util/index.ts';
 import { createViolation, ViolationReporter } from '../../kit/violations.ts';
 import type {
   FigureSeries,
+  InjectedFaults,
   InvariantViolation,
   MonitorContext,
   ViolationEvidence,
@@ -40,10 +41,12 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
   readonly #sums = new Map<NodeId, Map<string, number>>();
   /** For each key, the newest tombstone that a replica has dropped. */
   readonly #forgotten = new Map<string, Stored>();
-  /** For each key, the newest version that a replica had before a restart and not after it. */
-  readonly #lostInRestart = new Map<string, Stored>();
+  /** The versions that a replica had before a fault cost it its unsynced data, and not after. */
+  readonly #losses: { readonly replica: NodeId; readonly stored: Stored }[] = [];
+  readonly #injected: InjectedFaults | undefined;
 
-  constructor({ servers, config, nameOf, report, nowUs }: MonitorContext<StoreConfig>) {
+  constructor({ servers, config, nameOf, report, nowUs, injected }: MonitorContext<StoreConfig>) {
+    this.#injected = injected;
     this.#servers = servers;
     this.#config = config;
     this.#reporter = new ViolationReporter(report, nameOf);
@@ -91,8 +94,11 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
   recovered(replica: NodeId, all: readonly Stored[]): void {
     const kept = new Map(all.map((stored) => [stored.key, stored]));
     for (const [key, had] of this.#replicas.get(replica)!)
-      if (isNewer(had, kept.get(key)) && isNewer(had, this.#lostInRestart.get(key)))
-        this.#lostInRestart.set(key, had);
+      if (
+        isNewer(had, kept.get(key)) &&
+        this.#injected?.hasHit(replica, 'loses-unsynced-data') === true
+      )
+        this.#losses.push({ replica, stored: had });
     this.#replicas.set(replica, kept);
   }
 
@@ -165,9 +171,15 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
   }
 
   #explainLoss(write: Stored): string | null {
-    const { flush } = this.#config;
-    if (flush === 'always' || isNewer(write, this.#lostInRestart.get(write.key))) return null;
-    return `a replica lost the write in a restart, and writes are acknowledged before they are synced to disk (flush: ${flush})`;
+    const { flush, writes, writeCopies, sloppy } = this.#config;
+    const losses = this.#losses.filter(
+      ({ stored }) => stored.key === write.key && !isNewer(write, stored),
+    );
+    const replicas = [...new Set(losses.map(({ replica }) => this.#reporter.name(replica)))];
+    // A sloppy quorum also counts hints, which the monitor does not see.
+    const copies = writes === 'quorum' && !sloppy ? writeCopies : 1;
+    if (flush === 'always' || replicas.length < copies) return null;
+    return `${replicas.join(', ')} lost the write in a power loss, and writes are acknowledged before they are synced to disk (flush: ${flush})`;
   }
 
   findExemption(_property: string, { violation }: ViolationEvidence): string | null {

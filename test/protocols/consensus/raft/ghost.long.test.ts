@@ -100,7 +100,6 @@ describe('the log convergence check', () => {
     cluster.started({ ...done, id: 0, role: 'leader' } as unknown as RaftView);
     cluster.started({ ...behind, id: 1, role: 'follower' } as unknown as RaftView);
     cluster.started({ ...done, id: 2, role: 'follower' } as unknown as RaftView);
-    convergence.replied(1, 0);
     convergence.addressed(1, { term: 1, session: 1 });
     nowUs = 60_000_000;
     convergence.addressed(1, { term: 1, session: 2 });

@@ -44,7 +44,7 @@ export class PaxosMonitor implements PaxosObserver {
   readonly #recovery: Recovery;
   #acknowledged = 0;
 
-  constructor({ servers, config, nameOf, report, nowUs }: MonitorContext<PaxosConfig>) {
+  constructor({ servers, config, nameOf, report, nowUs, injected }: MonitorContext<PaxosConfig>) {
     this.#reporter = new ViolationReporter(report, nameOf);
     this.#freshReads = config.reads !== 'leaderLocal';
     this.witness = new Witness(this.#reporter, this.#freshReads);
@@ -54,7 +54,7 @@ export class PaxosMonitor implements PaxosObserver {
     });
     const reference = new KeyValueMachine(config.sessionExpiryUs);
     this.#executions = new Executions(this.#reporter, reference, this.witness);
-    this.#recovery = new Recovery(this.#reporter, config, servers.length, nowUs);
+    this.#recovery = new Recovery(this.#reporter, config, servers.length, nowUs, injected);
   }
 
   phase(phase: RunPhase): void {

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../../sim/index.ts';
 import { fact, phrase, type Fact } from '../../../../checker/index.ts';
 import { electionBoundUs } from '../../../kit/election-timeout.ts';
 import { createViolation, type ViolationReporter } from '../../../kit/violations.ts';
-import type { InvariantViolation } from '../../../kit/protocol.ts';
+import type { InjectedFaults, InvariantViolation } from '../../../kit/protocol.ts';
 import type { PaxosConfig } from '../config.ts';
 import type { PaxosView } from '../observer.ts';
 import { findLeader } from '../view.ts';
@@ -19,6 +19,7 @@ export class Recovery {
   readonly #nowUs: () => number;
   /** Running servers, indexed by node id. */
   readonly #running: (PaxosView | undefined)[] = [];
+  readonly #injected: InjectedFaults | undefined;
   #healedUs: number | null = null;
 
   constructor(
@@ -26,7 +27,9 @@ export class Recovery {
     config: PaxosConfig,
     servers: number,
     nowUs: () => number,
+    injected?: InjectedFaults,
   ) {
+    this.#injected = injected;
     this.#reporter = reporter;
     this.#config = config;
     this.#servers = servers;
@@ -38,7 +41,7 @@ export class Recovery {
   }
 
   crashed(id: NodeId): void {
-    this.#running[id] = undefined;
+    if (id < this.#servers) this.#running[id] = undefined;
   }
 
   healed(): void {
@@ -47,6 +50,14 @@ export class Recovery {
 
   unfinished(): readonly InvariantViolation[] {
     if (this.#healedUs === null) return [];
+    const absent = this.#running.findIndex(
+      (node, id) =>
+        node?.inert !== false && this.#injected?.hasHit(id, 'loses-synced-data') === false,
+    );
+    if (absent >= 0) {
+      const message = fact`After the faults were healed, ${this.#reporter.name(absent)} does not take part, although no fault destroyed its data.`;
+      return [createViolation('servers-catch-up', [absent], message, this.#states())];
+    }
     const active = this.#running.filter((node) => node !== undefined).filter(({ inert }) => !inert);
     // Progress is not required unless a majority of the servers can participate.
     if (active.length <= this.#servers >> 1) return [];

@@ -1,5 +1,6 @@
 import { fact, phrase, type Fact } from '../../../../util/index.ts';
 import type { NodeId } from '../../../../sim/index.ts';
+import type { InjectedFaults } from '../../../kit/protocol.ts';
 import { isMember } from '../membership.ts';
 import { formatRole } from '../role-name.ts';
 import type { RaftView } from '../observer.ts';
@@ -20,9 +21,30 @@ export class Cluster {
   readonly running: (RaftView | undefined)[] = [];
   readonly #reporter: ViolationReporter;
   readonly #syncs: (Syncs | undefined)[] = [];
+  readonly #injected: InjectedFaults | undefined;
 
-  constructor(reporter: ViolationReporter) {
+  constructor(reporter: ViolationReporter, injected?: InjectedFaults) {
     this.#reporter = reporter;
+    this.#injected = injected;
+  }
+
+  name(id: NodeId): string {
+    return this.#reporter.name(id);
+  }
+
+  /** Returns whether a server is out of action because a fault destroyed its data. */
+  isLost(id: NodeId): boolean {
+    return (
+      this.running[id]?.inert !== false && (this.#injected?.hasHit(id, 'loses-synced-data') ?? true)
+    );
+  }
+
+  areLinked(one: NodeId, other: NodeId): boolean {
+    return one === other || this.#injected?.isLinkDead(one, other) !== true;
+  }
+
+  countSyncs(id: NodeId): number {
+    return this.#syncs[id]?.underWay ?? 0;
   }
 
   started(node: RaftView): void {
@@ -31,7 +53,8 @@ export class Cluster {
   }
 
   crashed(id: NodeId): void {
-    this.running[id] = undefined;
+    // Clients crash too, and have higher ids.
+    if (id < this.running.length) this.running[id] = undefined;
   }
 
   healed(): void {

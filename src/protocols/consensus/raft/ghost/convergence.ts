@@ -28,11 +28,6 @@ export class Convergence {
   readonly #config: RaftConfig;
   readonly #cluster: Cluster;
   readonly #nowUs: () => number;
-  /**
-   * Records which server has replied to which leader since the faults were healed. A server that
-   * never replied is treated as permanently partitioned from that leader.
-   */
-  readonly #replied: (true | undefined)[][] = [];
   /** Time at which each condition was last true. */
   readonly #trueUs = new Map<string, number>();
   /** Violation message of each condition that was false at the last check. */
@@ -56,10 +51,6 @@ export class Convergence {
     this.#nowUs = nowUs;
   }
 
-  replied(from: number, to: number): void {
-    (this.#replied[from] ??= [])[to] = true;
-  }
-
   /** Called when a leader sends AppendEntries to a follower. */
   addressed(
     to: number,
@@ -80,6 +71,13 @@ export class Convergence {
 
   /** Returns a violation for each condition that has been false for too long. */
   unfinished(): readonly InvariantViolation[] {
+    const absent = this.#cluster.running.findIndex(
+      (node, id) => node?.inert !== false && !this.#cluster.isLost(id),
+    );
+    if (absent >= 0) {
+      const message = fact`After the faults were healed, ${this.#reporter.name(absent)} does not take part, although no fault destroyed its data.`;
+      return [createViolation('logs-converge', [absent], message, this.#cluster.states())];
+    }
     const nowUs = this.#nowUs();
     const timeoutUs = this.#config.electionTimeoutMaxUs;
     if (this.#mayStillBacktrack(nowUs, this.#handedOverUs)) return [];
@@ -142,10 +140,10 @@ export class Convergence {
     return (
       node !== leader &&
       this.#cluster.ready(node.id) &&
-      this.#replied[node.id]?.[leader.id] === true &&
+      this.#cluster.areLinked(node.id, leader.id) &&
       // A member that was removed and re-added restarts backtracking from the end of the leader's
       // log.
-      !this.#mayStillBacktrack(this.#nowUs(), this.#sessions[node.id]?.sinceUs ?? this.#nowUs())
+      !this.#mayStillBacktrack(this.#nowUs(), this.#sessions[node.id]?.sinceUs ?? 0)
     );
   }
 

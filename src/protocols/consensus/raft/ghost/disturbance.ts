@@ -1,4 +1,5 @@
 import type { NodeId } from '../../../../sim/index.ts';
+import { electionBoundUs } from '../../../kit/election-timeout.ts';
 import type { RaftConfig } from '../config.ts';
 import { isVoter } from '../membership.ts';
 import type { RaftMessage } from '../messages.ts';
@@ -29,6 +30,9 @@ export class Disturbance {
   #last: { readonly by: NodeId; readonly atUs: number } | null = null;
   /** The non-voters whose term has exceeded the cluster's. Any other deposes no leader. */
   readonly #ahead = new Set<NodeId>();
+  /** The terms that such a server reached before the cluster. */
+  readonly #forcedTerms = new Set<number>();
+  #deposedUs = -Infinity;
 
   constructor(
     reporter: ViolationReporter,
@@ -53,9 +57,19 @@ export class Disturbance {
     const { membership, currentTerm } =
       this.#cluster.leader() ?? this.#cluster.maxCommitted() ?? node;
     const campaigns = type === 'RequestVote' || node.currentTerm > currentTerm;
+    if (isVoter(membership, node.id) && this.#forcedTerms.delete(node.currentTerm))
+      this.#deposedUs = this.#nowUs();
     if (!campaigns || isVoter(membership, node.id)) return;
-    if (node.currentTerm > currentTerm) this.#ahead.add(node.id);
+    if (node.currentTerm > currentTerm) {
+      this.#ahead.add(node.id);
+      this.#forcedTerms.add(node.currentTerm);
+    }
     if (this.#ahead.has(node.id)) this.#last = { by: node.id, atUs: this.#nowUs() };
+  }
+
+  /** Returns whether a voter has adopted such a term within the time that an election may take. */
+  hasDeposed(): boolean {
+    return this.#nowUs() - this.#deposedUs <= electionBoundUs(this.#config);
   }
 
   /** Returns the reason why the cluster need not stabilize, or null if it must. */

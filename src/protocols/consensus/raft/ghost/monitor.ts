@@ -12,7 +12,12 @@ import {
   type ClientRequest,
   type StateMachine,
 } from '../../key-value/index.ts';
-import type { InvariantViolation, ReportViolation, RunPhase } from '../../../kit/protocol.ts';
+import type {
+  InjectedFaults,
+  InvariantViolation,
+  ReportViolation,
+  RunPhase,
+} from '../../../kit/protocol.ts';
 import { allowsStaleReads, type RaftConfig } from '../config.ts';
 import type { Entry } from '../entry.ts';
 import type { Membership } from '../membership.ts';
@@ -21,6 +26,8 @@ import type { RaftObserver, RaftView } from '../observer.ts';
 import type { Snapshot } from '../storage.ts';
 import { Committed } from './committed.ts';
 import { Elections } from './elections.ts';
+import { FeatureExercise } from './feature-exercise.ts';
+import { FeatureUse } from './feature-use.ts';
 import { ViolationReporter } from './violation-reporter.ts';
 import { Logs } from './logs.ts';
 import { Memberships } from './memberships.ts';
@@ -108,6 +115,11 @@ export class RaftMonitor implements RaftObserver {
   /** Receives the clients' requests and outcomes. */
   readonly witness: Witness;
   readonly statistics: ConsensusStatistics = new ConsensusStatistics();
+  readonly features: FeatureUse;
+  exercise: FeatureExercise | null = null;
+  hasChangedRules = false;
+  readonly #servers: readonly NodeId[];
+  readonly #config: RaftConfig;
 
   /** Omits the recovery checks, which start only after all faults are healed. */
   [INNER_STATE](): unknown {
@@ -134,7 +146,11 @@ export class RaftMonitor implements RaftObserver {
     report: ReportViolation,
     nowUs: () => number,
     reference: StateMachine = new KeyValueMachine(config.sessionExpiryUs),
+    injected?: InjectedFaults,
   ) {
+    this.#servers = servers;
+    this.#config = config;
+    this.features = new FeatureUse(config, initial, nowUs);
     for (const id of servers) this.#disks[id] = new ShadowDisk();
     this.#reporter = new ViolationReporter(report, nameOf, (command) =>
       reference.describe(command),
@@ -149,21 +165,33 @@ export class RaftMonitor implements RaftObserver {
     this.#memberships = new Memberships(this.#reporter, initial);
     this.#readFreshness = new ReadFreshness(this.#reporter, this.#elections, freshReads);
     this.#resources = new Resources(this.#reporter, config);
-    this.#recovery = new Recovery(this.#reporter, config, nowUs);
+    this.#recovery = new Recovery(this.#reporter, config, nowUs, injected);
   }
 
   /** Adds the safety checks that replace the mechanism checks when a user changes the rules. */
   expectChangedRules(): void {
     this.#committed.checksRivals = true;
+    this.hasChangedRules = true;
+  }
+
+  beginExercise(): FeatureExercise {
+    this.exercise = new FeatureExercise(
+      this.#servers,
+      this.#config,
+      this.#recovery.cluster,
+      this.features,
+    );
+    return this.exercise;
   }
 
   /** Returns the conditions that have not converged since the faults were healed. */
   unfinished(): readonly InvariantViolation[] {
-    return this.#recovery.unfinished();
+    const pending = this.exercise?.listPending() ?? [];
+    return pending.length > 0 ? pending : this.#recovery.unfinished();
   }
 
   countBacklog(): number {
-    return this.#recovery.cluster.countBacklog();
+    return this.#recovery.cluster.countBacklog() + (this.exercise?.countSteps() ?? 0);
   }
 
   /** Returns the reason why correct code may violate this property in this run, or null. */
@@ -197,6 +225,7 @@ export class RaftMonitor implements RaftObserver {
     this.#committed.checkMonotonic(node);
     this.#checkOrdering(node);
     this.#recovery.sending(node, to, message);
+    this.features.sending(node, to, message);
     const { type } = message;
     if (this.#isReplication(node.id, message)) this.statistics.replicationSent();
     switch (type) {
@@ -279,12 +308,22 @@ export class RaftMonitor implements RaftObserver {
     this.#committed.becameLeader(node);
     this.#recovery.becameLeader(node);
     this.statistics.elected();
+    this.features.becameLeader(node);
+  }
+
+  quorumLost(): void {
+    this.features.reached.add('step-down without a quorum');
+  }
+
+  voteRequestIgnored(): void {
+    this.features.reached.add('ignored vote request');
   }
 
   appended(node: RaftView, entry: Entry, prevTerm: number): void {
     this.#logs.appended(node, entry, prevTerm);
     this.#memberships.appended(node, entry);
     this.#resources.appended(node, entry);
+    this.features.appended(node, entry);
   }
 
   truncating(node: RaftView, fromIndex: number): void {
@@ -301,6 +340,7 @@ export class RaftMonitor implements RaftObserver {
   applied(node: RaftView, entry: Entry, result: ApplyResult, stateHash: number): void {
     this.#replicas.applied(node, entry, result, stateHash);
     this.statistics.applied(entry.index);
+    this.features.applied(node, entry, result);
   }
 
   matchAdvanced(node: RaftView, peer: NodeId, matchIndex: number, session: number): void {
@@ -328,6 +368,7 @@ export class RaftMonitor implements RaftObserver {
     this.#replicas.resumed(node, stateHash, fact`installed a snapshot`);
     this.#committed.restarted(node);
     this.#memberships.reset(node, snapshot.membership);
+    this.features.reached.add('installed snapshot');
   }
 
   proposed(entry: Entry, request: ClientRequest): void {
@@ -349,6 +390,7 @@ export class RaftMonitor implements RaftObserver {
 
   readServed(node: RaftView, key: string, index: number, floor: number, leased: boolean): void {
     this.#readFreshness.readServed(node, key, index, floor, leased);
+    this.features.readServed(node, leased);
   }
 
   wroteHardState(id: NodeId, term: number, votedFor: NodeId | null): void {
@@ -367,6 +409,7 @@ export class RaftMonitor implements RaftObserver {
 
   wroteEntry(id: NodeId, entry: Entry): void {
     this.#disks[id]!.wroteEntry(entry);
+    this.features.wrote(this.#recovery.cluster.countSyncs(id));
   }
 
   wroteTruncation(id: NodeId, fromIndex: number): void {
@@ -380,6 +423,7 @@ export class RaftMonitor implements RaftObserver {
   syncIssued(id: NodeId): void {
     this.#disks[id]!.syncIssued();
     this.#recovery.cluster.syncIssued(id);
+    if (this.#recovery.cluster.countSyncs(id) > 1) this.features.reached.add('concurrent fsync');
   }
 
   syncDone(id: NodeId): void {

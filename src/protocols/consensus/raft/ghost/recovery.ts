@@ -2,7 +2,7 @@ import { aboutEntry } from '../../../kit/violation-subject.ts';
 import type { NodeId } from '../../../../sim/index.ts';
 import { fact } from '../../../../checker/index.ts';
 import { electionBoundUs } from '../../../kit/election-timeout.ts';
-import type { InvariantViolation, RunPhase } from '../../../kit/protocol.ts';
+import type { InjectedFaults, InvariantViolation, RunPhase } from '../../../kit/protocol.ts';
 import type { RaftConfig } from '../config.ts';
 import type { AppendEntriesReply, InstallSnapshotReply, RaftMessage } from '../messages.ts';
 import type { RaftView } from '../observer.ts';
@@ -19,7 +19,7 @@ import type { ViolationReporter } from './violation-reporter.ts';
  */
 const MAX_REPEATS = 40;
 
-const STABILITY_PROPERTIES = ['leader-within-bound', 'logs-converge', 'terms-settle', 'liveness'];
+const STABILITY_PROPERTIES = ['leader-within-bound', 'logs-converge', 'liveness'];
 
 interface Repetition {
   what: string;
@@ -44,11 +44,16 @@ export class Recovery {
   #leaderSeen = false;
   readonly #repeated: Repetition[][] = [];
 
-  constructor(reporter: ViolationReporter, config: RaftConfig, nowUs: () => number) {
+  constructor(
+    reporter: ViolationReporter,
+    config: RaftConfig,
+    nowUs: () => number,
+    injected?: InjectedFaults,
+  ) {
     this.#reporter = reporter;
     this.#config = config;
     this.#nowUs = nowUs;
-    this.cluster = new Cluster(reporter);
+    this.cluster = new Cluster(reporter, injected);
     this.#convergence = new Convergence(reporter, config, this.cluster, nowUs);
     this.#stability = new LeaderStability(reporter, config, this.cluster);
     this.#disturbance = new Disturbance(reporter, config, this.cluster, nowUs);
@@ -69,7 +74,11 @@ export class Recovery {
 
   /** Exempts the stability properties while a removed server disrupts an unprotected cluster. */
   findExemption(property: string): string | null {
-    return STABILITY_PROPERTIES.includes(property) ? this.#disturbance.reason() : null;
+    // A term that rises breaks `terms-settle` at once. The others need a voter that followed it.
+    const isExplained =
+      property === 'terms-settle' ||
+      (STABILITY_PROPERTIES.includes(property) && this.#disturbance.hasDeposed());
+    return isExplained ? this.#disturbance.reason() : null;
   }
 
   sending(node: RaftView, to: NodeId, message: RaftMessage): void {
@@ -81,13 +90,9 @@ export class Recovery {
     if (type === 'AppendEntries' || type === 'InstallSnapshot')
       this.#repetition(to, node.id).isAskedAgain = true;
     if (type === 'AppendEntries') this.#convergence.addressed(to, message);
-    else if (type === 'AppendEntriesReply') {
-      this.#convergence.replied(node.id, to);
-      this.#checkRejection(node, to, message);
-    } else if (type === 'InstallSnapshotReply') {
-      this.#convergence.replied(node.id, to);
-      this.#checkChunk(node, to, message);
-    } else if (type === 'TimeoutNow') {
+    else if (type === 'AppendEntriesReply') this.#checkRejection(node, to, message);
+    else if (type === 'InstallSnapshotReply') this.#checkChunk(node, to, message);
+    else if (type === 'TimeoutNow') {
       this.#convergence.handedOver();
       this.#stability.transferBegun(node, to);
     }

@@ -47,6 +47,8 @@ export const PROPERTIES: Readonly<Record<string, string>> = {
   'first-come-first-served': '先到先得',
   'forget-safely': '安全清除事务记录',
   'half-ends-once': '半消息只有一个结局',
+  'membership-changes-succeed': '成员变更成功',
+  'logs-are-compacted': '日志得到压缩',
   'handovers-succeed': '领导权转移成功',
   'heuristics-reported': '启发式决定已上报',
   idempotence: '幂等性',
@@ -247,6 +249,10 @@ export const PROPERTIES: Readonly<Record<string, string>> = {
     '网络恢复后，不会无休止地拒绝同一索引或重发快照分块。',
   'In an idle, fault-free cluster, a leader that reaches every member keeps its term.':
     '集群空闲且无故障时，能联系到所有成员的领导者保持任期不变。',
+  'On a healed network, a requested change of the voters is committed.':
+    '网络恢复后，所请求的投票成员变更会被提交。',
+  'With snapshots enabled, every member discards applied entries.':
+    '启用快照后，每个成员都会丢弃已应用的条目。',
   'On a healed network, a leadership transfer eventually succeeds.':
     '网络恢复后，领导权转移最终会成功。',
   "No client removes another client's lock, and each lock value is used only once.":

@@ -182,6 +182,14 @@ export const VIOLATIONS: Readonly<Record<string, string>> = {
   'leader of term {0}: {1}': '任期 {0} 的领导者：{1}',
   '{0} advanced to term {1} although {2} is leader of term {3}, no fault is active and no change was requested.':
     '{0} 进入了任期 {1}，而 {2} 是任期 {3} 的领导者，且既无故障也无变更请求。',
+  'After the faults were healed, no leader completed the requested change to {0} voters.':
+    '故障恢复后，没有领导者完成将投票成员变为 {0} 个的请求。',
+  'After the faults were healed, no requested transfer of leadership succeeded.':
+    '故障恢复后，所请求的领导权转移均未成功。',
+  'After the faults were healed, {0} did not compact its log, although it had more than {1} applied entries.':
+    '故障恢复后，{0} 已应用的条目超过 {1} 条，却没有压缩日志。',
+  'After the faults were healed, {0} does not take part, although no fault destroyed its data.':
+    '故障恢复后，{0} 仍未参与，而它的数据并未被任何故障破坏。',
   '{0} leadership transfers in a row failed on a healed network: the target did not become the next leader.':
     '网络恢复后，领导权转交连续失败 {0} 次：目标节点都没能接任。',
   "{0} stored an entry of term {1} at index {2} whose content or predecessor differs from another server's entry with the same index and term.":

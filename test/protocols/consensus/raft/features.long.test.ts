@@ -1,0 +1,80 @@
+import { afterEach, expect, it, vi } from 'vitest';
+
+import { KeyValueMachine } from '../../../../src/protocols/consensus/key-value/index.ts';
+import { KeyValueReplica } from '../../../../src/protocols/consensus/raft/key-value-replica.ts';
+import { RaftStore } from '../../../../src/protocols/consensus/raft/storage.ts';
+import { compileScenario } from '../../../../src/scenario/compile/compile.ts';
+import { extendProtocol } from '../../../../src/scenario/extend/extend-protocol.ts';
+import { PROTOCOLS } from '../../../../src/scenario/model/registry.ts';
+import { runScenario } from '../../../../src/scenario/runner/run.ts';
+import { listViolations } from '../../../../src/search/campaign/signature.ts';
+
+afterEach(() => vi.restoreAllMocks());
+
+function listViolated(config: string, protocol = PROTOCOLS['raft']!): string[] {
+  const text = `name: features
+protocol: ${protocol.name}
+topology: { servers: 3, clients: 3 }
+duration: 3s
+config: { preVote: true, ${config} }
+workload: { mix: { read: 1, write: 2 }, think: [10ms, 40ms] }
+faults:
+  - { kind: kill, target: [n1, n2, n3, c1], at: 1s, for: 10ms }
+  - { kind: messages, types: [ReadIndexReply], drop: 50%, at: 2s, for: 1s, mayMiss: true }
+`;
+  const scenario = compileScenario(text, 'features.yaml', { [protocol.name]: protocol });
+  return listViolations(runScenario(scenario, { seed: '1' })).map(({ property }) => property);
+}
+
+it.each([
+  ['transferLeadership', 'transferEvery: 300ms', 'handovers-succeed'],
+  ['changeMembership', 'reconfigureEvery: 300ms', 'membership-changes-succeed'],
+  [
+    'leaveJoint',
+    'reconfigureEvery: 300ms, membershipChange: joint, autoLeave: false',
+    'membership-changes-succeed',
+  ],
+  ['compact', 'snapshotEvery: 8', 'logs-are-compacted'],
+  ['expireTickets', 'followerReads: true', 'state-bounded'],
+])('a server whose %s does nothing after a restart fails', (rule, config, property) => {
+  expect(listViolated(config)).toEqual([]);
+  const original = KeyValueReplica.prototype[rule];
+  vi.spyOn(KeyValueReplica.prototype, rule).mockImplementation(function (...args) {
+    return this.port.incarnation === 1 ? original.apply(this, args) : undefined;
+  });
+  expect(listViolated(config)).toEqual([property]);
+});
+
+it.each([
+  ['segments', RaftStore, 'whenDurable', 'snapshotEvery: 8'],
+  ['sessions', KeyValueMachine, 'now', 'sessionExpiry: 1s'],
+])('old %s must be deleted', (_name, { prototype }, rule, config) => {
+  expect(listViolated(config)).toEqual([]);
+  vi.spyOn(prototype, rule).mockReturnValue(0);
+  expect(listViolated(config)).toEqual(['state-bounded']);
+});
+
+it.each([
+  [300, []],
+  [Infinity, ['logs-are-compacted']],
+])('a changed rule that compacts after %d entries violates %j', (entries, violated) => {
+  const protocol = extendProtocol('raft', {
+    name: 'compacts-late',
+    subclass: (Raft) =>
+      class extends Raft {
+        snapshotDue() {
+          return this.lastApplied - this.log.compactedIndex > entries && super.snapshotDue();
+        }
+      },
+  });
+  expect(listViolated('snapshotEvery: 8', protocol)).toEqual(violated);
+});
+
+it.each([false, true])('silence without a fault is no excuse (inert: %s)', (isInert) => {
+  vi.spyOn(KeyValueReplica.prototype, 'acceptsMessages').mockImplementation(function () {
+    const isSilent = this.id === 2 && this.port.incarnation > 1;
+    this.inert = isSilent && isInert;
+    return !isSilent;
+  });
+  expect(listViolated('')).toEqual(['logs-converge']);
+});
