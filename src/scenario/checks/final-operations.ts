@@ -134,7 +134,8 @@ export class FinalOperations {
         this.writtenKeys.add(key);
         break;
       }
-      if (readers.length > 0)
+      // Only a write with an argument can depend on the state, and a needless read may disturb it.
+      if (readers.length > 0 && request.value !== null)
         yield (resume) => {
           this.#submitRead(writers[0]!, request.key ?? key, resume);
         };

@@ -2,7 +2,7 @@ import { fact } from '../../checker/index.ts';
 import type { HistoryBuilder } from '../../history/index.ts';
 import { createViolation, type ReportViolation } from '../../protocols/index.ts';
 import type { Message, NodeId, Simulation } from '../../sim/index.ts';
-import { TRAFFIC_BOUNDED } from '../model/property-names.ts';
+import { LIVENESS, TRAFFIC_BOUNDED } from '../model/property-names.ts';
 import type { Scenario } from '../model/scenario.ts';
 
 const DEFAULT_MAX_CHAIN = 500;
@@ -10,6 +10,12 @@ const DEFAULT_MAX_CHAIN = 500;
 const MESSAGES_PER_OPERATION = 10;
 /** A client has no log to catch up on, so its messages count several times. */
 const CLIENT_WEIGHT = 5;
+
+/** A scenario that expects to make no progress may demonstrate a livelock. */
+export function checksTraffic({ checksProgress, subject, declared }: Scenario): boolean {
+  const isWanted = declared[LIVENESS] !== 'violated' || declared[TRAFFIC_BOUNDED] !== undefined;
+  return isWanted && checksProgress === true && subject.createFinalWrite !== undefined;
+}
 
 /**
  * Finds retries without a pause. In a chain, each message is sent in response to the one before.

@@ -37,7 +37,7 @@ import type { NodeRoles } from '../model/roles.ts';
 import { QuorumMonitor } from '../monitors/quorum-monitor.ts';
 import type { OperationCount, RequestPeers } from '../metrics/operation-metrics.ts';
 import { RequirementMonitor } from '../monitors/requirement-monitor.ts';
-import { TrafficMonitor } from '../monitors/traffic-monitor.ts';
+import { checksTraffic, TrafficMonitor } from '../monitors/traffic-monitor.ts';
 import type { OperationSource } from './workload.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { Clients } from './clients.ts';
@@ -189,9 +189,7 @@ export class World {
     this.delays =
       bounds.length === 0 ? null : new DelayMonitor(bounds, simulation, this.servers.length);
     this.traffic =
-      scenario.checksProgress === true &&
-      subject.createFinalWrite !== undefined &&
-      options.invariants
+      options.invariants && checksTraffic(scenario)
         ? new TrafficMonitor(this, (violation) => this.reportViolation(violation))
         : null;
     this.supervisor = this.#createSupervisor();

@@ -57,7 +57,7 @@ export interface FinalWriteContext<Config = unknown> {
   readonly roundTripUs: number;
   /** The key that the write should change. */
   readonly key: string;
-  /** The latest read of each key. The key of a failed write is read again. */
+  /** The latest read of each key. The key of a failed write with a value is read again. */
   readonly values: ReadonlyMap<string, unknown>;
   /**
    * Generates one of these operations on `key`, as the workload does. It prefers those that the
