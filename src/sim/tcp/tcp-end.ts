@@ -303,6 +303,8 @@ export class TcpEnd implements KernelNotification {
       if (this.#state === 'asking') this.#open(segment);
       this.#send('tcp-ack');
     } else if (this.#state !== 'asking') {
+      // It belongs to an ended connection, which a late copy of its SYN has opened again.
+      if (segment.acknowledged > this.#next) return;
       if (this.#state === 'asked') {
         this.#open(segment);
         this.#machine.accepted(this);
