@@ -5,6 +5,7 @@
 
 import type {
   ConfigTable,
+  FinalWriteContext,
   OperationRequest,
   Outcome,
   ProtocolOptions,
@@ -17,13 +18,13 @@ export interface AdapterConfig {
   readonly timeoutUs: number;
 }
 
-/** Performs one operation of the workload. It must end within a bounded time, and never reject. */
-export type Perform = (operation: OperationRequest) => Promise<Outcome>;
-
-/** One of the writes that must succeed after the faults. */
-export interface FinalRequest extends OperationRequest {
-  readonly isFinal: true;
+/** An operation of the workload, or with `final`, a write that must succeed after the faults. */
+export interface AdapterOperation extends OperationRequest {
+  readonly final?: FinalWriteContext['position'];
 }
+
+/** Performs one operation of the workload. It must end within a bounded time, and never reject. */
+export type Perform = (operation: AdapterOperation) => Promise<Outcome>;
 
 /** One contract, applied to one adapter. Its groups are those of `defineProtocol`. */
 export interface Contract<Monitor = unknown> extends Omit<

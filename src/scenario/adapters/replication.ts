@@ -4,6 +4,7 @@ import type { ConsistencyLevel } from '../../checker/index.ts';
 import type { CoreRule } from '../../protocols/index.ts';
 import { CONVERGENCE } from '../model/consistency-levels.ts';
 import { LINEARIZABLE } from '../model/property-names.ts';
+import type { Agreement } from '../model/subject.ts';
 import type { AdapterSettings } from './options.ts';
 
 export const UNTESTED_QUORUM =
@@ -24,7 +25,8 @@ export function createMajorityRule(
     throw new TypeError(
       `adapter.quorum: a majority of ${members.join(', ')} needs all of them. Use three servers, or remove the option.`,
     );
-  const isMember = (id: number): boolean => id >= services.length || members.includes(services[id]!);
+  const isMember = (id: number): boolean =>
+    id >= services.length || members.includes(services[id]!);
   return {
     suffices: (_config, servers, core) =>
       servers.every((id) => isMember(id) || core.includes(id)) &&
@@ -36,14 +38,15 @@ export function createMajorityRule(
 
 /** Every level but linearizability also allows a store that never replicates. */
 export function withConvergence(levels: readonly ConsistencyLevel[]): readonly ConsistencyLevel[] {
-  return levels.includes(LINEARIZABLE) || levels.includes(CONVERGENCE) ? levels : [...levels, CONVERGENCE];
+  return levels.includes(LINEARIZABLE) || levels.includes(CONVERGENCE)
+    ? levels
+    : [...levels, CONVERGENCE];
 }
 
-/** Whether the levels state that each client may order concurrent writes in its own way. */
-export function allowsDivergence(levels: readonly ConsistencyLevel[]): boolean {
-  const has = (...names: ConsistencyLevel[]): boolean => names.some((name) => levels.includes(name));
-  return (
-    has('causal-memory', 'weak-causal', 'pram') &&
-    !has(LINEARIZABLE, 'sequential', 'causal-convergence', CONVERGENCE)
-  );
+/** Some levels let each client order concurrent writes in its own way, for good. */
+export function findAgreement(levels: readonly ConsistencyLevel[]): Agreement {
+  const has = (...names: ConsistencyLevel[]): boolean =>
+    names.some((name) => levels.includes(name));
+  if (has(LINEARIZABLE, 'sequential', 'causal-convergence', CONVERGENCE)) return 'latest value';
+  return has('causal-memory', 'weak-causal', 'pram') ? 'next write' : 'any value';
 }

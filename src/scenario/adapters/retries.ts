@@ -7,8 +7,8 @@ interface RetryOptions {
   attempt(server: string, request: Request): Promise<Reply>;
   /** Whether the request may be sent again after an unknown outcome. */
   isRepeatable(request: Request): boolean;
-  /** Returns the index of the server to ask first, if the client has no choice. */
-  findFirstServer?(request: Request): number | undefined;
+  /** Whether each server must complete a final write, unless it refuses it. */
+  readonly needsEveryServer?: boolean;
   /** The time for one attempt. */
   readonly attemptMs: number;
 }
@@ -22,10 +22,12 @@ export function createRetryingClient(node: AdapterNode, options: RetryOptions): 
   const { servers } = node.context;
   const random = node.env.random('servers');
   let turn = random.below(servers.length);
-  return async (operation) => {
+  return async ({ final, ...operation }) => {
     const request = { id: node.createId(), ...operation };
     if (random.chance(SWITCH_PPM)) turn = random.below(servers.length);
-    turn = (options.findFirstServer?.(request) ?? turn) % servers.length;
+    // The final writes begin at each server in turn, and rivals meet at the same one.
+    if (final !== undefined)
+      turn = (final.turn + (options.needsEveryServer === true ? 0 : final.retry)) % servers.length;
     let outcome: Outcome = { type: 'fail' };
     for (let left = ROUNDS * servers.length; left > 0; left -= 1) {
       const result = await node.within(options.attemptMs, options.attempt(servers[turn]!, request));

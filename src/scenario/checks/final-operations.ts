@@ -1,4 +1,5 @@
-import type { OperationRequest, Outcome } from '../../protocols/index.ts';
+import { canonicalJson } from '../../history/index.ts';
+import type { FinalWriteContext, OperationRequest, Outcome } from '../../protocols/index.ts';
 import { estimateRoundTripUs } from '../compile/recovery-bound.ts';
 import type { ClientDriver } from '../run/client-driver.ts';
 import { listUsedKeys, type OperationSource } from '../run/workload.ts';
@@ -30,6 +31,8 @@ export class FinalOperations {
   /** The write that the waiting clients are repeating, or null if they are reading. */
   attempt: { readonly request: OperationRequest; readonly count: number } | null = null;
   readonly writtenKeys = new Set<string>();
+  /** Whether the latest round of reads saw one value for each key. */
+  doReadsAgree = true;
   readonly #world: World;
   readonly #deadline: Deadline;
   readonly #values = new Map<string, unknown>();
@@ -44,6 +47,8 @@ export class FinalOperations {
   /** Makes each reader read each key, retrying until the read succeeds. */
   *read(readers: readonly ClientDriver[], keys: readonly string[] = this.keys): Steps {
     if (readers.length === 0) return;
+    const seen: unknown[] = [];
+    this.doReadsAgree = true;
     yield (resume) => {
       const readNext = (driver: ClientDriver, index: number): void => {
         if (index === keys.length) {
@@ -52,8 +57,13 @@ export class FinalOperations {
           return;
         }
         const startUs = this.#world.simulation.nowUs;
-        this.#submitRead(driver, keys[index]!, ({ type, error }) => {
-          if (type === 'ok') return readNext(driver, index + 1);
+        this.#submitRead(driver, keys[index]!, ({ type, value = null, error }) => {
+          if (type === 'ok') {
+            const text = canonicalJson(value);
+            if ((seen[index] ??= text) !== text) this.doReadsAgree = false;
+            readNext(driver, index + 1);
+            return;
+          }
           this.#deadline.sampleBacklog();
           if (error !== undefined) this.lastErrors.set(driver.host.name, error);
           // A client that refuses at once would otherwise keep the clock from reaching the bound.
@@ -110,7 +120,9 @@ export class FinalOperations {
     const mayFailByChance = scenario.mayLose === true || writers.length > 1;
     this.lastErrors.clear();
     for (let count = 1; ; count += 1) {
-      const requests = writers.flatMap((driver) => this.#createWrite(driver, key, turn) ?? []);
+      const requests = writers.flatMap(
+        (driver) => this.#createWrite(driver, key, { turn, retry: count - 1 }) ?? [],
+      );
       if (requests.length < writers.length) break;
       const request = requests[0]!;
       this.attempt = { request, count };
@@ -144,8 +156,12 @@ export class FinalOperations {
     this.attempt = null;
   }
 
-  /** @param turn Selects the kind of write, so that a retry cannot escape to one that works. */
-  #createWrite({ host }: ClientDriver, key: string, turn: number): OperationRequest | null {
+  /** The turn selects the kind of write, so that a retry cannot escape to one that works. */
+  #createWrite(
+    { host }: ClientDriver,
+    key: string,
+    position: FinalWriteContext['position'],
+  ): OperationRequest | null {
     const { subject, config, network, disk } = this.#world.scenario;
     const values = this.#values;
     const generate = (operations: readonly string[]): OperationRequest | null => {
@@ -153,7 +169,7 @@ export class FinalOperations {
         (f) => subject.operations.includes(f) && (subject.unfit?.(config, f) ?? null) === null,
       );
       const used = supported.filter((f) => this.#world.operations.has(f));
-      const f = used.length === 0 ? supported[0] : used[turn % used.length];
+      const f = used.length === 0 ? supported[0] : used[position.turn % used.length];
       if (f === undefined) return null;
       const request = (this.#source ??= this.#world.createFinalSource()).generate(f, key);
       if (f !== 'cas' || !Array.isArray(request.value)) return request;
@@ -164,6 +180,7 @@ export class FinalOperations {
       subject.createFinalWrite?.({
         config,
         roundTripUs,
+        position,
         client: host.name,
         key,
         values,

@@ -14,10 +14,10 @@ import { addPublicNames, omit, omitUndefined } from '../../util/index.ts';
 import { AdapterNode, throwAdapterMistake } from '../adapters/adapter-node.ts';
 import { describeUntested, listExcludedFaults } from '../adapters/assumptions.ts';
 import { CONTRACTS } from '../adapters/catalogue.ts';
-import type { AdapterConfig, Contract } from '../adapters/contract.ts';
+import type { AdapterConfig, AdapterOperation, Contract } from '../adapters/contract.ts';
 import type { AdapterSettings } from '../adapters/options.ts';
 import {
-  allowsDivergence,
+  findAgreement,
   createMajorityRule,
   UNTESTED_QUORUM,
   withConvergence,
@@ -161,7 +161,7 @@ function createSubject(parts: Parts): RunSubject {
     adapter: {
       contract: settings.contract,
       suites: CONTRACTS[settings.contract].suites,
-      mayDiverge: allowsDivergence(definition.promises ?? []),
+      agreement: findAgreement(definition.promises ?? ['linearizable']),
       throwMistake: throwAdapterMistake,
     },
     serviceNodes: settings.programNodes,
@@ -231,6 +231,13 @@ function createProtocol({ definition, settings, contract, services }: Parts): Pr
       },
       createClient: startNode,
       createWatchdog: () => createServiceWatchdog(programs),
+    },
+    workload: {
+      ...contract.workload,
+      createFinalWrite: (context): AdapterOperation | null => {
+        const write = contract.workload.createFinalWrite!(context);
+        return write && { ...write, final: context.position };
+      },
     },
     checks: {
       ...contract.checks,

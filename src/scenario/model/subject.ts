@@ -16,6 +16,12 @@ export type RunSubject = ProtocolSubject | ServicesSubject;
 /** The subjects that a scenario may name under `protocol`. */
 export type Protocols = Readonly<Record<string, ProtocolDefinition>>;
 
+/**
+ * What the final reads of a store must agree on: a value that no write has replaced, any value, or
+ * only the value of a later write.
+ */
+export type Agreement = 'latest value' | 'any value' | 'next write';
+
 /** The names of a scenario's nodes. */
 interface Topology {
   readonly servers: readonly string[];
@@ -37,8 +43,7 @@ interface SubjectInterface<Monitor> extends Omit<
     readonly contract: string;
     /** The standard suites whose names select this contract. */
     readonly suites: readonly string[];
-    /** Whether replicas may order concurrent writes differently, and agree only after another. */
-    readonly mayDiverge: boolean;
+    readonly agreement: Agreement;
     /** @throws SetupError if the run was stopped because the adapter broke its contract. */
     throwMistake(simulation: Simulation): void;
   };

@@ -77,14 +77,25 @@ if (WAY === 'has one possible leader') {
   };
 }
 
-export const log = wrapServer(raftServer, 'propose', () => false, (command) => command.includes('"read"'));
+export const log = wrapServer(
+  raftServer,
+  'propose',
+  () => false,
+  (command) => command.includes('"read"'),
+);
 
 export const transactions = wrapServer(twoPhase, 'transfer', () => false);
 
 /** The largest value wins, and the servers gossip. The slow one does so seldom. */
-function gossip({ name, servers, send, timeoutMs }) {
+function gossip({ name, servers, directory, send, timeoutMs }) {
   const values = {};
-  const merge = (key, value) => (values[key] = Math.max(values[key] ?? 0, value));
+  const merge = (key, value) => {
+    if (value <= values[key]) return;
+    fs.writeFileSync(`${directory}/${key}=${value}`, '');
+    values[key] = value;
+  };
+  for (const [key, value] of fs.readdirSync(directory).map((file) => file.split('=')))
+    if (value !== undefined) merge(key, Number(value));
   setInterval(
     () => servers.forEach((to) => send(to, { type: 'Gossip', values })),
     (WAY === 'is slow' ? 5 : 1) * timeoutMs,
@@ -121,7 +132,9 @@ export function lock(context) {
     async withLock(key, work) {
       if (!(await (WAY === 'refuses everything under contention' ? isAlone() : gate()))) return;
       const leases = [];
-      const calls = servers.map((host) => take(host, key, timeoutMs).then((one) => one && leases.push(one)));
+      const calls = servers.map((host) =>
+        take(host, key, timeoutMs).then((one) => one && leases.push(one)),
+      );
       await Promise.race([Promise.all(calls), sleep(timeoutMs / 3)]);
       const isHeld = () => 2 * leases.filter((lease) => lease.isValid()).length > servers.length;
       if (isHeld()) await work({ isHeld });

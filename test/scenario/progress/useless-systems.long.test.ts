@@ -30,7 +30,9 @@ const UNREPLICATED = {
 };
 const LEADERLESS = {
   'has one possible leader': { doesNotApply: 'the servers are independent' },
-  'never replicates': { doesNotApply: 'the client writes each copy, and too few break mutual exclusion' },
+  'never replicates': {
+    doesNotApply: 'the client writes each copy, and too few break mutual exclusion',
+  },
 };
 
 const suite = (name: string) => (way: string) => {
@@ -62,7 +64,12 @@ const ROWS = [
   ['the contract log', contract('log', 'server', { servers: 3 }), {}],
   [
     'the contract store',
-    contract('store', 'server', { servers: 3, quorum: 'majority' }, { consistency: [] }),
+    contract(
+      'store',
+      'server',
+      { servers: 3, quorum: 'majority', assumes: ['does not call fsync'] },
+      { consistency: [] },
+    ),
     { 'never replicates': 'quiescent-convergence' },
   ],
   [
@@ -98,7 +105,9 @@ async function search(subject, seeds: number, wanted?: string): Promise<string[]
 
 describe.each(ROWS)('%s', (row, create, exceptions) => {
   const isSuite = row.startsWith('the suite');
-  const cells = Object.entries({ ...WAYS, ...exceptions }).filter(([, cell]) => typeof cell === 'string');
+  const cells = Object.entries({ ...WAYS, ...exceptions }).filter(
+    ([, cell]) => typeof cell === 'string',
+  );
 
   test.each(cells)('fails a system that %s, with %s', async (way, property) => {
     expect(await search(create(way), isSuite ? 100 : 40, property)).toContain(property);

@@ -55,6 +55,8 @@ export interface FinalWriteContext<Config = unknown> {
   readonly client: string;
   /** The time within which most requests get a durable response, on this run's links and disks. */
   readonly roundTripUs: number;
+  /** Counts the final writes, and the retries of each, from 0. @internal */
+  readonly position: { readonly turn: number; readonly retry: number };
   /** The key that the write should change. */
   readonly key: string;
   /** The latest read of each key. The key of a failed write with a value is read again. */

@@ -2,7 +2,7 @@ import type { OperationRequest, Outcome } from '../../../protocols/index.ts';
 import { IncarnationEnv, RandomStream } from '../../../sim/index.ts';
 import { describeValue, isMapping } from '../../../util/index.ts';
 import { TIMED_OUT, type AdapterNode } from '../adapter-node.ts';
-import type { FinalRequest, Perform } from '../contract.ts';
+import type { AdapterOperation, Perform } from '../contract.ts';
 import { FencedCounters } from './fenced-counters.ts';
 import type { Hold, LockMonitor } from './lock-monitor.ts';
 
@@ -40,10 +40,6 @@ const LONG_HOLD_POLLS = MAX_HOLD_TIMEOUTS * POLLS_PER_TIMEOUT;
 const HOLD_POLLS = [1, 1, 2, 6, POLLS_PER_TIMEOUT - 1, LONG_HOLD_POLLS];
 const CALL_WORK = 'Call `await work({ isHeld, token })`, in which both members are optional';
 
-export function createFinalIncrement(key: string): FinalRequest {
-  return { f: 'increment', key, value: null, isFinal: true };
-}
-
 /** Starts a client that reads or increments a counter under the adapter's lock. */
 export async function startLockClient(node: LockNode, renews: boolean): Promise<Perform> {
   if (!renews)
@@ -69,8 +65,8 @@ export async function startLockClient(node: LockNode, renews: boolean): Promise<
 }
 
 /** A final increment must succeed, so it is only as long as the library promises to hold a lock. */
-function choosePolls(node: LockNode, operation: OperationRequest, renews: boolean): number {
-  if ('isFinal' in operation) return renews ? LONG_HOLD_POLLS : 1;
+function choosePolls(node: LockNode, operation: AdapterOperation, renews: boolean): number {
+  if (operation.final !== undefined) return renews ? LONG_HOLD_POLLS : 1;
   return operation.f === 'read' ? 1 : getRandomAtTime(node, 'hold').pick(HOLD_POLLS);
 }
 

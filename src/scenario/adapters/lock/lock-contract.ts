@@ -7,7 +7,6 @@ import type { Contract } from '../contract.ts';
 import { REPLICA_VIEW } from '../leaders.ts';
 import type { AdapterSettings } from '../options.ts';
 import {
-  createFinalIncrement,
   MAX_HOLD_TIMEOUTS,
   startLockClient,
   WAIT_TIMEOUTS,
@@ -46,7 +45,7 @@ export function createLockContract({
     },
     workload: {
       ...loadLocks().lockWorkload,
-      createFinalWrite: ({ key }) => createFinalIncrement(key),
+      createFinalWrite: ({ generate }) => generate(['increment']),
     },
     checks: {
       model: 'counter',

@@ -16,14 +16,13 @@ export class BankClient {
   readonly #attempt: Attempt;
   readonly #retry: Perform;
 
-  constructor(node: AdapterNode<BankMonitor>, attempt: Attempt) {
+  constructor(node: AdapterNode<BankMonitor>, attempt: Attempt, hasCoordinators: boolean) {
     this.#node = node;
     this.#attempt = attempt;
     this.#retry = createRetryingClient(node, {
       attempt,
       isRepeatable: ({ f }) => f === 'audit',
-      findFirstServer: ({ f }) =>
-        f === 'transfer' ? node.monitor?.findNextCoordinator() : undefined,
+      needsEveryServer: hasCoordinators,
       attemptMs: ATTEMPT_TIMEOUTS * node.timeoutMs,
     });
   }

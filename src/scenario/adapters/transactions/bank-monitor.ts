@@ -82,12 +82,6 @@ export class BankMonitor {
     this.#cleanCount = 0;
   }
 
-  /** After the faults, each coordinator in turn must commit a transfer, unless it refuses it. */
-  findNextCoordinator(): number | undefined {
-    if (!this.isHealed || this.ledger === null) return undefined;
-    return [...this.#finalTransfers].filter((one) => this.#outcomes.get(one) === 'ok').length;
-  }
-
   onLedgerChange(id: string): void {
     const conflict = this.ledger!.findConflict(id);
     if (conflict !== undefined) this.#context.report(createViolation(ATOMICITY, [], conflict));

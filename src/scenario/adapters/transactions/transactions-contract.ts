@@ -33,7 +33,8 @@ export function createTransactionsContract(settings: AdapterSettings): Contract<
       startServer: (node: AdapterNode<BankMonitor>) => startBankServer(node, accounts),
     }),
     startClient: async (node) => {
-      if (settings.quorum === 'majority' && (await node.hasExport('coordinator')))
+      const hasCoordinators = await node.hasExport('coordinator');
+      if (settings.quorum === 'majority' && hasCoordinators)
         node.reject(
           "it exports `coordinator`, and each of the suite's accounts is on one server",
           'Remove `adapter.quorum`',
@@ -41,7 +42,7 @@ export function createTransactionsContract(settings: AdapterSettings): Contract<
       const attempt: Attempt = (await runsOnClients(node, settings, ['server', 'coordinator']))
         ? await startOwnClient(node, accounts)
         : (server, request) => node.transport.request(server, request);
-      return new BankClient(node, attempt).perform;
+      return new BankClient(node, attempt, hasCoordinators).perform;
     },
     monitor: {
       create: (context) => new BankMonitor(context, isolation),
