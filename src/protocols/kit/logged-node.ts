@@ -11,9 +11,9 @@ import { StableLog, type Compaction, type LogObserver } from './stable-log.ts';
 
 const GENERATIONS_PER_INCARNATION = 1_000_000;
 
-/** A transaction writes about three records, so a compaction at this length halves the log. */
+/** An entry needs about three records. The slack is small, so that short runs compact too. */
 export function getMaxLogLength(liveEntries: number): number {
-  return 64 + 6 * liveEntries;
+  return 16 + 4 * liveEntries;
 }
 
 /** The {@link LoggedNode.generation} of a server that has never lost its memory. */

@@ -110,6 +110,20 @@ describe('a named timer', () => {
     expect(fired).toEqual(['350 back']);
   });
 
+  it('is dropped once it is spent, while an armed one stays', () => {
+    const { simulation, host, fired, at } = timerWorld((env) => {
+      env.setTimer('kept', 10_000);
+    });
+    for (let number = 1; number <= 500; number += 1)
+      at(10 * number, (env) => {
+        env.setTimer(`short ${number}`, 5);
+        expect(host.timers.armed()).toContain('kept');
+      });
+    simulation.run();
+    expect(fired).toHaveLength(501);
+    expect(host.timers.size).toBeLessThanOrEqual(64);
+  });
+
   it('can be set again from its own handler', () => {
     const times: number[] = [];
     const { simulation } = buildWorld({

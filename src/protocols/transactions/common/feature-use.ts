@@ -3,8 +3,8 @@ import type { ShadowLog } from '../../kit/shadow-log.ts';
 import { decodeId } from './watermarks.ts';
 
 /** A coordinator's log is due for compaction well before this length. */
-const LONG_LOG_RECORDS = 100;
-const LONG_LOG_RECORDS_PER_CLIENT = 12;
+const LONG_LOG_RECORDS = 30;
+const LONG_LOG_RECORDS_PER_CLIENT = 8;
 
 /** A run of this length and load has given the faults time to delay a decision. */
 const LONG_RUN_US = 2_000_000;

@@ -29,6 +29,11 @@ export function createWatermark(id: string, open: readonly number[] = []): Water
   return { source, before: number, open };
 }
 
+/** Counts the requests behind these ids. A repeated audit has several ids with one token. */
+export function countRequests(ids: Iterable<string>): number {
+  return new Set([...ids].map(decodeId).map(({ source, number }) => `${source}/${number}`)).size;
+}
+
 function isCovered({ before, open }: Watermark, number: number): boolean {
   return number < before && !open.includes(number);
 }
@@ -42,7 +47,8 @@ export class Watermarks {
   }
 
   /** A covered id stays covered, even if its source has lost an end record and reopens it. */
-  learn(watermark: Watermark): void {
+  learn(watermark: Watermark | undefined): void {
+    if (watermark === undefined) return;
     const known = this.#bySource.get(watermark.source) ?? watermark;
     const [older, newer] =
       known.before > watermark.before ? [watermark, known] : [known, watermark];
@@ -59,6 +65,11 @@ export class Watermarks {
   /** Deletes the covered ids from a table. */
   prune(table: Map<string, unknown> | Set<string>): void {
     for (const id of table.keys()) if (this.covers(id)) table.delete(id);
+  }
+
+  /** Returns the watermark of this id's source. */
+  find(id: string): Watermark | undefined {
+    return this.#bySource.get(decodeId(id).source);
   }
 
   list(): readonly Watermark[] {

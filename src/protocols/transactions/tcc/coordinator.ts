@@ -89,6 +89,7 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord, readonly Water
         const work = record.work.map(([node, changes]): OwnerChanges => ({ node, changes }));
         this.globals.set(gid, this.#createTransaction(gid, record.request, work, 'trying'));
         this.#requests.reopen(record.request);
+        this.#finished.learn(record.finished);
       } else if (kind === 'done') this.globals.delete(gid);
       else if (global !== undefined) {
         global.status = kind;
@@ -96,6 +97,7 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord, readonly Water
         this.#requests.decided(global.request, kind);
       }
     }
+    this.#requests.prune(this.#finished);
   }
 
   #createTransaction(
@@ -173,7 +175,13 @@ export class TccCoordinator extends LoggedNode<CoordinatorRecord, readonly Water
     this.globals.set(gid, global);
     this.observer?.began(gid, request, work);
     const branches = work.map((share) => [share.node, share.changes] as const);
-    this.log.append({ kind: 'registered', gid, request, work: branches });
+    this.log.append({
+      kind: 'registered',
+      gid,
+      request,
+      work: branches,
+      finished: this.#finished.find(request),
+    });
     this.afterRegistration(() => {
       this.#runTryPhase(global);
     });

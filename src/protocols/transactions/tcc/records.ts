@@ -1,5 +1,6 @@
 import type { NodeId } from '../../../sim/index.ts';
 import type { Change } from '../common/bank.ts';
+import type { Watermark } from '../common/watermarks.ts';
 
 export type TccOutcome = 'confirm' | 'cancel';
 
@@ -9,6 +10,8 @@ export type CoordinatorRecord =
       readonly kind: 'registered';
       readonly gid: string;
       readonly request: string;
+      /** The client's watermark, so that a replay does not bring back its earlier requests. */
+      readonly finished?: Watermark | undefined;
       readonly work: readonly (readonly [NodeId, readonly Change[]])[];
     }
   | { readonly kind: TccOutcome; readonly gid: string }

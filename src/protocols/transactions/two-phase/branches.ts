@@ -3,7 +3,7 @@ import { removeItem, fact, markText } from '../../../util/index.ts';
 import { getMaxLogLength, LoggedNode } from '../../kit/logged-node.ts';
 import type { TableSize } from '../../kit/protocol.ts';
 import type { Compaction } from '../../kit/stable-log.ts';
-import { Watermarks, type Watermark } from '../common/watermarks.ts';
+import { countRequests, Watermarks, type Watermark } from '../common/watermarks.ts';
 import type { CommitConfig } from './config.ts';
 import type { CommitMessage, Read, Work, WorkReply } from './messages.ts';
 import type { CommitObserver } from './observer.ts';
@@ -39,7 +39,7 @@ export abstract class Branches extends LoggedNode<ParticipantRecord, Summary> {
   /** Branches that have voted read-only since the last restart. */
   protected readonly readOnlyBranches = new Set<string>();
   readonly #waits: Wait[] = [];
-  #finished = new Watermarks();
+  protected finished: Watermarks = new Watermarks();
   #readers = 0;
 
   constructor(env: NodeEnv, config: CommitConfig, observer: CommitObserver | null) {
@@ -70,22 +70,22 @@ export abstract class Branches extends LoggedNode<ParticipantRecord, Summary> {
     const { ended, requests } = this.manager;
     return [
       { name: 'ended branches', size: ended.size + this.readOnlyBranches.size, maxSize: 0 },
-      { name: 'committed requests', size: requests.size, maxSize: clients },
-      { name: 'branch log records', size: this.log.length, maxSize: getMaxLogLength(clients) },
+      { name: 'committed requests', size: countRequests(requests), maxSize: clients },
+      { name: 'branch log records', size: this.log.length, maxSize: getMaxLogLength(2 * clients) },
     ];
   }
 
   protected forgetFinished(watermarks: readonly Watermark[] | undefined): void {
     if (watermarks === undefined) return;
-    for (const watermark of watermarks) this.#finished.learn(watermark);
-    this.#finished.prune(this.manager.ended);
-    this.#finished.prune(this.manager.requests);
-    this.#finished.prune(this.readOnlyBranches);
+    for (const watermark of watermarks) this.finished.learn(watermark);
+    this.finished.prune(this.manager.ended);
+    this.finished.prune(this.manager.requests);
+    this.finished.prune(this.readOnlyBranches);
   }
 
   /** A forgotten branch may have had either outcome, so no message may reopen it or give it one. */
   protected isForgotten(gid: string): boolean {
-    return !this.#remembers(gid) && this.#finished.covers(gid);
+    return !this.#remembers(gid) && this.finished.covers(gid);
   }
 
   #remembers(gid: string): boolean {
@@ -115,7 +115,7 @@ export abstract class Branches extends LoggedNode<ParticipantRecord, Summary> {
     for (const record of records) if (!live.has(record.gid)) base.redo(record);
     return {
       records: records.filter(({ gid }) => live.has(gid)),
-      summary: { amounts: base.amounts, finished: this.#finished.list() },
+      summary: { amounts: base.amounts, finished: this.finished.list() },
     };
   }
 
@@ -123,11 +123,12 @@ export abstract class Branches extends LoggedNode<ParticipantRecord, Summary> {
     const manager = this.#newManager();
     this.manager = manager;
     manager.restore(this.summary?.amounts);
-    this.#finished = new Watermarks(this.summary?.finished);
+    this.finished = new Watermarks(this.summary?.finished);
     this.preparedBranches.clear();
     this.readOnlyBranches.clear();
     this.#waits.length = 0;
     for (const record of records) this.#redo(manager, record);
+    this.forgetFinished([]);
     for (const gid of this.preparedBranches.keys()) this.restoreLocks(manager.branches.get(gid)!);
     this.observer?.recovered(this.env.id, manager);
   }
@@ -142,6 +143,7 @@ export abstract class Branches extends LoggedNode<ParticipantRecord, Summary> {
   #redo(manager: ResourceManager, record: ParticipantRecord): void {
     const { kind, gid } = record;
     manager.redo(record);
+    if (kind === 'prepared' || kind === 'onePhase') this.finished.learn(record.finished);
     if (kind === 'prepared') this.preparedBranches.set(gid, record.peers);
     else if (kind === 'precommit') this.redoPrecommit(gid);
     else this.preparedBranches.delete(gid);

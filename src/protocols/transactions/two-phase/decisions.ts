@@ -3,7 +3,7 @@ import { removeItem } from '../../../util/index.ts';
 import { getMaxLogLength, LoggedNode } from '../../kit/logged-node.ts';
 import type { TableSize } from '../../kit/protocol.ts';
 import type { Compaction } from '../../kit/stable-log.ts';
-import { Watermarks } from '../common/watermarks.ts';
+import { countRequests, Watermarks } from '../common/watermarks.ts';
 import type { CommitConfig } from './config.ts';
 import type { Ack, CommitMessage } from './messages.ts';
 import type { CommitObserver } from './observer.ts';
@@ -27,7 +27,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
    * its client has seen fail. An abort is not logged, so older requests are rejected as a whole.
    */
   protected readonly aborted = new Map<string, { readonly gid: string; readonly reason: string }>();
-  /** The clients' watermarks. They need no record, because a restart rejects all older requests. */
+  /** The clients' watermarks. A restart may lose them, because it rejects all older requests. */
   protected readonly finishedRequests: Watermarks = new Watermarks();
 
   /** Callbacks that are waiting for the next group commit. */
@@ -51,10 +51,14 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
       { name: 'open transactions', size: this.transactions.size + this.#group.length, maxSize: 0 },
       {
         name: 'remembered requests',
-        size: this.committed.size + this.aborted.size,
+        size: countRequests([...this.committed.keys(), ...this.aborted.keys()]),
         maxSize: clients,
       },
-      { name: 'coordinator log records', size: this.log.length, maxSize: getMaxLogLength(clients) },
+      {
+        name: 'coordinator log records',
+        size: this.log.length,
+        maxSize: getMaxLogLength(2 * clients),
+      },
     ];
   }
 
@@ -79,6 +83,8 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     this.committed.clear();
     this.aborted.clear();
     this.#group.length = 0;
+    for (const record of records)
+      if (record.kind === 'commit') this.finishedRequests.learn(record.finished);
     for (const record of records) {
       if (record.kind === 'end') {
         this.transactions.delete(record.gid);
@@ -175,7 +181,13 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
     }
     const { gid, request } = transaction;
     transaction.logged = true;
-    this.log.append({ kind: outcome, gid, participants, request });
+    this.log.append({
+      kind: outcome,
+      gid,
+      participants,
+      request,
+      finished: this.finishedRequests.find(request),
+    });
     this.force(then);
   }
 

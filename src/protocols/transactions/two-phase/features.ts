@@ -13,7 +13,7 @@ const GOALS = {
   inquiry: ['answered inquiry', 40],
   peer: ['decision from a peer', 40],
   scan: ['branch recovered by a scan', 60],
-  group: ['group commit', 15],
+  group: ['group commit', 8],
   heuristic: ['heuristic decision', 20],
   coordinators: ['second coordinator', 10],
   checkpoint: ['checkpoint', 10],

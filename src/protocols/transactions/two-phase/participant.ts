@@ -128,7 +128,15 @@ export class Participant extends Branches {
     { gid, request, changes, rows }: Branch,
     peers: readonly NodeId[],
   ): void {
-    this.log.append({ kind: 'prepared', gid, request, changes, rows, peers });
+    this.log.append({
+      kind: 'prepared',
+      gid,
+      request,
+      changes,
+      rows,
+      peers,
+      finished: this.finished.find(request),
+    });
     this.beforeYesVote(() => {
       // The decision may have arrived while the record was being synced.
       if (!this.manager.branches.has(gid)) return;
@@ -268,7 +276,15 @@ export class Participant extends Branches {
 
   #commitInOnePhase(from: NodeId, { gid, request, changes, rows }: Branch): void {
     this.manager.prepare(gid, false);
-    this.log.append({ kind: 'onePhase', gid, request, changes, rows, peers: [] });
+    this.log.append({
+      kind: 'onePhase',
+      gid,
+      request,
+      changes,
+      rows,
+      peers: [],
+      finished: this.finished.find(request),
+    });
     this.#committingAlone.add(gid);
     this.applyWhenDurable(gid, () => {
       this.#committingAlone.delete(gid);

@@ -1,5 +1,6 @@
 import type { NodeId } from '../../../sim/index.ts';
 import type { Change } from '../common/bank.ts';
+import type { Watermark } from '../common/watermarks.ts';
 import type { Vote } from './messages.ts';
 import type { Outcome } from './xa.ts';
 
@@ -15,6 +16,8 @@ export type CoordinatorRecord =
       /** Participants that need the decision. */
       readonly participants: readonly NodeId[];
       readonly request: string;
+      /** The client's watermark, so that a replay does not bring back its earlier requests. */
+      readonly finished?: Watermark | undefined;
     }
   /** All other participants have voted, so the last resource now decides. */
   | {
@@ -61,6 +64,8 @@ export type ParticipantRecord =
       /** The locked rows, which a prepared branch reacquires after a restart. */
       readonly rows: readonly string[];
       readonly peers: readonly NodeId[];
+      /** The client's watermark, so that a replay does not bring back its earlier requests. */
+      readonly finished?: Watermark | undefined;
     }
   /** `precommit` is written only by three-phase commit, once all have voted yes. */
   | { readonly kind: 'commit' | 'abort' | 'forget' | 'precommit'; readonly gid: string }

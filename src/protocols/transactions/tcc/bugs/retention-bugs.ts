@@ -16,11 +16,10 @@ class NeverCompacts extends TccCoordinator {
   }
 }
 
-class WatermarksNotSaved extends TccCoordinator {
-  protected override compact(records: readonly CoordinatorRecord[]): {
-    records: readonly CoordinatorRecord[];
-  } {
-    return { records: super.compact(records).records };
+class WatermarksNotRestored extends TccCoordinator {
+  protected override replay(records: readonly CoordinatorRecord[]): void {
+    this.summary = undefined;
+    super.replay(records.map((record) => ({ ...record, finished: undefined })));
   }
 }
 
@@ -54,14 +53,14 @@ export const retentionBugs: readonly PlantedBug<ServerClasses>[] = [
     classes: { coordinator: NeverCompacts },
   },
   {
-    id: 'watermarks-not-saved',
+    id: 'watermarks-not-restored',
     mutation:
-      'A checkpoint drops the finished requests, but omits the watermarks that reject their copies.',
+      'A checkpoint drops the finished requests, but recovery omits the watermarks that reject their copies.',
     source: 'derived',
     caughtBy: ['balances-explained'],
     needs: ['a checkpoint', 'a restart of the coordinator', 'a late copy of a request'],
     rarity: 'hard',
-    classes: { coordinator: WatermarksNotSaved },
+    classes: { coordinator: WatermarksNotRestored },
     setup: {
       faults: [
         { ...COPIES, types: ['Begin'], from: 'clients', delay: '1s' },

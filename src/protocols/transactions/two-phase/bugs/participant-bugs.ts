@@ -87,15 +87,23 @@ class ReadsReleaseEarly extends Participant {
 
 class LatePrepareRevives extends Participant {
   readonly #done = new Map<string, Work>();
+  readonly #aborted = new Set<string>();
   protected override work(from: NodeId, work: Work): void {
     this.#done.set(work.gid, work);
     super.work(from, work);
+  }
+  protected override isForgotten(gid: string): boolean {
+    return !this.#aborted.has(gid) && super.isForgotten(gid);
+  }
+  protected override resolve(gid: string, outcome: Outcome, heuristic: boolean): void {
+    if (outcome === 'abort') this.#aborted.add(gid);
+    super.resolve(gid, outcome, heuristic);
   }
   protected override prepare(from: NodeId, message: Prepare): void {
     const work = this.#done.get(message.gid);
     // Bug: the rollback left no record that rejects the prepare, which carries its work and runs it
     // again.
-    if (work !== undefined && this.manager.ended.get(message.gid) === 'abort') {
+    if (work !== undefined && this.#aborted.has(message.gid)) {
       this.manager.ended.delete(message.gid);
       super.work(from, work);
     }
@@ -233,6 +241,11 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
     needs: ['presume: nothing; a prepare slower than the abort'],
     rarity: 'medium',
     classes: { participant: LatePrepareRevives },
-    setup: { config: { presume: 'nothing', voteTimeout: '8ms' } },
+    setup: {
+      config: { presume: 'nothing' },
+      faults: [
+        { id: 'late', at: '0s', kind: 'late', types: ['Prepare'], reorder: '30%', delay: '400ms' },
+      ],
+    },
   },
 ];
