@@ -4,7 +4,7 @@
  * for the built-in protocols and adds persistence (AOF and RDB), replication and eviction. The RESP
  * server in `services/servers/redis` uses the same store for real Redis clients.
  */
-export { RedisNode } from './node.ts';
+export { MAX_AOF_RECORDS, RedisNode } from './node.ts';
 export type { RedisOptions } from './node.ts';
 export { EVICTION_POLICIES } from './eviction.ts';
 export type { SavePoint } from './persistence/snapshots.ts';
@@ -18,8 +18,8 @@ export type { Effect } from './store.ts';
 export type { Call } from './scripts/scripts.ts';
 export { parseEvalArgs, NO_SCRIPT } from './scripts/script-commands.ts';
 export type { ScriptCommands, EvalRequest } from './scripts/script-commands.ts';
-export { AppendOnlyFile, type AofMode } from './persistence/append-only-file.ts';
-export { Snapshots } from './persistence/snapshots.ts';
+export { AppendOnlyFile, FILE as AOF_FILE, type AofMode } from './persistence/append-only-file.ts';
+export { FILE as SNAPSHOT_FILE, Snapshots } from './persistence/snapshots.ts';
 export {
   FILE_FAILING,
   NOT_INTEGER,

@@ -1,6 +1,6 @@
 import { fact, markSummary } from '../util/index.ts';
 import type { DiskError, Message, NodeEnv, NodeId, NodeProgram } from '../sim/index.ts';
-import { AppendOnlyFile, type AofMode } from './persistence/append-only-file.ts';
+import { AppendOnlyFile, FILE as AOF_FILE, type AofMode } from './persistence/append-only-file.ts';
 import { FILE_FAILING, notModelled, SNAPSHOT_FAILING, wrongArity } from './errors.ts';
 import { Evictor, type MemoryOptions } from './eviction.ts';
 import type { Published, RedisReply, RedisRequest, Replicate } from './messages.ts';
@@ -35,6 +35,10 @@ class Subscriptions {
     if (name === 'subscribe') this.#add(channel, client);
     else this.#remove(channel, client);
     return [name, channel, this.#countChannels(client)];
+  }
+
+  get size(): number {
+    return [...this.#listeners.values()].reduce((sum, { size }) => sum + size, 0);
   }
 
   getSubscribers(channel: string): readonly NodeId[] {
@@ -76,6 +80,8 @@ export interface RedisOptions {
   readonly expiryClock: 'wall' | 'monotonic';
 }
 
+/** The append-only file is rewritten in the first expiry cycle that finds this many records. */
+export const MAX_AOF_RECORDS = 100;
 const EXPIRY_TIMER = 'active-expiry';
 const OPEN_TIMER = 'open';
 const READ_ONLY = error("READONLY You can't write against a read only replica.");
@@ -199,7 +205,8 @@ export class RedisNode implements NodeProgram {
     if (name === OPEN_TIMER) this.#startServing();
     else if (name === EXPIRY_TIMER) {
       if (this.role !== 'replica') this.expireOverdue();
-      this.#snapshots?.onRound();
+      if (this.#snapshots === null) this.#aof.rewriteAt(MAX_AOF_RECORDS);
+      else this.#snapshots.onRound();
       this.#env.setTimer(EXPIRY_TIMER, this.#options.activeExpiryUs);
     } else if (this.#neighbour?.isTimer(name) === true) this.#serveNeighbour();
     else if (!this.#aof.onTimer(name) && this.#snapshots?.onTimer(name) !== true)
@@ -221,6 +228,14 @@ export class RedisNode implements NodeProgram {
     };
     if (this.#snapshots === null) this.#aof.close(end);
     else this.#snapshots.close(end);
+  }
+
+  get subscriptionCount(): number {
+    return this.#subscriptions.size;
+  }
+
+  get aofRecordCount(): number {
+    return this.#env.disk.read(AOF_FILE).length;
   }
 
   get role(): 'starting' | 'primary' | 'replica' {

@@ -15,7 +15,7 @@ import type { Effect } from '../store.ts';
  */
 export type AofMode = 'off' | 'no' | 'everysec' | 'always';
 
-const FILE = 'appendonly.aof';
+export const FILE = 'appendonly.aof';
 const FLUSH_TIMER = 'aof-flush';
 /** Interval of the background flush, from Redis' `hz 10`. */
 const FLUSH_EVERY_US = 100_000;
@@ -101,9 +101,17 @@ export class AppendOnlyFile {
   #rewrite(): readonly Effect[] {
     const { disk } = this.#env;
     const records = this.readFile(disk, FILE);
-    const effects = compact((dropTornTail(records) as readonly (readonly Effect[])[]).flat());
+    const all = (dropTornTail(records) as readonly (readonly Effect[])[]).flat();
+    const effects = all.length < MIN_COMPACTED_EFFECTS ? all : compact(all);
     if (records.length > 0) this.replaceFile(disk, FILE, effects);
     return effects;
+  }
+
+  /** `auto-aof-rewrite-min-size`, in records. The next fsync makes the new file durable. */
+  rewriteAt(minRecords: number): void {
+    const { disk } = this.#env;
+    const records = disk.read(FILE) as readonly (readonly Effect[])[];
+    if (records.length >= minRecords) this.replaceFile(disk, FILE, compact(records.flat()));
   }
 
   /**
@@ -208,7 +216,6 @@ export class AppendOnlyFile {
 
 /** Keeps the last value of each key, so that a restart does not replay the whole run. */
 function compact(effects: readonly Effect[]): readonly Effect[] {
-  if (effects.length < MIN_COMPACTED_EFFECTS) return effects;
   const live = new Map<string, Effect>();
   for (const effect of effects) {
     const name = `${effect.database ?? 0} ${effect.key}`;

@@ -20,7 +20,7 @@ export interface SnapshotOptions {
 
 type Entries = readonly (readonly [key: string, stored: StoredValue, database?: number])[];
 
-const FILE = 'dump.rdb';
+export const FILE = 'dump.rdb';
 const NEW_FILE = 'temp.rdb';
 const WRITTEN_TIMER = 'snapshot-written';
 /** Redis' CONFIG_BGSAVE_RETRY_DELAY, s. */

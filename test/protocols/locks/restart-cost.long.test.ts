@@ -19,5 +19,6 @@ faults: [{ at: 3900ms, kind: kill, target: [n1, n2], for: 10ms }]`);
   expect(violatedOf(run)).toEqual([]);
   expect(run.operations.get('increment')!.ok).toBeGreaterThan(600);
   expect(restore).toHaveBeenCalled();
-  expect(recover).toHaveBeenCalledTimes(1_000);
+  expect(recover).toHaveBeenCalled();
+  expect(recover.mock.calls.length).toBeLessThan(60);
 });

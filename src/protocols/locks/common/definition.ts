@@ -1,4 +1,5 @@
 // The parts of a protocol definition that all lock protocols share.
+import type { NodeId } from '../../../sim/index.ts';
 import type { LockTimeline } from '../../kit/lock-timeline.ts';
 import { validateNoValue } from '../../kit/operation-values.ts';
 import type {
@@ -120,4 +121,9 @@ export function sectionWaits(config: WorkerConfig, context: RecoveryContext): re
     // A client whose read or write was lost holds its lock until this timeout.
     wait('resourceTimeout', resourceTimeoutUs, 2),
   ];
+}
+
+/** Clients need a majority of the lock servers, and the resource, which is the last server. */
+export function hasLockQuorum(servers: readonly NodeId[], core: readonly NodeId[]): boolean {
+  return core.includes(servers.at(-1)!) && 2 * (core.length - 1) > servers.length - 1;
 }

@@ -17,6 +17,7 @@ export type { Grant } from './lock-checker.ts';
 export type { LockUsage } from './lock-usage.ts';
 
 export { checkRows, validateFencing, workerRows } from './rows.ts';
+export { ReplayWindow } from './replay-window.ts';
 export { ResourceNode } from './resource.ts';
 export { resourceMessageTypes } from './resource-messages.ts';
 export {
@@ -24,6 +25,7 @@ export {
   endLocks,
   enterLockPhase,
   getLockTimeline,
+  hasLockQuorum,
   listSkipped,
   LOCK_METRICS,
   lockWorkload,

@@ -4,9 +4,7 @@ export interface ResourceRead {
   readonly key: string;
   /** The fencing token of the grant, or null if the lock issues none. */
   readonly token: number | null;
-  /**
-   * The id of the grant. The resource applies at most one write per grant, so duplicates are safe.
-   */
+  /** The id of the grant. */
   readonly grant: string;
 }
 

@@ -8,18 +8,22 @@ import {
   type NodeId,
   type NodeProgram,
 } from '../../../sim/index.ts';
-import { getOrCreate, groupBy } from '../../../util/index.ts';
+import { getOrCreate } from '../../../util/index.ts';
+import type { RecoveryContext, TableSize } from '../../kit/protocol.ts';
 import type { LockChecker } from './lock-checker.ts';
+import { ReplayWindow } from './replay-window.ts';
 import type { ResourceRead, ResourceReply, ResourceWrite } from './resource-messages.ts';
 
 /** The state of one key's counter. */
 interface Cell {
   value: number;
   maxToken: number;
-  readonly applied: Set<string>;
 }
 
-type LogRecord = Pick<ResourceWrite, 'key' | 'value' | 'token' | 'grant'>;
+interface LogRecord extends Pick<ResourceWrite, 'key' | 'value' | 'token'> {
+  /** The client and the call number of a write. Null for any other request. */
+  readonly write: readonly [client: NodeId, call: number] | null;
+}
 
 /** A reply that is waiting for an fsync. */
 interface PendingReply {
@@ -29,11 +33,10 @@ interface PendingReply {
 }
 
 const FILE = 'resource.log';
-/**
- * A restart keeps this many records of each key. The last has its value and its highest token, and
- * the others recognize duplicates of recent writes.
- */
-const MAX_KEPT_RECORDS = 1_000;
+/** The log is compacted when it has this many records. */
+const MAX_LOG_RECORDS = 50;
+/** The number of each client's latest writes whose copies still get a reply. */
+const MAX_RECENT_WRITES = 8;
 
 /**
  * The resource that the lock protects: one counter per key, on a separate server. With fencing, it
@@ -47,6 +50,7 @@ export class ResourceNode implements NodeProgram {
   readonly #checksTokens: boolean;
   readonly #checker: LockChecker | null;
   readonly #pendingReplies = new SequenceMap<PendingReply>();
+  readonly #writes = new Map<NodeId, ReplayWindow>();
   #nextSync = 1;
 
   constructor(env: NodeEnv, checksTokens: boolean, checker: LockChecker | null) {
@@ -60,37 +64,46 @@ export class ResourceNode implements NodeProgram {
     const torn = records.indexOf(TORN_RECORD);
     if (torn >= 0) this.env.disk.truncate(FILE, torn);
     const readable = torn >= 0 ? records.slice(0, torn) : records;
-    const whole = compact((readable as readonly (LogRecord | readonly LogRecord[])[]).flat());
-    for (const record of whole) this.recover(record);
+    for (const record of flatten(readable)) this.recover(record);
     // After a failed fsync, records can be read from the page cache although no later fsync would
     // write them. Rewriting the file makes them durable.
-    if (whole.length > 0) this.env.disk.put(FILE, whole);
+    if (readable.length > 0) this.#compact();
     this.#checker?.resourceRecovered(this.cells);
   }
 
   onMessage(from: NodeId, message: Message, replyTo: number): void {
     const request = message as ResourceRead | ResourceWrite;
     const cell = this.#cell(request.key);
-    if (this.#isStale(cell, request)) {
+    const writes = this.#getWrites(from);
+    if (!writes.has(replyTo) && this.#isStale(cell, request)) {
       this.#checker?.resourceRejected(request);
       this.#reply(from, replyTo, 'stale', cell.value);
       return;
     }
-    if (request.token !== null) cell.maxToken = Math.max(cell.maxToken, request.token);
-    if (request.type === 'ResourceRead') this.#checker?.resourceRead(request.key, request.grant);
-    else if (!cell.applied.has(request.grant)) {
-      cell.applied.add(request.grant);
+    const { key, grant, token } = request;
+    let write: LogRecord['write'] = null;
+    if (request.type === 'ResourceRead') this.#checker?.resourceRead(key, grant);
+    else if (!writes.has(replyTo)) {
+      if (!writes.accept(replyTo)) return;
+      write = [from, replyTo];
       cell.value = request.value;
       this.#checker?.resourceApplied(request);
     }
-    const { key, grant, token } = request;
-    this.env.disk.append(FILE, {
-      key,
-      value: cell.value,
-      token,
-      grant: request.type === 'ResourceWrite' ? grant : '',
-    } satisfies LogRecord);
+    if (token !== null) cell.maxToken = Math.max(cell.maxToken, token);
+    const { disk } = this.env;
+    disk.append(FILE, { key, value: cell.value, token: cell.maxToken, write } satisfies LogRecord);
+    if (disk.read(FILE).length >= MAX_LOG_RECORDS) this.#compact();
     this.#reply(from, replyTo, 'ok', cell.value);
+  }
+
+  listTables({ clients, keys }: RecoveryContext): TableSize[] {
+    const maxWrites = clients.length * MAX_RECENT_WRITES;
+    const writes = [...this.#writes.values()].reduce((sum, { size }) => sum + size, 0);
+    const records = flatten(this.env.disk.read(FILE)).length;
+    return [
+      { name: 'recent writes', size: writes, maxSize: maxWrites },
+      { name: 'log records', size: records, maxSize: MAX_LOG_RECORDS + maxWrites + keys },
+    ];
   }
 
   onSynced(token: number, error: DiskError | null): void {
@@ -104,20 +117,36 @@ export class ResourceNode implements NodeProgram {
     return token < maxToken;
   }
 
-  protected recover({ key, value, token, grant }: LogRecord): void {
+  protected recover({ key, value, token, write }: LogRecord): void {
     const cell = this.#cell(key);
     cell.value = value;
     if (token !== null) cell.maxToken = Math.max(cell.maxToken, token);
-    cell.applied.add(grant);
+    if (write !== null) this.#getWrites(write[0]).accept(write[1]);
   }
 
-  #isStale(cell: Cell, { token, grant }: ResourceRead | ResourceWrite): boolean {
-    if (!this.#checksTokens || cell.applied.has(grant)) return false;
+  /** Keeps the recent writes, and each key's last record, which has its value and highest token. */
+  #compact(): void {
+    const records = flatten(this.env.disk.read(FILE));
+    const last = new Map(records.map((record) => [record.key, record]));
+    const isRecent = ({ write }: LogRecord): boolean =>
+      write !== null && this.#getWrites(write[0]).has(write[1]);
+    this.env.disk.put(
+      FILE,
+      records.filter((record) => last.get(record.key) === record || isRecent(record)),
+    );
+  }
+
+  #getWrites(client: NodeId): ReplayWindow {
+    return getOrCreate(this.#writes, client, () => new ReplayWindow(MAX_RECENT_WRITES));
+  }
+
+  #isStale(cell: Cell, { token }: ResourceRead | ResourceWrite): boolean {
+    if (!this.#checksTokens) return false;
     return token === null || this.isOlder(token, cell.maxToken);
   }
 
   #cell(key: string): Cell {
-    return getOrCreate(this.cells, key, () => ({ value: 0, maxToken: 0, applied: new Set() }));
+    return getOrCreate(this.cells, key, () => ({ value: 0, maxToken: 0 }));
   }
 
   #reply(to: NodeId, replyTo: number, status: ResourceReply['status'], value: number): void {
@@ -132,9 +161,7 @@ export class ResourceNode implements NodeProgram {
   }
 }
 
-function compact(records: readonly LogRecord[]): readonly LogRecord[] {
-  if (records.length <= MAX_KEPT_RECORDS) return records;
-  return [...groupBy(records, ({ key }) => key).values()].flatMap((own) =>
-    own.slice(-MAX_KEPT_RECORDS),
-  );
+/** A compacted log starts with a list of records. */
+function flatten(records: readonly unknown[]): LogRecord[] {
+  return (records as readonly (LogRecord | readonly LogRecord[])[]).flat();
 }

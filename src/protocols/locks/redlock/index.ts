@@ -9,6 +9,7 @@ import {
   endLocks,
   enterLockPhase,
   getLockTimeline,
+  hasLockQuorum,
   listFatalDelays,
   listLockDelayBounds,
   listSkipped,
@@ -26,6 +27,7 @@ import { bugs, findObstacle } from './bugs.ts';
 import { RedlockClient } from './client/client.ts';
 import { campaign } from './campaign.ts';
 import { configTable, type RedlockConfig } from './config.ts';
+import { idleState } from './idle-state.ts';
 import { invariants } from './invariants.ts';
 import { RedlockMonitor } from './monitor.ts';
 import { resolveConfig, validateLockKey } from './parse-config.ts';
@@ -139,6 +141,18 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
   liveness: {
     describeWait: (monitor, client) => monitor.describeWait(client),
     recovery,
+    idleState,
+    quorumCore: {
+      // The first server has the only token counter of `single-node-incr`.
+      suffices: ({ fence }, servers, core) =>
+        hasLockQuorum(servers, core) &&
+        (fence !== 'single-node-incr' || core.includes(servers[0]!)),
+      // RD, "Retry on failure": the delay must exceed the time that an attempt keeps its votes.
+      excuse: ({ retryDelayUs, nodeTimeoutUs }) =>
+        retryDelayUs < nodeTimeoutUs
+          ? 'contenders that retry sooner than a dead server times out (retryDelay < nodeTimeout) can split the votes forever'
+          : null,
+    },
   },
   metrics: {
     definitions: METRICS,

@@ -8,6 +8,7 @@ import {
   endLocks,
   enterLockPhase,
   getLockTimeline,
+  hasLockQuorum,
   listFatalDelays,
   listLockDelayBounds,
   listSkipped,
@@ -15,6 +16,7 @@ import {
   lockWorkload,
   measureLocks,
   resourceMessageTypes,
+  ResourceNode,
   sectionWaits,
 } from '../common/index.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
@@ -28,6 +30,7 @@ import { invariants } from './invariants.ts';
 import { zkMessageTypes } from './messages.ts';
 import { ZookeeperMonitor } from './monitor.ts';
 import { resolveConfig, validateOperation, validateLockKey } from './parse-config.ts';
+import { getWriteRetentionUs, ZookeeperServer } from './server/server.ts';
 import { lane, view } from './view.ts';
 import { CORRECT } from './classes.ts';
 import { markTexts } from './mark-texts.ts';
@@ -97,7 +100,20 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
     listDelayBounds: (config) =>
       listLockDelayBounds(config, { setting: 'sessionTimeout', maxUs: config.sessionTimeoutUs }),
   },
-  liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
+  liveness: {
+    recovery,
+    listPending: (monitor) => monitor.unfinished(),
+    idleState: {
+      retentionUs: (config) => getWriteRetentionUs(config) + config.tickUs,
+      listTables: (program, _config, context) =>
+        program instanceof ZookeeperServer ||
+        program instanceof ZookeeperClient ||
+        program instanceof ResourceNode
+          ? program.listTables(context)
+          : [],
+    },
+    quorumCore: { suffices: (_config, servers, core) => hasLockQuorum(servers, core) },
+  },
   metrics: {
     definitions: METRICS,
     measure: (monitor) => ({
@@ -149,7 +165,7 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
 });
 
 /** Exported for code that serves the same tree through another API. */
-export { ZookeeperServer } from './server/server.ts';
+export { ZookeeperServer };
 export type { ZookeeperConfig } from './config.ts';
 export type { Closed, WatchEvent, ZkMessage, ZkReply } from './messages.ts';
 export type { Operation, OperationResult, Stat } from './server/txn.ts';

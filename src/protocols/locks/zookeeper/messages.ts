@@ -87,6 +87,8 @@ export interface Forward {
   /** The term of the leader that it is sent to. */
   readonly term: number;
   readonly ticket: string;
+  /** Increases with each write that the sender forwards, also across its restarts. */
+  readonly sequence: number;
   readonly txn: Txn;
 }
 

@@ -5,6 +5,7 @@ import type {
   ClientProgram,
   OperationRequest,
   Outcome,
+  TableSize,
 } from '../../../kit/protocol.ts';
 import type { Published } from '../../../../redis/index.ts';
 import type { RedlockConfig } from '../config.ts';
@@ -42,6 +43,10 @@ export class RedlockClient implements ClientProgram {
 
   get votesNeeded(): number {
     return this.#service.votesNeeded;
+  }
+
+  listTables(): TableSize[] {
+    return this.#service.listTables();
   }
 
   onMessage(_from: NodeId, message: Message): void {

@@ -4,6 +4,7 @@
 import { fact, markSummary, phrase } from '../../../../util/index.ts';
 import { STATE_IN_CLOSURES, type NodeEnv, type NodeId } from '../../../../sim/index.ts';
 import { andThen } from '../../../kit/and-then.ts';
+import type { TableSize } from '../../../kit/protocol.ts';
 import type { LockService } from '../../common/index.ts';
 import {
   isOk,
@@ -43,7 +44,7 @@ export type ThenLock = (lock: Lock | null) => void;
 export class RedLock extends RedLockRules implements LockService<Lock> {
   /** Only callbacks refer to a lock or to a quorum call in progress. */
   static readonly [STATE_IN_CLOSURES] = true;
-  /** The attempts that have not failed, keyed by value. */
+  /** The attempts that have neither failed nor been released, keyed by value. */
   readonly #attempts = new Map<string, Attempt>();
   readonly #caller: RedisCaller;
   readonly #calls: CallPorts;
@@ -127,11 +128,19 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
     return this.quorum();
   }
 
+  listTables(): TableSize[] {
+    return [
+      { name: 'lock attempts', size: this.#attempts.size, maxSize: 0 },
+      { name: 'subscriptions', size: this.waiting.subscriptionCount, maxSize: 0 },
+    ];
+  }
+
   /** Ends the lock locally, then releases it on all nodes. */
   release(lock: Lock, then: () => void): void {
     this.endLock(lock);
     this.acknowledgeEnd(lock);
     const attempt = this.#attempts.get(lock.grant)!;
+    this.#attempts.delete(lock.grant);
     attempt.released = true;
     this.#releaseAll(attempt, then);
   }

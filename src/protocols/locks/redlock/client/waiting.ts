@@ -27,6 +27,7 @@ export interface WaitingPorts {
 
 /** A strategy for waiting between a failed attempt and the next one. */
 export interface Waiting {
+  readonly subscriptionCount: number;
   /** Called when an attempt begins. Earlier notifications no longer count. */
   attemptBegins(channel: string): void;
   /** Calls `again` when it is time to retry, based on the replies to the failed attempt. */
@@ -38,6 +39,7 @@ export interface Waiting {
 
 /** Retries after a random delay, as in the published algorithm. */
 export class Polling implements Waiting {
+  readonly subscriptionCount = 0;
   readonly #ports: WaitingPorts;
 
   constructor(ports: WaitingPorts) {
@@ -76,6 +78,10 @@ export class Notified implements Waiting {
 
   constructor(ports: WaitingPorts) {
     this.#ports = ports;
+  }
+
+  get subscriptionCount(): number {
+    return this.#subscriptions.size;
   }
 
   attemptBegins(channel: string): void {

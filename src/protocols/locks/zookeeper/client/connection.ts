@@ -1,6 +1,10 @@
 import type { NodeId } from '../../../../sim/index.ts';
+import { ReplayWindow } from '../../common/index.ts';
 import type { WatchEvent } from '../messages.ts';
 import type { WatchNotification } from '../server/watches.ts';
+
+/** A request that this many later ones of its session have overtaken counts as lost. */
+export const MAX_RECENT_REQUESTS = 16;
 
 /**
  * The server's end of a client connection, which models TCP. Outgoing messages are numbered and
@@ -17,7 +21,7 @@ export class Connection {
    * The id of the call that opened the connection. Earlier calls belong to an earlier connection.
    */
   readonly #openedBy: number;
-  readonly #taken = new Set<number>();
+  readonly #taken = new ReplayWindow(MAX_RECENT_REQUESTS);
   #sent = 0;
   #unacknowledged: { readonly number: number; readonly send: () => void }[] = [];
 
@@ -34,9 +38,12 @@ export class Connection {
    * connection.
    */
   accept(call: number): boolean {
-    if (call <= this.#openedBy || this.#taken.has(call)) return false;
-    this.#taken.add(call);
-    return true;
+    return call > this.#openedBy && this.#taken.accept(call);
+  }
+
+  /** The number of remembered calls and unacknowledged messages. */
+  get size(): number {
+    return this.#taken.size + this.#unacknowledged.length;
   }
 
   /** The number of messages sent. */

@@ -130,13 +130,10 @@ export class LockRecipe extends RevocableRecipe {
   }
 
   *#wait(contender: Contender): Task {
-    const { request } = contender;
     if (this.config.revokeAfterUs !== null)
       this.env.spawn(this.requestRevocationEvery(contender, this.config.revokeAfterUs));
     yield* this.check(contender);
-    yield* this.env.sleep(Math.max(0, request.deadlineUs - this.env.monotonicUs()));
-    if (contender.phase !== 'waiting') return;
-    yield* this.#giveUpLate(contender, this.leavesWhenLate());
+    this.setDeadline(contender, () => this.#giveUpLate(contender, this.leavesWhenLate()));
   }
 
   *#giveUpLate(contender: Contender, leaves: boolean): Task {

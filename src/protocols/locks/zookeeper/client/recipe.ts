@@ -62,6 +62,8 @@ export abstract class Recipe implements LockService<Contender> {
   protected readonly monitor: ZookeeperMonitor | null;
   protected readonly states: ConnectionStates;
   protected readonly contenders = new Set<Contender>();
+  /** What to do at each waiting contender's deadline. Its grant id is also its timer's name. */
+  readonly #deadlines = new Map<string, () => Task>();
   #requestCount = 0;
 
   constructor({ env, config, session, states, monitor }: RecipeDeps) {
@@ -76,6 +78,16 @@ export abstract class Recipe implements LockService<Contender> {
   }
 
   abstract acquire(key: string, then: (lock: Contender | null) => void): void;
+
+  get contenderCount(): number {
+    return this.contenders.size + this.#deadlines.size;
+  }
+
+  onTimer(name: string): void {
+    const giveUp = this.#deadlines.get(name);
+    this.#deadlines.delete(name);
+    if (giveUp !== undefined) this.env.spawn(giveUp());
+  }
 
   findHeld(): Contender | undefined {
     return [...this.contenders].find(({ phase }) => phase === 'holding');
@@ -275,9 +287,21 @@ export abstract class Recipe implements LockService<Contender> {
     return contender;
   }
 
+  /** Runs `giveUp` if the contender still waits at its deadline. Unlike a sleep, a timer can be cancelled. */
+  protected setDeadline({ grant, phase, request }: Contender, giveUp: () => Task): void {
+    if (phase !== 'waiting') return;
+    this.#deadlines.set(grant, giveUp);
+    this.env.setTimer(grant, Math.max(0, request.deadlineUs - this.env.monotonicUs()));
+  }
+
+  #cancelDeadline({ grant }: Contender): void {
+    if (this.#deadlines.delete(grant)) this.env.cancelTimer(grant);
+  }
+
   protected granted(contender: Contender): void {
     if (contender.phase !== 'waiting') return;
     contender.phase = 'holding';
+    this.#cancelDeadline(contender);
     const { key, grant, token, shared, request } = contender;
     const continues = request.from?.grant;
     this.monitor?.granted({ id: grant, key, client: this.env.id, token, shared, continues });
@@ -338,6 +362,7 @@ export abstract class Recipe implements LockService<Contender> {
 
   /** Stops tracking a znode. */
   protected forget(contender: Contender): void {
+    this.#cancelDeadline(contender);
     this.contenders.delete(contender);
     this.monitor?.queues.leaves(contender.path);
   }

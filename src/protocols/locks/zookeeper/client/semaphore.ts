@@ -65,13 +65,16 @@ export class Semaphore extends Recipe {
       }
       const lease = this.contend(request, node);
       yield* this.check(lease);
-      yield* this.env.sleep(Math.max(0, request.deadlineUs - this.env.monotonicUs()));
-      if (lease.phase !== 'waiting') return;
-      lease.phase = 'over';
-      yield* this.leave(lease, () => undefined);
-      break;
+      this.setDeadline(lease, () => this.#giveUpLate(lease));
+      return;
     }
     this.drop(request);
+  }
+
+  *#giveUpLate(lease: Contender): Task {
+    lease.phase = 'over';
+    yield* this.leave(lease, () => undefined);
+    this.drop(lease.request);
   }
 
   /** Lists the leases. It grants the lease if a permit is free, and otherwise leaves a watch. */

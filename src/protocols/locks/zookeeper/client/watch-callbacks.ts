@@ -40,6 +40,10 @@ export class WatchCallbacks {
     }
   }
 
+  get size(): number {
+    return Object.values(this.#lists).flatMap((list) => [...list.values()].flat()).length;
+  }
+
   lists(): WatchLists {
     const { data, exist, children } = this.#lists;
     return { data: [...data.keys()], exist: [...exist.keys()], children: [...children.keys()] };

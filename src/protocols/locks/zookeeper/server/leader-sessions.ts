@@ -84,6 +84,10 @@ export class LeaderSessions {
     return expired;
   }
 
+  listSessions(): number[] {
+    return [...this.#owners.keys(), ...this.#tracker.listSessions()];
+  }
+
   forget(session: number): void {
     this.#tracker.forget(session);
     this.#owners.delete(session);

@@ -1,7 +1,7 @@
 // Overview: The ZooKeeper server: a znode tree that is replicated as a state machine, with sessions
 // that the leader expires and watches that each server keeps locally.
 
-import { withFields } from '../../../../util/index.ts';
+import { getOrCreate, withFields } from '../../../../util/index.ts';
 import type {
   DiskError,
   Message,
@@ -17,8 +17,10 @@ import {
   type PeerMessage,
   type ReplicaListener,
 } from '../../../consensus/raft/index.ts';
+import type { RecoveryContext, TableSize } from '../../../kit/protocol.ts';
+import { ReplayWindow } from '../../common/index.ts';
 import type { ZookeeperConfig } from '../config.ts';
-import { Connection } from '../client/connection.ts';
+import { Connection, MAX_RECENT_REQUESTS } from '../client/connection.ts';
 import { LeaderSessions } from './leader-sessions.ts';
 import type {
   Closed,
@@ -36,7 +38,13 @@ import type {
 import type { ZookeeperMonitor } from '../monitor.ts';
 import { Replica } from './replica.ts';
 import type { Txn, TxnOutcome } from './txn.ts';
-import { Watches, missedSince, type WatchNotification, type WatchLists } from './watches.ts';
+import {
+  Watches,
+  measureWatches,
+  missedSince,
+  type WatchNotification,
+  type WatchLists,
+} from './watches.ts';
 import { zxidOf } from './znode-tree.ts';
 
 interface Caller {
@@ -49,6 +57,14 @@ interface Caller {
 }
 
 const TICK = 'session-tick';
+/** ZooKeeper's usual `syncLimit`. */
+const MIN_WRITE_TICKS = 5;
+const TICKETS_PER_INCARNATION = 0x1_0000_0000;
+
+/** Returns the time after which no client waits for the response to a write any more. */
+export function getWriteRetentionUs({ sessionTimeoutUs, tickUs }: ZookeeperConfig): number {
+  return Math.max(sessionTimeoutUs, MIN_WRITE_TICKS * tickUs);
+}
 
 /**
  * A ZooKeeper server. Writes go through the leader and the log. Reads are served from the local
@@ -61,13 +77,13 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
   protected readonly config: ZookeeperConfig;
   protected readonly sessions: LeaderSessions;
   readonly #monitor: ZookeeperMonitor | null;
-  readonly #waiting = new Map<string, Caller>();
+  readonly #waiting = new Map<string, { readonly caller: Caller; readonly untilUs: number }>();
   /** The open client connections, keyed by session. */
   readonly #connections = new Map<number, Connection>();
   #tickets = 0;
   #sockets = 0;
-  /** The forwarded writes that this leader has received in the current term. */
-  #forwarded = { term: 0, tickets: new Set<string>() };
+  /** The latest forwarded writes that this server has received, by session and by sender. */
+  readonly #forwarded = new Map<number, Map<NodeId, ReplayWindow>>();
 
   constructor(
     env: NodeEnv,
@@ -105,6 +121,43 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
     return this.#connections.get(session);
   }
 
+  listTables({ clients, keys, servers }: RecoveryContext): TableSize[] {
+    const { tree, log } = this.replica;
+    const { snapshotEvery } = this.config;
+    // Each client may also have a former session that is about to expire.
+    const sessions = 2 * clients.length;
+    const windows = [...this.#forwarded.values()].flatMap((senders) => [...senders.values()]);
+    const findLargest = (tables: Iterable<{ readonly size: number }>): number =>
+      Math.max(0, ...[...tables].map(({ size }) => size));
+    return [
+      {
+        name: 'sessions',
+        size: Math.max(tree.sessionCount, this.#listKnownSessions().size),
+        maxSize: sessions,
+      },
+      // The root, `/lock`, and up to three folders for each lock.
+      { name: 'znodes', size: tree.znodeCount, maxSize: 2 + 3 * keys + clients.length },
+      { name: 'unanswered writes', size: this.#waiting.size, maxSize: sessions + servers },
+      {
+        name: 'forwarded writes of one session',
+        size: findLargest(windows),
+        maxSize: MAX_RECENT_REQUESTS,
+      },
+      {
+        name: 'messages of one connection',
+        size: findLargest(this.#connections.values()),
+        maxSize: 2 * MAX_RECENT_REQUESTS,
+      },
+      measureWatches(this.watches.size, sessions * keys, this.config),
+      {
+        name: 'log entries',
+        size: log.size,
+        maxSize: snapshotEvery,
+        ...(snapshotEvery === 0 && { keptBecause: 'snapshotEvery is 0' }),
+      },
+    ];
+  }
+
   onStart(): void {
     this.replica.start();
     this.env.setTimer(TICK, this.sessions.untilTickUs());
@@ -126,7 +179,7 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
         this.#serve(caller, request);
         break;
       case 'Forward':
-        if (this.isNewForward(request)) this.#submit(from, request);
+        if (this.isNewForward(request, from)) this.#submit(from, request);
         break;
       case 'Touch':
         this.#recordReceipt(request.session);
@@ -145,6 +198,7 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
       return;
     }
     this.env.setTimer(TICK, this.sessions.untilTickUs());
+    this.dropLeftovers();
     if (!this.sessions.lead()) return;
     for (const session of this.sessions.takeExpired()) {
       this.#monitor?.assumptions.expiring(this.env, session);
@@ -214,12 +268,28 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
   /**
    * Between servers too, TCP delivers a write only once, and never to the leader of another term.
    */
-  protected isNewForward({ term, ticket }: Forward): boolean {
+  protected isNewForward({ term, sequence, txn }: Forward, from: NodeId): boolean {
     if (term !== this.replica.currentTerm) return false;
-    if (this.#forwarded.term !== term) this.#forwarded = { term, tickets: new Set() };
-    if (this.#forwarded.tickets.has(ticket)) return false;
-    this.#forwarded.tickets.add(ticket);
-    return true;
+    // Like a copy of `Connect`, a copy of this write opens a session that expires unused.
+    if (txn.op === 'createSession') return true;
+    const senders = getOrCreate(
+      this.#forwarded,
+      txn.session,
+      () => new Map<NodeId, ReplayWindow>(),
+    );
+    return getOrCreate(senders, from, () => new ReplayWindow(MAX_RECENT_REQUESTS)).accept(sequence);
+  }
+
+  /**
+   * Drops the writes that were lost, and what late messages and snapshots left of closed sessions.
+   * The tree rejects every write of a closed session, so a copy needs no record.
+   */
+  protected dropLeftovers(): void {
+    const { tree, zxid } = this.replica;
+    for (const [ticket, { untilUs }] of this.#waiting)
+      if (untilUs < this.env.monotonicUs()) this.#waiting.delete(ticket);
+    for (const session of this.#listKnownSessions())
+      if (session <= zxid && !tree.sessions.has(session)) this.#forget(session);
   }
 
   // --- Connections ---
@@ -314,8 +384,16 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
     }
     this.#tickets += 1;
     const ticket = `${this.env.id}.${this.env.incarnation}.${this.#tickets}`;
-    this.#waiting.set(ticket, caller);
-    const forward: Forward = { type: 'Forward', term: this.replica.currentTerm, ticket, txn };
+    const sequence = this.env.incarnation * TICKETS_PER_INCARNATION + this.#tickets;
+    const untilUs = this.env.monotonicUs() + getWriteRetentionUs(this.config);
+    this.#waiting.set(ticket, { caller, untilUs });
+    const forward: Forward = {
+      type: 'Forward',
+      term: this.replica.currentTerm,
+      ticket,
+      sequence,
+      txn,
+    };
     if (leaderId === this.env.id) this.#submit(leaderId, forward);
     else this.env.send(leaderId, forward);
   }
@@ -339,18 +417,29 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
         this.#notify(notification, zxid);
       }
     if (txn.op === 'createSession' && this.sessions.lead()) this.sessions.revive(zxid);
-    const caller = this.#waiting.get(ticket);
+    const caller = this.#waiting.get(ticket)?.caller;
     if (caller !== undefined) {
       this.#waiting.delete(ticket);
       const { status, value, stat } = outcome;
       if (caller.opens !== null) this.#open(zxid, caller, caller.opens);
       this.#respond(caller, status, value, stat);
     }
-    if (txn.op === 'closeSession') {
-      this.sessions.forget(txn.session);
-      this.watches.forget(txn.session);
-      this.#close(txn.session);
-    }
+    if (txn.op === 'closeSession') this.#forget(txn.session);
+  }
+
+  #listKnownSessions(): Set<number> {
+    return new Set([
+      ...this.#connections.keys(),
+      ...this.#forwarded.keys(),
+      ...this.sessions.listSessions(),
+    ]);
+  }
+
+  #forget(session: number): void {
+    this.sessions.forget(session);
+    this.watches.forget(session);
+    this.#forwarded.delete(session);
+    this.#close(session);
   }
 
   /**

@@ -46,6 +46,10 @@ export class SessionTracker {
     return expired;
   }
 
+  listSessions(): number[] {
+    return [...this.#deadlines.keys(), ...this.#closing];
+  }
+
   isClosing(session: number): boolean {
     return this.#closing.has(session);
   }

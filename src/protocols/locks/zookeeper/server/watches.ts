@@ -1,3 +1,5 @@
+import type { TableSize } from '../../../kit/protocol.ts';
+import type { ZookeeperConfig } from '../config.ts';
 import { parentOf } from '../paths.ts';
 import type { Change } from './txn.ts';
 import type { ZnodeTree } from './znode-tree.ts';
@@ -97,6 +99,16 @@ export function missedSince(
   if (stat === null) return 'NodeDeleted';
   if (kind === 'data') return stat.mzxid > zxid ? 'NodeDataChanged' : null;
   return stat.pzxid > zxid ? 'NodeChildrenChanged' : null;
+}
+
+export function measureWatches(
+  size: number,
+  maxSize: number,
+  { watchWith }: ZookeeperConfig,
+): TableSize {
+  const keptBecause =
+    'with watchWith: exists, a watch on a deleted znode lasts as long as its session';
+  return { name: 'watches', size, maxSize, ...(watchWith === 'exists' && { keptBecause }) };
 }
 
 function take(watches: Map<string, Set<number>>, path: string): number[] {

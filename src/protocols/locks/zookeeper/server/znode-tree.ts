@@ -61,6 +61,15 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
     }
   }
 
+  get znodeCount(): number {
+    return this.#nodes.size;
+  }
+
+  /** The size of the largest table that is keyed by session. */
+  get sessionCount(): number {
+    return Math.max(this.sessions.size, this.#connections.size, this.#ephemerals.size);
+  }
+
   stat(path: string): Stat | null {
     return this.#nodes.get(path)?.stat() ?? null;
   }
@@ -138,6 +147,7 @@ export class ZnodeTree implements Service<Txn, TxnOutcome> {
     this.#mix(-sessionHash(session));
     const owned = this.ephemeralsOf(session);
     for (const path of owned) this.#remove(this.#nodes.get(path)!, stamp, null);
+    this.#ephemerals.delete(session);
     return { ...EMPTY_OUTCOME, changes: owned.map((path) => ({ kind: 'deleted', path })) };
   }
 
