@@ -7,6 +7,7 @@ export type {
   InvariantDefinition,
   InvariantViolation,
   ViolationEvidence,
+  MissedBound,
   SkippedCheck,
   ProtocolChecks,
   WitnessVerdict,
@@ -35,7 +36,9 @@ export type {
 } from './definition/metrics.ts';
 export type {
   InjectedFaults,
+  MessageObserver,
   MonitorContext,
+  ObservedRun,
   ProtocolMonitor,
   ReportViolation,
   RunPhase,

@@ -74,12 +74,23 @@ export interface ProtocolChecks<Config = unknown, Monitor = unknown> {
   listDelayBounds?(config: Config): readonly DelayBound[];
 }
 
-/** The evidence for one violation. It is empty for `liveness`. */
+/** The evidence for one violation. */
 export interface ViolationEvidence {
   /** For an invariant: what the monitor reported. */
   readonly violation?: InvariantViolation;
   /** For a consistency level: the operations of the counterexample. */
   readonly operations?: readonly Operation[];
+  /** For `liveness`. @internal */
+  readonly missedBound?: MissedBound;
+}
+
+/** A liveness bound that has just passed. @internal */
+export interface MissedBound {
+  readonly boundUs: number;
+  /** The clients that were not served. */
+  readonly clients: readonly NodeId[];
+  /** The servers outside the quorum core. */
+  readonly unhealed: readonly NodeId[];
 }
 
 /** A bound on delay without which a protocol is not safe. */

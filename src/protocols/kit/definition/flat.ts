@@ -22,6 +22,8 @@ export const FLAT_NAMES = {
     serverKeys: 'serverConfigKeys',
   },
   monitor: {
+    /** @internal */
+    observe: 'observe',
     onEvent: 'onEvent',
     onPhase: 'onPhase',
     onNodeChange: 'onNodeChange',

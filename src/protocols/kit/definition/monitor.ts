@@ -1,4 +1,4 @@
-import type { EffectTrait, NodeChange, NodeId } from '../../../sim/index.ts';
+import type { EffectTrait, Message, NodeChange, NodeId } from '../../../sim/index.ts';
 import type { InvariantViolation } from './checks.ts';
 
 /**
@@ -17,6 +17,8 @@ import type { InvariantViolation } from './checks.ts';
  */
 export interface ProtocolMonitor<Config = unknown, Monitor = unknown> {
   create(context: MonitorContext<Config>): Monitor;
+  /** Called before the first event, to gather evidence that does not come from the nodes. @internal */
+  observe?(monitor: NoInfer<Monitor>, run: ObservedRun): readonly MessageObserver[];
   /** Called after every event. */
   onEvent?(monitor: NoInfer<Monitor>): void;
   /** Called when a phase of the run begins. */
@@ -49,6 +51,22 @@ export interface InjectedFaults {
   hasHit(node: NodeId, trait: EffectTrait): boolean;
   /** Whether the scenario's network loses every message between two nodes, in either direction. */
   isLinkDead(one: NodeId, other: NodeId): boolean;
+}
+
+/** What the simulator knows about a run. @internal */
+export interface ObservedRun {
+  /** Whether features must work. They need not in a script, or if `explore` orders the events. */
+  checksFeatures(): boolean;
+  /** Returns the records of a file that would survive a power loss. */
+  readDurable(node: NodeId, file: string): readonly unknown[];
+  isSyncing(node: NodeId): boolean;
+}
+
+/** @internal */
+export interface MessageObserver {
+  onSend(from: NodeId, to: NodeId, message: Message): void;
+  /** Called for each copy that reaches a running process, before the process handles it. */
+  onDeliver(from: NodeId, to: NodeId, message: Message): void;
 }
 
 /** Reports a violation. The runner adds the time and the event, and returns `'excused'` if it is. */

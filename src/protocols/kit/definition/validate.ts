@@ -26,6 +26,7 @@ const GROUPS: { readonly [Name in GroupName]: Shape<NonNullable<AnyProtocolOptio
   },
   monitor: {
     create: 'function',
+    observe: 'function?',
     onEvent: 'function?',
     onPhase: 'function?',
     onNodeChange: 'function?',

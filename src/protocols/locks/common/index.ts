@@ -37,3 +37,7 @@ export { DEFAULT_POLL_US, LockWorker } from './worker.ts';
 export type { HeldLock, LockService } from './worker.ts';
 export { resourceView, workerLane } from './view.ts';
 export { lockMarkTexts } from './mark-texts.ts';
+export { ClientTime } from './client-time.ts';
+export { createGoals, FeatureLog } from './feature-log.ts';
+export { listHolders, performHolds, type LongHold } from './long-holds.ts';
+export { MessageLog, type Transit } from './message-log.ts';

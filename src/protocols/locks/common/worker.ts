@@ -7,6 +7,8 @@ import type { workerRows } from './rows.ts';
 /** The default interval in µs at which an interruptible holder checks whether it must stop. */
 export const DEFAULT_POLL_US = 10_000;
 
+const POLLS_PER_PLANNED_HOLD = 25;
+
 /** A lock that a worker holds. */
 export interface HeldLock {
   readonly key: string;
@@ -36,6 +38,16 @@ export interface LockService<Lock extends HeldLock> {
   isRevocationRequested?(lock: Lock): boolean;
 }
 
+/** Replaces the configured hold of one operation. */
+export interface PlannedHold {
+  readonly request: OperationRequest;
+  readonly durationUs: number;
+  readonly onBegin?: (lock: HeldLock) => void;
+  readonly onPoll: () => void;
+  /** Called before the release. `isComplete` is false if the lock was lost or revoked. */
+  readonly onEnd?: (lock: HeldLock, isComplete: boolean) => void;
+}
+
 export interface WorkerConfig extends ConfigOf<typeof workerRows> {
   /** Whether a `read` holds its lock for as long as an `increment`. */
   readonly holdReads?: boolean;
@@ -62,6 +74,9 @@ export interface WorkerConfig extends ConfigOf<typeof workerRows> {
 export class LockWorker<Lock extends HeldLock> {
   /** The key of the current operation and its lock, once acquired. Null between operations. */
   current: { readonly key: string; readonly lock: Lock | null } | null = null;
+  plannedHold: PlannedHold | null = null;
+  /** Called after the inner release of a reentrant lock that was still held before it. */
+  onInnerRelease: ((lock: Lock, isHeld: boolean) => void) | null = null;
   readonly #env: NodeEnv;
   readonly #config: WorkerConfig;
   readonly #resource: NodeId;
@@ -131,7 +146,8 @@ export class LockWorker<Lock extends HeldLock> {
     isLost: (() => boolean) | null = null,
   ): Task<Outcome> {
     const read = yield* this.#readCounter(lock);
-    if (operation.f === 'increment' || this.#config.holdReads === true)
+    if (this.plannedHold?.request === operation) yield* this.#holdAsPlanned(this.plannedHold, lock);
+    else if (operation.f === 'increment' || this.#config.holdReads === true)
       yield* this.#hold(this.#getStopCondition(lock, isLost));
     if (isLost?.() === true) return { type: 'fail', error: 'lock lost' };
     if (!read.ok) return { type: 'fail', error: 'the resource did not answer' };
@@ -159,7 +175,9 @@ export class LockWorker<Lock extends HeldLock> {
     if (again === undefined || again === null)
       return { type: 'fail', error: 'lock lost before the write' };
     const outcome = yield* this.#write(again, value);
+    const wasHeld = this.#service.isHeld(lock);
     this.#service.release(again, () => undefined);
+    if (wasHeld) this.onInnerRelease?.(lock, this.#service.isHeld(lock));
     return outcome;
   }
 
@@ -196,9 +214,23 @@ export class LockWorker<Lock extends HeldLock> {
     return mustStop === null ? this.#env.sleep(this.#holdUs()) : this.#holdUntil(mustStop);
   }
 
-  *#holdUntil(mustStop: () => boolean): Task {
-    const pollUs = this.#config.lookEveryUs ?? DEFAULT_POLL_US;
-    let leftUs = this.#holdUs();
+  *#holdAsPlanned({ durationUs, onBegin, onPoll, onEnd }: PlannedHold, lock: Lock): Task {
+    const mustStop = this.#getStopCondition(lock, () => {
+      onPoll();
+      return !this.#service.isHeld(lock);
+    })!;
+    if (mustStop()) return;
+    onBegin?.(lock);
+    yield* this.#holdUntil(mustStop, durationUs, Math.ceil(durationUs / POLLS_PER_PLANNED_HOLD));
+    onEnd?.(lock, !mustStop());
+  }
+
+  *#holdUntil(
+    mustStop: () => boolean,
+    durationUs = this.#holdUs(),
+    pollUs = this.#config.lookEveryUs ?? DEFAULT_POLL_US,
+  ): Task {
+    let leftUs = durationUs;
     while (leftUs > pollUs) {
       yield* this.#env.sleep(pollUs);
       leftUs -= pollUs;

@@ -33,9 +33,17 @@ interface ShortenedCopy {
   readonly reason: string;
 }
 
+/** The time for which a server stored a lock value. */
+export interface StoredCopy extends Pick<Copy, 'server' | 'value'> {
+  readonly fromUs: number;
+  readonly untilUs: number;
+  /** Describes the server's clock if it lost more than the drift margin. */
+  readonly slowClock: string | null;
+}
+
 /**
  * Measures what RedLock assumes about each copy of a lock: the clock of its server stays within the
- * drift margin, and its release arrives (Redis documentation, Distributed Locks with Redis).
+ * drift margin (Redis documentation, Distributed Locks with Redis).
  */
 export class RedlockAssumptions {
   readonly #nowUs: () => number;
@@ -45,7 +53,6 @@ export class RedlockAssumptions {
   readonly #clocks = new Map<NodeId, () => number>();
   /** Keyed by lock value, oldest first. A late duplicate can store a value again. */
   readonly #copies = new Map<string, Copy[]>();
-  #healedUs = 0;
 
   constructor({ config, nameOf, nowUs }: MonitorContext<RedlockConfig>) {
     this.#nowUs = nowUs;
@@ -56,10 +63,6 @@ export class RedlockAssumptions {
 
   registerClock(node: NodeId, readUs: () => number): void {
     this.#clocks.set(node, readUs);
-  }
-
-  healed(): void {
-    this.#healedUs = this.#nowUs();
   }
 
   stored(server: NodeId, value: string, client: NodeId): void {
@@ -99,53 +102,40 @@ export class RedlockAssumptions {
     });
   }
 
-  /** Finds a server that stored `next` while, but for its clock, it would still have had `value`. */
-  explainTakeover(value: string, next: string): string | null {
+  /** Lists the servers that had stored `value` by the true time `untilUs`. */
+  listServers(value: string, untilUs = Infinity): NodeId[] {
+    const copies = (this.#copies.get(value) ?? []).filter((copy) => copy.firstStoredUs <= untilUs);
+    return [...new Set(copies.map(({ server }) => server))];
+  }
+
+  /** Lists the servers that stored `next` while, but for their clocks, they would have had `value`. */
+  listTakeovers(value: string, next: string): ShortenedCopy[] {
     const successors = this.#copies.get(next) ?? [];
     const shortened = [
       ...this.listShortened(value, 'trueUs'),
       ...this.listShortened(value, 'clientUs'),
     ];
-    const taken = shortened.find(({ server, dueUs }) =>
+    return shortened.filter(({ server, dueUs }) =>
       successors.some(
         (copy) => copy.server === server && copy.firstStoredUs < this.#nowUs() + dueUs,
       ),
     );
-    return taken?.reason ?? null;
   }
 
-  /**
-   * Explains a missed liveness bound if, for longer than a TTL and for most of the time since the
-   * heal, servers were blocked by copies that the bound does not allow for.
-   */
-  explainBlocking(
-    isStored: (server: NodeId, value: string) => boolean,
-    findMissedReleaseUs: (server: NodeId, value: string) => number | null,
-  ): string | null {
-    const spans = [...this.#copies.values()].flat().flatMap((copy) => {
-      const { server, value, from, until } = copy;
+  listCopies(isStored: (server: NodeId, value: string) => boolean): StoredCopy[] {
+    return [...this.#copies.values()].flat().flatMap((copy) => {
+      const { server, value, firstStoredUs, until } = copy;
       if (until === null && !isStored(server, value)) return [];
-      const untilUs = until?.trueUs ?? this.#nowUs();
       const gainUs = this.#measureGainUs(copy, 'trueUs');
-      if (-gainUs > this.#marginUs)
-        return [{ fromUs: from.trueUs, untilUs, reason: this.#describeGain(copy, gainUs) }];
-      const releasedUs = findMissedReleaseUs(server, value);
-      if (releasedUs === null) return [];
-      const reason = `a release from ${this.#nameOf(copy.client)} to ${this.#nameOf(server)} was lost or overtaken`;
-      return [{ fromUs: Math.max(releasedUs, from.trueUs), untilUs, reason }];
+      const slowClock = -gainUs > this.#marginUs ? this.#describeGain(copy, gainUs) : null;
+      return {
+        server,
+        value,
+        fromUs: firstStoredUs,
+        untilUs: until?.trueUs ?? this.#nowUs(),
+        slowClock,
+      };
     });
-    let coveredUs = this.#healedUs;
-    let blockedUs = 0;
-    let longest = { addedUs: 0, reason: '' };
-    for (const { fromUs, untilUs, reason } of spans.sort((a, b) => a.fromUs - b.fromUs)) {
-      const addedUs = untilUs - Math.max(fromUs, coveredUs);
-      if (addedUs <= 0) continue;
-      blockedUs += addedUs;
-      coveredUs = untilUs;
-      if (addedUs > longest.addedUs) longest = { addedUs, reason };
-    }
-    if (blockedUs <= Math.max(this.#ttlUs, (this.#nowUs() - this.#healedUs) / 2)) return null;
-    return `abandoned keys blocked servers for ${formatMs(blockedUs)} after the heal, with a ttl of ${formatMs(this.#ttlUs)}: ${longest.reason}`;
   }
 
   #measureGainUs({ server, client, from, until }: Copy, reference: keyof Readings): number {

@@ -6,6 +6,7 @@
 
 import { countLeaseExpirations, countFinalReads, wait } from '../../kit/waits.ts';
 import {
+  createGoals,
   endLocks,
   enterLockPhase,
   getLockTimeline,
@@ -27,6 +28,8 @@ import { bugs, findObstacle } from './bugs.ts';
 import { RedlockClient } from './client/client.ts';
 import { campaign } from './campaign.ts';
 import { configTable, type RedlockConfig } from './config.ts';
+import { exerciseFeatures, listUnexercised } from './features.ts';
+import { GOALS } from './goals.ts';
 import { idleState } from './idle-state.ts';
 import { invariants } from './invariants.ts';
 import { RedlockMonitor } from './monitor.ts';
@@ -87,10 +90,8 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
     onNodeChange: (monitor, node, change) => {
       monitor.changed(node, change);
     },
-    onPhase: (monitor, phase) => {
-      enterLockPhase(monitor, phase);
-      if (phase === 'healed') monitor.assumptions.healed();
-    },
+    observe: (monitor, run) => monitor.observe(run),
+    onPhase: enterLockPhase,
     onEnd: endLocks,
   },
   nodes: {
@@ -98,6 +99,7 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
     createServer({ env, config, servers, monitor }, { redis, resource }) {
       if (env.id === servers.at(-1))
         return new resource(env, config.resourceChecks, monitor?.checker ?? null);
+      monitor?.saves.started(env);
       monitor?.expiryWindow.started(env.id, () => env.monotonicUs());
       monitor?.assumptions.registerClock(env.id, () =>
         config.serverClock === 'wall' ? env.wallUs() : env.monotonicUs(),
@@ -130,17 +132,18 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
   checks: {
     model: 'counter',
     invariants,
-    findExemption: (monitor, property, _faults, isUnreliable = false, evidence = {}) =>
-      property === 'liveness'
-        ? monitor.explainLiveness(isUnreliable)
-        : (evidence.violation?.brokenAssumption ?? null),
-    listSkipped,
+    findExemption: (monitor, _property, _faults, _isUnreliable, { missedBound, violation } = {}) =>
+      missedBound === undefined
+        ? (violation?.brokenAssumption ?? null)
+        : monitor.explainLiveness(missedBound),
+    listSkipped: (config, monitor) => [...listSkipped(config), ...listUnexercised(config, monitor)],
     listDelayBounds: (config) =>
       listLockDelayBounds(config, { setting: 'ttl', maxUs: config.ttlUs }),
   },
   liveness: {
     describeWait: (monitor, client) => monitor.describeWait(client),
     recovery,
+    exerciseFeatures,
     idleState,
     quorumCore: {
       // The first server has the only token counter of `single-node-incr`.
@@ -178,9 +181,7 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
   },
   search: {
     campaign,
-    goals: [
-      { name: 'expired lock of a live holder', isReached: (monitor) => monitor.hasExpiredLock },
-    ],
+    goals: createGoals(GOALS),
     fatalFaults: (config) => [
       ...(config.persistenceChosen ? [] : RESTARTS),
       // A jump ends a lease early. Fencing protects the resource, but not the holder's belief.

@@ -64,4 +64,21 @@ export const invariants: readonly InvariantDefinition[] = [
     statement: 'With extend: auto, a holder extends its lock at most maxExtensions times.',
     source: 'Redis documentation, Distributed Locks with Redis: extending the lock',
   },
+  {
+    name: 'renewal-keeps-lock',
+    statement:
+      'With extend, a working holder keeps its lock while it has extensions left and can reach a majority.',
+    source: 'Redis documentation, Distributed Locks with Redis: extending the lock',
+  },
+  {
+    name: 'saved-in-time',
+    statement:
+      'With aof: everysec or a save point, a healthy server makes a lock durable within that period.',
+    source: 'Redis 7.0, redis.conf: appendfsync and save',
+  },
+  {
+    name: 'retries-are-paced',
+    statement: 'A waiter retries only after a pause or a notification.',
+    source: 'Redis documentation, Distributed Locks with Redis: retry on failure',
+  },
 ];

@@ -3,12 +3,22 @@ import type { NodeChange, NodeId } from '../../../sim/index.ts';
 import { fact, type Fact } from '../../../checker/index.ts';
 import { addToGroup, getOrCreate } from '../../../util/index.ts';
 import { createViolation, withBrokenAssumption } from '../../kit/violations.ts';
-import { formatMs, LockChecker, type Grant } from '../common/index.ts';
-import type { MonitorContext, ReportViolation } from '../../kit/protocol.ts';
+import { ClientTime, FeatureLog, formatMs, LockChecker, type Grant } from '../common/index.ts';
+import type {
+  MessageObserver,
+  MissedBound,
+  MonitorContext,
+  ObservedRun,
+  ReportViolation,
+} from '../../kit/protocol.ts';
 import type { ObservedKey, RedisObserver, Reply } from '../../../redis/index.ts';
 import { getDriftMarginUs, getQuorum, type RedlockConfig } from './config.ts';
 import { RedlockAssumptions } from './assumptions.ts';
-import { ClientTime } from './client-time.ts';
+import { BackgroundSaves } from './background-saves.ts';
+import { Blocking, type KeySpan } from './blocking.ts';
+import { GoalTracker, type Goal } from './goals.ts';
+import { Renewals } from './renewals.ts';
+import { RetryPacing } from './retry-pacing.ts';
 import { KeyLifetimes, findQuorumValue } from './key-lifetimes.ts';
 import { ExpiryWindow } from './expiry-window.ts';
 import { FairOrder } from './fair-order.ts';
@@ -65,11 +75,16 @@ export class RedlockMonitor implements RedisObserver {
   /** Null unless `wait: notify` is set. */
   readonly subscriptionOrder: SubscriptionOrder | null;
   readonly expiryWindow: ExpiryWindow;
-  /** True once a server has expired a lock whose holder had neither released it nor crashed. */
-  hasExpiredLock = false;
+  readonly features = new FeatureLog<Goal>();
+  /** Null unless independent servers extend locks. */
+  readonly renewals: Renewals | null;
+  readonly saves: BackgroundSaves;
+  readonly pacing: RetryPacing;
+  run: ObservedRun | null = null;
   readonly assumptions: RedlockAssumptions;
   readonly #isFenced: boolean;
-  readonly #nodeTimeoutUs: number;
+  readonly #blocking: Blocking;
+  readonly #goals: GoalTracker;
   readonly #nowUs: () => number;
   readonly #nameOf: (id: NodeId) => string;
   readonly #report: ReportViolation;
@@ -103,7 +118,6 @@ export class RedlockMonitor implements RedisObserver {
     const { servers, config, nameOf, report, nowUs } = context;
     this.assumptions = new RedlockAssumptions(context);
     this.#isFenced = config.resourceChecks;
-    this.#nodeTimeoutUs = config.nodeTimeoutUs;
     this.checker = new LockChecker(
       nowUs,
       nameOf,
@@ -133,9 +147,37 @@ export class RedlockMonitor implements RedisObserver {
     const sets = Object.keys(config.alsoLocks).length > 0;
     const keysOf = (value: string): readonly string[] => this.#keysOf(value);
     this.#lockSets = sets ? new LockSets(this.#keyLifetimes, keysOf, nameOf, report) : null;
+    this.renewals =
+      config.extend === 'none' || config.failover ? null : new Renewals(context, this.assumptions);
+    this.saves = new BackgroundSaves(context, this.#keyLifetimes, this.features);
+    this.pacing = new RetryPacing(context);
+    this.#goals = new GoalTracker(context, this.features);
+    this.#blocking = new Blocking(context, {
+      keysOf,
+      isReleaseSent: (value, node) => {
+        const attempt = this.#attempts.get(value);
+        return attempt !== undefined && this.#wasReleaseSent(attempt, node);
+      },
+      listWaits: (client) => this.#listWaits(client),
+    });
+  }
+
+  observe(run: ObservedRun): MessageObserver[] {
+    this.run = run;
+    return this.renewals === null ? [this.#blocking] : [this.#blocking, this.renewals.messages];
   }
 
   // --- Events from clients ---
+
+  notified(client: NodeId): void {
+    this.checker.usage.notified(client);
+    this.pacing.notified(client);
+    this.features.note('notification of a waiter', true);
+  }
+
+  lockLost(value: string, clientUs: number): void {
+    if (this.run?.checksFeatures() === true) this.renewals?.lost(value, clientUs);
+  }
 
   attemptBegan(
     value: string,
@@ -194,6 +236,7 @@ export class RedlockMonitor implements RedisObserver {
     const attempt = this.#attempts.get(value);
     if (attempt !== undefined) attempt.votes = votes;
     const client = attempt?.client;
+    if (attempt !== undefined) this.#goals.decided(attempt.keys[0]!, won);
     // The nodes have granted the lock, even if the client then fails to get a token.
     if (won && client !== undefined && this.#isFenced)
       for (const [index, key] of this.#keysOf(value).entries())
@@ -241,6 +284,8 @@ export class RedlockMonitor implements RedisObserver {
     const attempt = this.#attempts.get(value);
     if (attempt !== undefined) attempt.grantedUs = this.#nowUs();
     const keys = this.#keysOf(value);
+    this.renewals?.granted(grant, attempt?.beganUs ?? 0, validityUs);
+    this.#goals.granted(grant, keys);
     for (let index = 0; index < keys.length; index += 1) {
       const key = keys[index]!;
       const one =
@@ -304,6 +349,8 @@ export class RedlockMonitor implements RedisObserver {
   /** Records that the attempt failed or that its lock is being released. */
   attemptEnded(value: string): void {
     const attempt = this.#attempts.get(value);
+    this.renewals?.released(value);
+    if (attempt?.grantedUs != null) this.#goals.released(attempt);
     if (attempt !== undefined) attempt.ended ??= this.#getTimestamp(attempt.client);
     this.#grants = this.#grants.filter((grant) => grant.value !== value);
   }
@@ -321,8 +368,11 @@ export class RedlockMonitor implements RedisObserver {
   }
 
   changed(node: NodeId, change: NodeChange): void {
-    if (change === 'clock-step') this.#keyLifetimes.clockStepped(node);
-    else if (change === 'pause') this.#clientTime.paused(node);
+    if (change !== 'clock-step') this.renewals?.disturbed(node);
+    if (change === 'clock-step') {
+      this.#keyLifetimes.clockStepped(node);
+      this.saves.clockStepped(node);
+    } else if (change === 'pause') this.#clientTime.paused(node);
     else if (change === 'resume') {
       this.#clientTime.resumed(node);
       this.expiryWindow.awake(node);
@@ -342,6 +392,7 @@ export class RedlockMonitor implements RedisObserver {
 
   started(node: NodeId, peek: (key: string) => ObservedKey | null): void {
     this.#orphans.started(node);
+    this.renewals?.started(node);
     this.fairOrder.restarted();
     this.#keyLifetimes.started(node, peek);
     this.#keyLifetimes.restarted(node);
@@ -356,6 +407,7 @@ export class RedlockMonitor implements RedisObserver {
     }
     this.assumptions.stored(node, copy.value, by);
     this.fairOrder.granted(key, copy.value);
+    this.#goals.stored(copy, this.#goneUs(copy.value) !== null);
     if (copy.remainingMs === null)
       this.#report(
         createViolation(
@@ -394,6 +446,7 @@ export class RedlockMonitor implements RedisObserver {
   ): void {
     if (key.startsWith('fence:')) return;
     this.assumptions.removed(node, value);
+    if (why === 'evicted') this.renewals?.disturbed(node);
     this.#keyLifetimes.ended(node, value, why === 'expired' ? overdueMs : 0);
     const attempt = this.#attempts.get(value);
     if (attempt === undefined) return;
@@ -402,8 +455,8 @@ export class RedlockMonitor implements RedisObserver {
       else if (by !== null) this.#reportForeign(node, key, attempt.client, by);
       return;
     }
-    this.hasExpiredLock ||=
-      attempt.died === null && this.#grants.some((grant) => grant.value === value);
+    if (attempt.grantedUs !== null && this.#goneUs(value) === null)
+      this.features.note('expired lock of a live holder', true);
     const since = this.#goneUs(value);
     if (since !== null) this.#orphans.expired(since);
     this.expiryWindow.expired(node, key, overdueMs);
@@ -446,10 +499,13 @@ export class RedlockMonitor implements RedisObserver {
 
   queued(_node: NodeId, key: string, items: readonly string[]): void {
     this.fairOrder.queued(key, items);
+    this.#blocking.queued(key, items);
+    this.#goals.queued(items);
   }
 
   onCommand(node: NodeId, command: readonly string[], by: NodeId): void {
     this.#command = command;
+    this.renewals?.commandReceived(node);
     this.fairOrder.requestReceived(command, by);
     this.subscriptionOrder?.commandExecuted(node, command, by);
   }
@@ -461,6 +517,9 @@ export class RedlockMonitor implements RedisObserver {
       if (attempt !== undefined) attempt.promisesUs[node] = promise.untilUs;
     }
     this.fairOrder.replySent(command, reply);
+    this.renewals?.replySent(node, reply);
+    this.#blocking.replySent(node, command, reply);
+    this.#goals.replySent(reply);
     this.#lockSets?.commandExecuted(node, command);
   }
 
@@ -503,38 +562,47 @@ export class RedlockMonitor implements RedisObserver {
   /** Without fencing, two live holders are a failure whatever the clocks did. */
   #explainOverlap(other: GrantRecord, value: string): string | null {
     if (!this.#isFenced && this.#attempts.get(other.value)!.died === null) return null;
-    return this.#explainDoubleVote(other.value, value);
+    const { promisesUs } = this.#attempts.get(other.value)!;
+    const promised = this.#nodes.filter((node) => (promisesUs[node] ?? 0) > this.#nowUs());
+    return this.#explainDoubleVote(other.value, value, promised);
   }
 
   /** Only concurrent attempts can return their tokens out of order. */
   #explainTokenOrder(value: string, highest: string): string | null {
     const isConcurrent =
       this.#attempts.get(value)!.beganUs <= this.#attempts.get(highest)!.grantedUs!;
-    return isConcurrent ? this.#explainDoubleVote(highest, value) : null;
+    return isConcurrent ? this.#explainDoubleVote(highest, value, []) : null;
   }
 
-  #explainDoubleVote(one: string, other: string): string | null {
-    return (
-      this.assumptions.explainTakeover(one, other) ?? this.assumptions.explainTakeover(other, one)
-    );
+  /** Both locks must have had a quorum, and clocks must have taken that of the `promised` servers. */
+  #explainDoubleVote(one: string, other: string, promised: readonly NodeId[]): string | null {
+    const { assumptions } = this;
+    if ([one, other].some((value) => assumptions.listServers(value).length < this.#quorum))
+      return null;
+    const taken = [
+      ...assumptions.listTakeovers(one, other),
+      ...assumptions.listTakeovers(other, one),
+    ];
+    const kept = promised.filter((node) => !taken.some(({ server }) => server === node));
+    return kept.length < this.#quorum ? (taken[0]?.reason ?? null) : null;
   }
 
-  /** On reliable links, a release that was sent and had no effect is a bug. */
-  explainLiveness(isUnreliable: boolean): string | null {
-    const findMissedReleaseUs = (node: NodeId, value: string): number | null => {
-      const attempt = this.#attempts.get(value);
-      if (!isUnreliable || attempt?.ended == null || !this.#wasReleaseSent(attempt, node))
-        return null;
-      return attempt.ended.atUs + this.#releaseUs + this.#nodeTimeoutUs;
-    };
-    const departed = this.fairOrder
-      .listQueued()
-      .filter((value) => (findMissedReleaseUs(0, value) ?? Infinity) < this.#nowUs());
-    if (departed.length > 0)
-      return `the links lost or reordered the release of ${departed.length} of the queued waiters, and each blocks its queue for fairWait`;
+  explainLiveness(missed: MissedBound): string | null {
     const isStored = (node: NodeId, value: string): boolean =>
       this.#keysOf(value).some((key) => this.#keyLifetimes.holdsValue(node, key, value));
-    return this.assumptions.explainBlocking(isStored, findMissedReleaseUs);
+    return this.#blocking.explain(missed, this.assumptions.listCopies(isStored));
+  }
+
+  /** A client waits from the start of an attempt until it gets the lock or starts another. */
+  #listWaits(client: NodeId): KeySpan[] {
+    const attempts = (this.#valuesByClient.get(client) ?? []).map((value) =>
+      this.#attempts.get(value)!,
+    );
+    return attempts.map(({ keys, beganUs, grantedUs }, index) => ({
+      keys,
+      fromUs: beganUs,
+      untilUs: grantedUs ?? attempts[index + 1]?.beganUs ?? this.#nowUs(),
+    }));
   }
 
   #reportOverlap(other: GrantRecord, grant: Omit<Grant, 'token'>): void {

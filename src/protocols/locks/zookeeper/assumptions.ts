@@ -1,67 +1,128 @@
-import type { NodeEnv, NodeId } from '../../../sim/index.ts';
+import type { Message, NodeChange, NodeEnv, NodeId } from '../../../sim/index.ts';
 import { getOrCreate } from '../../../util/index.ts';
-import { formatMs, type Grant } from '../common/index.ts';
+import type { MessageObserver, MonitorContext } from '../../kit/protocol.ts';
+import { ClientTime, formatMs, MessageLog, type Grant, type Transit } from '../common/index.ts';
 import type { ZookeeperConfig } from './config.ts';
+import type { ZkMessage } from './messages.ts';
 
 type Clock = Pick<NodeEnv, 'id' | 'monotonicUs'>;
 
 /** A leader notices the loss of its quorum within this many election timeouts, a follower sooner. */
 const MAX_SILENT_TIMEOUTS = 2;
+/** Any exchange of a recipe fits into a session timeout if no message takes more than this share. */
+export const MAX_DELAY_SHARE = 1 / 32;
 
-/** Each time is on the monotonic clock of the node that it belongs to. */
+/** A sign of life at a server: in true time, on its clock, and in the running time of the client. */
+interface Receipt {
+  readonly trueUs: number;
+  readonly serverUs: number;
+  readonly clientUs: number;
+}
+
+export interface Expiry {
+  readonly leader: NodeId;
+  readonly client: NodeId;
+  readonly silentUs: number;
+  /** The fault that kept the leader from hearing of the session, or null if there was none. */
+  readonly cause: string | null;
+}
+
 interface SessionRecord {
-  /** When each leader last received a sign of life. */
-  readonly receivedUs: Map<NodeId, number>;
-  expiry: { readonly leader: NodeId; readonly silentUs: number } | null;
+  readonly client: Clock;
+  readonly opened: Receipt;
+  readonly receipts: Map<NodeId, Receipt>;
+  /** When each server last served the session, and the leader that it followed then. */
+  readonly served: Map<NodeId, { readonly trueUs: number; readonly leader: NodeId | null }>;
+  /** By the term of the leader, whose decision may never be committed. */
+  readonly expiries: Map<number, Expiry>;
+  /** True if a follower has served the latest request without telling its leader. */
+  isUnreported: boolean;
   /** False if the latest request was accepted by a server that should have stopped serving. */
   isServedProperly: boolean;
-  /** The client, and until when the responses that it received let it trust the session. */
-  trust: { readonly client: Clock; readonly untilUs: number } | null;
+  /** Until when, on its own clock, the responses let the client trust the session. */
+  trustedUs: number;
 }
 
 /**
- * A holder assumes that a response means that the leader has just heard of its session. That fails
- * if the news for the leader is lost, or the response is late. This class tells that case from one in
- * which the leader, the server or the client overran its own timeout.
+ * A holder assumes that a response means that the leader has just heard of its session. This class
+ * finds the fault that broke the path from the client to the leader. It finds none if a node on that
+ * path failed to pass the news on, or overran its own timeout.
  */
-export class SessionAssumptions {
+export class SessionAssumptions implements MessageObserver {
+  readonly messages: MessageLog;
   readonly #config: ZookeeperConfig;
   readonly #nameOf: (id: NodeId) => string;
+  readonly #nowUs: () => number;
+  readonly #clientTime = new ClientTime();
+  readonly #servers = new Map<NodeId, Clock>();
   readonly #sessions = new Map<number, SessionRecord>();
-  /** The session whose end deleted each grant's znode. */
-  readonly #endedBy = new Map<string, number>();
+  /** The session whose end deleted each grant's znode, and the term in which it ended. */
+  readonly #endedBy = new Map<string, readonly [session: number, term: number]>();
   /** When each server last heard from its leader or, as the leader, from a follower. */
   readonly #contactUs = new Map<NodeId, number>();
 
-  constructor(config: ZookeeperConfig, nameOf: (id: NodeId) => string) {
-    this.#config = config;
-    this.#nameOf = nameOf;
+  constructor(context: MonitorContext<ZookeeperConfig>) {
+    this.#config = context.config;
+    this.#nameOf = context.nameOf;
+    this.#nowUs = context.nowUs;
+    this.messages = new MessageLog(context, context.config.sessionTimeoutUs * MAX_DELAY_SHARE);
+  }
+
+  onSend(_from: NodeId, _to: NodeId, message: Message): void {
+    const record = this.#findTouched(message as ZkMessage);
+    if (record !== undefined) record.isUnreported = false;
+  }
+
+  onDeliver(_from: NodeId, to: NodeId, message: Message): void {
+    const record = this.#findTouched(message as ZkMessage);
+    record?.receipts.set(to, this.#read(record.client, to));
+  }
+
+  serverStarted(server: Clock): void {
+    this.#servers.set(server.id, server);
+  }
+
+  /** A new leader restarts the timeout of every session. */
+  leads(leader: NodeId): void {
+    for (const { receipts, client } of this.#sessions.values())
+      receipts.set(leader, this.#read(client, leader));
   }
 
   peerHeard(server: Clock): void {
     this.#contactUs.set(server.id, server.monotonicUs());
   }
 
-  /** After a pause, a server may handle requests before its overdue election timer. */
-  resumed(server: NodeId): void {
-    this.#contactUs.delete(server);
+  changed(node: NodeId, change: NodeChange): void {
+    if (change === 'pause') this.#clientTime.paused(node);
+    else if (change !== 'clock-step') this.#clientTime.resumed(node);
+    // After a pause, a server may handle requests before its overdue election timer.
+    if (change === 'resume') this.#contactUs.delete(node);
   }
 
   served(server: Clock, session: number, leader: NodeId | null): void {
+    const record = this.#sessions.get(session);
+    if (record === undefined) return;
     const nowUs = server.monotonicUs();
     const silentUs = nowUs - (this.#contactUs.get(server.id) ?? nowUs);
-    this.#getSession(session).isServedProperly =
+    record.isServedProperly =
       leader !== null && silentUs <= MAX_SILENT_TIMEOUTS * this.#config.raft.electionTimeoutMaxUs;
+    record.served.set(server.id, { trueUs: this.#nowUs(), leader });
+    record.isUnreported = leader !== server.id;
+    if (leader === server.id) record.receipts.set(leader, this.#read(record.client, leader));
   }
 
-  leaderReceived(leader: Clock, session: number): void {
-    this.#getSession(session).receivedUs.set(leader.id, leader.monotonicUs());
+  expiring(leader: Clock, session: number, term: number): void {
+    const record = this.#sessions.get(session);
+    if (record === undefined) return;
+    const last = record.receipts.get(leader.id) ?? record.opened;
+    const silentUs = leader.monotonicUs() - last.serverUs;
+    const isDue = silentUs >= this.#config.sessionTimeoutUs && !record.isUnreported;
+    const cause = isDue ? this.#explainSilence(session, leader.id, last) : null;
+    record.expiries.set(term, { leader: leader.id, client: record.client.id, silentUs, cause });
   }
 
-  expiring(leader: Clock, session: number): void {
-    const record = this.#getSession(session);
-    const silentUs = leader.monotonicUs() - (record.receivedUs.get(leader.id) ?? 0);
-    record.expiry = { leader: leader.id, silentUs };
+  findExpiry(session: number, term: number): Expiry | undefined {
+    return this.#sessions.get(session)?.expiries.get(term);
   }
 
   /** A client disconnects after two thirds of the timeout without a message (ClientCnxn). */
@@ -69,30 +130,80 @@ export class SessionAssumptions {
     const { sessionTimeoutUs, onSuspended } = this.#config;
     const disconnectUs = client.monotonicUs() + (2 * sessionTimeoutUs) / 3;
     const deadlineUs = onSuspended === 'assume-lost' ? 0 : requestSentUs + sessionTimeoutUs;
+    const record = getOrCreate(this.#sessions, session, () => this.#open(client));
     // A drifting clock can skip the microsecond at which a timer is due.
-    this.#getSession(session).trust = { client, untilUs: Math.max(disconnectUs, deadlineUs) + 1 };
+    record.trustedUs = Math.max(disconnectUs, deadlineUs) + 1;
   }
 
-  grantEnded(grantId: string, session: number): void {
-    this.#endedBy.set(grantId, session);
+  grantEnded(grantId: string, session: number, term: number): void {
+    this.#endedBy.set(grantId, [session, term]);
   }
 
-  explainBelief({ id, client }: Grant): string | null {
-    const session = this.#endedBy.get(id);
-    if (session === undefined) return null;
-    const { expiry, isServedProperly, trust } = this.#getSession(session);
+  explainBelief({ id }: Grant): string | null {
+    const end = this.#endedBy.get(id);
+    const expiry = end && this.findExpiry(...end);
+    if (expiry?.cause == null) return null;
+    const { client, isServedProperly, trustedUs } = this.#sessions.get(end![0])!;
+    if (!isServedProperly || client.monotonicUs() > trustedUs) return null;
+    return `${this.#nameOf(client.id)} still received responses, but no request of its session reached the leader ${this.#nameOf(expiry.leader)} for ${formatMs(expiry.silentUs)}, and sessionTimeout is ${formatMs(this.#config.sessionTimeoutUs)}: ${expiry.cause}`;
+  }
+
+  /** A client pings after a third of the timeout, and the ping gets another third to arrive. */
+  #explainSilence(session: number, leader: NodeId, last: Receipt): string | null {
+    const { client, served } = this.#sessions.get(session)!;
     const { sessionTimeoutUs } = this.#config;
-    if (expiry === null || expiry.silentUs < sessionTimeoutUs || !isServedProperly) return null;
-    if (trust === null || trust.client.monotonicUs() > trust.untilUs) return null;
-    return `${this.#nameOf(client)} still received responses, but no request of its session reached the leader ${this.#nameOf(expiry.leader)} for ${formatMs(expiry.silentUs)}, and sessionTimeout is ${formatMs(sessionTimeoutUs)}`;
+    const ranUs = this.#clientTime.getRunningUs(client.id) - last.clientUs;
+    if (ranUs < (2 * sessionTimeoutUs) / 3)
+      return `pauses or clock faults left ${this.#nameOf(client.id)} only ${formatMs(ranUs)} of that time`;
+    const isOnPath = ({ from, to, message }: Transit): boolean => {
+      if ('session' in message && this.#isRequest(from, message))
+        return message.session === session;
+      if (to === client.id) return message.type === 'ZkReply';
+      // A server that does not hear from the leader reports to a former one, or refuses the client.
+      const service = served.get(to);
+      return (
+        from === leader &&
+        service !== undefined &&
+        service.trueUs >= last.trueUs &&
+        service.leader !== leader
+      );
+    };
+    const hindered = this.messages.listSince(last.trueUs - sessionTimeoutUs / 2).filter(isOnPath);
+    const delayUs = hindered.reduce((sum, one) => sum + this.messages.getDelayUs(one), 0);
+    if (delayUs < sessionTimeoutUs / 6) return null;
+    return this.messages.describe(
+      hindered.find(({ sentUs }) => sentUs >= last.trueUs) ?? hindered[0]!,
+    );
   }
 
-  #getSession(session: number): SessionRecord {
-    return getOrCreate(this.#sessions, session, () => ({
-      receivedUs: new Map(),
-      expiry: null,
+  /** Raft's messages have sessions of their own. */
+  #isRequest(from: NodeId, { type }: Message): boolean {
+    return type === 'Touch' || !this.#servers.has(from);
+  }
+
+  #findTouched(message: ZkMessage): SessionRecord | undefined {
+    return message.type === 'Touch' ? this.#sessions.get(message.session) : undefined;
+  }
+
+  #read(client: Clock, server: NodeId | null): Receipt {
+    return {
+      trueUs: this.#nowUs(),
+      serverUs: server === null ? 0 : this.#servers.get(server)!.monotonicUs(),
+      clientUs: this.#clientTime.getRunningUs(client.id),
+    };
+  }
+
+  #open(client: Clock): SessionRecord {
+    this.#clientTime.registerClock(client.id, () => client.monotonicUs());
+    return {
+      client,
+      opened: this.#read(client, null),
+      receipts: new Map(),
+      served: new Map(),
+      expiries: new Map(),
+      isUnreported: false,
       isServedProperly: true,
-      trust: null,
-    }));
+      trustedUs: 0,
+    };
   }
 }

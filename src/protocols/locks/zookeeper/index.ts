@@ -5,6 +5,7 @@
 
 import { countLeaseExpirations, wait } from '../../kit/waits.ts';
 import {
+  createGoals,
   endLocks,
   enterLockPhase,
   getLockTimeline,
@@ -26,6 +27,7 @@ import { bugs } from './bugs.ts';
 import { ZookeeperClient } from './client/client.ts';
 import { campaign } from './campaign.ts';
 import { configTable, type ZookeeperConfig } from './config.ts';
+import { GOALS } from './features.ts';
 import { invariants } from './invariants.ts';
 import { zkMessageTypes } from './messages.ts';
 import { ZookeeperMonitor } from './monitor.ts';
@@ -55,11 +57,16 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
     create: (context) => new ZookeeperMonitor(context),
     onNodeChange: (monitor, node, change) => {
       if (change === 'crash') monitor.crashed(node);
-      else if (change === 'resume') monitor.assumptions.resumed(node);
+      monitor.assumptions.changed(node, change);
     },
-    onPhase: enterLockPhase,
+    observe: (monitor, run) => monitor.observe(run),
+    onPhase: (monitor, phase) => {
+      enterLockPhase(monitor, phase);
+      monitor.healed();
+    },
     onEnd: (monitor) => {
       endLocks(monitor);
+      monitor.ended();
       monitor.herds.reportLargestHerd();
     },
   },
@@ -94,15 +101,19 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
   checks: {
     model: 'counter',
     invariants,
-    findExemption: (_monitor, _property, faults, _isUnreliable, evidence) =>
-      faults.length === 0 ? null : (evidence?.violation?.brokenAssumption ?? null),
-    listSkipped,
+    findExemption: (_monitor, _property, _faults, _isUnreliable, evidence) =>
+      evidence?.violation?.brokenAssumption ?? null,
+    listSkipped: (config, { features }) => [...listSkipped(config), ...features.listUnexercised()],
     listDelayBounds: (config) =>
       listLockDelayBounds(config, { setting: 'sessionTimeout', maxUs: config.sessionTimeoutUs }),
   },
   liveness: {
     recovery,
     listPending: (monitor) => monitor.unfinished(),
+    listLagging: (monitor) => monitor.listLagging(),
+    exerciseFeatures: ({ features }, run) => {
+      features.exercise(run);
+    },
     idleState: {
       retentionUs: (config) => getWriteRetentionUs(config) + config.tickUs,
       listTables: (program, _config, context) =>
@@ -141,9 +152,7 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
   },
   search: {
     campaign,
-    goals: [
-      { name: 'expired lock of a live holder', isReached: (monitor) => monitor.hasExpiredLock },
-    ],
+    goals: createGoals(GOALS),
     fatalFaults: (config) => listFatalDelays(config, config.sessionTimeoutUs),
     monitorState: {
       ignored: [
@@ -155,7 +164,9 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
         'maxWakeups',
         'leakedWatches',
         'releaseLog',
-        'hasExpiredLock',
+        'features',
+        '#run',
+        '#runningReplicas',
         '#holders',
         'assumptions',
         '#assumptions',

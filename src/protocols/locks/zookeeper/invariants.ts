@@ -63,6 +63,17 @@ export const invariants: readonly InvariantDefinition[] = [
     source: 'apache/curator, Revoker',
   },
   {
+    name: 'asked-holder-yields',
+    statement:
+      'With revokeAfter, an undisturbed holder gives up its lock when a waiter asks for it.',
+    source: 'apache/curator, Revoker',
+  },
+  {
+    name: 'inner-release-keeps-lock',
+    statement: 'A reentrant lock is held until its last release.',
+    source: 'apache/curator, InterProcessMutex',
+  },
+  {
     name: 'no-more-than-permits',
     statement: 'A semaphore never has more holders than permits.',
     source: 'apache/curator, InterProcessSemaphoreV2',
@@ -71,6 +82,12 @@ export const invariants: readonly InvariantDefinition[] = [
     name: 'session-not-ended-early',
     statement: 'The leader expires a session only after a full timeout without contact.',
     source: "ZooKeeper 3.8, ExpiryQueue: deadlines rounded up to the server's tick",
+  },
+  {
+    name: 'session-kept-alive',
+    statement:
+      'The session of a running client expires only if a fault keeps its heartbeats from the leader.',
+    source: `${GUIDE}, sessions`,
   },
   {
     name: 'session-ended-in-time',

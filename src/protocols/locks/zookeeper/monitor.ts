@@ -1,10 +1,16 @@
 import { aboutZnode } from './queue-rules.ts';
-import type { NodeId } from '../../../sim/index.ts';
+import type { NodeEnv, NodeId } from '../../../sim/index.ts';
 import { fact } from '../../../checker/index.ts';
 import type { LockRelease } from '../../kit/lock-timeline.ts';
 import { createViolation } from '../../kit/violations.ts';
 import { LockChecker, type Grant } from '../common/index.ts';
-import type { InvariantViolation, MonitorContext, ReportViolation } from '../../kit/protocol.ts';
+import type {
+  InvariantViolation,
+  MessageObserver,
+  MonitorContext,
+  ObservedRun,
+  ReportViolation,
+} from '../../kit/protocol.ts';
 import {
   initialMembership,
   RaftMonitor,
@@ -13,11 +19,13 @@ import {
 } from '../../consensus/raft/index.ts';
 import { SessionAssumptions } from './assumptions.ts';
 import type { ZookeeperConfig } from './config.ts';
+import { FeatureChecker } from './features.ts';
 import { HerdChecker } from './herd-checker.ts';
 import type { WatchEvent } from './messages.ts';
 import { createGrantId } from './paths.ts';
 import { QueueChecker } from './queue-checker.ts';
 import { SessionChecker } from './session-checker.ts';
+import type { Replica } from './server/replica.ts';
 import type { Txn } from './server/txn.ts';
 import { InFlightEvents } from './in-flight-events.ts';
 import { QueueLog } from './queue-log.ts';
@@ -65,13 +73,17 @@ export class ZookeeperMonitor {
   readonly underWay = new InFlightEvents();
   readonly releaseLog = new ReleaseLog();
   readonly queueLog = new QueueLog();
-  /** True once the end of a session has deleted the znode of a holder that had not crashed. */
-  hasExpiredLock = false;
+  readonly features: FeatureChecker;
   readonly assumptions: SessionAssumptions;
   readonly #nowUs: () => number;
   readonly #report: ReportViolation;
   readonly #tree: ZnodeTree;
   #applied = 0;
+  readonly #config: ZookeeperConfig;
+  readonly #nameOf: (id: NodeId) => string;
+  #run: ObservedRun | null = null;
+  #isHealed = false;
+  readonly #runningReplicas = new Map<NodeId, Replica>();
   /** The running client of each grant whose znode exists. */
   readonly #holders = new Map<string, NodeId>();
   /** The time at which each grant's znode was deleted. */
@@ -81,9 +93,13 @@ export class ZookeeperMonitor {
   /** The ephemeral znodes of each closed session. */
   readonly #closed = new Map<number, readonly string[]>();
 
-  constructor({ servers, config, nameOf, report, nowUs }: MonitorContext<ZookeeperConfig>) {
+  constructor(context: MonitorContext<ZookeeperConfig>) {
+    const { servers, config, nameOf, report, nowUs } = context;
     const members = servers.slice(0, -1);
-    this.assumptions = new SessionAssumptions(config, nameOf);
+    this.assumptions = new SessionAssumptions(context);
+    this.features = new FeatureChecker(context, this.assumptions.messages);
+    this.#config = config;
+    this.#nameOf = nameOf;
     this.checker = new LockChecker(
       nowUs,
       nameOf,
@@ -117,7 +133,41 @@ export class ZookeeperMonitor {
     );
   }
 
+  observe(run: ObservedRun): MessageObserver[] {
+    this.#run = run;
+    return [this.assumptions, this.assumptions.messages];
+  }
+
+  healed(): void {
+    this.#isHealed = true;
+  }
+
+  /** Notes the goals that the final state shows. */
+  ended(): void {
+    const { snapshotEvery, reenter, downgrade, revokeAfterUs } = this.#config;
+    for (const { log, lastApplied } of this.#runningReplicas.values())
+      if (snapshotEvery > 0 && lastApplied > 2 * snapshotEvery)
+        this.features.note('compacted log', log.compactedIndex > 0);
+    if (!this.checker.timeline.writes.some(({ outcome }) => outcome === 'applied')) return;
+    if (reenter) this.features.note('inner release');
+    if (downgrade && revokeAfterUs === null) this.features.note('downgraded lock');
+    if (this.#config.cleanParent) this.features.note('deleted parent znode');
+  }
+
   // --- Events from servers ---
+
+  serverStarted(env: NodeEnv, replica: Replica): void {
+    this.assumptions.serverStarted(env);
+    this.#runningReplicas.set(env.id, replica);
+  }
+
+  expiring(leader: NodeEnv, session: number, term: number): void {
+    this.assumptions.expiring(leader, session, term);
+    const isHeld = (path: string): boolean =>
+      this.#holders.has(createGrantId(path, this.#tree.czxid(path)!));
+    if (this.#tree.ephemeralsOf(session).some(isHeld))
+      this.features.note('expired lock of a live holder');
+  }
 
   /**
    * Called when a server has applied an entry to `tree`. The first call updates the reference tree.
@@ -126,8 +176,8 @@ export class ZookeeperMonitor {
     if (entry.index > this.#applied) {
       this.#applied = entry.index;
       this.queues.applying(txn, zxidOf(entry));
-      if (txn.op === 'closeSession')
-        this.#closed.set(txn.session, this.#tree.ephemeralsOf(txn.session));
+      if (txn.op === 'closeSession') this.#closing(txn.session, entry.term);
+      const isFolder = txn.op === 'delete' && this.#tree.below(txn.path) !== null;
       for (const { kind, path } of this.#tree.apply(txn, entry).changes) {
         const czxid = kind === 'deleted' ? this.#czxids.get(path) : this.#tree.czxid(path);
         if (czxid === undefined || czxid === null) continue;
@@ -137,7 +187,8 @@ export class ZookeeperMonitor {
           this.#czxids.delete(path);
           const grantId = createGrantId(path, czxid);
           this.#goneUs.set(grantId, this.#nowUs());
-          this.#endGrant(grantId, txn);
+          this.#endGrant(grantId, txn, entry.term);
+          if (isFolder) this.features.note('deleted parent znode', true);
           this.queueLog.deleted(path, this.#nowUs(), txn.op === 'closeSession');
           this.releaseLog.deleted(grantId, zxidOf(entry), this.#nowUs());
         }
@@ -146,11 +197,22 @@ export class ZookeeperMonitor {
     if (txn.op === 'closeSession') this.#checkClosed(txn.session, tree);
   }
 
-  #endGrant(grantId: string, txn: Txn): void {
+  #closing(session: number, term: number): void {
+    this.#closed.set(session, this.#tree.ephemeralsOf(session));
+    const expiry = this.assumptions.findExpiry(session, term);
+    if (
+      expiry !== undefined &&
+      this.sessions.isInUse(session) &&
+      this.#run?.checksFeatures() === true
+    )
+      this.features.sessionExpired(expiry);
+  }
+
+  #endGrant(grantId: string, txn: Txn, term: number): void {
     const isHeld = this.#holders.delete(grantId);
     if (txn.op !== 'closeSession') return;
-    this.hasExpiredLock ||= isHeld;
-    this.assumptions.grantEnded(grantId, txn.session);
+    if (isHeld) this.features.note('expired lock of a live holder', true);
+    this.assumptions.grantEnded(grantId, txn.session, term);
   }
 
   #checkClosed(session: number, tree: ZnodeTree): void {
@@ -178,6 +240,7 @@ export class ZookeeperMonitor {
     this.checker.granted(grant, isValid);
     this.releaseLog.granted(grant.id, grant.key);
     this.#holders.set(grant.id, grant.client);
+    if (grant.continues !== undefined) this.features.note('downgraded lock', true);
   }
 
   eventReceived(client: NodeId, event: WatchEvent, lastZxid: number): void {
@@ -187,6 +250,7 @@ export class ZookeeperMonitor {
 
   crashed(node: NodeId): void {
     for (const [id, client] of this.#holders) if (client === node) this.#holders.delete(id);
+    this.#runningReplicas.delete(node);
     this.checker.crashed(node);
     this.sessions.crashed(node);
     this.queues.crashed(node);
@@ -194,6 +258,20 @@ export class ZookeeperMonitor {
   }
 
   unfinished(): readonly InvariantViolation[] {
-    return this.queues.unfinished();
+    return [...this.queues.unfinished(), ...this.listLagging()];
+  }
+
+  /** Lists the healed servers that lack a committed transaction. One that lost its disk stays out. */
+  listLagging(): readonly InvariantViolation[] {
+    if (!this.#isHealed || this.#run?.checksFeatures() !== true) return [];
+    return [...this.#runningReplicas.values()]
+      .filter(({ inert, lastApplied }) => !inert && lastApplied < this.#applied)
+      .map(({ id, lastApplied }) =>
+        createViolation(
+          'logs-converge',
+          [id],
+          fact`${this.#nameOf(id)} has applied only ${lastApplied} of ${this.#applied} committed entries.`,
+        ),
+      );
   }
 }

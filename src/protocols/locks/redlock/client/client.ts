@@ -51,7 +51,7 @@ export class RedlockClient implements ClientProgram {
 
   onMessage(_from: NodeId, message: Message): void {
     if (message.type !== 'Published') return;
-    this.#context.monitor?.checker.usage.notified(this.#context.env.id);
+    this.#context.monitor?.notified(this.#context.env.id);
     this.#service.onPublished(message as Published);
   }
 

@@ -13,6 +13,7 @@ import {
   type RedisRequest,
 } from '../../../../redis/index.ts';
 import type { Attempt, Lock } from './lock.ts';
+import { getLockArgument } from '../blocking.ts';
 import type { RedlockConfig } from '../config.ts';
 import { LockRenewer } from './lock-renewer.ts';
 import { LossSignal, type LossReason } from './loss-signal.ts';
@@ -59,7 +60,7 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
       config,
       () => this.retriesNoScript(),
       (node, { type, command }) => {
-        if (type === 'Release') monitor?.releaseRejected(firstArgument(command), node);
+        if (type === 'Release') monitor?.releaseRejected(getLockArgument(command), node);
       },
     );
     this.#calls = {
@@ -161,10 +162,12 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
     }
     const startUs = this.clockUs();
     this.monitor?.extending(lock.grant);
+    this.monitor?.renewals?.extending(lock.grant, this.env.monotonicUs());
     this.callAll({
       request: () => this.extendRequest(lock),
       isYes: (reply) => reply === 1 || isOk(reply),
       then: (ballot) => {
+        this.monitor?.renewals?.extensionSettled(lock.grant, ballot, this.env.monotonicUs());
         const untilUs = this.extendedUntilUs(startUs);
         const extended = !lock.over && this.isExtended(ballot) && untilUs > this.clockUs();
         if (extended) lock.untilUs = untilUs;
@@ -189,7 +192,11 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
     this.waiting.attemptBegins(channel);
     this.tryAcquire(attempt, (lock) => {
       if (lock === null && triesLeft > 0) {
-        this.waiting.pause(channel, attempt.ballot, again);
+        this.monitor?.pacing.failed(this.env.id);
+        this.waiting.pause(channel, attempt.ballot, () => {
+          this.monitor?.pacing.retries(this.env.id, attempt.key);
+          again();
+        });
         return;
       }
       this.waiting.done(channel);
@@ -301,6 +308,7 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
   #lose(lock: Lock, reason: LossReason): void {
     if (lock.over) return;
     this.env.mark(reason === 'deadline' ? 'expired' : 'extension-failed', { key: lock.key });
+    this.monitor?.lockLost(lock.grant, this.env.monotonicUs());
     if (this.config.lookEveryUs === null) this.endLock(lock);
     else lock.over = true;
     lock.signal.abort(reason);
@@ -346,14 +354,6 @@ export class RedLock extends RedLockRules implements LockService<Lock> {
   protected after(delayUs: number, act: () => void): void {
     this.env.spawn(andThen(this.env.sleep(delayUs), act));
   }
-}
-
-/**
- * Returns the first argument after the keys of an EVAL or EVALSHA. For every release script, that
- * is the lock's value.
- */
-function firstArgument(command: readonly string[]): string {
-  return command[3 + Number(command[2])]!;
 }
 
 /**

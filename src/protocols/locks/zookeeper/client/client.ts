@@ -40,6 +40,8 @@ export class ZookeeperClient implements ClientProgram {
     this.recipe = recipe;
     this.#recipes = [...new Set([recipe, service])];
     this.worker = new LockWorker(env, config, servers.at(-1)!, locks);
+    this.worker.onInnerRelease = ({ key }, isHeld) =>
+      monitor?.features.innerReleased(env.id, key, isHeld);
   }
 
   onStart(): void {

@@ -43,6 +43,7 @@ export class LeaderSessions {
     if (this.#takenOverTerm === currentTerm) return true;
     this.#takenOverTerm = currentTerm;
     this.#monitor?.sessions.leads(this.#replica.id, this.#monotonicUs());
+    this.#monitor?.assumptions.leads(this.#replica.id);
     if (!this.#refreshes()) return true;
     this.#tracker.clear();
     this.#owners.clear();

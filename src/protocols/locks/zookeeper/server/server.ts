@@ -111,6 +111,7 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
       () => this.refreshesSessions(),
     );
     monitor?.underWay.serverStarts(env.id, this);
+    monitor?.serverStarted(env, this.replica);
   }
 
   get zxid(): number {
@@ -182,7 +183,6 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
         if (this.isNewForward(request, from)) this.#submit(from, request);
         break;
       case 'Touch':
-        this.#recordReceipt(request.session);
         this.#onTouch(caller, request.session);
         break;
       default:
@@ -201,7 +201,7 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
     this.dropLeftovers();
     if (!this.sessions.lead()) return;
     for (const session of this.sessions.takeExpired()) {
-      this.#monitor?.assumptions.expiring(this.env, session);
+      this.#monitor?.expiring(this.env, session, this.replica.currentTerm);
       this.expire(session);
     }
   }
@@ -352,7 +352,6 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
     if (request.type !== 'Ping' && !this.isNew(connection, caller.replyTo)) return;
     connection.received(received);
     this.#monitor?.assumptions.served(this.env, session, this.replica.leaderId);
-    this.#recordReceipt(session);
     this.#touch(session);
     const on: Caller = { from: caller.from, replyTo: caller.replyTo, opens: null, on: connection };
     if (request.type === 'Write')
@@ -504,10 +503,6 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
   }
 
   // --- Sessions ---
-
-  #recordReceipt(session: number): void {
-    if (this.replica.leadsUpToDate) this.#monitor?.assumptions.leaderReceived(this.env, session);
-  }
 
   #touch(session: number): void {
     const { leaderId } = this.replica;

@@ -71,4 +71,30 @@ export const LOCKS: Readonly<Record<string, string>> = {
   'all replied, {count} refused': '均已响应，{count} 个拒绝',
   '{client} releases the lease on {node} too, although it never got that vote.':
     '{client} 虽然没有收到 {node} 的响应，仍然释放了它上面的锁。',
+  '{0} lost lock {1} after {2}, while it was still working.':
+    '{0} 在 {2} 后失去了锁 {1}，而它仍在工作。',
+  'Extensions sent: {0}. No fault kept it from renewing the lock on {1}.':
+    '已发送 {0} 次续期。没有故障妨碍它在 {1} 上续期。',
+  '{0} retried lock {1} {2} times in a row without a pause; retryDelay is {3}.':
+    '{0} 不加停顿地连续 {2} 次重试锁 {1}；retryDelay 为 {3}。',
+  '{0} has stored lock {1} for {2} on a healthy disk, and a power loss would still lose it.':
+    '{0} 的磁盘正常，保存锁 {1} 已有 {2}，但断电仍会丢失它。',
+  '{0} expired the session of {1}, although no fault kept its heartbeats from arriving.':
+    '{0} 让 {1} 的会话过期，但没有故障妨碍它的心跳到达。',
+  '{0} acquired lock {1} twice, and its first release freed it.':
+    '{0} 两次获得锁 {1}，但第一次释放就解开了锁。',
+  '{0} kept lock {1} for {2} while {3} waited; revokeAfter is {4}.':
+    '{3} 等待期间，{0} 持有锁 {1} 达 {2}；revokeAfter 为 {4}。',
+  '{0} has applied only {1} of {2} committed entries.':
+    '{0} 只应用了 {2} 条已提交日志中的 {1} 条。',
+  'With extend, a working holder keeps its lock while it has extensions left and can reach a majority.':
+    '启用 extend 时，只要还有续期次数且能连通多数节点，工作中的持有者就不会失去锁。',
+  'With aof: everysec or a save point, a healthy server makes a lock durable within that period.':
+    '启用 aof: everysec 或保存点时，正常的服务器会在该周期内把锁持久化。',
+  'A waiter retries only after a pause or a notification.': '等待者只在停顿或收到通知之后重试。',
+  'With revokeAfter, an undisturbed holder gives up its lock when a waiter asks for it.':
+    '启用 revokeAfter 时，未受干扰的持有者会应等待者的请求让出锁。',
+  'A reentrant lock is held until its last release.': '可重入锁一直持有到最后一次释放。',
+  'The session of a running client expires only if a fault keeps its heartbeats from the leader.':
+    '只有故障使心跳无法到达 leader 时，运行中客户端的会话才会过期。',
 };

@@ -1,0 +1,186 @@
+import { isNoScript, type RedisRequest, type Reply } from '../../../redis/index.ts';
+import type { Message, NodeId } from '../../../sim/index.ts';
+import { getOrCreate } from '../../../util/index.ts';
+import type { MessageObserver, MissedBound, MonitorContext } from '../../kit/protocol.ts';
+import { formatMs } from '../common/index.ts';
+import type { StoredCopy } from './assumptions.ts';
+import { getQuorum, type RedlockConfig } from './config.ts';
+
+/** A period of true time that concerns some keys. */
+export interface KeySpan {
+  readonly keys: readonly string[];
+  readonly fromUs: number;
+  readonly untilUs: number;
+}
+
+/** A period in which a fault kept a server from granting the keys. */
+interface Blockage extends KeySpan {
+  readonly server: NodeId;
+  readonly reason: string;
+}
+
+interface Release {
+  readonly client: NodeId;
+  readonly sentUs: number;
+  /** The deliveries, except those that the server answered with NOSCRIPT. */
+  readonly arrivalsUs: number[];
+}
+
+/** A value that a server has had since `joinedUs`, while it has the lock or heads the queue. */
+interface Entry {
+  readonly value: string;
+  readonly joinedUs: number;
+  readonly fromUs: number;
+  untilUs: number;
+}
+
+/** What the monitor knows about the attempts, by lock value. */
+interface Attempts {
+  keysOf(value: string): readonly string[];
+  /** False if the client knows that it must send the release again. */
+  isReleaseSent(value: string, server: NodeId): boolean;
+  listWaits(client: NodeId): readonly KeySpan[];
+}
+
+/**
+ * Explains a missed liveness bound by abandoned keys that the bound does not allow for: those whose
+ * release the links lost or reordered, and those on a server whose clock fell behind.
+ */
+export class Blocking implements MessageObserver {
+  readonly #context: MonitorContext<RedlockConfig>;
+  readonly #attempts: Attempts;
+  /** By lock value and server. */
+  readonly #releases = new Map<string, (Release | undefined)[]>();
+  readonly #queues = new Map<string, { joinedUs: Map<string, number>; readonly heads: Entry[] }>();
+
+  constructor(context: MonitorContext<RedlockConfig>, attempts: Attempts) {
+    this.#context = context;
+    this.#attempts = attempts;
+  }
+
+  onSend(client: NodeId, server: NodeId, message: Message): void {
+    if (message.type !== 'Release') return;
+    const releases = getOrCreate(
+      this.#releases,
+      getLockArgument((message as RedisRequest).command),
+      () => [],
+    );
+    releases[server] ??= { client, sentUs: this.#context.nowUs(), arrivalsUs: [] };
+  }
+
+  onDeliver(_client: NodeId, server: NodeId, message: Message): void {
+    if (message.type === 'Release')
+      this.#findRelease(server, (message as RedisRequest).command)?.arrivalsUs.push(
+        this.#context.nowUs(),
+      );
+  }
+
+  replySent(server: NodeId, command: readonly string[], reply: Reply): void {
+    if (isNoScript(reply)) this.#findRelease(server, command)?.arrivalsUs.pop();
+  }
+
+  queued(name: string, values: readonly string[]): void {
+    if (values.length === 0 && !this.#queues.has(name)) return;
+    const nowUs = this.#context.nowUs();
+    const queue = getOrCreate(this.#queues, name, () => ({
+      joinedUs: new Map<string, number>(),
+      heads: [],
+    }));
+    queue.joinedUs = new Map(values.map((value) => [value, queue.joinedUs.get(value) ?? nowUs]));
+    const [value] = values;
+    const head = queue.heads.at(-1);
+    if (head?.untilUs === Infinity) {
+      if (head.value === value) return;
+      head.untilUs = nowUs;
+    }
+    if (value !== undefined)
+      queue.heads.push({
+        value,
+        joinedUs: queue.joinedUs.get(value)!,
+        fromUs: nowUs,
+        untilUs: Infinity,
+      });
+  }
+
+  /** Each client's key must have had no free quorum for most of the bound, and for more than a TTL. */
+  explain(
+    { boundUs, clients, unhealed }: MissedBound,
+    copies: readonly StoredCopy[],
+  ): string | null {
+    const { config, nameOf, nowUs } = this.#context;
+    const blockages = this.#listBlockages(copies).filter(
+      ({ server }) => !unhealed.includes(server),
+    );
+    const spare = config.nodes - getQuorum(config.nodes) - unhealed.length;
+    const reasons = clients.map((client) => {
+      const denials = this.#attempts
+        .listWaits(client)
+        .flatMap((wait) =>
+          listDenials(
+            { ...wait, fromUs: Math.max(wait.fromUs, nowUs() - boundUs) },
+            blockages,
+            spare,
+          ),
+        );
+      const deniedUs = denials.reduce((sum, { fromUs, untilUs }) => sum + untilUs - fromUs, 0);
+      if (deniedUs <= Math.max(config.ttlUs, boundUs / 2)) return null;
+      const { keys, reason } = denials.at(-1)!;
+      return `abandoned keys denied ${nameOf(client)} a quorum for lock ${keys[0]!} for ${formatMs(deniedUs)}, with a ttl of ${formatMs(config.ttlUs)}: ${reason}`;
+    });
+    return reasons.includes(null) ? null : (reasons[0] ?? null);
+  }
+
+  #listBlockages(copies: readonly StoredCopy[]): Blockage[] {
+    const { ttlUs, fairWaitUs } = this.#context.config;
+    return [
+      ...copies.flatMap(({ server, value, fromUs, untilUs, slowClock }) =>
+        slowClock === null
+          ? this.#blameRelease(server, { value, joinedUs: fromUs, fromUs, untilUs }, ttlUs)
+          : { server, keys: this.#attempts.keysOf(value), fromUs, untilUs, reason: slowClock },
+      ),
+      ...[...this.#queues.values()].flatMap(({ heads }) =>
+        heads.flatMap((head) => this.#blameRelease(0, head, ttlUs + fairWaitUs)),
+      ),
+    ];
+  }
+
+  /** Nothing explains an entry that outlives the arrival of its release, or its own timeout. */
+  #blameRelease(server: NodeId, entry: Entry, timeoutUs: number): Blockage[] {
+    const { nameOf, config } = this.#context;
+    const release = this.#releases.get(entry.value)?.[server];
+    if (release === undefined || !this.#attempts.isReleaseSent(entry.value, server)) return [];
+    const arrivedUs = release.arrivalsUs.find((us) => us > entry.joinedUs) ?? Infinity;
+    if (arrivedUs <= release.sentUs + config.nodeTimeoutUs) return [];
+    const fromUs = Math.max(entry.fromUs, release.sentUs);
+    const untilUs = Math.min(entry.untilUs, arrivedUs, fromUs + timeoutUs);
+    const reason = `the release that ${nameOf(release.client)} sent to ${nameOf(server)} at ${formatMs(release.sentUs)} was lost or reordered`;
+    return [{ server, keys: this.#attempts.keysOf(entry.value), fromUs, untilUs, reason }];
+  }
+
+  #findRelease(server: NodeId, command: readonly string[]): Release | undefined {
+    return this.#releases.get(getLockArgument(command))?.[server];
+  }
+}
+
+/** Lists the parts of a wait in which its keys were blocked on more than `spare` servers. */
+function listDenials(wait: KeySpan, all: readonly Blockage[], spare: number): Blockage[] {
+  const blockages = all.filter(
+    ({ keys, fromUs, untilUs }) =>
+      fromUs < wait.untilUs && untilUs > wait.fromUs && keys.some((key) => wait.keys.includes(key)),
+  );
+  const timesUs = [wait, ...blockages]
+    .flatMap(({ fromUs, untilUs }) => [fromUs, untilUs])
+    .filter((us) => wait.fromUs <= us && us <= wait.untilUs)
+    .sort((a, b) => a - b);
+  return timesUs.slice(1).flatMap((untilUs, index) => {
+    const fromUs = timesUs[index]!;
+    const active = blockages.filter((one) => one.fromUs <= fromUs && untilUs <= one.untilUs);
+    const isDenied = new Set(active.map(({ server }) => server)).size > spare;
+    return isDenied ? { ...active[0]!, keys: wait.keys, fromUs, untilUs } : [];
+  });
+}
+
+/** Returns the first argument after the keys of a script. In a release, that is the lock's value. */
+export function getLockArgument(command: readonly string[]): string {
+  return command[3 + Number(command[2])]!;
+}
