@@ -60,6 +60,7 @@ export {
   type MarkTexts,
   type MetricDefinition,
   type MonitorContext,
+  type MessageObserver,
   type OpenOperation,
   type OperationProblem,
   type OperationRequest,

@@ -49,7 +49,14 @@ export function checkLiveness(
     return scenario.declared[LINEARIZABLE] === 'violated' ? null : STOPPED;
   if (stage === 'lagging') return skip('the replicas did not catch up');
   if (world.isStoppedByViolation) return STOPPED;
-  if (exemptions.tryExempt(LIVENESS)) return reportExempt(world, LIVENESS);
+  const missedBound = {
+    boundUs: liveness.boundUs,
+    clients: [...operations.waiting].map(({ host }) => host.id),
+    unhealed: world.servers.filter(
+      (id) => world.core?.core.includes(scenario.servers[id]!) === false,
+    ),
+  };
+  if (exemptions.tryExempt(LIVENESS, { missedBound })) return reportExempt(world, LIVENESS);
   const nodes = [...operations.waiting].map(({ host }) => host.name);
   const { reasons, subject } = explainWaits(world, history, nodes, operations.attempt?.request.f);
   return {

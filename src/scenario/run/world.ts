@@ -8,6 +8,7 @@ import type {
   FigureSeries,
   InvariantViolation,
   LockTimeline,
+  MessageObserver,
   RunPhase,
   WitnessVerdict,
 } from '../../protocols/index.ts';
@@ -461,6 +462,16 @@ export class World {
     return this.violations.length > 0 || this.historyViolationEvent !== null;
   }
 
+  #createMessageObservers(): readonly MessageObserver[] {
+    const { scenario, simulation, monitor, network, disks } = this;
+    if (monitor === null || scenario.subject.observe === undefined) return [];
+    return scenario.subject.observe(monitor, {
+      checksFeatures: () => scenario.checksProgress === true && simulation.transport === network,
+      readDurable: (node, file) => disks.diskOf(node).readDurable(file),
+      isSyncing: (node) => disks.isSyncing(node),
+    });
+  }
+
   #observe(): void {
     const hub = this.#hub;
     const { simulation, roles, required, quorumWatch, monitor, partners, supervisor } = this;
@@ -470,6 +481,7 @@ export class World {
     const hasRequiredEvents = this.scenario.required.events.length > 0;
     const nameOf = (node: NodeId): string => simulation.nameOf(node);
     const { markTexts = {} } = this.scenario.subject;
+    const observers = this.#createMessageObservers();
     simulation.observer = {
       createMarkFact: (node, name, detail) =>
         Object.hasOwn(markTexts, name)
@@ -485,6 +497,7 @@ export class World {
         hub.onSend(from, to, message);
         supervisor?.onSend(from);
         delays?.onSend(message);
+        for (const observer of observers) observer.onSend(from, to, message);
         traffic?.onSend(from, to, message);
         partners?.onMessage(from, to);
         if (hasRequiredEvents)
@@ -494,6 +507,7 @@ export class World {
         roles.onDeliver?.(to);
         hub.onDeliver(from, to, message);
         delays?.onDeliver(from, to, message);
+        for (const observer of observers) observer.onDeliver(from, to, message);
         partners?.onMessage(to, from);
         if (hasRequiredEvents)
           required.onMessage('delivered', nameOf(from), nameOf(to), message.type, message);

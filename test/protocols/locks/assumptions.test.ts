@@ -1,25 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 
-import { defineProtocol, getProtocolOptions } from '../../../src/protocols/index.ts';
 import { RedLock } from '../../../src/protocols/locks/redlock/client/redlock.ts';
 import { ZookeeperServer } from '../../../src/protocols/locks/zookeeper/index.ts';
-import { compileScenario } from '../../../src/scenario/compile/compile.ts';
-import { PROTOCOLS } from '../../../src/scenario/model/registry.ts';
-import { runScenario } from '../../../src/scenario/runner/run.ts';
 import { excusedOf, runText, violatedOf } from '../run-text.ts';
-
-function runChanged(name: string, classes: object, lines: string, seed = '1') {
-  const { nodes, ...options } = getProtocolOptions(PROTOCOLS[name]!);
-  const changed = defineProtocol({
-    ...options,
-    nodes: { ...nodes, classes: { ...nodes.classes, ...classes } },
-  });
-  return runScenario(
-    compileScenario(`protocol: ${name}\n${lines}`, 't.yaml', { [name]: changed }),
-    { seed },
-  );
-}
+import { runChanged } from './run-changed.ts';
 
 describe('RedLock under clock faults', () => {
   const withFault = (fault: string) => `topology: { servers: 4, clients: 2 }
@@ -81,6 +66,36 @@ faults:
   });
 });
 
+describe('a RedLock client that is not served after a clock was set back', () => {
+  class NeverLocksX extends RedLock {
+    override acquire(...[key, then, retries]: Parameters<RedLock['acquire']>): void {
+      if (key === 'x' && this.clockUs() > 1_000_000) this.begin(key);
+      else super.acquire(key, then, retries);
+    }
+  }
+
+  it.each([
+    ['is excused if a majority keeps its key', RedLock, 'x', 'n1, n2', [[], ['liveness']]],
+    ['fails if a minority keeps its key', NeverLocksX, 'x', 'n1', [['liveness'], []]],
+    ['fails if a majority keeps another key', NeverLocksX, 'y', 'n1, n2', [['liveness'], []]],
+  ])('%s', (_, lock, key, servers, expected) => {
+    const run = runChanged(
+      'redlock',
+      { lock },
+      `topology: { servers: 4, clients: 2 }
+config: { ttl: 1s }
+duration: 2s
+script:
+  - { at: 100ms, client: c1, do: increment, key: x }
+  - { at: 500ms, client: c2, do: increment, key: ${key} }
+faults:
+  - { when: { mark: acquired, node: c2 }, kind: kill, target: c2, for: 100ms }
+  - { at: 800ms, kind: clock-step, target: [${servers}], by: -5m }`,
+    );
+    expect([violatedOf(run), excusedOf(run)]).toEqual(expected);
+  });
+});
+
 describe('a ZooKeeper session that expires while its server responds', () => {
   const withFault = (fault: string) => `topology: { servers: [z1, z2, z3, store], clients: 2 }
 config: { tick: 200ms, sessionTimeout: 1500ms, fence: czxid, holds: { c1: 5s } }
@@ -99,6 +114,16 @@ faults: [{ at: 1200ms, mayMiss: true, ${fault} }]`;
     const runs = runSeeds({}, 'kind: messages, types: [Touch], drop: 100%');
     expect(runs.flatMap(violatedOf)).toEqual([]);
     expect(runs.flatMap(excusedOf)).toContain('belief-within-grant');
+  });
+
+  it('is a failure if the leader ignores that news, whatever else was lost', () => {
+    class IgnoresTouches extends ZookeeperServer {
+      override onMessage(...[from, message, replyTo]: Parameters<ZookeeperServer['onMessage']>) {
+        if (message.type !== 'Touch') super.onMessage(from, message, replyTo);
+      }
+    }
+    const runs = runSeeds({ server: IgnoresTouches }, 'kind: messages, types: [Touch], drop: 20%');
+    expect(runs.flatMap(violatedOf)).toContain('belief-within-grant');
   });
 
   it('is a failure if the server keeps serving without contact with a leader', () => {

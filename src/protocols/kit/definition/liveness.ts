@@ -68,6 +68,8 @@ export interface HealedRun<Config = unknown> extends RecoveryContext {
   /** The program of each node by id, or null if it is down. */
   readonly programs: readonly (NodeProgram | null)[];
   readonly keyNames: readonly string[];
+  /** Starts the liveness bound again, during an operation that is meant to take long. */
+  restartBound(): void;
   /** Performs one operation, without retries, on the client at this index of `clients`. */
   submit(client: number, request: OperationRequest, then?: (outcome: Outcome) => void): void;
 }

@@ -1,8 +1,12 @@
+import { selectFaults } from '../../../sim/index.ts';
 import type { DelayBound } from '../../kit/protocol.ts';
 import type { WorkerConfig } from './worker.ts';
 
 /** Two of the longest pauses that a suite draws for `pause-client`, back to back. */
 const MAX_SHORT_PAUSE_US = 4_800_000;
+const LONG_PAUSES = selectFaults(['pauses', 'hits-clients', 'long']);
+const SHORT_PAUSES = selectFaults(['pauses', 'hits-clients', 'short']);
+const HELD_MESSAGES = selectFaults(['holds-messages', 'hits-clients']);
 
 interface LockConfig extends Pick<WorkerConfig, 'resourceTimeoutUs' | 'holdUs'> {
   readonly resourceChecks: boolean;
@@ -36,8 +40,8 @@ export function listLockDelayBounds(
 export function listFatalDelays(config: LockConfig, leaseUs: number): readonly string[] {
   if (!reliesOnLeases(config)) return [];
   return [
-    'long-pause-client',
-    ...(leaseUs - config.holdUs[1] < MAX_SHORT_PAUSE_US ? ['pause-client'] : []),
-    ...(config.resourceChecks ? [] : ['clog-client']),
+    ...LONG_PAUSES,
+    ...(leaseUs - config.holdUs[1] < MAX_SHORT_PAUSE_US ? SHORT_PAUSES : []),
+    ...(config.resourceChecks ? [] : HELD_MESSAGES),
   ];
 }

@@ -1,3 +1,4 @@
+import { PLAIN_KILL, selectFaults } from '../../../sim/index.ts';
 import type { CampaignHints } from '../../kit/protocol.ts';
 import type { RedlockConfig } from './config.ts';
 
@@ -91,20 +92,22 @@ export const campaign: CampaignHints = {
     {
       name: 'fencing x clock jumps',
       config: {},
-      kinds: ['clock-jump-all', 'reorder-clients', 'clog-client'],
+      kinds: selectFaults(
+        ['jumps-clock', 'hits-many'],
+        ['reorders-messages', 'hits-clients', 'short'],
+        ['holds-messages', 'hits-clients'],
+      ),
       isContended: true,
     },
     {
       name: 'lost holders',
       config: {},
-      kinds: [
-        'long-pause-client',
-        'long-isolate-client',
-        'delay-clients',
-        'clock-drift-client',
-        'clock-step-client',
-        'kill-one',
-      ],
+      kinds: selectFaults(
+        ['long', 'hits-clients', 'hits-one', '!restarts'],
+        ['delays-messages', 'hits-clients'],
+        ['changes-clock', 'hits-clients'],
+        [...PLAIN_KILL, 'hits-one'],
+      ),
     },
   ],
   // A lost release blocks all contenders until the lock expires.

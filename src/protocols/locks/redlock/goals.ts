@@ -26,6 +26,8 @@ export class GoalTracker {
   /** When a rival was first refused each held lock, or Infinity. */
   readonly #refusedUs = new Map<string, number>();
   readonly #queued = new Set<string>();
+  /** The expected number of attempts that have met a full server. */
+  #fullAttempts = 0;
 
   constructor({ config, nowUs }: MonitorContext<RedlockConfig>, features: FeatureLog<Goal>) {
     this.#config = config;
@@ -34,6 +36,11 @@ export class GoalTracker {
   }
 
   decided(key: string, isWon: boolean): void {
+    const { memory, neighbour } = this.#config.redis;
+    const canFill = memory.policy === 'noeviction' && memory.maxBytes > 0 && neighbour !== null;
+    if (canFill && neighbour.valueBytes > memory.maxBytes && this.#nowUs() > neighbour.everyUs)
+      this.#fullAttempts += neighbour.ttlUs / neighbour.everyUs;
+    if (this.#fullAttempts > 2) this.#features.note('request rejected by a full server');
     if (!isWon && this.#refusedUs.get(key) === Infinity) this.#refusedUs.set(key, this.#nowUs());
   }
 

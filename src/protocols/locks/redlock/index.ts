@@ -24,6 +24,7 @@ import {
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition, RecoveryContext, Wait } from '../../kit/protocol.ts';
 import { redisMessageTypes } from '../../../redis/index.ts';
+import { selectFaults } from '../../../sim/index.ts';
 import { bugs, findObstacle } from './bugs.ts';
 import { RedlockClient } from './client/client.ts';
 import { campaign } from './campaign.ts';
@@ -45,18 +46,12 @@ const ATTEMPTS = 3;
  * With the default Redis persistence, these faults make a server lose its locks and grant them
  * again. They are injected only if the scenario configures persistence.
  */
-const RESTARTS = [
-  'kill-leader',
-  'kill-one',
-  'kill-minority',
-  'crash-loop',
-  'disk-damage',
-  'stop-one',
-  'power-loss-one',
-  'power-loss-majority',
-  'kill-at-write',
-  'power-loss-at-write',
-];
+const RESTARTS = selectFaults(['restarts', 'hits-servers', '!fails-fsync']);
+/** A server forgets its locks and its token counters, unless it detects the loss and stays down. */
+const SILENT_DATA_LOSS = selectFaults(['loses-synced-data']).filter(
+  (kind) => kind !== 'disk-damage',
+);
+const CLOCK_JUMPS = selectFaults(['jumps-clock', 'hits-servers']);
 
 const METRICS = {
   ...LOCK_METRICS,
@@ -185,11 +180,8 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
     fatalFaults: (config) => [
       ...(config.persistenceChosen ? [] : RESTARTS),
       // A jump ends a lease early. Fencing protects the resource, but not the holder's belief.
-      ...(config.serverClock === 'wall' && reliesOnLeases(config)
-        ? ['clock-jump', 'clock-jump-all']
-        : []),
-      // A server without its disk has forgotten its locks and its token counters.
-      'disk-loss',
+      ...(config.serverClock === 'wall' && reliesOnLeases(config) ? CLOCK_JUMPS : []),
+      ...SILENT_DATA_LOSS,
       ...listFatalDelays(config, config.ttlUs),
     ],
     hasIndependentServers: (config) => !config.failover,

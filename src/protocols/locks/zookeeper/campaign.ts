@@ -1,3 +1,4 @@
+import { PLAIN_KILL, selectFaults } from '../../../sim/index.ts';
 import type { CampaignHints } from '../../kit/protocol.ts';
 import type { ZookeeperConfig } from './config.ts';
 
@@ -57,12 +58,22 @@ export const campaign: CampaignHints = {
     {
       name: 'late requests x restart',
       config: {},
-      kinds: ['late-clients', 'late-copy-clients', 'kill-one', 'kill-leader', 'isolate-one'],
+      kinds: selectFaults(
+        ['reorders-messages', 'hits-clients', 'long'],
+        ['duplicates-messages', 'hits-clients', 'long'],
+        [...PLAIN_KILL, '!hits-many'],
+        ['isolates', 'hits-servers', 'hits-one'],
+      ),
     },
     {
       name: 'late forwards x moved sessions',
       config: {},
-      kinds: ['late', 'clog', 'drop-clients', 'one-way-clients'],
+      kinds: selectFaults(
+        ['reorders-messages', 'hits-servers', 'long'],
+        ['holds-messages', 'hits-servers'],
+        ['drops-messages', 'hits-clients'],
+        ['cuts-one-way', 'hits-clients'],
+      ),
     },
     {
       name: 'lost holders',
@@ -72,7 +83,11 @@ export const campaign: CampaignHints = {
         judgeBelief: true,
         onSuspended: 'assume-lost',
       },
-      kinds: ['long-isolate-client', 'isolate-client', 'isolate-leader', 'pause-one'],
+      kinds: selectFaults(
+        ['isolates', 'hits-clients'],
+        ['isolates', 'hits-leader'],
+        ['pauses', 'hits-servers', 'hits-one'],
+      ),
       isContended: true,
     },
     {
@@ -84,7 +99,7 @@ export const campaign: CampaignHints = {
         check: 'none',
         hold: ['5ms', '200ms'],
       },
-      kinds: ['long-pause-client', 'pause-client', 'clog-client'],
+      kinds: selectFaults(['pauses', 'hits-clients'], ['holds-messages', 'hits-clients']),
       isContended: true,
     },
   ],

@@ -1,0 +1,111 @@
+import { expect, it, onTestFinished, vi } from 'vitest';
+
+import { RedLock } from '../../../src/protocols/locks/redlock/client/redlock.ts';
+import { LockRecipe } from '../../../src/protocols/locks/zookeeper/client/lock-recipe.ts';
+import { Reentrant } from '../../../src/protocols/locks/zookeeper/client/reentrant.ts';
+import { ZkSession } from '../../../src/protocols/locks/zookeeper/client/session.ts';
+import { Connection } from '../../../src/protocols/locks/zookeeper/client/connection.ts';
+import { Replica } from '../../../src/protocols/locks/zookeeper/server/replica.ts';
+import { AppendOnlyFile, Snapshots } from '../../../src/redis/index.ts';
+import { runText, violatedOf } from '../run-text.ts';
+
+type Method = (this: any, ...args: any[]) => unknown;
+/** The property, the settings, and the method to replace. The replacement may call the original. */
+type Case = [string, string, { prototype: object }, string, (original: Method) => Method];
+
+const returning = (value?: unknown) => () => () => value;
+const SHORT_SESSION = 'tick: 200ms, sessionTimeout: 1500ms';
+
+const CASES: Record<string, Case[]> = {
+  redlock: [
+    [
+      'renewal-keeps-lock',
+      'extend: watchdog',
+      RedLock,
+      'keepsAlive',
+      () => (lock) => lock.extensions < 4,
+    ],
+    ['renewal-keeps-lock', 'ttl: 1s, extend: auto', RedLock, 'isExtended', returning(false)],
+    ['saved-in-time', 'aof: everysec', AppendOnlyFile, 'onSynced', returning()],
+    ['saved-in-time', 'save: 1 1', Snapshots, 'onTimer', returning(true)],
+    ['retries-are-paced', 'hold: 200ms', RedLock, 'retryDelayUs', returning(0)],
+    [
+      'state-bounded',
+      'aof: always, fence: quorum-max-writeback',
+      AppendOnlyFile,
+      'rewriteAt',
+      returning(),
+    ],
+  ],
+  zookeeper: [
+    [
+      'session-kept-alive',
+      `${SHORT_SESSION}, checkBelief: false`,
+      ZkSession,
+      'onTimer',
+      returning(),
+    ],
+    [
+      'asked-holder-yields',
+      `${SHORT_SESSION}, revokeAfter: 300ms`,
+      LockRecipe,
+      'onRevocationRequested',
+      returning(),
+    ],
+    ['asked-holder-yields', 'revokeAfter: 300ms', LockRecipe, 'holdersBefore', returning([])],
+    [
+      'inner-release-keeps-lock',
+      'reenter: true',
+      Reentrant,
+      'release',
+      (release) =>
+        function (lock, then) {
+          release.call(this, lock, () => release.call(this, lock, then));
+        },
+    ],
+    [
+      'traffic-bounded',
+      'hold: 500ms',
+      LockRecipe,
+      'watch',
+      (watch) =>
+        function* (...args) {
+          yield* watch.apply(this, args) as Generator;
+          return false;
+        },
+    ],
+    [
+      'logs-converge',
+      '',
+      Replica,
+      'step',
+      (step) =>
+        function (...args) {
+          if (this.id !== 2) step.apply(this, args);
+        },
+    ],
+    ['state-bounded', 'snapshotEvery: 10', Replica, 'compact', returning()],
+    ['state-bounded', '', Connection, 'received', returning()],
+  ],
+};
+
+for (const [protocol, cases] of Object.entries(CASES))
+  it.each(cases)(
+    `${protocol} violates %s with { %s } only if it is broken`,
+    (property, config, { prototype }, method, replace) => {
+      const text = `protocol: ${protocol}
+topology: { servers: 4, clients: 2 }
+config: { ${config} }
+network: { latency: 1ms }
+duration: 2s
+workload: { mix: { increment: 1 }, keys: 1, think: [1ms, 5ms] }`;
+      expect(runText(text).properties.find(({ name }) => name === property)).toMatchObject({
+        verdict: 'holds',
+      });
+      const methods = prototype as Record<string, Method>;
+      const broken = replace(methods[method]!);
+      vi.spyOn(methods, method).mockImplementation(broken);
+      onTestFinished(() => vi.restoreAllMocks());
+      expect(violatedOf(runText(text))).toContain(property);
+    },
+  );
