@@ -62,7 +62,7 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
     observe: (monitor, run) => monitor.observe(run),
     onPhase: (monitor, phase) => {
       enterLockPhase(monitor, phase);
-      monitor.healed();
+      if (phase === 'healed') monitor.healed();
     },
     onEnd: (monitor) => {
       endLocks(monitor);

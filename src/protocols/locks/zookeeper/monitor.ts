@@ -82,7 +82,8 @@ export class ZookeeperMonitor {
   readonly #config: ZookeeperConfig;
   readonly #nameOf: (id: NodeId) => string;
   #run: ObservedRun | null = null;
-  #isHealed = false;
+  /** The last transaction before the faults of all servers ended, or 0. */
+  #healedIndex = 0;
   readonly #runningReplicas = new Map<NodeId, Replica>();
   /** The running client of each grant whose znode exists. */
   readonly #holders = new Map<string, NodeId>();
@@ -139,7 +140,7 @@ export class ZookeeperMonitor {
   }
 
   healed(): void {
-    this.#isHealed = true;
+    this.#healedIndex = this.#applied;
   }
 
   /** Notes the goals that the final state shows. */
@@ -261,16 +262,16 @@ export class ZookeeperMonitor {
     return [...this.queues.unfinished(), ...this.listLagging()];
   }
 
-  /** Lists the healed servers that lack a committed transaction. One that lost its disk stays out. */
+  /** Lists the servers that have not caught up since the heal. One that lost its disk stays out. */
   listLagging(): readonly InvariantViolation[] {
-    if (!this.#isHealed || this.#run?.checksFeatures() !== true) return [];
+    if (this.#run?.checksFeatures() !== true) return [];
     return [...this.#runningReplicas.values()]
-      .filter(({ inert, lastApplied }) => !inert && lastApplied < this.#applied)
+      .filter(({ inert, lastApplied }) => !inert && lastApplied < this.#healedIndex)
       .map(({ id, lastApplied }) =>
         createViolation(
           'logs-converge',
           [id],
-          fact`${this.#nameOf(id)} has applied only ${lastApplied} of ${this.#applied} committed entries.`,
+          fact`${this.#nameOf(id)} has applied only ${lastApplied} of ${this.#healedIndex} committed entries.`,
         ),
       );
   }

@@ -176,7 +176,7 @@ export const queueBugs: readonly PlantedBug<ZookeeperClasses>[] = [
     mutation:
       'leaves and rejoins the queue on every event, which triggers an event for the next waiter',
     source: 'apache/curator#430',
-    caughtBy: ['liveness'],
+    caughtBy: ['liveness', 'traffic-bounded'],
     needs: ['continuous contention'],
     rarity: 'hard',
     classes: { recipe: ResetOnEvent },
