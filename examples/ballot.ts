@@ -34,7 +34,10 @@ export const ballot = defineProtocol({
       },
     }),
   },
-  workload: { operations: ['increment', 'read'] },
+  workload: {
+    operations: ['increment', 'read'],
+    createFinalWrite: ({ generate }) => generate(['increment']),
+  },
   checks: { model: 'counter' },
 });
 

@@ -105,8 +105,12 @@ export function createAdapterSimulation(
 
 function createDocument(
   { definition, settings, contract, services }: Parts,
-  spec: Partial<ScenarioFile>,
+  written: Partial<ScenarioFile>,
 ): ScenarioFile {
+  // A bound alone must not pin the servers to heal.
+  const { liveness = 'none' } = written;
+  const isBound = typeof liveness === 'string' && liveness !== 'none';
+  const spec = isBound ? { ...written, liveness: { within: liveness } } : written;
   const { name, title = name, clients, workload = {} } = definition;
   const named = listNodeNames(services.nodes);
   const count = contract.startServer === undefined ? 0 : (settings.servers ?? MIN_SERVERS);

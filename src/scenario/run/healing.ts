@@ -3,6 +3,7 @@ import {
   RandomStream,
   type FaultAction,
   type FaultEngine,
+  type NodeId,
   type Simulation,
 } from '../../sim/index.ts';
 import { LEFT_STATES, type LeftState, type Scenario } from '../model/scenario.ts';
@@ -24,14 +25,19 @@ export interface QuorumCore {
  * Returns the scenario's core, or picks one from the seed as the VOPR does (TigerBeetle,
  * "Simulation testing for liveness", 2023). It uses a separate random stream, so a scenario that
  * lists the same core has the same trace hash. Returns null if all servers are healed.
+ * @param leader A server to leave out if the others suffice, so that they must replace it.
  */
-export function selectQuorumCore(scenario: Scenario, seed: string): QuorumCore | null {
+export function selectQuorumCore(
+  scenario: Scenario,
+  seed: string,
+  leader?: NodeId,
+): QuorumCore | null {
   const { heal, servers, subject, config } = scenario;
   if (heal.kind === 'all') return null;
   if (heal.kind === 'core') return { core: heal.core, left: heal.left };
   const stream = new RandomStream(seed, 'scenario/liveness/core');
   const ids = servers.map((_, index) => index);
-  const order = stream.shuffle(ids);
+  const order = stream.shuffle(ids).sort((a, b) => Number(a === leader) - Number(b === leader));
   let size = 1;
   while (size < order.length && !subject.core!.suffices(config, ids, order.slice(0, size)))
     size += 1;

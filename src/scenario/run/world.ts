@@ -92,7 +92,7 @@ export class World {
   readonly schedule: readonly Fault[];
   readonly faults: FaultEngine;
   /** The servers that are healed after the fault phase, or null if all are. */
-  readonly core: QuorumCore | null;
+  core: QuorumCore | null;
   readonly history: HistoryBuilder;
   readonly violations: LocatedViolation[] = [];
   readonly exemptions: Exemptions = new Exemptions(this);
@@ -133,6 +133,7 @@ export class World {
   readonly #hub: TriggerHub;
   readonly #clients: Clients;
   readonly #onStart: (() => void)[] = [];
+  #lastLeader: NodeId | undefined;
   #ignoresViolations = false;
   /** Set when the first server starts, because the schedule is drawn after the nodes are added. */
   #needsOnDemandMarks: boolean | undefined;
@@ -489,6 +490,7 @@ export class World {
           : undefined,
       onMark: (node, name, detail) => {
         roles.onMark?.(node, name);
+        if (name === 'leader') this.#lastLeader = node;
         if (node >= this.servers.length) this.markingClient = node;
         hub.onMark(node, name, detail);
         if (hasRequiredEvents) required.onMark(nameOf(node), name, detail);
@@ -577,6 +579,8 @@ export class World {
    */
   heal(): void {
     this.supervisor?.onHeal();
+    if (this.scenario.subject.adapter !== undefined)
+      this.core = selectQuorumCore(this.scenario, this.simulation.streams.seed, this.#lastLeader);
     if (this.core === null) this.faults.heal();
     else healCore(this.core, this.faults, this.simulation, this.scenario);
     this.enter('healed');

@@ -365,6 +365,8 @@ export const PROPERTIES: Readonly<Record<string, string>> = {
   'A client never sees an older state than before.': '客户端不会看到比此前更旧的状态。',
   'A client sees its own writes.': '客户端能看到自己的写入。',
   'All reads agree once writes stop.': '写入停止后，所有读取的结果一致。',
+  'state-bounded': '状态有界',
+  'traffic-bounded': '流量有界',
   'quorum-commits': '多数派持续提交',
   ends: '运行正常结束',
   'bug-acts': '缺陷已触发',

@@ -644,6 +644,20 @@ export const VIOLATIONS: Readonly<Record<string, string>> = {
     '故障恢复 {1} 后 {0} 内，所有客户端都得到了响应（时限 {2}{3}）',
   '{0} could not complete a read within {1} after all faults were healed':
     '所有故障恢复后，{0} 未能在 {1} 内完成一次读取',
+  '{0} could not complete a new {1} after the heal{2} (attempts: {3}, bound {4})':
+    '故障恢复{2}后，{0} 未能完成新的 {1}（尝试 {3} 次，时限 {4}）',
+  'no {0} succeeded while {1} competed for one key after the heal{2} (attempts: {3}, bound {4})':
+    '故障恢复{2}后，{1} 争用同一个键，没有一次 {0} 成功（尝试 {3} 次，时限 {4}）',
+  '{0} recovered after the heal{1}, but a later request did not succeed within {2}':
+    '故障恢复{1}后 {0} 曾得到服务，但之后的请求未能在 {2} 内成功',
+  "A majority must serve the clients alone. If the design needs every server, set adapter.quorum to 'all'.":
+    "多数派必须能独立服务客户端。如果设计上需要所有服务器，请将 adapter.quorum 设为 'all'。",
+  '{0} still had {1} {2} after {3} without requests. At most {4} may remain.':
+    '空闲 {3} 之后，{0} 仍有 {1} 条 {2}，最多只能保留 {4} 条。',
+  'Messages kept causing each other without a pause, while no operation succeeded. The last was {0}, from {1} to {2}.':
+    '消息不停地互相触发，期间没有任何操作成功。最后一条是 {1} 发给 {2} 的 {0}。',
+  'Wait before each retry. If the exchange is intended, raise liveness.maxMessageChain above {0}.':
+    '请在每次重试前等待。如果这是预期行为，请将 liveness.maxMessageChain 调到 {0} 以上。',
   '{0} could not complete a read within {1} of the heal{2}':
     '故障恢复 {2} 后 {1} 内，{0} 没能完成一次读取',
   '{0} formed a healthy, connected quorum for {1}, but committed none of their pending work for more than {2}.':
