@@ -44,6 +44,8 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
   /** The versions that a replica had before a fault cost it its unsynced data, and not after. */
   readonly #losses: { readonly replica: NodeId; readonly stored: Stored }[] = [];
   readonly #injected: InjectedFaults | undefined;
+  /** Whether the run has waited for the replicas since the last write. */
+  #hasSettled = false;
 
   constructor({ servers, config, nameOf, report, nowUs, injected }: MonitorContext<StoreConfig>) {
     this.#injected = injected;
@@ -59,6 +61,9 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
   }
 
   began(stored: Stored): void {
+    // The final writes would cover up a lost one.
+    if (this.#hasSettled) this.ended();
+    this.#hasSettled = false;
     this.#writes.set(stored, { stored, beganUs: this.#nowUs(), doneUs: Infinity });
   }
 
@@ -121,6 +126,12 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
   }
 
   unfinished(): readonly InvariantViolation[] {
+    const pending = this.#findDisagreement();
+    this.#hasSettled = pending.length === 0 || this.#config.antiEntropyUs === 0;
+    return pending;
+  }
+
+  #findDisagreement(): readonly InvariantViolation[] {
     for (const [key, added] of this.#added)
       for (const [replica, sums] of this.#sums) {
         const sum = sums.get(key) ?? 0;
