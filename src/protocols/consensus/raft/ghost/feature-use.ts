@@ -111,7 +111,7 @@ export class FeatureUse {
       else
         this.#note(
           'ignored vote request',
-          this.#config.stickyLeader && this.#leader?.role === 'leader',
+          this.#config.stickyLeader && !this.#config.preVote && this.#leader?.role === 'leader',
         );
     }
   }
