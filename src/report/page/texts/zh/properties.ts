@@ -204,8 +204,8 @@ export const PROPERTIES: Readonly<Record<string, string>> = {
   'A leader never removes entries from its own log.': '领导者从不删除自己日志中的条目。',
   "A server's term never decreases, even across restarts.":
     '服务器的任期从不减小，重启后也是如此。',
-  'After the faults end, every client is served within the `liveness` bound.':
-    '故障结束后，每个客户端都能在活性时限内得到服务。',
+  'After the faults end, every client reads, and with a workload also writes, within the `liveness` bound.':
+    '故障结束后，每个客户端都在 `liveness` 时限内完成读取；有工作负载时还须完成写入。',
   'At most one value is chosen for each slot.': '每个槽位最多选定一个值。',
   'Each term has at most one leader, and only that server sends leader messages for it.':
     '每个任期最多有一个领导者，且只有它以该任期领导者的身份发送消息。',
