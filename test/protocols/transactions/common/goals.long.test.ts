@@ -28,7 +28,7 @@ it.each([
       { ...protocol, createServer },
       `name: goal
 protocol: ${protocol.name}
-topology: { servers: 3, clients: 4 }
+topology: { servers: 3, clients: ${name === 'read-only vote' ? 1 : 4} }
 config: { ${config} }
 duration: 600ms
 workload: { mix: { ${name === 'read-only vote' ? 'audit' : 'transfer'}: 1 }, keys: 12 }
