@@ -14,7 +14,7 @@ type Method = (this: any, ...args: any[]) => unknown;
 type Case = [string, string, { prototype: object }, string, (original: Method) => Method];
 
 const returning = (value?: unknown) => () => () => value;
-const SHORT_SESSION = 'tick: 200ms, sessionTimeout: 1500ms';
+const SHORT_SESSION = 'tick: 200ms, sessionTimeout: 1s';
 
 const CASES: Record<string, Case[]> = {
   redlock: [

@@ -3,7 +3,7 @@ import { LockWorker, type PlannedHold } from './worker.ts';
 
 /** A longer hold would spend the run's events on the periodic work of the servers. */
 const MAX_HOLD_US = 120_000_000;
-const MAX_HOLDERS = 6;
+const MAX_HOLDERS = 3;
 
 /** A read that keeps its lock for long enough to need a feature. */
 export interface LongHold extends Omit<PlannedHold, 'request' | 'onPoll'> {

@@ -26,8 +26,8 @@ export const GOALS = {
   'compacted log': 20,
 } as const;
 
-/** Outlasting a longer session would cost more heartbeats than the rest of a run. */
-const MAX_OUTLASTED_SESSION_US = 2_000_000;
+/** The workload alone must outlast a longer session, because the heartbeats are costly. */
+const MAX_OUTLASTED_SESSION_US = 1_000_000;
 
 /** Checks that keep-alive, revocation and reentrancy do what they promise. */
 export class FeatureChecker extends FeatureLog<keyof typeof GOALS> {

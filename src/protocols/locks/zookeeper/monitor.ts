@@ -145,7 +145,15 @@ export class ZookeeperMonitor {
 
   /** Notes the goals that the final state shows. */
   ended(): void {
-    const { snapshotEvery, reenter, downgrade, revokeAfterUs } = this.#config;
+    const { snapshotEvery, reenter, downgrade, revokeAfterUs, sessionTimeoutUs, tickUs } =
+      this.#config;
+    for (const { fromUs, beliefEndUs, grantEndUs } of this.checker.timeline.holds)
+      if (
+        grantEndUs === beliefEndUs &&
+        (grantEndUs ?? 0) > fromUs + sessionTimeoutUs + tickUs &&
+        this.#run?.checksFeatures() === true
+      )
+        this.features.note('lock held beyond the session timeout', true);
     for (const { log, lastApplied } of this.#runningReplicas.values())
       if (snapshotEvery > 0 && lastApplied > 2 * snapshotEvery)
         this.features.note('compacted log', log.compactedIndex > 0);
