@@ -44,9 +44,11 @@ for (const [suite, config] of CASES) {
   for (const [name, { size, keptBecause }] of long) {
     const before = short.get(name)?.size ?? 0;
     const ratio = size / Math.max(1, before);
-    if (ratio > MAX_RATIO && keptBecause === undefined) process.exitCode = 1;
+    // A longer run meets rarer overlaps, so a peak of 1 may become 2.
+    const grows = ratio > MAX_RATIO && size > before + 1;
+    if (grows && keptBecause === undefined) process.exitCode = 1;
     const figures = [before, size, ratio.toFixed(2)].map((value) => String(value).padStart(7));
-    const note = ratio > MAX_RATIO ? `  ${keptBecause ?? 'GROWS'}` : '';
+    const note = grows ? `  ${keptBecause ?? 'GROWS'}` : '';
     console.log(`  ${name.padEnd(32)}${figures.join('')}${note}`);
   }
 }
