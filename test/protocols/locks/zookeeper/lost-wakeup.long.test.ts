@@ -37,7 +37,8 @@ describe('a run that ends during a handover', () => {
   ])('reports no lost wakeup or orphan: %s, %s after the faults', (name, liveness) => {
     const found = violations(endsEarly(name, liveness));
     expect(found['liveness']).toBeGreaterThan(0);
-    expect(Object.keys(found)).toEqual(['liveness']);
+    // The bound is also too short for a restarted server to catch up.
+    expect(Object.keys(found).filter((name) => name !== 'logs-converge')).toEqual(['liveness']);
   });
 });
 
