@@ -37,9 +37,11 @@ describe('built-in properties', () => {
       ['at-most-five-writes', 'holds'],
       ['linearizable', 'holds'],
       ['liveness', 'holds'],
+      ['state-bounded', 'holds'],
       ['no-exceptions', 'holds'],
       ['coverage', 'holds'],
     ]);
+    expect(property(result, 'state-bounded').notJudged).toBeDefined();
     expect(getOutcome(result.properties)).toBe('passed');
   });
 
