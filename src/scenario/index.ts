@@ -24,6 +24,7 @@ export {
   NO_HUNG_REQUESTS,
 } from './model/property-names.ts';
 export { BROKEN_ASSUMPTION } from './monitors/delay-monitor.ts';
+export { LAST_ERROR } from './checks/liveness-verdict.ts';
 export { SERVER_STATE } from './checks/server-states.ts';
 export { RequirementMonitor } from './monitors/requirement-monitor.ts';
 export { SERVICE_OPTION_KEYS } from './define/check-services.ts';

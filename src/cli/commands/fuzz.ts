@@ -225,8 +225,7 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
   const writeError = events?.error ?? (saved instanceof CommandError ? saved.message : null);
   if (writeError !== null) printStderr(`error: ${writeError}`);
   if (signals.signal.aborted) {
-    if (result.ended !== 'interrupted')
-      printStderr('interrupted while shrinking; all seeds had already run');
+    if (result.ended !== 'interrupted') printStderr('interrupted after the search had ended');
     return signals.exitCode();
   }
   return result.stateError === null && writeError === null

@@ -73,6 +73,7 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
   #exported!: Promise<Readonly<Record<string, unknown>>>;
   #client: Promise<Perform> | null = null;
   #requests = 0;
+  #intervalsAtStart = Infinity;
 
   /** @param servers See {@link AdapterContext.servers}. */
   constructor(
@@ -159,7 +160,13 @@ export class AdapterNode<Monitor = unknown> implements ClientProgram {
         `${name}() returned ${describeValue(result)} without a function \`${missing}\``,
         `Write \`${example}\``,
       );
+    this.#intervalsAtStart = this.#process.countIntervals();
     return result as Result;
+  }
+
+  /** Counts the running intervals beyond those that the adapter started with. */
+  countAddedIntervals(): number {
+    return Math.max(0, this.#process.countIntervals() - this.#intervalsAtStart);
   }
 
   async hasExport(name: string): Promise<boolean> {

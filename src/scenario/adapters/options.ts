@@ -29,6 +29,11 @@ export interface AdapterOptions {
    * @defaultValue `majority` for `log`, and otherwise `all`.
    */
   readonly quorum?: 'majority' | 'all';
+  /**
+   * The number of `setInterval` timers that an idle process may have added since its start.
+   * @defaultValue 4, and 2 for each server, and 1 for each key.
+   */
+  readonly maxIntervals?: number;
   /** For `lock`: an undisturbed holder must keep its lock for three times `timeout`. */
   readonly renews?: boolean;
   /**

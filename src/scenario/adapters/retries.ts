@@ -32,10 +32,14 @@ export function createRetryingClient(node: AdapterNode, options: RetryOptions): 
     for (let left = ROUNDS * servers.length; left > 0; left -= 1) {
       const result = await node.within(options.attemptMs, options.attempt(servers[turn]!, request));
       const reply: Reply = result === TIMED_OUT ? { type: 'info', error: 'timeout' } : result;
-      if (reply.type === 'ok' || reply.type === 'fail') return reply;
+      if (reply.type === 'ok') return reply;
+      // The checker reads the error `compare`.
+      const isNamed = final !== undefined && reply.error !== 'compare';
+      const error = isNamed ? `${reply.error!} (${servers[turn]!})` : reply.error!;
+      if (reply.type === 'fail') return { ...reply, error };
       const isUnknown: boolean =
         outcome.type === 'info' || (reply.type === 'info' && operation.f !== 'read');
-      outcome = { type: isUnknown ? 'info' : 'fail', error: reply.error! };
+      outcome = { type: isUnknown ? 'info' : 'fail', error };
       turn = (turn + 1) % servers.length;
       await node.sleep(node.timeoutMs / 20);
       if (isUnknown && !options.isRepeatable(request)) break;

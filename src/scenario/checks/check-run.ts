@@ -211,14 +211,8 @@ function checkTraffic(world: World): CheckResult | null {
 }
 
 function checkIdleState(world: World, liveness: LivenessPhase | null): CheckResult | null {
-  const { checksProgress, subject } = world.scenario;
-  if (liveness === null || checksProgress !== true) return null;
-  if (liveness.idleState === null)
-    return skip(
-      subject.adapter === undefined
-        ? 'the protocol declares no liveness.idleState'
-        : "the suite cannot see an adapter's tables",
-    );
+  if (liveness === null || world.scenario.checksProgress !== true) return null;
+  if (liveness.idleState === null) return skip('the protocol declares no liveness.idleState');
   const result = checkInvariant(world, STATE_BOUNDED);
   if (result.verdict !== 'holds' || result.notJudged !== undefined) return result;
   return (

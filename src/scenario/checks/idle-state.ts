@@ -58,11 +58,12 @@ export class IdleStateCheck {
   }
 
   #listFull(): NodeTable[] {
-    const { config, recoveryContext } = this.#world.scenario;
+    const { config, recoveryContext, subject } = this.#world.scenario;
     const { hosts } = this.#world.simulation;
     return hosts.flatMap((host) => {
       if (host.program === null) return [];
-      const size = host.timers.armed().length;
+      // Behind an adapter, the named timers are the simulator's own.
+      const size = subject.adapter === undefined ? host.timers.armed().length : 0;
       return [
         ...this.#state.listTables(host.program, config, recoveryContext),
         { name: 'timers', size, maxSize: MAX_OWN_TIMERS + hosts.length },

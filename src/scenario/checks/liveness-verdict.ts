@@ -16,6 +16,9 @@ import { reportExempt, skip, type CheckResult } from './check-result.ts';
 import { explainWaits } from './client-waits.ts';
 import type { LivenessPhase } from './liveness.ts';
 
+/** The `kind` of a reason that gives the error of a client's last attempt. */
+export const LAST_ERROR = 'last error';
+
 const PROCEDURE = 'bound after heal';
 const STOPPED: CheckResult = {
   verdict: 'inconclusive',
@@ -118,7 +121,7 @@ function describeFailure(world: World, liveness: LivenessPhase, clients: string)
         }
       : {
           kind: 'no new write',
-          ...fact`${clients} could not complete a new ${request.f} after the heal${healed} (attempts: ${count}, bound ${bound})`,
+          ...fact`${clients} could not complete a new ${request.f} on ${request.key ?? ''} after the heal${healed} (attempts: ${count}, bound ${bound})`,
         };
   }
   if (liveness.servedAfterUs !== null)
@@ -148,7 +151,7 @@ function listLastErrors(
       clientsByError.set(error, [...(clientsByError.get(error) ?? []), client]);
   }
   return [...clientsByError].map(([error, clients]) =>
-    because('last error', fact`Last error of ${clients.join(', ')}: ${error}`),
+    because(LAST_ERROR, fact`Last error of ${clients.join(', ')}: ${error}`),
   );
 }
 

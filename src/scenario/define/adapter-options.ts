@@ -32,6 +32,7 @@ const schema = z.object({
     assumes: z.array(z.enum(ASSUMPTION_NAMES)).optional(),
     servers: count.max(64).optional(),
     quorum: z.enum(['majority', 'all']).optional(),
+    maxIntervals: z.int().min(0).optional(),
     renews: z.boolean().optional(),
     finalWrite: z.string().optional(),
     isolation: z.enum(['none', 'snapshot', 'strict-serializable']).optional(),

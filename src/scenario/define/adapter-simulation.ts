@@ -15,6 +15,7 @@ import { AdapterNode, throwAdapterMistake } from '../adapters/adapter-node.ts';
 import { describeUntested, listExcludedFaults } from '../adapters/assumptions.ts';
 import { CONTRACTS } from '../adapters/catalogue.ts';
 import type { AdapterConfig, AdapterOperation, Contract } from '../adapters/contract.ts';
+import { createIdleState } from '../adapters/idle-state.ts';
 import type { AdapterSettings } from '../adapters/options.ts';
 import {
   findAgreement,
@@ -253,6 +254,7 @@ function createProtocol({ definition, settings, contract, services }: Parts): Pr
     },
     liveness: {
       ...contract.liveness,
+      idleState: createIdleState(settings),
       ...(quorum === 'majority' && {
         quorumCore: createMajorityRule(
           settings,

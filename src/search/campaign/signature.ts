@@ -6,6 +6,7 @@ import {
   isCheckName,
   isFailure,
   isUserInvariant,
+  LAST_ERROR,
   LIVENESS,
   SERVER_STATE,
   WORKS_WITHOUT_FAULTS,
@@ -26,7 +27,7 @@ export interface Failure {
    */
   readonly signature: string;
   readonly sentence: string;
-  /** For a liveness failure, one sentence on the state of each server. */
+  /** For a liveness failure, one sentence on the state of each server, and the clients' last errors. */
   readonly states?: readonly string[];
   /** One sentence on each assumption of the protocol that the run broke. */
   readonly assumptions?: readonly string[];
@@ -71,7 +72,8 @@ function toFailures(result: RunResult, properties: RunResult['properties']): Fai
 function findContext({ reasons = [] }: PropertyResult): Pick<Failure, 'states' | 'assumptions'> {
   const list = (wanted: string): string[] =>
     reasons.filter(({ kind }) => kind === wanted).map(factText);
-  const [states, assumptions] = [list(SERVER_STATE), list(BROKEN_ASSUMPTION)];
+  const states = [...list(SERVER_STATE), ...list(LAST_ERROR)];
+  const assumptions = list(BROKEN_ASSUMPTION);
   return { ...(states.length > 0 && { states }), ...(assumptions.length > 0 && { assumptions }) };
 }
 

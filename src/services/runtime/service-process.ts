@@ -352,6 +352,10 @@ export class ServiceProcess implements NodeProgram {
     return this.#lifecycle.exitCode;
   }
 
+  countIntervals(): number {
+    return this.#builtIns.timers.listTimers().filter(({ repeats }) => repeats).length;
+  }
+
   onTimer(name: string): void {
     if (name === TIMERS) ClockUse.find(this.#context.host)?.onTimers();
     this.#run(() => {

@@ -100,3 +100,19 @@ test('adapter.finalWrite names the write of a store without a built-in model', a
   expect(listViolated(await run({ finalWrite: 'deposit' }))).toEqual(['liveness']);
   await expect(run({ finalWrite: 'depot' })).rejects.toThrow('adapter.finalWrite');
 });
+
+test.each([
+  [{}, ['state-bounded']],
+  [{ maxIntervals: 1_000 }, []],
+])(
+  'a store that leaks an interval for each write, with %j, violates %j',
+  async (adapter, violated) => {
+    const entry = writeAdapter(
+      `export const server = () => ({ write() { setInterval(() => {}, 500); } });`,
+    );
+    const options = { model: null, workload: { mix: { write: 1 } } };
+    expect(
+      listViolated(await runOperations({ contract: 'store', entry, ...adapter }, options)),
+    ).toEqual(violated);
+  },
+);

@@ -1,4 +1,4 @@
-import type { OperationRequest, Outcome } from '../../../protocols/index.ts';
+import type { Outcome } from '../../../protocols/index.ts';
 import { IncarnationEnv, RandomStream } from '../../../sim/index.ts';
 import { describeValue, isMapping } from '../../../util/index.ts';
 import { TIMED_OUT, type AdapterNode } from '../adapter-node.ts';
@@ -83,6 +83,7 @@ class Attempt implements Contender {
   role: Contender['role'] = 'waiter';
   readonly #node: LockNode;
   readonly #isRead: boolean;
+  readonly #needsRenewal: boolean;
   readonly #polls: number;
   readonly #tokenAtRequest: number;
   #section: Promise<Outcome> | null = null;
@@ -90,7 +91,8 @@ class Attempt implements Contender {
   /** The client has given up, or `withLock` has thrown. */
   #isAbandoned = false;
 
-  constructor(node: LockNode, { f, key }: OperationRequest, polls: number) {
+  constructor(node: LockNode, { f, key, final }: AdapterOperation, polls: number) {
+    this.#needsRenewal = final !== undefined && polls === LONG_HOLD_POLLS;
     this.key = key ?? '';
     this.#node = node;
     this.#isRead = f === 'read';
@@ -151,6 +153,10 @@ class Attempt implements Contender {
     const isBelieved = (): boolean => !this.#isAbandoned && (isHeld?.() ?? true);
     if (!isBelieved()) return { type: 'fail', error: 'isHeld() was false when work() began' };
     const hold = { id: node.createId(), client: env.id, key, token, hasIsHeld: isHeld !== null };
+    if (this.#needsRenewal && isHeld === null)
+      node.note(
+        'Without `isHeld`, a lost lock shows only if a rival takes it, so `adapter.renews` checks less.',
+      );
     this.role = 'holder';
     monitor?.onAcquire(hold, this.#tokenAtRequest);
     env.mark('acquired', { key, token, isLong: this.#polls === LONG_HOLD_POLLS });
@@ -169,7 +175,11 @@ class Attempt implements Contender {
     if (value === null) return { type: 'fail', error: 'stale token' };
     for (let poll = 0; poll < this.#polls; poll += 1) {
       await node.sleep(node.timeoutMs / POLLS_PER_TIMEOUT);
-      if (!isBelieved()) return { type: 'fail', error: 'lock lost' };
+      if (!isBelieved())
+        return {
+          type: 'fail',
+          error: this.#needsRenewal ? 'the lock was not renewed' : 'lock lost',
+        };
       this.#requireAwaited();
       node.monitor?.onBelief(hold);
     }

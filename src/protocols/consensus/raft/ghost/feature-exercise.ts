@@ -124,7 +124,7 @@ export class FeatureExercise implements OperatorPlan {
     const { compactedIndex = 0, lastIndex = 0 } = running[id]?.log ?? {};
     return {
       invariant: 'logs-are-compacted',
-      failure: fact`After the faults were healed, ${this.#cluster.name(id)} did not compact its log, although it had more than ${maxEntries} applied entries.`,
+      failure: fact`After the faults were healed, ${this.#cluster.name(id)} did not compact its log, although it had more than ${maxEntries} applied entries. If it should compact later, raise config.snapshotEvery.`,
       isDone: () => {
         const node = running[id];
         if (node === undefined || !isMember(this.#use.membership, id)) return true;

@@ -186,8 +186,8 @@ export const VIOLATIONS: Readonly<Record<string, string>> = {
     '故障恢复后，没有领导者完成将投票成员变为 {0} 个的请求。',
   'After the faults were healed, no requested transfer of leadership succeeded.':
     '故障恢复后，所请求的领导权转移均未成功。',
-  'After the faults were healed, {0} did not compact its log, although it had more than {1} applied entries.':
-    '故障恢复后，{0} 已应用的条目超过 {1} 条，却没有压缩日志。',
+  'After the faults were healed, {0} did not compact its log, although it had more than {1} applied entries. If it should compact later, raise config.snapshotEvery.':
+    '故障恢复后，{0} 已应用的条目超过 {1} 条，却没有压缩日志。如果本应更晚压缩，请调大 config.snapshotEvery。',
   'After the faults were healed, {0} does not take part, although no fault destroyed its data.':
     '故障恢复后，{0} 仍未参与，而它的数据并未被任何故障破坏。',
   '{0} leadership transfers in a row failed on a healed network: the target did not become the next leader.':
@@ -644,8 +644,8 @@ export const VIOLATIONS: Readonly<Record<string, string>> = {
     '故障恢复 {1} 后 {0} 内，所有客户端都得到了响应（时限 {2}{3}）',
   '{0} could not complete a read within {1} after all faults were healed':
     '所有故障恢复后，{0} 未能在 {1} 内完成一次读取',
-  '{0} could not complete a new {1} after the heal{2} (attempts: {3}, bound {4})':
-    '故障恢复{2}后，{0} 未能完成新的 {1}（尝试 {3} 次，时限 {4}）',
+  '{0} could not complete a new {1} on {2} after the heal{3} (attempts: {4}, bound {5})':
+    '故障恢复{3}后，{0} 未能对 {2} 完成新的 {1}（尝试 {4} 次，时限 {5}）',
   'no {0} succeeded while {1} competed for one key after the heal{2} (attempts: {3}, bound {4})':
     '故障恢复{2}后，{1} 争用同一个键，没有一次 {0} 成功（尝试 {3} 次，时限 {4}）',
   '{0} recovered after the heal{1}, but a later request did not succeed within {2}':
