@@ -25,6 +25,8 @@ export class StoreClient implements ClientProgram {
   #session = 0;
   #sequence = 0;
   #leader: NodeId | null = null;
+  /** The leader that the last reply named. Unlike `#leader`, follower reads keep it. */
+  #lastHint: NodeId | null = null;
   /** Round-robin index into the server list, used while no leader is known. */
   #next: number;
   readonly #witness: Witness | null;
@@ -95,6 +97,8 @@ export class StoreClient implements ClientProgram {
   /** Tries the servers in turn until one gives a final response or the deadline passes. */
   *#attempt(request: ClientRequest, deadlineUs: number): Task<ClientReply> {
     const { env, config } = this.context;
+    // A write without a session gets one attempt, which the round-robin could always waste.
+    if (config.followerReads && !this.mayRepeat(request)) this.#leader ??= this.#lastHint;
     for (;;) {
       const leftUs = deadlineUs - env.monotonicUs();
       if (leftUs <= 0) return UNKNOWN;
@@ -105,6 +109,7 @@ export class StoreClient implements ClientProgram {
         Math.min(leftUs, config.attemptTimeoutUs),
       );
       const reply = result.ok ? result.message : UNKNOWN;
+      this.#lastHint = reply.leader;
       if (this.#handleReply(request, server, reply)) return reply;
       if (result.ok && this.#leader === null)
         yield* env.sleep(Math.min(leftUs, config.retryBackoffUs));

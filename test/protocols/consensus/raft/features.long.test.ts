@@ -78,3 +78,17 @@ it.each([false, true])('silence without a fault is no excuse (inert: %s)', (isIn
   });
   expect(listViolated('')).toEqual(['logs-converge']);
 });
+
+it('a client that alternates follower reads and writes avoids the server that is down', () => {
+  const text = `name: alternates
+protocol: raft
+topology: { servers: 2, clients: 1 }
+duration: 1s
+config: { learners: 1, followerReads: true, sessions: false }
+workload: { mix: { read: 1, write: 1 }, keys: 1 }
+liveness: { heal: quorum-core }
+faults: [{ kind: kill, target: n2, at: 500ms }]
+`;
+  const scenario = compileScenario(text, 'alternates.yaml', PROTOCOLS);
+  expect(listViolations(runScenario(scenario, { seed: '1' }))).toEqual([]);
+});
