@@ -6,6 +6,7 @@ import type { Entry } from '../entry.ts';
 import { voterDistance, type Membership } from '../membership.ts';
 import type { AppendEntries, RaftMessage } from '../messages.ts';
 import type { RaftView } from '../observer.ts';
+import type { RaftMonitor } from './monitor.ts';
 
 /** The goals, each with the number of opportunities in which correct code is sure to reach it. */
 const MIN_RUNS = {
@@ -29,14 +30,14 @@ const MIN_RUNS = {
 };
 type Goal = keyof typeof MIN_RUNS;
 
-export const goals: readonly CoverageGoal<{ readonly features: FeatureUse }>[] = (
-  Object.keys(MIN_RUNS) as Goal[]
-).map((name) => ({
-  name,
-  minRuns: MIN_RUNS[name],
-  isReached: ({ features }) => features.reached.has(name),
-  appliesTo: ({ features }) => features.possible.has(name),
-}));
+export const goals: readonly CoverageGoal<RaftMonitor>[] = (Object.keys(MIN_RUNS) as Goal[]).map(
+  (name) => ({
+    name,
+    minRuns: MIN_RUNS[name],
+    isReached: ({ features }) => features.reached.has(name),
+    appliesTo: ({ features }) => features.possible.has(name),
+  }),
+);
 
 /** With fewer reads or entries, a run may well not need a feature. */
 const MIN_USES = 10;
