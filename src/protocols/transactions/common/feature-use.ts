@@ -40,9 +40,12 @@ export class FeatureUse<Feature extends string> {
 }
 
 /** Creates one goal for each feature, from its name and its `minRuns`. */
-export function createFeatureGoals<Feature extends string>(
+export function createFeatureGoals<
+  Feature extends string,
+  Monitor extends { readonly features: FeatureUse<Feature> },
+>(
   table: Readonly<Record<Feature, readonly [name: string, minRuns: number]>>,
-): CoverageGoal<{ readonly features: FeatureUse<Feature> }>[] {
+): CoverageGoal<Monitor>[] {
   return (Object.keys(table) as Feature[]).map((feature) => ({
     name: table[feature][0],
     isReached: ({ features }) => features.used.has(feature),

@@ -1,11 +1,11 @@
 import type { NodeId } from '../../../sim/index.ts';
-import type { CoverageGoal } from '../../kit/protocol.ts';
-import { createFeatureGoals, FeatureUse } from '../common/feature-use.ts';
+import { FeatureUse } from '../common/feature-use.ts';
 import type { TccConfig } from './config.ts';
 import type { SecondPhase } from './messages.ts';
 import type { FenceState } from './records.ts';
 
-const GOALS = {
+/** The name and the `minRuns` of each goal. */
+export const GOALS = {
   doubt: ['transaction in doubt', 60],
   release: ['released reservation', 10],
   emptyRollback: ['empty rollback', 15],
@@ -14,9 +14,6 @@ const GOALS = {
   databaseError: ['database error', 10],
   checkpoint: ['checkpoint', 10],
 } as const;
-
-export const goals: readonly CoverageGoal<{ readonly features: TccFeatures }>[] =
-  createFeatureGoals(GOALS);
 
 /** A longer reservation means that the branch has missed the decision, whatever the timeouts are. */
 const MAX_USUAL_RESERVATION_US = 300_000;

@@ -7,6 +7,7 @@ import { countAttempts, wait } from '../../kit/waits.ts';
 import { bankChecks, checkBankHistory } from '../common/bank-checks.ts';
 import { BankClient } from '../common/bank-client.ts';
 import { bankWorkload } from '../common/bank-workload.ts';
+import { createFeatureGoals } from '../common/feature-use.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type {
   DelayBound,
@@ -19,7 +20,7 @@ import type {
 import { bugs } from './bugs.ts';
 import { campaign, listFatalFaults } from './campaign.ts';
 import { configTable, resolveConfig, type TccConfig } from './config.ts';
-import { goals } from './features.ts';
+import { GOALS } from './features.ts';
 import { idleState } from './idle-state.ts';
 import { invariants } from './invariants.ts';
 import { messageTypes } from './messages.ts';
@@ -74,7 +75,7 @@ export const tcc: ProtocolDefinition<TccConfig, TccMonitor> = defineProtocol({
   report: { view, createLaneReader: lane, markTexts },
   search: {
     campaign,
-    goals,
+    goals: createFeatureGoals<keyof typeof GOALS, TccMonitor>(GOALS),
     fatalFaults: listFatalFaults,
     monitorState: { ignored: ['features', 'messages', '#reserved'] },
   },

@@ -1,11 +1,11 @@
 import type { NodeId } from '../../../sim/index.ts';
-import type { CoverageGoal } from '../../kit/protocol.ts';
-import { createFeatureGoals, FeatureUse } from '../common/feature-use.ts';
+import { FeatureUse } from '../common/feature-use.ts';
 import { decodeId } from '../common/watermarks.ts';
 import type { CommitConfig } from './config.ts';
 import type { Ghost } from './ghost.ts';
 
-const GOALS = {
+/** The name and the `minRuns` of each goal. */
+export const GOALS = {
   doubt: ['transaction in doubt', 60],
   onePhase: ['one-phase commit', 10],
   readOnly: ['read-only vote', 10],
@@ -18,9 +18,6 @@ const GOALS = {
   coordinators: ['second coordinator', 10],
   checkpoint: ['checkpoint', 10],
 } as const;
-
-export const goals: readonly CoverageGoal<{ readonly features: CommitFeatures }>[] =
-  createFeatureGoals(GOALS);
 
 /** A longer wait for the decision means that the branch has missed it, whatever the timeouts are. */
 const MAX_USUAL_DOUBT_US = 200_000;

@@ -15,11 +15,12 @@ import { countFinalReads, wait } from '../../kit/waits.ts';
 import { bankChecks } from '../common/bank-checks.ts';
 import { bankModel } from '../common/bank-model.ts';
 import { bankWorkload } from '../common/bank-workload.ts';
+import { createFeatureGoals } from '../common/feature-use.ts';
 import { bugs } from './bugs.ts';
 import { campaign } from './campaign.ts';
 import { type CommitConfig, configTable, resolveConfig } from './config.ts';
 import { METRICS } from './cost-meter.ts';
-import { goals } from './features.ts';
+import { GOALS } from './features.ts';
 import { idleState } from './idle-state.ts';
 import { invariants } from './invariants.ts';
 import { messageTypes } from './messages.ts';
@@ -66,7 +67,11 @@ export const commit: ProtocolDefinition<CommitConfig, CommitMonitor> = definePro
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },
   report: { view, createLaneReader: lane, markTexts },
-  search: { ...search, campaign, goals },
+  search: {
+    ...search,
+    campaign,
+    goals: createFeatureGoals<keyof typeof GOALS, CommitMonitor>(GOALS),
+  },
 });
 
 /** Exports that three-phase commit and Paxos Commit build on. */
