@@ -9,7 +9,7 @@ import { Replica } from '../../../src/protocols/locks/zookeeper/server/replica.t
 import { AppendOnlyFile, Snapshots } from '../../../src/redis/index.ts';
 import { runText, violatedOf } from '../run-text.ts';
 
-type Method = (this: any, ...args: any[]) => unknown;
+type Method = (this: { id: number }, ...args: unknown[]) => unknown;
 /** The property, the settings, and the method to replace. The replacement may call the original. */
 type Case = [string, string, { prototype: object }, string, (original: Method) => Method];
 
@@ -23,7 +23,7 @@ const CASES: Record<string, Case[]> = {
       'extend: watchdog',
       RedLock,
       'keepsAlive',
-      () => (lock) => lock.extensions < 4,
+      () => (lock) => (lock as { extensions: number }).extensions < 4,
     ],
     ['renewal-keeps-lock', 'ttl: 1s, extend: auto', RedLock, 'isExtended', returning(false)],
     ['saved-in-time', 'aof: everysec', AppendOnlyFile, 'onSynced', returning()],

@@ -18,9 +18,10 @@ export class FeatureLog<Goal extends string> {
 }
 
 /** @param minRuns The `minRuns` of each goal, by name. */
-export function createGoals<Goal extends string>(
-  minRuns: Readonly<Record<Goal, number>>,
-): CoverageGoal<{ readonly features: FeatureLog<Goal> }>[] {
+export function createGoals<
+  Goal extends string,
+  Monitor extends { readonly features: FeatureLog<Goal> },
+>(minRuns: Readonly<Record<Goal, number>>): CoverageGoal<Monitor>[] {
   return (Object.keys(minRuns) as Goal[]).map((name) => ({
     name,
     minRuns: minRuns[name],

@@ -43,6 +43,8 @@ export class BackgroundSaves {
   readonly #keys: KeyLifetimes;
   readonly #features: FeatureLog<Goal>;
   readonly #clocks = new Map<NodeId, WallClock>();
+  /** The servers that must save the lock of the current hold. */
+  #dueServers: readonly NodeId[] = [];
 
   constructor(
     context: MonitorContext<RedlockConfig>,
@@ -67,13 +69,12 @@ export class BackgroundSaves {
 
   planHold(run: ObservedRun, syncUs: number): LongHold {
     const durationUs = getSaveDelayUs(this.#context.config, syncUs);
-    let servers: readonly NodeId[] = [];
     return {
       client: 0,
       durationUs,
       onBegin: ({ key, grant }) => {
         // An fsync in progress may still be one that a fault slowed down.
-        servers = [...this.#clocks]
+        this.#dueServers = [...this.#clocks]
           .filter(
             ([id, { env, maxUs }]) =>
               env.wallUs() >= maxUs && !run.isSyncing(id) && this.#keys.holdsValue(id, key, grant),
@@ -81,7 +82,8 @@ export class BackgroundSaves {
           .map(([id]) => id);
       },
       onEnd: (lock, isComplete) => {
-        if (isComplete) for (const server of servers) this.#check(run, server, lock, durationUs);
+        if (isComplete)
+          for (const server of this.#dueServers) this.#check(run, server, lock, durationUs);
       },
     };
   }

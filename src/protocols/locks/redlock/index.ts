@@ -41,6 +41,8 @@ import { markTexts } from './mark-texts.ts';
 
 /** Concurrent attempts may split the votes. The clients then retry after different delays. */
 const ATTEMPTS = 3;
+/** With a bare majority, any lost message fails an attempt, so even one read may need many. */
+const EXTRA_LOSSY_ATTEMPTS = 30;
 
 /**
  * With the default Redis persistence, these faults make a server lose its locks and grant them
@@ -145,11 +147,7 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
       suffices: ({ fence }, servers, core) =>
         hasLockQuorum(servers, core) &&
         (fence !== 'single-node-incr' || core.includes(servers[0]!)),
-      // RD, "Retry on failure": the delay must exceed the time that an attempt keeps its votes.
-      excuse: ({ retryDelayUs, nodeTimeoutUs }) =>
-        retryDelayUs < nodeTimeoutUs
-          ? 'contenders that retry sooner than a dead server times out (retryDelay < nodeTimeout) can split the votes forever'
-          : null,
+      excuse: explainNeedForSpares,
     },
   },
   metrics: {
@@ -176,7 +174,7 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
   },
   search: {
     campaign,
-    goals: createGoals(GOALS),
+    goals: createGoals<keyof typeof GOALS, RedlockMonitor>(GOALS),
     fatalFaults: (config) => [
       ...(config.persistenceChosen ? [] : RESTARTS),
       // A jump ends a lease early. Fencing protects the resource, but not the holder's belief.
@@ -188,6 +186,20 @@ export const redlock: ProtocolDefinition<RedlockConfig, RedlockMonitor> = define
   },
 });
 
+/** Returns why a bare majority may never grant a lock under this configuration, or null. */
+function explainNeedForSpares({
+  retryDelayUs,
+  nodeTimeoutUs,
+  redis,
+}: RedlockConfig): string | null {
+  // The delay must exceed the time for which an attempt keeps its votes (RD, "Retry on failure").
+  if (retryDelayUs < nodeTimeoutUs)
+    return 'contenders that retry sooner than a dead server times out (retryDelay < nodeTimeout) can split the votes forever';
+  if (redis.neighbour !== null && redis.memory.maxBytes > 0)
+    return 'another application (neighbourWrites) may fill the memory of the remaining servers in turn';
+  return null;
+}
+
 /**
  * Recovery waits for the locks of crashed clients to expire, and for the restart delay of the
  * servers.
@@ -197,7 +209,8 @@ function recovery(config: RedlockConfig, context: RecoveryContext): readonly Wai
   const locks = countLeaseExpirations(context, 2, config.nodeTimeoutUs);
   // A quorum token takes two more rounds, and a lost message in any of them fails the attempt.
   const rounds = context.mayLose && config.fence === 'quorum-max-writeback' ? 3 : 1;
-  const attempts = rounds * ATTEMPTS * countFinalReads(context);
+  const attempts =
+    rounds * (ATTEMPTS * countFinalReads(context) + (context.mayLose ? EXTRA_LOSSY_ATTEMPTS : 0));
   return [
     wait('ttl', config.ttlUs, locks),
     // Each final read and each current holder keeps the lock for this long, and the last client

@@ -152,7 +152,7 @@ export const zookeeper: ProtocolDefinition<ZookeeperConfig, ZookeeperMonitor> = 
   },
   search: {
     campaign,
-    goals: createGoals(GOALS),
+    goals: createGoals<keyof typeof GOALS, ZookeeperMonitor>(GOALS),
     fatalFaults: (config) => listFatalDelays(config, config.sessionTimeoutUs),
     monitorState: {
       ignored: [
