@@ -98,7 +98,11 @@ function runSeeds(
   const { transfer = 0, order = 0, audit = 0 } = workload.mix;
   const mix = { transfer, order, ...(audits ? { audit } : {}) };
   const changed = { ...workload, mix, ...(keys === null ? {} : { keys }) };
-  const scenario = compileDocument(withDocument(subject, { ...document, workload: changed }));
+  // The final writes would count as throughput.
+  const liveness = { check: 'reads' } as const;
+  const scenario = compileDocument(
+    withDocument(subject, { ...document, workload: changed, liveness }),
+  );
   return Array.from({ length: SEEDS }, (_, index) =>
     runScenario(scenario, { seed: String(index + 1) }),
   );
