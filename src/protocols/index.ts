@@ -52,7 +52,6 @@ export {
   type FigureDefinition,
   type FigureSeries,
   type FinalWriteContext,
-  type HealedRun,
   type IdleState,
   type InvariantDefinition,
   type InvariantViolation,

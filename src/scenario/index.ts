@@ -236,7 +236,6 @@ export { parseSchedule } from './compile/schedule-file.ts';
 export { listKeysAt } from './spec/schema-keys.ts';
 export type {
   FaultEntry,
-  LatencyEntry,
   MomentEntry,
   ScenarioFile,
   StepEntry,

@@ -41,8 +41,10 @@ it.each(Object.entries(PROFILES))('%s has no false positive', (name, runs) => {
 it.each(['raft/default-faults', 'redlock/redlock-faults', 'zookeeper/zk-faults'])(
   '%s has the same trace hash with and without invariant checks',
   (name) => {
-    const checked = runScenario(bundled(name), { seed: '1' });
-    expect(runScenario(bundled(name), { seed: '1', invariants: false }).hash).toBe(checked.hash);
+    // The monitor drives the features after the heal.
+    const scenario = { ...bundled(name), livenessUs: null };
+    const checked = runScenario(scenario, { seed: '1' });
+    expect(runScenario(scenario, { seed: '1', invariants: false }).hash).toBe(checked.hash);
   },
 );
 

@@ -1,4 +1,4 @@
-// What a suite requires of an adapter's replicas after the faults.
+// The requirements for an adapter's replicas after the faults.
 
 import type { ConsistencyLevel } from '../../checker/index.ts';
 import type { CoreRule } from '../../protocols/index.ts';

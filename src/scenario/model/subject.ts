@@ -17,7 +17,7 @@ export type RunSubject = ProtocolSubject | ServicesSubject;
 export type Protocols = Readonly<Record<string, ProtocolDefinition>>;
 
 /**
- * What the final reads of a store must agree on: a value that no write has replaced, any value, or
+ * The final reads of a store must agree on a value that no write has replaced, any value, or
  * only the value of a later write.
  */
 export type Agreement = 'latest value' | 'any value' | 'next write';

@@ -14,7 +14,7 @@ export interface RunOptions {
    * payloads.
    */
   readonly trace?: TraceLevel;
-  /** Whether to check the protocol's invariants. Defaults to true. */
+  /** Whether to check the protocol's invariants, features and idle state. Defaults to true. */
   readonly invariants?: boolean;
   /** The exact faults to inject, in place of the scenario's scheduled and random faults. */
   readonly schedule?: readonly Fault[] | null;

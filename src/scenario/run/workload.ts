@@ -24,7 +24,7 @@ interface Choices {
 /** Caches the choices, which are the same for all clients and all runs of a scenario. */
 const choicesByPlan = new WeakMap<WorkloadPlan, Choices>();
 
-export function listWorkloadKeys({ keys, keyNames }: WorkloadPlan): readonly string[] {
+function listWorkloadKeys({ keys, keyNames }: WorkloadPlan): readonly string[] {
   return keyNames ?? Array.from({ length: keys }, (_, index) => keyName(index));
 }
 

@@ -5,11 +5,11 @@ import type { DeclaredTrait, FaultDefinition } from './fault-definition.ts';
 import { getFaultDefinition, type FaultAction, type FaultKind } from './fault-kinds.ts';
 import type { TargetSelector } from './target-selector.ts';
 
-/** What a fault does. All but the declared traits follow from `on` and `takesDown`. */
+/** The effects of a fault. All but the declared traits follow from `on` and `takesDown`. */
 export type EffectTrait =
   DeclaredTrait | 'restarts' | 'cuts-links' | 'needs-disk' | 'needs-sockets';
 
-/** What a random fault does, to whom, and for how long. */
+/** The effects, targets and length of a random fault. */
 export type FaultTrait =
   | EffectTrait
   /** Clients, or the links between clients and servers. Every other fault `hits-servers`. */

@@ -26,7 +26,7 @@ const WAYS = {
 const UNREPLICATED = {
   'needs every server': { doesNotApply: 'each account is on one server, so none may stay down' },
   'has one possible leader': { doesNotApply: 'coordinators are not elected' },
-  'never replicates': { doesNotApply: 'no account has a second copy' },
+  'never replicates': { doesNotApply: 'accounts have one replica' },
 };
 const LEADERLESS = {
   'has one possible leader': { doesNotApply: 'the servers are independent' },

@@ -121,6 +121,11 @@ const KEYS: Record<string, [value: unknown, context?: object]> = {
   duration: ['900ms'],
   'liveness.within': ['1ms'],
   'liveness.extend': [true, { liveness: { within: '20ms' } }],
+  'liveness.check': ['reads'],
+  'liveness.maxMessageChain': [
+    1_000_000,
+    { network: { latency: '100us' }, config: { retryBackoff: '0ms' } },
+  ],
   'liveness.heal': [['n1', 'n2'], { faults: [{ at: '10ms', kind: 'kill', target: 'n3' }] }],
   'liveness.left': [{ n3: 'down' }, { liveness: { heal: ['n1', 'n2'] } }],
   'liveness.duringFaults': [true],

@@ -27,7 +27,7 @@ test('the runs of a suite that never reached a goal count as inconclusive', asyn
     const goalChances = { short: { goal: { applicableRuns, minRuns: 2 } } };
     const tally = { ...result.tally, goals: { short: { goal: 0 } }, goalChances };
     const { counts, missed } = evaluateCampaign({ ...result, tally }, false);
-    return [counts.inconclusive, missed.includes('no goal in any run of short')];
+    return [counts.inconclusive, missed.some((text) => /goal.*short/.test(text))];
   };
   expect([0, 1, 2].map(evaluate)).toEqual([
     [0, false],

@@ -45,7 +45,7 @@ export interface MonitorContext<Config = unknown> {
   readonly injected?: InjectedFaults | undefined;
 }
 
-/** What the scenario did to the nodes. An excuse needs this, because bugs have the same symptoms. */
+/** The faults that have hit the nodes. An excuse needs this, because bugs have the same symptoms. */
 export interface InjectedFaults {
   /** Whether a fault with this trait has started on the node. */
   hasHit(node: NodeId, trait: EffectTrait): boolean;
@@ -53,7 +53,7 @@ export interface InjectedFaults {
   isLinkDead(one: NodeId, other: NodeId): boolean;
 }
 
-/** What the simulator knows about a run. @internal */
+/** The simulator's view of a run. @internal */
 export interface ObservedRun {
   /** Whether features must work. They need not in a script, or if `explore` orders the events. */
   checksFeatures(): boolean;

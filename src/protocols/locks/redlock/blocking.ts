@@ -34,7 +34,7 @@ interface Entry {
   untilUs: number;
 }
 
-/** What the monitor knows about the attempts, by lock value. */
+/** The monitor's record of the attempts, by lock value. */
 interface Attempts {
   keysOf(value: string): readonly string[];
   /** False if the client knows that it must send the release again. */

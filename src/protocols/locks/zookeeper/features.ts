@@ -12,7 +12,6 @@ import {
   type MessageLog,
 } from '../common/index.ts';
 import { MAX_DELAY_SHARE, type Expiry } from './assumptions.ts';
-import type { Contender } from './client/recipe.ts';
 import type { ZookeeperConfig } from './config.ts';
 
 /** The situations that a campaign must reach, each with the opportunities that it may need. */
@@ -118,7 +117,7 @@ export class FeatureChecker extends FeatureLog<keyof typeof GOALS> {
           });
         },
         onEnd: (lock, isComplete) => {
-          if ((lock as Contender).revocationRequested && !isComplete)
+          if ('revocationRequested' in lock && lock.revocationRequested === true && !isComplete)
             this.note('holder that yielded', true);
           if (
             !isComplete ||

@@ -24,7 +24,7 @@ const MAX_USUAL_DOUBT_US = 200_000;
 
 /** Derives the opportunities from the work and the waits, so that a dead feature still has them. */
 export class CommitFeatures extends FeatureUse<keyof typeof GOALS> {
-  /** What the coordinator is responding to right now. */
+  /** The input that the coordinator is responding to right now. */
   answering: 'inquiry' | 'scan' | null = null;
   readonly #config: CommitConfig;
   readonly #coordinators = new Set<string>();

@@ -62,7 +62,7 @@ export abstract class Recipe implements LockService<Contender> {
   protected readonly monitor: ZookeeperMonitor | null;
   protected readonly states: ConnectionStates;
   protected readonly contenders = new Set<Contender>();
-  /** What to do at each waiting contender's deadline. Its grant id is also its timer's name. */
+  /** The action at each waiting contender's deadline. Its grant id is also its timer's name. */
   readonly #deadlines = new Map<string, () => Task>();
   #requestCount = 0;
 
