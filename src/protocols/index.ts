@@ -94,7 +94,6 @@ export { TimeSeries } from './kit/time-series.ts';
 export { createViolation } from './kit/violations.ts';
 export type { Grant, LockChecker } from './locks/common/index.ts';
 export { AuditChecker } from './transactions/common/audit-checker.ts';
-export { createFinalTransfer } from './transactions/common/bank-workload.ts';
 export { initialAmount } from './transactions/common/bank.ts';
 export {
   aboutEntry,

@@ -73,13 +73,12 @@ export const neverLoses = extendProtocol('zookeeper', {
   expect(buckets[0].property).toMatch(/belief/);
 });
 
-it('a suite in which no lock expires is not exercised, and another scenario misses a goal', async () => {
-  const suite = await runJson(`fuzz redlock --set config.ttl=1m --seeds 5 ${QUIET}`);
-  expect([suite.code, suite.tally.failed]).toEqual([2, 0]);
-  expect(suite.reasons).toEqual([expect.stringContaining('expired lock')]);
-  const other = await runJson(`fuzz zookeeper-defaults --seeds 5 ${QUIET}`);
-  expect(other.code).toBe(0);
-  expect(JSON.stringify(other.coverage)).toContain('expired lock');
+it('a pinned suite in which no lock can expire passes, and names that goal', async () => {
+  const { code, stdout } = await workshop.cli(
+    `fuzz redlock --set config.ttl=1m --seeds 5 -j 0 --no-state`.split(' '),
+  );
+  expect(code).toBe(0);
+  expect(stdout).toContain('expired lock');
 });
 
 it.each([

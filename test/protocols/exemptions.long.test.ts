@@ -15,6 +15,7 @@ topology: { servers: [n0, n1, n2, n3], clients: 1 }
 network: { latency: 5ms }
 duration: 12s
 idle: 6s
+liveness: { check: reads }
 workload: { mix: { write: 1 } }
 faults:
   - { id: n1-leads, at: 10ms, kind: fire-timer, target: n1, timer: election }

@@ -94,6 +94,13 @@ export function skip(reason: string): CheckResult {
   return { verdict: 'holds', notJudged: reason, procedure: 'none' };
 }
 
+export const NOT_HEALED = 'it needs a fully healed cluster, but some servers stay faulty';
+
+/** Like {@link skip}, for a check that does not apply to the run. */
+export function skipUnasked(reason: string): CheckResult {
+  return { verdict: 'holds', notJudged: reason, procedure: 'not asked' };
+}
+
 /** Returns the result of a property whose violations were excused, or null if it had none. */
 export function reportExempt(world: World, property: string): CheckResult | null {
   const reason = world.exemptions.reasons.get(property);

@@ -12,7 +12,9 @@ import {
   reportExempt,
   checkExceptions,
   createProperty,
+  NOT_HEALED,
   skip,
+  skipUnasked,
   type Findings,
   type CheckResult,
 } from './check-result.ts';
@@ -42,7 +44,6 @@ import { displayName } from '../../util/index.ts';
 import { listMetricDefinitions } from '../metrics/metric-definitions.ts';
 import { findServiceChecks } from './service-checks.ts';
 
-const NOT_HEALED = 'it needs a fully healed cluster, but some servers stay faulty';
 const NOT_APPLICABLE: CheckResult = {
   verdict: 'vacuous',
   sentence: 'the scenario declares this property, but the run had nothing to check it on.',
@@ -192,7 +193,7 @@ function reportDifference({ exemptions, simulation }: World, name: string): Chec
 
 function skipIfInapplicable(world: World, invariant: string): CheckResult | null {
   const reason = findSkipReason(world, invariant);
-  return reason === null ? null : { verdict: 'holds', notJudged: reason, procedure: 'not asked' };
+  return reason === null ? null : skipUnasked(reason);
 }
 
 /** Returns null unless the scenario sets `liveness.duringFaults`. */
@@ -212,12 +213,13 @@ function checkTraffic(world: World): CheckResult | null {
 
 function checkIdleState(world: World, liveness: LivenessPhase | null): CheckResult | null {
   if (liveness === null || world.scenario.checksProgress !== true) return null;
-  if (liveness.idleState === null) return skip('the protocol declares no liveness.idleState');
+  if (liveness.idleState === null)
+    return skipUnasked('the protocol declares no liveness.idleState');
   const result = checkInvariant(world, STATE_BOUNDED);
   if (result.verdict !== 'holds' || result.notJudged !== undefined) return result;
   return (
     liveness.idleState.result ??
-    skip(world.core === null ? 'the run ended before the system was idle' : NOT_HEALED)
+    skipUnasked(world.core === null ? 'the run ended before the system was idle' : NOT_HEALED)
   );
 }
 

@@ -2,13 +2,20 @@ import { READS, type Consistency, type Model } from '../../checker/index.ts';
 import { History } from '../../history/index.ts';
 import { getModel } from '../../protocols/index.ts';
 import { listRecordingNodes, withClientNames } from '../run/client-names.ts';
-import { listCheckedLevels, listGuaranteedLevels } from '../model/consistency-levels.ts';
+import {
+  CONVERGENCE,
+  isEventualModel,
+  listCheckedLevels,
+  listGuaranteedLevels,
+} from '../model/consistency-levels.ts';
 import { excuseAnomalies } from './excused-anomalies.ts';
 import { checkLevels } from './level-checks.ts';
 import { canInferModel, createUncheckedNote, checkWithInferredModel } from './infer-model.ts';
 import {
   isUntested,
+  NOT_HEALED,
   skip,
+  skipUnasked,
   reportNoSuccess,
   type Findings,
   type CheckResult,
@@ -65,6 +72,8 @@ export function checkHistoryLevels(world: World, history: History): Findings {
   const verdicts =
     model === null ? checkWithInferredModel(history, levels, checkWith, limits) : checkWith(model);
   const findings = levels.map((level) => {
+    if (!canConverge(world) && (level === CONVERGENCE || isEventualModel(model)))
+      return [level, skipUnasked(NOT_HEALED)] as const;
     const result = allowExpectedFailure(world, verdicts.get(level)!);
     for (const message of result.notes ?? []) limits.note({ kind: UNTESTED_HISTORY, message });
     // Any order explains a history of writes alone, so a declared level holds.
@@ -79,6 +88,11 @@ export function checkHistoryLevels(world: World, history: History): Findings {
     return [level, { ...result, event }] as const;
   });
   return [...findings.reverse(), ...unguaranteed];
+}
+
+/** A store that replicates in the background may have left a write on a server that stays cut off. */
+export function canConverge({ core, scenario }: World): boolean {
+  return core === null || scenario.subject.adapter === undefined;
 }
 
 /**

@@ -8,7 +8,13 @@ import {
   type ModelVerdict,
 } from '../../checker/index.ts';
 import type { History } from '../../history/index.ts';
-import { toCheckResult, reportUntested, BUDGET_ADVICE, type CheckResult } from './check-result.ts';
+import {
+  toCheckResult,
+  reportUntested,
+  skipUnasked,
+  BUDGET_ADVICE,
+  type CheckResult,
+} from './check-result.ts';
 import { LINEARIZABLE } from '../model/property-names.ts';
 import { CONVERGENCE, isEventualModel } from '../model/consistency-levels.ts';
 
@@ -60,7 +66,10 @@ export function checkLevels(
   if (levels.includes(CONVERGENCE) && isEventualModel(model))
     found.set(CONVERGENCE, toCheckResult(check(history, { model })));
   else if (levels.includes(CONVERGENCE) && quietAfter === null)
-    found.set(CONVERGENCE, skipped('it needs reads after the faults end, and the run has none'));
+    found.set(
+      CONVERGENCE,
+      skipUnasked('it needs reads after the faults end, and the run has none'),
+    );
   const remaining = levels.filter((level) => !found.has(level));
   if (remaining.length === 0) return found;
   const { verdicts } = checkAll(history, {
@@ -76,14 +85,12 @@ export function checkLevels(
   return found;
 }
 
-function skipped(reason: string): CheckResult {
-  return { verdict: 'holds', notJudged: reason, procedure: 'not asked' };
-}
-
 function toLevelResult(modelVerdict: ModelVerdict, isRequired: boolean): CheckResult {
   const { verdict, anomaly, reasons, core, procedure, summary, reason = '' } = modelVerdict;
   if (verdict === 'not judged')
-    return isRequired ? { verdict: 'inconclusive', sentence: summary, procedure } : skipped(reason);
+    return isRequired
+      ? { verdict: 'inconclusive', sentence: summary, procedure }
+      : skipUnasked(reason);
   if (anomaly !== undefined)
     return { verdict, ...renderViolation(anomaly, reasons), operations: core, procedure };
   if (verdict === 'holds')

@@ -112,8 +112,8 @@ it('shows the error if no transfer commits', async () => {
     `export const server = () => ({ ${AUDIT}, transfer() { throw new Error('no table'); } });`,
   );
   const run = await runOperations({ ...SAGA, entry });
-  expect(listPassed(run)).not.toContain('coverage');
-  expect(run.notes).toEqual(matchMessage('transfer()', 'no table'));
+  expect(listViolated(run)).toEqual(['liveness']);
+  expect(JSON.stringify(run.properties)).toContain('no table');
 });
 
 it('does not pass if listOpen always throws', async () => {

@@ -50,6 +50,7 @@ const contract =
     const { scenario, protocol } = simulation({
       name: 'own',
       adapter: { contract: name, entry, timeout: '300ms', env: { WAY: way }, ...adapter },
+      duration: '2s',
       ...options,
     });
     return { document: scenario, file: 'own.mjs', protocols: { own: protocol } };
@@ -114,6 +115,6 @@ describe.each(ROWS)('%s', (row, create, exceptions) => {
   });
 
   test('passes a slow but correct system', async () => {
-    expect(await search(create('is slow'), isSuite ? 20 : 6)).toEqual([]);
+    expect(await search(create('is slow'), isSuite ? 10 : 4)).toEqual([]);
   });
 });

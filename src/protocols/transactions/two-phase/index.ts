@@ -14,7 +14,7 @@ import type {
 import { countFinalReads, wait } from '../../kit/waits.ts';
 import { bankChecks } from '../common/bank-checks.ts';
 import { bankModel } from '../common/bank-model.ts';
-import { bankWorkload } from '../common/bank-workload.ts';
+import { bankWorkload, createFinalTransfer } from '../common/bank-workload.ts';
 import { createFeatureGoals } from '../common/feature-use.ts';
 import { bugs } from './bugs.ts';
 import { campaign } from './campaign.ts';
@@ -125,4 +125,4 @@ export function decisionWaits(config: CommitConfig, context: RecoveryContext): r
 }
 
 /** @public Higher layers reach this through the loader in catalogue.ts. */
-export { bankModel, bankWorkload };
+export { bankModel, bankWorkload, createFinalTransfer };

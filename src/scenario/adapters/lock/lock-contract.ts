@@ -39,6 +39,9 @@ export function createLockContract({
     startClient: (node) => startLockClient(node, renews),
     monitor: {
       create: (context) => new LockMonitor(context),
+      onPhase: (monitor, phase) => {
+        if (phase === 'healed') monitor.onHeal();
+      },
       onNodeChange: (monitor, node, change) => {
         if (change === 'crash') monitor.onCrash(node);
       },
@@ -69,7 +72,14 @@ export function createLockContract({
       lockTimeline: ({ checker }) => checker.timeline,
     },
     search: {
-      goals: [{ name: 'takeover of a lost lock', isReached: ({ hasTakeover }) => hasTakeover }],
+      goals: [
+        {
+          name: 'takeover of a lost lock',
+          isReached: ({ hasTakeover }) => hasTakeover,
+          appliesTo: ({ healUs }) => healUs >= DURATION_TIMEOUTS * parseDurationUs(timeout),
+          minRuns: 50,
+        },
+      ],
       campaign: {
         variants: [],
         // Isolations count twice. A dead holder's lock expires under any faults, so crashes are left out.

@@ -32,6 +32,9 @@ export class LockMonitor {
   readonly checker: LockChecker;
   /** Whether a lock passed on from a holder that had lost it or crashed. */
   hasTakeover = false;
+  /** The length of the fault phase, or 0 unless all servers were healed. */
+  healUs = 0;
+  readonly #nowUs: () => number;
   /** The latest hold of each key. */
   readonly #latest = new Map<string, Hold>();
   /** The holds whose client has not finished its work. */
@@ -42,6 +45,7 @@ export class LockMonitor {
   #hasClaim = false;
 
   constructor({ nowUs, nameOf, report }: MonitorContext) {
+    this.#nowUs = nowUs;
     this.checker = new (loadLocks().LockChecker)(nowUs, nameOf, report, true, () => null);
   }
 
@@ -75,6 +79,10 @@ export class LockMonitor {
   onRelease(hold: Hold, isFinished: boolean): void {
     if (isFinished) this.#unfinished.delete(hold);
     this.checker.beliefEnded(hold.id);
+  }
+
+  onHeal(): void {
+    this.healUs = this.#nowUs();
   }
 
   onCrash(client: NodeId): void {

@@ -1,5 +1,6 @@
 import type { Contract } from '../contract.ts';
 import { ELECTION_FOCUSES, readReplicaLane, REPLICA_VIEW } from '../leaders.ts';
+import type { AdapterSettings } from '../options.ts';
 import { createRetryingClient } from '../retries.ts';
 import { LOG_INVARIANTS, LogMonitor } from './log-monitor.ts';
 import { startLogServer } from './log-server.ts';
@@ -9,7 +10,7 @@ const MIX = { read: 4, write: 2, cas: 1, append: 1, delete: 1 };
 const RECOVERY_TIMEOUTS = 30;
 
 /** A replicated log. The suite builds a key-value store on it. */
-export function createLogContract(): Contract<LogMonitor> {
+export function createLogContract({ quorum }: AdapterSettings): Contract<LogMonitor> {
   return {
     mix: MIX,
     quorum: 'majority',
@@ -60,6 +61,8 @@ export function createLogContract(): Contract<LogMonitor> {
         {
           name: 'commit through a second server',
           isReached: ({ responders }) => responders.size > 1,
+          appliesTo: ({ replicas }) => quorum !== 'all' && replicas.size > 1,
+          minRuns: 50,
         },
       ],
     },

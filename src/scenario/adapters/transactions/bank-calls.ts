@@ -87,8 +87,6 @@ function bindOperations(
       const transfer = toTransfer(request);
       return bank.transfer({ ...attempt, ...transfer, branches: listBranches(transfer) });
     });
-    if (f === 'transfer' && reply.type === 'info' && node.monitor !== null)
-      node.monitor.lastTransferError = reply.error;
     if (reply.type !== 'ok') return reply;
     if (f === 'audit') return parseBalances(node, reply.value, accounts);
     return f === 'listOpen' ? parseOpen(node, reply.value) : parseResult(node, reply.value);

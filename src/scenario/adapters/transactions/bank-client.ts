@@ -56,10 +56,6 @@ export class BankClient {
 
   async #keepInspecting(monitor: BankMonitor): Promise<never> {
     monitor.isInspected = true;
-    if (!monitor.hasOutcome('ok') && monitor.lastTransferError !== undefined)
-      this.#node.note(
-        `No transfer committed during the faults. transfer() threw: ${monitor.lastTransferError}`,
-      );
     for (;;) {
       await this.#node.sleep(this.#node.timeoutMs);
       monitor.onInspection(await this.#inspect());

@@ -57,7 +57,6 @@ export class BankMonitor {
   /** The accounts, if the suite keeps them. */
   ledger: Ledger | null = null;
   canListOpen = false;
-  lastTransferError: string | undefined;
   isHealed = false;
   /** Whether a client has begun the inspections. */
   isInspected = false;
@@ -124,6 +123,11 @@ export class BankMonitor {
   countBacklog(): number {
     const open = this.#last !== null && 'open' in this.#last ? this.#last.open.length : 0;
     return open + Math.max(0, CLEAN_INSPECTIONS - this.#cleanCount);
+  }
+
+  /** Counts the transfers of the workload. */
+  countTransfers(): number {
+    return this.#outcomes.size - this.#finalTransfers.size;
   }
 
   /** Whether a transfer of the workload had this outcome. */

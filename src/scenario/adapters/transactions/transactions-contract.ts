@@ -3,7 +3,7 @@
 // of its own reaches those of ledger.ts through participants.ts.
 
 import { loadCommit } from '../../../protocols/catalogue.ts';
-import { createFinalTransfer, keyName } from '../../../protocols/index.ts';
+import { keyName } from '../../../protocols/index.ts';
 import type { AdapterNode } from '../adapter-node.ts';
 import type { Contract } from '../contract.ts';
 import { REPLICA_VIEW } from '../leaders.ts';
@@ -17,9 +17,13 @@ import { INITIAL_BALANCE } from './ledger.ts';
 const DEFAULT_ACCOUNTS = 3;
 /** Retries and TCP connections can back off for as long as the longest fault has lasted. */
 const RECOVERY_TIMEOUTS = 40;
+const MIN_GOAL_TRANSFERS = 10;
+
+const hasEnoughTransfers = (monitor: BankMonitor): boolean =>
+  monitor.countTransfers() >= MIN_GOAL_TRANSFERS;
 
 export function createTransactionsContract(settings: AdapterSettings): Contract<BankMonitor> {
-  const { bankModel, bankWorkload } = loadCommit();
+  const { bankModel, bankWorkload, createFinalTransfer } = loadCommit();
   const isolation = settings.isolation!;
   const { keys = DEFAULT_ACCOUNTS, keyNames } = settings.workload;
   const accounts = keyNames ?? Array.from({ length: keys }, (_, index) => keyName(index));
@@ -80,9 +84,14 @@ export function createTransactionsContract(settings: AdapterSettings): Contract<
     report: { view: REPLICA_VIEW, createLaneReader: () => () => null },
     search: {
       goals: [
-        { name: 'committed transfer', isReached: (monitor) => monitor.hasOutcome('ok') },
+        {
+          name: 'committed transfer',
+          appliesTo: hasEnoughTransfers,
+          isReached: (monitor) => monitor.hasOutcome('ok'),
+        },
         {
           name: 'failed or interrupted transfer',
+          appliesTo: hasEnoughTransfers,
           isReached: (monitor) => monitor.hasOutcome('fail') || monitor.hasOutcome('info'),
         },
       ],
