@@ -109,3 +109,20 @@ workload: { mix: { increment: 1 }, keys: 1, think: [1ms, 5ms] }`;
       expect(violatedOf(runText(text))).toContain(property);
     },
   );
+
+it('a ZooKeeper follower that its leader cannot hear lets its clients go', () => {
+  const run = runText(
+    `protocol: zookeeper
+topology: { servers: 4, clients: 6 }
+config: { tick: 200ms, sessionTimeout: 1500ms, hold: 300ms, snapshotEvery: 10, checkBelief: false, fence: czxid }
+duration: 3s
+liveness: { heal: [n1, n3, n4] }
+workload: { mix: { increment: 1 }, keys: 1 }
+faults:
+  - { at: 10ms, kind: fire-timer, target: n1, timer: election }
+  - { at: 2s, kind: one-way, from: n2, to: [n1, n3] }
+  - { at: 2s, kind: one-way, from: n1, to: n2, for: 400ms }`,
+    '1',
+  );
+  expect(violatedOf(run)).toEqual([]);
+});

@@ -82,6 +82,8 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
   readonly #connections = new Map<number, Connection>();
   #tickets = 0;
   #sockets = 0;
+  /** Set while this server knows that it is behind its leader. */
+  #stall: { readonly applied: number; readonly sinceUs: number } | null = null;
   /** The latest forwarded writes that this server has received, by session and by sender. */
   readonly #forwarded = new Map<number, Map<NodeId, ReplayWindow>>();
 
@@ -187,6 +189,7 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
         break;
       default:
         this.replica.step(from, message as PeerMessage);
+        if (this.replica.leaderId === from) this.#noteLag(message as PeerMessage);
         if (this.replica.leaderId === from || this.replica.role === 'leader')
           this.#monitor?.assumptions.peerHeard(this.env);
     }
@@ -292,11 +295,29 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
       if (session <= zxid && !tree.sessions.has(session)) this.#forget(session);
   }
 
+  #noteLag(message: PeerMessage): void {
+    const applied = this.replica.lastApplied;
+    if (message.type !== 'AppendEntries' && message.type !== 'InstallSnapshot') return;
+    if (message.type === 'AppendEntries' && message.leaderCommit <= applied) this.#stall = null;
+    else if (this.#stall?.applied !== applied)
+      this.#stall = { applied, sinceUs: this.env.monotonicUs() };
+  }
+
+  /**
+   * A leader drops a follower that stays behind for `syncLimit`. Otherwise a follower that the leader
+   * cannot hear would keep its clients waiting forever.
+   */
+  #isInQuorum(): boolean {
+    if (this.replica.leaderId === null) return false;
+    if (this.#stall?.applied !== this.replica.lastApplied) return true;
+    return this.env.monotonicUs() - this.#stall.sinceUs <= getWriteRetentionUs(this.config);
+  }
+
   // --- Connections ---
 
   #connect(caller: Caller, request: Connect): void {
     const { session, timeoutUs, lastZxid, connection } = request;
-    if (this.replica.leaderId === null || !this.mayServe(lastZxid)) {
+    if (!this.#isInQuorum() || !this.mayServe(lastZxid)) {
       this.#respond(caller, 'refused');
       return;
     }
@@ -341,11 +362,7 @@ export class ZookeeperServer implements NodeProgram, ReplicaListener<Txn, TxnOut
   #serve(caller: Caller, request: Ping | Read | SetWatches | Write): void {
     const { session, received, socket } = request;
     const connection = this.#connections.get(session);
-    if (
-      this.replica.leaderId === null ||
-      connection === undefined ||
-      !this.isSameSocket(connection, socket)
-    ) {
+    if (!this.#isInQuorum() || connection === undefined || !this.isSameSocket(connection, socket)) {
       this.#respond(caller, 'refused');
       return;
     }
