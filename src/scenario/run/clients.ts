@@ -226,7 +226,7 @@ export class Clients implements DriverListener {
     const { simulation, faults, required } = this.#world;
     this.peers?.onComplete(client.id);
     if (outcome.type === 'ok') this.#world.traffic?.onSuccess();
-    countOutcome(this.operations, operation, outcome, faults.active > 0);
+    countOutcome(this.operations, operation, outcome, faults.active > 0 && !faults.healed);
     if (this.violationEvent === null && this.follower?.complete(process, outcome) === true) {
       this.violationEvent = simulation.trace.events;
       simulation.stop();

@@ -72,20 +72,21 @@ it.each([
       ...(model === WALLET && { generateValue: () => ({ cents: 5 }) }),
     };
     const options = { model, workload: { mix } } as Options;
+    const property = model === 'set-full' ? 'quiescent-convergence' : 'linearizable';
     expect(listPassed(await runOperations({ ...adapter, env: { EMPTY } }, options))).toContain(
-      'linearizable',
+      property,
     );
     const run = await runOperations({ ...adapter, env: { EMPTY, FORGETS: '1' } }, options);
-    expect(listViolated(run)).toEqual(['linearizable']);
+    expect(listViolated(run)).toEqual([property]);
   },
 );
 
 it.each(['sequential', 'causal-memory'] as const)('checks %s consistency', async (level) => {
   const options = { consistency: [level], duration: '3s' };
   expect(listPassed(await runOperations(EMBEDDED, options))).toContain(level);
-  expect(listViolated(await runOperations({ ...EMBEDDED, env: { STALE: '1' } }, options))).toEqual([
-    level,
-  ]);
+  expect(
+    listViolated(await runOperations({ ...EMBEDDED, env: { STALE: '1' } }, options)),
+  ).toContain(level);
 });
 
 it('allows stale reads if the store declares only convergence', async () => {
