@@ -111,18 +111,22 @@ workload: { mix: { increment: 1 }, keys: 1, think: [1ms, 5ms] }`;
   );
 
 it('a ZooKeeper follower that its leader cannot hear lets its clients go', () => {
+  // With this seed, the link from n2 to the leader stays clogged.
   const run = runText(
     `protocol: zookeeper
 topology: { servers: 4, clients: 6 }
-config: { tick: 200ms, sessionTimeout: 1500ms, hold: 300ms, snapshotEvery: 10, checkBelief: false, fence: czxid }
-duration: 3s
-liveness: { heal: [n1, n3, n4] }
-workload: { mix: { increment: 1 }, keys: 1 }
-faults:
-  - { at: 10ms, kind: fire-timer, target: n1, timer: election }
-  - { at: 2s, kind: one-way, from: n2, to: [n1, n3] }
-  - { at: 2s, kind: one-way, from: n1, to: n2, for: 400ms }`,
-    '1',
+config: { tick: 200ms, sessionTimeout: 1500ms, fence: czxid, hold: [ 5ms, 3s ], snapshotEvery: 10, cleanParent: true }
+network: { latency: [ 1ms, 40ms ], loss: 0%, duplicate: 0%, reorder: 0% }
+disk: { sync: 10ms, unsynced: subset, torn: 0% }
+ties: fifo
+duration: 6s
+liveness: { extend: true, heal: quorum-core, within: 46s }
+workload: { mix: { increment: 1, read: 0 }, keys: 5, think: [ 1ms, 5ms ] }
+nemesis: { profile: default, weights: { clog: 5, one-way-clients: 6, drop-clients: 8, late: 8 }, gap: [ 150ms, 600ms ], for: [ 200ms, 800ms ] }
+properties: { linearizable: holds, sequential: holds }
+`,
+    '912980',
   );
+  expect(run.faults).toContainEqual(expect.objectContaining({ kind: 'clog', state: 'active' }));
   expect(violatedOf(run)).toEqual([]);
 });
