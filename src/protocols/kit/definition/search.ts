@@ -71,8 +71,34 @@ export interface CoverageGoal<Monitor = unknown> {
   readonly minRuns?: number;
 }
 
+/** A few operations, at each step of which the systematic search tries each fault. */
+export interface SmallRun {
+  /** A noun phrase, such as `two conflicting transactions`. */
+  readonly name: string;
+  /** The search adds servers if a setting needs them. */
+  readonly topology: { readonly servers: number; readonly clients: number };
+  /** The settings that the run needs. The search does not vary them. */
+  readonly config?: Readonly<Record<string, unknown>>;
+  /** The longest outage ends here, so this must outlast the timeouts that matter. */
+  readonly duration: string;
+  /** As in a scenario file. A message takes 1 to 2 ms, and an fsync 1 ms. */
+  readonly script: readonly Readonly<Record<string, unknown>>[];
+  /** As in a scenario file, to set the scene, such as a follower that has fallen behind. */
+  readonly faults?: readonly Readonly<Record<string, unknown>>[];
+}
+
 /** The settings that a campaign may vary beyond the scenario. */
 export interface CampaignHints {
+  /**
+   * The runs that the systematic search uses in place of a workload, smallest first.
+   * @defaultValue Each kind of write in the workload, alone and from two clients at once.
+   */
+  readonly smallRuns?: readonly SmallRun[];
+  /**
+   * The groups of `config:` fragments for small runs, which cover every valid pair of fragments.
+   * @defaultValue `variants` and `suiteVariants`
+   */
+  readonly smallRunVariants?: CampaignHints['variants'];
   /** Groups of `config:` fragments. A run takes one from each, so all combinations must compile. */
   readonly variants: readonly (readonly Readonly<Record<string, unknown>>[])[];
   /**
