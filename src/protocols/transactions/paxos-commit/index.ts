@@ -15,6 +15,7 @@ import type {
   Wait,
 } from '../../kit/protocol.ts';
 import { bugs } from './bugs.ts';
+import { campaign } from './campaign.ts';
 import { configTable, groupSize, resolveConfig, type PaxosConfig } from './config.ts';
 import { invariants } from './invariants.ts';
 import { messageTypes } from './messages.ts';
@@ -59,7 +60,7 @@ export const paxosCommit: ProtocolDefinition<PaxosConfig, PaxosMonitor> = define
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },
   report: { view, createLaneReader: lane, markTexts },
-  search,
+  search: { ...search, campaign },
 });
 
 /**

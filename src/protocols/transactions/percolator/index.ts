@@ -9,6 +9,7 @@ import { bankWorkload } from '../common/bank-workload.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition, RecoveryContext, Wait } from '../../kit/protocol.ts';
 import { bugs } from './bugs.ts';
+import { campaign } from './campaign.ts';
 import { PercolatorClient } from './client.ts';
 import { configTable, resolveConfig, type PercolatorConfig } from './config.ts';
 import { invariants } from './invariants.ts';
@@ -44,6 +45,7 @@ export const percolator: ProtocolDefinition<PercolatorConfig, PercolatorMonitor>
   bugs: { planted: bugs },
   report: { view, createLaneReader: lane, markTexts },
   search: {
+    campaign,
     hasIndependentServers: () => true,
     monitorState: { ignored: ['#config', '#counts', '#locked', '#lockers'] },
   },

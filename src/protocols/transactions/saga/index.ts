@@ -15,6 +15,7 @@ import type {
   Wait,
 } from '../../kit/protocol.ts';
 import { bugs, findObstacle } from './bugs.ts';
+import { campaign } from './campaign.ts';
 import { configTable, resolveConfig, type SagaConfig } from './config.ts';
 import { invariants } from './invariants.ts';
 import { messageTypes } from './messages.ts';
@@ -48,7 +49,7 @@ export const saga: ProtocolDefinition<SagaConfig, SagaMonitor> = defineProtocol(
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs, findObstacle },
   report: { view, createLaneReader: lane, markTexts },
-  search: { monitorState: { ignored: ['#config', '#messages'] } },
+  search: { campaign, monitorState: { ignored: ['#config', '#messages'] } },
 });
 
 /** The client gets its response after the last action or compensation. */

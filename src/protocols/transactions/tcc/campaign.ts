@@ -1,8 +1,34 @@
 import { selectFaults } from '../../../sim/index.ts';
 import type { CampaignHints } from '../../kit/protocol.ts';
+import { CONFLICTING_TRANSFERS, SUCCESSIVE_TRANSFERS, TRANSFER } from '../common/bank-scripts.ts';
 import type { TccConfig } from './config.ts';
 
 export const campaign: CampaignHints = {
+  smallRuns: [
+    {
+      name: 'one transaction',
+      topology: { servers: 3, clients: 1 },
+      duration: '1s',
+      script: TRANSFER,
+    },
+    {
+      name: 'two transactions at one service',
+      topology: { servers: 2, clients: 1 },
+      duration: '1s',
+      script: SUCCESSIVE_TRANSFERS,
+    },
+    {
+      name: 'two conflicting transactions',
+      topology: { servers: 3, clients: 2 },
+      duration: '1s',
+      script: CONFLICTING_TRANSFERS,
+    },
+  ],
+  smallRunVariants: [
+    [{}, { fenceRetention: '700ms', messageLifetime: '400ms' }],
+    [{}, { statementErrorPercent: 20 }],
+    [{}, { attemptTimeout: '150ms', operationTimeout: '400ms' }],
+  ],
   variants: [],
   suiteVariants: [
     // With the short retention, fence rows are deleted during a run.

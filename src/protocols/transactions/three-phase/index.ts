@@ -10,6 +10,7 @@ import { CommitClient, decisionWaits, METRICS, search } from '../two-phase/index
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition, RecoveryContext, Wait } from '../../kit/protocol.ts';
 import { bugs } from './bugs.ts';
+import { campaign } from './campaign.ts';
 import { invariants } from './invariants.ts';
 import { configTable, resolveConfig, type ThreePhaseConfig } from './config.ts';
 import { messageTypes } from './messages.ts';
@@ -62,6 +63,7 @@ export const threePhase: ProtocolDefinition<ThreePhaseConfig, ThreePhaseMonitor>
   report: { view, createLaneReader: lane, markTexts },
   search: {
     ...search,
+    campaign,
     monitorState: {
       ignored: [...search.monitorState!.ignored, 'suspicions', '#ending'],
     },

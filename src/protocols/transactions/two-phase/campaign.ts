@@ -1,11 +1,68 @@
 import { PLAIN_KILL, PLAIN_POWER_LOSS, selectFaults } from '../../../sim/index.ts';
 import type { CampaignHints } from '../../kit/protocol.ts';
+import {
+  CONFLICTING_TRANSFERS,
+  SUCCESSIVE_TRANSFERS,
+  TRANSFER,
+  TRANSFER_AND_AUDIT,
+} from '../common/bank-scripts.ts';
 import type { CommitConfig } from './config.ts';
 
 /** A long wait for locks lets a transaction outlive the restart of one of its participants. */
 const PATIENT = { lockTimeout: '800ms', voteTimeout: '800ms' };
+const FREQUENT_SCANS = { recoveryPeriod: '300ms', orphanSafety: '400ms' };
 
 export const campaign: CampaignHints = {
+  // A run fixes the settings that cannot affect it, so that their pairs go to the other runs.
+  smallRuns: [
+    {
+      name: 'one transaction',
+      topology: { servers: 3, clients: 1 },
+      config: { readOnlyVote: true, onePhase: true },
+      duration: '1200ms',
+      script: TRANSFER,
+    },
+    {
+      name: 'two transactions at one resource manager',
+      topology: { servers: 2, clients: 1 },
+      config: {
+        ...FREQUENT_SCANS,
+        readOnlyVote: true,
+        lastResource: false,
+        termination: 'inquire',
+      },
+      duration: '1200ms',
+      script: SUCCESSIVE_TRANSFERS,
+    },
+    {
+      name: 'a transfer and an audit',
+      topology: { servers: 3, clients: 2 },
+      config: { onePhase: true },
+      duration: '1200ms',
+      script: TRANSFER_AND_AUDIT,
+    },
+    {
+      name: 'two conflicting transactions',
+      topology: { servers: 4, clients: 2 },
+      config: { coordinators: 2, readOnlyVote: true, onePhase: true },
+      duration: '1200ms',
+      script: CONFLICTING_TRANSFERS,
+    },
+  ],
+  smallRunVariants: [
+    [{}, { presume: 'commit' }, { presume: 'nothing' }],
+    // These share a group, because a branch that neither inquires nor is scanned can wait forever.
+    [{}, { termination: 'cooperative' }, { termination: 'wait' }, { recoveryPeriod: '0s' }],
+    [
+      {},
+      { heuristic: 'rollback', heuristicTimeout: '250ms' },
+      { heuristic: 'commit', heuristicTimeout: '250ms' },
+    ],
+    [{}, { onePhase: false }, { lastResource: true }],
+    [{}, { readOnlyVote: false }],
+    [{}, { groupCommit: '5ms' }],
+    [{}, PATIENT],
+  ],
   variants: [],
   suiteVariants: [
     [{}, { presume: 'commit' }, { presume: 'nothing' }],
@@ -16,7 +73,7 @@ export const campaign: CampaignHints = {
     [{}, {}, { groupCommit: '5ms' }],
     [{}, {}, PATIENT, PATIENT, { voteTimeout: '25ms' }],
     [{}, { attemptTimeout: '150ms', operationTimeout: '1s' }],
-    [{}, { recoveryPeriod: '300ms', orphanSafety: '400ms' }],
+    [{}, FREQUENT_SCANS],
     [{}, {}, { txTimeout: '250ms' }],
     [{}, { decisionRetry: '30ms', decisionRetryMax: '200ms' }],
     [{}, { inquiryTimeout: '50ms' }],
@@ -26,7 +83,7 @@ export const campaign: CampaignHints = {
   answersWithinUs: ({ voteTimeoutUs }: CommitConfig) => voteTimeoutUs,
   expendableDisks: () => [],
   unvaried: {
-    heuristic: 'a heuristic decision gives up the atomicity that the suite checks',
+    heuristic: 'a heuristic decision gives up atomicity, so only the small runs vary it',
     heuristicTimeout: 'it applies only to heuristic decisions',
     'disk-loss': 'no log or row has a second copy',
   },

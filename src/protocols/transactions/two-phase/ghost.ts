@@ -1,4 +1,5 @@
 import type { NodeId } from '../../../sim/index.ts';
+import type { Sums } from '../common/bank.ts';
 import type { Vote } from './messages.ts';
 import type { BranchWork } from './work.ts';
 import type { Outcome } from './xa.ts';
@@ -36,6 +37,8 @@ export class Ghost {
   decision: Outcome | null = null;
   /** True if the coordinator crashed before it decided. */
   orphaned = false;
+  /** The heuristic damage to the totals when the transaction held all of its locks. */
+  visibleDamage: Sums | null = null;
   /**
    * Branches that have voted, ended, and ended heuristically. Each list is in event order, which
    * violation messages follow.

@@ -61,6 +61,8 @@ export const commit: ProtocolDefinition<CommitConfig, CommitMonitor> = definePro
     // A heuristic decision may apply only one side of a transfer.
     consistency: ({ heuristic }) => (heuristic === 'none' ? ['linearizable'] : []),
     invariants,
+    findExemption: (monitor, _property, _faults, _isUnreliable, evidence) =>
+      monitor.explainByHeuristics(evidence),
     listSkipped: (_config, monitor) => monitor.listUnchecked(),
   },
   liveness: { recovery, listPending: (monitor) => monitor.unfinished(), idleState },

@@ -5,6 +5,7 @@ import { AuditChecker } from '../common/audit-checker.ts';
 import type { ViolationReporter } from '../../kit/violations.ts';
 import { addTo, initialAmount, type Kind, type Sums } from '../common/bank.ts';
 import type { CommitConfig } from './config.ts';
+import type { HeuristicDamage } from './heuristic-damage.ts';
 import type { Branch, ResourceManager } from './resource-manager.ts';
 import type { BranchWork } from './work.ts';
 
@@ -38,8 +39,10 @@ export class Ledger {
   /** The work of each committed transaction. */
   readonly #committed = new Map<string, readonly BranchWork[]>();
   readonly #audits: AuditChecker;
+  readonly #damage: HeuristicDamage;
 
-  constructor(config: CommitConfig, reporter: ViolationReporter) {
+  constructor(config: CommitConfig, reporter: ViolationReporter, damage: HeuristicDamage) {
+    this.#damage = damage;
     this.#config = config;
     this.#reporter = reporter;
     this.#audits = new AuditChecker(config.balance, config.stock);
@@ -144,6 +147,7 @@ export class Ledger {
         fact`${Math.abs(surplus)} units of ${phrase(kind)} were ${surplus > 0 ? fact`created` : fact`lost`}.`,
       ),
       [fact`Detected when ${this.#describeEvent(seenAt, ended)}.`],
+      this.#damage.explainSurplus(kind, surplus, this.#damage.sum()),
     );
   }
 
@@ -153,7 +157,11 @@ export class Ledger {
   }
 
   /** Checks that an audit balances if it covers every changed account of a kind. */
-  audited(node: NodeId, amounts: Readonly<Record<string, number>>): void {
+  audited(
+    node: NodeId,
+    amounts: Readonly<Record<string, number>>,
+    visibleDamage: Sums | null,
+  ): void {
     const surplus = this.#audits.audited(amounts);
     if (surplus === null) return;
     for (const kind of KINDS)
@@ -163,6 +171,7 @@ export class Ledger {
           [node],
           fact`An audit of ${Object.keys(amounts).join(', ')} found ${Math.abs(surplus[kind])} units of ${phrase(kind)} ${surplus[kind] > 0 ? fact`too many` : fact`too few`}.`,
           [fact`It saw only one side of a transfer.`],
+          this.#damage.explainSurplus(kind, surplus[kind], visibleDamage),
         );
   }
 

@@ -8,17 +8,20 @@ import type {
   MetricValues,
   SkippedCheck,
   MonitorContext,
+  ViolationEvidence,
 } from '../../kit/protocol.ts';
 import { type RecordName, ShadowLog } from '../../kit/shadow-log.ts';
 import type { CommitConfig } from './config.ts';
 import { CostMeter } from './cost-meter.ts';
 import { CommitFeatures } from './features.ts';
 import { Ghost } from './ghost.ts';
+import { HeuristicDamage } from './heuristic-damage.ts';
 import { Ledger } from './ledger.ts';
 import { LockInvariants } from './lock-invariants.ts';
 import {
   isCreatedBy,
   type Ack,
+  type BeginReply,
   type CommitMessage,
   type Decision,
   type OnePhase,
@@ -53,6 +56,7 @@ export class CommitMonitor implements CommitObserver {
   /** Decisions that each coordinator is still resending. */
   readonly #unended = new Map<NodeId, string[]>();
   readonly #ledger: Ledger;
+  readonly #damage: HeuristicDamage;
   readonly #locks: LockInvariants;
   protected readonly messageInvariants: MessageInvariants;
 
@@ -63,11 +67,13 @@ export class CommitMonitor implements CommitObserver {
     this.features = new CommitFeatures(config);
     this.reporter = new ViolationReporter(report, nameOf);
     this.#nowUs = nowUs;
-    this.#ledger = new Ledger(config, this.reporter);
+    this.#damage = new HeuristicDamage(config.heuristic, nameOf);
+    this.#ledger = new Ledger(config, this.reporter, this.#damage);
     this.outcomes = new OutcomeInvariants(
       (gid) => this.#findCoordinator(gid),
       this.reporter,
       this.#ledger,
+      this.#damage,
     );
     this.#locks = new LockInvariants(this.reporter);
     this.messageInvariants = new MessageInvariants(this.reporter, this.logs);
@@ -176,8 +182,10 @@ export class CommitMonitor implements CommitObserver {
   }
 
   workAccepted(node: NodeId, gid: string): void {
-    const branch = this.ghosts.get(gid)?.getBranch(node);
-    if (branch !== undefined) branch.workAccepted = true;
+    const ghost = this.ghosts.get(gid);
+    if (ghost === undefined) return;
+    ghost.getBranch(node).workAccepted = true;
+    ghost.visibleDamage = this.#damage.sum();
   }
 
   decided(node: NodeId, gid: string, outcome: Outcome, reason: string): void {
@@ -271,8 +279,7 @@ export class CommitMonitor implements CommitObserver {
       this.#onOnePhase(from, typed);
     else if (type === 'Decision') this.#onDecision(from, to, typed);
     else if (type === 'Ack') this.#onAck(from, typed);
-    else if (type === 'BeginReply' && typed.outcome === 'commit')
-      this.#audited(from, typed.amounts);
+    else if (type === 'BeginReply' && typed.outcome === 'commit') this.#audited(from, typed);
   }
 
   #onPrepare(from: NodeId, to: NodeId, { type, gid }: Prepare): void {
@@ -291,10 +298,10 @@ export class CommitMonitor implements CommitObserver {
       this.messageInvariants.mustBeDurable(from, type, gid, ['lastResource']);
   }
 
-  #audited(from: NodeId, amounts: Readonly<Record<string, number>>): void {
+  #audited(from: NodeId, { gid, amounts }: BeginReply): void {
     if (Object.keys(amounts).length === 0) return;
     this.metrics.audits += 1;
-    this.#ledger.audited(from, amounts);
+    this.#ledger.audited(from, amounts, this.ghosts.get(gid)?.visibleDamage ?? null);
   }
 
   #onVote(from: NodeId, { type, gid, vote }: Vote): void {
@@ -365,7 +372,12 @@ export class CommitMonitor implements CommitObserver {
     if (code === XA.HEURCOM || code === XA.HEURRB) {
       this.messageInvariants.mustBeDurable(from, type, gid, ['heuristic']);
       if (part !== undefined) part.reported = true;
-    } else if (code === XA.OK && part !== undefined && part.heuristicOutcome !== null)
+    } else if (
+      code === XA.OK &&
+      part !== undefined &&
+      part.heuristicOutcome !== null &&
+      !part.reported
+    )
       this.reporter.violated(
         'heuristics-reported',
         [from],
@@ -411,6 +423,10 @@ export class CommitMonitor implements CommitObserver {
   ): InvariantViolation {
     const sentence = aboutTransaction(gids[0]!, fact`${this.reporter.name(node)} ${what}.`);
     return createViolation('termination', [node], sentence);
+  }
+
+  explainByHeuristics({ violation, operations = [] }: ViolationEvidence = {}): string | null {
+    return violation?.brokenAssumption ?? this.#damage.explainHistory(operations);
   }
 
   /** Isolation is checked only by audits, so it is reported as not checked if none ran. */

@@ -3,6 +3,7 @@ import type { NodeId } from '../../../sim/index.ts';
 import { fact, phrase } from '../../../checker/index.ts';
 import type { ViolationReporter } from '../../kit/violations.ts';
 import type { Ghost, BranchGhost } from './ghost.ts';
+import type { HeuristicDamage } from './heuristic-damage.ts';
 import type { Ledger } from './ledger.ts';
 import type { BranchWork } from './work.ts';
 import type { Outcome } from './xa.ts';
@@ -15,9 +16,16 @@ export class OutcomeInvariants {
   readonly #coordinatorOf: (gid: string) => NodeId;
   readonly #reporter: ViolationReporter;
   readonly #ledger: Ledger;
+  readonly #damage: HeuristicDamage;
   readonly #byRequest = new Map<string, string>();
 
-  constructor(coordinatorOf: (gid: string) => NodeId, reporter: ViolationReporter, ledger: Ledger) {
+  constructor(
+    coordinatorOf: (gid: string) => NodeId,
+    reporter: ViolationReporter,
+    ledger: Ledger,
+    damage: HeuristicDamage,
+  ) {
+    this.#damage = damage;
     this.#coordinatorOf = coordinatorOf;
     this.#reporter = reporter;
     this.#ledger = ledger;
@@ -115,6 +123,7 @@ export class OutcomeInvariants {
   endedHeuristically(ghost: Ghost, part: BranchGhost, outcome: Outcome): void {
     if (part.heuristicOutcome === null) ghost.heuristicBranches.push(part);
     part.heuristicOutcome = outcome;
+    this.#damage.add(ghost);
     this.#checkHeuristicDamage(ghost, part);
   }
 
@@ -130,7 +139,9 @@ export class OutcomeInvariants {
       );
   }
 
-  #checkHeuristicDamage({ gid, decision }: Ghost, { node, heuristicOutcome }: BranchGhost): void {
+  #checkHeuristicDamage(ghost: Ghost, part: BranchGhost): void {
+    const { gid, decision } = ghost;
+    const { node, heuristicOutcome } = part;
     if (decision !== null && decision !== heuristicOutcome)
       this.#reporter.violated(
         'no-heuristic-damage',
@@ -139,6 +150,8 @@ export class OutcomeInvariants {
           gid,
           fact`${gid} was decided as ${phrase(decision)}, but ${this.#reporter.name(node)} had made a heuristic decision to ${phrase(heuristicOutcome!)}.`,
         ),
+        [],
+        this.#damage.explainOutcome(ghost, part),
       );
   }
 }
