@@ -10,6 +10,7 @@ import {
 } from '../model/consistency-levels.ts';
 import { excuseAnomalies } from './excused-anomalies.ts';
 import { checkLevels } from './level-checks.ts';
+import { PassedHistories } from './passed-histories.ts';
 import { canInferModel, createUncheckedNote, checkWithInferredModel } from './infer-model.ts';
 import {
   isUntested,
@@ -27,6 +28,8 @@ import { findServiceChecks } from './service-checks.ts';
 
 /** The kind of the checker's notes, such as that a history contains no read. */
 export const UNTESTED_HISTORY = 'untested-history';
+
+const passedHistories = new PassedHistories();
 
 /**
  * Checks the history at each promised or declared level. The weakest comes first: its
@@ -67,6 +70,7 @@ export function checkHistoryLevels(world: World, history: History): Findings {
       levels,
       declared: Object.keys(scenario.declared),
       quietAfter,
+      passed: scenario.subject.isBuiltIn ? passedHistories : undefined,
     });
   };
   const verdicts =

@@ -60,16 +60,16 @@ export class IdleStateCheck {
   #listFull(): NodeTable[] {
     const { config, recoveryContext, subject } = this.#world.scenario;
     const { hosts } = this.#world.simulation;
-    return hosts.flatMap((host) => {
-      if (host.program === null) return [];
+    const full: NodeTable[] = [];
+    for (const host of hosts) {
+      if (host.program === null) continue;
+      for (const table of this.#state.listTables(host.program, config, recoveryContext))
+        if (table.size > table.maxSize) full.push({ host, ...table });
       // Behind an adapter, the named timers are the simulator's own.
       const size = subject.adapter === undefined ? host.timers.armed().length : 0;
-      return [
-        ...this.#state.listTables(host.program, config, recoveryContext),
-        { name: 'timers', size, maxSize: MAX_OWN_TIMERS + hosts.length },
-      ]
-        .filter((table) => table.size > table.maxSize)
-        .map((table) => ({ ...table, host }));
-    });
+      const maxSize = MAX_OWN_TIMERS + hosts.length;
+      if (size > maxSize) full.push({ host, name: 'timers', size, maxSize });
+    }
+    return full;
   }
 }

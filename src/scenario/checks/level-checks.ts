@@ -15,6 +15,7 @@ import {
   BUDGET_ADVICE,
   type CheckResult,
 } from './check-result.ts';
+import type { PassedHistories } from './passed-histories.ts';
 import { LINEARIZABLE } from '../model/property-names.ts';
 import { CONVERGENCE, isEventualModel } from '../model/consistency-levels.ts';
 
@@ -41,6 +42,7 @@ export interface LevelsQuery {
    * reads.
    */
   readonly quietAfter: number | null;
+  readonly passed?: PassedHistories | undefined;
 }
 
 /**
@@ -49,11 +51,11 @@ export interface LevelsQuery {
  */
 export function checkLevels(
   history: History,
-  { model, levels, declared = [], quietAfter }: LevelsQuery,
+  { model, levels, declared = [], quietAfter, passed }: LevelsQuery,
 ): Map<Consistency, CheckResult> {
   const found = new Map<Consistency, CheckResult>();
   if (levels.includes(LINEARIZABLE)) {
-    const checked = check(history, { model });
+    const checked = passed?.check(history, model) ?? check(history, { model });
     const verdict = toCheckResult(checked);
     found.set(LINEARIZABLE, verdict);
     // Transactions and workloads have other default checks, which imply none of these levels.

@@ -1,6 +1,11 @@
 import type { LockTimeline } from '../../protocols/index.ts';
 import type { ClientRole, FaultWorld, NodeId } from '../../sim/index.ts';
-import { CLIENT_ROLE_MARKS, listProtocolRoles } from '../compile/protocol-roles.ts';
+import { getOrCreate } from '../../util/index.ts';
+import {
+  CLIENT_ROLE_MARKS,
+  listProtocolRoles,
+  type ProtocolRoles,
+} from '../compile/protocol-roles.ts';
 import type { Supervision } from '../model/supervision.ts';
 import type { Scenario } from '../model/scenario.ts';
 import type { NodeRoles } from '../model/roles.ts';
@@ -16,6 +21,8 @@ interface TargetContext extends Pick<FaultWorld, 'simulation' | 'network' | 'dis
   lockTimeline(): LockTimeline | null;
 }
 
+const rolesByScenario = new WeakMap<Scenario, ProtocolRoles>();
+
 /** Groups the nodes of a run into the targets of faults: servers, quorums, clients and roles. */
 export function createFaultWorld(world: TargetContext): FaultWorld {
   const { simulation, network, disks, scenario, roles, supervisor } = world;
@@ -23,7 +30,9 @@ export function createFaultWorld(world: TargetContext): FaultWorld {
   const toIds = (names: readonly string[]): NodeId[] =>
     simulation.hosts.filter(({ name }) => names.includes(name)).map(({ id }) => id);
   const servers = omitSetupNodes(subject, scenario.servers);
-  const { quorum, moving } = listProtocolRoles(subject, config, scenario.servers);
+  const { quorum, moving } = getOrCreate(rolesByScenario, scenario, () =>
+    listProtocolRoles(subject, config, scenario.servers),
+  );
   return {
     simulation,
     network,

@@ -344,7 +344,8 @@ const SPANS = 1024;
 const SPAN_US = 64;
 /** Maximum number of events to scan when inserting into a span. */
 const MAX_SPAN_SCAN = 16;
-const INITIAL_CAPACITY = 32;
+/** V8 allocates a typed array of up to 64 bytes in its heap, which is several times faster. */
+const INITIAL_CAPACITY = 16;
 /** The first growth step is large, because growing costs as much as handling many events. */
 const NEXT_CAPACITY = 128;
 /** Number of values per event in {@link EventQueue.copyTo}. */
