@@ -56,6 +56,7 @@ export type {
   CampaignHints,
   CoverageGoal,
   ProtocolSearch,
+  SmallRun,
   StateSpec,
 } from './definition/search.ts';
 export type {

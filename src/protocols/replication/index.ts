@@ -27,6 +27,7 @@ import { regionMessageTypes } from './regions/messages.ts';
 import { getConsistency } from './consistency.ts';
 import { lane, view } from './view.ts';
 import { markTexts } from './mark-texts.ts';
+import { smallRuns, smallRunVariants } from './small-runs.ts';
 
 /** A replicated key-value store that can be configured to behave like many real systems. */
 export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = defineProtocol({
@@ -94,6 +95,7 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
     markTexts,
   },
   search: {
+    campaign: { smallRuns, smallRunVariants, variants: [], focuses: [] },
     monitorState: {
       ignored: ['config', '#config', '#windows', '#unsettledUs', '#firstFailoverUs'],
     },

@@ -17,3 +17,12 @@ export { Witness } from './witness.ts';
 export type { WitnessedOperation } from './witness.ts';
 export { addValueFields } from './value-fields.ts';
 export { FOCUS_FAULTS } from './focus-faults.ts';
+export {
+  appendAt,
+  CLIENT_VARIANTS,
+  ELECTION_RUN,
+  FAILOVER_RUN,
+  FIRST_ELECTION,
+  READ_AT_TAKEOVER,
+  RESTART_RUN,
+} from './small-runs.ts';

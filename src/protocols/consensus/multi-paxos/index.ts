@@ -28,6 +28,7 @@ import { invariants } from './invariants.ts';
 import { messageTypes } from './messages.ts';
 import { asServer, findLeader, lane, view } from './view.ts';
 import { markTexts } from './mark-texts.ts';
+import { smallRuns, smallRunVariants } from './small-runs.ts';
 
 /**
  * Number of round trips that a new leader gets to decide its open slots. Each includes an fsync,
@@ -66,6 +67,8 @@ const quorumCommits: CommitRule<PaxosConfig> = {
 
 /** Options that swarm testing varies, and the faults that are most likely to break each feature. */
 const campaign: CampaignHints = {
+  smallRuns,
+  smallRunVariants,
   small: { sessions: false },
   nearMisses,
   elections: { mark: 'leader', timer: 'election', config: {} },

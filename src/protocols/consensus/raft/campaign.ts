@@ -3,6 +3,7 @@ import { FOCUS_FAULTS } from '../key-value/index.ts';
 import type { CampaignHints } from '../../kit/protocol.ts';
 import type { RaftConfig } from './config.ts';
 import { nearMisses } from './near-misses.ts';
+import { smallRuns, smallRunVariants } from './small-runs.ts';
 
 /**
  * The default fault profile drifts clocks by up to 10% either way, so two servers may differ by
@@ -21,6 +22,8 @@ const SHORT_SESSIONS = { reads: 'readIndex', sessions: true, sessionExpiry: '40m
 
 /** Options that swarm testing varies, and the faults that are most likely to break each feature. */
 export const campaign: CampaignHints = {
+  smallRuns,
+  smallRunVariants,
   small: { sessions: false },
   nearMisses,
   elections: { mark: 'leader', timer: 'election', config: { reads: 'readIndex' } },

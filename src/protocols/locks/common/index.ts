@@ -41,3 +41,4 @@ export { ClientTime } from './client-time.ts';
 export { createGoals, FeatureLog } from './feature-log.ts';
 export { listHolders, performHolds, type LongHold } from './long-holds.ts';
 export { MessageLog, type Transit } from './message-log.ts';
+export { contendAt, FIRST_ELECTION, pauseHolder } from './small-runs.ts';

@@ -40,6 +40,7 @@ import { etcdMessageTypes } from './messages.ts';
 import { EtcdMonitor } from './monitor.ts';
 import { lane, view } from './view.ts';
 import { markTexts } from './mark-texts.ts';
+import { smallRuns, smallRunVariants } from './small-runs.ts';
 
 /** A write needs three round trips, as well as two fsyncs. */
 const WRITE_HOPS = 6;
@@ -110,6 +111,8 @@ export const etcd: ProtocolDefinition<EtcdConfig, EtcdMonitor> = defineProtocol(
   },
   search: {
     campaign: {
+      smallRuns,
+      smallRunVariants,
       variants: [],
       focuses: [],
       stallUs: ({ ttlUs, expiryCheckUs, lockDelayUs, requestTimeoutUs }: EtcdConfig) =>

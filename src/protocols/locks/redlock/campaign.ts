@@ -1,6 +1,7 @@
 import { PLAIN_KILL, selectFaults } from '../../../sim/index.ts';
 import type { CampaignHints } from '../../kit/protocol.ts';
 import type { RedlockConfig } from './config.ts';
+import { smallRuns, smallRunVariants } from './small-runs.ts';
 
 /**
  * Leases that expire during a run. They need fencing, servers that keep their keys, and a margin
@@ -30,6 +31,8 @@ const RACING = {
 const DELAYED_RESTART = { restartDelay: '15s' };
 
 export const campaign: CampaignHints = {
+  smallRuns,
+  smallRunVariants,
   variants: [],
   suiteVariants: [
     [{}, {}, { retryCount: 2, driftConst: '10ms' }, { retryCount: -1, activeExpiry: '300ms' }],

@@ -1,12 +1,15 @@
 import { PLAIN_KILL, selectFaults } from '../../../sim/index.ts';
 import type { CampaignHints } from '../../kit/protocol.ts';
 import type { ZookeeperConfig } from './config.ts';
+import { smallRuns, smallRunVariants } from './small-runs.ts';
 
 /** Sessions that expire during a run, with fencing for the writes of their former holders. */
 const SHORT_SESSION = { tick: '200ms', sessionTimeout: '1500ms', fence: 'czxid' };
 const LONG_SECTIONS = { hold: ['5ms', '3s'] };
 
 export const campaign: CampaignHints = {
+  smallRuns,
+  smallRunVariants,
   variants: [],
   suiteVariants: [
     [

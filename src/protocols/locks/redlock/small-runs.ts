@@ -1,0 +1,81 @@
+import type { CampaignHints, SmallRun } from '../../kit/protocol.ts';
+import { contendAt, pauseHolder } from '../common/index.ts';
+
+const LEASE = { ttl: '600ms', resourceTimeout: '100ms' };
+const DELAYED_RESTART = { restartDelay: '700ms' };
+
+export const smallRuns: readonly SmallRun[] = [
+  {
+    name: 'a lock handed over',
+    topology: { servers: 4, clients: 2 },
+    config: LEASE,
+    duration: '1s',
+    script: contendAt('1ms', '10ms'),
+  },
+  {
+    name: 'a fenced holder that is paused beyond its lease',
+    topology: { servers: 4, clients: 2 },
+    config: {
+      ...LEASE,
+      hold: '20ms',
+      fence: 'quorum-max-writeback',
+      aof: 'always',
+      judgeBelief: false,
+      check: 'none',
+    },
+    duration: '1s',
+    script: contendAt('1ms', '700ms'),
+    faults: [pauseHolder('850ms')],
+  },
+  {
+    name: 'a lock extended beyond its first lease',
+    topology: { servers: 4, clients: 2 },
+    config: {
+      ...LEASE,
+      extend: 'auto',
+      extendThreshold: '250ms',
+      maxExtensions: 1,
+      holds: { c1: '700ms' },
+    },
+    duration: '1200ms',
+    script: contendAt('1ms', '650ms'),
+  },
+  {
+    name: 'two waiters in the queue of a renewed lock',
+    topology: { servers: 2, clients: 3 },
+    config: {
+      ...LEASE,
+      allowEven: true,
+      fair: true,
+      fairWait: '400ms',
+      extend: 'watchdog',
+      holds: { c1: '1300ms' },
+    },
+    duration: '2s',
+    script: contendAt('1ms', '20ms', '40ms'),
+  },
+];
+
+export const smallRunVariants: CampaignHints['variants'] = [
+  [
+    {},
+    { aof: 'always' },
+    { ...DELAYED_RESTART, aof: 'everysec' },
+    { ...DELAYED_RESTART, aof: 'no' },
+    { ...DELAYED_RESTART, save: '1 1', saveTime: '5ms' },
+  ],
+  [
+    {},
+    { fence: 'quorum-max-writeback', aof: 'always' },
+    { fence: 'single-node-incr', aof: 'always' },
+  ],
+  [{}, { wait: 'notify' }, { wait: 'notify', newsWithin: '300ms' }, { lockAtLeast: '50ms' }],
+  [{}, { alsoLocks: { x: ['y'] } }],
+  [{}, { contact: 'sequential' }],
+  [{}, { extend: 'watchdog' }],
+  [{}, { onLoss: 'abort' }, { onLoss: 'abort', lookEvery: '100ms', judgeBelief: false }],
+  [{}, { retryCount: 2 }, { retryCount: -1 }],
+  [{}, { serverClock: 'monotonic' }],
+  [{}, { gap: '5ms' }],
+  [{}, { maxmemory: '2kb', neighbourWrites: '500ms', neighbourValue: '4kb', neighbourTtl: '50ms' }],
+];

@@ -1,0 +1,107 @@
+import type { CampaignHints, SmallRun } from '../kit/protocol.ts';
+
+const TIMEOUTS = {
+  failoverAfter: '200ms',
+  operationTimeout: '400ms',
+  attemptTimeout: '100ms',
+  retryBackoff: '100ms',
+};
+const topology = { servers: 3, clients: 2 };
+/** The second write and the read come late enough to follow a failover. */
+const WRITES_AND_READ = [
+  { at: '20ms', client: 'c1', do: 'write', value: 1 },
+  { at: '500ms', client: 'c2', do: 'write', value: 2 },
+  { at: '600ms', client: 'c1', do: 'read' },
+];
+const CONCURRENT_ADDS = [
+  { at: '20ms', client: 'c1', do: 'add', value: 1 },
+  { at: '20ms', client: 'c2', do: 'add', value: 2 },
+  { at: '100ms', client: 'c1', do: 'read' },
+];
+
+export const smallRuns: readonly SmallRun[] = [
+  {
+    name: 'two writes and a read at a primary',
+    topology,
+    config: { ...TIMEOUTS, writes: 'primary' },
+    duration: '800ms',
+    script: WRITES_AND_READ,
+  },
+  {
+    name: 'a failover between two majority writes',
+    topology,
+    config: {
+      ...TIMEOUTS,
+      writes: 'primary',
+      failover: 'automatic',
+      acknowledge: 'majority',
+      primaryShows: 'acknowledged',
+    },
+    duration: '900ms',
+    script: WRITES_AND_READ,
+    faults: [{ at: '70ms', for: '630ms', kind: 'isolate', target: 'n1' }],
+  },
+  {
+    name: 'a write, a delete and a read at a quorum',
+    topology,
+    config: { ...TIMEOUTS, writes: 'quorum' },
+    duration: '600ms',
+    script: [
+      { at: '20ms', client: 'c1', do: 'write', value: 1 },
+      { at: '50ms', client: 'c2', do: 'delete' },
+      { at: '80ms', client: 'c1', do: 'read' },
+    ],
+  },
+  {
+    name: 'two conflicting ballots',
+    topology,
+    config: { ...TIMEOUTS, writes: 'quorum', clock: 'promised' },
+    duration: '500ms',
+    script: CONCURRENT_ADDS,
+  },
+  {
+    name: 'conflicting writes in two regions',
+    topology: { servers: 2, clients: 2 },
+    config: { ...TIMEOUTS, writes: 'regions' },
+    duration: '500ms',
+    script: CONCURRENT_ADDS,
+  },
+  {
+    name: 'two writes and a read in a chain',
+    topology,
+    config: { ...TIMEOUTS, writes: 'chain' },
+    duration: '800ms',
+    script: WRITES_AND_READ,
+  },
+];
+
+/** `system` only presets these keys. */
+export const smallRunVariants: CampaignHints['variants'] = [
+  [{}, { flush: 'everySecond' }, { flush: 'never' }, { flush: 'buffered' }],
+  [{}, { acknowledge: 'majority' }, { acknowledge: 'all' }],
+  [{}, { copyHas: 'received' }, { copyHas: 'applied' }],
+  [{}, { acknowledgeWithin: '100ms' }, { acknowledgeWithin: '100ms', afterThat: 'asynchronous' }],
+  [
+    {},
+    { primaryShows: 'acknowledged' },
+    { primaryShows: 'acknowledged', newPrimaryShows: 'applied' },
+  ],
+  [{}, { copiesShow: 'acknowledged' }],
+  [{}, { shipEvery: '10ms' }],
+  [{}, { applyDelay: '10ms' }],
+  [{}, { leastReplicas: 1, mostLag: '150ms' }],
+  [{}, { reads: 'pinned' }, { reads: 'session' }, { reads: 'random' }],
+  [{}, { primaryAfterWrite: '200ms' }],
+  [{}, { failover: 'none' }, { successor: 'any' }],
+  [{}, { fenced: false }, { oldPrimaryServes: '100ms' }],
+  [{}, { clock: 'wall' }, { clock: 'asked' }],
+  [{}, { copies: 2 }, { writeCopies: 1, readCopies: 'all' }, { writeCopies: 'all', readCopies: 1 }],
+  [{}, { repair: 'never' }, { repair: 'before' }],
+  [{}, { hintsKept: '0s' }, { retryHints: '100ms' }],
+  [{}, { sloppy: true }],
+  [{}, { antiEntropy: '0s' }, { deletedKept: '10s' }],
+  [{}, { spread: 'gossip' }],
+  [{}, { merge: 'counters' }],
+  [{}, { homes: true }],
+  [{}, { causal: true }],
+];
