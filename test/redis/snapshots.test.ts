@@ -88,12 +88,12 @@ describe('a graceful shutdown', () => {
     expect(redis.send('GET lock')).toBeNull();
   });
 
-  it('fails if the server cannot save, which then keeps running and rejects writes', () => {
+  it('fails if the server cannot save, which then keeps running and accepts writes', () => {
     const redis = snapshotting();
     redis.send('SET lock v');
     redis.failSyncs();
     redis.stop();
     redis.wait(800);
-    expect([redis.send('GET lock'), redis.send('DEL lock')]).toEqual(['v', REFUSED]);
+    expect([redis.send('GET lock'), redis.send('DEL lock')]).toEqual(['v', 1]);
   });
 });

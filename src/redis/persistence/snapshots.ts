@@ -41,7 +41,7 @@ interface Save {
 /**
  * RDB snapshots, the only persistence of a server without an append-only file. They are taken in
  * the background at the save points and during a graceful shutdown, and a restart loads the last
- * complete one. After a failed snapshot, writes are rejected until one succeeds
+ * complete one. After a failed background save, writes are rejected until one succeeds
  * (`stop-writes-on-bgsave-error`), and a server that cannot save does not shut down.
  *
  * The rules follow `serverCron`, `rdbSave` and `finishShutdown` in Redis 7.0. In this model,
@@ -59,7 +59,7 @@ export class Snapshots {
   /** The replies behind a save in the foreground, or null if there is none. */
   #waiting: (() => void)[] | null = null;
   #nextToken = 1;
-  /** True if the last snapshot failed. */
+  /** True from a failed background save until any save succeeds. */
   rejectsWrites = false;
 
   constructor(env: NodeEnv, options: SnapshotOptions, entries: () => Entries) {
@@ -92,7 +92,9 @@ export class Snapshots {
       ({ afterS, changes }) => this.changes >= changes && nowS - this.#lastSavedS > afterS,
     );
     const mayTry = !this.rejectsWrites || nowS - this.#lastTriedS > RETRY_AFTER_S;
-    if (isDue && mayTry) this.#begin(null);
+    if (!isDue || !mayTry) return;
+    this.#lastTriedS = nowS;
+    this.#begin(null);
   }
 
   /**
@@ -135,7 +137,9 @@ export class Snapshots {
       return false;
     }
     this.#save = null;
-    this.rejectsWrites = error !== null;
+    // `rdbSave` clears `lastbgsave_status`, but only `backgroundSaveDoneHandlerDisk` sets it.
+    if (error === null) this.rejectsWrites = false;
+    else if (this.#waiting === null && save.thenEnd === null) this.rejectsWrites = true;
     const waiting = this.#waiting ?? [];
     this.#waiting = null;
     for (const act of waiting) act();
@@ -147,7 +151,6 @@ export class Snapshots {
   }
 
   #begin(thenEnd: Save['thenEnd']): void {
-    this.#lastTriedS = this.#nowS();
     const entries = this.#entries();
     this.#save = { entries, changes: this.changes, token: null, isNamed: false, thenEnd };
     this.#env.setTimer(WRITTEN_TIMER, this.#options.writeUs);

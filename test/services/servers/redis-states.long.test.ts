@@ -60,6 +60,17 @@ test('a server that restarts with data is loading at first', async () => {
   expect(await run(world)).toEqual(['0s a :1', '3s b -LOADING', '3s b +OK', '5s b :2']);
 });
 
+test('a failed save in FLUSHALL does not block later writes', async () => {
+  const world = createWorld({}, [
+    [1, 'a', 'FLUSHALL'],
+    [2_000, 'a', 'SET', 'k', 'v'],
+  ]);
+  const effect = { count: 0 };
+  world.disks.addTrouble(0, { slowdown: 1, failSyncPpm: 1_000_000, stalled: false, effect });
+  expect(await run(world, 3)).toEqual(['0s a +OK', '2s a +OK']);
+  expect(effect.count).toBe(1);
+});
+
 test('an endless script blocks the server, which is busy after 5 s, until it is killed', async () => {
   const world = createWorld({}, [
     [1, 'a', 'EVAL', 'while true do end', 0],
