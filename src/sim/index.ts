@@ -215,4 +215,4 @@ export type { TcpMachine } from './tcp/tcp-machine.ts';
 export { KEEP_ALIVE_DEFAULTS, LIBUV_PROBES, type KeepAlive } from './tcp/tcp-options.ts';
 export type { AimOptions } from './faults/aimed/strikes.ts';
 export { DISK_CHANGES } from './engine/ports.ts';
-export { dropTornTail, readDamageAsTorn, readUndamaged } from './storage/recovery.ts';
+export { dropTornTail, readDamageAsTorn, readUndamaged, recoverLog } from './storage/recovery.ts';

@@ -7,13 +7,22 @@ import {
 } from '../../src/protocols/consensus/raft/bugs/restart.ts';
 import { RaftStore } from '../../src/protocols/consensus/raft/storage.ts';
 import { StableLog } from '../../src/protocols/kit/stable-log.ts';
+import { ResourceNode } from '../../src/protocols/locks/common/resource.ts';
 import {
   AppendsAfterHole,
   IgnoresFailedFsync,
 } from '../../src/protocols/locks/redlock/bugs/storage.ts';
 import { AppendOnlyFile } from '../../src/redis/persistence/append-only-file.ts';
 import { Snapshots } from '../../src/redis/persistence/snapshots.ts';
-import { ProcessExit, type Disk, type NodeEnv } from '../../src/sim/index.ts';
+import {
+  PartitionLog,
+  type Batch,
+} from '../../src/services/servers/kafka/replication/partition-log.ts';
+import { Scheduler } from '../../src/services/servers/kafka/scheduler.ts';
+import { Journal as MongoJournal } from '../../src/services/servers/mongodb/journal.ts';
+import type { OplogEntry } from '../../src/services/servers/mongodb/oplog.ts';
+import { Journal as RabbitJournal } from '../../src/services/servers/rabbitmq/journal.ts';
+import { dropTornTail, ProcessExit, type Disk, type NodeEnv } from '../../src/sim/index.ts';
 import { enumerateCrashes, type Subject } from '../support/crash-enumeration.ts';
 import { createStoreSubject } from './consensus/raft/store-subject.ts';
 
@@ -69,6 +78,7 @@ function createEnv(disk: Disk): NodeEnv {
   return {
     disk,
     exit,
+    random: () => null,
     wallUs: () => 0,
     setTimer: () => 0,
     cancelTimer: () => 0,
@@ -157,6 +167,117 @@ const createSnapshotSubject = (ignoresErrors: boolean): Counter => ({
   },
 });
 
+const resourceSubject: Counter = {
+  model: { acknowledged: 0 },
+  start(disk, model) {
+    const reply = (_to: number, call: number): number => (model.acknowledged = call);
+    const resource = new ResourceNode({ ...createEnv(disk), reply }, false, null);
+    resource.onStart();
+    let count = checkNumbers(
+      [...resource.cells.values()].map(({ value }) => value),
+      model,
+    );
+    const write = (): void => {
+      count += 1;
+      const request = { type: 'ResourceWrite', key: String(count), value: count, token: null };
+      resource.onMessage(0, request, count);
+    };
+    return { steps: { write }, onSynced: resource.onSynced.bind(resource) };
+  },
+};
+
+const rabbitSubject: Counter = {
+  model: { acknowledged: 0 },
+  start(disk, model) {
+    const journal = new RabbitJournal(createEnv(disk), () => []);
+    let count = checkNumbers(
+      journal.load().map((entry) => entry[2]!),
+      model,
+    );
+    const write = (): void => {
+      const number = (count += 1);
+      journal.write(['gone', 'queue', number]);
+      journal.whenSafe(() => (model.acknowledged = number));
+      journal.flush();
+    };
+    return { steps: { write }, onSynced: journal.onSynced.bind(journal) };
+  },
+};
+
+/** A replica also removes entries. These are negative, and may be recovered until they are replaced. */
+function checkReplica(numbers: readonly number[], model: Counter['model']): number {
+  return checkNumbers(numbers.at(-1) === -numbers.length ? numbers.slice(0, -1) : numbers, model);
+}
+
+const kafkaSubject: Counter = {
+  model: { acknowledged: 0 },
+  start(disk, model) {
+    const scheduler = new Scheduler(createEnv(disk));
+    const log = new PartitionLog(disk, 'log');
+    let count = checkReplica(
+      log.batches.map(({ entry }) => entry as number),
+      model,
+    );
+    const append = (entry: number): void => {
+      log.truncate(count);
+      log.append([
+        { firstOffset: count, count: 1, leaderEpoch: 0, producerId: -1, entry } as Batch,
+      ]);
+    };
+    const write = (): void => {
+      append(count + 1);
+      const number = (count += 1);
+      scheduler.whenSynced(() => (model.acknowledged = number));
+    };
+    const diverge = (): void => {
+      append(-(count + 1));
+    };
+    return { steps: { write, diverge }, onSynced: scheduler.onSynced.bind(scheduler) };
+  },
+};
+
+const mongoSubject: Counter = {
+  model: { acknowledged: 0 },
+  start(disk, model) {
+    const journal = new MongoJournal(createEnv(disk));
+    const terms = journal.load().map(({ term }) => term);
+    let count = checkReplica(terms, model);
+    let { length } = terms;
+    const append = (term: number): void => {
+      if (length > count) journal.truncate(count);
+      length = count + 1;
+      journal.write({ index: length, term } as OplogEntry);
+      journal.flush();
+    };
+    return {
+      steps: {
+        write() {
+          append(count + 1);
+          count += 1;
+        },
+        diverge() {
+          append(-(count + 1));
+        },
+      },
+      onSynced(_token, error) {
+        journal.onSynced(error);
+        model.acknowledged = Math.max(model.acknowledged, Math.min(count, journal.durableIndex));
+      },
+    };
+  },
+};
+
+/** Turns the rewrite of `recoverLog` into a truncation, which leaves the hole of a failed fsync. */
+const withoutRewrite = (subject: Counter): Counter => ({
+  model: subject.model,
+  start(disk, model) {
+    const put = (file: string): void => {
+      disk.truncate(file, dropTornTail(disk.read(file)).length);
+    };
+    return subject.start({ ...disk, put }, model);
+  },
+});
+
 const LONG_LOG = Array.from({ length: 200 }, (_, index) => index + 1);
 
 it.each([
@@ -169,6 +290,10 @@ it.each([
     [AppendsAfterHole, IgnoresFailedFsync].map(createFileSubject),
   ],
   ["Redis' snapshot", [3, 2, 2], createSnapshotSubject(false), [createSnapshotSubject(true)]],
+  ["the lock resource's log", [3, 2, 1], resourceSubject, [withoutRewrite(resourceSubject)]],
+  ["RabbitMQ's journal", [3, 2, 1], rabbitSubject, [withoutRewrite(rabbitSubject)]],
+  ["Kafka's partition log", [2, 2, 0], kafkaSubject, [withoutRewrite(kafkaSubject)]],
+  ["MongoDB's journal", [2, 2, 0], mongoSubject, [withoutRewrite(mongoSubject)]],
 ])('%s keeps acknowledged writes over three restarts', (_name, processes, correct, bugs) => {
   expect(enumerateCrashes(correct, { processes })).toBeGreaterThan(50);
   for (const bug of bugs)

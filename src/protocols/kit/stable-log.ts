@@ -1,8 +1,8 @@
 import {
   CHECK_INVARIANTS,
-  dropTornTail,
   invariant,
   readUndamaged,
+  recoverLog,
   type Disk,
   type DiskError,
 } from '../../sim/index.ts';
@@ -31,11 +31,9 @@ export interface Compaction<R, S> {
 /**
  * A write-ahead log in one file on the simulated disk. A record is durable only after `force`.
  *
- * Recovery reads up to the first torn record, rewrites the result as one record (write a temporary
- * file, then rename it) and fsyncs it before the owner acts. This is necessary because the records
- * may exist only in the page cache, even after a failed fsync. A failed fsync also triggers
+ * The owner acts only once the result of `recoverLog` is durable. A failed fsync also triggers
  * recovery: it reports its error only once and the data may be lost, so the owner must discard its
- * volatile state and restart from the disk. If a synced record is damaged, the process exits.
+ * volatile state and restart from the disk.
  */
 export class StableLog<R, S = never> {
   readonly #disk: Disk;
@@ -61,16 +59,15 @@ export class StableLog<R, S = never> {
     ready: (records: readonly R[], summary: S | undefined) => void,
     read: typeof readUndamaged = readUndamaged,
   ): void {
-    const found = read(this.#disk, this.#file);
-    const [head, ...appended] = dropTornTail(found) as [Checkpoint<R, S>?, ...R[]];
-    if (CHECK_INVARIANTS)
-      invariant(
-        head === undefined || 'checkpoint' in head,
-        'stable log: first record = checkpoint',
-      );
-    const records = (head?.checkpoint ?? (found.length === 0 ? first : [])).concat(appended);
-    this.#replace({ ...head, checkpoint: records }, () => {
-      ready(records, head?.summary);
+    if (this.#disk.read(this.#file).length === 0) {
+      this.rewrite(first, () => {
+        ready(first, undefined);
+      });
+      return;
+    }
+    const head = recoverLog(this.#disk, this.#file, toCheckpoint<R, S>, read);
+    this.#syncCheckpoint(head, () => {
+      ready(head.checkpoint, head.summary);
     });
   }
 
@@ -91,8 +88,8 @@ export class StableLog<R, S = never> {
    * is lost, the later records follow the old contents.
    */
   compact(shorten: (records: readonly R[], summary: S | undefined) => Compaction<R, S>): void {
-    const [head, ...appended] = this.#disk.read(this.#file) as [Checkpoint<R, S>, ...R[]];
-    const all = head.checkpoint.concat(appended);
+    const head = toCheckpoint<R, S>(this.#disk.read(this.#file));
+    const all = head.checkpoint;
     const { records, summary } = shorten(all, head.summary);
     if (records.length === all.length) return;
     const dropped = (head.dropped ?? 0) + all.length - records.length;
@@ -102,12 +99,13 @@ export class StableLog<R, S = never> {
 
   /** Replaces the whole log and calls `then` once it is durable. Pending fsyncs never call back. */
   rewrite(records: readonly R[], then: () => void): void {
-    this.#replace({ checkpoint: [...records] }, then);
+    const head = { checkpoint: [...records] };
+    this.#disk.put(this.#file, head);
+    this.#syncCheckpoint(head, then);
   }
 
-  #replace(head: Checkpoint<R, S>, then: () => void): void {
+  #syncCheckpoint(head: Checkpoint<R, S>, then: () => void): void {
     this.#waiting = [];
-    this.#disk.put(this.#file, head);
     this.#appended = 0;
     this.#sync(0, () => {
       const { checkpoint, dropped = 0, kept = 0 } = head;
@@ -154,6 +152,12 @@ export class StableLog<R, S = never> {
     this.#waiting.push({ token: this.#token, position, then });
     this.#disk.sync(this.#token);
   }
+}
+
+function toCheckpoint<R, S>(file: readonly unknown[]): Checkpoint<R, S> {
+  const [head = { checkpoint: [] }, ...appended] = file as [Checkpoint<R, S>?, ...R[]];
+  if (CHECK_INVARIANTS) invariant('checkpoint' in head, 'stable log: first record = checkpoint');
+  return { ...head, checkpoint: head.checkpoint.concat(appended) };
 }
 
 interface Force {

@@ -1,12 +1,6 @@
 // Overview: Redis durability: the append-only file, snapshots and asynchronous replication.
 
-import {
-  dropTornTail,
-  readUndamaged,
-  type Disk,
-  type DiskError,
-  type NodeEnv,
-} from '../../sim/index.ts';
+import { recoverLog, type Disk, type DiskError, type NodeEnv } from '../../sim/index.ts';
 import type { Effect } from '../store.ts';
 
 /**
@@ -78,7 +72,10 @@ export class AppendOnlyFile {
    */
   load(): readonly Effect[] {
     if (this.#mode === 'off') return [];
-    const effects = this.#rewrite();
+    const effects = this.recoverFile<readonly Effect[]>(this.#env.disk, FILE, (records) => {
+      const all = records.flat();
+      return all.length < MIN_COMPACTED_EFFECTS ? all : compact(all);
+    });
     // A killed process may have left changes that no fsync covers, and a reply could reveal them.
     this.#dirty = this.#mode === 'always' && this.#env.disk.read(FILE).length > 0;
     if (this.#mode === 'everysec') this.#env.setTimer(FLUSH_TIMER, FLUSH_EVERY_US);
@@ -86,32 +83,15 @@ export class AppendOnlyFile {
   }
 
   /** Like Redis, refuses to start from a file that is damaged before its tail. */
-  protected readFile(disk: Disk, file: string): readonly unknown[] {
-    return readUndamaged(disk, file);
-  }
-
-  /**
-   * After a failed fsync, the page cache has records that the disk lacks. Appending to that file
-   * would put synced records behind a hole, so it is replaced.
-   */
-  protected replaceFile(disk: Disk, file: string, effects: readonly Effect[]): void {
-    disk.put(file, effects);
-  }
-
-  #rewrite(): readonly Effect[] {
-    const { disk } = this.#env;
-    const records = this.readFile(disk, FILE);
-    const all = (dropTornTail(records) as readonly (readonly Effect[])[]).flat();
-    const effects = all.length < MIN_COMPACTED_EFFECTS ? all : compact(all);
-    if (records.length > 0) this.replaceFile(disk, FILE, effects);
-    return effects;
+  protected recoverFile<R>(disk: Disk, file: string, fold: (records: readonly R[]) => R): R {
+    return recoverLog(disk, file, fold);
   }
 
   /** `auto-aof-rewrite-min-size`, in records. The next fsync makes the new file durable. */
   rewriteAt(minRecords: number): void {
     const { disk } = this.#env;
     const records = disk.read(FILE) as readonly (readonly Effect[])[];
-    if (records.length >= minRecords) this.replaceFile(disk, FILE, compact(records.flat()));
+    if (records.length >= minRecords) disk.put(FILE, compact(records.flat()));
   }
 
   /**

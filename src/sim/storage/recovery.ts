@@ -2,6 +2,25 @@ import { DAMAGED_RECORD, TORN_RECORD, type Disk } from '../engine/env.ts';
 import { ProcessExit } from '../engine/ports.ts';
 
 /**
+ * Recovers a write-ahead log. `fold` turns the records before the first torn one into a checkpoint,
+ * which replaces a file that is not empty, and is durable after the caller's next fsync.
+ *
+ * Truncating would not be enough. After a failed fsync, the page cache has records that the disk
+ * lacks and that no later fsync writes, so new records would follow a hole.
+ */
+export function recoverLog<Stored, Checkpoint extends Stored = Stored>(
+  disk: Disk,
+  file: string,
+  fold: (records: readonly Stored[]) => Checkpoint,
+  read: typeof readUndamaged = readUndamaged,
+): Checkpoint {
+  const records = read(disk, file);
+  const checkpoint = fold(dropTornTail(records) as readonly Stored[]);
+  if (records.length > 0) disk.put(file, checkpoint);
+  return checkpoint;
+}
+
+/**
  * Reads a file for recovery. The process exits if synced data is damaged, because it would otherwise
  * serve a state from before writes that it has acknowledged.
  */

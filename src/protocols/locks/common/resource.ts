@@ -1,7 +1,6 @@
 import {
-  readUndamaged,
+  recoverLog,
   SequenceMap,
-  TORN_RECORD,
   type DiskError,
   type Message,
   type NodeEnv,
@@ -60,14 +59,10 @@ export class ResourceNode implements NodeProgram {
   }
 
   onStart(): void {
-    const records = readUndamaged(this.env.disk, FILE);
-    const torn = records.indexOf(TORN_RECORD);
-    if (torn >= 0) this.env.disk.truncate(FILE, torn);
-    const readable = torn >= 0 ? records.slice(0, torn) : records;
-    for (const record of flatten(readable)) this.recover(record);
-    // After a failed fsync, records can be read from the page cache although no later fsync would
-    // write them. Rewriting the file makes them durable.
-    if (readable.length > 0) this.#compact();
+    recoverLog(this.env.disk, FILE, (file: readonly unknown[]) => {
+      for (const record of flatten(file)) this.recover(record);
+      return this.#compact(file);
+    });
     this.#checker?.resourceRecovered(this.cells);
   }
 
@@ -92,7 +87,8 @@ export class ResourceNode implements NodeProgram {
     if (token !== null) cell.maxToken = Math.max(cell.maxToken, token);
     const { disk } = this.env;
     disk.append(FILE, { key, value: cell.value, token: cell.maxToken, write } satisfies LogRecord);
-    if (disk.read(FILE).length >= MAX_LOG_RECORDS) this.#compact();
+    const file = disk.read(FILE);
+    if (file.length >= MAX_LOG_RECORDS) disk.put(FILE, this.#compact(file));
     this.#reply(from, replyTo, 'ok', cell.value);
   }
 
@@ -125,15 +121,12 @@ export class ResourceNode implements NodeProgram {
   }
 
   /** Keeps the recent writes, and each key's last record, which has its value and highest token. */
-  #compact(): void {
-    const records = flatten(this.env.disk.read(FILE));
+  #compact(file: readonly unknown[]): LogRecord[] {
+    const records = flatten(file);
     const last = new Map(records.map((record) => [record.key, record]));
     const isRecent = ({ write }: LogRecord): boolean =>
       write !== null && this.#getWrites(write[0]).has(write[1]);
-    this.env.disk.put(
-      FILE,
-      records.filter((record) => last.get(record.key) === record || isRecent(record)),
-    );
+    return records.filter((record) => last.get(record.key) === record || isRecent(record));
   }
 
   #getWrites(client: NodeId): ReplayWindow {

@@ -1,4 +1,4 @@
-import { readUndamaged, TORN_RECORD, type DiskError, type NodeEnv } from '../../../sim/index.ts';
+import { readUndamaged, recoverLog, type DiskError, type NodeEnv } from '../../../sim/index.ts';
 import type { OplogEntry } from './oplog.ts';
 
 const FILE = 'journal';
@@ -6,6 +6,12 @@ const VOTE_FILE = 'vote';
 const FLUSH_TIMER = 'journal-flush';
 /** MongoDB's `commitIntervalMs`. */
 const FLUSH_EVERY_US = 100_000;
+
+/** One record of the file: `entries` replace everything that follows the index `after`. */
+interface Write {
+  readonly after: number;
+  readonly entries: readonly OplogEntry[];
+}
 
 /**
  * The storage engine's journal. Writes are buffered in memory for up to 100 ms, or until a client
@@ -28,17 +34,12 @@ export class Journal {
     this.#env = env;
   }
 
-  /** Returns the journal's entries, oldest first, and truncates a torn tail. */
+  /** Returns the journal's entries, oldest first. */
   load(): readonly OplogEntry[] {
     const { disk } = this.#env;
     const [vote] = readUndamaged(disk, VOTE_FILE);
     if (typeof vote === 'number') this.votedTerm = vote;
-    const records = readUndamaged(disk, FILE) as readonly (OplogEntry | typeof TORN_RECORD)[];
-    const torn = records.findIndex(
-      (record, at) => record === TORN_RECORD || record.index !== at + 1,
-    );
-    const entries = records.slice(0, torn >= 0 ? torn : undefined) as readonly OplogEntry[];
-    if (torn >= 0) disk.truncate(FILE, torn);
+    const { entries } = recoverLog(disk, FILE, mergeWrites);
     this.#writtenIndex = entries.length;
     // After a kill, the last entries may only be in the page cache.
     if (entries.length > 0) this.#sync();
@@ -61,8 +62,7 @@ export class Journal {
   /** Removes the entries that follow `index`. */
   truncate(index: number): void {
     this.flush();
-    this.#env.disk.truncate(FILE, index);
-    this.#writtenIndex = index;
+    this.#append({ after: index, entries: [] });
     this.durableIndex = Math.min(this.durableIndex, index);
     for (const sync of this.#syncs) sync.index = Math.min(sync.index, index);
   }
@@ -70,8 +70,7 @@ export class Journal {
   flush(): void {
     if (this.#buffer.length === 0) return;
     this.#env.cancelTimer(FLUSH_TIMER);
-    for (const entry of this.#buffer) this.#env.disk.append(FILE, entry);
-    this.#writtenIndex += this.#buffer.length;
+    for (const entry of this.#buffer) this.#append({ after: this.#writtenIndex, entries: [entry] });
     this.#buffer = [];
     this.#sync();
   }
@@ -89,9 +88,23 @@ export class Journal {
     act?.();
   }
 
+  #append(write: Write): void {
+    this.#env.disk.append(FILE, write);
+    this.#writtenIndex = write.after + write.entries.length;
+  }
+
   #sync(act?: () => void): void {
     this.#syncs.push({ index: this.#writtenIndex, act });
     this.#lastToken += 1;
     this.#env.disk.sync(this.#lastToken);
   }
+}
+
+function mergeWrites(writes: readonly Write[]): Write {
+  const entries: OplogEntry[] = [];
+  for (const write of writes) {
+    entries.splice(write.after);
+    for (const entry of write.entries) entries.push(entry);
+  }
+  return { after: 0, entries };
 }

@@ -1,10 +1,4 @@
-import {
-  readUndamaged,
-  TORN_RECORD,
-  type DiskError,
-  type NodeEnv,
-  type RandomStream,
-} from '../../../sim/index.ts';
+import { recoverLog, type DiskError, type NodeEnv, type RandomStream } from '../../../sim/index.ts';
 import type { Binding, Exchange } from './routing.ts';
 import type { Message } from './messages.ts';
 import type { QueueSettings } from './queue-settings.ts';
@@ -53,11 +47,7 @@ export class Journal {
   }
 
   load(): readonly Entry[] {
-    const records = readUndamaged(this.#env.disk, FILE);
-    const torn = records.indexOf(TORN_RECORD);
-    const whole = torn === -1 ? records : records.slice(0, torn);
-    if (torn !== -1) this.#env.disk.truncate(FILE, torn);
-    return (whole as readonly (readonly Entry[])[]).flat();
+    return recoverLog<readonly Entry[]>(this.#env.disk, FILE, (records) => records.flat());
   }
 
   write(entry: Entry): void {
@@ -78,8 +68,9 @@ export class Journal {
     if (this.#unwritten.length === 0) return;
     const { disk } = this.#env;
     this.#written += this.#unwritten.length;
-    if (this.#written < this.#compactAt) disk.append(FILE, this.#unwritten);
-    else {
+    // If a power loss undoes the compaction, later entries must still follow these.
+    disk.append(FILE, this.#unwritten);
+    if (this.#written >= this.#compactAt) {
       const all = this.#snapshot();
       disk.put(FILE, all);
       this.#written = all.length;

@@ -1,18 +1,35 @@
 import { AppendOnlyFile, RedisNode, type AofMode } from '../../../../redis/index.ts';
-import { dropTornTail, readDamageAsTorn, type Disk, type NodeEnv } from '../../../../sim/index.ts';
+import {
+  dropTornTail,
+  readDamageAsTorn,
+  readUndamaged,
+  recoverLog,
+  type Disk,
+  type NodeEnv,
+} from '../../../../sim/index.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
 import { IGNORES_DAMAGE, IGNORES_FAILED_FSYNC } from '../../../kit/storage-bugs.ts';
 import type { RedlockClasses } from '../classes.ts';
 
 export class AppendsAfterHole extends AppendOnlyFile {
-  protected override replaceFile(disk: Disk, file: string): void {
-    disk.truncate(file, dropTornTail(disk.read(file)).length);
+  protected override recoverFile<R>(
+    disk: Disk,
+    file: string,
+    fold: (records: readonly R[]) => R,
+  ): R {
+    const records = dropTornTail(readUndamaged(disk, file)) as readonly R[];
+    if (disk.read(file).length > 0) disk.truncate(file, records.length);
+    return fold(records);
   }
 }
 
 class IgnoresDamage extends AppendOnlyFile {
-  protected override readFile(disk: Disk, file: string): readonly unknown[] {
-    return readDamageAsTorn(disk, file);
+  protected override recoverFile<R>(
+    disk: Disk,
+    file: string,
+    fold: (records: readonly R[]) => R,
+  ): R {
+    return recoverLog(disk, file, fold, readDamageAsTorn);
   }
 }
 

@@ -1,10 +1,4 @@
-import {
-  readUndamaged,
-  CHECK_INVARIANTS,
-  invariant,
-  TORN_RECORD,
-  type Disk,
-} from '../../../../sim/index.ts';
+import { CHECK_INVARIANTS, invariant, recoverLog, type Disk } from '../../../../sim/index.ts';
 import { countLeading } from '../../../../util/index.ts';
 import type { BrokerId } from '../broker-context.ts';
 import type { TopicConfig } from '../topic-config.ts';
@@ -65,13 +59,13 @@ export class PartitionLog {
   constructor(disk: Disk, file: string) {
     this.#disk = disk;
     this.#file = file;
-    const writes = readUndamaged(disk, file) as readonly (Write | typeof TORN_RECORD)[];
-    for (const write of writes) {
-      if (write === TORN_RECORD || write.offset > this.endOffset) break;
-      this.#apply(write);
-    }
-    // After a failed sync, the writes that were just read may exist only in the page cache.
-    if (writes.length > 0) disk.put(file, this.#describeWrite(0, [...this.batches]));
+    recoverLog<Write>(disk, file, (writes) => {
+      for (const write of writes) {
+        if (write.offset > this.endOffset) break;
+        this.#apply(write);
+      }
+      return this.#describeWrite(0, [...this.batches]);
+    });
   }
 
   get endOffset(): number {
