@@ -9,6 +9,7 @@ import { generateBankValue } from '../../transactions/common/bank.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { ProtocolDefinition, RecoveryContext, Wait } from '../../kit/protocol.ts';
 import { bugs } from './bugs.ts';
+import { campaign } from './campaign.ts';
 import { NotificationClient } from './client.ts';
 import { configTable, resolveConfig, type NotificationConfig } from './config.ts';
 import { historyChecks } from './history-checks.ts';
@@ -51,20 +52,18 @@ export const notification: ProtocolDefinition<NotificationConfig, NotificationMo
       createFinalWrite: ({ generate }) => generate(['change']),
       validateValue: validateTwoLedgerValue,
     },
-    checks: { invariants, ...historyChecks },
+    checks: {
+      invariants,
+      findExemption: (_monitor, _property, faults, _isUnreliable, evidence) =>
+        faults.length === 0 ? null : (evidence?.violation?.brokenAssumption ?? null),
+      ...historyChecks,
+    },
     liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
     metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
     bugs: { planted: bugs },
     report: { view, createLaneReader: lane, markTexts },
     search: {
-      campaign: {
-        variants: [
-          [{}, { schedule: ['0s', '50ms', '100ms'] }],
-          [{}, {}, { reconcileEvery: '500ms' }],
-          [{}, { jitter: 0.5 }],
-        ],
-        focuses: [],
-      },
+      campaign,
       monitorState: { ignored: ['#config', '#messages', '#window'] },
     },
   });

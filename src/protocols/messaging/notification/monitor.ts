@@ -4,7 +4,7 @@ import { fact as say, phrase, type FactOrText } from '../../../checker/index.ts'
 import { addsUp } from '../../transactions/common/audit-checker.ts';
 import { addTo, type Kind, type Sums } from '../../transactions/common/bank.ts';
 import { AUDITS, FORCED_WRITES, MESSAGES, TORN_AUDITS } from '../../kit/shared-metrics.ts';
-import { createViolation, ViolationReporter } from '../../kit/violations.ts';
+import { createViolation, withBrokenAssumption, ViolationReporter } from '../../kit/violations.ts';
 import type { InvariantViolation, MetricValues, MonitorContext } from '../../kit/protocol.ts';
 import { Spans } from '../../transactions/common/spans.ts';
 import { type RecordName, ShadowLog } from '../../kit/shadow-log.ts';
@@ -53,6 +53,8 @@ export class NotificationMonitor implements NotificationObserver {
   readonly #drifts = new Map<NodeId, ReadonlyMap<string, number>>();
   /** The time from A's commit until B applies the fact. */
   readonly #window = new Spans();
+  /** With `storage: memory`, whether each acknowledged fact has since been lost in a restart. */
+  readonly #inMemory = new Map<string, 'held' | 'lost'>();
   #audits = 0;
   #torn = 0;
   #messages = 0;
@@ -97,6 +99,7 @@ export class NotificationMonitor implements NotificationObserver {
       },
       onRecovered: (records) => {
         this.#callChecker.recovered(records);
+        for (const name of this.#inMemory.keys()) this.#inMemory.set(name, 'lost');
       },
     });
     this.#callChecker = new CallChecker(config, this.#reporter, servers, this.#table);
@@ -200,6 +203,7 @@ export class NotificationMonitor implements NotificationObserver {
         message,
         PROPERTY_ALIASES['persist-before-send'],
       );
+    else if (type === 'PublishAck') this.#inMemory.set(nameOf(message), 'held');
     else if (type === 'CallAck') {
       this.#callChecker.acked(message);
       this.#requireDurable(
@@ -298,9 +302,26 @@ export class NotificationMonitor implements NotificationObserver {
         nameOf({ key, version }),
         say`A has ${key} at v${version} and B has v${applied}, but no alert was raised.`,
       );
-      undelivered.push(createViolation('converges', this.#servers, description));
+      undelivered.push(
+        withBrokenAssumption(
+          this.#explainLoss(nameOf({ key, version })),
+          createViolation('converges', this.#servers, description),
+        ),
+      );
     });
     return undelivered;
+  }
+
+  /** Each setting can lose a fact at one stage only, and reconciliation repairs both losses. */
+  #explainLoss(name: string): string | null {
+    const { publish, reconcileEveryUs } = this.#config;
+    if (reconcileEveryUs > 0) return null;
+    if (this.#inMemory.get(name) === 'lost')
+      return `the notifier lost ${name} in a restart, as storage: memory allows`;
+    const isAccepted = this.#inMemory.has(name) || this.#table.isDurable('pending', name);
+    return publish === 'afterCommit' && !isAccepted
+      ? `no notifier stored ${name}, and publish: afterCommit does not send it again`
+      : null;
   }
 }
 

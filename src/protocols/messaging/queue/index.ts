@@ -14,6 +14,7 @@ import { generateBankValue } from '../../transactions/common/bank.ts';
 import { defineProtocol } from '../../kit/define-protocol.ts';
 import type { DelayBound, ProtocolDefinition, RecoveryContext, Wait } from '../../kit/protocol.ts';
 import { bugs } from './bugs.ts';
+import { campaign } from './campaign.ts';
 import { MessagingClient } from './client.ts';
 import { configTable, resolveConfig, type MessagingConfig } from './config.ts';
 import { CLOSED_ACCOUNT } from './consumer.ts';
@@ -71,7 +72,13 @@ export const messaging: ProtocolDefinition<MessagingConfig, MessagingMonitor> = 
     createFinalWrite: createFinalPayment,
     validateValue: validateTwoLedgerValue,
   },
-  checks: { invariants, listDelayBounds, ...historyChecks },
+  checks: {
+    invariants,
+    listDelayBounds,
+    findExemption: (_monitor, _property, _faults, _isUnreliable, evidence) =>
+      evidence?.violation?.brokenAssumption ?? null,
+    ...historyChecks,
+  },
   liveness: {
     recovery,
     listPending: (monitor) => monitor.unfinished(),
@@ -81,16 +88,7 @@ export const messaging: ProtocolDefinition<MessagingConfig, MessagingMonitor> = 
   bugs: { planted: bugs },
   report: { view, createLaneReader: lane, markTexts },
   search: {
-    campaign: {
-      variants: [
-        [{ queues: 1 }, { queues: 2 }, { queues: 5 }],
-        [{ threads: 1 }, { threads: 4 }],
-        [{ opBatch: '0s' }, { opBatch: '60ms' }],
-      ],
-      focuses: [],
-      stallUs: ({ pullTimeoutUs, memberTimeoutUs }: MessagingConfig) =>
-        pullTimeoutUs + memberTimeoutUs,
-    },
+    campaign,
     monitorState: { ignored: ['#config', '#messages', '#cachedViolations'] },
   },
 });

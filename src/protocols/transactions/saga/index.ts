@@ -43,6 +43,8 @@ export const saga: ProtocolDefinition<SagaConfig, SagaMonitor> = defineProtocol(
     ...bankChecks,
     consistency: () => [],
     invariants,
+    findExemption: (_monitor, _property, _faults, _isUnreliable, evidence) =>
+      evidence?.violation?.brokenAssumption ?? null,
     checkRun: (_monitor, run) => checkHistory(run),
   },
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },

@@ -4,7 +4,7 @@ import { fact, phrase, type FactOrText } from '../../../checker/index.ts';
 import { AuditChecker } from '../common/audit-checker.ts';
 import { addTo, type Kind, type Sums, sumChanges } from '../common/bank.ts';
 import { AUDITS, FORCED_WRITES, MESSAGES, TORN_AUDITS } from '../../kit/shared-metrics.ts';
-import { createViolation, ViolationReporter } from '../../kit/violations.ts';
+import { createViolation, withBrokenAssumption, ViolationReporter } from '../../kit/violations.ts';
 import type { InvariantViolation, MetricValues, MonitorContext } from '../../kit/protocol.ts';
 import { ShadowLog } from '../../kit/shadow-log.ts';
 import type { SagaConfig } from './config.ts';
@@ -30,6 +30,8 @@ interface StepGhost extends Step {
   isSent: boolean;
   /** True once the service has acknowledged the compensation. */
   isRolledBack: boolean;
+  /** The last step of another transaction that wrote this step's row, without global locks. */
+  overwrittenBy: string | null;
 }
 
 interface Ghost {
@@ -38,6 +40,8 @@ interface Ghost {
   outcome: SagaOutcome | null;
   /** Number of reads that saw this saga's intermediate state. */
   reads: number;
+  /** The step that cannot be undone at present. */
+  stuckAt: StepGhost | undefined;
 }
 
 interface ServiceState {
@@ -115,7 +119,7 @@ export class SagaMonitor implements SagaObserver {
       onAppended: (record) => {
         const { kind, key } = record;
         if (kind === 'refused') return;
-        if (kind === 'acted' && record.images.length > 0) this.#checkDirtyWrite(node, record);
+        if (record.images.length > 0) this.#checkDirtyWrite(node, record);
         if (written[kind].has(key))
           this.#reporter.violated(
             'idempotence',
@@ -140,13 +144,15 @@ export class SagaMonitor implements SagaObserver {
   }
 
   /** Checks that, in AT mode, no step writes a row of another open transaction. */
-  #checkDirtyWrite(node: NodeId, { key, images }: ServiceRecord): void {
+  #checkDirtyWrite(node: NodeId, { kind, key, images }: ServiceRecord): void {
     const ownStep = this.#steps.get(key);
     for (const { account } of images)
       for (const { gid, steps } of this.#open.values()) {
         if (ownStep !== undefined && steps.includes(ownStep)) continue;
         const open = steps.findIndex((step) => hasChanged(step, node, account));
-        if (open >= 0 && this.#globalLocks)
+        if (!this.#globalLocks) {
+          for (const step of steps) if (hasChanged(step, node, account)) step.overwrittenBy = key;
+        } else if (open >= 0 && kind === 'acted')
           this.#reporter.violated(
             'no-dirty-write',
             [node],
@@ -159,6 +165,9 @@ export class SagaMonitor implements SagaObserver {
   }
 
   dirty(node: NodeId, key: string, account: string): void {
+    const step = this.#steps.get(key);
+    const ghost = this.#ghosts.get(getSagaId(key));
+    if (ghost !== undefined) ghost.stuckAt = step;
     this.#reporter.violated(
       'undo-finds-its-image',
       [node],
@@ -166,6 +175,8 @@ export class SagaMonitor implements SagaObserver {
         getSagaId(key),
         fact`${key} cannot be undone, because ${account} no longer matches its after image.`,
       ),
+      [],
+      explainFailedUndo(step),
     );
   }
 
@@ -179,12 +190,13 @@ export class SagaMonitor implements SagaObserver {
         state: null,
         isSent: false,
         isRolledBack: false,
+        overwrittenBy: null,
       };
       this.#steps.set(stepKey(gid, ghosts.length), step);
       ghosts.push(step);
       this.#audits.touches(changes);
     }
-    const ghost: Ghost = { gid, steps: ghosts, outcome: null, reads: 0 };
+    const ghost: Ghost = { gid, steps: ghosts, outcome: null, reads: 0, stuckAt: undefined };
     this.#ghosts.set(gid, ghost);
     this.#open.set(gid, ghost);
   }
@@ -399,21 +411,21 @@ export class SagaMonitor implements SagaObserver {
     this.#audits.audited(amounts);
   }
 
-  /** Returns a violation if a saga has run a step and has not ended. */
+  /** Returns a violation if a saga has run a step and has not ended. An excused one comes last. */
   unfinished(): readonly InvariantViolation[] {
-    for (const { gid, steps } of this.#open.values())
-      if (steps.some(({ state }) => state === 'acted'))
-        return [
-          createViolation(
-            'every-saga-ends',
-            [this.#coordinator],
-            aboutTransaction(
-              gid,
-              fact`${gid} is incomplete: it was neither committed nor compensated.`,
-            ),
-          ),
-        ];
-    return [];
+    const open = [...this.#open.values()].filter(({ steps }) =>
+      steps.some(({ state }) => state === 'acted'),
+    );
+    const ghost = open.find(({ stuckAt }) => explainFailedUndo(stuckAt) === null) ?? open[0];
+    if (ghost === undefined) return [];
+    const { gid, stuckAt } = ghost;
+    const message = fact`${gid} is incomplete: it was neither committed nor compensated.`;
+    return [
+      withBrokenAssumption(
+        explainFailedUndo(stuckAt),
+        createViolation('every-saga-ends', [this.#coordinator], aboutTransaction(gid, message)),
+      ),
+    ];
   }
 
   measure(): MetricValues<typeof METRICS> {
@@ -437,4 +449,10 @@ function requiredRecords(message: ActionReply | CompensateReply): readonly StepS
 /** Returns true if the step has run, is not compensated, and wrote this account on this service. */
 function hasChanged({ node, state, changes }: StepGhost, at: NodeId, account: string): boolean {
   return node === at && state === 'acted' && changes.some((change) => change.account === account);
+}
+
+function explainFailedUndo(step: StepGhost | undefined): string | null {
+  return step?.state === 'acted' && step.overwrittenBy !== null
+    ? `${step.overwrittenBy} overwrote the row, as globalLocks: false allows`
+    : null;
 }

@@ -323,8 +323,10 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
   ): void {
     const outcome = transaction === undefined ? this.config.presume : getOutcome(transaction);
     const mixed = (code === XA.HEURCOM) !== (outcome === 'commit');
-    if (mixed)
+    if (mixed) {
+      this.observer?.alerted?.(from, gid);
       this.env.mark('alert', { gid, reason: 'heuristic outcome differs from the decision' });
+    }
     this.transmit(from, { type: 'Forget', gid });
   }
 

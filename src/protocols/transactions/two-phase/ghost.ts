@@ -16,7 +16,8 @@ export class BranchGhost {
   end: Outcome | null = null;
   promised = false;
   /**
-   * Heuristic outcome of the branch, if any. `reported` is true once the coordinator was informed.
+   * Heuristic outcome of the branch, if any. `reported` is true once the coordinator was informed,
+   * and has raised an alert if the outcome differs from the decision.
    */
   heuristicOutcome: Outcome | null = null;
   reported = false;

@@ -181,6 +181,11 @@ export class CommitMonitor implements CommitObserver {
     this.features.answering = cause;
   }
 
+  alerted(node: NodeId, gid: string): void {
+    const branch = this.ghosts.get(gid)?.getBranch(node);
+    if (branch !== undefined) branch.reported = true;
+  }
+
   workAccepted(node: NodeId, gid: string): void {
     const ghost = this.ghosts.get(gid);
     if (ghost === undefined) return;
@@ -252,6 +257,15 @@ export class CommitMonitor implements CommitObserver {
 
   recovered(node: NodeId, manager: ResourceManager): void {
     this.#locks.recovered(node, manager);
+    for (const { gid, state } of manager.branches.values()) {
+      const ghost = this.ghosts.get(gid);
+      if (
+        state === 'prepared' &&
+        ghost !== undefined &&
+        ghost.getBranch(node).heuristicOutcome !== null
+      )
+        this.messageInvariants.checkForgetHeuristic(node, ghost);
+    }
     this.#ledger.recovered(node, manager);
   }
 
@@ -371,7 +385,8 @@ export class CommitMonitor implements CommitObserver {
     const part = this.ghosts.get(gid)?.getBranch(from);
     if (code === XA.HEURCOM || code === XA.HEURRB) {
       this.messageInvariants.mustBeDurable(from, type, gid, ['heuristic']);
-      if (part !== undefined) part.reported = true;
+      if (part !== undefined && part.heuristicOutcome === this.ghosts.get(gid)!.decision)
+        part.reported = true;
     } else if (
       code === XA.OK &&
       part !== undefined &&
@@ -413,6 +428,13 @@ export class CommitMonitor implements CommitObserver {
           ),
         );
     });
+    for (const [{ gid }, { node, reported }] of this.#damage.list()) {
+      if (reported) continue;
+      const message = fact`No alert was raised for the heuristic outcome of ${gid} at ${this.reporter.name(node)}.`;
+      violations.push(
+        createViolation('heuristics-reported', [node], aboutTransaction(gid, message)),
+      );
+    }
     return violations;
   }
 

@@ -23,6 +23,8 @@ export interface CommitObserver {
    * released.
    */
   applied(node: NodeId, gid: string): void;
+  /** Called when a coordinator alerts an operator to the heuristic outcome at `node`. */
+  alerted?(node: NodeId, gid: string): void;
   /** Brackets the coordinator's handling of an inquiry or of a scan's result, and ends with null. */
   answering?(cause: 'inquiry' | 'scan' | null): void;
   /** Three-phase commit: a server has received a message, and its handler has returned. */

@@ -3,12 +3,17 @@ import type { NodeId } from '../../../../sim/index.ts';
 import { fact, phrase, type Fact } from '../../../../checker/index.ts';
 import { getOrCreate } from '../../../../util/index.ts';
 import { addTo, type Kind, type Sums } from '../../../transactions/common/bank.ts';
-import { createViolation, type ViolationReporter } from '../../../kit/violations.ts';
+import {
+  createViolation,
+  withBrokenAssumption,
+  type ViolationReporter,
+} from '../../../kit/violations.ts';
 import type { InvariantViolation } from '../../../kit/protocol.ts';
 import type { Credit } from '../messages.ts';
 import type { Drift } from '../observer.ts';
 import type { ProducerRecord } from '../records.ts';
 import type { Roles } from '../roles.ts';
+import type { FlushLosses } from './flush-losses.ts';
 
 /** Ghost state for one transfer: where its money is. */
 interface Ghost {
@@ -253,13 +258,15 @@ export class MoneyChecker {
   unfinished(
     lost: 'no-loss' | 'every-row-sent',
     messages: ReadonlySet<string>,
+    losses: FlushLosses | null,
   ): readonly InvariantViolation[] {
     if (this.#owed.size === 0) return [];
     if (
+      losses !== null ||
       this.#cachedViolations === null ||
       this.#cachedViolations.isMessage !== messages.has(this.#cachedViolations.key)
     )
-      this.#cachedViolations = this.#createViolations(lost, messages);
+      this.#cachedViolations = this.#createViolations(lost, messages, losses);
     return this.#cachedViolations.violations;
   }
 
@@ -267,11 +274,17 @@ export class MoneyChecker {
     return this.#owed.size;
   }
 
-  /** Creates the violation for the oldest such key. */
-  #createViolations(lost: string, messages: ReadonlySet<string>): CachedViolations {
-    const { key, credit, credits } = [...this.#owed].reduce((a, b) =>
-      b.number < a.number ? b : a,
-    );
+  /** Creates the violation for the oldest such key. An excused one comes last. */
+  #createViolations(
+    lost: string,
+    messages: ReadonlySet<string>,
+    losses: FlushLosses | null,
+  ): CachedViolations {
+    const explain = (owed: string): string | null =>
+      messages.has(owed) ? null : (losses?.explain(owed) ?? null);
+    const unexplained = [...this.#owed].filter((ghost) => explain(ghost.key) === null);
+    const candidates = unexplained.length > 0 ? unexplained : [...this.#owed];
+    const { key, credit, credits } = candidates.reduce((a, b) => (b.number < a.number ? b : a));
     const isMessage = messages.has(key);
     const text = credit.map(({ account, delta }) => fact`${delta} of ${account}`);
     const consumer = this.#reporter.name(this.#roles.consumers[credits.indexOf(0)]!);
@@ -283,7 +296,7 @@ export class MoneyChecker {
         fact`A committed ${key}, but ${consumer} never applied its ${text}, and no alert was raised.`,
       ),
     );
-    return { key, isMessage, violations: [violation] };
+    return { key, isMessage, violations: [withBrokenAssumption(explain(key), violation)] };
   }
 
   #violated(invariant: string, message: Fact): void {

@@ -11,6 +11,7 @@ import type { InvariantViolation, MetricValues, MonitorContext } from '../../../
 import { type RecordName, ShadowLog } from '../../../kit/shadow-log.ts';
 import type { MessagingConfig } from '../config.ts';
 import { DeliveryChecker } from './delivery-checker.ts';
+import { FlushLosses } from './flush-losses.ts';
 import { HalfMessageChecker } from './half-message-checker.ts';
 import type { Delivery, MessagingMessage, Pull, Result } from '../messages.ts';
 import { MoneyChecker } from './money-checker.ts';
@@ -104,6 +105,7 @@ export class MessagingMonitor implements MessagingObserver {
   readonly #halves: HalfMessageChecker;
   readonly #deliveries: DeliveryChecker;
   readonly #durability: DurabilityChecker;
+  readonly #losses: FlushLosses | null;
   readonly #outbox: OutboxChecker | null;
   readonly #producers = new Map<NodeId, ShadowLog<ProducerRecord>>();
   readonly #consumers = new Map<NodeId, ShadowLog<ConsumerRecord>>();
@@ -120,6 +122,7 @@ export class MessagingMonitor implements MessagingObserver {
     this.#config = config;
     this.#roles = assignRoles(config, servers);
     this.#reporter = new ViolationReporter(report, nameOf);
+    this.#losses = config.flush === 'async' ? new FlushLosses(config) : null;
     this.#money = new MoneyChecker(this.#reporter, servers, this.#roles, nowUs);
     const ended = (group: number, key: string): boolean => {
       const log = this.#consumers.get(this.#roles.consumers[group]!);
@@ -179,10 +182,13 @@ export class MessagingMonitor implements MessagingObserver {
 
   brokerLog(): ShadowLog<Entry> {
     this.#broker ??= new ShadowLog<Entry>(entryName, {
-      onAppended: ({ record }) => {
-        this.#brokerAppended(record);
+      onAppended: (entry) => {
+        this.#brokerAppended(entry.record);
+        this.#losses?.broker.appended(entry);
       },
+      onDurable: (entry) => this.#losses?.broker.durable(entry),
       onRecovered: (entries) => {
+        this.#losses?.broker.recovered();
         this.#outbox?.recovered(entries);
         this.#deliveries.brokerRecovered(entries);
       },
@@ -214,7 +220,10 @@ export class MessagingMonitor implements MessagingObserver {
       onAppended: (entry) => {
         const name = this.#config.flush === 'async' ? entryName(entry) : null;
         if (name !== null) this.#replicaHas.add(name.join(':'));
+        this.#losses?.replica.appended(entry);
       },
+      onDurable: (entry) => this.#losses?.replica.durable(entry),
+      onRecovered: () => this.#losses?.replica.recovered(),
     });
     this.logs.set('replica', this.#replica);
     return this.#replica;
@@ -310,7 +319,7 @@ export class MessagingMonitor implements MessagingObserver {
 
   unfinished(): readonly InvariantViolation[] {
     const lost = this.#config.mode === 'outbox' ? 'every-row-sent' : 'no-loss';
-    return this.#money.unfinished(lost, this.#deliveries.state.known);
+    return this.#money.unfinished(lost, this.#deliveries.state.known, this.#losses);
   }
 
   countBacklog(): number {

@@ -617,6 +617,8 @@ export const VIOLATIONS: Readonly<Record<string, string>> = {
   'decided as {0}': '决定的是 {0}',
   '{0} forgot {1} although {2} may still inquire about it.':
     '{0} 清除了 {1} 的记录，但 {2} 仍可能来询问。',
+  'No alert was raised for the heuristic outcome of {0} at {1}.':
+    '{0} 在 {1} 上的启发式结果没有触发告警。',
   '{0} forgot its heuristic outcome of {1} without reporting it.':
     '{0} 未经上报就清除了 {1} 的启发式结果。',
   'The transaction id {0} was used twice.': '事务标识 {0} 被使用了两次。',
