@@ -24,6 +24,8 @@ const REQUIREMENTS: Record<string, object> = {
     events: [leaders(2)],
     outcomes: { op1: 'ok', op2: 'info' },
   },
+  'a write and a local read (leaderLocal)': { outcomes: { op1: 'ok', op2: 'ok' } },
+  'a write and a local read (anyLocal)': { outcomes: { op1: 'ok', op2: 'ok' } },
   'a leadership transfer': { events: [{ message: 'TimeoutNow' }, leaders(2)] },
   'a snapshot sent to a follower': {
     events: [
@@ -36,7 +38,10 @@ const REQUIREMENTS: Record<string, object> = {
   },
   'a lock handed over': handedOver,
   'a lock handed over to a reader': handedOver,
-  'a lock handed over in an ensemble': handedOver,
+  'a lock handed over before the ensemble changes its leader': {
+    ...handedOver,
+    events: [leaders(2)],
+  },
   'a lock handed over in a cluster': handedOver,
   'a lock extended beyond its first lease': { ...handedOver, events: [{ message: 'Extend' }] },
   'two waiters in the queue of a renewed lock': {
@@ -49,13 +54,25 @@ const REQUIREMENTS: Record<string, object> = {
   'a holder that is cut off until its session expires': takenOver,
   'two writes and a read at a primary': allOk,
   'a failover between two majority writes': { ...allOk, metrics: { failovers: { atLeast: 1 } } },
-  'a write, a delete and a read at a quorum': allOk,
+  'a write, a delete and two reads at a quorum': allOk,
   'two conflicting ballots': { outcomes: { op3: 'ok' } },
   'conflicting writes in two regions': allOk,
-  'two writes and a read in a chain': allOk,
+  'two writes, a read and a cas in a chain': { outcomes: { op3: { ok: 2 }, op4: 'ok' } },
+  'a lock handed over across a failover': { ...handedOver, events: [{ mark: 'promoted' }] },
+  'a lock that a full server evicts': { events: [{ mark: 'evicted' }, ...HANDOVER] },
+  'a lock handed over by a naive recipe': handedOver,
+  'two writes and two reads': allOk,
+  'a key that moves to a new shard': { ...allOk, events: [{ message: 'Given' }] },
+  ...Object.fromEntries(
+    ['delete-after', 'delete-before', 'delete-twice', 'set-after', 'write-behind'].map((policy) => [
+      `writes and reads through a cache (${policy})`,
+      { ...allOk, events: [{ message: 'Set' }] },
+    ]),
+  ),
+  'writes and reads through a cache (none)': allOk,
 };
 
-describe.each(['raft', 'multi-paxos', 'replication', 'redlock', 'zookeeper', 'etcd'])(
+describe.each(['raft', 'multi-paxos', 'replication', 'redlock', 'zookeeper', 'etcd', 'tiers'])(
   'the small runs of %s',
   (protocol) => {
     it.each(PROTOCOLS[protocol]!.campaign!.smallRuns!)('include $name', ({ name, ...run }) => {
@@ -72,7 +89,9 @@ describe.each(['raft', 'multi-paxos', 'replication', 'redlock', 'zookeeper', 'et
         { aliasDuplicateObjects: false },
       );
       for (const seed of ['1', '2']) {
-        const unmet = runText(text, seed).properties.filter(({ verdict }) => verdict !== 'holds');
+        const unmet = runText(text, seed).properties.filter(
+          ({ verdict, declared }) => verdict !== 'holds' && verdict !== declared,
+        );
         expect(unmet.map(({ sentence }) => sentence)).toEqual([]);
       }
     });

@@ -42,14 +42,15 @@ export const smallRuns: readonly SmallRun[] = [
     faults: [{ at: '70ms', for: '630ms', kind: 'isolate', target: 'n1' }],
   },
   {
-    name: 'a write, a delete and a read at a quorum',
+    name: 'a write, a delete and two reads at a quorum',
     topology,
     config: { ...TIMEOUTS, writes: 'quorum' },
     duration: '600ms',
     script: [
       { at: '20ms', client: 'c1', do: 'write', value: 1 },
       { at: '50ms', client: 'c2', do: 'delete' },
-      { at: '80ms', client: 'c1', do: 'read' },
+      { at: '56ms', client: 'c1', do: 'read' },
+      { at: '200ms', client: 'c1', do: 'read' },
     ],
   },
   {
@@ -67,11 +68,11 @@ export const smallRuns: readonly SmallRun[] = [
     script: CONCURRENT_ADDS,
   },
   {
-    name: 'two writes and a read in a chain',
+    name: 'two writes, a read and a cas in a chain',
     topology,
     config: { ...TIMEOUTS, writes: 'chain' },
     duration: '800ms',
-    script: WRITES_AND_READ,
+    script: [...WRITES_AND_READ, { at: '650ms', client: 'c1', do: 'cas', value: [2, 3] }],
   },
 ];
 

@@ -26,6 +26,7 @@ import { messageTypes } from './messages.ts';
 import { METRICS, TiersMonitor } from './monitor.ts';
 import { createServer, createTarget } from './node.ts';
 import { readLane } from './lane.ts';
+import { smallRuns, smallRunVariants } from './small-runs.ts';
 import { findRole } from './tier-roles.ts';
 import { markTexts } from './mark-texts.ts';
 
@@ -105,6 +106,7 @@ export const tiers: ProtocolDefinition<TiersConfig, TiersMonitor> = defineProtoc
     createLaneReader: () => readLane,
     markTexts,
   },
+  search: { campaign: { smallRuns, smallRunVariants, variants: [], focuses: [] } },
 });
 
 /**

@@ -20,6 +20,7 @@ export { FOCUS_FAULTS } from './focus-faults.ts';
 export {
   appendAt,
   CLIENT_VARIANTS,
+  createLocalReadsRun,
   ELECTION_RUN,
   FAILOVER_RUN,
   FIRST_ELECTION,

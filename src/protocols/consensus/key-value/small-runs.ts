@@ -41,6 +41,16 @@ export const RESTART_RUN: SmallRun = {
   faults: [FIRST_ELECTION, { at: '60ms', for: '10ms', kind: 'power-loss', target: 'servers' }],
 };
 
+/** Local reads may be stale, but every invariant of the log must hold. */
+export function createLocalReadsRun(reads: string): SmallRun {
+  return {
+    ...ELECTION_RUN,
+    name: `a write and a local read (${reads})`,
+    config: { reads },
+    properties: { linearizable: 'violated', sequential: 'violated' },
+  };
+}
+
 export const CLIENT_VARIANTS: CampaignHints['variants'] = [
   [{}, { sessions: false }, { sessionExpiry: '100ms' }],
   [{}, { requests: 'forward' }],

@@ -1,10 +1,21 @@
 import type { CampaignHints, SmallRun } from '../../kit/protocol.ts';
-import { CLIENT_VARIANTS, ELECTION_RUN, FAILOVER_RUN, RESTART_RUN } from '../key-value/index.ts';
+import {
+  CLIENT_VARIANTS,
+  createLocalReadsRun,
+  ELECTION_RUN,
+  FAILOVER_RUN,
+  RESTART_RUN,
+} from '../key-value/index.ts';
 
-export const smallRuns: readonly SmallRun[] = [ELECTION_RUN, RESTART_RUN, FAILOVER_RUN];
+export const smallRuns: readonly SmallRun[] = [
+  ELECTION_RUN,
+  RESTART_RUN,
+  FAILOVER_RUN,
+  createLocalReadsRun('leaderLocal'),
+];
 
 export const smallRunVariants: CampaignHints['variants'] = [
-  [{}, { reads: 'log' }, { reads: 'leaderLocal' }],
+  [{}, { reads: 'log' }],
   [{}, { window: 1 }],
   [{}, { slotsPerMessage: 1 }],
   ...CLIENT_VARIANTS,

@@ -2,6 +2,7 @@ import type { CampaignHints, SmallRun } from '../../kit/protocol.ts';
 import {
   appendAt,
   CLIENT_VARIANTS,
+  createLocalReadsRun,
   ELECTION_RUN,
   FAILOVER_RUN,
   FIRST_ELECTION,
@@ -45,20 +46,15 @@ export const smallRuns: readonly SmallRun[] = [
     topology,
     config: { voters: 2, reconfigure: [{ at: '20ms', add: 'n3', remove: 'n1' }] },
     duration: '800ms',
-    script: [appendAt('165ms', 'a')],
+    script: [appendAt('20ms', 'a'), READ_AT_TAKEOVER],
     faults: [FIRST_ELECTION],
   },
+  createLocalReadsRun('leaderLocal'),
+  createLocalReadsRun('anyLocal'),
 ];
 
 export const smallRunVariants: CampaignHints['variants'] = [
-  [
-    {},
-    LEASE,
-    { followerReads: true },
-    { reads: 'log' },
-    { reads: 'leaderLocal' },
-    { reads: 'anyLocal' },
-  ],
+  [{}, LEASE, { followerReads: true }, { reads: 'log' }],
   [{}, { preVote: true }],
   [{}, { checkQuorum: true }],
   [{}, { stickyLeader: true }],

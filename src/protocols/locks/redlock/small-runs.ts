@@ -3,6 +3,16 @@ import { contendAt, pauseHolder } from '../common/index.ts';
 
 const LEASE = { ttl: '600ms', resourceTimeout: '100ms' };
 const DELAYED_RESTART = { restartDelay: '700ms' };
+/** What follows when Redis drops a lock that is still held. */
+const LOST_LOCK: SmallRun['properties'] = {
+  'mutual-exclusion-grant': 'violated',
+  'mutual-exclusion-belief': 'violated',
+  'belief-within-grant': 'violated',
+  'mutual-exclusion-effect': 'violated',
+  'no-lost-update': 'violated',
+  linearizable: 'violated',
+  sequential: 'violated',
+};
 
 export const smallRuns: readonly SmallRun[] = [
   {
@@ -53,6 +63,40 @@ export const smallRuns: readonly SmallRun[] = [
     },
     duration: '2s',
     script: contendAt('1ms', '20ms', '40ms'),
+  },
+  {
+    name: 'a lock handed over across a failover',
+    topology: { servers: 3, clients: 2 },
+    config: {
+      ...LEASE,
+      replication: 'async',
+      fence: 'none',
+      judgeBelief: true,
+      failoverAfter: '150ms',
+      holds: { c1: '400ms' },
+    },
+    duration: '1s',
+    script: contendAt('1ms', '300ms'),
+    faults: [{ at: '50ms', kind: 'kill', target: 'n1' }],
+    properties: LOST_LOCK,
+  },
+  {
+    name: 'a lock that a full server evicts',
+    topology: { servers: 2, clients: 2 },
+    config: {
+      ...LEASE,
+      allowEven: true,
+      fence: 'none',
+      judgeBelief: true,
+      maxmemory: '2kb',
+      maxmemoryPolicy: 'volatile-ttl',
+      neighbourTtl: '1s',
+      neighbourWrites: '80ms',
+      holds: { c1: '400ms' },
+    },
+    duration: '1s',
+    script: contendAt('1ms', '350ms'),
+    properties: LOST_LOCK,
   },
 ];
 

@@ -44,12 +44,33 @@ export const smallRuns: readonly SmallRun[] = [
     faults: [FIRST_ELECTION, pauseHolder('1700ms')],
   },
   {
-    name: 'a lock handed over in an ensemble',
+    name: 'a lock handed over before the ensemble changes its leader',
     topology: { servers: 4, clients: 2 },
     config: { ...SESSION, holds: { c1: '50ms' } },
+    duration: '1800ms',
+    script: contendAt('20ms', '40ms'),
+    faults: [FIRST_ELECTION, { at: '1s', kind: 'isolate', target: 'n1' }],
+  },
+  {
+    name: 'a lock handed over by a naive recipe',
+    topology: { servers: 2, clients: 2 },
+    config: {
+      ...ONE_SERVER,
+      holds: { c1: '50ms' },
+      watch: 'all',
+      guid: false,
+      guaranteedDelete: false,
+    },
     duration: '1600ms',
     script: contendAt('20ms', '40ms'),
     faults: [FIRST_ELECTION],
+    // Every waiter wakes, and a lost message leaves a znode that blocks the queue.
+    properties: {
+      'watch-chain': 'violated',
+      'no-herd': 'violated',
+      'no-orphan': 'violated',
+      liveness: 'violated',
+    },
   },
 ];
 
@@ -63,7 +84,7 @@ export const smallRunVariants: CampaignHints['variants'] = [
   [{}, { onSuspended: 'deadline' }],
   [{}, { fence: 'czxid' }],
   [{}, { reenter: true }],
-  [{}, { watchWith: 'exists' }, { watch: 'all' }],
+  [{}, { watchWith: 'exists' }],
   [{}, { cleanParent: true }],
   [{}, { retryWhenGone: true }],
   [{}, { revokeAfter: '10ms' }],
