@@ -86,6 +86,7 @@ export {
   type BugDefinition,
   type BugSetup,
   type CampaignHints,
+  type SmallRun,
   type CoverageGoal,
   type DelayBound,
   type ClientContext,

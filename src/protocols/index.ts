@@ -39,6 +39,7 @@ export {
   type BugDefinition,
   type BugSetup,
   type CampaignHints,
+  type SmallRun,
   type ClientContext,
   type ClientProgram,
   type CommitRule,

@@ -201,6 +201,10 @@ export {
   matchRunName,
   parseExperimentName,
   parseRunName,
+  formatSmallRunName,
+  parseSmallRunName,
+  selectsSmallRun,
+  type SmallRunName,
   PLAN_SEED,
 } from './model/run-name.ts';
 export { findNodeSourceLine } from './run/source-lines.ts';

@@ -169,3 +169,5 @@ export {
 } from './claims/claim.ts';
 export { searchClaims } from './claims/search-claims.ts';
 export { listAssumptions } from './mutants/assumptions.ts';
+export { hasSmallRuns } from './campaign/small-run-batches.ts';
+export { listSmallRunCoverage, type SmallRunCoverage } from './campaign/small-run-tally.ts';

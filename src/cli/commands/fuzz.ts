@@ -6,6 +6,7 @@ import {
   compareCampaigns,
   endlessSeeds,
   evaluateCampaign,
+  hasSmallRuns,
   isLimitedToPlan,
   isSuite,
   listBuckets,
@@ -158,10 +159,11 @@ export async function fuzz(names: readonly string[], options: FuzzOptions): Prom
     keepRun: toSavedRun,
     stopsAtStartupFailure: options.json !== true,
     onPlanned: (runCounts) => {
-      for (const [index, { document }] of subjects.entries())
-        printStderr(
-          `note: the plan for ${document.name} has ${formatCount(runCounts[index]!, options.strategy === 'experiments' ? 'experiment' : 'run')}`,
-        );
+      for (const [index, subject] of subjects.entries())
+        if (!hasSmallRuns(subject))
+          printStderr(
+            `note: the plan for ${subject.document.name} has ${formatCount(runCounts[index]!, options.strategy === 'experiments' ? 'experiment' : 'run')}`,
+          );
     },
     onFailure: (bucket, plan) => {
       progress.announce(formatFoundFailure({ subjects, plan }, bucket));

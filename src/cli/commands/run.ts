@@ -19,6 +19,7 @@ import {
   runScenarioAsync,
   type BlockingRunner,
   type RunResult,
+  selectsSmallRun,
 } from '../../scenario/index.ts';
 import { isSuite } from '../../search/index.ts';
 import { withChanges } from '../inputs/changed-scenarios.ts';
@@ -60,7 +61,9 @@ export async function run(names: readonly string[], options: RunCommandOptions):
     withChanges(selectScenarios(withDefaultScenarios(names)), options.set),
     ({ file }) => {
       const scenario = loadScenario(file);
-      return isSuite(scenario) ? openGenerated(file, options.seed).scenario : scenario;
+      return isSuite(scenario) || selectsSmallRun(options.seed, scenario.defaultSeed)
+        ? openGenerated(file, options.seed).scenario
+        : scenario;
     },
   );
   if (scenarios.length === 0) return Math.max(...codes);

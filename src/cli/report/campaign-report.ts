@@ -223,7 +223,7 @@ function traceBucket(
 ): { readonly data?: RunData; readonly note: string } {
   const { scenario, seed, hash } = shrunk ?? bucket;
   const subject = fuzz.subjects.find(({ document }) => document.name === scenario);
-  if (shrunk === undefined && hasScenarioPerSeed(fuzz, subject?.document ?? {}))
+  if (shrunk === undefined && hasScenarioPerSeed(fuzz, subject?.document ?? {}, seed))
     return {
       note: 'this seed generated its own scenario: use the replay command, which writes it to a file',
     };

@@ -8,7 +8,13 @@ import {
   readSubject,
   type RunPlan,
 } from '../../search/index.ts';
-import { compileScenario, parseSchedule, PROTOCOLS, type Scenario } from '../../scenario/index.ts';
+import {
+  compileScenario,
+  parseSchedule,
+  PROTOCOLS,
+  selectsSmallRun,
+  type Scenario,
+} from '../../scenario/index.ts';
 import type { Checkpoint, Fault } from '../../sim/index.ts';
 import { withChanges } from '../inputs/changed-scenarios.ts';
 import { relocateScenarioFile } from '../inputs/recorded-code.ts';
@@ -108,7 +114,8 @@ export function openRun(
   const { file } = withChanges(entries, set, swarm)[0]!;
   const plan = { ...DEFAULT_PLAN, swarm: swarm ?? false, strategy: strategy ?? 'random' };
   const scenario = loadScenario(file);
-  if (isGenerated || isSuite(scenario)) return openGenerated(file, seed, plan);
+  if (isGenerated || isSuite(scenario) || selectsSmallRun(seed, scenario.defaultSeed))
+    return openGenerated(file, seed, plan);
   return {
     ...UNRECORDED,
     scenario,

@@ -40,7 +40,7 @@ export async function saveFailure(
   const subject = subjects.find(({ document }) => document.name === scenario)!;
   let { file } = subject;
   // The run folder must contain the scenario that the seed generated, not the file it was based on.
-  const isGenerated = hasScenarioPerSeed(plan, subject.document);
+  const isGenerated = hasScenarioPerSeed(plan, subject.document, seed);
   if (isGenerated) {
     const document = await generateBucketScenario(result, bucket, background);
     if (document === null) return null;

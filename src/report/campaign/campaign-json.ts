@@ -6,6 +6,7 @@ import {
   listHandlers,
   listPlanCoverage,
   listRoutes,
+  listSmallRunCoverage,
   summarizeFingerprints,
   type CampaignComparison,
   type CampaignResult,
@@ -119,6 +120,7 @@ export function serializeCampaign(
         ),
       }),
       ...(tally.plans !== undefined && { systematic: listPlanCoverage(tally, result.selection) }),
+      ...(tally.smallRuns !== undefined && { smallRuns: listSmallRunCoverage(tally) }),
       ...(tally.experiments !== undefined && {
         experiments: listExperimentCoverage(tally, result.selection),
       }),

@@ -1,6 +1,11 @@
 // This does not use log-update, because redrawing a few lines does not justify its six
 // dependencies.
-import { listBuckets, listMissedGoals, type CampaignProgress } from '../../search/index.ts';
+import {
+  listBuckets,
+  listMissedGoals,
+  type CampaignProgress,
+  type Tally,
+} from '../../search/index.ts';
 import { formatDuration } from '../text/format.ts';
 import { displayName } from '../../util/index.ts';
 
@@ -19,9 +24,14 @@ export function formatProgressLine({
   const fraction = total === Infinity ? '' : ` / ${total}`;
   const kinds = Object.keys(tally.buckets).length;
   return (
-    `${(elapsedMs / 1_000).toFixed(0)} s   ${done}${fraction} seeds   ${formatRate(done, elapsedMs)}/s   ` +
+    `${(elapsedMs / 1_000).toFixed(0)} s   ${done}${fraction} ${nameWorkUnits(tally)}   ${formatRate(done, elapsedMs)}/s   ` +
     `${workers} ${workers === 1 ? 'worker' : 'workers'}   ${kinds} distinct failures in ${tally.failed} runs   ${tally.inconclusive} inconclusive${formatRemaining(remainingMs)}`
   );
+}
+
+/** The systematic search of a protocol numbers batches of runs. */
+export function nameWorkUnits({ smallRuns = {} }: Tally): string {
+  return Object.values(smallRuns).some(({ titles }) => titles.length > 0) ? 'batches' : 'seeds';
 }
 
 function formatRemaining(ms: number | undefined): string {
@@ -41,7 +51,7 @@ export function formatProgressDisplay(progress: CampaignProgress): string[] {
   const left = formatRemaining(progress.remainingMs);
   const of = timeMs !== null ? ` / ${formatElapsed(timeMs)}` : '';
   return [
-    `fuzz ${title}  ${formatBar(fraction)}  ${formatElapsed(elapsedMs)}${of}   ${done}${total === Infinity ? '' : ` / ${total}`} seeds   ${formatRate(done, elapsedMs)}/s   ${workers} ${workers === 1 ? 'worker' : 'workers'}${left}`,
+    `fuzz ${title}  ${formatBar(fraction)}  ${formatElapsed(elapsedMs)}${of}   ${done}${total === Infinity ? '' : ` / ${total}`} ${nameWorkUnits(tally)}   ${formatRate(done, elapsedMs)}/s   ${workers} ${workers === 1 ? 'worker' : 'workers'}${left}`,
     `  virtual  ${formatDuration(tally.virtualUs)} (${abbreviate(tally.virtualUs / 1_000 / elapsedMs)}x real)   events ${abbreviate(tally.events)} (${abbreviate(tally.events / seconds)}/s)   ${operations(progress)}`,
     `  faults   ${faults(progress)}`,
     `  ${formatGoals(progress)}   last new behaviour ${formatElapsed(sinceNewMs)} ago`,

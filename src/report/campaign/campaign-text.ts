@@ -16,11 +16,13 @@ import {
 import { formatBucket, formatShrinkCommand, selectSubject } from './bucket-text.ts';
 import { formatCampaignCoverage } from './campaign-coverage.ts';
 import { listCampaignCaveats, listRunNotes, suggestSwarm } from './campaign-notes.ts';
+import { nameWorkUnits } from './campaign-progress.ts';
 import { formatCampaignTables, formatComparison } from './campaign-tables.ts';
 import { describeSelection } from './change-selection.ts';
 import { formatExperimentCoverage } from './experiment-coverage.ts';
 import { formatHandlerCoverage } from './handler-coverage.ts';
 import { formatMetricTable } from './metric-summary.ts';
+import { formatSmallRunCoverage } from './small-run-coverage.ts';
 import {
   formatCount,
   paint,
@@ -89,7 +91,7 @@ export function formatCampaignSummary(
   if (hasRuns && isVerbose) lines.push(...formatCampaignTables(result, style), '');
   if (hasRuns) lines.push(...formatCampaignCoverage(result, outcome, isVerbose));
   lines.push(...formatSelection(result), ...formatPlans(result), ...formatExperiments(result));
-  lines.push(...formatMetricTable(result));
+  lines.push(...formatSmallRunCoverage(result), ...formatMetricTable(result));
   if (comparison !== null && isVerbose) lines.push(...formatComparison(comparison));
   if (outcome.missed.length > 0) {
     lines.push('', `  Coverage goals missed${requireCoverage ? '' : ' (not required)'}`);
@@ -157,7 +159,7 @@ function formatVerdictSign(verdict: string, style: Style): string {
 }
 
 function formatEndReason(result: CampaignResult, hasState: boolean): string {
-  const done = `${result.seedsDone}${result.seedsAsked === Infinity ? '' : ` of ${result.seedsAsked}`} seeds`;
+  const done = `${result.seedsDone}${result.seedsAsked === Infinity ? '' : ` of ${result.seedsAsked}`} ${nameWorkUnits(result.tally)}`;
   if (result.ended === 'time') return `Reached the time limit after ${done}.`;
   if (result.ended === 'bail')
     return `Stopped at the first failure after ${done}${hasState ? '; to continue, replace --bail with --resume' : ''}.`;

@@ -6,6 +6,7 @@ export const PLAN_SEED = '1';
 
 const RUN_NAME = /^(\d+)\.p([1-9]\d*)$/;
 const EXPERIMENT_NAME = /^(\d+)\.e([1-9]\d*)$/;
+const SMALL_RUN_NAME = /^(\w+)\.([sd])([1-9]\d*)((?:[-e]\d+)*)$/;
 
 /** The parts of a name such as `1.p12`, which is run 12 of the plan for seed 1. */
 export interface RunName {
@@ -52,7 +53,48 @@ function matchName(pattern: RegExp, text: string): RunName | null {
   return match === null ? null : { seed: match[1]!, number: Number(match[2]) };
 }
 
-/** Returns the seed of the random streams: `1` for `1.p12` and `1.e12`, and otherwise `seed`. */
+/**
+ * The parts of a name such as `1.s3-17e2`: small run 3 with seed 1, its fault 17, and ending 2 of
+ * that fault. A sample has `d` for `s`, and draws its settings from the seed.
+ */
+export interface SmallRunName extends RunName {
+  readonly isSampled: boolean;
+  readonly path: readonly { readonly isEnding: boolean; readonly index: number }[];
+}
+
+/** Returns the name of a small run without faults. */
+export function formatSmallRunName({
+  seed,
+  isSampled,
+  number,
+}: Omit<SmallRunName, 'path'>): string {
+  return `${seed}.${isSampled ? 'd' : 's'}${number}`;
+}
+
+/** Returns null for an ordinary seed, and for any string with services. */
+export function parseSmallRunName({ kind }: RunSubject, text: string): SmallRunName | null {
+  const match = kind === 'services' ? null : SMALL_RUN_NAME.exec(text);
+  if (match === null) return null;
+  const path = (match[4]!.match(/[-e]\d+/g) ?? []).map((part) => ({
+    isEnding: part.startsWith('e'),
+    index: Number(part.slice(1)),
+  }));
+  return { seed: match[1]!, isSampled: match[2] === 'd', number: Number(match[3]), path };
+}
+
+/**
+ * Returns whether a seed selects a small run of a scenario. The scenario that is generated for such
+ * a run has the name as its own seed, and runs as it is written.
+ */
+export function selectsSmallRun(seed: string | undefined, ownSeed: string | undefined): boolean {
+  return seed !== undefined && seed !== ownSeed && SMALL_RUN_NAME.test(seed);
+}
+
+/** Returns the seed of the random streams: `1` for `1.p12`, `1.e12` and `1.s3-17`, and otherwise `seed`. */
 export function getBaseSeed({ subject }: Scenario, seed: string): string {
-  return (parseRunName(subject, seed) ?? parseExperimentName(subject, seed))?.seed ?? seed;
+  const name =
+    parseRunName(subject, seed) ??
+    parseExperimentName(subject, seed) ??
+    parseSmallRunName(subject, seed);
+  return name?.seed ?? seed;
 }

@@ -34,6 +34,7 @@ import {
   type SeedList,
   type Shard,
 } from './seeds.ts';
+import { hasSmallRuns, listBatches } from './small-run-batches.ts';
 import { StateLock } from './state-lock.ts';
 import { hasFailure, type Bucket, type Tally } from './tally.ts';
 
@@ -200,8 +201,11 @@ async function runOnPool(
     ? await planRuns(options, plan, pool, limit)
     : { seeds: options.seeds };
   const shard = options.shard ?? null;
-  const { seeds: numbered, selection }: PlannedSeeds = all ?? { seeds: options.seeds };
-  const seeds = selectSeeds(numbered, selection, shard);
+  const { seeds: numbered, selection, lastBatch }: PlannedSeeds = all ?? { seeds: options.seeds };
+  const seeds =
+    lastBatch === undefined
+      ? selectSeeds(numbered, selection, shard)
+      : listBatches(lastBatch, shard);
   const selectedRuns = selection?.plans.map(listSelectedRuns);
   // Stored states identify planned runs by their numbers.
   const identity = {
@@ -219,6 +223,10 @@ async function runOnPool(
   ]);
   const dispatcher = new Dispatcher(options, seeds, stateStore, pool, limit);
   dispatcher.selectedRuns = selectedRuns;
+  dispatcher.samplesSmallRuns =
+    plan.strategy === 'systematic'
+      ? !isUnlimited(options)
+      : (options.plan?.strategy ?? 'auto') === 'auto' && seeds.isNumbered === true;
   dispatcher.onFailure = (bucket) => options.onFailure?.(bucket, plan);
   await dispatcher.run();
   return {
@@ -285,6 +293,12 @@ function selectSeeds(
 interface PlannedSeeds {
   readonly seeds: SeedList;
   readonly selection?: ChangeSelection;
+  /** Present if the campaign runs the batches of small runs from the first. It may be Infinity. */
+  readonly lastBatch?: number;
+}
+
+function isUnlimited({ seeds, timeMs = null }: CampaignOptions): boolean {
+  return seeds.count === Infinity && timeMs === null;
 }
 
 /**
@@ -301,19 +315,28 @@ async function planRuns(
   const signals = [limit.signal, options.signal ?? []].flat();
   const parts: PlansPart[] = [];
   const tasks = Array.from({ length: pool.size }, () =>
-    pool.perform({ kind: 'plans', changes }, (part) => {
+    pool.perform({ kind: 'plans', changes, isUnlimited: isUnlimited(options) }, (part) => {
       parts.push(part as PlansPart);
     }),
   );
   const aborted = signals.map((signal) => signal.aborted || once(signal, 'abort'));
   await Promise.race([Promise.all(tasks), ...aborted]);
   if (signals.some((signal) => signal.aborted)) return null;
-  const { runCounts, selections: plans } = parts[0]!;
+  const { runCounts, selections: plans, problem } = parts[0]!;
+  if (problem !== undefined) throw new CampaignError(problem);
   // One run repeats the error of the baseline, and reports it as any campaign does.
   if (runCounts === null) return { seeds: parseSeeds(String(options.shard?.of ?? 1)) };
   requirePlans(options.subjects, runCounts, strategy);
-  const seeds = changes === null ? limitToPlans(options.seeds, runCounts, strategy) : options.seeds;
+  const isEndless = options.subjects.some(hasSmallRuns);
+  const seeds =
+    changes === null && !isEndless
+      ? limitToPlans(options.seeds, runCounts, strategy)
+      : options.seeds;
   options.onPlanned?.(runCounts);
+  if (isEndless && seeds.at(0) === '0')
+    throw new CampaignError(`--seeds ${seeds.text}: the batches are numbered from 1`);
+  if (isEndless && seeds.count === Infinity)
+    return { seeds, lastBatch: isUnlimited(options) ? Math.max(...runCounts) : Infinity };
   if (changes === null) return { seeds };
   return { seeds, selection: { revision: changes.revision, commit: changes.commit, plans } };
 }
@@ -365,6 +388,7 @@ class Dispatcher {
   failedRuns: readonly KeptRun[] = [];
   failsAtStartup = false;
   selectedRuns: SeedsTask['selectedRuns'];
+  samplesSmallRuns = false;
   onFailure: (bucket: Bucket) => void = () => undefined;
   /** With `bail`, the parts that wait for those of earlier seeds, by their first position. */
   readonly #waiting = new Map<number, SeedsPart>();
@@ -450,7 +474,14 @@ class Dispatcher {
       const seeds = Array.from({ length: to - from }, (_, offset) => this.#seeds.at(from + offset));
       const startMs = performance.now();
       await this.#pool.perform(
-        { kind: 'seeds', from, seeds, selectedRuns: this.selectedRuns, bail: this.#options.bail },
+        {
+          kind: 'seeds',
+          from,
+          seeds,
+          selectedRuns: this.selectedRuns,
+          samplesSmallRuns: this.samplesSmallRuns,
+          bail: this.#options.bail,
+        },
         (part) => {
           this.#onPart(part as SeedsPart);
         },

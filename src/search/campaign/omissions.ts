@@ -8,6 +8,7 @@ import type { CampaignResult } from './campaign.ts';
 import { listExperimentCoverage } from './experiment-tally.ts';
 import { listPlanCoverage } from './plan-tally.ts';
 import { countScenario } from './scenario-tally.ts';
+import { listSmallRunCoverage } from './small-run-tally.ts';
 
 /** Lists the omissions that the campaign recorded, and those that follow from its tally. */
 export function listOmissions(result: CampaignResult): Omission[] {
@@ -21,6 +22,7 @@ export function listOmissions(result: CampaignResult): Omission[] {
         : listOmittedChecks(result, subject),
     ),
     ...listUnfinishedPlans(result),
+    ...listUnfinishedSearches(result),
   ];
 }
 
@@ -94,6 +96,19 @@ function listUnfinishedPlans({ tally, selection }: CampaignResult): Omission[] {
       name,
       scenario,
       reason: `${remaining} of the ${name} of ${scenario} did not run`,
+      isIntended: true,
+    }));
+}
+
+function listUnfinishedSearches({ tally, plan }: CampaignResult): Omission[] {
+  if (plan.strategy !== 'systematic') return [];
+  return listSmallRunCoverage(tally)
+    .filter(({ completeFaults }) => completeFaults < 2)
+    .map(({ scenario, completeFaults }) => ({
+      kind: 'plan',
+      name: 'systematic runs',
+      scenario,
+      reason: `the ${completeFaults === 0 ? 'single faults and the ' : ''}pairs of faults of ${scenario} are incomplete`,
       isIntended: true,
     }));
 }

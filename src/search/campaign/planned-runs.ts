@@ -38,20 +38,21 @@ export function resolveStrategy(
     return hasPlan && seeds.isNumbered === true && !swarm ? 'auto' : 'random';
   }
   if (!isLimitedToPlan(strategy)) return strategy;
-  const [action, planned, runs, example] =
+  const [planned, runs, example] =
     strategy === 'systematic'
-      ? ['injects faults at the calls of', 'its faults', 'planned runs', '1.p12']
-      : ['disturbs the requests to', 'its runs', 'experiments', '1.e12'];
-  const other = subjects.find((one) => getRunSubject(one).kind !== 'services');
+      ? ['its faults', 'planned runs', '1.p12']
+      : ['its runs', 'experiments', '1.e12'];
+  const others = subjects.filter((one) => getRunSubject(one).kind !== 'services');
+  const other = strategy === 'experiments' ? others[0] : undefined;
   if (other !== undefined && getRunSubject(other).adapter !== undefined)
     throw new CampaignError(
-      `--strategy ${strategy} does not apply to ${other.document.name}, because the suite of an adapter aims its own faults. Remove the option`,
+      `--strategy experiments does not apply to ${other.document.name}, because the suite of an adapter aims its own faults. Remove the option`,
     );
   if (other !== undefined)
     throw new CampaignError(
-      `--strategy ${strategy} ${action} Node.js services, but ${other.document.name} has none. Use --strategy random, or \`splitbrain explore\``,
+      `--strategy experiments disturbs the requests to Node.js services, but ${other.document.name} has none. Use --strategy random or systematic`,
     );
-  if (swarm)
+  if (swarm && others.length < subjects.length)
     throw new CampaignError(
       `--strategy ${strategy} plans ${planned} for one configuration, which --swarm would change. Remove one of them`,
     );

@@ -6,6 +6,7 @@ import {
   isExperiment,
   PLAN_SEED,
   RESPONSES_METRIC,
+  selectsSmallRun,
   type Experiment,
   type Plan,
   type RunOutcome,
@@ -28,6 +29,8 @@ import {
   type Subject,
 } from '../documents/document.ts';
 import { isSuite } from '../documents/suite.ts';
+import { SystematicSearch } from '../systematic/search.ts';
+import type { Trial } from '../systematic/trial.ts';
 import { findDivergence } from './divergence.ts';
 import {
   countHandlers,
@@ -106,12 +109,18 @@ export interface RunReport extends Readonly<HandlerTally> {
  * lineage.
  */
 export function generateDocument(subject: Subject, seed: string, plan: RunPlan): ScenarioDocument {
+  if (isSmallRun(subject, seed))
+    return new SystematicSearch(subject, plan.swarm).findTrial(seed).toDocument();
   if (plan.strategy === 'guided')
     return new Lineages(subject, plan.swarm, plan.invariants).getDocument(seed);
   const generated = applySwarm(subject, seed, plan.swarm);
   return plan.strategy === 'pct'
     ? priorityDocument(generated, seed, getRunSubject(subject).setupNodes)
     : generated;
+}
+
+function isSmallRun(subject: Subject, seed: string): boolean {
+  return selectsSmallRun(seed, subject.document.seed) && getRunSubject(subject).kind !== 'services';
 }
 
 /**
@@ -127,6 +136,7 @@ export class SeedRunner {
   readonly #lineages: Lineages | null;
   readonly #runs = new SearchRuns();
   #scenario: Scenario | null = null;
+  #search: SystematicSearch | null = null;
   #hasBaseline = false;
   /**
    * The first run is hashed too. Otherwise V8 would deoptimize when it first reaches the hashing
@@ -173,6 +183,54 @@ export class SeedRunner {
     return getPlan(scenario, PLAN_SEED);
   }
 
+  /** The systematic search of a protocol or an adapter. @internal */
+  get search(): SystematicSearch {
+    return (this.#search ??= new SystematicSearch(this.#subject, this.#plan.swarm));
+  }
+
+  /**
+   * Runs a trial of that search. One that fails or is verified runs again from its scenario, as a
+   * replay would. Returns null if it failed after a longer delay than the protocol assumes.
+   * @internal
+   */
+  *runTrial(trial: Trial): Generator<unknown, RunReport | null> {
+    const { name: seed, base, faults } = trial;
+    const { invariants, figures = false } = this.#plan;
+    const marks = new Set<string>();
+    const options = trial.createRunOptions();
+    const prepare = (world: World): void => {
+      options.prepare?.(world);
+      collectMarks(world, marks);
+    };
+    const result = yield* this.#runs.run(
+      base.scenario,
+      { ...options, invariants, prepare },
+      () => false,
+    );
+    const failures = listFailures(result);
+    const hasFailed = failures.some(({ violated }) => violated);
+    const isBeyondBounds = hasFailed && (result.world.delays?.listBroken().length ?? 0) > 0;
+    if (isBeyondBounds && faults.length > 0) return null;
+    if (!hasFailed && !figures && faults.length > 0 && !this.#isSampled(base.scenario, seed)) {
+      const outcome = getOutcome(result.properties);
+      return {
+        seed,
+        hash: result.hash,
+        outcome,
+        failures,
+        divergence: null,
+        verified: false,
+        marks,
+        result,
+      };
+    }
+    const scenario = compileDocument(withDocument(this.#subject, trial.toDocument()));
+    const report = yield* this.#runScenario(scenario, seed);
+    if (!hasFailed || hasViolation(report.result)) return report;
+    const divergence = `two runs of ${scenario.name} seed ${seed} differ: only the first violated ${failures[0]!.property}. Likely cause: state outside the nodes, such as a module variable.`;
+    return { ...report, divergence };
+  }
+
   run(seed: string): RunReport {
     const steps = this.runStepwise(seed);
     for (;;) {
@@ -183,7 +241,10 @@ export class SeedRunner {
 
   /** Like {@link run}, but yields so that the caller can do other work or abandon the run. */
   *runStepwise(seed: string): Generator<unknown, RunReport> {
-    const scenario = this.getScenario(seed);
+    return yield* this.#runScenario(this.getScenario(seed), seed);
+  }
+
+  *#runScenario(scenario: Scenario, seed: string): Generator<unknown, RunReport> {
     const marks = new Set<string>();
     const coverage: { states?: AbstractStates; handlers?: HandlerCoverage | undefined } = {};
     const recordsHandlers =
@@ -265,7 +326,7 @@ export class SeedRunner {
    * Returns the scenario for a seed. Unless it is generated, all seeds share one.
    */
   getScenario(seed: string): Scenario {
-    if (!hasScenarioPerSeed(this.#plan, this.#subject.document))
+    if (!hasScenarioPerSeed(this.#plan, this.#subject.document, seed))
       return (this.#scenario ??= compileDocument(this.#subject));
     const document =
       this.#lineages?.getDocument(seed) ?? generateDocument(this.#subject, seed, this.#plan);
@@ -310,10 +371,16 @@ function shouldVerify(seed: string, percent: number): boolean {
   return ((hash ^ (hash >>> 13)) >>> 0) % 10_000 < percent * 100;
 }
 
-/** Returns true if each seed runs a scenario that it generates from the document. */
+/** Returns true if the seed runs a scenario that it generates from the document. */
 export function hasScenarioPerSeed(
   { swarm, strategy }: { readonly swarm?: boolean; readonly strategy?: string },
-  document: Pick<ScenarioDocument, 'tags'>,
+  document: Pick<ScenarioDocument, 'tags' | 'seed'>,
+  seed: string,
 ): boolean {
-  return swarm === true || isSuite(document) || generatesScenarios(strategy);
+  return (
+    swarm === true ||
+    isSuite(document) ||
+    generatesScenarios(strategy) ||
+    selectsSmallRun(seed, document.seed)
+  );
 }

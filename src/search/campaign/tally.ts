@@ -20,6 +20,7 @@ import { addScenarioCounts, type ScenarioTally } from './scenario-tally.ts';
 import type { RunReport } from './seed-runner.ts';
 import { compareSeeds } from './seeds.ts';
 import { isIndependent, type Failure } from './signature.ts';
+import { mergeSmallRuns, type SmallRunTally } from './small-run-tally.ts';
 
 /** The failures of one scenario that share a signature. */
 export interface Bucket {
@@ -82,6 +83,7 @@ export interface Tally
     HandlerTally,
     CoverageTally,
     PlanTally,
+    SmallRunTally,
     ExperimentTally,
     ExemptionTally,
     ScenarioTally {
@@ -324,6 +326,7 @@ export function mergeTally(total: Tally, part: Tally): void {
   mergeHandlers(total, part);
   mergeExemptions(total, part);
   mergePlanProgress(total, part);
+  mergeSmallRuns(total, part);
   mergeExperiments(total, part);
   Object.assign(total.pairs, part.pairs);
   if (part.figures !== undefined) mergeMetrics((total.figures ??= {}), part.figures);

@@ -28,6 +28,11 @@ import {
   hasFailure,
   type Tally,
 } from '../campaign/tally.ts';
+import { CampaignError } from '../campaign/seeds.ts';
+import { isKnown } from '../campaign/known-failure.ts';
+import { hasSmallRuns, isFollowedBySample, runBatch } from '../campaign/small-run-batches.ts';
+import { mergeSmallRuns } from '../campaign/small-run-tally.ts';
+import type { Batch } from '../systematic/search.ts';
 import { HeapMonitor } from './heap-monitor.ts';
 
 /** A batch of seeds. Every scenario runs with each seed, in order. */
@@ -40,6 +45,8 @@ export interface SeedsTask {
   readonly subject?: number;
   /** For each scenario, the names of the runs that the seeds 1, 2, 3, ... stand for. Defaults to all. */
   readonly selectedRuns?: readonly (readonly string[])[] | undefined;
+  /** Whether to sample small runs: between the pairs of faults, or after some seeds of a suite. */
+  readonly samplesSmallRuns?: boolean;
   /** If true, a seed that fails is the last one of its part. */
   readonly bail?: boolean | undefined;
 }
@@ -48,13 +55,17 @@ export interface SeedsTask {
 interface PlansTask {
   readonly kind: 'plans';
   readonly changes: Changes | null;
+  /** True if neither seeds nor time limit the campaign, so that the plan decides where it ends. */
+  readonly isUnlimited?: boolean;
 }
 
 export interface PlansPart {
-  /** The number of planned runs of each scenario, or null if a baseline run was aborted. */
+  /** The number of planned runs or batches of each scenario, or null if a baseline run was aborted. */
   readonly runCounts: readonly number[] | null;
   /** For each scenario. Empty without changes. */
   readonly selections: readonly PlanSelection[];
+  /** Why a scenario cannot be searched. The class of an error would not survive the thread. */
+  readonly problem?: string | undefined;
 }
 
 export type Task = SeedsTask | PlansTask | BugSearchTask;
@@ -138,24 +149,30 @@ export class TaskPerformer {
     yield* task.kind === 'plans' ? this.#computePlans(task) : this.#runSeeds(task);
   }
 
-  *#computePlans({ changes }: PlansTask): Generator<unknown, void> {
+  *#computePlans({ changes, isUnlimited = false }: PlansTask): Generator<unknown, void> {
     yield BLOCKING_STEP;
     let runCounts: number[] | null = null;
     let selections: PlanSelection[] = [];
+    let problem: string | undefined;
     try {
-      runCounts = this.#runners.map((runner) =>
-        this.#context.plan.strategy === 'experiments'
-          ? runner.listExperiments().length
-          : runner.getPlan(changes !== null).runCount,
-      );
+      runCounts = this.#runners.map((runner, index) => {
+        if (this.#context.plan.strategy === 'experiments') return runner.listExperiments().length;
+        if (!hasSmallRuns(this.#context.subjects[index]!))
+          return runner.getPlan(changes !== null).runCount;
+        return isUnlimited
+          ? runner.search.countDefaultBatches()
+          : runner.search.countSingleBatches();
+      });
       if (changes !== null)
         selections = this.#context.subjects.map((subject, index) =>
           selectChangedRuns(subject, this.#runners[index]!.getScenario(PLAN_SEED), changes),
         );
     } catch (error) {
-      if (!(error instanceof AmbientAccessError || error instanceof EndlessEventError)) throw error;
+      if (error instanceof CampaignError) problem = error.message;
+      else if (!(error instanceof AmbientAccessError || error instanceof EndlessEventError))
+        throw error;
     }
-    yield { runCounts, selections } satisfies PlansPart;
+    yield { runCounts, selections, problem } satisfies PlansPart;
   }
 
   *#runSeeds(task: SeedsTask): Generator<unknown, void> {
@@ -166,7 +183,8 @@ export class TaskPerformer {
       const untilMs = performance.now() + BATCH_MS;
       let to = first;
       do {
-        yield* this.#runSeed(seeds[to - from]!, tally, task);
+        for (const step of this.#runSeed(seeds[to - from]!, tally, task))
+          yield step === BLOCKING_STEP ? BLOCKING_STEP : undefined;
         to += 1;
         if (task.bail === true && hasFailure(tally)) break;
       } while (!this.heap.isHigh() && to < end && performance.now() < untilMs);
@@ -199,32 +217,90 @@ export class TaskPerformer {
   *#runSeed(
     seed: string,
     tally: Tally,
-    { subject: only, selectedRuns }: SeedsTask,
-  ): Generator<typeof BLOCKING_STEP | undefined, void> {
+    { subject: only, selectedRuns, samplesSmallRuns = false }: SeedsTask,
+  ): Generator<unknown, void> {
+    const { subjects, plan } = this.#context;
     for (const [index, runner] of this.#runners.entries()) {
       if (only !== undefined && index !== only) continue;
-      const { name } = this.#context.subjects[index]!.document;
+      const subject = subjects[index]!;
+      const { name } = subject.document;
       let runName: string | null = null;
       try {
+        if (plan.strategy === 'systematic' && hasSmallRuns(subject)) {
+          runName = `of batch ${seed}`;
+          const batch =
+            runner.search.findBatch(Number(seed)) ??
+            (samplesSmallRuns ? runner.search.drawSample(seed) : null);
+          if (batch !== null) yield* this.#runBatch(runner, batch, tally);
+          continue;
+        }
         runName =
           selectedRuns === undefined
             ? runner.nameRun(seed)
             : (selectedRuns[index]![Number(seed) - 1] ?? null);
         if (runName === null) continue;
-        const steps = runner.runStepwise(runName);
-        let step = steps.next();
-        for (; step.done !== true; step = steps.next())
-          yield step.value === BLOCKING_STEP ? BLOCKING_STEP : undefined;
-        addReport(tally, name, step.value, this.#context.plan.known);
-        this.#pairCoverage.addNew(tally, step.value);
-        this.#keepIfFailed(step.value);
-        this.#failsAtStartup ||= step.value.failsAtStartup === true;
+        let report = yield* runner.runStepwise(runName);
+        if (
+          samplesSmallRuns &&
+          report.outcome !== 'failed' &&
+          !this.#needsAttention(report) &&
+          isFollowedBySample(subject, seed)
+        )
+          report = (yield* this.#runSample(runner, seed, tally)) ?? report;
+        this.#add(tally, name, report);
       } catch (error) {
         // The other seeds would only repeat this message.
         if (error instanceof SetupError) throw error;
         addThrown(tally, name, runName ?? seed, error as Error);
       }
     }
+  }
+
+  #add(tally: Tally, name: string, report: RunReport): void {
+    addReport(tally, name, report, this.#context.plan.known);
+    this.#pairCoverage.addNew(tally, report);
+    this.#keepIfFailed(report);
+    this.#failsAtStartup ||= report.failsAtStartup === true;
+  }
+
+  *#runBatch(runner: SeedRunner, batch: Batch, tally: Tally): Generator<unknown, void> {
+    const { name } = batch.parent.base.document;
+    const progress = yield* runBatch(runner, batch, (report) => {
+      this.#add(tally, name, report);
+      return true;
+    });
+    mergeSmallRuns(tally, { smallRuns: { [name]: progress } });
+  }
+
+  /**
+   * Returns the first sampled run that did not pass. It is counted in place of the seed's own run,
+   * so N seeds remain N results, and samples cannot hide what the seeds did not exercise.
+   */
+  *#runSample(
+    runner: SeedRunner,
+    seed: string,
+    tally: Tally,
+  ): Generator<unknown, RunReport | undefined> {
+    if (runner.search.smallRuns.scripts.length === 0) return undefined;
+    const batch = runner.search.drawSample(seed);
+    const found: RunReport[] = [];
+    const progress = yield* runBatch(runner, batch, (report) => {
+      if (this.#needsAttention(report)) found.push(report);
+      return found.length === 0;
+    });
+    mergeSmallRuns(tally, { smallRuns: { [batch.parent.base.document.name]: progress } });
+    return found[0];
+  }
+
+  #needsAttention({ failures, divergence, result }: RunReport): boolean {
+    const { known = [] } = this.#context.plan;
+    return (
+      divergence !== null ||
+      result.properties.some(({ verdict }) => verdict === 'inconclusive') ||
+      failures.some(
+        ({ violated, signature }) => violated && !isKnown(known, result.scenario, signature),
+      )
+    );
   }
 }
 

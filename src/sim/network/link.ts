@@ -99,6 +99,8 @@ export interface ScriptedDelivery {
   readonly arrivesUs: readonly number[];
   /** Whether it keeps its place in the order of a `fifo` link. */
   readonly isFifo?: boolean;
+  /** Whether the message also travels as usual, with the same random draws. */
+  readonly isCopy?: boolean;
   readonly effect: EffectCounter;
 }
 

@@ -175,7 +175,7 @@ export class Network implements Transport {
     }
     if (scripted !== null) {
       this.#sendScripted(link, scripted, inFlight);
-      return;
+      if (scripted.isCopy !== true) return;
     }
     for (const rule of link.rules) {
       if (rule.types !== null && !rule.types.has(message.type)) continue;
@@ -258,15 +258,15 @@ export class Network implements Transport {
   /** Applies a scripted outcome instead of the link's random latency and loss. */
   #sendScripted(
     link: Link,
-    { arrivesUs, isFifo = false, effect }: ScriptedDelivery,
+    { arrivesUs, isFifo = false, isCopy = false, effect }: ScriptedDelivery,
     inFlight: InFlightMessage,
   ): void {
     const simulation = this.#simulation;
     const { from, to, digest, message } = inFlight;
     effect.count += 1;
-    if (arrivesUs.length === 0) this.#drop(from, to, 'rule', digest, message);
+    if (arrivesUs.length === 0 && !isCopy) this.#drop(from, to, 'rule', digest, message);
     for (const [copy, arriveUs] of arrivesUs.entries()) {
-      if (copy > 0) simulation.record(DUPLICATE, from, to, 0, digest, message);
+      if (copy > 0 || isCopy) simulation.record(DUPLICATE, from, to, 0, digest, message);
       this.#scheduleAt(link, inFlight, Math.max(simulation.nowUs, arriveUs), isFifo);
     }
   }

@@ -180,25 +180,35 @@ export const MESSAGES = {
         'arrivesUs',
         'the delivery time of each copy (a time in the past means immediately); an empty list drops the message',
       ),
+      copy: omittableKey(
+        'flag',
+        'isCopy',
+        'true: the message travels as usual, and `arrives` lists further copies; default false',
+      ),
       fifo: omittableKey(
         'flag',
         'isFifo',
         'true: on a `fifo` link, the message keeps its place in the order; default false',
       ),
     },
-    mayLose: ({ type, arrivesUs }, lost, reason) =>
-      reason === 'rule' && type === lost && arrivesUs.length === 0,
-    traits: ({ arrivesUs: { length } }) =>
-      length === 0
-        ? ['drops-messages']
-        : [
-            'delays-messages',
-            'reorders-messages',
-            ...(length > 1 ? (['duplicates-messages'] as const) : []),
-          ],
-    begin: ({ type, from, to, nth, arrivesUs, isFifo = false }, { world, effect }) => {
+    mayLose: ({ type, arrivesUs, isCopy }, lost, reason) =>
+      reason === 'rule' && type === lost && arrivesUs.length === 0 && isCopy !== true,
+    traits: ({ arrivesUs: { length }, isCopy }) =>
+      isCopy === true
+        ? ['duplicates-messages']
+        : length === 0
+          ? ['drops-messages']
+          : [
+              'delays-messages',
+              'reorders-messages',
+              ...(length > 1 ? (['duplicates-messages'] as const) : []),
+            ],
+    begin: (
+      { type, from, to, nth, arrivesUs, isFifo = false, isCopy = false },
+      { world, effect },
+    ) => {
       const link = [findNode(world, from), findNode(world, to)] as const;
-      const journey = { type, left: nth, arrivesUs, isFifo, effect };
+      const journey = { type, left: nth, arrivesUs, isFifo, isCopy, effect };
       world.network.addJourney(...link, journey);
       return {
         targets: [link[0]],
@@ -211,14 +221,18 @@ export const MESSAGES = {
         },
       };
     },
-    format: ({ type, nth, from, to, arrives }, { arrivesUs }) =>
-      arrivesUs.length === 0
-        ? fact`drop ${type} #${nth} from ${from} to ${to}`
-        : fact`deliver ${type} #${nth} from ${from} to ${to} at ${arrives}`,
-    describePast: ({ type, nth, from, to, arrives }, { arrivesUs }) =>
-      arrivesUs.length === 0
-        ? `dropped ${type} #${nth} from ${from} to ${to}`
-        : `delivered ${type} #${nth} from ${from} to ${to} at ${arrives}`,
+    format: ({ type, nth, from, to, arrives }, { arrivesUs, isCopy }) =>
+      isCopy === true
+        ? fact`deliver a copy of ${type} #${nth} from ${from} to ${to} at ${arrives}`
+        : arrivesUs.length === 0
+          ? fact`drop ${type} #${nth} from ${from} to ${to}`
+          : fact`deliver ${type} #${nth} from ${from} to ${to} at ${arrives}`,
+    describePast: ({ type, nth, from, to, arrives }, { arrivesUs, isCopy }) =>
+      isCopy === true
+        ? `delivered a copy of ${type} #${nth} from ${from} to ${to} at ${arrives}`
+        : arrivesUs.length === 0
+          ? `dropped ${type} #${nth} from ${from} to ${to}`
+          : `delivered ${type} #${nth} from ${from} to ${to} at ${arrives}`,
     effectUnit: () => ['message', 'affected'],
   }),
 };

@@ -34,6 +34,8 @@ export const FAULTS: Readonly<Record<string, string>> = {
   'hold back messages from {0} to {1}': '扣留从 {0} 发往 {1} 的消息',
   'drop {0} #{1} from {2} to {3}': '丢弃从 {2} 发往 {3} 的第 {1} 条 {0}',
   'deliver {0} #{1} from {2} to {3} at {4}': '到 {4} 才投递从 {2} 发往 {3} 的第 {1} 条 {0}',
+  'deliver a copy of {0} #{1} from {2} to {3} at {4}':
+    '在 {4} 再次投递从 {2} 发往 {3} 的第 {1} 条 {0}',
   '{0} all': '全部 {0}',
   ' by {0}': ' {0}',
   '{0} of {1} from {2} to {3}': '把从 {2} 发往 {3} 的 {1}{0}',

@@ -1,0 +1,96 @@
+import {
+  listSmallRunCoverage,
+  type CampaignResult,
+  type SmallRunCoverage,
+} from '../../search/index.ts';
+import { formatCount, formatNumber, visible, wrapAfterLabel } from '../text/format.ts';
+
+const WIDTH = 100;
+const LABEL_WIDTH = 13;
+const DEPTHS = ['', 'one fault', 'up to two faults'];
+
+type Row = readonly [label: string, text: string];
+
+/** Says which part of the systematic search is complete, and which is only sampled. */
+export function formatSmallRunCoverage({ tally, plan, subjects }: CampaignResult): string[] {
+  const all = listSmallRunCoverage(tally);
+  if (all.length === 0) return [];
+  if (plan.strategy !== 'systematic') {
+    const count = all.reduce((sum, { runs }) => sum + runs.samples, 0);
+    return [
+      `  small runs     ${formatNumber(count)} sampled besides the seeds (--strategy systematic enumerates them)`,
+    ];
+  }
+  const lines = all.flatMap((coverage) => {
+    const { document } = subjects.find((one) => one.document.name === coverage.scenario)!;
+    const titles = [...new Set(coverage.smallRuns.map(({ title }) => title))];
+    const { length } = coverage.smallRuns;
+    const settings =
+      length > titles.length ? ` (${length} small runs with different settings)` : '';
+    const rows = [...describeProgress(coverage), ...describeOmissions(coverage)];
+    if (document.require !== undefined && document.properties?.['expectations-met'] === undefined)
+      rows.push(['left out', '`require`, which describes the run without these faults']);
+    return [
+      '',
+      ...wrapAfterLabel(
+        '  systematic     ',
+        visible(`${coverage.scenario}: ${titles.join('; ') || 'samples'}${settings}`),
+        WIDTH,
+      ),
+      ...rows.flatMap(([label, text]) =>
+        wrapAfterLabel(`    ${label.padEnd(LABEL_WIDTH)}`, visible(text), WIDTH),
+      ),
+    ];
+  });
+  return [
+    ...lines,
+    '',
+    '  Faults strike only the first of repeated heartbeats and retries. To go on, add --time and --resume.',
+  ];
+}
+
+function describeProgress({
+  completeFaults,
+  smallRuns,
+  runs,
+  maxSampledFaults,
+}: SmallRunCoverage): Row[] {
+  const rows: Row[] = [];
+  const count = runs.singles + (completeFaults === 2 ? runs.pairs : 0);
+  if (completeFaults > 0)
+    rows.push([
+      'complete',
+      `every run with ${DEPTHS[completeFaults]!} (${formatCount(count, 'run')})`,
+    ]);
+  for (const [depth, stage] of (['singles', 'pairs'] as const).entries()) {
+    if (depth < completeFaults) continue;
+    const name = stage === 'singles' ? 'single faults' : 'pairs of faults';
+    const done = smallRuns.filter((one) => one.completeFaults > depth).length;
+    const next = smallRuns.find((one) => one.completeFaults === depth && one.nextShare > 0);
+    const parts = [
+      formatCount(runs[stage], 'run'),
+      ...(smallRuns.length > 1 ? [`complete for ${done} of ${smallRuns.length} small runs`] : []),
+      ...(next === undefined ? [] : [`${Math.floor(100 * next.nextShare)}% of ${next.title}`]),
+    ];
+    rows.push(
+      runs[stage] === 0 ? ['not run', name] : ['incomplete', `${name}: ${parts.join(', ')}`],
+    );
+  }
+  if (runs.samples > 0)
+    rows.push([
+      'sampled',
+      `${formatCount(runs.samples, 'run')} with up to ${formatCount(maxSampledFaults, 'fault')}`,
+    ]);
+  return rows;
+}
+
+function describeOmissions({ omittedFaults, omittedRuns, runs }: SmallRunCoverage): Row[] {
+  return [
+    omittedFaults.length > 0 &&
+      `where the settings or \`faults\` exclude them: ${omittedFaults.join(', ')}`,
+    omittedRuns.length > 0 && `small runs that do not fit the settings: ${omittedRuns.join('; ')}`,
+    runs.beyondBounds > 0 &&
+      `${formatCount(runs.beyondBounds, 'run')} that failed after a longer delay than the protocol assumes`,
+    runs.tooLong > 0 && 'the later steps of runs that had too many',
+  ].flatMap((text) => (text === false ? [] : [['left out', text] as const]));
+}

@@ -1,0 +1,95 @@
+import { compareText } from '../../util/index.ts';
+
+interface StageProgress {
+  readonly finishedBatches: number;
+  readonly batches: number;
+}
+
+/** What the systematic search did for one protocol or adapter. */
+export interface SmallRunProgress {
+  /** The title of each small run whose faults are enumerated. Empty if there were only samples. */
+  readonly titles: readonly string[];
+  /** By the number of the small run. */
+  readonly singles: Readonly<Record<number, StageProgress>>;
+  readonly pairs: Readonly<Record<number, StageProgress>>;
+  readonly runs: Readonly<Record<RunCounter, number>>;
+  readonly maxSampledFaults: number;
+  /** The kinds of fault that some small run does not tolerate or ask for. */
+  readonly omittedFaults: readonly string[];
+  /** The small runs that do not fit the scenario's own settings. */
+  readonly omittedRuns: readonly string[];
+}
+
+/** `beyondBounds` runs exceeded a delay that the protocol assumes. `tooLong` ones were not searched whole. */
+const RUN_COUNTERS = ['singles', 'pairs', 'samples', 'beyondBounds', 'tooLong'] as const;
+type RunCounter = (typeof RUN_COUNTERS)[number];
+
+export interface SmallRunTally {
+  /** By scenario. Missing if the campaign had no small run. */
+  smallRuns?: Record<string, SmallRunProgress>;
+}
+
+/** The result does not depend on the order in which parts are merged. */
+export function mergeSmallRuns(total: SmallRunTally, { smallRuns = {} }: SmallRunTally): void {
+  for (const [name, part] of Object.entries(smallRuns)) {
+    const all = (total.smallRuns ??= {});
+    all[name] = Object.hasOwn(all, name) ? addProgress(all[name]!, part) : part;
+  }
+}
+
+function addProgress(sum: SmallRunProgress, part: SmallRunProgress): SmallRunProgress {
+  const runs = { ...sum.runs };
+  for (const counter of RUN_COUNTERS) runs[counter] += part.runs[counter];
+  const addStage = (stage: 'singles' | 'pairs'): SmallRunProgress['pairs'] => {
+    const added: Record<string, StageProgress> = { ...sum[stage] };
+    for (const [number, { batches, finishedBatches }] of Object.entries(part[stage]))
+      added[number] = {
+        batches,
+        finishedBatches: finishedBatches + (added[number]?.finishedBatches ?? 0),
+      };
+    return added;
+  };
+  return {
+    titles: sum.titles.length > 0 ? sum.titles : part.titles,
+    singles: addStage('singles'),
+    pairs: addStage('pairs'),
+    runs,
+    maxSampledFaults: Math.max(sum.maxSampledFaults, part.maxSampledFaults),
+    omittedFaults: [...new Set([...sum.omittedFaults, ...part.omittedFaults])].sort(compareText),
+    omittedRuns: part.omittedRuns,
+  };
+}
+
+/** The part of one scenario's search that is complete, and the part that is only sampled. */
+export interface SmallRunCoverage extends Omit<SmallRunProgress, 'titles' | 'singles' | 'pairs'> {
+  readonly scenario: string;
+  /** Every run with up to this many faults was made, in every small run. */
+  readonly completeFaults: number;
+  readonly smallRuns: readonly {
+    readonly title: string;
+    readonly completeFaults: number;
+    /** The finished share of the batches with one more fault, from 0 to 1. */
+    readonly nextShare: number;
+  }[];
+}
+
+export function listSmallRunCoverage({ smallRuns: all = {} }: SmallRunTally): SmallRunCoverage[] {
+  return Object.entries(all)
+    .sort(([a], [b]) => compareText(a, b))
+    .map(([scenario, { titles, singles, pairs, ...rest }]) => {
+      const smallRuns = titles.map((title, index) => {
+        const shares = [singles[index + 1], pairs[index + 1], undefined].map((stage) =>
+          stage === undefined ? 0 : stage.finishedBatches / stage.batches,
+        );
+        const completeFaults = shares.findIndex((share) => share < 1);
+        return { title, completeFaults, nextShare: shares[completeFaults]! };
+      });
+      const depths = smallRuns.map(({ completeFaults }) => completeFaults);
+      return {
+        scenario,
+        completeFaults: depths.length === 0 ? 0 : Math.min(...depths),
+        smallRuns,
+        ...rest,
+      };
+    });
+}

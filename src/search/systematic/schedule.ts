@@ -1,0 +1,108 @@
+// Converts the faults of the search to those of an ordinary scenario.
+
+import type { Scenario } from '../../scenario/index.ts';
+import type { Fault, FaultAction } from '../../sim/index.ts';
+import { identifyMessage, type StepFault } from './step-faults.ts';
+
+type Unnamed = Omit<Fault, 'id'>;
+type MessageAction = Extract<FaultAction, { readonly kind: 'message' }>;
+
+/**
+ * Returns the faults to add to those of the scenario.
+ * @param originUs The length of the set-up, from before which arrival times count.
+ */
+export function toSchedule(
+  faults: readonly StepFault[],
+  scenario: Scenario,
+  originUs: number,
+): Fault[] {
+  const names = [...scenario.servers, ...scenario.clients];
+  const unnamed = [
+    ...listMessageActions(faults, names, originUs, scenario.durationUs).map((action): Unnamed => ({
+      start: { atUs: 0 },
+      end: null,
+      action,
+    })),
+    ...faults.flatMap((fault): Unnamed[] => {
+      const { kind, atUs, endUs } = fault;
+      const action = toAction(fault, names);
+      const forUs = kind === 'reset connection' ? 1 : endUs === undefined ? null : endUs - atUs;
+      return action === null
+        ? []
+        : [{ start: { atUs }, end: forUs === null ? null : { forUs }, action }];
+    }),
+  ];
+  const taken = [...scenario.faults, ...scenario.script].map(({ id }) => id);
+  let number = 0;
+  return unnamed.map((fault) => {
+    do number += 1;
+    while (taken.includes(`f${number}`));
+    return { id: `f${number}`, ...fault };
+  });
+}
+
+/** One action decides all the arrivals of a message, so the faults of a message share it. */
+function listMessageActions(
+  faults: readonly StepFault[],
+  names: readonly string[],
+  originUs: number,
+  healUs: number,
+): MessageAction[] {
+  const actions = new Map<string, MessageAction>();
+  for (const { kind, messages, atUs, endUs = healUs } of faults)
+    for (const message of kind === 'held connection' ? [] : messages) {
+      const { from, to, type, nth } = message;
+      const isCopy = kind === 'copied message';
+      const action = actions.get(identifyMessage(message)) ?? {
+        kind: 'message',
+        type,
+        from: names[from]!,
+        to: names[to]!,
+        nth,
+        arrivesUs: [],
+        ...(isCopy && { isCopy }),
+      };
+      const addedUs = isCopy ? [atUs] : kind === 'late message' ? [endUs] : [];
+      actions.set(identifyMessage(message), {
+        ...action,
+        arrivesUs: [...action.arrivesUs, ...addedUs.map((us) => originUs + us)],
+      });
+    }
+  return [...actions.values()];
+}
+
+function toAction(
+  { kind, step, messages, nthChange }: StepFault,
+  names: readonly string[],
+): FaultAction | null {
+  const target = { kind: 'nodes', names: [names[step.node]!] } as const;
+  switch (kind) {
+    case 'lost message':
+    case 'late message':
+    case 'copied message':
+      return null;
+    case 'held connection':
+      return {
+        kind: 'clog',
+        from: target,
+        to: { kind: 'nodes', names: [names[messages[0]!.to]!] },
+      };
+    case 'reset connection':
+      return { kind: 'reset-connections', target };
+    case 'kill':
+    case 'pause':
+      return { kind, target };
+    case 'kill between writes':
+      return { kind: 'kill-at-write', target, nth: nthChange! };
+    case 'power loss':
+      return nthChange === undefined
+        ? { kind: 'power-loss', target }
+        : { kind: 'power-loss-at-write', target, nth: nthChange };
+    case 'held fsync':
+      return { kind: 'stalled-disk', target };
+    case 'failed fsync':
+      return { kind: 'failed-sync', target, failPpm: 1_000_000 };
+    case 'isolation':
+      return { kind: 'isolate', target };
+  }
+}

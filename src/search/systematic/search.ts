@@ -1,0 +1,164 @@
+// Overview: The systematic search for protocols and adapters. It takes small runs (small-runs.ts),
+// reads their steps (steps.ts), and tries each fault at each step (step-faults.ts), which gives a
+// tree of runs (trial.ts). This file divides that tree into numbered batches. A number alone
+// decides a batch, so workers and shards share no state, and nothing is kept for a finished run.
+
+import { getBaseSeed, parseSmallRunName, PLAN_SEED } from '../../scenario/index.ts';
+import { RandomStream } from '../../sim/index.ts';
+import { CampaignError } from '../campaign/seeds.ts';
+import { compileDocument, getRunSubject, type Subject } from '../documents/document.ts';
+import { sampleTrials } from './sample.ts';
+import { SmallRuns } from './small-runs.ts';
+import { MAX_STEPS, Trial } from './trial.ts';
+
+export interface Batch {
+  readonly stage: 'singles' | 'pairs' | 'samples';
+  /** The run to which the batch adds faults. */
+  readonly parent: Trial;
+  /** The number of batches of this stage for this small run. */
+  readonly stageSize: number;
+  /** Run each trial before taking the next, which may depend on its steps. */
+  readonly trials: Iterable<Trial>;
+}
+
+/** With their endings, this many faults make a few dozen runs. */
+const FAULTS_PER_BATCH = 4;
+/** Without a limit, a campaign includes the pairs if there are at most this many first faults. */
+const MAX_FAULTS_FOR_PAIRS = 200;
+
+export class SystematicSearch {
+  readonly smallRuns: SmallRuns;
+  readonly #subject: Subject;
+  #roots: readonly Trial[] | null = null;
+  /** The paths to the runs with one fault, for the small runs whose pairs have been reached. */
+  readonly #singles = new Map<Trial, readonly string[]>();
+  #lastSingle: Trial | null = null;
+
+  constructor(subject: Subject, swarm: boolean) {
+    this.#subject = subject;
+    this.smallRuns = new SmallRuns(subject, swarm);
+  }
+
+  /** @throws CampaignError if the scenario cannot be searched. */
+  get roots(): readonly Trial[] {
+    if (this.#roots !== null) return this.#roots;
+    const scenario = compileDocument(this.#subject);
+    const own = getBaseSeed(scenario, scenario.defaultSeed);
+    const seed = /^\w+$/.test(own) ? own : PLAN_SEED;
+    const roots = Array.from(
+      { length: this.smallRuns.count },
+      (_, index) => new Trial(this.smallRuns.find({ seed, isSampled: false, number: index + 1 })!),
+    );
+    const problem = findProblem(roots);
+    if (problem !== null)
+      throw new CampaignError(`${this.#subject.file}: --strategy systematic ${problem}`);
+    return (this.#roots = roots);
+  }
+
+  /** Returns the number of the last batch of single faults. */
+  countSingleBatches(): number {
+    return this.roots.reduce((sum, root) => sum + countSlices(root), 0);
+  }
+
+  /** Returns the number of the last batch of a campaign that has no limit. */
+  countDefaultBatches(): number {
+    const faults = this.roots.reduce((sum, { nextFaults }) => sum + nextFaults.length, 0);
+    if (faults > MAX_FAULTS_FOR_PAIRS) return this.countSingleBatches();
+    const pairs = this.roots.reduce((sum, root) => sum + this.#countPairBatches(root), 0);
+    return this.countSingleBatches() + 2 * pairs;
+  }
+
+  /**
+   * The single faults come first. Then pairs take turns with samples, because the pairs of a suite
+   * can take hours.
+   * @param number From 1.
+   * @returns Null if the number belongs to a sample.
+   */
+  findBatch(number: number): Batch | null {
+    let index = number - 1;
+    for (const root of this.roots) {
+      const stageSize = countSlices(root);
+      if (index < stageSize)
+        return {
+          stage: 'singles',
+          parent: root,
+          stageSize,
+          trials: listSlice(root, index, stageSize),
+        };
+      index -= stageSize;
+    }
+    if (index % 2 === 1) return null;
+    index /= 2;
+    for (const root of this.roots) {
+      const stageSize = this.#countPairBatches(root);
+      if (index < stageSize) {
+        const slices = countSlices(root);
+        const name = this.#singles.get(root)![Math.floor(index / slices)]!;
+        if (this.#lastSingle?.name !== name) this.#lastSingle = this.findTrial(name, root);
+        const parent = this.#lastSingle;
+        return {
+          stage: 'pairs',
+          parent,
+          stageSize,
+          trials: listSlice(parent, index % slices, slices),
+        };
+      }
+      index -= stageSize;
+    }
+    return null;
+  }
+
+  #countPairBatches(root: Trial): number {
+    if (!this.#singles.has(root))
+      this.#singles.set(root, Array.from(listSlice(root, 0, 1), ({ name }) => name).slice(1));
+    return this.#singles.get(root)!.length * countSlices(root);
+  }
+
+  drawSample(seed: string): Batch {
+    const stream = new RandomStream(seed, 'campaign/small-runs/sample');
+    const number = stream.between(1, this.smallRuns.scripts.length);
+    const parent = new Trial(this.smallRuns.find({ seed, isSampled: true, number })!);
+    return { stage: 'samples', parent, stageSize: Infinity, trials: sampleTrials(parent, stream) };
+  }
+
+  /**
+   * Finds a run by its name. This repeats the runs on the path to it.
+   * @throws CampaignError if there is none.
+   */
+  findTrial(name: string, root?: Trial): Trial {
+    const parsed = parseSmallRunName(getRunSubject(this.#subject), name)!;
+    const reject = (): never => {
+      throw new CampaignError(
+        `${this.#subject.file} has no run ${name}. Such a name depends on the code and the options of its campaign: use the scenario file that the campaign wrote, or run it again`,
+      );
+    };
+    let trial = root ?? new Trial(this.smallRuns.find(parsed) ?? reject());
+    for (const { isEnding, index } of parsed.path) {
+      if (index >= (isEnding ? trial.endings : trial.nextFaults).length) reject();
+      trial = isEnding ? trial.withEnding(index) : trial.withFault(index);
+    }
+    return trial;
+  }
+}
+
+function countSlices({ nextFaults }: Trial): number {
+  return Math.max(1, Math.ceil(nextFaults.length / FAULTS_PER_BATCH));
+}
+
+/** Yields one of `count` parts of the runs that have one more fault. The root is in its first part. */
+function* listSlice(parent: Trial, slice: number, count: number): Generator<Trial, void> {
+  if (slice === 0 && parent.faults.length === 0) yield parent;
+  for (let index = slice; index < parent.nextFaults.length; index += count)
+    yield* parent.withFault(index).listVariants();
+}
+
+function findProblem(roots: readonly Trial[]): string | null {
+  if (roots.some(({ base }) => base.scenario.ties === 'shuffled'))
+    return 'cannot use `ties: shuffled`, with which an added fault changes the steps before it. Pass --set ties=fifo';
+  const long = roots.find(({ steps }) => steps.length > MAX_STEPS);
+  if (long !== undefined)
+    return `takes at most ${MAX_STEPS} steps, but ${long.base.title} has ${long.steps.length}. Use fewer operations or nodes, or a shorter \`duration\``;
+  if (roots.every(({ nextFaults }) => nextFaults.length === 0))
+    return 'found no step to inject a fault at. Check with `splitbrain run` that the clients send requests, and that `faults` allows crashes, pauses or faults of messages';
+  return null;
+}

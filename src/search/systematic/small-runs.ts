@@ -1,0 +1,262 @@
+// The runs into which the search injects faults: a scenario's script, or the small runs of its
+// protocol with their settings.
+
+import { isDeepStrictEqual } from 'node:util';
+
+import {
+  ConfigError,
+  type ConfigInput,
+  type ProtocolDefinition,
+  type SmallRun,
+} from '../../protocols/index.ts';
+import {
+  EXPECTATIONS_MET,
+  expandNames,
+  type FaultEntry,
+  type Scenario,
+  type SmallRunName,
+  type StepEntry,
+} from '../../scenario/index.ts';
+import { RandomStream } from '../../sim/index.ts';
+import { omit, ScenarioError } from '../../util/index.ts';
+import {
+  compileDocument,
+  withDocument,
+  type ScenarioDocument,
+  type Subject,
+} from '../documents/document.ts';
+import { isSuite, withoutSuiteTag } from '../documents/suite.ts';
+import { isPinned, restorePins } from '../strategies/pins.ts';
+import { adjustLivenessBound, drawLiveness } from '../strategies/swarm-liveness.ts';
+import { findAcceptedSize } from '../strategies/swarm.ts';
+import { createFaultMenu, type FaultMenu, type FaultWishes } from './fault-menu.ts';
+import { coverPairs, type Row } from './pairwise.ts';
+import { deriveSmallRuns } from './workload-runs.ts';
+
+/** A small run with its settings and seed, before the search adds faults. */
+export interface BaseRun extends Omit<SmallRunName, 'path'> {
+  readonly title: string;
+  readonly document: ScenarioDocument;
+  readonly scenario: Scenario;
+  readonly menu: FaultMenu;
+}
+
+/** Null stands for the scenario's own script. */
+type Script = SmallRun | null;
+
+/** The final writes cost more than the rest of a small run, so most samples only read. */
+const FULL_CHECK_PPM = 250_000;
+const QUORUM_CORE_PPM = 250_000;
+
+export class SmallRuns {
+  /** The names of the protocol's small runs that do not fit the scenario's own settings. */
+  readonly unfit: string[] = [];
+  readonly scripts: readonly Script[];
+  readonly #subject: Subject;
+  readonly #protocol: ProtocolDefinition;
+  readonly #original: Scenario;
+  readonly #isVaried: boolean;
+  readonly #groups: readonly (readonly ConfigInput[])[];
+  #rows: readonly Row[] | null = null;
+
+  constructor(subject: Subject, swarm: boolean) {
+    const { document, protocols } = subject;
+    this.#subject = subject;
+    this.#protocol = protocols[document.protocol]!;
+    this.#original = compileDocument(subject);
+    this.#isVaried = swarm || isSuite(document);
+    const { variants = [], suiteVariants = [], smallRunVariants } = this.#protocol.campaign ?? {};
+    this.#groups = this.#isVaried ? (smallRunVariants ?? [...variants, ...suiteVariants]) : [];
+    this.scripts = this.#selectScripts();
+  }
+
+  #selectScripts(): readonly Script[] {
+    const { workload, script = [] } = this.#subject.document;
+    if (workload === undefined || script.length > 0) return [null];
+    const named = listNamedRuns(this.#subject);
+    const fitting = named.filter((run) => this.#tryCompile(run, []));
+    this.unfit.push(...named.filter((run) => !fitting.includes(run)).map(({ name }) => name));
+    return fitting.length > 0 ? fitting : deriveSmallRuns(this.#subject);
+  }
+
+  /** Each script with the scenario's settings, and then each pair of settings with some script. */
+  #listRows(): readonly Row[] {
+    const sizes = [this.scripts.length, ...this.#groups.map(({ length }) => length)];
+    const isValid = ([script, ...values]: Row): boolean =>
+      (script === undefined ? this.scripts : [this.scripts[script] ?? null]).some(
+        (one) => this.#fitSettings(one, values) !== null,
+      );
+    this.#rows ??= [
+      ...this.scripts.map((_, index) => [index]),
+      ...coverPairs(sizes, isValid).filter(([, ...values]) =>
+        values.some((value, group) => Object.keys(this.#groups[group]![value!] ?? {}).length > 0),
+      ),
+    ];
+    return this.#rows;
+  }
+
+  /** The number of runs whose faults are enumerated. */
+  get count(): number {
+    return this.#listRows().length;
+  }
+
+  /** Returns null if there is no run with this number. */
+  find({ seed, isSampled, number }: Omit<SmallRunName, 'path'>): BaseRun | null {
+    const stream = isSampled ? new RandomStream(seed, 'campaign/small-runs/settings') : null;
+    const [index = Infinity, ...planned] = isSampled
+      ? [number - 1]
+      : (this.#listRows()[number - 1] ?? []);
+    const script = this.scripts[index];
+    if (script === undefined) return null;
+    const values = stream === null ? planned : this.#drawValues(script, stream);
+    const document = this.#createDocument(script, values, stream)!;
+    const scenario = compileDocument(withDocument(this.#subject, document));
+    const menu = createFaultMenu(scenario, this.#readWishes(), isSampled);
+    const title = script?.name ?? 'the script';
+    return { seed, isSampled, number, title, document, scenario, menu };
+  }
+
+  #drawValues(script: Script, stream: RandomStream): Row {
+    return this.#groups.reduce<Row>((values, group) => {
+      const drawn = [...values, stream.below(group.length)];
+      return this.#fitSettings(script, drawn) === null ? [...values, undefined] : drawn;
+    }, []);
+  }
+
+  /** Returns null if the chosen fragments contradict each other, the script or a kept setting. */
+  #fitSettings(script: Script, values: Row): { config: ConfigInput; servers: number } | null {
+    const { document } = this.#subject;
+    const own = document.config ?? {};
+    const kept = Object.entries(own).filter(
+      ([key]) => !this.#isVaried || isSuite(document) || isPinned(document, 'config', key),
+    );
+    const chosen = new Map([...Object.entries(script?.config ?? {}), ...kept]);
+    for (const [group, value] of values.entries())
+      for (const [key, setting] of Object.entries(this.#groups[group]![value!] ?? {})) {
+        if (chosen.has(key) && !isDeepStrictEqual(chosen.get(key), setting)) return null;
+        chosen.set(key, setting);
+      }
+    const config = { ...own, ...Object.fromEntries(chosen) };
+    const ownSize = expandNames(document.topology.servers, 'n').length;
+    const isFree = script !== null && this.#canResize('servers');
+    const servers = isFree
+      ? findAcceptedSize(this.#protocol, config, script.topology.servers)
+      : findAcceptedSize(this.#protocol, config, ownSize, ownSize);
+    if (servers === undefined) return null;
+    const parsed = this.#protocol.parseConfig(config, servers);
+    const isSupported = ((script ?? document).script ?? []).every(
+      (step) => (this.#protocol.unfit?.(parsed, step['do'] as string) ?? null) === null,
+    );
+    return isSupported ? { config, servers } : null;
+  }
+
+  #canResize(side: 'servers' | 'clients'): boolean {
+    const { document } = this.#subject;
+    return (
+      this.#isVaried &&
+      typeof document.topology[side] === 'number' &&
+      !isPinned(document, 'topology', side) &&
+      !namesNodes(document)
+    );
+  }
+
+  #tryCompile(script: Script, values: Row): boolean {
+    try {
+      const document = this.#createDocument(script, values, null);
+      if (document !== null) compileDocument(withDocument(this.#subject, document));
+      return document !== null;
+    } catch (error) {
+      if (error instanceof ScenarioError || error instanceof ConfigError) return false;
+      throw error;
+    }
+  }
+
+  /** @param stream Present for a sample, which also varies the disks and the checks. */
+  #createDocument(
+    script: Script,
+    values: Row,
+    stream: RandomStream | null,
+  ): ScenarioDocument | null {
+    const { document: original } = this.#subject;
+    const settings = this.#fitSettings(script, values);
+    if (settings === null) return null;
+    // `require` describes the run as it was written, unless the scenario declares that it must hold.
+    const isRequired = script === null && this.#original.declared[EXPECTATIONS_MET] !== undefined;
+    let document: ScenarioDocument = {
+      ...(isRequired ? original : omit(original, 'require')),
+      ...(Object.keys(settings.config).length > 0 && { config: settings.config }),
+      ...(script !== null && this.#applyScript(script, settings.servers, stream)),
+    };
+    if (this.#isVaried) {
+      const wantsCore = script !== null && stream?.chance(QUORUM_CORE_PPM) === true;
+      document = omit(restorePins(document, original), 'nemesis');
+      document = { ...document, ...drawLiveness(document, this.#protocol, wantsCore) };
+      document = { ...document, ...adjustLivenessBound(document, this.#protocol) };
+    }
+    document = withoutSuiteTag(restorePins(document, original));
+    const scene = (script?.faults ?? []).map((one, index) => ({ id: `scene${index + 1}`, ...one }));
+    return {
+      ...omit(document, 'nemesis', 'workload', 'pinned', 'claim'),
+      // An added fault may keep one of these from acting.
+      faults: [...(original.faults ?? []), ...(scene as FaultEntry[])].map((one) => ({
+        ...one,
+        mayMiss: true,
+      })),
+    };
+  }
+
+  #applyScript(
+    run: SmallRun,
+    servers: number,
+    stream: RandomStream | null,
+  ): Partial<ScenarioDocument> {
+    const { topology, network, disk, liveness } = this.#subject.document;
+    const stated = typeof liveness === 'string' ? { within: liveness } : liveness;
+    const isFull =
+      stated?.maxMessageChain !== undefined || (stream?.chance(FULL_CHECK_PPM) ?? true);
+    return {
+      title: `A small run: ${run.name}`,
+      script: run.script as StepEntry[],
+      duration: run.duration,
+      liveness: liveness === 'none' ? liveness : { check: isFull ? 'full' : 'reads', ...stated },
+      topology: {
+        ...topology,
+        ...(this.#canResize('servers') && { servers }),
+        ...(this.#canResize('clients') && { clients: run.topology.clients }),
+      },
+      ...(this.#isVaried && {
+        network: { ...network, latency: ['1ms', '2ms'] },
+        disk: {
+          ...disk,
+          sync: '1ms',
+          unsynced: stream?.pick(['none', 'prefix', 'subset'] as const) ?? 'none',
+        },
+      }),
+    };
+  }
+
+  #readWishes(): FaultWishes {
+    const { nemesis: written } = this.#subject.document;
+    const { profile = 'default', from } =
+      typeof written === 'string' ? { profile: written, from: undefined } : (written ?? {});
+    const { nemesis } = this.#original;
+    const hasOwnWeights = nemesis?.hasOwnWeights === true;
+    return {
+      ...((hasOwnWeights || profile !== 'default') && { weights: nemesis?.profile.weights ?? {} }),
+      hasOwnWeights,
+      fromUs: from === undefined ? 0 : nemesis!.fromUs,
+      untilUs: nemesis?.untilUs ?? Infinity,
+    };
+  }
+}
+
+function namesNodes({ faults = [], clocks, network }: ScenarioDocument): boolean {
+  return faults.length > 0 || clocks !== undefined || network?.links !== undefined;
+}
+
+/** Returns the small runs of the protocol, unless the scenario insists on what they would replace. */
+export function listNamedRuns({ document, protocols }: Subject): readonly SmallRun[] {
+  const { pinned = [], faults = [] } = document;
+  if (faults.length > 0 || pinned.some((key) => key.split('.')[0] === 'workload')) return [];
+  return protocols[document.protocol]?.campaign?.smallRuns ?? [];
+}

@@ -1,0 +1,178 @@
+// The faults that can strike at the steps of a run, and the moments at which they can end.
+
+import type { Scenario } from '../../scenario/index.ts';
+import type { NodeId } from '../../sim/index.ts';
+import { addToGroup } from '../../util/index.ts';
+import type { FaultMenu, StepFaultKind } from './fault-menu.ts';
+import type { SentMessage, Step } from './steps.ts';
+
+export interface StepFault {
+  readonly kind: StepFaultKind;
+  /** For a copy, the step of its receiver after which it arrives. */
+  readonly step: Step;
+  /** The first instant at which the run can differ: that of the step, or 1 µs after it. */
+  readonly atUs: number;
+  /** The message that it strikes, or those that a killed process had yet to send. */
+  readonly messages: readonly SentMessage[];
+  /** A crash within the step precedes this change of the disk, counted from 1. */
+  readonly nthChange?: number;
+  /** When an outage ends, or a late message arrives. Missing means at the heal. */
+  readonly endUs?: number;
+}
+
+/** Ends the fault at this index of a run's faults. */
+export interface Ending {
+  readonly index: number;
+  readonly atUs: number;
+}
+
+const INSTANT: readonly StepFaultKind[] = ['lost message', 'copied message', 'reset connection'];
+export const CRASHES: readonly StepFaultKind[] = ['kill', 'kill between writes', 'power loss'];
+/** Quicker than a message or an fsync, so that the others are still in the same state. */
+const QUICK_RESTART_US = 10;
+/** Timers that fire closer together than this count as one round. */
+const MIN_QUIET_US = 3000;
+
+export function isOpen({ kind, endUs }: StepFault): boolean {
+  return endUs === undefined && !INSTANT.includes(kind);
+}
+
+/**
+ * Lists the faults that can follow `earlier` in a run that had these steps. A set of faults is
+ * built only in the order of time, so no other order repeats it.
+ */
+export function listStepFaults(
+  steps: readonly Step[],
+  earlier: readonly StepFault[],
+  { servers }: Scenario,
+  { allowed, fromUs, untilUs }: FaultMenu,
+): StepFault[] {
+  const sinceUs = Math.max(fromUs, findLatestUs(earlier));
+  const isAllowed = ({ kind, step, messages }: StepFault): boolean => {
+    const nodes = kind === 'kill' ? [] : messages.flatMap(({ from, to }) => [from, to]);
+    return allowed[Math.max(step.node, ...nodes) < servers.length ? 'servers' : 'clients'].has(
+      kind,
+    );
+  };
+  const sentTo = new Map<NodeId, SentMessage[]>();
+  return steps.flatMap((step) => {
+    const sent = step.sent.filter(({ from, to }) => from !== to);
+    for (const message of sent) addToGroup(sentTo, message.to, message);
+    if (step.timeUs + 1 < sinceUs || step.timeUs > untilUs) return [];
+    return [
+      ...listMessageFaults(step, sent, sentTo.get(step.node) ?? []),
+      ...listNodeFaults(step, sent),
+    ].filter(
+      (fault) =>
+        fault.atUs >= sinceUs &&
+        isAllowed(fault) &&
+        earlier.every((other) => canFollow(fault, other)),
+    );
+  });
+}
+
+function findLatestUs(faults: readonly StepFault[]): number {
+  return Math.max(0, ...faults.map(({ atUs, endUs }) => endUs ?? atUs));
+}
+
+function listMessageFaults(
+  step: Step,
+  sent: readonly SentMessage[],
+  received: readonly SentMessage[],
+): StepFault[] {
+  const faults: StepFault[] = [];
+  const add = (kind: StepFaultKind, message: SentMessage, atUs = step.timeUs): void => {
+    faults.push({ kind, step, atUs, messages: [message] });
+  };
+  for (const message of sent) {
+    // TCP repeats a lost segment, and a connection keeps its order.
+    if (message.transport !== 'tcp') add('lost message', message);
+    if (message.transport === 'datagram') add('late message', message);
+    else if (message === sent.find(({ to }) => to === message.to)) add('held connection', message);
+  }
+  for (const message of received)
+    if (message.transport === 'datagram' && !message.isResponse && message.arrivedUs <= step.timeUs)
+      add('copied message', message, step.timeUs + 1);
+  return faults;
+}
+
+function listNodeFaults(step: Step, sent: readonly SentMessage[]): StepFault[] {
+  const after = { step, atUs: step.timeUs + 1, messages: [] };
+  const within = { ...after, atUs: step.timeUs };
+  const faults: StepFault[] = [{ kind: 'pause', ...after }];
+  // A crash forgets a step without output, as if it had struck before it.
+  if (!step.hasOutput) return faults;
+  faults.push({ kind: 'kill', ...after }, { kind: 'isolation', ...after });
+  if (step.needsPower) faults.push({ kind: 'power loss', ...after });
+  if (step.beginsSync)
+    faults.push({ kind: 'held fsync', ...after }, { kind: 'failed fsync', ...within });
+  if (sent.some(({ transport }) => transport === 'tcp'))
+    faults.push({ kind: 'reset connection', ...after });
+  else
+    for (let count = 0; count < sent.length; count += 1)
+      faults.push({ kind: 'kill', ...after, messages: sent.slice(count) });
+  for (let nthChange = 2; nthChange <= step.diskChanges; nthChange += 1) {
+    faults.push({ kind: 'kill between writes', ...within, nthChange });
+    if (step.usesFiles) faults.push({ kind: 'power loss', ...within, nthChange });
+  }
+  return faults;
+}
+
+export function identifyMessage({ from, to, type, nth }: SentMessage): string {
+  return `${from} ${to} ${type} ${nth}`;
+}
+
+/** Returns false if the pair is covered in its other order, or if one fault voids the other. */
+function canFollow(fault: StepFault, earlier: StepFault): boolean {
+  const isSameNode = fault.step.node === earlier.step.node;
+  if (isSameNode && fault.kind === 'held fsync' && earlier.kind === fault.kind && isOpen(earlier))
+    return false;
+  if (fault.step.timeUs !== earlier.step.timeUs) return true;
+  if (isSameNode && [fault, earlier].every(stopsProcess)) return false;
+  const [own, other] = [fault.messages.map(identifyMessage), earlier.messages.map(identifyMessage)];
+  if (own.some((id) => other.includes(id))) return false;
+  return (
+    fault.atUs > earlier.atUs ||
+    [fault.step.node, fault.kind, own].join() > [earlier.step.node, earlier.kind, other].join()
+  );
+}
+
+function stopsProcess({ kind }: StepFault): boolean {
+  return kind === 'pause' || CRASHES.includes(kind);
+}
+
+/**
+ * Lists the moments at which an open fault can end, in the run in which it lasts: whenever the
+ * other nodes are left waiting, and after each step of the node that awaits a message or an fsync.
+ * A crash can also end at once.
+ * @param isAnyStep Whether it can end after every step of every node.
+ */
+export function listEndings(
+  steps: readonly Step[],
+  faults: readonly StepFault[],
+  isAnyStep: boolean,
+): Ending[] {
+  const sinceUs = findLatestUs(faults);
+  return faults.flatMap((fault, index) => {
+    if (!isOpen(fault)) return [];
+    const isCrash = CRASHES.includes(fault.kind);
+    const waiting = isCrash ? null : (fault.messages[0]?.to ?? fault.step.node);
+    const timesUs = steps
+      .filter(
+        (step, position) =>
+          step.timeUs > fault.atUs &&
+          (isAnyStep || step.node === waiting || isQuiet(step, steps[position + 1])),
+      )
+      .map(({ timeUs }) => timeUs + 1);
+    if (isCrash) timesUs.unshift(fault.atUs + QUICK_RESTART_US);
+    const isRepeated = (atUs: number): boolean =>
+      faults.some((other, position) => position > index && other.endUs === atUs);
+    return [...new Set(timesUs)]
+      .filter((atUs) => atUs >= sinceUs && !isRepeated(atUs))
+      .map((atUs) => ({ index, atUs }));
+  });
+}
+
+function isQuiet(step: Step, next: Step | undefined): boolean {
+  return next === undefined || (next.isSpontaneous && next.timeUs - step.timeUs >= MIN_QUIET_US);
+}
