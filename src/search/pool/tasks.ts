@@ -159,9 +159,7 @@ export class TaskPerformer {
         if (this.#context.plan.strategy === 'experiments') return runner.listExperiments().length;
         if (!hasSmallRuns(this.#context.subjects[index]!))
           return runner.getPlan(changes !== null).runCount;
-        return isUnlimited
-          ? runner.search.countDefaultBatches()
-          : runner.search.countSingleBatches();
+        return runner.search.findLastBatch(isUnlimited);
       });
       if (changes !== null)
         selections = this.#context.subjects.map((subject, index) =>

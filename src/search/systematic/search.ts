@@ -55,27 +55,29 @@ export class SystematicSearch {
     return (this.#roots = roots);
   }
 
-  /** Returns the number of the last batch of single faults. */
-  countSingleBatches(): number {
-    return this.roots.reduce((sum, root) => sum + countSlices(root), 0);
-  }
-
-  /** Returns the number of the last batch of a campaign that has no limit. */
-  countDefaultBatches(): number {
-    const faults = this.roots.reduce((sum, { nextFaults }) => sum + nextFaults.length, 0);
-    if (faults > MAX_FAULTS_FOR_PAIRS) return this.countSingleBatches();
-    const pairs = this.roots.reduce((sum, root) => sum + this.#countPairBatches(root), 0);
-    return this.countSingleBatches() + 2 * pairs;
+  /**
+   * Returns the number of the last batch that a campaign without a limit runs.
+   * @param includesPairs If false, it is that of the single faults, which takes no runs to count.
+   */
+  findLastBatch(includesPairs: boolean): number {
+    const sum = (count: (root: Trial) => number): number =>
+      this.roots.reduce((total, root) => total + count(root), 0);
+    const hasPairs =
+      includesPairs && sum(({ nextFaults }) => nextFaults.length) <= MAX_FAULTS_FOR_PAIRS;
+    const batches = sum(countSlices) + (hasPairs ? sum((root) => this.#countPairBatches(root)) : 0);
+    return 2 * batches - countSlices(this.roots[0]!);
   }
 
   /**
-   * The single faults come first. Then pairs take turns with samples, because the pairs of a suite
-   * can take hours.
+   * All single faults precede the pairs. Once the first small run has had its single faults, every
+   * other number belongs to a sample, because the enumeration of a suite can take days.
    * @param number From 1.
-   * @returns Null if the number belongs to a sample.
+   * @returns Null for a sample.
    */
   findBatch(number: number): Batch | null {
-    let index = number - 1;
+    const turns = Math.max(0, number - countSlices(this.roots[0]!));
+    if (turns % 2 === 1) return null;
+    let index = number - 1 - turns / 2;
     for (const root of this.roots) {
       const stageSize = countSlices(root);
       if (index < stageSize)
@@ -87,8 +89,6 @@ export class SystematicSearch {
         };
       index -= stageSize;
     }
-    if (index % 2 === 1) return null;
-    index /= 2;
     for (const root of this.roots) {
       const stageSize = this.#countPairBatches(root);
       if (index < stageSize) {
