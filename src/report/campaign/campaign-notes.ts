@@ -35,6 +35,10 @@ export function suggestSwarm({ plan, subjects, tally }: CampaignResult): string[
     );
   });
   if (plan.swarm || !hasProtocol || tally.runs === 0) return [];
+  if (plan.strategy === 'systematic')
+    return [
+      'Every run used the settings of its scenario. Add --swarm to cover each pair of settings.',
+    ];
   return [
     'Every run used the settings of its scenario. Add --swarm to vary the topology, network, load and features too: some bugs need idle clients or a bare majority.',
   ];

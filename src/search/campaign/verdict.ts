@@ -333,9 +333,13 @@ export function listMissedGoals({
   for (const [kind, { drawn, bit }] of Object.entries(tally.faults))
     if (bit === 0) goals.push(`no ${displayName(kind)} fault (of ${drawn}) ever had an effect`);
   const faulty = Object.keys(tally.faults).length > 0;
+  const isEnumerated = (name: string): boolean => (tally.smallRuns?.[name]?.titles.length ?? 0) > 0;
   const operations = new Set(
-    subjects.flatMap(({ document: { workload, script } }) => [
-      ...Object.entries(workload?.mix ?? {}).flatMap(([f, weight]) => (weight > 0 ? [f] : [])),
+    subjects.flatMap(({ document: { name, workload, script } }) => [
+      // The systematic search replaces the workload.
+      ...Object.entries(isEnumerated(name) ? {} : (workload?.mix ?? {})).flatMap(([f, weight]) =>
+        weight > 0 ? [f] : [],
+      ),
       ...(script ?? []).map((step) => step.do),
     ]),
   );

@@ -2,7 +2,7 @@
 
 import type { Scenario } from '../../scenario/index.ts';
 import type { Fault, FaultAction } from '../../sim/index.ts';
-import { identifyMessage, type StepFault } from './step-faults.ts';
+import { identifyMessage, INSTANT, type StepFault } from './step-faults.ts';
 
 type Unnamed = Omit<Fault, 'id'>;
 type MessageAction = Extract<FaultAction, { readonly kind: 'message' }>;
@@ -26,7 +26,7 @@ export function toSchedule(
     ...faults.flatMap((fault): Unnamed[] => {
       const { kind, atUs, endUs } = fault;
       const action = toAction(fault, names);
-      const forUs = kind === 'reset connection' ? 1 : endUs === undefined ? null : endUs - atUs;
+      const forUs = INSTANT.includes(kind) ? 1 : endUs === undefined ? null : endUs - atUs;
       return action === null
         ? []
         : [{ start: { atUs }, end: forUs === null ? null : { forUs }, action }];

@@ -26,7 +26,12 @@ export interface Ending {
   readonly atUs: number;
 }
 
-const INSTANT: readonly StepFaultKind[] = ['lost message', 'copied message', 'reset connection'];
+export const INSTANT: readonly StepFaultKind[] = [
+  'lost message',
+  'copied message',
+  'reset connection',
+  'failed fsync',
+];
 export const CRASHES: readonly StepFaultKind[] = ['kill', 'kill between writes', 'power loss'];
 /** Quicker than a message or an fsync, so that the others are still in the same state. */
 const QUICK_RESTART_US = 10;
@@ -49,10 +54,9 @@ export function listStepFaults(
 ): StepFault[] {
   const sinceUs = Math.max(fromUs, findLatestUs(earlier));
   const isAllowed = ({ kind, step, messages }: StepFault): boolean => {
-    const nodes = kind === 'kill' ? [] : messages.flatMap(({ from, to }) => [from, to]);
-    return allowed[Math.max(step.node, ...nodes) < servers.length ? 'servers' : 'clients'].has(
-      kind,
-    );
+    const message = kind === 'kill' ? undefined : messages[0];
+    const last = message === undefined ? step.node : Math.max(message.from, message.to);
+    return allowed[last < servers.length ? 'servers' : 'clients'].has(kind);
   };
   const sentTo = new Map<NodeId, SentMessage[]>();
   return steps.flatMap((step) => {
@@ -99,7 +103,8 @@ function listMessageFaults(
 function listNodeFaults(step: Step, sent: readonly SentMessage[]): StepFault[] {
   const after = { step, atUs: step.timeUs + 1, messages: [] };
   const within = { ...after, atUs: step.timeUs };
-  const faults: StepFault[] = [{ kind: 'pause', ...after }];
+  // A pause acts only from the first step that it holds up.
+  const faults: StepFault[] = step.isBoot ? [] : [{ kind: 'pause', ...within }];
   // A crash forgets a step without output, as if it had struck before it.
   if (!step.hasOutput) return faults;
   faults.push({ kind: 'kill', ...after }, { kind: 'isolation', ...after });
@@ -109,7 +114,8 @@ function listNodeFaults(step: Step, sent: readonly SentMessage[]): StepFault[] {
   if (sent.some(({ transport }) => transport === 'tcp'))
     faults.push({ kind: 'reset connection', ...after });
   else
-    for (let count = 0; count < sent.length; count += 1)
+    // A kill before the first message differs from an earlier one only by what the step wrote.
+    for (let count = step.diskChanges > 0 ? 0 : 1; count < sent.length; count += 1)
       faults.push({ kind: 'kill', ...after, messages: sent.slice(count) });
   for (let nthChange = 2; nthChange <= step.diskChanges; nthChange += 1) {
     faults.push({ kind: 'kill between writes', ...within, nthChange });

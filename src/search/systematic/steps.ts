@@ -29,6 +29,7 @@ export interface Step {
   hasOutput: boolean;
   /** Whether a timer, a boot or a new operation began it, rather than an earlier step. */
   isSpontaneous: boolean;
+  isBoot: boolean;
   beginsSync: boolean;
   usesFiles: boolean;
   /** Whether a power loss after this step can differ from a kill. */
@@ -40,7 +41,6 @@ interface DraftStep extends Step {
   hasInput: boolean;
   isRepeat: boolean;
   beginsOperation: boolean;
-  isBoot: boolean;
   readonly causes: (DraftStep | undefined)[];
 }
 
@@ -135,7 +135,7 @@ export class StepRecorder {
       step.diskChanges += 1;
       step.usesFiles = true;
     } else if (kind !== Kind.MARK && kind !== Kind.COMPLETE) return;
-    step.hasOutput ||= kind >= Kind.FIRST_INNER_KIND || kind === Kind.START || kind === Kind.SYNCED;
+    step.hasOutput ||= kind >= Kind.FIRST_INNER_KIND || kind === Kind.START;
     step.signature += `${kind}>${peer}${describeShape(payload, MAX_SHAPE_DEPTH)} `;
   }
 
@@ -192,12 +192,14 @@ export class StepRecorder {
       const isSyncing = own.includes('syncing') || own.includes('sync');
       step.beginsSync =
         own.includes('sync') || (isSyncing && (step.usesFiles || !syncing.has(node)));
-      step.hasOutput ||= step.diskChanges > 0 || isSyncing !== syncing.has(node);
+      const endsSync = !isSyncing && syncing.has(node);
       if (isSyncing) syncing.add(node);
       else syncing.delete(node);
       if (step.usesFiles || step.sent.some(({ transport }) => transport === 'tcp'))
         opaque.add(node);
       step.needsPower = isSyncing || unsynced.has(node) || opaque.has(node);
+      // The kernel completes the fsync of a killed process, so only a power loss can tell its end.
+      step.hasOutput ||= step.diskChanges > 0 || step.beginsSync || (endsSync && step.needsPower);
     }
   }
 }
