@@ -79,7 +79,7 @@ function describeProgress({
   if (runs.samples > 0)
     rows.push([
       'sampled',
-      `${formatCount(runs.samples, 'run')} with up to ${formatCount(maxSampledFaults, 'fault')}`,
+      `${formatCount(runs.samples, 'run')} with up to ${formatCount(maxSampledFaults, 'fault')}, or on very lossy links`,
     ]);
   return rows;
 }

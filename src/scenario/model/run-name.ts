@@ -6,7 +6,8 @@ export const PLAN_SEED = '1';
 
 const RUN_NAME = /^(\d+)\.p([1-9]\d*)$/;
 const EXPERIMENT_NAME = /^(\d+)\.e([1-9]\d*)$/;
-const SMALL_RUN_NAME = /^(\w+)\.([sd])([1-9]\d*)((?:[-e]\d+)*)$/;
+const SMALL_RUN_NAME = /^(\w+)\.([sdn])([1-9]\d*)((?:[-e]\d+)*)$/;
+const SMALL_RUN_MODES = ['systematic', 'deep', 'noisy'] as const;
 
 /** The parts of a name such as `1.p12`, which is run 12 of the plan for seed 1. */
 export interface RunName {
@@ -55,20 +56,17 @@ function matchName(pattern: RegExp, text: string): RunName | null {
 
 /**
  * The parts of a name such as `1.s3-17e2`: small run 3 with seed 1, its fault 17, and ending 2 of
- * that fault. A sample has `d` for `s`, and draws its settings from the seed.
+ * that fault. The letter is the first of its mode.
  */
 export interface SmallRunName extends RunName {
-  readonly isSampled: boolean;
+  /** The other two are samples, which draw their settings from the seed. */
+  readonly mode: 'systematic' | 'deep' | 'noisy';
   readonly path: readonly { readonly isEnding: boolean; readonly index: number }[];
 }
 
 /** Returns the name of a small run without faults. */
-export function formatSmallRunName({
-  seed,
-  isSampled,
-  number,
-}: Omit<SmallRunName, 'path'>): string {
-  return `${seed}.${isSampled ? 'd' : 's'}${number}`;
+export function formatSmallRunName({ seed, mode, number }: Omit<SmallRunName, 'path'>): string {
+  return `${seed}.${mode.charAt(0)}${number}`;
 }
 
 /** Returns null for an ordinary seed, and for any string with services. */
@@ -79,7 +77,8 @@ export function parseSmallRunName({ kind }: RunSubject, text: string): SmallRunN
     isEnding: part.startsWith('e'),
     index: Number(part.slice(1)),
   }));
-  return { seed: match[1]!, isSampled: match[2] === 'd', number: Number(match[3]), path };
+  const mode = SMALL_RUN_MODES.find((one) => one.startsWith(match[2]!))!;
+  return { seed: match[1]!, mode, number: Number(match[3]), path };
 }
 
 /**

@@ -210,8 +210,9 @@ export class SeedRunner {
     const failures = listFailures(result);
     const hasFailed = failures.some(({ violated }) => violated);
     const isBeyondBounds = hasFailed && (result.world.delays?.listBroken().length ?? 0) > 0;
-    if (isBeyondBounds && faults.length > 0) return null;
-    if (!hasFailed && !figures && faults.length > 0 && !this.#isSampled(base.scenario, seed)) {
+    const isDisturbed = faults.length + base.noise.length > 0;
+    if (isBeyondBounds && isDisturbed) return null;
+    if (!hasFailed && !figures && isDisturbed && !this.#isSampled(base.scenario, seed)) {
       const outcome = getOutcome(result.properties);
       return {
         seed,

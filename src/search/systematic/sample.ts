@@ -5,29 +5,50 @@ import { groupBy } from '../../util/index.ts';
 import { CRASHES, type StepFault } from './step-faults.ts';
 import type { Trial } from './trial.ts';
 
-const DEPTHS = [1, 2, 3, 3, 3, 3, 4, 4, 5];
-/** The number of last faults that share the runs which lead up to them. */
-const FAN_OUT = 12;
-const SAME_FAMILY_PPM = 600_000;
+const WALKS = 4;
+const NOISY_RUNS = 6;
+const MAX_FAULTS = 5;
 
-/** Walks from a run without faults to a random depth, and tries several faults there. */
-export function* sampleTrials(root: Trial, stream: RandomStream): Generator<Trial, void> {
-  let trial = root;
-  for (let left = stream.pick(DEPTHS); left > 1; left -= 1) {
-    const [index] = drawFaults(trial, stream);
-    if (index === undefined) break;
-    trial = trial.withFault(index);
-    trial.needsSteps = true;
-    yield trial;
-    if (trial.endings.length === 0 || stream.chance(500_000)) continue;
-    trial = trial.withEnding(drawEnding(trial, stream));
-    trial.needsSteps = true;
-    yield trial;
+/**
+ * Yields a few dozen runs: walks down the tree from `root`, and runs on noisy links.
+ * @param findNoisy Returns another noisy run for each index.
+ */
+export function* sampleTrials(
+  root: Trial,
+  findNoisy: (index: number) => Trial,
+  stream: RandomStream,
+): Generator<Trial, void> {
+  for (let count = 0; count < WALKS; count += 1) yield* walk(root, MAX_FAULTS, stream);
+  for (let index = 0; index < NOISY_RUNS; index += 1) {
+    const noisy = findNoisy(index);
+    noisy.needsSteps = index === 0;
+    yield noisy;
+    if (noisy.needsSteps) yield* walk(noisy, 2, stream);
   }
-  for (const index of drawFaults(trial, stream).slice(0, FAN_OUT)) {
-    let last = trial.withFault(index);
-    yield last;
-    while (last.endings.length > 0) yield (last = last.withEnding(drawEnding(last, stream)));
+}
+
+/** Adds one fault after another. As in swarm testing, a walk keeps to one or two families. */
+function* walk(root: Trial, maxFaults: number, stream: RandomStream): Generator<Trial, void> {
+  const all = [...new Set(root.nextFaults.map(getFamily))];
+  if (all.length === 0) return;
+  const drawFamily = (): string =>
+    all.includes('crash') && stream.chance(300_000) ? 'crash' : stream.pick(all);
+  const families = stream.chance(500_000) ? [drawFamily()] : [drawFamily(), drawFamily()];
+  let trial = root;
+  while (trial.faults.length < maxFaults) {
+    const index = drawFault(trial, stream.pick(families), stream);
+    if (index === undefined) return;
+    const open = trial.withFault(index);
+    open.needsSteps = true;
+    yield open;
+    trial = open;
+    if (open.endings.length === 0) continue;
+    // Each fault that lasts has the same chance to end, and it more often ends soon.
+    const byFault = groupBy([...open.endings.keys()], (position) => open.endings[position]!.index);
+    const ended = open.withEnding(pickEarly(stream.pick([...byFault.values()]), stream));
+    ended.needsSteps = stream.chance(400_000);
+    yield ended;
+    if (ended.needsSteps) trial = ended;
   }
 }
 
@@ -35,22 +56,17 @@ function getFamily({ kind }: StepFault): string {
   return CRASHES.includes(kind) ? 'crash' : kind;
 }
 
-/** Returns the positions of the next faults of one family, with early ones more often first. */
-function drawFaults({ nextFaults, faults }: Trial, stream: RandomStream): number[] {
-  const families = groupBy([...nextFaults.keys()], (index) => getFamily(nextFaults[index]!));
-  if (families.size === 0) return [];
-  const previous = faults.at(-1);
-  const same =
-    previous && stream.chance(SAME_FAMILY_PPM) ? families.get(getFamily(previous)) : undefined;
-  return (same ?? stream.pick([...families.values()]))
-    .map((index, rank) => ({
-      index,
-      key: stream.below(1000) * (previous === undefined ? 1 : rank + 2),
-    }))
-    .sort((a, b) => a.key - b.key)
-    .map(({ index }) => index);
+/** The first fault strikes anywhere. A later one more often strikes soon after the one before. */
+function drawFault(
+  { nextFaults, faults }: Trial,
+  family: string,
+  stream: RandomStream,
+): number | undefined {
+  const own = [...nextFaults.keys()].filter((index) => getFamily(nextFaults[index]!) === family);
+  if (own.length === 0) return undefined;
+  return faults.length === 0 ? stream.pick(own) : pickEarly(own, stream);
 }
 
-function drawEnding({ endings }: Trial, stream: RandomStream): number {
-  return stream.below(endings.length);
+function pickEarly<T>(items: readonly T[], stream: RandomStream): T {
+  return items[stream.below(1 + stream.below(items.length))]!;
 }

@@ -4,7 +4,7 @@ import type { Scenario } from '../../scenario/index.ts';
 import type { Fault, FaultAction } from '../../sim/index.ts';
 import { identifyMessage, INSTANT, type StepFault } from './step-faults.ts';
 
-type Unnamed = Omit<Fault, 'id'>;
+export type UnnamedFault = Omit<Fault, 'id'>;
 type MessageAction = Extract<FaultAction, { readonly kind: 'message' }>;
 
 /**
@@ -13,17 +13,20 @@ type MessageAction = Extract<FaultAction, { readonly kind: 'message' }>;
  */
 export function toSchedule(
   faults: readonly StepFault[],
-  scenario: Scenario,
+  { scenario, noise }: { readonly scenario: Scenario; readonly noise: readonly UnnamedFault[] },
   originUs: number,
 ): Fault[] {
   const names = [...scenario.servers, ...scenario.clients];
   const unnamed = [
-    ...listMessageActions(faults, names, originUs, scenario.durationUs).map((action): Unnamed => ({
-      start: { atUs: 0 },
-      end: null,
-      action,
-    })),
-    ...faults.flatMap((fault): Unnamed[] => {
+    ...noise,
+    ...listMessageActions(faults, names, originUs, scenario.durationUs).map(
+      (action): UnnamedFault => ({
+        start: { atUs: 0 },
+        end: null,
+        action,
+      }),
+    ),
+    ...faults.flatMap((fault): UnnamedFault[] => {
       const { kind, atUs, endUs } = fault;
       const action = toAction(fault, names);
       const forUs = INSTANT.includes(kind) ? 1 : endUs === undefined ? null : endUs - atUs;

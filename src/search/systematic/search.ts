@@ -47,7 +47,8 @@ export class SystematicSearch {
     const seed = /^\w+$/.test(own) ? own : PLAN_SEED;
     const roots = Array.from(
       { length: this.smallRuns.count },
-      (_, index) => new Trial(this.smallRuns.find({ seed, isSampled: false, number: index + 1 })!),
+      (_, index) =>
+        new Trial(this.smallRuns.find({ seed, mode: 'systematic', number: index + 1 })!),
     );
     const problem = findProblem(roots);
     if (problem !== null)
@@ -116,9 +117,18 @@ export class SystematicSearch {
 
   drawSample(seed: string): Batch {
     const stream = new RandomStream(seed, 'campaign/small-runs/sample');
-    const number = stream.between(1, this.smallRuns.scripts.length);
-    const parent = new Trial(this.smallRuns.find({ seed, isSampled: true, number })!);
-    return { stage: 'samples', parent, stageSize: Infinity, trials: sampleTrials(parent, stream) };
+    const { length } = this.smallRuns.scripts;
+    // The first small runs are the cheapest.
+    const number = Math.min(stream.between(1, length), stream.between(1, length + 1));
+    const parent = new Trial(this.smallRuns.find({ seed, mode: 'deep', number })!);
+    const findNoisy = (index: number): Trial =>
+      new Trial(this.smallRuns.find({ seed: `${seed}_${index}`, mode: 'noisy', number })!);
+    return {
+      stage: 'samples',
+      parent,
+      stageSize: Infinity,
+      trials: sampleTrials(parent, findNoisy, stream),
+    };
   }
 
   /**

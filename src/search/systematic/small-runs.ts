@@ -30,7 +30,9 @@ import { isPinned, restorePins } from '../strategies/pins.ts';
 import { adjustLivenessBound, drawLiveness } from '../strategies/swarm-liveness.ts';
 import { findAcceptedSize } from '../strategies/swarm.ts';
 import { createFaultMenu, type FaultMenu, type FaultWishes } from './fault-menu.ts';
+import { drawNoise } from './noise.ts';
 import { coverPairs, type Row } from './pairwise.ts';
+import type { UnnamedFault } from './schedule.ts';
 import { deriveSmallRuns } from './workload-runs.ts';
 
 /** A small run with its settings and seed, before the search adds faults. */
@@ -39,6 +41,7 @@ export interface BaseRun extends Omit<SmallRunName, 'path'> {
   readonly document: ScenarioDocument;
   readonly scenario: Scenario;
   readonly menu: FaultMenu;
+  readonly noise: readonly UnnamedFault[];
 }
 
 /** Null stands for the scenario's own script. */
@@ -46,6 +49,7 @@ type Script = SmallRun | null;
 
 /** The final writes cost more than the rest of a small run, so most samples only read. */
 const FULL_CHECK_PPM = 250_000;
+const DURATION = /\d[mu]?s$/;
 const QUORUM_CORE_PPM = 250_000;
 
 export class SmallRuns {
@@ -101,7 +105,8 @@ export class SmallRuns {
   }
 
   /** Returns null if there is no run with this number. */
-  find({ seed, isSampled, number }: Omit<SmallRunName, 'path'>): BaseRun | null {
+  find({ seed, mode, number }: Omit<SmallRunName, 'path'>): BaseRun | null {
+    const isSampled = mode !== 'systematic';
     const stream = isSampled ? new RandomStream(seed, 'campaign/small-runs/settings') : null;
     const [index = Infinity, ...planned] = isSampled
       ? [number - 1]
@@ -113,7 +118,8 @@ export class SmallRuns {
     const scenario = compileDocument(withDocument(this.#subject, document));
     const menu = createFaultMenu(scenario, this.#readWishes(), isSampled);
     const title = script?.name ?? 'the script';
-    return { seed, isSampled, number, title, document, scenario, menu };
+    const noise = mode === 'noisy' ? drawNoise(scenario, menu, stream!) : [];
+    return { seed, mode, number, title, document, scenario, menu, noise };
   }
 
   #drawValues(script: Script, stream: RandomStream): Row {
@@ -130,7 +136,12 @@ export class SmallRuns {
     const kept = Object.entries(own).filter(
       ([key]) => !this.#isVaried || isSuite(document) || isPinned(document, 'config', key),
     );
-    const chosen = new Map([...Object.entries(script?.config ?? {}), ...kept]);
+    const needed = script?.config ?? {};
+    // Another timeout changes only the length of a small run, not what it is about.
+    const contradicts = ([key, value]: [string, unknown]): boolean =>
+      key in needed && !isDeepStrictEqual(needed[key], value) && !DURATION.test(String(value));
+    if (kept.some(contradicts)) return null;
+    const chosen = new Map([...Object.entries(needed), ...kept]);
     for (const [group, value] of values.entries())
       for (const [key, setting] of Object.entries(this.#groups[group]![value!] ?? {})) {
         if (chosen.has(key) && !isDeepStrictEqual(chosen.get(key), setting)) return null;
@@ -210,7 +221,7 @@ export class SmallRuns {
     servers: number,
     stream: RandomStream | null,
   ): Partial<ScenarioDocument> {
-    const { topology, network, disk, liveness } = this.#subject.document;
+    const { topology, network, disk, liveness, properties } = this.#subject.document;
     const stated = typeof liveness === 'string' ? { within: liveness } : liveness;
     const isFull =
       stated?.maxMessageChain !== undefined || (stream?.chance(FULL_CHECK_PPM) ?? true);
@@ -218,6 +229,7 @@ export class SmallRuns {
       title: `A small run: ${run.name}`,
       script: run.script as StepEntry[],
       duration: run.duration,
+      ...(run.properties && { properties: { ...properties, ...run.properties } }),
       liveness: liveness === 'none' ? liveness : { check: isFull ? 'full' : 'reads', ...stated },
       topology: {
         ...topology,

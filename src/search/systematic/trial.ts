@@ -69,7 +69,7 @@ export class Trial {
   }
 
   #listAddedFaults(): Fault[] {
-    return toSchedule(this.faults, this.base.scenario, this.#originUs);
+    return toSchedule(this.faults, this.base, this.#originUs);
   }
 
   /** Runs the trial, unless an earlier run has recorded them. */
@@ -104,7 +104,7 @@ export class Trial {
 
   get endings(): readonly Ending[] {
     this.#endings ??= this.faults.some(isOpen)
-      ? listEndings(this.steps.slice(0, MAX_STEPS), this.faults, this.base.isSampled)
+      ? listEndings(this.steps.slice(0, MAX_STEPS), this.faults, this.base.mode !== 'systematic')
       : [];
     return this.#endings;
   }

@@ -85,6 +85,8 @@ export interface SmallRun {
   readonly script: readonly Readonly<Record<string, unknown>>[];
   /** As in a scenario file, to set the scene, such as a follower that has fallen behind. */
   readonly faults?: readonly Readonly<Record<string, unknown>>[];
+  /** The properties that this run's settings give up. The others are still checked. */
+  readonly properties?: Readonly<Record<string, 'violated'>>;
 }
 
 /** The settings that a campaign may vary beyond the scenario. */
