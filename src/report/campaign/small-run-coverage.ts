@@ -66,11 +66,12 @@ function describeProgress({
     if (depth < completeFaults) continue;
     const name = stage === 'singles' ? 'single faults' : 'pairs of faults';
     const done = smallRuns.filter((one) => one.completeFaults > depth).length;
-    const next = smallRuns.find((one) => one.completeFaults === depth && one.nextShare > 0);
+    const begun = smallRuns.filter((one) => one.completeFaults === depth);
+    const share = begun.reduce((sum, { nextShare }) => sum + nextShare, done) / smallRuns.length;
     const parts = [
       formatCount(runs[stage], 'run'),
-      ...(smallRuns.length > 1 ? [`complete for ${done} of ${smallRuns.length} small runs`] : []),
-      ...(next === undefined ? [] : [`${Math.floor(100 * next.nextShare)}% of ${next.title}`]),
+      share < 0.01 ? 'under 1%' : `about ${Math.floor(100 * share)}%`,
+      ...(done > 0 ? [`complete for ${done} of ${smallRuns.length} small runs`] : []),
     ];
     rows.push(
       runs[stage] === 0 ? ['not run', name] : ['incomplete', `${name}: ${parts.join(', ')}`],

@@ -14,7 +14,7 @@ const ONE_CRASH: FaultSelector = [
 /** Each kind, with the random faults that have its effect. The names are those of the summary. */
 const KINDS = {
   'lost message': [['drops-messages']],
-  'late message': [['delays-messages'], ['holds-messages'], ['reorders-messages']],
+  'late message': [['delays-messages'], ['reorders-messages']],
   'held connection': [['delays-messages'], ['holds-messages']],
   'copied message': [['duplicates-messages']],
   'reset connection': [['needs-sockets']],

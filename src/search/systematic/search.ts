@@ -32,6 +32,7 @@ export class SystematicSearch {
   #roots: readonly Trial[] | null = null;
   /** The paths to the runs with one fault, for the small runs whose pairs have been reached. */
   readonly #singles = new Map<Trial, readonly string[]>();
+  #singleSlices: readonly { readonly root: Trial; readonly slice: number }[] | null = null;
   #lastSingle: Trial | null = null;
 
   constructor(subject: Subject, swarm: boolean) {
@@ -66,30 +67,34 @@ export class SystematicSearch {
     const hasPairs =
       includesPairs && sum(({ nextFaults }) => nextFaults.length) <= MAX_FAULTS_FOR_PAIRS;
     const batches = sum(countSlices) + (hasPairs ? sum((root) => this.#countPairBatches(root)) : 0);
-    return 2 * batches - countSlices(this.roots[0]!);
+    return 2 * batches - this.#countLeadingBatches();
+  }
+
+  /** Samples wait for the single faults of a script, or for one batch of each of several runs. */
+  #countLeadingBatches(): number {
+    return this.roots.length === 1 ? countSlices(this.roots[0]!) : this.roots.length;
   }
 
   /**
-   * All single faults precede the pairs. Once the first small run has had its single faults, every
-   * other number belongs to a sample, because the enumeration of a suite can take days.
+   * All single faults precede the pairs. After the leading batches, every other number belongs to
+   * a sample, because the enumeration of a suite can take days.
    * @param number From 1.
    * @returns Null for a sample.
    */
   findBatch(number: number): Batch | null {
-    const turns = Math.max(0, number - countSlices(this.roots[0]!));
+    const turns = Math.max(0, number - this.#countLeadingBatches());
     if (turns % 2 === 1) return null;
     let index = number - 1 - turns / 2;
-    for (const root of this.roots) {
-      const stageSize = countSlices(root);
-      if (index < stageSize)
-        return {
-          stage: 'singles',
-          parent: root,
-          stageSize,
-          trials: listSlice(root, index, stageSize),
-        };
-      index -= stageSize;
+    // The small runs take turns, so that a short campaign has tried every setting.
+    this.#singleSlices ??= this.roots
+      .flatMap((root) => Array.from({ length: countSlices(root) }, (_, slice) => ({ root, slice })))
+      .sort((a, b) => a.slice - b.slice);
+    if (index < this.#singleSlices.length) {
+      const { root: parent, slice } = this.#singleSlices[index]!;
+      const stageSize = countSlices(parent);
+      return { stage: 'singles', parent, stageSize, trials: listSlice(parent, slice, stageSize) };
     }
+    index -= this.#singleSlices.length;
     for (const root of this.roots) {
       const stageSize = this.#countPairBatches(root);
       if (index < stageSize) {
