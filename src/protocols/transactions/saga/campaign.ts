@@ -25,7 +25,7 @@ export const campaign: CampaignHints = {
   ],
   smallRunVariants: [
     [{}, { undo: 'image' }, { undo: 'image', fee: 1 }, { undo: 'image', globalLocks: false }],
-    [{}, { timeout: 'never' }],
+    [{}, { timeout: '300ms' }],
     // This balance covers both of the conflicting transfers.
     [{}, { balance: 200 }],
   ],
