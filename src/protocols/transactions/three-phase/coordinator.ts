@@ -1,4 +1,4 @@
-import type { Message, NodeEnv, NodeId } from '../../../sim/index.ts';
+import type { DiskError, Message, NodeEnv, NodeId } from '../../../sim/index.ts';
 import { addUnique } from '../../../util/index.ts';
 import {
   Coordinator,
@@ -9,7 +9,7 @@ import {
   type Transaction,
 } from '../two-phase/index.ts';
 import type { ThreePhaseConfig } from './config.ts';
-import type { ThreePhaseMessage, ToCoordinator } from './messages.ts';
+import type { StateQuery, ThreePhaseMessage, ToCoordinator } from './messages.ts';
 import { Poll, type ParticipantState } from './termination.ts';
 
 /**
@@ -38,16 +38,18 @@ export class ThreePhaseCoordinator extends Coordinator {
     this.#polls.clear();
     for (const transaction of this.transactions.values())
       if (transaction.logged) this.announce(transaction);
-      else {
-        transaction.state = 'recovering';
-        this.#pollParticipants(transaction);
-      }
+      else this.#pollParticipants(transaction);
   }
 
   override onMessage(from: NodeId, message: Message, replyTo: number): void {
     super.onMessage(from, message, replyTo);
     this.observer?.handled?.(this.env.id, from, message);
-    this.observer?.idle?.(this.env.id);
+    if (!this.log.isSyncing) this.observer?.idle?.(this.env.id);
+  }
+
+  override onSynced(token: number, error: DiskError | null): void {
+    super.onSynced(token, error);
+    if (!this.log.isSyncing) this.observer?.idle?.(this.env.id);
   }
 
   protected override receive(from: NodeId, received: Message, replyTo: number): void {
@@ -56,8 +58,11 @@ export class ThreePhaseCoordinator extends Coordinator {
       case 'PreCommitAck':
         this.#onPreCommitAck(from, message.gid);
         break;
+      case 'PreCommitRefusal':
+        this.#onPreCommitRefusal(message.gid);
+        break;
       case 'StateQuery':
-        this.#replyWithState(from, message.gid);
+        this.#replyWithState(from, message);
         break;
       case 'StateReply':
         this.#onStateReply(from, message.gid, message.standing);
@@ -104,7 +109,7 @@ export class ThreePhaseCoordinator extends Coordinator {
     this.#acked.set(gid, []);
     this.env.mark('pre-committing', { gid });
     votes.forEach((vote, node) => {
-      if (vote === 'yes') this.#send(node, { type: 'PreCommit', gid });
+      if (vote === 'yes') this.#send(node, { type: 'PreCommit', gid, round: 0 });
     });
     this.env.setTimer(`preCommit:${gid}`, this.config.voteTimeoutUs);
   }
@@ -115,6 +120,12 @@ export class ThreePhaseCoordinator extends Coordinator {
     if (transaction?.state !== 'preCommitting' || acked === undefined) return;
     addUnique(acked, from);
     if (acked.length === transaction.countVotes('yes')) this.decide(transaction, 'commit', '');
+  }
+
+  /** The participants have begun to terminate the transaction, so the outcome is theirs. */
+  #onPreCommitRefusal(gid: string): void {
+    const transaction = this.transactions.get(gid);
+    if (transaction?.state === 'preCommitting') this.#pollParticipants(transaction);
   }
 
   /**
@@ -133,13 +144,31 @@ export class ThreePhaseCoordinator extends Coordinator {
     return transaction.state === 'preCommitting' ? 'preCommitted' : 'uncertain';
   }
 
-  #replyWithState(to: NodeId, gid: string): void {
-    this.#send(to, { type: 'StateReply', gid, standing: this.#getState(gid) });
+  #replyWithState(to: NodeId, { gid, round }: StateQuery): void {
+    this.beforeStateReply(this.transactions.get(gid), () => {
+      this.#send(to, {
+        type: 'StateReply',
+        gid,
+        round,
+        standing: this.#getState(gid),
+        isRecovered: false,
+      });
+    });
   }
 
-  #pollParticipants({ gid, participants }: Transaction): void {
+  /** `uncertain` lets the terminator abort, so a coordinator that could still commit decides first. */
+  protected beforeStateReply(transaction: Transaction | undefined, then: () => void): void {
+    if (transaction?.state === 'voting') this.votesOverdue(transaction);
+    if (transaction?.state === 'deciding') this.log.force(then);
+    else then();
+  }
+
+  #pollParticipants(transaction: Transaction): void {
+    const { gid, participants } = transaction;
+    transaction.state = 'recovering';
     this.#polls.set(gid, new Poll(participants));
-    for (const node of participants) this.#send(node, { type: 'StateQuery', gid });
+    for (const node of participants)
+      this.#send(node, { type: 'StateQuery', gid, round: 0, isRecovered: true });
     this.env.setTimer(`poll:${gid}`, 2 * this.#pollUs);
   }
 
@@ -152,10 +181,17 @@ export class ThreePhaseCoordinator extends Coordinator {
       this.#drop(gid);
       return;
     }
-    const verdict = poll.verdict('uncertain', true);
-    // If one is pre-committed, the surviving participants will commit on their own and report it in
-    // a later poll.
-    if (verdict === 'commit' || verdict === 'abort') this.#learn(transaction, verdict);
+    const outcome = this.findOutcome(poll);
+    if (outcome !== null) this.#learn(transaction, outcome);
+  }
+
+  /**
+   * Only an outcome is final. Even if all are uncertain, a pre-commit from before the restart may
+   * still arrive, so the participants must terminate the transaction.
+   */
+  protected findOutcome(poll: Poll): Outcome | null {
+    if (poll.withState('committed').length > 0) return 'commit';
+    return poll.withState('aborted').length > 0 ? 'abort' : null;
   }
 
   /** Forgets a transaction that no participant has prepared, so none will ever inquire about it. */

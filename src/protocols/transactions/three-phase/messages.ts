@@ -4,28 +4,37 @@ import type { ParticipantState } from './termination.ts';
 
 interface TransactionMessage extends Message {
   readonly gid: string;
+  /** The asker's poll, which the answer repeats. The coordinator uses 0. */
+  readonly round: number;
 }
 /**
  * Announces that all voted yes. The transaction can now abort only if every pre-committed server
  * crashes.
  */
-interface PreCommit extends TransactionMessage {
+export interface PreCommit extends TransactionMessage {
   readonly type: 'PreCommit';
 }
 interface PreCommitAck extends TransactionMessage {
   readonly type: 'PreCommitAck';
 }
-/** Termination protocol: requests the receiver's state for the transaction. */
-interface StateQuery extends TransactionMessage {
-  readonly type: 'StateQuery';
+/** Tells the sender of PreCommit that the participant is running, but has not pre-committed. */
+interface PreCommitRefusal extends TransactionMessage {
+  readonly type: 'PreCommitRefusal';
 }
-interface StateReply extends TransactionMessage {
+/** Termination protocol: requests the receiver's state for the transaction. */
+export interface StateQuery extends TransactionMessage {
+  readonly type: 'StateQuery';
+  /** True if the sender has restarted during the transaction. */
+  readonly isRecovered: boolean;
+}
+export interface StateReply extends TransactionMessage {
   readonly type: 'StateReply';
   readonly standing: ParticipantState;
+  readonly isRecovered: boolean;
 }
 
 /** Messages that a coordinator can receive, which is all of them except PreCommit. */
-export type ToCoordinator = PreCommitAck | StateQuery | StateReply;
+export type ToCoordinator = PreCommitAck | PreCommitRefusal | StateQuery | StateReply;
 export type ThreePhaseMessage = PreCommit | ToCoordinator;
 
 export const messageTypes: readonly string[] = [
@@ -34,4 +43,5 @@ export const messageTypes: readonly string[] = [
   'PreCommitAck',
   'StateQuery',
   'StateReply',
+  'PreCommitRefusal',
 ];

@@ -2,7 +2,13 @@ import { aboutTransaction } from '../../kit/violation-subject.ts';
 import type { Message, NodeId } from '../../../sim/index.ts';
 import { fact, phrase } from '../../../checker/index.ts';
 import type { MonitorContext } from '../../kit/protocol.ts';
-import { CommitMonitor, type CommitConfig, type Ghost, type Outcome } from '../two-phase/index.ts';
+import {
+  CommitMonitor,
+  type CommitConfig,
+  type Ghost,
+  type Outcome,
+  type ParticipantRecord,
+} from '../two-phase/index.ts';
 import type { ThreePhaseMessage } from './messages.ts';
 import { Suspicions } from './suspicions.ts';
 
@@ -51,6 +57,16 @@ export class ThreePhaseMonitor extends CommitMonitor {
   override resolved(node: NodeId, gid: string, outcome: Outcome, heuristic: boolean): void {
     this.#ending = gid;
     super.resolved(node, gid, outcome, heuristic);
+  }
+
+  /** After a crash during its fsync, a terminator's outcome takes effect in the recovery. */
+  protected override participantRecordRecovered(
+    node: NodeId,
+    { kind, gid }: ParticipantRecord,
+  ): void {
+    if (kind !== 'commit' && kind !== 'abort') return;
+    const branch = this.ghosts.get(gid)?.getBranch(node);
+    if (branch?.vote === 'yes' && branch.end === null) this.resolved(node, gid, kind, false);
   }
 
   protected override endedWithoutDecision(

@@ -1,4 +1,5 @@
 import type { DiskError, Message, NodeEnv, NodeId } from '../../../sim/index.ts';
+import { getOrCreate } from '../../../util/index.ts';
 import {
   Participant,
   type CommitObserver,
@@ -6,7 +7,7 @@ import {
   type ParticipantRecord,
 } from '../two-phase/index.ts';
 import type { ThreePhaseConfig } from './config.ts';
-import type { ThreePhaseMessage } from './messages.ts';
+import type { PreCommit, StateQuery, StateReply, ThreePhaseMessage } from './messages.ts';
 import { Poll, type ParticipantState } from './termination.ts';
 
 /**
@@ -14,6 +15,7 @@ import { Poll, type ParticipantState } from './termination.ts';
  * and their fsyncs.
  */
 const POLLS_PER_TERMINATION = 6;
+const ROUNDS_PER_INCARNATION = 1_000_000;
 
 /**
  * Participant in three-phase commit, which never blocks as long as a timeout means a crash. If the
@@ -31,12 +33,10 @@ export class ThreePhaseParticipant extends Participant {
    * meantime.
    */
   readonly #recovered = new Set<string>();
-  /**
-   * For each transaction, the terminator to which this participant reported `uncertain`.
-   * Pre-commits from others are ignored.
-   */
-  readonly #terminators = new Map<string, NodeId>();
+  /** For each transaction, the polls of peers that this participant has answered, oldest first. */
+  readonly #answeredPolls = new Map<string, string[]>();
   readonly #polls = new Map<string, Poll>();
+  #lastRound: number;
 
   constructor(
     env: NodeEnv,
@@ -48,12 +48,13 @@ export class ThreePhaseParticipant extends Participant {
     this.#coordinator = coordinator;
     this.#terminationUs = config.terminationTimeoutUs;
     this.#pollUs = config.pollTimeoutUs;
+    this.#lastRound = (env.incarnation - 1) * ROUNDS_PER_INCARNATION;
   }
 
   protected override replay(records: readonly ParticipantRecord[]): void {
     this.preCommitted.clear();
     this.#recovered.clear();
-    this.#terminators.clear();
+    this.#answeredPolls.clear();
     this.#polls.clear();
     super.replay(records);
     for (const gid of this.preparedBranches.keys()) this.#recovered.add(gid);
@@ -78,16 +79,19 @@ export class ThreePhaseParticipant extends Participant {
     const message = received as ThreePhaseMessage;
     switch (message.type) {
       case 'PreCommit':
-        this.#preCommit(from, message.gid);
+        this.#preCommit(from, message);
         break;
       case 'PreCommitAck':
         this.#onPreCommitAck(from, message.gid);
         break;
+      case 'PreCommitRefusal':
+        if (this.#polls.get(message.gid)?.round === message.round) this.#polls.delete(message.gid);
+        break;
       case 'StateQuery':
-        this.#replyWithState(from, message.gid);
+        this.#replyWithState(from, message);
         break;
       case 'StateReply':
-        this.#onStateReply(from, message.gid, message.standing);
+        this.#onStateReply(from, message);
         break;
       default:
         super.receive(from, received, replyTo);
@@ -95,22 +99,34 @@ export class ThreePhaseParticipant extends Participant {
   }
 
   protected override timeout(purpose: string, gid: string): void {
-    if (purpose === 'poll' && this.preparedBranches.has(gid)) this.#conclude(gid);
+    if (purpose === 'poll') this.#conclude(gid);
     else super.timeout(purpose, gid);
   }
 
-  #preCommit(from: NodeId, gid: string): void {
-    if (!this.preparedBranches.has(gid) || !this.listensTo(gid, from)) return;
+  #preCommit(from: NodeId, message: PreCommit): void {
+    const { gid, round } = message;
+    if (!this.isInDoubt(gid) || !this.listensTo(from, message)) {
+      this.refusePreCommit(from, message);
+      return;
+    }
     if (!this.preCommitted.has(gid)) {
       this.preCommitted.add(gid);
       this.log.append({ kind: 'precommit', gid });
     }
     this.beforePreCommitAck(() => {
-      if (!this.preparedBranches.has(gid)) return;
+      if (!this.isInDoubt(gid)) {
+        this.refusePreCommit(from, message);
+        return;
+      }
       this.env.mark('pre-committed', { gid });
       this.beginDoubt(gid);
-      this.#send(from, { type: 'PreCommitAck', gid });
+      this.#send(from, { type: 'PreCommitAck', gid, round });
     });
+  }
+
+  /** The sender would take silence for a crash, and commit. */
+  protected refusePreCommit(to: NodeId, { gid, round }: PreCommit): void {
+    this.#send(to, { type: 'PreCommitRefusal', gid, round });
   }
 
   /** The coordinator relies on the pre-commit, so it must be durable before it is acknowledged. */
@@ -120,11 +136,11 @@ export class ThreePhaseParticipant extends Participant {
 
   /**
    * After it has reported `uncertain` to a terminator, a participant accepts a pre-commit only from
-   * that terminator.
+   * that poll.
    */
-  protected listensTo(gid: string, from: NodeId): boolean {
-    const terminator = this.#terminators.get(gid);
-    return terminator === undefined || terminator === from;
+  protected listensTo(from: NodeId, { gid, round }: PreCommit): boolean {
+    const latest = this.#answeredPolls.get(gid)?.at(-1);
+    return this.preCommitted.has(gid) || latest === undefined || latest === `${from} ${round}`;
   }
 
   /**
@@ -142,52 +158,79 @@ export class ThreePhaseParticipant extends Participant {
       this.#coordinator,
       ...(this.preparedBranches.get(gid) ?? []).filter((node) => node !== this.env.id),
     ];
-    this.#polls.set(gid, new Poll(others));
+    this.#lastRound += 1;
+    const round = this.#lastRound;
+    const isRecovered = this.#recovered.has(gid);
+    this.#polls.set(gid, new Poll(others, round));
     this.env.mark('terminating', { gid });
-    for (const node of others) this.#send(node, { type: 'StateQuery', gid });
+    for (const node of others) this.#send(node, { type: 'StateQuery', gid, round, isRecovered });
     this.env.setTimer(`poll:${gid}`, this.#pollUs);
   }
 
-  #getState(gid: string): ParticipantState {
-    const outcome = this.manager.ended.get(gid);
+  /** Returns the state in the log, including the records whose fsync is pending. */
+  protected getState(gid: string): ParticipantState {
+    const outcome = this.manager.ended.get(gid) ?? this.unsyncedOutcomes.get(gid);
     if (outcome !== undefined) return outcome === 'commit' ? 'committed' : 'aborted';
-    if (!this.preparedBranches.has(gid)) return 'nothing';
+    if (this.manager.branches.get(gid)?.state !== 'prepared') return 'nothing';
     return this.preCommitted.has(gid) ? 'preCommitted' : 'uncertain';
   }
 
-  #replyWithState(to: NodeId, gid: string): void {
+  #replyWithState(to: NodeId, query: StateQuery): void {
+    const { gid, round } = query;
     const branch = this.manager.branches.get(gid);
     // A participant that is polled before it has voted aborts, so it can never vote yes.
-    if (branch !== undefined && branch.state !== 'prepared') this.dropUnprepared(branch);
-    const standing = this.#getState(gid);
+    if (branch !== undefined && this.isUnprepared(branch)) this.dropUnprepared(branch);
+    const standing = this.getState(gid);
     if (standing === 'aborted') this.log.append({ kind: 'abort', gid });
-    if (standing === 'uncertain') this.#terminators.set(gid, to);
-    // Another participant is terminating, so restart the timeout. A restarted coordinator only
-    // queries the state.
-    if (this.preparedBranches.has(gid) && to !== this.#coordinator) this.armDoubt(gid);
+    // The coordinator only asks for the outcome.
+    if (to !== this.#coordinator && this.manager.branches.has(gid)) this.yieldTo(to, query);
     this.log.force(() => {
-      this.#send(to, { type: 'StateReply', gid, standing });
+      this.#send(to, {
+        type: 'StateReply',
+        gid,
+        round,
+        standing,
+        isRecovered: this.#recovered.has(gid),
+      });
     });
   }
 
-  #onStateReply(from: NodeId, gid: string, standing: ParticipantState): void {
-    const poll = this.#polls.get(gid);
-    if (poll === undefined || poll.preCommitting) return;
-    poll.states.set(from, standing);
-    if (poll.complete) this.#conclude(gid);
+  /**
+   * The latest poll replaces all others. A restarted peer may be unable to decide, so its polls do
+   * not postpone this participant's turn.
+   */
+  protected yieldTo(peer: NodeId, { gid, round, isRecovered }: StateQuery): void {
+    const answered = getOrCreate(this.#answeredPolls, gid, () => []);
+    if (answered.includes(`${peer} ${round}`)) return;
+    answered.push(`${peer} ${round}`);
+    this.#polls.delete(gid);
+    if (!isRecovered) this.armDoubt(gid);
+  }
+
+  #onStateReply(from: NodeId, reply: StateReply): void {
+    const poll = this.#polls.get(reply.gid);
+    if (poll === undefined || poll.preCommitting || !this.isCurrent(reply, poll)) return;
+    poll.states.set(from, reply.standing);
+    if (reply.isRecovered) poll.recovered.add(from);
+    if (poll.complete) this.#conclude(reply.gid);
+  }
+
+  /** The sender of a reply to an earlier poll may have decided and crashed since. */
+  protected isCurrent({ round }: StateReply, poll: Poll): boolean {
+    return round === poll.round;
   }
 
   /** Applies the termination rule once every live server has replied or the poll has timed out. */
   #conclude(gid: string): void {
     const poll = this.#polls.get(gid);
-    if (poll === undefined) return;
+    if (poll === undefined || !this.isInDoubt(gid)) return;
     this.env.cancelTimer(`poll:${gid}`);
     this.observer?.presumedCrashed?.(this.env.id, gid, poll.silent, this.#pollUs);
     if (poll.preCommitting) {
       this.#end(gid, 'commit');
       return;
     }
-    const verdict = this.decideTermination(poll, this.#getState(gid), this.#recovered.has(gid));
+    const verdict = this.decideTermination(poll, this.getState(gid), this.#recovered.has(gid));
     if (verdict === 'wait') this.#polls.delete(gid);
     else if (verdict === 'preCommit') this.#preCommitOthers(gid, poll);
     else this.#end(gid, verdict);
@@ -212,7 +255,7 @@ export class ThreePhaseParticipant extends Participant {
       this.preCommitted.add(gid);
       this.log.append({ kind: 'precommit', gid });
     }
-    for (const node of uncertain) this.#send(node, { type: 'PreCommit', gid });
+    for (const node of uncertain) this.#send(node, { type: 'PreCommit', gid, round: poll.round });
     this.env.setTimer(`poll:${gid}`, this.#pollUs);
     if (uncertain.length === 0) this.#conclude(gid);
   }
@@ -229,8 +272,8 @@ export class ThreePhaseParticipant extends Participant {
     const peers = this.preparedBranches.get(gid) ?? [];
     this.#polls.delete(gid);
     this.log.append({ kind: outcome, gid });
-    this.resolve(gid, outcome, false);
-    this.log.force(() => {
+    this.beforeOwnOutcome(gid, outcome, () => {
+      this.resolve(gid, outcome, false);
       for (const peer of peers)
         if (peer !== this.env.id)
           this.transmit(peer, { type: 'Decision', gid, outcome, ack: false, presumed: false });

@@ -35,6 +35,7 @@ const MIN_SHARE = 0.25;
 interface Exchange {
   readonly asker: NodeId;
   readonly asked: NodeId;
+  readonly topic: string;
   readonly startUs: number;
   stage: 'question' | 'fsync' | 'answer';
   syncStartUs: number;
@@ -85,13 +86,14 @@ export class Suspicions {
       this.#exchanges.set(toKey(from, to, gid), {
         asker: from,
         asked: to,
+        topic: getTopic(message),
         startUs: this.#nowUs(),
         stage: 'question',
         syncStartUs: 0,
         syncUs: 0,
         wasPaused: this.#paused.has(to),
       });
-    const exchange = isAnswer(type) ? this.#exchanges.get(toKey(to, from, gid)) : undefined;
+    const exchange = isAnswer(type) ? this.#find(to, from, message) : undefined;
     if (exchange === undefined) return;
     exchange.syncUs = this.#getSyncUs(exchange);
     exchange.stage = 'answer';
@@ -99,12 +101,18 @@ export class Suspicions {
 
   handled(node: NodeId, from: NodeId, message: Message): void {
     const { type, gid } = message as ThreePhaseMessage;
-    if (isAnswer(type) && this.#exchanges.get(toKey(node, from, gid))?.stage === 'answer')
+    if (isAnswer(type) && this.#find(node, from, message)?.stage === 'answer')
       this.#exchanges.delete(toKey(node, from, gid));
-    const exchange = isQuestion(type) ? this.#exchanges.get(toKey(from, node, gid)) : undefined;
+    const exchange = isQuestion(type) ? this.#find(from, node, message) : undefined;
     if (exchange?.stage !== 'question') return;
     exchange.stage = 'fsync';
     exchange.syncStartUs = this.#nowUs();
+  }
+
+  /** A copy from an earlier exchange says nothing about the current one. */
+  #find(asker: NodeId, asked: NodeId, message: Message): Exchange | undefined {
+    const exchange = this.#exchanges.get(toKey(asker, asked, (message as ThreePhaseMessage).gid));
+    return exchange?.topic === getTopic(message) ? exchange : undefined;
   }
 
   /** No fsync is pending, so the node has given all the answers that it will give. */
@@ -154,7 +162,12 @@ function isQuestion(type: string): boolean {
 }
 
 function isAnswer(type: string): boolean {
-  return type === 'PreCommitAck' || type === 'StateReply';
+  return type === 'PreCommitAck' || type === 'PreCommitRefusal' || type === 'StateReply';
+}
+
+function getTopic(message: Message): string {
+  const { type, round } = message as ThreePhaseMessage;
+  return `${type === 'StateQuery' || type === 'StateReply' ? 'state' : 'pre-commit'} ${round}`;
 }
 
 function toKey(asker: NodeId, asked: NodeId, gid: string): string {

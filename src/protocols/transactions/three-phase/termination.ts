@@ -16,11 +16,15 @@ export type Verdict = 'commit' | 'abort' | 'preCommit' | 'wait';
 export class Poll {
   readonly #polled: readonly NodeId[];
   readonly states = new Map<NodeId, ParticipantState>();
+  readonly round: number;
+  /** The servers that have replied after a restart. */
+  readonly recovered: Set<NodeId> = new Set();
   /** Participants that have acknowledged this run's pre-commit. */
   readonly acked = new Set<NodeId>();
   preCommitting = false;
 
-  constructor(polled: readonly NodeId[]) {
+  constructor(polled: readonly NodeId[], round = 0) {
+    this.round = round;
     this.#polled = polled;
   }
 
@@ -42,13 +46,17 @@ export class Poll {
   /**
    * The termination rule (Skeen 1981; Bernstein, Hadzilacos & Goodman 1987, §7.5), which assumes
    * that a server that does not reply has crashed. If `recovered` is true, this server was down and
-   * others may have decided, so it needs either a decision or a reply from every server.
+   * others may have decided, so it needs either a decision or a reply from every server. For the
+   * same reason, the pre-commit of another restarted server counts only if every server has replied.
    */
   verdict(localState: ParticipantState, recovered: boolean): Verdict {
     const all = [localState, ...this.states.values()];
     if (all.includes('committed')) return 'commit';
     if (all.includes('aborted')) return 'abort';
     if (recovered && !this.complete) return 'wait';
-    return all.includes('preCommitted') ? 'preCommit' : 'abort';
+    const counted = this.withState('preCommitted').filter(
+      (node) => this.complete || !this.recovered.has(node),
+    );
+    return localState === 'preCommitted' || counted.length > 0 ? 'preCommit' : 'abort';
   }
 }

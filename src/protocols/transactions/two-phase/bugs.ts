@@ -1,6 +1,7 @@
 import type { PlantedBug } from '../../kit/protocol.ts';
 import { storageBugs } from './bugs/storage-bugs.ts';
 import { coordinatorBugs } from './bugs/coordinator-bugs.ts';
+import { heuristicBugs } from './bugs/heuristic-bugs.ts';
 import { lateMessageBugs } from './bugs/late-message-bugs.ts';
 import { participantBugs } from './bugs/participant-bugs.ts';
 import { retentionBugs } from './bugs/retention-bugs.ts';
@@ -34,6 +35,7 @@ export const bugs: readonly PlantedBug<CommitClasses>[] = [
   ...coordinatorBugs,
   ...storageBugs,
   ...participantBugs,
+  ...heuristicBugs,
   ...lateMessageBugs,
   ...retentionBugs,
   {

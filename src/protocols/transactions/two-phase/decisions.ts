@@ -281,7 +281,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
   protected acknowledged(from: NodeId, { gid, outcome, code, isForgotten }: Ack): void {
     const transaction = this.transactions.get(gid);
     if (code === XA.HEURCOM || code === XA.HEURRB || code === XA.HEURMIX)
-      this.#onHeuristic(from, gid, code, transaction);
+      this.#onHeuristic(from, gid, code, outcome);
     if (transaction === undefined || !removeItem(transaction.unacked, from)) return;
     if (isForgotten === true && transaction.state === 'onePhase') {
       // This coordinator had finished the transaction, and lost the end record in a crash.
@@ -315,13 +315,7 @@ export abstract class Decisions extends LoggedNode<CoordinatorRecord> {
    * Alerts an operator if a heuristic outcome differs from the decision, and lets the resource
    * manager forget the branch.
    */
-  #onHeuristic(
-    from: NodeId,
-    gid: string,
-    code: number,
-    transaction: Transaction | undefined,
-  ): void {
-    const outcome = transaction === undefined ? this.config.presume : getOutcome(transaction);
+  #onHeuristic(from: NodeId, gid: string, code: number, outcome: Outcome): void {
     const mixed = (code === XA.HEURCOM) !== (outcome === 'commit');
     if (mixed) {
       this.observer?.alerted?.(from, gid);

@@ -148,10 +148,18 @@ export class CommitMonitor implements CommitObserver {
       },
       onRecovered: (records) => {
         this.#locks.reread(node, records);
+        for (const record of records) this.participantRecordRecovered(node, record);
       },
     });
     this.logs.set(node, log);
     return log;
+  }
+
+  /** After a crash during its fsync, a heuristic outcome takes effect in the recovery. */
+  protected participantRecordRecovered(node: NodeId, record: ParticipantRecord): void {
+    const { kind, gid } = record;
+    if (kind === 'heuristic' && this.ghosts.get(gid)?.getBranch(node).heuristicOutcome === null)
+      this.resolved(node, gid, record.outcome, true);
   }
 
   /** A one-phase commit is both the vote and the decision. */
@@ -387,12 +395,7 @@ export class CommitMonitor implements CommitObserver {
       this.messageInvariants.mustBeDurable(from, type, gid, ['heuristic']);
       if (part !== undefined && part.heuristicOutcome === this.ghosts.get(gid)!.decision)
         part.reported = true;
-    } else if (
-      code === XA.OK &&
-      part !== undefined &&
-      part.heuristicOutcome !== null &&
-      !part.reported
-    )
+    } else if (code === XA.OK && part !== undefined && part.heuristicOutcome !== null)
       this.reporter.violated(
         'heuristics-reported',
         [from],

@@ -10,7 +10,7 @@ import {
   type Vote,
 } from './messages.ts';
 import type { CommitObserver } from './observer.ts';
-import type { Branch } from './resource-manager.ts';
+import { type Branch, isHeuristic } from './resource-manager.ts';
 import { type Outcome, XA, type XaCode } from './xa.ts';
 
 /**
@@ -21,6 +21,8 @@ import { type Outcome, XA, type XaCode } from './xa.ts';
 export class Participant extends Branches {
   readonly #coordinators: readonly NodeId[];
   readonly #committingAlone = new Set<string>();
+  /** The outcomes that this server has chosen for prepared branches, until they are durable. */
+  protected readonly unsyncedOutcomes: Map<string, Outcome> = new Map();
 
   constructor(
     env: NodeEnv,
@@ -39,7 +41,10 @@ export class Participant extends Branches {
 
   protected override resume(): void {
     this.#committingAlone.clear();
+    this.unsyncedOutcomes.clear();
     for (const gid of this.preparedBranches.keys()) this.beginDoubt(gid);
+    for (const branch of this.manager.branches.values())
+      if (isHeuristic(branch)) this.armHeuristicReport(branch.gid);
   }
 
   protected override receive(from: NodeId, received: Message, replyTo: number): void {
@@ -81,12 +86,23 @@ export class Participant extends Branches {
     const branch = this.manager.branches.get(gid);
     if (branch === undefined) return;
     if (purpose === 'lock') this.onLockTimeout(branch);
-    else if (purpose === 'idle' && branch.state !== 'prepared') this.dropUnprepared(branch);
-    else if (purpose === 'doubt' && this.preparedBranches.has(gid)) {
+    else if (purpose === 'idle' && this.isUnprepared(branch)) this.dropUnprepared(branch);
+    else if (purpose === 'report') {
+      this.#askCoordinator(gid);
+      this.armHeuristicReport(gid);
+    } else if (purpose === 'doubt' && this.isInDoubt(gid)) {
       this.whenUncertain(gid);
       this.armDoubt(gid);
-    } else if (purpose === 'heuristic' && this.preparedBranches.has(gid))
-      this.decideHeuristically(gid);
+    } else if (purpose === 'heuristic' && this.isInDoubt(gid)) this.decideHeuristically(gid);
+  }
+
+  protected isInDoubt(gid: string): boolean {
+    return this.preparedBranches.has(gid) && !this.unsyncedOutcomes.has(gid);
+  }
+
+  /** Only such a branch may abort on its own. A heuristic one has voted yes (X/Open XA §2.3.3). */
+  protected isUnprepared(branch: Branch): boolean {
+    return branch.state !== 'prepared' && !isHeuristic(branch);
   }
 
   protected prepare(from: NodeId, { gid, peers }: Prepare): void {
@@ -95,16 +111,27 @@ export class Participant extends Branches {
       return;
     }
     const branch = this.manager.branches.get(gid);
-    // The prepare record is still being synced, and the vote will follow.
-    if (branch?.state === 'prepared') return;
+    // The vote will follow the fsync, or has preceded a heuristic decision.
+    if (branch !== undefined && !this.isUnprepared(branch)) return;
     const code = this.manager.prepare(gid, this.config.readOnlyVote);
     if (code === XA.RDONLY) this.voteReadOnly(from, gid);
     else if (code > 0 && !this.vetoes(code)) this.vote(from, gid, 'yes');
     else if (code === XA.OK) this.#prepareDurably(from, branch!, peers);
     else {
       if (branch !== undefined && code === XA.PROTO) this.dropUnprepared(branch);
-      this.vote(from, gid, 'no');
+      this.beforeNoVote(gid, () => {
+        this.vote(from, gid, 'no');
+      });
     }
+  }
+
+  /**
+   * The coordinator expects no acknowledgement after a no vote (R* §2). An ended branch may have been
+   * prepared, so its abort must be durable first, unless abort is presumed.
+   */
+  protected beforeNoVote(gid: string, then: () => void): void {
+    if (this.config.presume !== 'abort' && this.manager.ended.has(gid)) this.log.force(then);
+    else then();
   }
 
   /** A read-only participant takes no part in the second phase. */
@@ -166,12 +193,16 @@ export class Participant extends Branches {
   /** An in-doubt participant must not decide, so it inquires about the outcome. */
   protected whenUncertain(gid: string): void {
     if (this.config.termination === 'wait') return;
-    for (const coordinator of this.#coordinators)
-      if (isCreatedBy(this.env.nameOf(coordinator), gid))
-        this.transmit(coordinator, { type: 'Inquiry', gid });
+    this.#askCoordinator(gid);
     if (this.config.termination !== 'cooperative') return;
     for (const peer of this.preparedBranches.get(gid) ?? [])
       if (peer !== this.env.id) this.transmit(peer, { type: 'Inquiry', gid });
+  }
+
+  #askCoordinator(gid: string): void {
+    for (const coordinator of this.#coordinators)
+      if (isCreatedBy(this.env.nameOf(coordinator), gid))
+        this.transmit(coordinator, { type: 'Inquiry', gid });
   }
 
   /**
@@ -182,9 +213,9 @@ export class Participant extends Branches {
   protected replyToPeer(to: NodeId, gid: string): void {
     const { branches, ended } = this.manager;
     const branch = branches.get(gid);
-    if (branch !== undefined && branch.state !== 'prepared') this.dropUnprepared(branch);
+    if (branch !== undefined && this.isUnprepared(branch)) this.dropUnprepared(branch);
     const outcome = ended.get(gid);
-    if (outcome === undefined) return;
+    if (outcome === undefined || outcome === 'heuristic') return;
     if (outcome === 'abort') this.log.append({ kind: 'abort', gid });
     this.log.force(() => {
       this.transmit(to, { type: 'Decision', gid, outcome, ack: false, presumed: false });
@@ -192,15 +223,16 @@ export class Participant extends Branches {
   }
 
   #onDecision(from: NodeId, { gid, outcome, ack }: Decision): void {
-    if (this.decidesAlone(gid)) return;
+    if (this.decidesAlone(gid) || this.unsyncedOutcomes.has(gid)) return;
     const branch = this.manager.branches.get(gid);
     if (branch === undefined) {
       const code = this.endUnknown(gid, outcome, ack);
       if (code !== null && ack) this.#acknowledge(from, gid, outcome, code);
       return;
     }
-    if (branch.state === 'heuristicCommit' || branch.state === 'heuristicRollback') {
-      this.transmit(from, { type: 'Ack', gid, outcome, code: this.heuristicCode(branch) });
+    if (isHeuristic(branch)) {
+      if (this.#coordinators.includes(from))
+        this.transmit(from, { type: 'Ack', gid, outcome, code: this.heuristicCode(branch) });
       return;
     }
     const prepared = branch.state === 'prepared';
@@ -253,7 +285,7 @@ export class Participant extends Branches {
     const { manager } = this;
     const branch = manager.branches.get(gid);
     const known = manager.ended.get(gid);
-    let outcome: Outcome = known ?? 'abort';
+    let outcome: Outcome = known === 'commit' ? 'commit' : 'abort';
     let code: XaCode = known === undefined ? XA.NOTA : XA.OK;
     if (branch === undefined && outcome === 'abort') {
       // The branch is unknown or was aborted only in memory, so persist the abort before replying.
@@ -308,9 +340,26 @@ export class Participant extends Branches {
   protected decideHeuristically(gid: string): void {
     const outcome: Outcome = this.config.heuristic === 'commit' ? 'commit' : 'abort';
     this.log.append({ kind: 'heuristic', gid, outcome });
-    this.log.force(() => undefined);
     this.env.mark('alert', { gid, reason: `heuristic ${outcome}` });
-    this.resolve(gid, outcome, true);
+    this.beforeOwnOutcome(gid, outcome, () => {
+      this.armHeuristicReport(gid);
+      this.resolve(gid, outcome, true);
+    });
+  }
+
+  /** No other server has a record of this outcome, so it takes effect only once it is durable. */
+  protected beforeOwnOutcome(gid: string, outcome: Outcome, then: () => void): void {
+    this.unsyncedOutcomes.set(gid, outcome);
+    this.log.force(() => {
+      this.unsyncedOutcomes.delete(gid);
+      then();
+    });
+  }
+
+  /** A heuristic outcome is reported in reply to the decision. Without a scan, the branch must ask. */
+  protected armHeuristicReport(gid: string): void {
+    if (this.config.recoveryPeriodUs === 0)
+      this.env.setTimer(`report:${gid}`, this.config.inquiryTimeoutUs);
   }
 
   protected forget(gid: string): void {

@@ -26,7 +26,7 @@ export class ResourceManager {
   /** Amounts of the accounts that have changed. */
   readonly amounts = new Map<string, number>();
   /** Outcomes of completed branches, used to respond to late messages. */
-  readonly ended = new Map<string, Outcome>();
+  readonly ended = new Map<string, Outcome | 'heuristic'>();
   /** Requests that were committed here. */
   readonly requests = new Set<string>();
   readonly #balance: number;
@@ -145,13 +145,13 @@ export class ResourceManager {
     return XA.OK;
   }
 
-  /** Discards a heuristically completed branch. */
+  /** Discards a heuristically completed branch. Its outcome must not pass for the decision. */
   forget(gid: string): XaCode {
     const branch = this.branches.get(gid);
     if (branch === undefined) return XA.NOTA;
     if (heuristicCode(branch) === null) return XA.PROTO;
     this.branches.delete(gid);
-    this.ended.set(gid, branch.state === 'heuristicCommit' ? 'commit' : 'abort');
+    this.ended.set(gid, 'heuristic');
     return XA.OK;
   }
 
@@ -199,6 +199,10 @@ export class ResourceManager {
     this.#onEnd(branch.gid);
     this.locks.release(branch.gid);
   }
+}
+
+export function isHeuristic(branch: Branch): boolean {
+  return heuristicCode(branch) !== null;
 }
 
 function heuristicCode(branch: Branch): XaCode | null {

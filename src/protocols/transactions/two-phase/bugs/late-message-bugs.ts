@@ -68,6 +68,12 @@ class OnePhaseInDoubt extends Participant {
   }
 }
 
+class NoVoteAfterYes extends Participant {
+  protected override beforeNoVote(_gid: string, then: () => void): void {
+    then();
+  }
+}
+
 const COPIES = { id: 'copies', at: '0s', kind: 'late', duplicate: '100%' };
 const LATE_BEGIN = { ...COPIES, from: 'clients', types: ['Begin'], delay: '500ms' };
 const RESTART = { kind: 'kill', for: '5ms', mayMiss: true };
@@ -250,6 +256,29 @@ export const lateMessageBugs: readonly PlantedBug<CommitClasses>[] = [
           target: 'tm',
           ...RESTART,
         },
+      ],
+    },
+  },
+  {
+    id: 'no-vote-after-yes',
+    mutation: 'A branch that was prepared votes no before its abort is synced to disk.',
+    source: SOURCE,
+    caughtBy: ['forget-safely'],
+    needs: [
+      'presume: commit or nothing',
+      'an abort from a peer',
+      'a lost vote',
+      'a late copy of Prepare',
+    ],
+    rarity: 'hard',
+    classes: { participant: NoVoteAfterYes },
+    setup: {
+      serverNames: ['tm', 'rm1', 'rm2'],
+      config: { presume: 'commit', termination: 'cooperative', voteTimeout: '800ms' },
+      faults: [
+        { at: '0s', kind: 'messages', types: ['Prepare'], to: 'rm2', drop: '100%' },
+        { at: '0s', for: '300ms', kind: 'messages', types: ['Vote'], drop: '100%' },
+        { ...COPIES, types: ['Prepare'], to: 'rm1', delay: '400ms' },
       ],
     },
   },

@@ -50,13 +50,6 @@ class AckBeforeDurable extends Participant {
   }
 }
 
-class ForgetsHeuristic extends Participant {
-  protected override decideHeuristically(gid: string): void {
-    super.decideHeuristically(gid);
-    this.forget(gid);
-  }
-}
-
 class UnknownIsCommitted extends Participant {
   protected override onePhase(from: NodeId, gid: string): void {
     if (this.manager.branches.has(gid)) super.onePhase(from, gid);
@@ -68,12 +61,6 @@ class UnknownRollbackFails extends Participant {
   protected override endUnknown(gid: string, outcome: Outcome, ack: boolean): XaCode | null {
     if (outcome === 'abort') return null;
     return super.endUnknown(gid, outcome, ack);
-  }
-}
-
-class SilentHeuristic extends Participant {
-  protected override heuristicCode(): XaCode {
-    return XA.OK;
   }
 }
 
@@ -110,9 +97,6 @@ class LatePrepareRevives extends Participant {
     super.prepare(from, message);
   }
 }
-
-/** A heuristic outcome can differ from the decision, which leaves half of a transfer applied. */
-const HEURISTIC = ['no-heuristic-damage', 'conservation'];
 
 /** Bugs in the resource manager. */
 export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
@@ -171,16 +155,6 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
     classes: { participant: AckBeforeDurable },
   },
   {
-    id: 'heuristic-forgotten',
-    mutation: 'A heuristic outcome is dropped before it is reported.',
-    source: 'X/Open XA §2.3.3',
-    caughtBy: ['heuristics-reported'],
-    needs: ['heuristic decisions; a long partition'],
-    rarity: 'medium',
-    classes: { participant: ForgetsHeuristic },
-    setup: { config: { heuristic: 'rollback', heuristicTimeout: '250ms' }, breaks: HEURISTIC },
-  },
-  {
     id: 'unknown-is-committed',
     mutation: 'XAER_NOTA on commit is treated as success.',
     source: 'MongoDB SERVER-105751',
@@ -211,17 +185,6 @@ export const participantBugs: readonly PlantedBug<CommitClasses>[] = [
     rarity: 'easy',
     classes: { participant: UnknownRollbackFails },
     setup: { config: { presume: 'nothing' } },
-  },
-  {
-    id: 'silent-heuristic',
-    mutation:
-      'A heuristically completed branch acknowledges the decision without reporting the heuristic.',
-    source: 'X/Open XA §2.3.3',
-    caughtBy: ['heuristics-reported'],
-    needs: ['heuristic decisions; a long partition'],
-    rarity: 'medium',
-    classes: { participant: SilentHeuristic },
-    setup: { config: { heuristic: 'rollback', heuristicTimeout: '250ms' }, breaks: HEURISTIC },
   },
   {
     id: 'reads-release-early',
