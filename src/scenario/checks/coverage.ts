@@ -62,10 +62,19 @@ function checkOperations(
       sentence: `no ${missing.join(', no ')} succeeded while a fault was active, which require.okDuringFaults requires.`,
     };
   if (hasRequirements && world.required.definesCoverage) return { verdict: 'holds' };
+  if (isScriptedAbort(world)) return { verdict: 'holds' };
   const relevant = selectRelevantOperations(world, invoked);
   return (
     checkAnySuccess(world, history, relevant) ??
     checkSuccessUnderFaults(world, history, relevant) ?? { verdict: 'holds' }
+  );
+}
+
+/** A script's own faults may abort its only transaction. A workload must still make progress. */
+function isScriptedAbort({ scenario, monitor, faults }: World): boolean {
+  if (scenario.workload !== null || scenario.nemesis !== null || monitor === null) return false;
+  return (
+    faults.listEffectiveKinds().length > 0 && scenario.subject.hasTestedAbort?.(monitor) === true
   );
 }
 

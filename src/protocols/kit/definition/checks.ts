@@ -64,6 +64,8 @@ export interface ProtocolChecks<Config = unknown, Monitor = unknown> {
     isUnreliable?: boolean,
     evidence?: ViolationEvidence,
   ): string | null;
+  /** Whether a prepared transaction was rolled back, which tests atomicity as a commit does. */
+  hasTestedAbort?(monitor: Monitor): boolean;
   /** Lists the invariants that were not checked under this configuration. */
   listSkipped?(config: Config, monitor: Monitor): readonly SkippedCheck[];
   /**

@@ -56,6 +56,7 @@ export const FLAT_NAMES = {
     witness: 'witness',
     findExemption: 'excuse',
     listSkipped: 'unasked',
+    hasTestedAbort: 'hasTestedAbort',
     listDelayBounds: 'listDelayBounds',
   },
   liveness: {

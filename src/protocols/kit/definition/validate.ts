@@ -63,6 +63,7 @@ const GROUPS: { readonly [Name in GroupName]: Shape<NonNullable<AnyProtocolOptio
     witness: 'function?',
     findExemption: 'function?',
     listSkipped: 'function?',
+    hasTestedAbort: 'function?',
     listDelayBounds: 'function?',
   },
   liveness: {

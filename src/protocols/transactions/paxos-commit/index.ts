@@ -55,7 +55,12 @@ export const paxosCommit: ProtocolDefinition<PaxosConfig, PaxosMonitor> = define
     marks: ['voting', 'prepared', 'takeover', 'decided', 'resolved', 'blocked', 'alert'],
   },
   workload: { ...bankWorkload, readOnlyOperations: ['read'] },
-  checks: { ...bankChecks, invariants, listSkipped: (_config, monitor) => monitor.listUnchecked() },
+  checks: {
+    ...bankChecks,
+    invariants,
+    hasTestedAbort: (monitor) => monitor.hasTestedAbort(),
+    listSkipped: (_config, monitor) => monitor.listUnchecked(),
+  },
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },
   metrics: { definitions: METRICS, measure: (monitor) => monitor.measure() },
   bugs: { planted: bugs },

@@ -55,6 +55,7 @@ export const threePhase: ProtocolDefinition<ThreePhaseConfig, ThreePhaseMonitor>
     ...bankChecks,
     invariants,
     findExemption: (monitor, property, faults) => monitor.findExemption(property, faults),
+    hasTestedAbort: (monitor) => monitor.hasTestedAbort(),
     listSkipped: (_config, monitor) => monitor.listUnchecked(),
   },
   liveness: { recovery, listPending: (monitor) => monitor.unfinished() },

@@ -63,6 +63,7 @@ export const commit: ProtocolDefinition<CommitConfig, CommitMonitor> = definePro
     invariants,
     findExemption: (monitor, _property, _faults, _isUnreliable, evidence) =>
       monitor.explainByHeuristics(evidence),
+    hasTestedAbort: (monitor) => monitor.hasTestedAbort(),
     listSkipped: (_config, monitor) => monitor.listUnchecked(),
   },
   liveness: { recovery, listPending: (monitor) => monitor.unfinished(), idleState },

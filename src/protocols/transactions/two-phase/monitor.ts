@@ -450,6 +450,12 @@ export class CommitMonitor implements CommitObserver {
     return createViolation('termination', [node], sentence);
   }
 
+  hasTestedAbort(): boolean {
+    return [...this.ghosts.values()].some(({ endedBranches }) =>
+      endedBranches.some(({ promised, end }) => promised && end === 'abort'),
+    );
+  }
+
   explainByHeuristics({ violation, operations = [] }: ViolationEvidence = {}): string | null {
     return violation?.brokenAssumption ?? this.#damage.explainHistory(operations);
   }

@@ -85,6 +85,27 @@ describe('one transaction fails with the planted bug, and not without it', () =>
   });
 });
 
+it('a restarted pre-committed participant follows a terminator that aborted and crashed', () => {
+  const { properties } = run('three-phase', 4, {
+    faults: [
+      { ...DROP, types: ['PreCommit'], from: 'n1', to: ['n2', 'n3'] },
+      { when: { mark: 'pre-committing' }, kind: 'kill', target: 'n1', for: '4s' },
+      { when: { mark: 'pre-committed' }, kind: 'kill', target: 'n4', for: '1500ms' },
+      { when: { mark: 'resolved', node: 'n2' }, kind: 'kill', target: 'n2', for: '3s' },
+    ],
+  });
+  expect(properties.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
+});
+
+it.each([
+  ['Vote', []],
+  ['Prepare', ['coverage']],
+])('an abort tests something only if a branch was prepared: lost %s', (type, vacuous) => {
+  expect(
+    withVerdict(run('commit', 4, { faults: [{ ...DROP, types: [type] }] }), 'vacuous'),
+  ).toEqual(vacuous);
+});
+
 it('the polls of a restarted participant do not block three-phase commit', () => {
   const result = run('three-phase', 4, {
     faults: [
