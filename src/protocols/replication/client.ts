@@ -73,10 +73,16 @@ export class StoreClient implements ClientProgram {
    */
   protected readFrom(): NodeId | null {
     const { env, config, servers } = this.context;
-    if (config.writes === 'quorum' || config.writes === 'regions') return null;
+    if (!this.mayChooseReplica()) return null;
     const mayBeOld = env.monotonicUs() - this.#wroteUs >= config.primaryAfterWriteUs;
     if (config.reads === 'primary' || !mayBeOld) return null;
     return config.reads === 'random' ? env.random('reads').pick(servers) : this.#home;
+  }
+
+  /** In a chain, only the tail serves reads, unless every server does (CRAQ). */
+  protected mayChooseReplica(): boolean {
+    const { writes, reads } = this.context.config;
+    return writes === 'primary' || (writes === 'chain' && reads === 'random');
   }
 
   *#attempt(

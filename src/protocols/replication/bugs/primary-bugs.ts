@@ -60,6 +60,12 @@ class LeadsWithEmptyDisk extends Replica {
   }
 }
 
+class ElectsInFirstEpoch extends Replica {
+  override getReservedEpoch(): number {
+    return 0;
+  }
+}
+
 /** Overrides the write mode in every scenario, including the multi-region ones. */
 const ONE_PRIMARY = { writes: 'primary' };
 const SAFE = { ...ONE_PRIMARY, acknowledge: 'majority', primaryShows: 'acknowledged' };
@@ -198,6 +204,19 @@ export const primaryBugs: readonly PlantedBug<StoreClasses>[] = [
       faults: [{ id: 'lost', at: '2s', kind: 'disk-loss', target: 'n1', for: '50ms' }],
     },
     classes: { replica: LeadsWithEmptyDisk },
+  },
+  {
+    id: 'first-epoch-twice',
+    mutation: 'An election awards epoch 1, which the first server takes without votes.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['one-primary'],
+    needs: ['a first server that is cut off from the start'],
+    rarity: 'easy',
+    setup: {
+      config: SAFE,
+      faults: [{ id: 'cut', at: '0s', kind: 'isolate', target: 'n1', for: '2s' }],
+    },
+    classes: { replica: ElectsInFirstEpoch },
   },
 ];
 

@@ -38,6 +38,12 @@ class TimeoutIsFailure extends StoreClient {
   }
 }
 
+class CountsUnsyncedCopies extends QuorumNode {
+  protected override isStable(): boolean {
+    return true;
+  }
+}
+
 const ABD = { writes: 'quorum', clock: 'asked', repair: 'before' };
 /** Delays writes to two replicas, so that the others have each write long before them. */
 const SLOW_WRITES = {
@@ -112,5 +118,15 @@ export const quorumBugs: readonly PlantedBug<StoreClasses>[] = [
       faults: repeatAt(['1s', '2s', '3s'], { kind: 'kill', target: 'random 2', for: '300ms' }),
     },
     classes: { client: TimeoutIsFailure },
+  },
+  {
+    id: 'read-counts-unsynced-copies',
+    mutation: 'A read skips its write-back because of copies that are not yet synced.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['linearizable'],
+    needs: ['a read during the fsync of a write', 'a power loss'],
+    rarity: 'hard',
+    setup: { config: ABD, byScript: true },
+    classes: { quorum: CountsUnsyncedCopies },
   },
 ];

@@ -2,6 +2,7 @@ import type { PlantedBug } from '../../kit/protocol.ts';
 import type { StoreClasses } from '../node.ts';
 import { ChainNode } from '../chain/chain-node.ts';
 import { Master } from '../chain/master.ts';
+import { StoreClient } from '../client.ts';
 import type { Change } from '../regions/messages.ts';
 import { RegionNode } from '../regions/region-node.ts';
 
@@ -28,6 +29,30 @@ class ServesWithoutLease extends ChainNode {
 class RemovesLastSyncedServer extends Master {
   protected override mayRemove(): boolean {
     return this.chain.members.length > 1;
+  }
+}
+
+class GossipOmitsCounters extends RegionNode {
+  protected override listIncrements(): readonly Change[] {
+    return [];
+  }
+}
+
+class GossipUnacknowledged extends RegionNode {
+  protected override mustAcknowledgeState(): boolean {
+    return false;
+  }
+}
+
+class PinnedBeforeTail extends StoreClient {
+  protected override mayChooseReplica(): boolean {
+    return true;
+  }
+}
+
+class ComparesWithoutLease extends ChainNode {
+  protected override mayFailComparison(): boolean {
+    return true;
   }
 }
 
@@ -97,5 +122,45 @@ export const regionBugs: readonly PlantedBug<StoreClasses>[] = [
       ],
     },
     classes: { master: RemovesLastSyncedServer },
+  },
+  {
+    id: 'gossip-omits-counters',
+    mutation: 'The state that a region gossips lacks its counters.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['copies-agree'],
+    needs: ['an increment'],
+    rarity: 'easy',
+    setup: { config: { writes: 'regions', spread: 'gossip', merge: 'counters' } },
+    classes: { region: GossipOmitsCounters },
+  },
+  {
+    id: 'gossip-unacknowledged',
+    mutation: 'A region never acknowledges the writes that it receives by gossip.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['liveness'],
+    needs: ['a write that waits for another region'],
+    rarity: 'easy',
+    setup: { config: { writes: 'regions', spread: 'gossip', acknowledge: 'majority' } },
+    classes: { region: GossipUnacknowledged },
+  },
+  {
+    id: 'pinned-before-tail',
+    mutation: 'A client keeps reading from a server of the chain that serves no reads.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['liveness'],
+    needs: ['reads: pinned'],
+    rarity: 'easy',
+    setup: { ...CHAIN, config: { writes: 'chain', reads: 'pinned' } },
+    classes: { client: PinnedBeforeTail },
+  },
+  {
+    id: 'compares-without-lease',
+    mutation: 'A head that the master has replaced fails a cas against its stale value.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['linearizable'],
+    needs: ['a cas at a head that the master cannot reach'],
+    rarity: 'hard',
+    setup: { ...CHAIN, byScript: true },
+    classes: { chain: ComparesWithoutLease },
   },
 ];

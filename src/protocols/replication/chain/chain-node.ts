@@ -150,6 +150,11 @@ export class ChainNode extends StoreServer<StoreRecord, ChainMessage> {
     return life === this.generation;
   }
 
+  /** A failed comparison never travels down the chain, so it needs a lease like any other read. */
+  protected mayFailComparison(): boolean {
+    return this.mayServe();
+  }
+
   // Client requests.
 
   protected override read(from: NodeId, { key }: Request, replyTo: number): void {
@@ -179,6 +184,10 @@ export class ChainNode extends StoreServer<StoreRecord, ChainMessage> {
       return;
     }
     const change = applyOperation(f, this.applied.get(key), value);
+    if (change === null && !this.mayFailComparison()) {
+      this.respond(from, replyTo, 'refused');
+      return;
+    }
     const entry: Entry | null =
       change === null ? null : { kind: 'write', epoch: this.number, key, value: change.value };
     const status = entry === null ? 'compare' : 'ok';

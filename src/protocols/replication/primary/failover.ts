@@ -12,6 +12,8 @@ export interface Candidate {
   readonly writes: WriteLog;
   /** Returns true if the claimant's log is good enough for this replica to vote for it. */
   mayVoteFor(claim: Claim): boolean;
+  /** Returns the highest epoch that a server may take without an election. */
+  getReservedEpoch(): number;
   /** Persists the epoch and then calls `then`. */
   agreeTo(epoch: number, then: () => void): void;
   lead(): void;
@@ -115,7 +117,9 @@ export class Failover {
   }
 
   #nextEpoch(): number {
-    return epochAfter(Math.max(this.#replica.epoch, this.#claimed));
+    return epochAfter(
+      Math.max(this.#replica.epoch, this.#claimed, this.#replica.getReservedEpoch()),
+    );
   }
 
   /** A replica votes only if it has not heard from the primary either. */

@@ -185,6 +185,11 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     return isNew || this.config.failover === 'none';
   }
 
+  /** The first server takes epoch 1 without votes, so no election may award it (Raft §5.2). */
+  getReservedEpoch(): number {
+    return 1;
+  }
+
   /** Tickets are unique across restarts: a late `Copy` would cut the log back to where it once was. */
   protected toTicket(count: number): number {
     return (this.env.incarnation - 1) * TICKETS_PER_INCARNATION + count;

@@ -42,6 +42,8 @@ interface Fetch {
 
 export interface Fetched {
   readonly type: 'Fetched';
+  /** False while the replica waits for the fsync of `stored`. */
+  readonly isStable: boolean;
   readonly stored: Stored | null;
 }
 

@@ -72,6 +72,7 @@ export class QuorumNode extends StoreServer<QuorumRecord, QuorumMessage> {
   protected readonly observer: VersionObserver | null;
   /** Time until which each unresponsive server is skipped. */
   readonly #silentUntilUs = new Map<NodeId, number>();
+  readonly #syncing = new Set<Stored>();
 
   constructor(
     env: NodeEnv,
@@ -88,6 +89,7 @@ export class QuorumNode extends StoreServer<QuorumRecord, QuorumMessage> {
 
   protected override replay(records: readonly QuorumRecord[]): void {
     this.records.clear();
+    this.#syncing.clear();
     for (const record of records)
       if (record.kind === 'collected') this.records.delete(record.key);
       else if (record.kind === 'stored' && isNewer(record, this.records.get(record.key)))
@@ -142,7 +144,8 @@ export class QuorumNode extends StoreServer<QuorumRecord, QuorumMessage> {
       }
       case 'Fetch': {
         const stored = this.records.get(message.key) ?? null;
-        this.env.reply<Fetched>(from, replyTo, { type: 'Fetched', stored });
+        const isStable = stored === null || this.isStable(stored);
+        this.env.reply<Fetched>(from, replyTo, { type: 'Fetched', stored, isStable });
         return;
       }
       case 'Compare': {
@@ -191,9 +194,11 @@ export class QuorumNode extends StoreServer<QuorumRecord, QuorumMessage> {
     if (isNewer(stored, this.records.get(stored.key))) {
       this.records.set(stored.key, stored);
       this.log.append(stored);
+      this.#syncing.add(stored);
     }
     this.observer?.has(this.env.id, stored);
     this.whenStored(() => {
+      this.#syncing.delete(stored);
       then(true);
     });
   }
@@ -215,8 +220,15 @@ export class QuorumNode extends StoreServer<QuorumRecord, QuorumMessage> {
    */
   protected mustWriteBack(responses: ReadonlyMap<NodeId, Fetched>, newest: Stored): boolean {
     if (this.config.repair !== 'before') return false;
-    const having = [...responses.values()].filter(({ stored }) => isSame(stored, newest));
+    const having = [...responses.values()].filter(
+      ({ stored, isStable }) => isStable && isSame(stored, newest),
+    );
     return having.length < this.config.writeCopies;
+  }
+
+  /** A copy spares a read its write-back only if the replica could also have acknowledged it. */
+  protected isStable(stored: Stored): boolean {
+    return !this.#syncing.has(stored);
   }
 
   /** Every replica is assumed to know a deletion of this age (Cassandra's gc_grace_seconds). */

@@ -30,6 +30,8 @@ export interface HasChanges {
 export interface State {
   readonly type: 'State';
   readonly all: readonly Stored[];
+  /** The increments of counters, in the order in which the sender applied them. */
+  readonly increments: readonly Change[];
   readonly applied: readonly number[];
 }
 

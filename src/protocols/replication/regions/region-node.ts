@@ -42,6 +42,7 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
   readonly #observer: VersionObserver | null;
   /** This region's own changes, retained because other regions may still lack them. */
   #localChanges: Change[] = [];
+  #increments: Change[] = [];
   #number = 0;
   /** Keys with a change that is being synced to disk, and the operations waiting for each. */
   readonly #locks = new Map<string, (() => void)[]>();
@@ -69,6 +70,7 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
     this.#newest.clear();
     this.applied = this.servers.map(() => 0);
     this.#localChanges = [];
+    this.#increments = [];
     this.#early.clear();
     this.#waiters = [];
     this.#locks.clear();
@@ -100,10 +102,11 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
         this.#replyToAcknowledged();
         return;
       case 'State': {
-        const { all, applied } = message;
-        const record: RegionRecord = { kind: 'state', all, applied };
+        const { all, increments, applied } = message;
+        const record: RegionRecord = { kind: 'state', all, increments, applied };
         this.log.append(record);
         this.#mergeState(record);
+        if (this.mustAcknowledgeState()) this.#acknowledge(from, 0);
       }
     }
   }
@@ -128,6 +131,16 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
     const { key } = stored;
     if (adds !== null) this.counters.set(key, (this.counters.get(key) ?? 0) + adds);
     else if (isNewer(stored, this.records.get(key))) this.records.set(key, stored);
+  }
+
+  /** A state includes every change that its version vector counts (Shapiro et al. 2011). */
+  protected listIncrements(): readonly Change[] {
+    return [...this.#increments];
+  }
+
+  /** Gossip needs no response, unless the sender's writes wait for other regions. */
+  protected mustAcknowledgeState(): boolean {
+    return this.config.acknowledge > 1;
   }
 
   valueAt(key: string): unknown {
@@ -243,9 +256,13 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
     for (const change of changes)
       if (change.number > this.applied[i]!) this.#early.set(getChangeId(change), change);
     while (this.#applyNext());
-    const length = this.applied[i]!;
+    this.#acknowledge(from, sentUs);
+  }
+
+  #acknowledge(origin: NodeId, sentUs: number): void {
+    const length = this.applied[this.servers.indexOf(origin)]!;
     this.log.force(() => {
-      this.env.send<HasChanges>(from, { type: 'HasChanges', length, sentUs });
+      this.env.send<HasChanges>(origin, { type: 'HasChanges', length, sentUs });
     });
   }
 
@@ -277,6 +294,7 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
     this.mergeValue(change);
     const { stored, adds } = change;
     if (adds === null) return;
+    this.#increments.push(change);
     this.#observer?.added(stored, adds);
     this.#observer?.counts(this.env.id, stored.key, this.counters.get(stored.key)!);
   }
@@ -291,11 +309,17 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
     this.env.send<State>(to, {
       type: 'State',
       all: [...this.records.values()],
+      increments: this.listIncrements(),
       applied: [...this.applied],
     });
   }
 
-  #mergeState({ all, applied }: Pick<State, 'all' | 'applied'>): void {
+  #mergeState({ all, increments, applied }: Omit<State, 'type'>): void {
+    for (const change of increments) {
+      if (change.number <= this.applied[this.servers.indexOf(change.origin)]!) continue;
+      this.#merge(change);
+      this.#observer?.has(this.env.id, change.stored);
+    }
     for (const stored of all) {
       this.clock.observe(stored);
       if (isNewer(stored, this.records.get(stored.key))) this.records.set(stored.key, stored);
