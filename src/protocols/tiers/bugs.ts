@@ -1,14 +1,18 @@
 import { hashKey } from '../../util/index.ts';
 import type { PlantedBug } from '../kit/protocol.ts';
+import { CacheAside } from './cache-aside.ts';
 import { CacheServer } from './cache-server.ts';
+import { Caller } from './caller.ts';
 import { Database } from './database.ts';
-import { GrowingDatabase } from './growing-database.ts';
+import { GrowingDatabase, type Migration } from './growing-database.ts';
 import type { Put, Write } from './messages.ts';
 import { Queue } from './queue.ts';
 import { Service } from './service.ts';
 
 export interface TierClasses {
   readonly cache: typeof CacheServer;
+  readonly cacheAside: typeof CacheAside;
+  readonly caller: typeof Caller;
   readonly database: typeof Database;
   readonly growing: typeof GrowingDatabase;
   readonly queue: typeof Queue;
@@ -17,6 +21,8 @@ export interface TierClasses {
 
 export const CORRECT: TierClasses = {
   cache: CacheServer,
+  cacheAside: CacheAside,
+  caller: Caller,
   database: Database,
   growing: GrowingDatabase,
   queue: Queue,
@@ -80,6 +86,25 @@ class ReusesLeaseNumbers extends CacheServer {
 class ExecutesDuplicates extends ServiceForgetsRejections {
   protected override isNew(): boolean {
     return true;
+  }
+}
+
+class MigratesInTwoFiles extends GrowingDatabase {
+  protected override persistMigration({ key, value, ids }: Migration): void {
+    for (const id of ids) this.persist({ key, value, id });
+    super.persistMigration({ key, value, ids: [] });
+  }
+}
+
+class FlushDropsLaterWrite extends CacheAside {
+  protected override selectFlushed(dirty: readonly string[]): readonly string[] {
+    return dirty;
+  }
+}
+
+class TakesFirstValue extends Caller {
+  protected override findOwner(): null {
+    return null;
   }
 }
 
@@ -276,5 +301,43 @@ export const bugs: readonly PlantedBug<TierClasses>[] = [
       ],
     },
     classes: { cache: ReusesLeaseNumbers },
+  },
+  {
+    id: 'migration-in-two-files',
+    mutation:
+      'A new shard stores a migrated row and the fact that it has migrated in separate files.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['linearizable'],
+    needs: ['a power loss during a migration'],
+    rarity: 'hard',
+    setup: { byScript: true },
+    classes: { growing: MigratesInTwoFiles },
+  },
+  {
+    id: 'flush-drops-later-write',
+    mutation: 'A write-behind cache takes a write that arrives during a flush for flushed.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['linearizable'],
+    needs: ['a write during a flush', 'a read after the entry has expired'],
+    rarity: 'hard',
+    setup: { byScript: true },
+    classes: { cacheAside: FlushDropsLaterWrite },
+  },
+  {
+    id: 'fan-out-takes-first-value',
+    mutation:
+      "A read of all shards returns the value of the first to respond, not that of the key's shard.",
+    source: 'a bug that this implementation had',
+    caughtBy: ['linearizable'],
+    needs: ['everyone: true'],
+    rarity: 'easy',
+    setup: {
+      serverNames: ['shop', 'db1', 'db2'],
+      config: {
+        tiers: { shop: { asks: { db: { everyone: true } } }, db: { servers: ['db1', 'db2'] } },
+      },
+      faults: [],
+    },
+    classes: { caller: TakesFirstValue },
   },
 ];

@@ -225,11 +225,16 @@ export class CacheAside implements Source {
     return { type: 'Answer', status: 'ok', reason: null, ...entry };
   }
 
+  /** A flush covers the writes so far. One that arrives while it runs needs another flush. */
+  protected selectFlushed(dirty: readonly string[]): readonly string[] {
+    return [...dirty];
+  }
+
   *#flush(key: string): Task {
     do {
       const sinceUs = this.#env.monotonicUs();
       yield* this.#env.sleep(this.#use.againUs);
-      const ids: readonly string[] = this.#dirty.get(key)!;
+      const ids = this.selectFlushed(this.#dirty.get(key)!);
       const got = yield* this.#callCache<Got>({ type: 'Get', key, lease: false }, CACHE_TIMEOUT);
       // The cache did not respond, but it may still have the value.
       if (got === CACHE_TIMEOUT) continue;

@@ -230,21 +230,32 @@ export class Caller {
    */
   *#callAll(request: Request): Task<TierResponse> {
     const { servers } = this.#target;
+    const owner = this.findOwner(request.key);
     const rendezvousId = this.#rendezvous.begin();
     /* eslint-disable snapshots/no-closure-state -- only suspended tasks change these */
     let left = servers.length;
     let whole: TierResponse | null = null;
     /* eslint-enable snapshots/no-closure-state */
-    const onResponse = (part: TierResponse): void => {
-      if (whole === null || part.status !== 'ok') whole = part;
+    const onResponse = (part: TierResponse, server: number): void => {
+      if (whole === null || part.status !== 'ok' || (server === owner && whole.status === 'ok'))
+        whole = part;
       left -= 1;
       if (left === 0) this.#rendezvous.end(rendezvousId, whole);
     };
     for (let server = 0; server < servers.length; server += 1) {
       const outstanding = server === 0 ? request : this.#repeat(request);
-      this.#env.spawn(andThen(this.#callPart(server, outstanding), onResponse));
+      this.#env.spawn(
+        andThen(this.#callPart(server, outstanding), (part) => {
+          onResponse(part, server);
+        }),
+      );
     }
     return yield* this.#rendezvous.waitFor(rendezvousId);
+  }
+
+  /** Among shards, only the key's own has its value. Returns null if every server has it. */
+  protected findOwner(key: string): number | null {
+    return this.#target.findShard?.(key) ?? null;
   }
 
   *#callPart(server: number, request: Request): Task<TierResponse> {

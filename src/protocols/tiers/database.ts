@@ -1,11 +1,4 @@
-import {
-  readUndamaged,
-  TORN_RECORD,
-  type Message,
-  type NodeEnv,
-  type NodeId,
-  type NodeProgram,
-} from '../../sim/index.ts';
+import type { Message, NodeEnv, NodeId, NodeProgram } from '../../sim/index.ts';
 import { hashKey } from '../../util/index.ts';
 import type { TierConfig } from './config.ts';
 import {
@@ -18,6 +11,7 @@ import {
   type Written,
 } from './messages.ts';
 import type { TiersMonitor } from './monitor.ts';
+import { recoverRecords } from './recover-records.ts';
 import { Queries } from './scaling/queries.ts';
 import { WriteFence } from './write-fence.ts';
 
@@ -64,8 +58,7 @@ export class Database implements NodeProgram {
   }
 
   onStart(): void {
-    for (const record of readUndamaged(this.env.disk, ROWS))
-      if (record !== TORN_RECORD) this.apply(record as Written);
+    for (const record of recoverRecords<Written>(this.env.disk, ROWS)) this.apply(record);
     // The first boot has nothing to recover, so it need not wait for the fsync.
     this.isOpen = this.env.incarnation === 1;
     this.sync(() => {

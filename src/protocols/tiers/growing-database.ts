@@ -1,11 +1,5 @@
 import { Placement } from '../../resilience/index.ts';
-import {
-  readUndamaged,
-  type Message,
-  type NodeEnv,
-  type NodeId,
-  type Task,
-} from '../../sim/index.ts';
+import type { Message, NodeEnv, NodeId, Task } from '../../sim/index.ts';
 import type { TierConfig } from './config.ts';
 import { Database } from './database.ts';
 import {
@@ -16,12 +10,18 @@ import {
   type Request,
 } from './messages.ts';
 import type { TiersMonitor } from './monitor.ts';
+import { recoverRecords } from './recover-records.ts';
 
 const GIVEN = 'given';
 const TAKEN = 'taken';
 /** The timeout after which a migration request is retried. */
 const MIGRATION_TIMEOUT_US = 100_000;
 const PAUSE_US = 10_000;
+
+/** A row as its previous owner handed it over. */
+export interface Migration extends Pick<Given, 'value' | 'ids'> {
+  readonly key: string;
+}
 
 /** The servers of a database tier before it grew. */
 export interface PreviousShards {
@@ -55,8 +55,8 @@ export class GrowingDatabase extends Database {
 
   override onStart(): void {
     const { disk } = this.env;
-    for (const key of readUndamaged(disk, GIVEN) as readonly string[]) this.#handedOver.add(key);
-    for (const key of readUndamaged(disk, TAKEN) as readonly string[]) this.#taken.add(key);
+    for (const key of recoverRecords<string>(disk, GIVEN)) this.#handedOver.add(key);
+    for (const record of recoverRecords<Migration>(disk, TAKEN)) this.#adopt(record);
     super.onStart();
   }
 
@@ -77,6 +77,16 @@ export class GrowingDatabase extends Database {
   /** Returns whether this server has the key's complete data. */
   protected isFetched(key: string): boolean {
     return this.#taken.has(key) || this.#findPreviousOwner(key) === this.env.name;
+  }
+
+  /** One record holds the row and marks the key as taken, so a power loss keeps both or neither. */
+  protected persistMigration(migration: Migration): void {
+    this.env.disk.append(TAKEN, migration);
+  }
+
+  #adopt({ key, value, ids }: Migration): void {
+    this.#taken.add(key);
+    if (ids.length > 0) this.rows.set(key, { value, ids: new Set(ids) });
   }
 
   #findPreviousOwner(key: string): string {
@@ -119,11 +129,10 @@ export class GrowingDatabase extends Database {
         continue;
       }
       const { value, ids } = result.message;
-      for (const id of ids) this.persist({ key, value, id });
-      if (ids.length > 0) this.rows.set(key, { value, ids: new Set(ids) });
-      this.env.disk.append(TAKEN, key);
+      const migration: Migration = { key, value, ids };
+      this.persistMigration(migration);
       this.sync(() => {
-        this.#taken.add(key);
+        this.#adopt(migration);
         this.monitor?.moved();
         const waiting = this.#fetching.get(key)!;
         this.#fetching.delete(key);

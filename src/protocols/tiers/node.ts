@@ -2,10 +2,9 @@ import type { NodeEnv, NodeId, NodeProgram, Task } from '../../sim/index.ts';
 import type { ServerContext } from '../kit/protocol.ts';
 import { Placement } from '../../resilience/index.ts';
 import type { TierClasses } from './bugs.ts';
-import { CacheAside } from './cache-aside.ts';
 import { computesResults } from './cache-rules.ts';
 import { CacheServers } from './cache-servers.ts';
-import { Caller, type Target } from './caller.ts';
+import type { Caller, Target } from './caller.ts';
 import {
   getAllServers,
   getInitialServers,
@@ -124,7 +123,7 @@ function createService(
   let defaultRoute: Route | undefined;
   for (const [callee, call] of Object.entries(tier.asks)) {
     const addCaller = (target: Target): Caller => {
-      const caller = new Caller(env, target, call, rendezvous, monitor);
+      const caller = new classes.caller(env, target, call, rendezvous, monitor);
       callers.set(target.name, caller);
       return caller;
     };
@@ -146,7 +145,7 @@ function createService(
       cache.at === name
         ? new classes.cache(env, tier, monitor)
         : new CacheServers(env, getServerIds(env, config, cache.at!), cache);
-    return new CacheAside(
+    return new classes.cacheAside(
       env,
       origin,
       backend,

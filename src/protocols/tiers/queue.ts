@@ -3,14 +3,7 @@ import {
   REDELIVERY_PRESETS,
   type RedeliveryOptions,
 } from '../../resilience/index.ts';
-import {
-  readUndamaged,
-  type Message,
-  type NodeEnv,
-  type NodeId,
-  type NodeProgram,
-  type Task,
-} from '../../sim/index.ts';
+import type { Message, NodeEnv, NodeId, NodeProgram, Task } from '../../sim/index.ts';
 import { hashKey } from '../../util/index.ts';
 import type { TierConfig } from './config.ts';
 import type { DirectSource } from './direct-source.ts';
@@ -24,6 +17,7 @@ import {
   type Write,
 } from './messages.ts';
 import type { TiersMonitor } from './monitor.ts';
+import { recoverRecords } from './recover-records.ts';
 import { RecentRequests } from './recent-requests.ts';
 import { WriteFence } from './write-fence.ts';
 
@@ -83,9 +77,7 @@ export class Queue implements NodeProgram {
   }
 
   onStart(): void {
-    for (const write of this.selectRedeliveries(
-      readUndamaged(this.#env.disk, FILE) as readonly Write[],
-    ))
+    for (const write of this.selectRedeliveries(recoverRecords<Write>(this.#env.disk, FILE)))
       this.#take(write);
     // The first boot has nothing to recover, so it need not wait for the fsync.
     this.#isOpen = this.#env.incarnation === 1;

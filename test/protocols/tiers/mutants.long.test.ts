@@ -1,4 +1,8 @@
 import { bugs } from '../../../src/protocols/tiers/bugs.ts';
 import { describeMutants } from '../mutation-tests.ts';
 
-describeMutants('load', 'tiers-nemesis', bugs);
+describeMutants(
+  'load',
+  'tiers-nemesis',
+  bugs.filter(({ setup }) => !setup?.byScript),
+);
