@@ -157,7 +157,7 @@ export class StableLog<R, S = never> {
 function toCheckpoint<R, S>(file: readonly unknown[]): Checkpoint<R, S> {
   const [head = { checkpoint: [] }, ...appended] = file as [Checkpoint<R, S>?, ...R[]];
   if (CHECK_INVARIANTS) invariant('checkpoint' in head, 'stable log: first record = checkpoint');
-  return { ...head, checkpoint: head.checkpoint.concat(appended) };
+  return appended.length === 0 ? head : { ...head, checkpoint: head.checkpoint.concat(appended) };
 }
 
 interface Force {
