@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { rolldown } from 'rolldown';
 
 import { SKIP_LAYER_INDEXES } from '../../tools/build/bundle.mjs';
-import { SUITES } from './sources.mjs';
+import { GENERATED_SUITES, SUITES } from './sources.mjs';
 
 export const CACHE = join(import.meta.dirname, '.cache');
 /** Older checkouts lack it. */
@@ -16,14 +16,19 @@ const GOALS = './search/campaign/goal-tally.ts';
 export async function buildSimulator(checkout, files = new Map()) {
   const readSuite = (name) => readFileSync(join(checkout, `scenarios/core/${name}.yaml`), 'utf8');
   const suites = Object.fromEntries(SUITES.map((name) => [name, readSuite(name)]));
+  for (const name of GENERATED_SUITES)
+    suites[name] =
+      `{ protocol: ${name}, tags: [swarm-suite], duration: 4s, workload: default, faults: default }`;
   const input = join(checkout, 'src/benchmark-entry.js');
   const texts = new Map([...files].map(([file, text]) => [join(checkout, file), text]));
   texts.set(
     input,
     `export { DEFAULT_PLAN, readSubject, SeedRunner } from './search/index.ts';
+     export { compileDocument, generateDocument, parseSeeds, runCampaign } from './search/index.ts';
+     export { AmbientGuard } from './sim/index.ts';
      export { listFailures } from './search/campaign/signature.ts';
      ${existsSync(join(checkout, 'src', GOALS)) ? `export * from '${GOALS}';` : ''}
-     export { getOutcome, runScenario } from './scenario/index.ts';
+     export { getOutcome, runScenario, World } from './scenario/index.ts';
      export { EXTENSION_POINTS } from './scenario/extend/extension-points.ts';
      export { defineProtocol, getProtocolOptions } from './protocols/index.ts';
      export const SUITE_TEXTS = ${JSON.stringify(suites)};`,

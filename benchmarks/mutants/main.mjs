@@ -3,12 +3,14 @@ import { execSync } from 'node:child_process';
 import { existsSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { InvalidArgumentError, program } from 'commander';
+import { InvalidArgumentError, Option, program } from 'commander';
 
 import { measurePlanted } from './planted.mjs';
-import { compareResults, readResults } from './results.mjs';
+import { compareResults, readResults, readSurvivors } from './results.mjs';
 
 const HERE = import.meta.dirname;
+const STRATEGIES = ['random', 'systematic', 'guided', 'pct'];
+const DEFAULT_CPU_SECONDS = 30;
 
 function parseCount(text) {
   if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError('Expected a positive integer.');
@@ -25,13 +27,40 @@ function addMeasurement(name, defaultSeeds) {
     .option('--out <file>', 'the result file');
 }
 
-function resolveOptions({ checkout, firstSeed, seeds, ...options }) {
-  return {
-    ...options,
-    checkout: realpathSync(checkout),
-    seeds: Array.from({ length: seeds }, (_, index) => firstSeed + index),
-    range: `${firstSeed}..${firstSeed + seeds - 1}`,
+function addSearch(name, defaultSeeds) {
+  const command = addMeasurement(name, defaultSeeds);
+  for (const option of [
+    new Option('--strategy <name>', 'the strategy of a timed search').choices(STRATEGIES),
+    new Option('--cpu-seconds <n>', 'its budget for each bug').argParser(parseCount),
+    new Option('--survivors-of <file>', 'search only for what this result file did not find'),
+  ])
+    command.addOption(option.conflicts('seeds'));
+  return command;
+}
+
+function resolveOptions({
+  checkout,
+  firstSeed,
+  seeds,
+  strategy,
+  cpuSeconds,
+  survivorsOf,
+  ...options
+}) {
+  const common = { ...options, checkout: realpathSync(checkout) };
+  if ((strategy ?? cpuSeconds ?? survivorsOf) === undefined)
+    return {
+      ...common,
+      seeds: Array.from({ length: seeds }, (_, index) => firstSeed + index),
+      range: `${firstSeed}..${firstSeed + seeds - 1}`,
+    };
+  const timed = {
+    strategy: strategy ?? 'random',
+    cpuSeconds: cpuSeconds ?? DEFAULT_CPU_SECONDS,
+    firstSeed,
   };
+  const range = `${timed.strategy}-${firstSeed}..${timed.cpuSeconds}s`;
+  return { ...common, timed, range, survivors: readSurvivors(survivorsOf) };
 }
 
 function installInstrumenters() {
@@ -39,7 +68,7 @@ function installInstrumenters() {
     execSync('npm ci --ignore-scripts --no-audit --no-fund', { cwd: HERE, stdio: 'inherit' });
 }
 
-addMeasurement('sample', 1000)
+addSearch('sample', 1000)
   .description('run the suites on a sample of mechanical mutants')
   .option('--sample-seed <text>', 'the seed that selects the sample', '1')
   .option('--count <n>', 'the size of the sample', parseCount, 100)
@@ -48,7 +77,7 @@ addMeasurement('sample', 1000)
     const { measureMutants } = await import('./mutants.mjs');
     await measureMutants(resolveOptions(options));
   });
-addMeasurement('planted', 300)
+addSearch('planted', 300)
   .description('run the suites on the planted bugs, without their setups')
   .argument('[names...]', 'suites, bugs or suite/bug (default: all)')
   .option('--no-mechanism-checks', 'check each bug as a rule that a user has changed')

@@ -3,26 +3,27 @@ import { join } from 'node:path';
 
 import { buildSimulator, CACHE } from './build.mjs';
 import { formatRow, formatSummary, openResults } from './results.mjs';
-import { SUITES } from './sources.mjs';
+import { GENERATED_SUITES, SUITES } from './sources.mjs';
 import { distribute } from './suite-runner.mjs';
+import { searchTimed } from './timed-search.mjs';
 
 export async function measurePlanted(names, options) {
-  const { checkout, seeds, range, mechanismChecks, workers, out } = options;
+  const { checkout, seeds, range, mechanismChecks, workers, out, timed, survivors } = options;
   const bundle = await buildSimulator(checkout);
-  const bugs = await selectBugs(bundle, names);
+  const named = await selectBugs(bundle, names.length > 0 ? names : (survivors ?? SUITES));
+  const bugs = named.filter(({ name }) => survivors?.includes(name) ?? true);
+  if (!mechanismChecks && bugs.some(({ suite }) => !SUITES.includes(suite)))
+    throw new Error(`--no-mechanism-checks applies only to ${SUITES.join(', ')}`);
   const results = openResults(
     out ?? join(CACHE, `planted-${bundle.hash}-${range}-${mechanismChecks}.jsonl`),
     { build: bundle.hash, seeds: range, mechanismChecks },
   );
   await distribute(bugs, bundle, workers, async ({ name, suite, bug }, runner) => {
     if (!results.find(name)) {
-      const row = await runner.search(seeds.map((seed) => ({ suite, bug, mechanismChecks, seed })));
-      if (row.seed !== undefined) await runner.runCorrect(suite, row.seed);
-      if (row.goal !== undefined) {
-        const tallies = [];
-        for (const seed of seeds) tallies.push((await runner.runCorrect(suite, seed)).goals);
-        await runner.requireGoals(tallies);
-      }
+      const variant = { suite, bug, mechanismChecks };
+      const row = timed
+        ? await searchTimed(runner, runner, [variant], timed)
+        : await searchSeeds(runner, variant, seeds);
       results.add({ name, ...row });
     }
     console.log(formatRow(results.find(name)));
@@ -30,9 +31,21 @@ export async function measurePlanted(names, options) {
   console.log(formatSummary(bugs.map(({ name }) => results.find(name))));
 }
 
+async function searchSeeds(runner, variant, seeds) {
+  const { suite } = variant;
+  const row = await runner.search(seeds.map((seed) => ({ ...variant, seed })));
+  if (row.seed !== undefined) await runner.runCorrect(suite, row.seed);
+  if (row.goal !== undefined) {
+    const tallies = [];
+    for (const seed of seeds) tallies.push((await runner.runCorrect(suite, seed)).goals);
+    await runner.requireGoals(tallies);
+  }
+  return row;
+}
+
 async function selectBugs(bundle, names) {
   const bugs = [];
-  await distribute(SUITES, bundle, 1, async (suite, runner) => {
+  await distribute([...SUITES, ...GENERATED_SUITES], bundle, 1, async (suite, runner) => {
     const reply = await runner.call('listBugs', suite);
     if (reply.failure) throw new Error(`cannot load the suite ${suite}: ${reply.failure.error}`);
     bugs.push(...reply.map((bug) => ({ name: `${suite}/${bug}`, suite, bug })));
@@ -41,5 +54,5 @@ async function selectBugs(bundle, names) {
   const unknown = names.find((name) => !bugs.some((bug) => matches(bug, name)));
   if (unknown !== undefined)
     throw new Error(`no suite or planted bug "${unknown}": see \`splitbrain list --bugs\``);
-  return bugs.filter((bug) => names.length === 0 || names.some((name) => matches(bug, name)));
+  return bugs.filter((bug) => names.some((name) => matches(bug, name)));
 }

@@ -29,12 +29,32 @@ export function openResults(file, settings) {
 
 const isFound = ({ outcome }) => ['violation', 'crash', 'hang', 'missed-goal'].includes(outcome);
 
+/** Returns the names of the items that an earlier measurement did not find, or undefined without one. */
+export function readSurvivors(file) {
+  if (file === undefined) return undefined;
+  return readResults(file)
+    .rows.filter((row) => !isFound(row))
+    .map(({ name }) => name);
+}
+
+/** A survivor that cannot be measured must not drop out of the count unnoticed. */
+export function requireSurvivors(names, items) {
+  const missing = names?.filter((name) => !items.some((item) => item.name === name)) ?? [];
+  if (missing.length > 0)
+    throw new Error(
+      `the code of these survivors has changed: use --checkout, or delete their rows\n${missing.join('\n')}`,
+    );
+}
+
 export function formatRow(row) {
   const { name, outcome, property, error, goal, seed, runs, inconclusiveRuns, cpuMs } = row;
   const detail = isFound(row)
     ? (goal ?? `${property ?? error ?? outcome}, seed ${seed}`)
     : `${runs} runs${inconclusiveRuns > 0 ? `, ${inconclusiveRuns} inconclusive` : ''}`;
-  return `${outcome.padEnd(12)} ${name}  (${detail}, ${cpuMs} ms)`;
+  const notes = [detail, `${cpuMs} ms`];
+  if (row.refusal !== undefined) notes.push(row.refusal);
+  if (row.sharedFailures > 0) notes.push(`${row.sharedFailures} failed with the correct code too`);
+  return `${outcome.padEnd(12)} ${name}  (${notes.join(', ')})`;
 }
 
 function median(values) {

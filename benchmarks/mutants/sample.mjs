@@ -7,7 +7,9 @@ import { abbreviate, sliceSource } from './sources.mjs';
 
 /** A change to what a node reports to monitors and readers is not a bug in the protocol. */
 const REPORTING_CALL = /(^|[.#])(observer\??\.\w+|mark|invariant)$/;
-const REPORTING_METHOD = /^(describe|format|INNER_STATE$)/;
+const REPORTING_METHOD = /^(describe|format|list\w*Tables$|INNER_STATE$)/;
+/** Only planted bugs call it. */
+const PLANTED_FUNCTION = 'readDamageAsTorn';
 
 function isReporting(path) {
   if (path.isCallExpression() || path.isOptionalCallExpression())
@@ -23,7 +25,10 @@ const OPTIONS = {
   plugins: null,
   // Strings are texts, or tags that the compiler checks.
   excludedMutations: ['StringLiteral'],
-  ignorers: [{ shouldIgnore: (path) => (isReporting(path) ? 'reporting' : undefined) }],
+  ignorers: [
+    { shouldIgnore: (path) => (isReporting(path) ? 'reporting' : undefined) },
+    { shouldIgnore: ({ node }) => (node.id?.name === PLANTED_FUNCTION ? 'planted' : undefined) },
+  ],
   noHeader: true,
 };
 const SILENT = { debug() {}, info() {}, warn: console.warn, isDebugEnabled: () => false };
@@ -33,8 +38,11 @@ const OPERATOR_MUTATORS = /^(ConditionalExpression|(Equality|Logical|Arithmetic)
 const IMPURE =
   /[\w)\]>.!]\(|[^=!<>]=[^=]|<<=|>>=|\+\+|--|\.\.\.|[;`]|\b(yield|await|new|delete|case|default)\b/;
 
-/** Returns the number of mutants, the sample, and the instrumented text of its files. */
-export async function sampleMutants(sources, seed, count) {
+/**
+ * Returns the number of mutants, the sample, and the instrumented text of its files. `names`
+ * replaces the random sample, which a change to any file would shift.
+ */
+export async function sampleMutants(sources, seed, count, names) {
   const { files, mutants } = await new Instrumenter(SILENT).instrument(
     sources.map(({ file, content }) => ({ name: file, content, mutate: true })),
     OPTIONS,
@@ -43,7 +51,7 @@ export async function sampleMutants(sources, seed, count) {
   const sample = population
     .map((mutant) => [createHash('sha256').update(`${seed}/${mutant.id}`).digest('hex'), mutant])
     .sort(([a], [b]) => (a < b ? -1 : 1))
-    .slice(0, count)
+    .slice(0, names === undefined ? count : Infinity)
     .map(([, { id, fileName, location, mutatorName, replacement }]) => {
       const { file, content, suites } = sources.find(({ file }) => file === fileName);
       const original = sliceSource(content, location, 0);
@@ -56,7 +64,8 @@ export async function sampleMutants(sources, seed, count) {
         name: `${file}:${location.start.line + 1}:${location.start.column + 1} ${abbreviate(original)} -> ${abbreviate(replacement)}`,
         test: `isMutantActive(${id}${isSame})`,
       };
-    });
+    })
+    .filter(({ name }) => names?.includes(name) ?? true);
   const instrumented = files
     .filter(({ name }) => sample.some(({ file }) => file === name))
     .map(({ name, content }) => [name, keepSampledSwitches(name, content, sample)]);

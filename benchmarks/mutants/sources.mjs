@@ -6,6 +6,8 @@ import { join } from 'node:path';
 import { globSync } from 'tinyglobby';
 
 export const SUITES = ['raft', 'redlock', 'zookeeper', '2pc', 'tcc'];
+/** Protocols without a bundled suite. Their planted bugs run only if they are named. */
+export const GENERATED_SUITES = ['three-phase', 'replication'];
 
 const RAFT = 'protocols/consensus/raft';
 const LOCKS = 'protocols/locks';
@@ -24,14 +26,16 @@ const SOURCES = [
   [`${TRANSACTIONS}/tcc/**`, ['tcc']],
   [`${TRANSACTIONS}/common/request-deduplicator.ts`, ['2pc', 'tcc']],
   ['protocols/kit/{stable-log,logged-node}.ts', ['2pc', 'tcc']],
+  ['sim/storage/recovery.ts', ['2pc', 'tcc', 'redlock']],
 ];
 
 const EXCLUDED = [
   // Monitors and planted bugs.
   '**/{bugs,ghost}/**',
   '**/{bugs,ghost,monitor,observer,ledger,cost-meter,near-misses,assumptions,*invariants,*exemption*}.ts',
+  '**/{features,idle-state,heuristic-damage}.ts',
   // Definitions, settings and test drivers.
-  '**/{index,campaign,*config,membership-steps,planted-logs,operator}.ts',
+  '**/{index,campaign,small-runs,*config,membership-steps,planted-logs,operator}.ts',
   'protocols/**/node.ts',
   // Views and texts.
   '**/{view,messages,mark-texts,step-marks}.ts',

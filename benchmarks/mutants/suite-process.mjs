@@ -1,4 +1,4 @@
-// The child process of `SuiteRunner`. It runs one seed of a suite for each request.
+// The child process of `SuiteRunner`. It runs one seed or batch of a suite for each request.
 import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 
@@ -24,14 +24,62 @@ const simulator = await import(pathToFileURL(bundle).href);
 const reachedWhileLoading = reached;
 const runners = new Map();
 
+// As in the workers of a campaign.
+simulator.AmbientGuard.keepInstalled();
+
+// The watchdog limits one run, but a batch and its planning make many.
+const { end } = simulator.World.prototype;
+simulator.World.prototype.end = function () {
+  Atomics.add(requestCount, 0, 1);
+  end.call(this);
+};
+
 const readSuite = (suite) => simulator.readSubject(simulator.SUITE_TEXTS[suite], `${suite}.yaml`);
 
-function createRunner({ suite, bug, mechanismChecks }) {
+function createSubject({ suite, bug, mechanismChecks }) {
   let { document, protocols, ...subject } = readSuite(suite);
   const name = document.protocol;
   if (bug !== undefined && mechanismChecks) document = { ...document, bug };
   else if (bug !== undefined) protocols = { [name]: plantAsChangedRule(protocols[name], bug) };
-  return new simulator.SeedRunner({ ...subject, document, protocols }, simulator.DEFAULT_PLAN);
+  return { ...subject, document, protocols };
+}
+
+const createPlan = ({ strategy = 'random' }) => ({ ...simulator.DEFAULT_PLAN, strategy });
+
+function getRunner(variant) {
+  const key = JSON.stringify(variant);
+  if (!runners.has(key))
+    runners.set(key, new simulator.SeedRunner(createSubject(variant), createPlan(variant)));
+  return runners.get(key);
+}
+
+function findFailure(result) {
+  const property = simulator.listFailures(result).find(({ violated }) => violated)?.property;
+  return property && { outcome: property === 'no-exceptions' ? 'crash' : 'violation', property };
+}
+
+function measureCpuMs(start) {
+  const { user, system } = process.cpuUsage(start);
+  return (user + system) / 1000;
+}
+
+/** Makes the runs that a campaign makes for this seed. Yields each report with a getter of its scenario. */
+function* runAsCampaign(variant, seed) {
+  const runner = getRunner(variant);
+  if (variant.strategy !== 'systematic') {
+    yield [
+      runner.run(seed),
+      () => simulator.generateDocument(createSubject(variant), seed, createPlan(variant)),
+    ];
+    return;
+  }
+  const batch = runner.search.findBatch(Number(seed)) ?? runner.search.drawSample(seed);
+  for (const trial of batch.trials) {
+    const steps = runner.runTrial(trial);
+    let step = steps.next();
+    while (!step.done) step = steps.next();
+    if (step.value !== null) yield [step.value, () => trial.toDocument()];
+  }
 }
 
 /** Defines the protocol as `extendProtocol` would if a user had written the bug. */
@@ -57,24 +105,44 @@ function plantAsChangedRule(protocol, id) {
 
 const METHODS = {
   run({ seed, ...variant }) {
-    const key = JSON.stringify(variant);
-    if (!runners.has(key)) runners.set(key, createRunner(variant));
+    const runner = getRunner(variant);
     reached = new Set(reachedWhileLoading);
     const start = process.cpuUsage();
-    const scenario = runners.get(key).getScenario(String(seed));
+    const scenario = runner.getScenario(String(seed));
     const options = { seed: String(seed), verdictsOnly: true, judgeBug: false };
     const result = simulator.runScenario(scenario, options);
-    const property = simulator.listFailures(result).find(({ violated }) => violated)?.property;
-    const { user, system } = process.cpuUsage(start);
     return {
-      ...(property !== undefined && {
-        failure: { outcome: property === 'no-exceptions' ? 'crash' : 'violation', property },
-      }),
+      failure: findFailure(result),
       isInconclusive: simulator.getOutcome(result.properties) === 'inconclusive',
-      cpuMs: (user + system) / 1000,
+      cpuMs: measureCpuMs(start),
       reached: [...reached],
       goals: simulator.measureGoals?.(variant.suite, result) ?? {},
     };
+  },
+  /** Stops at the first failure, and returns its scenario. */
+  runBatch({ seed, ...variant }) {
+    const start = process.cpuUsage();
+    const counts = { runs: 0, inconclusiveRuns: 0 };
+    try {
+      for (const [report, getDocument] of runAsCampaign(variant, String(seed))) {
+        counts.runs += 1;
+        if (report.outcome === 'inconclusive') counts.inconclusiveRuns += 1;
+        const failure = findFailure(report.result);
+        if (failure === undefined) continue;
+        const cpuMs = measureCpuMs(start);
+        return { ...counts, cpuMs, failure, seed: report.seed, document: getDocument() };
+      }
+    } catch (error) {
+      // A search that cannot start has not found the bug.
+      if (!['CampaignError', 'ScenarioError'].includes(error.constructor.name)) throw error;
+      return { ...counts, cpuMs: measureCpuMs(start), refusal: error.message };
+    }
+    return { ...counts, cpuMs: measureCpuMs(start) };
+  },
+  runWithoutBug({ suite, seed, document }) {
+    delete document.bug;
+    const scenario = simulator.compileDocument({ ...readSuite(suite), document });
+    return { failure: findFailure(simulator.runScenario(scenario, { seed })) };
   },
   listMissedGoals(tallies) {
     if (simulator.isGoalMissed === undefined) return [];
