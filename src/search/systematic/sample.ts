@@ -18,10 +18,11 @@ export function* sampleTrials(
   findNoisy: (index: number) => Trial,
   stream: RandomStream,
 ): Generator<Trial, void> {
-  for (let count = 0; count < WALKS; count += 1) yield* walk(root, MAX_FAULTS, stream);
-  for (let index = 0; index < NOISY_RUNS; index += 1) {
+  const [walks, noisyRuns] = root.isCostly ? [1, 1] : [WALKS, NOISY_RUNS];
+  for (let count = 0; count < walks; count += 1) yield* walk(root, MAX_FAULTS, stream);
+  for (let index = 0; index < noisyRuns; index += 1) {
     const noisy = findNoisy(index);
-    noisy.needsSteps = index === 0;
+    noisy.needsSteps = index === 1;
     yield noisy;
     if (noisy.needsSteps) yield* walk(noisy, 2, stream);
   }

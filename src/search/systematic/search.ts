@@ -65,7 +65,9 @@ export class SystematicSearch {
     const sum = (count: (root: Trial) => number): number =>
       this.roots.reduce((total, root) => total + count(root), 0);
     const hasPairs =
-      includesPairs && sum(({ nextFaults }) => nextFaults.length) <= MAX_FAULTS_FOR_PAIRS;
+      includesPairs &&
+      !this.roots[0]!.isCostly &&
+      sum(({ nextFaults }) => nextFaults.length) <= MAX_FAULTS_FOR_PAIRS;
     const batches = sum(countSlices) + (hasPairs ? sum((root) => this.#countPairBatches(root)) : 0);
     return 2 * batches - this.#countLeadingBatches();
   }
@@ -156,8 +158,8 @@ export class SystematicSearch {
   }
 }
 
-function countSlices({ nextFaults }: Trial): number {
-  return Math.max(1, Math.ceil(nextFaults.length / FAULTS_PER_BATCH));
+function countSlices({ nextFaults, isCostly }: Trial): number {
+  return Math.max(1, Math.ceil(nextFaults.length / (isCostly ? 1 : FAULTS_PER_BATCH)));
 }
 
 /** Yields one of `count` parts of the runs that have one more fault. The root is in its first part. */

@@ -86,6 +86,11 @@ export class Trial {
     return this.#steps;
   }
 
+  /** An adapter starts processes in each run. Its batches are smaller, to end within a time limit. */
+  get isCostly(): boolean {
+    return this.base.scenario.subject.adapter !== undefined;
+  }
+
   /** True if its steps have been read, and were too many to search. */
   get isTooLong(): boolean {
     return (this.#steps?.length ?? 0) > MAX_STEPS;
