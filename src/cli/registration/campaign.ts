@@ -52,7 +52,7 @@ function addFuzz(program: Command, setExit: SetExit): void {
     )
     .option(
       '--seeds <seeds>',
-      'a count N (seeds 1..N), an inclusive range A..B, or @file (default: 100, or the whole plan with --strategy systematic or experiments)',
+      'a count N (seeds 1..N), an inclusive range A..B, or @file (default: 100, or the whole plan with --strategy systematic or experiments; small runs are counted in batches)',
     )
     .option(
       '--time <duration>',
@@ -129,7 +129,7 @@ function addFuzz(program: Command, setExit: SetExit): void {
 Examples:
   $ splitbrain fuzz default-faults --seeds 1..1000
   $ splitbrain fuzz default-faults --swarm --time 10m --workers 2
-  $ splitbrain fuzz --strategy systematic    # each call of your services with each fault
+  $ splitbrain fuzz --strategy systematic    # each fault at each step or call
   $ splitbrain fuzz --strategy experiments   # only races and interrupted requests
   $ splitbrain fuzz --changed origin/main    # only the calls that your branch can affect
   $ splitbrain fuzz 'raft/*' --seeds 200 --shard 2/8 --json > shard-2.json

@@ -50,7 +50,7 @@ export const swarmOption = (): Option =>
 export const campaignStrategyOption = (): Option =>
   new Option(
     '--strategy <name>',
-    'how runs are chosen: random, systematic (each call of a service with each fault), experiments (races and interrupted requests), pct or guided; auto alternates random runs with systematic ones for `faults: auto`, and with experiments if their checks are on',
+    'how runs are chosen: random, systematic (each fault at each step of a small run, or at each call of a service), experiments (races and interrupted requests), pct or guided; auto alternates random runs with systematic ones for a standard suite or `faults: auto`, and with experiments if their checks are on',
   )
     .argParser((text) => parseStrategy(text, STRATEGIES))
     .default('auto');

@@ -196,7 +196,7 @@ describe('the systematic strategy', () => {
   it('rejects what it cannot plan', async () => {
     const tooLate = await defineOrders({ faults: { profile: 'auto', from: '3s' } });
     for (const [start, phrase] of [
-      [() => campaign(toySubject([]), '5', SYSTEMATIC), 'has none'],
+      [() => campaign(toySubject([]), '5', { plan: { strategy: 'experiments' } }), 'has none'],
       [() => campaign(orders, '5', { plan: { strategy: 'systematic', swarm: true } }), '--swarm'],
       [
         () => campaign(orders, '1', { ...SYSTEMATIC, seeds: listedSeeds(['a'], '@seeds') }),

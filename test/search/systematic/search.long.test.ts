@@ -1,0 +1,207 @@
+import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+
+import { serializeCampaign } from '../../../src/report/campaign/campaign-json.ts';
+import { formatCampaign } from '../../../src/report/campaign/campaign-text.ts';
+import { PLAIN } from '../../../src/report/text/format.ts';
+import { runScenario } from '../../../src/scenario/index.ts';
+import { runCampaign, type CampaignOptions } from '../../../src/search/campaign/campaign.ts';
+import { mergeShards, parseShardResult } from '../../../src/search/campaign/merge.ts';
+import {
+  compileDocument,
+  DEFAULT_PLAN,
+  endlessSeeds,
+  generateDocument,
+  listBuckets,
+  listSmallRunCoverage,
+  parseSeeds,
+  readSubject,
+  withDocument,
+  type Subject,
+} from '../../../src/search/index.ts';
+import { SystematicSearch } from '../../../src/search/systematic/search.ts';
+import type { Trial } from '../../../src/search/systematic/trial.ts';
+import { definePayment } from './payment.ts';
+
+const search = (subject: Subject, options: Partial<CampaignOptions> = {}) =>
+  runCampaign({
+    subjects: [subject],
+    seeds: endlessSeeds(),
+    plan: { strategy: 'systematic' },
+    workers: 0,
+    ...options,
+  });
+const readSuite = (name: string, added = '') =>
+  readSubject(readFileSync(`scenarios/core/${name}.yaml`, 'utf8') + added, `${name}.yaml`);
+const listChildren = (parent: Trial) =>
+  parent.nextFaults.flatMap((_, index) => [...parent.withFault(index).listVariants()]);
+const TRANSFER = `
+protocol: commit
+topology: { servers: 3, clients: 1 }
+duration: 1s
+script: [{ at: 100ms, client: c1, do: transfer, key: x, value: { to: y, amount: 7 } }]
+`;
+
+describe('the tree of a small run', () => {
+  it('keeps the steps before a fault, even with random latencies, and each fault acts', () => {
+    const root = new SystematicSearch(readSubject(TRANSFER, 'a.yaml'), false).roots[0]!;
+    const listBefore = ({ steps }: Trial, atUs: number) =>
+      steps.filter(({ timeUs }) => timeUs < atUs).map(({ node, timeUs }) => [node, timeUs]);
+    for (const [index, { atUs }] of root.nextFaults.entries()) {
+      const trial = root.withFault(index);
+      const { faults } = runScenario(trial.base.scenario, trial.createRunOptions());
+      expect(faults.filter(({ effect }) => effect === 0)).toEqual([]);
+      expect(listBefore(trial, atUs)).toEqual(listBefore(root, atUs));
+    }
+    expect([...new Set(root.nextFaults.map(({ kind }) => kind))].sort()).toEqual([
+      'copied message',
+      'held fsync',
+      'kill',
+      'kill between writes',
+      'late message',
+      'lost message',
+      'pause',
+      'power loss',
+    ]);
+  });
+
+  it('gives each sampled run a name from which its scenario follows', () => {
+    const subject = readSuite('2pc');
+    for (const trial of new SystematicSearch(subject, false).drawSample('3').trials) {
+      const { hash } = runScenario(trial.base.scenario, {
+        ...trial.createRunOptions(),
+        verdictsOnly: false,
+      });
+      const generated = withDocument(subject, generateDocument(subject, trial.name, DEFAULT_PLAN));
+      expect(runScenario(compileDocument(generated), { seed: trial.name }).hash).toBe(hash);
+      expect(generateDocument(generated, trial.name, DEFAULT_PLAN)).toBe(generated.document);
+    }
+    expect(() => generateDocument(subject, '1.s1-99999', DEFAULT_PLAN)).toThrow('has no run');
+  });
+
+  it('covers pairs of settings, and keeps a pinned one', () => {
+    const { roots } = new SystematicSearch(readSuite('2pc', 'config: { groupCommit: 1ms }'), false);
+    const configs = roots.map(({ base }) => base.document.config!);
+    expect(configs).toContainEqual(
+      expect.objectContaining({ presume: 'commit', termination: 'cooperative' }),
+    );
+    expect(new Set(configs.map((config) => config['groupCommit']))).toEqual(new Set(['1ms']));
+  });
+
+  it('counts repeated heartbeats once', () => {
+    const countSteps = (duration: string) => {
+      const text = `{ protocol: raft, duration: ${duration}, script: [{ at: 1s, client: c1, do: read }] }`;
+      return new SystematicSearch(readSubject(text, 'a.yaml'), false).roots[0]!.steps.length;
+    };
+    expect(countSteps('20s')).toBe(countSteps('3s'));
+  });
+});
+
+describe('a systematic campaign of a protocol', () => {
+  it('runs each single fault and pair once, and says so', async () => {
+    const subject = definePayment(false);
+    const singles = listChildren(new SystematicSearch(subject, false).roots[0]!);
+    const result = await search(subject);
+    expect(result.tally).toMatchObject({
+      failed: 0,
+      errorCount: 0,
+      runs: 1 + singles.length + singles.flatMap(listChildren).length,
+    });
+    expect(formatCampaign(result, PLAIN).join('\n')).toContain('every run with up to two faults');
+  });
+
+  it('finds a bug that needs a second fault at a step which the first creates', async () => {
+    const subject = definePayment(true);
+    const last = new SystematicSearch(subject, false).findLastBatch(false);
+    const singles = await search(subject, { seeds: parseSeeds(String(last)) });
+    expect(singles.tally.failed).toBe(0);
+    expect(formatCampaign(singles, PLAIN).join('\n')).toMatch(
+      /every run with one fault.*\n +not run +pairs/,
+    );
+    const { seed, hash } = listBuckets((await search(subject)).tally)[0]!;
+    const document = generateDocument(subject, seed, DEFAULT_PLAN);
+    expect(document.faults).toHaveLength(2);
+    expect(runScenario(compileDocument(withDocument(subject, document)), { seed }).hash).toBe(hash);
+  });
+
+  it('is complete only with all its shards', async () => {
+    const subject = definePayment(true);
+    const shards = [];
+    for (const index of [1, 2, 3]) {
+      const json = serializeCampaign(await search(subject, { shard: { index, of: 3 } }), false);
+      shards.push({ file: `${index}.json`, result: parseShardResult(JSON.stringify(json), '') });
+    }
+    expect(mergeShards(shards).tally).toEqual((await search(subject)).tally);
+    expect(listSmallRunCoverage(mergeShards(shards.slice(0, 2)).tally)[0]!.completeFaults).toBe(1);
+  });
+
+  it('resumes, and goes deeper when it is given time', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'splitbrain-systematic-'));
+    onTestFinished(() => {
+      rmSync(folder, { recursive: true });
+    });
+    const [subject, stateFile] = [definePayment(true), join(folder, 'state.jsonl')];
+    expect((await search(subject, { stateFile, bail: true })).ended).toBe('bail');
+    const { tally } = await search(subject, { stateFile, resume: true });
+    expect(tally).toEqual((await search(subject)).tally);
+    const stop = new AbortController();
+    const deeper = await search(subject, {
+      stateFile,
+      resume: true,
+      timeMs: 60_000,
+      signal: stop.signal,
+      onProgress: (progress) => {
+        if (listSmallRunCoverage(progress.tally)[0]!.maxSampledFaults > 2) stop.abort();
+      },
+    });
+    expect(deeper.ended).toBe('interrupted');
+    expect(listSmallRunCoverage(deeper.tally)[0]).toMatchObject({
+      completeFaults: 2,
+      runs: { pairs: listSmallRunCoverage(tally)[0]!.runs.pairs },
+    });
+  });
+
+  it('keeps to the faults of the scenario, and names the others', async () => {
+    const result = await search(
+      definePayment(true, { faults: { weights: { drop: 1, duplicate: 1 } } }),
+    );
+    expect(result.tally.failed).toBe(0);
+    expect(Object.keys(result.tally.faults)).toEqual(['message']);
+    expect(formatCampaign(result, PLAIN).join('\n')).toMatch(/left out[^]*power loss/);
+  });
+
+  it.each([
+    [{ ties: 'shuffled' }, '--set ties=fifo'],
+    [{ faults: { weights: { 'clock-step': 1 } } }, 'found no step'],
+  ])('refuses %j', async (options, advice) => {
+    await expect(search(definePayment(false, options))).rejects.toThrow(advice);
+  });
+});
+
+describe('a random campaign', () => {
+  it('samples small runs besides the seeds of a suite, unless it asks for `random`', async () => {
+    const run = async (strategy: 'auto' | 'random') =>
+      (await search(readSuite('2pc'), { seeds: parseSeeds('12..12'), plan: { strategy } })).tally;
+    const { smallRuns, ...seeds } = await run('auto');
+    expect(smallRuns!['2pc']!.runs.samples).toBeGreaterThan(10);
+    expect(seeds).toEqual(await run('random'));
+  });
+
+  it.each([
+    ['zookeeper', '{ lock: read-write }'],
+    ['redlock', '{ fence: none, aof: always }'],
+    ['replication', '{ writes: chain }'],
+  ])('draws only settings that fit those of a %s scenario', (protocol, config) => {
+    const subject = readSubject(
+      `{ protocol: ${protocol}, config: ${config}, duration: 3s, faults: default }`,
+      'a.yaml',
+    );
+    for (let seed = 1; seed <= 40; seed += 1) {
+      const document = generateDocument(subject, String(seed), { ...DEFAULT_PLAN, swarm: true });
+      expect(document).not.toEqual(subject.document);
+      expect(() => compileDocument(withDocument(subject, document))).not.toThrow();
+    }
+  });
+});
