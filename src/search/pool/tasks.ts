@@ -280,7 +280,7 @@ export class TaskPerformer {
     tally: Tally,
   ): Generator<unknown, RunReport | undefined> {
     if (runner.search.smallRuns.scripts.length === 0) return undefined;
-    const batch = runner.search.drawSample(seed);
+    const batch = runner.search.drawSample(seed, false);
     const found: RunReport[] = [];
     const progress = yield* runBatch(runner, batch, (report) => {
       if (this.#needsAttention(report)) found.push(report);

@@ -2,72 +2,100 @@
 
 import type { RandomStream } from '../../sim/index.ts';
 import { groupBy } from '../../util/index.ts';
-import { CRASHES, type StepFault } from './step-faults.ts';
+import type { StepFault } from './step-faults.ts';
 import type { Trial } from './trial.ts';
 
-const WALKS = 4;
-const NOISY_RUNS = 6;
-const MAX_FAULTS = 5;
+const DEPTHS = [2, 3, 3, 3, 4];
+const MAX_COPIES = 4;
+
+type Theme = (fault: StepFault) => boolean;
+
+const isLoss: Theme = ({ kind }) => kind === 'lost message';
+/** The node dies with news on its disk, or after telling only some of the others. */
+const isUntimelyKill: Theme = ({ kind, step, messages }) =>
+  kind === 'kill' && (messages.length > 0 || (step.diskChanges > 0 && step.sent.length === 0));
 
 /**
- * Yields a few dozen runs: walks down the tree from `root`, and runs on noisy links.
- * @param findNoisy Returns another noisy run for each index.
+ * Adds one fault after another, and yields a dozen runs on the way. As in swarm testing, a walk
+ * keeps to one theme, because a wide mix seldom repeats a kind of fault.
  */
-export function* sampleTrials(
-  root: Trial,
-  findNoisy: (index: number) => Trial,
-  stream: RandomStream,
-): Generator<Trial, void> {
-  const [walks, noisyRuns] = root.isCostly ? [1, 1] : [WALKS, NOISY_RUNS];
-  for (let count = 0; count < walks; count += 1) yield* walk(root, MAX_FAULTS, stream);
-  for (let index = 0; index < noisyRuns; index += 1) {
-    const noisy = findNoisy(index);
-    noisy.needsSteps = index === 1;
-    yield noisy;
-    if (noisy.needsSteps) yield* walk(noisy, 2, stream);
-  }
-}
-
-/** Adds one fault after another. As in swarm testing, a walk keeps to one or two families. */
-function* walk(root: Trial, maxFaults: number, stream: RandomStream): Generator<Trial, void> {
-  const all = [...new Set(root.nextFaults.map(getFamily))];
-  if (all.length === 0) return;
-  const drawFamily = (): string =>
-    all.includes('crash') && stream.chance(300_000) ? 'crash' : stream.pick(all);
-  const families = stream.chance(500_000) ? [drawFamily()] : [drawFamily(), drawFamily()];
+export function* walk(root: Trial, stream: RandomStream): Generator<Trial, void> {
+  if (root.nextFaults.length === 0) return;
+  const all = [...new Set(root.nextFaults.map(({ kind }) => kind))];
+  const kinds = [stream.pick(all), stream.pick(all)];
+  const isDrawnKind: Theme = ({ kind }) => kinds.includes(kind);
+  const theme = stream.pick(
+    [isLoss, isUntimelyKill, isDrawnKind].filter((one) => root.nextFaults.some(one)),
+  );
   let trial = root;
-  while (trial.faults.length < maxFaults) {
-    const index = drawFault(trial, stream.pick(families), stream);
+  for (let left = stream.pick(DEPTHS); left > 0; left -= 1) {
+    const index = drawFault(trial, theme, stream);
     if (index === undefined) return;
-    const open = trial.withFault(index);
-    open.needsSteps = true;
-    yield open;
-    trial = open;
-    if (open.endings.length === 0) continue;
-    // Each fault that lasts has the same chance to end, and it more often ends soon.
-    const byFault = groupBy([...open.endings.keys()], (position) => open.endings[position]!.index);
-    const ended = open.withEnding(pickEarly(stream.pick([...byFault.values()]), stream));
-    ended.needsSteps = stream.chance(400_000);
-    yield ended;
-    if (ended.needsSteps) trial = ended;
+    trial = trial.withFault(index);
+    trial.needsSteps = true;
+    yield trial;
+    // Shallow runs are left to the enumeration.
+    const isDeep = trial.faults.length > 1;
+    if (
+      left > 1 &&
+      trial.endings.length > 0 &&
+      stream.chance(theme === isDrawnKind ? 600_000 : 150_000)
+    ) {
+      trial = stream.pick(drawEndings(trial, stream));
+      trial.needsSteps = true;
+      yield trial;
+    } else if (isDeep) yield* drawEndings(trial, stream);
+    if (isDeep && theme !== isUntimelyKill) yield* drawCopies(trial, root, stream);
   }
 }
 
-function getFamily({ kind }: StepFault): string {
-  return CRASHES.includes(kind) ? 'crash' : kind;
-}
-
-/** The first fault strikes anywhere. A later one more often strikes soon after the one before. */
+/** The first fault strikes any kind of step. A later one mostly strikes soon after the one before. */
 function drawFault(
   { nextFaults, faults }: Trial,
-  family: string,
+  theme: Theme,
   stream: RandomStream,
 ): number | undefined {
-  const own = [...nextFaults.keys()].filter((index) => getFamily(nextFaults[index]!) === family);
+  const own = [...nextFaults.keys()].filter((index) => theme(nextFaults[index]!));
   if (own.length === 0) return undefined;
-  return faults.length === 0 ? stream.pick(own) : pickEarly(own, stream);
+  if (faults.length > 0) return pickEarly(own, stream);
+  const alike = groupBy(own, (index) => {
+    const { kind, step, messages } = nextFaults[index]!;
+    return `${kind} ${step.signature} ${messages[0]?.to}`;
+  });
+  return stream.pick(stream.pick([...alike.values()]));
+}
+
+/** Returns one run for each open fault, in which that fault ends. */
+function drawEndings(trial: Trial, stream: RandomStream): Trial[] {
+  const { endings } = trial;
+  const byFault = groupBy([...endings.keys()], (position) => endings[position]!.index);
+  return [...byFault.values()].map((positions) => {
+    const ended = trial.withEnding(pickEarly(positions, stream));
+    ended.needsSteps = false;
+    return ended;
+  });
+}
+
+/** Copies old messages into the states that only the faults have led to, stored ones first. */
+function drawCopies(trial: Trial, root: Trial, stream: RandomStream): Trial[] {
+  const { nextFaults, faults } = trial;
+  const usual = new Set(root.steps.map(({ signature }) => signature));
+  const copies = [...nextFaults.keys()].filter((index) => {
+    const { kind, step, messages } = nextFaults[index]!;
+    return (
+      kind === 'copied message' &&
+      !usual.has(step.signature) &&
+      messages[0]!.arrivedUs <= faults.at(-1)!.atUs
+    );
+  });
+  const writes = (index: number): number => Math.sign(nextFaults[index]!.step.diskChanges);
+  return stream
+    .shuffle(copies)
+    .sort((a, b) => writes(b) - writes(a))
+    .slice(0, MAX_COPIES)
+    .map((index) => trial.withFault(index));
 }
 
 function pickEarly<T>(items: readonly T[], stream: RandomStream): T {
-  return items[stream.below(1 + stream.below(items.length))]!;
+  return stream.pick(items.slice(0, stream.pick([1, 2, 4, Infinity])));
 }

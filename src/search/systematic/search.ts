@@ -7,7 +7,7 @@ import { getBaseSeed, parseSmallRunName, PLAN_SEED } from '../../scenario/index.
 import { RandomStream } from '../../sim/index.ts';
 import { CampaignError } from '../campaign/seeds.ts';
 import { compileDocument, getRunSubject, type Subject } from '../documents/document.ts';
-import { sampleTrials } from './sample.ts';
+import { walk } from './sample.ts';
 import { SmallRuns } from './small-runs.ts';
 import { MAX_STEPS, Trial } from './trial.ts';
 
@@ -23,6 +23,7 @@ export interface Batch {
 
 /** With their endings, this many faults make a few dozen runs. */
 const FAULTS_PER_BATCH = 4;
+const WALKS_PER_SAMPLE = 4;
 /** Without a limit, a campaign includes the pairs if there are at most this many first faults. */
 const MAX_FAULTS_FOR_PAIRS = 200;
 
@@ -100,7 +101,7 @@ export class SystematicSearch {
     for (const root of this.roots) {
       const stageSize = this.#countPairBatches(root);
       if (index < stageSize) {
-        const slices = countSlices(root);
+        const slices = countPairSlices(root);
         const name = this.#singles.get(root)![Math.floor(index / slices)]!;
         if (this.#lastSingle?.name !== name) this.#lastSingle = this.findTrial(name, root);
         const parent = this.#lastSingle;
@@ -119,23 +120,32 @@ export class SystematicSearch {
   #countPairBatches(root: Trial): number {
     if (!this.#singles.has(root))
       this.#singles.set(root, Array.from(listSlice(root, 0, 1), ({ name }) => name).slice(1));
-    return this.#singles.get(root)!.length * countSlices(root);
+    return this.#singles.get(root)!.length * countPairSlices(root);
   }
 
-  drawSample(seed: string): Batch {
+  /** @param isLarge By default, samples get most of the time of a suite, and half of a script's. */
+  drawSample(seed: string, isLarge: boolean = this.smallRuns.scripts.length > 1): Batch {
     const stream = new RandomStream(seed, 'campaign/small-runs/sample');
     const { length } = this.smallRuns.scripts;
     // The first small runs are the cheapest.
     const number = Math.min(stream.between(1, length), stream.between(1, length + 1));
     const parent = new Trial(this.smallRuns.find({ seed, mode: 'deep', number })!);
-    const findNoisy = (index: number): Trial =>
-      new Trial(this.smallRuns.find({ seed: `${seed}_${index}`, mode: 'noisy', number })!);
+    const walks = parent.isCostly ? 1 : isLarge ? 4 * WALKS_PER_SAMPLE : WALKS_PER_SAMPLE;
     return {
       stage: 'samples',
       parent,
       stageSize: Infinity,
-      trials: sampleTrials(parent, findNoisy, stream),
+      trials: this.#listSamples(parent, walks, stream),
     };
+  }
+
+  *#listSamples(root: Trial, walks: number, stream: RandomStream): Generator<Trial, void> {
+    const { seed, number } = root.base;
+    for (let index = 0; index < walks; index += 1) {
+      yield* walk(root, stream);
+      if (index % 2 === 0)
+        yield new Trial(this.smallRuns.find({ seed: `${seed}_${index}`, mode: 'noisy', number })!);
+    }
   }
 
   /**
@@ -160,6 +170,11 @@ export class SystematicSearch {
 
 function countSlices({ nextFaults, isCostly }: Trial): number {
   return Math.max(1, Math.ceil(nextFaults.length / (isCostly ? 1 : FAULTS_PER_BATCH)));
+}
+
+/** A second fault strikes only after the first, so there are fewer of them. */
+function countPairSlices(root: Trial): number {
+  return Math.ceil(countSlices(root) / (root.isCostly ? 1 : 3));
 }
 
 /** Yields one of `count` parts of the runs that have one more fault. The root is in its first part. */

@@ -32,7 +32,7 @@ export const INSTANT: readonly StepFaultKind[] = [
   'reset connection',
   'failed fsync',
 ];
-export const CRASHES: readonly StepFaultKind[] = ['kill', 'kill between writes', 'power loss'];
+const CRASHES: readonly StepFaultKind[] = ['kill', 'kill between writes', 'power loss'];
 /** Quicker than a message or an fsync, so that the others are still in the same state. */
 const QUICK_RESTART_US = 10;
 /** Timers that fire closer together than this count as one round. */
