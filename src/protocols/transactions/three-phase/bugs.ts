@@ -110,6 +110,12 @@ export const bugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['coordinator crash'],
     rarity: 'medium',
     classes: { coordinator: SkipsPreCommit },
+    setup: {
+      faults: [
+        { ...DROP, types: ['Decision'], from: 'tm' },
+        { ...KILL, when: { mark: 'decided' }, target: 'tm' },
+      ],
+    },
   },
   {
     id: 'old-coordinator-aborts',
@@ -148,6 +154,12 @@ export const bugs: readonly PlantedBug<ServerClasses>[] = [
     needs: ['a total failure, then recovery one server at a time'],
     rarity: 'hard',
     classes: { participant: RecoveredDecides },
+    setup: {
+      faults: [
+        { ...KILL, when: PRE_COMMITTING, target: 'rm1', for: '1s' },
+        { ...KILL, when: PRE_COMMITTING, after: '500ms', target: ['tm', 'rm2', 'rm3'] },
+      ],
+    },
   },
   {
     id: 'recovered-pre-commit-counts',
