@@ -116,6 +116,16 @@ it('the polls of a restarted participant do not block three-phase commit', () =>
   expect(getMetric(result, 'in-doubt-max')).toBeLessThan(1_500_000);
 });
 
+it('a retry that a broker fetches from its replica is not a new one', () => {
+  const result = run('messaging', 4, {
+    config: { replicas: 1, flush: 'async', retryTable: ['50ms'] },
+    script: [{ ...TRANSFER, value: { to: 'closed', amount: 7 } }],
+    faults: [{ at: '400ms', kind: 'power-loss', target: 'n2', for: '5ms' }],
+  });
+  expect(withVerdict(result, 'violated')).toEqual([]);
+  expect(getMetric(result, 'redeliveries')).toBe(1);
+});
+
 describe('a setting excuses only what it gives up', () => {
   function summarize(protocol: string, rest: object) {
     const result = run(protocol, 3, { script: [TRANSFER], duration: '1s', ...rest });

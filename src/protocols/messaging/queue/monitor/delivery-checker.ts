@@ -40,6 +40,8 @@ export class DeliveryChecker {
   #positions = new Map<string, { readonly queue: number; readonly offset: number }>();
   /** The highest offset that has taken effect, keyed by `group/queue`. */
   readonly #furthest = new Map<string, number>();
+  /** A restarted broker appends these again when it fetches them from its replica. */
+  readonly #checkedRetries = new Set<Entry>();
   redeliveries = 0;
 
   constructor(
@@ -68,8 +70,15 @@ export class DeliveryChecker {
     return new BrokerState(this.#config.queues, this.#config.groups);
   }
 
-  brokerAppended(record: BrokerRecord): void {
-    if (record.kind === 'waiting' || record.kind === 'again') this.#checkSpacing(record);
+  brokerAppended(entry: Entry): void {
+    const { record } = entry;
+    if (
+      (record.kind === 'waiting' || record.kind === 'again') &&
+      !this.#checkedRetries.has(entry)
+    ) {
+      this.#checkedRetries.add(entry);
+      this.#checkSpacing(record);
+    }
     this.#apply(record);
   }
 

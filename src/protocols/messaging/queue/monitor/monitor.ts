@@ -16,7 +16,7 @@ import { HalfMessageChecker } from './half-message-checker.ts';
 import type { Delivery, MessagingMessage, Pull, Result } from '../messages.ts';
 import { MoneyChecker } from './money-checker.ts';
 import type { Drift, MessagingObserver } from '../observer.ts';
-import type { BrokerRecord, ConsumerRecord, Content, Entry, ProducerRecord } from '../records.ts';
+import type { ConsumerRecord, Content, Entry, ProducerRecord } from '../records.ts';
 import { findGroup, type Roles, assignRoles, findService } from '../roles.ts';
 import { DurabilityChecker } from './durability-checker.ts';
 
@@ -183,7 +183,7 @@ export class MessagingMonitor implements MessagingObserver {
   brokerLog(): ShadowLog<Entry> {
     this.#broker ??= new ShadowLog<Entry>(entryName, {
       onAppended: (entry) => {
-        this.#brokerAppended(entry.record);
+        this.#brokerAppended(entry);
         this.#losses?.broker.appended(entry);
       },
       onDurable: (entry) => this.#losses?.broker.durable(entry),
@@ -197,7 +197,8 @@ export class MessagingMonitor implements MessagingObserver {
     return this.#broker;
   }
 
-  #brokerAppended(record: BrokerRecord): void {
+  #brokerAppended(entry: Entry): void {
+    const { record } = entry;
     if (record.kind === 'message') {
       const { key, producer } = record.content;
       if (this.#producers.get(producer)?.isDurable('debit', key) !== true)
@@ -212,7 +213,7 @@ export class MessagingMonitor implements MessagingObserver {
       this.#outbox?.arrived(record.content);
     }
     this.#halves.appended(record);
-    this.#deliveries.brokerAppended(record);
+    this.#deliveries.brokerAppended(entry);
   }
 
   replicaLog(): ShadowLog<Entry> {
