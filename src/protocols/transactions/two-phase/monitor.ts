@@ -393,7 +393,10 @@ export class CommitMonitor implements CommitObserver {
     const part = this.ghosts.get(gid)?.getBranch(from);
     if (code === XA.HEURCOM || code === XA.HEURRB) {
       this.messageInvariants.mustBeDurable(from, type, gid, ['heuristic']);
-      if (part !== undefined && part.heuristicOutcome === this.ghosts.get(gid)!.decision)
+      if (
+        part !== undefined &&
+        part.heuristicOutcome === (this.ghosts.get(gid)!.decision ?? 'abort')
+      )
         part.reported = true;
     } else if (code === XA.OK && part !== undefined && part.heuristicOutcome !== null)
       this.reporter.violated(
