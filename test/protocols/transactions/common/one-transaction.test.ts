@@ -44,6 +44,7 @@ describe('one transaction fails with the planted bug, and not without it', () =>
     ['three-phase', 'uncertain-while-deciding'],
     ['three-phase', 'stale-state-counts'],
     ['three-phase', 'silent-refusal'],
+    ['messaging', 'alignment-ends-retries'],
   ])('%s: %s', (protocol, bug) => {
     const { serverNames, config, faults } = PROTOCOLS[protocol].bugs.find(
       ({ id }) => id === bug,
@@ -124,6 +125,34 @@ it('a retry that a broker fetches from its replica is not a new one', () => {
   });
   expect(withVerdict(result, 'violated')).toEqual([]);
   expect(getMetric(result, 'redeliveries')).toBe(1);
+});
+
+it('a broker resends the entries that its replica has lost', () => {
+  const result = run('messaging', 4, {
+    config: { mode: 'outbox', replicas: 1, replication: 'sync', flush: 'async' },
+    script: [TRANSFER, { ...TRANSFER, at: '1s' }],
+    faults: [
+      {
+        at: '0s',
+        kind: 'message',
+        type: 'Replicate',
+        from: 'n2',
+        to: 'n3',
+        nth: 1,
+        arrives: ['20ms', '450ms'],
+      },
+      { at: '400ms', kind: 'power-loss', target: 'n3', for: '5ms' },
+    ],
+  });
+  expect(withVerdict(result, 'violated')).toEqual([]);
+});
+
+it('a heuristic rollback of a transaction that was never decided needs no alert', () => {
+  const result = run('commit', 4, {
+    config: { presume: 'commit', heuristic: 'rollback', heuristicTimeout: '250ms' },
+    faults: [{ when: { mark: 'voting' }, kind: 'kill', target: 'n1', for: '1s' }],
+  });
+  expect(withVerdict(result, 'violated')).toEqual([]);
 });
 
 describe('a setting excuses only what it gives up', () => {

@@ -115,11 +115,16 @@ export abstract class MirroredNode extends LoggedNode<Entry> {
       this.#mirrorSet = false;
       this.#mirror(false);
     } else if (purpose === 'mirror-again' && this.#mirrored !== null) {
-      if (this.#mirrored < this.#entries.length) {
+      if (this.countReplicated(this.#mirrored) < this.#entries.length) {
         this.#sent = this.#mirrored;
         this.#mirror(false);
       }
     }
+  }
+
+  /** An alignment shows which entries the replica has, but only a confirmation ends the retries. */
+  protected countReplicated(mirrored: number): number {
+    return Math.min(mirrored, this.#confirmed);
   }
 
   #align(): void {
@@ -165,7 +170,8 @@ export abstract class MirroredNode extends LoggedNode<Entry> {
       this.#align();
       return;
     }
-    this.#mirrored = Math.max(this.#mirrored, count);
+    // The count falls if the replica has lost entries, and it would reject a gap forever.
+    this.#mirrored = count;
     if (count <= this.#confirmed) return;
     this.#confirmed = count;
     const safe = this.#waiting.filter((waiting) => waiting.count <= count);

@@ -5,6 +5,12 @@ import type { ServerClasses } from '../node.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
 import { PROPERTY_ALIASES } from '../../../../util/index.ts';
 
+class AlignmentEndsRetries extends Broker {
+  protected override countReplicated(mirrored: number): number {
+    return mirrored;
+  }
+}
+
 class SilentDeadLetters extends Broker {
   protected override alarm(): void {
     // The dead-letter queue is not monitored.
@@ -117,6 +123,32 @@ export const brokerBugs: readonly PlantedBug<ServerClasses>[] = [
         { id: 'away', at: '1s', kind: 'kill', target: 'b', for: '2s' },
         { id: 'power', at: '1800ms', kind: 'power-loss', target: 'mq', for: '1s' },
         { id: 'restart', at: '1850ms', kind: 'kill', target: 'mq2', for: '10ms' },
+      ],
+    },
+  },
+  {
+    id: 'alignment-ends-retries',
+    mutation:
+      'A broker stops resending entries that its replica has but never confirmed, and waits forever.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['consumed-in-the-end', 'every-row-sent'],
+    needs: ['replication: sync', 'a lost confirmation before and after an alignment'],
+    rarity: 'hard',
+    classes: { broker: AlignmentEndsRetries },
+    setup: {
+      serverNames: ['a', 'mq', 'mq2', 'b'],
+      config: { mode: 'outbox', replicas: 1, replication: 'sync' },
+      faults: [
+        { at: '0s', for: '2s', kind: 'messages', types: ['Replicated'], drop: '100%' },
+        { at: '1900ms', kind: 'kill', target: 'mq2', for: '200ms' },
+        {
+          when: { message: 'Aligned', on: 'sent', nth: 2 },
+          for: '50ms',
+          kind: 'messages',
+          types: ['Replicate'],
+          drop: '100%',
+          mayMiss: true,
+        },
       ],
     },
   },
