@@ -83,7 +83,8 @@ export const smallRunVariants: CampaignHints['variants'] = [
   ],
   [{}, { onSuspended: 'deadline' }],
   [{}, { fence: 'czxid' }],
-  [{}, { reenter: true }],
+  // Reentering fails once the lock is lost, so the write needs no check of its own.
+  [{}, { reenter: true }, { reenter: true, check: 'none' }],
   [{}, { watchWith: 'exists' }],
   [{}, { cleanParent: true }],
   [{}, { retryWhenGone: true }],
