@@ -25,15 +25,18 @@ export function getConsistency(config: StoreConfig): readonly Consistency[] {
   }
 }
 
-function getPrimaryConsistency({ reads }: StoreConfig): readonly Consistency[] {
+function getPrimaryConsistency({
+  reads,
+  primaryAfterWriteUs,
+}: StoreConfig): readonly Consistency[] {
   switch (reads) {
     case 'primary':
       return ['linearizable'];
     case 'session':
       return ['sequential', ...SESSION_GUARANTEES];
-    // Every replica passes through the same states in the same order.
+    // Every replica passes through the same states in the same order, but lags behind the primary.
     case 'pinned':
-      return ['monotonic-reads'];
+      return primaryAfterWriteUs === 0 ? ['monotonic-reads'] : [];
     case 'random':
       return [];
   }

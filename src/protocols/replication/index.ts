@@ -23,6 +23,7 @@ import { CORRECT, createMonitor, createServer } from './node.ts';
 import { chainMessageTypes } from './chain/messages.ts';
 import { replicaMessageTypes } from './primary/messages.ts';
 import { quorumMessageTypes } from './quorum/messages.ts';
+import { NO_ANTI_ENTROPY } from './quorum/version-monitor.ts';
 import { regionMessageTypes } from './regions/messages.ts';
 import { getConsistency } from './consistency.ts';
 import { lane, view } from './view.ts';
@@ -63,15 +64,14 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
     consistency: getConsistency,
     invariants,
     listDelayBounds,
-    findExemption: (monitor, property, _faults, _isUnreliable, evidence = {}) =>
-      monitor.findExemption(property, evidence),
+    findExemption: (monitor, property, faults, isUnreliable, evidence = {}) =>
+      monitor.findExemption(property, evidence, isUnreliable || faults.length > 0),
     listSkipped: ({ writes, antiEntropyUs }) =>
       writes === 'quorum' && antiEntropyUs === 0
         ? [
             {
               property: 'copies-agree',
-              reason:
-                'anti-entropy is disabled (antiEntropy: 0s), so a replica that missed a write may never catch up',
+              reason: NO_ANTI_ENTROPY,
             },
           ]
         : [],

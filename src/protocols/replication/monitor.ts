@@ -38,7 +38,7 @@ export interface StoreMonitor {
   /** Runs the checks that apply at the end of the run. */
   ended(): void;
   /** Returns the reason why this configuration may have this violation, or null. */
-  findExemption(property: string, evidence: ViolationEvidence): string | null;
+  findExemption(property: string, evidence: ViolationEvidence, hadFaults: boolean): string | null;
   measure(): ReplicaMetrics;
   /**
    * Returns each replica's lag over time, as the number of acknowledged writes that it does not

@@ -66,6 +66,12 @@ class ElectsInFirstEpoch extends Replica {
   }
 }
 
+class ReadsRewindAtRestart extends Replica {
+  protected override isBehindEarlierReads(): boolean {
+    return false;
+  }
+}
+
 /** Overrides the write mode in every scenario, including the multi-region ones. */
 const ONE_PRIMARY = { writes: 'primary' };
 const SAFE = { ...ONE_PRIMARY, acknowledge: 'majority', primaryShows: 'acknowledged' };
@@ -217,6 +223,20 @@ export const primaryBugs: readonly PlantedBug<StoreClasses>[] = [
       faults: [{ id: 'cut', at: '0s', kind: 'isolate', target: 'n1', for: '2s' }],
     },
     classes: { replica: ElectsInFirstEpoch },
+  },
+  {
+    id: 'reads-rewind-at-restart',
+    mutation:
+      'A restarted replica serves pinned reads before it knows again what was acknowledged.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['monotonic-reads'],
+    needs: ['a read just after the restart of a replica'],
+    rarity: 'easy',
+    setup: {
+      config: { ...SAFE, reads: 'pinned', copiesShow: 'acknowledged' },
+      faults: repeatAt(['1s', '2s', '3s'], { kind: 'kill', target: 'n2', for: '200ms' }),
+    },
+    classes: { replica: ReadsRewindAtRestart },
   },
 ];
 

@@ -42,6 +42,8 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
   readonly #unsettledUs = new Map<unknown, number>();
   /** The writes that a replica had before a restart and not after it. */
   readonly #lostInRestart = new Set<Entry>();
+  /** For each key, when a power loss first cost a replica a write to it. */
+  readonly #rewoundUs = new Map<unknown, number>();
   readonly #injected: InjectedFaults | undefined;
 
   readonly config: StoreConfig;
@@ -71,8 +73,15 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
   }
 
   recovered(replica: NodeId, entries: readonly Entry[]): void {
-    for (const [index, entry] of this.#logs.get(replica)!.entries())
-      if (entries[index] !== entry) this.#lostInRestart.add(entry);
+    for (const [index, entry] of this.#logs.get(replica)!.entries()) {
+      if (entries[index] === entry) continue;
+      this.#lostInRestart.add(entry);
+      if (
+        this.#injected?.hasHit(replica, 'loses-unsynced-data') === true &&
+        !this.#rewoundUs.has(entry.key)
+      )
+        this.#rewoundUs.set(entry.key, this.#nowUs());
+    }
     this.#logs.set(replica, [...entries]);
   }
 
@@ -135,7 +144,15 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
   findExemption(property: string, { operations = [] }: ViolationEvidence): string | null {
     const { config, servers } = this;
     // Chain replication keeps all guarantees under failures.
-    if (config.writes === 'chain' || this.#primaries.size < 2) return null;
+    if (config.writes === 'chain') return null;
+    const endUs = Math.max(...operations.map((one) => one.completeTimeUs || one.invokeTimeUs));
+    if (
+      property === 'monotonic-reads' &&
+      config.reads === 'pinned' &&
+      operations.some(({ key }) => (this.#rewoundUs.get(key) ?? Infinity) <= endUs)
+    )
+      return 'a power loss cost a replica writes that it exposes before they are synced to disk (reads: pinned)';
+    if (this.#primaries.size < 2) return null;
     if (property === 'acknowledged-kept') {
       const lost = this.#findLostWrites(this.#primaries.get(this.#epoch)!);
       return (
@@ -144,7 +161,6 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
       );
     }
     if (config.reads === 'session' && isSessionGuarantee(property)) return null;
-    const endUs = Math.max(...operations.map((one) => one.completeTimeUs || one.invokeTimeUs));
     const hasTwoPrimaries =
       (!config.fenced || config.oldPrimaryServesUs > 0) && this.#firstFailoverUs <= endUs;
     const isUnsettled = operations.some(

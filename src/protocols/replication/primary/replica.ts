@@ -70,6 +70,8 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
   /** Received writes that are waiting for `applyDelay`, and the time when each becomes visible. */
   #arrivals: { readonly length: number; readonly atUs: number }[] = [];
   #waiters: Waiter[] = [];
+  /** No read on this server has seen more writes of the log than this. */
+  #maxReadLength = 0;
   /** Ticket of the pending catch-up request, or 0 if there is none. */
   #catchUpTicket = 0;
   #tickets = 0;
@@ -111,6 +113,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     this.epoch = Math.max(this.epoch, this.writes.end.epoch);
     this.flushed = this.writes.length;
     this.#written = this.writes.length;
+    this.#maxReadLength = this.writes.length;
     this.#observer?.recovered(this.env.id, this.writes.after(0));
     this.#show(this.writes.length);
   }
@@ -241,6 +244,14 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     return rule === 'applied' ? this.applied : this.acknowledged;
   }
 
+  /**
+   * A restart or a new role can shorten the visible log. Pinned clients then wait, because their
+   * reads are monotonic (Terry et al. 1994).
+   */
+  protected isBehindEarlierReads(): boolean {
+    return this.config.reads === 'pinned' && this.visibleState().length < this.#maxReadLength;
+  }
+
   /** Returns the number of writes that this replica may acknowledge. */
   protected localAckLength(): number {
     const { copyHas, flush } = this.config;
@@ -275,6 +286,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
       return;
     }
     const keys = this.visibleState();
+    this.#maxReadLength = Math.max(this.#maxReadLength, keys.length);
     const seen = this.#seen(keys.length);
     this.respond(from, replyTo, 'ok', { value: keys.get(request.key), seen });
   }
@@ -294,6 +306,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
   protected checkRead(request: Request): Status | null {
     const isPrimary = this.role === 'primary';
     if (isPrimary ? !this.mayServe() : request.isForPrimary) return 'refused';
+    if (this.isBehindEarlierReads()) return 'refused';
     // A new primary does not know yet which of its predecessor's writes were acknowledged.
     if (isPrimary && this.writes.epochAt(this.visibleState().length) !== this.epoch)
       return 'refused';
@@ -494,6 +507,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     if (length < this.#written) this.log.append({ kind: 'cut', length });
     this.#written = Math.min(this.#written, length);
     this.flushed = Math.min(this.flushed, length);
+    this.#maxReadLength = Math.min(this.#maxReadLength, length);
     this.#arrivals = [];
     this.applied.rewind(length);
     this.acknowledged.rewind(length);

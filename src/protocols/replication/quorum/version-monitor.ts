@@ -15,6 +15,9 @@ import type { VersionObserver } from './observer.ts';
 import { preferenceList } from './ring.ts';
 import { isNewer, findNewest, type Stored } from './stored.ts';
 
+export const NO_ANTI_ENTROPY =
+  'anti-entropy is disabled (antiEntropy: 0s), so a replica that missed a write may never catch up';
+
 interface Write {
   readonly stored: Stored;
   readonly beganUs: number;
@@ -42,7 +45,10 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
   /** For each key, the newest tombstone that a replica has dropped. */
   readonly #forgotten = new Map<string, Stored>();
   /** The versions that a replica had before a fault cost it its unsynced data, and not after. */
-  readonly #losses: { readonly replica: NodeId; readonly stored: Stored }[] = [];
+  readonly #losses: { readonly replica: NodeId; readonly stored: Stored; readonly atUs: number }[] =
+    [];
+  /** When each replica first restarted after such a fault. */
+  readonly #powerLostUs = new Map<NodeId, number>();
   readonly #injected: InjectedFaults | undefined;
   /** Whether the run has waited for the replicas since the last write. */
   #hasSettled = false;
@@ -98,12 +104,12 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
 
   recovered(replica: NodeId, all: readonly Stored[]): void {
     const kept = new Map(all.map((stored) => [stored.key, stored]));
-    for (const [key, had] of this.#replicas.get(replica)!)
-      if (
-        isNewer(had, kept.get(key)) &&
-        this.#injected?.hasHit(replica, 'loses-unsynced-data') === true
-      )
-        this.#losses.push({ replica, stored: had });
+    if (this.#injected?.hasHit(replica, 'loses-unsynced-data') === true) {
+      const atUs = this.#nowUs();
+      if (!this.#powerLostUs.has(replica)) this.#powerLostUs.set(replica, atUs);
+      for (const [key, had] of this.#replicas.get(replica)!)
+        if (isNewer(had, kept.get(key))) this.#losses.push({ replica, stored: had, atUs });
+    }
     this.#replicas.set(replica, kept);
   }
 
@@ -193,8 +199,30 @@ export class VersionMonitor implements StoreMonitor, VersionObserver {
     return `${replicas.join(', ')} lost the write in a power loss, and writes are acknowledged before they are synced to disk (flush: ${flush})`;
   }
 
-  findExemption(_property: string, { violation }: ViolationEvidence): string | null {
-    return violation?.brokenAssumption ?? null;
+  findExemption(property: string, evidence: ViolationEvidence, hadFaults: boolean): string | null {
+    const { writes, antiEntropyUs } = this.#config;
+    if (property === 'copies-agree')
+      return writes === 'quorum' && antiEntropyUs === 0 && hadFaults ? NO_ANTI_ENTROPY : null;
+    return evidence.violation?.brokenAssumption ?? this.#explainAnomaly(evidence);
+  }
+
+  /** Two quorums share R + W - N replicas, so that many must have forgotten what they confirmed. */
+  #explainAnomaly({ operations = [] }: ViolationEvidence): string | null {
+    const { writes, flush, clock, copies, readCopies, writeCopies } = this.#config;
+    const shared = readCopies + writeCopies - copies;
+    if (writes !== 'quorum' || flush === 'always' || shared < 1) return null;
+    const endUs = Math.max(...operations.map((one) => one.completeTimeUs || one.invokeTimeUs));
+    const hasForgotten = (id: NodeId): boolean =>
+      // The monitor does not see promises, and one that is lost does as much harm as a lost write.
+      clock === 'promised'
+        ? (this.#powerLostUs.get(id) ?? Infinity) <= endUs
+        : this.#losses.some(
+            ({ replica, stored, atUs }) =>
+              replica === id && atUs <= endUs && operations.some(({ key }) => key === stored.key),
+          );
+    const replicas = this.#servers.filter(hasForgotten).map((id) => this.#reporter.name(id));
+    if (replicas.length < shared) return null;
+    return `${replicas.join(', ')} lost power, and replicas respond before they have synced to disk (flush: ${flush})`;
   }
 
   measure(): ReplicaMetrics {
