@@ -128,7 +128,7 @@ it('a retry that a broker fetches from its replica is not a new one', () => {
 });
 
 it('a broker resends the entries that its replica has lost', () => {
-  const result = run('messaging', 4, {
+  expectOnlyBugToFail('messaging', 4, 'replica-gap-stays', {
     config: { mode: 'outbox', replicas: 1, replication: 'sync', flush: 'async' },
     script: [TRANSFER, { ...TRANSFER, at: '1s' }],
     faults: [
@@ -144,7 +144,6 @@ it('a broker resends the entries that its replica has lost', () => {
       { at: '400ms', kind: 'power-loss', target: 'n3', for: '5ms' },
     ],
   });
-  expect(withVerdict(result, 'violated')).toEqual([]);
 });
 
 it('a heuristic rollback of a transaction that was never decided needs no alert', () => {

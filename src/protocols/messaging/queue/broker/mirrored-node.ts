@@ -170,13 +170,17 @@ export abstract class MirroredNode extends LoggedNode<Entry> {
       this.#align();
       return;
     }
-    // The count falls if the replica has lost entries, and it would reject a gap forever.
-    this.#mirrored = count;
+    this.#mirrored = this.countMirrored(this.#mirrored, count);
     if (count <= this.#confirmed) return;
     this.#confirmed = count;
     const safe = this.#waiting.filter((waiting) => waiting.count <= count);
     this.#waiting = this.#waiting.filter((waiting) => waiting.count > count);
     for (const { then } of safe) then();
+  }
+
+  /** The count falls if the replica has lost entries, and it would reject a gap forever. */
+  protected countMirrored(_known: number, reported: number): number {
+    return reported;
   }
 
   /**

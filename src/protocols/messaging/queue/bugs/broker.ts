@@ -5,6 +5,12 @@ import type { ServerClasses } from '../node.ts';
 import type { PlantedBug } from '../../../kit/protocol.ts';
 import { PROPERTY_ALIASES } from '../../../../util/index.ts';
 
+class ReplicaGapStays extends Broker {
+  protected override countMirrored(known: number, reported: number): number {
+    return Math.max(known, reported);
+  }
+}
+
 class AlignmentEndsRetries extends Broker {
   protected override countReplicated(mirrored: number): number {
     return mirrored;
@@ -149,6 +155,31 @@ export const brokerBugs: readonly PlantedBug<ServerClasses>[] = [
           drop: '100%',
           mayMiss: true,
         },
+      ],
+    },
+  },
+  {
+    id: 'replica-gap-stays',
+    mutation: 'A broker never resends the entries that its replica has lost.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['consumed-in-the-end', 'every-row-sent'],
+    needs: ['flush: async', 'a power loss at the replica', 'a late copy of the first Replicate'],
+    rarity: 'hard',
+    classes: { broker: ReplicaGapStays },
+    setup: {
+      serverNames: ['a', 'mq', 'mq2', 'b'],
+      config: { mode: 'outbox', replicas: 1, replication: 'sync', flush: 'async' },
+      faults: [
+        {
+          at: '0s',
+          kind: 'message',
+          type: 'Replicate',
+          from: 'mq',
+          to: 'mq2',
+          nth: 1,
+          arrives: ['40ms', '420ms'],
+        },
+        { at: '400ms', kind: 'power-loss', target: 'mq2', for: '5ms' },
       ],
     },
   },
