@@ -231,10 +231,11 @@ export const primaryBugs: readonly PlantedBug<StoreClasses>[] = [
     source: 'a bug that this implementation had',
     caughtBy: ['monotonic-reads'],
     needs: ['a read just after the restart of a replica'],
-    rarity: 'easy',
+    rarity: 'hard',
     setup: {
       config: { ...SAFE, reads: 'pinned', copiesShow: 'acknowledged' },
-      faults: repeatAt(['1s', '2s', '3s'], { kind: 'kill', target: 'n2', for: '200ms' }),
+      // The deletes of a random workload would also explain the empty state.
+      byScript: true,
     },
     classes: { replica: ReadsRewindAtRestart },
   },
