@@ -12,10 +12,9 @@ const SEARCH = ['--strategy', 'systematic', '--no-shrink', '--json'];
 it('finds a bug in a script with any number of workers, and replays and shrinks it', async () => {
   const file = workshop.write(
     'order.yaml',
-    `protocol: three-phase
-bug: nothing-while-preparing
+    `protocol: commit
+bug: unilateral-abort
 topology: { servers: 3, clients: 1 }
-disk: { sync: 30ms }
 duration: 2s
 script: [{ at: 100ms, client: c1, do: transfer, key: x, value: { to: y, amount: 7 } }]
 `,
@@ -27,7 +26,7 @@ script: [{ at: 100ms, client: c1, do: transfer, key: x, value: { to: y, amount: 
     );
   const { buckets } = await search('2');
   expect((await search('0')).buckets).toEqual(buckets);
-  const { seed, hash } = buckets[0];
+  const { seed, hash, property } = buckets[0];
   for (const run of [
     ['run', file, '--seed', seed],
     ['replay', file, '--seed', seed],
@@ -35,5 +34,5 @@ script: [{ at: 100ms, client: c1, do: transfer, key: x, value: { to: y, amount: 
   ])
     expect((await workshop.cli([...run, '--json'])).stdout).toContain(hash);
   await workshop.cli(['shrink', file, '--seed', seed, '-o', 'small.yaml']);
-  expect((await workshop.cli(['run', 'small.yaml'])).stdout).toContain('forget-safely');
+  expect((await workshop.cli(['run', 'small.yaml'])).stdout).toContain(property);
 });

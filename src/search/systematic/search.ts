@@ -25,7 +25,7 @@ export interface Batch {
 const FAULTS_PER_BATCH = 4;
 const WALKS_PER_SAMPLE = 4;
 /** Without a limit, a campaign includes the pairs if there are at most this many first faults. */
-const MAX_FAULTS_FOR_PAIRS = 200;
+const MAX_FAULTS_FOR_PAIRS = 300;
 
 export class SystematicSearch {
   readonly smallRuns: SmallRuns;

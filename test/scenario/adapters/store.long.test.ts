@@ -1,6 +1,9 @@
 import { expect, it } from 'vitest';
 
 import type { Model } from '../../../src/checker/index.ts';
+import { simulation } from '../../../src/scenario/define/define-simulation.ts';
+import { waitForServices } from '../../../src/scenario/services/lifecycle/service-runtime.ts';
+import { endlessSeeds, listBuckets, runCampaign } from '../../../src/search/index.ts';
 import { matchMessage } from '../../message.ts';
 import {
   findProgram,
@@ -45,6 +48,28 @@ it.each<[string, Options]>([
   expect(listViolated(await runOperations(adapter, { ...options, faults }))).toEqual([
     'linearizable',
   ]);
+});
+
+it('finds the one crash that loses a write, with the systematic strategy', async () => {
+  const { scenario, protocol } = simulation({
+    name: 'own',
+    adapter: { contract, entry: findProgram('api-client.mjs'), timeout: '100ms' },
+    services: SLOW_SERVICES,
+    workload: { mix: { write: 1, read: 1 } },
+    faults: { weights: { 'kill-one': 1 } },
+  });
+  await waitForServices();
+  const { tally } = await runCampaign({
+    subjects: [{ document: scenario, file: 'own.mjs', protocols: { own: protocol } }],
+    seeds: endlessSeeds(),
+    plan: { strategy: 'systematic' },
+    bail: true,
+  });
+  expect(tally).toMatchObject({ errorCount: 0, divergenceCount: 0 });
+  expect(listBuckets(tally)[0]).toMatchObject({
+    property: 'linearizable',
+    seed: expect.stringMatching(/^1\.s\d-\d+(e\d+)?$/),
+  });
 });
 
 const WALLET: Model<number> = {
