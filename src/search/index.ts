@@ -170,4 +170,8 @@ export {
 export { searchClaims } from './claims/search-claims.ts';
 export { listAssumptions } from './mutants/assumptions.ts';
 export { hasSmallRuns } from './campaign/small-run-batches.ts';
-export { listSmallRunCoverage, type SmallRunCoverage } from './campaign/small-run-tally.ts';
+export {
+  listIncompleteSearches,
+  listSmallRunCoverage,
+  type SmallRunCoverage,
+} from './campaign/small-run-tally.ts';

@@ -57,14 +57,13 @@ export interface RunCommandOptions {
 /** Implements `splitbrain run`, which runs each scenario once. Returns the exit code. */
 export async function run(names: readonly string[], options: RunCommandOptions): Promise<number> {
   // Read every file first, so that mistakes are reported immediately.
-  const { read: scenarios, codes } = readEach(
-    withChanges(selectScenarios(withDefaultScenarios(names)), options.set),
-    ({ file }) => {
+  const { read: scenarios, codes } = await onNextMacrotask(() =>
+    readEach(withChanges(selectScenarios(withDefaultScenarios(names)), options.set), ({ file }) => {
       const scenario = loadScenario(file);
       return isSuite(scenario) || selectsSmallRun(options.seed, scenario.defaultSeed)
         ? openGenerated(file, options.seed).scenario
         : scenario;
-    },
+    }),
   );
   if (scenarios.length === 0) return Math.max(...codes);
   for (const scenario of scenarios) printWarnings(scenario);

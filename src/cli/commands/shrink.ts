@@ -21,7 +21,7 @@ import {
   type RunSelector,
 } from '../../report/index.ts';
 import { isExperiment } from '../../scenario/index.ts';
-import type { Fault } from '../../sim/index.ts';
+import { onNextMacrotask, type Fault } from '../../sim/index.ts';
 import { Background } from '../background/background.ts';
 import { explainInBackground, shrinkInBackground } from '../background/shrink-in-background.ts';
 import { CommandError, EXIT } from '../io/exit-codes.ts';
@@ -64,7 +64,7 @@ export interface OpenedFailure {
  * returns 130 or 143.
  */
 export async function shrinkCommand(arg: string, options: ShrinkCommandOptions): Promise<number> {
-  const { selector, ...opened } = openFailure(arg, options);
+  const { selector, ...opened } = await onNextMacrotask(() => openFailure(arg, options));
   const signals = catchSignals();
   const progress = new ProgressPrinter('auto', options.json === true);
   const background = new Background(signals.signal);

@@ -6,6 +6,7 @@ import {
   evaluateCampaign,
   listBuckets,
   listExperimentCoverage,
+  listIncompleteSearches,
   listPlanCoverage,
   type CampaignComparison,
   type CampaignEvaluation,
@@ -126,7 +127,9 @@ function formatPass({ tally }: CampaignResult, style: Style): string {
     tally.exemptions === undefined
       ? `no ${hasViolations ? 'unexpected ' : ''}violation in ${runs}`
       : `only ${hasViolations ? 'expected or ' : ''}excused violations in ${runs}`;
-  return paint(style, 'green', `${getVerdictSign(style, 'holds')} ${text}`);
+  const caveat =
+    listIncompleteSearches(tally).length > 0 ? ', but not every single fault was tried' : '';
+  return paint(style, 'green', `${getVerdictSign(style, 'holds')} ${text}${caveat}`);
 }
 
 /** `2 passed, 0 failed, 0 inconclusive, 3 shards not run`. */

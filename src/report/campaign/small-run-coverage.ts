@@ -45,7 +45,11 @@ export function formatSmallRunCoverage({ tally, plan, subjects }: CampaignResult
   return [
     ...lines,
     '',
-    '  Faults strike only the first of repeated heartbeats and retries. To go on, add --time and --resume.',
+    '  Repeated heartbeats and retries count as one step. Latencies come from one seed, and a partial',
+    '  loss of unsynced writes is only sampled.',
+    ...(all.some(({ completeFaults }) => completeFaults < 2)
+      ? ['', '  To continue the search, use --resume with --time.']
+      : []),
   ];
 }
 
@@ -88,7 +92,7 @@ function describeProgress({
 function describeOmissions({ omittedFaults, omittedRuns, runs }: SmallRunCoverage): Row[] {
   return [
     omittedFaults.length > 0 &&
-      `where the settings or \`faults\` exclude them: ${omittedFaults.join(', ')}`,
+      `where the settings or \`faults\` exclude them (\`faults.weights\` overrides both): ${omittedFaults.join(', ')}`,
     omittedRuns.length > 0 && `small runs that do not fit the settings: ${omittedRuns.join('; ')}`,
     runs.beyondBounds > 0 &&
       `${formatCount(runs.beyondBounds, 'run')} that failed after a longer delay than the protocol assumes`,

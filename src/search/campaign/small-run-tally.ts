@@ -93,3 +93,10 @@ export function listSmallRunCoverage({ smallRuns: all = {} }: SmallRunTally): Sm
       };
     });
 }
+
+/** Lists the scenarios whose enumeration ended before it had tried every single fault. */
+export function listIncompleteSearches(tally: SmallRunTally): string[] {
+  return listSmallRunCoverage(tally)
+    .filter(({ smallRuns, completeFaults }) => smallRuns.length > 0 && completeFaults === 0)
+    .map(({ scenario }) => scenario);
+}

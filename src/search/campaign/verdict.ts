@@ -18,6 +18,7 @@ import { listOmissions } from './omissions.ts';
 import { listScenarioResults, type ScenarioResult } from './scenario-results.ts';
 import { countRuns, isExperimentRow } from './scenario-tally.ts';
 import { UNANSWERED } from './seed-runner.ts';
+import { listIncompleteSearches } from './small-run-tally.ts';
 import type { Tally } from './tally.ts';
 import {
   listScenariosWithoutSeeds,
@@ -56,7 +57,10 @@ export function evaluateCampaign(
   // No change affects the plan, or other shards have all the selected runs.
   const needsRuns = result.selection === undefined || result.seedsAsked > 0;
   const missed = needsRuns
-    ? [...listMissedGoals(result), ...(requireCoverage ? listRouteGoals(result) : [])]
+    ? [
+        ...listMissedGoals(result),
+        ...(requireCoverage ? [...listRouteGoals(result), ...listSearchGoals(result)] : []),
+      ]
     : [];
   const notFound = listMissingViolations(result);
   const omissions = listOmissions(result);
@@ -350,6 +354,12 @@ export function listMissedGoals({
       goals.push(`no ${f} ever succeeded while a fault was active`);
   }
   return goals;
+}
+
+/** No shard has all the single faults, so only the merged result has this goal. */
+function listSearchGoals({ tally, header }: CampaignResult): string[] {
+  if (header.shard !== null) return [];
+  return listIncompleteSearches(tally).map((name) => `not every single fault of ${name} was tried`);
 }
 
 /** `skippedRoutes` declares that its routes are untested, so they are goals only on request. */

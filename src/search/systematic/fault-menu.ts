@@ -45,9 +45,9 @@ const ENTRIES = (Object.keys(KINDS) as StepFaultKind[])
   .filter(({ random }) => random.length > 0);
 const EVERY_KIND = Object.fromEntries(NEMESIS_KINDS.map((kind) => [kind, 1]));
 
-/** What a scenario says about its random faults. Without `weights`, it wants every kind. */
+/** What a scenario says about its random faults. */
 export interface FaultWishes {
-  readonly weights?: Readonly<Partial<Record<string, number>>>;
+  readonly weights: Readonly<Partial<Record<string, number>>>;
   readonly hasOwnWeights: boolean;
   readonly fromUs: number;
   readonly untilUs: number;
@@ -62,7 +62,7 @@ export interface FaultMenu extends Pick<FaultWishes, 'fromUs' | 'untilUs'> {
 /** As for random faults, explicit weights may ask for what the settings do not tolerate. */
 export function createFaultMenu(
   { subject, config }: Scenario,
-  { weights = EVERY_KIND, hasOwnWeights, fromUs, untilUs }: FaultWishes,
+  { weights, hasOwnWeights, fromUs, untilUs }: FaultWishes,
   isSampled: boolean,
 ): FaultMenu {
   const tolerated = omitUntolerated(EVERY_KIND, subject.fatal?.(config) ?? []);

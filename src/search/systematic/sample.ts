@@ -6,14 +6,17 @@ import type { StepFault } from './step-faults.ts';
 import type { Trial } from './trial.ts';
 
 const DEPTHS = [2, 3, 3, 3, 4];
-const MAX_COPIES = 4;
+/** The number of last faults that share the runs which lead up to them. */
+const FAN_OUT = 4;
 
 type Theme = (fault: StepFault) => boolean;
 
 const isLoss: Theme = ({ kind }) => kind === 'lost message';
 /** The node dies with news on its disk, or after telling only some of the others. */
 const isUntimelyKill: Theme = ({ kind, step, messages }) =>
-  kind === 'kill' && (messages.length > 0 || (step.diskChanges > 0 && step.sent.length === 0));
+  kind === 'kill' &&
+  !step.isBoot &&
+  (messages.length > 0 || (step.diskChanges > 0 && step.sent.length === 0));
 
 /**
  * Adds one fault after another, and yields a dozen runs on the way. As in swarm testing, a walk
@@ -29,6 +32,14 @@ export function* walk(root: Trial, stream: RandomStream): Generator<Trial, void>
   );
   let trial = root;
   for (let left = stream.pick(DEPTHS); left > 0; left -= 1) {
+    if (left === 1 && theme === isUntimelyKill) {
+      for (const index of listThemed(trial, theme).slice(0, FAN_OUT)) {
+        const last = trial.withFault(index);
+        yield last;
+        yield* drawEndings(last, stream);
+      }
+      return;
+    }
     const index = drawFault(trial, theme, stream);
     if (index === undefined) return;
     trial = trial.withFault(index);
@@ -49,13 +60,14 @@ export function* walk(root: Trial, stream: RandomStream): Generator<Trial, void>
   }
 }
 
+function listThemed({ nextFaults }: Trial, theme: Theme): number[] {
+  return [...nextFaults.keys()].filter((index) => theme(nextFaults[index]!));
+}
+
 /** The first fault strikes any kind of step. A later one mostly strikes soon after the one before. */
-function drawFault(
-  { nextFaults, faults }: Trial,
-  theme: Theme,
-  stream: RandomStream,
-): number | undefined {
-  const own = [...nextFaults.keys()].filter((index) => theme(nextFaults[index]!));
+function drawFault(trial: Trial, theme: Theme, stream: RandomStream): number | undefined {
+  const { nextFaults, faults } = trial;
+  const own = listThemed(trial, theme);
   if (own.length === 0) return undefined;
   if (faults.length > 0) return pickEarly(own, stream);
   const alike = groupBy(own, (index) => {
@@ -92,7 +104,7 @@ function drawCopies(trial: Trial, root: Trial, stream: RandomStream): Trial[] {
   return stream
     .shuffle(copies)
     .sort((a, b) => writes(b) - writes(a))
-    .slice(0, MAX_COPIES)
+    .slice(0, FAN_OUT)
     .map((index) => trial.withFault(index));
 }
 

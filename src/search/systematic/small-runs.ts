@@ -17,7 +17,7 @@ import {
   type SmallRunName,
   type StepEntry,
 } from '../../scenario/index.ts';
-import { RandomStream } from '../../sim/index.ts';
+import { NEMESIS_KINDS, RandomStream, selectFaults } from '../../sim/index.ts';
 import { omit, ScenarioError } from '../../util/index.ts';
 import {
   compileDocument,
@@ -99,25 +99,31 @@ export class SmallRuns {
     return this.#rows;
   }
 
-  /** The number of runs whose faults are enumerated. */
+  /**
+   * The number of runs whose faults are enumerated. In them, a power loss takes every unsynced write,
+   * as any disk may. If the scenario states another outcome, each script runs with that one too.
+   */
   get count(): number {
-    return this.#listRows().length;
+    const { unsynced = 'none' } = this.#subject.document.disk ?? {};
+    return this.#listRows().length + (unsynced === 'none' ? 0 : this.scripts.length);
   }
 
   /** Returns null if there is no run with this number. */
   find({ seed, mode, number }: Omit<SmallRunName, 'path'>): BaseRun | null {
     const isSampled = mode !== 'systematic';
     const stream = isSampled ? new RandomStream(seed, 'campaign/small-runs/settings') : null;
-    const [index = Infinity, ...planned] = isSampled
-      ? [number - 1]
-      : (this.#listRows()[number - 1] ?? []);
+    if (!isSampled && number > this.count) return null;
+    const rows = isSampled ? [] : this.#listRows();
+    const [index = Infinity, ...planned] = rows[number - 1] ?? [number - 1 - rows.length];
     const script = this.scripts[index];
     if (script === undefined) return null;
     const values = stream === null ? planned : this.#drawValues(script, stream);
-    const document = this.#createDocument(script, values, stream)!;
+    let document = this.#createDocument(script, values, stream)!;
+    if (number <= rows.length)
+      document = { ...document, disk: { ...document.disk, unsynced: 'none' } };
     const scenario = compileDocument(withDocument(this.#subject, document));
     const menu = createFaultMenu(scenario, this.#readWishes(), isSampled);
-    const title = script?.name ?? 'the script';
+    const title = script?.name ?? (document.script === undefined ? 'the simulation' : 'the script');
     const noise = mode === 'noisy' ? drawNoise(scenario, menu, stream!) : [];
     return { seed, mode, number, title, document, scenario, menu, noise };
   }
@@ -239,9 +245,9 @@ export class SmallRuns {
       ...(this.#isVaried && {
         network: { ...network, latency: ['1ms', '2ms'] },
         disk: {
+          ...(stream !== null && { unsynced: stream.pick(['none', 'prefix', 'subset'] as const) }),
           ...disk,
           sync: '1ms',
-          unsynced: stream?.pick(['none', 'prefix', 'subset'] as const) ?? 'none',
         },
       }),
     };
@@ -251,10 +257,16 @@ export class SmallRuns {
     const { nemesis: written } = this.#subject.document;
     const { profile = 'default', from } =
       typeof written === 'string' ? { profile: written, from: undefined } : (written ?? {});
-    const { nemesis } = this.#original;
+    const { nemesis, subject } = this.#original;
     const hasOwnWeights = nemesis?.hasOwnWeights === true;
+    // Both names stand for `default`. The clients of nodes hold what the rules count, so they stay up.
+    const isDefault = !hasOwnWeights && (profile === 'default' || profile === 'nodes');
+    const kinds =
+      subject.kind === 'protocol' ? NEMESIS_KINDS : selectFaults(['hits-servers'], ['!restarts']);
     return {
-      ...((hasOwnWeights || profile !== 'default') && { weights: nemesis?.profile.weights ?? {} }),
+      weights: isDefault
+        ? Object.fromEntries(kinds.map((kind) => [kind, 1]))
+        : (nemesis?.profile.weights ?? {}),
       hasOwnWeights,
       fromUs: from === undefined ? 0 : nemesis!.fromUs,
       untilUs: nemesis?.untilUs ?? Infinity,

@@ -11,7 +11,7 @@ const DEFAULT_TIMEOUT_US = 300_000;
 
 /**
  * Runs the workload without random faults, and takes operations from it. Each kind of write gets a
- * run alone and one from two clients at once. Another client reads afterwards.
+ * run alone, one from two clients at once, and one twice from one client. Another client reads afterwards.
  */
 export function deriveSmallRuns(subject: Subject): SmallRun[] {
   const scenario = compileDocument(withDocument(subject, omit(subject.document, 'nemesis')));
@@ -26,16 +26,23 @@ export function deriveSmallRuns(subject: Subject): SmallRun[] {
   // An earlier operation would only wait for the first election.
   const readyUs = all.find(({ status }) => status === 'ok')?.completeTimeUs ?? 0;
   const startUs = 1000 * Math.ceil(readyUs / 1000);
-  const createRun = (name: string, operations: readonly Operation[]): SmallRun => {
+  const after = (operation: string): Pick<StepEntry, 'when' | 'after'> => ({
+    when: { operation, is: 'completed' },
+    after: '1ms',
+  });
+  const createRun = (
+    name: string,
+    operations: readonly Operation[],
+    isSerial = false,
+  ): SmallRun => {
     const script: StepEntry[] = operations.map((operation, index) => ({
-      ...toStep(operation, `op${index + 1}`, clients),
-      at: writeDuration(startUs),
-      client: clients[index]!,
+      ...omit(toStep(operation, `op${index + 1}`, clients), 'at'),
+      ...(isSerial && index > 0 ? after(`op${index}`) : { at: writeDuration(startUs) }),
+      client: clients[isSerial ? 0 : index]!,
     }));
     if (protocol.operations.includes('read'))
       script.push({
-        when: { operation: 'op1', is: 'completed' },
-        after: '1ms',
+        ...after(isSerial ? 'op2' : 'op1'),
         client: clients[1] ?? clients[0]!,
         do: 'read',
         key: script[0]!.key ?? 'x',
@@ -52,8 +59,11 @@ export function deriveSmallRuns(subject: Subject): SmallRun[] {
     ...kinds.map(([f, [first]]) => createRun(`one ${f}`, [first!])),
     ...kinds.flatMap(([f, [first, ...later]]) => {
       const second = later.find(({ key }) => key === first!.key) ?? later[0];
-      if (second === undefined || clients.length < 2) return [];
-      return createRun(`${f} from two clients`, [first!, second]);
+      if (second === undefined) return [];
+      return [
+        createRun(`${f} twice`, [first!, second], true),
+        ...(clients.length > 1 ? [createRun(`${f} from two clients`, [first!, second])] : []),
+      ];
     }),
   ];
 }
