@@ -65,6 +65,7 @@ const REQUIREMENTS: Record<string, object> = {
   'a key that moves to a new shard': { ...allOk, events: [{ message: 'Given' }] },
   ...Object.fromEntries(
     ['delete-after', 'delete-before', 'delete-twice', 'set-after', 'write-behind'].map((policy) => [
+      // Not product wording: the name of a small run.
       `writes and reads through a cache (${policy})`,
       { ...allOk, events: [{ message: 'Set' }] },
     ]),

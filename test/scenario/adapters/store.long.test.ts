@@ -53,8 +53,7 @@ it.each<[string, Options]>([
 it('finds the one crash that loses a write, with the systematic strategy', async () => {
   const { scenario, protocol } = simulation({
     name: 'own',
-    adapter: { contract, entry: findProgram('api-client.mjs'), timeout: '100ms' },
-    services: SLOW_SERVICES,
+    adapter: { ...EMBEDDED, timeout: '100ms' },
     workload: { mix: { write: 1, read: 1 } },
     faults: { weights: { 'kill-one': 1 } },
   });

@@ -23,6 +23,7 @@ import {
 } from '../../../src/search/index.ts';
 import { SystematicSearch } from '../../../src/search/systematic/search.ts';
 import type { Trial } from '../../../src/search/systematic/trial.ts';
+import { matchMessage } from '../../message.ts';
 import { definePayment } from './payment.ts';
 
 const search = (subject: Subject, options: Partial<CampaignOptions> = {}) =>
@@ -90,6 +91,22 @@ describe('the tree of a small run', () => {
     expect(new Set(configs.map((config) => config['groupCommit']))).toEqual(new Set(['1ms']));
   });
 
+  it.each([
+    ['', ['none']],
+    ['disk: { unsynced: subset }', ['none', 'subset']],
+  ])('always tries the loss of every unsynced write: %s', (disk, outcomes) => {
+    const { roots } = new SystematicSearch(readSubject(TRANSFER + disk, 'a.yaml'), false);
+    expect(roots.map(({ base }) => base.scenario.disk.unsynced)).toEqual(outcomes);
+  });
+
+  it('derives runs from a pinned workload: alone, twice and from two clients', () => {
+    const { roots } = new SystematicSearch(readSuite('tcc', 'pinned: [workload.mix]'), false);
+    const writers = roots.map(({ base }) =>
+      base.scenario.script.filter(({ f }) => f === 'transfer').map(({ client }) => client),
+    );
+    expect(writers).toEqual(expect.arrayContaining([['c1'], ['c1', 'c1'], ['c1', 'c2']]));
+  });
+
   it('counts repeated heartbeats once', () => {
     const countSteps = (duration: string) => {
       const text = `{ protocol: raft, duration: ${duration}, script: [{ at: 1s, client: c1, do: read }] }`;
@@ -109,7 +126,7 @@ describe('a systematic campaign of a protocol', () => {
       errorCount: 0,
       runs: 1 + singles.length + singles.flatMap(listChildren).length,
     });
-    expect(formatCampaign(result, PLAIN).join('\n')).toContain('every run with up to two faults');
+    expect(formatCampaign(result, PLAIN).join('\n')).toEqual(matchMessage('two faults'));
   });
 
   it('finds a bug that needs a second fault at a step which the first creates', async () => {
@@ -117,13 +134,28 @@ describe('a systematic campaign of a protocol', () => {
     const last = new SystematicSearch(subject, false).findLastBatch(false);
     const singles = await search(subject, { seeds: parseSeeds(String(last)) });
     expect(singles.tally.failed).toBe(0);
-    expect(formatCampaign(singles, PLAIN).join('\n')).toMatch(
-      /every run with one fault.*\n +not run +pairs/,
+    expect(formatCampaign(singles, PLAIN).join('\n')).toEqual(
+      matchMessage('one fault', /not run +pairs/),
     );
     const { seed, hash } = listBuckets((await search(subject)).tally)[0]!;
     const document = generateDocument(subject, seed, DEFAULT_PLAN);
     expect(document.faults).toHaveLength(2);
     expect(runScenario(compileDocument(withDocument(subject, document)), { seed }).hash).toBe(hash);
+  });
+
+  it('is inconclusive with required coverage while single faults are left', async () => {
+    const result = await search(definePayment(false), { seeds: parseSeeds('1') });
+    expect(serializeCampaign(result, true)).toMatchObject({
+      verdict: 'inconclusive',
+      reasons: expect.arrayContaining([expect.stringContaining('single fault')]),
+    });
+  });
+
+  it('copies the messages of clients under the default profile of nodes', async () => {
+    const { tally } = await search(definePayment(true, { clients: ['shop'], faults: 'default' }), {
+      bail: true,
+    });
+    expect(tally.failed).toBeGreaterThan(0);
   });
 
   it('is complete only with all its shards', async () => {

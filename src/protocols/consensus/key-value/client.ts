@@ -24,6 +24,7 @@ export class StoreClient implements ClientProgram {
   protected readonly context: Context;
   #session = 0;
   #sequence = 0;
+  #hasLostSession = false;
   #leader: NodeId | null = null;
   /** The leader that the last reply named. Unlike `#leader`, follower reads keep it. */
   #lastHint: NodeId | null = null;
@@ -124,10 +125,13 @@ export class StoreClient implements ClientProgram {
       case 'ok':
       case 'compare':
         this.#leader = this.context.config.followerReads ? null : server;
+        // The next server in turn may be cut off, and each new session would expire during that wait.
+        if (request.f === 'register' && this.#hasLostSession) this.#leader = server;
         return true;
       case 'sessionExpired':
         this.mayHaveHappened ||= this.mayHaveAppliedCopy();
         this.#session = 0;
+        this.#hasLostSession = true;
         return true;
       case 'unknown':
         this.mayHaveHappened = true;
