@@ -85,6 +85,6 @@ export function* runBatch(
     runs,
     maxSampledFaults: isSampled ? maxFaults : 0,
     omittedFaults: isSampled ? [] : menu.omitted.toSorted(compareText),
-    omittedRuns: search.smallRuns.unfit,
+    omittedRuns: search.smallRuns.omitted,
   };
 }

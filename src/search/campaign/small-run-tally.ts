@@ -5,7 +5,7 @@ interface StageProgress {
   readonly batches: number;
 }
 
-/** What the systematic search did for one protocol or adapter. */
+/** The progress of the systematic search for one protocol or adapter. */
 export interface SmallRunProgress {
   /** The title of each small run whose faults are enumerated. Empty if there were only samples. */
   readonly titles: readonly string[];

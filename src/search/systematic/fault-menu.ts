@@ -45,7 +45,7 @@ const ENTRIES = (Object.keys(KINDS) as StepFaultKind[])
   .filter(({ random }) => random.length > 0);
 const EVERY_KIND = Object.fromEntries(NEMESIS_KINDS.map((kind) => [kind, 1]));
 
-/** What a scenario says about its random faults. */
+/** The random faults that a scenario asks for. */
 export interface FaultWishes {
   readonly weights: Readonly<Partial<Record<string, number>>>;
   readonly hasOwnWeights: boolean;

@@ -54,7 +54,7 @@ const QUORUM_CORE_PPM = 250_000;
 
 export class SmallRuns {
   /** The names of the protocol's small runs that do not fit the scenario's own settings. */
-  readonly unfit: string[] = [];
+  readonly omitted: string[] = [];
   readonly scripts: readonly Script[];
   readonly #subject: Subject;
   readonly #protocol: ProtocolDefinition;
@@ -78,8 +78,10 @@ export class SmallRuns {
     const { workload, script = [] } = this.#subject.document;
     if (workload === undefined || script.length > 0) return [null];
     const named = listNamedRuns(this.#subject);
-    const fitting = named.filter((run) => this.#tryCompile(run, []));
-    this.unfit.push(...named.filter((run) => !fitting.includes(run)).map(({ name }) => name));
+    const fitting = named.filter(
+      (run) => (run.faults === undefined || this.#allowsAnyFault()) && this.#tryCompile(run, []),
+    );
+    this.omitted.push(...named.filter((run) => !fitting.includes(run)).map(({ name }) => name));
     return fitting.length > 0 ? fitting : deriveSmallRuns(this.#subject);
   }
 
@@ -253,18 +255,23 @@ export class SmallRuns {
     };
   }
 
+  /** A simulation of nodes stores the profile `default` as `nodes`. */
+  #allowsAnyFault(): boolean {
+    const { nemesis } = this.#subject.document;
+    const profile = (typeof nemesis === 'string' ? nemesis : nemesis?.profile) ?? 'default';
+    return this.#original.nemesis?.hasOwnWeights !== true && ['default', 'nodes'].includes(profile);
+  }
+
   #readWishes(): FaultWishes {
     const { nemesis: written } = this.#subject.document;
-    const { profile = 'default', from } =
-      typeof written === 'string' ? { profile: written, from: undefined } : (written ?? {});
+    const from = typeof written === 'object' ? written.from : undefined;
     const { nemesis, subject } = this.#original;
     const hasOwnWeights = nemesis?.hasOwnWeights === true;
-    // Both names stand for `default`. The clients of nodes hold what the rules count, so they stay up.
-    const isDefault = !hasOwnWeights && (profile === 'default' || profile === 'nodes');
+    // The clients of a simulation of nodes hold what its rules count, so they stay up.
     const kinds =
       subject.kind === 'protocol' ? NEMESIS_KINDS : selectFaults(['hits-servers'], ['!restarts']);
     return {
-      weights: isDefault
+      weights: this.#allowsAnyFault()
         ? Object.fromEntries(kinds.map((kind) => [kind, 1]))
         : (nemesis?.profile.weights ?? {}),
       hasOwnWeights,

@@ -20,7 +20,7 @@ export interface SentMessage {
 export interface Step {
   readonly node: NodeId;
   readonly timeUs: number;
-  /** What the node received and did, without ids, counters and times. */
+  /** The inputs and outputs of the node, without ids, counters and times. */
   signature: string;
   readonly sent: SentMessage[];
   /** The number of writes and fsyncs. */
@@ -44,7 +44,7 @@ interface DraftStep extends Step {
   readonly causes: (DraftStep | undefined)[];
 }
 
-/** What a node did to its disk, which the trace does not record. */
+/** A use of the disk, which the trace does not record. */
 interface DiskActivity {
   readonly node: NodeId;
   readonly timeUs: number;

@@ -3,7 +3,7 @@ import { contendAt, pauseHolder } from '../common/index.ts';
 
 const LEASE = { ttl: '600ms', resourceTimeout: '100ms' };
 const DELAYED_RESTART = { restartDelay: '700ms' };
-/** What follows when Redis drops a lock that is still held. */
+/** The properties that fail when Redis drops a lock that is still held. */
 const LOST_LOCK: SmallRun['properties'] = {
   'mutual-exclusion-grant': 'violated',
   'mutual-exclusion-belief': 'violated',
