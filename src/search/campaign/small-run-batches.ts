@@ -9,8 +9,8 @@ import type { RunReport, SeedRunner } from './seed-runner.ts';
 import type { SeedList, Shard } from './seeds.ts';
 import type { SmallRunProgress } from './small-run-tally.ts';
 
-/** A sample costs about as much as three seeds, so samples get about a fifth of a suite's time. */
-const SEEDS_PER_SAMPLE = 12n;
+/** A sample costs about as much as five seeds, so samples get about a seventh of a suite's time. */
+const SEEDS_PER_SAMPLE = 30n;
 /** Neighbouring batches share a run, so a shard takes this many in a row. */
 const SHARD_BLOCK = 8;
 

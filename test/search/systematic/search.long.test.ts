@@ -215,7 +215,7 @@ describe('a systematic campaign of a protocol', () => {
 describe('a random campaign', () => {
   it('samples small runs besides the seeds of a suite, unless it asks for `random`', async () => {
     const run = async (strategy: 'auto' | 'random') =>
-      (await search(readSuite('2pc'), { seeds: parseSeeds('12..12'), plan: { strategy } })).tally;
+      (await search(readSuite('2pc'), { seeds: parseSeeds('30..30'), plan: { strategy } })).tally;
     const { smallRuns, ...seeds } = await run('auto');
     expect(smallRuns!['2pc']!.runs.samples).toBeGreaterThan(10);
     expect(seeds).toEqual(await run('random'));
