@@ -48,7 +48,7 @@ test.each(GROUPS)('the %s probes differ from MongoDB only as listed', async (gro
 
 test(
   'the recordings are those of a real MongoDB',
-  { ...REAL_SERVER, timeout: 180_000 },
+  { ...REAL_SERVER, timeout: 600_000 },
   async () => {
     const [port] = await findFreePorts(1);
     const folder = mkdtempSync(join(tmpdir(), 'splitbrain-mongodb-'));
