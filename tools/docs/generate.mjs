@@ -15,10 +15,6 @@ const TARGETS = {
   gallery: ['tools/docs/gallery.mjs'],
   locks: ['tools/docs/locks.mjs'],
   replication: ['tools/docs/replication.mjs'],
-  strategies: [
-    'bin/splitbrain.js mutants raft --compare --budget 20 --repeats 3 --no-black-box --workers 1 ' +
-      '--state .splitbrain/zoo/raft-strategies.jsonl --docs benchmarks/mutants/results/strategies.md',
-  ],
 };
 
 const args = process.argv.slice(2);
