@@ -30,7 +30,8 @@ export const STATUS_NAMES: readonly Status[] = ['ok', 'fail', 'info'];
  * are positions in a total order of events: `a` precedes `b` in real time if and only if
  * `complete[a] < invoke[b]`. `a` precedes `b` in program order if they have the same process,
  * `a < b`, and the outcome of `a` is known. So an operation with an unknown outcome may take effect
- * after its client's later operations, but never before its earlier ones.
+ * after its client's later operations, but never before its earlier ones. If a client's operations
+ * overlap, `precedesFrom` defines program order instead.
  */
 export interface HistoryColumns {
   /** An index into `processes`. */
@@ -52,6 +53,13 @@ export interface HistoryColumns {
    * an `info` line in the file.
    */
   readonly complete: Int32Array;
+  /**
+   * Program order as a partial order: `a` precedes `b` if and only if they have the same process
+   * and `precedesFrom[a] <= invoke[b]`. `invoke[a] < precedesFrom[a]`, and it is {@link NEVER} for
+   * an unknown outcome. It can be less than `complete[a]`, if `a` ends at the timestamp at which
+   * `b` starts. Undefined if no client's operations overlap.
+   */
+  readonly precedesFrom?: Int32Array | undefined;
   /** The invocation time in microseconds, or NaN if it is unknown. */
   readonly invokeTimeUs: Float64Array;
   readonly completeTimeUs: Float64Array;

@@ -57,3 +57,4 @@ export {
   type Step,
 } from './packed-transactions.ts';
 export { ABSENT, NULL_VALUE, ValueTable } from './value-table.ts';
+export { getPrecedesFrom, precedesInClient } from './client-order.ts';
