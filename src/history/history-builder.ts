@@ -1,5 +1,6 @@
 import { ABSENT, ValueTable } from './value-table.ts';
 import { Assumptions } from './assumptions.ts';
+import { findOverlappingProcesses } from './client-order.ts';
 import { inferTimesFromCompletions } from './formats/completions-only.ts';
 import { HistoryError } from './history-error.ts';
 import { FAIL, History, INFO, NEVER, NO_KEY, OK } from './history.ts';
@@ -39,7 +40,8 @@ function growColumn<A extends Column>(array: A, length: number): A {
 
 /**
  * Builds a `History` event by event. It enforces that a process has one open operation at a time,
- * and that each completion follows an invocation. A process may continue after an `info`.
+ * unless {@link HistoryBuilder.detach} is called, and that each completion follows an invocation. A
+ * process may continue after an `info`.
  */
 export class HistoryBuilder {
   readonly values: ValueTable;
@@ -58,6 +60,9 @@ export class HistoryBuilder {
   /** The indices of the operations marked as final. */
   readonly #final = new Set<number>();
   readonly #reportedPositions: number[] = [];
+  /** The positions that {@link orderBeforeNext} recorded, by operation. */
+  readonly #precedesFrom = new Map<number, number>();
+  #hasDetached = false;
   #capacity = INITIAL_CAPACITY;
   #count = 0;
   #position = 0;
@@ -201,6 +206,26 @@ export class HistoryBuilder {
     const index = this.completeCoded(process, code, valueCode, timeUs, line, column);
     if (error !== undefined && error !== null) this.explain(index, error);
     return index;
+  }
+
+  /**
+   * Lets the process of an open operation invoke others while it runs. Call {@link attach} before
+   * completing it. Operations of one process that overlap have no order.
+   */
+  detach(index: number): void {
+    this.#hasDetached = true;
+    const p = this.#process[index]!;
+    if (this.#open[p] === index) this.#open[p] = NOTHING_OPEN;
+  }
+
+  /** Makes a detached operation the one that the next completion of its process ends. */
+  attach(index: number): void {
+    this.#open[this.#process[index]!] = index;
+  }
+
+  /** Orders a detached operation before all that its process invokes from now on. @internal */
+  orderBeforeNext(index: number): void {
+    if (!this.#precedesFrom.has(index)) this.#precedesFrom.set(index, this.#position);
   }
 
   /** Records that an operation of unknown outcome has turned out to have no effect. @internal */
@@ -388,7 +413,18 @@ export class HistoryBuilder {
       values: this.values,
       file: this.#file,
     };
-    return new History(this.#applyOrder(columns, options), options.dialect);
+    return new History(this.#applyOrder(this.#addClientOrder(columns), options), options.dialect);
+  }
+
+  #addClientOrder(columns: HistoryColumns): HistoryColumns {
+    if (!this.#hasDetached) return columns;
+    const precedesFrom = columns.complete.map((position, index) =>
+      position === NEVER ? NEVER : (this.#precedesFrom.get(index) ?? position),
+    );
+    const hasEnded = (a: number, b: number): boolean => precedesFrom[a]! <= columns.invoke[b]!;
+    return findOverlappingProcesses(columns, hasEnded).size === 0
+      ? columns
+      : { ...columns, precedesFrom };
   }
 
   #applyOrder(

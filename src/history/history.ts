@@ -26,6 +26,17 @@ export type Status = 'ok' | 'fail' | 'info';
 export const STATUS_NAMES: readonly Status[] = ['ok', 'fail', 'info'];
 
 /**
+ * Input that a history lacks. The history assumes nothing in its place, so a violation is still
+ * real, but the absence of one proves nothing.
+ */
+export interface HistoryGap {
+  /** Which client made each operation, when operations began, or some operations or results. */
+  readonly missing: 'clients' | 'real-time' | 'operations';
+  /** A clause for the user, such as "line 3 names no client". */
+  readonly cause: string;
+}
+
+/**
  * A history in columns, with one entry per operation in invocation order. `invoke` and `complete`
  * are positions in a total order of events: `a` precedes `b` in real time if and only if
  * `complete[a] < invoke[b]`. `a` precedes `b` in program order if they have the same process,
@@ -60,6 +71,8 @@ export interface HistoryColumns {
    * `b` starts. Undefined if no client's operations overlap.
    */
   readonly precedesFrom?: Int32Array | undefined;
+  /** What the source lacked or the reader left out. A level that needs it must not pass. */
+  readonly gaps?: readonly HistoryGap[] | undefined;
   /** The invocation time in microseconds, or NaN if it is unknown. */
   readonly invokeTimeUs: Float64Array;
   readonly completeTimeUs: Float64Array;

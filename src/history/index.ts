@@ -57,4 +57,5 @@ export {
   type Step,
 } from './packed-transactions.ts';
 export { ABSENT, NULL_VALUE, ValueTable } from './value-table.ts';
-export { getPrecedesFrom, precedesInClient } from './client-order.ts';
+export { getPrecedesFrom, isClientOrderInRealTime, precedesInClient } from './client-order.ts';
+export type { HistoryGap } from './history.ts';

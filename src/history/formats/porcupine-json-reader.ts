@@ -74,19 +74,7 @@ export class PorcupineJsonReader {
     const operations = simplifySingleKeyTransactions(this.#operations);
     // The sort is stable, so operations with equal call times keep their order in the file.
     operations.sort((a, b) => compareNumerics(a.call, b.call));
-    const overlapping = findOverlappingClients(operations);
-    if (overlapping.size > 0)
-      this.notes.push(
-        `Client ${formatClient([...overlapping][0])}${overlapping.size > 1 ? ` and ${overlapping.size - 1} more` : ''} had overlapping operations, so each of its operations is treated as a separate client.`,
-      );
-    operations.forEach((operation, index) => {
-      const alone =
-        overlapping.has(operation.client) && !LOCK_OPERATIONS.includes(operation.f as string);
-      this.#record(
-        operation,
-        alone ? `${formatClient(operation.client)}/${index}` : operation.client,
-      );
-    });
+    for (const operation of operations) this.#record(operation, operation.client);
     this.times = rankTimes(operations);
   }
 
@@ -199,9 +187,6 @@ export class PorcupineJsonReader {
   }
 }
 
-/** These stay with their process, because the process that acquires a lock also releases it. */
-const LOCK_OPERATIONS: readonly string[] = ['acquire', 'release', 'lock', 'unlock'];
-
 /** Matches numbers that may have too many digits for a double. */
 const LONG_NUMBER = /\d{16}|[\d.]{18}/;
 
@@ -277,10 +262,6 @@ function formatField(value: unknown): string {
   return value === undefined ? 'missing' : canonicalJson(value);
 }
 
-function formatClient(client: unknown): string {
-  return typeof client === 'number' ? `c${client}` : String(client);
-}
-
 /**
  * Converts etcd transactions to plain `put` and `get` operations if every one has a single
  * micro-operation.
@@ -300,24 +281,6 @@ function simplifySingleKeyTransactions(
       ? { ...operation, f: 'put', key, input: value, output: undefined }
       : { ...operation, f: 'get', key, input: undefined, output: found };
   });
-}
-
-/**
- * Finds the clients that have overlapping operations. Porcupine allows that, because it uses
- * `ClientId` only for visualization, so these IDs imply no program order.
- */
-function findOverlappingClients(byCall: readonly PorcupineOperation[]): ReadonlySet<unknown> {
-  const until = new Map<unknown, Numeric>();
-  const overlapping = new Set<unknown>();
-  for (const { client, call, return: returns, status } of byCall) {
-    const last = until.get(client);
-    if (last !== undefined && compareNumerics(call, last) < 0) overlapping.add(client);
-    // A client may continue after a timeout, so an operation with an unknown outcome does not count
-    // as an overlap.
-    if (status !== 'info' && (last === undefined || compareNumerics(returns, last) > 0))
-      until.set(client, returns);
-  }
-  return overlapping;
 }
 
 /**

@@ -1,3 +1,4 @@
+import { findOverlappingProcesses, precedesInClient } from '../client-order.ts';
 import { HistoryError } from '../history-error.ts';
 import { INFO, NEVER, type HistoryColumns } from '../history.ts';
 
@@ -51,6 +52,7 @@ export function orderByTimestamps(
  * Sorts the operations and recomputes their positions by `times`. At equal times, invocations come
  * before completions, so operations that touch are concurrent (closed intervals). Program order is
  * still preserved for one process per instant, which is the most that a total order can express.
+ * A process whose operations overlap has its order in `precedesFrom` only.
  */
 export function reorderColumns(columns: HistoryColumns, times: EventTimes): HistoryColumns {
   const n = columns.invoke.length;
@@ -60,8 +62,16 @@ export function reorderColumns(columns: HistoryColumns, times: EventTimes): Hist
     if (columns.status[i] !== INFO) events.push(2 * i + 1);
   }
   events.sort((a, b) => compareTimes(times, a, b) || (a & 1) - (b & 1) || a - b);
-  preserveProgramOrder(events, columns, times);
-  const order = events.filter((event) => (event & 1) === 0).map((event) => event >> 1);
+  const listInvoked = (): number[] =>
+    events.filter((event) => (event & 1) === 0).map((event) => event >> 1);
+  // At equal times, the order of recording decides.
+  const hasEnded = (a: number, b: number): boolean => {
+    const sign = compareTimes(times, 2 * a + 1, 2 * b);
+    return sign < 0 || (sign === 0 && precedesInClient(columns, a, b));
+  };
+  let order = listInvoked();
+  const overlapping = findOverlappingProcesses(columns, hasEnded, order);
+  if (preserveProgramOrder(events, columns, times, overlapping)) order = listInvoked();
   const invoke = new Int32Array(n);
   const complete = new Int32Array(n).fill(NEVER);
   events.forEach((event, position) => {
@@ -84,6 +94,10 @@ export function reorderColumns(columns: HistoryColumns, times: EventTimes): Hist
     error: take(columns.error),
     invoke: take(invoke),
     complete: take(complete),
+    precedesFrom:
+      overlapping.size === 0
+        ? undefined
+        : take(computePrecedesFrom({ ...columns, invoke, complete }, order, hasEnded)),
     invokeTimeUs: take(columns.invokeTimeUs),
     completeTimeUs: take(columns.completeTimeUs),
     timeRestUs:
@@ -104,6 +118,29 @@ export function reorderColumns(columns: HistoryColumns, times: EventTimes): Hist
   };
 }
 
+/** An operation precedes from its completion, or from an earlier invocation at the same time. */
+function computePrecedesFrom(
+  { process, processes, invoke, complete }: HistoryColumns,
+  order: readonly number[],
+  hasEnded: (earlier: number, later: number) => boolean,
+): Int32Array {
+  const precedesFrom = Int32Array.from(complete);
+  const byProcess = processes.map((): number[] => []);
+  for (const index of order) byProcess[process[index]!]!.push(index);
+  for (const own of byProcess)
+    own.forEach((index, rank) => {
+      if (complete[index] === NEVER) return;
+      let [low, high] = [rank + 1, own.length];
+      while (low < high) {
+        const middle = (low + high) >>> 1;
+        if (hasEnded(index, own[middle]!)) high = middle;
+        else low = middle + 1;
+      }
+      if (low < own.length) precedesFrom[index] = Math.min(complete[index]!, invoke[own[low]!]!);
+    });
+  return precedesFrom;
+}
+
 function compareTimes({ invoke, complete, rest }: EventTimes, a: number, b: number): number {
   const x = (a & 1 ? complete : invoke)[a >> 1]!;
   const y = (b & 1 ? complete : invoke)[b >> 1]!;
@@ -111,16 +148,22 @@ function compareTimes({ invoke, complete, rest }: EventTimes, a: number, b: numb
   return rest === undefined ? 0 : rest[a]! - rest[b]!;
 }
 
+/** Returns whether it moved any event. */
 function preserveProgramOrder(
   events: number[],
   { process }: HistoryColumns,
   times: EventTimes,
-): void {
+  overlapping: ReadonlySet<number>,
+): boolean {
+  let hasMoved = false;
   for (let from = 0, to = 1; from < events.length; from = to, to++) {
     while (to < events.length && compareTimes(times, events[from]!, events[to]!) === 0) to++;
     if (to - from < 2) continue;
     const instant = events.slice(from, to);
-    const touchingProcess = findTouchingProcess(instant, process);
+    const touchingProcess = findTouchingProcess(
+      instant.filter((event) => !overlapping.has(process[event >> 1]!)),
+      process,
+    );
     if (touchingProcess === undefined) continue;
     const isTouching = (event: number): boolean => process[event >> 1] === touchingProcess;
     const others = instant.filter((event) => !isTouching(event));
@@ -130,7 +173,9 @@ function preserveProgramOrder(
       ...others.filter((event) => (event & 1) === 1),
     ];
     inOrder.forEach((event, index) => (events[from + index] = event));
+    hasMoved = true;
   }
+  return hasMoved;
 }
 
 /**
