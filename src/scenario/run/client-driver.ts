@@ -221,6 +221,11 @@ export class ClientDriver {
     for (const [token] of this.#pending.entries()) this.complete(token, CRASHED);
   }
 
+  /** Makes the client's later operations independent of its earlier ones. */
+  endSession(): void {
+    this.#freeProcesses.length = 0;
+  }
+
   /** Records an operation that the client's crash may have performed, at any time from now on. */
   recordCrashEffect(operation: OperationRequest, process: number): void {
     const job: Job = { operation, id: null, then: null, invocation: null };

@@ -193,6 +193,8 @@ export class Clients implements DriverListener {
   onCrash(node: NodeId): void {
     const driver = this.#driversByNode.get(node);
     driver?.onCrash();
+    // A lock model takes the process for the owner, who may release its lock after a restart.
+    if (this.#holders?.isUsed !== true) driver?.endSession();
     this.#isImplied = true;
     for (const hold of this.#holders?.listHeldBy(node) ?? []) {
       hold.crashIndex = this.history.length;

@@ -19,6 +19,8 @@ export interface RecordedHold {
 
 /** Follows the lock operations that clients record, to know which locks a crash gives up. */
 export class LockHolders {
+  /** Whether any client has tried to acquire a lock. */
+  isUsed = false;
   readonly #isOwnerless: boolean;
   #holds: RecordedHold[] = [];
   /** For each process with a pending release, the hold that it would end. */
@@ -34,6 +36,7 @@ export class LockHolders {
   }
 
   onInvoke(process: number, { f, key }: OperationRequest): void {
+    this.isUsed ||= RELEASES.has(f);
     if (!isRelease(f)) return;
     const holds = this.#holds.filter((hold) => hasKey(hold, key));
     const own = holds.find((hold) => hold.process === process);
