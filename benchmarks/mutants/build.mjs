@@ -6,16 +6,19 @@ import { join } from 'node:path';
 import { rolldown } from 'rolldown';
 
 import { SKIP_LAYER_INDEXES } from '../../tools/build/bundle.mjs';
-import { GENERATED_SUITES, SUITES } from './sources.mjs';
+import { GENERATED_SUITES, LEVEL_SUITES, SUITES } from './sources.mjs';
 
 export const CACHE = join(import.meta.dirname, '.cache');
 /** Older checkouts lack it. */
 const GOALS = './search/campaign/goal-tally.ts';
 
-/** `files` replaces the text of some source files. Returns the bundle's path and hash. */
+/** `files` replaces the text of some source files. Returns the bundle's path, hash and suites. */
 export async function buildSimulator(checkout, files = new Map()) {
-  const readSuite = (name) => readFileSync(join(checkout, `scenarios/core/${name}.yaml`), 'utf8');
-  const suites = Object.fromEntries(SUITES.map((name) => [name, readSuite(name)]));
+  const toPath = (name) => join(checkout, `scenarios/core/${name}.yaml`);
+  const names = [...SUITES, ...LEVEL_SUITES.filter((name) => existsSync(toPath(name)))];
+  const suites = Object.fromEntries(
+    names.map((name) => [name, readFileSync(toPath(name), 'utf8')]),
+  );
   for (const name of GENERATED_SUITES)
     suites[name] =
       `{ protocol: ${name}, tags: [swarm-suite], duration: 4s, workload: default, faults: default }`;
@@ -55,5 +58,5 @@ export async function buildSimulator(checkout, files = new Map()) {
   // Another measurement may be loading the same bundle.
   writeFileSync(`${path}.${process.pid}`, output[0].code);
   renameSync(`${path}.${process.pid}`, path);
-  return { path, hash };
+  return { path, hash, suites: Object.keys(suites) };
 }

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 
 import { buildSimulator, CACHE } from './build.mjs';
 import { formatRow, formatSummary, openResults } from './results.mjs';
-import { GENERATED_SUITES, SUITES } from './sources.mjs';
+import { SUITES } from './sources.mjs';
 import { distribute } from './suite-runner.mjs';
 import { searchTimed } from './timed-search.mjs';
 
@@ -45,7 +45,7 @@ async function searchSeeds(runner, variant, seeds) {
 
 async function selectBugs(bundle, names) {
   const bugs = [];
-  await distribute([...SUITES, ...GENERATED_SUITES], bundle, 1, async (suite, runner) => {
+  await distribute(bundle.suites, bundle, 1, async (suite, runner) => {
     const reply = await runner.call('listBugs', suite);
     if (reply.failure) throw new Error(`cannot load the suite ${suite}: ${reply.failure.error}`);
     bugs.push(...reply.map((bug) => ({ name: `${suite}/${bug}`, suite, bug })));

@@ -152,7 +152,13 @@ const METHODS = {
   },
   listBugs(suite) {
     const { protocols, document } = readSuite(suite);
-    return protocols[document.protocol].bugs.map(({ id }) => id);
+    // A suite of one replication scheme does not run the code of the others.
+    const scheme = document.config?.writes;
+    return protocols[document.protocol].bugs
+      .filter(
+        ({ setup }) => scheme === undefined || (setup?.config?.writes ?? 'primary') === scheme,
+      )
+      .map(({ id }) => id);
   },
   getCoverage: () => globalThis.__coverage__,
 };

@@ -156,6 +156,7 @@ export {
   type RaftMessageFields,
   type RaftRules,
   type RedlockRules,
+  type ReplicationRules,
   type SagaRules,
   type TccRules,
   type ThreePhaseRules,

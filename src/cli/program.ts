@@ -18,7 +18,7 @@ import { onNextMacrotask } from '../sim/index.ts';
 import { addHelp, HELP_STYLE } from './help.ts';
 import { exitForError } from './io/exit-for-error.ts';
 import { checkFlagCombinations, getCommandPath } from './inputs/flag-combinations.ts';
-import { setChosenProtocol, suiteReplacements } from './inputs/protocol-option.ts';
+import { setChosenProtocol, suiteLevels, suiteReplacements } from './inputs/protocol-option.ts';
 import { EXIT } from './io/exit-codes.ts';
 import { print, printStderr } from './io/output.ts';
 import { endProgress, ProgressPrinter, type ProgressMode } from './io/progress.ts';
@@ -81,6 +81,7 @@ export function createProgram(setExit: SetExit): Command {
       checkFlagCombinations(command);
       setChosenProtocol(null);
       suiteReplacements.clear();
+      suiteLevels.clear();
       // Shows the phases of a command that has no progress of its own.
       const { quiet, json, progress: mode = 'auto' } = command.opts<ProgressFlags>();
       const progress = new ProgressPrinter(quiet === true ? 'none' : mode, json === true);

@@ -32,7 +32,7 @@ export { formatClusterTarget } from './compile/cluster-targets.ts';
 export { withTopology } from './compile/clusters.ts';
 export { compileScenario, compileSource, compileStoredDocument } from './compile/compile.ts';
 export { readCompletedDocument } from './compile/complete-document.ts';
-export { listCheckedLevels } from './model/consistency-levels.ts';
+export { listCheckedLevels, SUITE_LEVELS } from './model/consistency-levels.ts';
 export {
   expandCompose,
   type ComposeServiceOptions,
@@ -287,6 +287,7 @@ export type {
   EtcdRules,
   ProtocolRules,
   RedlockRules,
+  ReplicationRules,
   SagaRules,
   TccRules,
   ThreePhaseRules,

@@ -40,7 +40,7 @@ function follow(
 it('the pull request job passes, and writes one JUnit suite for each scenario', () => {
   expect(pullRequest!.map((line) => follow(line, false).status)).toEqual([0]);
   const report = readFileSync(join(folder, 'junit.xml'), 'utf8');
-  for (const name of ['raft', 'redlock', 'zookeeper', '2pc', 'tcc'])
+  for (const name of ['raft', 'redlock', 'zookeeper', '2pc', 'tcc', 'sequential', 'causal'])
     expect(report).toContain(`<testsuite name="${name}"`);
 });
 

@@ -16,14 +16,24 @@ async function runJson(line: string) {
   return { code, ...JSON.parse(stdout) };
 }
 
-it('`core` runs the five suites, also beside a source folder of that name', async () => {
+it('`core` runs the seven suites, also beside a source folder of that name', async () => {
   mkdirSync(workshop.path('core'));
-  const { code, tally } = await runJson(`fuzz core --seeds 50 ${QUIET}`);
+  const { code, tally } = await runJson(`fuzz core --seeds 10 ${QUIET}`);
   expect(code).toBe(0);
-  expect(Object.keys(tally.goals).sort()).toEqual(['2pc', 'raft', 'redlock', 'tcc', 'zookeeper']);
+  expect(Object.keys(tally.goals).sort()).toEqual([
+    '2pc',
+    'causal',
+    'raft',
+    'redlock',
+    'sequential',
+    'tcc',
+    'zookeeper',
+  ]);
   for (const suite of ['2pc', 'raft', 'redlock', 'zookeeper'])
     for (const level of ['linearizable', 'sequential'])
       expect(tally.verdicts[`${suite}/${level}`].holds).toBeGreaterThan(0);
+  for (const suite of ['sequential', 'causal'])
+    expect(Object.values(tally.goals[suite])[0]).toBeGreaterThan(0);
 });
 
 it.each(

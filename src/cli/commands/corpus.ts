@@ -82,7 +82,7 @@ function addEntry(
   const before = existsSync(expectFile) ? readExpectation({ expectFile }) : null;
   const isGenerated = options.swarm === true || options.strategy !== 'random' || planned !== null;
   const keepsText =
-    listProtocolOverrides().length === 0 &&
+    listProtocolOverrides(arg).length === 0 &&
     arg.endsWith('.yaml') &&
     existsSync(arg) &&
     !isGenerated &&

@@ -1,11 +1,12 @@
 // Makes `fuzz raft --protocol FILE` run the file's simulations whose adapter fits that suite.
 
-import { PROTOCOLS, toRunSubject } from '../../scenario/index.ts';
+import { PROTOCOLS, toRunSubject, type Scenario } from '../../scenario/index.ts';
 import { getUserModule, isSuite } from '../../search/index.ts';
 import { CommandError } from '../io/exit-codes.ts';
+import { printStderr } from '../io/output.ts';
 import { isBundled, loadScenario, selectScenarios } from './find-scenarios.ts';
 import { resolveCodeFile } from './module-argument.ts';
-import { suiteReplacements } from './protocol-option.ts';
+import { suiteLevels, suiteReplacements } from './protocol-option.ts';
 import { selectModuleScenarios } from './user-code.ts';
 
 interface AdapterSimulation {
@@ -20,6 +21,7 @@ export function replaceSuites(paths: readonly string[], args: readonly string[])
   const simulations = paths.flatMap(listAdapterSimulations);
   const [first] = simulations;
   if (first === undefined) return;
+  const selected: Scenario[] = [];
   for (const argument of args) {
     const entries = selectScenarios([argument]);
     if (!entries.every(({ file }) => isBundled(file))) continue;
@@ -35,7 +37,22 @@ export function replaceSuites(paths: readonly string[], args: readonly string[])
       argument,
       fitting.map(({ file }) => file),
     );
+    selected.push(...named);
   }
+  for (const simulation of simulations) selectLevel(simulation, selected);
+}
+
+/** A simulation runs once. Its contract lists the strongest suite first, which implies the others. */
+function selectLevel({ file, suites }: AdapterSimulation, selected: readonly Scenario[]): void {
+  const [strongest, ...others] = suites.flatMap(
+    (suite) => selected.find(({ name }) => name === suite) ?? [],
+  );
+  if (strongest === undefined) return;
+  suiteLevels.set(file, strongest.suiteLevel);
+  if (others.some(({ suiteLevel }) => suiteLevel !== undefined))
+    printStderr(
+      `note: ${file} runs only in ${strongest.name}, the strongest of the selected suites`,
+    );
 }
 
 function listAdapterSimulations(path: string): AdapterSimulation[] {

@@ -21,7 +21,8 @@ import {
 import { isMapping, readTextFile } from '../../util/index.ts';
 import { recordOrigin } from '../../report/index.ts';
 import { CommandError } from '../io/exit-codes.ts';
-import { loadScenario, readSource, type ScenarioEntry } from './find-scenarios.ts';
+import { printStderr } from '../io/output.ts';
+import { isBundled, loadScenario, readSource, type ScenarioEntry } from './find-scenarios.ts';
 import { listProtocolOverrides } from './protocol-option.ts';
 import { writeScenarioFile } from '../runs/scenario-files.ts';
 import { RESOLVED_FOLDER, listServiceFiles } from '../runs/service-files.ts';
@@ -73,10 +74,10 @@ export function withChanges(
   set: readonly string[] = [],
   swarm = false,
 ): readonly ScenarioEntry[] {
-  const written = [...listProtocolOverrides(), ...set];
-  if (written.length === 0) return entries;
   const originals = new Map<string, string>();
   return entries.map(({ file, ...names }) => {
+    const written = [...listProtocolOverrides(file), ...set];
+    if (written.length === 0) return { ...names, file };
     // Load the original first, so that its errors are reported with its own line numbers.
     const { name } = loadScenario(file);
     // The copies are named after their scenarios, so one would replace the other.
@@ -119,6 +120,7 @@ export function writeChanged(file: string, written: readonly string[], swarm = f
     throw new CommandError(
       `--set ${ofAdapter.text}: \`adapter\` defines the code under test, so change it in ${file}. For the size of the cluster, use --set topology.servers=5`,
     );
+  if (!hasServicesKey) fitLevelSuite(document, changes, file);
   const keys = changes.map((change) =>
     applyChange(document, { ...change, path: prepareChange(document, change.path, change.value) }),
   );
@@ -131,6 +133,21 @@ export function writeChanged(file: string, written: readonly string[], swarm = f
   writeScenarioFile(changed, runnable, { head: [`${file} with ${written.join(', ')}`] });
   recordOrigin(changed, { file, overrides: written });
   return changed;
+}
+
+/** Prepares the suite of a level for a user's store, and says if that declares its own levels. */
+function fitLevelSuite(document: ScenarioDocument, changes: readonly Change[], file: string): void {
+  const read = (key: 'protocol' | 'suiteLevel'): unknown =>
+    changes.findLast(({ path }) => path.join('.') === key)?.value ?? document[key];
+  const name = String(read('protocol'));
+  if (read('suiteLevel') === undefined || !Object.hasOwn(PROTOCOLS, name)) return;
+  const { basedOn, isBuiltIn, promises } = toRunSubject(PROTOCOLS[name]!);
+  // These settings only select the built-in store.
+  if (isBundled(file) && (basedOn ?? name) !== document.protocol) delete document.config;
+  if (!isBuiltIn && basedOn === undefined && promises !== undefined)
+    printStderr(
+      `note: ${name} declares its \`consistency\`, which is checked in place of the suite's level`,
+    );
 }
 
 /**

@@ -55,9 +55,14 @@ export function setChosenProtocol(name: string | null): void {
 }
 
 /** Returns the replacement as a `--set` override, so that printed commands and saved runs have it. */
-export function listProtocolOverrides(): string[] {
+export function listProtocolOverrides(file: string): string[] {
+  const level = suiteLevels.get(file);
+  if (level !== undefined) return [`suiteLevel=${level}`];
   return chosen === null ? [] : [`protocol=${chosen}`];
 }
 
 /** The simulations with an adapter that the current command runs in place of an argument. */
 export const suiteReplacements: Map<string, readonly string[]> = new Map();
+
+/** The `suiteLevel` that each of those simulations takes from its suite. */
+export const suiteLevels: Map<string, string | undefined> = new Map();

@@ -1,6 +1,7 @@
 import type { PlantedBug } from '../kit/protocol.ts';
 import { agreementBugs } from './bugs/agreement-bugs.ts';
 import { lateMessageBugs } from './bugs/late-message-bugs.ts';
+import { levelBugs } from './bugs/level-bugs.ts';
 import { primaryBugs } from './bugs/primary-bugs.ts';
 import { quorumBugs } from './bugs/quorum-bugs.ts';
 import { regionBugs } from './bugs/region-bugs.ts';
@@ -13,4 +14,5 @@ export const bugs: readonly PlantedBug<StoreClasses>[] = [
   ...agreementBugs,
   ...regionBugs,
   ...lateMessageBugs,
+  ...levelBugs,
 ];

@@ -53,7 +53,7 @@ export class StoreClient implements ClientProgram {
 
   *#run({ f, key, value }: OperationRequest, token: number): Task {
     const isRead = f === 'read';
-    const fields = { f, key: key ?? '', value: value ?? null, seen: this.#seen };
+    const fields = { f, key: key ?? '', value: value ?? null, seen: this.getToken(key ?? '') };
     const outcome = yield* this.#attempt(fields, isRead);
     if (!isRead && outcome.type !== 'fail') this.#wroteUs = this.context.env.monotonicUs();
     this.context.complete(token, this.outcome(outcome));
@@ -79,6 +79,21 @@ export class StoreClient implements ClientProgram {
     return config.reads === 'random' ? env.random('reads').pick(servers) : this.#home;
   }
 
+  /** One token covers all keys, because sequential consistency is not local (Herlihy & Wing 1990). */
+  protected getToken(_key: string): Seen | null {
+    return this.#seen;
+  }
+
+  /** Both reads and writes advance the token (Terry et al. 1994). */
+  protected keepToken(seen: Seen | null, _writtenKey: string | null): void {
+    this.#seen = seen;
+  }
+
+  /** The primary can serve any session, so a session read need not wait for a replica that is down. */
+  protected leavesSilentReplica(): boolean {
+    return this.context.config.reads === 'session';
+  }
+
   /** In a chain, only the tail serves reads, unless every server does (CRAQ). */
   protected mayChooseReplica(): boolean {
     const { writes, reads } = this.context.config;
@@ -93,11 +108,11 @@ export class StoreClient implements ClientProgram {
     const deadlineUs = env.monotonicUs() + config.operationTimeoutUs;
     // A primary serves both writes and fresh reads, whereas a chain uses its head and its tail.
     const kind = isRead && config.writes !== 'primary' ? 'read' : 'write';
-    let isReplicaBehind = false;
+    let needsPrimary = false;
     for (;;) {
       const leftUs = deadlineUs - env.monotonicUs();
       if (leftUs <= 0) return NOT_SERVED;
-      const replica = isRead && !isReplicaBehind ? this.readFrom() : null;
+      const replica = isRead && !needsPrimary ? this.readFrom() : null;
       const server = replica ?? this.#serves[kind] ?? this.#nextServer();
       const response = yield* this.#send(
         server,
@@ -106,13 +121,14 @@ export class StoreClient implements ClientProgram {
         leftUs,
       );
       if (response === null && replica === null) this.#serves[kind] = null;
+      if (response === null && this.leavesSilentReplica()) needsPrimary = true;
       if (response === null) continue;
       const { status, value, ask, seen } = response;
       switch (status) {
         case 'ok':
         case 'compare':
           if (replica === null) this.#serves[kind] = server;
-          this.#seen = seen;
+          this.keepToken(seen, isRead ? null : key);
           if (status === 'compare')
             return { type: 'fail', error: 'compare', ...getLogPosition(seen) };
           return isRead
@@ -124,12 +140,12 @@ export class StoreClient implements ClientProgram {
           return { type: 'info', error: 'too few copies have it' };
         case 'lost':
           // The application starts a new session, which the history records as a new process.
-          this.#seen = null;
+          this.keepToken(null, null);
           return { type: 'info', error: 'what this session has seen was lost', endsSession: true };
         case 'refused':
           this.#serves[kind] = ask === server ? null : ask;
           // A session read falls back to the primary if the replica is lagging.
-          if (replica !== null && config.reads === 'session') isReplicaBehind = true;
+          if (replica !== null && config.reads === 'session') needsPrimary = true;
           else if (replica !== null || ask === null || ask === server)
             yield* env.sleep(Math.min(leftUs, config.retryBackoffUs));
       }

@@ -1,5 +1,6 @@
 import type { Consistency } from '../../checker/index.ts';
 import type { StoreConfig } from './config.ts';
+import { isLogicalClock } from './quorum/version-clock.ts';
 
 /**
  * Guarantees that session tokens preserve even if a failover loses writes, because the client then
@@ -19,7 +20,8 @@ export function getConsistency(config: StoreConfig): readonly Consistency[] {
     case 'quorum':
       return getQuorumConsistency(config);
     case 'regions':
-      return config.causal ? ['causal-convergence'] : [];
+      // Otherwise a write can get an older version than one that it depends on, and lose to it.
+      return config.causal && isLogicalClock(config.clock) ? ['causal-convergence'] : [];
     case 'chain':
       return ['linearizable'];
   }

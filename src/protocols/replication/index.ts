@@ -29,6 +29,8 @@ import { getConsistency } from './consistency.ts';
 import { lane, view } from './view.ts';
 import { markTexts } from './mark-texts.ts';
 import { smallRuns, smallRunVariants } from './small-runs.ts';
+import { idleState, quorumCore } from './liveness.ts';
+import { bySuiteLevel } from './campaign.ts';
 
 /** A replicated key-value store that can be configured to behave like many real systems. */
 export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = defineProtocol({
@@ -36,6 +38,9 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
   config: { options: configTable, expand: expandSystem, resolve: resolveConfig },
   monitor: {
     create: createMonitor,
+    onPhase: (monitor) => {
+      monitor.onHealed?.();
+    },
     onEnd: (monitor) => {
       monitor.ended();
     },
@@ -78,6 +83,8 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
   },
   liveness: {
     recovery,
+    idleState,
+    quorumCore,
     listPending: (monitor) => monitor.unfinished(),
     countBacklog: (monitor) => monitor.countBacklog?.() ?? 0,
   },
@@ -95,7 +102,7 @@ export const replication: ProtocolDefinition<StoreConfig, StoreMonitor> = define
     markTexts,
   },
   search: {
-    campaign: { smallRuns, smallRunVariants, variants: [], focuses: [] },
+    campaign: { smallRuns, smallRunVariants, variants: [], focuses: [], bySuiteLevel },
     monitorState: {
       ignored: ['config', '#config', '#windows', '#unsettledUs', '#firstFailoverUs'],
     },

@@ -32,6 +32,8 @@ export type ReplicaMetrics = MetricValues<typeof METRICS>;
 
 /** Checks and measures the replicas under any replication scheme. */
 export interface StoreMonitor {
+  /** Called when every server has been healed, and not only a quorum core. */
+  onHealed?(): void;
   unfinished(): readonly InvariantViolation[];
   /** Counts the writes that the replicas of a log lack. */
   countBacklog?(): number;

@@ -1,5 +1,6 @@
 import type { Message, NodeEnv, NodeId } from '../../sim/index.ts';
 import { LoggedNode } from '../kit/logged-node.ts';
+import type { TableSize } from '../kit/protocol.ts';
 import type { StoreConfig } from './config.ts';
 import type { Answer, ClientMessage, Connected, Request, Seen, Status } from './messages.ts';
 
@@ -20,6 +21,10 @@ class Connections {
 
   constructor({ incarnation }: NodeEnv) {
     this.#first = incarnation * CONNECTIONS_PER_INCARNATION;
+  }
+
+  get size(): number {
+    return this.#last.size;
   }
 
   open(): number {
@@ -70,6 +75,24 @@ export abstract class StoreServer<R, Peer extends Message> extends LoggedNode<R>
       this.env.reply<Connected>(from, replyTo, { type: 'Connected', connection });
     } else if (typed.type === 'Request') this.#onRequest(from, typed as Request, replyTo);
     else this.handlePeerMessage(from, typed as Peer, replyTo);
+  }
+
+  /** Measures the state that should drain when the store is idle. */
+  listTables(): readonly TableSize[] {
+    return [
+      {
+        name: 'log records',
+        size: this.log.length,
+        maxSize: 0,
+        keptBecause: 'the model has no compaction',
+      },
+      {
+        name: 'connections',
+        size: this.#connections.size,
+        maxSize: 0,
+        keptBecause: 'the model has no keep-alive timeout',
+      },
+    ];
   }
 
   protected respond(

@@ -106,3 +106,48 @@ export const smallRunVariants: CampaignHints['variants'] = [
   [{}, { homes: true }],
   [{}, { causal: true }],
 ];
+
+/** Each client writes one key and reads the other. In a total order, at most one read misses. */
+const CROSSED_WRITES = [
+  { at: '100ms', client: 'c1', do: 'write', key: 'x', value: 1 },
+  { at: '100ms', client: 'c2', do: 'write', key: 'y', value: 2 },
+  { at: '101ms', client: 'c1', do: 'read', key: 'y' },
+  { at: '101ms', client: 'c2', do: 'read', key: 'x' },
+];
+const crossedWrites: SmallRun = {
+  name: "two clients that read each other's key",
+  topology,
+  config: TIMEOUTS,
+  duration: '600ms',
+  script: CROSSED_WRITES,
+};
+const MAJORITY = { ...TIMEOUTS, acknowledge: 'majority' };
+
+export const sequentialRuns: readonly SmallRun[] = [
+  { ...crossedWrites, config: MAJORITY },
+  {
+    name: 'a session across a failover',
+    topology,
+    config: MAJORITY,
+    duration: '900ms',
+    script: WRITES_AND_READ,
+    faults: [{ at: '170ms', for: '530ms', kind: 'isolate', target: 'n1' }],
+  },
+];
+
+export const causalRuns: readonly SmallRun[] = [
+  crossedWrites,
+  {
+    name: 'a write that depends on another region',
+    topology: { servers: 3, clients: 3 },
+    config: TIMEOUTS,
+    duration: '400ms',
+    script: [
+      { at: '10ms', client: 'c1', do: 'write', key: 'x', value: 1 },
+      { at: '20ms', client: 'c2', do: 'read', key: 'x' },
+      { at: '28ms', client: 'c2', do: 'write', key: 'y', value: 2 },
+      { at: '36ms', client: 'c3', do: 'read', key: 'y' },
+      { at: '44ms', client: 'c3', do: 'read', key: 'x' },
+    ],
+  },
+];

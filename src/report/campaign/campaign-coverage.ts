@@ -66,6 +66,7 @@ export function formatCampaignCoverage(
       [...describeOmittedChecks(result, omissions), ...skipped.map(({ reason }) => reason)],
     ],
     ['not exercised', describeFailingRoutes(result)],
+    ['not shown', describeOptionalGoals(result)],
     ['out of reach', describeGoalsOutOfReach(result, suites)],
     ...(isVerbose ? [['goals', describeReachedGoals(result)] as const] : []),
     ['never called', describeUncalled(result)],
@@ -178,6 +179,16 @@ function describeReachedGoals({ tally }: CampaignResult): string[] {
       ({ scenario, goal, runs, applicableRuns }) =>
         `${scenario}: ${goal} in ${runs} of ${formatCount(applicableRuns, 'applicable run')}`,
     );
+}
+
+function describeOptionalGoals({ tally }: CampaignResult): string[] {
+  if (tally.failed > 0) return [];
+  return listGoals(tally)
+    .filter(
+      ({ runs, applicableRuns, isOptional }) =>
+        isOptional === true && runs === 0 && applicableRuns > 0,
+    )
+    .map(({ scenario, goal }) => `${scenario}: no run had a ${goal}`);
 }
 
 /** Names the goals that applied to no run: for each suite, and for all other scenarios together. */

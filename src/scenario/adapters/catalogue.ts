@@ -7,7 +7,7 @@ import { createTransactionsContract } from './transactions/transactions-contract
 
 export const CONTRACTS: Readonly<Record<ContractName, ContractEntry>> = {
   log: { suites: ['raft'], create: createLogContract },
-  store: { suites: ['raft'], create: createStoreContract },
+  store: { suites: ['raft', 'sequential', 'causal'], create: createStoreContract },
   lock: { suites: ['redlock', 'zookeeper'], create: createLockContract },
   transactions: { suites: ['2pc', 'tcc'], create: createTransactionsContract },
 };

@@ -4,7 +4,6 @@ import type { ConsistencyLevel } from '../../checker/index.ts';
 import type { CoreRule } from '../../protocols/index.ts';
 import { CONVERGENCE } from '../model/consistency-levels.ts';
 import { LINEARIZABLE } from '../model/property-names.ts';
-import type { Agreement } from '../model/subject.ts';
 import type { AdapterSettings } from './options.ts';
 
 export const UNTESTED_QUORUM =
@@ -41,12 +40,4 @@ export function withConvergence(levels: readonly ConsistencyLevel[]): readonly C
   return levels.includes(LINEARIZABLE) || levels.includes(CONVERGENCE)
     ? levels
     : [...levels, CONVERGENCE];
-}
-
-/** Some levels let each client order concurrent writes in its own way, for good. */
-export function findAgreement(levels: readonly ConsistencyLevel[]): Agreement {
-  const has = (...names: ConsistencyLevel[]): boolean =>
-    names.some((name) => levels.includes(name));
-  if (has(LINEARIZABLE, 'sequential', 'causal-convergence', CONVERGENCE)) return 'latest value';
-  return has('causal-memory', 'weak-causal', 'pram') ? 'next write' : 'any value';
 }

@@ -29,6 +29,12 @@ import { findServiceChecks } from './service-checks.ts';
 /** The kind of the checker's notes, such as that a history contains no read. */
 export const UNTESTED_HISTORY = 'untested-history';
 
+const NO_HISTORY: CheckResult = {
+  verdict: 'vacuous',
+  sentence: '`suiteLevel` needs recorded operations and a model, such as kv.',
+  procedure: 'none',
+};
+
 const passedHistories = new PassedHistories();
 
 /**
@@ -51,7 +57,7 @@ export function checkHistoryLevels(world: World, history: History): Findings {
     (fallback === 'infer' && history.length > 0 && (!isOptional || canInferModel(history)));
   // Without clients or without a model, only the levels that the scenario declares are reported.
   if ((world.drivers.length === 0 && history.length === 0) || !isChecked)
-    return levels.map((level) => [level, null]);
+    return levels.map((level) => [level, scenario.suiteLevel === undefined ? null : NO_HISTORY]);
   const unguaranteed: Findings = levels.includes(LINEARIZABLE)
     ? []
     : [[LINEARIZABLE, skipUnguaranteed(scenario)]];
@@ -68,7 +74,7 @@ export function checkHistoryLevels(world: World, history: History): Findings {
     return checkLevels(named, {
       model: chosen,
       levels,
-      declared: Object.keys(scenario.declared),
+      declared: scenario.suiteLevel === undefined ? Object.keys(scenario.declared) : levels,
       quietAfter,
       passed: scenario.subject.isBuiltIn ? passedHistories : undefined,
     });
@@ -96,7 +102,7 @@ export function checkHistoryLevels(world: World, history: History): Findings {
 
 /** A store that replicates in the background may have left a write on a server that stays cut off. */
 export function canConverge({ core, scenario }: World): boolean {
-  return core === null || scenario.subject.adapter === undefined;
+  return core === null || (scenario.subject.adapter ?? scenario.suiteLevel) === undefined;
 }
 
 /**

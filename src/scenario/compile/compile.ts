@@ -257,6 +257,7 @@ class Compilation {
       claim: file.claim?.trim() ?? '',
       source: file.source?.trim() ?? '',
       tags: file.tags ?? [],
+      ...(file.suiteLevel !== undefined && { suiteLevel: file.suiteLevel }),
       baseline: file.baseline,
       ...(file.edited === true && { isEdited: true }),
       file: null,

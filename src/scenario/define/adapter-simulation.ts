@@ -17,14 +17,10 @@ import { CONTRACTS } from '../adapters/catalogue.ts';
 import type { AdapterConfig, AdapterOperation, Contract } from '../adapters/contract.ts';
 import { createIdleState } from '../adapters/idle-state.ts';
 import type { AdapterSettings } from '../adapters/options.ts';
-import {
-  findAgreement,
-  createMajorityRule,
-  UNTESTED_QUORUM,
-  withConvergence,
-} from '../adapters/replication.ts';
+import { createMajorityRule, UNTESTED_QUORUM, withConvergence } from '../adapters/replication.ts';
 import { compileSpec } from '../compile/compile.ts';
 import { checkNodeNames, expandNames } from '../compile/node-names.ts';
+import { findAgreement } from '../model/consistency-levels.ts';
 import { createBuilders, listNodeNames } from '../model/node-source.ts';
 import { SUITE_TAG } from '../model/scenario.ts';
 import { toRunSubject, type RunSubject } from '../model/subject.ts';

@@ -124,6 +124,11 @@ export const EXTENSION_POINTS: {
     rules: ['decide', 'onTryTimeout', 'toCancel', 'recoverTrying', 'shouldRetry'],
     mechanismChecks: [],
   },
+  replication: {
+    classes: ['replica', 'region'],
+    rules: ['mayVoteFor', 'hasSeen', 'hasSession', 'hasDependencies'],
+    mechanismChecks: [],
+  },
   saga: {
     classes: ['coordinator', 'atCoordinator'],
     rules: ['onStepTimeout', 'countStepsToUndo'],

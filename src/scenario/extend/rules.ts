@@ -170,6 +170,24 @@ export interface SagaRules {
   countStepsToUndo(saga: { readonly sent: number; readonly current: number }): number;
 }
 
+/** A position in the log of a primary. */
+interface LogPosition {
+  readonly epoch: number;
+  readonly length: number;
+}
+
+/** A server of the replicated store. The first two rules need `writes: primary`, the others `regions`. */
+export interface ReplicationRules {
+  /** Whether a candidate whose log ends at `end` is at least as up to date as this replica. */
+  mayVoteFor(claim: { readonly end: LogPosition }): boolean;
+  /** Whether this replica's log contains the last write that a session has seen. */
+  hasSeen(token: LogPosition): boolean;
+  /** Whether this region has applied the version vector that a session has seen. */
+  hasSession(token: readonly number[] | null): boolean;
+  /** Whether this region has applied the version vector `after`. */
+  hasDependencies(change: { readonly after: readonly number[] | null }): boolean;
+}
+
 /** The class that `extendProtocol` subclasses, by protocol name. */
 export interface ProtocolRules {
   raft: RaftRules;
@@ -179,5 +197,6 @@ export interface ProtocolRules {
   commit: CommitRules;
   'three-phase': ThreePhaseRules;
   tcc: TccRules;
+  replication: ReplicationRules;
   saga: SagaRules;
 }

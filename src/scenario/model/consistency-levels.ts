@@ -8,6 +8,7 @@ import {
 import { getModel } from '../../protocols/index.ts';
 import { LINEARIZABLE } from './property-names.ts';
 import type { Scenario } from './scenario.ts';
+import type { Agreement } from './subject.ts';
 
 /**
  * Unlike the other levels, convergence applies only to reads after the system has become quiescent.
@@ -21,10 +22,29 @@ export function isEventualModel(model: string | Model | null): boolean {
   return typeof model === 'string' && EVENTUAL_MODELS.includes(findModelEntry(model)?.name);
 }
 
+/** For each `suiteLevel`, the level that it checks and the next stronger one. */
+export const SUITE_LEVELS = {
+  sequential: { level: 'sequential', stronger: 'linearizable' },
+  causal: { level: 'weak-causal', stronger: 'sequential' },
+} as const;
+
 /** Returns the consistency levels that the protocol guarantees with this configuration. */
-export function listGuaranteedLevels({ subject, config }: Scenario): readonly Consistency[] {
+export function listGuaranteedLevels({
+  subject,
+  config,
+  suiteLevel,
+}: Scenario): readonly Consistency[] {
   const isEventual = subject.kind === 'protocol' && isEventualModel(getModel(subject));
-  return subject.promises?.(config) ?? [isEventual ? CONVERGENCE : LINEARIZABLE];
+  const own = subject.promises?.(config) ?? (isEventual ? [CONVERGENCE] : undefined);
+  if (suiteLevel === undefined) return own ?? [LINEARIZABLE];
+  const { level } = SUITE_LEVELS[suiteLevel];
+  // No setting of a built-in protocol may turn the suite's check off.
+  if (subject.isBuiltIn || subject.basedOn !== undefined)
+    return [...new Set([level, ...(own ?? ([LINEARIZABLE] as const))])];
+  // The weaker levels also allow a store that never replicates.
+  return own?.includes(LINEARIZABLE) === true
+    ? own
+    : [...new Set<Consistency>([...(own ?? [level]), CONVERGENCE])];
 }
 
 /**
@@ -37,4 +57,24 @@ export function listCheckedLevels(scenario: Scenario): readonly Consistency[] {
     ...Object.keys(scenario.declared).filter((name) => isConsistencyLevel(name)),
   ]);
   return CONSISTENCIES.filter((level) => wanted.has(level));
+}
+
+/** Some levels let each client order concurrent writes in its own way, for good. */
+export function findAgreement(levels: readonly Consistency[]): Agreement {
+  const has = (...names: Consistency[]): boolean => names.some((name) => levels.includes(name));
+  if (has(LINEARIZABLE, 'sequential', 'causal-convergence', CONVERGENCE)) return 'latest value';
+  return has('causal-memory', 'weak-causal', 'pram') ? 'next write' : 'any value';
+}
+
+/** Returns what the replicas of a user's store must agree on, or undefined for the strictest rule. */
+export function getAgreement({
+  subject,
+  config,
+  declared,
+  suiteLevel,
+}: Scenario): Agreement | undefined {
+  if (declared[CONVERGENCE] !== undefined) return undefined;
+  if (suiteLevel === undefined) return subject.adapter?.agreement;
+  if (subject.promises === undefined) return findAgreement([SUITE_LEVELS[suiteLevel].level]);
+  return subject.adapter?.agreement ?? findAgreement(subject.promises(config));
 }

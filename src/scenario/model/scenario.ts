@@ -101,6 +101,8 @@ export interface Scenario {
   readonly claim: string;
   readonly source: string;
   readonly tags: readonly string[];
+  /** The level to check, unless a user's protocol declares its own. */
+  readonly suiteLevel?: 'sequential' | 'causal';
   /** The name of the scenario to compare this one with. */
   readonly baseline?: string | undefined;
   /** The source file, or null. */

@@ -219,6 +219,12 @@ export const scenarioSchema = z
       )
       .optional(),
     tags: z.array(z.string()).describe('keywords for `splitbrain list`').optional(),
+    suiteLevel: z
+      .enum(['sequential', 'causal'])
+      .describe(
+        'the level to check, unless your protocol declares its own; a campaign also looks for a history that violates the next stronger level',
+      )
+      .optional(),
     pinned: z
       .array(z.string())
       .describe(

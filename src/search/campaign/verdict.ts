@@ -312,7 +312,10 @@ function listUnreachedGoals(
   isDecisive: boolean,
 ): string[] {
   return listGoals(tally)
-    .filter(({ runs, applicableRuns }) => runs === 0 && applicableRuns > 0)
+    .filter(
+      ({ runs, applicableRuns, isOptional }) =>
+        runs === 0 && applicableRuns > 0 && isOptional !== true,
+    )
     .filter((count) => isMissedBySuite(count, subjects) === isDecisive)
     .map(({ scenario, goal }) =>
       isDecisive

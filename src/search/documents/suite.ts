@@ -1,3 +1,4 @@
+import type { CampaignHints, ProtocolDefinition } from '../../protocols/index.ts';
 import { SUITE_TAG } from '../../scenario/index.ts';
 import { omit } from '../../util/index.ts';
 import type { ScenarioDocument } from './document.ts';
@@ -15,4 +16,13 @@ export function withoutSuiteTag(document: ScenarioDocument): ScenarioDocument {
   if (!isSuite(document)) return document;
   const tags = document.tags!.filter((tag) => tag !== SUITE_TAG);
   return { ...omit(document, 'tags'), ...(tags.length > 0 && { tags }) };
+}
+
+/** Returns the settings, focuses and small runs of a protocol that fit this scenario. */
+export function selectHints(
+  { suiteLevel }: ScenarioDocument,
+  protocol: ProtocolDefinition | undefined,
+): CampaignHints | undefined {
+  const hints = protocol?.campaign;
+  return suiteLevel === undefined ? hints : (hints?.bySuiteLevel?.[suiteLevel] ?? hints);
 }

@@ -18,6 +18,7 @@ const KEY_ORDER: readonly string[] = [
   'source',
   'baseline',
   'tags',
+  'suiteLevel',
   'pinned',
   'edited',
   'seed',

@@ -25,7 +25,7 @@ import {
   type ScenarioDocument,
   type Subject,
 } from '../documents/document.ts';
-import { isSuite, withoutSuiteTag } from '../documents/suite.ts';
+import { isSuite, selectHints, withoutSuiteTag } from '../documents/suite.ts';
 import { isPinned, restorePins } from '../strategies/pins.ts';
 import { adjustLivenessBound, drawLiveness } from '../strategies/swarm-liveness.ts';
 import { findAcceptedSize } from '../strategies/swarm.ts';
@@ -69,7 +69,11 @@ export class SmallRuns {
     this.#protocol = protocols[document.protocol]!;
     this.#original = compileDocument(subject);
     this.#isVaried = swarm || isSuite(document);
-    const { variants = [], suiteVariants = [], smallRunVariants } = this.#protocol.campaign ?? {};
+    const {
+      variants = [],
+      suiteVariants = [],
+      smallRunVariants,
+    } = selectHints(document, this.#protocol) ?? {};
     this.#groups = this.#isVaried ? (smallRunVariants ?? [...variants, ...suiteVariants]) : [];
     this.scripts = this.#selectScripts();
   }
@@ -289,5 +293,5 @@ function namesNodes({ faults = [], clocks, network }: ScenarioDocument): boolean
 export function listNamedRuns({ document, protocols }: Subject): readonly SmallRun[] {
   const { pinned = [], faults = [] } = document;
   if (faults.length > 0 || pinned.some((key) => key.split('.')[0] === 'workload')) return [];
-  return protocols[document.protocol]?.campaign?.smallRuns ?? [];
+  return selectHints(document, protocols[document.protocol])?.smallRuns ?? [];
 }

@@ -57,6 +57,10 @@ const RUNS = {
     `faults: [{ at: 0ms, for: 200ms, kind: messages, types: [Vote], drop: 100% }, ${drop('PreCommitAck')}]`,
   ],
   tcc: [`faults: [${drop('Try')}, { at: 800ms, for: 100ms, kind: kill, target: coordinator }]`],
+  replication: [
+    `config: { reads: session, failoverAfter: 200ms }\nfaults: [${ISOLATE_LEADER}]`,
+    'config: { writes: regions, causal: true }',
+  ],
   saga: [
     `config: { timeout: 150ms }\nfaults: [${drop('Action')}]`,
     `config: { timeout: 150ms, undo: image }\nfaults: [${drop('Action')}]`,

@@ -97,6 +97,7 @@ const profile = { nemesis: { profile: 'crashes', gap: ['50ms', '100ms'], for: ['
 const KEYS: Record<string, [value: unknown, context?: object]> = {
   seed: ['other'],
   edited: [true, { properties: { 'no-exceptions': 'violated' } }],
+  suiteLevel: ['causal'],
   bug: ['half-is-enough'],
   config: [{ preVote: true }],
   'topology.servers': [5],

@@ -203,12 +203,14 @@ describe('a campaign', () => {
     const [head] = (await cli(line)).stdout.split('\n\n');
     expect(head!.split('\n').flatMap((row) => /^ +(\w+) +2 runs /.exec(row)?.[1] ?? [])).toEqual([
       '2pc',
+      'causal',
       'raft',
       'redlock',
+      'sequential',
       'tcc',
       'zookeeper',
     ]);
-    expect(read('junit.xml').match(/name="runs" value="2"/g)).toHaveLength(5);
+    expect(read('junit.xml').match(/name="runs" value="2"/g)).toHaveLength(7);
     expect(read('junit.xml')).not.toContain('durable-before-talk');
     expect((await cli(`${line} --resume -v`)).stdout).toContain('terms-settle');
   });

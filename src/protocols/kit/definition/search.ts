@@ -108,6 +108,8 @@ export interface CampaignHints {
    * own `config:`, or does not compile with it.
    */
   readonly suiteVariants?: CampaignHints['variants'];
+  /** Other settings, focuses and small runs for a scenario with this `suiteLevel`. @internal */
+  readonly bySuiteLevel?: Readonly<Record<'sequential' | 'causal', CampaignHints>>;
   /** The `config:` keys that a suite never varies and the faults that it never draws, with reasons. */
   readonly unvaried?: Readonly<Record<string, string>>;
   /**

@@ -35,6 +35,7 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
   readonly #primaries = new Map<number, NodeId>();
   readonly #windows: Windows;
   #epoch = 0;
+  #isHealed = false;
   /** Number of times that a different server became primary. */
   #failovers = 0;
   #firstFailoverUs = Infinity;
@@ -197,7 +198,12 @@ export class LogMonitor implements StoreMonitor, StoreObserver {
       : null;
   }
 
+  onHealed(): void {
+    this.#isHealed = true;
+  }
+
   unfinished(): readonly InvariantViolation[] {
+    if (!this.#isHealed) return [];
     const [[one, log] = [0, []], ...others] = this.#logs;
     const different = others.find(([, other]) => !sameLog(log, other));
     if (different === undefined) return [];

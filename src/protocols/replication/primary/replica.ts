@@ -3,6 +3,7 @@
 
 import type { NodeEnv, NodeId } from '../../../sim/index.ts';
 import { applyOperation } from '../../kit/key-value.ts';
+import type { TableSize } from '../../kit/protocol.ts';
 import type { StoreConfig } from '../config.ts';
 import type { Position, Request, Status } from '../messages.ts';
 import { StoreServer } from '../server.ts';
@@ -275,6 +276,14 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     return (
       end.epoch > localEnd.epoch || (end.epoch === localEnd.epoch && end.length >= localEnd.length)
     );
+  }
+
+  override listTables(): readonly TableSize[] {
+    return [
+      ...super.listTables(),
+      { name: 'waiting writes', size: this.#waiters.length, maxSize: 0 },
+      { name: 'unapplied writes', size: this.writes.length - this.applied.length, maxSize: 0 },
+    ];
   }
 
   // Client requests.

@@ -10,6 +10,11 @@ import type { Stored, Version } from './stored.ts';
  */
 export type ClockRule = 'wall' | 'hybrid' | 'asked' | 'promised';
 
+/** Returns whether a new version is later than every version that the server has seen. */
+export function isLogicalClock(rule: ClockRule): boolean {
+  return rule === 'hybrid' || rule === 'promised';
+}
+
 /** Assigns versions to writes. */
 export class VersionClock {
   readonly #env: NodeEnv;
@@ -23,8 +28,7 @@ export class VersionClock {
 
   /** A hybrid logical clock advances past every timestamp that it sees (Kulkarni et al. 2014). */
   observe({ version }: { readonly version: Version }): void {
-    if (this.#rule === 'hybrid' || this.#rule === 'promised')
-      this.#lastUs = Math.max(this.#lastUs, version.timeUs);
+    if (isLogicalClock(this.#rule)) this.#lastUs = Math.max(this.#lastUs, version.timeUs);
   }
 
   /** Returns a new version. `held` is the newest version found on a read quorum. */

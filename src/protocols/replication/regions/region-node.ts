@@ -3,12 +3,13 @@
 
 import type { NodeEnv, NodeId } from '../../../sim/index.ts';
 import { applyOperation } from '../../kit/key-value.ts';
+import type { TableSize } from '../../kit/protocol.ts';
 import type { StoreConfig } from '../config.ts';
 import type { Request } from '../messages.ts';
 import { Followers } from '../primary/followers.ts';
 import type { VersionObserver } from '../quorum/observer.ts';
 import { preferenceList } from '../quorum/ring.ts';
-import { isNewer, type Stored } from '../quorum/stored.ts';
+import { isNewer, type Stored, type Version } from '../quorum/stored.ts';
 import { VersionClock } from '../quorum/version-clock.ts';
 import { StoreServer } from '../server.ts';
 import type { Change, Changes, HasChanges, RegionMessage, State } from './messages.ts';
@@ -126,6 +127,16 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
     return after === null || after.every((length, i) => this.applied[i]! >= length);
   }
 
+  /** A change depends on everything that its region has applied (Ahamad et al. 1995). */
+  protected listDependencies(): readonly number[] | null {
+    return this.#seen();
+  }
+
+  /** A write must win against the writes that it depends on (Lamport 1978). */
+  protected createVersion(): Version {
+    return this.clock.next(undefined);
+  }
+
   /** Merges a change by last-writer-wins, or by adding it to a counter. */
   protected mergeValue({ stored, adds }: Change): void {
     const { key } = stored;
@@ -149,17 +160,26 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
     return sum === undefined ? value : (typeof value === 'number' ? value : 0) + sum;
   }
 
+  override listTables(): readonly TableSize[] {
+    return [
+      ...super.listTables(),
+      { name: 'waiting writes', size: this.#waiters.length, maxSize: 0 },
+      { name: 'locked keys', size: this.#locks.size, maxSize: 0 },
+      { name: 'buffered changes', size: this.#early.size, maxSize: 0 },
+    ];
+  }
+
   // Client requests.
 
   protected override read(from: NodeId, { key, seen }: Request, replyTo: number): void {
-    if (this.#hasSeen(seen))
+    if (this.hasSession(seen))
       this.respond(from, replyTo, 'ok', { value: this.valueAt(key), seen: this.#seen() });
     else this.respond(from, replyTo, 'refused');
   }
 
   protected override write(from: NodeId, { f, key, value, seen }: Request, replyTo: number): void {
     const writer = this.writerOf(key);
-    if (writer !== this.env.id || !this.#hasSeen(seen)) {
+    if (writer !== this.env.id || !this.hasSession(seen)) {
       this.respond(from, replyTo, 'refused', { ask: writer === this.env.id ? null : writer });
       return;
     }
@@ -184,7 +204,7 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
       return;
     }
     const isCounted = f === 'add' && this.config.merge === 'counters';
-    const version = this.clock.next(undefined);
+    const version = this.createVersion();
     const isDeleted = f === 'delete';
     const stored: Stored = { kind: 'stored', key, value: made.value, version, isDeleted };
     this.#observer?.began(stored);
@@ -195,7 +215,7 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
       number: this.#number,
       stored,
       adds: isCounted ? (value as number) : null,
-      after: this.config.causal ? [...this.applied] : null,
+      after: this.listDependencies(),
     };
     this.#locks.set(key, this.#locks.get(key) ?? []);
     this.#waiters.push({ length: change.number, stored, from, replyTo });
@@ -217,7 +237,8 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
     else next();
   }
 
-  #hasSeen(seen: Request['seen']): boolean {
+  /** A client may come from another region, whose changes must arrive first (Terry et al. 1994). */
+  protected hasSession(seen: Request['seen']): boolean {
     return (
       !this.config.causal ||
       seen === null ||
@@ -270,14 +291,18 @@ export class RegionNode extends StoreServer<RegionRecord, RegionMessage> {
   #applyNext(): boolean {
     for (const [name, change] of this.#early) {
       const applied = this.applied[this.servers.indexOf(change.origin)]!;
-      if (change.number <= applied) this.#early.delete(name);
+      if (change.number <= applied) this.dropBuffered(name);
       else if (change.number === applied + 1 && this.hasDependencies(change)) {
-        this.#early.delete(name);
+        this.dropBuffered(name);
         this.#apply(change);
         return true;
       }
     }
     return false;
+  }
+
+  protected dropBuffered(changeId: string): void {
+    this.#early.delete(changeId);
   }
 
   #apply(change: Change): void {
