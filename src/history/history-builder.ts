@@ -4,7 +4,7 @@ import { findOverlappingProcesses } from './client-order.ts';
 import { inferTimesFromCompletions } from './formats/completions-only.ts';
 import { HistoryError } from './history-error.ts';
 import { FAIL, History, INFO, NEVER, NO_KEY, OK } from './history.ts';
-import type { Dialect, HistoryColumns, Status } from './history.ts';
+import type { Dialect, HistoryColumns, HistoryGap, Status } from './history.ts';
 import { KeyTable } from './key-table.ts';
 import { NameTable } from './name-table.ts';
 import { reorderColumns, orderByTimestamps, type EventTimes } from './formats/positions-by-time.ts';
@@ -62,6 +62,9 @@ export class HistoryBuilder {
   readonly #reportedPositions: number[] = [];
   /** The positions that {@link orderBeforeNext} recorded, by operation. */
   readonly #precedesFrom = new Map<number, number>();
+  /** The open operations of the lanes other than 0, by process and lane. */
+  readonly #lanes = new Map<string, number>();
+  readonly #gaps: HistoryGap[] = [];
   #hasDetached = false;
   #capacity = INITIAL_CAPACITY;
   #count = 0;
@@ -223,9 +226,29 @@ export class HistoryBuilder {
     this.#open[this.#process[index]!] = index;
   }
 
-  /** Orders a detached operation before all that its process invokes from now on. @internal */
-  orderBeforeNext(index: number): void {
-    if (!this.#precedesFrom.has(index)) this.#precedesFrom.set(index, this.#position);
+  /** Makes the events that `record` adds for a process belong to one of its lanes. @internal */
+  recordInLane(process: number | string, lane: number, record: () => void): void {
+    const p = this.processIndex(process);
+    const swap = (): void => {
+      const parked = this.#lanes.get(`${p} ${lane}`) ?? NOTHING_OPEN;
+      this.#lanes.set(`${p} ${lane}`, this.#open[p] ?? NOTHING_OPEN);
+      this.#open[p] = parked;
+    };
+    this.#hasDetached = true;
+    if (lane !== 0) swap();
+    record();
+    if (lane !== 0) swap();
+  }
+
+  /** Orders the open operation of a process before all that it invokes from now on. @internal */
+  orderBeforeNext(process: number | string): void {
+    const index = this.#open[this.processIndex(process)] ?? NOTHING_OPEN;
+    if (index >= 0 && !this.#precedesFrom.has(index)) this.#precedesFrom.set(index, this.#position);
+  }
+
+  /** Records that input is missing. Only the first cause of each kind is kept. @internal */
+  addGap(missing: HistoryGap['missing'], cause: string): void {
+    if (!this.#gaps.some((gap) => gap.missing === missing)) this.#gaps.push({ missing, cause });
   }
 
   /** Records that an operation of unknown outcome has turned out to have no effect. @internal */
@@ -357,6 +380,7 @@ export class HistoryBuilder {
   ): void {
     this.invoke(process, f, key, input, NaN, line);
     this.assumptions.startless++;
+    this.addGap('real-time', 'the history has no invocations');
   }
 
   /** Returns the name of the process's open operation, or undefined if there is none. */
@@ -404,6 +428,7 @@ export class HistoryBuilder {
         this.#reportedPositions.length === 0
           ? undefined
           : Float64Array.from({ length: n }, (_, index) => this.#reportedPositions[index] ?? NaN),
+      gaps: this.#gaps.length === 0 ? undefined : [...this.#gaps],
       invokeLine: own(this.#invokeLine),
       completeLine: own(this.#completeLine),
       processes: [...this.#processes.names],
@@ -448,7 +473,7 @@ export class HistoryBuilder {
       column,
       `process ${process} invokes ${f} while its ${this.#functions.names[this.#f[open]!]!}${where} is still open`,
       'one open operation per process',
-      'Complete the first operation (with "info" if its outcome is unknown), or use another process number.',
+      'Complete the first operation (with "info" if its outcome is unknown), or use another process number. If one client ran both at once, give their events different "lane" numbers.',
     );
   }
 

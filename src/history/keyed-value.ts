@@ -45,8 +45,13 @@ export function findCasFields(
   return PAIRS.find((pair) => pair.every((name) => name in fields));
 }
 
-/** Parses a `[key value]` pair or a keyed map. Use it only if the values are known to be keyed. */
-export function parseKeyedValue(value: unknown): KeyedValue | undefined {
+/**
+ * Parses a `[key value]` pair, a keyed map, or the `[key from to]` of a compare-and-set. Use it only
+ * if the values are known to be keyed.
+ */
+export function parseKeyedValue(value: unknown, f?: string): KeyedValue | undefined {
+  if (f === 'cas' && Array.isArray(value) && value.length === 3)
+    return { key: value[0], value: [value[1], value[2]] };
   return Array.isArray(value) && value.length === 2
     ? { key: value[0], value: value[1] }
     : parseKeyedMap(value);

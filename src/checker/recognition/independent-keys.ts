@@ -52,7 +52,7 @@ export type PairDetection =
 /**
  * Distinguishes `[key value]` pairs from values that happen to be pairs. Queries decide it: a read
  * is invoked with nil if there is one object, and with `[key nil]` if there are many. A
- * compare-and-set with `[key [from to]]` also indicates keys.
+ * compare-and-set with `[key [from to]]` or `[key from to]` also indicates keys.
  */
 export function detectPairs(history: History): PairDetection {
   const first: Partial<Record<Sign, number | undefined>> = {};
@@ -107,6 +107,8 @@ function classifyValue(history: History, index: number): Sign {
   const code = columns.input[index]!;
   if ((code & 1) === 0 || code === NULL_VALUE || code === ABSENT) return 'plain';
   const pair = values.decode(code);
+  const isCas = columns.functions[columns.f[index]!] === 'cas';
+  if (isCas && Array.isArray(pair) && pair.length === 3) return 'hint';
   if (!isPair(pair) || isKafkaList(columns.functions[columns.f[index]!]!, pair)) return 'plain';
   const result = values.decode(columns.output[index]!);
   const [key, value] = pair;
@@ -118,7 +120,7 @@ function classifyValue(history: History, index: number): Sign {
     const isOther = columns.status[index] === OK && result !== undefined && !isPair(result);
     return isOther && result !== null ? 'plain' : 'either';
   }
-  if (columns.functions[columns.f[index]!] !== 'cas') return 'either';
+  if (!isCas) return 'either';
   if (!isPair(value)) return 'plain';
   return isPair(key) || key === null ? 'either' : 'hint';
 }
@@ -140,11 +142,15 @@ export function splitPairs(history: History): History {
   const output = Int32Array.from(columns.output);
   const keys = new NameTable<number>();
   for (let index = 0; index < history.length; index++) {
-    const request = parseKeyedValue(values.decode(columns.input[index]!));
+    const f = columns.functions[columns.f[index]!]!;
+    const result = parseKeyedValue(values.decode(columns.output[index]!), f);
+    // A read may name its key only in its result.
+    const request =
+      parseKeyedValue(values.decode(columns.input[index]!), f) ??
+      (result !== undefined && READS.includes(f) ? { key: result.key, value: null } : undefined);
     if (request === undefined) continue;
     key[index] = keys.index(values.intern(request.key));
     input[index] = values.intern(request.value);
-    const result = parseKeyedValue(values.decode(columns.output[index]!));
     if (result !== undefined && isSameJson(result.key, request.key))
       output[index] = values.intern(result.value);
   }

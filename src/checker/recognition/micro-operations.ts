@@ -1,7 +1,14 @@
-import { History, NO_KEY } from '../../history/index.ts';
-
-/** The accepted names of micro-operations. */
-const MICRO: readonly string[] = ['r', 'read', 'w', 'write', 'append'];
+import {
+  ABSENT,
+  classifySteps,
+  FAIL,
+  History,
+  isReadStep,
+  NO_KEY,
+  NULL_VALUE,
+  OK,
+} from '../../history/index.ts';
+import { READS } from './independent-keys.ts';
 
 /**
  * Where operations carry their transactions: as the whole value, or as the second element of a
@@ -15,20 +22,40 @@ export type TransactionShape = 'plain' | 'keyed' | undefined;
  * alone are not evidence of transactions.
  */
 export function detectTransactionShape(history: History): TransactionShape {
-  const { columns, values } = history;
+  const { values } = history;
   const named = isNamed(history);
   let shape: TransactionShape;
   for (let index = 0; index < history.length; index++) {
-    const code = columns.input[index]!;
+    const code = findSteps(history, index);
     const found =
-      values.packedNumber(code) === undefined ? classifyValue(values.decode(code)) : 'plain';
-    // An operation named `txn` with another shape is rejected later by the parser, which knows its
-    // line.
+      values.packedNumber(code) === undefined ? classifySteps(values.decode(code)) : 'plain';
+    // A transaction with another shape is rejected later by the parser, which knows its line.
     if (found === undefined || (shape !== undefined && found !== 'empty' && found !== shape))
-      return named ? 'plain' : undefined;
+      return named || hasInvalidStep(history, index) ? 'plain' : undefined;
     if (found !== 'empty') shape = found;
   }
   return shape ?? (named ? 'plain' : undefined);
+}
+
+/** Returns an operation's argument or, if it has none, the steps that its outcome implies. */
+function findSteps({ columns, values }: History, index: number): number {
+  const [input, output] = [columns.input[index]!, columns.output[index]!];
+  if (input !== ABSENT && input !== NULL_VALUE) return input;
+  const isRead = READS.includes(columns.functions[columns.f[index]!]!);
+  const status = columns.status[index];
+  if (status !== OK) return isRead || status === FAIL ? values.intern([]) : input;
+  const result = values.decode(output);
+  return Array.isArray(result) && (!isRead || result.every(isReadStep)) ? output : input;
+}
+
+/** Whether an operation is a list of unrecognized steps in a history whose reads are steps. */
+function hasInvalidStep({ columns, values }: History, index: number): boolean {
+  const value = values.decode(columns.input[index]!);
+  if (!Array.isArray(value) || !value.every((step) => Array.isArray(step))) return false;
+  return columns.input.some((code) => {
+    const steps = values.decode(code);
+    return Array.isArray(steps) && steps.some((step) => isReadStep(step) && step[2] === null);
+  });
 }
 
 /**
@@ -38,13 +65,15 @@ export function detectTransactionShape(history: History): TransactionShape {
 export function normalizeTransactions(history: History, shape: 'plain' | 'keyed'): History {
   const { columns, dialect, values } = history;
   const keyed = shape === 'keyed' || columns.keys.length > 0;
-  if (!keyed && isNamed(history)) return history;
+  const hasArguments = !columns.input.includes(ABSENT) && !columns.input.includes(NULL_VALUE);
+  if (!keyed && hasArguments && isNamed(history)) return history;
+  const input = columns.input.map((_, index) => findSteps(history, index));
   const functions = columns.functions.map(() => 'txn');
-  if (!keyed) return new History({ ...columns, functions }, dialect);
+  if (!keyed) return new History({ ...columns, functions, input }, dialect);
   const mergeKey = (code: number, index: number): number => {
     const value = values.decode(code);
     const keyIndex = columns.key[index]!;
-    const found = classifyValue(value);
+    const found = classifySteps(value);
     if (found === 'keyed') return values.intern(withKey(...(value as [unknown, Steps])));
     if (found !== 'plain' || keyIndex === NO_KEY) return code;
     return values.intern(withKey(columns.keys[keyIndex], value as Steps));
@@ -53,7 +82,7 @@ export function normalizeTransactions(history: History, shape: 'plain' | 'keyed'
     {
       ...columns,
       functions,
-      input: columns.input.map(mergeKey),
+      input: input.map(mergeKey),
       output: columns.output.map(mergeKey),
       key: new Int32Array(history.length).fill(NO_KEY),
       keys: [],
@@ -69,22 +98,3 @@ const withKey = (outer: unknown, steps: Steps): unknown =>
 
 const isNamed = ({ columns }: History): boolean =>
   columns.functions.every((f) => f === 'txn' || f === '');
-
-function classifyValue(value: unknown): 'plain' | 'keyed' | 'empty' | undefined {
-  if (!Array.isArray(value)) return undefined;
-  if (value.length === 0) return 'empty';
-  if (value.every(isMicroOperation)) return 'plain';
-  const [, steps] = value as unknown[];
-  return value.length === 2 && Array.isArray(steps) && steps.every(isMicroOperation)
-    ? 'keyed'
-    : undefined;
-}
-
-function isMicroOperation(value: unknown): boolean {
-  return (
-    Array.isArray(value) &&
-    (value.length === 2 || value.length === 3) &&
-    typeof value[0] === 'string' &&
-    MICRO.includes(value[0].replace(/^:/, '').toLowerCase())
-  );
-}

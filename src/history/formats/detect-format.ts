@@ -105,5 +105,7 @@ function findFirstElement(start: string): JsonElement | undefined {
 
 function isKeyValueLog(start: string): boolean {
   const line = start.split('\n', 1)[0]!;
-  return /:key[\s,]/.test(line) && /:f\s+:(?:put|append|get)\b/.test(line);
+  // Porcupine's store holds only strings, and a missing key reads as "".
+  const hasOtherResult = /^(?=.*:type\s+:ok\b)(?=.*:f\s+:get\b).*:value\s+[^\s"]/m.test(start);
+  return !hasOtherResult && /:key[\s,]/.test(line) && /:f\s+:(?:put|append|get)\b/.test(line);
 }

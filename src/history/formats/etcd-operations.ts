@@ -1,5 +1,5 @@
 import { HistoryError, type SourcePlace } from '../history-error.ts';
-import type { PorcupineRequest } from './porcupine-operation.ts';
+import type { PorcupineOperation, PorcupineRequest } from './porcupine-operation.ts';
 
 /**
  * The fields of etcd's robustness model (tests/robustness/model/types.go) that describe reads and
@@ -7,7 +7,12 @@ import type { PorcupineRequest } from './porcupine-operation.ts';
  */
 interface EtcdOperation {
   readonly Type?: string;
-  readonly Range?: { readonly Start?: string; readonly End?: string; readonly Revision?: number };
+  readonly Range?: {
+    readonly Start?: string;
+    readonly End?: string;
+    readonly Revision?: number;
+    readonly Limit?: number;
+  };
   readonly Put?: { readonly Key: string; readonly Value?: EtcdValue; readonly LeaseID?: number };
   readonly Delete?: { readonly Key: string };
 }
@@ -33,7 +38,8 @@ interface EtcdResponse {
   readonly Range?: EtcdResult;
 }
 
-type Micro = readonly ['r' | 'w', string, unknown];
+/** An `absent` step stands for reads of null, of every key that its function accepts. */
+type Micro = readonly ['r' | 'w', string, unknown] | readonly ['absent', (key: string) => boolean];
 
 const TYPES: readonly unknown[] = [
   'range',
@@ -98,9 +104,17 @@ export function convertEtcdRequest(
       const isOne = (Range?.End ?? '') === '';
       if (isOne) requested.push(['r', Range!.Start!, null]);
       if (isOne) returned.push(['r', Range!.Start!, formatEtcdValue(found[0]?.Value)]);
-      // A range read yields only the keys that it returned, because the missing keys cannot be
-      // enumerated.
-      else for (const { Key, Value } of found) returned.push(['r', Key, formatEtcdValue(Value)]);
+      else {
+        for (const { Key, Value } of found) returned.push(['r', Key, formatEtcdValue(Value)]);
+        const { Start = '', End = '', Limit = 0 } = Range!;
+        const end = Limit > 0 && found.length >= Limit ? found.at(-1)!.Key : End;
+        const keys = new Set(found.map(({ Key }) => Key));
+        // In etcd, an end of "\0" means all keys from the start.
+        returned.push([
+          'absent',
+          (key) => key >= Start && (end === '\0' || key < end) && !keys.has(key),
+        ]);
+      }
     }
   }
   return {
@@ -111,6 +125,43 @@ export function convertEtcdRequest(
     status: unknown ? 'info' : 'ok',
     error: unknown ? response.Error || undefined : undefined,
   };
+}
+
+/** Finishes the conversion, once it is known which keys a range read could have returned. */
+export function completeEtcdOperations(
+  operations: readonly PorcupineOperation[],
+): PorcupineOperation[] {
+  const steps = operations.flatMap(({ input }) => input as Micro[]);
+  const written = [...new Set(steps.flatMap(([kind, key]) => (kind === 'w' ? [key] : [])))];
+  const expand = (step: Micro): Micro[] =>
+    step[0] === 'absent' ? written.filter(step[1]).map((key) => ['r', key, null]) : [step];
+  return simplifySingleKeyTransactions(
+    operations.map((operation) => ({
+      ...operation,
+      output: (operation.output as Micro[] | undefined)?.flatMap(expand),
+    })),
+  );
+}
+
+/**
+ * Converts etcd transactions to plain `put` and `get` operations if every one has a single
+ * micro-operation.
+ */
+function simplifySingleKeyTransactions(
+  operations: readonly PorcupineOperation[],
+): PorcupineOperation[] {
+  const microsOf = (value: unknown): readonly (readonly unknown[])[] =>
+    Array.isArray(value) ? (value as readonly (readonly unknown[])[]) : [];
+  const isSingle = ({ f, input, output }: PorcupineOperation): boolean =>
+    f === 'txn' && microsOf(input).length === 1 && microsOf(output).length <= 1;
+  if (!operations.every(isSingle)) return [...operations];
+  return operations.map((operation): PorcupineOperation => {
+    const [kind, key, value] = microsOf(operation.input)[0]!;
+    const found = microsOf(operation.output)[0]?.[2];
+    return kind === 'w'
+      ? { ...operation, f: 'put', key, input: value, output: undefined }
+      : { ...operation, f: 'get', key, input: undefined, output: found };
+  });
 }
 
 function formatEtcdValue(value: EtcdValue | undefined): string | null {

@@ -1,6 +1,7 @@
 import { HistoryBuilder } from '../history-builder.ts';
 import { HistoryError } from '../history-error.ts';
 import { DEFAULT_DIALECT, type History } from '../history.ts';
+import { markMissingResults } from '../interpret/missing-results.ts';
 import { recordEvent } from './event-record.ts';
 
 /**
@@ -14,6 +15,8 @@ export interface HistoryEvent {
   readonly key?: unknown;
   readonly value?: unknown;
   readonly time?: number;
+  /** Tells apart the operations that one process has open at once. Defaults to 0. */
+  readonly lane?: number;
   readonly error?: unknown;
 }
 
@@ -43,12 +46,12 @@ export function readEvents(events: readonly HistoryEvent[]): History {
         'an object { process, type, f, key, value }',
         'Pass one object for each event of the history.',
       );
-    const { process, type, f, key, value, time = NaN, error } = event;
+    const { process, type, f, key, value, time = NaN, error, lane } = event;
     recordEvent(
       builder,
-      { process, type, f, key, value, timeUs: time, error, line: index + 1 },
+      { process, type, f, key, value, timeUs: time, error, lane, line: index + 1 },
       {},
     );
   });
-  return builder.build({ dialect: DEFAULT_DIALECT });
+  return markMissingResults(builder.build({ dialect: DEFAULT_DIALECT }));
 }

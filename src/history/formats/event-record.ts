@@ -3,6 +3,8 @@ import { HistoryError } from '../history-error.ts';
 import { canonicalJson } from '../canonical-json.ts';
 import { parseTimestamp, type Timestamp } from './timestamp.ts';
 import type { Status } from '../history.ts';
+import { inferArgument } from '../interpret/divide-value.ts';
+import { normalizeTransaction } from '../interpret/transaction-values.ts';
 import { parseKeyedValue } from '../keyed-value.ts';
 
 /** One event as it was parsed, before validation. Missing fields are `undefined`. */
@@ -20,6 +22,10 @@ export interface EventRecord {
    * Jepsen's `:final? true`, which marks an operation invoked after the system became quiescent.
    */
   readonly final?: unknown;
+  /** A process has one open operation in each lane. Defaults to 0. */
+  readonly lane?: unknown;
+  /** The lanes whose operations precede this one in their process, although they are still open. */
+  readonly after?: unknown;
   readonly line: number;
   readonly column?: number | undefined;
 }
@@ -70,8 +76,21 @@ export function recordEvent(
       'a "type" of "invoke", "ok", "fail" or "info"',
       'Correct the type of this event.',
     );
-  const split = splitIndependent(event, options, position);
+  if (typeof event.lane === 'number') {
+    for (const lane of Array.isArray(event.after) ? event.after : [])
+      builder.recordInLane(process, Number(lane), () => {
+        builder.orderBeforeNext(process);
+      });
+    builder.recordInLane(process, event.lane, () => {
+      recordEvent(builder, { ...event, lane: undefined }, options);
+    });
+    return true;
+  }
   const named = typeof event.f === 'string' ? stripColon(event.f) : event.f;
+  const split =
+    options.independent === true
+      ? splitIndependent(event, named ?? builder.openFunction(process), position)
+      : event;
   const f = named ?? (type !== 'invoke' || !Array.isArray(split.value) ? undefined : 'txn');
   if (f !== undefined && typeof f !== 'string')
     throw new HistoryError(
@@ -112,7 +131,8 @@ export function recordEvent(
         'a name in "f"',
         FIX_F,
       );
-    builder.completeAlone(process, name, split.key, inferArgument(name, split.value), line);
+    const input = inferArgument(name.toLowerCase(), split.value, split.key === undefined);
+    builder.completeAlone(process, name, split.key, normalizeTransaction(input), line);
   }
   const open = builder.openFunction(process);
   if (f !== undefined && open !== undefined && f.toLowerCase() !== open.toLowerCase())
@@ -133,17 +153,6 @@ export function recordEvent(
 /** Strips the colon from a keyword that was converted to a JSON string, such as `:ok`. */
 function stripColon(name: string): string {
   return name.startsWith(':') ? name.slice(1) : name;
-}
-
-/**
- * Reconstructs the argument of an invocation from its completion by clearing the results of reads.
- */
-function inferArgument(f: string, value: unknown): unknown {
-  const normal = f === 'txn' ? normalizeTransaction(value) : value;
-  if (f !== 'txn' || !Array.isArray(normal)) return normal;
-  return normal.map((micro: unknown) =>
-    Array.isArray(micro) && micro[0] === 'r' ? ['r', micro[1], null] : micro,
-  );
 }
 
 /**
@@ -171,11 +180,10 @@ const FIX_F = 'Set "f" to the name of the operation: "read", "write", "cas", "en
 
 function splitIndependent(
   event: EventRecord,
-  options: EventOptions,
+  f: unknown,
   position: { file: string | undefined; line: number; column: number | undefined },
 ): { key: unknown; value: unknown } {
-  if (options.independent !== true) return event;
-  const keyed = parseKeyedValue(event.value);
+  const keyed = parseKeyedValue(event.value, String(f).toLowerCase());
   if (keyed !== undefined) return keyed;
   if (event.type !== 'invoke' && !Array.isArray(event.value)) return event;
   throw new HistoryError(
@@ -185,17 +193,6 @@ function splitIndependent(
     'Read the history without the independent option.',
   );
 }
-
-/** Renames the micro-operations `read` and `write` of a transaction to `r` and `w`. */
-export function normalizeTransaction(value: unknown): unknown {
-  if (!Array.isArray(value) || !value.some(hasLongName)) return value;
-  return value.map((micro: unknown) =>
-    hasLongName(micro) ? micro.with(0, micro[0] === 'read' ? 'r' : 'w') : micro,
-  );
-}
-
-const hasLongName = (micro: unknown): micro is unknown[] =>
-  Array.isArray(micro) && (micro[0] === 'read' || micro[0] === 'write');
 
 function formatError(error: unknown): string {
   return typeof error === 'string' ? error : canonicalJson(error);

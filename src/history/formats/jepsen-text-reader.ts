@@ -18,6 +18,7 @@ const DATE = /\d{4}-\d\d-\d\d[ T]\d\d:\d\d:\d\d(?:[.,]\d+)?/;
  * are skipped.
  */
 const EVENT_START = /^(?:.*\bjepsen\.util\s*[-:]?\s+)?\s*\d+\s+:?|^INFO?\s*(?:jepsen\S*)?\s*$/;
+const EVENT_INSIDE = /(?:^|\s)\d+\s+:(?:invoke|ok|fail|info)\s+:/;
 
 /**
  * Reads Jepsen's text logs: `history.txt` (`0<tab>:invoke<tab>:write<tab>4`), and `jepsen.log` of
@@ -62,6 +63,11 @@ export class JepsenTextReader {
           'this jepsen.util line is not a valid event',
           '<process> :invoke|:ok|:fail|:info :<f> <value>, separated by tabs',
           'The file may be truncated. Correct the line, or remove it.',
+        );
+      if (EVENT_INSIDE.test(text))
+        this.#builder.addGap(
+          'operations',
+          `line ${this.#line} looks like an event but could not be read`,
         );
       this.skipped++;
       return;

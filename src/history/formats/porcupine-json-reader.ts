@@ -2,11 +2,13 @@ import type { Buffer } from 'node:buffer';
 import { isRecord } from '../../util/index.ts';
 import { canonicalJson } from '../canonical-json.ts';
 import { startsWithCsvHeader, CsvRows } from './csv/csv-rows.ts';
-import { convertEtcdRequest, isEtcdRequest } from './etcd-operations.ts';
-import { recordEvent, type EventOptions } from './event-record.ts';
+import { completeEtcdOperations, convertEtcdRequest, isEtcdRequest } from './etcd-operations.ts';
+import type { EventOptions } from './event-record.ts';
 import type { Dialect } from '../history.ts';
 import type { HistoryBuilder } from '../history-builder.ts';
 import { HistoryError } from '../history-error.ts';
+import { returnsValue } from '../interpret/divide-value.ts';
+import { recordOperations, sortByStart } from '../interpret/whole-operations.ts';
 import { JsonElements } from './json/json-elements.ts';
 import { normalizeFieldName, lowerCaseKeys } from './json/json-event.ts';
 import { JsonParser } from './json/json-parser.ts';
@@ -51,6 +53,9 @@ export class PorcupineJsonReader {
   readonly #rows = new RowReader();
   /** Whether the first operation has dates for times. Dates and numbers cannot be compared. */
   #hasDates: boolean | undefined;
+  #isEtcd = true;
+  /** Whether every record is a Porcupine struct whose `ClientId` has Go's default of 0. */
+  #hasDefaultIds = true;
 
   constructor(builder: HistoryBuilder, options: EventOptions) {
     this.#builder = builder;
@@ -71,11 +76,19 @@ export class PorcupineJsonReader {
     this.#elements?.end();
     this.notes.push(...this.#rows.finish());
     if (this.#elements instanceof CsvRows) this.notes.push(...this.#elements.warnings);
-    const operations = simplifySingleKeyTransactions(this.#operations);
-    // The sort is stable, so operations with equal call times keep their order in the file.
-    operations.sort((a, b) => compareNumerics(a.call, b.call));
-    for (const operation of operations) this.#record(operation, operation.client);
-    this.times = rankTimes(operations);
+    let operations = this.#isEtcd ? completeEtcdOperations(this.#operations) : this.#operations;
+    // Porcupine uses `ClientId` only for display, so many recorders never set it.
+    if (this.#hasDefaultIds && hasOverlap(operations)) {
+      const cause = 'every ClientId is 0, although operations overlap';
+      this.#builder.addGap('clients', cause);
+      this.notes.push(`The clients are unknown, because ${cause}.`);
+      operations = operations.map((operation) => ({ ...operation, client: undefined }));
+    }
+    if (this.skipped > 0)
+      this.notes.push(
+        `Requests that touch no value or read an old revision were not checked (${this.skipped}).`,
+      );
+    this.times = recordOperations(this.#builder, operations, this.#options);
   }
 
   /** Chooses the CSV or the JSON splitter from the first chunk. */
@@ -103,10 +116,11 @@ export class PorcupineJsonReader {
     originalName: (name: string) => string,
   ): void {
     const position = { file: this.#options.file, line, column };
-    const fields = isTimedOperation(named)
-      ? this.#rows.convert(named, position, originalName)
-      : named;
-    if (fields === named) this.#rows.noteIgnored(named, STRUCT_FIELDS, originalName);
+    const row = isTimedOperation(named)
+      ? this.#rows.parse(named, position, originalName)
+      : undefined;
+    const fields = row?.fields ?? named;
+    if (row === undefined) this.#rows.noteIgnored(named, STRUCT_FIELDS, originalName);
     const fail = (problem: string, expected: string): never => {
       const fix = 'Use the format that `splitbrain export --format porcupine` writes.';
       throw new HistoryError(position, problem, expected, fix);
@@ -132,9 +146,18 @@ export class PorcupineJsonReader {
           : `Use the same format for both times. Omit "${end}" for an operation that never completed.`,
       );
     }
-    const request = isEtcdRequest(fields['input'])
-      ? convertEtcdRequest(fields['input'], fields['output'], position)
-      : parseRequest(fields, name, fail);
+    const isEtcd = isEtcdRequest(fields['input']);
+    if (isEtcd !== this.#isEtcd && this.#operations.length + this.skipped > 0)
+      fail(
+        `${name} and the earlier operations have different formats`,
+        'only etcd requests, or none',
+      );
+    this.#isEtcd = isEtcd;
+    const request =
+      row ??
+      (isEtcd
+        ? convertEtcdRequest(fields['input'], fields['output'], position)
+        : parseRequest(fields, name, fail));
     if (request === null) {
       this.skipped++;
       return;
@@ -143,6 +166,9 @@ export class PorcupineJsonReader {
     const metadata = (fields['metadata'] ?? {}) as Fields;
     const timeUs = (name: string): number =>
       typeof metadata[name] === 'number' ? metadata[name] : NaN;
+    this.#hasDefaultIds &&=
+      row === undefined && fields['clientid'] === 0 && metadata['process'] === undefined;
+    const client = metadata['process'] ?? fields['clientid'] ?? '';
     // The fields are listed explicitly, because a spread would give each object its own V8 hidden
     // class.
     this.#operations.push({
@@ -150,9 +176,10 @@ export class PorcupineJsonReader {
       key: request.key,
       input: request.input,
       output: request.output,
-      status: returns === Infinity ? 'info' : request.status,
+      value: request.value,
+      status: request.status,
       error: request.error,
-      client: metadata['process'] ?? fields['clientid'] ?? 0,
+      client: client === '' ? undefined : client,
       call,
       return: returns,
       written: [fields['call'], fields['return']],
@@ -175,16 +202,16 @@ export class PorcupineJsonReader {
     const date = number === undefined ? timeOf(value) : undefined;
     return date === undefined ? undefined : toNanoseconds(date);
   }
+}
 
-  #record(operation: PorcupineOperation, process: unknown): void {
-    const { f, key, input, output, status, error, callUs, returnUs, line, column } = operation;
-    const record = (type: unknown, value: unknown, timeUs: number, error: unknown): void => {
-      const event = { process, type, f, key, value, timeUs, error, line, column };
-      recordEvent(this.#builder, event, this.#options);
-    };
-    record('invoke', input, callUs, undefined);
-    record(status, output, returnUs, error);
+/** A client may continue after a timeout, so an unknown outcome does not count as an overlap. */
+function hasOverlap(operations: readonly PorcupineOperation[]): boolean {
+  let until: Numeric | undefined;
+  for (const { call, return: returns, status } of sortByStart(operations)) {
+    if (until !== undefined && compareNumerics(call, until) < 0) return true;
+    if (status !== 'info' && returns !== Infinity) until = returns;
   }
+  return false;
 }
 
 /** Matches numbers that may have too many digits for a double. */
@@ -215,7 +242,9 @@ function parseRequest(
     );
   // The Output may also be a plain value, or null for a write that returns nothing.
   const result = fields['output'];
-  const output = isRecord(result) ? normalizeNames(result) : { value: result ?? undefined };
+  const output = isRecord(result)
+    ? normalizeNames(result)
+    : { value: returnsValue(f.toLowerCase()) ? result : (result ?? undefined) };
   const names = Object.keys(output);
   if (
     input['value'] === undefined &&
@@ -260,60 +289,4 @@ function normalizeReturnTime(time: Numeric | undefined): Numeric | undefined {
 
 function formatField(value: unknown): string {
   return value === undefined ? 'missing' : canonicalJson(value);
-}
-
-/**
- * Converts etcd transactions to plain `put` and `get` operations if every one has a single
- * micro-operation.
- */
-function simplifySingleKeyTransactions(
-  operations: readonly PorcupineOperation[],
-): PorcupineOperation[] {
-  const microsOf = (value: unknown): readonly (readonly unknown[])[] =>
-    Array.isArray(value) ? (value as readonly (readonly unknown[])[]) : [];
-  const isSingle = ({ f, input, output }: PorcupineOperation): boolean =>
-    f === 'txn' && microsOf(input).length === 1 && microsOf(output).length <= 1;
-  if (!operations.every(isSingle)) return [...operations];
-  return operations.map((operation): PorcupineOperation => {
-    const [kind, key, value] = microsOf(operation.input)[0]!;
-    const found = microsOf(operation.output)[0]?.[2];
-    return kind === 'w'
-      ? { ...operation, f: 'put', key, input: value, output: undefined }
-      : { ...operation, f: 'get', key, input: undefined, output: found };
-  });
-}
-
-/**
- * Lists the start and end time of each operation, in a Float64Array if all of them are plain
- * numbers.
- */
-function listTimes(operations: readonly PorcupineOperation[]): ArrayLike<Numeric> {
-  const isPlain = operations.every(
-    (operation) => typeof operation.call === 'number' && typeof operation.return === 'number',
-  );
-  const timestamps: ArrayLike<Numeric> & Record<number, Numeric> = isPlain
-    ? new Float64Array(2 * operations.length)
-    : [];
-  operations.forEach((operation, index) => {
-    timestamps[2 * index] = operation.call;
-    timestamps[2 * index + 1] = operation.return;
-  });
-  return timestamps;
-}
-
-function rankTimes(operations: readonly PorcupineOperation[]): EventTimes {
-  const n = operations.length;
-  const timestamps = listTimes(operations);
-  const order = Uint32Array.from({ length: 2 * n }, (_, event) => event).sort(
-    (a, b) => compareNumerics(timestamps[a]!, timestamps[b]!) || a - b,
-  );
-  const written = operations.flatMap((operation) => operation.written);
-  const times = { invoke: new Float64Array(n), complete: new Float64Array(n), written };
-  let rank = 0;
-  order.forEach((event, index) => {
-    if (index > 0 && compareNumerics(timestamps[order[index - 1]!]!, timestamps[event]!) < 0)
-      rank++;
-    (event & 1 ? times.complete : times.invoke)[event >> 1] = rank;
-  });
-  return times;
 }

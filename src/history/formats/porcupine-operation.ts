@@ -2,10 +2,12 @@ import type { Numeric } from '../numeric.ts';
 
 /** The request and the response of a Porcupine `Operation`. */
 export interface PorcupineRequest {
-  readonly f: unknown;
+  readonly f: string;
   readonly key: unknown;
   readonly input: unknown;
   readonly output: unknown;
+  /** The value of a row that does not say whether it is the argument or the result. */
+  readonly value?: unknown;
   readonly status: unknown;
   readonly error: unknown;
 }

@@ -16,6 +16,7 @@ import type { EventOptions } from './event-record.ts';
 import { HistoryBuilder } from '../history-builder.ts';
 import { HistoryError } from '../history-error.ts';
 import type { Dialect, History } from '../history.ts';
+import { markMissingResults } from '../interpret/missing-results.ts';
 import { JepsenTextReader } from './jepsen-text-reader.ts';
 import { JsonReader } from './json/json-reader.ts';
 import { JsonlReader } from './json/jsonl-reader.ts';
@@ -126,9 +127,9 @@ const READERS: Readonly<Record<HistoryFormat, ReaderClass>> = {
 export async function readHistory(path: string, options: ReadOptions = {}): Promise<ReadResult> {
   const named = { ...options, file: options.file ?? path };
   const parser = new HistoryParser(named);
+  // The file is read only once and without seeking, so that it can be a pipe.
+  const chunks = readChunks(path, options.signal);
   try {
-    // The file is read only once and without seeking, so that it can be a pipe.
-    const chunks = readChunks(path, options.signal);
     const first = await chunks.next();
     if (first.done === true) return parser.finish();
     if (isGzip(first.value)) {
@@ -144,6 +145,8 @@ export async function readHistory(path: string, options: ReadOptions = {}): Prom
     return parser.finish();
   } catch (error) {
     throw toHistoryError(error, named.file);
+  } finally {
+    await chunks.return();
   }
 }
 
@@ -222,7 +225,7 @@ class HistoryParser {
     const times = reader.times === undefined ? {} : { times: reader.times };
     const history = this.#builder.build({ dialect, order, ...times, isLast: true });
     return {
-      history,
+      history: markMissingResults(history),
       format: this.#format,
       skipped: reader.skipped,
       notes: [...this.#builder.assumptions.sentences(), ...(reader.notes ?? [])],
@@ -315,6 +318,13 @@ function toHistoryError(error: unknown, file: string | undefined): unknown {
         : code === 'EISDIR'
           ? 'this is a directory'
           : 'permission denied',
+      'a history file',
+      'Check the path.',
+    );
+  if (error instanceof Error && 'errno' in error)
+    return new HistoryError(
+      { file },
+      `cannot read the file (${String(code)})`,
       'a history file',
       'Check the path.',
     );

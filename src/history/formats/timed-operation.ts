@@ -91,7 +91,7 @@ const findField = (fields: Fields, names: readonly string[]): string | undefined
 export function isTimedOperation(fields: Fields): boolean {
   const { type, input } = fields;
   // Porcupine's struct has the operation name inside its input, and is handled separately.
-  const isStruct = isRecord(input) && typeof (fields['f'] ?? fields['op']) !== 'string';
+  const isStruct = isRecord(input) && !NAMES.some((name) => typeof fields[name] === 'string');
   if (findField(fields, BEGINS) === undefined || isStruct) return false;
   const isEvent = typeof type === 'string' && EVENT_TYPE.test(type);
   if (!isEvent) return findField(fields, NAMES) !== undefined;

@@ -1,4 +1,6 @@
 import { canonicalJson } from '../canonical-json.ts';
+import { precedesInClient } from '../client-order.ts';
+import { assignLanes } from '../lanes.ts';
 import { INFO, type History, type Operation } from '../history.ts';
 
 /**
@@ -22,19 +24,40 @@ export function writeJsonl(history: History): string {
  * memory twice.
  */
 export function* jsonlLines(history: History): Generator<string, void, undefined> {
-  for (const event of listEventsInOrder(history)) {
+  const { columns } = history;
+  const lanes = assignLanes(columns);
+  const open = columns.processes.map(() => new Set<number>());
+  for (const event of listEventsInOrder(history, lanes)) {
     const op = history.operation(event >> 1);
     const restUs = history.columns.timeRestUs?.[event] ?? 0;
-    yield (event & 1) === 0
-      ? formatLine(op, 'invoke', op.input, formatTime(op.invokeTimeUs, restUs), null)
-      : formatLine(op, op.status, op.output, formatTime(op.completeTimeUs, restUs), op.error);
+    const own = open[columns.process[op.index]!]!;
+    const isInvocation = (event & 1) === 0;
+    const after = isInvocation
+      ? [...own].filter((other) => precedesInClient(columns, other, op.index))
+      : [];
+    for (const ended of isInvocation ? after : [op.index]) own.delete(ended);
+    if (isInvocation) own.add(op.index);
+    const extra =
+      (lanes[op.index] === 0 && after.length === 0 ? '' : `,"lane":${lanes[op.index]!}`) +
+      (after.length === 0 ? '' : `,"after":[${after.map((other) => lanes[other]).join()}]`) +
+      (event === 0 && columns.gaps !== undefined ? `,"gaps":${JSON.stringify(columns.gaps)}` : '');
+    yield isInvocation
+      ? formatLine(op, 'invoke', op.input, formatTime(op.invokeTimeUs, restUs), null, extra)
+      : formatLine(
+          op,
+          op.status,
+          op.output,
+          formatTime(op.completeTimeUs, restUs),
+          op.error,
+          extra,
+        );
   }
 }
 
 /**
  * Lists the events of a history in order, each encoded as `2 * operation`, plus 1 for a completion.
  */
-export function listEventsInOrder(history: History): Int32Array {
+export function listEventsInOrder(history: History, lanes: Int32Array): Int32Array {
   const { process, status, invoke, complete, completeLine, completeTimeUs, error } =
     history.columns;
   const events = new Int32Array(2 * history.length);
@@ -43,10 +66,11 @@ export function listEventsInOrder(history: History): Int32Array {
   let count = 0;
   for (let i = history.length - 1; i >= 0; i--) {
     events[count++] = 2 * i;
-    const next = nextInvoke.get(process[i]!);
-    nextInvoke.set(process[i]!, invoke[i]!);
+    const lane = lanes[i]! * history.columns.processes.length + process[i]!;
+    const next = nextInvoke.get(lane);
+    nextInvoke.set(lane, invoke[i]!);
     // An `info` event does not bound when the operation took effect, so it is written as late as
-    // possible: before the next invocation of its process, or at the end of the file.
+    // possible: before the next invocation in its lane, or at the end of the file.
     if (status[i] === INFO && next !== undefined) ends[i] = next - 0.5;
     const ended = completeLine[i]! > 0 || error[i] !== 0 || !Number.isNaN(completeTimeUs[i]!);
     if (status[i] !== INFO || ended || next !== undefined) events[count++] = 2 * i + 1;
@@ -61,6 +85,7 @@ function formatLine(
   value: unknown,
   time: string,
   error: string | null,
+  extra: string,
 ): string {
   return (
     `{"process":${JSON.stringify(op.process)},"type":"${type}","f":${JSON.stringify(op.f)}` +
@@ -69,7 +94,7 @@ function formatLine(
     (time === '' ? '' : `,"time":${time}`) +
     (op.final === true ? ',"final?":true' : '') +
     (error === null ? '' : `,"error":${JSON.stringify(error)}`) +
-    '}\n'
+    `${extra}}\n`
   );
 }
 

@@ -1,4 +1,10 @@
-import { INFO, listEventsInOrder, type History, type Operation } from '../../history/index.ts';
+import {
+  assignLanes,
+  INFO,
+  listEventsInOrder,
+  type History,
+  type Operation,
+} from '../../history/index.ts';
 import { listRecordingNodes } from '../../scenario/index.ts';
 import { describeStartedFault } from '../text/describe-fault.ts';
 import { collectSpans, type FaultSpan } from '../trace/fault-spans.ts';
@@ -43,9 +49,14 @@ function needsKeys(functions: readonly string[]): boolean {
  */
 function* entriesInOrder(run: RecordedRun, tupled: boolean): Generator<Entry> {
   const { history } = run.result;
-  const processes = renumberProcesses(history, listRecordingNodes(run.result.scenario).length);
-  const events = Array.from(listEventsInOrder(history), (event) => ({
-    ...clientEntry(history, event, processes[event >> 1]!, tupled),
+  const lanes = assignLanes(history.columns);
+  const processes = renumberProcesses(
+    history,
+    lanes,
+    listRecordingNodes(run.result.scenario).length,
+  );
+  const events = Array.from(listEventsInOrder(history, lanes), (event) => ({
+    ...clientEntry(history, event, processes[event >> 1]!, lanes[event >> 1]!, tupled),
     isInfo: (event & 1) === 1 && history.columns.status[event >> 1] === INFO,
   }));
   const floating = [...nemesisEntries(run), ...events.filter(({ isInfo }) => isInfo)];
@@ -64,22 +75,31 @@ function* entriesInOrder(run: RecordedRun, tupled: boolean): Generator<Entry> {
 
 /**
  * Returns the `:process` of each operation. Jepsen's checkers require a new number after an
- * `:info`. As in Jepsen, the number modulo `clients` identifies the client.
+ * `:info` and for each lane. The number modulo `clients` identifies the client.
  */
-function renumberProcesses({ columns }: History, clients: number): number[] {
-  const current = columns.processes.map(Number);
-  const used = new Set(current);
+function renumberProcesses({ columns }: History, lanes: Int32Array, clients: number): number[] {
+  const newest = columns.processes.map(Number);
+  const used = new Set(newest);
+  const current = newest.map((number) => [number]);
+  const allocate = (process: number): number => {
+    while (used.has(newest[process]!)) newest[process]! += clients;
+    used.add(newest[process]!);
+    return newest[process]!;
+  };
   return Array.from(columns.process, (process, index) => {
-    const number = current[process]!;
-    if (columns.status[index] === INFO) {
-      while (used.has(current[process]!)) current[process]! += clients;
-      used.add(current[process]!);
-    }
+    const number = (current[process]![lanes[index]!] ??= allocate(process));
+    if (columns.status[index] === INFO) current[process]![lanes[index]!] = allocate(process);
     return number;
   });
 }
 
-function clientEntry(history: History, event: number, process: number, tupled: boolean): Entry {
+function clientEntry(
+  history: History,
+  event: number,
+  process: number,
+  lane: number,
+  tupled: boolean,
+): Entry {
   const operation = history.operation(event >> 1);
   const isInvoke = (event & 1) === 0;
   return {
@@ -88,6 +108,7 @@ function clientEntry(history: History, event: number, process: number, tupled: b
       `:process ${process}`,
       ...formatFields(operation, isInvoke, tupled),
       ...(process === operation.process ? [] : [`:original-process ${operation.process}`]),
+      ...(lane === 0 ? [] : [`:lane ${lane}`]),
     ],
   };
 }

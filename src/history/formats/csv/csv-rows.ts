@@ -1,6 +1,6 @@
 // Overview: Reads histories that have one whole operation per row. This file scans RFC 4180 cells,
-// and detects the header and the separator. row-reader.ts maps the columns to Porcupine's fields,
-// and interprets status words and HTTP codes.
+// and detects the header and the separator. row-reader.ts finds the columns by name,
+// and parses status words and HTTP codes.
 
 // The csv-parse package is not used, because most of this code detects headers and maps columns,
 // which would still be needed.

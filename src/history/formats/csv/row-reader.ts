@@ -2,7 +2,8 @@ import { canonicalJson } from '../../canonical-json.ts';
 import type { Status } from '../../history.ts';
 import { HistoryError, type SourcePlace } from '../../history-error.ts';
 import { readCasPair, findCasFields } from '../../keyed-value.ts';
-import { isQuery } from '../operation-text.ts';
+import { holdsResult, requiresArgument, returnsValue } from '../../interpret/divide-value.ts';
+import type { PorcupineRequest } from '../porcupine-operation.ts';
 import { COLUMNS, EVENT_TYPE, type Fields } from '../timed-operation.ts';
 
 /**
@@ -29,39 +30,14 @@ const HTTP_STATUS_NOTE =
 /** Gives the name of a column as the file spells it. */
 export type Spell = (name: string) => string;
 
-/** Operations of workloads whose `value` is their result. */
-const VALUE_IS_RESULT: readonly string[] = [
-  'drain',
-  'generate',
-  'strong-read',
-  'read-init',
-  'leader',
-  'inspect',
-  'elect',
-  'take',
-  'receive',
-  'recv',
-  'consume',
-];
-/** Operations that require an argument. */
-const REQUIRES_ARGUMENT: readonly string[] = [
-  'write',
-  'put',
-  'w',
-  'set',
-  'cas',
-  'append',
-  'enqueue',
-  'push',
-  'transfer',
-  'txn',
-];
 const MAX_NAMED_COLUMNS = 20;
 
-/**
- * Converts CSV rows and single-object JSON operations to Porcupine's fields, and records the
- * columns that it ignored.
- */
+interface Row extends PorcupineRequest {
+  /** The client and the times, under Porcupine's names. */
+  readonly fields: Fields;
+}
+
+/** Parses CSV rows and single-object JSON operations, and records the columns that it ignored. */
 export class RowReader {
   /** Maps the normalized name of each ignored column to its spelling in the file. */
   readonly #ignored = new Map<string, string>();
@@ -77,10 +53,10 @@ export class RowReader {
   #valueless: { readonly f: string; readonly place: SourcePlace } | undefined;
 
   /**
-   * Converts one row. The names in `fields` must be normalized by `lowerCaseKeys`.
+   * Parses one row. The names in `fields` must be normalized by `lowerCaseKeys`.
    * @throws HistoryError if the status is not recognized.
    */
-  convert(fields: Fields, position: SourcePlace, spell: Spell): Fields {
+  parse(fields: Fields, position: SourcePlace, spell: Spell): Row {
     const used: string[] = [];
     const pick = (names: readonly string[]): string | undefined => {
       const name =
@@ -91,20 +67,28 @@ export class RowReader {
     const read = (names: readonly string[]): unknown => fields[pick(names) ?? ''];
     const isEventType = typeof fields['type'] === 'string' && EVENT_TYPE.test(fields['type']);
     const name = read(isEventType ? COLUMNS.name.filter((one) => one !== 'type') : COLUMNS.name);
-    const f = typeof name === 'string' ? name.replace(/^:/, '') : name;
-    const plain = typeof f === 'string' ? f.toLowerCase() : '';
-    const expectsResult =
-      (isQuery({ f: plain }) && plain !== 'contains') || VALUE_IS_RESULT.includes(plain);
+    if (typeof name !== 'string')
+      throw new HistoryError(
+        position,
+        name === undefined
+          ? 'the operation has no name'
+          : `${canonicalJson(name)} is not a valid operation name`,
+        'a name in "op"',
+        'Name the operation: "read", "write", "cas", "txn", ...',
+      );
+    const f = name.replace(/^:/, '');
+    const plain = f.toLowerCase();
+    const expectsResult = returnsValue(plain);
     const [argument, result] = [read(COLUMNS.argument), read(COLUMNS.result)];
     // The `value` column is the fallback for the argument or result. A null in it is a valid
     // result: nothing was found.
-    const needsValue = ((expectsResult ? result : argument) ?? null) === null;
+    const needsValue =
+      ((holdsResult(plain, argument) ? result : argument) ?? null) === null ||
+      (!expectsResult && argument === undefined);
     const cell = needsValue ? read(COLUMNS.value) : undefined;
     const value = needsValue ? (cell ?? readCasPair(fields) ?? cell) : undefined;
     if (value !== cell) used.push(...findCasFields(fields)!);
-    const hasSteps = plain === 'txn' || (plain === 'send' && Array.isArray(value));
-    const output = (expectsResult || hasSteps) && value !== undefined ? (result ?? value) : result;
-    const input = argument ?? (expectsResult ? undefined : value);
+    const input = argument ?? value;
     const error = read(COLUMNS.error);
     const column = pick(isEventType ? [...COLUMNS.status, 'type'] : COLUMNS.status);
     const throwInvalidCell = (
@@ -147,28 +131,31 @@ export class RowReader {
     else if (
       status === 'ok' &&
       parsedStatus !== 'not-found' &&
-      (expectsResult || REQUIRES_ARGUMENT.includes(plain))
+      (expectsResult || requiresArgument(plain))
     )
       this.#valueless ??= { f: plain, place: position };
-    const converted = {
-      clientid: read(COLUMNS.client),
-      input: { f, key: read(COLUMNS.key), value: input },
-      call: read(COLUMNS.begin),
-      output: {
-        value: parsedStatus === 'not-found' ? null : output,
-        status,
-        error: isError(error) ? error : undefined,
+    const isNotFound = parsedStatus === 'not-found';
+    const row = {
+      fields: {
+        clientid: read(COLUMNS.client),
+        call: read(COLUMNS.begin),
+        return: read(COLUMNS.end),
       },
-      return: read(COLUMNS.end),
+      f,
+      key: read(COLUMNS.key),
+      input: argument,
+      output: isNotFound ? null : result,
+      value: isNotFound && expectsResult ? undefined : value,
+      status,
+      error: isError(error) ? error : undefined,
     };
-    this.#noteBlank('"client"', converted.clientid, position);
+    this.#noteBlank('"client"', row.fields.clientid, position);
     if (plain === 'add') this.#noteBlank('"value" for its add', input, position);
-    if (expectsResult || REQUIRES_ARGUMENT.includes(plain))
-      this.#noteBlank('"key"', converted.input.key, position);
+    if (expectsResult || requiresArgument(plain)) this.#noteBlank('"key"', row.key, position);
     // `splitbrain export` numbers its rows in this column.
     if (typeof fields['operation'] === 'number') used.push('operation');
     this.noteIgnored(fields, used, spell);
-    return converted;
+    return row;
   }
 
   /** Records the non-empty fields that are not in `used`. */

@@ -6,6 +6,7 @@ import type { Buffer } from 'node:buffer';
 import { EdnNeedsMore, EdnParser } from './edn-parser.ts';
 import { recordEvent, parseEventTime, type EventOptions } from '../event-record.ts';
 import type { HistoryBuilder } from '../../history-builder.ts';
+import { AnonymousProcesses } from '../../interpret/anonymous-processes.ts';
 import { fromNanoseconds, type Timestamp } from '../timestamp.ts';
 
 const NANOSECONDS_PER_MICROSECOND = 1000;
@@ -28,11 +29,12 @@ export class EdnReader {
   #close = '';
   #closed = false;
   #lastIndex = -1;
-  #anonymous = 0;
+  readonly #anonymous: AnonymousProcesses;
 
   constructor(builder: HistoryBuilder, options: EventOptions) {
     this.#builder = builder;
     this.#options = options;
+    this.#anonymous = new AnonymousProcesses(builder);
     this.#parser = new EdnParser(options.file);
   }
 
@@ -110,7 +112,12 @@ export class EdnReader {
     const recorded = recordEvent(
       this.#builder,
       {
-        process: this.#resolveProcess(event),
+        // Our export follows Jepsen and renumbers a process after an `info`, but keeps the original.
+        process:
+          event['original-process'] ??
+          this.#anonymous.resolve(event, { file: this.#options.file, line, column }),
+        lane: event['lane'],
+        after: event['after'],
         type: event['type'],
         f: event['f'] ?? undefined,
         key: event['key'],
@@ -133,14 +140,6 @@ export class EdnReader {
       return fromNanoseconds(BigInt(time as number | bigint));
     if (typeof time === 'number') return { us: time / NANOSECONDS_PER_MICROSECOND, restUs: 0 };
     return parseEventTime(time, undefined, position, this.#options);
-  }
-
-  #resolveProcess(event: Record<string, unknown>): unknown {
-    // Our export follows Jepsen and renumbers a process after an `info`, but keeps the original.
-    if ('process' in event) return event['original-process'] ?? event['process'];
-    if (event['type'] === 'invoke' || this.#builder.length === 0 || this.#builder.startless)
-      this.#anonymous++;
-    return this.#anonymous - 1;
   }
 
   #checkIndex(index: unknown): void {

@@ -100,15 +100,18 @@ export class JsonElements {
       const text = this.#text.slice(this.#start, this.#offset + 1);
       this.#start = -1;
       this.#seen = true;
-      this.#each({ text, line: this.#startLine, column: this.#startColumn });
+      if (!this.#wrapped || this.#list !== 'closed')
+        this.#each({ text, line: this.#startLine, column: this.#startColumn });
     }
   }
 
   #scanBetweenElements(c: string): void {
-    if (this.#wrapped && this.#list === 'closed') return;
     if (c === '[' && this.#list === 'none yet' && !this.#seen) this.#list = 'open';
-    else if (c === ']' && this.#list === 'open') this.#list = 'closed';
-    else if (SKIPPED_LINE_STARTS.includes(c)) this.#skippingLine = true;
+    else if (c === ']' && this.#list === 'open') {
+      this.#list = 'closed';
+      // The rest of the wrapper is scanned too, so that a second history after it is noticed.
+      if (this.#wrapped) [this.#start, this.#depth] = [this.#offset, 1];
+    } else if (SKIPPED_LINE_STARTS.includes(c)) this.#skippingLine = true;
     else if (' \t\r,\ufeff'.includes(c)) return;
     else if (this.#list === 'closed')
       this.#fail(

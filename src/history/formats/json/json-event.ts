@@ -1,6 +1,6 @@
 import { recordEvent, parseEventTime, type EventOptions } from '../event-record.ts';
 import type { HistoryBuilder } from '../../history-builder.ts';
-import type { AnonymousProcesses } from '../anonymous-processes.ts';
+import type { AnonymousProcesses } from '../../interpret/anonymous-processes.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -15,6 +15,11 @@ export function recordJsonEvent(
 ): boolean {
   const event = 'process' in object || 'type' in object ? object : lowerCaseKeys(object);
   const timestamp = parseEventTime(event['time'], timeText, position, options);
+  for (const gap of Array.isArray(event['gaps']) ? event['gaps'] : []) {
+    const { missing, cause } = Object(gap) as Fields;
+    if (missing === 'clients' || missing === 'real-time' || missing === 'operations')
+      builder.addGap(missing, String(cause));
+  }
   return recordEvent(
     builder,
     {
@@ -25,6 +30,8 @@ export function recordJsonEvent(
       value: event['value'],
       error: event['error'] ?? undefined,
       final: event['final?'] ?? event['final'],
+      lane: event['lane'],
+      after: event['after'],
       timeUs: timestamp?.us ?? NaN,
       restUs: timestamp?.restUs,
       ...position,

@@ -5,7 +5,7 @@ import { HistoryError } from '../../history-error.ts';
 import { JsonElements, type JsonElement } from './json-elements.ts';
 import { recordJsonEvent } from './json-event.ts';
 import { JsonParser } from './json-parser.ts';
-import { AnonymousProcesses } from '../anonymous-processes.ts';
+import { AnonymousProcesses } from '../../interpret/anonymous-processes.ts';
 
 /**
  * Reads JSON events that are not one per line: an array, an object that contains an array, or

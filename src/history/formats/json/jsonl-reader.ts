@@ -9,7 +9,7 @@ import type { HistoryBuilder } from '../../history-builder.ts';
 import { HistoryError } from '../../history-error.ts';
 import { recordJsonEvent } from './json-event.ts';
 import { JsonParser } from './json-parser.ts';
-import { AnonymousProcesses } from '../anonymous-processes.ts';
+import { AnonymousProcesses } from '../../interpret/anonymous-processes.ts';
 import { checkLength } from '../../limits.ts';
 import { JsonlScanner } from './jsonl-scanner.ts';
 

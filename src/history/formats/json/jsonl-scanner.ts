@@ -2,7 +2,7 @@
 import type { Buffer } from 'node:buffer';
 
 import { ByteStrings } from './byte-strings.ts';
-import { normalizeTransaction } from '../event-record.ts';
+import { normalizeTransaction } from '../../interpret/transaction-values.ts';
 import type { HistoryBuilder } from '../../history-builder.ts';
 import { JsonParser } from './json-parser.ts';
 import {

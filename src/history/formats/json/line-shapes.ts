@@ -137,7 +137,11 @@ function parseShape(bytes: Buffer): Shape | undefined {
   const type = TYPES.get(fields.get('type') ?? '');
   const f = FUNCTION.exec(fields.get('f') ?? '')?.[1];
   if (type === undefined || f === undefined) return undefined;
-  if (!fields.has('process') || fields.has('final') || fields.has('final?')) return undefined;
+  if (
+    !fields.has('process') ||
+    ['final', 'final?', 'lane', 'gaps'].some((name) => fields.has(name))
+  )
+    return undefined;
   return { pieces, type, f };
 }
 

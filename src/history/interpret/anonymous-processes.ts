@@ -2,7 +2,7 @@ import type { HistoryBuilder } from '../history-builder.ts';
 import { HistoryError } from '../history-error.ts';
 
 /**
- * Assigns a new process to each transaction that was recorded without one, as in Elle's examples.
+ * Assigns a new process to each operation that was recorded without one, as in Elle's examples.
  * Either all events have a process or none does.
  */
 export class AnonymousProcesses {
@@ -30,9 +30,9 @@ export class AnonymousProcesses {
     event: Readonly<Record<string, unknown>>,
     position: { readonly file: string | undefined; readonly line: number; readonly column: number },
   ): unknown {
-    const { process, type, f, value } = event;
+    const { process, type } = event;
     if (process !== undefined) {
-      if (this.#count > 0)
+      if (this.#count > 0 && process !== 'nemesis' && process !== ':nemesis')
         throw new HistoryError(
           position,
           'this event has a process, but earlier events have none',
@@ -41,10 +41,14 @@ export class AnonymousProcesses {
         );
       return process;
     }
-    const isTransaction = Array.isArray(value) && (f === undefined || f === null || f === 'txn');
-    if (!isTransaction || (this.#count === 0 && this.#builder.length > 0)) return undefined;
-    if (type === 'invoke' || !this.#open) this.#count++;
-    this.#open = type === 'invoke';
+    if (typeof type !== 'string' || (this.#count === 0 && this.#builder.length > 0))
+      return undefined;
+    const isInvocation = /^:?invoke$/i.test(type);
+    // Without processes, nothing shows which of two open operations a completion ends.
+    if (isInvocation && this.#open) return undefined;
+    this.#builder.addGap('clients', 'the events name no process');
+    if (!this.#open) this.#count++;
+    this.#open = isInvocation;
     return this.#count - 1;
   }
 }

@@ -1,0 +1,117 @@
+import { canonicalJson } from '../canonical-json.ts';
+import { recordEvent, type EventOptions } from '../formats/event-record.ts';
+import type { PorcupineOperation } from '../formats/porcupine-operation.ts';
+import type { EventTimes } from '../formats/positions-by-time.ts';
+import type { HistoryBuilder } from '../history-builder.ts';
+import { parseKeyedValue } from '../keyed-value.ts';
+import { compareNumerics, type Numeric } from '../numeric.ts';
+import { holdsResult, inferArgument, returnsValue } from './divide-value.ts';
+
+/** Without clients, these share one process, because only its holder can release a lock. */
+const LOCK_OPERATIONS: readonly string[] = ['acquire', 'release', 'lock', 'unlock'];
+const REGISTER_OPERATIONS: readonly string[] = [
+  'read',
+  'get',
+  'r',
+  'write',
+  'put',
+  'w',
+  'set',
+  'cas',
+];
+
+/** Records operations that each have a start and an end, and returns the ranks of those times. */
+export function recordOperations(
+  builder: HistoryBuilder,
+  parsed: readonly PorcupineOperation[],
+  options: EventOptions,
+): EventTimes {
+  const operations = sortByStart(parsed);
+  const mayBeKeyed = options.independent === true || hasKeyedValues(operations);
+  operations.forEach((operation, index) => {
+    const { f, key, value, client, line, column } = operation;
+    const name = f.toLowerCase();
+    let { input, output, status } = operation;
+    if (value !== undefined) {
+      input ??= inferArgument(name, value, mayBeKeyed);
+      if (holdsResult(name, value)) output ??= value;
+    }
+    if (operation.return === Infinity) {
+      if (status === 'fail' || (status === 'ok' && returnsValue(name) && hasResult(input, output)))
+        builder.addGap('operations', `the ${f} on line ${line} has an outcome but no end time`);
+      status = 'info';
+    }
+    if (client === undefined) builder.addGap('clients', `line ${line} names no client`);
+    const process = client ?? (LOCK_OPERATIONS.includes(name) ? '?' : `?${index}`);
+    const record = (type: unknown, value: unknown, timeUs: number, error: unknown): void => {
+      recordEvent(builder, { process, type, f, key, value, timeUs, error, line, column }, options);
+    };
+    record('invoke', input, operation.callUs, undefined);
+    record(status, output, operation.returnUs, operation.error);
+  });
+  return rankTimes(operations);
+}
+
+function hasResult(input: unknown, output: unknown): boolean {
+  return (output ?? '') !== '' && canonicalJson(output) !== canonicalJson(input);
+}
+
+/**
+ * Of operations that start together, those that may have taken no time come first, because the
+ * others may have followed them. Otherwise they keep their order in the file.
+ */
+export function sortByStart(operations: readonly PorcupineOperation[]): PorcupineOperation[] {
+  const lasts = ({ call, return: end }: PorcupineOperation): number =>
+    Number(end !== Infinity && compareNumerics(call, end) < 0);
+  return operations.toSorted((a, b) => compareNumerics(a.call, b.call) || lasts(a) - lasts(b));
+}
+
+/** Whether every value of a register could be a `[key value]` pair, and that affects the verdict. */
+function hasKeyedValues(operations: readonly PorcupineOperation[]): boolean {
+  const keys = new Set<string>();
+  let showsKey = false;
+  for (const { f, key, value } of operations) {
+    const name = f.toLowerCase();
+    const keyed = parseKeyedValue(value, name);
+    if (key !== undefined || keyed === undefined || !REGISTER_OPERATIONS.includes(name))
+      return false;
+    keys.add(canonicalJson(keyed.key));
+    showsKey ||= name === 'cas' ? !Array.isArray(keyed.key) : keyed.value === null;
+  }
+  return showsKey || keys.size > 1;
+}
+
+/**
+ * Lists the start and end time of each operation, in a Float64Array if all of them are plain
+ * numbers.
+ */
+function listTimes(operations: readonly PorcupineOperation[]): ArrayLike<Numeric> {
+  const isPlain = operations.every(
+    (operation) => typeof operation.call === 'number' && typeof operation.return === 'number',
+  );
+  const timestamps: ArrayLike<Numeric> & Record<number, Numeric> = isPlain
+    ? new Float64Array(2 * operations.length)
+    : [];
+  operations.forEach((operation, index) => {
+    timestamps[2 * index] = operation.call;
+    timestamps[2 * index + 1] = operation.return;
+  });
+  return timestamps;
+}
+
+function rankTimes(operations: readonly PorcupineOperation[]): EventTimes {
+  const n = operations.length;
+  const timestamps = listTimes(operations);
+  const order = Uint32Array.from({ length: 2 * n }, (_, event) => event).sort(
+    (a, b) => compareNumerics(timestamps[a]!, timestamps[b]!) || a - b,
+  );
+  const written = operations.flatMap((operation) => operation.written);
+  const times = { invoke: new Float64Array(n), complete: new Float64Array(n), written };
+  let rank = 0;
+  order.forEach((event, index) => {
+    if (index > 0 && compareNumerics(timestamps[order[index - 1]!]!, timestamps[event]!) < 0)
+      rank++;
+    (event & 1 ? times.complete : times.invoke)[event >> 1] = rank;
+  });
+  return times;
+}
