@@ -59,5 +59,5 @@ export {
 export { ABSENT, NULL_VALUE, ValueTable } from './value-table.ts';
 export { getPrecedesFrom, isClientOrderInRealTime, precedesInClient } from './client-order.ts';
 export type { HistoryGap } from './history.ts';
-export { classifySteps, isReadStep } from './interpret/transaction-values.ts';
+export { classifySteps, isReadStep, normalizeTransaction } from './interpret/transaction-values.ts';
 export { assignLanes } from './lanes.ts';

@@ -5,6 +5,7 @@ import {
   History,
   isReadStep,
   NO_KEY,
+  normalizeTransaction,
   NULL_VALUE,
   OK,
 } from '../../history/index.ts';
@@ -67,9 +68,14 @@ export function normalizeTransactions(history: History, shape: 'plain' | 'keyed'
   const keyed = shape === 'keyed' || columns.keys.length > 0;
   const hasArguments = !columns.input.includes(ABSENT) && !columns.input.includes(NULL_VALUE);
   if (!keyed && hasArguments && isNamed(history)) return history;
-  const input = columns.input.map((_, index) => findSteps(history, index));
+  const shorten = (code: number): number =>
+    values.packedNumber(code) === undefined
+      ? values.intern(normalizeTransaction(values.decode(code)))
+      : code;
+  const input = columns.input.map((_, index) => shorten(findSteps(history, index)));
+  const output = columns.output.map(shorten);
   const functions = columns.functions.map(() => 'txn');
-  if (!keyed) return new History({ ...columns, functions, input }, dialect);
+  if (!keyed) return new History({ ...columns, functions, input, output }, dialect);
   const mergeKey = (code: number, index: number): number => {
     const value = values.decode(code);
     const keyIndex = columns.key[index]!;
@@ -83,7 +89,7 @@ export function normalizeTransactions(history: History, shape: 'plain' | 'keyed'
       ...columns,
       functions,
       input: input.map(mergeKey),
-      output: columns.output.map(mergeKey),
+      output: output.map(mergeKey),
       key: new Int32Array(history.length).fill(NO_KEY),
       keys: [],
     },

@@ -1,6 +1,7 @@
 import type { Operation } from '../../history/index.ts';
 import { fact } from '../verdict/fact.ts';
 import { noWriteSucceeded } from '../verdict/untested.ts';
+import { ClientPast } from './client-past.ts';
 import { describeCycle, createFinding, listIndices } from './finding.ts';
 import { groupByValue, toIdentity } from './identity.ts';
 import { OrderGraph } from './order-graph.ts';
@@ -29,6 +30,7 @@ const valueOf = (op: Operation): unknown => (op.f === 'write' ? op.input : op.ou
  */
 export const causalRegister: Workload = {
   name: 'causal-register',
+  needsClients: true,
   functions: ['read-init', 'read', 'write'],
   initial: { expected: 'the value before the first write', accepts: () => true },
   check(operations, options): WorkloadResult {
@@ -43,15 +45,15 @@ export const causalRegister: Workload = {
     );
     const graph = new OrderGraph<readonly [Operation, Operation]>(writes);
     graph.requireRealTime();
-    const known = new Map<number | string, Observation>();
+    const known = new ClientPast<Observation>(options.precedesInClient);
     const findings: Finding[] = [];
     let ambiguous: Operation | undefined;
     let isWriteSeen = false;
     for (const op of operations) {
-      const past = known.get(op.process);
+      const past = known.listBefore(op).filter(({ write }) => write !== undefined);
       // A write with an unknown outcome follows what its client had seen, but nothing follows it.
-      if (op.f === 'write' && op.status === 'info' && past?.write !== undefined)
-        graph.require(past.write, op, [past.op, op]);
+      if (op.f === 'write' && op.status === 'info')
+        for (const before of past) graph.require(before.write!, op, [before.op, op]);
       if (!isOk(op) || (op.f !== 'write' && hasNoResult(op))) continue;
       const id = toIdentity(valueOf(op));
       const sources =
@@ -64,16 +66,15 @@ export const causalRegister: Workload = {
       else if (sources.length === 0 && !isInitial) findings.push(reportUnexpected(op));
       else {
         const [write] = sources;
-        const before = known.get(op.process);
         isWriteSeen ||= write !== undefined;
-        if (before?.write !== undefined && before.write !== write) {
-          if (write === undefined || precedes(write, before.write)) {
-            findings.push(reportNonMonotonicRead(before.op, op));
-            continue;
-          }
-          graph.require(before.write, write, [before.op, op]);
+        const newer = past.find((before) => write === undefined || precedes(write, before.write!));
+        if (newer !== undefined) {
+          findings.push(reportNonMonotonicRead(newer.op, op));
+          continue;
         }
-        known.set(op.process, { op, write });
+        for (const before of past)
+          if (before.write !== write) graph.require(before.write!, write!, [before.op, op]);
+        known.add({ op, write });
       }
     }
     for (const cycle of graph.findCycles()) {

@@ -4,7 +4,13 @@
 // merges the results. order-graph.ts provides cycle detection for the workloads that need an order
 // of operations.
 
-import { formatKey, NO_KEY, type History, type Operation } from '../../history/index.ts';
+import {
+  formatKey,
+  NO_KEY,
+  precedesInClient,
+  type History,
+  type Operation,
+} from '../../history/index.ts';
 import { addToGroup } from '../../util/index.ts';
 import { fact } from '../verdict/fact.ts';
 import type { CheckOptions } from '../check-options.ts';
@@ -18,7 +24,7 @@ import { READS } from '../recognition/independent-keys.ts';
 import type { Verdict } from '../verdict/verdict.ts';
 import { createFinding } from './finding.ts';
 import { formatList } from './format.ts';
-import type { Finding, WorkloadResult, Workload } from './workload.ts';
+import type { Finding, WorkloadResult, Workload, WorkloadOptions } from './workload.ts';
 
 /** The maximum number of findings that a verdict lists. All findings are counted. */
 const MAX_FINDINGS = 100;
@@ -37,7 +43,14 @@ export function checkWorkload(
   // The empty string is only the default initial value of the `kv` file format, so it does not
   // apply to workloads.
   const known = options.initial ?? (initial === null || initial === '' ? undefined : initial);
-  const settings = { initial: known, allowNegative: options.allowNegative, nilRead };
+  const clientGap = history.columns.gaps?.find(({ missing }) => missing === 'clients');
+  const settings: WorkloadOptions = {
+    initial: known,
+    allowNegative: options.allowNegative,
+    nilRead,
+    precedesInClient: (a, b) => precedesInClient(history.columns, a.index, b.index),
+    lacksClients: clientGap !== undefined,
+  };
   const objects = groupByKey(history, workload, options.nilRead === 'unknown');
   const checked = [...objects].map(([key, operations]) => ({
     object: key === NO_KEY ? undefined : formatKey(history.columns.keys[key]),
@@ -57,7 +70,10 @@ export function checkWorkload(
   const [possibleViolation] = checked.flatMap(({ object, result }) =>
     result.possibleViolation === undefined ? [] : [prefixWithKey(object, result.possibleViolation)],
   );
-  const undecided = decided.length === 0 ? checked[0]!.result.undecided : possibleViolation;
+  const undecided =
+    decided.length === 0
+      ? checked[0]!.result.undecided
+      : ((workload.needsClients && clientGap?.cause) ?? possibleViolation);
   const skipped = checked.filter(
     ({ result }) => (result.undecided ?? result.untested) !== undefined,
   );

@@ -153,11 +153,17 @@ function reportOutOfBounds(
  */
 export const eventualCounter: Workload = {
   name: 'eventual-counter',
+  needsClients: true,
   ...COUNTER,
   check(operations, options): WorkloadResult {
     const { start, reads, changes, untested } = parseCounter(operations, options);
     const marked = operations.some((op) => op.final === true);
-    const { final: lastReads, early } = findLastReads(operations, reads, changes.filter(isOk));
+    const { final: lastReads, early } = findLastReads(
+      operations,
+      reads,
+      changes.filter(isOk),
+      options,
+    );
     const notes = new Set(describeStart(start));
     const findings = checkTotals(lastReads, start, changes, notes);
     const [stale] = checkTotals(early, start, changes, new Set());

@@ -1,6 +1,7 @@
 import type { Operation } from '../../history/index.ts';
 import { addToGroup, countLeading } from '../../util/index.ts';
 import { fact } from '../verdict/fact.ts';
+import { ClientPast } from './client-past.ts';
 import { describeCycle, createFinding, listIndices } from './finding.ts';
 import { groupByValue } from './identity.ts';
 import { KafkaLog } from './kafka-log.ts';
@@ -13,7 +14,14 @@ import {
 } from './kafka-messages.ts';
 import { OrderGraph } from './order-graph.ts';
 import { formatCount, formatId, formatList, formatValue, toParameter } from './format.ts';
-import { isFailed, isOk, type Finding, type WorkloadResult, type Workload } from './workload.ts';
+import {
+  isFailed,
+  isOk,
+  type ClientOrder,
+  type Finding,
+  type WorkloadResult,
+  type Workload,
+} from './workload.ts';
 
 const STARTS_OVER: readonly string[] = ['assign', 'subscribe', 'crash'];
 
@@ -34,12 +42,13 @@ type Logs = ReadonlyMap<string, KafkaLog>;
  */
 export const kafka: Workload = {
   name: 'kafka',
+  needsClients: true,
   functions: ['send', 'poll', 'txn', 'debug-topic-partitions', ...STARTS_OVER],
   validate(op) {
     const parsed = parseTransaction(op);
     return typeof parsed === 'string' ? parsed : undefined;
   },
-  check(operations): WorkloadResult {
+  check(operations, { precedesInClient }): WorkloadResult {
     const transactions = operations.map((op) => parseTransaction(op) as Transaction);
     const logs = buildLogs(transactions);
     const all = [...logs.values()];
@@ -48,6 +57,8 @@ export const kafka: Workload = {
     const unpolled = all.map((log) => log.findUnpolled(committed));
     const unseen = unpolled.flatMap((found) => found.unseen);
     const polling = transactions.filter(({ op, polled }) => isOk(op) && polled.length > 0);
+    const overlapping = findOverlappingPolls(transactions, precedesInClient);
+    const [unordered] = overlapping;
     const notes: string[] = [];
     if (unseen.length > 0)
       notes.push(
@@ -66,11 +77,14 @@ export const kafka: Workload = {
         ...all.flatMap((log) => log.findClashes(committed)),
         ...all.flatMap((log) => log.findings),
         ...unpolled.flatMap((found) => found.lost),
-        ...checkConsumers(transactions, logs, committed),
-        ...checkProducers(transactions, logs, committed),
+        ...checkConsumers(transactions, logs, committed, overlapping),
+        ...checkProducers(transactions, logs, committed, precedesInClient),
         ...checkCommitOrder(sources, committed),
       ],
       notes,
+      possibleViolation:
+        unordered &&
+        `${formatId(unordered)} overlaps another operation of its consumer, so the order of their offsets was not checked`,
       undecided: polling.length === 0 ? 'no message was ever polled' : undefined,
     };
   },
@@ -92,6 +106,23 @@ function buildLogs(transactions: readonly Transaction[]): Logs {
   );
 }
 
+/** Finds the polls and assignments that overlap another of the same consumer. */
+function findOverlappingPolls(
+  transactions: readonly Transaction[],
+  precedesInClient: ClientOrder,
+): Set<Operation> {
+  const overlapping = new Set<Operation>();
+  const running = new Map<Operation['process'], Operation[]>();
+  for (const { op, polled } of transactions) {
+    if (isFailed(op) || (polled.length === 0 && op.f !== 'poll' && !STARTS_OVER.includes(op.f)))
+      continue;
+    const others = (running.get(op.process) ?? []).filter((other) => !precedesInClient(other, op));
+    for (const other of others) overlapping.add(other).add(op);
+    if (isOk(op)) running.set(op.process, [...others, op]);
+  }
+  return overlapping;
+}
+
 /**
  * Checks that each consumer's offsets increase and skip no known message, for as long as a key
  * stays assigned to it.
@@ -100,6 +131,7 @@ function checkConsumers(
   transactions: readonly Transaction[],
   logs: Logs,
   committed: ReadonlySet<Operation>,
+  overlapping: ReadonlySet<Operation>,
 ): Finding[] {
   const findings: Finding[] = [];
   const offsets = new Map([...logs].map(([key, log]) => [key, log.listOffsets(committed)]));
@@ -123,6 +155,7 @@ function checkConsumers(
         const before = reached.get(message.key);
         reached.set(message.key, message);
         if (before === undefined || (before.op !== op && mayRebalance)) continue;
+        if (before.op !== op && (overlapping.has(op) || overlapping.has(before.op))) continue;
         const found = checkStep(before, message, offsets.get(message.key)!);
         if (found !== undefined) findings.push(found);
       }
@@ -157,6 +190,7 @@ function checkProducers(
   transactions: readonly Transaction[],
   logs: Logs,
   committed: ReadonlySet<Operation>,
+  precedesInClient: ClientOrder,
 ): Finding[] {
   const sends = transactions
     .flatMap(({ op, sent }) => (committed.has(op) ? sent : []))
@@ -165,11 +199,13 @@ function checkProducers(
   return [...groupByValue(sends, ({ op, key }) => [op.process, key]).values()].flatMap(
     (ofProcess) => {
       // A send that timed out may still arrive after the producer's next one.
-      let acknowledged: (typeof sends)[number] | undefined;
+      const acknowledged = new ClientPast<(typeof sends)[number]>(precedesInClient);
       return ofProcess.flatMap((next, at) => {
-        const before = ofProcess[at - 1]?.op === next.op ? ofProcess[at - 1] : acknowledged;
-        if (isOk(next.op)) acknowledged = next;
-        if (before === undefined || before.offset! <= next.offset!) return [];
+        const previous = ofProcess[at - 1];
+        const earlier = previous?.op === next.op ? [previous] : acknowledged.listBefore(next.op);
+        if (isOk(next.op)) acknowledged.add(next);
+        const before = earlier.find(({ offset }) => offset! > next.offset!);
+        if (before === undefined) return [];
         return createFinding(
           'nonmonotonic send',
           listIndices([before.op, next.op]),

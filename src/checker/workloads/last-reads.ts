@@ -1,4 +1,5 @@
 import type { Operation } from '../../history/index.ts';
+import type { WorkloadOptions } from './workload.ts';
 
 /** The last successful read of each process. A process may be the only one that sees its replica. */
 export interface LastReads {
@@ -13,8 +14,18 @@ export function findLastReads(
   operations: readonly Operation[],
   reads: readonly Operation[],
   updates: readonly Operation[],
+  { precedesInClient, lacksClients }: WorkloadOptions,
 ): LastReads {
-  const last = [...new Map(reads.map((op) => [op.process, op])).values()];
+  const latest = new Map(reads.map((op) => [op.process, op]));
+  // Without clients, any read but the very last may have been followed by another of its client.
+  const last = lacksClients
+    ? reads.slice(-1)
+    : [
+        ...latest.values(),
+        ...reads.filter(
+          (op) => op !== latest.get(op.process) && !precedesInClient(op, latest.get(op.process)!),
+        ),
+      ];
   const ended = updates.reduce((latest, op) => Math.max(latest, op.complete), -1);
   const replaced = findReplacedProcesses(operations, last);
   const active = last.filter(({ process }) => !replaced.has(process));

@@ -16,6 +16,7 @@ import {
   isOk,
   precedes,
   type Finding,
+  type WorkloadOptions,
   type WorkloadResult,
   type Workload,
 } from './workload.ts';
@@ -57,11 +58,12 @@ interface Nouns {
  */
 export const setFull: Workload = {
   name: 'set-full',
+  needsClients: true,
   functions: ['add', 'read'],
   initial: INITIAL_ELEMENTS,
   validate: validateRead,
   check: (operations, options) =>
-    checkSet(operations, listInitialElements(options), 'add', {
+    checkSet(operations, options, 'add', {
       element: 'element',
       added: 'added',
       add: 'add',
@@ -75,11 +77,12 @@ export const setFull: Workload = {
  */
 export const broadcast: Workload = {
   name: 'broadcast',
+  needsClients: true,
   functions: ['broadcast', 'read'],
   initial: INITIAL_ELEMENTS,
   validate: validateRead,
   check: (operations, options) =>
-    checkSet(operations, listInitialElements(options), 'broadcast', {
+    checkSet(operations, options, 'broadcast', {
       element: 'message',
       added: 'broadcast',
       add: 'broadcast',
@@ -95,10 +98,11 @@ function validateRead(op: Operation): string | undefined {
 
 function checkSet(
   operations: readonly Operation[],
-  initial: readonly unknown[],
+  options: WorkloadOptions,
   add: string,
   nouns: Nouns,
 ): WorkloadResult {
+  const initial = listInitialElements(options);
   const reads = operations
     .filter((op) => op.f !== add && isOk(op))
     .map((op): ReadSet => ({
@@ -114,7 +118,7 @@ function checkSet(
   const latestFirst = reads.toSorted((a, b) => b.op.invoke - a.op.invoke);
   const attempts = operations.filter(({ f }) => f === add);
   const sets = new Map(reads.map(({ op, elements: seen }) => [op, seen]));
-  const lastReads = findLastReads(operations, [...sets.keys()], attempts.filter(isOk));
+  const lastReads = findLastReads(operations, [...sets.keys()], attempts.filter(isOk), options);
   let possibleViolation: string | undefined;
   for (const [id, element] of elements) {
     const added = element.adds.filter((op) => !isFailed(op));

@@ -35,7 +35,13 @@ export interface WorkloadResult {
   readonly untested?: Untested | undefined;
 }
 
+/** Whether one client made both operations, and `a` had ended when `b` began. */
+export type ClientOrder = (a: Operation, b: Operation) => boolean;
+
 export interface WorkloadOptions {
+  readonly precedesInClient: ClientOrder;
+  /** Whether the history does not say which client made some operation. */
+  readonly lacksClients: boolean;
   /** The state before the first operation, if it is known, such as a bank's total or balances. */
   readonly initial?: unknown;
   readonly allowNegative?: boolean | undefined;
@@ -60,6 +66,8 @@ export interface Workload {
    * rejected.
    */
   readonly initial?: InitialState;
+  /** Set if an invariant depends on which client made an operation. */
+  readonly needsClients?: true;
   /**
    * Returns a description of the expected shape if the operation's values are malformed, and
    * otherwise undefined.

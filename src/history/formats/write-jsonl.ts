@@ -57,7 +57,10 @@ export function* jsonlLines(history: History): Generator<string, void, undefined
 /**
  * Lists the events of a history in order, each encoded as `2 * operation`, plus 1 for a completion.
  */
-export function listEventsInOrder(history: History, lanes: Int32Array): Int32Array {
+export function listEventsInOrder(
+  history: History,
+  lanes: Int32Array = assignLanes(history.columns),
+): Int32Array {
   const { process, status, invoke, complete, completeLine, completeTimeUs, error } =
     history.columns;
   const events = new Int32Array(2 * history.length);

@@ -1,4 +1,4 @@
-import type { History } from '../../history/index.ts';
+import { assignLanes, type History } from '../../history/index.ts';
 import { isStoreModel } from '../../scenario/index.ts';
 import { PLAIN, getVerdictSign, wrap } from '../text/format.ts';
 import { formatOperations } from '../text/operation-lines.ts';
@@ -35,12 +35,11 @@ export function collectHistory(
   result: HistoryVerdict,
   path: string = name,
 ): RunData {
-  const { processes } = history.columns;
-  const nodes = processes.map((process): NodeData => ({ name: String(process), kind: 'client' }));
+  const { nodes, nodeOf } = layOutClients(history);
   const operations = collectOperations(
     history,
     null,
-    (process) => processes.indexOf(process),
+    (_, index) => nodeOf[index]!,
     new Map(),
     isStoreModel(result.model),
   );
@@ -115,6 +114,25 @@ export function collectHistory(
       deltas: none,
     },
   };
+}
+
+/** Gives a client as many lanes as it has operations open at once. Unknown clients share theirs. */
+function layOutClients({ columns }: History): { nodes: NodeData[]; nodeOf: Int32Array } {
+  const counts = new Int32Array(columns.processes.length);
+  for (const p of columns.process) counts[p]! += 1;
+  const lacksClients = columns.gaps?.some(({ missing }) => missing === 'clients') ?? false;
+  const processes = [...columns.processes, '?'];
+  const process = columns.process.map((p) => (lacksClients && counts[p] === 1 ? counts.length : p));
+  const lanes = assignLanes({ ...columns, process, processes });
+  const widths = new Int32Array(processes.length);
+  process.forEach((p, index) => (widths[p] = Math.max(widths[p]!, lanes[index]! + 1)));
+  const nodes: NodeData[] = [];
+  const firstNodes = processes.map((name, p) => {
+    for (let lane = 0; lane < widths[p]!; lane++)
+      nodes.push({ name: String(name), kind: 'client' });
+    return nodes.length - widths[p]!;
+  });
+  return { nodes, nodeOf: process.map((p, index) => firstNodes[p]! + lanes[index]!) };
 }
 
 function formatHistorySummary(

@@ -1,4 +1,4 @@
-import { STATUS_NAMES, type History } from '../../history/index.ts';
+import { assignLanes, STATUS_NAMES, type History } from '../../history/index.ts';
 import { listMeasuredReads, type PartitionedRequest } from '../../scenario/index.ts';
 import type { Trace } from '../../sim/index.ts';
 import { findOperationRows } from '../trace/operation-rows.ts';
@@ -10,19 +10,21 @@ import type { OperationData } from './report-data.ts';
 export function collectOperations(
   history: History,
   trace: Trace | null,
-  nodeOf: (process: number | string) => number,
+  nodeOf: (process: number | string, index: number) => number,
   divided: ReadonlyMap<number, PartitionedRequest> = new Map(),
   isStore = false,
 ): OperationData[] {
   const reads = isStore ? listMeasuredReads(history) : [];
   const staleUs = new Map(reads.map(({ read, stale }) => [read, stale?.ageUs ?? 0]));
   const rows = trace === null ? [] : findOperationRows(trace);
+  const lanes = assignLanes(history.columns);
   return history.operations().map((operation): OperationData => {
     const { index, invokeTimeUs, completeTimeUs, complete } = operation;
     return {
       index,
       process: operation.process,
-      node: nodeOf(operation.process),
+      ...(lanes[index] === 0 ? {} : { lane: lanes[index]! }),
+      node: nodeOf(operation.process, index),
       f: operation.f,
       key: operation.key,
       input: operation.input,

@@ -128,6 +128,9 @@ function selectOperations(
     completeTimeUs: floats(columns.completeTimeUs),
     timeRestUs: undefined,
     final: undefined,
+    // Only a linearization of the selection is wanted, which needs neither.
+    precedesFrom: undefined,
+    gaps: undefined,
     writtenTimes:
       columns.writtenTimes === undefined
         ? undefined

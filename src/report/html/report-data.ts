@@ -146,6 +146,8 @@ export interface FaultData {
 export interface OperationData {
   readonly index: number;
   readonly process: number | string;
+  /** Tells apart the overlapping operations of a process. Omitted if it is 0. */
+  readonly lane?: number;
   /** The node that invoked the operation, or -1 in a standalone history. */
   readonly node: number;
   readonly f: string;

@@ -179,7 +179,7 @@ describe('a malformed history is rejected with the position and the fix', () => 
     ],
     ['an unknown type', '{"process":0,"type":"done","f":"read"}', matchMessage('h:1:1', '"done"')],
     ['a missing type', '{"process":0,"f":"read"}', matchMessage('h:1:1', 'type')],
-    ['a missing process', '{"type":"ok","f":"read"}', matchMessage('h:1:1', 'process')],
+    ['a missing process', '{"f":"read"}', matchMessage('h:1:1', 'process')],
     ['a process that is no integer', '{"process":1.5,"type":"ok"}', matchMessage('h:1:1', '1.5')],
     [
       'a missing function',

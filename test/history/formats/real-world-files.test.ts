@@ -46,7 +46,8 @@ describe("Porcupine's operations", () => {
   it('may all have the same ClientId, which Porcupine uses only for display', () => {
     const text = stale(0, 0, ['1', '4', '2', '3', '5', '6']);
     expect(verdictOf(text)).toBe('holds');
-    expect(parseHistory(text).notes).toEqual([matchMessage()]);
+    const unset = text.replaceAll(/"ClientId":\d/g, '"ClientId":0');
+    expect(parseHistory(unset).notes).toEqual([matchMessage()]);
   });
 
   it.each([

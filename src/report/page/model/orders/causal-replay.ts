@@ -26,13 +26,16 @@ export function createCausalReplay(initial: unknown): Replay {
     const needsWriter = observed !== undefined && !isSameJson(observed, initial);
     const writers = [...listWriters(operation, writes), ...(needsWriter ? [] : [undefined])];
     if (writers.length === 0) return { rule: 'unwritten' };
-    const previous = placed.findLast(
-      ({ process, invoke, complete }) =>
-        process === operation.process && complete !== null && invoke < operation.invoke,
+    const previous = placed.filter(
+      ({ process, complete }) =>
+        process === operation.process && complete !== null && complete < operation.invoke,
     );
     const choices = alternatives.flatMap((pasts) =>
       writers.map((writer) => {
-        const past = (pasts.get(previous) ?? 0n) | (pasts.get(writer) ?? 0n) | toBit(operation);
+        const past = [...previous, writer].reduce(
+          (bits, other) => bits | (pasts.get(other) ?? 0n),
+          toBit(operation),
+        );
         const known = writes.filter((write) => write !== writer && (past & toBit(write)) !== 0n);
         const newer = known.find(
           (write) => writer === undefined || (pasts.get(write)! & toBit(writer)) !== 0n,

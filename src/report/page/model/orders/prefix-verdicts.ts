@@ -104,11 +104,16 @@ function buildPrefix(operations: readonly OperationData[], lastPosition: number)
     .filter(({ position }) => position <= lastPosition)
     .sort((a, b) => a.position - b.position);
   const builder = new HistoryBuilder();
+  const indexes = new Map<OperationData, number>();
   for (const { operation, position } of events) {
     const { process, f, key, input, output, status, error, invoke } = operation;
-    if (position === invoke) builder.invoke(process, f, key, input);
-    else builder.complete(process, status, output, NaN, error);
-    if (operation.complete === null) builder.complete(process, 'info');
+    if (position === invoke) {
+      indexes.set(operation, builder.invoke(process, f, key, input));
+      builder.detach(indexes.get(operation)!);
+    } else {
+      builder.attach(indexes.get(operation)!);
+      builder.complete(process, status, output, NaN, error);
+    }
   }
   return builder.build();
 }

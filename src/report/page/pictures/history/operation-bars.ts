@@ -40,7 +40,8 @@ export function drawOperationBars(
   frame: Frame,
   options: BarOptions,
 ): HTMLElement {
-  const rows = [...new Map(operations.map(({ process, node }) => [process, node]))].sort(
+  const getRow = ({ process, lane }: OperationData): string => `${process} ${lane ?? 0}`;
+  const rows = [...new Map(operations.map((op) => [getRow(op), op.node]))].sort(
     ([, a], [, b]) => a - b,
   );
   const rowPx = Math.max(
@@ -50,9 +51,10 @@ export function drawOperationBars(
   const heightPx = rowPx >= TALL_BAR_PX + GAP_PX / 2 ? TALL_BAR_PX : BAR_PX;
   const extents = layOut(operations, options.widthPx - NAME_PX);
   const boxes = new Map(
-    operations.map(({ index, process }): [number, Box] => {
+    operations.map((operation): [number, Box] => {
+      const { index } = operation;
       const [startPx, endPx] = extents.get(index)!;
-      const y = (rows.findIndex(([other]) => other === process) + 0.5) * rowPx + 4;
+      const y = (rows.findIndex(([other]) => other === getRow(operation)) + 0.5) * rowPx + 4;
       return [index, { x: (startPx + endPx) / 2, y, widthPx: endPx - startPx, heightPx }];
     }),
   );
