@@ -263,6 +263,16 @@ export class HistoryBuilder {
     this.#position += 1;
   }
 
+  /** Whether the open operation of a process was invoked without a key. @internal */
+  lacksKey(p: number): boolean {
+    return this.#key[this.#open[p]!] === NO_KEY;
+  }
+
+  /** Sets the key of an operation, unless its invocation had one. @internal */
+  supplyKey(index: number, key: unknown): void {
+    if (this.#key[index] === NO_KEY) this.#key[index] = this.#keys.index(this.values.intern(key));
+  }
+
   /** Sets the error message of an operation. */
   explain(index: number, error: string): void {
     this.#error[index] = this.#errors.index(error);

@@ -1,7 +1,7 @@
 import { HistoryBuilder } from '../history-builder.ts';
 import { HistoryError } from '../history-error.ts';
 import { DEFAULT_DIALECT, type History } from '../history.ts';
-import { markMissingResults } from '../interpret/missing-results.ts';
+import { resolveMissingValues } from '../interpret/missing-values.ts';
 import { recordEvent } from './event-record.ts';
 
 /**
@@ -53,5 +53,5 @@ export function readEvents(events: readonly HistoryEvent[]): History {
       {},
     );
   });
-  return markMissingResults(builder.build({ dialect: DEFAULT_DIALECT }));
+  return resolveMissingValues(builder.build({ dialect: DEFAULT_DIALECT }));
 }

@@ -145,6 +145,7 @@ export function recordEvent(
   const value = open === 'txn' ? normalizeTransaction(split.value) : split.value;
   const error = event.error === undefined ? null : formatError(event.error);
   const index = builder.complete(process, type as Status, value, event.timeUs, error, line, column);
+  if ((split.key ?? null) !== null) builder.supplyKey(index, split.key);
   if (event.restUs) builder.refineTime(index, true, event.restUs);
   if (event.final === true) builder.markFinal(index);
   return true;

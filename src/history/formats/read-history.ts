@@ -16,7 +16,7 @@ import type { EventOptions } from './event-record.ts';
 import { HistoryBuilder } from '../history-builder.ts';
 import { HistoryError } from '../history-error.ts';
 import type { Dialect, History } from '../history.ts';
-import { markMissingResults } from '../interpret/missing-results.ts';
+import { resolveMissingValues } from '../interpret/missing-values.ts';
 import { JepsenTextReader } from './jepsen-text-reader.ts';
 import { JsonReader } from './json/json-reader.ts';
 import { JsonlReader } from './json/jsonl-reader.ts';
@@ -225,7 +225,7 @@ class HistoryParser {
     const times = reader.times === undefined ? {} : { times: reader.times };
     const history = this.#builder.build({ dialect, order, ...times, isLast: true });
     return {
-      history: markMissingResults(history),
+      history: resolveMissingValues(history),
       format: this.#format,
       skipped: reader.skipped,
       notes: [...this.#builder.assumptions.sentences(), ...(reader.notes ?? [])],

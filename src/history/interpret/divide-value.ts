@@ -38,6 +38,14 @@ const REQUIRES_ARGUMENT: readonly string[] = [
 /** Operations whose result can extend their argument, with an offset or a fencing token. */
 const VALUE_IS_BOTH: readonly string[] = ['txn', 'acquire', 'lock'];
 
+const TAKES_ARGUMENT: readonly string[] = [
+  ...REQUIRES_ARGUMENT,
+  ...['add', 'insert', 'remove', 'delete', 'increment', 'inc', 'decrement', 'dec', 'broadcast'],
+];
+
+/** Whether the name shows that the only value of a record is an argument. */
+export const takesArgument = (f: string): boolean => TAKES_ARGUMENT.includes(f);
+
 /** Whether the operation exists for its result. `f` is in lower case, here and below. */
 export function returnsValue(f: string): boolean {
   return (isQuery({ f }) && f !== 'contains') || VALUE_IS_RESULT.includes(f);

@@ -5,7 +5,7 @@ import type { EventTimes } from '../formats/positions-by-time.ts';
 import type { HistoryBuilder } from '../history-builder.ts';
 import { parseKeyedValue } from '../keyed-value.ts';
 import { compareNumerics, type Numeric } from '../numeric.ts';
-import { holdsResult, inferArgument, returnsValue } from './divide-value.ts';
+import { holdsResult, inferArgument, returnsValue, takesArgument } from './divide-value.ts';
 
 /** Without clients, these share one process, because only its holder can release a lock. */
 const LOCK_OPERATIONS: readonly string[] = ['acquire', 'release', 'lock', 'unlock'];
@@ -49,7 +49,26 @@ export function recordOperations(
     record('invoke', input, operation.callUs, undefined);
     record(status, output, operation.returnUs, operation.error);
   });
+  const unclear = findUnclearValue(operations);
+  if (unclear !== undefined)
+    builder.addGap(
+      'operations',
+      `no operation has a result, unless it is a value such as that of the ${unclear.f} on line ${unclear.line} (use the fields "input" and "output")`,
+    );
   return rankTimes(operations);
+}
+
+/** The operations of a custom model do not show whether their value is an argument or a result. */
+function findUnclearValue(
+  operations: readonly PorcupineOperation[],
+): PorcupineOperation | undefined {
+  return operations.some(
+    ({ f, value, output }) => output !== undefined || holdsResult(f.toLowerCase(), value),
+  )
+    ? undefined
+    : operations.find(
+        ({ f, value }) => (value ?? null) !== null && !takesArgument(f.toLowerCase()),
+      );
 }
 
 function hasResult(input: unknown, output: unknown): boolean {

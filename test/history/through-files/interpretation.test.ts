@@ -110,6 +110,40 @@ describe('missing input', () => {
     );
   });
 
+  const toEvents = (...events: [f: string, invoke: object, ok: object][]): string =>
+    events
+      .flatMap(([f, invoke, ok]) => [
+        { type: 'invoke', f, ...invoke },
+        { type: 'ok', f, ...ok },
+      ])
+      .map((event) => JSON.stringify({ process: 1, ...event }))
+      .join('\n');
+
+  it('is taken from the completion', () => {
+    const [one, none] = [
+      { key: 'x', value: 1 },
+      { key: 'x', value: null },
+    ];
+    expect(verdictOf(toEvents(['read', {}, none], ['write', {}, one], ['read', {}, none]))).toBe(
+      'violated',
+    );
+  });
+
+  it('is an error in the result of a transaction', () => {
+    const value = [
+      ['w', 'x', 1],
+      ['r', 'y', null],
+    ];
+    expect(() => parseHistory(toEvents(['txn', { value }, { value: value.slice(1) }]))).toThrow(
+      HistoryError,
+    );
+  });
+
+  it('includes results that may have been read as arguments', () => {
+    const { history } = parseHistory(toRows('1 deposit 5 1 2', '1 balance 7 3 4'));
+    expect(history.columns.gaps).toMatchObject([{ missing: 'operations' }]);
+  });
+
   it('is never a second history in the file', () => {
     expect(() => parseHistory(`{"history":[${toRows(...good)}]}\n`.repeat(2))).toThrow(
       HistoryError,

@@ -34,6 +34,7 @@ export interface Piece {
   readonly type: number;
   readonly name: string;
   readonly isTransaction: boolean;
+  readonly hasKey: boolean;
   /** The index of the operation name in the history, or -1 until its first use. */
   f: number;
 }
@@ -42,6 +43,7 @@ interface Shape {
   readonly pieces: readonly (readonly [text: string, next: number])[];
   readonly type: number;
   readonly f: string;
+  readonly hasKey: boolean;
 }
 
 const TYPES = new Map([
@@ -102,6 +104,7 @@ export class LineShapes {
           type,
           name,
           isTransaction: name === 'txn',
+          hasKey: shape.hasKey,
           f: -1,
         };
         pieces.push(piece);
@@ -126,7 +129,7 @@ function parseShape(bytes: Buffer): Shape | undefined {
     if (at < 0 || fields.has(name!)) return undefined;
     fields.set(name!, line.slice(value, at));
     if (name === 'type' || name === 'f') continue;
-    // The key of a completion is ignored, because its invocation already gave it.
+    // The key of a completion is skipped, because its invocation normally gave it.
     const isRepeated = name === 'key' && fields.has('type') && fields.get('type') !== '"invoke"';
     pieces.push([line.slice(piece, value), isRepeated ? OTHER : (HOLES.get(name!) ?? OTHER)]);
     piece = at;
@@ -142,7 +145,7 @@ function parseShape(bytes: Buffer): Shape | undefined {
     ['final', 'final?', 'lane', 'gaps'].some((name) => fields.has(name))
   )
     return undefined;
-  return { pieces, type, f };
+  return { pieces, type, f, hasKey: fields.has('key') };
 }
 
 function toDoubles(text: Buffer): Float64Array {
