@@ -191,6 +191,7 @@ export {
   type CheckAllOptions,
   type CheckOptions,
   type Consistency,
+  type ConsistencyName,
   type LatticeReport,
   type Model,
   type ModelVerdict,

@@ -1,13 +1,14 @@
+import type { ConsistencyName } from './consistency/lattice/consistency.ts';
 import type { Model } from './models/model.ts';
 import type { Budget } from './linearizability/search/budget.ts';
 
 /** The options of `check()`. */
 export interface CheckOptions {
   /**
-   * The only consistency model that `check()` supports for data types. If it is set, a grow-only
+   * The level to check in place of the model's default one. If it is set, a grow-only
    * set or a bounded counter is also checked as a data type, instead of as a workload.
    */
-  readonly consistency?: 'linearizable';
+  readonly consistency?: ConsistencyName;
   /**
    * A model name from `MODEL_TABLE`, or a user-defined sequential specification. By default the
    * model is detected from the operations.

@@ -2,7 +2,8 @@
 
 export { CheckError } from './check-error.ts';
 export type { CheckOptions } from './check-options.ts';
-export { check, hasDataType, isWorkloadOnly } from './check.ts';
+export { hasDataType, isWorkloadOnly } from './check-model.ts';
+export { check } from './check.ts';
 export { toMemory } from './consistency/causal/memory-of-history.ts';
 export { measureReads, type MeasuredRead } from './consistency/convergence/stale-reads.ts';
 export {
@@ -12,11 +13,14 @@ export {
 } from './consistency/lattice/check-all.ts';
 export {
   CONSISTENCIES,
-  CONSISTENCY_LEVELS,
+  dependsOnSessions,
   findConsistency,
+  isConsistency,
+  ISOLATION_LEVELS,
+  LEVEL_TABLE,
   isConsistencyLevel,
   type Consistency,
-  type ConsistencyLevel,
+  type ConsistencyName,
 } from './consistency/lattice/consistency.ts';
 export { impliedBy } from './consistency/lattice/implications.ts';
 export type { ModelVerdict } from './consistency/lattice/model-verdict.ts';
@@ -33,7 +37,7 @@ export { readValues } from './recognition/read-values.ts';
 export { analyseTransactions } from './transactions/analysis.ts';
 export type { Anomaly as IsolationAnomaly } from './transactions/anomaly.ts';
 export { addTitle, describeCycleAnomaly } from './transactions/describe-anomaly.ts';
-export { ISOLATION_LEVELS, IsolationChecker } from './transactions/isolation.ts';
+export { IsolationChecker } from './transactions/isolation.ts';
 export {
   because,
   fact,

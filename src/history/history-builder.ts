@@ -221,6 +221,12 @@ export class HistoryBuilder {
     if (this.#open[p] === index) this.#open[p] = NOTHING_OPEN;
   }
 
+  /** Detaches an open operation, and moves it to another process. @internal */
+  reassign(index: number, process: number | string): void {
+    this.detach(index);
+    this.#process[index] = this.processIndex(process);
+  }
+
   /** Makes a detached operation the one that the next completion of its process ends. */
   attach(index: number): void {
     this.#open[this.#process[index]!] = index;

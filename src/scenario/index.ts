@@ -76,6 +76,7 @@ export {
   markSelfContained,
   PROTOCOLS,
 } from './model/registry.ts';
+export { CLIENT_MOVED, STICKY_ADVICE } from './checks/client-moves.ts';
 export { getClientName, listRecordingNodes, withClientNames } from './run/client-names.ts';
 export { formatQuorumCore } from './run/healing.ts';
 export { PackageCache } from './services/lifecycle/package-cache.ts';

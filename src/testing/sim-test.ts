@@ -1,6 +1,6 @@
 import { performance } from 'node:perf_hooks';
 
-import type { ConsistencyLevel, Model, ModelName } from '../checker/index.ts';
+import type { Consistency, ConsistencyName, Model, ModelName } from '../checker/index.ts';
 import { visible, type KeySet } from '../util/index.ts';
 import {
   createServiceNodes,
@@ -92,9 +92,9 @@ export interface SimTestOptions
    */
   readonly model?: ModelName | Model | null;
   /** The consistency levels that the model checks. @defaultValue `['linearizable']` */
-  readonly consistency?: readonly ConsistencyLevel[];
+  readonly consistency?: readonly ConsistencyName[];
   /** Alias of `consistency`. */
-  readonly promises?: readonly ConsistencyLevel[];
+  readonly promises?: readonly Consistency[];
   /** @deprecated It is derived from `services`. */
   readonly watched?: MonitoredNodes;
   /**

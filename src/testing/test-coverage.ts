@@ -1,4 +1,4 @@
-import { isConsistencyLevel } from '../checker/index.ts';
+import { isConsistency } from '../checker/index.ts';
 import {
   adviseOnTurningOff,
   COVERAGE,
@@ -64,7 +64,7 @@ export class TestCoverage {
         // Without services, the body's assertions define what the run has to achieve.
         (property.name === COVERAGE
           ? 'services' in options
-          : isConsistencyLevel(property.name) && !checksItself),
+          : isConsistency(property.name) && !checksItself),
     );
     mergeCoverage(this.#tally, measureCoverage('test', result, [...properties, ...checks]));
     this.#addFaults(result, world);
@@ -123,7 +123,7 @@ export class TestCoverage {
     if (gap === undefined) return this.#undecided;
     const property = gap.name.slice(gap.name.indexOf('/') + 1);
     const subject =
-      property === COVERAGE || isConsistencyLevel(property) ? 'the checks' : `"${property}"`;
+      property === COVERAGE || isConsistency(property) ? 'the checks' : `"${property}"`;
     return `? NOT EXERCISED  ${this.#test.name}: no seed exercised ${subject}. Seed ${gap.seed}: ${gap.reason}`;
   }
 }

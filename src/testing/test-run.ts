@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from 'node:util';
 
-import { because, fact, isConsistencyLevel, renderViolation } from '../checker/index.ts';
+import { because, fact, isConsistency, renderViolation } from '../checker/index.ts';
 import type { EndedRun, InvariantViolation } from '../protocols/index.ts';
 import {
   BASELINE_SEED,
@@ -176,8 +176,7 @@ async function checkFinishedRun(
 
 function findConsistencyViolation({ properties }: RunResult): PropertyResult | null {
   return (
-    properties.find(({ name, verdict }) => isConsistencyLevel(name) && verdict === 'violated') ??
-    null
+    properties.find(({ name, verdict }) => isConsistency(name) && verdict === 'violated') ?? null
   );
 }
 

@@ -62,7 +62,7 @@ it.each<[Step, CheckOptions, string]>([
   [[0, 'send', '[[:send 0 1]]'], { initial: [] }, '--initial'],
   [append, { initial: 3 }, '--initial'],
   [append, { consistency: 'linearizable' }, 'checkAll'],
-  [[0, 'write', '1'], { consistency: 'sequential' } as never, 'checkAll'],
+  [[0, 'write', '1'], { consistency: 'serial' } as never, '"serial"'],
   [[0, 'write', '1'], { nilRead: 'none' } as never, 'nilRead is "none"'],
   [[0, 'write', '1'], { inital: 0 } as never, 'no option "inital"'],
 ])('%j rejects the option %j', (step, options, message) => {

@@ -49,6 +49,15 @@ describe('a client', () => {
     expect(operations[1]!.invokeTimeUs).toBeGreaterThanOrEqual(120_000);
   });
 
+  it('is a new process after a restart between two operations', () => {
+    const operations = operationsOf(
+      'c1',
+      'script: [{ at: 1ms, client: c1, do: write, key: x, value: 1 }, { at: 150ms, client: c1, do: read, key: x }]',
+      'faults: [{ id: f1, kind: kill, target: c1, at: 100ms, for: 10ms }]',
+    );
+    expect(operations.slice(0, 2)).toMatchObject([{ process: 0, status: 'ok' }, { process: 2 }]);
+  });
+
   it('sends nothing while paused, and then receives the queued response', () => {
     const operations = operationsOf(
       'c1',

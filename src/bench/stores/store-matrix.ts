@@ -1,6 +1,7 @@
 // Overview: Builds the consistency matrix by fuzzing each store preset (`store-rows.ts`) against
 // each guarantee.
 
+import { findConsistency, impliedBy } from '../../checker/index.ts';
 import { expandNames, PROTOCOLS, runScenario } from '../../scenario/index.ts';
 import { compileDocument, type ScenarioDocument } from '../../search/index.ts';
 import { hasReplicas, type StoreRow } from './store-rows.ts';
@@ -33,7 +34,7 @@ const INVARIANTS: Readonly<Record<string, Partial<Record<Column, string>>>> = {
 export function getColumnProperty(column: Column, protocol: string): string | null {
   if (column === 'converges' || column === 'keeps writes')
     return INVARIANTS[protocol]?.[column] ?? null;
-  return column === 'causal' ? 'weak-causal' : column;
+  return findConsistency(column)!;
 }
 
 /**
@@ -104,21 +105,17 @@ export function measureStore(
 /** The scenarios that every store runs in: no faults, a partition, and crashing servers. */
 export const SITUATIONS = ['store-in-calm', 'store-in-a-partition', 'store-with-dying-servers'];
 
-/** For each level, the weaker levels that it implies. */
-const WEAKER: Partial<Record<Column, readonly Column[]>> = {
-  linearizable: ['sequential', 'causal', 'pram', 'read-your-writes', 'monotonic-reads'],
-  sequential: ['causal', 'pram', 'read-your-writes', 'monotonic-reads'],
-  causal: ['read-your-writes'],
-  pram: ['read-your-writes', 'monotonic-reads'],
-};
-
 /** Returns the weakest violated levels, each with its seed. */
 export function listWeakestViolations(broken: Broken): readonly (readonly [Column, string])[] {
   return COLUMNS.flatMap((column) => {
     const seed = broken[column];
     if (typeof seed !== 'string') return [];
-    const isExplained = WEAKER[column]?.some((weaker) => typeof broken[weaker] === 'string');
-    return isExplained === true ? [] : [[column, seed] as const];
+    const level = findConsistency(column);
+    const weaker: readonly unknown[] = level === undefined ? [] : impliedBy(level);
+    const isExplained = COLUMNS.some(
+      (other) => weaker.includes(findConsistency(other)) && typeof broken[other] === 'string',
+    );
+    return isExplained ? [] : [[column, seed] as const];
   });
 }
 

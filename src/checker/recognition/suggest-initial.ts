@@ -3,6 +3,9 @@ import { isPair } from '../../util/index.ts';
 import { CheckError } from '../check-error.ts';
 import { readValues } from './read-values.ts';
 
+/** A hint must cost less than the check, so it looks no further into a history than this. */
+const MAX_OPERATIONS = 5_000;
+
 /** The part of a verdict that shows which operations are wrong. */
 interface Checked {
   readonly verdict: string;
@@ -18,7 +21,8 @@ interface Access {
 /**
  * Returns an initial value that explains a violation, or undefined. The candidate is a value that
  * the counterexample read and no operation wrote. `checkWith` confirms it: either the history then
- * passes, or all such reads returned this value and the remaining violation has none of them.
+ * passes, or all such reads returned this value and the remaining violation has none of them. A
+ * long history is not checked again: all such reads at its start must have returned the value.
  */
 export function suggestInitial(
   recorded: History,
@@ -44,15 +48,21 @@ export function suggestInitial(
   const current = canonicalJson(history.dialect.initial ?? null);
   const candidate = findUnwritten(core, core).find(({ value }) => canonicalJson(value) !== current);
   if (candidate === undefined) return undefined;
+  const isCandidate = ({ value }: Access): boolean =>
+    canonicalJson(value) === canonicalJson(candidate.value);
+  const { invoke, complete } = history.columns;
+  const start = [...invoke.subarray(0, MAX_OPERATIONS).keys()];
+  const end = invoke[MAX_OPERATIONS] ?? Infinity;
+  const ended = start.filter((index) => complete[index]! < end);
+  const unwritten = findUnwritten(ended, start);
+  const explainsAll = unwritten.length > 0 && unwritten.every(isCandidate);
+  if (history.length > MAX_OPERATIONS) return explainsAll ? candidate.value : undefined;
   try {
     const retried = checkWith(candidate.value);
     if (retried.verdict === 'holds') return candidate.value;
-    const isCandidate = ({ value }: Access): boolean =>
-      canonicalJson(value) === canonicalJson(candidate.value);
     if (retried.verdict !== 'violated' || retried.core.flatMap(list).some(isCandidate))
       return undefined;
-    const all = [...history.columns.f.keys()];
-    return findUnwritten(all, all).every(isCandidate) ? candidate.value : undefined;
+    return explainsAll ? candidate.value : undefined;
   } catch (error) {
     // The model has no initial state, or none of this shape.
     if (error instanceof CheckError) return undefined;

@@ -16,6 +16,12 @@ export type TransactionAnalysis =
     }
   | { readonly kind: 'not judged'; readonly reason: string };
 
+/** `RepeatedValues` analyses such a history. */
+const REPEATED: TransactionAnalysis = {
+  kind: 'not judged',
+  reason: 'a value was written to one key twice',
+};
+
 /**
  * Parses a history as transactions and infers their dependencies, or returns the reason why that is
  * impossible.
@@ -48,7 +54,7 @@ export function analyse(
   const formatter = new TransactionFormatter(history, all);
   if (kind === 'list-append') {
     const collected = collectLists(all);
-    if ('keys' in collected) {
+    if (collected !== undefined) {
       const listContext = { ...context, initialList: getInitialList(history) };
       return createAnalysis(
         kind,
@@ -57,28 +63,11 @@ export function analyse(
         analyseLists(all, collected.keys, formatter, listContext),
       );
     }
-    const [a, b] = collected.transactions;
-    return {
-      kind: 'not judged',
-      reason:
-        `${formatter.value(collected.element)} was appended to ${formatter.key(collected.key)} twice ` +
-        `(${formatter.name(a)}, ${formatter.name(b)}), so the version order cannot be inferred; ` +
-        'append each element to a key only once',
-    };
+    return REPEATED;
   }
   const initial = history.values.intern(history.dialect.initial);
   const registers = analyseRegisters(all, initial, formatter, context);
-  if ('edges' in registers) return createAnalysis(kind, history, all, registers);
-  const [a, b] = registers.transactions;
-  const written = `${formatter.value(registers.value)} was written to ${formatter.key(registers.key)}`;
-  return {
-    kind: 'not judged',
-    reason:
-      (b === undefined
-        ? `${written} (${formatter.name(a)}) although it is the initial value`
-        : `${written} twice (${formatter.name(b)}, ${formatter.name(a)})`) +
-      ', so the writer of a read is ambiguous; write each value to a key only once, and never write the initial value, or check the level causal',
-  };
+  return registers !== undefined ? createAnalysis(kind, history, all, registers) : REPEATED;
 }
 
 export function getInitialList({ dialect, values }: History): number[] {

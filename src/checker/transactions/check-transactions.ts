@@ -6,8 +6,9 @@
 // transactions.
 
 import type { History } from '../../history/index.ts';
-import { TransactionVerdicts } from '../consistency/lattice/transaction-verdicts.ts';
-import { analyseTransactions } from './analysis.ts';
+import { toVerdict } from '../consistency/lattice/convert-verdict.ts';
+import { TransactionLevels } from '../consistency/lattice/transaction-levels.ts';
+import { DEFAULT_MEMORY_BUDGET, scaleBudgets } from '../work-budgets.ts';
 import { findUntested } from '../verdict/untested.ts';
 import type { Verdict } from '../verdict/verdict.ts';
 
@@ -15,44 +16,15 @@ import type { Verdict } from '../verdict/verdict.ts';
  * Checks serializability and returns the result as a `Verdict`. Use `checkAll()` for the other
  * isolation levels.
  */
-export function checkTransactions(history: History, work?: number): Verdict {
-  const analysis = analyseTransactions(history);
-  const blank = {
-    consistency: 'serializable',
-    operations: history.length,
-    context: [],
-    object: undefined,
-    certificate: undefined,
-    inconclusive: undefined,
-    work: 0,
-    zone: undefined,
-  };
-  if (analysis.kind === 'not judged') {
-    const summary = `serializable not checked: ${analysis.reason}.`;
-    return {
-      ...blank,
-      verdict: 'inconclusive',
-      model: 'transactions',
-      procedure: 'none',
-      core: [],
-      coreIsMinimal: false,
-      explanation: summary,
-      summary,
-    };
-  }
-  const checked = new TransactionVerdicts(history, analysis, work).check('serializable');
-  const { verdict, model, procedure, core, coreIsMinimal, explanation, summary } = checked;
-  const { anomaly, reasons } = checked;
+export function checkTransactions(history: History, configurations?: number): Verdict {
+  const budgets = configurations === undefined ? undefined : scaleBudgets(configurations);
+  const { pairingWork } = { ...DEFAULT_MEMORY_BUDGET, ...budgets?.memoryBudget };
+  const checked = new TransactionLevels(history, pairingWork, budgets?.transactionWork).check(
+    'serializable',
+  );
   return {
-    ...blank,
-    verdict: verdict === 'not judged' ? 'inconclusive' : verdict,
-    model,
-    procedure,
-    core,
-    coreIsMinimal,
-    ...(anomaly === undefined ? {} : { anomaly, reasons }),
-    ...(verdict === 'holds' ? findUntested(history, 'transactions') : {}),
-    explanation,
-    summary,
+    ...toVerdict(checked),
+    ...(checked.verdict === 'not judged' && { model: 'transactions' }),
+    ...(checked.verdict === 'holds' && findUntested(history, 'transactions')),
   };
 }

@@ -1,4 +1,5 @@
 import { NEVER } from '../../history/index.ts';
+import { LEVEL_TABLE, type IsolationLevel } from '../consistency/lattice/consistency.ts';
 import type { AnomalyName } from './anomaly.ts';
 import { createDigraph, findShortCycle } from './components.ts';
 import { findCycles, type Cycle } from './cycles.ts';
@@ -8,31 +9,7 @@ import { searchOrder } from './order-search.ts';
 import { sortTopologically } from './topological-order.ts';
 import { VersionRules } from './version-rules.ts';
 
-/** The isolation levels, weakest first. `IMPLICATIONS` lists which level implies which. */
-export type IsolationLevel =
-  | 'read-uncommitted'
-  | 'read-committed'
-  | 'read-atomic'
-  | 'snapshot-isolation'
-  | 'strong-session-snapshot-isolation'
-  | 'strong-snapshot-isolation'
-  | 'repeatable-read'
-  | 'serializable'
-  | 'strong-session-serializable'
-  | 'strict-serializable';
-
-export const ISOLATION_LEVELS: readonly IsolationLevel[] = [
-  'read-uncommitted',
-  'read-committed',
-  'read-atomic',
-  'snapshot-isolation',
-  'strong-session-snapshot-isolation',
-  'strong-snapshot-isolation',
-  'repeatable-read',
-  'serializable',
-  'strong-session-serializable',
-  'strict-serializable',
-];
+export type { IsolationLevel };
 
 export type IsolationOutcome =
   | { readonly verdict: 'holds'; readonly procedure: string }
@@ -77,8 +54,9 @@ export function rulesOut(name: AnomalyName, level: IsolationLevel): boolean {
 
 /** Returns the order that a level requires in addition to the data dependencies, if any. */
 export function getRequiredOrder(level: IsolationLevel): 'process' | 'realtime' | undefined {
-  if (level === 'strict-serializable' || level === 'strong-snapshot-isolation') return 'realtime';
-  return level.startsWith('strong-session') ? 'process' : undefined;
+  const { order } = LEVEL_TABLE[level];
+  if (order === 'real-time') return 'realtime';
+  return order === 'session' ? 'process' : undefined;
 }
 
 /**

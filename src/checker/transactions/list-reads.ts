@@ -34,16 +34,10 @@ export interface ListKey {
   readonly reads: ListRead[];
 }
 
-/** An element that was appended twice to one key, by transactions that may both have committed. */
-export interface AppendedTwice {
-  readonly key: number;
-  readonly element: number;
-  readonly transactions: readonly [number, number];
-}
-
+/** Returns undefined if two transactions that may both have committed append the same element. */
 export function collectLists(
   all: readonly Transaction[],
-): { keys: Map<number, ListKey> } | AppendedTwice {
+): { keys: Map<number, ListKey> } | undefined {
   const keys = new Map<number, ListKey>();
   const at = (key: number): ListKey => {
     return getOrCreate(keys, key, () => ({ key, appends: new Map(), reads: [] }));
@@ -60,11 +54,7 @@ export function collectLists(
         const known = appends.get(step.value);
         if (known !== undefined) {
           if (aborted) continue;
-          return {
-            key: step.key,
-            element: step.value,
-            transactions: [known.transaction, transaction],
-          };
+          return undefined;
         }
         const before = previous.get(step.key);
         if (before !== undefined) before.last = false;

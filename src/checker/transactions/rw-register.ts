@@ -27,27 +27,20 @@ interface Register {
   readonly reads: RegisterRead[];
 }
 
-/** A value that was written twice, which makes the writer of a read ambiguous. */
-export interface WrittenTwice {
-  readonly key: number;
-  readonly value: number;
-  /** The two writers. The second is undefined if the value equals the initial value. */
-  readonly transactions: readonly [number, number | undefined];
-}
-
 /**
  * Infers the dependencies of a read-write register history. Each value is written once per key, so
  * every read identifies its writer. The version order is only partly known: the initial version
- * comes first, and a write follows the version that its transaction read.
+ * comes first, and a write follows the version that its transaction read. Returns undefined if a
+ * value was written twice, or is the initial one.
  */
 export function analyseRegisters(
   all: readonly Transaction[],
   initial: number,
   formatter: TransactionFormatter,
   context = WHOLE_HISTORY,
-): Dependencies | WrittenTwice {
+): Dependencies | undefined {
   const analyser = new RegisterAnalyser(all, initial, formatter, context);
-  return analyser.collect() ?? analyser.run();
+  return analyser.collect() ? analyser.run() : undefined;
 }
 
 class RegisterAnalyser {
@@ -77,7 +70,8 @@ class RegisterAnalyser {
     this.#id = new Int32Array(all.length).fill(-1);
   }
 
-  collect(): WrittenTwice | undefined {
+  /** Returns whether each value has one writer. */
+  collect(): boolean {
     for (const aborted of [false, true])
       for (const [index, { outcome, steps }] of this.#all.entries()) {
         if ((outcome === 'aborted') !== aborted) continue;
@@ -91,13 +85,13 @@ class RegisterAnalyser {
           // retry.
           if (aborted && (known !== undefined || value === this.#initial)) continue;
           if (value === this.#initial || (known !== undefined && known.transaction !== index))
-            return { key, value, transactions: [index, known?.transaction] };
+            return false;
           writes.set(value, { transaction: index, last: left.get(key) === value });
         }
       }
     for (const [index, transaction] of this.#all.entries())
       if (transaction.outcome === 'committed') this.#collectReads(transaction, index);
-    return undefined;
+    return true;
   }
 
   run(): Dependencies {

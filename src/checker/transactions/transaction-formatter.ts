@@ -7,6 +7,9 @@ import type { Transaction } from './transaction.ts';
 const MAX_ELEMENTS = 24;
 const SHOWN_AT_END = 8;
 
+/** The member of a stand-in for a repeated value that holds the code of that value. */
+export const COPY_OF = 'splitbrain:copy-of';
+
 /** Formats transactions, values and dependencies for explanations. */
 export class TransactionFormatter {
   readonly #history: History;
@@ -18,7 +21,9 @@ export class TransactionFormatter {
   }
 
   value(code: number): string {
-    return this.#history.values.text(code);
+    const { values } = this.#history;
+    const copy = values.decode(code) as { [COPY_OF]?: number } | null | undefined;
+    return values.text(copy?.[COPY_OF] ?? code);
   }
 
   /** Formats a key as `x`, or as `key 3` if it could be mistaken for a value. */

@@ -47,6 +47,9 @@ export interface CheckCommandOptions {
   readonly json?: boolean;
 }
 
+/** A violation can end a search early, and the search for a hint must not go on in its place. */
+const HINT_BUDGET = 100_000;
+
 const FORMATS = ['auto', ...HISTORY_FORMATS];
 
 /**
@@ -59,7 +62,9 @@ export function separateFiles(
 ): { readonly files: readonly string[]; readonly options: CheckCommandOptions } {
   const requested = options.consistency ?? [];
   const isFile = (name: string): boolean =>
-    name !== 'all' && findConsistency(name) === undefined && existsSync(name);
+    name !== 'all' &&
+    findConsistency(name) === undefined &&
+    (existsSync(name) || /[./\\]/.test(name));
   const found = files.length > 0 ? files : requested.filter(isFile);
   if (found.length === 0)
     throw new CommandError('no history to check. Pass a file: splitbrain check history.jsonl');
@@ -116,9 +121,12 @@ export async function checkFiles(
       if (verdicts === null) break;
     } catch (error) {
       // One bad file does not stop the others. With a single file, the error is reported as usual.
-      if (files.length === 1 || !isFileError(error)) throw error;
-      unreadable.push({ file, error: error.message });
-      printStderr(error.message);
+      const message = describeFileError(error, file);
+      if (message === undefined) throw error;
+      if (files.length === 1)
+        throw error instanceof HistoryError ? error : new CommandError(message);
+      unreadable.push({ file, error: message });
+      printStderr(message);
     }
   }
   signals.release();
@@ -176,12 +184,17 @@ function withInitialHint(
   // A custom model may give any meaning to its values, and workloads have their own defaults.
   if (typeof options.model === 'object' || verdict.consistency === 'invariant') return verdict;
   const level = options.consistency === undefined ? {} : { consistency: [verdict.consistency] };
+  const budget = Math.min(options.budget ?? Infinity, HINT_BUDGET);
   const initial = suggestInitial(
     history,
     options.independent,
     verdict,
     (value) =>
-      checkHistory(history, { ...options, ...level, initial: canonicalJson(value) }, [])[0]!,
+      checkHistory(
+        history,
+        { ...options, ...level, budget, initial: canonicalJson(value) },
+        [],
+      )[0]!,
   );
   if (initial === undefined) return verdict;
   const json = canonicalJson(initial);
@@ -189,9 +202,12 @@ function withInitialHint(
   return { ...verdict, explanation: `${verdict.explanation}\n\n  ${hint}` };
 }
 
-/** Distinguishes an error in one file from an invalid option, which would affect every file. */
-function isFileError(error: unknown): error is HistoryError {
-  return error instanceof HistoryError && error.file !== undefined;
+/** Returns undefined for any other error, such as an invalid option, which affects every file. */
+function describeFileError(error: unknown, file: string): string | undefined {
+  if (error instanceof HistoryError) return error.file === undefined ? undefined : error.message;
+  return error instanceof Error && 'errno' in error
+    ? `${file}: cannot be read (${error.message})`
+    : undefined;
 }
 
 type AnyVerdict = Verdict | ModelVerdict;

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 
 import { compileNamePattern } from '../../search/index.ts';
-import { CONSISTENCY_LEVELS } from '../../checker/index.ts';
+import { CONSISTENCIES } from '../../checker/index.ts';
 import { getModelName } from '../../protocols/index.ts';
 import { alignLeft, displayName, formatTable, measureWidest, suggest } from '../../util/index.ts';
 import {
@@ -175,7 +175,7 @@ function listProperties(pattern: string | undefined, json: boolean): void {
     ...all.flatMap(({ protocol, name }) => [protocol, name]),
   ]);
   const builtIn = filter(BUILT_IN_PROPERTIES.map((name) => [name, [name]]));
-  const levels = filter(CONSISTENCY_LEVELS.map((name) => [name, [name]]));
+  const levels = filter(CONSISTENCIES.map((name) => [name, [name]]));
   const invariants = filter(all.map((one) => [one, [one.protocol, one.name]]));
   if (json) {
     const meanings = Object.fromEntries(builtIn.map((name) => [name, BUILT_IN_DESCRIPTIONS[name]]));

@@ -24,7 +24,7 @@ const WIDTH = 100;
 /** Formats one failure of a campaign: what went wrong, how often, and the command that repeats it. */
 export function formatBucket(result: CampaignResult, bucket: Bucket, style: Style): string[] {
   const { tally, subjects } = result;
-  const head = `${getVerdictSign(style, 'violated')} ${bucket.scenario}: ${formatFailureName(bucket.signature, bucket.sentence)}`;
+  const head = `${getVerdictSign(style, 'violated')} ${bucket.scenario}: ${formatFailureName(formatSignature(bucket), bucket.sentence)}`;
   const label = isExperiment(bucket) ? 'Experiment' : 'Injected  ';
   const runs = subjects.length === 1 ? tally.runs : countRuns(tally, bucket.scenario);
   const facts = `${bucket.count} of ${runs} runs   shortest: seed ${bucket.seed}, ${bucket.events} events, trace ${bucket.hash.slice(0, 8)}`;
@@ -42,13 +42,20 @@ export function formatBucket(result: CampaignResult, bucket: Bucket, style: Styl
   ];
 }
 
+/** Starts the signature with the name of what was checked. */
+export function formatSignature({ signature, property, checked }: Bucket): string {
+  return checked === undefined
+    ? displayName(signature)
+    : checked + signature.slice(property.length);
+}
+
 type RunSource = Pick<CampaignResult, 'subjects' | 'plan'>;
 
 /** Announces a failure while the campaign continues. */
 export function formatFoundFailure(campaign: RunSource, bucket: Bucket): string[] {
-  const { scenario, seed, signature, sentence } = bucket;
+  const { scenario, seed, sentence } = bucket;
   return [
-    `found: ${scenario} seed ${seed}: ${formatFailureName(signature, sentence)}`,
+    `found: ${scenario} seed ${seed}: ${formatFailureName(formatSignature(bucket), sentence)}`,
     `  ${visible(sentence.split('\n')[0]!)}`,
     `  ${formatBucketCommand(campaign, bucket)}`,
   ];

@@ -95,6 +95,7 @@ export function serializeCampaign(
       property: bucket.property,
       count: bucket.count,
       scenario: bucket.scenario,
+      ...(bucket.checked !== undefined && { checked: bucket.checked }),
       sentence: bucket.sentence,
       ...(bucket.states !== undefined && { states: bucket.states }),
       ...(bucket.assumptions !== undefined && { assumptions: bucket.assumptions }),

@@ -7,7 +7,7 @@ import {
   type PropertyOutcome,
   type ScenarioResult,
 } from '../../search/index.ts';
-import { formatBucketCommand } from '../campaign/bucket-text.ts';
+import { formatBucketCommand, formatSignature } from '../campaign/bucket-text.ts';
 import { listCampaignNotes } from '../text/note-lines.ts';
 import { sharedPath } from '../reproduce.ts';
 import { displayName } from '../../util/index.ts';
@@ -57,12 +57,14 @@ function formatScenario(result: CampaignResult, scenario: ScenarioResult): strin
   const buckets = listBuckets(tally).filter((bucket) => bucket.scenario === name);
   const cases = properties.map((property): TestCase => ({
     ...property,
-    name: displayName(property.name),
+    name:
+      buckets.find((bucket) => bucket.property === property.name)?.checked ??
+      displayName(property.name),
     details: buckets
       .filter((bucket) => bucket.property === property.name)
       .map(
         (bucket) =>
-          `${displayName(bucket.signature)}: ${bucket.count} runs\n${bucket.sentence}\nshortest: seed ${bucket.seed}, trace ${bucket.hash}\nReproduce   ${formatBucketCommand(result, bucket, sharedPath)}`,
+          `${formatSignature(bucket)}: ${bucket.count} runs\n${bucket.sentence}\nshortest: seed ${bucket.seed}, trace ${bucket.hash}\nReproduce   ${formatBucketCommand(result, bucket, sharedPath)}`,
       )
       .join('\n\n'),
   }));

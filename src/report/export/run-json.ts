@@ -25,6 +25,7 @@ export function serializeRun(
     virtualUs: result.virtualUs,
     properties: result.properties.map(drawEvidence).map((property) => ({
       name: property.name,
+      ...(property.checked !== undefined && { checked: property.checked }),
       // For compatibility, a skipped property keeps the verdict `holds`. Its `judged` field is
       // false.
       verdict: property.procedure === 'none' ? getVerdictLabel(property) : property.verdict,

@@ -86,8 +86,8 @@ function getMessage(
   return capitalizeUnlessName(message, [...scenario.servers, ...scenario.clients, ...faults]);
 }
 
-function formatLabel({ verdict, name: storedName, declared }: PropertyResult): string {
-  const name = displayName(storedName);
+function formatLabel({ verdict, name: storedName, checked, declared }: PropertyResult): string {
+  const name = checked ?? displayName(storedName);
   if (verdict === 'holds')
     return `The scenario expects ${name} to be violated, but it passed in this run. `;
   if (verdict === 'vacuous') return `NOT EXERCISED ${name}: `;

@@ -45,7 +45,12 @@ import { splitExplanation, type Explanation } from '../explanation.ts';
 import { formatConsequences } from './consequence-lines.ts';
 import { reproduceCommand } from '../reproduce.ts';
 import { alignLeft, displayName, formatTable, measureWidest } from '../../util/index.ts';
-import { formatFailureName, formatUnchecked, formatVerdict } from './verdict-text.ts';
+import {
+  formatFailureName,
+  formatPropertyName,
+  formatUnchecked,
+  formatVerdict,
+} from './verdict-text.ts';
 
 const WIDTH = 100;
 /** The line budget for a failure without `-v`, apart from its steps. The violation message itself is never truncated. */
@@ -237,9 +242,9 @@ function describeOutcome({ properties, unsupported }: RunResult, outcome: RunOut
   if (outcome === 'failed')
     return selectReportedProperties(properties, outcome)
       .filter((property) => isFailure(property))
-      .map(({ name, declared, sentence }) =>
+      .map(({ name, checked, declared, sentence }) =>
         declared === 'holds'
-          ? formatFailureName(name, sentence)
+          ? formatFailureName(checked ?? name, sentence)
           : `${displayName(name)} passed unexpectedly`,
       )
       .join(', ');
@@ -253,7 +258,7 @@ function describeOutcome({ properties, unsupported }: RunResult, outcome: RunOut
   const violated = properties.filter(({ verdict }) => verdict === 'violated');
   return violated.length === 0
     ? formatPassedCount(properties)
-    : `expected failure: ${violated.map(({ name }) => displayName(name)).join(', ')} violated`;
+    : `expected failure: ${violated.map(formatPropertyName).join(', ')} violated`;
 }
 
 function formatPassedCount(properties: readonly PropertyResult[]): string {
@@ -266,7 +271,7 @@ function formatPassedCount(properties: readonly PropertyResult[]): string {
 
 function listNames(properties: readonly PropertyResult[]): string {
   if (properties.length > MAX_NAMED) return '';
-  return properties.map(({ name }) => displayName(name)).join(', ');
+  return properties.map(formatPropertyName).join(', ');
 }
 
 function formatOthersPassed(
@@ -341,16 +346,16 @@ function formatMetrics({ figures, scenario }: RunResult, style: Style, all: bool
  */
 function formatPropertyTable(properties: readonly PropertyResult[], style: Style): string[] {
   const width = getTextWidth(style);
-  const nameWidth = measureWidest(properties.map(({ name }) => displayName(name)));
+  const nameWidth = measureWidest(properties.map(formatPropertyName));
   const cells: string[] = [];
   const detailed: string[] = [];
   for (const property of properties) {
-    const { name, verdict, declared, sentence, notJudged } = property;
+    const { verdict, declared, sentence, notJudged } = property;
     const status = getVerdictLabel(property);
     const isExpected = declared === 'violated' && verdict === 'violated';
     const sign = getVerdictSign(style, isExpected ? 'expected failure' : status);
     const label = notJudged === undefined ? formatVerdict(verdict) : formatUnchecked(property);
-    const head = `    ${sign} ${alignLeft(displayName(name), nameWidth)}  ${label}`;
+    const head = `    ${sign} ${alignLeft(formatPropertyName(property), nameWidth)}  ${label}`;
     const text = notJudged ?? (verdict === 'holds' ? sentence : '');
     const note = declared !== 'violated' ? '' : isExpected ? ' (expected)' : ' (expected to fail)';
     if (style.width !== undefined && text === '' && status === 'holds') cells.push(head);

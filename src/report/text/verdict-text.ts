@@ -20,6 +20,17 @@ export function formatFailureName(signature: string, message: string): string {
     : displayName(signature);
 }
 
+/** Returns the name of what a property checked. */
+export function formatPropertyName({
+  name,
+  checked,
+}: {
+  readonly name: string;
+  readonly checked?: string;
+}): string {
+  return checked ?? displayName(name);
+}
+
 /** `skipped` means that the property does not apply, `not checked` that this run could not test it. */
 export function formatUnchecked({
   procedure,

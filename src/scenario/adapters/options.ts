@@ -41,6 +41,12 @@ export interface AdapterOptions {
    * @defaultValue The writes of a built-in model.
    */
   readonly finalWrite?: string;
+  /**
+   * For `store`, below `linearizable`: whether a client has a separate session with each server
+   * (`sticky`), or keeps its session when it changes servers (`roaming`).
+   * @defaultValue `roaming` with the export `client`. Otherwise `sticky`, except after `refuse()`.
+   */
+  readonly sessions?: 'sticky' | 'roaming';
   /** For `transactions`, where it is required. */
   readonly isolation?: Isolation;
   /** For `store`: generates the argument of an operation. By default, arguments are numbers. */

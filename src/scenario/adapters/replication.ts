@@ -1,6 +1,6 @@
 // The requirements for an adapter's replicas after the faults.
 
-import type { ConsistencyLevel } from '../../checker/index.ts';
+import type { Consistency } from '../../checker/index.ts';
 import type { CoreRule } from '../../protocols/index.ts';
 import { CONVERGENCE } from '../model/consistency-levels.ts';
 import { LINEARIZABLE } from '../model/property-names.ts';
@@ -36,7 +36,7 @@ export function createMajorityRule(
 }
 
 /** Every level but linearizability also allows a store that never replicates. */
-export function withConvergence(levels: readonly ConsistencyLevel[]): readonly ConsistencyLevel[] {
+export function withConvergence(levels: readonly Consistency[]): readonly Consistency[] {
   return levels.includes(LINEARIZABLE) || levels.includes(CONVERGENCE)
     ? levels
     : [...levels, CONVERGENCE];

@@ -3,7 +3,15 @@ import { TIMED_OUT, type AdapterNode } from './adapter-node.ts';
 import type { Perform } from './contract.ts';
 import type { Reply, Request } from './transport.ts';
 
+/**
+ * `roaming`: a client has one session. `sticky`: it has one with each server. `redirected`: the
+ * same, but a server that refuses an operation keeps it in its session, wherever it succeeds.
+ */
+export type SessionScope = 'roaming' | 'sticky' | 'redirected';
+
 interface RetryOptions {
+  /** @defaultValue `roaming` */
+  readonly sessions?: SessionScope;
   attempt(server: string, request: Request): Promise<Reply>;
   /** Whether the request may be sent again after an unknown outcome. */
   isRepeatable(request: Request): boolean;
@@ -21,26 +29,35 @@ const SWITCH_PPM = 50_000;
 export function createRetryingClient(node: AdapterNode, options: RetryOptions): Perform {
   const { servers } = node.context;
   const random = node.env.random('servers');
-  let turn = random.below(servers.length);
+  const { sessions = 'roaming' } = options;
+  let home = random.below(servers.length);
   return async ({ final, ...operation }) => {
     const request = { id: node.createId(), ...operation };
-    if (random.chance(SWITCH_PPM)) turn = random.below(servers.length);
+    if (random.chance(SWITCH_PPM)) home = random.below(servers.length);
     // The final writes begin at each server in turn, and rivals meet at the same one.
     if (final !== undefined)
-      turn = (final.turn + (options.needsEveryServer === true ? 0 : final.retry)) % servers.length;
+      home = (final.turn + (options.needsEveryServer === true ? 0 : final.retry)) % servers.length;
+    let turn = home;
+    let refusedBy: string | undefined;
     let outcome: Outcome = { type: 'fail' };
     for (let left = ROUNDS * servers.length; left > 0; left -= 1) {
-      const result = await node.within(options.attemptMs, options.attempt(servers[turn]!, request));
+      const server = servers[turn]!;
+      const origin = { server, ...(sessions !== 'roaming' && { session: refusedBy ?? server }) };
+      const result = await node.within(options.attemptMs, options.attempt(server, request));
       const reply: Reply = result === TIMED_OUT ? { type: 'info', error: 'timeout' } : result;
-      if (reply.type === 'ok') return reply;
+      if (reply.type === 'ok') return { ...reply, ...origin };
+      if (reply.type === 'refused' && reply.isByAdapter === true && sessions === 'redirected')
+        refusedBy ??= server;
       // The checker reads the error `compare`.
       const isNamed = final !== undefined && reply.error !== 'compare';
-      const error = isNamed ? `${reply.error!} (${servers[turn]!})` : reply.error!;
-      if (reply.type === 'fail') return { ...reply, error };
+      const error = isNamed ? `${reply.error!} (${server})` : reply.error!;
+      if (reply.type === 'fail') return { ...reply, ...origin, error };
       const isUnknown: boolean =
         outcome.type === 'info' || (reply.type === 'info' && operation.f !== 'read');
-      outcome = { type: isUnknown ? 'info' : 'fail', error };
+      outcome = { type: isUnknown ? 'info' : 'fail', ...origin, error };
       turn = (turn + 1) % servers.length;
+      // Only a client that returns to its server can see what that server has lost.
+      if (sessions === 'roaming') home = turn;
       await node.sleep(node.timeoutMs / 20);
       if (isUnknown && !options.isRepeatable(request)) break;
     }

@@ -14,7 +14,14 @@ export interface Request extends OperationRequest {
 }
 
 /** The outcome of one attempt. `refused` means that it had no effect, so another server may be asked. */
-export type Reply = Outcome | { readonly type: 'refused'; readonly error: string };
+export type Reply =
+  | Outcome
+  | {
+      readonly type: 'refused';
+      readonly error: string;
+      /** Set if the adapter called `refuse()`, and not the suite on its behalf. */
+      readonly isByAdapter?: true;
+    };
 
 interface Envelope extends Message {
   /** Identifies one attempt of a client. The messages of the adapter have none. */

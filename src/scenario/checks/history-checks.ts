@@ -1,4 +1,4 @@
-import { READS, type Consistency, type Model } from '../../checker/index.ts';
+import { dependsOnSessions, READS, type Consistency, type Model } from '../../checker/index.ts';
 import { History } from '../../history/index.ts';
 import { getModel } from '../../protocols/index.ts';
 import { listRecordingNodes, withClientNames } from '../run/client-names.ts';
@@ -8,6 +8,7 @@ import {
   listCheckedLevels,
   listGuaranteedLevels,
 } from '../model/consistency-levels.ts';
+import { withClientMoves } from './client-moves.ts';
 import { excuseAnomalies } from './excused-anomalies.ts';
 import { checkLevels } from './level-checks.ts';
 import { PassedHistories } from './passed-histories.ts';
@@ -93,6 +94,7 @@ export function checkHistoryLevels(world: World, history: History): Findings {
     const remaining = excuseAnomalies(world, level, named, result, (rest) =>
       checkLevels(rest, { model: used.model!, levels: [level], quietAfter }).get(level)!,
     );
+    if (dependsOnSessions(level)) return [level, withClientMoves(world, named, remaining)] as const;
     if (remaining !== result) return [level, remaining] as const;
     const event = level === LINEARIZABLE ? world.historyViolationEvent : null;
     return [level, { ...result, event }] as const;

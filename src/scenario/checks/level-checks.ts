@@ -2,6 +2,7 @@ import {
   check,
   checkAll,
   impliedBy,
+  isConsistency,
   renderViolation,
   type Consistency,
   type Model,
@@ -57,7 +58,8 @@ export function checkLevels(
   if (levels.includes(LINEARIZABLE)) {
     const checked = passed?.check(history, model) ?? check(history, { model });
     const verdict = toCheckResult(checked);
-    found.set(LINEARIZABLE, verdict);
+    const name = isConsistency(checked.consistency) ? checked.consistency : checked.model;
+    found.set(LINEARIZABLE, name === LINEARIZABLE ? verdict : { ...verdict, checked: name });
     // Transactions and workloads have other default checks, which imply none of these levels.
     if (verdict.verdict === 'holds' && checked.consistency === LINEARIZABLE) {
       const procedure = `implied by ${LINEARIZABLE}`;

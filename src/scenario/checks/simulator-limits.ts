@@ -1,4 +1,4 @@
-import { isConsistencyLevel } from '../../checker/index.ts';
+import { isConsistency } from '../../checker/index.ts';
 import type { History } from '../../history/index.ts';
 import type { EndedRun } from '../../protocols/index.ts';
 import type {
@@ -107,7 +107,7 @@ function isEstablishedBefore(
   history: History,
 ): boolean {
   if (event !== null) return event < limit.event;
-  if (!isConsistencyLevel(name) || operations.length === 0) return false;
+  if (!isConsistency(name) || operations.length === 0) return false;
   return operations.every((index) => {
     const { status, invokeTimeUs, completeTimeUs } = history.operation(index);
     return (status === 'ok' || status === 'fail' ? completeTimeUs : invokeTimeUs) < limit.timeUs;

@@ -35,6 +35,7 @@ const schema = z.object({
     maxIntervals: z.int().min(0).optional(),
     renews: z.boolean().optional(),
     finalWrite: z.string().optional(),
+    sessions: z.enum(['sticky', 'roaming']).optional(),
     isolation: z.enum(['none', 'snapshot', 'strict-serializable']).optional(),
     generateValue: z
       .custom((value) => typeof value === 'function', 'expected a function')
@@ -56,6 +57,7 @@ const OWN_OPTIONS = [
   ['isolation', 'transactions'],
   ['generateValue', 'store'],
   ['finalWrite', 'store'],
+  ['sessions', 'store'],
   ['renews', 'lock'],
 ] as const;
 

@@ -1,7 +1,7 @@
 // Joins the processes of services with the workload, faults and checks of a protocol.
 
 import { selectFaults } from '../../sim/index.ts';
-import type { ConsistencyLevel, Model, ModelName } from '../../checker/index.ts';
+import type { Consistency, Model, ModelName } from '../../checker/index.ts';
 import {
   ConfigError,
   configOption,
@@ -43,7 +43,7 @@ interface Definition
   readonly name: string;
   readonly title?: string | undefined;
   readonly model?: ModelName | Model | null;
-  readonly promises?: readonly ConsistencyLevel[];
+  readonly promises?: readonly Consistency[];
   readonly notes?: readonly string[];
 }
 

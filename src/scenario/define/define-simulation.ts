@@ -1,7 +1,8 @@
 import {
-  CONSISTENCY_LEVELS,
+  CONSISTENCIES,
   findConsistency,
-  type ConsistencyLevel,
+  type Consistency,
+  type ConsistencyName,
   type Model,
   type ModelName,
 } from '../../checker/index.ts';
@@ -73,9 +74,9 @@ export interface SimulationDefinition
    */
   readonly model?: ModelName | Model | null;
   /** The consistency levels that the history must satisfy. @defaultValue `['linearizable']` */
-  readonly consistency?: readonly ConsistencyLevel[];
+  readonly consistency?: readonly ConsistencyName[];
   /** Alias of `consistency`. */
-  readonly promises?: readonly ConsistencyLevel[];
+  readonly promises?: readonly Consistency[];
   /** Deliberately broken nodes, by bug id, to verify that the rules catch them. */
   readonly bugs?: Readonly<Record<string, PlantedNodes>>;
 }
@@ -163,7 +164,7 @@ export function toStoredDefinition<Options extends object>(
     const text = typeof name === 'string' ? name : describeValue(name);
     const level = findConsistency(text);
     if (level === undefined)
-      problems.add(['consistency'], `unknown level "${text}"`, suggest(text, CONSISTENCY_LEVELS));
+      problems.add(['consistency'], `unknown level "${text}"`, suggest(text, CONSISTENCIES));
     return level;
   });
   problems.throwIfAny();

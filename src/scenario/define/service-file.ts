@@ -12,6 +12,7 @@ import {
   toStoredKeys,
   type Path,
 } from '../../util/index.ts';
+import { findConsistency } from '../../checker/index.ts';
 import { checkSafeRoutes, checkTopology, ROUTE, SERVERS } from '../../services/servers/index.ts';
 import { countNodes, findNameCollision } from '../compile/clusters.ts';
 import { compileServiceHosts } from './hosts.ts';
@@ -118,7 +119,7 @@ export function compileServicesFile(source: ScenarioSource, file: string): Simul
   problems.throwIfAny();
   const checks = {
     model: model === 'none' ? null : model,
-    promises,
+    promises: promises?.map((level) => findConsistency(level)!),
     expectedStatuses,
     expectedFailures,
   };

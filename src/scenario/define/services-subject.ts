@@ -2,7 +2,7 @@
 // services.ts converts their services to nodes, this file makes a subject of the nodes, and
 // service-checks.ts gives it the checks of services/.
 
-import type { ConsistencyLevel, Model, ModelName } from '../../checker/index.ts';
+import type { Consistency, Model, ModelName } from '../../checker/index.ts';
 import { fillDefaults, type ClientContext, type ServerContext } from '../../protocols/index.ts';
 import type { NodeProgram } from '../../sim/index.ts';
 import { SERVICE_INVARIANTS } from '../services/checks/service-monitor.ts';
@@ -38,7 +38,7 @@ interface ServicesDefinition extends RuleSet, Partial<ServiceNodes> {
   readonly name: string;
   readonly nodes: NodeSources;
   readonly model?: ModelName | Model | null | undefined;
-  readonly promises?: readonly ConsistencyLevel[] | undefined;
+  readonly promises?: readonly Consistency[] | undefined;
   readonly bugs?: Readonly<Record<string, PlantedNodes>>;
 }
 

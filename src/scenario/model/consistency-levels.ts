@@ -6,6 +6,7 @@ import {
   type Model,
 } from '../../checker/index.ts';
 import { getModel } from '../../protocols/index.ts';
+import type { ContextKey } from '../../sim/index.ts';
 import { LINEARIZABLE } from './property-names.ts';
 import type { Scenario } from './scenario.ts';
 import type { Agreement } from './subject.ts';
@@ -14,6 +15,9 @@ import type { Agreement } from './subject.ts';
  * Unlike the other levels, convergence applies only to reads after the system has become quiescent.
  */
 export const CONVERGENCE = 'quiescent-convergence';
+
+/** The result of {@link listCheckedLevels} for the run. */
+export const CHECKED_LEVELS: ContextKey<readonly Consistency[]> = Symbol('checked levels');
 
 const EVENTUAL_MODELS: readonly unknown[] = ['set-full', 'broadcast', 'eventual-counter'];
 
@@ -54,7 +58,11 @@ export function listGuaranteedLevels({
 export function listCheckedLevels(scenario: Scenario): readonly Consistency[] {
   const wanted = new Set<string>([
     ...listGuaranteedLevels(scenario),
-    ...Object.keys(scenario.declared).filter((name) => isConsistencyLevel(name)),
+    // An invariant may have the name of an isolation level.
+    ...Object.keys(scenario.declared).filter(
+      (name) =>
+        isConsistencyLevel(name) || scenario.subject.invariants.every((own) => own.name !== name),
+    ),
   ]);
   return CONSISTENCIES.filter((level) => wanted.has(level));
 }

@@ -1,9 +1,4 @@
-import {
-  CONSISTENCY_LEVELS,
-  findConsistency,
-  isConsistencyLevel,
-  type ConsistencyLevel,
-} from '../../checker/index.ts';
+import { CONSISTENCIES, findConsistency, isConsistency, LEVEL_TABLE } from '../../checker/index.ts';
 import { PROPERTY_ALIASES } from '../../util/index.ts';
 
 /** The default consistency level, for protocols that do not state another. */
@@ -32,8 +27,7 @@ export const FULLY_SIMULATED = 'fully-simulated';
 
 /** The description of each built-in property, for `splitbrain list` and the reference. */
 export const BUILT_IN_DESCRIPTIONS: Readonly<Record<string, string>> = {
-  [LINEARIZABLE]:
-    'Each operation appears to take effect atomically, at one point between its invocation and its response.',
+  [LINEARIZABLE]: LEVEL_TABLE[LINEARIZABLE].description,
   [CHECKERS_AGREE]:
     "The history checker's verdict agrees with the order in which the servers applied the operations.",
   [LIVENESS]:
@@ -53,37 +47,21 @@ export const BUILT_IN_DESCRIPTIONS: Readonly<Record<string, string>> = {
     "The operation outcomes, events, states and metrics match the scenario's `require` section.",
 };
 
-const LEVEL_DESCRIPTIONS: Readonly<Record<ConsistencyLevel, string>> = {
-  linearizable: BUILT_IN_DESCRIPTIONS[LINEARIZABLE]!,
-  sequential:
-    "All operations have one order that respects each client's order. Reads may be stale.",
-  'causal-memory': 'Reads respect causal order. Clients may order concurrent writes differently.',
-  'causal-convergence': 'Reads respect causal order, and all clients see one order of all writes.',
-  'weak-causal': 'Reads respect causal order. A client may alternate between concurrent writes.',
-  pram: "Each client's writes are seen in the order in which it made them.",
-  'writes-follow-reads': "A client that sees a write also sees what the write's client had read.",
-  'monotonic-writes': 'A client that sees a write also sees the earlier writes of the same client.',
-  'monotonic-reads': 'A client never sees an older state than before.',
-  'read-your-writes': 'A client sees its own writes.',
-  'quiescent-convergence': 'All reads agree once writes stop.',
-};
-
 /** Returns the meaning of one of the {@link DECLARABLE_PROPERTIES}. */
 export function describeProperty(name: string): string {
-  return isConsistencyLevel(name) ? LEVEL_DESCRIPTIONS[name] : BUILT_IN_DESCRIPTIONS[name]!;
+  return isConsistency(name) ? LEVEL_TABLE[name].description : BUILT_IN_DESCRIPTIONS[name]!;
 }
 
 export const BUILT_IN_PROPERTIES: readonly string[] = Object.keys(BUILT_IN_DESCRIPTIONS);
 
 /** The properties that a scenario may declare with any protocol. */
 export const DECLARABLE_PROPERTIES: readonly string[] = [
-  ...new Set([...BUILT_IN_PROPERTIES, ...CONSISTENCY_LEVELS]),
+  ...new Set([...BUILT_IN_PROPERTIES, ...CONSISTENCIES]),
 ];
 
 /**
  * Resolves an alias of a consistency level, as `splitbrain check` does. Other names are unchanged.
  */
 export function resolvePropertyName(name: string): string {
-  const level = findConsistency(name);
-  return level !== undefined && isConsistencyLevel(level) ? level : name;
+  return findConsistency(name) ?? name;
 }

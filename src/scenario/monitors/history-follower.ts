@@ -19,15 +19,23 @@ export class HistoryFollower {
     return this.#checker.retained;
   }
 
-  /** @param value The operation's value as the history records it. */
-  invoke(process: number, operation: OperationRequest, value: unknown = operation.value): void {
+  /**
+   * @param value The operation's value as the history records it.
+   * @param id Identifies the operation to `complete()`.
+   */
+  invoke(
+    process: number,
+    operation: OperationRequest,
+    value: unknown = operation.value,
+    id = process,
+  ): void {
     const { f, key } = operation;
-    this.#checker.invoke(process, f, key ?? undefined, value);
+    this.#checker.invoke(process, f, key ?? undefined, value, id);
   }
 
   /** Records a response. Returns true if the history is no longer linearizable. */
-  complete(process: number, outcome: Outcome): boolean {
+  complete(id: number, outcome: Outcome): boolean {
     const { type, value, error } = outcome;
-    return this.#checker.complete(process, type, value, error ?? null) !== undefined;
+    return this.#checker.complete(id, type, value, error ?? null) !== undefined;
   }
 }

@@ -2,22 +2,30 @@ import { READS } from '../../checker/index.ts';
 import type { HistoryBuilder } from '../../history/index.ts';
 import type { ClientProgram, OperationRequest, Outcome, Recorder } from '../../protocols/index.ts';
 import { COMPLETE, INVOKE, SequenceMap, type NodeHost, type Simulation } from '../../sim/index.ts';
+import { getOrCreate } from '../../util/index.ts';
 import type { HistoryValues, OperationSource, WorkloadState } from './workload.ts';
 
 /** The error of an operation whose client crashed. Its outcome is unknown. */
 export const CLIENT_CRASHED = 'client crashed';
 
+export interface Invocation {
+  readonly token: number;
+  /** The operation's index in the history. */
+  readonly index: number;
+  /** The process number of the session in which it was invoked. */
+  readonly process: number;
+}
+
 /** Receives the invocations and completions of a driver's operations. */
 export interface DriverListener {
   /**
-   * @param process The operation's process number in the history.
    * @param recordedValue The operation's value as the history records it.
    */
   onInvoke(
     client: NodeHost,
     id: string | null,
     operation: OperationRequest,
-    process: number,
+    invocation: Invocation,
     recordedValue: unknown,
   ): void;
   readonly values: HistoryValues;
@@ -26,7 +34,7 @@ export interface DriverListener {
     id: string | null,
     operation: OperationRequest,
     outcome: Outcome,
-    process: number,
+    invocation: Invocation,
   ): void;
 }
 
@@ -44,8 +52,10 @@ interface Job {
   /** The id of the script step, or null for a workload operation. */
   readonly id: string | null;
   readonly then: ((outcome: Outcome) => void) | null;
-  /** The job's token and process number, or null until it is recorded in the history. */
-  invocation: { readonly token: number; readonly process: number } | null;
+  /** Null until the job is recorded in the history. */
+  invocation: Invocation | null;
+  /** The process number of the session that sent it. A queued job can outlast a restart. */
+  sender?: number;
 }
 
 /** The outcome of an operation that was still queued at the end. It definitely had no effect. */
@@ -58,8 +68,7 @@ const RETRY_US = 10_000;
 
 /**
  * Makes one client node perform operations, up to its concurrency limit, and records them in the
- * history. A client keeps its process number after a timeout. It takes another only for concurrent
- * operations, and after an outcome that ends its session.
+ * history. Each session has one process number, also when its operations overlap or time out.
  * @internal
  */
 export class ClientDriver {
@@ -71,8 +80,12 @@ export class ClientDriver {
   readonly #processStep: number;
   readonly #maxConcurrency: number;
   #nextProcess: number;
-  /** The process numbers that are free to be reused. */
-  readonly #freeProcesses: number[] = [];
+  /** The process number of the current session, or null until it is needed. */
+  #session: number | null = null;
+  /** The process numbers of the sessions that outcomes have named. */
+  readonly #namedSessions = new Map<string, number>();
+  /** The index of the latest operation while it is open, or null. */
+  #openIndex: number | null = null;
   #source: OperationSource | null = null;
   #queue: Job[] = [];
   /** The pending operations, by token. */
@@ -162,8 +175,8 @@ export class ClientDriver {
     else if (this.#source !== null) this.#scheduleNext(this.#source.thinkUs());
   }
 
-  #end({ operation, id, invocation }: Job, outcome: Outcome): void {
-    const { token, process } = invocation!;
+  #end({ operation, id, invocation, sender }: Job, outcome: Outcome): void {
+    const { token, index } = invocation!;
     const { simulation } = this.host;
     simulation.record(
       COMPLETE,
@@ -173,7 +186,14 @@ export class ClientDriver {
       simulation.digester.ofPair(outcome.type, outcome.value ?? null),
       simulation.trace.level === 'full' ? { operation, outcome } : undefined,
     );
-    const index = this.#history.complete(
+    const process =
+      outcome.session === undefined
+        ? (sender ?? invocation!.process)
+        : getOrCreate(this.#namedSessions, outcome.session, () => this.#newProcess());
+    if (process !== invocation!.process) this.#history.reassign(index, process);
+    if (this.#openIndex === index) this.#openIndex = null;
+    this.#history.attach(index);
+    this.#history.complete(
       process,
       outcome.type,
       outcome.value,
@@ -181,12 +201,12 @@ export class ClientDriver {
       outcome.error ?? undefined,
     );
     if (outcome.place !== undefined) this.#history.putAt(index, outcome.place);
-    if (outcome.endsSession !== true) this.#freeProcesses.push(process);
+    if (outcome.endsSession === true && sender === this.#session) this.endSession();
     if (outcome.type === 'ok') this.#outcomes.served += 1;
     else if (outcome.type === 'fail' && !READS.includes(operation.f)) this.#outcomes.refused += 1;
     else this.#outcomes.failed += 1;
     this.#updateLastSeen(operation, outcome);
-    this.#listener.onComplete(this.host, id, operation, outcome, process);
+    this.#listener.onComplete(this.host, id, operation, outcome, invocation!);
   }
 
   /**
@@ -194,11 +214,6 @@ export class ClientDriver {
    * it.
    */
   readonly record: Recorder = (f, key = null, value = null) => {
-    const [current] = this.#pending.entries();
-    if (current !== undefined)
-      throw new Error(
-        `${this.host.name} recorded ${f} while its ${current[1].operation.f} was still pending. A client runs one operation at a time: complete the first one, or use more clients`,
-      );
     // A model may use keys that are not strings, and the history accepts any key.
     const operation = { f, key: key as string | null, value };
     const token = this.#begin({ operation, id: null, then: null, invocation: null });
@@ -223,7 +238,8 @@ export class ClientDriver {
 
   /** Makes the client's later operations independent of its earlier ones. */
   endSession(): void {
-    this.#freeProcesses.length = 0;
+    this.#session = null;
+    this.#namedSessions.clear();
   }
 
   /** Records an operation that the client's crash may have performed, at any time from now on. */
@@ -268,16 +284,14 @@ export class ClientDriver {
   /** Marks the job as pending. From now on, it may take effect. */
   #begin(job: Job): number {
     const { token } = job.invocation ?? this.#recordInvocation(job);
+    job.sender = this.#session ??= this.#newProcess();
     this.#pending.set(token, job);
     return token;
   }
 
-  #recordInvocation(
-    job: Job,
-    process = this.#freeProcesses.pop() ?? this.#newProcess(),
-  ): { readonly token: number } {
+  #recordInvocation(job: Job, process = (this.#session ??= this.#newProcess())): Invocation {
     this.#token += 1;
-    const invocation = { token: this.#token, process };
+    const invocation = { token: this.#token, index: this.#history.length, process };
     job.invocation = invocation;
     const { operation } = job;
     const { simulation } = this.host;
@@ -290,14 +304,15 @@ export class ClientDriver {
       operation,
     );
     const recordedValue = this.#listener.values.select(operation);
-    this.#history.invoke(
+    if (this.#openIndex !== null) this.#history.detach(this.#openIndex);
+    this.#openIndex = this.#history.invoke(
       invocation.process,
       operation.f,
       operation.key ?? undefined,
       recordedValue,
       simulation.elapsedUs,
     );
-    this.#listener.onInvoke(this.host, job.id, operation, invocation.process, recordedValue);
+    this.#listener.onInvoke(this.host, job.id, operation, invocation, recordedValue);
     return invocation;
   }
 

@@ -6,12 +6,12 @@ import { HistoryFollower } from '../monitors/history-follower.ts';
 import { LINEARIZABLE } from '../model/property-names.ts';
 import type { RequirementMonitor } from '../monitors/requirement-monitor.ts';
 import type { TrafficMonitor } from '../monitors/traffic-monitor.ts';
-import { listCheckedLevels } from '../model/consistency-levels.ts';
+import { CHECKED_LEVELS, listCheckedLevels } from '../model/consistency-levels.ts';
 import { countOutcome, RequestPeers, type OperationCount } from '../metrics/operation-metrics.ts';
 import { isStore } from '../metrics/by-operation.ts';
 import type { Scenario } from '../model/scenario.ts';
 import { HistoryValues, listUsedKeys, OperationSource, type WorkloadState } from './workload.ts';
-import { ClientDriver, type DriverListener } from './client-driver.ts';
+import { ClientDriver, type DriverListener, type Invocation } from './client-driver.ts';
 import { LockHolders } from './lock-holders.ts';
 import { formatCompletion } from '../monitors/key-events.ts';
 
@@ -48,6 +48,8 @@ export class Clients implements DriverListener {
   /** The request of each operation in the history. Kept only for a protocol with a witness. */
   readonly requests: OperationRequest[] = [];
   readonly peers: RequestPeers | null;
+  /** The server of each operation whose client has named it, by index. */
+  readonly askedServers = new Map<number, string>();
   readonly follower: HistoryFollower | null;
   /** The event at which `follower` found a violation, or null. */
   violationEvent: number | null = null;
@@ -86,6 +88,7 @@ export class Clients implements DriverListener {
     this.#state = { nextValue: 0, lastSeen: usesCas ? new Map() : null };
     // Stopping early would hide a later violation of another level.
     const levels = listCheckedLevels(world.scenario);
+    world.simulation.context.set(CHECKED_LEVELS, levels);
     const follows = options.stopAtViolation && levels.length === 1 && levels[0] === LINEARIZABLE;
     this.follower = follows && model !== null ? new HistoryFollower(model, this.dialect) : null;
   }
@@ -207,12 +210,12 @@ export class Clients implements DriverListener {
     client: NodeHost,
     id: string | null,
     operation: OperationRequest,
-    process: number,
+    { process, index }: Invocation,
     recordedValue: unknown,
   ): void {
     if (this.#world.scenario.subject.witness !== undefined) this.requests.push(operation);
-    this.peers?.onInvoke(client.id, this.history.length - 1);
-    this.follower?.invoke(process, operation, recordedValue);
+    this.peers?.onInvoke(client.id, index);
+    this.follower?.invoke(process, operation, recordedValue, index);
     if (this.#isImplied) return;
     this.#holders?.onInvoke(process, operation);
     this.#trigger(id, operation, 'invoke');
@@ -223,13 +226,14 @@ export class Clients implements DriverListener {
     id: string | null,
     operation: OperationRequest,
     outcome: Outcome,
-    process: number,
+    { process, index }: Invocation,
   ): void {
     const { simulation, faults, required } = this.#world;
     this.peers?.onComplete(client.id);
+    if (outcome.server !== undefined) this.askedServers.set(index, outcome.server);
     if (outcome.type === 'ok') this.#world.traffic?.onSuccess();
     countOutcome(this.operations, operation, outcome, faults.active > 0 && !faults.healed);
-    if (this.violationEvent === null && this.follower?.complete(process, outcome) === true) {
+    if (this.violationEvent === null && this.follower?.complete(index, outcome) === true) {
       this.violationEvent = simulation.trace.events;
       simulation.stop();
     }

@@ -23,8 +23,8 @@ export class LockHolders {
   isUsed = false;
   readonly #isOwnerless: boolean;
   #holds: RecordedHold[] = [];
-  /** For each process with a pending release, the hold that it would end. */
-  readonly #releasing = new Map<number, RecordedHold | undefined>();
+  /** For each pending release, the hold that it would end. */
+  readonly #releasing = new Map<OperationRequest, RecordedHold | undefined>();
 
   /** @param isOwnerless Whether any client may release a lock, as in the model `mutex`. */
   constructor(isOwnerless: boolean) {
@@ -35,27 +35,30 @@ export class LockHolders {
     return this.#holds.filter((hold) => hold.node === node && hold.crashIndex === null);
   }
 
-  onInvoke(process: number, { f, key }: OperationRequest): void {
+  onInvoke(process: number, operation: OperationRequest): void {
+    const { f, key } = operation;
     this.isUsed ||= RELEASES.has(f);
     if (!isRelease(f)) return;
     const holds = this.#holds.filter((hold) => hasKey(hold, key));
     const own = holds.find((hold) => hold.process === process);
-    this.#releasing.set(process, own ?? (this.#isOwnerless ? holds[0] : undefined));
+    this.#releasing.set(operation, own ?? (this.#isOwnerless ? holds[0] : undefined));
   }
 
   /** Returns the hold that the operation has certainly released, if there is one. */
   onComplete(
     node: NodeId,
     process: number,
-    { f, key }: OperationRequest,
+    operation: OperationRequest,
     { type }: Outcome,
   ): RecordedHold | undefined {
+    const { f, key } = operation;
     if (RELEASES.has(f) && type === 'ok') {
       const release = { f: RELEASES.get(f)!, key, value: null };
       this.#holds = this.#holds.filter((hold) => hold.crashIndex === null || !hasKey(hold, key));
       this.#holds.push({ node, process, release, crashIndex: null });
     }
-    const hold = isRelease(f) && type !== 'fail' ? this.#releasing.get(process) : undefined;
+    const hold = isRelease(f) && type !== 'fail' ? this.#releasing.get(operation) : undefined;
+    this.#releasing.delete(operation);
     if (hold === undefined || !this.#holds.includes(hold)) return undefined;
     if (type === 'info' && hold.process !== process) return undefined;
     this.#holds = this.#holds.filter((other) => other !== hold);

@@ -27,6 +27,11 @@ export const STACK_FRAME = 'stack frame';
 /** The verdict on one property of a run, with its explanation. */
 export interface PropertyResult {
   readonly name: string;
+  /**
+   * The check that ran, if it differs from `name`. The property `linearizable` stands for a model's
+   * default check, which can also be `serializable`, or the rules of a workload such as `bank`.
+   */
+  readonly checked?: string;
   readonly verdict: PropertyVerdict;
   readonly declared: Declared;
   /** The reason why the property was skipped. It is missing if the property was checked. */

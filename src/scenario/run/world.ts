@@ -380,6 +380,14 @@ export class World {
     };
   }
 
+  /** Returns the server that an operation last dealt with, if it is known. @internal */
+  findServer(index: number): string | undefined {
+    if (this.scenario.subject.adapter !== undefined) return this.#clients.askedServers.get(index);
+    // The last message of a client with overlapping operations may belong to any of them.
+    if (this.buildHistory().columns.precedesFrom !== undefined) return undefined;
+    return this.scenario.servers[this.partners?.all()[index] ?? -1];
+  }
+
   /** Returns the history so far, with the model's initial state. @internal */
   buildHistory(): History {
     return this.history.build().withDialect(this.#clients.dialect);

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-import { CONSISTENCY_LEVELS, MODEL_TABLE } from '../../checker/index.ts';
+import { CONSISTENCIES, LEVEL_TABLE, MODEL_TABLE } from '../../checker/index.ts';
 import {
   PORT_OPTION,
   SERVERS,
@@ -141,9 +141,15 @@ const service = z
     ].join('\n'),
   );
 
-const LEVELS = `expected a list of consistency levels, such as [sequential], of: ${CONSISTENCY_LEVELS.join(', ')}`;
+const LEVELS = `expected a list of consistency levels, such as [sequential], of: ${CONSISTENCIES.join(', ')}`;
 
-const levels = z.array(z.enum(CONSISTENCY_LEVELS), LEVELS);
+const levels = z.array(
+  z.enum(
+    CONSISTENCIES.flatMap((level) => [level, ...LEVEL_TABLE[level].aliases]),
+    LEVELS,
+  ),
+  LEVELS,
+);
 
 const STATUSES = 'expected a list of statuses from 400 to 599, such as [409]';
 const { name, title, claim, source, tags, require, properties } = scenarioSchema.shape;

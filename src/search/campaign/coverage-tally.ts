@@ -1,4 +1,4 @@
-import { isConsistencyLevel } from '../../checker/index.ts';
+import { isConsistency } from '../../checker/index.ts';
 import {
   adviseOnDeclaring,
   adviseOnTurningOff,
@@ -137,7 +137,7 @@ function explainUnexamined({
 }
 
 function hasAspects(property: string): boolean {
-  return property === COVERAGE || isConsistencyLevel(property);
+  return property === COVERAGE || isConsistency(property);
 }
 
 function hasSuccess({ operations }: RunResult): boolean {

@@ -3,12 +3,14 @@ import {
   ASSERTION_SITE,
   BROKEN_ASSUMPTION,
   CHECK_NAMES,
+  CLIENT_MOVED,
   isCheckName,
   isFailure,
   isUserInvariant,
   LAST_ERROR,
   LIVENESS,
   SERVER_STATE,
+  STICKY_ADVICE,
   WORKS_WITHOUT_FAULTS,
   type PropertyResult,
   type RunResult,
@@ -21,13 +23,15 @@ import { compareText, maskSecrets } from '../../util/index.ts';
  */
 export interface Failure {
   readonly property: string;
+  /** See {@link PropertyResult.checked}. */
+  readonly checked?: string;
   /**
    * For example `linearizable: stale read [read write]`, `election-safety` or
    * `no-exceptions: TypeError in Raft.append`. Secrets are masked, as in the files that store it.
    */
   readonly signature: string;
   readonly sentence: string;
-  /** For a liveness failure, one sentence on the state of each server, and the clients' last errors. */
+  /** One sentence on each server's state, and on each client's last error or change of server. */
   readonly states?: readonly string[];
   /** One sentence on each assumption of the protocol that the run broke. */
   readonly assumptions?: readonly string[];
@@ -60,6 +64,7 @@ function toFailures(result: RunResult, properties: RunResult['properties']): Fai
   return properties
     .map((property) => ({
       property: property.name,
+      ...(property.checked !== undefined && { checked: property.checked }),
       signature: maskSecrets(buildSignature(result, property)),
       sentence: property.sentence,
       ...findContext(property),
@@ -72,7 +77,7 @@ function toFailures(result: RunResult, properties: RunResult['properties']): Fai
 function findContext({ reasons = [] }: PropertyResult): Pick<Failure, 'states' | 'assumptions'> {
   const list = (wanted: string): string[] =>
     reasons.filter(({ kind }) => kind === wanted).map(factText);
-  const states = [...list(SERVER_STATE), ...list(LAST_ERROR)];
+  const states = [SERVER_STATE, LAST_ERROR, CLIENT_MOVED, STICKY_ADVICE].flatMap(list);
   const assumptions = list(BROKEN_ASSUMPTION);
   return { ...(states.length > 0 && { states }), ...(assumptions.length > 0 && { assumptions }) };
 }

@@ -27,6 +27,8 @@ export interface Bucket {
   readonly scenario: string;
   readonly signature: string;
   readonly property: string;
+  /** The name to show in place of `property`, if it stands for another check. */
+  readonly checked?: string;
   count: number;
   /** The seed of the failing run with the fewest events. A tie goes to the smallest seed. */
   seed: string;
@@ -276,7 +278,7 @@ function listCountedProperties({ properties, experiment }: RunResult): readonly 
 function createBucket(
   scenario: string,
   { seed, hash, result }: RunReport,
-  { signature, property, sentence, states, assumptions }: Failure,
+  { signature, property, checked, sentence, states, assumptions }: Failure,
 ): Bucket {
   const injected = result.experiment?.description ?? describeInjection(result);
   const run = { seed, events: result.events, hash, sentence };
@@ -287,6 +289,7 @@ function createBucket(
     count: 1,
     ...run,
     ...(states !== undefined && { states }),
+    ...(checked !== undefined && { checked }),
     ...(assumptions !== undefined && { assumptions }),
     ...(injected !== null && { injected }),
   };

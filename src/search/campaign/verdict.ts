@@ -172,7 +172,9 @@ function listMissingViolations({
           isSearched(name, property) &&
           // A run that stopped at a simulator limit might have shown the violation.
           tally.verdicts[`${name}/${FULLY_SIMULATED}`] === undefined &&
-          (tally.verdicts[`${name}/${resolvePropertyName(property)}`]?.violated ?? 0) === 0,
+          [property, resolvePropertyName(property)].every(
+            (spelling) => (tally.verdicts[`${name}/${spelling}`]?.violated ?? 0) === 0,
+          ),
       )
       .map(([property]) => ({ scenario: name, property })),
   );

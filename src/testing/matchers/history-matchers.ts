@@ -114,6 +114,10 @@ export const historyMatchers = {
     const found = report.anomalies.find(
       (anomaly) => anomaly.name === wanted || anomaly.aliases.some((alias) => alias === wanted),
     );
+    if (found === undefined && report.hasAmbiguousReads === true)
+      throw new Error(
+        `${wanted} was not found, but a value that was written twice may hide it. Write each value to a key only once, or assert a level with toSatisfy()`,
+      );
     return {
       pass: found !== undefined,
       message: () =>

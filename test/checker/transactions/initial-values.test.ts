@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
+import { ISOLATION_LEVELS } from '../../../src/checker/index.ts';
 import { checkAll } from '../../../src/checker/consistency/lattice/check-all.ts';
-import { ISOLATION_LEVELS } from '../../../src/checker/transactions/isolation.ts';
 import { matchMessage } from '../../message.ts';
 import { transactionHistory } from '../consistency/lattice/scripted-history.ts';
 

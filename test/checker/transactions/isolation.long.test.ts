@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
+import { ISOLATION_LEVELS } from '../../../src/checker/index.ts';
 import { analyse } from '../../../src/checker/transactions/analysis.ts';
 import { explainCore } from '../../../src/checker/transactions/explain-core.ts';
 import { DIRECT_EDGES } from '../../../src/checker/transactions/findings.ts';
-import { ISOLATION_LEVELS, IsolationChecker } from '../../../src/checker/transactions/isolation.ts';
+import { IsolationChecker } from '../../../src/checker/transactions/isolation.ts';
 import { TransactionCores } from '../../../src/checker/transactions/transaction-core.ts';
 import { parseTransactions } from '../../../src/checker/transactions/transaction.ts';
 import { RandomStream } from '../../../src/sim/engine/random.ts';

@@ -1,12 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import { ISOLATION_LEVELS } from '../../../src/checker/index.ts';
 import { generateTransactions } from '../../../src/bench/checker/generate-transactions.ts';
 import { checkAll } from '../../../src/checker/consistency/lattice/check-all.ts';
 import type { ModelVerdict } from '../../../src/checker/consistency/lattice/model-verdict.ts';
 import { historyMatchers } from '../../../src/testing/matchers/history-matchers.ts';
-import {
-  ISOLATION_LEVELS,
-  type IsolationLevel,
-} from '../../../src/checker/transactions/isolation.ts';
+import { type IsolationLevel } from '../../../src/checker/transactions/isolation.ts';
 import type { History } from '../../../src/history/history.ts';
 import { matchMessage } from '../../message.ts';
 import { transactionHistory } from '../consistency/lattice/scripted-history.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { ISOLATION_LEVELS } from '../../../src/checker/index.ts';
 
 import { checkAll } from '../../../src/checker/consistency/lattice/check-all.ts';
-import { ISOLATION_LEVELS } from '../../../src/checker/transactions/isolation.ts';
 import type { History } from '../../../src/history/history.ts';
 import { parseHistory } from '../../../src/history/formats/read-history.ts';
 import { listEventsInOrder } from '../../../src/history/formats/write-jsonl.ts';

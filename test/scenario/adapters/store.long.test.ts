@@ -113,6 +113,55 @@ it.each(['sequential', 'causal-memory'] as const)('checks %s consistency', async
   ).toContain(level);
 });
 
+const GOSSIP = { contract, entry: findProgram('gossip-store.mjs') } as const;
+const CAUSAL: Options = {
+  consistency: ['causal'],
+  duration: '3s',
+  workload: { mix: { read: 5, write: 1 } },
+};
+
+it('keeps a causal session with one server, also through an outage', async () => {
+  const faults = [{ at: '500ms', for: '1s', kind: 'pause', target: 'n1' }] as const;
+  const run = await runOperations(GOSSIP, { ...CAUSAL, faults });
+  expect(listPassed(run)).toEqual(
+    expect.arrayContaining(['weak-causal', 'quiescent-convergence', 'liveness']),
+  );
+});
+
+it('says that a roaming client moved', async () => {
+  const { properties } = await runOperations({ ...GOSSIP, sessions: 'roaming' }, CAUSAL);
+  const { reasons } = properties.find(({ name }) => name === 'weak-causal')!;
+  expect(reasons!.map(({ kind }) => kind)).toContain('client moved');
+});
+
+it.each(['no dependencies', 'reordered updates', 'late own writes'])(
+  'finds %s although no client moves',
+  async (BUG) => {
+    expect(listViolated(await runOperations({ ...GOSSIP, env: { BUG } }, CAUSAL))).toContain(
+      'weak-causal',
+    );
+  },
+);
+
+it('starts another session after a refusal, if sessions are sticky', async () => {
+  const run = await runOperations(
+    { ...EMBEDDED, sessions: 'sticky', env: { STALE: '1' } },
+    { consistency: ['sequential'], network: { fifo: true } },
+  );
+  expect(listPassed(run)).toContain('sequential');
+});
+
+it('names the rules of a workload as what was checked', async () => {
+  const { properties } = await runOperations(
+    { ...EMBEDDED, env: { EMPTY: '[]', FORGETS: '1' } },
+    { model: 'set-full', consistency: ['linearizable'], workload: { mix: { add: 1, read: 1 } } },
+  );
+  expect(properties.find(({ verdict }) => verdict === 'violated')).toMatchObject({
+    name: 'linearizable',
+    checked: 'set-full',
+  });
+});
+
 it('allows stale reads if the store declares only convergence', async () => {
   const run = await runOperations(
     { ...EMBEDDED, env: { STALE: '1' } },

@@ -4,9 +4,8 @@
 // consistency.ts, and throws if two of them contradict each other.
 
 import { expectHistory, type History, type HistoryEvent } from '../../../history/index.ts';
-import { factText } from '../../verdict/fact.ts';
 import { CheckError } from '../../check-error.ts';
-import { check } from '../../check.ts';
+import { checkModel } from '../../check-model.ts';
 import { compileModelTasks } from '../../linearizability/compile/search-tasks.ts';
 import {
   measureInconsistencyWindow,
@@ -32,24 +31,31 @@ import {
   validateOptions,
   warnOfUnusedOptions,
 } from '../../validate-options.ts';
-import type { Verdict } from '../../verdict/verdict.ts';
 import { getDataType } from '../../workloads/catalogue.ts';
 import { canDecide, CAUSAL_RULES, checkObserved } from './causal-verdicts.ts';
-import { CONSISTENCIES, type Consistency } from './consistency.ts';
-import { applyImplications, followsFromLinearizable } from './implications.ts';
+import {
+  CONSISTENCIES,
+  isIsolationLevel,
+  parseConsistency,
+  type Consistency,
+  type ConsistencyName,
+} from './consistency.ts';
+import { toModelVerdict } from './convert-verdict.ts';
+import { applyImplications, isUndecided, listWeakerLevels } from './implications.ts';
+import { describeMissingInput } from './missing-input.ts';
 import { DEFAULT_MEMORY_BUDGET, type MemoryBudget } from '../../work-budgets.ts';
 import { toStoredCasFail } from '../../../util/index.ts';
 import { MemoryVerdicts } from './memory-verdicts.ts';
 import type { ModelVerdict } from './model-verdict.ts';
 import { checkSequential } from './sequential-verdict.ts';
 import { settleByTotalOrder } from './total-order.ts';
-import { isIsolationLevel, TransactionLevels } from './transaction-levels.ts';
+import { TransactionLevels } from './transaction-levels.ts';
 import { VerdictFactory } from './verdict-factory.ts';
 
 /** The options of `checkAll()`. */
 export interface CheckAllOptions {
   /** The consistency models to check. Defaults to all of them. */
-  readonly only?: readonly Consistency[];
+  readonly only?: readonly ConsistencyName[];
   /**
    * A data type name, or a user-defined sequential specification. By default it is detected from
    * the operation names.
@@ -92,6 +98,8 @@ export interface CheckAllOptions {
   readonly onVerdict?: (verdict: ModelVerdict) => void;
 }
 
+const UNREQUESTED_SEARCH_STATES = 2_000;
+
 const OPTION_NAMES: readonly (keyof CheckAllOptions)[] = [
   ...(['only', 'model', 'initial', 'nilRead', 'casFail', 'independent', 'quietFrom'] as const),
   ...([
@@ -112,6 +120,8 @@ export interface LatticeReport {
   readonly verdicts: readonly ModelVerdict[];
   /** Every anomaly found in a transactional history. Empty for other histories. */
   readonly anomalies: readonly Anomaly[];
+  /** Set if a value was written twice. `anomalies` then lacks those that involve its reads. */
+  readonly hasAmbiguousReads?: true;
   /**
    * Measures how stale the reads were. Undefined unless the history consists of register
    * operations.
@@ -136,14 +146,16 @@ export function checkAll(
 ): LatticeReport {
   const history = expectHistory(input, 'checkAll');
   validateOptionNames('checkAll', options, OPTION_NAMES);
-  const unknown = options.only?.find((name) => !CONSISTENCIES.includes(name));
-  if (unknown !== undefined)
-    throw new CheckError(
-      {},
-      `the option "only" contains the unknown consistency model ${JSON.stringify(unknown)}`,
-      `one of ${CONSISTENCIES.join(', ')}`,
-      'Correct the name.',
-    );
+  return checkLattice(history, options);
+}
+
+/** Implements `checkAll()`. `known` is a verdict that the caller has already computed. */
+export function checkLattice(
+  history: History,
+  options: CheckAllOptions,
+  known?: ModelVerdict,
+): LatticeReport {
+  const only = options.only?.map((name) => parseConsistency(name, 'only'));
   if (history.length === 0)
     throw new CheckError(
       { file: history.columns.file },
@@ -159,7 +171,7 @@ export function checkAll(
     ...(options.nilRead === undefined ? {} : { nilRead: options.nilRead }),
     ...(options.casFail === undefined ? {} : { casFail: toStoredCasFail(options.casFail) }),
   });
-  const requested = CONSISTENCIES.filter((name) => options.only?.includes(name) ?? true);
+  const requested = CONSISTENCIES.filter((name) => only?.includes(name) ?? true);
   const transactional =
     reading?.transactions === true &&
     (options.model === undefined || isTransactionModel(options.model));
@@ -169,12 +181,24 @@ export function checkAll(
     : resolveModel(read, options.model, reading?.transactions ?? false);
   if (typeof model === 'object') validateOptions(read, model, options);
   const prepared = typeof model === 'object' ? prepareModel(read, model) : undefined;
+  const checker = transactional
+    ? createTransactionChecker(read, options)
+    : createObjectChecker(read, options, model);
+  let isStrict: boolean | undefined;
+  const passesInRealTime = (): boolean =>
+    (isStrict ??=
+      checker.check([transactional ? 'strict-serializable' : 'linearizable'])[0]!.verdict ===
+      'holds');
   // Computed only after a model has passed, because by then every value has been validated.
   let untested: Untested | undefined;
   const complete = (verdict: ModelVerdict): ModelVerdict => {
     if (verdict.verdict === 'not judged') return verdict;
     const annotated = evidence.length === 0 ? verdict : { ...verdict, evidence };
     if (verdict.verdict !== 'holds') return annotated;
+    const { consistency, procedure } = verdict;
+    const missing = describeMissingInput(read, consistency, passesInRealTime);
+    if (missing !== undefined)
+      return { ...annotated, ...checker.factory.inconclusive(consistency, procedure, missing) };
     untested ??= findUntested(prepared?.history ?? read, prepared?.model ?? 'transactions');
     return { ...annotated, ...untested };
   };
@@ -182,26 +206,46 @@ export function checkAll(
     options.onVerdict?.(complete(verdict));
     return verdict;
   };
-  const parts = transactional
-    ? checkIsolationLevels(read, requested, options, report)
-    : checkObjectModels(read, requested, options, model, report);
-  const verdicts = applyImplications(
-    new Map(parts.verdicts.map((verdict) => [verdict.consistency, verdict])),
-    parts.factory,
-    (level) => followsFromLinearizable(read, level, options.quietFrom),
-  );
+  const listWeaker = (level: Consistency): Consistency[] =>
+    listWeakerLevels(level, read, transactional ? 'transactions' : 'operations', options.quietFrom);
+  const propagate = (found: readonly ModelVerdict[]): Map<Consistency, ModelVerdict> =>
+    applyImplications(
+      new Map(found.map((verdict) => [verdict.consistency, verdict])),
+      checker.factory,
+      listWeaker,
+    );
+  let verdicts = propagate(known === undefined ? checker.check(requested, report) : [known]);
+  // A weaker level is often easier to decide, and its violation settles the requested one.
+  const weaker = requested.filter((level) => isUndecided(verdicts.get(level)!)).flatMap(listWeaker);
+  const extra = CONSISTENCIES.filter((level) => weaker.includes(level) && !verdicts.has(level));
+  if (extra.length > 0) {
+    const quick = transactional
+      ? checker
+      : createObjectChecker(read, limitSearches(options), model);
+    verdicts = propagate([...verdicts.values(), ...quick.check(extra)]);
+  }
   let window: InconsistencyWindow | undefined;
   return {
     operations: history.length,
-    model: parts.model,
+    model: checker.model,
     verdicts: requested.map((name) =>
-      warnOfUnusedOptions(complete(verdicts.get(name)!), parts.model, options),
+      warnOfUnusedOptions(complete(verdicts.get(name)!), checker.model, options),
     ),
-    anomalies: parts.anomalies,
+    anomalies: checker.anomalies,
+    ...(checker.hasAmbiguousReads === true && { hasAmbiguousReads: true }),
     // Measured on first use, because it can take longer than the checks.
     get window() {
       return (window ??= measureWindow(read, model));
     },
+  };
+}
+
+/** An exponential search has just given up, so those for unrequested levels would rarely finish. */
+function limitSearches(options: CheckAllOptions): CheckAllOptions {
+  return {
+    ...options,
+    linearizableBudget: { configurations: UNREQUESTED_SEARCH_STATES },
+    memoryBudget: { ...options.memoryBudget, searchStates: UNREQUESTED_SEARCH_STATES },
   };
 }
 
@@ -216,26 +260,53 @@ function measureWindow(history: History, model: Model | string): InconsistencyWi
 /** Reports a verdict to `onVerdict` and returns it unchanged. */
 type ReportVerdict = (verdict: ModelVerdict) => ModelVerdict;
 
-type Parts = Omit<LatticeReport, 'operations' | 'window'> & { readonly factory: VerdictFactory };
+/** Checks each level of one history by its own procedure. */
+interface LevelChecker {
+  readonly model: string;
+  readonly factory: VerdictFactory;
+  readonly anomalies: readonly Anomaly[];
+  readonly hasAmbiguousReads?: boolean;
+  check(levels: readonly Consistency[], report?: ReportVerdict): ModelVerdict[];
+}
 
 const isTransactionModel = (model: string | Model): boolean =>
   typeof model === 'string' && findModelEntry(model)?.kind === 'transactions';
 
-function checkIsolationLevels(
-  history: History,
-  requested: readonly Consistency[],
-  options: CheckAllOptions,
-  report: ReportVerdict,
-): Parts {
+function createTransactionChecker(history: History, options: CheckAllOptions): LevelChecker {
   const { pairingWork } = { ...DEFAULT_MEMORY_BUDGET, ...options.memoryBudget };
   const levels = new TransactionLevels(history, pairingWork, options.transactionWork);
-  const { model, factory } = levels;
+  const { model, factory, hasAmbiguousReads } = levels;
   validateOptions(history, model, options);
-  const verdicts = requested.map((name) => {
-    const verdict = levels.check(name);
-    return verdict.verdict === 'not judged' ? verdict : report(verdict);
-  });
-  return { model, factory, verdicts, anomalies: levels.anomalies };
+  return {
+    model,
+    factory,
+    hasAmbiguousReads,
+    get anomalies() {
+      return levels.anomalies;
+    },
+    check: (requested, report) =>
+      requested.map((name) => {
+        const verdict = levels.check(name);
+        if (verdict.verdict !== 'not judged') report?.(verdict);
+        return verdict;
+      }),
+  };
+}
+
+function createObjectChecker(
+  history: History,
+  options: CheckAllOptions,
+  model: Model | string,
+): LevelChecker {
+  const name = typeof model === 'string' ? 'unknown' : model.name;
+  const factory = new VerdictFactory(history, name);
+  return {
+    model: name,
+    factory,
+    anomalies: [],
+    check: (requested, report = (verdict) => verdict) =>
+      checkObjectModels(history, requested, options, model, factory, report),
+  };
 }
 
 function checkObjectModels(
@@ -243,10 +314,9 @@ function checkObjectModels(
   requested: readonly Consistency[],
   options: CheckAllOptions,
   model: Model | string,
+  factory: VerdictFactory,
   report: ReportVerdict,
-): Parts {
-  const name = typeof model === 'string' ? 'unknown' : model.name;
-  const factory = new VerdictFactory(history, name);
+): ModelVerdict[] {
   const verdicts: ModelVerdict[] = requested
     .filter(isIsolationLevel)
     .map((level) =>
@@ -257,20 +327,13 @@ function checkObjectModels(
     );
   const others = requested.filter((consistency) => !isIsolationLevel(consistency));
   if (typeof model === 'string')
-    return {
-      model: name,
-      factory,
-      verdicts: [
-        ...verdicts,
-        ...others.map((consistency) => factory.notChecked(consistency, model)),
-      ],
-      anomalies: [],
-    };
+    return [...verdicts, ...others.map((consistency) => factory.notChecked(consistency, model))];
+  const { name } = model;
   if (others.includes('linearizable'))
     verdicts.push(
       report(
-        toLinearizableVerdict(
-          check(history, {
+        toModelVerdict(
+          checkModel(history, {
             model,
             budget: options.linearizableBudget ?? {},
             ...(options.independent === undefined ? {} : { independent: options.independent }),
@@ -290,17 +353,12 @@ function checkObjectModels(
     verdicts.push(...settleByTotalOrder(query, others, factory).map(report));
   }
   const left = others.filter((level) => !verdicts.some(({ consistency }) => consistency === level));
-  if (left.length === 0) return { model: name, factory, verdicts, anomalies: [] };
+  if (left.length === 0) return verdicts;
   const memory = isRegisterModel(model)
     ? MemoryVerdicts.of(history, model, budget, options.independently ?? false)
     : `this level cannot be decided for these operations of the model ${name}`;
   if (typeof memory !== 'string')
-    return {
-      model: name,
-      factory,
-      verdicts: [...verdicts, ...memory.check(left, options.quietFrom, report)],
-      anomalies: [],
-    };
+    return [...verdicts, ...memory.check(left, options.quietFrom, report)];
   const { history: parsed, searched } = prepareModel(history, model);
   const isSet = name === 'set' && !(model instanceof Specification);
   const decidable = isSet ? 'linearizable, sequential or causal' : 'linearizable or sequential';
@@ -324,7 +382,7 @@ function checkObjectModels(
         : factory.notChecked(consistency, `${memory}; check ${decidable}`),
     );
   }
-  return { model: name, factory, verdicts, anomalies: [] };
+  return verdicts;
 }
 
 /** Returns the requested or detected model, or a string that explains why there is none. */
@@ -352,24 +410,4 @@ function resolveModel(
     `one of ${MODEL_NAMES}`,
     'Choose one of these, or pass your own sequential specification.',
   );
-}
-
-function toLinearizableVerdict(verdict: Verdict): ModelVerdict {
-  return {
-    verdict: verdict.verdict,
-    consistency: 'linearizable',
-    model: verdict.model,
-    procedure: verdict.procedure,
-    operations: verdict.operations,
-    core: verdict.core,
-    coreIsMinimal: verdict.coreIsMinimal,
-    anomaly: verdict.anomaly,
-    reasons: verdict.reasons ?? [],
-    summary: verdict.summary,
-    because: (verdict.reasons ?? []).map((reason) => factText(reason)),
-    explanation: verdict.explanation,
-    reason: verdict.inconclusive?.advice,
-    anomalies: [],
-    order: undefined,
-  };
 }

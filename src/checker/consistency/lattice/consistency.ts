@@ -1,79 +1,215 @@
-/**
- * The consistency models for single operations, strongest first. A scenario run can be checked
- * against these.
- */
-export const CONSISTENCY_LEVELS = [
-  'linearizable',
-  'sequential',
-  'causal-memory',
-  'causal-convergence',
-  'weak-causal',
-  'pram',
-  'writes-follow-reads',
-  'monotonic-writes',
-  'monotonic-reads',
-  'read-your-writes',
-  'quiescent-convergence',
-] as const;
+// The one table of consistency and isolation levels. Every list of levels is derived from it.
+
+import { CheckError } from '../../check-error.ts';
+
+export type HistoryKind = 'operations' | 'transactions';
+
+interface Level {
+  readonly aliases: readonly string[];
+  /** The next weaker levels, by their definitions. */
+  readonly implies: readonly Consistency[];
+  /** The levels of the other family that it also implies in a history of transactions. */
+  readonly impliesForTransactions?: readonly Consistency[];
+  readonly appliesTo: HistoryKind | 'both';
+  /** The order of operations that the level depends on, besides that of their values. */
+  readonly order: 'real-time' | 'session' | 'none';
+  readonly description: string;
+}
+
+const TABLE = {
+  linearizable: {
+    aliases: ['linearizability'],
+    implies: ['sequential', 'quiescent-convergence'],
+    appliesTo: 'operations',
+    order: 'real-time',
+    description:
+      'Each operation appears to take effect atomically, at one point between its invocation and its response.',
+  },
+  sequential: {
+    aliases: ['sequential-consistency'],
+    implies: ['causal-memory', 'causal-convergence'],
+    impliesForTransactions: ['strong-session-serializable'],
+    appliesTo: 'both',
+    order: 'session',
+    description:
+      "All operations have one order that respects each client's order. Reads may be stale.",
+  },
+  'causal-memory': {
+    aliases: ['cm'],
+    implies: ['weak-causal', 'pram', 'writes-follow-reads'],
+    appliesTo: 'operations',
+    order: 'session',
+    description: 'Reads respect causal order. Clients may order concurrent writes differently.',
+  },
+  'causal-convergence': {
+    aliases: ['ccv', 'causal+'],
+    implies: ['weak-causal', 'monotonic-reads', 'monotonic-writes', 'writes-follow-reads'],
+    appliesTo: 'both',
+    order: 'session',
+    description: 'Reads respect causal order, and all clients see one order of all writes.',
+  },
+  // All causal models imply this one, so a history that violates it is not causal in any sense.
+  'weak-causal': {
+    aliases: ['causal', 'cc'],
+    implies: ['read-your-writes'],
+    appliesTo: 'both',
+    order: 'session',
+    description: 'Reads respect causal order. A client may alternate between concurrent writes.',
+  },
+  pram: {
+    aliases: ['pipelined-memory', 'fifo'],
+    implies: ['read-your-writes', 'monotonic-reads', 'monotonic-writes'],
+    appliesTo: 'operations',
+    order: 'session',
+    description: "Each client's writes are seen in the order in which it made them.",
+  },
+  'writes-follow-reads': {
+    aliases: ['wfr'],
+    implies: [],
+    appliesTo: 'operations',
+    order: 'session',
+    description: "A client that sees a write also sees what the write's client had read.",
+  },
+  'monotonic-writes': {
+    aliases: ['mw'],
+    implies: [],
+    appliesTo: 'operations',
+    order: 'session',
+    description: 'A client that sees a write also sees the earlier writes of the same client.',
+  },
+  'monotonic-reads': {
+    aliases: ['mr'],
+    implies: [],
+    appliesTo: 'operations',
+    order: 'session',
+    description: 'A client never sees an older state than before.',
+  },
+  'read-your-writes': {
+    aliases: ['ryw'],
+    implies: [],
+    appliesTo: 'operations',
+    order: 'session',
+    description: 'A client sees its own writes.',
+  },
+  'quiescent-convergence': {
+    aliases: ['convergence', 'convergent'],
+    implies: [],
+    appliesTo: 'operations',
+    order: 'real-time',
+    description: 'All reads agree once writes stop.',
+  },
+  'strict-serializable': {
+    aliases: ['strict-serializability', 'strong-serializable'],
+    implies: ['strong-session-serializable', 'strong-snapshot-isolation'],
+    appliesTo: 'transactions',
+    order: 'real-time',
+    description: 'Transactions have one serial order that respects real time.',
+  },
+  'strong-session-serializable': {
+    aliases: [],
+    implies: ['serializable', 'strong-session-snapshot-isolation'],
+    impliesForTransactions: ['sequential'],
+    appliesTo: 'transactions',
+    order: 'session',
+    description: "Transactions have one serial order that respects each client's order.",
+  },
+  serializable: {
+    aliases: ['serializability', 'pl-3'],
+    implies: ['repeatable-read', 'snapshot-isolation'],
+    appliesTo: 'transactions',
+    order: 'none',
+    description: 'Transactions have one serial order.',
+  },
+  'repeatable-read': {
+    aliases: ['pl-2.99'],
+    implies: ['read-atomic'],
+    appliesTo: 'transactions',
+    order: 'none',
+    description: 'Transactions are serializable, except for predicate reads.',
+  },
+  'strong-snapshot-isolation': {
+    aliases: [],
+    implies: ['strong-session-snapshot-isolation'],
+    appliesTo: 'transactions',
+    order: 'real-time',
+    description: 'Each snapshot includes every transaction that has completed.',
+  },
+  'strong-session-snapshot-isolation': {
+    aliases: [],
+    implies: ['snapshot-isolation'],
+    impliesForTransactions: ['causal-convergence'],
+    appliesTo: 'transactions',
+    order: 'session',
+    description: "Each snapshot includes its client's earlier transactions.",
+  },
+  'snapshot-isolation': {
+    aliases: ['si'],
+    implies: ['read-atomic'],
+    appliesTo: 'transactions',
+    order: 'none',
+    description: 'Transactions read from snapshots, and lose no updates.',
+  },
+  'read-atomic': {
+    aliases: ['ra'],
+    implies: ['read-committed'],
+    appliesTo: 'transactions',
+    order: 'none',
+    description: 'A transaction sees all writes of another, or none.',
+  },
+  'read-committed': {
+    aliases: ['rc', 'pl-2'],
+    implies: ['read-uncommitted'],
+    appliesTo: 'transactions',
+    order: 'none',
+    description: 'Transactions read only committed values.',
+  },
+  'read-uncommitted': {
+    aliases: ['ru', 'pl-1'],
+    implies: [],
+    appliesTo: 'transactions',
+    order: 'none',
+    description: 'The writes of transactions form no cycle.',
+  },
+} as const;
+
+/** The name of a consistency model. */
+export type Consistency = keyof typeof TABLE;
+/** The name of a consistency model, or an alias such as `causal`. */
+export type ConsistencyName = Consistency | (typeof TABLE)[Consistency]['aliases'][number];
+export type IsolationLevel = {
+  [Name in Consistency]: (typeof TABLE)[Name]['appliesTo'] extends 'transactions' ? Name : never;
+}[Consistency];
+
+export const LEVEL_TABLE: Readonly<Record<Consistency, Level>> = TABLE;
 
 /**
  * The consistency models that `checkAll()` checks, from strongest to weakest within each family.
  */
-export const CONSISTENCIES = [
-  ...CONSISTENCY_LEVELS,
-  'strict-serializable',
-  'strong-session-serializable',
-  'serializable',
-  'repeatable-read',
-  'strong-snapshot-isolation',
-  'strong-session-snapshot-isolation',
-  'snapshot-isolation',
-  'read-atomic',
-  'read-committed',
-  'read-uncommitted',
-] as const;
+export const CONSISTENCIES = Object.keys(TABLE) as readonly Consistency[];
+/** The levels that only transactions have, weakest first. */
+export const ISOLATION_LEVELS: readonly IsolationLevel[] =
+  CONSISTENCIES.filter(isIsolationLevel).reverse();
 
-/** The name of a consistency model. */
-export type Consistency = (typeof CONSISTENCIES)[number];
-export type ConsistencyLevel = (typeof CONSISTENCY_LEVELS)[number];
-
-export function isConsistencyLevel(name: string): name is ConsistencyLevel {
-  return (CONSISTENCY_LEVELS as readonly string[]).includes(name);
+export function isConsistency(name: string): name is Consistency {
+  return Object.hasOwn(TABLE, name);
 }
 
-/**
- * Alternative names. Plain `causal` means weak causal consistency (CC), which all three causal
- * models imply, so a history that violates it is not causal in any sense. Causal memory (CM) and
- * causal convergence (CCv) must be requested by name. Neither implies the other.
- */
-const ALIASES: Readonly<Record<string, Consistency>> = {
-  linearizability: 'linearizable',
-  'sequential-consistency': 'sequential',
-  causal: 'weak-causal',
-  cc: 'weak-causal',
-  ccv: 'causal-convergence',
-  'causal+': 'causal-convergence',
-  cm: 'causal-memory',
-  'pipelined-memory': 'pram',
-  fifo: 'pram',
-  ryw: 'read-your-writes',
-  mr: 'monotonic-reads',
-  mw: 'monotonic-writes',
-  wfr: 'writes-follow-reads',
-  convergence: 'quiescent-convergence',
-  convergent: 'quiescent-convergence',
-  'strict-serializability': 'strict-serializable',
-  'strong-serializable': 'strict-serializable',
-  serializability: 'serializable',
-  si: 'snapshot-isolation',
-  ra: 'read-atomic',
-  rc: 'read-committed',
-  ru: 'read-uncommitted',
-  'pl-1': 'read-uncommitted',
-  'pl-2': 'read-committed',
-  'pl-2.99': 'repeatable-read',
-  'pl-3': 'serializable',
-};
+/** Whether `name` is a level for single operations. */
+export function isConsistencyLevel(name: string): boolean {
+  return isConsistency(name) && !isIsolationLevel(name);
+}
+
+export function isIsolationLevel(level: Consistency): level is IsolationLevel {
+  return !appliesTo(level, 'operations');
+}
+
+export function appliesTo(level: Consistency, kind: HistoryKind): boolean {
+  return [kind, 'both'].includes(LEVEL_TABLE[level].appliesTo);
+}
+
+export function dependsOnSessions(level: Consistency): boolean {
+  return LEVEL_TABLE[level].order === 'session';
+}
 
 /**
  * Resolves a name or an alias to a consistency model. It ignores case and accepts spaces or
@@ -81,41 +217,19 @@ const ALIASES: Readonly<Record<string, Consistency>> = {
  */
 export function findConsistency(name: string): Consistency | undefined {
   const plain = name.toLowerCase().replaceAll(/[\s_]+/g, '-');
-  return CONSISTENCIES.find((known) => known === plain) ?? ALIASES[plain];
+  return CONSISTENCIES.find(
+    (level) => level === plain || LEVEL_TABLE[level].aliases.includes(plain),
+  );
 }
 
-/**
- * The direct implications between consistency models. They follow from the definitions: a
- * linearization respects program order, a single total order serves as every process's view and as
- * the arbitration order, and so on. Of the session guarantees, CC implies only read-your-writes,
- * because it lets a client alternate between concurrent writes.
- */
-export const IMPLICATIONS: readonly (readonly [stronger: Consistency, weaker: Consistency])[] = [
-  ['linearizable', 'sequential'],
-  ['linearizable', 'quiescent-convergence'],
-  ['sequential', 'causal-memory'],
-  ['sequential', 'causal-convergence'],
-  ['causal-memory', 'weak-causal'],
-  ['causal-memory', 'pram'],
-  ['causal-memory', 'writes-follow-reads'],
-  ['causal-convergence', 'weak-causal'],
-  ['causal-convergence', 'monotonic-reads'],
-  ['causal-convergence', 'monotonic-writes'],
-  ['causal-convergence', 'writes-follow-reads'],
-  ['weak-causal', 'read-your-writes'],
-  ['pram', 'read-your-writes'],
-  ['pram', 'monotonic-reads'],
-  ['pram', 'monotonic-writes'],
-  ['strict-serializable', 'strong-session-serializable'],
-  ['strict-serializable', 'strong-snapshot-isolation'],
-  ['strong-session-serializable', 'serializable'],
-  ['strong-session-serializable', 'strong-session-snapshot-isolation'],
-  ['serializable', 'repeatable-read'],
-  ['serializable', 'snapshot-isolation'],
-  ['strong-snapshot-isolation', 'strong-session-snapshot-isolation'],
-  ['strong-session-snapshot-isolation', 'snapshot-isolation'],
-  ['snapshot-isolation', 'read-atomic'],
-  ['repeatable-read', 'read-atomic'],
-  ['read-atomic', 'read-committed'],
-  ['read-committed', 'read-uncommitted'],
-];
+/** @throws CheckError if `name`, which the library's `option` has, is not a level or an alias. */
+export function parseConsistency(name: unknown, option: string): Consistency {
+  const level = typeof name === 'string' ? findConsistency(name) : undefined;
+  if (level !== undefined) return level;
+  throw new CheckError(
+    {},
+    `the option "${option}" contains the unknown consistency model ${JSON.stringify(name)}`,
+    `one of ${CONSISTENCIES.join(', ')}`,
+    'Correct the name.',
+  );
+}

@@ -1,6 +1,12 @@
-import { INFO, type History } from '../../../history/index.ts';
-import { isProgramOrderInRealTime } from '../program-order.ts';
-import { CONSISTENCIES, IMPLICATIONS, type Consistency } from './consistency.ts';
+import { INFO, isClientOrderInRealTime, type History } from '../../../history/index.ts';
+import {
+  appliesTo,
+  CONSISTENCIES,
+  dependsOnSessions,
+  LEVEL_TABLE,
+  type Consistency,
+  type HistoryKind,
+} from './consistency.ts';
 import type { ModelVerdict } from './model-verdict.ts';
 import type { VerdictFactory } from './verdict-factory.ts';
 
@@ -19,28 +25,39 @@ export class LatticeContradiction extends Error {
 }
 
 /** Returns every consistency model that `strong` implies, directly or transitively. */
-export function impliedBy(strong: Consistency): readonly Consistency[] {
+export function impliedBy(strong: Consistency, kind?: HistoryKind): readonly Consistency[] {
   const found = new Set([strong]);
-  for (const one of found)
-    for (const [stronger, weaker] of IMPLICATIONS) if (stronger === one) found.add(weaker);
+  for (const level of found) {
+    const { implies, impliesForTransactions = [] } = LEVEL_TABLE[level];
+    for (const weaker of implies) found.add(weaker);
+    if (kind === 'transactions') for (const weaker of impliesForTransactions) found.add(weaker);
+  }
   found.delete(strong);
   return [...found];
 }
 
 /**
- * Whether linearizability implies a weaker level for this history. Real time must order each
- * client's operations, and no write may take effect after the caller's point of quiescence.
+ * Lists the levels that `strong` implies for this history. For a real-time level, real time must
+ * order each client's operations, and no write may take effect after the point of quiescence.
  */
-export function followsFromLinearizable(
-  history: History,
-  level: Consistency,
-  quietFrom: number | undefined,
-): boolean {
-  const mayChangeLate =
-    level === 'quiescent-convergence' &&
-    quietFrom !== undefined &&
-    history.columns.status.includes(INFO);
-  return !mayChangeLate && isProgramOrderInRealTime(history);
+export function listWeakerLevels(
+  strong: Consistency,
+  { columns }: History,
+  kind: HistoryKind,
+  quietFrom?: number,
+): Consistency[] {
+  if (!appliesTo(strong, kind)) return [];
+  const keepsSessions =
+    LEVEL_TABLE[strong].order !== 'real-time' || isClientOrderInRealTime(columns);
+  return impliedBy(strong, kind).filter((level) => {
+    if (!appliesTo(level, kind)) return false;
+    if (level !== 'quiescent-convergence') return keepsSessions || !dependsOnSessions(level);
+    return keepsSessions && (quietFrom === undefined || !columns.status.includes(INFO));
+  });
+}
+
+export function isUndecided({ verdict }: Pick<ModelVerdict, 'verdict'>): boolean {
+  return verdict === 'inconclusive' || verdict === 'not judged';
 }
 
 /**
@@ -51,24 +68,27 @@ export function followsFromLinearizable(
 export function applyImplications(
   verdicts: ReadonlyMap<Consistency, ModelVerdict>,
   factory: VerdictFactory,
-  isBelowLinearizable: (level: Consistency) => boolean = () => true,
+  listWeaker: (level: Consistency) => readonly Consistency[] = impliedBy,
 ): Map<Consistency, ModelVerdict> {
   const result = new Map(verdicts);
+  if (result.size < 2) return result;
   // The closure is transitive, because the caller may not have requested the intermediate models.
   const implications = CONSISTENCIES.filter((strong) => result.has(strong)).flatMap((strong) =>
-    impliedBy(strong).map((weak) => [strong, weak] as const),
+    listWeaker(strong).map((weak) => [strong, weak] as const),
   );
   for (const [strong, weak] of implications) {
     const stronger = result.get(strong);
     const weaker = result.get(weak);
     if (stronger === undefined || weaker === undefined) continue;
-    if (strong === 'linearizable' && !isBelowLinearizable(weak)) continue;
+    // The two families explain a violation in their own terms, so one only fills the other's gaps.
+    if (!impliedBy(strong).includes(weak) && !isUndecided(stronger) && !isUndecided(weaker))
+      continue;
     if (stronger.verdict === 'holds' && weaker.verdict === 'violated')
       throw new LatticeContradiction(stronger, weaker);
     if (stronger.verdict === 'holds' && weaker.verdict === 'inconclusive')
       result.set(weak, inferPassed(stronger, weaker));
     if (weaker.verdict !== 'violated') continue;
-    if (stronger.verdict === 'inconclusive' || hasSmallerCore(weaker, stronger))
+    if (isUndecided(stronger) || hasSmallerCore(weaker, stronger))
       result.set(strong, inferViolated(stronger, weaker, factory));
   }
   return result;

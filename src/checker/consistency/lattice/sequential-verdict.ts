@@ -1,6 +1,6 @@
 import type { History } from '../../../history/index.ts';
 import { because, fact } from '../../verdict/fact.ts';
-import { check } from '../../check.ts';
+import { checkModel } from '../../check-model.ts';
 import type { ObjectTask } from '../../linearizability/compile/search-tasks.ts';
 import type { Model } from '../../models/model.ts';
 import { Specification } from '../../models/specification.ts';
@@ -31,7 +31,7 @@ export interface SequentialInput {
 export function checkSequential(input: SequentialInput): ModelVerdict {
   const { history, model, tasks, budget, factory } = input;
   const kind = model instanceof Specification ? model : model.name;
-  const strict = check(history, { model, budget: STRICT_BUDGET });
+  const strict = checkModel(history, { model, budget: STRICT_BUDGET });
   const problem = createModelProblem(history, tasks);
   const suspects = new Set([...strict.core, ...strict.context]);
   const violated = (procedure: string, found: SequentialCore): ModelVerdict => {

@@ -82,10 +82,18 @@ export class IncrementalChecker {
 
   /**
    * Records an invocation.
+   * @param id If the operations of a process overlap, a unique name to pass to `complete()` in place
+   *   of the process.
    * @throws CheckError if the model does not support `f`, or the process already has an open
    * operation.
    */
-  invoke(process: number | string, f: string, key: unknown, input: unknown): void {
+  invoke(
+    process: number | string,
+    f: string,
+    key: unknown,
+    input: unknown,
+    id: number | string = process,
+  ): void {
     if (!this.#model.functions.includes(f))
       throw new CheckError(
         {},
@@ -93,7 +101,7 @@ export class IncrementalChecker {
         this.#model.functions.join(', '),
         '',
       );
-    if (this.#open.has(process))
+    if (this.#open.has(id))
       throw new CheckError(
         {},
         `process ${process} already has an open operation`,
@@ -109,7 +117,7 @@ export class IncrementalChecker {
       status: undefined,
       error: null,
     };
-    this.#open.set(process, { call, operation: this.#operations++ });
+    this.#open.set(id, { call, operation: this.#operations++ });
     const event = this.#events++;
     this.#getStream(call)?.invoke(call, event);
   }
@@ -139,7 +147,7 @@ export class IncrementalChecker {
     call.status = status;
     const event = this.#events++;
     if (this.#violation === undefined && this.#getStream(call)?.complete(call, event) === false)
-      this.#violation = { event, operation, process, key: call.key };
+      this.#violation = { event, operation, process: call.process, key: call.key };
     return this.#violation;
   }
 

@@ -85,6 +85,10 @@ export interface Outcome {
   readonly place?: number;
   /** The client lost its session, so its later operations need not follow its earlier ones. */
   readonly endsSession?: boolean;
+  /** For a client with several independent sessions, the name of this operation's. @internal */
+  readonly session?: string;
+  /** The server that the client asked last. @internal */
+  readonly server?: string;
 }
 
 /** The reason why an operation or a key is invalid, and the fix. */
@@ -120,7 +124,7 @@ export interface OpenOperation {
 }
 
 /**
- * Records the start of a client operation in the history. A client can have one open operation at a
- * time.
+ * Records the start of a client operation in the history. Operations of one client may overlap, and
+ * then have no order.
  */
 export type Recorder = (f: string, key?: unknown, value?: unknown) => OpenOperation;

@@ -50,7 +50,7 @@ export async function callOperation(
     return { type: 'ok', value: await call({ server, refuse }) };
   } catch (error) {
     return error instanceof Refusal
-      ? { type: 'refused', error: error.message }
+      ? { type: 'refused', error: error.message, isByAdapter: true }
       : { type: 'info', error: node.logError(name, error) };
   }
 }

@@ -18,6 +18,7 @@ import {
   runsOnClients,
   type OperationAttempt,
 } from './operations.ts';
+import { chooseSessionScope } from './sessions.ts';
 import { createStoreWorkload, STORE_MIX } from './store-workload.ts';
 
 /** One attempt at an operation of the workload. */
@@ -72,6 +73,7 @@ export function createStoreContract(settings: AdapterSettings): Contract<LeaderM
         store === null
           ? node.transport.request(server, request)
           : attempt(node, settings, store, server, request),
+      sessions: chooseSessionScope(node, settings, isEmbedded),
       isRepeatable: () => false,
       attemptMs: ATTEMPT_TIMEOUTS * node.timeoutMs,
     });

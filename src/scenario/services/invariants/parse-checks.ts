@@ -1,9 +1,6 @@
+import { findConsistency, isConsistencyLevel } from '../../../checker/index.ts';
 import { checkKeys, describeValue, displayName, readTextFile } from '../../../util/index.ts';
-import {
-  DECLARABLE_PROPERTIES,
-  FULLY_SIMULATED,
-  resolvePropertyName,
-} from '../../model/property-names.ts';
+import { DECLARABLE_PROPERTIES, FULLY_SIMULATED } from '../../model/property-names.ts';
 import { SERVICE_INVARIANTS } from '../checks/service-monitor.ts';
 import type { Rules } from '../../spec/rules.ts';
 import { DURATION_PATTERN, parseDurationUs } from '../../spec/units.ts';
@@ -69,10 +66,11 @@ export function parseChecks(invariants: unknown, takenNames: readonly string[]):
 
 /** @own The names of properties */
 function isBuiltInProperty(name: string): boolean {
+  const level = findConsistency(name);
+  // An invariant may have the name of an isolation level.
+  if (level !== undefined) return isConsistencyLevel(level);
   const names = [...DECLARABLE_PROPERTIES, ...SERVICE_INVARIANTS.map((one) => one.name)];
-  return [...names, ...names.map(displayName), FULLY_SIMULATED, 'expectations'].includes(
-    resolvePropertyName(name),
-  );
+  return [...names, ...names.map(displayName), FULLY_SIMULATED, 'expectations'].includes(name);
 }
 
 function parseCheck(where: string, name: string, invariant: unknown): Check {

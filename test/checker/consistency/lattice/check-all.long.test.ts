@@ -3,7 +3,7 @@ import { checkAll } from '../../../../src/checker/consistency/lattice/check-all.
 import {
   CONSISTENCIES,
   findConsistency,
-  IMPLICATIONS,
+  LEVEL_TABLE,
 } from '../../../../src/checker/consistency/lattice/consistency.ts';
 import {
   applyImplications,
@@ -21,6 +21,10 @@ import { matchMessage } from '../../../message.ts';
 import { randomTransactions } from '../../transactions/random-transactions.ts';
 import { scriptHistory, transactionHistory } from './scripted-history.ts';
 import { scaled } from '../../../support/full-run.ts';
+
+const IMPLICATIONS = CONSISTENCIES.flatMap((level) =>
+  LEVEL_TABLE[level].implies.map((weaker) => [level, weaker] as const),
+);
 
 const HISTORIES = Number(process.env['SPLITBRAIN_ORACLE_HISTORIES'] ?? scaled(1_500));
 

@@ -1,11 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { checkAll } from '../../../../src/checker/consistency/lattice/check-all.ts';
 import {
-  IMPLICATIONS,
+  CONSISTENCIES,
+  LEVEL_TABLE,
   type Consistency,
 } from '../../../../src/checker/consistency/lattice/consistency.ts';
 import { subHistory } from './scripted-history.ts';
 import { REGISTER_CASES, TRANSACTION_CASES } from './golden-cases.ts';
+
+const IMPLICATIONS = CONSISTENCIES.flatMap((level) =>
+  LEVEL_TABLE[level].implies.map((weaker) => [level, weaker] as const),
+);
 
 const cases = [...REGISTER_CASES, ...TRANSACTION_CASES];
 

@@ -2,7 +2,12 @@
 // the checkers (`prefix-verdicts.ts`). `find-order.ts` and `find-cycle.ts` only illustrate them,
 // with the rules that also check the user's own order.
 
-import { impliedBy, type Call, type Consistency } from '../../../../checker/index.ts';
+import {
+  findConsistency,
+  impliedBy,
+  type Call,
+  type Consistency,
+} from '../../../../checker/index.ts';
 import type { OperationData, RunHead } from '../../../html/report-data.ts';
 
 /** Strongest first. */
@@ -25,7 +30,7 @@ export type Objection =
 export type Replay = (operation: OperationData, call: Call) => Objection | { state: unknown };
 
 export function toConsistency(level: Level): Consistency {
-  return level === 'causal' ? 'weak-causal' : level;
+  return findConsistency(level)!;
 }
 
 /** Returns the weakest level that the reported violation breaks, or else linearizability. */

@@ -685,6 +685,10 @@ export const VIOLATIONS: Readonly<Record<string, string>> = {
   aborted: '已回滚',
   'Final state of {0}: {1}.': '{0} 的最终状态：{1}。',
   'Detected at event {0}, {1} into the run.': '在运行到 {1} 时（第 {0} 个事件）发现。',
+  '{0} changed servers: #{1} went to {2}, and #{3} to {4}.':
+    '{0} 更换了服务器：#{1} 发往 {2}，#{3} 发往 {4}。',
+  "If the store promises this level only to a client that stays with one server, set adapter.sessions to 'sticky'.":
+    "如果存储只对固定使用一台服务器的客户端保证此级别，请将 adapter.sessions 设为 'sticky'。",
   '{0} crashed: {1}: {2}': '{0} 崩溃：{1}: {2}',
   '{0} (not healed: {1})': '{0}；未恢复的有：{1}',
   unchanged: '维持原状',
