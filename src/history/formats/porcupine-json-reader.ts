@@ -25,6 +25,9 @@ import { isTimedOperation, findTimeFields, type Fields } from './timed-operation
  */
 const NEVER_RETURNS = 9223372036854775000n;
 
+/** What spreadsheets and data frames write for a missing value. */
+const NO_CLIENT = /^(?:|-|#?n\/a|nan|nil|none|undefined|#[a-z].*[!?])$/i;
+
 const STRUCT_FIELDS: readonly string[] = [
   'clientid',
   'input',
@@ -179,7 +182,7 @@ export class PorcupineJsonReader {
       value: request.value,
       status: request.status,
       error: request.error,
-      client: client === '' ? undefined : client,
+      client: typeof client === 'string' && NO_CLIENT.test(client) ? undefined : client,
       call,
       return: returns,
       written: [fields['call'], fields['return']],

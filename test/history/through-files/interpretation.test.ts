@@ -93,7 +93,7 @@ it.each([
 describe('missing input', () => {
   const good = ['1 write 1 1 2', '1 read 1 3 4'];
   it.each([
-    ['a client', 'sequential', toRows('- write 1 1 2', '- read null 3 4')],
+    ['a client', 'sequential', toRows('n/a write 1 1 2', '1 read null 3 4')],
     ['a result', 'linearizable', toRows(...good, '1 read - 5 6')],
     ['the end of a read', 'linearizable', toRows(...good, '1 read 7 5 -')],
     ['invocations', 'linearizable', '0 :ok :write 1\n0 :ok :write 2\n1 :ok :read 1'],
