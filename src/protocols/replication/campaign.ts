@@ -1,5 +1,6 @@
 // The settings that the suites `sequential` and `causal` vary.
 
+import { PLAIN_KILL, PLAIN_POWER_LOSS, selectFaults } from '../../sim/index.ts';
 import type { CampaignHints } from '../kit/protocol.ts';
 import { causalRuns, sequentialRuns } from './small-runs.ts';
 
@@ -65,7 +66,22 @@ const sequential: CampaignHints = {
     ],
     ...CLIENT_VARIANTS,
   ],
-  focuses: [],
+  focuses: [
+    {
+      name: 'catch-up x restart x late copy',
+      config: { ...MAJORITY, failover: 'automatic', failoverAfter: '500ms' },
+      kinds: selectFaults(
+        [...PLAIN_KILL, 'hits-one', 'short'],
+        ['duplicates-messages', 'hits-servers', '!short'],
+        ['holds-messages', 'hits-servers'],
+      ),
+    },
+    {
+      name: 'failover x power loss',
+      config: { failover: 'automatic', failoverAfter: '200ms', heartbeat: '50ms' },
+      kinds: selectFaults(['isolates', 'hits-leader'], ['splits-servers'], PLAIN_POWER_LOSS),
+    },
+  ],
   unvaried: {
     ...UNVARIED,
     ...explain('other values lose or expose writes in a failover', ...PRIMARY_SAFETY_KEYS),
@@ -84,7 +100,17 @@ const causal: CampaignHints = {
     [{}, { heartbeat: '150ms' }],
     ...CLIENT_VARIANTS,
   ],
-  focuses: [],
+  focuses: [
+    {
+      name: 'dependencies x partial partition',
+      config: { spread: 'log', acknowledge: 1 },
+      kinds: selectFaults(
+        ['splits-servers'],
+        ['cuts-one-way', 'hits-servers'],
+        ['drops-messages', 'hits-servers'],
+      ),
+    },
+  ],
   unvaried: {
     ...UNVARIED,
     clock: 'causal order needs a logical clock',

@@ -1,4 +1,5 @@
 import { bugs } from '../../../src/protocols/replication/bugs.ts';
+import { levelBugs } from '../../../src/protocols/replication/bugs/level-bugs.ts';
 import { describeMutants } from '../mutation-tests.ts';
 
 const isCounterBug = ({ id }: { id: string }): boolean =>
@@ -7,6 +8,7 @@ const isCounterBug = ({ id }: { id: string }): boolean =>
 describeMutants(
   'replication',
   'replication-nemesis',
-  bugs.filter((bug) => !isCounterBug(bug) && !bug.setup?.byScript),
+  // suites.long.test.ts finds the bugs of the levels.
+  bugs.filter((bug) => !levelBugs.includes(bug) && !isCounterBug(bug) && !bug.setup?.byScript),
 );
 describeMutants('replication', 'regions-nemesis', bugs.filter(isCounterBug));
