@@ -1,6 +1,6 @@
 import type { Digraph } from './components.ts';
 import type { DependencyGraph } from './dependency.ts';
-import { MAX_ORDER_EDGES, emitOrderEdges, type SessionOrder } from './session-order.ts';
+import { emitOrderEdges, type SessionOrder } from './session-order.ts';
 
 /**
  * Maps transactions to graph nodes. Under snapshot isolation a transaction has a start node and a
@@ -25,7 +25,13 @@ export function buildEventGraph(
   const { length } = transactions;
   const nodes = snapshots ? twoNodesEach(length) : oneNodeEach(length);
   const { start, commit } = nodes;
-  const capacity = edges.length + length * (order === undefined ? 1 : 1 + MAX_ORDER_EDGES);
+  const ordered: number[] = [];
+  const follows = (before: number, after: number): void => {
+    ordered.push(commit(before), start(after));
+  };
+  const more =
+    order === undefined ? 0 : emitOrderEdges(transactions, order, length + auxiliaryNodes, follows);
+  const capacity = edges.length + ordered.length / 2 + length;
   const from = new Int32Array(capacity);
   const to = new Int32Array(capacity);
   let count = 0;
@@ -36,11 +42,7 @@ export function buildEventGraph(
   for (const edge of edges)
     if (edge.type === 'rw') add(start(edge.from), commit(edge.to));
     else add(commit(edge.from), start(edge.to));
-  const follows = (before: number, after: number): void => {
-    add(commit(before), start(after));
-  };
-  const more =
-    order === undefined ? 0 : emitOrderEdges(transactions, order, length + auxiliaryNodes, follows);
+  for (let at = 0; at < ordered.length; at += 2) add(ordered[at]!, ordered[at + 1]!);
   if (snapshots) for (let id = 0; id < length; id += 1) add(start(id), commit(id));
   const size = (snapshots ? 2 * length : length) + auxiliaryNodes + more;
   return {

@@ -1,4 +1,5 @@
 import { NEVER } from '../../history/index.ts';
+import { ClientOrder } from './client-order.ts';
 import type { Transaction } from './transaction.ts';
 
 /** An order that an isolation level may require in addition to the data dependencies. */
@@ -6,12 +7,6 @@ export type SessionOrder = 'process' | 'realtime';
 
 /** Receives one edge of process or real-time order. */
 export type Follows = (from: number, to: number, type: SessionOrder) => void;
-
-/**
- * The maximum number of order edges per transaction: one for its process, one at its start and two
- * at its completion.
- */
-export const MAX_ORDER_EDGES = 4;
 
 /**
  * Whether `a` completed before `b` started. A transaction with an unknown outcome never completes.
@@ -38,13 +33,11 @@ export function emitOrderEdges(
  * because it may take effect later.
  */
 function emitProcessEdges(transactions: readonly Transaction[], follows: Follows): void {
-  const last = new Map<number, number>();
-  for (let to = 0; to < transactions.length; to += 1) {
-    const { process, complete } = transactions[to]!;
-    const from = last.get(process);
-    if (from !== undefined) follows(from, to, 'process');
-    if (complete !== NEVER) last.set(process, to);
-  }
+  const order = new ClientOrder(transactions);
+  const link = (from: number, to: number): void => {
+    follows(from, to, 'process');
+  };
+  for (let id = 0; id < transactions.length; id += 1) order.linkPredecessors(id, link);
 }
 
 /**

@@ -142,6 +142,7 @@ export class TransactionCores {
           steps: [{ f: 'write', key, value }],
           invoke: -1,
           complete: NEVER,
+          precedesFrom: NEVER,
         });
       }
     return [...some, ...sources.values()];

@@ -3,6 +3,7 @@ import {
   APPEND_STEP,
   decodeFunction,
   FAIL,
+  getPrecedesFrom,
   HistoryError,
   INFO,
   LIST_FLAG,
@@ -38,6 +39,8 @@ export interface Transaction {
    */
   readonly invoke: number;
   readonly complete: number;
+  /** It precedes whatever its client invokes from this position on. NEVER unless it committed. */
+  readonly precedesFrom: number;
 }
 
 export type ParsedTransactions =
@@ -103,6 +106,7 @@ export function parseTransactions(history: History): ParsedTransactions {
       steps: unpackMicroOperations(history, index, id, lists, outcome),
       invoke: columns.invoke[index]!,
       complete: status === INFO ? NEVER : columns.complete[index]!,
+      precedesFrom: status === FAIL ? NEVER : getPrecedesFrom(columns, index),
     };
   });
   return { kind: lists ? 'list-append' : 'rw-register', transactions };

@@ -34,12 +34,14 @@ interface Row {
 function generateRows(random: RandomStream, names: readonly string[], minGap: number): Row[] {
   const free = [0, 0, 0];
   const [clients, keys] = [1 + random.below(3), 1 + random.below(2)];
+  const maxOverlap = random.pick([0, 2]);
   return Array.from({ length: 3 + random.below(4) }, () => {
     const client = random.below(clients);
-    const start = free[client]! + minGap + random.below(2);
+    const start = free[client]! + random.below(2);
     free[client] = start + 1 + random.below(2);
-    const end = random.below(4) === 0 ? undefined : free[client];
-    return { client, op: random.pick(names), key: random.below(keys), value: null, start, end };
+    const end = random.below(4) === 0 ? undefined : free[client] + random.below(maxOverlap + 1);
+    const times = { start: 2 * start + minGap, end: end === undefined ? end : 2 * end };
+    return { client, op: random.pick(names), key: random.below(keys), value: null, ...times };
   });
 }
 
@@ -75,6 +77,8 @@ test('every level agrees with brute force on unknown outcomes and values of mixe
       process: Int32Array.from(rows, ({ client }) => client),
       key: Int32Array.from(rows, ({ key }) => key),
       optional: Uint8Array.from(rows, ({ end }) => Number(end === undefined)),
+      invoke: Int32Array.from(rows, ({ start }) => start),
+      complete: Int32Array.from(rows, ({ end = 0 }) => end - 1),
       read,
       write,
       initial: 0,

@@ -91,7 +91,7 @@ test.each([1, 16, 17, 300])('shared clocks with %i entries behave like arrays', 
     expect(pool.listGreater(a.id, b.id)).toEqual(greater);
     const [entry, value] = [random.below(entries), random.below(round + 1)];
     clocks.push({
-      id: pool.raise(pool.join(a.id, b.id), entry, value),
+      id: pool.joinAndRaise(a.id, b.id, entry, value),
       plain: a.plain.map((own, at) => Math.max(own, b.plain[at]!, at === entry ? value : 0)),
     });
   }

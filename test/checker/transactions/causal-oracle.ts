@@ -8,20 +8,22 @@ export interface Plain {
   readonly process: number;
   readonly status: 'ok' | 'fail' | 'info';
   readonly steps: Step[];
+  readonly start: number;
+  readonly end: number;
 }
 
 function listSubsets<T>(items: readonly T[]): T[][] {
   return items.reduce<T[][]>((all, item) => [...all, ...all.map((some) => [...some, item])], [[]]);
 }
 
-const precedesInSession = (all: readonly Plain[], a: Plain, b: Plain) =>
-  a.process === b.process && a.status === 'ok' && all.indexOf(a) < all.indexOf(b);
+const precedesInSession = (a: Plain, b: Plain) =>
+  a.process === b.process && a.status === 'ok' && a.end < b.start;
 
 function* iterateCommitOrders(all: readonly Plain[]): Generator<Plain[]> {
   function* extend(order: Plain[], left: Plain[]): Generator<Plain[]> {
     if (left.every(({ status }) => status !== 'ok')) yield order;
     for (const next of left)
-      if (!left.some((other) => precedesInSession(all, other, next)))
+      if (!left.some((other) => precedesInSession(other, next)))
         yield* extend(
           [...order, next],
           left.filter((other) => other !== next),
@@ -78,7 +80,7 @@ function hasVisibility(
       visible.every((seen) => pasts.get(seen)!.every((earlier) => visible.includes(earlier))),
     );
     return left.some((next) => {
-      const session = all.filter((other) => precedesInSession(all, other, next));
+      const session = all.filter((other) => precedesInSession(other, next));
       return closed.some(
         (visible) =>
           session.every((other) => visible.includes(other)) &&
@@ -134,7 +136,7 @@ export function satisfiesCausalAxiom(all: readonly Plain[]) {
       reads.push({ t1, t3, key });
     }
   const isEdge = (a: Plain, b: Plain) =>
-    precedesInSession(all, a, b) || reads.some(({ t1, t3 }) => t1 === a && t3 === b);
+    precedesInSession(a, b) || reads.some(({ t1, t3 }) => t1 === a && t3 === b);
   const reaches = (a: Plain, b: Plain): boolean =>
     isEdge(a, b) || all.some((via) => isEdge(a, via) && reaches(via, b));
   return [...iterateCommitOrders(all)].some((order) => {

@@ -42,11 +42,17 @@ function generate(random: RandomStream, { type, isSingle = false, repeats = fals
     if (random.below(2) === 0) return isOther ? ['contains', key, [value]] : ['r', key, null];
     return [isOther ? 'remove' : type === 'list' ? 'append' : 'w', key, value];
   };
-  const all = Array.from({ length: isSingle || random.below(10) === 0 ? 6 : 5 }, (): Plain => ({
-    process: random.below(isSingle ? 2 : 3),
-    status: (['fail', 'info', 'info'] as const)[random.below(20)] ?? 'ok',
-    steps: Array.from({ length: isSingle ? 1 : 1 + random.below(3) }, drawStep),
-  }));
+  const maxOverlap = random.pick([0, 0, 2]);
+  const all = Array.from(
+    { length: isSingle || random.below(10) === 0 ? 6 : 5 },
+    (_, start): Plain => ({
+      start,
+      end: start + random.below(maxOverlap + 1),
+      process: random.below(isSingle ? 2 : 3),
+      status: (['fail', 'info', 'info'] as const)[random.below(20)] ?? 'ok',
+      steps: Array.from({ length: isSingle ? 1 : 1 + random.below(3) }, drawStep),
+    }),
+  );
   const pasts = new Map<Plain, Plain[]>();
   for (const next of all) {
     const direct = [...pasts.keys()].filter(
@@ -75,13 +81,19 @@ function generate(random: RandomStream, { type, isSingle = false, repeats = fals
 
 function record(all: readonly Plain[], { isSingle = false }: Shape) {
   const builder = new HistoryBuilder();
-  for (const { process, status, steps } of all) {
+  const outputs: unknown[] = [];
+  for (const { process, start, steps } of all) {
     const [f, key, value] = steps[0]!;
     const [input, output] =
       f === 'contains' ? (value as unknown[]) : [f === 'r' ? null : value, value];
     if (isSingle) builder.invoke(process, { r: 'read', w: 'add' }[f] ?? f, key, input);
     else builder.invoke(process, 'txn', undefined, steps);
-    builder.complete(process, status, isSingle ? output : steps);
+    builder.detach(start);
+    outputs.push(isSingle ? output : steps);
+    for (const ended of all.filter(({ end }) => Math.min(end, all.length - 1) === start)) {
+      builder.attach(ended.start);
+      builder.complete(ended.process, ended.status, outputs[ended.start]);
+    }
   }
   return builder.build();
 }
@@ -135,7 +147,7 @@ describe('causal and sequential consistency, compared with a brute force', () =>
       for (const at of core.keys())
         expect(isCausal(type, restrict(all, core.toSpliced(at, 1))), label).toBe(true);
     }
-    expect(counts.violations).toBeGreaterThan(histories * (repeats ? 0.2 : 0.27));
+    expect(counts.violations).toBeGreaterThan(histories * (repeats ? 0.18 : 0.27));
     expect(counts.sequential).toBeGreaterThan(histories / 5);
     expect(counts.onlyCausal).toBeGreaterThan(0);
   });

@@ -4,10 +4,11 @@
 // represents the causal order with vector clocks, and path-finder.ts extracts the proof of a
 // violation.
 
-import { ALL_READERS, HappensBefore, WITHOUT_CLOCKS } from './happens-before.ts';
+import { getPrevious } from '../program-order.ts';
+import { HappensBefore, WITHOUT_CLOCKS } from './happens-before.ts';
 import { KeyWriters } from './key-writers.ts';
 import { NO_VALUE } from './memory.ts';
-import { PathFinder } from './path-finder.ts';
+import { PathFinder, reportCycle } from './path-finder.ts';
 import { INITIAL, THIN_AIR, type Execution } from './reads-from.ts';
 import type { Edge, Violation } from './violation.ts';
 
@@ -43,7 +44,8 @@ export class CausalOrder {
     this.relation = new HappensBefore(execution);
     this.writers = new KeyWriters(execution.memory);
     this.broken =
-      findThinAirRead(execution) ?? (this.relation.settle() ? undefined : this.#reportCycle());
+      findThinAirRead(execution) ??
+      (this.relation.settle() ? undefined : reportCycle(this.relation));
   }
 
   /** Returns the first violation of weak causal consistency (CC), or undefined. */
@@ -70,7 +72,7 @@ export class CausalOrder {
    * satisfy CC.
    */
   checkConvergence(): Violation | undefined {
-    const convergent = new HappensBefore(this.execution, ALL_READERS, WITHOUT_CLOCKS);
+    const convergent = new HappensBefore(this.execution, WITHOUT_CLOCKS);
     this.execution.from.forEach((writer, read) => {
       if (writer < 0) return;
       for (const write of this.relation.listCompetingWrites(read, this.writers))
@@ -95,7 +97,7 @@ export class CausalOrder {
     const { memory, from } = this.execution;
     if (from[read] === INITIAL) return -1;
     const first = Math.max(0, read - MAX_LOOKBACK_STEPS);
-    for (let step = memory.previous[read]!; step >= first; step = memory.previous[step]!)
+    for (let step = getPrevious(memory, read); step >= first; step = getPrevious(memory, step))
       if (!this.relation.reaches(from[read]!, step)) return step;
     return -1;
   }
@@ -106,11 +108,6 @@ export class CausalOrder {
 
   #reportLostWrite(read: number, write: number): Violation {
     return { kind: 'lost-from-past', read, path: new PathFinder(this.relation).path(write, read)! };
-  }
-
-  #reportCycle(): Violation {
-    const finder = new PathFinder(this.relation);
-    return { kind: 'cycle', edges: finder.findShortCycle(this.relation.findStepOnCycle()) };
   }
 }
 

@@ -1,7 +1,7 @@
 /** The clock whose entries are all 0. */
 export const ZERO_CLOCK = 0;
 
-const MAX_BITS_PER_LEVEL = 4;
+const MAX_BITS_PER_LEVEL = 3;
 
 /**
  * Stores immutable vector clocks as tries that share their equal parts. A clock is the offset of
@@ -37,18 +37,26 @@ export class ClockPool {
     return node;
   }
 
-  /** Returns the clock with an entry raised to at least `value`. */
-  raise(clock: number, entry: number, value: number, shift = this.#rootShift): number {
-    const slot = (entry >> shift) & (this.#width - 1);
-    const old = this.#nodes[clock + slot]!;
-    const raised =
-      shift === 0 ? Math.max(old, value) : this.raise(old, entry, value, shift - this.#bits);
-    if (raised === old) return clock;
-    const copy = this.#allocate();
-    const nodes = this.#nodes;
-    for (let at = 0; at < this.#width; at += 1) nodes[copy + at] = nodes[clock + at]!;
-    nodes[copy + slot] = raised;
-    return copy;
+  /** Returns the entrywise maximum, with one entry raised to at least `value`. */
+  joinAndRaise(
+    a: number,
+    b: number,
+    entry: number,
+    value: number,
+    shift = this.#rootShift,
+  ): number {
+    const raisedSlot = (entry >> shift) & (this.#width - 1);
+    const joined = this.#allocate();
+    for (let slot = 0; slot < this.#width; slot += 1) {
+      const x = this.#nodes[a + slot]!;
+      const y = this.#nodes[b + slot]!;
+      let child: number;
+      if (shift === 0) child = Math.max(x, y, slot === raisedSlot ? value : 0);
+      else if (slot !== raisedSlot) child = x === y ? x : this.join(x, y, shift - this.#bits);
+      else child = this.joinAndRaise(x, y, entry, value, shift - this.#bits);
+      this.#nodes[joined + slot] = child;
+    }
+    return joined;
   }
 
   /** Returns the entrywise maximum. */

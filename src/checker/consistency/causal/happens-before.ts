@@ -1,4 +1,3 @@
-import { precedes } from '../program-order.ts';
 import { ClockPool, ZERO_CLOCK } from './clock-pool.ts';
 import type { KeyWriters } from './key-writers.ts';
 import type { Execution } from './reads-from.ts';
@@ -18,14 +17,11 @@ export interface DerivedEdge {
   readonly rule: 'write-before-writer' | 'read-before-overwrite';
 }
 
-/** Values for the `reader` of a {@link HappensBefore}: include every reads-from edge, or none. */
-export const ALL_READERS = -1;
-export const NO_READER = -2;
 /** For a relation that is only tested for cycles. */
 export const WITHOUT_CLOCKS = null;
 
 /**
- * A happens-before relation made of program order, selected reads-from edges and derived edges.
+ * A happens-before relation made of program order, reads-from edges and derived edges.
  * Each step has a vector clock. Its entry for a chain is 1 plus the chain's last step that precedes
  * the step. The entry for the step's own chain is implicit, so most steps share a clock.
  */
@@ -37,17 +33,11 @@ export class HappensBefore {
   readonly derived: DerivedEdge[] = [];
   readonly #derivedInto: Int32Array;
   readonly #nextDerived: number[] = [];
-  readonly #reader: number;
   readonly #done: Uint8Array;
 
-  /**
-   * @param reader The last step of the session whose reads create edges, ALL_READERS (the causal
-   * order) or NO_READER.
-   * @param pool Stores the clocks. `settle()` clears it.
-   */
+  /** @param pool Stores the clocks. `settle()` clears it. */
   constructor(
     execution: Execution,
-    reader = ALL_READERS,
     pool: ClockPool | null = new ClockPool(execution.memory.chains),
   ) {
     const { steps } = execution.memory;
@@ -56,7 +46,6 @@ export class HappensBefore {
     this.#clocks = new Int32Array(pool === null ? 0 : steps);
     this.#done = new Uint8Array(steps);
     this.#derivedInto = new Int32Array(steps).fill(-1);
-    this.#reader = reader;
   }
 
   /** Whether `a` precedes or equals `b` according to the current clocks. */
@@ -94,17 +83,6 @@ export class HappensBefore {
   }
 
   /**
-   * Returns the write that `step` read from if this relation includes that edge, and otherwise -1.
-   */
-  getWriter(step: number): number {
-    const reader = this.#reader;
-    if (reader !== ALL_READERS && step !== reader && !precedes(this.execution.memory, step, reader))
-      return -1;
-    const writer = this.execution.from[step]!;
-    return writer >= 0 ? writer : -1;
-  }
-
-  /**
    * Adds a derived edge and updates the clock of its target. The next `settle()` updates the other
    * clocks.
    */
@@ -117,7 +95,7 @@ export class HappensBefore {
 
   /** Recomputes all clocks in one topological pass. Returns false if the relation has a cycle. */
   settle(): boolean {
-    const { steps, previous } = this.execution.memory;
+    const { steps, byEnd, pastStart, pastEnd } = this.execution.memory;
     this.#pool?.clear();
     this.#clocks.fill(ZERO_CLOCK);
     const done = this.#done.fill(0);
@@ -134,8 +112,8 @@ export class HappensBefore {
         waiters[blocker] = step;
         continue;
       }
-      if (previous[step]! >= 0) this.#join(step, previous[step]!);
-      const writer = this.getWriter(step);
+      for (let at = pastStart[step]!; at < pastEnd[step]!; at += 1) this.#join(step, byEnd[at]!);
+      const writer = this.execution.from[step]!;
       if (writer >= 0) this.#join(step, writer);
       for (let e = this.#derivedInto[step]!; e >= 0; e = this.#nextDerived[e]!)
         this.#join(step, this.derived[e]!.from);
@@ -164,9 +142,10 @@ export class HappensBefore {
 
   /** Returns a predecessor of `step` that is not done, or -1. */
   #findBlocker(step: number, done: Uint8Array): number {
-    const previous = this.execution.memory.previous[step]!;
-    if (previous >= 0 && done[previous] === 0) return previous;
-    const writer = this.getWriter(step);
+    const { byEnd, pastStart, pastEnd } = this.execution.memory;
+    for (let at = pastEnd[step]! - 1; at >= pastStart[step]!; at -= 1)
+      if (done[byEnd[at]!] === 0) return byEnd[at]!;
+    const writer = this.execution.from[step]!;
     if (writer >= 0 && done[writer] === 0) return writer;
     for (let e = this.#derivedInto[step]!; e >= 0; e = this.#nextDerived[e]!) {
       const { from } = this.derived[e]!;
@@ -183,8 +162,10 @@ export class HappensBefore {
     const pool = this.#pool;
     if (pool === null) return;
     const { chain } = this.execution.memory;
-    const joined = pool.join(this.#clocks[into]!, this.#clocks[from]!);
-    this.#clocks[into] =
-      chain[into] === chain[from] ? joined : pool.raise(joined, chain[from]!, from + 1);
+    const own = this.#clocks[into]!;
+    const other = this.#clocks[from]!;
+    if (chain[into] === chain[from]) this.#clocks[into] = pool.join(own, other);
+    else if (pool.get(own, chain[from]!) <= from)
+      this.#clocks[into] = pool.joinAndRaise(own, other, chain[from]!, from + 1);
   }
 }

@@ -1,3 +1,5 @@
+import { buildAdjacency } from '../../transactions/components.ts';
+import { gather, selectIndices } from '../columns.ts';
 import { NO_VALUE, type Memory } from './memory.ts';
 
 /**
@@ -16,30 +18,17 @@ export class KeyWriters {
 
   constructor(memory: Memory) {
     const { steps, keys, key, write, chain } = memory;
-    const offsets = new Int32Array(keys + 1);
-    let writes = 0;
-    for (let step = 0; step < steps; step += 1) {
-      if (write[step] === NO_VALUE) continue;
-      offsets[key[step]! + 1]! += 1;
-      writes += 1;
-    }
-    for (let k = 0; k < keys; k += 1) offsets[k + 1]! += offsets[k]!;
-    this.#steps = new Int32Array(writes);
-    const optional = new Int32Array(memory.chains - memory.processes);
-    const add = (step: number): void => {
-      if (write[step] !== NO_VALUE) this.#steps[offsets[key[step]!]!++] = step;
-    };
-    for (let step = 0; step < steps; step += 1)
-      if (memory.optional[step] === 1) optional[chain[step]! - memory.processes] = step;
-      else add(step);
-    for (const step of optional) add(step);
+    const all = selectIndices(steps, (step) => write[step] !== NO_VALUE);
+    const byChain = gather(all, buildAdjacency(memory.chains, gather(chain, all)).edges);
+    const { start, edges } = buildAdjacency(keys, gather(key, byChain));
+    this.#steps = gather(byChain, edges);
     const runStart: number[] = [];
     const runChain: number[] = [];
     this.#keyRuns = new Int32Array(keys + 1);
     let index = 0;
     for (let k = 0; k < keys; k += 1) {
       this.#keyRuns[k] = runStart.length;
-      for (let last = -1; index < offsets[k]!; index += 1) {
+      for (let last = -1; index < start[k + 1]!; index += 1) {
         const p = chain[this.#steps[index]!]!;
         if (p === last) continue;
         runStart.push(index);
@@ -49,7 +38,7 @@ export class KeyWriters {
     }
     this.#runOf = new Int32Array(steps).fill(-1);
     this.#keyRuns[keys] = runStart.length;
-    runStart.push(writes);
+    runStart.push(all.length);
     this.#runStart = Int32Array.from(runStart);
     this.#runChain = Int32Array.from(runChain);
     for (let run = 0; run < runChain.length; run += 1)
@@ -76,8 +65,8 @@ export class KeyWriters {
     return this.#keyRuns[key + 1]!;
   }
 
-  getChain(run: number): number {
-    return this.#runChain[run]!;
+  getFirstWrite(run: number): number {
+    return this.#steps[this.#runStart[run]!]!;
   }
 
   /** Returns the run of a key and a chain, or -1. */

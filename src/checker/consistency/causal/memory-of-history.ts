@@ -2,7 +2,8 @@ import { ABSENT, FAIL, INFO, NULL_VALUE, OK, type History } from '../../../histo
 import { isPair } from '../../../util/index.ts';
 import { throwInvalidValue } from '../../linearizability/compile/validate-operations.ts';
 import { isFailedComparison, plainStoreDefinition } from '../../models/register.ts';
-import { groupByProcess, NO_VALUE, type Memory } from './memory.ts';
+import { orderOperations } from '../program-order.ts';
+import { createMemory, NO_VALUE, type Memory } from './memory.ts';
 
 /** A history converted to register operations, or the reason why that is impossible. */
 export type MemoryConversion =
@@ -41,16 +42,8 @@ export function toMemory(history: History): MemoryConversion {
   const failedComparisons: number[] = [];
   const failedWrites: number[] = [];
   const n = history.length;
-  const rows = {
-    process: new Int32Array(n),
-    key: new Int32Array(n),
-    read: new Int32Array(n),
-    write: new Int32Array(n),
-    optional: new Uint8Array(n),
-    operation: new Int32Array(n),
-    invoke: new Int32Array(n),
-    complete: new Int32Array(n),
-  };
+  const rows = { read: new Int32Array(n), write: new Int32Array(n) };
+  const operations = new Int32Array(n);
   let count = 0;
   for (let index = 0; index < n; index += 1) {
     const role = roleOf[columns.f[index]!]!;
@@ -78,27 +71,13 @@ export function toMemory(history: History): MemoryConversion {
       [read, write] = pairs.of(index);
     } else if (role === 'write' && columns.input[index] !== ABSENT) write = columns.input[index]!;
     else write = NULL_VALUE;
-    rows.process[count] = columns.process[index]!;
-    rows.key[count] = columns.key[index]!;
-    rows.read[count] = read;
-    rows.write[count] = write;
-    rows.optional[count] = Number(status === INFO);
-    rows.operation[count] = index;
-    rows.invoke[count] = columns.invoke[index]!;
-    rows.complete[count] = columns.complete[index]!;
-    count += 1;
+    rows.read[index] = read;
+    rows.write[index] = write;
+    operations[count++] = index;
   }
-  const used = {
-    process: rows.process.subarray(0, count),
-    key: rows.key.subarray(0, count),
-    read: rows.read.subarray(0, count),
-    write: rows.write.subarray(0, count),
-    optional: rows.optional.subarray(0, count),
-    operation: rows.operation.subarray(0, count),
-    invoke: rows.invoke.subarray(0, count),
-    complete: rows.complete.subarray(0, count),
-  };
-  const memory = groupByProcess(used, values.intern(dialect.initial));
+  const order = orderOperations(history, operations.subarray(0, count));
+  const initial = values.intern(dialect.initial);
+  const memory = createMemory(order, { ...columns, ...rows, initial }, order.operation);
   return { kind: 'memory', memory, failedComparisons, failedWrites };
 }
 

@@ -1,6 +1,6 @@
 import { addToGroup } from '../../../util/index.ts';
 import type { DerivedEdge, HappensBefore } from './happens-before.ts';
-import type { Edge } from './violation.ts';
+import type { Edge, Violation } from './violation.ts';
 
 interface Arrival {
   readonly previous: number;
@@ -37,7 +37,7 @@ export class PathFinder {
     this.#readers = new Int32Array(steps).fill(-1);
     this.#nextReader = new Int32Array(steps).fill(-1);
     for (let step = steps - 1; step >= 0; step -= 1) {
-      const writer = relation.getWriter(step);
+      const writer = relation.execution.from[step]!;
       if (writer < 0) continue;
       this.#nextReader[step] = this.#readers[writer]!;
       this.#readers[writer] = step;
@@ -94,7 +94,7 @@ export class PathFinder {
   }
 
   #search(from: number, to: number, limit: number): Map<number, Arrival> | undefined {
-    const { process, firstStep, optional } = this.#relation.execution.memory;
+    const { process, firstStep, firstSuccessor } = this.#relation.execution.memory;
     const arrivals = new Map<number, Arrival>();
     /**
      * For each process, the earliest step reached by program order. All later steps have been
@@ -116,15 +116,21 @@ export class PathFinder {
         for (const index of this.#derivedFrom.get(step) ?? [])
           if (index < limit && arrive(this.#relation.derived[index]!.to, step, index, next))
             return arrivals;
-        if (optional[step] === 1) continue;
         const p = process[step]!;
         const end = Math.min(firstStep[p + 1]!, reachedFrom.get(p) ?? Infinity);
-        for (let later = step + 1; later < end; later += 1)
+        for (let later = firstSuccessor[step]!; later < end; later += 1)
           if (arrive(later, step, PROGRAM, next)) return arrivals;
-        reachedFrom.set(p, Math.min(step + 1, end));
+        reachedFrom.set(p, Math.min(firstSuccessor[step]!, end));
       }
       level = next;
     }
     return undefined;
   }
+}
+
+export function reportCycle(relation: HappensBefore): Violation {
+  return {
+    kind: 'cycle',
+    edges: new PathFinder(relation).findShortCycle(relation.findStepOnCycle()),
+  };
 }

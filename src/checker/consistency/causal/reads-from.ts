@@ -1,7 +1,7 @@
 import { NO_VALUE, restrict, type Memory } from './memory.ts';
 
 /** The `from` entry of a step that does not read. */
-const READS_NOTHING = -3;
+export const READS_NOTHING = -3;
 /** The `from` entry of a read whose value was never written and is not the initial value. */
 export const THIN_AIR = -2;
 /** The `from` entry of a read of the initial value. */

@@ -1,8 +1,12 @@
 import { CausalOrder } from '../causal/causal-models.ts';
 import type { Memory } from '../causal/memory.ts';
-import { checkCausalMemory, checkPram } from '../causal/process-view.ts';
+import { checkCausalMemory, checkPram, type ViewFailure } from '../causal/process-view.ts';
 import { resolveReads, dropAmbiguousReads, type Execution } from '../causal/reads-from.ts';
 import type { Violation } from '../causal/violation.ts';
+import {
+  DEFAULT_SEQUENTIAL_BUDGET,
+  type SequentialBudget,
+} from '../sequential/sequential-consistency.ts';
 import { checkSessionGuarantee } from '../session/session-guarantees.ts';
 import type { SessionGuarantee } from '../session/visibility-path.ts';
 
@@ -17,14 +21,20 @@ export type MemoryOutcome =
   | {
       readonly verdict: 'violated';
       readonly execution: Execution;
-      readonly violation: Violation;
+      /** Undefined if an exhaustive search found no view. */
+      readonly violation: Violation | undefined;
       /**
        * The number of reads-from relations that were refuted. It is 1 if all written values are
        * distinct.
        */
       readonly tried: number;
     }
-  | { readonly verdict: 'inconclusive'; readonly tried: number; readonly ambiguousStep: number };
+  | {
+      readonly verdict: 'inconclusive';
+      readonly tried: number;
+      /** A read with several possible writers. Absent if the search for a view gave up. */
+      readonly ambiguousStep?: number;
+    };
 
 /**
  * The default budget for enumerating reads-from relations when values repeat, in steps summed over
@@ -41,17 +51,18 @@ export function checkMemoryModels(
   models: readonly MemoryModel[],
   pairingWork = DEFAULT_PAIRING_WORK,
   independently = false,
+  budget: SequentialBudget = DEFAULT_SEQUENTIAL_BUDGET,
 ): Map<MemoryModel, MemoryOutcome> {
   const outcomes = new Map<MemoryModel, MemoryOutcome>();
   const resolution = resolveReads(memory);
   if (resolution.kind === 'unique') {
-    const checker = new ExecutionChecker(resolution.execution, models, independently);
+    const checker = new ExecutionChecker(resolution.execution, models, independently, budget);
     for (const model of models) outcomes.set(model, toOutcome(checker, model, 1));
     return outcomes;
   }
   const certain = resolveReads(dropAmbiguousReads(memory));
   if (certain.kind === 'unique') {
-    const checker = new ExecutionChecker(certain.execution, models, independently);
+    const checker = new ExecutionChecker(certain.execution, models, independently, budget);
     for (const model of models) {
       const result = toOutcome(checker, model, 1);
       if (result.verdict === 'violated') outcomes.set(model, result);
@@ -62,11 +73,11 @@ export function checkMemoryModels(
   let tried = 0;
   for (const execution of resolution.executions) {
     tried += 1;
-    const checker = new ExecutionChecker(execution, models, independently);
+    const checker = new ExecutionChecker(execution, models, independently, budget);
     for (const model of models) {
       if (outcomes.has(model)) continue;
       const result = toOutcome(checker, model, tried);
-      (result.verdict === 'holds' ? outcomes : refuted).set(model, result);
+      (result.verdict === 'violated' ? refuted : outcomes).set(model, result);
     }
     if (outcomes.size === models.length) return outcomes;
     if (tried * (memory.steps + 1) >= pairingWork) {
@@ -82,10 +93,11 @@ export function checkMemoryModels(
 
 function toOutcome(checker: ExecutionChecker, model: MemoryModel, tried: number): MemoryOutcome {
   const { execution } = checker;
-  const violation = checker.violation(model);
-  return violation === undefined
-    ? { verdict: 'holds', execution, tried }
-    : { verdict: 'violated', execution, violation, tried };
+  const failure = checker.violation(model);
+  if (failure === undefined) return { verdict: 'holds', execution, tried };
+  if (failure.kind === 'undecided') return { verdict: 'inconclusive', tried };
+  const violation = failure.kind === 'no view' ? undefined : failure;
+  return { verdict: 'violated', execution, violation, tried };
 }
 
 /** Checks one execution against several models, computing the causal order only once. */
@@ -93,29 +105,36 @@ class ExecutionChecker {
   readonly execution: Execution;
   /** The models that are tried first, because they imply others. CCv is cheap enough to always be. */
   readonly #others: readonly MemoryModel[];
-  readonly #known = new Map<MemoryModel, Violation | undefined>();
+  readonly #known = new Map<MemoryModel, ViewFailure | undefined>();
+  readonly #budget: SequentialBudget;
   #causal: CausalOrder | undefined;
 
-  constructor(execution: Execution, requested: readonly MemoryModel[], independently: boolean) {
+  constructor(
+    execution: Execution,
+    requested: readonly MemoryModel[],
+    independently: boolean,
+    budget: SequentialBudget,
+  ) {
+    this.#budget = budget;
     this.execution = execution;
     this.#others = independently ? [] : [...requested, 'CCv'];
   }
 
-  violation(model: MemoryModel): Violation | undefined {
+  violation(model: MemoryModel): ViewFailure | undefined {
     if (!this.#known.has(model)) this.#known.set(model, this.#check(model));
     return this.#known.get(model);
   }
 
-  #check(model: MemoryModel): Violation | undefined {
+  #check(model: MemoryModel): ViewFailure | undefined {
     switch (model) {
       case 'CC':
         return this.#order.checkWeakCausal();
       case 'CCv':
         return this.violation('CC') ?? this.#order.checkConvergence();
       case 'CM':
-        return this.violation('CC') ?? checkCausalMemory(this.#order);
+        return this.violation('CC') ?? checkCausalMemory(this.#order, this.#budget);
       case 'PRAM':
-        return this.#holds('CM') ? undefined : checkPram(this.execution);
+        return this.#holds('CM') ? undefined : checkPram(this.execution, this.#budget);
       case 'read-your-writes':
       case 'monotonic-reads':
       case 'monotonic-writes':

@@ -4,6 +4,7 @@ import { anomaly, because, fact, type Anomaly, type Fact } from '../../verdict/f
 import { NO_VALUE, type Memory } from '../causal/memory.ts';
 import type { Execution } from '../causal/reads-from.ts';
 import type { Edge, Violation } from '../causal/violation.ts';
+import { precedes } from '../program-order.ts';
 import { formatClient } from '../../explain/operation-text.ts';
 
 /** Explains a violation of a causal or session model as a summary and a chain of reasons. */
@@ -117,15 +118,16 @@ export class MemoryExplainer {
         number,
         number,
       ];
-      if (process[a] === process[b])
+      if (precedes(this.#memory, a, b))
         return anomaly(
           'flip-flop',
           fact`${this.#read(a)} when ${this.#written(second!.to)} was already in its causal past, then read ${this.#seen(b)} again (${this.#id(b)}).`,
         );
-      return anomaly(
-        'disagreement',
-        fact`${this.#read(a)} and ${this.#read(b)}. Each read had the other value in its causal past, so the clients disagree on the order of the two writes.`,
-      );
+      if (process[a] !== process[b])
+        return anomaly(
+          'disagreement',
+          fact`${this.#read(a)} and ${this.#read(b)}. Each read had the other value in its causal past, so the clients disagree on the order of the two writes.`,
+        );
     }
     const steps = new Set(edges.flatMap((edge) => [edge.from, edge.to]));
     return anomaly(

@@ -1,4 +1,4 @@
-import type { History } from '../../../history/index.ts';
+import { precedesInClient, type History } from '../../../history/index.ts';
 import { because, fact, type Anomaly, type Fact } from '../../verdict/fact.ts';
 import { explainViolation } from '../../explain/explain-violation.ts';
 import type { Specification } from '../../models/specification.ts';
@@ -37,20 +37,18 @@ export function explainSequential(
 } {
   const { anomaly, reasons, context } = explainViolation(history, operations, model, minimal);
   const all = [...operations, ...context].sort((a, b) => a - b);
+  const { columns } = history;
   const programOrder = (all.length > MAX_ORDERED ? [] : all).flatMap((index, at): Fact[] => {
     const op = history.operation(index);
-    const previous = all.slice(0, at).findLast((earlier) => {
-      const { process, status } = history.operation(earlier);
-      return process === op.process && status !== 'info';
-    });
-    return previous === undefined
-      ? []
-      : [
-          because(
-            'program',
-            fact`#${previous} comes before #${index}: ${formatClient(op)} issued them in this order.`,
-          ),
-        ];
+    const past = all.slice(0, at).filter((earlier) => precedesInClient(columns, earlier, index));
+    return past
+      .filter((earlier) => !precedesInClient(columns, earlier, past.at(-1)!))
+      .map((previous) =>
+        because(
+          'program',
+          fact`#${previous} comes before #${index}: ${formatClient(op)} issued them in this order.`,
+        ),
+      );
   });
   const tried = because(
     'all tried',

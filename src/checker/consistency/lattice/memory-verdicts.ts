@@ -10,7 +10,10 @@ import { anomaly, because, fact, type Fact } from '../../verdict/fact.ts';
 import { checkQuiescentConvergence } from '../convergence/quiescent-convergence.ts';
 import type { Model } from '../../models/model.ts';
 import { plainStoreDefinition } from '../../models/register.ts';
-import { checkSequentialMemory } from '../sequential/sequential-consistency.ts';
+import {
+  checkSequentialMemory,
+  DEFAULT_SEQUENTIAL_BUDGET,
+} from '../sequential/sequential-consistency.ts';
 import type { SequentialOutcome } from '../sequential/sequential-outcome.ts';
 import type { Consistency } from './consistency.ts';
 import { MemoryExplainer } from './explain-memory.ts';
@@ -97,7 +100,13 @@ export class MemoryVerdicts {
     const outcomes =
       models.length === 0
         ? new Map<MemoryModel, MemoryOutcome>()
-        : checkMemoryModels(this.memory, models, this.#budget.pairingWork, this.#independently);
+        : checkMemoryModels(
+            this.memory,
+            models,
+            this.#budget.pairingWork,
+            this.#independently,
+            this.#budget,
+          );
     return requested.flatMap((name): ModelVerdict[] => {
       const model = POLYNOMIAL.get(name);
       if (model !== undefined) return [report(this.#toVerdict(name, model, outcomes.get(model)!))];
@@ -123,6 +132,12 @@ export class MemoryVerdicts {
         );
       }
       case 'inconclusive': {
+        if (outcome.ambiguousStep === undefined)
+          return this.#factory.inconclusive(
+            name,
+            procedure,
+            "the budget ran out in the search for an order of one client's overlapping reads. Raise --budget (in the library: memoryBudget.searchStates).",
+          );
         const read = this.memory.operation[outcome.ambiguousStep]!;
         return this.#factory.inconclusive(
           name,
@@ -132,16 +147,16 @@ export class MemoryVerdicts {
         );
       }
       case 'violated': {
-        const suspects = repeated
-          ? this.memory
-          : restrictToViolation(outcome.execution, outcome.violation);
+        const suspects =
+          repeated || outcome.violation === undefined
+            ? this.memory
+            : restrictToViolation(outcome.execution, outcome.violation);
         const violates = (memory: Memory): boolean =>
-          checkMemoryModels(memory, [model], CORE_PAIRING_WORK).get(model)!.verdict === 'violated';
+          checkCore(memory, model).verdict === 'violated';
         const core = shrinkMemoryViolation(suspects, violates);
-        return this.#explainCore(name, procedure, core, (memory) => {
-          const small = checkMemoryModels(memory, [model], CORE_PAIRING_WORK).get(model)!;
-          return small.verdict === 'violated' && small.tried === 1 ? small : undefined;
-        });
+        return this.#explainCore(name, procedure, core, (memory) =>
+          getProof(checkCore(memory, model)),
+        );
       }
     }
   }
@@ -181,9 +196,9 @@ export class MemoryVerdicts {
   ): SequentialOutcome | undefined {
     if (this.#independently) return undefined;
     for (const model of ['CC', 'CCv', 'CM'] as const) {
-      const outcome = outcomes.get(model);
-      if (outcome?.verdict !== 'violated' || outcome.tried > 1) continue;
-      return { verdict: 'violated', procedure: describeProcedure(model), proof: outcome };
+      const proof = getProof(outcomes.get(model));
+      if (proof !== undefined)
+        return { verdict: 'violated', procedure: describeProcedure(model), proof };
     }
     return undefined;
   }
@@ -328,10 +343,22 @@ const SIMPLEST_FIRST: readonly MemoryModel[] = [
  */
 function findWeakerViolation(memory: Memory): Proof | undefined {
   for (const model of SIMPLEST_FIRST) {
-    const outcome = checkMemoryModels(memory, [model], CORE_PAIRING_WORK).get(model)!;
-    if (outcome.verdict === 'violated' && outcome.tried === 1) return outcome;
+    const proof = getProof(checkCore(memory, model));
+    if (proof !== undefined) return proof;
   }
   return undefined;
+}
+
+function checkCore(memory: Memory, model: MemoryModel): MemoryOutcome {
+  const budget = { ...DEFAULT_SEQUENTIAL_BUDGET, searchStates: CORE_SEARCH_STATES };
+  return checkMemoryModels(memory, [model], CORE_PAIRING_WORK, false, budget).get(model)!;
+}
+
+/** Returns the one chain of reasons behind a violation. A search through several cases has none. */
+function getProof(outcome: MemoryOutcome | undefined): Proof | undefined {
+  if (outcome?.verdict !== 'violated' || outcome.tried > 1) return undefined;
+  const { execution, violation } = outcome;
+  return violation && { execution, violation };
 }
 
 interface Proof {

@@ -1,18 +1,14 @@
-import type { History } from '../../../history/index.ts';
+import { isClientOrderInRealTime, type History } from '../../../history/index.ts';
 import { proveLinearizable } from '../../linearizability/check-linearizable.ts';
 import { compileRegisters } from '../../linearizability/compile/compile-registers.ts';
-import {
-  compileModelTasks,
-  compileRegisterTasks,
-} from '../../linearizability/compile/search-tasks.ts';
+import { compileModelTasks } from '../../linearizability/compile/search-tasks.ts';
 import { DEFAULT_BUDGET, type Budget } from '../../linearizability/search/budget.ts';
 import type { Model } from '../../models/model.ts';
 import { prepareModel } from '../../models/prepare-model.ts';
 import { isRegisterModel } from '../../models/register.ts';
-import { isProgramOrderInRealTime } from '../program-order.ts';
 import { OrderedUpdateSearch } from '../sequential/ordered-updates.ts';
 import { verifyReportedOrder } from '../sequential/reported-order.ts';
-import { createModelProblem } from '../sequential/sequential-problems.ts';
+import { createModelProblem, createRegisterProblem } from '../sequential/sequential-problems.ts';
 import type { SequentialProblem } from '../sequential/specification-search.ts';
 import type { Consistency } from './consistency.ts';
 import { impliedBy } from './implications.ts';
@@ -48,7 +44,7 @@ export function settleByTotalOrder(
   const levels = requested.filter((level) => level === 'sequential' || weaker.includes(level));
   const fitsModel = history.columns.functions.every((f) => model.functions.includes(f));
   if (levels.length === 0 || !fitsModel) return [];
-  if (isProgramOrderInRealTime(history) && isKnownLinearizable(query))
+  if (isClientOrderInRealTime(history.columns) && isKnownLinearizable(query))
     return levels.map((level) => factory.holds(level, 'implication from linearizable'));
   const problem = compileProblem(query);
   const { place } = history.columns;
@@ -89,9 +85,5 @@ function compileProblem(query: TotalOrderQuery): SequentialProblem {
   const { history, searched } = prepareModel(query.history, query.model);
   if (!isRegisterModel(searched))
     return createModelProblem(history, compileModelTasks(history, searched, history.dialect));
-  const registers = compileRegisters(history, searched, history.dialect);
-  return createModelProblem(
-    history,
-    compileRegisterTasks(history, registers, new Set(registers.object)),
-  );
+  return createRegisterProblem(history, compileRegisters(history, searched, history.dialect));
 }

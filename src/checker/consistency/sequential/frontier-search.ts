@@ -103,9 +103,9 @@ export class FrontierSearch {
     const { memory } = this.#relation.execution;
     for (let progress = true; progress;) {
       progress = false;
-      for (let p = 0; p < memory.processes; p += 1) {
+      for (let at = 0; at < this.#prefix.heads.length; at += 1) {
         for (;;) {
-          const step = this.#prefix.heads[p]!;
+          const step = this.#prefix.heads[at]!;
           if (step < 0 || memory.write[step] !== NO_VALUE) break;
           if (!this.#isEnabled(step)) break;
           this.#place(step);

@@ -1,25 +1,18 @@
-import { countLeading, getOrCreate } from '../../../util/index.ts';
+import { countLeading } from '../../../util/index.ts';
 import { IMPOSSIBLE } from '../../linearizability/search/machine.ts';
-import { NO_VALUE } from '../causal/memory.ts';
+import { buildAdjacency } from '../../transactions/components.ts';
+import { gather, selectIndices } from '../columns.ts';
 import { OrderPrefix } from './order-prefix.ts';
 import type { SequentialProblem } from './specification-search.ts';
+import { ValueDemands } from './value-demands.ts';
 
 /** Only this many of the latest updates with an unknown outcome are candidates. */
 const MAX_OPTIONAL_CANDIDATES = 32;
 
-/** The unplaced steps that need or store one value of an object. */
-interface Demand {
-  readers: number;
-  writers: number;
-  /** The read-only steps that are next in their process. */
-  readonly waiting: number[];
-}
-
-interface Frame {
-  readonly placed: number;
-  /** The index of the earliest unplaced update. */
-  readonly first: number;
-  next: number;
+interface Candidate {
+  readonly step: number;
+  /** The event position by which the update must have taken effect. */
+  readonly end: number;
 }
 
 /**
@@ -33,13 +26,13 @@ export class OrderedUpdateSearch {
   readonly #prefix: OrderPrefix;
   readonly #states: Int32Array;
   /** The completed and the optional updates, in invocation order. */
-  readonly #updates: number[] = [];
-  readonly #optional: number[] = [];
-  /** By object and value. NO_VALUE collects the steps that need no single value. */
-  readonly #demands: Map<number, Demand>[];
-  readonly #order: number[] = [];
-  readonly #overwritten: number[] = [];
-  #required = 0;
+  readonly #updates: Int32Array;
+  readonly #optional: Int32Array;
+  readonly #demands: ValueDemands;
+  readonly #order: Int32Array;
+  readonly #overwritten: Int32Array;
+  #length = 0;
+  #required: number;
   #stepHash = 0;
   #stateHash = 0;
 
@@ -48,123 +41,134 @@ export class OrderedUpdateSearch {
     this.#problem = problem;
     this.#prefix = new OrderPrefix(problem);
     this.#states = Int32Array.from({ length: objects }, (_, at) => problem.initialState(at));
-    this.#demands = Array.from({ length: objects }, () => new Map<number, Demand>());
-    const create = (): Demand => ({ readers: 0, writers: 0, waiting: [] });
-    for (let step = 0; step < steps; step += 1) {
-      getOrCreate(this.#demands[problem.objectOf(step)]!, problem.readOf(step), create);
-      if (!problem.isPure(step)) (optional[step] === 1 ? this.#optional : this.#updates).push(step);
-    }
-    for (let step = 0; step < steps; step += 1) this.#count(step, 1);
-    for (const list of [this.#updates, this.#optional])
-      list.sort((a, b) => problem.startOf(a) - problem.startOf(b));
-    for (const head of this.#prefix.heads) this.#setWaiting(head, true);
+    this.#demands = new ValueDemands(problem);
+    this.#order = new Int32Array(steps);
+    this.#overwritten = new Int32Array(steps);
+    this.#required = steps - optional.reduce((sum, one) => sum + one, 0);
+    this.#updates = listUpdates(problem, (step) => optional[step] === 0);
+    this.#optional = listUpdates(
+      problem,
+      (step) => optional[step] === 1 && this.#demands.mayEnable(step),
+    );
   }
 
   /** Returns the operations in order, or null after `maxDeadEnds` without getting any further. */
   search(maxDeadEnds: number): number[] | null {
-    const frames: Frame[] = [
-      { placed: this.#placeReads([...this.#prefix.heads]), first: 0, next: 0 },
-    ];
+    const reads = this.#prefix.listReady().filter((step) => this.#isRead(step));
+    for (const read of reads.toReversed()) this.#demands.addWaiting(read);
+    this.#placeReads(reads);
+    // For each choice: the length of the order, the earliest unplaced update, and the tries so far.
+    const maxChoices = this.#updates.length + this.#optional.length + 1;
+    const lengths = new Int32Array(maxChoices);
+    const firsts = new Int32Array(maxChoices);
+    const tries = new Int32Array(maxChoices);
+    lengths[0] = this.#length;
     const deadEnds = new Set<number>();
     let furthest = 0;
     let left = maxDeadEnds;
-    while (this.#required > 0) {
-      const frame = frames.at(-1);
-      if (frame === undefined || left <= 0) return null;
-      while (this.#order.length > frame.placed) this.#undo();
-      const step = this.#listCandidates(frame.first)[frame.next++];
+    for (let depth = 0; this.#required > 0;) {
+      if (depth < 0 || left <= 0) return null;
+      while (this.#length > lengths[depth]!) this.#undo();
+      let first = firsts[depth]!;
+      const step = this.#listCandidates(first)[tries[depth]!++]?.step;
       if (step === undefined) {
         deadEnds.add(this.#hash);
-        frames.pop();
+        depth -= 1;
         left -= 1;
         continue;
       }
-      const reads = this.#listWaiting(step, this.#after(step));
-      this.#place(step);
-      const placed = this.#placeReads([...reads, this.#prefix.getNext(step)]);
+      const waiting = this.#demands.listWaiting(step);
+      this.#place(step, waiting);
+      this.#placeReads(waiting);
       if (deadEnds.has(this.#hash)) continue;
-      let { first } = frame;
       while (first < this.#updates.length && this.#prefix.placed[this.#updates[first]!] === 1)
         first += 1;
-      frames.push({ placed, first, next: 0 });
+      depth += 1;
+      lengths[depth] = this.#length;
+      firsts[depth] = first;
+      tries[depth] = 0;
       if (first <= furthest) continue;
       furthest = first;
       left = maxDeadEnds;
       if (deadEnds.size > 2 * maxDeadEnds) deadEnds.clear();
     }
-    return this.#order.map((step) => this.#problem.operation[step]!);
+    return [...gather(this.#problem.operation, this.#order.subarray(0, this.#length))];
   }
 
   /** Lists the updates that can come next, the most likely first. */
-  #listCandidates(first: number): number[] {
+  #listCandidates(first: number): Candidate[] {
     const problem = this.#problem;
-    const concurrent: number[] = [];
+    const ranked: Candidate[] = [];
+    const impossible: number[] = [];
     let deadline = Infinity;
     for (let at = first; at < this.#updates.length; at += 1) {
       const step = this.#updates[at]!;
       if (problem.startOf(step) > deadline) break;
       if (this.#prefix.placed[step] === 1) continue;
       deadline = Math.min(deadline, problem.endOf(step));
-      if (this.#prefix.isReady(step)) concurrent.push(step);
+      if (!this.#prefix.isReady(step)) continue;
+      if (this.#after(step) === IMPOSSIBLE) impossible.push(step);
+      else if (this.#isHarmless(step)) insertByEnd(ranked, { step, end: problem.endOf(step) });
     }
-    const ranked = concurrent
-      .filter((step) => this.#canApply(step))
-      .map((step) => ({ step, end: problem.endOf(step) }));
     const started = countLeading(this.#optional, (step) => problem.startOf(step) < deadline);
     for (let at = started - 1; at >= Math.max(0, started - MAX_OPTIONAL_CANDIDATES); at -= 1) {
       const step = this.#optional[at]!;
-      if (!this.#prefix.isReady(step) || !this.#canApply(step)) continue;
-      // Nothing has to follow an optional update, so it can wait until another step needs it.
+      if (!this.#prefix.isReady(step)) continue;
       const state = this.#after(step);
-      const enabled = [...this.#listWaiting(step, state), ...concurrent].filter(
-        (other) =>
+      if (state === IMPOSSIBLE || !this.#isHarmless(step)) continue;
+      // Nothing has to follow an optional update, so it can wait until another step needs it.
+      let end = Infinity;
+      for (const other of [...this.#demands.listWaiting(step), ...impossible])
+        if (
           problem.objectOf(other) === problem.objectOf(step) &&
-          this.#after(other) === IMPOSSIBLE &&
-          problem.after(state, other) !== IMPOSSIBLE,
-      );
-      if (enabled.length > 0)
-        ranked.push({ step, end: Math.min(...enabled.map((other) => problem.endOf(other))) });
+          problem.after(state, other) !== IMPOSSIBLE
+        )
+          end = Math.min(end, problem.endOf(other));
+      if (end < Infinity) insertByEnd(ranked, { step, end });
     }
-    return ranked.sort((a, b) => a.end - b.end).map(({ step }) => step);
+    return ranked;
   }
 
-  /** Whether the update is possible, and destroys no value that is needed and cannot return. */
-  #canApply(step: number): boolean {
-    const problem = this.#problem;
-    const held = this.#states[problem.objectOf(step)]!;
-    if (problem.after(held, step) === IMPOSSIBLE) return false;
-    const demand = this.#getDemand(step, held);
-    const ownRead = Number(problem.optional[step] === 0 && problem.readOf(step) === held);
-    return demand === undefined || demand.writers > 0 || demand.readers === ownRead;
+  #isHarmless(update: number): boolean {
+    return this.#demands.canReplace(update, this.#states[this.#problem.objectOf(update)]!);
   }
 
-  /** Places the possible reads among the steps and their successors. Returns the order's length. */
-  #placeReads(steps: readonly number[]): number {
-    for (let step of steps)
-      while (step >= 0 && this.#problem.isPure(step) && this.#after(step) !== IMPOSSIBLE) {
-        this.#place(step);
-        step = this.#prefix.getNext(step);
-      }
-    return this.#order.length;
+  #isRead(step: number): boolean {
+    return this.#problem.optional[step] === 0 && this.#problem.isPure(step);
   }
 
-  #place(step: number): void {
-    this.#order.push(step);
-    this.#overwritten.push(this.#states[this.#problem.objectOf(step)]!);
+  /** Places the ready reads that are possible, including those that become ready meanwhile. */
+  #placeReads(reads: number[]): void {
+    for (const read of reads) if (this.#after(read) !== IMPOSSIBLE) this.#place(read, reads);
+  }
+
+  /** Appends the step to the order, and the reads that become ready to `reads`. */
+  #place(step: number, reads: number[]): void {
+    const process = this.#problem.process[step]!;
+    const blocked = this.#prefix.getFirstBlocked(process);
+    this.#order[this.#length] = step;
+    this.#overwritten[this.#length++] = this.#states[this.#problem.objectOf(step)]!;
     this.#prefix.place(step);
-    this.#setState(step, this.#after(step));
+    if (this.#isRead(step)) this.#demands.removeWaiting(step);
+    else this.#setState(step, this.#after(step));
     this.#count(step, -1);
-    this.#setWaiting(step, false);
-    this.#setWaiting(this.#prefix.getNext(step), true);
+    for (let next = blocked, end = this.#prefix.getFirstBlocked(process); next < end; next += 1) {
+      if (!this.#isRead(next)) continue;
+      this.#demands.addWaiting(next);
+      reads.push(next);
+    }
   }
 
   #undo(): void {
-    const step = this.#order.pop()!;
+    const step = this.#order[--this.#length]!;
+    const process = this.#problem.process[step]!;
+    const blocked = this.#prefix.getFirstBlocked(process);
     this.#prefix.undo(step);
-    this.#setState(step, this.#overwritten.pop()!);
+    for (let next = this.#prefix.getFirstBlocked(process); next < blocked; next += 1)
+      if (this.#isRead(next)) this.#demands.removeWaiting(next);
+    if (this.#isRead(step)) this.#demands.addWaiting(step);
+    else this.#setState(step, this.#overwritten[this.#length]!);
     this.#count(step, 1);
-    this.#setWaiting(this.#prefix.getNext(step), false);
-    this.#setWaiting(step, true);
   }
 
   #setState(step: number, state: number): void {
@@ -175,32 +179,9 @@ export class OrderedUpdateSearch {
 
   /** Adds a step to the unplaced ones, or removes it. */
   #count(step: number, change: 1 | -1): void {
-    const problem = this.#problem;
     this.#stepHash ^= mix(step);
-    const written = this.#getDemand(step, problem.writeOf(step));
-    if (written !== undefined) written.writers += change;
-    if (problem.optional[step] === 1) return;
-    this.#required += change;
-    this.#getDemand(step, problem.readOf(step))!.readers += change;
-  }
-
-  #setWaiting(step: number, isWaiting: boolean): void {
-    if (step < 0 || !this.#problem.isPure(step)) return;
-    const { waiting } = this.#getDemand(step, this.#problem.readOf(step))!;
-    if (isWaiting) waiting.push(step);
-    else waiting.splice(waiting.indexOf(step), 1);
-  }
-
-  /** Lists the waiting reads that this state of the step's object may allow. */
-  #listWaiting(step: number, state: number): number[] {
-    return [
-      ...(this.#getDemand(step, state)?.waiting ?? []),
-      ...(this.#getDemand(step, NO_VALUE)?.waiting ?? []),
-    ];
-  }
-
-  #getDemand(step: number, value: number): Demand | undefined {
-    return this.#demands[this.#problem.objectOf(step)]!.get(value);
+    this.#demands.count(step, change);
+    if (this.#problem.optional[step] === 0) this.#required += change;
   }
 
   #after(step: number): number {
@@ -210,6 +191,21 @@ export class OrderedUpdateSearch {
   get #hash(): number {
     return this.#stepHash * 2 ** 21 + (this.#stateHash >>> 11);
   }
+}
+
+/** Lists some of the updates in invocation order. */
+function listUpdates(problem: SequentialProblem, keep: (step: number) => boolean): Int32Array {
+  const steps = selectIndices(problem.steps, (step) => keep(step) && !problem.isPure(step));
+  const operations = gather(problem.operation, steps);
+  const last = operations.reduce((a, b) => Math.max(a, b), 0);
+  return gather(steps, buildAdjacency(last + 1, operations).edges);
+}
+
+/** For a few items, this is faster than `sort()`. */
+function insertByEnd(ranked: Candidate[], candidate: Candidate): void {
+  let at = ranked.length;
+  for (; at > 0 && ranked[at - 1]!.end > candidate.end; at -= 1) ranked[at] = ranked[at - 1]!;
+  ranked[at] = candidate;
 }
 
 function mix(value: number): number {

@@ -3,7 +3,7 @@ import { findThinAirRead } from '../causal/causal-models.ts';
 import { HappensBefore } from '../causal/happens-before.ts';
 import { KeyWriters } from '../causal/key-writers.ts';
 import { NO_VALUE } from '../causal/memory.ts';
-import { reportCycle } from '../causal/process-view.ts';
+import { reportCycle } from '../causal/path-finder.ts';
 import { INITIAL, type Execution } from '../causal/reads-from.ts';
 import type { Violation } from '../causal/violation.ts';
 
@@ -57,8 +57,9 @@ export function saturate(execution: Execution, workLimit: number): Saturated {
 }
 
 function orderWritesBeforeWriters(relation: HappensBefore, writers: KeyWriters): void {
-  relation.execution.from.forEach((writer, read) => {
-    if (writer < 0) return;
+  const { memory, from } = relation.execution;
+  from.forEach((writer, read) => {
+    if (writer < 0 || memory.read[read] === NO_VALUE) return;
     for (const write of relation.listCompetingWrites(read, writers))
       if (!relation.reaches(write, writer))
         relation.derive({ from: write, to: writer, read, rule: 'write-before-writer' });

@@ -4,7 +4,7 @@
 // specification-search.ts. sequential-core.ts shrinks a violation to a small counterexample.
 
 import type { Memory } from '../causal/memory.ts';
-import { ALL_READERS, HappensBefore, WITHOUT_CLOCKS } from '../causal/happens-before.ts';
+import { HappensBefore, WITHOUT_CLOCKS } from '../causal/happens-before.ts';
 import { resolveReads, type Execution } from '../causal/reads-from.ts';
 import { FrontierSearch } from './frontier-search.ts';
 import { saturate } from './saturation.ts';
@@ -51,7 +51,14 @@ export function checkSequentialMemory(
       'search over values (a value was written twice)',
       budget,
     );
-  const { execution } = resolution;
+  return checkSequentialExecution(resolution.execution, budget);
+}
+
+/** A step with a writer in `from` but no `read` value need only come after that writer. */
+export function checkSequentialExecution(
+  execution: Execution,
+  budget: SequentialBudget,
+): SequentialOutcome {
   const greedy =
     execution.memory.chains > MAX_GREEDY_CHAINS ? undefined : tryGreedyOrder(execution);
   if (greedy !== undefined) return greedy;
@@ -87,7 +94,7 @@ export function checkSequentialMemory(
  * histories.
  */
 function tryGreedyOrder(execution: Execution): SequentialOutcome | undefined {
-  const relation = new HappensBefore(execution, ALL_READERS, WITHOUT_CLOCKS);
+  const relation = new HappensBefore(execution, WITHOUT_CLOCKS);
   const result = new FrontierSearch(relation).search(1);
   if (result.kind !== 'witness') return undefined;
   const order = Array.from(result.order, (step) => execution.memory.operation[step]!);

@@ -1,7 +1,9 @@
 import { canonicalJson, OK, type History } from '../../../history/index.ts';
+import { addToGroup } from '../../../util/index.ts';
 import { shrink } from '../../explain/shrink.ts';
 import type { Specification } from '../../models/specification.ts';
 import { IMPOSSIBLE } from '../../linearizability/search/machine.ts';
+import { precedes } from '../program-order.ts';
 import type { SequentialProblem } from './specification-search.ts';
 
 export interface SequentialCore {
@@ -56,7 +58,7 @@ export function findSequentialCore(
 }
 
 /**
- * Lists, for each process, the required steps and the optional ones that can affect them. Reads and
+ * Lists, for each chain, the required steps and the optional ones that can affect them. Reads and
  * updates of unrelated elements cannot.
  */
 function listRelevantSteps(
@@ -71,10 +73,10 @@ function listRelevantSteps(
     const ofProcess = elements?.[step];
     return ofProcess === undefined || [...ofProcess].some((element) => named.has(element));
   };
-  return Array.from({ length: problem.processes }, (_, p) => {
-    const [from, to] = [problem.firstStep[p]!, problem.firstStep[p + 1]!];
-    return Array.from({ length: to - from }, (_step, at) => from + at).filter(matters);
-  });
+  const chains = new Map<number, number[]>();
+  for (let step = 0; step < problem.steps; step += 1)
+    if (matters(step)) addToGroup(chains, problem.chain[step]!, step);
+  return [...chains.values()];
 }
 
 /**
@@ -96,15 +98,14 @@ function listElements(history: History, operation: number): ReadonlySet<string> 
 function refutes(
   problem: SequentialProblem,
   required: ReadonlySet<number>,
-  relevant: readonly (readonly number[])[],
+  steps: readonly (readonly number[])[],
   maxStates: number,
 ): { readonly refuted: boolean | undefined; readonly states: number } {
   const { objects, optional } = problem;
-  // Each optional step advances separately, once its process has passed the steps before it.
-  const steps = [
-    ...relevant.map((ofProcess) => ofProcess.filter((step) => optional[step] === 0)),
-    ...relevant.flat().flatMap((step) => (optional[step] === 1 ? [[step]] : [])),
-  ];
+  /** For each process, the chains whose steps can precede others. */
+  const blockers = new Map<number, number[]>();
+  for (const [chain, [first]] of steps.entries())
+    if (optional[first!] === 0) addToGroup(blockers, problem.process[first!]!, chain);
   const chains = steps.length;
   const ends = steps.map((ofChain) => ofChain.findLastIndex((step) => required.has(step)) + 1);
   const start = new Int32Array(chains + objects);
@@ -127,8 +128,9 @@ function refutes(
     for (const [chain, ofChain] of steps.entries()) {
       const step = ofChain[at[chain]!];
       if (step === undefined) continue;
-      const process = problem.process[step]!;
-      if ((steps[process]![at[process]!] ?? Infinity) < step) continue;
+      const isAhead = (other: number): boolean =>
+        precedes(problem, steps[other]![at[other]!] ?? step, step);
+      if (blockers.get(problem.process[step]!)?.some(isAhead) === true) continue;
       const object = problem.objectOf(step);
       const state = at[chains + object]!;
       if (!required.has(step) && optional[step] === 0) visit(at, chain, object, state);

@@ -1,8 +1,10 @@
-import { INFO, type History } from '../../../history/index.ts';
+import type { History } from '../../../history/index.ts';
 import { NO_VALUE, type Memory } from '../causal/memory.ts';
+import { DROPPED, type RegisterColumns } from '../../linearizability/compile/compile-registers.ts';
 import type { ObjectTask } from '../../linearizability/compile/search-tasks.ts';
-import { CAS, IMPOSSIBLE, READ, WRITE } from '../../linearizability/search/machine.ts';
-import { linkSteps } from '../program-order.ts';
+import { CAS, IMPOSSIBLE, OTHER, READ, WRITE } from '../../linearizability/search/machine.ts';
+import { gather, selectIndices } from '../columns.ts';
+import { orderOperations } from '../program-order.ts';
 import type { SequentialProblem } from './specification-search.ts';
 
 /**
@@ -12,13 +14,7 @@ import type { SequentialProblem } from './specification-search.ts';
 export function createMemoryProblem(memory: Memory): SequentialProblem {
   const { read, write } = memory;
   return {
-    steps: memory.steps,
-    processes: memory.processes,
-    firstStep: memory.firstStep,
-    process: memory.process,
-    optional: memory.optional,
-    previous: memory.previous,
-    operation: memory.operation,
+    ...memory,
     objects: memory.keys,
     objectOf: (step) => memory.key[step]!,
     initialState: () => memory.initial,
@@ -42,45 +38,67 @@ export function createModelProblem(
   history: History,
   tasks: readonly ObjectTask[],
 ): SequentialProblem {
-  const rows = tasks.flatMap(({ task }, object) =>
-    Array.from(task.op, (operation, at) => ({ operation, object, action: task.action[at]! })),
+  const objectOf = new Int32Array(history.length).fill(-1);
+  const actionOf = new Int32Array(history.length);
+  for (const [index, { task }] of tasks.entries())
+    task.op.forEach((operation, at) => {
+      objectOf[operation] = index;
+      actionOf[operation] = task.action[at]!;
+    });
+  const order = orderOperations(
+    history,
+    selectIndices(history.length, (index) => objectOf[index]! >= 0),
   );
-  const { process, status, invoke, complete } = history.columns;
-  rows.sort((a, b) => process[a.operation]! - process[b.operation]! || a.operation - b.operation);
-  const firstStep: number[] = [];
-  const processOf = new Int32Array(rows.length);
-  rows.forEach((row, step) => {
-    const previous = rows[step - 1];
-    if (previous === undefined || process[previous.operation] !== process[row.operation])
-      firstStep.push(step);
-    processOf[step] = firstStep.length - 1;
-  });
-  const processes = firstStep.length;
-  firstStep.push(rows.length);
-  const machineOf = (step: number) => tasks[rows[step]!.object]!.task.machine;
-  const optional = Uint8Array.from(rows, (row) => Number(status[row.operation] === INFO));
-  const getRegisterValue = (step: number, kind: number, part: 'from' | 'to'): number => {
-    const { register } = machineOf(step);
-    const { action } = rows[step]!;
-    const actual = register?.kind(action);
-    return actual === kind || actual === CAS ? register![part](action) : NO_VALUE;
-  };
+  const { operation } = order;
+  const [object, action] = [gather(objectOf, operation), gather(actionOf, operation)];
+  const { invoke, complete } = history.columns;
+  const machineOf = (step: number) => tasks[object[step]!]!.task.machine;
   return {
-    steps: rows.length,
-    process: processOf,
-    optional,
-    previous: linkSteps(processOf, optional),
-    processes,
-    firstStep: Int32Array.from(firstStep),
+    ...order,
     objects: tasks.length,
-    operation: Int32Array.from(rows, (row) => row.operation),
-    objectOf: (step) => rows[step]!.object,
-    initialState: (object) => tasks[object]!.task.starts[0]!,
-    after: (state, step) => machineOf(step).step(state, rows[step]!.action),
-    isPure: (step) => machineOf(step).isPure(rows[step]!.action),
-    readOf: (step) => getRegisterValue(step, READ, 'from'),
-    writeOf: (step) => getRegisterValue(step, WRITE, 'to'),
-    startOf: (step) => invoke[rows[step]!.operation]!,
-    endOf: (step) => complete[rows[step]!.operation]!,
+    objectOf: (step) => object[step]!,
+    initialState: (index) => tasks[index]!.task.starts[0]!,
+    after: (state, step) => machineOf(step).step(state, action[step]!),
+    isPure: (step) => machineOf(step).isPure(action[step]!),
+    readOf: () => NO_VALUE,
+    writeOf: () => NO_VALUE,
+    startOf: (step) => invoke[operation[step]!]!,
+    endOf: (step) => complete[operation[step]!]!,
+  };
+}
+
+/** Combines all registers into one search problem. Unlike a `Memory`, it has failed comparisons. */
+export function createRegisterProblem(
+  history: History,
+  { kind, from, to, object, objects, initial }: RegisterColumns,
+): SequentialProblem {
+  const order = orderOperations(
+    history,
+    selectIndices(history.length, (index) => kind[index] !== DROPPED),
+  );
+  const { operation } = order;
+  const { invoke, complete } = history.columns;
+  const isPure = (index: number): boolean =>
+    kind[index] === CAS ? from[index] === to[index] : kind[index] !== WRITE;
+  return {
+    ...order,
+    objects,
+    objectOf: (step) => object[operation[step]!]!,
+    initialState: () => initial,
+    after(state, step) {
+      const index = operation[step]!;
+      if (kind[index] === WRITE) return to[index]!;
+      if (kind[index] === OTHER) return state === from[index] ? IMPOSSIBLE : state;
+      if (state !== from[index]) return IMPOSSIBLE;
+      return kind[index] === CAS ? to[index]! : state;
+    },
+    isPure: (step) => isPure(operation[step]!),
+    readOf(step) {
+      const index = operation[step]!;
+      return kind[index] === READ || kind[index] === CAS ? from[index]! : NO_VALUE;
+    },
+    writeOf: (step) => (isPure(operation[step]!) ? NO_VALUE : to[operation[step]!]!),
+    startOf: (step) => invoke[operation[step]!]!,
+    endOf: (step) => complete[operation[step]!]!,
   };
 }

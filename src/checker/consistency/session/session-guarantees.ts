@@ -4,38 +4,14 @@
 // defines the guarantees and reconstructs the path that explains each constraint.
 
 import { findThinAirRead } from '../causal/causal-models.ts';
-import {
-  ALL_READERS,
-  HappensBefore,
-  NO_READER,
-  WITHOUT_CLOCKS,
-  type DerivedEdge,
-} from '../causal/happens-before.ts';
+import { HappensBefore, WITHOUT_CLOCKS, type DerivedEdge } from '../causal/happens-before.ts';
 import { KeyWriters } from '../causal/key-writers.ts';
-import { listSessionEnds, NO_VALUE } from '../causal/memory.ts';
+import { iterateSessions, NO_VALUE } from '../causal/memory.ts';
 import { PathFinder } from '../causal/path-finder.ts';
-import { INITIAL, type Execution } from '../causal/reads-from.ts';
+import { INITIAL, READS_NOTHING, type Execution } from '../causal/reads-from.ts';
 import type { Edge, Violation } from '../causal/violation.ts';
-import { listStepsThrough } from '../program-order.ts';
 import { findVisibilityPath, type SessionGuarantee } from './visibility-path.ts';
-
-/**
- * Calls `require(read, write)` for each read of a session and each write to its key that must be
- * visible to it. Only the latest such write of each chain is needed.
- */
-type Requirements = (
-  execution: Execution,
-  writers: KeyWriters,
-  session: readonly number[],
-  require: (read: number, write: number) => void,
-) => void;
-
-const requirements: Readonly<Record<SessionGuarantee, Requirements>> = {
-  'read-your-writes': requireOwnWrites,
-  'monotonic-reads': requireEarlierReads,
-  'monotonic-writes': requireEarlierWrites,
-  'writes-follow-reads': requireWritersReads,
-};
+import { TRACKERS, type VisibleWrites } from './visible-writes.ts';
 
 /**
  * Returns the first violation of the guarantee, or undefined. The cost is linear in the steps times
@@ -49,11 +25,11 @@ export function checkSessionGuarantee(
   if (nothing !== undefined) return nothing;
   const writers = new KeyWriters(execution.memory);
   const sessions: DerivedEdge[][] = [];
-  for (const last of listSessionEnds(execution.memory)) {
-    const session = listStepsThrough(execution.memory, last);
+  for (const session of iterateSessions(execution.memory)) {
+    const visible = TRACKERS[guarantee](execution, writers);
     const edges: DerivedEdge[] = [];
     let lost: Violation | undefined;
-    requirements[guarantee](execution, writers, session, (read, write) => {
+    forEachRequirement(execution, session, visible, (read, write) => {
       const writer = execution.from[read]!;
       if (writer === INITIAL)
         lost ??= {
@@ -81,8 +57,12 @@ function findCycle(
   guarantee: SessionGuarantee,
   edges: readonly DerivedEdge[],
 ): Edge[] | undefined {
-  const readers = guarantee === 'writes-follow-reads' ? ALL_READERS : NO_READER;
-  const order = new HappensBefore(execution, readers, WITHOUT_CLOCKS);
+  const { memory } = execution;
+  const from =
+    guarantee === 'writes-follow-reads'
+      ? execution.from
+      : new Int32Array(memory.steps).fill(READS_NOTHING);
+  const order = new HappensBefore({ memory, from }, WITHOUT_CLOCKS);
   for (const edge of edges) order.derive(edge);
   if (order.settle()) return undefined;
   return new PathFinder(order).findShortCycle(order.findStepOnCycle(), (edge) =>
@@ -90,101 +70,17 @@ function findCycle(
   );
 }
 
-function requireOwnWrites(
+/** Calls `require` for each read of a session and each write that must be visible to it. */
+function forEachRequirement(
   { memory }: Execution,
-  _writers: KeyWriters,
   session: readonly number[],
+  visible: VisibleWrites,
   require: (read: number, write: number) => void,
 ): void {
-  const last = new Map<number, number>();
-  for (const step of session) {
-    const lastWrite = last.get(memory.key[step]!);
-    if (memory.read[step] !== NO_VALUE && lastWrite !== undefined) require(step, lastWrite);
-    if (memory.write[step] !== NO_VALUE) last.set(memory.key[step]!, step);
-  }
-}
-
-function requireEarlierReads(
-  { memory, from }: Execution,
-  _writers: KeyWriters,
-  session: readonly number[],
-  require: (read: number, write: number) => void,
-): void {
-  const last = new Map<number, number>();
+  let ended = memory.firstStep[memory.process[session[0]!]!]!;
   for (const step of session) {
     if (memory.read[step] === NO_VALUE) continue;
-    // Only the most recently read write is needed, because it was itself required to follow the
-    // earlier ones.
-    const before = last.get(memory.key[step]!);
-    if (before !== undefined) require(step, before);
-    if (from[step]! >= 0) last.set(memory.key[step]!, from[step]!);
-  }
-}
-
-function requireEarlierWrites(
-  { memory, from }: Execution,
-  writers: KeyWriters,
-  session: readonly number[],
-  require: (read: number, write: number) => void,
-): void {
-  const { process, key } = memory;
-  /** For each process, its latest write that this session has read. */
-  const before = new Int32Array(memory.chains);
-  for (const step of session) {
-    if (memory.read[step] === NO_VALUE) continue;
-    const writer = from[step]!;
-    if (writer >= 0) {
-      const p = process[writer]!;
-      before[p] = Math.max(before[p]!, writer);
-    }
-    const end = writers.endRun(key[step]!);
-    for (let run = writers.firstRun(key[step]!); run < end; run += 1) {
-      const write = writers.lastBefore(run, before[writers.getChain(run)]!);
-      if (write >= 0) require(step, write);
-    }
-  }
-}
-
-function requireWritersReads(
-  { memory, from }: Execution,
-  writers: KeyWriters,
-  session: readonly number[],
-  require: (read: number, write: number) => void,
-): void {
-  const { firstStep, process, key } = memory;
-  /** For each process, the number of its steps that have been scanned for reads. */
-  const searched = new Int32Array(memory.processes);
-  /** For each key and chain, the latest write that must be visible. */
-  const latest = new Int32Array(writers.runs).fill(-1);
-  const reached: number[] = [];
-  const followed = new Set<number>();
-  const follow = (step: number): void => {
-    const source = from[step]!;
-    if (source < 0) return;
-    const run = writers.getRun(source);
-    latest[run] = Math.max(latest[run]!, source);
-    reached.push(source);
-  };
-  const search = (): void => {
-    for (let write = reached.pop(); write !== undefined; write = reached.pop()) {
-      const p = process[write]!;
-      for (let step = firstStep[p]! + searched[p]!; step <= write; step += 1) {
-        searched[p] = step - firstStep[p]! + 1;
-        if (memory.optional[step] === 0) follow(step);
-      }
-      if (memory.optional[write] === 0 || followed.has(write)) continue;
-      followed.add(write);
-      follow(write);
-    }
-  };
-  for (const step of session) {
-    if (memory.read[step] === NO_VALUE) continue;
-    if (from[step]! >= 0) {
-      reached.push(from[step]!);
-      search();
-    }
-    const end = writers.endRun(key[step]!);
-    for (let run = writers.firstRun(key[step]!); run < end; run += 1)
-      if (latest[run]! >= 0) require(step, latest[run]!);
+    while (ended < memory.pastEnd[step]!) visible.end(memory.byEnd[ended++]!);
+    for (const write of visible.list(step)) require(step, write);
   }
 }

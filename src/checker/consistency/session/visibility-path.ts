@@ -1,6 +1,6 @@
 import { INITIAL, type Execution } from '../causal/reads-from.ts';
 import type { Edge } from '../causal/violation.ts';
-import { precedes } from '../program-order.ts';
+import { listStepsThrough, precedes } from '../program-order.ts';
 
 /**
  * The four session guarantees of Terry, Demers, Petersen, Spreitzer, Theimer and Welch ("Session
@@ -52,7 +52,7 @@ function findPathThroughRead(
   read: number,
   reach: (seen: number) => Edge[] | undefined,
 ): Edge[] {
-  for (let earlier = read; earlier >= 0; earlier = memory.previous[earlier]!) {
+  for (const earlier of listStepsThrough(memory, read).reverse()) {
     if (from[earlier]! <= INITIAL) continue;
     const path = reach(from[earlier]!);
     if (path === undefined) continue;
@@ -77,15 +77,15 @@ function findReadChain(
    * followed that read.
    */
   const origin = new Map<number, { read: number; next: number }>();
-  /** The steps whose reads-from edge has been followed. */
-  const followed = new Set<number>();
+  /** For each process, the position in `byEnd` up to which reads have been followed. */
+  const followed = new Map<number, number>();
   const queue = [seen];
   for (const next of queue) {
-    const steps: number[] = [];
-    for (let step = next; step >= 0 && !followed.has(step); step = memory.previous[step]!)
-      steps.push(step);
-    for (const read of steps.reverse()) {
-      followed.add(read);
+    const process = memory.process[next]!;
+    const start = followed.get(process) ?? memory.firstStep[process]!;
+    const end = Math.max(start, memory.pastEnd[next]!);
+    followed.set(process, end);
+    for (const read of [...memory.byEnd.subarray(start, end), next]) {
       const source = from[read]!;
       if (source < 0 || origin.has(source)) continue;
       origin.set(source, { read, next });

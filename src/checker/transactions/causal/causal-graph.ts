@@ -1,3 +1,4 @@
+import { ClientOrder } from '../client-order.ts';
 import { buildAdjacency, type Adjacency, type Digraph } from '../components.ts';
 import { INITIAL, isAmbiguous, type Observation } from './observations.ts';
 
@@ -6,11 +7,12 @@ export class CausalGraph implements Digraph {
   readonly nodes: number;
   readonly from: Int32Array;
   readonly to: Int32Array;
+  readonly clients: ClientOrder;
   readonly #incoming: Adjacency;
 
   constructor(observations: readonly Observation[]) {
     const [from, to]: [number[], number[]] = [[], []];
-    const latestOfClient = new Map<number, number>();
+    this.clients = new ClientOrder(observations);
     const latestTarget = new Int32Array(observations.length).fill(-1);
     const link = (source: number, target: number): void => {
       if (source === INITIAL || latestTarget[source] === target) return;
@@ -18,9 +20,8 @@ export class CausalGraph implements Digraph {
       from.push(source);
       to.push(target);
     };
-    for (const [id, { process, isCompleted, reads }] of observations.entries()) {
-      link(latestOfClient.get(process) ?? INITIAL, id);
-      if (isCompleted) latestOfClient.set(process, id);
+    for (const [id, { reads }] of observations.entries()) {
+      this.clients.linkPredecessors(id, link);
       for (const read of reads)
         if (!isAmbiguous(read)) for (const writer of read.writers) link(writer, id);
     }

@@ -62,7 +62,7 @@ export class CausalPass {
     this.#observations = observations;
     this.#rule = rule;
     this.#graph = new CausalGraph(observations);
-    this.#chains = new WriterChains(observations);
+    this.#chains = new WriterChains(observations, this.#graph.clients);
     this.#latestTarget = new Int32Array(observations.length).fill(-1);
   }
 

@@ -4,6 +4,7 @@
 // past, source-search.ts chooses a writer where several fit, and proof.ts explains a violation.
 
 import type { Anomaly, Fact } from '../../verdict/fact.ts';
+import type { ClientInterval } from '../client-order.ts';
 
 /** The source of a read that returned the initial state. */
 export const INITIAL = -1;
@@ -21,12 +22,9 @@ export interface Read {
 }
 
 /** A transaction or an operation that may have taken effect. */
-export interface Observation {
+export interface Observation extends ClientInterval {
   /** The index in the history. */
   readonly operation: number;
-  readonly process: number;
-  /** False if the outcome is unknown. Its client's later operations then need not follow it. */
-  readonly isCompleted: boolean;
   readonly writtenKeys: readonly number[];
   readonly reads: readonly Read[];
 }

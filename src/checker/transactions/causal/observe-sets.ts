@@ -1,4 +1,11 @@
-import { canonicalJson, formatKey, type History, type Operation } from '../../../history/index.ts';
+import {
+  canonicalJson,
+  formatKey,
+  getPrecedesFrom,
+  NEVER,
+  type History,
+  type Operation,
+} from '../../../history/index.ts';
 import { getOrCreate } from '../../../util/index.ts';
 import { compileModelTasks } from '../../linearizability/compile/search-tasks.ts';
 import { validateFunctions } from '../../linearizability/compile/validate-operations.ts';
@@ -78,11 +85,16 @@ class SetObserver {
   }
 
   #observeOperation(operation: Operation): Observation {
-    const { index, f, input, status } = operation;
-    const isCompleted = status === 'ok';
-    const output = isCompleted ? operation.output : undefined;
+    const { index, f, input, status, invoke } = operation;
+    const { columns } = this.#history;
+    const output = status === 'ok' ? operation.output : undefined;
     const set = this.#getSet(operation);
-    const base = { operation: index, process: this.#history.columns.process[index]!, isCompleted };
+    const base = {
+      operation: index,
+      process: columns.process[index]!,
+      invoke,
+      precedesFrom: status === 'fail' ? NEVER : getPrecedesFrom(columns, index),
+    };
     if (isRead(operation)) {
       const isUnknown =
         output === undefined || (output === null && this.#history.dialect.nilRead === 'unknown');

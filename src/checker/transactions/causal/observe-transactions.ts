@@ -83,7 +83,7 @@ class TransactionObserver {
   }
 
   #observeTransaction(id: number): Observation {
-    const { operation, process, outcome, steps } = this.#all[id]!;
+    const { operation, process, invoke, precedesFrom, outcome, steps } = this.#all[id]!;
     const written = new Map<number, number[]>();
     const reads: Read[] = [];
     for (const { f, key, value } of steps) {
@@ -100,11 +100,11 @@ class TransactionObserver {
         );
     }
     // An aborted transaction has no reads, no readers and no successor, so it constrains nothing.
-    const isCompleted = outcome === 'committed';
     return {
       operation,
       process,
-      isCompleted,
+      invoke,
+      precedesFrom,
       writtenKeys: [...written.keys()],
       reads: reads.slice(),
     };

@@ -1,5 +1,6 @@
 import { shrink } from '../../explain/shrink.ts';
 import { anomaly, because, fact, factText, type Anomaly, type Fact } from '../../verdict/fact.ts';
+import { precedesInSession } from '../client-order.ts';
 import { CausalGraph } from './causal-graph.ts';
 import type { CausalEdge, CausalRule, CausalViolation, Constraint } from './causal-pass.ts';
 import {
@@ -174,8 +175,7 @@ class ProofWriter {
   }
 
   #isClientOrder(from: number, to: number): boolean {
-    const { process, isCompleted } = this.#observations[from]!;
-    return from < to && isCompleted && process === this.#observations[to]!.process;
+    return precedesInSession(this.#observations[from]!, this.#observations[to]!);
   }
 
   #findReadKey(writer: number, reader: number): number | undefined {

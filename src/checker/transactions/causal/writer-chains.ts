@@ -1,38 +1,42 @@
 import { addToGroup, countLeading, getOrCreate } from '../../../util/index.ts';
+import type { ClientOrder } from '../client-order.ts';
 import type { Observation } from './observations.ts';
 
 /** A causal past, as the number of writers that it has from each chain. Missing entries are 0. */
 export type Clock = number[];
 
 /**
- * Divides the writers into chains, in which each is in the causal past of the next. A client has
+ * Divides the writers into chains, in which each is in the causal past of the next. A lane has
  * one chain, which another continues after its last write. Clocks therefore stay short when clients
  * take a new number after each timeout.
  */
 export class WriterChains {
   readonly #observations: readonly Observation[];
+  readonly #clients: ClientOrder;
   readonly #chain: Int32Array;
   readonly #position: Int32Array;
   readonly #lengths: number[] = [];
-  readonly #ofClient = new Map<number, number>();
+  readonly #ofLane = new Map<number, number>();
   readonly #unowned: number[] = [];
-  readonly #lastWriterOfClient = new Map<number, number>();
+  readonly #lastWriterOfLane = new Map<number, number>();
   readonly #byKey = new Map<number, Map<number, number[]>>();
 
-  constructor(observations: readonly Observation[]) {
+  constructor(observations: readonly Observation[], clients: ClientOrder) {
+    this.#clients = clients;
     this.#observations = observations;
     this.#chain = new Int32Array(observations.length).fill(-1);
     this.#position = new Int32Array(observations.length);
-    for (const [id, { process, writtenKeys, isCompleted }] of observations.entries())
-      if (isCompleted && writtenKeys.length > 0) this.#lastWriterOfClient.set(process, id);
+    for (const [id, { writtenKeys }] of observations.entries())
+      if (writtenKeys.length > 0) this.#lastWriterOfLane.set(clients.getLane(id), id);
   }
 
   /** Adds a writer to a chain, and to its own clock. Its past must have been added before. */
   add(id: number, clock: Clock): void {
-    const { process, writtenKeys, isCompleted } = this.#observations[id]!;
-    const chain = (isCompleted ? this.#ofClient.get(process) : undefined) ?? this.#take(clock);
-    if (!isCompleted || this.#lastWriterOfClient.get(process) === id) this.#unowned.push(chain);
-    else this.#ofClient.set(process, chain);
+    const { writtenKeys } = this.#observations[id]!;
+    const lane = this.#clients.getLane(id);
+    const chain = this.#ofLane.get(lane) ?? this.#take(clock);
+    if (this.#lastWriterOfLane.get(lane) === id) this.#unowned.push(chain);
+    else this.#ofLane.set(lane, chain);
     this.#chain[id] = chain;
     this.#position[id] = this.#lengths[chain]!++;
     clock[chain] = this.#lengths[chain]!;

@@ -29,7 +29,7 @@ function agree(
     for (let round = 0; round < histories; round += 1) {
       const memory = randomMemory(random, {
         steps: 2 + random.below(steps - 1),
-        processes: 2 + random.below(3),
+        processes: 1 + random.below(4),
         keys: 1 + random.below(2),
         unique,
         cas: 80,

@@ -16,7 +16,10 @@ export type OracleModel =
   | 'monotonic-writes'
   | 'writes-follow-reads';
 
-type Steps = Pick<Memory, 'steps' | 'process' | 'key' | 'read' | 'write' | 'optional' | 'initial'>;
+type Steps = Pick<
+  Memory,
+  'steps' | 'process' | 'key' | 'read' | 'write' | 'optional' | 'invoke' | 'complete' | 'initial'
+>;
 
 interface Op {
   readonly process: number;
@@ -24,6 +27,7 @@ interface Op {
   readonly read: number | undefined;
   readonly write: number | undefined;
   readonly isUnknown: boolean;
+  readonly end: number;
   /** A bit mask of the earlier completed operations of the same process. */
   before: number;
 }
@@ -46,7 +50,8 @@ function listOps(memory: Steps, absent: ReadonlySet<number>): Op[] {
     const process = memory.process[step]!;
     let before = 0;
     ops.forEach((op, index) => {
-      if (op.process === process && !op.isUnknown) before |= 1 << index;
+      if (op.process === process && !op.isUnknown && op.end < memory.invoke[step]!)
+        before |= 1 << index;
     });
     const value = (code: number): number | undefined => (code === NO_VALUE ? undefined : code);
     ops.push({
@@ -55,6 +60,7 @@ function listOps(memory: Steps, absent: ReadonlySet<number>): Op[] {
       read: value(memory.read[step]!),
       write: value(memory.write[step]!),
       isUnknown: memory.optional[step] === 1,
+      end: memory.complete[step]!,
       before,
     });
   }
@@ -96,9 +102,19 @@ function satisfiesModel(ops: readonly Op[], initial: number, model: OracleModel)
 
 const has = (set: number, index: number): boolean => ((set >> index) & 1) === 1;
 
-/** Returns the maximal sets of operations that program order orders totally, as bit masks. */
-const sessions = (ops: readonly Op[]): number[] =>
-  ops.flatMap((op, i) => (ops.some(({ before }) => has(before, i)) ? [] : [op.before | (1 << i)]));
+/** As bit masks: the completed operations of each process, and each other one with its predecessors. */
+const sessions = (ops: readonly Op[]): number[] => [
+  ...new Set(
+    ops.map(({ process, isUnknown, before }, i) =>
+      isUnknown
+        ? before | (1 << i)
+        : ops.reduce(
+            (set, op, j) => set | (Number(op.process === process && !op.isUnknown) << j),
+            0,
+          ),
+    ),
+  ),
+];
 
 /**
  * Whether some order of `members` respects the `before` bit masks and explains every read selected
@@ -148,7 +164,11 @@ function causal(ops: readonly Op[], initial: number, model: 'CC' | 'CM' | 'CCv')
     return serialization(ops, initial, [...members, index], past, own);
   };
   const place = (placed: number): boolean => {
-    if (order.length === ops.length) return true;
+    if (order.length === ops.length)
+      return (
+        model !== 'CM' ||
+        sessions(ops).every((p) => serialization(ops, initial, order, past, (i) => has(p, i)))
+      );
     for (let i = 0; i < ops.length; i += 1) {
       const op = ops[i]!;
       if ((placed >> i) & 1 || (op.before & ~placed) !== 0) continue;

@@ -1,8 +1,9 @@
 import {
-  groupByProcess,
+  createMemory,
   NO_VALUE,
   type Memory,
 } from '../../../../src/checker/consistency/causal/memory.ts';
+import { buildProgramOrder } from '../../../../src/checker/consistency/program-order.ts';
 import type { RandomStream } from '../../../../src/sim/engine/random.ts';
 
 export interface RandomMemoryOptions {
@@ -29,21 +30,28 @@ interface MemoryStep {
   readonly write: number;
   readonly optional: boolean;
   readonly operation: number;
+  /** The last operation that starts before this one ends. */
+  readonly end: number;
 }
 
 /** Builds a `Memory` from steps in program order. Processes and keys are renumbered. */
 function buildMemory(steps: readonly MemoryStep[], initial: number): Memory {
+  const { order, row } = buildProgramOrder({
+    length: steps.length,
+    getProcess: (at) => steps[at]!.process,
+    isOptional: (at) => steps[at]!.optional,
+    endsBefore: (a, b) => steps[a]!.end < b,
+    getStart: (at) => at,
+  });
   const columns = {
-    process: Int32Array.from(steps, (step) => step.process),
     key: Int32Array.from(steps, (step) => step.key),
     read: Int32Array.from(steps, (step) => step.read),
     write: Int32Array.from(steps, (step) => step.write),
-    optional: Uint8Array.from(steps, (step) => Number(step.optional)),
-    operation: Int32Array.from(steps, (step) => step.operation),
     invoke: Int32Array.from(steps, (step) => step.operation),
-    complete: Int32Array.from(steps, (step) => step.operation),
+    complete: Int32Array.from(steps, (step) => step.end),
+    initial,
   };
-  return groupByProcess(columns, initial);
+  return createMemory({ ...order, operation: row }, columns, row);
 }
 
 /**
@@ -74,6 +82,7 @@ export function randomMemory(random: RandomStream, options: RandomMemoryOptions)
     if (kind !== 'read') written[key]!.push(value);
     plans.push({ process, key, kind, optional, value });
   }
+  const maxOverlap = random.pick([0, 0, 0, 2, 4]);
   for (const [operation, plan] of plans.entries()) {
     const seen = random.below(40) === 0 ? 99 : random.pick(written[plan.key]!);
     steps.push({
@@ -83,6 +92,7 @@ export function randomMemory(random: RandomStream, options: RandomMemoryOptions)
       write: plan.value,
       optional: plan.optional,
       operation,
+      end: operation + random.below(maxOverlap + 1),
     });
   }
   return buildMemory(steps, INITIAL_VALUE);
@@ -93,6 +103,6 @@ export function describe(memory: Memory): string {
   return Array.from({ length: memory.steps }, (_, step) => {
     const read = memory.read[step] === NO_VALUE ? '' : ` r${String(memory.read[step])}`;
     const write = memory.write[step] === NO_VALUE ? '' : ` w${String(memory.write[step])}`;
-    return `p${String(memory.process[step])} k${String(memory.key[step])}${read}${write}${memory.optional[step] === 1 ? ' ?' : ''}`;
+    return `${String(memory.invoke[step])}-${String(memory.complete[step])} p${String(memory.process[step])} k${String(memory.key[step])}${read}${write}${memory.optional[step] === 1 ? ' ?' : ''}`;
   }).join('\n');
 }

@@ -20,7 +20,12 @@ function explains(memory: Memory, order: readonly number[]): boolean {
   for (const operation of order) {
     const step = memory.operation.indexOf(operation);
     for (let earlier = memory.firstStep[memory.process[step]!]!; earlier < step; earlier += 1)
-      if (memory.optional[earlier] === 0 && !placed.has(earlier)) return false;
+      if (
+        memory.optional[earlier] === 0 &&
+        memory.complete[earlier]! < memory.invoke[step]! &&
+        !placed.has(earlier)
+      )
+        return false;
     if (placed.has(step)) return false;
     placed.add(step);
     const key = memory.key[step]!;
