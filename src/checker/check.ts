@@ -17,6 +17,7 @@ import {
 import { toModelVerdict, toVerdict } from './consistency/lattice/convert-verdict.ts';
 import { describeMissingInput } from './consistency/lattice/missing-input.ts';
 import type { ModelVerdict } from './consistency/lattice/model-verdict.ts';
+import { markIgnoredNilRead } from './recognition/ignored-nil-reads.ts';
 import { validateOptionNames, warnOfUnusedOptions } from './validate-options.ts';
 import type { Verdict } from './verdict/verdict.ts';
 import { scaleBudgets } from './work-budgets.ts';
@@ -54,7 +55,7 @@ export function check(
     const settled = checkLevel(recorded, verdict.consistency, options, toModelVerdict(verdict));
     if (settled.verdict === 'violated') return settled;
   }
-  return warnOfUnusedOptions(requireInput(recorded, verdict), verdict.model, options);
+  return warnOfUnusedOptions(requireInput(recorded, verdict, options), verdict.model, options);
 }
 
 function checkLevel(
@@ -74,9 +75,11 @@ function checkLevel(
   return { ...toVerdict(checked), certificate: order && { kind: 'order', orders: [order] } };
 }
 
-function requireInput(history: History, verdict: Verdict): Verdict {
+function requireInput(history: History, verdict: Verdict, options: CheckOptions): Verdict {
   const missing =
-    verdict.verdict === 'holds' ? describeMissingInput(history, verdict.consistency) : undefined;
+    verdict.verdict === 'holds'
+      ? describeMissingInput(markIgnoredNilRead(history, options), verdict.consistency)
+      : undefined;
   if (missing === undefined) return verdict;
   const summary = `${verdict.consistency} is inconclusive: ${missing}`;
   return {

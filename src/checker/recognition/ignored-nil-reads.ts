@@ -1,6 +1,7 @@
-import { ABSENT, NEVER, NULL_VALUE, OK, type History } from '../../history/index.ts';
+import { ABSENT, NEVER, NULL_VALUE, OK, History } from '../../history/index.ts';
+import type { CheckOptions } from '../check-options.ts';
 import { READS } from './independent-keys.ts';
-import type { NormalizedHistory } from './read-values.ts';
+import { readValues, type NormalizedHistory } from './read-values.ts';
 
 const WRITES: readonly string[] = ['write', 'put', 'w', 'set'];
 
@@ -17,6 +18,24 @@ export function listAssumptions(reading: NormalizedHistory, history: History): s
     `#${read} returned nil after #${write} had written a value. Reads of nil are ignored, as in Jepsen's checker. ` +
       'If nil means that the value was missing, pass --nil-read value (nilRead: "value").',
   ];
+}
+
+/** Adds a gap if a suspicious read of nil is ignored, unless the options ask for that. */
+export function markIgnoredNilRead(
+  history: History,
+  { nilRead, independent, model }: Pick<CheckOptions, 'nilRead' | 'independent' | 'model'>,
+): History {
+  const { columns, dialect } = history;
+  if (nilRead !== undefined || dialect.nilRead !== 'unknown' || typeof model === 'object')
+    return history;
+  if (!columns.functions.some((f) => WRITES.includes(f.toLowerCase()))) return history;
+  const ignored = findIgnoredNilRead(readValues(history, independent).history);
+  if (ignored === undefined) return history;
+  const cause = `the nil that #${ignored.read} read was ignored (choose --nil-read value or --nil-read unknown)`;
+  return new History(
+    { ...columns, gaps: [...(columns.gaps ?? []), { missing: 'operations', cause }] },
+    dialect,
+  );
 }
 
 /**

@@ -77,13 +77,7 @@ export function recordEvent(
       'Correct the type of this event.',
     );
   if (typeof event.lane === 'number') {
-    for (const lane of Array.isArray(event.after) ? event.after : [])
-      builder.recordInLane(process, Number(lane), () => {
-        builder.orderBeforeNext(process);
-      });
-    builder.recordInLane(process, event.lane, () => {
-      recordEvent(builder, { ...event, lane: undefined }, options);
-    });
+    recordLaneEvent(builder, event, process, options);
     return true;
   }
   const named = typeof event.f === 'string' ? stripColon(event.f) : event.f;
@@ -149,6 +143,21 @@ export function recordEvent(
   if (event.restUs) builder.refineTime(index, true, event.restUs);
   if (event.final === true) builder.markFinal(index);
   return true;
+}
+
+function recordLaneEvent(
+  builder: HistoryBuilder,
+  event: EventRecord,
+  process: number | string,
+  options: EventOptions,
+): void {
+  for (const lane of Array.isArray(event.after) ? event.after : [])
+    builder.recordInLane(process, Number(lane), () => {
+      builder.orderBeforeNext(process);
+    });
+  builder.recordInLane(process, Number(event.lane), () => {
+    recordEvent(builder, { ...event, lane: undefined }, options);
+  });
 }
 
 /** Strips the colon from a keyword that was converted to a JSON string, such as `:ok`. */

@@ -20,7 +20,7 @@ const REGISTER_OPERATIONS: readonly string[] = [
   'cas',
 ];
 
-/** Records operations that each have a start and an end, and returns the ranks of those times. */
+/** Records operations that each have a start and an end, and returns those times. */
 export function recordOperations(
   builder: HistoryBuilder,
   parsed: readonly PorcupineOperation[],
@@ -100,32 +100,25 @@ function hasKeyedValues(operations: readonly PorcupineOperation[]): boolean {
   return showsKey || keys.size > 1;
 }
 
-/**
- * Lists the start and end time of each operation, in a Float64Array if all of them are plain
- * numbers.
- */
-function listTimes(operations: readonly PorcupineOperation[]): ArrayLike<Numeric> {
-  const isPlain = operations.every(
-    (operation) => typeof operation.call === 'number' && typeof operation.return === 'number',
-  );
-  const timestamps: ArrayLike<Numeric> & Record<number, Numeric> = isPlain
-    ? new Float64Array(2 * operations.length)
-    : [];
-  operations.forEach((operation, index) => {
-    timestamps[2 * index] = operation.call;
-    timestamps[2 * index + 1] = operation.return;
-  });
-  return timestamps;
-}
-
+/** Returns the times themselves if doubles hold them all, and otherwise their ranks. */
 function rankTimes(operations: readonly PorcupineOperation[]): EventTimes {
   const n = operations.length;
-  const timestamps = listTimes(operations);
+  const timestamps: Numeric[] = [];
+  const written: unknown[] = [];
+  const times = { invoke: new Float64Array(n), complete: new Float64Array(n), written };
+  for (const operation of operations) {
+    timestamps.push(operation.call, operation.return);
+    written.push(operation.written[0], operation.written[1]);
+  }
+  if (timestamps.every((time) => typeof time === 'number')) {
+    timestamps.forEach(
+      (time, event) => ((event & 1 ? times.complete : times.invoke)[event >> 1] = time),
+    );
+    return times;
+  }
   const order = Uint32Array.from({ length: 2 * n }, (_, event) => event).sort(
     (a, b) => compareNumerics(timestamps[a]!, timestamps[b]!) || a - b,
   );
-  const written = operations.flatMap((operation) => operation.written);
-  const times = { invoke: new Float64Array(n), complete: new Float64Array(n), written };
   let rank = 0;
   order.forEach((event, index) => {
     if (index > 0 && compareNumerics(timestamps[order[index - 1]!]!, timestamps[event]!) < 0)

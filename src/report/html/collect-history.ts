@@ -47,7 +47,9 @@ export function collectHistory(
   const { orders, culprit } = collectOrders(history, model, core);
   const none = createValueList([]);
   const times = operations.flatMap(({ completeUs }) => (completeUs === null ? [] : [completeUs]));
-  const virtualUs = times.reduce((last, us) => Math.max(last, us), 0);
+  // Without times, the diagram places operations by the positions of their events.
+  const virtualUs =
+    times.length === 0 ? 2 * history.length : times.reduce((last, us) => Math.max(last, us), 0);
   const verdict = result.verdict === 'not judged' ? 'inconclusive' : result.verdict;
   return {
     head: {

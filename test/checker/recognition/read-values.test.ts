@@ -101,7 +101,7 @@ describe('a read of nil after a write', () => {
     const history = sequence(['write', '1', '1'], ['read', 'nil', 'nil']);
     const expected = [expect.stringContaining('--nil-read value')];
     expect(check(history, { model: 'register' })).toMatchObject({
-      verdict: 'holds',
+      verdict: 'inconclusive',
       evidence: expected,
     });
     expect(checkAll(history, { only: ['sequential'] }).verdicts).toMatchObject([

@@ -169,7 +169,9 @@ describe('an incomplete history', () => {
       list.map(([p, f, v]) => `{:type :ok :process ${p} :f :${f} :value ${v}}`).join('\n');
     // The read may have started before the second write completed, unless its process completed
     // another operation in between.
-    expect(verdictOf(completions([0, 'write', 1], [0, 'write', 2], [1, 'read', 1]))).toBe('holds');
+    expect(verdictOf(completions([0, 'write', 1], [0, 'write', 2], [1, 'read', 1]))).toBe(
+      'inconclusive',
+    );
     const later = completions([0, 'write', 1], [0, 'write', 2], [1, 'read', 2], [1, 'read', 1]);
     expect(verdictOf(later)).toBe('violated');
     expect(parseHistory(later).notes).toEqual([matchMessage()]);

@@ -97,10 +97,12 @@ describe('missing input', () => {
     ['a result', 'linearizable', toRows(...good, '1 read - 5 6')],
     ['the end of a read', 'linearizable', toRows(...good, '1 read 7 5 -')],
     ['invocations', 'linearizable', '0 :ok :write 1\n0 :ok :write 2\n1 :ok :read 1'],
+    ['the meaning of nil', 'sequential', '0 :ok :write 1\n0 :ok :read 1\n0 :ok :read nil'],
     ['a log line', 'sequential', '0 :ok :write 1\n0 :ok :read 1\nworker: 0 :ok :read 7'],
   ] as const)('such as %s leaves %s open, also after a round trip', (_, level, text) => {
     const { history } = parseHistory(text);
-    for (const read of [history, parseHistory(writeJsonl(history)).history])
+    const { dialect } = history;
+    for (const read of [history, parseHistory(writeJsonl(history), { dialect }).history])
       expect(checkAll(read, { only: [level] }).verdicts[0]!.verdict).toBe('inconclusive');
   });
 

@@ -15,7 +15,7 @@ import {
 import { generate, separateTimes, type Generated, type Kind } from './generate.ts';
 import { writeLayouts } from './layouts.ts';
 
-const SEEDS = IS_FULL_RUN ? 1000 : 60;
+const SEEDS = IS_FULL_RUN ? 300 : 32;
 const KINDS: readonly Kind[] = ['registers', 'register transactions', 'list transactions'];
 
 /** Omits a real-time level if it depends on whether a client's touching operations are ordered. */

@@ -20,7 +20,7 @@ import { Specification } from '../../models/specification.ts';
 import { isRegisterModel } from '../../models/register.ts';
 import { chooseModel } from '../../recognition/choose-model.ts';
 import { readValues } from '../../recognition/read-values.ts';
-import { listAssumptions } from '../../recognition/ignored-nil-reads.ts';
+import { listAssumptions, markIgnoredNilRead } from '../../recognition/ignored-nil-reads.ts';
 import { requireTransactionSupport } from '../../recognition/suggest-model.ts';
 import type { Budget } from '../../linearizability/search/budget.ts';
 import type { Anomaly } from '../../transactions/anomaly.ts';
@@ -191,12 +191,14 @@ export function checkLattice(
       'holds');
   // Computed only after a model has passed, because by then every value has been validated.
   let untested: Untested | undefined;
+  let marked: History | undefined;
   const complete = (verdict: ModelVerdict): ModelVerdict => {
     if (verdict.verdict === 'not judged') return verdict;
     const annotated = evidence.length === 0 ? verdict : { ...verdict, evidence };
     if (verdict.verdict !== 'holds') return annotated;
     const { consistency, procedure } = verdict;
-    const missing = describeMissingInput(read, consistency, passesInRealTime);
+    marked ??= markIgnoredNilRead(history, options);
+    const missing = describeMissingInput(marked, consistency, passesInRealTime);
     if (missing !== undefined)
       return { ...annotated, ...checker.factory.inconclusive(consistency, procedure, missing) };
     untested ??= findUntested(prepared?.history ?? read, prepared?.model ?? 'transactions');

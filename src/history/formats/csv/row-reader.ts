@@ -58,9 +58,15 @@ export class RowReader {
    */
   parse(fields: Fields, position: SourcePlace, spell: Spell): Row {
     const used: string[] = [];
+    const present = Object.keys(fields);
     const pick = (names: readonly string[]): string | undefined => {
-      const name =
-        names.find((one) => (fields[one] ?? null) !== null) ?? names.find((one) => one in fields);
+      let name: string | undefined;
+      for (const one of names) {
+        if (!present.includes(one)) continue;
+        const isFilled = (fields[one] ?? null) !== null;
+        if (isFilled || name === undefined) name = one;
+        if (isFilled) break;
+      }
       if (name !== undefined) used.push(name);
       return name;
     };
