@@ -339,3 +339,20 @@ it.each<[string, unknown[], string]>([
   expect(outcome).toBe('inconclusive');
   expect(problems).toEqual(matchMessage('client1', `http.${method}`, name));
 });
+
+it('keeps the order of a client whose operations overlap or time out', async () => {
+  const client: Client = async ({ record, wait }) => {
+    const writes = [record('write', 'x', 1), record('write', 'y', 1)];
+    await wait('1ms');
+    for (const write of writes) write.ok();
+    record('write', 'z', 1).info('timeout');
+    record('read', 'x').ok(null);
+  };
+  const { properties } = await runServices({
+    services: { cache: redis() },
+    client,
+    model: 'kv',
+    consistency: ['ryw'],
+  });
+  expect(properties.find(({ name }) => name === 'read-your-writes')!.verdict).toBe('violated');
+});

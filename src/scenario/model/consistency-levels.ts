@@ -1,6 +1,7 @@
 import {
   CONSISTENCIES,
   findModelEntry,
+  impliedBy,
   isConsistencyLevel,
   type Consistency,
   type Model,
@@ -69,9 +70,10 @@ export function listCheckedLevels(scenario: Scenario): readonly Consistency[] {
 
 /** Some levels let each client order concurrent writes in its own way, for good. */
 export function findAgreement(levels: readonly Consistency[]): Agreement {
-  const has = (...names: Consistency[]): boolean => names.some((name) => levels.includes(name));
-  if (has(LINEARIZABLE, 'sequential', 'causal-convergence', CONVERGENCE)) return 'latest value';
-  return has('causal-memory', 'weak-causal', 'pram') ? 'next write' : 'any value';
+  const has = (...names: Consistency[]): boolean =>
+    levels.flatMap((level) => [level, ...impliedBy(level)]).some((level) => names.includes(level));
+  if (has('causal-convergence', CONVERGENCE)) return 'latest value';
+  return has('weak-causal', 'pram') ? 'next write' : 'any value';
 }
 
 /** Returns what the replicas of a user's store must agree on, or undefined for the strictest rule. */

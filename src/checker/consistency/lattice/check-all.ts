@@ -244,10 +244,14 @@ export function checkLattice(
 
 /** An exponential search has just given up, so those for unrequested levels would rarely finish. */
 function limitSearches(options: CheckAllOptions): CheckAllOptions {
+  const searchStates = Math.min(
+    options.memoryBudget?.searchStates ?? Infinity,
+    UNREQUESTED_SEARCH_STATES,
+  );
   return {
     ...options,
-    linearizableBudget: { configurations: UNREQUESTED_SEARCH_STATES },
-    memoryBudget: { ...options.memoryBudget, searchStates: UNREQUESTED_SEARCH_STATES },
+    linearizableBudget: { configurations: searchStates },
+    memoryBudget: { ...options.memoryBudget, searchStates },
   };
 }
 

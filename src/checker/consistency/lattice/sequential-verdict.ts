@@ -14,7 +14,8 @@ import { explainSequential } from './explain-sequential.ts';
 import type { ModelVerdict } from './model-verdict.ts';
 import { createNoOrderAnomaly, type VerdictFactory } from './verdict-factory.ts';
 
-const STRICT_BUDGET = { configurations: 100_000 };
+const MAX_CONFIGURATIONS = 100_000;
+const CONFIGURATIONS_PER_STATE = 20;
 
 export interface SequentialInput {
   readonly history: History;
@@ -31,7 +32,11 @@ export interface SequentialInput {
 export function checkSequential(input: SequentialInput): ModelVerdict {
   const { history, model, tasks, budget, factory } = input;
   const kind = model instanceof Specification ? model : model.name;
-  const strict = checkModel(history, { model, budget: STRICT_BUDGET });
+  const configurations = Math.min(
+    MAX_CONFIGURATIONS,
+    CONFIGURATIONS_PER_STATE * budget.searchStates,
+  );
+  const strict = checkModel(history, { model, budget: { configurations } });
   const problem = createModelProblem(history, tasks);
   const suspects = new Set([...strict.core, ...strict.context]);
   const violated = (procedure: string, found: SequentialCore): ModelVerdict => {

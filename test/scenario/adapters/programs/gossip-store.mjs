@@ -6,7 +6,7 @@ export function server({ name, servers, send }) {
   let round = 0;
   setInterval(() => {
     const entries = Object.entries(data);
-    const at = round++ % entries.length;
+    const at = Math.floor(round++ / 8) % entries.length;
     const sent = BUG === 'no dependencies' ? entries.slice(at, at + 1) : entries;
     for (const peer of servers) if (peer !== name) send(peer, sent);
   }, 100);
