@@ -49,6 +49,13 @@ it('checks the other files if one is unreadable', async () => {
   expect(stderr).toEqual(matchMessage('missing.jsonl:'));
 });
 
+it('does not take a missing file after --consistency for a level', () => {
+  const consistency = ['pl-2.99', 'missing.jsonl'];
+  expect(separateFiles([], { format: 'auto', order: 'line', consistency }).files).toEqual([
+    'missing.jsonl',
+  ]);
+});
+
 it("checks a workload's own invariants with --consistency all", async () => {
   expect((await check(['bad.jsonl'], ['all'])).code).toBe(1);
 });

@@ -348,11 +348,11 @@ it('keeps the order of a client whose operations overlap or time out', async () 
     record('write', 'z', 1).info('timeout');
     record('read', 'x').ok(null);
   };
-  const { properties } = await runServices({
+  const { problems } = await runServices({
     services: { cache: redis() },
     client,
     model: 'kv',
     consistency: ['ryw'],
   });
-  expect(properties.find(({ name }) => name === 'read-your-writes')!.verdict).toBe('violated');
+  expect(problems).toContain('read-your-writes violated');
 });

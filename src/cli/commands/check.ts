@@ -121,12 +121,9 @@ export async function checkFiles(
       if (verdicts === null) break;
     } catch (error) {
       // One bad file does not stop the others. With a single file, the error is reported as usual.
-      const message = describeFileError(error, file);
-      if (message === undefined) throw error;
-      if (files.length === 1)
-        throw error instanceof HistoryError ? error : new CommandError(message);
-      unreadable.push({ file, error: message });
-      printStderr(message);
+      if (files.length === 1 || !isFileError(error)) throw error;
+      unreadable.push({ file, error: error.message });
+      printStderr(error.message);
     }
   }
   signals.release();
@@ -202,12 +199,9 @@ function withInitialHint(
   return { ...verdict, explanation: `${verdict.explanation}\n\n  ${hint}` };
 }
 
-/** Returns undefined for any other error, such as an invalid option, which affects every file. */
-function describeFileError(error: unknown, file: string): string | undefined {
-  if (error instanceof HistoryError) return error.file === undefined ? undefined : error.message;
-  return error instanceof Error && 'errno' in error
-    ? `${file}: cannot be read (${error.message})`
-    : undefined;
+/** Distinguishes an error in one file from an invalid option, which would affect every file. */
+function isFileError(error: unknown): error is HistoryError {
+  return error instanceof HistoryError && error.file !== undefined;
 }
 
 type AnyVerdict = Verdict | ModelVerdict;
