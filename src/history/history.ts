@@ -71,7 +71,7 @@ export interface HistoryColumns {
    * `b` starts. Undefined if no client's operations overlap.
    */
   readonly precedesFrom?: Int32Array | undefined;
-  /** What the source lacked or the reader left out. A level that needs it must not pass. */
+  /** Input that the source lacked or the reader left out. A level that needs it must not pass. */
   readonly gaps?: readonly HistoryGap[] | undefined;
   /** The invocation time in microseconds, or NaN if it is unknown. */
   readonly invokeTimeUs: Float64Array;

@@ -25,7 +25,7 @@ import { isTimedOperation, findTimeFields, type Fields } from './timed-operation
  */
 const NEVER_RETURNS = 9223372036854775000n;
 
-/** What spreadsheets and data frames write for a missing value. */
+/** Placeholders for a missing value in spreadsheets and data frames. */
 const NO_CLIENT = /^(?:|-|#?n\/a|nan|nil|none|undefined|#[a-z].*[!?])$/i;
 
 const STRUCT_FIELDS: readonly string[] = [
@@ -80,7 +80,7 @@ export class PorcupineJsonReader {
     this.notes.push(...this.#rows.finish());
     if (this.#elements instanceof CsvRows) this.notes.push(...this.#elements.warnings);
     let operations = this.#isEtcd ? completeEtcdOperations(this.#operations) : this.#operations;
-    // Porcupine uses `ClientId` only for display, so many recorders never set it.
+    // Porcupine uses `ClientId` only for display, and recorders often do not set it.
     if (this.#hasDefaultIds && hasOverlap(operations)) {
       const cause = 'every ClientId is 0, although operations overlap';
       this.#builder.addGap('clients', cause);
