@@ -120,9 +120,11 @@ export class StoreClient implements ClientProgram {
         isRead,
         leftUs,
       );
-      if (response === null && replica === null) this.#serves[kind] = null;
-      if (response === null && this.leavesSilentReplica()) needsPrimary = true;
-      if (response === null) continue;
+      if (response === null || (isRead && response.status === 'closed')) {
+        if (replica === null) this.#serves[kind] = null;
+        else needsPrimary = response === null && this.leavesSilentReplica();
+        continue;
+      }
       const { status, value, ask, seen } = response;
       switch (status) {
         case 'ok':
@@ -154,7 +156,7 @@ export class StoreClient implements ClientProgram {
 
   /**
    * Sends one request. Returns null if it had no effect and can be retried, and status `closed` for
-   * a write that was sent but got no response.
+   * a connection that the server has lost, or a write that was sent but got no response.
    */
   *#send(
     server: NodeId,
@@ -186,7 +188,7 @@ export class StoreClient implements ClientProgram {
     const result = yield* env.call<Answer>(server, request, isRead ? attemptUs : leftUs);
     if (result.ok && result.message.status !== 'closed') return result.message;
     this.#connections.delete(server);
-    return isRead ? null : CONNECTION_CLOSED;
+    return isRead && !result.ok ? null : CONNECTION_CLOSED;
   }
 
   #nextServer(): NodeId {
