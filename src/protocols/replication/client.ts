@@ -108,11 +108,11 @@ export class StoreClient implements ClientProgram {
     const deadlineUs = env.monotonicUs() + config.operationTimeoutUs;
     // A primary serves both writes and fresh reads, whereas a chain uses its head and its tail.
     const kind = isRead && config.writes !== 'primary' ? 'read' : 'write';
-    let needsPrimary = false;
+    let replicaState: 'usable' | 'behind' | 'silent' = 'usable';
     for (;;) {
       const leftUs = deadlineUs - env.monotonicUs();
       if (leftUs <= 0) return NOT_SERVED;
-      const replica = isRead && !needsPrimary ? this.readFrom() : null;
+      const replica: NodeId | null = isRead && replicaState === 'usable' ? this.readFrom() : null;
       const server = replica ?? this.#serves[kind] ?? this.#nextServer();
       const response = yield* this.#send(
         server,
@@ -122,7 +122,7 @@ export class StoreClient implements ClientProgram {
       );
       if (response === null || (isRead && response.status === 'closed')) {
         if (replica === null) this.#serves[kind] = null;
-        else needsPrimary = response === null && this.leavesSilentReplica();
+        else if (response === null && this.leavesSilentReplica()) replicaState = 'silent';
         continue;
       }
       const { status, value, ask, seen } = response;
@@ -146,8 +146,10 @@ export class StoreClient implements ClientProgram {
           return { type: 'info', error: 'what this session has seen was lost', endsSession: true };
         case 'refused':
           this.#serves[kind] = ask === server ? null : ask;
+          // The replica may return before a primary is elected.
+          if (replicaState === 'silent' && ask === null) replicaState = 'usable';
           // A session read falls back to the primary if the replica is lagging.
-          if (replica !== null && config.reads === 'session') needsPrimary = true;
+          if (replica !== null && config.reads === 'session') replicaState = 'behind';
           else if (replica !== null || ask === null || ask === server)
             yield* env.sleep(Math.min(leftUs, config.retryBackoffUs));
       }
