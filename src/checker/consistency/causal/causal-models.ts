@@ -4,15 +4,12 @@
 // represents the causal order with vector clocks, and path-finder.ts extracts the proof of a
 // violation.
 
-import { getPrevious } from '../program-order.ts';
 import { HappensBefore, WITHOUT_CLOCKS } from './happens-before.ts';
 import { KeyWriters } from './key-writers.ts';
 import { NO_VALUE } from './memory.ts';
 import { PathFinder, reportCycle } from './path-finder.ts';
 import { INITIAL, THIN_AIR, type Execution } from './reads-from.ts';
 import type { Edge, Violation } from './violation.ts';
-
-const MAX_LOOKBACK_STEPS = 16;
 
 /**
  * The causal order (CO) of an execution: the transitive closure of program order and reads-from.
@@ -55,14 +52,12 @@ export class CausalOrder {
     for (let read = 0; read < memory.steps; read += 1) {
       if (memory.read[read] === NO_VALUE) continue;
       const writer = from[read]!;
-      const unaware = this.#findUnawareStep(read);
-      for (const write of this.relation.listCompetingWrites(read, this.writers, writer, unaware)) {
-        if (writer === INITIAL) return this.#reportLostWrite(read, write);
-        if (!this.relation.reaches(writer, write)) continue;
-        const finder = new PathFinder(this.relation);
-        const past = this.#createPastEdge(finder, write, writer, read);
-        return { kind: 'cycle', edges: [past, ...finder.path(writer, write)!] };
-      }
+      const write = this.relation.findOverwrite(read, this.writers);
+      if (write === undefined) continue;
+      if (writer === INITIAL) return this.#reportLostWrite(read, write);
+      const finder = new PathFinder(this.relation);
+      const past = this.#createPastEdge(finder, write, writer, read);
+      return { kind: 'cycle', edges: [past, ...finder.path(writer, write)!] };
     }
     return undefined;
   }
@@ -86,20 +81,6 @@ export class CausalOrder {
       causal.path(edge.from, edge.read)!,
     );
     return { kind: 'cycle', edges };
-  }
-
-  /**
-   * Returns a recent step of the reader that does not follow the write that `read` returned, or -1.
-   * Nothing in its past can have overwritten that write. This matters for the write of a new
-   * process, which is concurrent with almost the whole history.
-   */
-  #findUnawareStep(read: number): number {
-    const { memory, from } = this.execution;
-    if (from[read] === INITIAL) return -1;
-    const first = Math.max(0, read - MAX_LOOKBACK_STEPS);
-    for (let step = getPrevious(memory, read); step >= first; step = getPrevious(memory, step))
-      if (!this.relation.reaches(from[read]!, step)) return step;
-    return -1;
   }
 
   #createPastEdge(finder: PathFinder, from: number, to: number, read: number): Edge {

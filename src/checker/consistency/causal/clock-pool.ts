@@ -15,14 +15,19 @@ export class ClockPool {
   #nodes: Int32Array;
   #used: number;
 
-  constructor(entries: number) {
+  /** @param expectedClocks Growing needs two copies at once, while unused capacity is never paged in. */
+  constructor(entries: number, expectedClocks = 16) {
     const bits = 32 - Math.clz32(Math.max(1, entries - 1));
     const levels = Math.ceil(bits / MAX_BITS_PER_LEVEL);
     this.#bits = Math.ceil(bits / levels);
     this.#width = 1 << this.#bits;
     this.#rootShift = (levels - 1) * this.#bits;
-    this.#nodes = new Int32Array(16 * this.#width);
+    this.#nodes = new Int32Array((1 + expectedClocks * levels) * this.#width);
     this.#used = this.#width;
+  }
+
+  get size(): number {
+    return this.#used;
   }
 
   /** Invalidates every clock except ZERO_CLOCK. */
@@ -81,20 +86,24 @@ export class ClockPool {
     return equalsA ? a : b;
   }
 
-  /** Lists the entries that are greater in `a` than in both `b` and `c`, in ascending order. */
-  listGreater(a: number, b: number, c = ZERO_CLOCK): number[] {
+  /**
+   * Lists the entries that are greater in `a` than in `b`, in ascending order. It may leave out
+   * those whose value was stored before the pool had reached the size `since`.
+   */
+  listGreater(a: number, b: number, since = 0): number[] {
     const entries: number[] = [];
-    const visit = (x: number, y: number, z: number, shift: number, first: number): void => {
+    const nodes = this.#nodes;
+    const visit = (x: number, y: number, shift: number, first: number): void => {
+      if (x < since) return;
       for (let slot = 0; slot < this.#width; slot += 1) {
-        const left = this.#nodes[x + slot]!;
-        const right = this.#nodes[y + slot]!;
-        const third = this.#nodes[z + slot]!;
-        if (left === right || left === third || left === 0) continue;
-        if (shift > 0) visit(left, right, third, shift - this.#bits, first + (slot << shift));
-        else if (left > right && left > third) entries.push(first + slot);
+        const left = nodes[x + slot]!;
+        const right = nodes[y + slot]!;
+        if (left === right || left === 0) continue;
+        if (shift > 0) visit(left, right, shift - this.#bits, first + (slot << shift));
+        else if (left > right) entries.push(first + slot);
       }
     };
-    visit(a, b, c, this.#rootShift, 0);
+    visit(a, b, this.#rootShift, 0);
     return entries;
   }
 

@@ -29,6 +29,8 @@ export class HappensBefore {
   readonly execution: Execution;
   readonly #pool: ClockPool | null;
   readonly #clocks: Int32Array;
+  /** For each step, the size of the pool when it was settled. No older clock has its successors. */
+  readonly #settledAt: Int32Array;
   /** The derived edges in order of discovery. Each depends only on earlier ones. */
   readonly derived: DerivedEdge[] = [];
   readonly #derivedInto: Int32Array;
@@ -38,12 +40,13 @@ export class HappensBefore {
   /** @param pool Stores the clocks. `settle()` clears it. */
   constructor(
     execution: Execution,
-    pool: ClockPool | null = new ClockPool(execution.memory.chains),
+    pool: ClockPool | null = new ClockPool(execution.memory.chains, execution.memory.steps),
   ) {
     const { steps } = execution.memory;
     this.execution = execution;
     this.#pool = pool;
     this.#clocks = new Int32Array(pool === null ? 0 : steps);
+    this.#settledAt = new Int32Array(this.#clocks.length);
     this.#done = new Uint8Array(steps);
     this.#derivedInto = new Int32Array(steps).fill(-1);
   }
@@ -57,19 +60,35 @@ export class HappensBefore {
   /**
    * Lists the writes to the key of `step` that precede it, but not the write `base`, which by
    * default is the one that it read. Only the last of each chain is listed: the others precede it.
-   * @param irrelevant A step whose past may be left out, or -1.
    */
   listCompetingWrites(
     step: number,
     writers: KeyWriters,
     base = this.execution.from[step]!,
-    irrelevant = -1,
   ): number[] {
+    return this.#listWrites(step, writers, base, 0);
+  }
+
+  /** Finds a write between `read` and the write that it returned. No edge may have been derived. */
+  findOverwrite(read: number, writers: KeyWriters): number | undefined {
+    const { byEnd, pastStart, pastEnd } = this.execution.memory;
+    const writer = this.execution.from[read]!;
+    if (writer < 0) return this.listCompetingWrites(read, writers)[0];
+    // A read that is the first of its client to learn of the write knows nothing newer.
+    for (let at = pastStart[read]!; at < pastEnd[read]!; at += 1)
+      if (this.reaches(writer, byEnd[at]!))
+        return this.#listWrites(read, writers, writer, this.#settledAt[writer]!).find((write) =>
+          this.reaches(writer, write),
+        );
+    return undefined;
+  }
+
+  #listWrites(step: number, writers: KeyWriters, base: number, since: number): number[] {
     const { memory } = this.execution;
     const pool = this.#pool!;
     const clock = this.#clocks[step]!;
     const own = memory.chain[step]!;
-    const chains = pool.listGreater(clock, this.#getClock(base), this.#getClock(irrelevant));
+    const chains = pool.listGreater(clock, this.#getClock(base), since);
     if (!chains.includes(own))
       chains.splice(chains.findLastIndex((chain) => chain < own) + 1, 0, own);
     const writes: number[] = [];
@@ -117,6 +136,7 @@ export class HappensBefore {
       if (writer >= 0) this.#join(step, writer);
       for (let e = this.#derivedInto[step]!; e >= 0; e = this.#nextDerived[e]!)
         this.#join(step, this.derived[e]!.from);
+      if (this.#pool !== null) this.#settledAt[step] = this.#pool.size;
       done[step] = 1;
       finished += 1;
       for (let w = waiters[step]!; w >= 0; w = nextWaiter[w]!) ready.push(w);

@@ -348,6 +348,11 @@ function checkObjectModels(
       ),
     );
   const budget = { ...DEFAULT_MEMORY_BUDGET, ...options.memoryBudget };
+  let converted: MemoryVerdicts | string | undefined;
+  const getMemory = (): MemoryVerdicts | string =>
+    (converted ??= isRegisterModel(model)
+      ? MemoryVerdicts.of(history, model, budget, options.independently ?? false)
+      : `this level cannot be decided for these operations of the model ${name}`);
   if (options.independently !== true) {
     const query = {
       history,
@@ -355,14 +360,16 @@ function checkObjectModels(
       linearizable: verdicts.find(({ consistency }) => consistency === 'linearizable'),
       linearizableBudget: options.linearizableBudget,
       searchStates: budget.searchStates,
+      isUnambiguous: () => {
+        const memory = getMemory();
+        return typeof memory !== 'string' && memory.isUnambiguous;
+      },
     };
     verdicts.push(...settleByTotalOrder(query, others, factory).map(report));
   }
   const left = others.filter((level) => !verdicts.some(({ consistency }) => consistency === level));
   if (left.length === 0) return verdicts;
-  const memory = isRegisterModel(model)
-    ? MemoryVerdicts.of(history, model, budget, options.independently ?? false)
-    : `this level cannot be decided for these operations of the model ${name}`;
+  const memory = getMemory();
   if (typeof memory !== 'string')
     return [...verdicts, ...memory.check(left, options.quietFrom, report)];
   const { history: parsed, searched } = prepareModel(history, model);

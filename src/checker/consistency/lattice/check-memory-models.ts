@@ -55,11 +55,8 @@ export function checkMemoryModels(
 ): Map<MemoryModel, MemoryOutcome> {
   const outcomes = new Map<MemoryModel, MemoryOutcome>();
   const resolution = resolveReads(memory);
-  if (resolution.kind === 'unique') {
-    const checker = new ExecutionChecker(resolution.execution, models, independently, budget);
-    for (const model of models) outcomes.set(model, toOutcome(checker, model, 1));
-    return outcomes;
-  }
+  if (resolution.kind === 'unique')
+    return checkExecution(resolution.execution, models, independently, budget);
   const certain = resolveReads(dropAmbiguousReads(memory));
   if (certain.kind === 'unique') {
     const checker = new ExecutionChecker(certain.execution, models, independently, budget);
@@ -89,6 +86,17 @@ export function checkMemoryModels(
   }
   for (const [model, result] of refuted) if (!outcomes.has(model)) outcomes.set(model, result);
   return outcomes;
+}
+
+/** Checks `models` for a history in which every read has one possible writer. */
+export function checkExecution(
+  execution: Execution,
+  models: readonly MemoryModel[],
+  independently: boolean,
+  budget: SequentialBudget,
+): Map<MemoryModel, MemoryOutcome> {
+  const checker = new ExecutionChecker(execution, models, independently, budget);
+  return new Map(models.map((model) => [model, toOutcome(checker, model, 1)]));
 }
 
 function toOutcome(checker: ExecutionChecker, model: MemoryModel, tried: number): MemoryOutcome {

@@ -11,6 +11,7 @@ import { checkQuiescentConvergence } from '../convergence/quiescent-convergence.
 import type { Model } from '../../models/model.ts';
 import { plainStoreDefinition } from '../../models/register.ts';
 import {
+  checkSequentialExecution,
   checkSequentialMemory,
   DEFAULT_SEQUENTIAL_BUDGET,
 } from '../sequential/sequential-consistency.ts';
@@ -18,7 +19,12 @@ import type { SequentialOutcome } from '../sequential/sequential-outcome.ts';
 import type { Consistency } from './consistency.ts';
 import { MemoryExplainer } from './explain-memory.ts';
 import type { MemoryBudget } from '../../work-budgets.ts';
-import { checkMemoryModels, type MemoryModel, type MemoryOutcome } from './check-memory-models.ts';
+import {
+  checkExecution,
+  checkMemoryModels,
+  type MemoryModel,
+  type MemoryOutcome,
+} from './check-memory-models.ts';
 import {
   shrinkMemoryViolation,
   restrictToViolation,
@@ -54,6 +60,8 @@ export class MemoryVerdicts {
   readonly #factory: VerdictFactory;
   readonly #model: Model;
   readonly #independently: boolean;
+  /** Undefined if a read has several possible writers. */
+  readonly #execution: Execution | undefined;
 
   /**
    * Returns a string with the reason if the history does not consist of register operations.
@@ -84,6 +92,8 @@ export class MemoryVerdicts {
     this.#budget = budget;
     this.#factory = new VerdictFactory(history, model.name);
     this.#model = model;
+    const resolution = resolveReads(reading.memory);
+    this.#execution = resolution.kind === 'unique' ? resolution.execution : undefined;
   }
 
   get memory(): Memory {
@@ -97,16 +107,7 @@ export class MemoryVerdicts {
     report: (verdict: ModelVerdict) => ModelVerdict,
   ): ModelVerdict[] {
     const models = requested.flatMap((name) => POLYNOMIAL.get(name) ?? []);
-    const outcomes =
-      models.length === 0
-        ? new Map<MemoryModel, MemoryOutcome>()
-        : checkMemoryModels(
-            this.memory,
-            models,
-            this.#budget.pairingWork,
-            this.#independently,
-            this.#budget,
-          );
+    const outcomes = this.#checkModels(models);
     return requested.flatMap((name): ModelVerdict[] => {
       const model = POLYNOMIAL.get(name);
       if (model !== undefined) return [report(this.#toVerdict(name, model, outcomes.get(model)!))];
@@ -114,6 +115,14 @@ export class MemoryVerdicts {
       if (name === 'quiescent-convergence') return [report(this.#checkConvergence(quietFrom))];
       return [];
     });
+  }
+
+  #checkModels(models: readonly MemoryModel[]): Map<MemoryModel, MemoryOutcome> {
+    if (models.length === 0) return new Map();
+    const budget = this.#budget;
+    return this.#execution === undefined
+      ? checkMemoryModels(this.memory, models, budget.pairingWork, this.#independently, budget)
+      : checkExecution(this.#execution, models, this.#independently, budget);
   }
 
   #toVerdict(name: Consistency, model: MemoryModel, outcome: MemoryOutcome): ModelVerdict {
@@ -163,7 +172,7 @@ export class MemoryVerdicts {
 
   #checkSequential(outcomes: ReadonlyMap<MemoryModel, MemoryOutcome>): ModelVerdict {
     const outcome = this.#findCausalViolation(outcomes) ?? this.#checkUnambiguousPart();
-    if (outcome.verdict !== 'violated' && !this.#isUnambiguous) return this.#searchValues();
+    if (outcome.verdict !== 'violated' && !this.isUnambiguous) return this.#searchValues();
     switch (outcome.verdict) {
       case 'holds':
         return this.#factory.holds('sequential', outcome.procedure, outcome.order);
@@ -207,10 +216,8 @@ export class MemoryVerdicts {
    * Whether no compare-and-set failed its comparison and every read has exactly one possible
    * writer.
    */
-  get #isUnambiguous(): boolean {
-    return (
-      this.#reading.failedComparisons.length === 0 && resolveReads(this.memory).kind === 'unique'
-    );
+  get isUnambiguous(): boolean {
+    return this.#reading.failedComparisons.length === 0 && this.#execution !== undefined;
   }
 
   /**
@@ -218,7 +225,7 @@ export class MemoryVerdicts {
    * history.
    */
   #checkUnambiguousPart(): SequentialOutcome {
-    if (this.#isUnambiguous) return checkSequentialMemory(this.memory, this.#budget);
+    if (this.isUnambiguous) return checkSequentialExecution(this.#execution!, this.#budget);
     const memory = dropAmbiguousReads(this.memory);
     return checkSequentialMemory(memory, { ...this.#budget, searchStates: CORE_SEARCH_STATES });
   }

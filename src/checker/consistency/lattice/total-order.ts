@@ -28,6 +28,8 @@ export interface TotalOrderQuery {
   readonly linearizable: ModelVerdict | undefined;
   readonly linearizableBudget: Partial<Budget> | undefined;
   readonly searchStates: number;
+  /** Whether the history consists of register operations, and each read has one possible writer. */
+  readonly isUnambiguous: () => boolean;
 }
 
 /**
@@ -46,6 +48,8 @@ export function settleByTotalOrder(
   if (levels.length === 0 || !fitsModel) return [];
   if (isClientOrderInRealTime(history.columns) && isKnownLinearizable(query))
     return levels.map((level) => factory.holds(level, 'implication from linearizable'));
+  // This level's own check is then as fast as the search, and always decides.
+  if (levels.every((level) => level === 'weak-causal') && query.isUnambiguous()) return [];
   const problem = compileProblem(query);
   const { place } = history.columns;
   const reported = place === undefined ? null : verifyReportedOrder(problem, place);

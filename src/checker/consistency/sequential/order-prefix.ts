@@ -36,8 +36,9 @@ export class OrderPrefix {
   }
 
   isReady(step: number): boolean {
+    if (this.placed[step] === 1) return false;
     const { pastEnd, process } = this.#order;
-    return this.placed[step] === 0 && pastEnd[step]! <= this.#ended[process[step]!]!;
+    return pastEnd[step]! <= this.#ended[process[step]!]!;
   }
 
   listReady(): number[] {

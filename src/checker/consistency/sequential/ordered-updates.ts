@@ -1,4 +1,3 @@
-import { countLeading } from '../../../util/index.ts';
 import { IMPOSSIBLE } from '../../linearizability/search/machine.ts';
 import { buildAdjacency } from '../../transactions/components.ts';
 import { gather, selectIndices } from '../columns.ts';
@@ -33,6 +32,8 @@ export class OrderedUpdateSearch {
   readonly #overwritten: Int32Array;
   #length = 0;
   #required: number;
+  #startedOptional = 0;
+  #placedOptional = 0;
   #stepHash = 0;
   #stateHash = 0;
 
@@ -64,6 +65,7 @@ export class OrderedUpdateSearch {
     const tries = new Int32Array(maxChoices);
     lengths[0] = this.#length;
     const deadEnds = new Set<number>();
+    let longestDeadEnd = 0;
     let furthest = 0;
     let left = maxDeadEnds;
     for (let depth = 0; this.#required > 0;) {
@@ -73,6 +75,7 @@ export class OrderedUpdateSearch {
       const step = this.#listCandidates(first)[tries[depth]!++]?.step;
       if (step === undefined) {
         deadEnds.add(this.#hash);
+        longestDeadEnd = Math.max(longestDeadEnd, this.#length);
         depth -= 1;
         left -= 1;
         continue;
@@ -80,7 +83,7 @@ export class OrderedUpdateSearch {
       const waiting = this.#demands.listWaiting(step);
       this.#place(step, waiting);
       this.#placeReads(waiting);
-      if (deadEnds.has(this.#hash)) continue;
+      if (this.#length <= longestDeadEnd && deadEnds.has(this.#hash)) continue;
       while (first < this.#updates.length && this.#prefix.placed[this.#updates[first]!] === 1)
         first += 1;
       depth += 1;
@@ -108,14 +111,21 @@ export class OrderedUpdateSearch {
       deadline = Math.min(deadline, problem.endOf(step));
       if (!this.#prefix.isReady(step)) continue;
       if (this.#after(step) === IMPOSSIBLE) impossible.push(step);
-      else if (this.#isHarmless(step)) insertByEnd(ranked, { step, end: problem.endOf(step) });
+      else if (this.#demands.canReplace(step))
+        insertByEnd(ranked, { step, end: problem.endOf(step) });
     }
-    const started = countLeading(this.#optional, (step) => problem.startOf(step) < deadline);
-    for (let at = started - 1; at >= Math.max(0, started - MAX_OPTIONAL_CANDIDATES); at -= 1) {
+    const started = this.#countStartedOptional(deadline);
+    const oldest = Math.max(0, started - MAX_OPTIONAL_CANDIDATES);
+    for (
+      let at = started - 1, left = started - this.#placedOptional;
+      at >= oldest && left > 0;
+      at -= 1
+    ) {
       const step = this.#optional[at]!;
+      left -= 1 - this.#prefix.placed[step]!;
       if (!this.#prefix.isReady(step)) continue;
       const state = this.#after(step);
-      if (state === IMPOSSIBLE || !this.#isHarmless(step)) continue;
+      if (state === IMPOSSIBLE || !this.#demands.canReplace(step)) continue;
       // Nothing has to follow an optional update, so it can wait until another step needs it.
       let end = Infinity;
       for (const other of [...this.#demands.listWaiting(step), ...impossible])
@@ -129,8 +139,14 @@ export class OrderedUpdateSearch {
     return ranked;
   }
 
-  #isHarmless(update: number): boolean {
-    return this.#demands.canReplace(update, this.#states[this.#problem.objectOf(update)]!);
+  /** Deadlines change little between calls, so this moves on from the last count. */
+  #countStartedOptional(deadline: number): number {
+    const optional = this.#optional;
+    let count = this.#startedOptional;
+    while (count > 0 && this.#problem.startOf(optional[count - 1]!) >= deadline) count -= 1;
+    while (count < optional.length && this.#problem.startOf(optional[count]!) < deadline)
+      count += 1;
+    return (this.#startedOptional = count);
   }
 
   #isRead(step: number): boolean {
@@ -175,6 +191,7 @@ export class OrderedUpdateSearch {
     const object = this.#problem.objectOf(step);
     this.#stateHash ^= mix(mix(object) + this.#states[object]!) ^ mix(mix(object) + state);
     this.#states[object] = state;
+    this.#demands.setValue(object, state);
   }
 
   /** Adds a step to the unplaced ones, or removes it. */
@@ -182,6 +199,7 @@ export class OrderedUpdateSearch {
     this.#stepHash ^= mix(step);
     this.#demands.count(step, change);
     if (this.#problem.optional[step] === 0) this.#required += change;
+    else this.#placedOptional -= change;
   }
 
   #after(step: number): number {

@@ -15,6 +15,9 @@ export class ValueDemands {
   /** For each step, the entry of the value that it needs, and of the value that it stores. */
   readonly #needed: Int32Array;
   readonly #stored: Int32Array;
+  /** For each object, the entry of NO_VALUE, and of the value that it holds. */
+  readonly #anyValue: Int32Array;
+  readonly #held: Int32Array;
   readonly #readers: Int32Array;
   readonly #writers: Int32Array;
   readonly #firstWaiting: Int32Array;
@@ -34,12 +37,17 @@ export class ValueDemands {
       if (!isBlindWrite)
         this.#needed[step] = getOrCreate(this.#entries[problem.objectOf(step)]!, value, create);
     }
+    this.#anyValue = Int32Array.from(this.#entries, (_, object) => this.#find(object, NO_VALUE));
+    this.#held = this.#anyValue.map((_, object) =>
+      this.#find(object, problem.initialState(object)),
+    );
     this.#readers = new Int32Array(size);
     this.#writers = new Int32Array(size);
     this.#firstWaiting = new Int32Array(size).fill(-1);
     this.#nextWaiting = new Int32Array(steps);
     for (let step = 0; step < steps; step += 1) {
-      if (!problem.isPure(step)) this.#stored[step] = this.#find(step, problem.writeOf(step));
+      if (!problem.isPure(step))
+        this.#stored[step] = this.#find(problem.objectOf(step), problem.writeOf(step));
       this.count(step, 1);
     }
   }
@@ -51,14 +59,21 @@ export class ValueDemands {
     if (needed !== UNNEEDED && this.#problem.optional[step] === 0) this.#readers[needed]! += change;
   }
 
+  setValue(object: number, value: number): void {
+    this.#held[object] = this.#find(object, value);
+  }
+
   /** Whether the update may make another step possible. */
   mayEnable(update: number): boolean {
-    return this.#stored[update] !== UNNEEDED || this.#find(update, NO_VALUE) !== UNNEEDED;
+    return (
+      this.#stored[update] !== UNNEEDED ||
+      this.#anyValue[this.#problem.objectOf(update)] !== UNNEEDED
+    );
   }
 
   /** Whether no other step needs the value that the update replaces, or that value can return. */
-  canReplace(update: number, value: number): boolean {
-    const entry = this.#find(update, value);
+  canReplace(update: number): boolean {
+    const entry = this.#held[this.#problem.objectOf(update)]!;
     const ownRead = Number(this.#problem.optional[update] === 0 && this.#needed[update] === entry);
     return this.#writers[entry]! > 0 || this.#readers[entry]! <= ownRead;
   }
@@ -81,7 +96,7 @@ export class ValueDemands {
   /** Lists the waiting reads that the update may make possible. */
   listWaiting(update: number): number[] {
     const reads: number[] = [];
-    const anyValue = this.#find(update, NO_VALUE);
+    const anyValue = this.#anyValue[this.#problem.objectOf(update)]!;
     this.#collectWaiting(anyValue, reads);
     if (this.#stored[update] !== anyValue) this.#collectWaiting(this.#stored[update]!, reads);
     return reads;
@@ -92,7 +107,7 @@ export class ValueDemands {
       reads.push(read);
   }
 
-  #find(step: number, value: number): number {
-    return this.#entries[this.#problem.objectOf(step)]!.get(value) ?? UNNEEDED;
+  #find(object: number, value: number): number {
+    return this.#entries[object]!.get(value) ?? UNNEEDED;
   }
 }
