@@ -95,7 +95,11 @@ describe('missing input', () => {
   it.each([
     ['a client', 'sequential', toRows('n/a write 1 1 2', '1 read null 3 4')],
     ['a result', 'linearizable', toRows(...good, '1 read - 5 6')],
-    ['the end of a read', 'linearizable', toRows(...good, '1 read 7 5 -')],
+    [
+      'the end of a read',
+      'linearizable',
+      toRows(...good, '1 read 7 5 -').replaceAll('}', ',"status":"ok"}'),
+    ],
     ['invocations', 'linearizable', '0 :ok :write 1\n0 :ok :write 2\n1 :ok :read 1'],
     ['the meaning of nil', 'sequential', '0 :ok :write 1\n0 :ok :read 1\n0 :ok :read nil'],
     ['a log line', 'sequential', '0 :ok :write 1\n0 :ok :read 1\nworker: 0 :ok :read 7'],

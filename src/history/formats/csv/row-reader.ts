@@ -128,9 +128,10 @@ export class RowReader {
         'the result of the operation',
         'If the column holds the outcome of each operation, name it "status".',
       );
+    const end = read(COLUMNS.end);
     // An error without a status does not show that the operation had no effect, so the outcome is
     // unknown.
-    parsedStatus ??= isError(error) ? 'info' : 'ok';
+    parsedStatus ??= isError(error) || (end ?? '') === '' ? 'info' : 'ok';
     const status: Status =
       parsedStatus === 'not-found' ? (expectsResult ? 'ok' : 'fail') : parsedStatus;
     if ([argument, result, value].some((one) => one !== undefined)) this.#hasValues = true;
@@ -145,7 +146,7 @@ export class RowReader {
       fields: {
         clientid: read(COLUMNS.client),
         call: read(COLUMNS.begin),
-        return: read(COLUMNS.end),
+        return: end,
       },
       f,
       key: read(COLUMNS.key),
