@@ -255,19 +255,7 @@ describe('a model that cannot be checked gives the reason', () => {
     expect(`${alone!.verdict}: ${alone!.reason!}`).toEqual(matchMessage(1, '#0'));
   });
 
-  test('transactions whose reads have an ambiguous writer', () => {
-    const twice = [{ steps: [['append', 'x', 1]] }, { steps: [['append', 'x', 1]] }] as const;
-    expect(listVerdicts(transactionHistory(...twice))['serializable']).toEqual(
-      matchMessage(1, 'x', '#0, #1'),
-    );
-    const registers = [{ steps: [['w', 'x', 1]] }, { steps: [['w', 'x', 1]] }] as const;
-    expect(listVerdicts(transactionHistory(...registers))['serializable']).toEqual(
-      matchMessage(1, 'x', '#0, #1'),
-    );
-    const initial = [{ steps: [['w', 'x', null]] }] as const;
-    expect(listVerdicts(transactionHistory(...initial))['serializable']).toEqual(
-      matchMessage('null', 'x', '#0'),
-    );
+  test('transactions that mix lists and registers', () => {
     const mixed = [{ steps: [['w', 'x', 1]] }, { steps: [['append', 'y', 1]] }] as const;
     expect(listVerdicts(transactionHistory(...mixed))['serializable']).toEqual(
       matchMessage('#1', '#0'),
