@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -14,6 +14,17 @@ const CASES = [
   ['sequential', ['sequential', 'weak-causal']],
   ['causal', ['weak-causal']],
 ] as const;
+
+const STALE_READ = [
+  { f: 'write', value: -1 },
+  { f: 'write', value: -2 },
+  { f: 'read', value: -1 },
+].flatMap((operation) =>
+  ['invoke', 'ok'].map((type) => ({ process: 0, type, key: 0, ...operation })),
+);
+
+const formatEvents = (events: Iterable<object>): string =>
+  Array.from(events, (event) => `${JSON.stringify(event)}\n`).join('');
 
 const RAFT_SEEDS = 5;
 
@@ -31,19 +42,22 @@ function measureHistories(operations: number): Metrics {
   const folder = mkdtempSync(join(tmpdir(), 'splitbrain-bench-'));
   const file = join(folder, 'history.jsonl');
   let baseline: LevelResult | undefined;
+  const measure = (name: string, level: string, expected: string): void => {
+    const result = runInProcess<LevelResult>(['level', file, level]);
+    baseline ??= result;
+    const prefix = `${name}-${operations}.${level}`;
+    metrics[`${prefix}.passed`] = Number(result.verdict === expected);
+    metrics[`${prefix}.cpuSeconds`] = result.cpuSeconds;
+    metrics[`${prefix}.ratio`] = result.cpuSeconds / baseline.cpuSeconds;
+    metrics[`${prefix}.residentMib`] = result.maxResidentMib;
+  };
   try {
     for (const [store, levels] of CASES) {
       const events = generateReplicated({ store, operations, renumbers: true, seed: 1 });
-      writeFileSync(file, Array.from(events, (event) => JSON.stringify(event)).join('\n'));
-      for (const level of levels) {
-        const result = runInProcess<LevelResult>(['level', file, level]);
-        baseline ??= result;
-        const name = `${store}-store-${operations}.${level}`;
-        metrics[`${name}.passed`] = Number(result.verdict === 'holds');
-        metrics[`${name}.cpuSeconds`] = result.cpuSeconds;
-        metrics[`${name}.ratio`] = result.cpuSeconds / baseline.cpuSeconds;
-        metrics[`${name}.residentMib`] = result.maxResidentMib;
-      }
+      writeFileSync(file, formatEvents(events));
+      for (const level of levels) measure(`${store}-store`, level, 'holds');
+      appendFileSync(file, formatEvents(STALE_READ));
+      measure(`${store}-store-with-violation`, levels[0], 'violated');
     }
   } finally {
     rmSync(folder, { recursive: true, force: true });

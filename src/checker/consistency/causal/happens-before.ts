@@ -114,7 +114,7 @@ export class HappensBefore {
 
   /** Recomputes all clocks in one topological pass. Returns false if the relation has a cycle. */
   settle(): boolean {
-    const { steps, byEnd, pastStart, pastEnd } = this.execution.memory;
+    const { steps } = this.execution.memory;
     this.#pool?.clear();
     this.#clocks.fill(ZERO_CLOCK);
     const done = this.#done.fill(0);
@@ -122,6 +122,7 @@ export class HappensBefore {
     const waiters = new Int32Array(steps).fill(-1);
     const nextWaiter = new Int32Array(steps);
     const ready: number[] = [];
+    const pasts = new Map<number, number>();
     let finished = 0;
     for (let next = 0; next < steps || ready.length > 0;) {
       const step = ready.pop() ?? next++;
@@ -131,7 +132,7 @@ export class HappensBefore {
         waiters[blocker] = step;
         continue;
       }
-      for (let at = pastStart[step]!; at < pastEnd[step]!; at += 1) this.#join(step, byEnd[at]!);
+      this.#joinPredecessors(step, pasts);
       const writer = this.execution.from[step]!;
       if (writer >= 0) this.#join(step, writer);
       for (let e = this.#derivedInto[step]!; e >= 0; e = this.#nextDerived[e]!)
@@ -176,6 +177,25 @@ export class HappensBefore {
 
   #getClock(step: number): number {
     return step < 0 ? ZERO_CLOCK : this.#clocks[step]!;
+  }
+
+  /**
+   * Overlapping steps have nearly the same predecessors, so each continues from another's result.
+   * @param pasts Maps a `pastEnd` to the clock of those predecessors, with no entry left implicit.
+   */
+  #joinPredecessors(step: number, pasts: Map<number, number>): void {
+    const { byEnd, pastStart, pastEnd, chain } = this.execution.memory;
+    const start = pastStart[step]!;
+    const end = pastEnd[step]!;
+    if (end - start === 1) this.#join(step, byEnd[start]!);
+    if (end - start <= 1 || this.#pool === null) return;
+    let known = end;
+    while (known > start && !pasts.has(known)) known -= 1;
+    let clock = known > start ? pasts.get(known)! : ZERO_CLOCK;
+    for (const earlier of byEnd.subarray(known, end))
+      clock = this.#pool.joinAndRaise(clock, this.#clocks[earlier]!, chain[earlier]!, earlier + 1);
+    pasts.set(end, clock);
+    this.#clocks[step] = clock;
   }
 
   #join(into: number, from: number): void {

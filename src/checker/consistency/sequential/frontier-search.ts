@@ -73,9 +73,9 @@ export class FrontierSearch {
     const frames: { readonly placed: number; next: number }[] = [];
     let longest = 0;
     let known = false;
+    this.#placeReads();
     for (;;) {
       if (!known) {
-        this.#placeReads();
         longest = Math.max(longest, this.#depth);
         if (this.#depth === steps)
           return { kind: 'witness', order: this.#trail.slice(), states: failed.size };
@@ -89,8 +89,10 @@ export class FrontierSearch {
       // A frame with no candidates left is a dead end, so the search backtracks to its parent.
       known = step === undefined;
       if (step !== undefined) {
-        frame.next += 1;
         this.#place(step);
+        this.#placeReads();
+        // A write whose reads are all placed blocks nothing, so no other choice can be better.
+        frame.next = this.#unread[step] === 0 ? Infinity : frame.next + 1;
         continue;
       }
       failed.add(this.#state());

@@ -81,8 +81,12 @@ export class OrderedUpdateSearch {
         continue;
       }
       const waiting = this.#demands.listWaiting(step);
+      const wasNeeded = this.#demands.isNeeded(this.#problem.objectOf(step));
       this.#place(step, waiting);
       this.#placeReads(waiting);
+      // If no step needs the old value or the new one, no other choice can be better.
+      if (!wasNeeded && !this.#demands.isNeeded(this.#problem.objectOf(step)))
+        tries[depth] = maxChoices;
       if (this.#length <= longestDeadEnd && deadEnds.has(this.#hash)) continue;
       while (first < this.#updates.length && this.#prefix.placed[this.#updates[first]!] === 1)
         first += 1;

@@ -63,6 +63,11 @@ export class ValueDemands {
     this.#held[object] = this.#find(object, value);
   }
 
+  /** Whether an unplaced step may need the value that the object holds. */
+  isNeeded(object: number): boolean {
+    return this.#readers[this.#held[object]!]! + this.#readers[this.#anyValue[object]!]! > 0;
+  }
+
   /** Whether the update may make another step possible. */
   mayEnable(update: number): boolean {
     return (
