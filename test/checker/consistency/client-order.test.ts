@@ -88,7 +88,8 @@ test.each([1, 16, 17, 300])('shared clocks with %i entries behave like arrays', 
   for (let round = 0; round < 200; round += 1) {
     const [a, b] = [random.pick(clocks.slice(-9)), random.pick(clocks.slice(-9))];
     const greater = [...a.plain.keys()].filter((at) => a.plain[at]! > b.plain[at]!);
-    expect(pool.listGreater(a.id, b.id)).toEqual(greater);
+    const end = random.below(entries + 1);
+    expect(pool.findLastGreater(a.id, b.id, end)).toBe(greater.findLast((at) => at < end) ?? -1);
     const [entry, value] = [random.below(entries), random.below(round + 1)];
     clocks.push({
       id: pool.joinAndRaise(a.id, b.id, entry, value),

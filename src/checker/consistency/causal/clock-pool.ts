@@ -30,9 +30,9 @@ export class ClockPool {
     return this.#used;
   }
 
-  /** Invalidates every clock except ZERO_CLOCK. */
-  clear(): void {
-    this.#used = this.#width;
+  /** Invalidates the clocks that were made since the pool had this size: by default, all of them. */
+  clear(size = this.#width): void {
+    this.#used = size;
   }
 
   get(clock: number, entry: number): number {
@@ -87,24 +87,21 @@ export class ClockPool {
   }
 
   /**
-   * Lists the entries that are greater in `a` than in `b`, in ascending order. It may leave out
+   * Returns the last entry before `end` that is greater in `a` than in `b`, or -1. It may skip
    * those whose value was stored before the pool had reached the size `since`.
    */
-  listGreater(a: number, b: number, since = 0): number[] {
-    const entries: number[] = [];
-    const nodes = this.#nodes;
-    const visit = (x: number, y: number, shift: number, first: number): void => {
-      if (x < since) return;
-      for (let slot = 0; slot < this.#width; slot += 1) {
-        const left = nodes[x + slot]!;
-        const right = nodes[y + slot]!;
-        if (left === right || left === 0) continue;
-        if (shift > 0) visit(left, right, shift - this.#bits, first + (slot << shift));
-        else if (left > right) entries.push(first + slot);
-      }
-    };
-    visit(a, b, this.#rootShift, 0);
-    return entries;
+  findLastGreater(a: number, b: number, end: number, since = 0, shift = this.#rootShift): number {
+    if (a < since) return -1;
+    for (let slot = Math.min(this.#width - 1, (end - 1) >> shift); slot >= 0; slot -= 1) {
+      const x = this.#nodes[a + slot]!;
+      const y = this.#nodes[b + slot]!;
+      if (shift === 0 && x > y) return slot;
+      if (shift === 0 || x === y || x === ZERO_CLOCK) continue;
+      const first = slot << shift;
+      const found = this.findLastGreater(x, y, end - first, since, shift - this.#bits);
+      if (found >= 0) return first + found;
+    }
+    return -1;
   }
 
   #allocate(): number {

@@ -59,7 +59,7 @@ export class HappensBefore {
 
   /**
    * Lists the writes to the key of `step` that precede it, but not the write `base`, which by
-   * default is the one that it read. Only the last of each chain is listed: the others precede it.
+   * default is the one that it read. It may leave out those that precede a listed one.
    */
   listCompetingWrites(
     step: number,
@@ -88,16 +88,24 @@ export class HappensBefore {
     const pool = this.#pool!;
     const clock = this.#clocks[step]!;
     const own = memory.chain[step]!;
-    const chains = pool.listGreater(clock, this.#getClock(base), since);
-    if (!chains.includes(own))
-      chains.splice(chains.findLastIndex((chain) => chain < own) + 1, 0, own);
+    const { size } = pool;
     const writes: number[] = [];
-    for (const chain of chains) {
+    // The past of a recent write covers nearly all older chains, which are then skipped.
+    let covered = this.#getClock(base);
+    const addLastWrite = (chain: number, end: number): void => {
       const run = writers.findRun(memory.key[step]!, chain);
-      if (run < 0) continue;
-      const write = writers.lastBefore(run, chain === own ? step : pool.get(clock, chain));
-      if (write >= 0 && (base < 0 || !this.reaches(write, base))) writes.push(write);
-    }
+      const write = run < 0 ? -1 : writers.lastBefore(run, end);
+      if (write < pool.get(covered, chain) || (base >= 0 && this.reaches(write, base))) return;
+      writes.push(write);
+      covered = pool.join(covered, this.#clocks[write]!);
+    };
+    addLastWrite(own, step);
+    for (
+      let chain = memory.chains;
+      (chain = pool.findLastGreater(clock, covered, chain, since)) >= 0;
+    )
+      if (chain !== own) addLastWrite(chain, pool.get(clock, chain));
+    pool.clear(size);
     return writes;
   }
 

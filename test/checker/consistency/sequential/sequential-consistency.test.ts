@@ -121,7 +121,9 @@ test('the search caches dead ends, so it does not retry interleavings of indepen
     (_, i) => `c${String(i % 4)} write k${String(i)} 1`,
   );
   const contradiction = ['c0 write x 1', 'c1 write y 1', 'c0 read y null', 'c1 read x null'];
-  const reading = toMemory(scriptHistory(...independent, ...contradiction));
+  // The search would not retry a write that has no read left.
+  const reads = independent.map((_, i) => `c0 read k${String(i)} 1`);
+  const reading = toMemory(scriptHistory(...independent, ...contradiction, ...reads));
   if (reading.kind !== 'memory') throw new Error(reading.reason);
   expect(
     checkSequentialMemory(reading.memory, { saturationWork: 0, searchStates: 10_000 }),
