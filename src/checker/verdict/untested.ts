@@ -1,6 +1,8 @@
 import {
+  ABSENT,
   canonicalJson,
   isNumeric,
+  OK,
   type Dialect,
   type History,
   type Operation,
@@ -47,6 +49,12 @@ interface Contribution {
 
 /** Finds what a history left untested. Call it only for a history that satisfies the model. */
 export function findUntested(history: History, model: Model | 'transactions'): Untested {
+  const query = model instanceof Specification ? findQueryWithoutResult(history, model) : undefined;
+  if (query !== undefined)
+    return vacuous(
+      'reads-failed',
+      `the ${query.f} on line ${query.line} has no result, because its value was read as an argument (use the fields "input" and "output")`,
+    );
   const classify =
     model === 'transactions' || (model.name === 'multi-register' && !isCustom(model))
       ? (op: Operation) => classifyTransaction(op, history.dialect.initial)
@@ -83,6 +91,26 @@ export function findUntested(history: History, model: Model | 'transactions'): U
     'nothing-to-compare',
     `only ${names} succeeded, and no operation read the resulting state`,
   );
+}
+
+/**
+ * Finds a row whose only value became the argument of a custom query: an operation that changes
+ * nothing, and for which the model rejects a wrong result.
+ */
+function findQueryWithoutResult(history: History, model: Specification): Operation | undefined {
+  const { writtenTimes, status, input, output } = history.columns;
+  if (writtenTimes === undefined) return undefined;
+  for (let index = 0; index < history.length; index++) {
+    if (status[index] !== OK || output[index] !== ABSENT || input[index] === ABSENT) continue;
+    const op = history.operation(index);
+    const accepts = (result: unknown): boolean =>
+      model.keepsInitialState(
+        { ...op, output: result, outcome: 'ok' },
+        history.dialect.initial ?? null,
+      );
+    if (accepts(undefined) && !accepts('a wrong result')) return op;
+  }
+  return undefined;
 }
 
 /**
