@@ -16,8 +16,9 @@ interface Level {
   readonly description: string;
 }
 
-const TABLE = {
-  linearizable: {
+const TABLE = [
+  {
+    name: 'linearizable',
     aliases: ['linearizability'],
     implies: ['sequential', 'quiescent-convergence'],
     appliesTo: 'operations',
@@ -25,7 +26,8 @@ const TABLE = {
     description:
       'Each operation appears to take effect atomically, at one point between its invocation and its response.',
   },
-  sequential: {
+  {
+    name: 'sequential',
     aliases: ['sequential-consistency'],
     implies: ['causal-memory', 'causal-convergence'],
     impliesForTransactions: ['strong-session-serializable'],
@@ -34,14 +36,16 @@ const TABLE = {
     description:
       "All operations have one order that respects each client's order. Reads may be stale.",
   },
-  'causal-memory': {
+  {
+    name: 'causal-memory',
     aliases: ['cm'],
     implies: ['weak-causal', 'pram', 'writes-follow-reads'],
     appliesTo: 'operations',
     order: 'session',
     description: 'Reads respect causal order. Clients may order concurrent writes differently.',
   },
-  'causal-convergence': {
+  {
+    name: 'causal-convergence',
     aliases: ['ccv', 'causal+'],
     implies: ['weak-causal', 'monotonic-reads', 'monotonic-writes', 'writes-follow-reads'],
     appliesTo: 'both',
@@ -49,63 +53,72 @@ const TABLE = {
     description: 'Reads respect causal order, and all clients see one order of all writes.',
   },
   // All causal models imply this one, so a history that violates it is not causal in any sense.
-  'weak-causal': {
+  {
+    name: 'weak-causal',
     aliases: ['causal', 'cc'],
     implies: ['read-your-writes'],
     appliesTo: 'both',
     order: 'session',
     description: 'Reads respect causal order. A client may alternate between concurrent writes.',
   },
-  pram: {
+  {
+    name: 'pram',
     aliases: ['pipelined-memory', 'fifo'],
     implies: ['read-your-writes', 'monotonic-reads', 'monotonic-writes'],
     appliesTo: 'operations',
     order: 'session',
     description: "Each client's writes are seen in the order in which it made them.",
   },
-  'writes-follow-reads': {
+  {
+    name: 'writes-follow-reads',
     aliases: ['wfr'],
     implies: [],
     appliesTo: 'operations',
     order: 'session',
     description: "A client that sees a write also sees what the write's client had read.",
   },
-  'monotonic-writes': {
+  {
+    name: 'monotonic-writes',
     aliases: ['mw'],
     implies: [],
     appliesTo: 'operations',
     order: 'session',
     description: 'A client that sees a write also sees the earlier writes of the same client.',
   },
-  'monotonic-reads': {
+  {
+    name: 'monotonic-reads',
     aliases: ['mr'],
     implies: [],
     appliesTo: 'operations',
     order: 'session',
     description: 'A client never sees an older state than before.',
   },
-  'read-your-writes': {
+  {
+    name: 'read-your-writes',
     aliases: ['ryw'],
     implies: [],
     appliesTo: 'operations',
     order: 'session',
     description: 'A client sees its own writes.',
   },
-  'quiescent-convergence': {
+  {
+    name: 'quiescent-convergence',
     aliases: ['convergence', 'convergent'],
     implies: [],
     appliesTo: 'operations',
     order: 'real-time',
     description: 'All reads agree once writes stop.',
   },
-  'strict-serializable': {
+  {
+    name: 'strict-serializable',
     aliases: ['strict-serializability', 'strong-serializable'],
     implies: ['strong-session-serializable', 'strong-snapshot-isolation'],
     appliesTo: 'transactions',
     order: 'real-time',
     description: 'Transactions have one serial order that respects real time.',
   },
-  'strong-session-serializable': {
+  {
+    name: 'strong-session-serializable',
     aliases: [],
     implies: ['serializable', 'strong-session-snapshot-isolation'],
     impliesForTransactions: ['sequential'],
@@ -113,28 +126,32 @@ const TABLE = {
     order: 'session',
     description: "Transactions have one serial order that respects each client's order.",
   },
-  serializable: {
+  {
+    name: 'serializable',
     aliases: ['serializability', 'pl-3'],
     implies: ['repeatable-read', 'snapshot-isolation'],
     appliesTo: 'transactions',
     order: 'none',
     description: 'Transactions have one serial order.',
   },
-  'repeatable-read': {
+  {
+    name: 'repeatable-read',
     aliases: ['pl-2.99'],
     implies: ['read-atomic'],
     appliesTo: 'transactions',
     order: 'none',
     description: 'Transactions are serializable, except for predicate reads.',
   },
-  'strong-snapshot-isolation': {
+  {
+    name: 'strong-snapshot-isolation',
     aliases: [],
     implies: ['strong-session-snapshot-isolation'],
     appliesTo: 'transactions',
     order: 'real-time',
     description: 'Each snapshot includes every transaction that has completed.',
   },
-  'strong-session-snapshot-isolation': {
+  {
+    name: 'strong-session-snapshot-isolation',
     aliases: [],
     implies: ['snapshot-isolation'],
     impliesForTransactions: ['causal-convergence'],
@@ -142,56 +159,63 @@ const TABLE = {
     order: 'session',
     description: "Each snapshot includes its client's earlier transactions.",
   },
-  'snapshot-isolation': {
+  {
+    name: 'snapshot-isolation',
     aliases: ['si'],
     implies: ['read-atomic'],
     appliesTo: 'transactions',
     order: 'none',
     description: 'Transactions read from snapshots, and lose no updates.',
   },
-  'read-atomic': {
+  {
+    name: 'read-atomic',
     aliases: ['ra'],
     implies: ['read-committed'],
     appliesTo: 'transactions',
     order: 'none',
     description: 'A transaction sees all writes of another, or none.',
   },
-  'read-committed': {
+  {
+    name: 'read-committed',
     aliases: ['rc', 'pl-2'],
     implies: ['read-uncommitted'],
     appliesTo: 'transactions',
     order: 'none',
     description: 'Transactions read only committed values.',
   },
-  'read-uncommitted': {
+  {
+    name: 'read-uncommitted',
     aliases: ['ru', 'pl-1'],
     implies: [],
     appliesTo: 'transactions',
     order: 'none',
     description: 'The writes of transactions form no cycle.',
   },
-} as const;
+] as const;
+
+type Row = (typeof TABLE)[number];
+type Names<Rows extends readonly Row[]> = { readonly [At in keyof Rows]: Rows[At]['name'] };
 
 /** The name of a consistency model. */
-export type Consistency = keyof typeof TABLE;
+export type Consistency = Row['name'];
 /** The name of a consistency model, or an alias such as `causal`. */
-export type ConsistencyName = Consistency | (typeof TABLE)[Consistency]['aliases'][number];
-export type IsolationLevel = {
-  [Name in Consistency]: (typeof TABLE)[Name]['appliesTo'] extends 'transactions' ? Name : never;
-}[Consistency];
+export type ConsistencyName = Consistency | Row['aliases'][number];
+export type IsolationLevel = Extract<Row, { appliesTo: 'transactions' }>['name'];
 
-export const LEVEL_TABLE: Readonly<Record<Consistency, Level>> = TABLE;
+export const LEVEL_TABLE = Object.fromEntries<Level>(
+  TABLE.map((row) => [row.name, row]),
+) as Readonly<Record<Consistency, Level>>;
 
 /**
  * The consistency models that `checkAll()` checks, from strongest to weakest within each family.
  */
-export const CONSISTENCIES = Object.keys(TABLE) as readonly Consistency[];
+export const CONSISTENCIES = Object.keys(LEVEL_TABLE) as unknown as Names<typeof TABLE>;
 /** The levels that only transactions have, weakest first. */
 export const ISOLATION_LEVELS: readonly IsolationLevel[] =
   CONSISTENCIES.filter(isIsolationLevel).reverse();
 
 export function isConsistency(name: string): name is Consistency {
-  return Object.hasOwn(TABLE, name);
+  return Object.hasOwn(LEVEL_TABLE, name);
 }
 
 /** Whether `name` is a level for single operations. */
