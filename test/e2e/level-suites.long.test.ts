@@ -103,6 +103,7 @@ export default simulation({
   name: 'gossip',
   faults: [],
   duration: '1s',
+  consistency: ['read-your-writes'],
   adapter: { contract: 'store', entry: new URL('./adapter.mjs', import.meta.url), timeout: '300ms' },
 });`,
   );

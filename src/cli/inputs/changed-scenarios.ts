@@ -21,7 +21,6 @@ import {
 import { isMapping, readTextFile } from '../../util/index.ts';
 import { recordOrigin } from '../../report/index.ts';
 import { CommandError } from '../io/exit-codes.ts';
-import { printStderr } from '../io/output.ts';
 import { isBundled, loadScenario, readSource, type ScenarioEntry } from './find-scenarios.ts';
 import { listProtocolOverrides } from './protocol-option.ts';
 import { writeScenarioFile } from '../runs/scenario-files.ts';
@@ -135,19 +134,15 @@ export function writeChanged(file: string, written: readonly string[], swarm = f
   return changed;
 }
 
-/** Prepares the suite of a level for a user's store, and says if that declares its own levels. */
+/** Prepares the suite of a level for a user's store. */
 function fitLevelSuite(document: ScenarioDocument, changes: readonly Change[], file: string): void {
   const read = (key: 'protocol' | 'suiteLevel'): unknown =>
     changes.findLast(({ path }) => path.join('.') === key)?.value ?? document[key];
   const name = String(read('protocol'));
   if (read('suiteLevel') === undefined || !Object.hasOwn(PROTOCOLS, name)) return;
-  const { basedOn, isBuiltIn, promises } = toRunSubject(PROTOCOLS[name]!);
+  const { basedOn } = toRunSubject(PROTOCOLS[name]!);
   // These settings only select the built-in store.
   if (isBundled(file) && (basedOn ?? name) !== document.protocol) delete document.config;
-  if (!isBuiltIn && basedOn === undefined && promises !== undefined)
-    printStderr(
-      `note: ${name} declares its \`consistency\`, which is checked in place of the suite's level`,
-    );
 }
 
 /**

@@ -97,6 +97,8 @@ export interface NodeData {
 
 export interface PropertyData {
   readonly name: string;
+  /** The name of the check that ran, if it differs from `name`. */
+  readonly checked?: string;
   readonly verdict: PropertyVerdict;
   readonly declared: 'holds' | 'violated';
   /** The reason why the property was not checked. Absent if it was checked. */

@@ -43,13 +43,13 @@ export function listGuaranteedLevels({
   const own = subject.promises?.(config) ?? (isEventual ? [CONVERGENCE] : undefined);
   if (suiteLevel === undefined) return own ?? [LINEARIZABLE];
   const { level } = SUITE_LEVELS[suiteLevel];
-  // No setting of a built-in protocol may turn the suite's check off.
-  if (subject.isBuiltIn || subject.basedOn !== undefined)
-    return [...new Set([level, ...(own ?? ([LINEARIZABLE] as const))])];
+  // No setting or declaration may turn the suite's check off.
+  const levels = new Set<Consistency>([level, ...(own ?? [])]);
+  const isOurs = subject.isBuiltIn || subject.basedOn !== undefined;
+  if (isOurs && own === undefined) levels.add(LINEARIZABLE);
   // The weaker levels also allow a store that never replicates.
-  return own?.includes(LINEARIZABLE) === true
-    ? own
-    : [...new Set<Consistency>([...(own ?? [level]), CONVERGENCE])];
+  if (!isOurs && !levels.has(LINEARIZABLE)) levels.add(CONVERGENCE);
+  return [...levels];
 }
 
 /**
@@ -85,6 +85,8 @@ export function getAgreement({
 }: Scenario): Agreement | undefined {
   if (declared[CONVERGENCE] !== undefined) return undefined;
   if (suiteLevel === undefined) return subject.adapter?.agreement;
-  if (subject.promises === undefined) return findAgreement([SUITE_LEVELS[suiteLevel].level]);
-  return subject.adapter?.agreement ?? findAgreement(subject.promises(config));
+  const ofSuite = findAgreement([SUITE_LEVELS[suiteLevel].level]);
+  if (subject.promises === undefined) return ofSuite;
+  const own = subject.adapter?.agreement ?? findAgreement(subject.promises(config));
+  return own === 'latest value' ? own : ofSuite;
 }

@@ -101,7 +101,7 @@ export interface Scenario {
   readonly claim: string;
   readonly source: string;
   readonly tags: readonly string[];
-  /** The level to check, unless a user's protocol declares its own. */
+  /** A level to check besides those that the protocol declares. */
   readonly suiteLevel?: 'sequential' | 'causal';
   /** The name of the scenario to compare this one with. */
   readonly baseline?: string | undefined;

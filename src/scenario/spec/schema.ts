@@ -222,7 +222,7 @@ export const scenarioSchema = z
     suiteLevel: z
       .enum(['sequential', 'causal'])
       .describe(
-        'the level to check, unless your protocol declares its own; a campaign also looks for a history that violates the next stronger level',
+        'a level to check besides those that the protocol declares; a campaign also looks for a history that violates the next stronger level',
       )
       .optional(),
     pinned: z

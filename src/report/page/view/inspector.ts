@@ -94,18 +94,18 @@ function renderChecks(model: RunModel): HTMLElement[] {
     h(
       'ul',
       { class: 'properties', 'data-testid': 'properties' },
-      ...properties.map(({ name, verdict, declared, notJudged, procedure, excused }) =>
+      ...properties.map(({ name, checked, verdict, declared, notJudged, procedure, excused }) =>
         notJudged === undefined
           ? h(
               'li',
               { class: verdict === 'holds' ? '' : 'bad' },
-              `${signs[verdict]} ${displayName(name)}${verdict === 'holds' ? '' : `: ${formatVerdict(verdict)}`}${declared === 'violated' ? ' (expected to fail)' : ''}`,
+              `${signs[verdict]} ${displayName(checked ?? name)}${verdict === 'holds' ? '' : `: ${formatVerdict(verdict)}`}${declared === 'violated' ? ' (expected to fail)' : ''}`,
             )
           : h(
               'li',
               { class: 'not-judged' },
               escapeControls(
-                `– ${displayName(name)} ${formatUnchecked({ procedure, excused })}: ${notJudged}`,
+                `– ${displayName(checked ?? name)} ${formatUnchecked({ procedure, excused })}: ${notJudged}`,
               ),
             ),
       ),

@@ -247,7 +247,9 @@ function listDisturbances(
   if (violated?.verdict === 'violated' && head.violationRow >= 0)
     steps.push(
       createStep('violation', model.lastRowOfEvent[head.violationRow]!, {
-        label: t('{property} is violated', { property: translate(displayName(violated.name)) }),
+        label: t('{property} is violated', {
+          property: translate(displayName(violated.checked ?? violated.name)),
+        }),
       }),
     );
   return steps;
