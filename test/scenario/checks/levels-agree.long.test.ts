@@ -3,7 +3,10 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { checkAll } from '../../../src/checker/consistency/lattice/check-all.ts';
-import { CONSISTENCY_LEVELS } from '../../../src/checker/consistency/lattice/consistency.ts';
+import {
+  CONSISTENCIES,
+  isConsistencyLevel,
+} from '../../../src/checker/consistency/lattice/consistency.ts';
 import { readHistory } from '../../../src/history/formats/read-history.ts';
 import { writeJsonl } from '../../../src/history/formats/write-jsonl.ts';
 import { listRecordingNodes, withClientNames } from '../../../src/scenario/run/client-names.ts';
@@ -13,7 +16,9 @@ import { runScenario } from '../../../src/scenario/runner/run.ts';
 import type { RunResult } from '../../../src/scenario/run/run-result.ts';
 
 /** Convergence is excluded because a stored history does not say when the writes stopped. */
-const LEVELS = CONSISTENCY_LEVELS.filter((level) => level !== 'quiescent-convergence');
+const LEVELS = CONSISTENCIES.filter(
+  (level) => isConsistencyLevel(level) && level !== 'quiescent-convergence',
+);
 
 const CONFIGURATIONS = [
   'protocol: raft\nconfig: { reads: anyLocal }',
