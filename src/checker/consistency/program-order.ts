@@ -125,11 +125,6 @@ export function precedes({ process, firstSuccessor }: ProgramOrder, a: number, b
   return firstSuccessor[a]! <= b && process[a] === process[b];
 }
 
-/** Returns the immediate predecessor that ended last, or -1. */
-export function getPrevious({ byEnd, pastStart, pastEnd }: ProgramOrder, step: number): number {
-  return pastStart[step] === pastEnd[step] ? -1 : byEnd[pastEnd[step]! - 1]!;
-}
-
 /** Lists the steps that precede `last` in invocation order, followed by `last`. */
 export function listStepsThrough(order: ProgramOrder, last: number): number[] {
   const steps: number[] = [];

@@ -3,6 +3,7 @@ import { HistoryError } from '../history-error.ts';
 import { DEFAULT_DIALECT, type History } from '../history.ts';
 import { resolveMissingValues } from '../interpret/missing-values.ts';
 import { recordEvent } from './event-record.ts';
+import { isTimedOperation } from './timed-operation.ts';
 
 /**
  * One event of a history as a plain object. `time` is in microseconds. Without it, the order in the
@@ -45,6 +46,13 @@ export function readEvents(events: readonly HistoryEvent[]): History {
         `event ${index} is ${JSON.stringify(event)}`,
         'an object { process, type, f, key, value }',
         'Pass one object for each event of the history.',
+      );
+    if (!('type' in (event as object)) && isTimedOperation({ ...event }))
+      throw new HistoryError(
+        { line: index + 1 },
+        `element ${index} is a whole operation`,
+        'an event { process, type, f, key, value }',
+        'Convert whole operations first: parseHistory(JSON.stringify(operations)).history.',
       );
     const { process, type, f, key, value, time = NaN, error, lane } = event;
     recordEvent(

@@ -1,7 +1,7 @@
 // A liveness failure is the absence of an event, so its evidence is the state of each server.
 
 import { CLIENT_WAIT } from './client-waits.ts';
-import { because, fact, renderViolation } from '../../checker/index.ts';
+import { because, fact, renderViolation, type Fact } from '../../checker/index.ts';
 import { CONVERGENCE } from '../model/consistency-levels.ts';
 import type { World } from '../run/world.ts';
 import type { CheckResult } from './check-result.ts';
@@ -10,10 +10,17 @@ import { LIVENESS, QUORUM_COMMITS } from '../model/property-names.ts';
 /** The `kind` of a reason that describes one server. */
 export const SERVER_STATE = 'state at the end';
 
+/** A failure to converge cites two reads, or one read and two writes. */
+const MAX_SOURCES = 3;
+
 /** Adds the servers' states to the reasons, if the result is a violation of a liveness property. */
 export function withServerStates(world: World, name: string, result: CheckResult): CheckResult {
   const { anomaly, reasons = [] } = result;
   if (anomaly === undefined || !isLivenessProperty(world, name)) return result;
+  // The roles of servers do not explain why their values differ.
+  const sources = name === CONVERGENCE ? listSources(world, result.operations ?? []) : [];
+  if (sources.length > 0)
+    return { ...result, ...renderViolation(anomaly, [...sources, ...reasons]) };
   const states = world.servers.map((node) =>
     because(
       SERVER_STATE,
@@ -23,6 +30,14 @@ export function withServerStates(world: World, name: string, result: CheckResult
   const waits = reasons.filter(({ kind }) => kind === CLIENT_WAIT);
   const others = reasons.filter(({ kind }) => kind !== CLIENT_WAIT);
   return { ...result, ...renderViolation(anomaly, [...waits, ...states, ...others]) };
+}
+
+function listSources(world: World, operations: readonly number[]): Fact[] {
+  if (world.scenario.subject.adapter === undefined || operations.length > MAX_SOURCES) return [];
+  return operations.flatMap((index) => {
+    const server = world.findServer(index);
+    return server === undefined ? [] : because('server asked', fact`#${index} went to ${server}.`);
+  });
 }
 
 function isLivenessProperty({ scenario: { subject }, violations }: World, name: string): boolean {

@@ -21,3 +21,9 @@ test('a history is untested if the result of a custom query was read as its argu
   expect(checkRows(...rows).vacuousCause).toBeUndefined();
   expect(checkRows(...rows, '1,balance,7,7,8').vacuousCause).toBe('reads-failed');
 });
+
+test('the library names parseHistory() for an array of whole operations', () => {
+  const rows = [{ client: 0, op: 'read', value: 1, start: 10, end: 20 }];
+  expect(() => check(rows as never)).toThrow(/parseHistory/);
+  expect(check(parseHistory(JSON.stringify(rows)).history, { model }).verdict).toBe('violated');
+});

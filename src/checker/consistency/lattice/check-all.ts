@@ -196,11 +196,14 @@ export function checkLattice(
     if (verdict.verdict === 'not judged') return verdict;
     const annotated = evidence.length === 0 ? verdict : { ...verdict, evidence };
     if (verdict.verdict !== 'holds') return annotated;
-    const { consistency, procedure } = verdict;
+    const { consistency } = verdict;
     marked ??= markIgnoredNilRead(history, options);
     const missing = describeMissingInput(marked, consistency, passesInRealTime);
     if (missing !== undefined)
-      return { ...annotated, ...checker.factory.inconclusive(consistency, procedure, missing) };
+      return {
+        ...annotated,
+        ...checker.factory.inconclusive(consistency, 'examining the recorded part', missing),
+      };
     untested ??= findUntested(prepared?.history ?? read, prepared?.model ?? 'transactions');
     return { ...annotated, ...untested };
   };

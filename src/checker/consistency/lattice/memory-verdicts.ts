@@ -304,7 +304,7 @@ export class MemoryVerdicts {
           core.minimal
             ? because(
                 'all tried',
-                fact`Every order was tried. Without any one of these operations, a valid order exists.`,
+                fact`Every order was tried. Each of these operations is needed, or wrote a value that another one read.`,
               )
             : because(
                 'all tried',

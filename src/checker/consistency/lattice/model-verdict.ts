@@ -19,7 +19,7 @@ export interface ModelVerdict {
    * Indices of the operations that form the counterexample. Empty unless the verdict is `violated`.
    */
   readonly core: readonly number[];
-  /** Whether removing any operation of `core` would remove the violation. */
+  /** Whether each operation of `core` is needed for the violation, or wrote a value that was read. */
   readonly coreIsMinimal: boolean;
   /** The anomaly as structured data. Undefined unless the verdict is `violated`. */
   readonly anomaly: StatedAnomaly | undefined;

@@ -685,6 +685,7 @@ export const VIOLATIONS: Readonly<Record<string, string>> = {
   aborted: '已回滚',
   'Final state of {0}: {1}.': '{0} 的最终状态：{1}。',
   'Detected at event {0}, {1} into the run.': '在运行到 {1} 时（第 {0} 个事件）发现。',
+  '#{0} went to {1}.': '#{0} 发往了 {1}。',
   '{0} changed servers: #{1} went to {2}, and #{3} to {4}.':
     '{0} 更换了服务器：#{1} 发往 {2}，#{3} 发往 {4}。',
   "If the store promises this level only to a client that stays with one server, set adapter.sessions to 'sticky'.":
