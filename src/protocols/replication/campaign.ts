@@ -81,6 +81,11 @@ const sequential: CampaignHints = {
       config: { failover: 'automatic', failoverAfter: '200ms', heartbeat: '50ms' },
       kinds: selectFaults(['isolates', 'hits-leader'], ['splits-servers'], PLAIN_POWER_LOSS),
     },
+    {
+      name: 'fixed primary x stalled disk x power loss',
+      config: { ...MAJORITY, failover: 'none' },
+      kinds: selectFaults(['blocks-fsync'], PLAIN_POWER_LOSS),
+    },
   ],
   unvaried: {
     ...UNVARIED,

@@ -12,10 +12,10 @@ import { applySwarm } from '../../../src/search/strategies/swarm.ts';
 import { sample } from '../../support/sample.ts';
 
 /** Returns the violated properties of the first run that has any. */
-function findViolations(suite: string, line: string): string[] {
+function findViolations(suite: string, line: string, seeds = 500): string[] {
   const file = `scenarios/core/${suite}.yaml`;
   const subject = readSubject(readFileSync(file, 'utf8') + line, file);
-  for (let number = 1; number <= 500; number += 1) {
+  for (let number = 1; number <= seeds; number += 1) {
     const seed = String(number);
     const scenario = compileDocument(withDocument(subject, applySwarm(subject, seed, false)));
     const violated = runScenario(scenario, { seed, judgeBug: false }).properties.filter(
@@ -38,13 +38,16 @@ it.each(
   sample([
     ['sequential', 'ignores-the-token', 'sequential'],
     ['sequential', 'follows-the-shorter-log', 'acknowledged-kept'],
-    ['causal', 'omits-dependencies', 'weak-causal'],
     ['causal', 'region-ignores-token', 'weak-causal'],
     ['causal', 'wall-clock-versions', 'causal-convergence'],
     ['causal', 'keeps-applied-changes', 'state-bounded'],
   ]),
 )('the suite %s finds %s with %s', (suite, bug, property) => {
   expect(findViolations(suite, `bug: ${bug}`)).toContain(property);
+});
+
+it('lagging links show missing dependencies within a short campaign', () => {
+  expect(findViolations('causal', 'bug: omits-dependencies', 30)).toContain('weak-causal');
 });
 
 it.each(['wall', 'asked'])('regions with clock: %s promise no causal order', (clock) => {

@@ -12,6 +12,12 @@ class AcksBeforeSync extends Replica {
   }
 }
 
+class QuorumWithoutPrimary extends Replica {
+  protected override needsOwnCopy(): boolean {
+    return false;
+  }
+}
+
 class FollowsTheShorterLog extends Replica {
   override mayVoteFor(): boolean {
     return true;
@@ -93,6 +99,23 @@ export const primaryBugs: readonly PlantedBug<StoreClasses>[] = [
       ],
     },
     classes: { replica: AcksBeforeSync },
+  },
+  {
+    id: 'quorum-without-primary',
+    mutation:
+      'A primary that is never replaced acknowledges writes that only the replicas have synced.',
+    source: 'a bug that this implementation had',
+    caughtBy: ['acknowledged-kept', 'linearizable'],
+    needs: ['a stalled disk on the primary, and then a power loss'],
+    rarity: 'hard',
+    setup: {
+      config: { ...SAFE, failover: 'none' },
+      faults: [
+        { id: 'stall', at: '500ms', for: '600ms', kind: 'stalled-disk', target: 'n1' },
+        { id: 'outage', at: '1s', for: '200ms', kind: 'power-loss', target: 'n1' },
+      ],
+    },
+    classes: { replica: QuorumWithoutPrimary },
   },
   {
     id: 'follows-the-shorter-log',

@@ -262,10 +262,19 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     return copyHas === 'flushed' ? stored : Math.min(stored, this.applied.length);
   }
 
+  /**
+   * Only an election keeps a server from leading without an acknowledged write (Raft §5.4.1). A
+   * primary that resumes without one must be part of every quorum.
+   */
+  protected needsOwnCopy(): boolean {
+    return this.config.failover === 'none' || this.config.oldPrimaryServesUs > 0;
+  }
+
   /** Returns the number of writes that enough replicas have to acknowledge them to clients. */
   protected quorumLength(): number {
     const replicas = this.isAsynchronous ? 1 : this.config.acknowledge;
-    const length = this.followers.heldBy(replicas, this.localAckLength());
+    const held = this.followers.heldBy(replicas, this.localAckLength());
+    const length = this.needsOwnCopy() ? Math.min(held, this.localAckLength()) : held;
     // An earlier primary's writes are safe only once a later write of this epoch is (Raft §5.4.2).
     return this.writes.epochAt(length) === this.epoch ? length : 0;
   }
