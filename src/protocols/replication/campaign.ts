@@ -82,6 +82,11 @@ const sequential: CampaignHints = {
       kinds: selectFaults(['isolates', 'hits-leader'], ['splits-servers'], PLAIN_POWER_LOSS),
     },
     {
+      name: 'failover x stalled disk x lost message',
+      config: { ...MAJORITY, failover: 'automatic', failoverAfter: '200ms', heartbeat: '50ms' },
+      kinds: selectFaults(['blocks-fsync'], ['drops-messages', 'hits-servers'], PLAIN_POWER_LOSS),
+    },
+    {
       name: 'fixed primary x stalled disk x power loss',
       config: { ...MAJORITY, failover: 'none' },
       kinds: selectFaults(['blocks-fsync'], PLAIN_POWER_LOSS),

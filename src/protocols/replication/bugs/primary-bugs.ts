@@ -1,6 +1,7 @@
 // Overview: Planted replication bugs for mutation testing, grouped by replication scheme. Each is a
 // subclass that overrides a rule.
 
+import type { NodeId } from '../../../sim/index.ts';
 import type { PlantedBug } from '../../kit/protocol.ts';
 import type { StoreClasses } from '../node.ts';
 import type { Position } from '../messages.ts';
@@ -9,6 +10,12 @@ import { Replica } from '../primary/replica.ts';
 class AcksBeforeSync extends Replica {
   protected override localAckLength(): number {
     return this.writes.length;
+  }
+}
+
+class CatchUpAcknowledges extends Replica {
+  protected override countAcknowledged(_replica: NodeId, commonLength: number): number {
+    return commonLength;
   }
 }
 
@@ -116,6 +123,25 @@ export const primaryBugs: readonly PlantedBug<StoreClasses>[] = [
       ],
     },
     classes: { replica: QuorumWithoutPrimary },
+  },
+  {
+    id: 'catch-up-acknowledges',
+    mutation: "The primary counts the writes in a replica's catch-up request as synced.",
+    source: 'a bug that this implementation had',
+    caughtBy: ['acknowledged-kept', 'linearizable'],
+    needs: ['a lost message to a replica with a stalled disk', 'a power loss', 'a failover'],
+    rarity: 'hard',
+    setup: {
+      serverNames: ['n1', 'n2', 'n3'],
+      config: SAFE,
+      faults: [
+        { id: 'stall', at: '500ms', for: '600ms', kind: 'stalled-disk', target: ['n2', 'n3'] },
+        { id: 'gaps', at: '500ms', for: '500ms', kind: 'messages', types: ['Ship'], drop: '40%' },
+        { id: 'outage', at: '1s', for: '200ms', kind: 'power-loss', target: ['n2', 'n3'] },
+        { id: 'failover', at: '1s', for: '2s', kind: 'kill', target: 'n1' },
+      ],
+    },
+    classes: { replica: CatchUpAcknowledges },
   },
   {
     id: 'follows-the-shorter-log',

@@ -50,8 +50,8 @@ export class Followers {
   /**
    * Restarts replication from the common prefix, which may be shorter than the acknowledged length.
    */
-  joined(id: NodeId, common: number, length: number): void {
-    Object.assign(this.#all.get(id)!, { length: common, next: length });
+  joined(id: NodeId, acknowledged: number, length: number): void {
+    Object.assign(this.#all.get(id)!, { length: acknowledged, next: length });
   }
 
   /**

@@ -262,6 +262,11 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     return copyHas === 'flushed' ? stored : Math.min(stored, this.applied.length);
   }
 
+  /** A catch-up request lists writes that may not be synced, so it can only lower what a replica has acknowledged. */
+  protected countAcknowledged(replica: NodeId, commonLength: number): number {
+    return Math.min(this.followers.ackedLength(replica), commonLength);
+  }
+
   /**
    * Only an election keeps a server from leading without an acknowledged write (Raft §5.4.1). A
    * primary that resumes without one must be part of every quorum.
@@ -450,7 +455,7 @@ export class Replica extends StoreServer<StoreRecord, ReplicaMessage> implements
     if (this.role !== 'primary' || epoch !== this.epoch) return;
     const common = this.writes.commonWith(starts, length);
     const entries = this.writes.after(common, this.#shippable());
-    this.followers.joined(from, common, common + entries.length);
+    this.followers.joined(from, this.countAcknowledged(from, common), common + entries.length);
     this.env.send<Copy>(from, { type: 'Copy', epoch, ticket, common, entries });
   }
 
